@@ -56,16 +56,18 @@ function unfilledIn({ layers, imported, vacant = [] }: Schedule): readonly TimeS
   return [...vacant, ...missing, { from: end, until: NEVER }];
 }
 
+/** Cuts the span into parts in which the same people are on call, given the schedule and everyone's absences. */
 export function coverageOf(schedule: Schedule, zone: Zone, crew: Crew, span: TimeSpan): readonly CoverageSpan[] {
   const unfilled = unfilledIn(schedule);
   return toRota(schedule, zone)
     .duties(span)
     .flatMap(({ people, override, ...duty }) => {
-      const absences = people.flatMap((each) => crew.absences.get(each) ?? []);
+      const absences = people.flatMap((id) => crew.absences.get(id) ?? []);
       return splitBy(duty, people.length === 0 ? unfilled : absences).map((part): CoverageSpan => {
         const [person, ...backups] = availableAmong(people, crew, part);
         const missing = people[0] === person ? undefined : people[0];
-        const isGap = person === undefined && (missing !== undefined || unfilled.some((each) => overlap(each, part)));
+        const needsCover = (): boolean => missing !== undefined || unfilled.some((time) => overlap(time, part));
+        const isGap = person === undefined && needsCover();
         return { ...part, person, backups, missing, override, isGap };
       });
     });

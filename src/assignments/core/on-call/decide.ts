@@ -2,7 +2,7 @@ import type { AccountId } from '../../../base/shared/brand';
 import { DAY_MS } from '../../../base/shared/durations';
 import { err, ok } from '../../../base/shared/result';
 import { NEVER } from '../../../base/time/instant';
-import type { Schedule, ScheduleEvent, ShiftSwap, TimeSpan } from '../../schema/schedule-schema';
+import type { Schedule, ScheduleEvent, ScheduleNotice, ShiftSwap, TimeSpan } from '../../schema/schedule-schema';
 import {
   andThen,
   type CommandOf,
@@ -23,6 +23,11 @@ import { reviewSchedule } from './review';
 import { SHOWN_DAYS } from './rotation';
 import { daysFrom, overlap } from './spans';
 import { answerSwap, endSwaps, isOpen, outdateSwaps, requestSwap } from './swaps';
+
+/**
+ * Applies commands to a pool's on-call schedule. An override puts a person on call for a span of time. An accepted swap
+ * is stored as one or two overrides, its "sides", which share the swap's ID.
+ */
 
 export const emptySchedule = (pool: string): Schedule => ({
   pool,
@@ -128,7 +133,7 @@ function addOverride(
   const override = { ...shift, from: Math.max(shift.from, context.at), id: context.sequence };
   if (!isAvailable(context.crew, override.person, override)) return err('not-available');
   const overlapping = overrides.filter((each) => each.replaces === undefined && overlap(each, override));
-  // A member can't remove a colleague's override, so their own goes on top of it.
+  // Overrides may not overlap, unless a member puts themselves on top of a colleague's, which they can't remove.
   const relievesColleague = shift.person === by && overlapping.every(({ person }) => person !== by);
   if (overlapping.length > 0 && !relievesColleague) return err('override-overlaps');
   if (overrides.length >= LIMITS.overrides) return err('too-many-overrides');
@@ -149,7 +154,9 @@ function importOverrides(
     events.some((each) => each.type === 'override.removed' && each.override.id === id) &&
     next.overrides.every((each) => each.id !== id);
   const imported = outdateSwaps(schedule, { next: withNotices(next, notices), events }, context);
-  return andThen(imported, context, (left) => endSwaps(left, ({ id }) => (isUndone(id) ? 'undone' : undefined), by));
+  return andThen(imported, context, (edited) =>
+    endSwaps(edited, ({ id }) => (isUndone(id) ? 'undone' : undefined), by),
+  );
 }
 
 /** Removing one side of a swap also removes the other. */
@@ -158,12 +165,14 @@ function removeOverride(
   { by, id }: CommandOf<'remove-override'>,
   context: ScheduleContext,
 ): ScheduleResult {
-  const [override, other] = schedule.overrides.filter((each) => each.id === id).sort((a, b) => a.from - b.from);
+  const [override, otherSide] = schedule.overrides.filter((each) => each.id === id).sort((a, b) => a.from - b.from);
   if (override === undefined) return err('override-gone');
   const next = { ...schedule, overrides: schedule.overrides.filter((each) => each.id !== id) };
-  const span = { from: override.from, until: (other ?? override).until };
+  const span = { from: override.from, until: (otherSide ?? override).until };
   const removed = finishEdit(schedule, { next, event: { type: 'override.removed', by, override }, span }, context);
-  return ok(andThen(removed, context, (left) => endSwaps(left, (swap) => (swap.id === id ? 'undone' : undefined), by)));
+  return ok(
+    andThen(removed, context, (edited) => endSwaps(edited, (swap) => (swap.id === id ? 'undone' : undefined), by)),
+  );
 }
 
 /** Also ends the person's open swap requests, which can no longer be honored. */
@@ -183,13 +192,14 @@ function replacePerson(
   return ok(andThen(replaced, context, (next) => endSwaps(next, (swap) => (isTheirs(swap) ? 'outdated' : undefined))));
 }
 
-/** Replaces an earlier report, which would be wrong if it were sent now. */
+/** Tells a member that someone has set them as away or back. It replaces an earlier notice, which is now wrong. */
 function reportAbsence(
   schedule: Schedule,
   { by, who, until }: CommandOf<'report-absence'>,
   { at, sequence }: ScheduleContext,
 ): ScheduleChange {
-  const notices = schedule.notices.filter((notice) => !('by' in notice && notice.to === who));
+  const isEarlierReport = (notice: ScheduleNotice): boolean => 'by' in notice && notice.to === who;
+  const notices = schedule.notices.filter((notice) => !isEarlierReport(notice));
   const topic = until === undefined ? 'set-back' : 'set-away';
   const next = withNotices({ ...schedule, notices }, [
     { id: sequence, topic, to: who, by, until: until ?? at + DAY_MS },
@@ -204,11 +214,11 @@ function announceLeave(
   { at, sequence }: ScheduleContext,
 ): ScheduleChange {
   const earlier = schedule.notices
-    .filter((each) => each.topic === 'going-away')
-    .filter((each) => each.to === who && overlap(each, leave));
+    .filter((notice) => notice.topic === 'going-away')
+    .filter((notice) => notice.to === who && overlap(notice, leave));
   if (earlier.some(({ from, until }) => from === leave.from && until === leave.until))
     return { next: schedule, events: [] };
-  const notices = schedule.notices.filter((each) => each.until > at && !earlier.some(({ id }) => id === each.id));
+  const notices = schedule.notices.filter((notice) => notice.until > at && !earlier.some(({ id }) => id === notice.id));
   const next = withNotices({ ...schedule, notices }, [{ ...leave, id: sequence, topic: 'going-away', to: who }]);
   return { next, events: [{ type: 'leave.announced', who }] };
 }
@@ -229,13 +239,9 @@ type Edit = {
   readonly span?: TimeSpan;
 };
 
-/** Applies the follow-up changes common to all shift edits. */
+/** Notifies the people whose shifts an edit changes, and ends the swap requests that it makes outdated. */
 function finishEdit(before: Schedule, { next, event, span }: Edit, context: ScheduleContext): ScheduleChange {
-  const notices = changeNotices(
-    before,
-    next,
-    { by: event.by, span: span ?? daysFrom(context.at, SHOWN_DAYS) },
-    context,
-  );
+  const notifiedSpan = span ?? daysFrom(context.at, SHOWN_DAYS);
+  const notices = changeNotices(before, next, { by: event.by, span: notifiedSpan }, context);
   return outdateSwaps(before, { next: withNotices(next, notices), events: [event] }, context);
 }

@@ -20,13 +20,14 @@ export function replaceOverrides(
   { by, overrides: wanted }: CommandOf<'import-overrides'>,
   { at, sequence }: ScheduleContext,
 ): ScheduleChange & { readonly span?: TimeSpan } {
+  // Each imported override takes its equal out of this list. What remains is removed from the schedule.
   const unmatched = schedule.overrides.filter(({ until }) => until > at);
   const added: Override[] = [];
-  const overrides = wanted.map((each): Override => {
-    const index = unmatched.findIndex((known) => isSameOverride(known, each, at));
+  const overrides = wanted.map((imported): Override => {
+    const index = unmatched.findIndex((stored) => isSameOverride(stored, imported, at));
     const [kept] = index === -1 ? [] : unmatched.splice(index, 1);
     if (kept !== undefined) return kept;
-    const override = { ...each, from: Math.max(each.from, at), id: sequence + added.length };
+    const override = { ...imported, from: Math.max(imported.from, at), id: sequence + added.length };
     added.push(override);
     return override;
   });

@@ -3,6 +3,11 @@ import type { Zone, Zones } from '../../../base/time/zone';
 import type { Layer, Rotation, RotationDraft } from '../../schema/schedule-schema';
 import { toDay, weekdayOf } from './spans';
 
+/**
+ * A layer is a list of people who take turns on call. The first layer is asked first, and later ones are backups. A
+ * turn lasts `every` duty days or weeks, and those without duty don't count. Days are numbered from January 1, 1970.
+ */
+
 type Turns = {
   /** The person on duty, if any. Nothing changes before `until`. */
   dutyAt(at: Instant): { readonly person?: AccountId; readonly until: Instant };
@@ -22,21 +27,23 @@ export function dutyDayOf(zone: Zone, handOver: string, at: Instant): number {
 export function turnsOf(layer: Layer, holidays: readonly string[], zone: Zone): Turns {
   const { people, handOver, end = handOver, days, every } = layer;
   const start = toDay(layer.start);
-  const isUsual = (day: number): boolean => day >= start && days.includes(weekdayOf(day));
-  const skipped = layer.skipsHolidays ? [...new Set(holidays)].map(toDay).filter(isUsual) : [];
-  const hasDuty = (day: number): boolean => isUsual(day) && !skipped.includes(day);
+  const isDutyWeekday = (day: number): boolean => day >= start && days.includes(weekdayOf(day));
+  const daysOff = layer.skipsHolidays ? [...new Set(holidays)].map(toDay).filter(isDutyWeekday) : [];
+  const hasDuty = (day: number): boolean => isDutyWeekday(day) && !daysOff.includes(day);
   const endOf = (day: number): Instant => zone.instantOf(end > handOver ? day : day + 1, end);
 
   function dutyDaysBefore(day: number): number {
-    const rest = Array.from({ length: (day - start) % 7 }, (_, index) => start + index).filter(isUsual);
-    return Math.floor((day - start) / 7) * days.length + rest.length - skipped.filter((each) => each < day).length;
+    const partialWeek = Array.from({ length: (day - start) % 7 }, (_, index) => start + index).filter(isDutyWeekday);
+    return (
+      Math.floor((day - start) / 7) * days.length + partialWeek.length - daysOff.filter((dayOff) => dayOff < day).length
+    );
   }
 
   const weekOf = (day: number): number => Math.floor((day - start) / 7);
-  const idleWeeks = [...new Set(skipped.map(weekOf))].filter(
-    (week) => skipped.filter((day) => weekOf(day) === week).length === days.length,
+  const weeksOff = [...new Set(daysOff.map(weekOf))].filter(
+    (week) => daysOff.filter((day) => weekOf(day) === week).length === days.length,
   );
-  const dutyWeeksBefore = (day: number): number => weekOf(day) - idleWeeks.filter((week) => week < weekOf(day)).length;
+  const dutyWeeksBefore = (day: number): number => weekOf(day) - weeksOff.filter((week) => week < weekOf(day)).length;
   const turnOn = (day: number): number =>
     Math.floor((layer.unit === 'day' ? dutyDaysBefore(day) : dutyWeeksBefore(day)) / every);
 
@@ -71,18 +78,21 @@ export const lineUpOf = (layer: Layer, { holidays }: Rotation, zone: Zone, at: I
  * the next in line if that person was removed.
  */
 export function continueRotation(before: Rotation, draft: RotationDraft, zones: Zones, at: Instant): Rotation {
-  const [oldZone, zone] = [zones(before.timeZone), zones(draft.timeZone)];
-  const isRunning = ({ start, handOver }: Layer, where: Zone): boolean => where.instantOf(toDay(start), handOver) <= at;
+  const oldZone = zones(before.timeZone);
+  const zone = zones(draft.timeZone);
+  const isRunning = ({ start, handOver }: Layer, layerZone: Zone): boolean =>
+    layerZone.instantOf(toDay(start), handOver) <= at;
 
-  const layers = draft.layers.map(({ current, ...given }, index): Layer => {
-    const layer = { ...given, id: given.id ?? String(index + 1) };
-    const old = before.layers.find((each) => each.id === layer.id && isRunning(each, oldZone));
-    const lineUp = old !== undefined && isRunning(layer, zone) ? lineUpOf(old, before, oldZone, at) : [];
-    const holder = current ?? lineUp.find((person) => layer.people.includes(person));
-    if (holder === undefined) return layer;
+  const layers = draft.layers.map(({ current, ...draftLayer }, index): Layer => {
+    const layer = { ...draftLayer, id: draftLayer.id ?? String(index + 1) };
+    const oldLayer = before.layers.find((each) => each.id === layer.id && isRunning(each, oldZone));
+    const lineUp = oldLayer !== undefined && isRunning(layer, zone) ? lineUpOf(oldLayer, before, oldZone, at) : [];
+    const personOnCall = current ?? lineUp.find((person) => layer.people.includes(person));
+    if (personOnCall === undefined) return layer;
 
+    // Turns are counted from the layer's start, so the list is rotated until the current turn falls on that person.
     const turn = turnsOf(layer, draft.holidays, zone).turnAt(at);
-    return { ...layer, people: rotated(layer.people, layer.people.indexOf(holder) - turn) };
+    return { ...layer, people: rotated(layer.people, layer.people.indexOf(personOnCall) - turn) };
   });
   return { ...draft, layers };
 }

@@ -4,6 +4,11 @@ import type { ScheduleContext } from './command';
 import { LOOKAHEAD_DAYS, toRota } from './rotation';
 import { daysFrom, joinBy, overlap, splitBy } from './spans';
 
+/**
+ * Keeps accepted swaps aligned when a schedule is edited. If the hand-over time moves from 9:00 to 10:00, a swapped
+ * week moves too. A swap is stored as one override per "side", whose `replaces` is the person who gave the shift away.
+ */
+
 /** The length of the day on which the clocks go forward. */
 const SHORTEST_DAY_MS = 23 * HOUR_MS;
 
@@ -15,8 +20,8 @@ export function moveSwaps(before: Schedule, after: Schedule, context: ScheduleCo
   const overrides: Override[] = [];
   for (const [index, side] of before.overrides.entries()) {
     // Earlier swaps apply, because a person can pass on a shift that they took.
-    const old = shiftsAround(side, { ...before, overrides: before.overrides.slice(0, index) }, context);
-    overrides.push(moveWithShifts(side, old, shiftsAround(side, { ...after, overrides }, context), context));
+    const oldShifts = shiftsAround(side, { ...before, overrides: before.overrides.slice(0, index) }, context);
+    overrides.push(moveWithShifts(side, oldShifts, shiftsAround(side, { ...after, overrides }, context), context));
   }
   return { ...after, overrides };
 }
@@ -39,16 +44,19 @@ function shiftsAround(
     .filter((shift) => shift.place !== -1 && shift.until > at);
 }
 
+/** An end of the override that lay on a shift's edge follows that edge. Any other end can only move outward. */
 function moveWithShifts(
   side: Override,
-  old: readonly OwnShift[],
-  present: readonly OwnShift[],
+  oldShifts: readonly OwnShift[],
+  newShifts: readonly OwnShift[],
   { at }: ScheduleContext,
 ): Override {
-  const whole = old.filter(({ from, until }) => side.from <= Math.max(from, at) && until <= side.until);
-  const [first, last] = [whole[0], whole.at(-1)];
+  const wholeShifts = oldShifts.filter(({ from, until }) => side.from <= Math.max(from, at) && until <= side.until);
+  const first = wholeShifts[0];
+  const last = wholeShifts.at(-1);
   if (first === undefined || last === undefined) return side;
-  const [{ from }, { until }] = [movedShift(first, present), movedShift(last, present)];
+  const { from } = movedShift(first, newShifts);
+  const { until } = movedShift(last, newShifts);
   const start = side.from === first.from ? from : Math.min(side.from, from);
   return {
     ...side,
@@ -61,13 +69,16 @@ function moveWithShifts(
  * Returns the shift's new times. It keeps the old ones if the shift is gone, was split, or changed its length by a day
  * or more, because that is no longer what the two people agreed on.
  */
-function movedShift(old: OwnShift, present: readonly OwnShift[]): TimeSpan {
-  if (joinBy(present.filter((each) => overlap(each, old) && each.place === old.place)).length > 1) return old;
-  const distanceOf = ({ from }: TimeSpan): number => Math.abs(from - old.from);
-  const [nearest] = present
-    .filter((each) => each.place === old.place && (overlap(each, old) || distanceOf(each) < SHORTEST_DAY_MS))
+function movedShift(oldShift: OwnShift, newShifts: readonly OwnShift[]): TimeSpan {
+  const parts = joinBy(newShifts.filter((shift) => overlap(shift, oldShift) && shift.place === oldShift.place));
+  if (parts.length > 1) return oldShift;
+  const distanceOf = ({ from }: TimeSpan): number => Math.abs(from - oldShift.from);
+  const [nearest] = newShifts
+    .filter(
+      (shift) => shift.place === oldShift.place && (overlap(shift, oldShift) || distanceOf(shift) < SHORTEST_DAY_MS),
+    )
     .sort((one, other) => distanceOf(one) - distanceOf(other));
-  return nearest && Math.abs(lengthOf(nearest) - lengthOf(old)) < SHORTEST_DAY_MS ? nearest : old;
+  return nearest && Math.abs(lengthOf(nearest) - lengthOf(oldShift)) < SHORTEST_DAY_MS ? nearest : oldShift;
 }
 
 const lengthOf = ({ from, until }: TimeSpan): number => until - from;

@@ -7,7 +7,7 @@ import { contains, daysFrom, joinBy, splitBy } from './spans';
 const KEPT_CHANGE_NOTICES = 100;
 const LISTED_CHANGES = 3;
 
-/** Only change notices can pile up. The oldest are dropped, but never those of the latest edit. */
+/** Adds notices. Only those about changed shifts can pile up, so the oldest are dropped, but not the latest edit's. */
 export function withNotices(schedule: Schedule, added: readonly ScheduleNotice[]): Schedule {
   const all = [...schedule.notices, ...added];
   const ofChanges = all.filter(({ topic }) => topic === 'shifts-changed');
@@ -25,23 +25,24 @@ export function changeNotices(
   const lookahead = { from: Math.max(at, span.from), until: daysFrom(span.until, LOOKAHEAD_DAYS).until };
   const dutiesOf = (schedule: Schedule): readonly Duty[] =>
     toRota(schedule, zones(schedule.timeZone)).duties(lookahead);
-  const [old, present] = [dutiesOf(before), dutiesOf(after)];
-  const moved = splitBy(lookahead, [...old, ...present])
-    .map((part) => ({ ...part, former: firstIn(old, part), person: firstIn(present, part) }))
+  const oldDuties = dutiesOf(before);
+  const newDuties = dutiesOf(after);
+  const changedSpans = splitBy(lookahead, [...oldDuties, ...newDuties])
+    .map((part) => ({ ...part, former: personOnCallIn(oldDuties, part), person: personOnCallIn(newDuties, part) }))
     .filter(({ former, person }) => former !== person);
 
   return [...crew.members].flatMap((to): readonly ScheduleNotice[] => {
-    const own = moved.filter(({ former, person }) => former === to || person === to);
-    const all = joinBy(own, ({ person }) => person)
+    const memberSpans = changedSpans.filter(({ former, person }) => former === to || person === to);
+    const allChanges = joinBy(memberSpans, ({ person }) => person)
       // Skip the recipient's shift if it begins right now, because it gets the usual notice for a starting shift.
       .filter(({ from, person }) => from < span.until && !(from === at && person === to))
       .map(({ from, until, person }) => ({ from, until, person }));
-    const until = all.at(-1)?.until;
+    const until = allChanges.at(-1)?.until;
     if (to === by || until === undefined) return [];
-    const changes = all.slice(0, LISTED_CHANGES);
-    return [{ id: sequence, topic: 'shifts-changed', to, until, changes, more: all.length - changes.length }];
+    const changes = allChanges.slice(0, LISTED_CHANGES);
+    return [{ id: sequence, topic: 'shifts-changed', to, until, changes, more: allChanges.length - changes.length }];
   });
 }
 
-const firstIn = (duties: readonly Duty[], { from }: TimeSpan): AccountId | undefined =>
+const personOnCallIn = (duties: readonly Duty[], { from }: TimeSpan): AccountId | undefined =>
   duties.find((duty) => contains(duty, from))?.people[0];

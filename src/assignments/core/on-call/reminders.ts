@@ -17,23 +17,14 @@ import { LOOKAHEAD_DAYS } from './rotation';
 import { contains, daysFrom, joinBy, overlap } from './spans';
 import { isOnDuty, LONGEST_BREAK_MS, turnsIn } from './turns';
 
+/**
+ * Reminds people of an on-call turn (their shifts in a row) once, on the working day before it. The schedule's
+ * `knownTurns` need no reminder any more: they have begun, or a message has named them.
+ */
+
 type Reminder = Extract<ScheduleNotice, { topic: 'shift-ahead' }>;
 
 const LISTED_SHIFTS = 5;
-
-/** Notes the shifts that a command's own messages name, because a reminder right after those would repeat them. */
-export function withAnnounced({ next, events }: ScheduleChange, sequence: number): ScheduleChange {
-  const changed = next.notices.flatMap((notice) =>
-    notice.topic === 'shifts-changed' && notice.id >= sequence
-      ? notice.changes.flatMap(({ person, ...span }) => (person === notice.to ? [{ ...span, person }] : []))
-      : [],
-  );
-  const swapped = events.flatMap((event) =>
-    event.type === 'swap.ended' ? next.overrides.filter(({ id }) => id === event.swap.id) : [],
-  );
-  const announced: readonly Shift[] = [...(next.announced ?? []), ...changed, ...swapped];
-  return { next: announced.length === 0 ? next : { ...next, announced }, events };
-}
 
 /** Reminds each person of the turns that begin before their next working day is over, in one message. */
 export function remindOfTurns(
@@ -45,18 +36,20 @@ export function remindOfTurns(
   const { at, crew, hours } = context;
   if (hours === undefined) return { next: schedule, events: [] };
   const turns = turnsIn(schedule, zone, coverage);
-  const carried = (schedule.knownTurns ?? []).flatMap((known) => turns.find((turn) => continues(known, turn)) ?? []);
-  const known = new Set([...carried, ...turns.filter(({ from }) => from <= at)]);
-  const unknown = turns.filter((turn) => !known.has(turn));
+  const alreadyKnown = (schedule.knownTurns ?? []).flatMap(
+    (stored) => turns.find((turn) => isSameTurn(stored, turn)) ?? [],
+  );
+  const knownTurns = new Set([...alreadyKnown, ...turns.filter(({ from }) => from <= at)]);
+  const newTurns = turns.filter((turn) => !knownTurns.has(turn));
 
   let change: ScheduleChange = { next: schedule, events: [] };
-  for (const to of new Set(unknown.map(({ person }) => person))) {
+  for (const to of new Set(newTurns.map(({ person }) => person))) {
     const { announced, toSend } = dueAmong(
-      unknown.filter(({ person }) => person === to),
+      newTurns.filter(({ person }) => person === to),
       schedule,
       outlookOf(to, hours, crew.absences.get(to) ?? [], at),
     );
-    for (const turn of [...announced, ...toSend]) known.add(turn);
+    for (const turn of [...announced, ...toSend]) knownTurns.add(turn);
     if (toSend[0] === undefined) continue;
     const span = { from: toSend[0].from, until: Math.max(...toSend.map(({ until }) => until)) };
     change = andThen(change, context, (next, { sequence: id }) => ({
@@ -64,7 +57,7 @@ export function remindOfTurns(
       events: [{ type: 'reminder.sent', who: to }],
     }));
   }
-  return { ...change, next: { ...change.next, knownTurns: [...known] } };
+  return { ...change, next: { ...change.next, knownTurns: [...knownTurns] } };
 }
 
 function dueAmong(
@@ -75,17 +68,17 @@ function dueAmong(
   const isAnnounced = ({ person, from }: OnCallTurn): boolean =>
     announced.some((shift) => shift.person === person && contains(shift, from));
   const due = turns.filter(({ from }) => from < dueBefore);
-  const untold = due.filter((turn) => !isAnnounced(turn));
-  // A late reminder waits for working hours too, unless the shift begins before them.
-  const isTime = isAtWork || untold.some(({ from }) => from <= worksAt);
-  return { announced: due.filter(isAnnounced), toSend: isTime ? untold : [] };
+  const unannounced = due.filter((turn) => !isAnnounced(turn));
+  // A reminder waits for the person's working hours, unless the shift begins before them.
+  const isTime = isAtWork || unannounced.some(({ from }) => from <= worksAt);
+  return { announced: due.filter(isAnnounced), toSend: isTime ? unannounced : [] };
 }
 
-/** A turn's start moves on as its shifts pass. */
-const continues = (known: OnCallTurn, turn: OnCallTurn): boolean =>
-  known.person === turn.person &&
-  known.series === turn.series &&
-  contains({ from: known.from, until: Math.min(known.until, known.from + LONGEST_BREAK_MS) }, turn.from);
+/** Turns are computed from now on, so the same turn can start later than it did when it was stored. */
+const isSameTurn = (stored: OnCallTurn, turn: OnCallTurn): boolean =>
+  stored.person === turn.person &&
+  stored.series === turn.series &&
+  contains({ from: stored.from, until: Math.min(stored.until, stored.from + LONGEST_BREAK_MS) }, turn.from);
 
 /**
  * `worksAt` is when the person is next in their working hours. `dueBefore` is the end of their next working day, which
@@ -93,17 +86,23 @@ const continues = (known: OnCallTurn, turn: OnCallTurn): boolean =>
  */
 type Outlook = { readonly isAtWork: boolean; readonly worksAt: Instant; readonly dueBefore: Instant };
 
-function outlookOf(person: AccountId, { time, of }: WorkingHours, absences: readonly TimeSpan[], at: Instant): Outlook {
-  const calendar = of(person);
+function outlookOf(
+  person: AccountId,
+  { time, of: calendarOf }: WorkingHours,
+  absences: readonly TimeSpan[],
+  at: Instant,
+): Outlook {
+  const calendar = calendarOf(person);
   const workFrom = (from: Instant): Instant =>
     time.stopsAt(calendar, from) > from ? from : time.after(calendar, from, 1) - MINUTE_MS;
   const worksAt = workFrom(at);
-  let next = worksAt === at ? time.nextDay(calendar, at) : worksAt;
+  let nextWorkdayAt = worksAt === at ? time.nextDay(calendar, at) : worksAt;
   for (const absence of absences.filter(({ from }) => from > at).toSorted((one, other) => one.from - other.from)) {
     // An absence can be endless.
-    if (contains(absence, next)) next = workFrom(Math.min(absence.until, daysFrom(at, LOOKAHEAD_DAYS).until));
+    if (contains(absence, nextWorkdayAt))
+      nextWorkdayAt = workFrom(Math.min(absence.until, daysFrom(at, LOOKAHEAD_DAYS).until));
   }
-  return { isAtWork: worksAt === at, worksAt, dueBefore: time.dayContaining(calendar, next).end };
+  return { isAtWork: worksAt === at, worksAt, dueBefore: time.dayContaining(calendar, nextWorkdayAt).end };
 }
 
 /** Keeps each reminder true until its last shift ends. One that has no shift left is withdrawn. */
@@ -112,7 +111,7 @@ export function correctReminders(
   { at }: ScheduleContext,
   coverage: readonly CoverageSpan[],
 ): ScheduleChange {
-  const toCome = ({ shifts }: Reminder): string =>
+  const upcomingShiftsKey = ({ shifts }: Reminder): string =>
     shifts
       .filter(({ until = NEVER }) => until > at)
       .map(({ from, until, isBackup }) => [Math.max(from, at), until, isBackup])
@@ -120,24 +119,38 @@ export function correctReminders(
   const events: ScheduleEvent[] = [];
   const notices = schedule.notices.flatMap((notice): readonly ScheduleNotice[] => {
     if (notice.topic !== 'shift-ahead') return [notice];
-    const present = withShifts(notice, coverage);
-    if (toCome(present) === toCome(notice)) return [notice];
+    const corrected = withShifts(notice, coverage);
+    if (upcomingShiftsKey(corrected) === upcomingShiftsKey(notice)) return [notice];
     events.push({ type: 'reminder.corrected', who: notice.to, id: notice.id });
-    return present.shifts.length === 0 ? [] : [present];
+    return corrected.shifts.length === 0 ? [] : [corrected];
   });
   return { next: { ...schedule, notices }, events };
 }
 
-/** A reminder ends with the last shift that it has room for. */
+/** Fills in the reminder's shifts. If there are too many to list, the reminder ends with the last listed one. */
 function withShifts(reminder: Omit<Reminder, 'shifts'>, coverage: readonly CoverageSpan[]): Reminder {
   const { to } = reminder;
-  const own = coverage.filter((each) => isOnDuty(each, to));
-  const all = joinBy(own, ({ person }) => person === to).filter((each) => overlap(each, reminder));
-  const shifts = all.slice(0, LISTED_SHIFTS).map(({ from, until, person }) => ({
+  const dutySpans = coverage.filter((span) => isOnDuty(span, to));
+  const allShifts = joinBy(dutySpans, ({ person }) => person === to).filter((span) => overlap(span, reminder));
+  const shifts = allShifts.slice(0, LISTED_SHIFTS).map(({ from, until, person }) => ({
     from: Math.max(from, reminder.from),
+    // A shift that runs to the end of the computed coverage has no known end.
     until: until === coverage.at(-1)?.until ? undefined : until,
     isBackup: person !== to,
   }));
-  const cutAt = all.length > LISTED_SHIFTS ? shifts.at(-1)?.until : undefined;
+  const cutAt = allShifts.length > LISTED_SHIFTS ? shifts.at(-1)?.until : undefined;
   return cutAt === undefined ? { ...reminder, shifts } : { ...reminder, shifts, until: cutAt, hasMore: true };
+}
+
+/** Notes the shifts that a command's own messages name, because a reminder right after those would repeat them. */
+export function withAnnounced({ next, events }: ScheduleChange, sequence: number): ScheduleChange {
+  const changed = next.notices.flatMap((notice) => {
+    if (notice.topic !== 'shifts-changed' || notice.id < sequence) return [];
+    return notice.changes.flatMap(({ person, ...span }) => (person === notice.to ? [{ ...span, person }] : []));
+  });
+  const swapped = events.flatMap((event) =>
+    event.type === 'swap.ended' ? next.overrides.filter(({ id }) => id === event.swap.id) : [],
+  );
+  const announced: readonly Shift[] = [...(next.announced ?? []), ...changed, ...swapped];
+  return { next: announced.length === 0 ? next : { ...next, announced }, events };
 }

@@ -4,7 +4,9 @@ import type { ScheduleContext } from './command';
 import { continueRotation, lineUpOf } from './layer';
 import { overlap } from './spans';
 
-type Swap = { readonly from: AccountId; readonly to: AccountId };
+/** How a schedule changes when one person (`to`) takes over all on-call duty from another (`from`). */
+
+type Replacement = { readonly from: AccountId; readonly to: AccountId };
 
 const upcomingShiftsOf = ({ imported, overrides }: Schedule, person: AccountId, at: Instant): readonly Shift[] =>
   [...imported, ...overrides].filter((each) => each.person === person && each.until > at);
@@ -19,15 +21,17 @@ export const isScheduled = (schedule: Schedule, person: AccountId, at: Instant):
  * Whether `from` can simply leave the rotation, because `to` already takes turns in each of their layers. Several layers
  * need a second person, or `to` would be their own backup.
  */
-export function canLeave({ layers }: Schedule, { from, to }: Swap): boolean {
-  const own = layers.filter(({ people }) => people.includes(from));
-  const fewest = own.length > 1 ? 3 : 2;
-  return own.length > 0 && own.every(({ people }) => people.includes(to) && people.length >= fewest);
+export function canLeave({ layers }: Schedule, { from, to }: Replacement): boolean {
+  const theirLayers = layers.filter(({ people }) => people.includes(from));
+  const minPeopleBefore = theirLayers.length > 1 ? 3 : 2;
+  return (
+    theirLayers.length > 0 && theirLayers.every(({ people }) => people.includes(to) && people.length >= minPeopleBefore)
+  );
 }
 
 /**
- * Other people keep their current turns. This person's turn goes to the next in line who isn't on call in another
- * layer.
+ * Removes the person from all layers. Other people keep their current turns. This person's turn goes to the next in
+ * line who isn't on call in another layer.
  */
 export function withoutTurns(
   schedule: Schedule,
@@ -46,17 +50,17 @@ export function withoutTurns(
 }
 
 /** Whether `to` would get two turns, be their own backup, or cover a shift that they have given away. */
-export function wouldServeTwice(schedule: Schedule, { from, to }: Swap, at: Instant): boolean {
+export function wouldServeTwice(schedule: Schedule, { from, to }: Replacement, at: Instant): boolean {
   if (takesTurns(schedule, from) && takesTurns(schedule, to) && !canLeave(schedule, { from, to })) return true;
-  const given = schedule.overrides.filter(({ replaces, until }) => replaces === to && until > at);
-  const own = [...upcomingShiftsOf(schedule, to, at), ...given];
-  return upcomingShiftsOf(schedule, from, at).some((shift) => own.some((each) => overlap(each, shift)));
+  const givenAway = schedule.overrides.filter(({ replaces, until }) => replaces === to && until > at);
+  const blockedSpans = [...upcomingShiftsOf(schedule, to, at), ...givenAway];
+  return upcomingShiftsOf(schedule, from, at).some((shift) => blockedSpans.some((span) => overlap(span, shift)));
 }
 
 /** Each turn keeps its place in the order. A running shift is split, and past shifts are left unchanged. */
 export function withReplaced(
   schedule: Schedule,
-  { from, to, by }: Swap & { readonly by: AccountId },
+  { from, to, by }: Replacement & { readonly by: AccountId },
   at: Instant,
 ): Schedule {
   const swapped = (id: AccountId): AccountId => (id === from ? to : id);

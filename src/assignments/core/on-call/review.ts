@@ -1,3 +1,4 @@
+import type { Instant } from '../../../base/shared/brand';
 import { DAY_MS, HOUR_MS } from '../../../base/shared/durations';
 import { NEVER } from '../../../base/time/instant';
 import type { Schedule, ScheduleNotice, TimeSpan } from '../../schema/schedule-schema';
@@ -20,17 +21,9 @@ export function reviewSchedule(schedule: Schedule, context: ScheduleContext): Sc
   // The steps share one zone, because it remembers the times that it has computed.
   const zone = zones(schedule.timeZone);
   const coverage = coverageOf(schedule, zone, crew, daysFrom(at, LOOKAHEAD_DAYS));
-  const current: Schedule = {
-    ...schedule,
-    overrides: schedule.overrides.filter(({ until }) => until > at),
-    notices: schedule.notices.filter(({ until }) => until > at),
-    recentShifts: schedule.recentShifts?.filter(({ until }) => until + DAY_MS + HOUR_MS > at),
-    swaps: schedule.swaps.filter(
-      (swap) => isOpen(swap) || Math.max(swap.until, swap.inReturn?.until ?? 0) + DAY_MS > at,
-    ),
-  };
+  const current = withoutPastEntries(schedule, at);
   const { next, events } = [announceLead, announceShift, correctReminders, remindOfTurns, reportGaps].reduce(
-    (change, step) => andThen(change, context, (...given) => step(...given, coverage, zone)),
+    (change, step) => andThen(change, context, (updated, stepContext) => step(updated, stepContext, coverage, zone)),
     expireSwaps(current, context),
   );
   const times = [
@@ -41,6 +34,20 @@ export function reviewSchedule(schedule: Schedule, context: ScheduleContext): Sc
   return { next: { ...next, announced: undefined, reviewAt: hasShifts(next) ? Math.min(...times) : NEVER }, events };
 }
 
+/** Ended swaps stay for a day. So do ended shifts, which `announceShift` compares with the next day's. */
+function withoutPastEntries(schedule: Schedule, at: Instant): Schedule {
+  return {
+    ...schedule,
+    overrides: schedule.overrides.filter(({ until }) => until > at),
+    notices: schedule.notices.filter(({ until }) => until > at),
+    recentShifts: schedule.recentShifts?.filter(({ until }) => until + DAY_MS + HOUR_MS > at),
+    swaps: schedule.swaps.filter(
+      (swap) => isOpen(swap) || Math.max(swap.until, swap.inReturn?.until ?? 0) + DAY_MS > at,
+    ),
+  };
+}
+
+/** Tells a person that they now lead a pool. Only pools that belong to a space do this. */
 function announceLead(schedule: Schedule, { at, sequence, crew: { lead, space } }: ScheduleContext): ScheduleChange {
   if (space === undefined || schedule.lead === lead) return { next: schedule, events: [] };
   const notices = schedule.notices.filter(({ topic }) => topic !== 'new-lead');
@@ -58,18 +65,18 @@ function announceShift(
 ): ScheduleChange {
   const { person, until, next } = firstShiftIn(coverage);
   if (person === undefined) return { next: { ...schedule, onCall: undefined }, events: [] };
-  const known = schedule.onCall;
-  if (known?.person === person && at < (known.until ?? NEVER)) {
-    return { next: { ...schedule, onCall: { ...known, until, next } }, events: [] };
+  const lastShift = schedule.onCall;
+  if (lastShift?.person === person && at < (lastShift.until ?? NEVER)) {
+    return { next: { ...schedule, onCall: { ...lastShift, until, next } }, events: [] };
   }
   const notice: ScheduleNotice = { id: sequence, topic: 'shift-started', to: person, until: until ?? at + DAY_MS };
   const { recentShifts: recent = [] } = schedule;
-  const wasCutShort = known?.until !== undefined && at < known.until;
+  const wasCutShort = lastShift?.until !== undefined && at < lastShift.until;
   // A regular daily shift is announced only once. A day can have 23 or 25 hours.
   const isRegular =
     !wasCutShort &&
     coverage[0]?.missing === undefined &&
-    recent.some((each) => each.person === person && Math.abs(each.until + DAY_MS - (until ?? NEVER)) <= HOUR_MS);
+    recent.some((shift) => shift.person === person && Math.abs(shift.until + DAY_MS - (until ?? NEVER)) <= HOUR_MS);
   const recentShifts = until === undefined ? recent : [...recent, { person, until }];
   return {
     next: withNotices(
@@ -88,11 +95,11 @@ function reportGaps(
 ): ScheduleChange {
   const gaps = gapsIn(coverage);
   const soon = daysFrom(at, GAP_WARNING_DAYS);
-  const known = schedule.gaps.filter((each) => gaps.some((gap) => overlap(each, gap)));
-  const isKnown = ({ from, until }: TimeSpan): boolean =>
-    known.some((each) => each.from <= from && Math.min(until, soon.until) <= each.until);
-  if (gaps.every((gap) => !overlap(gap, soon) || isKnown(gap)))
-    return { next: { ...schedule, gaps: known }, events: [] };
+  const reportedGaps = schedule.gaps.filter((reported) => gaps.some((gap) => overlap(reported, gap)));
+  const isReported = ({ from, until }: TimeSpan): boolean =>
+    reportedGaps.some((reported) => reported.from <= from && Math.min(until, soon.until) <= reported.until);
+  if (gaps.every((gap) => !overlap(gap, soon) || isReported(gap)))
+    return { next: { ...schedule, gaps: reportedGaps }, events: [] };
 
   const standsInFor = crew.standIns && crew.lead;
   const added = (crew.standIns ?? [crew.lead]).map(

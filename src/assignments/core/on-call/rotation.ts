@@ -29,6 +29,7 @@ export const hasShifts = ({ layers, imported, overrides }: Schedule): boolean =>
 export const byPrecedence = <T extends TimeSpan>(shifts: readonly T[]): readonly T[] =>
   shifts.toSorted((one, other) => one.until - one.from - (other.until - other.from));
 
+/** Imported shifts come first, and then the layers in their order. Overrides replace people in the resulting list. */
 export function toRota({ layers, holidays, imported: shifts, overrides }: Schedule, zone: Zone): Rota {
   const imported = byPrecedence(shifts);
   const turns = layers.map((layer) => turnsOf(layer, holidays, zone));
@@ -80,9 +81,10 @@ export function toRota({ layers, holidays, imported: shifts, overrides }: Schedu
   };
 }
 
+/** An override replaces the first person on call or, if it comes from a swap, the person who gave the shift away. */
 function applyOverride(duty: Duty, override: Override): Duty {
-  const place = override.replaces === undefined ? 0 : duty.people.indexOf(override.replaces);
-  if (place === -1) return duty;
-  const people = [...new Set(duty.people.toSpliced(place, 1, override.person))];
-  return { ...duty, people, override: place === 0 ? override : duty.override };
+  const position = override.replaces === undefined ? 0 : duty.people.indexOf(override.replaces);
+  if (position === -1) return duty;
+  const people = [...new Set(duty.people.toSpliced(position, 1, override.person))];
+  return { ...duty, people, override: position === 0 ? override : duty.override };
 }

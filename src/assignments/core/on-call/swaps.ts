@@ -14,6 +14,11 @@ import { LIMITS } from './limits';
 import { toRota } from './rotation';
 import { joinBy, overlap, spanOf } from './spans';
 
+/**
+ * In a swap, one member (`by`) asks another (`to`) to cover a span of on-call duty, and may take one of theirs
+ * `inReturn`. Once it is accepted, each of these "sides" becomes an override with the swap's ID.
+ */
+
 const KEPT_SWAPS = 50;
 
 export const isOpen = ({ status }: ShiftSwap): boolean => status === 'open';
@@ -69,9 +74,9 @@ export function requestSwap(
 
 function refusalOfRequest(schedule: Schedule, swap: ShiftSwap, context: ScheduleContext): ScheduleRefusal | undefined {
   if (swap.by === swap.to) return 'swap-with-self';
-  const [given, taken] = replacedSpansOf(schedule, swap, context);
-  if (given?.length === 0) return 'not-your-shift';
-  if (taken?.length === 0 || (swap.inReturn && overlap(swap, swap.inReturn))) return 'not-their-shift';
+  const [givenSpans, takenSpans] = replacedSpansOf(schedule, swap, context);
+  if (givenSpans?.length === 0) return 'not-your-shift';
+  if (takenSpans?.length === 0 || (swap.inReturn && overlap(swap, swap.inReturn))) return 'not-their-shift';
   if (!areBothAvailable(swap, context)) return 'swap-not-available';
   const open = schedule.swaps.filter(isOpen);
   if (open.some((each) => each.by === swap.by && each.to === swap.to && overlap(each, swap))) return 'swap-overlaps';
@@ -99,7 +104,8 @@ export function answerSwap(
   const found = swapFor(schedule, command, context.at);
   if (!found.ok) return found;
 
-  const [swap, { by, answer }] = [found.value, command];
+  const swap = found.value;
+  const { by, answer } = command;
   const { next, events } = endSwaps(schedule, (each) => (each === swap ? answer : undefined), by);
   if (answer !== 'accepted') return ok({ next, events });
   if (!areBothAvailable(swap, context)) return err('swap-not-available');
@@ -128,6 +134,7 @@ export const expireSwaps = (schedule: Schedule, context: ScheduleContext): Sched
     return areBothAvailable(swap, context) ? undefined : 'outdated';
   });
 
+/** Gives each swap the status that `endOf` returns for it, if any, and emits an event for each change. */
 export function endSwaps(
   schedule: Schedule,
   endOf: (swap: ShiftSwap) => ShiftSwap['status'] | undefined,

@@ -20,8 +20,8 @@ export function turnsIn(schedule: Schedule, zone: Zone, coverage: readonly Cover
   const span = { from: coverage[0]?.from ?? 0, until: coverage.at(-1)?.until ?? 0 };
   return [...seriesIn(schedule, zone, span)]
     .flatMap(([series, shifts]) =>
-      groupConsecutive(shifts).flatMap((row): readonly OnCallTurn[] => {
-        const served = row.flatMap((shift) => servedPartsOf(shift, coverage));
+      groupConsecutive(shifts).flatMap((group): readonly OnCallTurn[] => {
+        const served = group.flatMap((shift) => servedPartsOf(shift, coverage));
         const [first, last] = [served[0], served.at(-1)];
         return first && last ? [{ ...first, until: last.until, series }] : [];
       }),
@@ -29,13 +29,15 @@ export function turnsIn(schedule: Schedule, zone: Zone, coverage: readonly Cover
     .sort((one, other) => one.from - other.from);
 }
 
-/** Each layer is a series. So are the imported shifts and overrides that begin at the same time of day. */
+/**
+ * Sorts shifts into series, so that a turn never mixes two duties of one person. Each layer is a series. So are the
+ * imported shifts and overrides that begin at the same time of day.
+ */
 function seriesIn(schedule: Schedule, zone: Zone, span: TimeSpan): ReadonlyMap<string, readonly Shift[]> {
   const { layers, holidays, imported, overrides } = schedule;
   const series = new Map(layers.map((layer) => [`layer ${layer.id}`, shiftsOf(layer, holidays, zone, span)]));
-  for (const shift of [...imported, ...overrides]
-    .filter((each) => overlap(each, span))
-    .sort((a, b) => a.from - b.from)) {
+  const singleShifts = [...imported, ...overrides].filter((shift) => overlap(shift, span));
+  for (const shift of singleShifts.sort((a, b) => a.from - b.from)) {
     // Clocks change at night, so the distance from noon is the same on every day.
     const key = String(shift.from - zone.instantOf(zone.dayOf(shift.from), '12:00'));
     series.set(key, [...(series.get(key) ?? []), shift]);
@@ -55,19 +57,19 @@ function shiftsOf(layer: Layer, holidays: readonly string[], zone: Zone, span: T
 }
 
 function groupConsecutive(shifts: readonly Shift[]): readonly (readonly Shift[])[] {
-  const rows: Shift[][] = [];
+  const groups: Shift[][] = [];
   for (const shift of shifts) {
-    // Several people can have the same shift, so a row goes on unless it was left out in between.
-    const row = rows.findLast(([first]) => first?.person === shift.person);
-    const last = row?.at(-1);
+    // A group ends after a long break, or if another shift began in between. A simultaneous shift doesn't end it.
+    const group = groups.findLast(([first]) => first?.person === shift.person);
+    const last = group?.at(-1);
     const goesOn =
       last !== undefined &&
       shift.from - last.until < LONGEST_BREAK_MS &&
       !shifts.some(({ from }) => last.from < from && from < shift.from);
-    if (goesOn) row?.push(shift);
-    else rows.push([shift]);
+    if (goesOn) group?.push(shift);
+    else groups.push([shift]);
   }
-  return rows;
+  return groups;
 }
 
 const servedPartsOf = ({ person, ...shift }: Shift, coverage: readonly CoverageSpan[]): readonly Shift[] =>
