@@ -10,22 +10,26 @@ import { dueTimesOf } from './due';
 const HAND_OVER_MS = 10 * 60_000;
 
 /** Escalates work to the lead if its holder is away for a day or more, and ends the escalation when they return. */
-export function watchAbsentHolder(t: AssignmentTransition, { leaves }: Roster): AssignmentTransition {
-  const { holder, routing, search, escalation } = t.next;
-  if (holder === undefined || routing === undefined) return t;
-  const leave = search === undefined && !isPaused(t.next) ? leaves?.get(holder.id) : undefined;
-  if (leave === undefined || t.at < leave.from) return checkAgainAt(endEscalation(t), leave?.from);
-  if (escalation !== undefined || isDueAfter(t.next, leave) || wasChosenDuring(t.next, holder, leave))
-    return checkAgainAt(t, leave.until);
+export function watchAbsentHolder(transition: AssignmentTransition, { leaves }: Roster): AssignmentTransition {
+  const { holder, routing, search, escalation } = transition.next;
+  if (holder === undefined || routing === undefined) return transition;
+  const leave = search === undefined && !isPaused(transition.next) ? leaves?.get(holder.id) : undefined;
+  if (leave === undefined || transition.at < leave.from) return checkAgainAt(endEscalation(transition), leave?.from);
+  if (
+    escalation !== undefined ||
+    isDueOnlyAfter(transition.next, leave) ||
+    wasChosenDuring(transition.next, holder, leave)
+  )
+    return checkAgainAt(transition, leave.until);
 
-  const tellAt = Math.min(holder.absenceCheckAt ?? leave.until, t.at + HAND_OVER_MS);
-  if (t.at < tellAt) return checkAgainAt(t, tellAt);
-  return checkAgainAt(escalate(t, { because: 'holder-away' }), leave.until);
+  const escalateAt = Math.min(holder.absenceCheckAt ?? leave.until, transition.at + HAND_OVER_MS);
+  if (transition.at < escalateAt) return checkAgainAt(transition, escalateAt);
+  return checkAgainAt(escalate(transition, { because: 'holder-away' }), leave.until);
 }
 
 /**
- * The lead or the holder knew about the absence. This is also how a lead confirms that the holder can keep the work,
- * until the work item gets another pool or priority, or stops waiting, or the absence is extended.
+ * Whether the lead chose the holder, or the holder took the work, during the absence and so knowingly. That holds until
+ * the work item gets another pool or priority, or stops waiting, or the absence is extended.
  */
 function wasChosenDuring({ attention }: Assignment, holder: Holder, { from, until }: Absence): boolean {
   const { how, since, belongsTo, absenceCheckAt = until } = holder;
@@ -34,19 +38,19 @@ function wasChosenDuring({ attention }: Assignment, holder: Holder, { from, unti
   return isUnchanged && since > from && (how === 'chosen' || how === 'taken-over');
 }
 
-function isDueAfter(assignment: Assignment, { until }: Absence): boolean {
+function isDueOnlyAfter(assignment: Assignment, { until }: Absence): boolean {
   const dues = dueTimesOf(assignment);
   return dues.length > 0 && dues.every(({ at }) => at > until);
 }
 
-const endEscalation = (t: AssignmentTransition): AssignmentTransition =>
-  t.next.escalation?.because === 'holder-away'
-    ? emit(set(t, { escalation: undefined }), { type: 'assignment.withdrawn', because: 'holder-back' })
-    : t;
+const endEscalation = (transition: AssignmentTransition): AssignmentTransition =>
+  transition.next.escalation?.because === 'holder-away'
+    ? emit(set(transition, { escalation: undefined }), { type: 'assignment.withdrawn', because: 'holder-back' })
+    : transition;
 
-function checkAgainAt(t: AssignmentTransition, absenceCheckAt: Instant | undefined): AssignmentTransition {
-  const { holder } = t.next;
+function checkAgainAt(transition: AssignmentTransition, absenceCheckAt: Instant | undefined): AssignmentTransition {
+  const { holder } = transition.next;
   return holder === undefined || holder.absenceCheckAt === absenceCheckAt
-    ? t
-    : set(t, { holder: { ...holder, absenceCheckAt } });
+    ? transition
+    : set(transition, { holder: { ...holder, absenceCheckAt } });
 }

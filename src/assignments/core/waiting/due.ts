@@ -3,8 +3,48 @@ import { NEVER } from '../../../base/time/instant';
 import type { Assignment } from '../../schema/assignment-schema';
 import { hasBegun, isLoadCurrent, isPaused, waitsForOthers } from '../assignment';
 
+/**
+ * Two kinds of time: when the router must next look at an assignment (`dueAt`), and the deadlines that its holder has
+ * to meet (`dueTimesOf`). Both follow from the stored assignment alone. Undefined means that nothing is scheduled.
+ */
+
 /** Sorts before every real instant. */
 export const IMMEDIATELY: Instant = 1;
+
+/** When the router must next process the assignment. */
+export function dueAt(assignment: Assignment): Instant | undefined {
+  const stepAt = nextStepAt(assignment);
+  if (assignment.postponed) return stepAt;
+  // A follow-up needs a read from Jira, so it waits for one that is already requested.
+  const followUp = assignment.unread ? undefined : followUpAt(assignment);
+  return earliestOf([stepAt, ...leadTimesOf(assignment), followUp]);
+}
+
+function nextStepAt(assignment: Assignment): Instant | undefined {
+  const { search, unread, write, postponed, escalation } = assignment;
+  if (!isLoadCurrent(assignment)) return IMMEDIATELY;
+  if (postponed !== undefined) return postponedUntil(assignment);
+  if (unread !== undefined) return unread.notBefore ?? IMMEDIATELY;
+  if (write?.status === 'owed' && write.retryAt === undefined) return IMMEDIATELY;
+  if (needsFirstLook(assignment)) return IMMEDIATELY;
+  const phase = search?.phase;
+  switch (phase?.type) {
+    case 'due':
+      return IMMEDIATELY;
+    case 'offered':
+    case 'suggested':
+      return Math.min(phase.until, phase.checkAt ?? phase.until);
+    case 'deferred':
+      return earliestOf([phase.until, phase.recheckAt, phase.reportAt]);
+    case 'waiting':
+      // `escalateAt` doesn't count once the lead is asked, or while more people of an on-call rotation come first.
+      return (escalation ?? search?.paging?.widenAt) === undefined
+        ? Math.min(phase.retryAt, phase.escalateAt)
+        : phase.retryAt;
+    case undefined:
+      return earliestOf([write?.retryAt, startClockAt(assignment), holderCheckAt(assignment)]);
+  }
+}
 
 /** Whether the holder's time to start applies and hasn't ended. A hand-over has its own deadlines. */
 export function hasTimeToStart(assignment: Assignment): boolean {
@@ -32,7 +72,8 @@ export const START_KEY = 'start';
 export function dueTimesOf(assignment: Assignment): readonly DueTime[] {
   const { holder, attention } = assignment;
   if (holder === undefined || waitsForOthers(assignment)) return [];
-  const [breachAt, acceptBy] = [attention?.sla?.dueAt, holder.belongsTo && (holder.belongsTo.dueAt ?? IMMEDIATELY)];
+  const breachAt = attention?.sla?.dueAt;
+  const acceptBy = holder.belongsTo && (holder.belongsTo.dueAt ?? IMMEDIATELY);
   return [
     { key: START_KEY, at: startDueAt(assignment) },
     { key: `sla ${breachAt}`, at: breachAt },
@@ -71,31 +112,21 @@ export function followUpAt(assignment: Assignment): Instant | undefined {
     leadAt,
     ...pages.map(({ repeatAt }) => repeatAt),
   ];
-  return times.filter((at) => at !== NEVER).reduce(earliest, undefined);
+  return earliestOf(times.filter((at) => at !== NEVER));
 }
 
 const needsFirstLook = (assignment: Assignment): boolean =>
   isWatched(assignment) && assignment.holder?.lookAt === undefined && dueTimesOf(assignment).length > 0;
 
-const earliest = (one: Instant | undefined, other: Instant | undefined): Instant | undefined =>
-  one === undefined ? other : Math.min(one, other ?? one);
+function earliestOf(times: readonly (Instant | undefined)[]): Instant | undefined {
+  const scheduled = times.filter((at) => at !== undefined);
+  return scheduled.length === 0 ? undefined : Math.min(...scheduled);
+}
 
 /** The router skips closed and unrouted work, so a check on such work would stay due forever. */
 function holderCheckAt({ holder, routing, closed, withdrawn }: Assignment): Instant | undefined {
   if (routing === undefined || closed !== undefined || withdrawn === 'turned-off') return undefined;
   return holder?.isResumed ? IMMEDIATELY : holder?.absenceCheckAt;
-}
-
-/** When the router must next process the assignment. */
-export function dueAt(assignment: Assignment): Instant | undefined {
-  const times = [
-    nextStepAt(assignment),
-    ...(assignment.postponed
-      ? []
-      : [...leadTimesOf(assignment), assignment.unread ? undefined : followUpAt(assignment)]),
-  ];
-  const known = times.filter((each) => each !== undefined);
-  return known.length === 0 ? undefined : Math.min(...known);
 }
 
 /** An open question to the lead is redirected when the lead leaves or returns, and is superseded by a new round. */
@@ -107,36 +138,14 @@ function leadTimesOf({ search, escalation, routing }: Assignment): readonly (Ins
   ];
 }
 
-/** Any news about the work item ends its wait for the site's share, because it may have become urgent. */
+/**
+ * Whether the search waits for the site's next hourly share of REST points. Any news about the work item ends that
+ * wait, because it may have become urgent.
+ */
 export const waitsForShare = ({ postponed, unread, search }: Assignment): boolean =>
   postponed?.isForShare === true && unread === undefined && search !== undefined;
 
 export function postponedUntil(assignment: Assignment): Instant | undefined {
   const { postponed } = assignment;
   return postponed?.isForShare && !waitsForShare(assignment) ? IMMEDIATELY : postponed?.until;
-}
-
-function nextStepAt(assignment: Assignment): Instant | undefined {
-  const { search, unread, write, postponed, escalation } = assignment;
-  if (!isLoadCurrent(assignment)) return IMMEDIATELY;
-  if (postponed !== undefined) return postponedUntil(assignment);
-  if (unread !== undefined) return unread.notBefore ?? IMMEDIATELY;
-  if (write?.status === 'owed' && write.retryAt === undefined) return IMMEDIATELY;
-  if (needsFirstLook(assignment)) return IMMEDIATELY;
-  const phase = search?.phase;
-  switch (phase?.type) {
-    case 'due':
-      return IMMEDIATELY;
-    case 'offered':
-    case 'suggested':
-      return Math.min(phase.until, phase.checkAt ?? phase.until);
-    case 'deferred':
-      return [phase.until, phase.recheckAt, phase.reportAt].filter((at) => at !== undefined).sort((a, b) => a - b)[0];
-    case 'waiting':
-      return (escalation ?? search?.paging?.widenAt) === undefined
-        ? Math.min(phase.retryAt, phase.escalateAt)
-        : phase.retryAt;
-    case undefined:
-      return earliest(write?.retryAt, earliest(startClockAt(assignment), holderCheckAt(assignment)));
-  }
 }

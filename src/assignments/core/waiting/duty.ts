@@ -53,7 +53,7 @@ export const poolTimetable = (team: Team): Timetable =>
       .map(({ id }) => timetableOf(team, id, 'isWorking')),
   );
 
-/** Adds minutes on duty. With 0, returns when duty next begins. Returns `NEVER` if it doesn't. */
+/** Adds minutes on duty. Returns `NEVER` if there aren't that many ahead. */
 export function addDutyMinutes(timetable: Timetable, start: Instant, minutes: number): Instant {
   let leftMs = minutes * MINUTE_MS;
   for (const { isOn, from, until } of spansOf(timetable, start)) {
@@ -63,6 +63,9 @@ export function addDutyMinutes(timetable: Timetable, start: Instant, minutes: nu
   }
   return NEVER;
 }
+
+/** Returns `start` during duty, and otherwise when duty next begins. */
+export const nextDutyAt = (timetable: Timetable, start: Instant): Instant => addDutyMinutes(timetable, start, 0);
 
 export function minutesOnDuty(timetable: Timetable, start: Instant, end: Instant): number {
   let ms = 0;

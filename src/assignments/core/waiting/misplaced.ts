@@ -25,24 +25,35 @@ type PlacementContext = MatchContext & Pick<Roster, 'teams'>;
 type HeldWork = Readonly<{ holder: Holder; routing: Routing; match: Match; team: Team; change: AssignmentChange }>;
 
 /** Notifies the holder that their work is misplaced, or hands it over if their rule is set to do that. */
-export function reviewPlacement(t: AssignmentTransition, today: PlacementContext): AssignmentTransition {
-  const { holder, routing, search } = t.next;
-  const { rules, item, match, teams } = today;
+export function reviewPlacement(transition: AssignmentTransition, context: PlacementContext): AssignmentTransition {
+  const { holder, routing, search } = transition.next;
+  const { rules, item, match, teams } = context;
   const team = match && teams.get(match.rule.pool);
-  if (!holder || !routing || !item || !match || !team) return t;
+  if (!holder || !routing || !item || !match || !team) return transition;
+  // An automatic hand-over ends if another change brings the work item back to its holder's pool.
   if (search?.cause === 'changed' && holder.pool === team.id)
-    return endSearchKeepingHolder(set(t, { routing: routingOf(rules.version, match, team) }));
+    return endSearchKeepingHolder(set(transition, { routing: routingOf(rules.version, match, team) }));
   // A switch can make a later rule match, which says nothing about where the work item belongs.
-  if (search !== undefined || rules.published.match(item)?.index !== match.index) return t;
-  const change = changeOf(t, today);
-  return change === undefined ? t : updatePlacement(t, { holder, routing, match, team, change }, today);
+  if (search !== undefined || rules.published.match(item)?.index !== match.index) return transition;
+  const change = changeOf(transition, context);
+  return change === undefined
+    ? transition
+    : updatePlacement(transition, { holder, routing, match, team, change }, context);
 }
 
-function updatePlacement(t: AssignmentTransition, held: HeldWork, today: PlacementContext): AssignmentTransition {
+function updatePlacement(
+  transition: AssignmentTransition,
+  held: HeldWork,
+  context: PlacementContext,
+): AssignmentTransition {
   const { holder, routing, match, team, change } = held;
-  if (isInPlace(held, today)) return holder.belongsTo === undefined ? t : putBack(t, holder, change);
-  if (team.id === (t.next.matched?.pool ?? routing.pool) || match.rule.mode === 'shadow') return t;
-  return handsOverAutomatically(t.next, held, today) ? handOver(t, holder, change) : notifyHolder(t, held);
+  if (isInPlace(held, context))
+    return holder.belongsTo === undefined ? transition : clearMisplacement(transition, holder, change);
+  const lastMatchedPool = transition.next.matched?.pool ?? routing.pool;
+  if (team.id === lastMatchedPool || match.rule.mode === 'shadow') return transition;
+  return handsOverAutomatically(transition.next, held, context)
+    ? handOver(transition, holder, change)
+    : notifyHolder(transition, held);
 }
 
 function isInPlace({ holder, routing, match }: HeldWork, { rules }: PlacementContext): boolean {
@@ -63,30 +74,37 @@ function handsOverAutomatically(
 }
 
 /** The holder keeps the work item if they can take it under the new rule too. */
-function handOver(t: AssignmentTransition, holder: Holder, change: AssignmentChange): AssignmentTransition {
-  const started = startSearch(set(t, { holder: { ...holder, belongsTo: undefined } }), { cause: 'changed', change });
+function handOver(transition: AssignmentTransition, holder: Holder, change: AssignmentChange): AssignmentTransition {
+  const started = startSearch(set(transition, { holder: { ...holder, belongsTo: undefined } }), {
+    cause: 'changed',
+    change,
+  });
   return setSearch(started, { formerHolder: holder.id });
 }
 
 /** A holder gets one message about each pool. If the work item comes back to that pool, the message is updated. */
 function notifyHolder(
-  t: AssignmentTransition,
+  transition: AssignmentTransition,
   { holder, team, change, match: { rule } }: HeldWork,
 ): AssignmentTransition {
   const { id: pool, name: poolName } = team;
   const isOnCall = rule.strategy === 'on-call' || undefined;
-  const inPoolHours = isOnCall ? NEVER : addDutyMinutes(poolTimetable(team), t.at, rule.acceptMinutes);
-  // Clock time also applies if no one in the pool will ever be at work.
-  const dueAt = inPoolHours < NEVER ? inPoolHours : t.at + rule.acceptMinutes * MINUTE_MS;
-  const earlier = t.next.asks.findLast((each) => each.to === holder.id && each.pool === pool);
-  const asked = earlier === undefined ? ask(t, 'misplaced', holder.id) : t;
-  const round = earlier?.round ?? t.sequence;
-  const told = set(asked, {
-    asks: asked.next.asks.map((each) => (each.round === round ? { ...each, pool } : each)),
+  const inPoolHours = isOnCall ? NEVER : addDutyMinutes(poolTimetable(team), transition.at, rule.acceptMinutes);
+  // The time to accept counts the pool's hours, or clock time for on-call work and a pool that is never at work.
+  const dueAt = inPoolHours < NEVER ? inPoolHours : transition.at + rule.acceptMinutes * MINUTE_MS;
+  const earlierMessage = transition.next.asks.findLast((message) => message.to === holder.id && message.pool === pool);
+  const asked = earlierMessage === undefined ? ask(transition, 'misplaced', holder.id) : transition;
+  const round = earlierMessage?.round ?? transition.sequence;
+  const marked = set(asked, {
+    asks: asked.next.asks.map((message) => (message.round === round ? { ...message, pool } : message)),
     holder: { ...holder, belongsTo: { pool, poolName, round, change, isOnCall, dueAt } },
   });
-  return emit(told, { type: 'assignment.misplaced', to: holder.id, pool, poolName, change });
+  return emit(marked, { type: 'assignment.misplaced', to: holder.id, pool, poolName, change });
 }
 
-const putBack = (t: AssignmentTransition, holder: Holder, change: AssignmentChange): AssignmentTransition =>
-  emit(set(t, { holder: { ...holder, belongsTo: undefined } }), { type: 'assignment.rechecked', change });
+const clearMisplacement = (
+  transition: AssignmentTransition,
+  holder: Holder,
+  change: AssignmentChange,
+): AssignmentTransition =>
+  emit(set(transition, { holder: { ...holder, belongsTo: undefined } }), { type: 'assignment.rechecked', change });

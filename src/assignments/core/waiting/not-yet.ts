@@ -10,6 +10,11 @@ import type { SubjectFacts } from '../../../site/subjects/core/model';
 import type { RoutingRule } from '../../schema/table-schema';
 import { compileMatcher, demandOf, hasPool, type ItemFacts, type NotYet } from '../choose/match';
 
+/**
+ * A "not yet" rule holds a work item back, for example until a purchase is approved. To find out what it waits for, and
+ * which pool comes next, the rules are matched again as if approvals had been given.
+ */
+
 /** The facts as they would be if these approvals were approved. */
 const factsIfApproved = (facts: SubjectFacts, approvals: readonly Pick<ApprovalFact, 'definition'>[]): SubjectFacts =>
   withApprovals(
@@ -22,35 +27,38 @@ export function compileNotYet(
   rules: readonly RoutingRule[],
   priorities: readonly string[],
 ): (item: ItemFacts) => NotYet | undefined {
-  const matches = compileMatcher(rules);
+  const matchingIndexes = compileMatcher(rules);
   const firstWithPool = rules.findIndex((rule) => rule.mode !== 'off' && hasPool(rule));
 
-  function awaitedBy(index: number, { facts, approvals = [] }: ItemFacts): Pick<NotYet, 'approvals' | 'needsStart'> {
-    const open = approvals.filter(({ state }) => state !== 'approved');
-    const enough = open.filter((each) => matches(factsIfApproved(facts, [each]))[0] !== index);
-    if (enough.length > 0) return { approvals: enough, needsStart: enough.every(isUnstarted) };
+  function awaitedApprovals(
+    index: number,
+    { facts, approvals = [] }: ItemFacts,
+  ): Pick<NotYet, 'approvals' | 'needsStart'> {
+    const unapproved = approvals.filter(({ state }) => state !== 'approved');
+    const sufficient = unapproved.filter((each) => matchingIndexes(factsIfApproved(facts, [each]))[0] !== index);
+    if (sufficient.length > 0) return { approvals: sufficient, needsStart: sufficient.every(isUnstarted) };
 
     // No approval ends the wait by itself, but several together may.
-    const [afterward = index] = matches(factsIfApproved(facts, open));
+    const [afterward = index] = matchingIndexes(factsIfApproved(facts, unapproved));
     const tested = afterward === index ? [] : [index, afterward].flatMap((each) => definitionsIn(rules[each]?.when));
-    const needed = open.filter(({ definition }) => tested.includes(definition));
+    const needed = unapproved.filter(({ definition }) => tested.includes(definition));
     return { approvals: needed, needsStart: needed.some(isUnstarted) };
   }
 
-  function nextFor(item: ItemFacts): NotYet['next'] {
-    const afterward = matches(factsIfApproved(item.facts, item.approvals ?? []));
+  function likelyNextMatch(item: ItemFacts): NotYet['next'] {
+    const afterward = matchingIndexes(factsIfApproved(item.facts, item.approvals ?? []));
     const index = afterward.find((each) => hasPool(rules[each])) ?? firstWithPool;
     const rule = rules[index];
     return hasPool(rule) ? { index, rule, demand: demandOf(rule, item, priorities) } : undefined;
   }
 
   return (item) => {
-    const [index = -1] = matches(item.facts);
+    const [index = -1] = matchingIndexes(item.facts);
     const rule = rules[index];
     if (!rule?.notYet) return undefined;
     // A rule without a condition waits for one of the rules above it.
     const facts = otherFactsOf(rule.when ? [rule] : rules.slice(0, index));
-    return { index, rule, facts, ...awaitedBy(index, item), next: nextFor(item) };
+    return { index, rule, facts, ...awaitedApprovals(index, item), next: likelyNextMatch(item) };
   };
 }
 

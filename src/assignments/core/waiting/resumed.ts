@@ -2,24 +2,29 @@ import type { Assignment } from '../../schema/assignment-schema';
 import { progressOf } from '../assignment';
 import { type AssignmentTransition, escalate, markRepeated, set } from '../transition';
 
-/** Work that stops waiting or being blocked needs its holder again, so what was said in the meantime no longer holds. */
+/**
+ * Work that stops waiting or being blocked needs its holder again. `noteResumed` flags it for the router, and makes its
+ * due times count again, even if Baton has `handled` them before.
+ */
 
-export function noteResumed(t: AssignmentTransition, before: Assignment): AssignmentTransition {
-  const { holder, routing, attention } = t.next;
-  const [former, progress] = [progressOf(before), progressOf(t.next)];
+export function noteResumed(transition: AssignmentTransition, before: Assignment): AssignmentTransition {
+  const { holder, routing, attention } = transition.next;
+  const former = progressOf(before);
+  const progress = progressOf(transition.next);
   const isResumed = (former === 'waiting' || former === 'blocked') && progress !== former && progress !== 'waiting';
-  if (!isResumed || routing === undefined || holder === undefined) return t;
-  return set(t, {
+  if (!isResumed || routing === undefined || holder === undefined) return transition;
+  return set(transition, {
     holder: { ...holder, isResumed: true },
-    attention: attention && { ...attention, handled: undefined, resumedAt: t.at },
+    attention: attention && { ...attention, handled: undefined, resumedAt: transition.at },
   });
 }
 
 /** Repeats an open question to the lead, who may have left it because the work was waiting. */
-export function repeatEscalationIfResumed(t: AssignmentTransition): AssignmentTransition {
-  const { holder, escalation } = t.next;
-  if (!holder?.isResumed) return t;
-  const seen = set(t, { holder: { ...holder, isResumed: undefined } });
-  if (escalation === undefined || t.events.some(({ type }) => type === 'assignment.escalated')) return seen;
-  return escalate(markRepeated(seen, escalation.round), escalation);
+export function repeatEscalationIfResumed(transition: AssignmentTransition): AssignmentTransition {
+  const { holder, escalation } = transition.next;
+  if (!holder?.isResumed) return transition;
+  const unflagged = set(transition, { holder: { ...holder, isResumed: undefined } });
+  if (escalation === undefined || transition.events.some(({ type }) => type === 'assignment.escalated'))
+    return unflagged;
+  return escalate(markRepeated(unflagged, escalation.round), escalation);
 }

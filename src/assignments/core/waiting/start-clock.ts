@@ -10,6 +10,11 @@ import { hasTimeToStart } from './due';
 import { addDutyMinutes, anyOf, minutesOnDuty, poolTimetable, workingHoursOf } from './duty';
 import { recheckTimeOf } from './not-yet';
 
+/**
+ * A rule can give the holder a time to start the work. Its clock runs twice: first until the holder is reminded, and
+ * then, marked as `isOverdue`, until the lead is told. It stops while the work waits for others or a "not yet" rule.
+ */
+
 type StartClock = NonNullable<Holder['startClock']>;
 
 type StartClockContext = Roster & { readonly item?: ItemFacts; readonly notYet?: NotYet };
@@ -22,28 +27,29 @@ type Timer = {
   whenLeadIsIn(at: Instant): Instant;
 };
 
-/**
- * Tracks the holder's time to start. Reminds the holder when it runs out, and the lead after the same interval again.
- */
-export function watchStart(t: AssignmentTransition, today: StartClockContext): AssignmentTransition {
-  const { teams, away } = today;
-  const { holder, routing } = t.next;
-  if (holder === undefined || routing?.startMinutes === undefined || !hasTimeToStart(t.next)) return t;
+/** Starts, stops, or ends the clock, and sends the reminder that is due. */
+export function watchStart(transition: AssignmentTransition, context: StartClockContext): AssignmentTransition {
+  const { teams, away } = context;
+  const { holder, routing } = transition.next;
+  if (holder === undefined || routing?.startMinutes === undefined || !hasTimeToStart(transition.next))
+    return transition;
   const team = teams.get(routing.pool);
-  if (team === undefined || hasBegun(t.next)) return withClock(t, { type: 'ended' });
+  if (team === undefined || hasBegun(transition.next)) return withClock(transition, { type: 'ended' });
 
   const { id: who, startClock: clock } = holder;
-  const timer = timerOf(t, holder, team);
+  const timer = timerOf(transition, holder, team);
   const isOverdue = clock?.isOverdue;
-  const notYet = notYetOn(clock, today);
-  const isStopped = notYet !== undefined || waitsForOthers(t.next);
-  if (!isStopped && clock?.type === 'running' && t.at < clock.dueAt) return t;
+  const notYet = notYetOn(clock, context);
+  const isStopped = notYet !== undefined || waitsForOthers(transition.next);
+  if (!isStopped && clock?.type === 'running' && transition.at < clock.dueAt) return transition;
   const minutesLeft = minutesLeftOn(clock, timer) ?? routing.startMinutes;
-  if (isStopped) return withClock(t, { type: 'stopped', minutesLeft, isOverdue, notYet });
-  if (clock?.type !== 'running') return runClock(t, timer, timer.after(minutesLeft), isOverdue);
-  if (isOverdue) return notifyLeads(t, who, leadsOf(team));
+  if (isStopped) return withClock(transition, { type: 'stopped', minutesLeft, isOverdue, notYet });
+  if (clock?.type !== 'running') return runClock(transition, timer, timer.after(minutesLeft), isOverdue);
+
+  // The clock has run out.
+  if (isOverdue) return notifyLeads(transition, who, leadsOf(team));
   // A holder who is away can't act on the reminder, so the lead doesn't wait for them.
-  const overdue = runClock(t, timer, away.has(who) ? t.at : timer.after(routing.startMinutes), true);
+  const overdue = runClock(transition, timer, away.has(who) ? transition.at : timer.after(routing.startMinutes), true);
   return emit(overdue, { type: 'assignment.reminded', who, to: who });
 }
 
@@ -56,22 +62,26 @@ function notYetOn(
   return notYet && { recheckAt: recheckTimeOf(notYet) };
 }
 
-const withClock = (t: AssignmentTransition, startClock: StartClock): AssignmentTransition =>
-  set(t, { holder: t.next.holder && { ...t.next.holder, startClock } });
+const withClock = (transition: AssignmentTransition, startClock: StartClock): AssignmentTransition =>
+  set(transition, { holder: transition.next.holder && { ...transition.next.holder, startClock } });
 
 const runClock = (
-  t: AssignmentTransition,
+  transition: AssignmentTransition,
   timer: Timer,
   endsAt: Instant,
   isOverdue: true | undefined,
 ): AssignmentTransition =>
-  withClock(t, { type: 'running', dueAt: isOverdue ? timer.whenLeadIsIn(endsAt) : endsAt, isOverdue });
+  withClock(transition, { type: 'running', dueAt: isOverdue ? timer.whenLeadIsIn(endsAt) : endsAt, isOverdue });
 
-function notifyLeads(t: AssignmentTransition, who: AccountId, leads: readonly AccountId[]): AssignmentTransition {
-  const ended = withClock(t, { type: 'ended', isOverdue: true });
+function notifyLeads(
+  transition: AssignmentTransition,
+  who: AccountId,
+  leads: readonly AccountId[],
+): AssignmentTransition {
+  const ended = withClock(transition, { type: 'ended', isOverdue: true });
   return leads
     .filter((to) => to !== who)
-    .reduce((told, to) => emit(told, { type: 'assignment.reminded', who, to }), ended);
+    .reduce((notified, to) => emit(notified, { type: 'assignment.reminded', who, to }), ended);
 }
 
 function minutesLeftOn(clock: StartClock | undefined, timer: Timer): number | undefined {

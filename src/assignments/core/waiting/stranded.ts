@@ -9,8 +9,8 @@ import { type AssignmentTransition, emit, recheckHolder, set, setAttention } fro
 import { watchAbsentHolder } from './absent-holder';
 
 /**
- * Work that arrived with an assignee has no pool and no lead. It gets them only once there is something to watch,
- * because that costs a write to Jira.
+ * Work that arrived with an assignee is "stranded": no rule was applied, so it has no pool and no lead. A rule "adopts"
+ * it only once there is something to watch, such as an SLA, because that costs a write to Jira.
  */
 
 type Facts = { readonly rules?: RulesInForce; readonly isLicensed: boolean; readonly item?: ItemFacts };
@@ -20,65 +20,72 @@ export const isHeldOutsideRules = ({ holder, routing, search, closed, item }: As
   holder !== undefined && (routing ?? search ?? closed) === undefined && item.createdAt >= since;
 
 /** The rule whose pool would take over stranded work. Undefined unless the work item was just read. */
-export function standbyRuleOf(state: Assignment, { rules, isLicensed, item }: Facts): Match | undefined {
-  if (!rules || !item || !isLicensed || state.postponed || !isHeldOutsideRules(state, rules.since)) return undefined;
+export function standbyRuleOf(assignment: Assignment, { rules, isLicensed, item }: Facts): Match | undefined {
+  if (!rules || !item || !isLicensed || assignment.postponed || !isHeldOutsideRules(assignment, rules.since))
+    return undefined;
   const match = rules.switched.match(item);
   return match?.rule.mode === 'shadow' ? undefined : match;
 }
 
 /**
- * If an edit has taken stranded work to another pool, returns the most general rule of the pool that it came from.
- * On-call work that had no pool before comes from the last rule's.
+ * If an edit has made another pool's rule match, returns the last (most general) rule of the pool that matched before.
+ * Adopted under that rule, the work counts as misplaced, so its holder is told. Work that matched no pool before, and
+ * is now for on-call, is taken to come from the catch-all rule's pool.
  */
-export function homeRuleOf(t: AssignmentTransition, { rules, item }: Facts, match: Match): Match | undefined {
-  const { matched, unmatched, attention } = t.next;
+export function homeRuleOf(transition: AssignmentTransition, { rules, item }: Facts, match: Match): Match | undefined {
+  const { matched, unmatched, attention } = transition.next;
   // An earlier version didn't follow these edits, and an upgrade wakes no one.
   if (!rules || !item || (unmatched ?? attention) === undefined) return undefined;
-  const change = changeOf(t, { rules, item, match });
+  const change = changeOf(transition, { rules, item, match });
   if (!change || change.what === 'rules' || rules.published.match(item)?.index !== match.index) return undefined;
-  const all = rules.switched.rules;
-  const home = matched?.pool ?? (match.rule.strategy === 'on-call' ? all.at(-1)?.pool : undefined);
-  const index = all.findLastIndex(({ pool, mode }) => pool === home && mode !== 'off' && mode !== 'shadow');
-  const rule = all[index];
-  return hasPool(rule) && home !== match.rule.pool ? { ...match, index, rule } : undefined;
+  const allRules = rules.switched.rules;
+  const homePool = matched?.pool ?? (match.rule.strategy === 'on-call' ? allRules.at(-1)?.pool : undefined);
+  const index = allRules.findLastIndex(({ pool, mode }) => pool === homePool && mode !== 'off' && mode !== 'shadow');
+  const rule = allRules[index];
+  return hasPool(rule) && homePool !== match.rule.pool ? { ...match, index, rule } : undefined;
 }
 
-export function adoptStranded(t: AssignmentTransition, facts: Facts, roster: Roster): AssignmentTransition {
+/** Adopts stranded work if it needs watching. Otherwise, only stores its facts, to recognize the next change. */
+export function adoptStranded(transition: AssignmentTransition, facts: Facts, roster: Roster): AssignmentTransition {
   const { rules, item } = facts;
-  if (!rules || t.next.postponed || !isHeldOutsideRules(t.next, rules.since)) return t;
-  const match = standbyRuleOf(t.next, facts);
-  const home = match && homeRuleOf(t, facts, match);
-  const adopted = match
-    ? adoptUnderRule(t, { ...(home ?? match), table: rules.version, isMisplaced: home !== undefined }, roster)
-    : t;
-  return adopted.next.routing === undefined ? markMatched(t, { rules, item, match }) : adopted;
+  if (!rules || transition.next.postponed || !isHeldOutsideRules(transition.next, rules.since)) return transition;
+  const match = standbyRuleOf(transition.next, facts);
+  if (match === undefined) return markMatched(transition, { rules, item, match });
+  const home = homeRuleOf(transition, facts, match);
+  const adoptingRule = { ...(home ?? match), table: rules.version, isMisplaced: home !== undefined };
+  const adopted = adoptUnderRule(transition, adoptingRule, roster);
+  return adopted.next.routing === undefined ? markMatched(transition, { rules, item, match }) : adopted;
 }
 
 /** A time to start applies only to newly assigned work, so adding one to a rule doesn't remind existing holders. */
 const JUST_ASSIGNED_MS = 60 * MINUTE_MS;
+const ANY_CREATION_TIME = 0;
 
 /**
  * Applies the rule to stranded work if the holder has left, has an absence of a day or more, or has a time to start or
  * an SLA ahead, or if the work now belongs to another pool.
  */
 export function adoptUnderRule(
-  t: AssignmentTransition,
+  transition: AssignmentTransition,
   match: Match & { table: number; isMisplaced?: boolean },
   roster: Roster,
 ): AssignmentTransition {
-  const { holder } = t.next;
+  const { holder } = transition.next;
   const team = roster.teams.get(match.rule.pool);
-  if (!holder || !team || !isHeldOutsideRules(t.next, 0) || match.rule.mode === 'shadow') return t;
-  const isTimed = !match.isMisplaced && !hasBegun(t.next) && t.at - holder.since < JUST_ASSIGNED_MS;
+  if (!holder || !team || !isHeldOutsideRules(transition.next, ANY_CREATION_TIME) || match.rule.mode === 'shadow')
+    return transition;
+  const isTimed = !match.isMisplaced && !hasBegun(transition.next) && transition.at - holder.since < JUST_ASSIGNED_MS;
   const startMinutes = isTimed ? match.rule.startMinutes : undefined;
-  const routed = set(t, { routing: { ...routingOf(match.table, match, team), startMinutes } });
+  const routed = set(transition, { routing: { ...routingOf(match.table, match, team), startMinutes } });
   const reviewed = reviewNomineeAndHolder(routed, roster);
-  if (reviewed.events.length > t.events.length) return reviewed;
+  const hasHolderLeft = reviewed.events.length > transition.events.length;
+  if (hasHolderLeft) return reviewed;
   const { sla } = match.demand.brief ?? {};
-  const hasDueTime = match.isMisplaced || startMinutes !== undefined || (sla !== undefined && sla.dueAt > t.at);
-  if (!hasDueTime && roster.leaves?.get(holder.id) === undefined) return t;
+  const hasDueTime =
+    match.isMisplaced || startMinutes !== undefined || (sla !== undefined && sla.dueAt > transition.at);
+  if (!hasDueTime && roster.leaves?.get(holder.id) === undefined) return transition;
   const event = { type: 'assignment.adopted', to: holder.id, ruleName: match.rule.name, poolName: team.name } as const;
   const adopted = watchAbsentHolder(emit(setAttention(routed, { sla }), event), roster);
   // The first read of a new work item doesn't check its assignee's access.
-  return t.next.item.security === undefined ? adopted : recheckHolder(adopted);
+  return transition.next.item.security === undefined ? adopted : recheckHolder(adopted);
 }

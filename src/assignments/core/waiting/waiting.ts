@@ -7,6 +7,8 @@ import type { RoutingRule } from '../../schema/table-schema';
 import type { Team } from '../choose/team';
 import type { RoutingObstacle, Strategy } from '../codes';
 
+/** For work that no one can take now: why it waits, and when to try again, ask the lead, and begin a new round. */
+
 type WaitingPhase = Extract<HolderSearch['phase'], { type: 'waiting' }>;
 
 /** Why none of the candidates can take a work item. */
@@ -15,20 +17,23 @@ export function obstacleOf(
   candidates: readonly RankedCandidate[],
   strategy: Strategy,
 ): RoutingObstacle {
-  const found = new Set(candidates.flatMap(([id, , , why]) => (id === holder?.id && why === 'asked' ? [] : [why])));
-  const isSoonFree = found.has('off-shift') || found.has('at-capacity');
+  // A holder who passes work on is listed as `asked`, but hasn't turned down an offer.
+  const exclusions = new Set(
+    candidates.flatMap(([id, , , why]) => (id === holder?.id && why === 'asked' ? [] : [why])),
+  );
+  const isSoonFree = exclusions.has('off-shift') || exclusions.has('at-capacity');
   // A round can wait until the next morning, but not until a vacation ends. On-call work waits for neither.
-  if (found.has('asked') && (strategy === 'on-call' || !isSoonFree)) return 'not-accepted';
-  if (isSoonFree || found.has('away')) return 'unavailable';
-  return LASTING.find((each) => found.has(each)) ?? 'no-members';
+  if (exclusions.has('asked') && (strategy === 'on-call' || !isSoonFree)) return 'not-accepted';
+  if (isSoonFree || exclusions.has('away')) return 'unavailable';
+  return LASTING_OBSTACLES.find((each) => exclusions.has(each)) ?? 'no-members';
 }
 
-const LASTING = ['lacks-skill', 'cannot-see', 'not-assignable'] as const;
+const LASTING_OBSTACLES = ['lacks-skill', 'cannot-see', 'not-assignable'] as const;
 
 type Wait = Pick<HolderSearch, 'missed' | 'newRounds' | 'paging'> & {
   readonly obstacle: RoutingObstacle;
   /** The current waiting phase, if the work item is already waiting for the same reason. */
-  readonly known: WaitingPhase | undefined;
+  readonly ongoingWait: WaitingPhase | undefined;
   /** The existing deadline for asking the lead. It is never postponed while the work item waits. */
   readonly leadDueAt: Instant | undefined;
   readonly rule: RoutingRule;
@@ -41,15 +46,15 @@ type Wait = Pick<HolderSearch, 'missed' | 'newRounds' | 'paging'> & {
 };
 
 export function waitingPhase(wait: Wait): WaitingPhase {
-  const { obstacle, known, leadDueAt = NEVER, at } = wait;
-  const escalateAt = known?.escalateAt ?? Math.min(escalationTime(wait), leadDueAt);
+  const { obstacle, ongoingWait, leadDueAt = NEVER, at } = wait;
+  const escalateAt = ongoingWait?.escalateAt ?? Math.min(escalationTime(wait), leadDueAt);
   return {
     type: 'waiting',
     obstacle,
     skills: obstacle === 'lacks-skill' ? missingSkills(wait) : undefined,
     retryAt: retryTime(wait),
     escalateAt,
-    newRoundAt: known?.newRoundAt ?? newRoundTime(wait, Math.max(escalateAt, at)),
+    newRoundAt: ongoingWait?.newRoundAt ?? newRoundTime(wait, Math.max(escalateAt, at)),
   };
 }
 
@@ -83,11 +88,15 @@ function missingSkills({ skills = [], team }: Wait): readonly string[] {
   return missing.length === 0 ? skills : missing;
 }
 
+/**
+ * When to ask the lead: after the time to accept if members are only unavailable, in the lead's working hours if no one
+ * accepted, and at once for a lasting obstacle. On-call work waits only outside its rotation's hours.
+ */
 function escalationTime({ obstacle, rule, team, fallback, asked, at }: Wait): Instant {
   // On-call work that the fallback pool didn't accept can't wait for the first pool's next shift.
   if (rule.strategy === 'on-call' && fallback?.members.some(({ id }) => asked.includes(id))) return at;
   // Outside a rotation's hours, waiting is expected. It isn't expected when the people on call are busy or away.
-  const isShift = rule.strategy === 'on-call' && team.members.some(({ layer }) => layer !== undefined);
-  if (obstacle === 'unavailable') return isShift ? at : team.after(team.lead, rule.acceptMinutes);
+  const isSomeoneOnCall = rule.strategy === 'on-call' && team.members.some(({ layer }) => layer !== undefined);
+  if (obstacle === 'unavailable') return isSomeoneOnCall ? at : team.after(team.lead, rule.acceptMinutes);
   return obstacle === 'not-accepted' && rule.strategy !== 'on-call' ? team.after(team.lead, 0) : at;
 }
