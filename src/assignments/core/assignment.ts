@@ -12,6 +12,11 @@ import type {
 } from '../schema/assignment-schema';
 import type { WorkProgress } from './codes';
 
+/**
+ * Questions about an assignment, whose members are explained in `schema/assignment-schema.ts`. A "page" is an on-call
+ * offer that stays open without a deadline. An ask's `round` is the number that identifies its message.
+ */
+
 /** The states of an assignment, as they appear in JQL and the audit log. */
 export const STATES = ['unassigned', 'routed', 'claimed', 'in-progress', 'blocked', 'reassigned', 'closed'] as const;
 export type State = (typeof STATES)[number];
@@ -35,6 +40,7 @@ export const subjectOf = ({ item, siteUrl }: Assignment): Subject => ({
   container: spaceKeyOf(item),
 });
 
+/** `unstarted` work, such as a request that was created in an in-progress status, still counts as to-do. */
 export function progressOf({ item: { progress, isFlagged }, unstarted }: Assignment): WorkProgress {
   if (progress === 'closed' || progress === 'waiting') return progress;
   if (isFlagged) return 'blocked';
@@ -56,7 +62,7 @@ export const pageFor = (assignment: Assignment, person: AccountId): Page | undef
 export const isOfferedTo = (assignment: Assignment, person: AccountId): boolean =>
   offerOf(assignment)?.to === person || pageFor(assignment, person) !== undefined;
 
-/** Whether the offer stays open after its time to accept. A person's own request ends instead. */
+/** An on-call offer stays open after its time to accept, unless it is a hand-over or its person was chosen by name. */
 export const outlastsDeadline = (assignment: Assignment): boolean =>
   assignment.routing?.isOnCall === true &&
   assignment.search?.cause !== 'hand-over' &&
@@ -125,10 +131,11 @@ export const isAwaited = ({ search, escalation }: Assignment, { round }: Pick<As
   (search !== undefined && 'round' in search.phase && search.phase.round === round);
 
 /** The other pool that the work item belongs to, as long as its holder can hand it over. */
-export const misplacementOf = ({ holder, search, closed, withdrawn }: Assignment): Holder['belongsTo'] =>
-  (search === undefined || search.cause === 'unattended') && closed === undefined && withdrawn !== 'turned-off'
-    ? holder?.belongsTo
-    : undefined;
+export function misplacementOf({ holder, search, closed, withdrawn }: Assignment): Holder['belongsTo'] {
+  if (closed !== undefined || withdrawn === 'turned-off') return undefined;
+  const isBeingReassigned = search !== undefined && search.cause !== 'unattended';
+  return isBeingReassigned ? undefined : holder?.belongsTo;
+}
 
 /** Whether the ask ended without its recipient's answer, and without the work item going to them. */
 export const hasLapsed = (assignment: Assignment, ask: Ask): boolean =>
@@ -151,9 +158,11 @@ export function holderAndNominee(assignment: Assignment): readonly AccountId[] {
   return [...new Set([holder?.id, nomineeOf(assignment)])].filter((id) => id !== undefined);
 }
 
+/** Whether the stored loads count the work item for exactly the people who should have it in theirs. */
 export function isLoadCurrent(assignment: Assignment): boolean {
-  const [carriers, { counted }] = [peopleCountedFor(assignment), assignment];
-  return carriers.length === counted.length && carriers.every((id) => counted.includes(id));
+  const { counted } = assignment;
+  const expected = peopleCountedFor(assignment);
+  return expected.length === counted.length && expected.every((id) => counted.includes(id));
 }
 
 /** Larger than any instant, so that priority counts first. */

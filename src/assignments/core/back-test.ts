@@ -5,6 +5,8 @@ import { IDLE, type Team, type Workers, withTurn, withWork } from './choose/team
 import type { RoutingObstacle } from './codes';
 import { obstacleOf } from './waiting/waiting';
 
+/** A back-test shows who would have gotten past work items under a set of rules. It simulates the router in memory. */
+
 export type PastItem = {
   readonly id: string;
   readonly parent?: string;
@@ -38,52 +40,55 @@ export function replay(
 ): ReadonlyMap<string, ReplayedChoice> {
   const outcomes = new Map<string, ReplayedChoice>();
   const workers = new Map(load);
-  const open = new Set<HeldItem>();
+  const heldItems = new Set<HeldItem>();
   const urgencyOf = ({ match }: PastItem): number => match?.demand.urgency ?? -1;
   const pending = new Set(items.toSorted((a, b) => urgencyOf(a) - urgencyOf(b) || a.createdAt - b.createdAt));
 
-  function settle(item: PastItem, outcome: ReplayedChoice, at: Instant): void {
+  function recordOutcome(item: PastItem, outcome: ReplayedChoice, at: Instant): void {
     pending.delete(item);
     outcomes.set(item.id, outcome);
     if (outcome.to === undefined) return;
     workers.set(outcome.to, withWork(workers.get(outcome.to) ?? IDLE, item.id, true));
-    open.add({ id: item.id, by: outcome.to, until: at + item.openMs });
+    heldItems.add({ id: item.id, by: outcome.to, until: at + item.openMs });
   }
 
   function choose({ id, parent = '' }: PastItem, { rule, demand }: Match, at: Instant): ReplayedChoice {
     const team = teamAt(rule.pool, at);
     if (team === undefined) return { obstacle: 'no-members' };
     const parentHolder = rule.prefer.includes('parent') ? outcomes.get(parent)?.to : undefined;
-    const need = { itemId: id, at, rule, workers, request: { ...demand, parentHolder } };
-    const first = chooseIn(team, need);
-    const fallback = first.turn || rule.fallbackPool === undefined ? undefined : teamAt(rule.fallbackPool, at);
-    const cover = coveringTeamFor(team, fallback, need);
-    const { turn } = cover === undefined ? first : chooseIn(cover, need);
-    if (turn === undefined) return { obstacle: obstacleOf({}, first.choice.candidates, rule.strategy) };
+    const assigneeRequest = { itemId: id, at, rule, workers, request: { ...demand, parentHolder } };
+    const inFirstPool = chooseIn(team, assigneeRequest);
+    const fallback = inFirstPool.turn || rule.fallbackPool === undefined ? undefined : teamAt(rule.fallbackPool, at);
+    const cover = coveringTeamFor(team, fallback, assigneeRequest);
+    const { turn } = cover === undefined ? inFirstPool : chooseIn(cover, assigneeRequest);
+    if (turn === undefined) return { obstacle: obstacleOf({}, inFirstPool.choice.candidates, rule.strategy) };
     workers.set(turn.person, withTurn(workers.get(turn.person) ?? IDLE, turn));
     return { to: turn.person };
   }
 
   function advanceTo(at: Instant): void {
-    for (const held of [...open].filter(({ until }) => until <= at)) {
-      open.delete(held);
+    for (const held of [...heldItems].filter(({ until }) => until <= at)) {
+      heldItems.delete(held);
       workers.set(held.by, withWork(workers.get(held.by) ?? IDLE, held.id, false));
     }
     for (const item of [...pending].filter(({ createdAt }) => createdAt <= at)) {
       const outcome = item.match === undefined ? { to: item.assignee } : choose(item, item.match, at);
-      if (outcome.obstacle !== 'unavailable' || at >= item.createdAt + LONGEST_WAIT_MS) settle(item, outcome, at);
+      const keepsWaiting = outcome.obstacle === 'unavailable' && at < item.createdAt + LONGEST_WAIT_MS;
+      if (!keepsWaiting) recordOutcome(item, outcome, at);
     }
   }
 
-  function nextAfter(at: Instant): Instant {
-    const ofItems = [...pending].flatMap(({ createdAt, match }) =>
+  /** The next time that a work item is created, stops waiting, or is finished, or that a pool's shifts change. */
+  function nextChangeAfter(at: Instant): Instant {
+    const itemTimes = [...pending].flatMap(({ createdAt, match }) =>
       createdAt > at || match === undefined
         ? [createdAt]
         : [createdAt + LONGEST_WAIT_MS, ...poolsIn(match).map((pool) => teamAt(pool, at)?.changesAt ?? at)],
     );
-    return Math.min(...[...ofItems, ...[...open].map(({ until }) => until + 1)].filter((each) => each > at));
+    const finishTimes = [...heldItems].map(({ until }) => until + 1);
+    return Math.min(...[...itemTimes, ...finishTimes].filter((time) => time > at));
   }
 
-  for (let at = nextAfter(Number.NEGATIVE_INFINITY); pending.size > 0; at = nextAfter(at)) advanceTo(at);
+  for (let at = nextChangeAfter(Number.NEGATIVE_INFINITY); pending.size > 0; at = nextChangeAfter(at)) advanceTo(at);
   return outcomes;
 }

@@ -4,37 +4,45 @@ import type { AssignmentEvent, EventContext } from '../schema/event-schema';
 import { stateOf } from './assignment';
 import type { AssignmentTransition } from './transition';
 
+/**
+ * One change of an assignment can emit several events, which are later read one by one, as in the audit log. So each is
+ * stored with a context: its pool and rules version, and the states and holders before and after it.
+ */
+
 type Change = Pick<AssignmentTransition, 'next' | 'events'>;
 
 /** Closed work has no holder, although Jira keeps its assignee. */
 export const activeHolderOf = (assignment: Assignment | undefined): Holder | undefined =>
   assignment?.closed === undefined ? assignment?.holder : undefined;
 
-/** Returns the context that makes each event of a change self-contained. Unchanged values are left out. */
+/** Returns one context per event. States go with each change of holder or, if there is none, with the last event. */
 export function contextsOf(before: Assignment | undefined, change: Change, via?: string): readonly EventContext[] {
   const { next, events } = change;
-  const former = activeHolderOf(before);
-  const holders = holderSequence(former?.id ?? null, change);
+  const formerHolder = activeHolderOf(before);
+  const holders = holderSequence(formerHolder?.id ?? null, change);
   const states = [before === undefined ? 'unassigned' : stateOf(before), stateOf(next)] as const;
-  const isOnlyState = states[0] !== states[1] && new Set(holders).size === 1;
-  const resolvedAt = events.findIndex(({ type }) => type === 'assignment.resolved');
-  // An `assignment.resolved` event already contains its pool and rules.
-  const routingAt = (index: number): Assignment['routing'] =>
-    index === resolvedAt ? undefined : ((index > resolvedAt ? next.routing : undefined) ?? before?.routing);
+  const changesOnlyState = states[0] !== states[1] && new Set(holders).size === 1;
+  const resolvedIndex = events.findIndex(({ type }) => type === 'assignment.resolved');
+
+  function routingAt(index: number): Assignment['routing'] {
+    // An `assignment.resolved` event already contains its pool and rules.
+    if (index === resolvedIndex) return undefined;
+    if (index < resolvedIndex) return before?.routing;
+    return next.routing ?? before?.routing;
+  }
 
   return events.map((event, index) => {
     const [from = null, to = null] = holders.slice(index);
     const { pool, table } = routingAt(index) ?? {};
-    if (from === to) return { pool, table, via, states: isOnlyState && event === events.at(-1) ? states : undefined };
-    const since = former?.id === from && former.how === 'jira' ? former.since : undefined;
+    if (from === to)
+      return { pool, table, via, states: changesOnlyState && event === events.at(-1) ? states : undefined };
+    // An assignee who was adopted from Jira may have no event that says when they got the work item.
+    const since = formerHolder?.id === from && formerHolder.how === 'jira' ? formerHolder.since : undefined;
     return { pool, table, via, states, holders: [from, to], since };
   });
 }
 
-/**
- * The holder before the first event and after each event. If no event explicitly records a change of holder, the change
- * is attributed to the event that caused it.
- */
+/** The holder before the first event and after each event. Null means no one. */
 function holderSequence(first: AccountId | null, { next, events }: Change): readonly (AccountId | null)[] {
   const holders = [first];
   for (const [index, event] of events.entries()) {
@@ -42,6 +50,8 @@ function holderSequence(first: AccountId | null, { next, events }: Change): read
     const isStatedByNext = events[index + 1]?.type === 'assignment.reassigned';
     holders.push(isStatedByNext ? holder : holderAfter(event, holder));
   }
+  // The list must end with the actual holder, even if no event names them. That is attributed to the last event that
+  // changed the holder or withdrew the search, or else to the first event.
   const lastChange = events.findLastIndex(
     ({ type }, index) => index === 0 || holders[index] !== holders[index + 1] || type === 'assignment.withdrawn',
   );

@@ -31,6 +31,11 @@ import {
   startSearch,
 } from './transition';
 
+/**
+ * Who may do what with an assignment, and what each command changes. `execute.ts` calls this with a verified actor. A
+ * command's `round` identifies the message that was clicked, so that an outdated message changes nothing.
+ */
+
 type Decision = Result<AssignmentTransition, AssignmentRefusal>;
 type CommandOf<Type extends AssignmentCommand['type']> = Extract<AssignmentCommand, { type: Type }>;
 
@@ -39,7 +44,8 @@ export function decide(assignment: Assignment, command: AssignmentCommand, now: 
   const { round } = command;
   if (assignment.closed !== undefined) return err('closed');
   if (assignment.withdrawn === 'turned-off') return err('too-late');
-  if (round !== undefined && !isCurrent(assignment, round) && !isRepeated(assignment, command)) return err('too-late');
+  if (round !== undefined && !isCurrentMessage(assignment, round) && !isAskedAgain(assignment, command))
+    return err('too-late');
   const reason = ('reason' in command && command.reason?.trim()) || undefined;
   if (reason !== undefined && reason.length > MAX_REASON_CHARS) return err('reason-too-long');
 
@@ -47,39 +53,43 @@ export function decide(assignment: Assignment, command: AssignmentCommand, now: 
   return decided.ok ? ok(markAnswered(decided.value, assignment, command.by)) : decided;
 }
 
-function apply(t: AssignmentTransition, command: AssignmentCommand, reason: string | undefined): Decision {
+function apply(transition: AssignmentTransition, command: AssignmentCommand, reason: string | undefined): Decision {
   switch (command.type) {
     case 'accept':
-      return accept(t, command);
+      return accept(transition, command);
     case 'reassign':
-      return reassign(t, { ...command, reason });
+      return reassign(transition, { ...command, reason });
     case 'assign':
-      return assign(t, { ...command, reason });
+      return assign(transition, { ...command, reason });
     case 'take-over':
-      return takeOver(t, { ...command, reason });
+      return takeOver(transition, { ...command, reason });
     case 'hand-over':
-      return handOver(t, command);
+      return handOver(transition, command);
     case 'route-again':
-      return routeAgain(t, command);
+      return routeAgain(transition, command);
     case 'request':
-      return (t.next.holder ?? t.next.search) === undefined ? routeAgain(t, command) : ok(t);
+      return (transition.next.holder ?? transition.next.search) === undefined
+        ? routeAgain(transition, command)
+        : ok(transition);
     case 'decline':
-      return declineOffer(t, { ...command, reason });
+      return declineOffer(transition, { ...command, reason });
     case 'release':
-      return release(t, { ...command, reason });
+      return release(transition, { ...command, reason });
   }
 }
 
-const isCurrent = (assignment: Assignment, round: number): boolean =>
+const isCurrentMessage = (assignment: Assignment, round: number): boolean =>
   round === assignment.holder?.round || round === misplacementOf(assignment)?.round || isAwaited(assignment, { round });
 
-/** A click can cross a repeat of the same question. */
-function isRepeated(assignment: Assignment, { by, round }: AssignmentCommand): boolean {
-  const own = assignment.asks.filter(({ to }) => to === by);
-  const clicked = own.find((each) => each.round === round && each.isRepeated);
-  const latest =
-    clicked && own.find((each) => each.kind === clicked.kind && each.round > clicked.round && !each.isRepeated);
-  return latest !== undefined && isAwaited(assignment, latest);
+/** A click on a message that Baton has just replaced with a repeat still counts, as long as the repeat is open. */
+function isAskedAgain(assignment: Assignment, command: AssignmentCommand): boolean {
+  const actorAsks = assignment.asks.filter(({ to }) => to === command.by);
+  const clicked = actorAsks.find(({ round, isRepeated }) => round === command.round && isRepeated);
+  if (clicked === undefined) return false;
+  const repeat = actorAsks.find(
+    ({ kind, round, isRepeated }) => kind === clicked.kind && round > clicked.round && !isRepeated,
+  );
+  return repeat !== undefined && isAwaited(assignment, repeat);
 }
 
 /** Returns why a command would be refused, so that buttons and forms follow the same rules. */
@@ -96,7 +106,7 @@ export const isInCharge = ({ routing }: Assignment, { by, isAdmin = false, isLea
 const hasLostRights = (assignment: Assignment, actor: AssignmentActor): boolean =>
   actor.hasLeftPool === true && !isInCharge(assignment, actor);
 
-/** The open offer, if this person may answer it. */
+/** The open offer, if this person may answer it. A page is an on-call offer that stays open while others are asked. */
 function offerFor(
   assignment: Assignment,
   by: AccountId,
@@ -109,62 +119,53 @@ function offerFor(
   return offer.to === by ? ok(offer) : err('not-asked');
 }
 
-function accept(t: AssignmentTransition, { by, round, hasLeftPool }: CommandOf<'accept'>): Decision {
-  const found = offerFor(t.next, by, round);
+function accept(transition: AssignmentTransition, { by, round, hasLeftPool }: CommandOf<'accept'>): Decision {
+  const found = offerFor(transition.next, by, round);
   if (!found.ok) return found;
   if (hasLeftPool) return err('left-pool');
 
   const offer = found.value;
-  const { search } = t.next;
+  const { search } = transition.next;
   // The search may have gone on to the fallback pool since the person was first asked.
   const routing =
-    'pool' in offer && offer.pool === search?.paging?.routing.pool ? search.paging.routing : t.next.routing;
+    'pool' in offer && offer.pool === search?.paging?.routing.pool ? search.paging.routing : transition.next.routing;
   const how = search?.cause === 'take-back' ? 'taken-back' : 'accepted';
   const pool = offer.why === 'named' ? undefined : routing?.pool;
-  const accepted = emit(set(t, { routing }), { type: 'assignment.accepted', by });
-  return ok(
-    assignHolder(
-      accepted,
-      {
-        id: by,
-        how,
-        why: offer.why,
-        pool,
-        round: offer.round,
-        isPassedOn: (search && isPassedOn(search)) || undefined,
-      },
-      authoredReason(search?.reason, search?.writtenBy),
-    ),
-  );
+  const accepted = emit(set(transition, { routing }), { type: 'assignment.accepted', by });
+  const wasPassedOn = (search && isPassedOn(search)) || undefined;
+  const holder = { id: by, how, why: offer.why, pool, round: offer.round, isPassedOn: wasPassedOn } as const;
+  return ok(assignHolder(accepted, holder, authoredReason(search?.reason, search?.writtenBy)));
 }
 
-function reassign(t: AssignmentTransition, command: CommandOf<'reassign'>): Decision {
+function reassign(transition: AssignmentTransition, command: CommandOf<'reassign'>): Decision {
   const { by, to, pool, reason } = command;
-  const { holder, routing } = t.next;
-  const offer = offerOf(t.next);
-  if (hasLostRights(t.next, command)) return err('left-pool');
+  const { holder, routing } = transition.next;
+  const offer = offerOf(transition.next);
+  if (hasLostRights(transition.next, command)) return err('left-pool');
   if (to !== undefined && (to === holder?.id || to === offer?.to)) return err('same-person');
-  if (isOfferedTo(t.next, by)) return decline(t, command);
+  if (isOfferedTo(transition.next, by)) return declineAndPassOn(transition, command);
 
-  if (holder?.id !== by && !isInCharge(t.next, command)) return err(refusalForOthers(t.next));
+  if (holder?.id !== by && !isInCharge(transition.next, command)) return err(refusalForOthers(transition.next));
   if (holder === undefined)
-    return ok(startSearch(t, { cause: 'asked', by, to, pool, ...authoredReason(reason, by) }, askedSoFar(t)));
+    return ok(
+      startSearch(transition, { cause: 'asked', by, to, pool, ...authoredReason(reason, by) }, askedSoFar(transition)),
+    );
   if (reason === undefined) return err('reason-required');
-  return ok(
-    startSearch(t, { cause: 'hand-over', by, to, pool: pool ?? routing?.pool, ...authoredReason(reason, by) }, [
-      holder.id,
-    ]),
-  );
+  const request = { by, to, pool: pool ?? routing?.pool, ...authoredReason(reason, by) };
+  return ok(startSearch(transition, { cause: 'hand-over', ...request }, [holder.id]));
 }
 
-function handOver(t: AssignmentTransition, command: CommandOf<'hand-over'>): Decision {
-  const misplaced = misplacementOf(t.next);
-  const { holder } = t.next;
+/** Offers held work to the pool whose rule matches it now. */
+function handOver(transition: AssignmentTransition, command: CommandOf<'hand-over'>): Decision {
+  const misplaced = misplacementOf(transition.next);
+  const { holder } = transition.next;
   if (misplaced === undefined || holder === undefined) return err('too-late');
   const { by } = command;
-  if (hasLostRights(t.next, command)) return err('left-pool');
-  if (holder.id !== by && !isInCharge(t.next, command)) return err(refusalForOthers(t.next));
-  return ok(startSearch(t, { cause: 'hand-over', by, pool: misplaced.pool, change: misplaced.change }, [holder.id]));
+  if (hasLostRights(transition.next, command)) return err('left-pool');
+  if (holder.id !== by && !isInCharge(transition.next, command)) return err(refusalForOthers(transition.next));
+  return ok(
+    startSearch(transition, { cause: 'hand-over', by, pool: misplaced.pool, change: misplaced.change }, [holder.id]),
+  );
 }
 
 function refusalForOthers(assignment: Assignment): AssignmentRefusal {
@@ -177,80 +178,78 @@ function askedSoFar({ next }: AssignmentTransition): readonly AccountId[] {
   return offer === undefined ? [] : [...next.asked, offer.to];
 }
 
-function declineOffer(t: AssignmentTransition, { by, round, reason }: CommandOf<'decline'>): Decision {
-  const offer = offerFor(t.next, by, round);
-  return offer.ok ? decline(t, { type: 'reassign', by, reason }) : offer;
+function declineOffer(transition: AssignmentTransition, { by, round, reason }: CommandOf<'decline'>): Decision {
+  const offer = offerFor(transition.next, by, round);
+  return offer.ok ? declineAndPassOn(transition, { type: 'reassign', by, reason }) : offer;
 }
 
-function decline(t: AssignmentTransition, { by, to, pool, reason }: CommandOf<'reassign'>): Decision {
-  const { search } = t.next;
-  const own = t.next.asks.findLast((each) => each.kind === 'offer' && each.to === by);
-  const asks = t.next.asks.map((each) => (each === own ? { ...each, declinedAt: t.at } : each));
-  const declined = reject(set(t, { asks }), { who: by, because: 'declined', by, reason });
-  if (to === undefined && pool === undefined) return ok(declined);
-  const latest = reason === undefined ? authoredReason(search?.reason, search?.writtenBy) : authoredReason(reason, by);
-  const wish = { by, to, pool: pool ?? search?.pool, ...latest };
-  const passedOn = startSearch(
-    declined,
-    { cause: search?.cause === 'hand-over' || search?.cause === 'unattended' ? search.cause : 'asked', ...wish },
-    declined.next.asked,
+/** Ends the actor's offer. If they name a person or a pool, the search continues there, and keeps its start time. */
+function declineAndPassOn(transition: AssignmentTransition, { by, to, pool, reason }: CommandOf<'reassign'>): Decision {
+  const { search } = transition.next;
+  const offerAsk = transition.next.asks.findLast((message) => message.kind === 'offer' && message.to === by);
+  const asks = transition.next.asks.map((message) =>
+    message === offerAsk ? { ...message, declinedAt: transition.at } : message,
   );
+  const declined = reject(set(transition, { asks }), { who: by, because: 'declined', by, reason });
+  if (to === undefined && pool === undefined) return ok(declined);
+  const latestReason =
+    reason === undefined ? authoredReason(search?.reason, search?.writtenBy) : authoredReason(reason, by);
+  const request = { by, to, pool: pool ?? search?.pool, ...latestReason };
+  const cause = search?.cause === 'hand-over' || search?.cause === 'unattended' ? search.cause : 'asked';
+  const passedOn = startSearch(declined, { cause, ...request }, declined.next.asked);
   const isFallback = pool === undefined ? search?.isFallback : undefined;
-  return ok(setSearch(passedOn, { since: search?.since ?? t.at, isFallback }));
+  return ok(setSearch(passedOn, { since: search?.since ?? transition.at, isFallback }));
 }
 
-function assign(t: AssignmentTransition, command: CommandOf<'assign'>): Decision {
-  const { holder, search, routing, escalation } = t.next;
-  if (!isInCharge(t.next, command)) return err('not-allowed');
+function assign(transition: AssignmentTransition, command: CommandOf<'assign'>): Decision {
+  const { holder, search, routing, escalation } = transition.next;
+  if (!isInCharge(transition.next, command)) return err('not-allowed');
   const suggestion = search?.phase.type === 'suggested' ? search.phase : undefined;
   const { by, reason, to = suggestion?.to } = command;
   if (to === undefined) return err('too-late');
   // Choosing the holder again is how a lead ends a search or answers an escalation.
   if (to === holder?.id && search === undefined && escalation === undefined) return err('same-person');
-  if (isStarted(t.next) && reason === undefined) return err('reason-required');
+  if (isStarted(transition.next) && reason === undefined) return err('reason-required');
 
   const origin = to === suggestion?.to ? { why: suggestion.why, pool: routing?.pool } : ({ why: 'named' } as const);
-  if (to === by) return ok(assignHolder(t, { id: to, how: 'chosen', by, ...origin }, authoredReason(reason, by)));
-  return ok(
-    assignHolder(
-      ask(t, 'assigned', to, { bundle: command.bundle }),
-      { id: to, how: 'chosen', by, round: t.sequence, ...origin },
-      authoredReason(reason, by),
-    ),
-  );
+  if (to === by)
+    return ok(assignHolder(transition, { id: to, how: 'chosen', by, ...origin }, authoredReason(reason, by)));
+  const notified = ask(transition, 'assigned', to, { bundle: command.bundle });
+  const newHolder = { id: to, how: 'chosen', by, round: transition.sequence, ...origin } as const;
+  return ok(assignHolder(notified, newHolder, authoredReason(reason, by)));
 }
 
-function takeOver(t: AssignmentTransition, command: CommandOf<'take-over'>): Decision {
+function takeOver(transition: AssignmentTransition, command: CommandOf<'take-over'>): Decision {
   const { by, reason, mayAssign } = command;
-  if (t.next.holder?.id === by) return err('same-person');
-  if (isOfferedTo(t.next, by) && !command.hasLeftPool) return accept(t, { type: 'accept', by });
-  if (!isInCharge(t.next, command)) {
-    if (isStarted(t.next)) return err('in-progress');
+  if (transition.next.holder?.id === by) return err('same-person');
+  if (isOfferedTo(transition.next, by) && !command.hasLeftPool) return accept(transition, { type: 'accept', by });
+  if (!isInCharge(transition.next, command)) {
+    if (isStarted(transition.next)) return err('in-progress');
     if (!mayAssign) return err('not-allowed');
   }
-  if (isStarted(t.next) && reason === undefined) return err('reason-required');
-  return ok(assignHolder(t, { id: by, how: 'taken-over', by }, authoredReason(reason, by)));
+  if (isStarted(transition.next) && reason === undefined) return err('reason-required');
+  return ok(assignHolder(transition, { id: by, how: 'taken-over', by }, authoredReason(reason, by)));
 }
 
-function routeAgain(t: AssignmentTransition, command: AssignmentActor): Decision {
+function routeAgain(transition: AssignmentTransition, command: AssignmentActor): Decision {
   const { by, mayAssign } = command;
-  const { holder } = t.next;
-  if (isStarted(t.next)) return err('in-progress');
-  if (!mayAssign && hasLostRights(t.next, command)) return err('left-pool');
-  if (!mayAssign && holder?.id !== by && !isInCharge(t.next, command)) return err('not-allowed');
-  return ok(startSearch(t, { cause: 'asked', by }, holder === undefined ? [] : [holder.id]));
+  const { holder } = transition.next;
+  if (isStarted(transition.next)) return err('in-progress');
+  if (!mayAssign && hasLostRights(transition.next, command)) return err('left-pool');
+  if (!mayAssign && holder?.id !== by && !isInCharge(transition.next, command)) return err('not-allowed');
+  return ok(startSearch(transition, { cause: 'asked', by }, holder === undefined ? [] : [holder.id]));
 }
 
-function release(t: AssignmentTransition, command: CommandOf<'release'>): Decision {
+function release(transition: AssignmentTransition, command: CommandOf<'release'>): Decision {
   const { by, reason } = command;
-  const { holder, search } = t.next;
-  if (hasLostRights(t.next, command)) return err('left-pool');
-  if (holder?.id !== by && !isInCharge(t.next, command)) return err(refusalForOthers(t.next));
-  if (holder === undefined && search === undefined && !isPaused(t.next)) return ok(t);
-  if (isStarted(t.next) && reason === undefined) return err('reason-required');
-  const wasUnassigned = (holder ?? t.next.item.assignee) === undefined || undefined;
-  const released = set(setHolderWithPendingWrite(endSearch(t), undefined), {
-    released: { at: t.at, by, wasUnassigned },
+  const { holder, search } = transition.next;
+  if (hasLostRights(transition.next, command)) return err('left-pool');
+  if (holder?.id !== by && !isInCharge(transition.next, command)) return err(refusalForOthers(transition.next));
+  if (holder === undefined && search === undefined && !isPaused(transition.next)) return ok(transition);
+  if (isStarted(transition.next) && reason === undefined) return err('reason-required');
+  const wasUnassigned = (holder ?? transition.next.item.assignee) === undefined || undefined;
+  const released = set(setHolderWithPendingWrite(endSearch(transition), undefined), {
+    released: { at: transition.at, by, wasUnassigned },
   });
   return ok(emit(released, { type: 'assignment.released', from: holder?.id, by, reason }));
 }

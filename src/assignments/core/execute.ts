@@ -18,6 +18,7 @@ export type CheckedCommand = {
   >;
 };
 
+/** The refusals which show that the person can't take the work at all. */
 const DEPARTURES: Partial<Record<AssignmentRefusal, Departure>> = {
   inactive: 'inactive',
   'no-access': 'cannot-see',
@@ -35,10 +36,11 @@ export function execute(
 ): AssignmentTransition & { readonly refusal?: AssignmentRefusal } {
   const decided = applyOrRefuse(assignment, checked, now);
   if (decided.ok) return decided.value;
-  const [who, because] = [checked.command.by, DEPARTURES[decided.error]];
-  const t = begin(assignment, now);
+  const who = checked.command.by;
+  const because = DEPARTURES[decided.error];
+  const unchanged = begin(assignment, now);
   const endsOffer = because !== undefined && isOfferedTo(assignment, who);
-  return { ...(endsOffer ? reject(t, { who, because }) : t), refusal: decided.error };
+  return { ...(endsOffer ? reject(unchanged, { who, because }) : unchanged), refusal: decided.error };
 }
 
 function applyOrRefuse(

@@ -4,13 +4,14 @@ import { dueAfterPause } from '../../base/shared/pause';
 import type { Assignment } from '../schema/assignment-schema';
 import { deferralOf, isOfferedOffDuty, isPaused, nomineeOf, offerOf, pagesIn } from './assignment';
 import { syncLeads } from './choose/lead';
-import { hasPool, type ItemFacts, type Match, type NotYet, type RulesInForce } from './choose/match';
+import { hasPool, type ItemFacts, type Match, type NotYet, type RulesInForce, type Table } from './choose/match';
 import { rematch } from './choose/rematch';
 import { dropNamedPerson, isPassedOn, type Resolution, resolve, wasNamedPersonAsked } from './choose/resolve';
 import { passOnAfterShift } from './choose/shift';
 import type { Workers } from './choose/team';
 import { changeOf, markMatched } from './jira/change';
-import { applySpaceSwitch, type Roster, resumeIfRulesAllow, reviewNomineeAndHolder } from './review';
+import { applySpaceSwitch, resumeIfRulesAllow } from './resume';
+import { type Roster, reviewNomineeAndHolder } from './review';
 import { poolPosition } from './switches';
 import { type AssignmentTransition, emit, recheckHolder, restoreRule, set, setSearch, withdraw } from './transition';
 import { watchAbsentHolder } from './waiting/absent-holder';
@@ -21,6 +22,12 @@ import { repeatEscalationIfResumed } from './waiting/resumed';
 import { watchStart } from './waiting/start-clock';
 import { adoptStranded, adoptUnderRule, homeRuleOf, standbyRuleOf } from './waiting/stranded';
 
+/**
+ * Decides what happens next to one assignment, whatever made it due. The router calls `rosterRequestFor` to learn whom
+ * to look up, `reconsider` to run the `STEPS`, and `conclude` to choose a person. All three are pure: they return a
+ * result, such as a transition with the new assignment (`next`) and its events, and store nothing.
+ */
+
 /** The current facts about one work item. */
 export type RoutingFacts = {
   /** Undefined if routing is off in the space, or was never set up. */
@@ -28,7 +35,7 @@ export type RoutingFacts = {
   readonly isLicensed: boolean;
   /** Set if the work item was just read from Jira. */
   readonly item?: ItemFacts;
-  /** Baton's latest pause, if it may have cost the nominee time. */
+  /** The latest time that Atlassian's quota was used up, if that may have shortened an offer or a suggestion. */
   readonly pause?: Pause;
 };
 
@@ -46,7 +53,7 @@ export type RoutingJob = {
 export const NO_ROSTER: Roster = { teams: new Map(), inactive: new Set(), away: new Set(), hiddenFrom: [] };
 
 /** These steps run in order on open work that Baton routes. Each returns the transition unchanged if it doesn't apply. */
-const STEPS: readonly ((t: AssignmentTransition, today: RoutingContext) => AssignmentTransition)[] = [
+const STEPS: readonly ((transition: AssignmentTransition, context: RoutingContext) => AssignmentTransition)[] = [
   syncUrgency,
   endRelief,
   rematchWithSkills,
@@ -64,57 +71,59 @@ const STEPS: readonly ((t: AssignmentTransition, today: RoutingContext) => Assig
   markMatched,
 ];
 
-/**
- * Decides what should happen to an assignment now, whatever the cause: switches, rules, match, review, and resolve.
- * The last step depends on the choices for more urgent work, so the router sorts the jobs and then calls `conclude` for
- * each. `dueAt` of the result says when to look again.
- */
+/** Does everything but choose a person. That depends on more urgent work, so the router sorts the jobs first. */
 export function reconsider(before: AssignmentTransition, facts: RoutingFacts, roster: Roster): RoutingJob {
-  const switched = adoptStranded(applySettings(before, facts), facts, roster);
+  const prepared = adoptStranded(applySettings(before, facts), facts, roster);
   const { rules } = facts;
-  if (rules === undefined || !isRouted(switched.next, facts)) return { transition: switched, roster: NO_ROSTER };
-  const offer = offerOf(switched.next);
+  if (rules === undefined || !isRouted(prepared.next, facts)) return { transition: prepared, roster: NO_ROSTER };
+  const offer = offerOf(prepared.next);
   // A person may have started the work before going away, so Jira is read before their offer moves on.
-  if (offer !== undefined && roster.away.has(offer.to) && facts.item === undefined)
-    return { transition: set(switched, { unread: switched.next.unread ?? { isFound: true } }), roster: NO_ROSTER };
+  if (offer !== undefined && roster.away.has(offer.to) && facts.item === undefined) {
+    const withReadRequested = set(prepared, { unread: prepared.next.unread ?? { isFound: true } });
+    return { transition: withReadRequested, roster: NO_ROSTER };
+  }
 
-  const match = matchOf(switched.next, facts);
-  const today = { ...facts, ...roster, rules, match, notYet: notYetIn(facts) };
-  const stepped = STEPS.reduce((t, step) => step(t, today), switched);
-  const transition = updateEscalation(stepped, switched, today);
+  const match = matchOf(prepared.next, facts);
+  const context = { ...facts, ...roster, rules, match, notYet: notYetIn(facts) };
+  const afterSteps = STEPS.reduce((current, step) => step(current, context), prepared);
+  const transition = updateEscalation(afterSteps, prepared, context);
   if (wasNamedPersonAsked(transition.next)) return reconsider(dropNamedPerson(transition), facts, roster);
   // Without a match, the search stays due, so that the router's next pass reads the work item.
-  if (match === undefined || !needsPerson(transition.next))
-    return { transition, roster: transition.next.search?.paging ? roster : NO_ROSTER };
+  if (match === undefined || !needsPerson(transition.next)) {
+    const repeatsOnCallOffers = transition.next.search?.paging !== undefined;
+    return { transition, roster: repeatsOnCallOffers ? roster : NO_ROSTER };
+  }
   return { transition, roster, match: { ...match, table: rules.version } };
 }
 
 /** The last step of `reconsider`: finds a person, given everyone's current load. */
-export function conclude({ transition: t, roster, match }: RoutingJob, workers: Workers): Resolution {
-  if (match === undefined) return t;
+export function conclude({ transition, roster, match }: RoutingJob, workers: Workers): Resolution {
+  if (match === undefined) return transition;
   const situation = { ...roster, ...match, workers };
-  const resolved: Resolution = isOfferedOffDuty(t.next)
-    ? passOnAfterShift(t, situation, (ended) => resolve(ended, situation))
-    : resolve(t, situation);
+  const resolved: Resolution = isOfferedOffDuty(transition.next)
+    ? passOnAfterShift(transition, situation, (ended) => resolve(ended, situation))
+    : resolve(transition, situation);
   return { ...resolved, ...adoptUnderRule(resolved, match, roster) };
 }
 
 type RosterRequest = { pools: readonly string[]; people: readonly AccountId[]; parent?: string };
 
 /** The pools, the people and the parent work item that `reconsider` needs in its roster. */
-export function rosterRequestFor(t: AssignmentTransition, facts: RoutingFacts): RosterRequest {
-  const state = applySettings(t, facts).next;
-  const standby = standbyRuleOf(state, facts);
+export function rosterRequestFor(transition: AssignmentTransition, facts: RoutingFacts): RosterRequest {
+  const assignment = applySettings(transition, facts).next;
+  // "Stranded" work arrived with an assignee and has no pool yet. It needs the pools that may adopt it.
+  const standby = standbyRuleOf(assignment, facts);
   if (standby !== undefined) {
-    const home = homeRuleOf(t, facts, standby);
+    const home = homeRuleOf(transition, facts, standby);
     const pools = uniqueDefined([standby.rule.pool, home?.rule.pool, home && standby.rule.fallbackPool]);
-    return { pools, people: uniqueDefined([state.holder?.id]) };
+    return { pools, people: uniqueDefined([assignment.holder?.id]) };
   }
-  if (!isRouted(state, facts)) return { pools: [], people: [] };
-  const { routing, holder, search } = state;
-  const match = matchOf(state, facts);
+  if (!isRouted(assignment, facts)) return { pools: [], people: [] };
+  const { routing, holder, search } = assignment;
+  const match = matchOf(assignment, facts);
   const rule = match?.rule;
-  const afterName = (search?.to && facts.item && facts.rules?.switched.match(facts.item)?.rule) || undefined;
+  // If a person who was chosen by name doesn't take the work, the rules choose again in the same run.
+  const ruleAfterNamedPerson = (search?.to && facts.item && facts.rules?.switched.match(facts.item)?.rule) || undefined;
   return {
     pools: uniqueDefined([
       routing?.pool,
@@ -122,15 +131,15 @@ export function rosterRequestFor(t: AssignmentTransition, facts: RoutingFacts): 
       holder?.belongsTo?.pool,
       holder?.heldUnder?.routing.pool,
       search?.paging?.routing.pool,
-      ...pagesIn(state).map(({ pool }) => pool),
+      ...pagesIn(assignment).map(({ pool }) => pool),
       search?.pool,
       rule?.pool,
       rule?.fallbackPool,
-      afterName?.pool,
-      afterName?.fallbackPool,
-      poolToNotify(state, notYetIn(facts)),
+      ruleAfterNamedPerson?.pool,
+      ruleAfterNamedPerson?.fallbackPool,
+      poolToNotify(assignment, notYetIn(facts)),
     ]),
-    people: uniqueDefined([holder?.id, nomineeOf(state), search?.to]),
+    people: uniqueDefined([holder?.id, nomineeOf(assignment), search?.to]),
     parent: search && match?.demand.parent,
   };
 }
@@ -144,10 +153,10 @@ export function needsPerson(assignment: Assignment): boolean {
 /** Applies any pause, the space's switch, the license, and the rules' modes. None of these depends on people. */
 function applySettings(before: AssignmentTransition, facts: RoutingFacts): AssignmentTransition {
   const { rules, isLicensed, pause } = facts;
-  const t = applySpaceSwitch(extendAfterPause(restoreRule(before), pause), rules !== undefined);
-  if (rules === undefined || !isRouted(t.next, facts)) return t;
-  if (t.next.routing === undefined && !isLicensed) return withdraw(t, 'not-licensed');
-  return isPaused(t.next) ? resumeIfRulesAllow(t, rules, facts.item) : t;
+  const transition = applySpaceSwitch(extendAfterPause(restoreRule(before), pause), rules !== undefined);
+  if (rules === undefined || !isRouted(transition.next, facts)) return transition;
+  if (transition.next.routing === undefined && !isLicensed) return withdraw(transition, 'not-licensed');
+  return isPaused(transition.next) ? resumeIfRulesAllow(transition, rules, facts.item) : transition;
 }
 
 const isRouted = ({ closed, postponed, routing, search }: Assignment, { rules }: RoutingFacts): boolean =>
@@ -157,78 +166,91 @@ const isRouted = ({ closed, postponed, routing, search }: Assignment, { rules }:
  * The rule that matches now or, if the work item wasn't read, the one that matched last. Work that a person passes on
  * keeps its rule for the round, and is offered regardless of the switches.
  */
-function matchOf(state: Assignment, { rules, item }: RoutingFacts): Match | undefined {
-  const { search, routing } = state;
+function matchOf(assignment: Assignment, { rules, item }: RoutingFacts): Match | undefined {
+  const { search } = assignment;
   if (rules === undefined) return undefined;
-  const isPersonal = search !== undefined && isPassedOn(search);
-  const table = isPersonal ? rules.published : rules.switched;
-  const rule = routing?.table === rules.version ? table.rules[routing.rule] : undefined;
-  const kept =
-    routing && hasPool(rule) && rule.mode !== 'off' && search?.demand
-      ? { index: routing.rule, rule, demand: search.demand }
-      : undefined;
-  if (item === undefined || (isPersonal && kept !== undefined && search.phase.type !== 'waiting')) return kept;
-  return table.match(item) ?? (overridesNotYet(state) ? table.notYet(item)?.next : undefined);
+  const isPassedOnByPerson = search !== undefined && isPassedOn(search);
+  const table = isPassedOnByPerson ? rules.published : rules.switched;
+  const lastMatch = lastMatchOf(assignment, table, rules.version);
+  if (item === undefined) return lastMatch;
+  if (isPassedOnByPerson && lastMatch !== undefined && search.phase.type !== 'waiting') return lastMatch;
+
+  const match = table.match(item);
+  if (match !== undefined) return match;
+  // A hand-over goes ahead despite a "not yet" rule, under the rule that would apply after the wait.
+  return overridesNotYet(assignment) ? table.notYet(item)?.next : undefined;
+}
+
+/** The match that the search has stored, unless the rules have changed since, or its rule is off. */
+function lastMatchOf({ search, routing }: Assignment, table: Table, version: number): Match | undefined {
+  if (routing === undefined || routing.table !== version || search?.demand === undefined) return undefined;
+  const rule = table.rules[routing.rule];
+  return hasPool(rule) && rule.mode !== 'off' ? { index: routing.rule, rule, demand: search.demand } : undefined;
 }
 
 const notYetIn = ({ rules, item }: RoutingFacts): NotYet | undefined => item && rules?.switched.notYet(item);
 
-function rematchWithSkills(t: AssignmentTransition, today: RoutingContext): AssignmentTransition {
+function rematchWithSkills(transition: AssignmentTransition, context: RoutingContext): AssignmentTransition {
   const skillsOf = (pool: string, person: AccountId) =>
-    today.teams.get(pool)?.members.find(({ id }) => id === person)?.skills;
-  return rematch(t, { ...today, skillsOf });
+    context.teams.get(pool)?.members.find(({ id }) => id === person)?.skills;
+  return rematch(transition, { ...context, skillsOf });
 }
 
 /** An open question to the lead shows the work item's facts, and only an event updates its message. */
 function updateEscalation(
-  t: AssignmentTransition,
+  transition: AssignmentTransition,
   before: AssignmentTransition,
-  today: RoutingContext,
+  context: RoutingContext,
 ): AssignmentTransition {
-  if (t.next.escalation === undefined) return t;
-  // Until now, Baton had no reason to follow the facts of held work.
-  const isUnread = today.item === undefined && t.next.search === undefined;
-  if (isUnread && before.next.escalation === undefined) return recheckHolder(t);
-  if (t.events.length > 0) return t;
-  const change = shownFactsOf(before.next) === shownFactsOf(t.next) ? undefined : changeOf(before, today);
-  return change === undefined ? t : emit(t, { type: 'assignment.rechecked', change });
+  if (transition.next.escalation === undefined) return transition;
+  // The stored facts of held work may be old, so a new question about it has the work item read again.
+  const mayBeStale = context.item === undefined && transition.next.search === undefined;
+  if (mayBeStale && before.next.escalation === undefined) return recheckHolder(transition);
+  if (transition.events.length > 0) return transition;
+  const change = shownFactsOf(before.next) === shownFactsOf(transition.next) ? undefined : changeOf(before, context);
+  return change === undefined ? transition : emit(transition, { type: 'assignment.rechecked', change });
 }
 
 const shownFactsOf = ({ attention }: Assignment): string =>
   JSON.stringify([attention?.priority, attention?.type, attention?.reporter?.account, attention?.sla?.dueAt]);
 
 /** Drops the search's fallback pool if that pool is no longer switched on. */
-function leaveSwitchedPool(t: AssignmentTransition, { rules, match }: RoutingContext): AssignmentTransition {
-  const { search } = t.next;
-  if (search === undefined || match === undefined || !needsPerson(t.next) || isPassedOn(search)) return t;
-  return poolPosition(rules.pools, search.pool) === 'on' ? t : setSearch(t, { pool: undefined });
+function leaveSwitchedPool(transition: AssignmentTransition, { rules, match }: RoutingContext): AssignmentTransition {
+  const { search } = transition.next;
+  if (search === undefined || match === undefined || !needsPerson(transition.next) || isPassedOn(search))
+    return transition;
+  return poolPosition(rules.pools, search.pool) === 'on' ? transition : setSearch(transition, { pool: undefined });
 }
 
-function stopWithoutRule(t: AssignmentTransition, { item, match, notYet }: RoutingContext): AssignmentTransition {
-  const needsRule = needsPerson(t.next) || (deferralOf(t.next) !== undefined && notYet === undefined);
-  return item !== undefined && match === undefined && needsRule ? withdraw(t, 'no-rule') : t;
+function stopWithoutRule(
+  transition: AssignmentTransition,
+  { item, match, notYet }: RoutingContext,
+): AssignmentTransition {
+  const needsRule = needsPerson(transition.next) || (deferralOf(transition.next) !== undefined && notYet === undefined);
+  return item !== undefined && match === undefined && needsRule ? withdraw(transition, 'no-rule') : transition;
 }
 
 const uniqueDefined = <T>(all: readonly (T | undefined)[]): readonly T[] =>
-  [...new Set(all)].filter((each) => each !== undefined);
+  [...new Set(all)].filter((value) => value !== undefined);
 
 /** After a pause, gives an offer or suggestion back the time it had left when the pause began, up to an hour. */
-export function extendAfterPause(t: AssignmentTransition, pause: Pause | undefined): AssignmentTransition {
-  const phase = t.next.search?.phase;
-  if (pause === undefined || phase === undefined || !('to' in phase)) return t;
+export function extendAfterPause(transition: AssignmentTransition, pause: Pause | undefined): AssignmentTransition {
+  const phase = transition.next.search?.phase;
+  if (pause === undefined || phase === undefined || !('to' in phase)) return transition;
   const { at: askedAt = 0, until: dueAt, extendedFor } = phase;
   const until = dueAfterPause({ askedAt, dueAt, extendedFor }, pause);
-  if (until === undefined || dueAt <= Math.max(pause.since, askedAt)) return t;
-  const extended = setSearch(t, { phase: { ...phase, until, extendedFor: pause.until } });
+  if (until === undefined || dueAt <= Math.max(pause.since, askedAt)) return transition;
+  const extended = setSearch(transition, { phase: { ...phase, until, extendedFor: pause.until } });
   return emit(extended, { type: 'assignment.extended', until });
 }
 
 /** If no one accepts and no one decides, the people who missed their offer are asked again. */
-function beginNewRound(t: AssignmentTransition): AssignmentTransition {
-  const { search, asked, item } = t.next;
-  if (search?.phase.type !== 'waiting' || t.at < (search.phase.newRoundAt ?? Number.POSITIVE_INFINITY)) return t;
+function beginNewRound(transition: AssignmentTransition): AssignmentTransition {
+  const { search, asked, item } = transition.next;
+  if (search?.phase.type !== 'waiting' || transition.at < (search.phase.newRoundAt ?? Number.POSITIVE_INFINITY))
+    return transition;
   const { missed = [], newRounds = 0 } = search;
-  const renewed = setSearch(set(t, { asked: asked.filter((id) => !missed.includes(id)) }), {
+  const renewed = setSearch(set(transition, { asked: asked.filter((id) => !missed.includes(id)) }), {
     phase: { type: 'due' },
     missed: undefined,
     interrupted: undefined,

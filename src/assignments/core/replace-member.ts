@@ -4,7 +4,7 @@ import type { Pool, PoolDraft } from '../schema/pool-schema';
 /** How a pool changes when one person takes over from another. */
 
 /** `skills` limits the skills that pass on. */
-type Swap = { readonly from: AccountId; readonly to: AccountId; readonly skills?: readonly string[] };
+type Replacement = { readonly from: AccountId; readonly to: AccountId; readonly skills?: readonly string[] };
 type Entry = PoolDraft['people'][number];
 
 export const isMember = ({ members }: Pool, person: AccountId): boolean => members.some(({ id }) => id === person);
@@ -15,32 +15,36 @@ export const namedEntryOf = ({ people }: PoolDraft, person: AccountId): Entry | 
 
 const draftOf = ({ id: _id, members: _members, ...draft }: Pool): PoolDraft => draft;
 
-export const skillsToPassOn = (pool: Pool, { from, to, skills }: Swap): readonly string[] => {
-  const own = pool.people.find(({ id }) => id === to)?.skills ?? [];
+export const skillsToPassOn = (pool: Pool, { from, to, skills }: Replacement): readonly string[] => {
+  const successorSkills = pool.people.find(({ id }) => id === to)?.skills ?? [];
   return (
-    namedEntryOf(pool, from)?.skills.filter((skill) => !own.includes(skill) && (skills?.includes(skill) ?? true)) ?? []
+    namedEntryOf(pool, from)?.skills.filter(
+      (skill) => !successorSkills.includes(skill) && (skills?.includes(skill) ?? true),
+    ) ?? []
   );
 };
 
 /** Adds the person as a named member, and keeps any settings from when they were a member through a group. */
 export function withMember(pool: Pool, person: AccountId): PoolDraft {
-  const known = pool.people.find(({ id }) => id === person);
-  const entry: Entry = { skills: [], sharePercent: 100, ...known, id: person, viaGroup: undefined };
-  return { ...draftOf(pool), people: [...pool.people.filter((each) => each !== known), entry] };
+  const existing = pool.people.find(({ id }) => id === person);
+  const entry: Entry = { skills: [], sharePercent: 100, ...existing, id: person, viaGroup: undefined };
+  return { ...draftOf(pool), people: [...pool.people.filter((each) => each !== existing), entry] };
 }
 
 /**
  * Skills can pass on, because rules may need them. Hours, capacity and share are personal, so they don't. An
  * existing member isn't added twice.
  */
-export function withReplacedMember(pool: Pool, swap: Swap): PoolDraft {
-  const { from, to } = swap;
+export function withReplacedMember(pool: Pool, replacement: Replacement): PoolDraft {
+  const { from, to } = replacement;
   const lead = pool.lead === from ? to : pool.lead;
   if (namedEntryOf(pool, from) === undefined) return { ...draftOf(pool), lead };
 
-  const own = pool.people.find(({ id }) => id === to);
-  const skills = [...(own?.skills ?? []), ...skillsToPassOn(pool, swap)];
-  const entry: Entry = { sharePercent: 100, ...own, id: to, skills, viaGroup: undefined };
-  const others = pool.people.filter(({ id }) => id !== (own === undefined ? to : from));
-  return { ...draftOf(pool), lead, people: others.map((each) => (each.id === from || each === own ? entry : each)) };
+  const successorEntry = pool.people.find(({ id }) => id === to);
+  const skills = [...(successorEntry?.skills ?? []), ...skillsToPassOn(pool, replacement)];
+  const entry: Entry = { sharePercent: 100, ...successorEntry, id: to, skills, viaGroup: undefined };
+  // A successor who is already listed keeps their position. A new one takes the position of the person who leaves.
+  const remaining = successorEntry === undefined ? pool.people : pool.people.filter(({ id }) => id !== from);
+  const people = remaining.map((person) => (person.id === from || person === successorEntry ? entry : person));
+  return { ...draftOf(pool), lead, people };
 }

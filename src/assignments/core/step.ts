@@ -8,6 +8,8 @@ import { conclude, NO_ROSTER, type RoutingJob } from './reconsider';
 import { type AssignmentTransition, set } from './transition';
 import { advancePaging } from './waiting/paging';
 
+/** Orders the work items of one router run, and decides them one by one while it keeps everyone's load current. */
+
 /** A change to one work item, plus the workers whose load or turn it affects. Both are stored together. */
 export type RouterStep = { readonly transition: AssignmentTransition; readonly workers: Workers };
 
@@ -17,15 +19,20 @@ export const peopleToUncount = (assignment: Assignment): readonly AccountId[] =>
 
 /** Jobs that only update a load come first, then jobs that free up capacity, then the rest by their place in line. */
 export function compareJobs(a: RoutingJob, b: RoutingJob): number {
-  const stage = ({ match, transition }: RoutingJob) =>
-    match === undefined ? 0 : 2 - Math.min(1, peopleToUncount(transition.next).length);
-  const [one, other] = [a.transition.next.item, b.transition.next.item];
+  const itemA = a.transition.next.item;
+  const itemB = b.transition.next.item;
   return (
-    stage(a) - stage(b) ||
-    queueRankOf(one, a.match?.demand) - queueRankOf(other, b.match?.demand) ||
-    one.createdAt - other.createdAt ||
-    Number(one.id) - Number(other.id)
+    stageOf(a) - stageOf(b) ||
+    queueRankOf(itemA, a.match?.demand) - queueRankOf(itemB, b.match?.demand) ||
+    itemA.createdAt - itemB.createdAt ||
+    Number(itemA.id) - Number(itemB.id)
   );
+}
+
+function stageOf({ match, transition }: RoutingJob): number {
+  if (match === undefined) return 0;
+  const freesCapacity = peopleToUncount(transition.next).length > 0;
+  return freesCapacity ? 1 : 2;
 }
 
 /** Decides the jobs in order, each based on the loads that result from the earlier jobs. */
@@ -35,20 +42,21 @@ export function decideJobs<J extends RoutingJob>(jobs: readonly J[], before: Wor
     const step = countDeclines(updateLoads(conclude(job, workers), workers), job);
     for (const [id, worker] of step.workers) workers.set(id, worker);
     if (job.roster === NO_ROSTER) return { ...job, ...step };
+    // Repeats any unanswered on-call offers.
     const paged = advancePaging(step.transition, job.roster.teams, workers);
     for (const [id, worker] of paged.workers) workers.set(id, worker);
     return { ...job, transition: paged.transition, workers: new Map([...step.workers, ...paged.workers]) };
   });
 }
 
-function updateLoads({ turn, ...t }: Resolution, all: Workers): RouterStep {
-  const { counted, item } = t.next;
-  const carriers = peopleCountedFor(t.next);
-  const changed = [...peopleToUncount(t.next), ...carriers.filter((id) => !counted.includes(id))];
-  const workers = new Map(changed.map((id) => [id, withWork(all.get(id) ?? IDLE, item.id, carriers.includes(id))]));
+function updateLoads({ turn, ...transition }: Resolution, all: Workers): RouterStep {
+  const { counted, item } = transition.next;
+  const toCount = peopleCountedFor(transition.next);
+  const changed = [...peopleToUncount(transition.next), ...toCount.filter((id) => !counted.includes(id))];
+  const workers = new Map(changed.map((id) => [id, withWork(all.get(id) ?? IDLE, item.id, toCount.includes(id))]));
   if (turn !== undefined)
     workers.set(turn.person, withTurn(workers.get(turn.person) ?? all.get(turn.person) ?? IDLE, turn));
-  return { transition: changed.length === 0 ? t : set(t, { counted: carriers }), workers };
+  return { transition: changed.length === 0 ? transition : set(transition, { counted: toCount }), workers };
 }
 
 /** A declined offer leaves the person's load, but counts as a turn until their next working day. */

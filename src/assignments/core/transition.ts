@@ -3,6 +3,11 @@ import type { Ask, Assignment, Holder, HolderSearch, Withdrawal } from '../schem
 import type { AssignmentEvent } from '../schema/event-schema';
 import { hasPendingWrite, isAsking, isAwaited, leadsOf, pageFor } from './assignment';
 
+/**
+ * The building blocks for changing an assignment. Each takes a transition and returns a new one, and stores nothing. A
+ * message is added with `ask`, and is identified by its `round`: the number of the event that is emitted next.
+ */
+
 /** `sequence` is the number of the next event. */
 export type AssignmentCommandTime = { readonly at: Instant; readonly sequence: number };
 
@@ -16,6 +21,7 @@ type Rejection = Omit<Extract<AssignmentEvent, { type: 'assignment.rejected' }>,
 
 /** How many rounds of asks are kept. Older ones ended long ago, and their messages are no longer updated. */
 const KEPT_ROUNDS = 10;
+/** How many of the assignees that Baton set out to write are kept, to recognize a write that takes effect late. */
 const KEPT_TARGETS = 10;
 
 export const begin = (next: Assignment, now: AssignmentCommandTime): AssignmentTransition => ({
@@ -24,59 +30,74 @@ export const begin = (next: Assignment, now: AssignmentCommandTime): AssignmentT
   events: [],
 });
 
-export const set = (t: AssignmentTransition, patch: Partial<Assignment>): AssignmentTransition => ({
-  ...t,
-  next: { ...t.next, ...patch },
+export const set = (transition: AssignmentTransition, patch: Partial<Assignment>): AssignmentTransition => ({
+  ...transition,
+  next: { ...transition.next, ...patch },
 });
 
-export const emit = (t: AssignmentTransition, event: AssignmentEvent): AssignmentTransition => ({
-  ...t,
-  sequence: t.sequence + 1,
-  events: [...t.events, event],
+export const emit = (transition: AssignmentTransition, event: AssignmentEvent): AssignmentTransition => ({
+  ...transition,
+  sequence: transition.sequence + 1,
+  events: [...transition.events, event],
 });
 
-export const setSearch = (t: AssignmentTransition, patch: Partial<HolderSearch>): AssignmentTransition =>
-  set(t, { search: t.next.search && { ...t.next.search, ...patch } });
+export const setSearch = (transition: AssignmentTransition, patch: Partial<HolderSearch>): AssignmentTransition =>
+  set(transition, { search: transition.next.search && { ...transition.next.search, ...patch } });
 
-export const setAttention = (t: AssignmentTransition, patch: Assignment['attention']): AssignmentTransition =>
-  set(t, { attention: { ...t.next.attention, ...patch } });
+export const setAttention = (transition: AssignmentTransition, patch: Assignment['attention']): AssignmentTransition =>
+  set(transition, { attention: { ...transition.next.attention, ...patch } });
 
 /** Adds a message, using the next event's sequence number as its round. */
 export function ask(
-  t: AssignmentTransition,
+  transition: AssignmentTransition,
   kind: Ask['kind'],
   to: AccountId,
   more: Pick<Ask, 'bundle' | 'isPage' | 'isBackup'> = {},
 ): AssignmentTransition {
-  const all = [...t.next.asks, { kind, round: t.sequence, to, ...more }];
-  const kept = [...new Set(all.map(({ round }) => round))].slice(-KEPT_ROUNDS);
-  // Repeats use up rounds quickly, but a person's latest two messages may still have buttons to remove.
-  const isPaged = t.next.search?.paging !== undefined || all.some(({ isPage, isRepeated }) => isPage ?? isRepeated);
-  const isRecent = (one: Ask): boolean =>
-    all
-      .filter((each) => each.to === one.to && each.kind === one.kind)
-      .slice(-2)
-      .includes(one);
-  return set(t, { asks: all.filter((each) => kept.includes(each.round) || (isPaged && isRecent(each))) });
+  const asks = [...transition.next.asks, { kind, round: transition.sequence, to, ...more }];
+  return set(transition, { asks: dropOldAsks(asks, transition.next) });
+}
+
+function dropOldAsks(asks: readonly Ask[], { search }: Assignment): readonly Ask[] {
+  const keptRounds = [...new Set(asks.map(({ round }) => round))].slice(-KEPT_ROUNDS);
+  // Repeated questions use up rounds quickly, but a person's latest two messages may still have buttons to remove.
+  const hasRepeats = search?.paging !== undefined || asks.some(({ isPage, isRepeated }) => isPage ?? isRepeated);
+  const latestTwoLike = (message: Ask): readonly Ask[] =>
+    asks.filter(({ to, kind }) => to === message.to && kind === message.kind).slice(-2);
+  return asks.filter(
+    (message) => keptRounds.includes(message.round) || (hasRepeats && latestTwoLike(message).includes(message)),
+  );
 }
 
 /** Marks the person's asks that were open in `before` and have ended since. */
-export function markAnswered(t: AssignmentTransition, before: Assignment, person: AccountId): AssignmentTransition {
-  const hasEnded = (each: Ask): boolean => each.to === person && isAwaited(before, each) && !isAwaited(t.next, each);
-  if (!t.next.asks.some(hasEnded)) return t;
-  return set(t, { asks: t.next.asks.map((each) => (hasEnded(each) ? { ...each, isAnswered: true } : each)) });
+export function markAnswered(
+  transition: AssignmentTransition,
+  before: Assignment,
+  person: AccountId,
+): AssignmentTransition {
+  const { next } = transition;
+  const hasEnded = (message: Ask): boolean =>
+    message.to === person && isAwaited(before, message) && !isAwaited(next, message);
+  return next.asks.some(hasEnded) ? patchAsks(transition, hasEnded, { isAnswered: true }) : transition;
 }
 
-function markAccepted(t: AssignmentTransition, round: number | undefined): AssignmentTransition {
-  const isAccepted = (each: Ask): boolean => each.kind === 'offer' && each.round === round;
-  return set(t, { asks: t.next.asks.map((each) => (isAccepted(each) ? { ...each, isAccepted: true } : each)) });
+const markAccepted = (transition: AssignmentTransition, round: number | undefined): AssignmentTransition =>
+  patchAsks(transition, (message) => message.kind === 'offer' && message.round === round, { isAccepted: true });
+
+export const markRepeated = (transition: AssignmentTransition, round: number): AssignmentTransition =>
+  patchAsks(transition, (message) => message.round === round, { isRepeated: true });
+
+function patchAsks(
+  transition: AssignmentTransition,
+  applies: (message: Ask) => boolean,
+  patch: Partial<Ask>,
+): AssignmentTransition {
+  const asks = transition.next.asks.map((message) => (applies(message) ? { ...message, ...patch } : message));
+  return set(transition, { asks });
 }
 
-export const markRepeated = (t: AssignmentTransition, round: number): AssignmentTransition =>
-  set(t, { asks: t.next.asks.map((each) => (each.round === round ? { ...each, isRepeated: true } : each)) });
-
-export const endSearch = (t: AssignmentTransition): AssignmentTransition =>
-  set(t, { search: undefined, escalation: undefined, released: undefined, withdrawn: undefined });
+export const endSearch = (transition: AssignmentTransition): AssignmentTransition =>
+  set(transition, { search: undefined, escalation: undefined, released: undefined, withdrawn: undefined });
 
 /** A reason always comes with its author. The author is unknown only if the reason comes from an older record. */
 type AuthoredReason =
@@ -86,117 +107,127 @@ type AuthoredReason =
 export const authoredReason = (reason: string | undefined, writtenBy: AccountId | undefined): AuthoredReason =>
   reason === undefined ? {} : { reason, writtenBy };
 
+/** Replaces any search with a new one, which skips the people in `asked`. */
 export function startSearch(
-  t: AssignmentTransition,
-  wish: Pick<HolderSearch, 'cause' | 'by' | 'pool' | 'to' | 'change'> & AuthoredReason,
+  transition: AssignmentTransition,
+  request: Pick<HolderSearch, 'cause' | 'by' | 'pool' | 'to' | 'change'> & AuthoredReason,
   asked: readonly AccountId[] = [],
 ): AssignmentTransition {
   // A person who is chosen by name is asked, even if they declined or missed an earlier offer.
-  const others = asked.filter((id) => id !== wish.to);
-  const missed = t.next.search?.missed?.filter((id) => others.includes(id));
-  const isHandOver = wish.cause === 'hand-over' || wish.cause === 'changed' || wish.cause === 'unattended';
-  // If the search that replaces it fails, the work is unattended again.
-  const dropsRelief = t.next.search?.cause === 'unattended' && wish.cause !== 'unattended';
-  const started = set(endSearch(isHandOver ? keepRule(t) : t), {
-    asked: others,
-    attention: dropsRelief ? { ...t.next.attention, handled: undefined } : t.next.attention,
-    search: { ...wish, missed, since: t.at, phase: { type: 'due' } },
+  const skipped = asked.filter((id) => id !== request.to);
+  const missed = transition.next.search?.missed?.filter((id) => skipped.includes(id));
+  const isHandOver = request.cause === 'hand-over' || request.cause === 'changed' || request.cause === 'unattended';
+  // An `unattended` search relieves an off-duty holder. Clearing `handled` lets it start again if this one fails.
+  const replacesRelief = transition.next.search?.cause === 'unattended' && request.cause !== 'unattended';
+  const started = set(endSearch(isHandOver ? rememberRule(transition) : transition), {
+    asked: skipped,
+    attention: replacesRelief ? { ...transition.next.attention, handled: undefined } : transition.next.attention,
+    search: { ...request, missed, since: transition.at, phase: { type: 'due' } },
   });
-  return emit(started, { type: 'assignment.requested', key: t.next.item.key, ...wish });
+  return emit(started, { type: 'assignment.requested', key: transition.next.item.key, ...request });
 }
 
-function keepRule(t: AssignmentTransition): AssignmentTransition {
-  const { holder, routing, explainedAt } = t.next;
-  if (holder === undefined || routing === undefined) return t;
-  return set(t, { holder: { ...holder, heldUnder: holder.heldUnder ?? { routing, explainedAt } } });
+function rememberRule(transition: AssignmentTransition): AssignmentTransition {
+  const { holder, routing, explainedAt } = transition.next;
+  if (holder === undefined || routing === undefined) return transition;
+  return set(transition, { holder: { ...holder, heldUnder: holder.heldUnder ?? { routing, explainedAt } } });
 }
 
 /** A hand-over that ends without a new holder leaves the work item under its former rule, pool and lead. */
-export function restoreRule(t: AssignmentTransition): AssignmentTransition {
-  const { holder, search } = t.next;
-  if (holder?.heldUnder === undefined || search !== undefined) return t;
+export function restoreRule(transition: AssignmentTransition): AssignmentTransition {
+  const { holder, search } = transition.next;
+  if (holder?.heldUnder === undefined || search !== undefined) return transition;
   const { routing, explainedAt } = holder.heldUnder;
-  return set(t, { routing, explainedAt, holder: { ...holder, heldUnder: undefined } });
+  return set(transition, { routing, explainedAt, holder: { ...holder, heldUnder: undefined } });
 }
 
 const UNANSWERED: readonly Rejection['because'][] = ['timed-out', 'away'];
 
 /** Excludes the person for the rest of this round, and continues the search. */
-export function reject(t: AssignmentTransition, rejection: Rejection): AssignmentTransition {
-  const paging = t.next.search?.paging;
-  const asked = [...new Set([...t.next.asked, rejection.who])];
-  const others = t.next.search?.missed?.filter((id) => id !== rejection.who);
+export function reject(transition: AssignmentTransition, rejection: Rejection): AssignmentTransition {
+  const paging = transition.next.search?.paging;
+  const asked = [...new Set([...transition.next.asked, rejection.who])];
+  const others = transition.next.search?.missed?.filter((id) => id !== rejection.who);
   const missed = UNANSWERED.includes(rejection.because) ? [...(others ?? []), rejection.who] : others;
-  // A person who is only paged doesn't end a colleague's offer.
+  // A page is an on-call offer that stays open beside the current offer, so ending it leaves that offer alone.
   const change: Partial<HolderSearch> =
-    paging && pageFor(t.next, rejection.who)
+    paging && pageFor(transition.next, rejection.who)
       ? { paging: { ...paging, pages: paging.pages.filter(({ to }) => to !== rejection.who) } }
       : { phase: { type: 'due' } };
-  return emit(setSearch(set(t, { asked }), { ...change, missed }), {
+  return emit(setSearch(set(transition, { asked }), { ...change, missed }), {
     type: 'assignment.rejected',
     ...rejection,
   });
 }
 
 /** Makes Jira's assignee the holder, so that Baton has nothing to write. */
-export function adoptJiraAssignee(t: AssignmentTransition, by?: AccountId): AssignmentTransition {
-  const { assignee: id } = t.next.item;
-  return set(t, { write: undefined, holder: id && { id, since: t.at, how: 'jira', by } });
+export function adoptJiraAssignee(transition: AssignmentTransition, by?: AccountId): AssignmentTransition {
+  const { assignee: id } = transition.next.item;
+  return set(transition, { write: undefined, holder: id && { id, since: transition.at, how: 'jira', by } });
 }
 
 /** Makes the router read Jira and check that the holder of routed work can keep it. */
-export function recheckHolder(t: AssignmentTransition): AssignmentTransition {
-  const { holder, routing, unread = {} } = t.next;
-  return holder === undefined || routing === undefined ? t : set(t, { unread });
+export function recheckHolder(transition: AssignmentTransition): AssignmentTransition {
+  const { holder, routing, unread = {} } = transition.next;
+  return holder === undefined || routing === undefined ? transition : set(transition, { unread });
 }
 
 /** Ends the search without a new holder. An open question needs an event, or its message would keep its buttons. */
-export const endSearchKeepingHolder = (t: AssignmentTransition): AssignmentTransition =>
-  isAsking(t.next) ? emit(dropSearch(t), { type: 'assignment.withdrawn', because: 'kept' }) : dropSearch(t);
+export const endSearchKeepingHolder = (transition: AssignmentTransition): AssignmentTransition =>
+  isAsking(transition.next)
+    ? emit(dropSearch(transition), { type: 'assignment.withdrawn', because: 'kept' })
+    : dropSearch(transition);
 
 /** The current holder is rechecked, because checks pause during a search. */
-function dropSearch(t: AssignmentTransition): AssignmentTransition {
-  const ended = endSearch(t.next.holder === undefined && !hasPendingWrite(t.next) ? adoptJiraAssignee(t) : t);
-  return t.next.search === undefined ? ended : recheckHolder(ended);
+function dropSearch(transition: AssignmentTransition): AssignmentTransition {
+  const ended = endSearch(
+    transition.next.holder === undefined && !hasPendingWrite(transition.next)
+      ? adoptJiraAssignee(transition)
+      : transition,
+  );
+  return transition.next.search === undefined ? ended : recheckHolder(ended);
 }
 
 export const withdraw = (
-  t: AssignmentTransition,
+  transition: AssignmentTransition,
   because: Withdrawal,
   formerHolder?: AccountId,
 ): AssignmentTransition =>
-  emit(set(dropSearch(t), { withdrawn: because }), { type: 'assignment.withdrawn', because, formerHolder });
+  emit(set(dropSearch(transition), { withdrawn: because }), { type: 'assignment.withdrawn', because, formerHolder });
 
 /** Sets or removes the holder, and records a pending write to Jira. Every assignee write starts here. */
-export function setHolderWithPendingWrite(t: AssignmentTransition, holder: Holder | undefined): AssignmentTransition {
-  const { item, write, holder: former, targets = [] } = t.next;
+export function setHolderWithPendingWrite(
+  transition: AssignmentTransition,
+  holder: Holder | undefined,
+): AssignmentTransition {
+  const { item, write, holder: former, targets = [] } = transition.next;
   // An earlier write may have reached Jira even though Baton never saw the response.
-  const unconfirmed = hasPendingWrite(t.next) ? [...(write?.replaces ?? []), former?.id ?? null] : [];
+  const unconfirmed = hasPendingWrite(transition.next) ? [...(write?.replaces ?? []), former?.id ?? null] : [];
   const target = holder?.id ?? null;
-  return set(t, {
+  return set(transition, {
     holder,
-    write: { status: 'owed', since: t.at, replaces: [...new Set([item.assignee ?? null, ...unconfirmed])] },
+    write: { status: 'owed', since: transition.at, replaces: [...new Set([item.assignee ?? null, ...unconfirmed])] },
     targets: [...targets.filter((id) => id !== target), target].slice(-KEPT_TARGETS),
   });
 }
 
 /** Ends the search with a new holder, who is yet to be written to Jira. */
 export function assignHolder(
-  t: AssignmentTransition,
+  transition: AssignmentTransition,
   holder: Omit<Holder, 'since'>,
   reason: AuthoredReason = {},
 ): AssignmentTransition {
-  const former = t.next.holder;
-  const isUnasked = t.next.asks.some(({ kind, round }) => kind === 'assigned' && round === holder.round);
-  const brief = isUnasked ? (t.next.search?.demand?.brief ?? former?.brief) : undefined;
-  const ended = markAnswered(markAccepted(endSearch(t), holder.round), t.next, holder.id);
-  const given = setHolderWithPendingWrite(ended, { ...holder, since: t.at, brief });
+  const former = transition.next.holder;
+  const gotNoOffer = transition.next.asks.some(({ kind, round }) => kind === 'assigned' && round === holder.round);
+  const brief = gotNoOffer ? (transition.next.search?.demand?.brief ?? former?.brief) : undefined;
+  const ended = markAnswered(markAccepted(endSearch(transition), holder.round), transition.next, holder.id);
+  const assigned = setHolderWithPendingWrite(ended, { ...holder, since: transition.at, brief });
   const { id: to, how, by } = holder;
   const from = former?.id === to ? undefined : former?.id;
-  if (from === undefined && by === undefined) return given;
-  // Unlike a notice, an ask can join a list, and a whole shift's work can move at once.
-  const isRelieved = from !== undefined && how === 'automatic' && t.next.search?.cause === 'unattended';
-  return emit(isRelieved ? ask(given, 'relieved', from) : given, {
+  if (from === undefined && by === undefined) return assigned;
+  // An off-duty holder is told with an ask, not a notice: a whole shift's work can move, and asks can form a list.
+  const isRelieved = from !== undefined && how === 'automatic' && transition.next.search?.cause === 'unattended';
+  return emit(isRelieved ? ask(assigned, 'relieved', from) : assigned, {
     type: 'assignment.reassigned',
     from,
     to,
@@ -207,18 +238,19 @@ export function assignHolder(
 }
 
 /** Asks the lead, or all of their stand-ins, in one round. The first answer settles it for everyone. */
-export const askLeads = (t: AssignmentTransition, kind: Ask['kind']): AssignmentTransition =>
-  leadsOf(t.next.routing).reduce((asking, to) => ask(asking, kind, to), t);
+export const askLeads = (transition: AssignmentTransition, kind: Ask['kind']): AssignmentTransition =>
+  leadsOf(transition.next.routing).reduce((asking, to) => ask(asking, kind, to), transition);
 
+/** Asks the lead to choose an assignee. */
 export function escalate(
-  t: AssignmentTransition,
-  about: Omit<NonNullable<Assignment['escalation']>, 'round' | 'to'>,
+  transition: AssignmentTransition,
+  question: Omit<NonNullable<Assignment['escalation']>, 'round' | 'to'>,
 ): AssignmentTransition {
-  const { routing } = t.next;
+  const { routing } = transition.next;
   const [to, ...others] = leadsOf(routing);
-  if (to === undefined) return t;
-  const escalation = { ...about, to, round: t.sequence };
-  return emit(set(askLeads(t, 'escalation'), { escalation }), {
+  if (to === undefined) return transition;
+  const escalation = { ...question, to, round: transition.sequence };
+  return emit(set(askLeads(transition, 'escalation'), { escalation }), {
     type: 'assignment.escalated',
     ...escalation,
     standsInFor: routing?.standIns && routing.lead,

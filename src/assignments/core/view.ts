@@ -3,7 +3,10 @@ import { defineView, hiddenSubject, hiddenTitle, type View } from '../../site/su
 import type { Assignment } from '../schema/assignment-schema';
 import { subjectOf } from './assignment';
 
-/** The view keeps the key, because links to Jira need it. Texts name the work item through `subjectIn`. */
+/**
+ * An assignment as one reader may see it: its title is hidden unless they can open the work item. The key stays,
+ * because links to Jira need it, so texts must name the work item through `subjectIn`.
+ */
 export const assignmentView = defineView<Assignment>((assignment, access) => ({
   ...assignment,
   item: { ...assignment.item, title: hiddenTitle('work-item', access) },
