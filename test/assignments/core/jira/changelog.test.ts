@@ -9,7 +9,7 @@ it.each([
   ['a seen edit, but not the automation that followed it', [10_400, 10_003], [10_400, 10_000]],
   ['no edit that came well after a seen comment', [12_000], [12_000]],
   ['no edit from before the first read', [9_990], [9_990]],
-])('gives the time of `updated` to %s', (_what, logged, expected) => {
+])('uses the work item’s `updated` as the time of %s', (_what, logged, expected) => {
   const entries = logged.map((at) => ({ at }));
 
   expect(datedByUpdates(entries, { earlier: [10_000], latest: 50_000 }).map(({ at }) => at)).toEqual(expected);

@@ -101,7 +101,7 @@ describe('a reminder', () => {
     ]);
   });
 
-  it('doesn’t follow a message that has just named the shift', () => {
+  it('is skipped if another message has just named the shift', () => {
     const schedule = given();
     schedule.override(LEO, '2027-02-03', '2027-02-04');
     schedule.run({ type: 'request-swap', by: IDA, to: KIM, span: span('2027-02-02T20:00', '2027-02-03') });
