@@ -36,7 +36,7 @@ export function rematch(transition: AssignmentTransition, context: RematchContex
   return applyDemandChange(transition, routing, { ...context, match }, change);
 }
 
-/** After a deferral, the round goes on if the rule asks the same pool as before (`askedIn`), and restarts if not. */
+/** After a deferral, the round goes on only if the rule asks the same pool in the same way as before (`askedIn`). */
 function resumeRound(transition: AssignmentTransition, context: RematchContext, match: Match): AssignmentTransition {
   const { search, asked } = transition.next;
   if (search?.askedIn === undefined || asked.length === 0 || isPassedOn(search)) return transition;

@@ -23,8 +23,8 @@ import { holderTimetable } from './holder-timetable';
 
 /**
  * Looks for "relief" (a colleague to take over) if a holder will be off duty until after their work is due. If an SLA
- * is breached at 20:00 and the holder leaves at 17:00, a search with the cause `unattended` starts at 17:00. The holder
- * is also warned once before a breach. `attention.handled` lists the due times that Baton has already acted on.
+ * is breached at 20:00 and the holder leaves at 17:00, a search with the cause `unattended` can start from 17:00. The
+ * holder is also warned once before a breach. `attention.handled` lists the due times that Baton has already acted on.
  */
 
 type AttentionContext = MatchContext & Roster;
