@@ -2,131 +2,74 @@ import { isDeepStrictEqual } from 'node:util';
 import { correlationAfter } from '../../base/ledger/record';
 import { WRITES_PER_COMMIT } from '../../base/ports';
 import type { AccountId } from '../../base/shared/brand';
-import { inChunks, inParallel } from '../../base/shared/parallel';
-import { asksSince } from '../core/assignment';
+import { inParallel } from '../../base/shared/parallel';
 import { IDLE } from '../core/choose/team';
-import { set } from '../core/transition';
-import type { Ask } from '../schema/assignment-schema';
-import { MAX_BUNDLE_MEMBERS, SINGLE_ASKS } from '../slack/bundles/bundles';
 import { type StoredWorker, toWorkerWrite } from '../store/workers';
 import type { StoredStep } from './plan';
 import type { RouterRun } from './run';
 
+/**
+ * Stores the steps that the router has planned. An assignment is always written in the same transaction as the workers
+ * whose load it changes, so that no one is given too much in a burst.
+ */
+
 const MAX_CONCURRENT = 4;
-/** This many changed work items in one run suggest a bulk edit, so more are expected in the next runs. */
-const BULK_CHANGES = 10;
-
-type NewAsk = { readonly id: string; readonly ask: Ask; readonly isOnCall?: true };
-
-/** The messages that a step adds. */
-const newAsksOf = ({ stored, transition }: StoredStep): readonly Ask[] =>
-  asksSince(transition.next.asks, stored.sequence + 1);
-
-/** Stores the bundles that these steps need, and returns the steps with their asks linked to those bundles. */
-export async function bundleAsks(
-  { bundles, ids }: RouterRun,
-  steps: readonly StoredStep[],
-): Promise<readonly StoredStep[]> {
-  const groups = new Map<string, NewAsk[]>();
-  for (const { step, ask } of steps.flatMap((step) => newAsksOf(step).map((ask) => ({ step, ask })))) {
-    // A reason that a person wrote needs its own message, and urgent work must not get lost in a list.
-    if (step.transition.next.search?.reason !== undefined) continue;
-    const isOnCall = step.transition.next.routing?.isOnCall;
-    const key = `${ask.kind} ${ask.to} ${isOnCall}`;
-    groups
-      .set(key, groups.get(key) ?? [])
-      .get(key)
-      ?.push({ id: step.stored.id, ask, isOnCall });
-  }
-
-  const changed = new Set(
-    steps
-      .filter((step) => newAsksOf(step).length > 0 && step.transition.next.search?.change)
-      .map(({ stored }) => stored.id),
-  );
-  // A person gets one repeat for all of their on-call work, however few work items that is.
-  const paged = new Set(
-    steps.filter(({ transition }) => transition.next.search?.paging).map(({ stored }) => stored.id),
-  );
-  const mostSinglesIn = (list: readonly NewAsk[]): number => (list.some(({ id }) => paged.has(id)) ? 1 : SINGLE_ASKS);
-  const isBulk = (id: string): boolean => changed.size >= BULK_CHANGES && changed.has(id);
-
-  async function joinOrCreateBundle(list: readonly NewAsk[]): Promise<string | undefined> {
-    const [first] = list;
-    if (first === undefined) return undefined;
-    const isChange = changed.has(first.id);
-    const isFew = list.length <= mostSinglesIn(list) && !isBulk(first.id);
-    if (isFew && (first.isOnCall || !isChange)) return undefined;
-    const members = list.map((each) => ({ id: each.id, round: each.ask.round }));
-    const draft = { id: ids.next('bdl'), kind: first.ask.kind, to: first.ask.to, members, isChange };
-    // Between the large runs of a bulk edit, there are runs with a single work item.
-    if (isFew) return bundles.joinLatest(draft);
-    if (!first.isOnCall) return bundles.joinOrCreate(draft);
-    // Slack doesn't notify people when a message is updated, so on-call work always gets a new bundle.
-    await bundles.create(draft);
-    return draft.id;
-  }
-
-  const bundleOf = new Map<Ask, string>();
-  const lists = [...groups.values()].flatMap((group) => inChunks(MAX_BUNDLE_MEMBERS, group));
-  await inParallel(MAX_CONCURRENT, lists, async (list) => {
-    const id = await joinOrCreateBundle(list);
-    if (id !== undefined) for (const { ask } of list) bundleOf.set(ask, id);
-  });
-  return steps.map((step) => {
-    const asks = step.transition.next.asks.map((ask) =>
-      bundleOf.has(ask) ? { ...ask, bundle: bundleOf.get(ask) } : ask,
-    );
-    return { ...step, transition: set(step.transition, { asks }) };
-  });
-}
+/** A worker's row has version 1 once it is created, and each write adds one. */
+const NO_ROW_VERSION = 0;
+const NEW_ROW_VERSION = 1;
 
 /**
- * Stores each work item together with the workers whose load it changes, and yields the committed steps. Stops at the
- * first conflict, because later steps depend on the loads that result from earlier ones.
+ * Yields each step once it is stored, and at the end the steps that changed nothing. Stops at the first conflict,
+ * because later steps depend on the loads that result from earlier ones.
  */
 export async function* commitSteps(
   { store, assignments, correlation }: RouterRun,
   steps: readonly StoredStep[],
-  loaded: ReadonlyMap<AccountId, StoredWorker>,
+  storedWorkers: ReadonlyMap<AccountId, StoredWorker>,
 ): AsyncGenerator<StoredStep> {
-  const versions = new Map([...loaded].map(([id, { version }]) => [id, version]));
-  const changed = new Set(steps.filter(isChange));
+  const versions = new Map([...storedWorkers].map(([id, { version }]) => [id, version]));
+  const versionOf = (id: AccountId): number => versions.get(id) ?? NEW_ROW_VERSION;
+  const changed = new Set(steps.filter(changesRecord));
 
   // Create missing worker rows first, because a transaction cannot create a row conditionally.
   const missing = [...workersIn(steps).keys()].filter((id) => !versions.has(id));
   await inParallel(MAX_CONCURRENT, missing, (id) => {
-    const { entity, key, value } = toWorkerWrite(id, IDLE, 0);
+    const { entity, key, value } = toWorkerWrite(id, IDLE, NO_ROW_VERSION);
     return store.createEntity(entity, key, value);
   });
 
-  for (const batch of inTransactions([...changed])) {
+  for (const batch of splitIntoTransactions([...changed])) {
     const workers = [...workersIn(batch)];
     const outcome = await store.commit([
       ...batch.map(({ stored, transition }) =>
         assignments.records.stage(stored, transition, correlationAfter(stored, correlation)),
       ),
-      ...workers.map(([id, worker]) => toWorkerWrite(id, worker, versions.get(id) ?? 1)),
+      ...workers.map(([id, worker]) => toWorkerWrite(id, worker, versionOf(id))),
     ]);
     if (outcome === 'conflict') return;
-    for (const [id] of workers) versions.set(id, (versions.get(id) ?? 1) + 1);
+    for (const [id] of workers) versions.set(id, versionOf(id) + 1);
     yield* batch;
   }
   yield* steps.filter((step) => !changed.has(step));
 }
 
-const isChange = ({ stored, transition }: StoredStep): boolean =>
-  transition.events.length > 0 || !isDeepStrictEqual(JSON.parse(JSON.stringify(transition.next)), stored.state);
+function changesRecord({ stored, transition }: StoredStep): boolean {
+  if (transition.events.length > 0) return true;
+  // The round trip through JSON drops undefined members, as the store does.
+  return !isDeepStrictEqual(JSON.parse(JSON.stringify(transition.next)), stored.state);
+}
 
 /** The state of each worker after the last of these steps. */
 const workersIn = (steps: readonly StoredStep[]): StoredStep['workers'] =>
   new Map(steps.flatMap(({ workers }) => [...workers]));
 
-function inTransactions(steps: readonly StoredStep[]): readonly (readonly StoredStep[])[] {
+const countWrites = (steps: readonly StoredStep[]): number => steps.length + workersIn(steps).size;
+
+function splitIntoTransactions(steps: readonly StoredStep[]): readonly (readonly StoredStep[])[] {
   const batches: StoredStep[][] = [];
   for (const step of steps) {
-    const last = batches.at(-1);
-    if (last !== undefined && last.length + 1 + workersIn([...last, step]).size <= WRITES_PER_COMMIT) last.push(step);
+    const lastBatch = batches.at(-1);
+    if (lastBatch !== undefined && countWrites([...lastBatch, step]) <= WRITES_PER_COMMIT) lastBatch.push(step);
     else batches.push([step]);
   }
   return batches;

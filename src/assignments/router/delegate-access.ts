@@ -11,6 +11,11 @@ import { isForLead } from '../slack/bundles/bundles';
 import type { StoredJob } from './jobs';
 import type { RouterRun } from './run';
 
+/**
+ * While a pool's lead is away, stand-ins get the lead's questions and notices. These are normally the lead's delegates.
+ * If none of them can open a work item, the site's contacts stand in for that work item instead.
+ */
+
 const MAX_CONCURRENT = 2;
 
 /**
@@ -18,16 +23,16 @@ const MAX_CONCURRENT = 2;
  * Otherwise, returns the same job. A check costs 3 points per person, so work that needs no lead isn't checked.
  */
 export async function checkDelegates(run: RouterRun, job: StoredJob, result: AssignmentTransition): Promise<StoredJob> {
-  const { stored, given } = job;
-  if (given === undefined) return job;
-  const { before, facts, roster } = given;
+  const { stored, inputs } = job;
+  if (inputs === undefined) return job;
+  const { before, facts, roster } = inputs;
   try {
     for (const team of roster.teams.values()) {
-      if (!team.hasDelegates || !reliesOnLeads(job, result, team)) continue;
-      const replaced = await fallBackToContacts(run, result.next, team);
-      if (replaced === undefined) continue;
-      const next = { ...roster, teams: new Map(roster.teams).set(team.id, replaced) };
-      return { stored, given: { before, facts, roster: next }, ...reconsider(before, facts, next) };
+      if (!team.hasDelegates || !reliesOnStandIns(job, result, team)) continue;
+      const teamWithContacts = await fallBackToContacts(run, result.next, team);
+      if (teamWithContacts === undefined) continue;
+      const newRoster = { ...roster, teams: new Map(roster.teams).set(team.id, teamWithContacts) };
+      return { stored, inputs: { before, facts, roster: newRoster }, ...reconsider(before, facts, newRoster) };
     }
     return job;
   } catch (error) {
@@ -35,34 +40,39 @@ export async function checkDelegates(run: RouterRun, job: StoredJob, result: Ass
   }
 }
 
-function reliesOnLeads({ stored, given }: StoredJob, { next, events }: AssignmentTransition, team: Team): boolean {
-  const asked = asksSince(next.asks, stored.sequence + 1).filter(isForLead);
+/**
+ * Whether the result sends a message to one of the team's stand-ins, or an earlier choice of stand-ins needs a check.
+ */
+function reliesOnStandIns({ stored, inputs }: StoredJob, { next, events }: AssignmentTransition, team: Team): boolean {
+  const newLeadAsks = asksSince(next.asks, stored.sequence + 1).filter(isForLead);
   const notices = events.flatMap((event) => noticeOf(next, event) ?? []);
-  const readers = [
-    ...asked.map(({ to }) => to),
-    ...notices.flatMap((each) => (each.isForLead ? leadsOf(next.routing) : each.to)),
+  const recipients = [
+    ...newLeadAsks.map(({ to }) => to),
+    ...notices.flatMap((notice) => (notice.isForLead ? leadsOf(next.routing) : notice.to)),
   ];
-  if (readers.some((id) => team.standIns?.includes(id))) return true;
+  if (recipients.some((id) => team.standIns?.includes(id))) return true;
 
   const { routing, escalation, search } = stored.state;
   if (routing?.pool !== team.id || routing.standIns === undefined) return false;
   // An earlier check may have passed the work item to the contacts.
   if (!haveSameLeads(routing, team)) return true;
   // Access can end without an event, so an open question is checked whenever the work item is read.
-  return given?.facts.item !== undefined && (escalation !== undefined || search?.phase.type === 'suggested');
+  const wasJustRead = inputs?.facts.item !== undefined;
+  const hasQuestionForLead = escalation !== undefined || search?.phase.type === 'suggested';
+  return wasJustRead && hasQuestionForLead;
 }
 
 /** Returns undefined if a delegate can open the work item, or if no contact can. */
 async function fallBackToContacts(run: RouterRun, assignment: Assignment, team: Team): Promise<Team | undefined> {
-  const withAccess = async (people: readonly AccountId[] = []): Promise<readonly AccountId[]> =>
-    (
-      await inParallel(MAX_CONCURRENT, people, async (id) =>
-        (await run.fetchAccess(assignment, id)) === 'no' ? [] : [id],
-      )
-    ).flat();
+  async function filterByAccess(people: readonly AccountId[] = []): Promise<readonly AccountId[]> {
+    const notDenied = await inParallel(MAX_CONCURRENT, people, async (id) =>
+      (await run.fetchAccess(assignment, id)) === 'no' ? [] : [id],
+    );
+    return notDenied.flat();
+  }
 
-  if ((await withAccess(team.standIns)).length > 0) return undefined;
+  if ((await filterByAccess(team.standIns)).length > 0) return undefined;
   const contacts = await run.findContacts(team.id, team.lead);
-  const standIns = await withAccess(contacts.standIns);
+  const standIns = await filterByAccess(contacts.standIns);
   return standIns.length === 0 ? undefined : { ...team, ...contacts, standIns, hasDelegates: false };
 }

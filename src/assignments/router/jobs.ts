@@ -15,42 +15,53 @@ import { checkHolders } from './holders';
 import type { RouterRun } from './run';
 import type { SyncedAssignment } from './sync';
 
+/**
+ * Turns synced assignments into jobs. A job is an assignment that the core has reconsidered under today's rules, plus
+ * its roster: the pools and people involved. Its `match` is set if a person must be found, which `plan.ts` does next. A
+ * failed lookup postpones only the work items that need it.
+ */
+
 export type StoredJob = RoutingJob & {
   readonly stored: StoredAssignment;
   /** The arguments of `reconsider`, so that the job can be decided again with other people. */
-  readonly given?: { readonly before: AssignmentTransition; readonly facts: RoutingFacts; readonly roster: Roster };
+  readonly inputs?: { readonly before: AssignmentTransition; readonly facts: RoutingFacts; readonly roster: Roster };
 };
 
 const MAX_CONCURRENT = 8;
 
-/** Looks up today's facts and people for each work item, and reconsiders it. */
-export function prepareJobs(run: RouterRun, all: readonly SyncedAssignment[]): Promise<readonly StoredJob[]> {
-  const resumed = all.map(({ transition }) => transition.next).filter(({ holder }) => holder?.isResumed);
-  const checksOfResumed = lazily(() => checkHolders(run, resumed, run.at - HOUR_MS));
-  return inParallel(MAX_CONCURRENT, all, async (synced) => {
+export function prepareJobs(run: RouterRun, batch: readonly SyncedAssignment[]): Promise<readonly StoredJob[]> {
+  // The daily comparison checks whether holders can still work. Work that has just resumed, as after a customer's
+  // reply, has its holder checked right away, with answers from Jira that are at most an hour old.
+  const resumed = batch.map(({ transition }) => transition.next).filter(({ holder }) => holder?.isResumed);
+  const checkResumedHolders = lazily(() => checkHolders(run, resumed, run.at - HOUR_MS));
+
+  return inParallel(MAX_CONCURRENT, batch, async (synced) => {
     const { stored, transition } = synced;
     // An offer must not time out while a click is waiting to be checked.
     if (hasSubmissions(stored)) return { stored, transition, roster: NO_ROSTER };
     try {
       const facts = await loadRoutingFacts(run, synced);
-      const checks = resumed.includes(transition.next) ? await checksOfResumed() : run.holderChecks;
+      const checks = resumed.includes(transition.next) ? await checkResumedHolders() : run.holderChecks;
       const roster = { ...(await buildRoster(run, synced, facts)), holderCheck: checks.get(stored.state.item.id) };
-      return { stored, given: { before: transition, facts, roster }, ...reconsider(transition, facts, roster) };
+      return { stored, inputs: { before: transition, facts, roster }, ...reconsider(transition, facts, roster) };
     } catch (error) {
       return { stored, transition: run.postpone(transition, error, stored.state.postponed?.since), roster: NO_ROSTER };
     }
   });
 }
 
-async function loadRoutingFacts(run: RouterRun, { transition: t, workItem }: SyncedAssignment): Promise<RoutingFacts> {
-  const { item, search, postponed } = t.next;
-  // If an offer is neither due nor postponed, the pause check waits until it is due.
-  const isDue = search !== undefined && 'to' in search.phase && (postponed !== undefined || search.phase.until <= t.at);
+async function loadRoutingFacts(run: RouterRun, { transition, workItem }: SyncedAssignment): Promise<RoutingFacts> {
+  const { item, search, postponed } = transition.next;
+  const phase = search?.phase;
+  // An ask gets more time if Baton was paused by Atlassian's quota. That is looked up once it is expired or postponed.
+  const hasOpenAsk = phase?.type === 'offered' || phase?.type === 'suggested';
+  const mayNeedMoreTime = hasOpenAsk && (postponed !== undefined || phase.until <= transition.at);
+  const table = await run.loadTable(item.space);
   return {
-    rules: await (await run.loadTable(item.space)).loadRulesInForce(),
+    rules: await table.loadRulesInForce(),
     isLicensed: await run.isLicensed(),
-    item: workItem && withAppliedRule(toItemFacts(workItem), t.next),
-    pause: isDue ? await run.quota.loadLastPause() : undefined,
+    item: workItem && withAppliedRule(toItemFacts(workItem), transition.next),
+    pause: mayNeedMoreTime ? await run.quota.loadLastPause() : undefined,
   };
 }
 
@@ -61,14 +72,15 @@ async function buildRoster(
 ): Promise<Roster> {
   const needed = rosterRequestFor(transition, facts);
   const spaceKey = spaceKeyOf(transition.next.item);
-  const found = await inParallel(MAX_CONCURRENT, needed.pools, (id) => run.loadTeam(id, spaceKey));
-  const teams = found.flatMap((team) => (team && isUsableIn(team, transition.next.item.space) ? [team] : []));
+  const loadedTeams = await inParallel(MAX_CONCURRENT, needed.pools, (id) => run.loadTeam(id, spaceKey));
+  const teams = loadedTeams.flatMap((team) => (team && isUsableIn(team, transition.next.item.space) ? [team] : []));
   const members = teams.flatMap((team) => team.members);
   const people = await inParallel(
     MAX_CONCURRENT,
     needed.people,
     async (id) => members.find((member) => member.id === id) ?? run.fetchPresence(id),
   );
+  // A rule can prefer the person who holds the parent work item.
   const [parent] = needed.parent === undefined ? [] : await run.queries.loadMany([assignmentId(needed.parent)]);
   return {
     parentHolder: activeHolderOf(parent?.state)?.id,

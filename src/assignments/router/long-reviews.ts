@@ -9,6 +9,15 @@ import { createAssignmentQueries } from '../store/store';
 import { type RoutingTask, routingTask } from '../store/tasks';
 import type { Router, RunRequest } from './router';
 
+/**
+ * A review has the router look at assignments that aren't due, for example after a pool has changed. Long lists wait in
+ * a "lane", a stored queue of which each task reviews one page. There is one lane for each kind of review (see
+ * `LANES`).
+ *
+ * A task names the version of the lane that it continues, so each lane has a single chain of tasks, however many
+ * reviews are asked for, and however often a task is delivered.
+ */
+
 type Deps = Pick<Ports, 'store' | 'clock' | 'queue' | 'log'> & { router: Router };
 type Check = NonNullable<ReviewLane['check']>;
 
@@ -19,10 +28,6 @@ const SPARE_DELAY_SECONDS = 60;
 /** If a lane stands still for this long, its task counts as lost. */
 const STALLED_MS = 5 * MINUTE_MS;
 
-/**
- * Reviews lists of any length, a page in each task. A task names the version of the lane that it continues, so each lane
- * has a single chain of tasks, however many reviews are asked for, and however often a task is delivered.
- */
 export function createLongReviews({ store, clock, queue, log, router }: Deps) {
   const queueStep = (lane: LaneName, version: number, delaySeconds?: number): Promise<void> =>
     queue.push('commands', routingTask.of({ type: 'review-lane', lane, version }), delaySeconds);
@@ -36,18 +41,21 @@ export function createLongReviews({ store, clock, queue, log, router }: Deps) {
     return true;
   }
 
+  /** Reviews what is left of the last page (`retry`), or else a new page, and returns the updated lane. */
   async function reviewNextPage(lane: ReviewLane): Promise<ReviewLane> {
     const { check, retry } = lane;
     const { ids, reads, rest } = retry ? { ...retry, rest: lane.lists } : await readPage(store, lane.lists);
-    const left = await runRouter(check ? { ids, reads: true, since: check.since, page: check } : { ids, reads });
-    const reviewed = ids.filter((id) => !left.includes(id));
+    // Only the lane of the daily comparison has `check`, which holds its progress.
+    const request = check ? { ids, reads: true, since: check.since, page: check } : { ids, reads };
+    const unfinished = await runRouter(request);
+    const reviewed = ids.filter((id) => !unfinished.includes(id));
     const tries = (retry?.tries ?? 0) + 1;
-    const givesUp = left.length > 0 && tries === REVIEW_TRIES;
-    if (givesUp) log.error('review-given-up', { assignments: left.length });
+    const givesUp = unfinished.length > 0 && tries === REVIEW_TRIES;
+    if (givesUp) log.error('review-given-up', { assignments: unfinished.length });
     return {
       ...lane,
       lists: rest,
-      retry: left.length === 0 || givesUp ? undefined : { ids: [...left], reads, tries },
+      retry: unfinished.length === 0 || givesUp ? undefined : { ids: [...unfinished], reads, tries },
       check: check && (await withReviewed(check, reviewed, givesUp)),
     };
   }
@@ -78,7 +86,8 @@ export function createLongReviews({ store, clock, queue, log, router }: Deps) {
       await retryOnConflict(`lane ${name}`, async () => {
         const { version, data } = await laneDocument(name).load(store);
         const lists = new Map([...data.lists, ...added].map((list) => [identityOf(list), list]));
-        return (await advance(name, version, { ...data, lists: [...lists.values()].sort(heldWorkLast) })) || undefined;
+        const isSaved = await advance(name, version, { ...data, lists: [...lists.values()].sort(heldWorkLast) });
+        return isSaved ? true : undefined;
       });
     },
 
@@ -88,7 +97,8 @@ export function createLongReviews({ store, clock, queue, log, router }: Deps) {
       if (version === task.version) {
         await advance(task.lane, version, await reviewNextPage(data));
       } else if (version === task.version + 1 && !task.isSpare) {
-        // An earlier attempt may have stored its step, and failed to queue the next. If not, the spare comes too late.
+        // An earlier delivery of this task may have stored its page, and failed to queue the next task. So queue a
+        // spare. If the next task does exist, it advances the version first, and the spare does nothing.
         await queue.push('commands', routingTask.of({ ...task, version, isSpare: true }), SPARE_DELAY_SECONDS);
       }
     },
@@ -101,9 +111,8 @@ export function createLongReviews({ store, clock, queue, log, router }: Deps) {
     /** Replaces lost tasks, and returns the lanes that have work. */
     async resume(): Promise<readonly LaneName[]> {
       const rows = await store.getMany(LANES.map((name) => laneDocument(name).ref));
-      const busy = LANES.map((name) => ({ name, ...laneDocument(name).from(rows) })).filter(({ data }) =>
-        hasWork(data),
-      );
+      const lanes = LANES.map((name) => ({ name, ...laneDocument(name).from(rows) }));
+      const busy = lanes.filter(({ data }) => hasWork(data));
       for (const { name, version, data } of busy) {
         if (clock.now() - data.advancedAt > STALLED_MS) await queueStep(name, version);
       }
@@ -112,13 +121,14 @@ export function createLongReviews({ store, clock, queue, log, router }: Deps) {
   };
 }
 
-/** Counts the assignments whose work items Jira didn't return. */
+/** Counts the work items that Jira didn't return: those postponed for another reason than the share of REST points. */
 export async function countUnreadable(store: Deps['store'], ids: readonly string[]): Promise<number> {
-  const all = await createAssignmentQueries(store).loadMany(ids);
-  return all.filter(({ state }) => state.postponed !== undefined && !state.postponed.isForShare).length;
+  const assignments = await createAssignmentQueries(store).loadMany(ids);
+  return assignments.filter(({ state }) => state.postponed !== undefined && !state.postponed.isForShare).length;
 }
 
 const identityOf = ({ name, scope: { pool, space, person }, reads }: ListToRead): string =>
   [name, pool, space, person, reads].join();
 
+/** Offered and waiting work comes before the list `open`, which has the work that people already hold. */
 const heldWorkLast = (a: ListToRead, b: ListToRead): number => Number(a.name === 'open') - Number(b.name === 'open');

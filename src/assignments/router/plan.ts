@@ -7,25 +7,32 @@ import { checkDelegates } from './delegate-access';
 import type { StoredJob } from './jobs';
 import type { RouterRun } from './run';
 
+/**
+ * Chooses a person for each job that has a `match`, the most urgent first, and counts each choice toward the loads that
+ * the next one sees. Asking Jira who may see a work item costs 3 points per person, so Baton chooses first, checks only
+ * the chosen person, and chooses again if they have no access. No assignment is saved here.
+ */
+
+/** A decided job, with the workers whose load it changes. */
 export type StoredStep = StoredJob & RouterStep;
 
 /** One denied access check changes all later choices, so only a few choices are checked at a time. */
 const CHECKED_AT_ONCE = 10;
 
 /**
- * Decides the jobs in order. Checking in Jira who may see a work item costs 3 points per person, so only the chosen
- * people are checked. If time runs out, the remaining jobs are left out.
+ * If time runs out, the remaining choices are left out. Jobs that need no choice sort first, and are always planned.
  */
 export async function planSteps(
   run: RouterRun,
   jobs: readonly StoredJob[],
-  before: Workers,
+  initialWorkers: Workers,
 ): Promise<readonly StoredStep[]> {
-  const workers = new Map(before);
+  const workers = new Map(initialWorkers);
   const planned: StoredStep[] = [];
-  for (const some of inChunks(CHECKED_AT_ONCE, jobs.toSorted(compareJobs))) {
-    if (planned.length > 0 && run.isLate() && some.every(({ match }) => match !== undefined)) break;
-    for (const step of await decideAndCheckAccess(run, some, workers)) {
+  for (const chunk of inChunks(CHECKED_AT_ONCE, jobs.toSorted(compareJobs))) {
+    const hasOnlyChoices = chunk.every(({ match }) => match !== undefined);
+    if (planned.length > 0 && run.isLate() && hasOnlyChoices) break;
+    for (const step of await decideAndCheckAccess(run, chunk, workers)) {
       planned.push(step);
       for (const [id, worker] of step.workers) workers.set(id, worker);
     }
@@ -33,53 +40,64 @@ export async function planSteps(
   return planned;
 }
 
+/** Decides the jobs until all checks pass. A check returns the very same job if it passes, or else a corrected one. */
 async function decideAndCheckAccess(
   run: RouterRun,
   jobs: readonly StoredJob[],
   workers: Workers,
 ): Promise<readonly StoredStep[]> {
   const steps = decideJobs(jobs, workers);
-  const checked = await inParallel(CHECKED_AT_ONCE, [...jobs.entries()], async ([n, job]) => {
-    const withChoice = await check(run, job, chosenIn(steps[n]));
-    return withChoice === job ? checkDelegates(run, job, (steps[n] ?? job).transition) : withChoice;
+  const checkedJobs = await inParallel(CHECKED_AT_ONCE, [...jobs.entries()], async ([index, job]) => {
+    const step = steps[index];
+    const checkedJob = await checkChosenPerson(run, job, personChosenIn(step));
+    if (checkedJob !== job) return checkedJob;
+    return checkDelegates(run, job, (step ?? job).transition);
   });
-  if (checked.every((job, n) => job === jobs[n])) return steps;
+  const haveAllPassed = checkedJobs.every((job, index) => job === jobs[index]);
+  if (haveAllPassed) return steps;
   // Denied access is stored with the work item, so the next run can resume from here.
-  return run.isLate()
-    ? decideJobs(
-        checked.map((job) => ({ ...job, match: undefined })),
-        workers,
-      )
-    : decideAndCheckAccess(run, checked, workers);
+  if (run.isLate()) return decideJobs(checkedJobs.map(withoutChoice), workers);
+  return decideAndCheckAccess(run, checkedJobs, workers);
 }
 
-function chosenIn(step: RouterStep | undefined): AccountId | undefined {
-  const paged = step?.transition.events
-    .filter((event) => event.type === 'assignment.paged')
-    .find(({ isFirst }) => isFirst);
-  if (paged !== undefined) return paged.to;
-  const resolved = step?.transition.events.findLast((event) => event.type === 'assignment.resolved');
-  return resolved?.outcome === 'shadow' ? undefined : resolved?.to;
+/** The job's changes so far are still stored, but no person is chosen for it. */
+const withoutChoice = (job: StoredJob): StoredJob => ({ ...job, match: undefined });
+
+/** The person whom the step adds to an unanswered on-call question, or else the person whom it picks for the work. */
+function personChosenIn(step: RouterStep | undefined): AccountId | undefined {
+  const events = step?.transition.events ?? [];
+  const newlyPaged = events.filter((event) => event.type === 'assignment.paged').find(({ isFirst }) => isFirst);
+  if (newlyPaged !== undefined) return newlyPaged.to;
+  const choice = events.findLast((event) => event.type === 'assignment.resolved');
+  // Shadow mode only records its choice, so that person is shown nothing.
+  return choice?.outcome === 'shadow' ? undefined : choice?.to;
 }
 
-/** Returns the same job if the choice is still valid. */
-async function check(run: RouterRun, job: StoredJob, chosen: AccountId | undefined): Promise<StoredJob> {
-  const { transition, roster, stored } = job;
+async function checkChosenPerson(run: RouterRun, job: StoredJob, person: AccountId | undefined): Promise<StoredJob> {
+  if (person === undefined) return job;
+  const { transition, stored } = job;
+  const failingSince = stored.state.postponed?.since;
   try {
-    if (chosen === undefined) return job;
-    const access = await run.fetchAccess(transition.next, chosen);
+    const access = await run.fetchAccess(transition.next, person);
+    if (access === 'yes') return job;
+    if (access === 'no') return excludePerson(job, person);
     // Detect a hidden work item here: waiting work isn't reread, and Jira sends no event when Baton loses access.
     if (access === 'subject-hidden')
-      return { ...job, match: undefined, transition: run.markHidden(transition, stored.state.postponed?.since) };
-    if (access !== 'yes' && access !== 'no' && !transition.next.isAccessUnknown)
-      return { ...job, transition: set(transition, { isAccessUnknown: true }) };
-    if (access !== 'no') return job;
-    return {
-      ...job,
-      transition: setSearch(transition, { hiddenFrom: [...(transition.next.search?.hiddenFrom ?? []), chosen] }),
-      roster: { ...roster, hiddenFrom: [...roster.hiddenFrom, chosen] },
-    };
+      return { ...withoutChoice(job), transition: run.markHidden(transition, failingSince) };
+
+    // Jira didn't say. The choice stands, once the assignment notes that being chosen doesn't prove access.
+    if (transition.next.isAccessUnknown) return job;
+    return { ...job, transition: set(transition, { isAccessUnknown: true }) };
   } catch (error) {
-    return { ...job, match: undefined, transition: run.postpone(transition, error, stored.state.postponed?.since) };
+    return { ...withoutChoice(job), transition: run.postpone(transition, error, failingSince) };
   }
+}
+
+function excludePerson(job: StoredJob, person: AccountId): StoredJob {
+  const { transition, roster } = job;
+  return {
+    ...job,
+    transition: setSearch(transition, { hiddenFrom: [...(transition.next.search?.hiddenFrom ?? []), person] }),
+    roster: { ...roster, hiddenFrom: [...roster.hiddenFrom, person] },
+  };
 }

@@ -1,31 +1,37 @@
 import { createAlarm, LOOK_AHEAD_MS } from '../../base/ledger/alarm';
 import { createLease, LEASE_MS, ROUTER_LEASE } from '../../base/ledger/lease';
 import { observe } from '../../base/ledger/observations';
-import { type ClickedRow, clickedRowKey } from '../../base/ledger/submission';
+import type { ClickedRow } from '../../base/ledger/submission';
 import { causedBy } from '../../base/ledger/tracing';
 import type { AccountId, Instant } from '../../base/shared/brand';
 import { ConflictError, describeError, UnreadableError } from '../../base/shared/errors';
 import { NEVER } from '../../base/time/instant';
-import { recordOfToken } from '../../messaging/delivery/due';
-import { asksSince, peopleCountedFor } from '../core/assignment';
+import { peopleCountedFor } from '../core/assignment';
 import type { HolderChecks } from '../core/review';
 import { peopleToUncount } from '../core/step';
 import type { MemberClicks } from '../slack/bundles/member-clicks';
 import { nextLookAt, type StoredAssignment } from '../store/store';
 import { routingTask } from '../store/tasks';
 import { loadWorkers, type StoredWorker } from '../store/workers';
+import { bundleAsks } from './bundle-asks';
 import type { AssignmentCommands, CheckedClicks } from './commands';
-import { bundleAsks, commitSteps } from './commit';
+import { commitSteps } from './commit';
 import { checkHolders } from './holders';
 import { prepareJobs, type StoredJob } from './jobs';
 import { planSteps, type StoredStep } from './plan';
-import { queueRelays } from './relays';
+import { queueRelaysOfSteps } from './relays';
 import { openRun, type RouterDeps, type RouterRun } from './run';
 import { queueSecondLooks } from './second-looks';
 import { correlationOf, createSync, type Sync } from './sync';
 import { findUnchanged } from './unchanged';
 import { findWorkToWake } from './waking';
 import { admitWithinShare } from './within-share';
+
+/**
+ * The router does all routing work that is due: it checks clicks, reads Jira, chooses people, and writes assignees. A
+ * lease lets only one run at a time, so that a burst is decided in order and no two parts of Baton write the same
+ * assignee. What a run doesn't finish stays due, and each run sets the alarm for the next.
+ */
 
 /** Assignments to process in addition to those that are due. With `reads`, they are compared with Jira. */
 export type RunRequest = {
@@ -47,6 +53,11 @@ export type Router = {
 /** The assignments to compare with Jira, and what Jira has said about the holders. */
 type Comparison = { readonly reread: Set<string>; readonly holderChecks?: HolderChecks };
 
+/**
+ * The latest stored step of each assignment, by ID. It is filled during a run, so that even a failed run is relayed.
+ */
+type CommittedSteps = Map<string, StoredStep>;
+
 const MAX_PER_RUN = 500;
 /** After a large run, the router pauses to leave store capacity for other work. New work and clicks still wake it. */
 const PAUSE_PER_RECORD_MS = 25;
@@ -55,10 +66,6 @@ const PASSES = 5;
 /** The maximum number of waiting work items to wake in each pool when capacity frees up. */
 const MAX_WOKEN = 200;
 
-/**
- * Does all work that is due: checks clicks, reads Jira, chooses people and writes assignees. Only one router runs at a
- * time, so that a burst is decided in order and no two parts of Baton write the same assignee.
- */
 export function createRouter(
   deps: RouterDeps & {
     commands: Pick<AssignmentCommands, 'processClicks'>;
@@ -68,8 +75,26 @@ export function createRouter(
   const hold = createLease(deps);
   const alarm = createAlarm(deps, routingTask, 'route');
 
+  async function runRequest(request: RunRequest): Promise<readonly string[]> {
+    const { ids = [] } = request;
+    const comparison = await prepareComparison(request);
+    const committed: CommittedSteps = new Map();
+    try {
+      const nextRunAt = await holdLease(() => work(ids, comparison, committed));
+      await alarm.at(nextRunAt);
+    } catch (error) {
+      if (!(error instanceof ConflictError)) throw error;
+      // After a conflict, such as another router holding the lease, try again in a few seconds.
+      await alarm.soon([]);
+    } finally {
+      await queueRelaysOfSteps(deps, [...committed.values()], request.clicked);
+      await queueSecondLooks(deps, [...committed.values()]);
+    }
+    return ids.filter((id) => !committed.has(id));
+  }
+
   /** Only overruns are recorded here. For a run that finishes in time, the lease itself stores the duration. */
-  async function holdTimed(run: () => Promise<Instant>): Promise<Instant> {
+  async function holdLease(run: () => Promise<Instant>): Promise<Instant> {
     const startedAt = deps.clock.now();
     try {
       return await hold(ROUTER_LEASE, run);
@@ -79,8 +104,10 @@ export function createRouter(
     }
   }
 
-  async function prepare({ ids = [], reads, since, page }: RunRequest): Promise<Comparison> {
-    if (!reads || (since ?? page) === undefined) return { reread: new Set(reads ? ids : []) };
+  /** Finds out which of the requested work items must be read. This changes no assignment, so it needs no lease. */
+  async function prepareComparison({ ids = [], reads, since, page }: RunRequest): Promise<Comparison> {
+    if (!reads) return { reread: new Set() };
+    if (since === undefined && page === undefined) return { reread: new Set(ids) };
     const run = openRun(deps);
     const states = (await loadReadable(run, ids)).map(({ state }) => state);
     const holderChecks = page ? await checkHolders(run, states, page.startedAt) : run.holderChecks;
@@ -88,54 +115,46 @@ export function createRouter(
     return { reread: new Set(ids.filter((id) => !unchanged.includes(id))), holderChecks };
   }
 
-  /** An ask must not time out while a click on it waits in its bundle. */
-  async function loadWithClicks(run: RouterRun, ids: readonly string[]): Promise<readonly StoredAssignment[]> {
-    const loaded = await loadReadable(run, ids);
-    const over = loaded.filter(
-      ({ state: { search } }) => search && 'to' in search.phase && search.phase.until <= run.at,
-    );
-    return over.length > 0 && (await deps.memberClicks.forwardClicksToMembers(over)) ? loadReadable(run, ids) : loaded;
-  }
-
+  /** Processes the requested and the due assignments, and returns when the router should run next. */
   async function work(
     ids: readonly string[],
     { reread, holderChecks }: Comparison,
-    done: Map<string, StoredStep>,
+    committed: CommittedSteps,
   ): Promise<Instant> {
     const run = openRun(deps, holderChecks);
     const sync = createSync(run);
     const due = await run.queries.listDue(run.at, run.at + LOOK_AHEAD_MS, MAX_PER_RUN);
-    let left: ReadonlySet<string> = new Set([...ids, ...(await addMostUrgent(run, due.ids))]);
+    let remaining: ReadonlySet<string> = new Set([...ids, ...(await addMostUrgent(run, due.ids))]);
 
-    for (let passes = 0; passes < PASSES && left.size > 0; passes += 1) {
-      const checked = await deps.commands.processClicks(await loadWithClicks(run, [...left]), run.isLate);
+    for (let passes = 0; passes < PASSES && remaining.size > 0; passes += 1) {
+      const checked = await deps.commands.processClicks(await loadWithClicks(run, [...remaining]), run.isLate);
       // A call for several work items at once carries the first correlation ID among them.
       const correlation = checked.all.map(correlationOf).find(Boolean);
-      left = await causedBy(correlation, () => pass(run, sync, checked, { ids: left, reread, done }));
+      remaining = await causedBy(correlation, () => runPass(run, sync, checked, { ids: remaining, reread, committed }));
       if (run.isLate()) break;
     }
-    const next = [...done.values()].map(dueAfter);
-    const nextAt = left.size > 0 ? run.at : Math.min(due.nextAt ?? NEVER, ...next);
-    return Math.max(nextAt, run.at + (done.size + left.size) * PAUSE_PER_RECORD_MS);
+
+    const newDueTimes = [...committed.values()].map(dueAfter);
+    const nextDueAt = remaining.size > 0 ? run.at : Math.min(due.nextAt ?? NEVER, ...newDueTimes);
+    const pauseEndsAt = run.at + (committed.size + remaining.size) * PAUSE_PER_RECORD_MS;
+    return Math.max(nextDueAt, pauseEndsAt);
   }
 
-  return {
-    async run(request) {
-      const { ids = [] } = request;
-      const comparison = await prepare(request);
-      const done = new Map<string, StoredStep>();
-      try {
-        await alarm.at(await holdTimed(() => work(ids, comparison, done)));
-      } catch (error) {
-        if (!(error instanceof ConflictError)) throw error;
-        await alarm.soon([]);
-      } finally {
-        await queueRelaysOfSteps(deps, [...done.values()], request.clicked);
-        await queueSecondLooks(deps, [...done.values()]);
-      }
-      return ids.filter((id) => !done.has(id));
-    },
-  };
+  /** A click on a bundle waits in the bundle's record. It is moved to the assignment before the ask can time out. */
+  async function loadWithClicks(run: RouterRun, ids: readonly string[]): Promise<readonly StoredAssignment[]> {
+    const loaded = await loadReadable(run, ids);
+    const expired = loaded.filter((stored) => hasExpiredAsk(stored, run.at));
+    if (expired.length === 0) return loaded;
+    const hasNewClicks = await deps.memberClicks.forwardClicksToMembers(expired);
+    return hasNewClicks ? loadReadable(run, ids) : loaded;
+  }
+
+  return { run: runRequest };
+}
+
+function hasExpiredAsk({ state }: StoredAssignment, now: Instant): boolean {
+  const phase = state.search?.phase;
+  return (phase?.type === 'offered' || phase?.type === 'suggested') && phase.until <= now;
 }
 
 /** Adds the most urgent work if the due list was truncated, because that list is sorted by time, not urgency. */
@@ -144,33 +163,34 @@ const addMostUrgent = async ({ queries }: RouterRun, due: readonly string[]): Pr
 
 const dueAfter = ({ stored, transition }: StoredStep): Instant => nextLookAt({ ...stored, state: transition.next });
 
-type Pass = { readonly ids: ReadonlySet<string>; readonly reread: Set<string>; readonly done: Map<string, StoredStep> };
+type Pass = { readonly ids: ReadonlySet<string>; readonly reread: Set<string>; readonly committed: CommittedSteps };
 
-/** Returns the assignments that need another pass. */
-async function pass(
+/** Syncs with Jira, decides, and stores. Returns the assignments that are still due, and so need another pass. */
+async function runPass(
   run: RouterRun,
   sync: Sync,
   { all: loaded, reads }: CheckedClicks,
-  { ids, reread, done }: Pass,
+  { ids, reread, committed }: Pass,
 ): Promise<ReadonlySet<string>> {
-  const own = await prepareJobs(run, await sync(loaded, reread, reads));
-  const relieved = new Set(own.flatMap(({ transition }) => peopleToUncount(transition.next)));
-  const woken = await loadReadable(
-    run,
-    (await findWorkToWake(run, relieved, MAX_WOKEN)).filter((id) => !ids.has(id)),
-  );
-  const jobs = await admitWithinShare(run, [...own, ...(await prepareJobs(run, await sync(woken, reread)))]);
+  const dueJobs = await prepareJobs(run, await sync(loaded, reread, reads));
 
-  const { planned, workers } = await planWithWorkers(run, jobs, new Set(jobs.flatMap(peopleIn)));
+  // People who lose a work item in this pass have capacity again, so the work that waits for them joins the pass.
+  const freedPeople = new Set(dueJobs.flatMap(({ transition }) => peopleToUncount(transition.next)));
+  const wokenIds = (await findWorkToWake(run, freedPeople, MAX_WOKEN)).filter((id) => !ids.has(id));
+  const woken = await loadReadable(run, wokenIds);
+  const wokenJobs = await prepareJobs(run, await sync(woken, reread));
+  const jobs = await admitWithinShare(run, [...dueJobs, ...wokenJobs]);
+
+  const { planned, workers } = await planWithWorkers(run, jobs, new Set(jobs.flatMap(workersNeededBy)));
   const steps = await bundleAsks(run, planned);
-  const left = new Set([...loaded, ...woken].map(({ id }) => id));
+  const remaining = new Set([...loaded, ...woken].map(({ id }) => id));
   for await (const step of commitSteps(run, steps, workers)) {
     const { id } = step.stored;
-    done.set(id, step);
+    committed.set(id, step);
     reread.delete(id);
-    if (dueAfter(step) > run.at) left.delete(id);
+    if (dueAfter(step) > run.at) remaining.delete(id);
   }
-  return left;
+  return remaining;
 }
 
 /** Plans again if a step changes a worker who wasn't loaded, because writing that row would conflict in every run. */
@@ -202,38 +222,10 @@ async function loadReadable(
   });
 }
 
-function peopleIn({ transition: { next }, roster }: StoredJob): readonly AccountId[] {
+/** The people whose load the job may read or change: its candidates, and those who have, had, or may get the work. */
+function workersNeededBy({ transition: { next }, roster }: StoredJob): readonly AccountId[] {
   const members = [...roster.teams.values()].flatMap((team) => team.members.map(({ id }) => id));
   const pagedLead = next.search?.paging && next.escalation?.to;
   const others = [next.search?.to, next.item.assignee, pagedLead].filter((id) => id !== undefined);
   return [...members, ...others, ...next.counted, ...peopleCountedFor(next)];
-}
-
-/** Relays bundles and on-call work first. A bundle is urgent because it notifies a person of many work items. */
-async function queueRelaysOfSteps(
-  deps: RouterDeps,
-  steps: readonly StoredStep[],
-  clicked: ClickedRow | undefined,
-): Promise<void> {
-  const own = clicked && recordOfToken(clickedRowKey(clicked));
-  if (own !== undefined) await deps.queue.push('relay', { id: own, clicked });
-  const unrelayed = steps.filter(({ stored, transition }) => stored.outbox.length + transition.events.length > 0);
-  // A write that is queued behind others is relayed once, when it is done.
-  const ready = unrelayed.filter(
-    ({ transition: { next } }) => next.write?.status !== 'owed' || next.write.retryAt === undefined,
-  );
-  const urgent = new Set(
-    unrelayed.flatMap((step) => {
-      const firstUnrelayed = step.stored.outbox[0]?.sequence ?? step.stored.sequence + 1;
-      const { asks, routing } = step.transition.next;
-      return asksSince(asks, firstUnrelayed).flatMap(
-        ({ bundle }) => bundle ?? (routing?.isOnCall ? step.stored.id : []),
-      );
-    }),
-  );
-  return queueRelays(
-    deps,
-    [...urgent].filter((id) => id !== own),
-    ready.map(({ stored }) => stored.id).filter((id) => !urgent.has(id) && id !== own),
-  );
 }

@@ -10,7 +10,10 @@ import type { RoutingRule } from '../schema/table-schema';
 
 export type RulesDeps = { tables: Pick<Tables, 'loadSpace' | 'loadRules'>; pools: Pick<Pools, 'list'> };
 
-/** Looks up each space's rules and the switches once. */
+/**
+ * Caches each space's routing rules for one run. Every space and pool has a switch (off, shadow, or on), so the rules
+ * come in two forms: `published` as they were saved, and `switched` with those switches applied.
+ */
 export function openRules({ tables, pools }: RulesDeps) {
   const listPools = lazily(pools.list);
 
@@ -22,17 +25,16 @@ export function openRules({ tables, pools }: RulesDeps) {
     const loadRulesInForce = lazily(async (): Promise<RulesInForce | undefined> => {
       if (!space?.isOn) return undefined;
       const switches = { space: positionOf(space), pools: await listPools() };
-      const toTable = (some: readonly RoutingRule[]): Table => ({
-        rules: some,
-        match: compileTable(some, space.priorities),
-        notYet: compileNotYet(some, space.priorities),
+      const toTable = (tableRules: readonly RoutingRule[]): Table => ({
+        rules: tableRules,
+        match: compileTable(tableRules, space.priorities),
+        notYet: compileNotYet(tableRules, space.priorities),
       });
-      const [published, switched] = [toTable(rules), toTable(applySwitches(rules, switches))];
       return {
         version: space.tableVersion,
         since: space.since,
-        published,
-        switched,
+        published: toTable(rules),
+        switched: toTable(applySwitches(rules, switches)),
         pools: switches.pools,
         testedFields: fieldsTestedBy(rules),
         testsApprovals: approvals.length > 0,

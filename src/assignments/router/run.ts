@@ -51,7 +51,7 @@ export type RouterDeps = FreshFactsDeps &
 /** No Jira call starts after this long, so that the run finishes before its lease expires. */
 const WORK_MS = 12_000;
 
-/** One router run. It looks everything up once, and makes all decisions as of its start time. */
+/** The context that all steps of one router run share. It caches lookups, and all decisions are made as of `at`. */
 export function openRun(deps: RouterDeps, holderChecks: HolderChecks = new Map()) {
   const { clock, log, teams, access } = deps;
   const at = clock.now();
@@ -66,25 +66,31 @@ export function openRun(deps: RouterDeps, holderChecks: HolderChecks = new Map()
     isLicensed: lazily(deps.isLicensed),
     fetchOwnAccount: lazily(deps.jira.fetchOwnAccount),
 
-    loadTeam: once(async (poolId: string, spaceKey: string) => {
-      const team = (await teams.load(poolId, spaceKey))?.(at);
+    /** A team is a pool as it is right now in one space: who is available, and who stands in for an absent lead. */
+    loadTeam: cacheWithFailures(async (poolId: string, spaceKey: string) => {
+      const teamAt = await teams.load(poolId, spaceKey);
+      const team = teamAt?.(at);
       return team?.isLeadOut ? { ...team, ...(await findStandIns(deps, team, at)) } : team;
     }),
-    findContacts: once((id: string, lead: AccountId) => findStandIns(deps, { id, lead }, at, { skipsDelegates: true })),
-    fetchPresence: once((id: AccountId) => teams.fetchPresence(id, at)),
+    /** The site's contacts who stand in for a pool's lead if the lead's delegates can't. */
+    findContacts: cacheWithFailures((id: string, lead: AccountId) =>
+      findStandIns(deps, { id, lead }, at, { skipsDelegates: true }),
+    ),
+    fetchPresence: cacheWithFailures((id: AccountId) => teams.fetchPresence(id, at)),
     fetchAccess: lazilyFor(
       (assignment: Assignment, id: AccountId) => access.diagnose(subjectOf(assignment), id),
       ({ item }, id) => `${item.key} ${item.security} ${id}`,
     ),
 
-    markHidden: (t: AssignmentTransition, since = at): AssignmentTransition =>
-      markHidden(t, retryAt(since, at, { longestMs: 30 * DAY_MS })),
+    /** Postpones a work item that Baton can't see. The delay grows with the time `since` the first failure. */
+    markHidden: (transition: AssignmentTransition, since = at): AssignmentTransition =>
+      markHidden(transition, retryAt(since, at, { longestMs: 30 * DAY_MS })),
 
     /** Postpones only the work item that failed, so that it doesn't hold up the others. */
-    postpone(t: AssignmentTransition, error: unknown, since = at): AssignmentTransition {
-      log.warn('routing-postponed', { ...logFieldsOf(t.next), ...describeError(error) });
+    postpone(transition: AssignmentTransition, error: unknown, since = at): AssignmentTransition {
+      log.warn('routing-postponed', { ...logFieldsOf(transition.next), ...describeError(error) });
       const until = retryAt(since, clock.now(), { error });
-      return set(t, { postponed: { isHidden: t.next.postponed?.isHidden, since, until } });
+      return set(transition, { postponed: { isHidden: transition.next.postponed?.isHidden, since, until } });
     },
   };
 }
@@ -92,7 +98,10 @@ export function openRun(deps: RouterDeps, holderChecks: HolderChecks = new Map()
 export type RouterRun = ReturnType<typeof openRun>;
 
 /** Caches failures too, so that hundreds of work items don't each repeat a call that Jira has just refused. */
-function once<A extends readonly string[], T>(load: (...about: A) => Promise<T>): (...about: A) => Promise<T> {
-  const started = lazilyFor(async (...about: A) => ({ result: load(...about) }));
-  return async (...about) => (await started(...about)).result;
+function cacheWithFailures<A extends readonly string[], T>(
+  load: (...args: A) => Promise<T>,
+): (...args: A) => Promise<T> {
+  // `lazilyFor` forgets a rejected promise, but not one that is wrapped in an object.
+  const started = lazilyFor(async (...args: A) => ({ result: load(...args) }));
+  return async (...args) => (await started(...args)).result;
 }

@@ -9,32 +9,40 @@ import { waitsForShare } from '../core/waiting/due';
 import { assignmentCodec, type StoredAssignment } from '../store/store';
 import type { RouterRun } from './run';
 
+/**
+ * Each site has an hourly share of REST points for bulk and routine work. New work that doesn't fit (`within-share.ts`)
+ * is postponed to the start of the next hour. Its urgency, 0 for the highest priority, is added to that time in
+ * milliseconds, so that the index of due work lists the most urgent first.
+ */
+
 const MAX_URGENCY = 999;
 
-/** The urgency is added in milliseconds, so that the index of due work lists the most urgent first. */
-export function waitForShare(t: AssignmentTransition): AssignmentTransition {
-  const until = nextHour(t.at) + Math.min(t.next.search?.demand?.urgency ?? 0, MAX_URGENCY);
-  return set(t, { postponed: { since: t.at, until, isForShare: true } });
+export function waitForShare(transition: AssignmentTransition): AssignmentTransition {
+  const until = nextHour(transition.at) + Math.min(transition.next.search?.demand?.urgency ?? 0, MAX_URGENCY);
+  return set(transition, { postponed: { since: transition.at, until, isForShare: true } });
 }
 
 /** Returns the work that has waited for this hour, but doesn't fit into its share either, and so needn't be read. */
 export async function findStillWaiting(
   { quota, at }: RouterRun,
-  all: readonly StoredAssignment[],
+  batch: readonly StoredAssignment[],
 ): Promise<readonly StoredAssignment[]> {
-  const due = all.filter(({ state }) => waitsForShare(state) && (state.postponed?.until ?? at) <= at);
+  const due = batch.filter(({ state }) => waitsForShare(state) && (state.postponed?.until ?? at) <= at);
   if (due.length === 0) return [];
-  const placeOf = ({ state }: StoredAssignment): number => queueRankOf(state.item, state.search?.demand);
-  return due.toSorted((a, b) => placeOf(a) - placeOf(b)).slice((await quota.loadRoom('routing')).shared);
+  const rankOf = ({ state }: StoredAssignment): number => queueRankOf(state.item, state.search?.demand);
+  const mostUrgentFirst = due.toSorted((a, b) => rankOf(a) - rankOf(b));
+  const { shared: admittedCount } = await quota.loadRoom('routing');
+  return mostUrgentFirst.slice(admittedCount);
 }
 
 /** Counts up to `most` work items that wait for the site's share. */
 export async function countWaiting({ store, clock }: Pick<Ports, 'store' | 'clock'>, most: number): Promise<number> {
-  const dueAt = (from: Instant) =>
+  const queryPostponedTo = (from: Instant) =>
     queryPages(store, { entity: 'assignment', index: 'by-due', range: { from, to: from + MAX_URGENCY } });
   let count = 0;
+  // Work that was postponed to this hour is still waiting if the router hasn't got to it yet.
   for (const hour of [hourOf(clock.now()), nextHour(clock.now())]) {
-    for await (const rows of dueAt(hour)) {
+    for await (const rows of queryPostponedTo(hour)) {
       const assignments = rows.filter(({ key }) => key.startsWith(ASSIGNMENT_PREFIX));
       count += assignments.filter(({ value }) => waitsForShare(assignmentCodec.parse(value).state)).length;
       if (count >= most) return most;

@@ -11,8 +11,14 @@ import { hasProperty, propertyOf } from '../notify/state-property';
 import type { Assignment } from '../schema/assignment-schema';
 import type { RouterRun } from './run';
 
+/**
+ * Makes the daily comparison with Jira cheaper. A read costs a REST point for each work item, while counting the
+ * matches of a JQL query costs one point in all. So Baton describes what it expects in JQL, and skips what the count
+ * confirms.
+ */
+
 /** Each work item is still read this often, for what no search shows, such as the property's unindexed members. */
-const TURN_DAYS = 14;
+const READ_PERIOD_DAYS = 14;
 const MAX_CONCURRENT = 8;
 
 /**
@@ -21,14 +27,16 @@ const MAX_CONCURRENT = 8;
  */
 export async function findUnchanged(
   run: RouterRun,
-  all: readonly Assignment[],
+  assignments: readonly Assignment[],
   since: Instant,
 ): Promise<readonly string[]> {
-  const quiet = await inParallel(MAX_CONCURRENT, all, async (state) =>
-    state.item.updatedAt > since || hasTurn(state, since, run.at) || (await dependsOnRead(run, state)) ? [] : [state],
-  );
+  const candidates = await inParallel(MAX_CONCURRENT, assignments, async (state) => {
+    const wasEdited = state.item.updatedAt > since;
+    const mustBeRead = wasEdited || isRoutineReadDue(state, since, run.at) || (await dependsOnRead(run, state));
+    return mustBeRead ? [] : [state];
+  });
   try {
-    const matching = await confirmByCounts(quiet.flat(), (some) => run.jira.countMatches(knownStateJql(some)));
+    const matching = await confirmByCounts(candidates.flat(), (group) => run.jira.countMatches(knownStateJql(group)));
     const ids = matching.map(({ item }) => item.id);
     const edited = await findEdited(run, ids, since);
     return ids.filter((id) => !edited.includes(id)).map(assignmentId);
@@ -38,35 +46,49 @@ export async function findUnchanged(
   }
 }
 
-function hasTurn({ item }: Assignment, since: Instant, now: Instant): boolean {
-  const turnAt = (at: Instant): number => Math.floor((at / DAY_MS + Number(item.id)) / TURN_DAYS);
-  return turnAt(since) !== turnAt(now);
+/** True once in each period. The work item's ID shifts the periods, which spreads the reads over the days. */
+function isRoutineReadDue({ item }: Assignment, since: Instant, now: Instant): boolean {
+  const periodAt = (at: Instant): number => Math.floor((at / DAY_MS + Number(item.id)) / READ_PERIOD_DAYS);
+  return periodAt(since) !== periodAt(now);
 }
 
 /** Whether the router may act on a read even though no one has edited the work item. */
 async function dependsOnRead(run: RouterRun, state: Assignment): Promise<boolean> {
   const { item, holder, routing, matched, search, postponed } = state;
   const { space } = await run.loadTable(item.space);
-  if (space?.key !== spaceKeyOf(item) || postponed !== undefined || isWriteRefused(state)) return true;
-  if (nomineeOf(state) !== undefined || search?.hiddenFrom?.length) return true;
+  if (space?.key !== spaceKeyOf(item)) return true;
+  const needsRetry = postponed !== undefined || isWriteRefused(state);
+  if (needsRetry) return true;
+  const hasOfferOrSuggestion = nomineeOf(state) !== undefined;
+  if (hasOfferOrSuggestion) return true;
+  // A person who couldn't see the work item may have been given access.
+  if (search?.hiddenFrom?.length) return true;
+
   // The members of a security level change without an event.
   const isSecured = item.security !== undefined;
-  if (dependsOnFacts(state)) return isSecured || space.tableVersion !== (matched ?? routing)?.table;
+  const hasNewRules = space.tableVersion !== (matched ?? routing)?.table;
+  if (dependsOnFacts(state)) return isSecured || hasNewRules;
+
+  // Work that arrived with its assignee has no pool. If that person drops out, it takes a read to find one.
   if (holder === undefined || !isHeldOutsideRules(state, space.since)) return false;
   const { isActive, leave } = await run.fetchPresence(holder.id);
-  return isSecured || !isActive || (leave ?? run.holderChecks.get(item.id)?.departure) !== undefined;
+  const hasDeparted = run.holderChecks.get(item.id)?.departure !== undefined;
+  return isSecured || !isActive || leave !== undefined || hasDeparted;
 }
 
 /** Matches the work items that are still in their space, and still have the property that Baton wrote. */
-function knownStateJql(all: readonly Assignment[]): string {
+function knownStateJql(assignments: readonly Assignment[]): string {
   const groups = new Map<string, readonly string[]>();
-  for (const state of all) {
+  for (const state of assignments) {
     const clause = [`project = ${state.item.space}`, ...propertyClauses(state)].join(' AND ');
     groups.set(clause, [...(groups.get(clause) ?? []), state.item.id]);
   }
   return [...groups].map(([clause, ids]) => `(id in (${ids.join(',')}) AND ${clause})`).join(' OR ');
 }
 
+/**
+ * The `baton…` fields are the JQL names of the property's members. Offered work is always read, so it never gets here.
+ */
 function propertyClauses(assignment: Assignment): readonly string[] {
   if (!hasProperty(assignment)) return [];
   const { state, pool } = propertyOf(assignment).value;

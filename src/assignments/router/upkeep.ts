@@ -20,6 +20,14 @@ import { queueRelays } from './relays';
 import type { Router } from './router';
 import { addPartnerPools, findPoolsAffectedByAbsence, findPoolsToWake, type LeadDeps } from './waking';
 
+/**
+ * Runs the queued tasks and the scheduled jobs of routing. Besides plain router runs, there are three kinds of work:
+ * - A review has the router look at assignments that aren't due. With `reads`, it also compares them with Jira. What
+ *   doesn't fit on the first page waits in a lane of `long-reviews.ts`.
+ * - A search asks Jira for work items that Baton has missed.
+ * - A refresh updates what Baton has copied from Jira about a space, or about a pool's groups.
+ */
+
 type Deps = SpaceSearchDeps &
   LeadDeps &
   Pick<Ports, 'queue' | 'log'> & {
@@ -39,24 +47,26 @@ export type RoutingUpkeep = {
   runDaily(): Promise<void>;
 };
 
+const READ_FROM_JIRA = true;
 const SCHEDULES_PER_TASK = 5;
 /** The pause between two tasks, so that long lists don't delay people who are waiting. */
 const PAUSE_SECONDS = 10;
 /** A review within this time of turning on a space also imports the work that is already assigned there. */
 const JUST_TURNED_ON_MS = 30 * 60_000;
 
-/** The background work of routing. */
 export function createRoutingUpkeep(deps: Deps): RoutingUpkeep {
   const { store, clock, queue, log, pools, tables, queries, router } = deps;
-  const [searchPage, progress] = [createSearch(deps), createProgress(deps)];
+  const searchPage = createSearch(deps);
+  const progress = createProgress(deps);
   const longReviews = createLongReviews(deps);
 
+  /** Queues the tasks one pause apart. Delays beyond the queue's maximum wrap around to zero. */
   const pushPaced = (tasks: readonly RoutingTask[], firstSeconds = 0): Promise<void> =>
     queue.pushAll(
       'commands',
-      tasks.map((task, n) => ({
+      tasks.map((task, index) => ({
         task: routingTask.of(task),
-        delaySeconds: (firstSeconds + n * PAUSE_SECONDS) % MAX_DELAY_SECONDS,
+        delaySeconds: (firstSeconds + index * PAUSE_SECONDS) % MAX_DELAY_SECONDS,
       })),
     );
 
@@ -66,7 +76,8 @@ export function createRoutingUpkeep(deps: Deps): RoutingUpkeep {
       await pushPaced([{ type: 'search-space', space: space.id, what: 'assigned' }]);
     }
     const lists = (await findListsToReview(scope)).map((list) => ({ ...list, reads }));
-    // Turning routing off doesn't wait for the site's share.
+    // A review of a routed space waits for the site's share of REST points. Others, as after turning routing off,
+    // don't.
     await reviewLists(space?.isOn ? 'bulk' : 'prompt', lists);
     if (scope.person !== undefined) await reviewUnrouted(toAccountId(scope.person));
   }
@@ -79,15 +90,13 @@ export function createRoutingUpkeep(deps: Deps): RoutingUpkeep {
   }
 
   /**
-   * Work that arrived with its assignee needs a read to find its pool. The first page isn't queued, so that the list for
-   * a person who is going away includes it.
+   * Reviews the person's work that no rule has routed, which needs a read to find its pool. The first page runs in this
+   * task, so that it is done before a person who is going away is sent the list of their work.
    */
   async function reviewUnrouted(person: AccountId): Promise<void> {
     const unrouted = (await queries.loadHeldWork(person)).filter(({ state }) => state.routing === undefined);
-    const [first, ...others] = reviewsOf(
-      unrouted.map(({ id }) => id),
-      true,
-    );
+    const ids = unrouted.map(({ id }) => id);
+    const [first, ...others] = reviewsOf(ids, READ_FROM_JIRA);
     if (others.length > 0) await pushPaced(others);
     if (first !== undefined) await reviewPage(first);
   }
@@ -102,27 +111,32 @@ export function createRoutingUpkeep(deps: Deps): RoutingUpkeep {
   }
 
   async function findListsForPerson(person: AccountId): Promise<readonly ListToRead[]> {
-    const led = await findPoolsAffectedByAbsence(deps, person);
-    const others = (await findPoolsToWake(deps, new Set([person]))).filter((pool) => !led.includes(pool));
+    const poolsToLead = await findPoolsAffectedByAbsence(deps, person);
+    const wokenPools = (await findPoolsToWake(deps, new Set([person]))).filter((pool) => !poolsToLead.includes(pool));
     return [
       { name: 'offered', scope: { person } },
       { name: 'open', scope: { person } },
-      ...others.flatMap(unplacedListsOf),
-      ...led.flatMap((pool) => openListsOf({ pool })),
+      ...wokenPools.flatMap(unplacedListsOf),
+      ...poolsToLead.flatMap((pool) => openListsOf({ pool })),
     ];
   }
 
+  /** Runs the router on the task's assignments, and queues another try for those that it didn't get to. */
   async function reviewPage(task: TaskOf<'review-assignments'>): Promise<void> {
-    const ids = [...(await router.run(task))];
-    const reviewed = task.ids.filter((id) => !ids.includes(id));
+    const unfinished = [...(await router.run(task))];
+    const reviewed = task.ids.filter((id) => !unfinished.includes(id));
+    // Only a task of a daily comparison that an earlier version queued has `page`, in which it counts its progress.
     const page = task.page && {
       ...task.page,
       unreadable: task.page.unreadable + (await countUnreadable(store, reviewed)),
     };
-    if (ids.length === 0) return page && finishEarlierPage(store, page);
+    if (unfinished.length === 0) {
+      if (page !== undefined) await finishEarlierPage(store, page);
+      return;
+    }
     const tries = task.tries + 1;
-    if (tries === REVIEW_TRIES) return log.error('review-given-up', { assignments: ids.length });
-    await pushPaced([{ ...task, ids, tries, page }], tries * INDEX_LAG_SECONDS);
+    if (tries === REVIEW_TRIES) return log.error('review-given-up', { assignments: unfinished.length });
+    await pushPaced([{ ...task, ids: unfinished, tries, page }], tries * INDEX_LAG_SECONDS);
   }
 
   /** Compares each open assignment with Jira, searches for work items that have none, and looks at each schedule. */
@@ -131,7 +145,7 @@ export function createRoutingUpkeep(deps: Deps): RoutingUpkeep {
     const poolIds = (await pools.list()).map(({ id }) => id);
     await progress.begin(startedAt, spaces);
     await pushPaced(
-      inChunks(SCHEDULES_PER_TASK, poolIds).map((some) => ({ type: 'refresh-schedules', pools: [...some] })),
+      inChunks(SCHEDULES_PER_TASK, poolIds).map((chunk) => ({ type: 'refresh-schedules', pools: [...chunk] })),
     );
     await pushPaced([...searchesOf(spaces, 'changed'), ...searchesOf(spaces, 'missed')]);
     await longReviews.start('check');
@@ -144,13 +158,14 @@ export function createRoutingUpkeep(deps: Deps): RoutingUpkeep {
 
   async function searchMoved(): Promise<void> {
     const ids = await findMovedOffers(deps.jira, await loadRoutedSpaceIds());
-    if (ids.length > 0) await pushPaced(reviewsOf(ids, true));
+    if (ids.length > 0) await pushPaced(reviewsOf(ids, READ_FROM_JIRA));
   }
 
   async function refresh({ scope }: TaskOf<'refresh-routing'>): Promise<void> {
     if (scope.space !== undefined) await tables.refresh(scope.space);
-    if (scope.pool !== undefined && (await pools.refresh(scope.pool)))
-      await pushPaced([{ type: 'review-routing', scope }]);
+    if (scope.pool === undefined) return;
+    const hasPoolChanged = await pools.refresh(scope.pool);
+    if (hasPoolChanged) await pushPaced([{ type: 'review-routing', scope }]);
   }
 
   /** Ignores permanent refusals, which Jira returns if a space or a group is deleted, or hidden from Baton. */
@@ -161,13 +176,13 @@ export function createRoutingUpkeep(deps: Deps): RoutingUpkeep {
       if (!(error instanceof PermanentError)) throw error;
       log.warn('routing-task-refused', { task: task.type, ...describeError(error) });
       if (task.type === 'refresh-routing') await observeRefusal(deps, 'routing-refresh', error);
-      if (task.type === 'search-space' && !(await isGone(task.space)))
+      if (task.type === 'search-space' && !(await isSpaceGone(task.space)))
         await observeRefusal(deps, 'routing-search', error);
     }
   }
 
-  /** Jira refuses every search in a deleted space, but no one loses anything by that. */
-  async function isGone(space: string): Promise<boolean> {
+  /** Jira refuses every search in a deleted space, which isn't worth reporting to the admins. */
+  async function isSpaceGone(space: string): Promise<boolean> {
     const [lookup] = await Promise.allSettled([deps.jira.fetchProject(space)]);
     return lookup.status === 'fulfilled' && lookup.value === undefined;
   }
@@ -199,10 +214,10 @@ export function createRoutingUpkeep(deps: Deps): RoutingUpkeep {
     },
 
     async runHourly() {
-      const all = await tables.loadSpaces();
-      if (all.length === 0) return;
+      const allSpaces = await tables.loadSpaces();
+      if (allSpaces.length === 0) return;
       const busyLanes = await longReviews.resume();
-      const routed = all.filter(({ isOn }) => isOn);
+      const routed = allSpaces.filter(({ isOn }) => isOn);
       const spaces = routed.map(({ id }) => id);
       if (spaces.length === 0) return;
       const hasOffers = (await queries.listIds('offered', {}, 1)).length > 0;
@@ -212,26 +227,29 @@ export function createRoutingUpkeep(deps: Deps): RoutingUpkeep {
     },
 
     async runDaily() {
-      const withGroups = (await pools.loadAll()).filter(({ groups }) => groups.length > 0);
-      const ofSpace = ({ id: space, isOn }: { id: string; isOn: boolean }): readonly RoutingTask[] => [
-        { type: 'refresh-routing', scope: { space } },
-        ...(isOn ? [] : [{ type: 'review-routing', scope: { space } } as const]),
-      ];
+      const poolsWithGroups = (await pools.loadAll()).filter(({ groups }) => groups.length > 0);
       await pushPaced([
-        ...withGroups.map(({ id: pool }): RoutingTask => ({ type: 'refresh-routing', scope: { pool } })),
-        ...(await tables.loadSpaces()).flatMap(ofSpace),
+        ...poolsWithGroups.map(({ id: pool }): RoutingTask => ({ type: 'refresh-routing', scope: { pool } })),
+        ...(await tables.loadSpaces()).flatMap(dailyTasksOf),
         { type: 'reconcile', startedAt: clock.now() },
       ]);
     },
   };
 }
 
-const reviewsOf = (all: readonly string[], reads?: boolean): readonly TaskOf<'review-assignments'>[] =>
-  inChunks(REVIEW_PAGE, all).map((ids) => ({ type: 'review-assignments', ids: [...ids], reads, tries: 0 }));
+/** The daily comparison covers only spaces in which routing is on, so any other space gets a review instead. */
+function dailyTasksOf({ id: space, isOn }: { id: string; isOn: boolean }): readonly RoutingTask[] {
+  const refresh: RoutingTask = { type: 'refresh-routing', scope: { space } };
+  return isOn ? [refresh] : [refresh, { type: 'review-routing', scope: { space } }];
+}
+
+const reviewsOf = (ids: readonly string[], reads?: boolean): readonly TaskOf<'review-assignments'>[] =>
+  inChunks(REVIEW_PAGE, ids).map((chunk) => ({ type: 'review-assignments', ids: [...chunk], reads, tries: 0 }));
 
 const searchesOf = (spaces: readonly string[], what: TaskOf<'search-space'>['what']): readonly RoutingTask[] =>
   spaces.map((space) => ({ type: 'search-space', space, what }));
 
+/** The work that a newly available person could get: it is waiting, or offered to someone who is off duty. */
 const unplacedListsOf = (pool: string): readonly ListToRead[] => [
   { name: 'waiting', scope: { pool } },
   { name: 'resting', scope: { pool } },

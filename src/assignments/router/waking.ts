@@ -33,12 +33,12 @@ export async function findWorkToWake(
 
 /** The pools whose work could be offered to these people. Empty if no work waits anywhere. */
 export async function findPoolsToWake(deps: Deps, people: ReadonlySet<AccountId>): Promise<readonly string[]> {
-  if (people.size === 0 || (await listUnplaced(deps, undefined, 1)).length === 0) return [];
-  const theirs = (await deps.pools.loadAll()).filter(({ members }) => members.some(({ id }) => people.has(id)));
-  return addPartnerPools(
-    deps,
-    theirs.map(({ id }) => id),
-  );
+  if (people.size === 0) return [];
+  const hasUnplacedWork = (await listUnplaced(deps, undefined, 1)).length > 0;
+  if (!hasUnplacedWork) return [];
+  const theirPools = (await deps.pools.loadAll()).filter(({ members }) => members.some(({ id }) => people.has(id)));
+  const poolIds = theirPools.map(({ id }) => id);
+  return addPartnerPools(deps, poolIds);
 }
 
 /** The pools where this person's absence may change who decides: pools they lead, and pools whose lead is away. */
@@ -46,24 +46,30 @@ export async function findPoolsAffectedByAbsence(
   { pools, delegations, clock }: Deps & LeadDeps,
   person: AccountId,
 ): Promise<readonly string[]> {
-  const all = await pools.loadAll();
-  const rules = await delegations.loadRules(all.map(({ lead }) => lead));
+  const allPools = await pools.loadAll();
+  const rules = await delegations.loadRules(allPools.map(({ lead }) => lead));
   const isAway = (lead: AccountId): boolean => absenceAt(rules.get(lead) ?? [], clock.now()) !== undefined;
-  return all.filter(({ lead }) => lead === person || isAway(lead)).map(({ id }) => id);
+  return allPools.filter(({ lead }) => lead === person || isAway(lead)).map(({ id }) => id);
 }
 
+/** Work that is waiting, or offered to a person who is off duty. Without a pool, it covers the whole site. */
 const listUnplaced = async ({ queries }: Deps, pool: string | undefined, most: number): Promise<readonly string[]> =>
   (await Promise.all([queries.listIds('waiting', { pool }, most), queries.listRestingIds({ pool }, most)])).flat();
 
-/** Work is listed under one pool, but a rule can pass it between its first pool and its fallback pool. */
+/**
+ * Adds the pools that share a rule with one of these, as its first pool or its fallback pool. Work is listed under only
+ * one of the two, but a member of the other may be able to take it.
+ */
 export async function addPartnerPools({ pools, tables }: Deps, ids: readonly string[]): Promise<readonly string[]> {
-  const listed = await pools.list();
-  const spacesOf = (areOwn: boolean) => listed.flatMap(({ id, spaces }) => (ids.includes(id) === areOwn ? spaces : []));
-  const shared = [...new Set(spacesOf(true))].filter((space) => spacesOf(false).includes(space));
-  const rules = await inParallel(MAX_CONCURRENT, shared, async (id) => {
+  const allPools = await pools.list();
+  const spacesOfThesePools = allPools.filter(({ id }) => ids.includes(id)).flatMap(({ spaces }) => spaces);
+  const spacesOfOtherPools = allPools.filter(({ id }) => !ids.includes(id)).flatMap(({ spaces }) => spaces);
+  const sharedSpaces = [...new Set(spacesOfThesePools)].filter((space) => spacesOfOtherPools.includes(space));
+  const rules = await inParallel(MAX_CONCURRENT, sharedSpaces, async (id) => {
     const space = await tables.loadSpace(id);
     return space?.isOn ? (await tables.loadVersion(id, space.tableVersion)).table.rules : [];
   });
   const pairs = rules.flat().map(({ pool, fallbackPool }) => [pool, fallbackPool].filter((id) => id !== undefined));
-  return [...new Set([...ids, ...pairs.filter((pair) => pair.some((id) => ids.includes(id))).flat()])];
+  const partners = pairs.filter((pair) => pair.some((id) => ids.includes(id))).flat();
+  return [...new Set([...ids, ...partners])];
 }

@@ -1,0 +1,74 @@
+import { retryAt } from '../../base/ledger/judge';
+import type { Instant } from '../../base/shared/brand';
+import { DAY_MS } from '../../base/shared/durations';
+import { explanationOf } from '../../messaging/core/explanation';
+import { JIRA_FORBIDS } from '../../messaging/core/next-action';
+import { hasPendingWrite, isWriteRefused, spaceKeyOf } from '../core/assignment';
+import { confirmWrite, markWriteForbidden } from '../core/jira/observe';
+import { refuseHolder } from '../core/review';
+import { type AssignmentTransition, set } from '../core/transition';
+import type { AssignedItem, Assignment, Holder } from '../schema/assignment-schema';
+import type { RouterRun } from './run';
+
+/** Jira's refusal quotes the person's name. The name isn't stored, because erasure wouldn't be able to find it. */
+const QUOTED_NAME = /(?<=^|\s)['"“„«].*['"“”»](?=$|[\s.,])/;
+/** A maximum cache age that forces a new lookup. */
+const SKIP_CACHE = 0;
+
+/**
+ * A pending write is tried until it succeeds. After a 403, only a comparison with Jira, such as the daily one, tries.
+ */
+export const needsAssigneeWrite = (assignment: Assignment, { isComparison }: { isComparison: boolean }): boolean =>
+  hasPendingWrite(assignment) && (isComparison || !isWriteRefused(assignment));
+
+/**
+ * Makes the holder the assignee in Jira, or removes the assignee if there is no holder, and adds the outcome to the
+ * transition. `failingSince` is when the work item was first postponed, which determines the delay of a retry.
+ */
+export async function writeAssignee(
+  run: RouterRun,
+  transition: AssignmentTransition,
+  failingSince: Instant | undefined,
+): Promise<AssignmentTransition> {
+  const { holder, item } = transition.next;
+  if (holder === undefined || !needsAccessCheck(holder, item)) return assign(run, transition, failingSince);
+
+  const access = await run.fetchAccess(transition.next, holder.id);
+  if (access === 'no') return refuseHolder(transition, 'cannot-see');
+  const checked = access === 'yes' ? transition : set(transition, { isAccessUnknown: true });
+  return assign(run, checked, failingSince);
+}
+
+/** Jira only checks who may be assigned in the space, not who may see this work item, so Baton has to. */
+function needsAccessCheck({ how }: Holder, item: AssignedItem): boolean {
+  const wasAssignedInJira = how === 'jira';
+  if (wasAssignedInJira) return false;
+  // The router checks the people that it chooses itself, but the members of a security level can change at any time.
+  const wasPickedByPerson = how === 'chosen' || how === 'taken-over';
+  return wasPickedByPerson || item.security !== undefined;
+}
+
+async function assign(
+  run: RouterRun,
+  transition: AssignmentTransition,
+  failingSince: Instant | undefined,
+): Promise<AssignmentTransition> {
+  const { holder, item, write: pendingWrite } = transition.next;
+  const { outcome, refusal } = await run.jira.assign(item.id, holder?.id);
+  const explanation = explanationOf(refusal);
+  switch (outcome) {
+    case 'assigned':
+      return confirmWrite(transition);
+    case 'not-assignable':
+      // The refusal may apply to this work item or to the whole space, so refresh the cached answer for the space.
+      if (holder !== undefined) await run.assignable.filterAssignable(spaceKeyOf(item), [holder.id], SKIP_CACHE);
+      return refuseHolder(transition, 'not-assignable', { explanation: explanation?.replace(QUOTED_NAME, '[name]') });
+    case 'forbidden': {
+      const nextTryAt = retryAt(pendingWrite?.since ?? run.at, run.at, { longestMs: DAY_MS });
+      const lacksPermission = refusal?.code === JIRA_FORBIDS;
+      return markWriteForbidden(transition, lacksPermission ? undefined : nextTryAt, { explanation });
+    }
+    case 'not-found':
+      return run.markHidden(transition, failingSince);
+  }
+}
