@@ -25,6 +25,12 @@ import { routingTask } from '../store/tasks';
 import type { RoutingEvent, WorkItemEvent } from './event';
 import { differsFromMatch, toItem, toReportedItem } from './item';
 
+/**
+ * Stores what Jira's events and searches report about a work item in its assignment, and wakes the router. It never
+ * calls Jira and chooses no one. A change that may affect the routing only marks the assignment as "unmatched", which
+ * makes the router read the work item and run the rules again.
+ */
+
 type Deps = Pick<Ports, 'store' | 'clock' | 'queue' | 'correlation'> & {
   assignments: Pick<Assignments, 'records'>;
   tables: Pick<Tables, 'loadVersion'>;
@@ -32,148 +38,167 @@ type Deps = Pick<Ports, 'store' | 'clock' | 'queue' | 'correlation'> & {
 
 export type Intake = {
   /** `rows` holds the stored rows that `refsOf` lists for the event. */
-  handleEvent(handleEvent: RoutingEvent, rows: ReadonlyMap<string, unknown>, edit: Edit): Promise<void>;
+  handleEvent(event: RoutingEvent, rows: ReadonlyMap<string, unknown>, edit: Edit): Promise<void>;
   /** Processes work items that a search has found. */
   handleSearchResults(space: RoutedSpace, items: readonly WorkItem[]): Promise<void>;
   /** `spaces` are the IDs of the spaces whose rules test the approval. */
   handleApprovalChange(workItemId: string, spaces: readonly string[]): Promise<void>;
 };
 
-/** Both functions return undefined if there is nothing to store. */
+/** `create` applies if there is no assignment yet, and `change` if there is. Undefined means nothing to store. */
 type Update = {
   create?(now: AssignmentCommandTime): AssignmentTransition | undefined;
-  change(t: AssignmentTransition): AssignmentTransition | undefined;
+  change(transition: AssignmentTransition): AssignmentTransition | undefined;
 };
 
 const MAX_CONCURRENT = 4;
 
-/** Stores Jira's reports in the work item's assignment, and wakes the router. It never calls Jira. */
 export function createIntake(deps: Deps): Intake {
   const { store, clock, queue, correlation } = deps;
   const { records } = deps.assignments;
   const alarm = createAlarm(deps, routingTask, 'route');
 
-  /** Returns the stored transition, or false if there was nothing to store. */
-  function update(
-    id: string,
-    current: StoredAssignment | undefined,
-    how: Update,
-  ): Promise<AssignmentTransition | false> {
-    let stored = current;
-    return retryOnConflict<AssignmentTransition | false>(id, async () => {
-      const now = { at: clock.now(), sequence: (stored?.sequence ?? 0) + 1 };
-      const t = stored === undefined ? how.create?.(now) : how.change(begin(stored.state, now));
-      if (t === undefined) return false;
-      if (await write(id, stored, t)) return t;
-      stored = await records.load(id);
-      return undefined;
-    });
+  async function handleEvent(event: RoutingEvent, rows: ReadonlyMap<string, unknown>, edit: Edit): Promise<void> {
+    if (event.eventType === 'avi:jira:softdeleted:project') {
+      const review = routingTask.of({ type: 'review-routing', scope: { space: event.project.id }, reads: true });
+      return queue.push('commands', review);
+    }
+    const id = assignmentId(event.issue.id);
+    const space = parseSpace(rows.get(spaceRef(event.issue.fields.project.id).key));
+    const stored = rows.has(id) ? records.parse(rows.get(id)) : undefined;
+    const saved = await saveUpdate(id, stored, await buildUpdate(event, edit, stored?.state, space));
+    if (saved === 'unchanged') return;
+
+    const isDue = (dueAt(saved.next) ?? NEVER) <= saved.at;
+    // The router also queues the relay for events. In a burst it finds only due records, and the sweep relays the rest.
+    if (isDue || saved.events.length > 0) await alarm.soon([id]);
   }
 
-  const write = async (id: string, stored: StoredAssignment | undefined, t: AssignmentTransition): Promise<boolean> =>
-    stored === undefined
-      ? !(await records.create(id, { correlation }, t)).repeated
-      : (await store.commit([records.stage(stored, t, correlation)])) === 'committed';
+  /**
+   * A work item without an assignment needs nothing: the router reads approvals only after it has loaded the record.
+   */
+  async function handleApprovalChange(workItemId: string, spaces: readonly string[]): Promise<void> {
+    const id = assignmentId(workItemId);
+    const update: Update = { change: (transition) => markApprovalChanged(transition, spaces) };
+    const saved = await saveUpdate(id, await records.load(id), update);
+    if (saved !== 'unchanged') await alarm.soon([id]);
+  }
 
-  /** Whether the edit may change the rule, the choice or the offer. Most edits are ruled out by the space's row alone. */
-  async function needsMatch(edit: Edit, state: Assignment, space: RoutedSpace): Promise<boolean> {
-    const isUnplaced = state.search !== undefined;
-    const showsFacts = isUnplaced || state.escalation !== undefined;
-    if (showsFacts && mayChange(edit, SHOWN_FIELDS)) return true;
-    if (space.testedFields !== undefined && !mayChange(edit, space.testedFields)) return false;
-    const { rules } = (await deps.tables.loadVersion(space.id, space.tableVersion)).table;
-    if (!mayChange(edit, fieldsTestedBy(rules))) return false;
-    return mayChangeRule(edit, rules) || (isUnplaced && mayChangeDemand(edit, rules));
+  async function handleSearchResults(space: RoutedSpace, items: readonly WorkItem[]): Promise<void> {
+    const existing = await createAssignmentQueries(store).loadMany(items.map(({ id }) => assignmentId(id)));
+    const storedById = new Map(existing.map((stored) => [stored.id, stored]));
+    const results = await inParallel(MAX_CONCURRENT, items, async (item) => {
+      const id = assignmentId(item.id);
+      const report: ItemReport = { item: toItem(item, space), isFound: true };
+      const hasRelevantEdit = (assignment: Assignment) => differsFromMatch(assignment, item, space.testedFields ?? []);
+      const saved = await saveUpdate(id, storedById.get(id), updateFromReport(report, space, hasRelevantEdit));
+      return saved === 'unchanged' ? [] : [id];
+    });
+    const changedIds = results.flat();
+    if (changedIds.length > 0) await alarm.now(changedIds);
   }
 
   async function buildUpdate(
     event: WorkItemEvent,
     edit: Edit,
-    state?: Assignment,
+    assignment?: Assignment,
     space?: RoutedSpace,
   ): Promise<Update> {
     if (event.eventType === 'avi:jira:deleted:issue')
-      return { change: (t) => close(t, { by: event.atlassianId ?? undefined, isDeleted: true }) };
-    const editsMatter = state !== undefined && space?.isOn === true && dependsOnEdits(state, space);
-    const isEdited =
-      event.eventType === 'avi:jira:updated:issue' && editsMatter && (await needsMatch(edit, state, space));
-    const isUnrelated = !isEdited && !mayChange(edit, RECORD_FIELDS);
-    const how = updateFromReport({ ...toReport(event, space), isUnrelated }, space, () => isEdited);
-    return space?.slaFields?.length && event.eventType === 'avi:jira:updated:issue' ? withSlaRead(how, edit) : how;
+      return { change: (transition) => close(transition, { by: event.atlassianId ?? undefined, isDeleted: true }) };
+
+    const isEditEvent = event.eventType === 'avi:jira:updated:issue';
+    const editsMatter = assignment !== undefined && space?.isOn === true && dependsOnEdits(assignment, space);
+    const isRelevantEdit = isEditEvent && editsMatter && (await needsMatch(edit, assignment, space));
+    const isUnrelated = !isRelevantEdit && !mayChange(edit, RECORD_FIELDS);
+    const update = updateFromReport({ ...toReport(event, space), isUnrelated }, space, () => isRelevantEdit);
+    return isEditEvent && space?.slaFields?.length ? withSlaRead(update, edit) : update;
   }
 
-  return {
-    async handleEvent(event, rows, edit) {
-      if (!('issue' in event)) {
-        return queue.push(
-          'commands',
-          routingTask.of({ type: 'review-routing', scope: { space: event.project.id }, reads: true }),
-        );
-      }
-      const id = assignmentId(event.issue.id);
-      const space = parseSpace(rows.get(spaceRef(event.issue.fields.project.id).key));
-      const stored = rows.has(id) ? records.parse(rows.get(id)) : undefined;
-      const how = await buildUpdate(event, edit, stored?.state, space);
-      const t = await update(id, stored, how);
-      // During a burst, if a change gives the router nothing to do, its events are left for the sweep to relay.
-      if (t && (t.events.length > 0 || (dueAt(t.next) ?? NEVER) <= t.at)) await alarm.soon([id]);
-    },
+  /** Whether the edit may change what a message shows, which rule matches, or what it demands, such as skills. */
+  async function needsMatch(edit: Edit, assignment: Assignment, space: RoutedSpace): Promise<boolean> {
+    const isSeekingHolder = assignment.search !== undefined;
+    const mayBeShownInAsk = isSeekingHolder || assignment.escalation !== undefined;
+    if (mayBeShownInAsk && mayChange(edit, SHOWN_FIELDS)) return true;
+    // Most edits are ruled out by the space's row alone, which saves loading the rules.
+    if (space.testedFields !== undefined && !mayChange(edit, space.testedFields)) return false;
 
-    // A work item without an assignment needs nothing: the router reads approvals only after it has loaded the record.
-    async handleApprovalChange(workItemId, spaces) {
-      const id = assignmentId(workItemId);
-      const t = await update(id, await records.load(id), { change: (known) => markApprovalChanged(known, spaces) });
-      if (t) await alarm.soon([id]);
-    },
+    const { rules } = (await deps.tables.loadVersion(space.id, space.tableVersion)).table;
+    if (!mayChange(edit, fieldsTestedBy(rules))) return false;
+    return mayChangeRule(edit, rules) || (isSeekingHolder && mayChangeDemand(edit, rules));
+  }
 
-    async handleSearchResults(space, items) {
-      const stored = await createAssignmentQueries(store).loadMany(items.map(({ id }) => assignmentId(id)));
-      const known = new Map(stored.map((each) => [each.id, each]));
-      const changed = await inParallel(MAX_CONCURRENT, items, async (item) => {
-        const id = assignmentId(item.id);
-        const report: ItemReport = { item: toItem(item, space), isFound: true };
-        const isEdited = (state: Assignment) => differsFromMatch(state, item, space.testedFields ?? []);
-        return (await update(id, known.get(id), updateFromReport(report, space, isEdited))) ? [id] : [];
-      });
-      if (changed.flat().length > 0) await alarm.now(changed.flat());
-    },
-  };
+  /** If another write comes first, loads the record again and applies the update to that. */
+  function saveUpdate(
+    id: string,
+    loaded: StoredAssignment | undefined,
+    update: Update,
+  ): Promise<AssignmentTransition | 'unchanged'> {
+    let stored = loaded;
+    return retryOnConflict<AssignmentTransition | 'unchanged'>(id, async () => {
+      const now = { at: clock.now(), sequence: (stored?.sequence ?? 0) + 1 };
+      const transition = stored === undefined ? update.create?.(now) : update.change(begin(stored.state, now));
+      if (transition === undefined) return 'unchanged';
+      if (await tryWrite(id, stored, transition)) return transition;
+      stored = await records.load(id);
+      return undefined;
+    });
+  }
+
+  async function tryWrite(
+    id: string,
+    stored: StoredAssignment | undefined,
+    transition: AssignmentTransition,
+  ): Promise<boolean> {
+    if (stored === undefined) {
+      const { repeated: alreadyExists } = await records.create(id, { correlation }, transition);
+      return !alreadyExists;
+    }
+    return (await store.commit([records.stage(stored, transition, correlation)])) === 'committed';
+  }
+
+  return { handleEvent, handleApprovalChange, handleSearchResults };
 }
 
 /**
- * Stored even if the work item is already marked unread, so that a router that read the old state gets a write
- * conflict.
+ * Marks the assignment even if it is already marked, so that a router that has read the old approval gets a conflict.
  */
-function markApprovalChanged(t: AssignmentTransition, spaces: readonly string[]): AssignmentTransition | undefined {
-  return dependsOnFacts(t.next) && spaces.includes(t.next.item.space)
-    ? markUnmatched(t, { at: t.at, what: 'approval' })
-    : undefined;
+function markApprovalChanged(
+  transition: AssignmentTransition,
+  spaces: readonly string[],
+): AssignmentTransition | undefined {
+  if (!dependsOnFacts(transition.next) || !spaces.includes(transition.next.item.space)) return undefined;
+  return markUnmatched(transition, { at: transition.at, what: 'approval' });
 }
 
-const dependsOnEdits = (state: Assignment, space: RoutedSpace | undefined): boolean =>
-  dependsOnFacts(state) || (space?.isOn === true && isHeldOutsideRules(state, space.since));
+/** Edits matter for open work that Baton routes, and for work that arrived with an assignee while routing was on. */
+const dependsOnEdits = (assignment: Assignment, space: RoutedSpace | undefined): boolean =>
+  dependsOnFacts(assignment) || (space?.isOn === true && isHeldOutsideRules(assignment, space.since));
 
-/** An edit counts however old its event is, because a newer event about another field says nothing about this one. */
 const updateFromReport = (
   report: ItemReport,
   space: RoutedSpace | undefined,
-  isEdited: (state: Assignment) => boolean,
+  hasRelevantEdit: (assignment: Assignment) => boolean,
 ): Update => ({
   create: (now) => (space?.isOn ? createFromReport(report, space, now) : undefined),
-  change(t) {
-    const applied = applyReport(t, report);
-    const latest = applied ?? t;
-    return dependsOnEdits(latest.next, space) && isEdited(latest.next)
-      ? markUnmatched(latest, { at: report.item.updatedAt })
-      : applied;
+  change(transition) {
+    const applied = applyReport(transition, report);
+    // Even an outdated report counts as an edit, because a newer event about another field says nothing about this one.
+    const latest = applied ?? transition;
+    const mustMatchAgain = dependsOnEdits(latest.next, space) && hasRelevantEdit(latest.next);
+    return mustMatchAgain ? markUnmatched(latest, { at: report.item.updatedAt }) : applied;
   },
 });
 
+/**
+ * Jira sends no event for SLAs, so the update also schedules a read if a new priority or status may have changed one.
+ */
 const withSlaRead = ({ create, change }: Update, edit: Edit): Update => ({
   create,
-  change(t) {
-    const changed = change(t);
-    return scheduleSlaRead(changed ?? t, t.next, mayChange(edit, ['priority'])) ?? changed;
+  change(transition) {
+    const changed = change(transition);
+    const isReprioritized = mayChange(edit, ['priority']);
+    return scheduleSlaRead(changed ?? transition, transition.next, isReprioritized) ?? changed;
   },
 });
 
@@ -186,6 +211,7 @@ function toReport(
   const assignee = changeOf('assignee');
   const formerStatus = changeOf('status')?.from ?? '';
   const wasClosed = space?.doneStatuses.includes(formerStatus) || space?.statusMap[formerStatus] === 'closed';
+  const wasMoved = changeOf('Key', 'project') !== undefined;
   const reopened = wasClosed ? 'reopened' : undefined;
   return {
     item: toReportedItem(issue, space),
@@ -193,8 +219,9 @@ function toReport(
     isOwn: selfGenerated,
     replaced: assignee && { assignee: assignee.from ? toAccountId(assignee.from) : undefined },
     isCreation: eventType === 'avi:jira:created:issue',
-    arrival: changeOf('Key', 'project') === undefined ? reopened : 'moved',
+    arrival: wasMoved ? 'moved' : reopened,
     wasOpen: space !== undefined && formerStatus !== '' && !wasClosed,
+    // An event doesn't carry the values of these fields, so the router has to read them.
     isIncomplete: changeOf('Flagged', space?.flagField, 'security') !== undefined,
   };
 }

@@ -14,10 +14,26 @@ import type { ItemReport } from '../core/jira/report';
 import type { AssignedItem, Assignment, Sla } from '../schema/assignment-schema';
 import type { RoutedSpace, RoutingRule } from '../schema/table-schema';
 
+/**
+ * Converts Jira's work items into what routing uses: the part that an event reports (`toReportedItem`), the copy that
+ * an assignment stores (`toItem`), and the facts that rules test and offers show (`toItemFacts`).
+ */
+
 /** The fields that every event carries. */
 const REPORTED_FIELDS = ['summary', 'project', 'status', 'assignee', 'created', 'updated'] as const;
+const ALWAYS_READ_FIELDS = [
+  ...REPORTED_FIELDS,
+  'security',
+  'issuetype',
+  'priority',
+  'reporter',
+  'parent',
+  'components',
+];
+/** The site's URL is only needed for links, and only the facts are used here. */
+const NO_SITE_URL = '';
 
-const BY_CATEGORY: ReadonlyMap<unknown, WorkProgress> = new Map([
+const PROGRESS_BY_CATEGORY: ReadonlyMap<unknown, WorkProgress> = new Map([
   ['indeterminate', 'in-progress'],
   ['done', 'closed'],
 ]);
@@ -28,22 +44,25 @@ export function fieldsFor(
   rules: readonly RoutingRule[],
 ): readonly string[] {
   const facts = rules.flatMap(({ when, skillsFrom }) => [...(when ? factsOf(when) : []), skillsFrom ?? '']);
-  const own = [...facts.map(fieldOf), space?.flagField, ...(space?.slaFields ?? [])].filter(
-    (field) => field !== undefined,
-  );
-  return [
-    ...new Set([...REPORTED_FIELDS, 'security', 'issuetype', 'priority', 'reporter', 'parent', 'components', ...own]),
-  ];
+  const spaceFields = [...facts.map(fieldOf), space?.flagField, ...(space?.slaFields ?? [])];
+  return [...new Set([...ALWAYS_READ_FIELDS, ...spaceFields.filter((field) => field !== undefined)])];
 }
 
-/** Whether a field that matters has changed since the last match. The work item must have been read with `tested`. */
+/**
+ * Whether a field that the rules test has changed since they last ran. During a search for a holder, the fields that an
+ * offer shows count too. The work item must have been read with `testedFields`.
+ */
 export function differsFromMatch(
   { matched, search }: Assignment,
   workItem: WorkItem,
-  tested: readonly string[],
+  testedFields: readonly string[],
 ): boolean {
-  const changed = changedAmong(matched?.checksums, checksumsOf(toWorkItemState(workItem, '').facts, tested));
-  return changed.some((field) => search !== undefined || tested.includes(field));
+  const changed = changedAmong(
+    matched?.checksums,
+    checksumsOf(toWorkItemState(workItem, NO_SITE_URL).facts, testedFields),
+  );
+  if (search !== undefined) return changed.length > 0;
+  return changed.some((field) => testedFields.includes(field));
 }
 
 const instantOf = (value: unknown): Instant => Date.parse(String(value)) || 0;
@@ -52,7 +71,7 @@ export const progressIn = (
   space: Pick<RoutedSpace, 'statusMap'> | undefined,
   status: string,
   category: unknown,
-): WorkProgress => space?.statusMap[status] ?? BY_CATEGORY.get(category) ?? 'to-do';
+): WorkProgress => space?.statusMap[status] ?? PROGRESS_BY_CATEGORY.get(category) ?? 'to-do';
 
 export function toReportedItem(
   { id, key, fields }: WorkItem,
@@ -72,13 +91,13 @@ export function toReportedItem(
   };
 }
 
-export function toItem(workItem: WorkItem, space: RoutedSpace | undefined, known?: AssignedItem): AssignedItem {
+export function toItem(workItem: WorkItem, space: RoutedSpace | undefined, storedItem?: AssignedItem): AssignedItem {
   const { fields } = workItem;
-  // Jira still returns a closed account after Baton has erased it.
-  const isErased = isFormer(known?.assignee) && asRecord(fields.assignee).active === false;
+  // Jira still returns a closed account after Baton has erased it. Keep the placeholder, so that it isn't stored again.
+  const isErased = isFormer(storedItem?.assignee) && asRecord(fields.assignee).active === false;
   return {
     ...toReportedItem(workItem, space),
-    assignee: isErased ? known?.assignee : personOf(fields.assignee),
+    assignee: isErased ? storedItem?.assignee : personOf(fields.assignee),
     isFlagged: textsOf(fields[space?.flagField ?? '']).length > 0 || undefined,
     security: idOf(fields.security),
   };
@@ -88,7 +107,7 @@ export function toItem(workItem: WorkItem, space: RoutedSpace | undefined, known
 export type TestedWorkItem = WorkItem & Pick<ItemFacts, 'approvals'>;
 
 export const toItemFacts = (workItem: TestedWorkItem): ItemFacts => ({
-  facts: withApprovals(toWorkItemState(workItem, '').facts, workItem.approvals ?? []),
+  facts: withApprovals(toWorkItemState(workItem, NO_SITE_URL).facts, workItem.approvals ?? []),
   approvals: workItem.approvals,
   reporter: reporterOf(workItem),
   parent: idOf(workItem.fields.parent),
@@ -112,7 +131,7 @@ function briefOf(workItem: WorkItem): ItemFacts['brief'] {
 }
 
 /** The value of an SLA field whose clock is running. A paused cycle has a breach time too, but that time moves. */
-const running = z.object({
+const runningSla = z.object({
   name: z.string(),
   ongoingCycle: z.object({
     paused: z.optional(z.literal(false)),
@@ -123,17 +142,11 @@ const running = z.object({
 
 /** The running SLA that is due first, or was breached first. */
 export function nearestSla({ fields }: WorkItem): Sla | undefined {
-  const all = Object.entries(fields).flatMap(([id, value]): readonly Sla[] => {
-    const sla = id.startsWith('customfield_') ? running.safeParse(value).data : undefined;
-    return sla === undefined
-      ? []
-      : [
-          {
-            name: sla.name,
-            dueAt: sla.ongoingCycle.breachTime.epochMillis,
-            goalMs: sla.ongoingCycle.goalDuration?.millis,
-          },
-        ];
+  const slas = Object.entries(fields).flatMap(([id, value]): readonly Sla[] => {
+    const sla = id.startsWith('customfield_') ? runningSla.safeParse(value).data : undefined;
+    if (sla === undefined) return [];
+    const { breachTime, goalDuration } = sla.ongoingCycle;
+    return [{ name: sla.name, dueAt: breachTime.epochMillis, goalMs: goalDuration?.millis }];
   });
-  return all.toSorted((a, b) => a.dueAt - b.dueAt)[0];
+  return slas.toSorted((a, b) => a.dueAt - b.dueAt)[0];
 }

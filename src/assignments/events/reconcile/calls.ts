@@ -19,11 +19,16 @@ type Deps = Pick<Ports, 'store' | 'clock' | 'queue'> & {
 
 const COUNTED_MS = 30 * 86_400_000;
 const MAX_PAGES = 5;
-const NAMED = 3;
+const EXAMPLES_PER_CAUSE = 3;
 
+/**
+ * Lets an admin start and follow a check, which compares all open assignments with Jira. The view also shows the
+ * "drift": the differences that Baton has recently found and repaired, grouped by cause.
+ */
 export function createReconciliationCalls(deps: Deps) {
   const { clock, queue, tables, jira, quota } = deps;
-  const [audit, progress] = [createAudit(deps), createProgress(deps)];
+  const audit = createAudit(deps);
+  const progress = createProgress(deps);
   const loadLatestCheck = async () => progress.loadView(await quota.bulkWaitsUntil());
 
   async function loadRecentRepairs(): Promise<{ repairs: readonly AuditEntry[]; countedFrom: number }> {
@@ -40,33 +45,33 @@ export function createReconciliationCalls(deps: Deps) {
   }
 
   /** Counts all repairs, but names only work items that the viewer can open. */
-  async function describeDrift(repairs: readonly AuditEntry[], named: number): Promise<readonly DriftView[]> {
-    const found = DRIFTS.flatMap((cause) => {
+  async function describeDrift(repairs: readonly AuditEntry[], maxExamples: number): Promise<readonly DriftView[]> {
+    const drifts = DRIFTS.flatMap((cause) => {
       const ids = repairs
         .filter(({ event }) => event.cause === cause)
         .map(({ record }) => record.slice(ASSIGNMENT_PREFIX.length));
-      return ids.length === 0 ? [] : [{ cause, count: ids.length, ids: [...new Set(ids)].slice(0, named) }];
+      return ids.length === 0 ? [] : [{ cause, count: ids.length, ids: [...new Set(ids)].slice(0, maxExamples) }];
     });
-    const visible = await jira.fetchWorkItemsAsUser([...new Set(found.flatMap(({ ids }) => ids))], ['summary']);
+    const visible = await jira.fetchWorkItemsAsUser([...new Set(drifts.flatMap(({ ids }) => ids))], ['summary']);
     const keys = new Map(visible.map(({ id, key }) => [id, key]));
-    return found.map(({ ids, ...drift }) => ({ ...drift, keys: ids.flatMap((id) => keys.get(id) ?? []) }));
+    return drifts.map(({ ids, ...drift }) => ({ ...drift, keys: ids.flatMap((id) => keys.get(id) ?? []) }));
   }
 
-  async function view(): Promise<ReconciliationView> {
+  async function loadView(): Promise<ReconciliationView> {
     const [spaces, check, { repairs, countedFrom }] = await Promise.all([
       tables.loadSpaces(),
       loadLatestCheck(),
       loadRecentRepairs(),
     ]);
     // Omit the names while a check is running, because the page keeps polling and each name costs a REST point.
-    const drift = await describeDrift(repairs, check?.state === 'running' ? 0 : NAMED);
+    const drift = await describeDrift(repairs, check?.state === 'running' ? 0 : EXAMPLES_PER_CAUSE);
     return { hasRouting: spaces.length > 0, check, drift, countedFrom };
   }
 
   return {
     'reconciliation/get': call({
       access: 'admin',
-      run: async (): Promise<Answer<ReconciliationView>> => answered(await view()),
+      run: async (): Promise<Answer<ReconciliationView>> => answered(await loadView()),
     }),
 
     /** Does nothing while a check is running. */
@@ -79,7 +84,7 @@ export function createReconciliationCalls(deps: Deps) {
           await progress.begin(startedAt, spaces);
           await queue.push('commands', routingTask.of({ type: 'reconcile', startedAt }));
         }
-        return answered(await view());
+        return answered(await loadView());
       },
     }),
   };

@@ -11,9 +11,18 @@ const LONGEST_PAUSE_MS = 30 * 60_000;
 /** A check can wait for the site's share for many hours, but Forge retries its tasks only for a day. */
 const LATEST_RESUME_MS = DAY_MS;
 
-type Check = Omit<CheckView, 'state'> & { since?: Instant; advancedAt: Instant; isAbandoned?: boolean };
+type Check = Omit<CheckView, 'state'> & {
+  /** When the last complete check began. Work items that are unchanged since then needn't be read. */
+  since?: Instant;
+  advancedAt: Instant;
+  /** The check has ended, but gave up on some assignments. */
+  isAbandoned?: boolean;
+};
 
-/** Begins the check of all open assignments, and reports how far it is. */
+/**
+ * Begins a check, which compares all open assignments with Jira, and reports how far it is. Its counts and the lists
+ * that are still to do are stored in a "lane", which `router/long-reviews.ts` works through.
+ */
 export function createProgress(deps: Pick<Ports, 'store' | 'clock'>) {
   const { store, clock } = deps;
   const document = laneDocument('check');
@@ -30,15 +39,17 @@ export function createProgress(deps: Pick<Ports, 'store' | 'clock'>) {
     /** An unfinished check goes on instead, because one that always starts over might never reach its end. */
     async begin(startedAt: Instant, spaces: readonly string[]): Promise<void> {
       const { version, data } = await document.load(store);
-      if (data.check !== undefined && data.check.startedAt >= startedAt) return;
+      const hasAlreadyBegun = data.check !== undefined && data.check.startedAt >= startedAt;
+      if (hasAlreadyBegun) return;
       const advancedAt = clock.now();
       // If either write conflicts, another invocation has just moved the check on.
       if (hasWork(data)) {
         await document.save(store, { version, data: { ...data, advancedAt } });
         return;
       }
-      const last = await loadCheck(data);
-      const since = last && last.checked === last.total ? last.startedAt : last?.since;
+      const previous = await loadCheck(data);
+      const wasCompleted = previous !== undefined && previous.checked === previous.total;
+      const since = wasCompleted ? previous.startedAt : previous?.since;
       const lists = spaces.flatMap((space) => openListsOf({ space }));
       const check = { startedAt, since, checked: 0, unreadable: 0 };
       await document.save(store, { version, data: { v: 1, lists, advancedAt, check } });
@@ -59,7 +70,8 @@ function stateOf(check: Check, heldUntil: Instant, now: Instant): Pick<CheckView
   const { advancedAt } = check;
   if (check.checked === check.total) return { state: 'done' };
   if (check.isAbandoned) return { state: 'interrupted' };
-  const resumesAt = heldUntil - advancedAt < LATEST_RESUME_MS ? Math.max(advancedAt, heldUntil) : advancedAt;
+  const survivesWait = heldUntil - advancedAt < LATEST_RESUME_MS;
+  const resumesAt = survivesWait ? Math.max(advancedAt, heldUntil) : advancedAt;
   if (now < resumesAt) return { state: 'running', waitsUntil: resumesAt };
   return { state: now - resumesAt < LONGEST_PAUSE_MS ? 'running' : 'interrupted' };
 }

@@ -10,6 +10,17 @@ import type { RoutingTask } from '../../store/tasks';
 import type { Intake } from '../intake';
 import { fieldsFor, toItem } from '../item';
 
+/**
+ * Searches a routed space for work that Baton doesn't know about, and passes it to the intake. A task's `what` is one
+ * of:
+ * - `changed`: edits since the last search, in case their events were lost. It runs hourly.
+ * - `missed`: unassigned work from the last day. It runs daily.
+ * - `assigned`: work that already had an assignee when routing was turned on. It is imported once, to count as load.
+ *
+ * In JQL, `batonWork` is the state in Baton's property on the work item. `routed` and `reassigned` include offered
+ * work.
+ */
+
 export type SpaceSearchDeps = Pick<Ports, 'store' | 'clock'> & {
   jira: Pick<Jira, 'searchWorkItems'>;
   tables: Pick<Tables, 'loadSpace'>;
@@ -17,7 +28,7 @@ export type SpaceSearchDeps = Pick<Ports, 'store' | 'clock'> & {
 };
 type Task = Extract<RoutingTask, { type: 'search-space' }>;
 
-const changesSince = (time: string): readonly string[] => [
+const changeClauses = (time: string): readonly string[] => [
   `(created >= ${time} AND batonWork is EMPTY)`,
   `assignee CHANGED AFTER ${time}`,
   `status CHANGED AFTER ${time}`,
@@ -33,16 +44,16 @@ const NOT_KNOWN_CLOSED = '(batonWork is EMPTY OR batonWork != closed OR statusCa
 const closesWhenDone = ({ doneStatuses, statusMap }: RoutedSpace): boolean =>
   doneStatuses.every((status) => (statusMap[status] ?? 'closed') === 'closed');
 
-function changedIn(space: RoutedSpace, { from, createdFrom, ago }: SearchWindow): string {
+function changesJql(space: RoutedSpace, { from, createdFrom, ago }: SearchWindow): string {
   return [
-    `(${changesSince(ago(from)).join(' OR ')})`,
+    `(${changeClauses(ago(from)).join(' OR ')})`,
     ...(closesWhenDone(space) ? [NOT_KNOWN_CLOSED] : []),
     // JQL reads a number without quotes as milliseconds since 1970.
     ...(createdFrom === undefined ? [] : [`created >= ${createdFrom}`]),
   ].join(' AND ');
 }
 
-const OPEN_WORK = {
+const OPEN_WORK_JQL = {
   missed: 'created >= "-26h" AND assignee is EMPTY AND statusCategory != Done',
   assigned: 'assignee is not EMPTY AND statusCategory != Done',
 };
@@ -59,13 +70,13 @@ const bookmarkKey = ({ id, since }: RoutedSpace, what: Task['what']): string =>
 /** If a search stands still for this long, its task counts as lost. */
 const STALLED_MS = 5 * 60_000;
 
-/** Searches a space for work that Baton doesn't know about. Processes one page, and returns the task for the next. */
+/** The returned function processes one page, and returns the task for the next page, if there is one. */
 export function createSearch(deps: SpaceSearchDeps): (task: Task) => Promise<Task | undefined> {
   const { store, clock, jira, tables, intake } = deps;
 
-  async function readPage(space: RoutedSpace, wanted: string, after?: string): Promise<SearchPage> {
+  async function processPage(space: RoutedSpace, condition: string, after?: string): Promise<SearchPage> {
     const { items, cursor } = await jira.searchWorkItems({
-      jql: `project = ${space.id} AND ${wanted} ORDER BY created ASC`,
+      jql: `project = ${space.id} AND ${condition} ORDER BY created ASC`,
       fields: [...new Set([...fieldsFor(space, []), ...SHOWN_FIELDS, ...(space.testedFields ?? [])])],
       limit: PAGE,
       cursor: after,
@@ -78,7 +89,7 @@ export function createSearch(deps: SpaceSearchDeps): (task: Task) => Promise<Tas
   async function searchChanges(space: RoutedSpace, task: Task): Promise<Task | undefined> {
     const search = { parts: [{ key: searchedKey(space), since: space.since }], readAt: task.readAt };
     const readAt = await searchNextPage(deps, search, (window) =>
-      readPage(space, changedIn(space, window), window.cursor),
+      processPage(space, changesJql(space, window), window.cursor),
     );
     return readAt === undefined ? undefined : { ...task, readAt };
   }
@@ -90,24 +101,28 @@ export function createSearch(deps: SpaceSearchDeps): (task: Task) => Promise<Tas
     return data !== undefined && data.readAt !== task.readAt;
   }
 
-  async function searchOpenWork(space: RoutedSpace, task: Task, wanted: string): Promise<Task | undefined> {
-    // Each save of the rules soon after routing was turned on asks for the assigned work again.
-    const imported = { key: importedKey(space) };
-    if (task.what === 'assigned' && (await store.getMany([imported])).size > 0) return undefined;
+  async function searchOpenWork(space: RoutedSpace, task: Task, condition: string): Promise<Task | undefined> {
+    const isImport = task.what === 'assigned';
+    // Each save of the rules soon after routing was turned on asks for the import again, so its end is recorded.
+    const importedRef = { key: importedKey(space) };
+    const isAlreadyImported = isImport && (await store.getMany([importedRef])).size > 0;
+    if (isAlreadyImported) return undefined;
     const key = bookmarkKey(space, task.what);
     if (await isOvertaken(task, key)) return undefined;
-    const { cursor } = await readPage(space, wanted, task.cursor);
-    const next = { cursor, readAt: clock.now() };
-    if (cursor ?? task.cursor) await store.setMany([{ key, value: next }], IMPORT_KEPT_SECONDS);
-    if (cursor !== undefined) return { ...task, ...next };
-    if (task.what === 'assigned') await store.setMany([{ ...imported, value: clock.now() }], IMPORT_KEPT_SECONDS);
+
+    const { cursor } = await processPage(space, condition, task.cursor);
+    const newBookmark = { cursor, readAt: clock.now() };
+    const hasSeveralPages = Boolean(cursor ?? task.cursor);
+    if (hasSeveralPages) await store.setMany([{ key, value: newBookmark }], IMPORT_KEPT_SECONDS);
+    if (cursor !== undefined) return { ...task, ...newBookmark };
+    if (isImport) await store.setMany([{ ...importedRef, value: clock.now() }], IMPORT_KEPT_SECONDS);
     return undefined;
   }
 
   return async (task) => {
     const space = await tables.loadSpace(task.space);
     if (!space?.isOn) return undefined;
-    return task.what === 'changed' ? searchChanges(space, task) : searchOpenWork(space, task, OPEN_WORK[task.what]);
+    return task.what === 'changed' ? searchChanges(space, task) : searchOpenWork(space, task, OPEN_WORK_JQL[task.what]);
   };
 }
 
