@@ -28,10 +28,14 @@ export function createAssignments(ports: Pick<Ports, 'store' | 'clock' | 'queue'
 
   const wakeRouter = (ids: readonly string[]): Promise<void> => ignoreQueueFailure(alarm.now(ids));
 
+  /** Queues a router run that checks the stored clicks of these assignments, and has the `clicked` message redrawn. */
   const queueCheck = (ids: readonly string[], clicked?: ClickedRow): Promise<void> =>
     queue.push('commands', routingTask.of({ type: 'route', ids, clicked }));
 
-  /** Makes the router review open work after a pool, a schedule, a table or an absence has changed. With `reads`, it reads the work items from Jira again. */
+  /**
+   * Makes the router review open work after a pool, a schedule, a table or an absence has changed. With `reads`, it
+   * reads the work items from Jira again.
+   */
   const queueReview = (scope: ReviewScope, { reads }: { reads?: boolean } = {}): Promise<void> =>
     ignoreQueueFailure(
       queue.push('commands', routingTask.of({ type: 'review-routing', scope, reads }), INDEX_LAG_SECONDS),

@@ -3,14 +3,15 @@ import type { Ports } from '../../base/ports';
 import { HOUR_MS } from '../../base/shared/durations';
 import type { DelayedWork } from '../../features/health/engine';
 import { ASSIGNMENT_PREFIX } from '../core/assignment';
+import { IMMEDIATELY } from '../core/waiting/due';
 import { assignmentCodec, type StoredAssignment } from './store';
 
-/** The routing and the clicks that wait after a failed attempt. Their next attempt is due within an hour. */
+/** Lists for Health the routing and the clicks that wait after a failed attempt. Their retry is due within an hour. */
 export async function* listDelayedRouting({
   store,
   clock,
 }: Pick<Ports, 'store' | 'clock'>): AsyncGenerator<readonly DelayedWork[]> {
-  const range = { from: 1, to: clock.now() + HOUR_MS };
+  const range = { from: IMMEDIATELY, to: clock.now() + HOUR_MS };
   for await (const rows of queryPages(store, { entity: 'assignment', index: 'by-due', range })) {
     yield rows.flatMap(({ key, value }) =>
       key.startsWith(ASSIGNMENT_PREFIX) ? delayedIn(assignmentCodec.parse(value)) : [],
@@ -23,9 +24,11 @@ function delayedIn({
   submitted = [],
 }: StoredAssignment): readonly DelayedWork[] {
   const on = { kind: 'work-item', id: item.id } as const;
-  const clicks = submitted.filter(({ isDelayed }) => isDelayed);
-  if (clicks.length > 0) return clicks.map(({ receivedAt }) => ({ kind: 'decision', on, since: receivedAt }));
+  const delayedClicks = submitted.filter(({ isDelayed }) => isDelayed);
+  if (delayedClicks.length > 0)
+    return delayedClicks.map(({ receivedAt }) => ({ kind: 'decision', on, since: receivedAt }));
+  // Work that is hidden from Baton, or waits for the site's share of REST points, is postponed without having failed.
   if (postponed === undefined || postponed.isHidden || postponed.isForShare) return [];
-  const isPlaced = holder !== undefined && search === undefined && write?.status !== 'owed';
-  return isPlaced ? [] : [{ kind: 'routing', on, since: postponed.since }];
+  const isAssignedInJira = holder !== undefined && search === undefined && write?.status !== 'owed';
+  return isAssignedInJira ? [] : [{ kind: 'routing', on, since: postponed.since }];
 }

@@ -3,13 +3,18 @@ import { defineDocument } from '../../base/ledger/define-document';
 import type { LaneName } from '../core/codes';
 import { listToRead } from './list-reader';
 
+/**
+ * A lane is a stored queue of lists of assignments that the router has to look at again, one page in each task (see
+ * `router/long-reviews.ts`). There is one lane for each kind of review in `LANES`.
+ */
+
 const lane = z.object({
   v: z.literal(1),
   lists: z.array(listToRead),
   /** The part of the last page that the router didn't get to. */
   retry: z.optional(z.object({ ids: z.array(z.string()), reads: z.optional(z.boolean()), tries: z.number() })),
   advancedAt: z.number(),
-  /** Only in the lane `check`. */
+  /** The progress of the daily comparison with Jira. Only the lane `check` has it. */
   check: z.optional(
     z.object({
       startedAt: z.number(),
@@ -17,6 +22,7 @@ const lane = z.object({
       since: z.optional(z.number()),
       checked: z.number(),
       unreadable: z.number(),
+      /** Some assignments were skipped after too many tries. */
       hasGaps: z.optional(z.boolean()),
     }),
   ),

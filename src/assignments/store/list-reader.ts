@@ -5,6 +5,11 @@ import { StaleCursorError } from '../../base/shared/errors';
 import { asRecord } from '../../base/shared/parse';
 import { OPEN_LISTS, queryOf, RESTING, type ReviewScope } from './store';
 
+/**
+ * Reads the IDs in index lists of any length, one page at a time. The position in a list is plain data, so that it can
+ * be stored and a later task can continue there, even if Forge's cursor has expired by then.
+ */
+
 const maybeText = z.optional(z.string());
 
 /** A list of open assignments, or the part of it that is still to be read. */
@@ -14,11 +19,19 @@ export const listToRead = z.object({
   scope: z.object({ pool: maybeText, space: maybeText, person: maybeText }),
   /** Whether the review reads the work items from Jira. */
   reads: z.optional(z.boolean()),
-  /** `from` and `reached` are sort keys: where the cursor's query begins, and that of the last row read. */
-  position: z.optional(z.object({ from: z.optional(z.number()), reached: z.optional(z.number()), cursor: maybeText })),
+  position: z.optional(
+    z.object({
+      /** The sort key at which the cursor's query begins. Unset for the start of the list. */
+      from: z.optional(z.number()),
+      /** The sort key of the last row that was read. */
+      reached: z.optional(z.number()),
+      cursor: maybeText,
+    }),
+  ),
 });
 export type ListToRead = z.output<typeof listToRead>;
 
+/** The result of one query. It has no `position` at the end of the list. */
 type Portion = { keys: readonly string[]; position?: ListToRead['position'] };
 
 export const REVIEW_PAGE = 100;
@@ -56,21 +69,24 @@ async function readNextPortion(
   store: Pick<Store, 'query'>,
   { name, scope, position: { from, reached, cursor } = {} }: ListToRead,
 ): Promise<Portion> {
-  const whole = name === 'resting' ? { ...queryOf('offered', scope), range: RESTING } : queryOf(name, scope);
-  const range = from === undefined ? whole.range : { from, to: name === 'resting' ? RESTING.to : LAST_SORT_KEY };
+  const listQuery = name === 'resting' ? { ...queryOf('offered', scope), range: RESTING } : queryOf(name, scope);
+  const to = name === 'resting' ? RESTING.to : LAST_SORT_KEY;
+  const range = from === undefined ? listQuery.range : { from, to };
   try {
-    const page = await store.query({ ...whole, range, cursor, limit: ROWS_PER_QUERY });
+    const page = await store.query({ ...listQuery, range, cursor, limit: ROWS_PER_QUERY });
     const keys = page.rows.map(({ key }) => key);
     if (page.cursor === undefined) return { keys };
-    const last = page.rows.at(-1);
+    const lastRow = page.rows.at(-1);
     return {
       keys,
-      position: { from, reached: last ? sortKeyIn(last.value) : reached, cursor: page.cursor },
+      position: { from, reached: lastRow ? sortKeyIn(lastRow.value) : reached, cursor: page.cursor },
     };
   } catch (error) {
     if (!(error instanceof StaleCursorError)) throw error;
+    // If the query hasn't got past its first sort key, restarting there would return the same rows forever.
     const isStuck = reached !== undefined && reached === from;
-    return isStuck ? readPast(store, { ...whole, range }, reached) : { keys: [], position: { from: reached, reached } };
+    if (isStuck) return readPast(store, { ...listQuery, range }, reached);
+    return { keys: [], position: { from: reached, reached } };
   }
 }
 
@@ -90,4 +106,5 @@ async function readPast(
   return { keys };
 }
 
+/** The indexes sort by the attribute `since`. See `sortKeyOf` in `store.ts`. */
 const sortKeyIn = (row: unknown): number => Number(asRecord(row).since);

@@ -21,6 +21,12 @@ import type { Assignment } from '../schema/assignment-schema';
 import type { AssignmentEvent, ClickCommand } from '../schema/event-schema';
 import { assignmentRecord } from '../schema/record-schema';
 
+/**
+ * How assignments are stored and found. Each is in exactly one list (`listOf`), which can be queried for the whole
+ * site, or by pool, space, or person. Indexes lag behind writes, so an exact answer loads the listed records again by
+ * key.
+ */
+
 export type StoredAssignment = StoredRecord<Assignment, AssignmentEvent, ClickCommand>;
 
 /** `offered` includes suggestions. `open` is all other work that is not closed, with or without a holder. */
@@ -34,15 +40,19 @@ export type AssignmentPage = { readonly found: readonly StoredAssignment[]; read
 
 const NONE = 'none';
 /**
- * Work for which people are paged sorts first, and then offers held by an off-duty person, so that each can be queried
- * separately. Work that is both lies where the ranges overlap.
+ * Sort keys are normally positive. Two kinds of work get lower ranges, so that each can be queried separately:
+ * - Paged work has an unanswered on-call question that Baton keeps repeating.
+ * - Resting work is offered to a person who is off duty.
+ * Work that is both gets -1, where the ranges overlap.
  */
 const PAGED = { from: -1e15, to: -1 };
 export const RESTING = { from: -1, to: 0 };
 const MAX_LISTED = 1_000;
 const MAX_COUNTED = 300;
 
-/** Work under "not yet" belongs to no pool, so it is listed beside the pool that is likely to get it. */
+/**
+ * Work that a "not yet" rule holds back has no pool. Its index key is derived from the pool that is likely to get it.
+ */
 const deferredKey = (pool: string | undefined): string => (pool === undefined ? NONE : `not-yet:${pool}`);
 
 export const assignmentCodec: Codec<Assignment, AssignmentEvent, ClickCommand> = {
@@ -56,6 +66,7 @@ export const assignmentCodec: Codec<Assignment, AssignmentEvent, ClickCommand> =
     return { id: assignmentId(state.item.id), version, sequence, state, outbox, submitted, pausedUntil, commands };
   },
 
+  // Everything beside `data` is an attribute for the indexes.
   write: ({ state, sequence, outbox, submitted, pausedUntil, commands }) => ({
     state: listOf(state),
     pool: state.routing?.pool ?? deferredKey(deferralOf(state)?.pool),
@@ -79,7 +90,9 @@ export const nextLookAt = ({
 function sortKeyOf(state: Assignment): number {
   const isPaged = pagesIn(state).length > 0;
   if (isOfferedOffDuty(state)) return isPaged ? RESTING.from : RESTING.to;
-  return state.closed?.at ?? queueRankOf(state.item, state.search?.demand) + (isPaged ? PAGED.from : 0);
+  if (state.closed !== undefined) return state.closed.at;
+  const rank = queueRankOf(state.item, state.search?.demand);
+  return isPaged ? PAGED.from + rank : rank;
 }
 
 function listOf(assignment: Assignment): AssignmentListName {
@@ -98,8 +111,8 @@ export function queryOf(list: AssignmentListName, { pool, space, person }: Revie
 export function createAssignmentQueries(store: Store) {
   /** Reads by key, in the order of the ids. Missing assignments are left out. */
   async function loadMany(ids: readonly string[]): Promise<readonly StoredAssignment[]> {
-    const exact = await store.getMany(ids.map((key) => ({ entity: 'assignment', key })));
-    return ids.flatMap((id) => (exact.has(id) ? [assignmentCodec.parse(exact.get(id))] : []));
+    const values = await store.getMany(ids.map((key) => ({ entity: 'assignment', key })));
+    return ids.flatMap((id) => (values.has(id) ? [assignmentCodec.parse(values.get(id))] : []));
   }
 
   /** Sorted by `sortKeyOf`. The index may be slightly out of date. */
@@ -149,7 +162,9 @@ export function createAssignmentQueries(store: Store) {
     most: number,
   ): Promise<{ ids: readonly string[]; nextAt?: Instant }> {
     const ids: string[] = [];
-    for await (const rows of queryPages(store, { entity: 'assignment', index: 'by-due', range: { from: 1, to } })) {
+    const range = { from: IMMEDIATELY, to };
+    for await (const rows of queryPages(store, { entity: 'assignment', index: 'by-due', range })) {
+      // Bundles are stored in the same entity.
       for (const { key, value } of rows.filter((row) => row.key.startsWith(ASSIGNMENT_PREFIX))) {
         const nextAt = Number(asRecord(value).dueAt);
         if (nextAt > at || ids.length === most) return { ids, nextAt };
@@ -176,9 +191,8 @@ export function createAssignmentQueries(store: Store) {
     async countNotYet(pool: string): Promise<{ count: number; oldestSince: Instant; isCut: boolean } | undefined> {
       const found = await loadList('open', { pool: deferredKey(pool) }, MAX_COUNTED);
       const times = found.flatMap(({ state }) => deferralOf(state)?.at ?? []);
-      return times.length === 0
-        ? undefined
-        : { count: times.length, oldestSince: Math.min(...times), isCut: found.length === MAX_COUNTED };
+      if (times.length === 0) return undefined;
+      return { count: times.length, oldestSince: Math.min(...times), isCut: found.length === MAX_COUNTED };
     },
     async countOverdue(pool: string, now: Instant): Promise<{ count: number; isCut: boolean }> {
       const found = (await queryRows(queryOf('open', { pool }), MAX_LISTED)).map(({ value }) =>
@@ -189,7 +203,7 @@ export function createAssignmentQueries(store: Store) {
     },
     loadHeldWork: async (person: AccountId): Promise<readonly StoredAssignment[]> =>
       (await loadList('open', { person })).filter(({ state }) => state.holder?.id === person),
-    /** The index names one person for each work item, so a person's pages are found among those of the site. */
+    /** Paged work can be offered to several people, but the index names only one, so all paged work is checked too. */
     async loadOffers(person: AccountId): Promise<readonly StoredAssignment[]> {
       const ids = await Promise.all([
         listIds('offered', { person }, MAX_LISTED),

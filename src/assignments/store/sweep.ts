@@ -2,6 +2,11 @@ import { LOST_RELAY_MS, type SweepSource, searchIndex } from '../../base/ledger/
 import { taskBody } from '../../base/ledger/task';
 import type { routingTask } from './tasks';
 
+/**
+ * What the sweep looks for, in case a queued task was lost: records with events in their outbox (`by-owed`), and
+ * records that are due (`by-due`).
+ */
+
 const SWEEP_INTERVAL_MS = 5 * 60_000;
 
 export const assignmentSweep: readonly SweepSource[] = [
@@ -14,6 +19,7 @@ export const assignmentSweep: readonly SweepSource[] = [
   {
     name: 'due-assignments',
     queue: 'commands',
+    // A negative grace looks ahead, to include work that becomes due before the next sweep.
     graceMs: -SWEEP_INTERVAL_MS,
     // One task is enough: the router finds the other assignments, and sets an alarm for those that aren't due yet.
     async find(store, to, cursor) {

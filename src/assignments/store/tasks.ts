@@ -6,12 +6,15 @@ import { LANES } from '../core/codes';
 const maybeText = z.optional(z.string());
 
 const routing = z.discriminatedUnion('type', [
+  /** Runs the router on what is due, plus `ids`. `clicked` is a Slack message to redraw afterward. */
   z.object({ type: z.literal('route'), ids: z.optional(z.array(z.string())), clicked: z.optional(clickedRow) }),
+  /** Has the router look again at the open work in a scope. With `reads`, it also compares that work with Jira. */
   z.object({
     type: z.literal('review-routing'),
     scope: z.object({ pool: maybeText, space: maybeText, person: maybeText }),
     reads: z.optional(z.boolean()),
   }),
+  /** The same for a list of assignments. */
   z.object({
     type: z.literal('review-assignments'),
     ids: z.array(z.string()),
@@ -19,10 +22,12 @@ const routing = z.discriminatedUnion('type', [
     /** When the last complete comparison began. */
     since: z.optional(z.number()),
     tries: z._default(z.number(), 0),
+    /** The task waits for the site's share of REST points. */
     isBulk: z.optional(z.boolean()),
     /** The position of this page in a check that an earlier version began. */
     page: z.optional(z.object({ startedAt: z.number(), index: z.number(), unreadable: z.number() })),
   }),
+  /** Reviews the next page of a long review, if its stored lane still has this `version`. See `lanes.ts`. */
   z.object({
     type: z.literal('review-lane'),
     lane: z.enum(LANES),
@@ -31,7 +36,9 @@ const routing = z.discriminatedUnion('type', [
     isSpare: z.optional(z.boolean()),
   }),
   z.object({ type: z.literal('refresh-schedules'), pools: z.array(z.string()) }),
+  /** Begins the comparison of all open assignments with Jira. */
   z.object({ type: z.literal('reconcile'), startedAt: z.number() }),
+  /** Searches Jira for work that Baton doesn't know about. `events/reconcile/search.ts` explains `what`. */
   z.object({
     type: z.literal('search-space'),
     space: z.string(),
@@ -41,7 +48,9 @@ const routing = z.discriminatedUnion('type', [
     /** When the previous page was read. */
     readAt: z.optional(z.number()),
   }),
+  /** Searches Jira for offered work that has left the routed spaces. */
   z.object({ type: z.literal('search-moved') }),
+  /** Updates what Baton has copied from Jira about a space, or about a pool's groups. */
   z.object({ type: z.literal('refresh-routing'), scope: z.object({ pool: maybeText, space: maybeText }) }),
 ]);
 
