@@ -4,14 +4,24 @@ import type { DeepReadonly } from '../../base/shared/parse';
 import { CHANGES, CHOICE_REASONS, DEPARTURES, OBSTACLES, PROGRESSES } from '../core/codes';
 import { deferredPhase, waited } from './deferral-schema';
 
-/** An assignment as it is stored. */
+/**
+ * An assignment as it is stored. Start with `assignment` at the end: `item` mirrors the work item, `holder` has it now,
+ * and `search` is set while Baton looks for a holder. During a hand-over, both are set.
+ *
+ * A `round` is the sequence number of the event that caused a message, and identifies that message. "Not yet" is a kind
+ * of rule that holds work back. To "page" is to repeat an unanswered on-call question, or to widen it to more people.
+ */
+
 export const account = z.pipe(z.string(), z.transform(toAccountId));
 export const maybeAccount = z.optional(account);
 export const maybeText = z.optional(z.string());
 export const flag = z.optional(z.literal(true));
 export const instant = z.number();
+/** Why Baton chose a person. */
 export const why = z.enum(CHOICE_REASONS);
+/** Why a person can no longer hold the work. */
 const departure = z.enum(DEPARTURES);
+/** Why no one can be given the work. */
 const obstacle = z.enum(OBSTACLES);
 
 /** The work item as Jira last showed it. */
@@ -46,6 +56,7 @@ const routing = z.object({
   /** The next start or end of an absence that affects `standIns`. */
   standInsChangeAt: z.optional(instant),
   isOnCall: flag,
+  /** This and the following options are copied from the rule. See `table-schema.ts`. */
   takesBack: flag,
   comments: flag,
   startMinutes: z.optional(z.number()),
@@ -85,7 +96,7 @@ export const demand = z.object({
 /** A change that made Baton match the work item again. `priority` is the new one, if that is what changed. */
 export const change = z.object({ what: z.enum(CHANGES), at: instant, priority: maybeText });
 
-/** The end of the last pause that extended `until`. */
+/** The end of the last pause for Atlassian's quota that extended `until`. */
 const extendedFor = z.optional(instant);
 
 /** When to look again because a shift or an absence begins or ends. */
@@ -137,6 +148,7 @@ const phase = z.discriminatedUnion('type', [
   }),
 ]);
 
+/** Why a search for a holder began. */
 export const cause = z.enum([
   'created',
   'reopened',
