@@ -70,37 +70,44 @@ const MAX_CONCURRENT = 4;
 /** The pause between two pages, so that a batch doesn't delay new work. */
 const PAUSE_SECONDS = 10;
 const STALLED_MS = 5 * MINUTE_MS;
-const SHOWN_MS = 10 * MINUTE_MS;
+const SHOWN_AFTER_END_MS = 10 * MINUTE_MS;
 /** After this long, the preview that the person confirmed is too old to act on. Waiting for the share doesn't count. */
 const LONGEST_MS = DAY_MS;
 
 /** Routes existing work items on request, one page at a time. Each space has at most one running batch. */
 export function createBatches({ store, clock, queue, correlation, jira, quota, tables, assignments }: Deps): Batches {
   const { records } = assignments;
-  const push = (space: string, delaySeconds?: number): Promise<void> =>
+  const queuePage = (space: string, delaySeconds?: number): Promise<void> =>
     queue.push('commands', batchTask.of({ type: 'route-batch', space }), delaySeconds);
   const isRunning = ({ left, isStopped, startedAt, waited }: Batch): boolean =>
     left.length > 0 && !isStopped && clock.now() - startedAt - (waited?.ms ?? 0) < LONGEST_MS;
 
-  /** Returns true if this batch has started the search, now or in an earlier attempt. */
+  /** Starts the search for a holder. Returns true if this batch has started it, now or in an earlier attempt. */
   async function route(workItem: WorkItem, space: RoutedSpace, { by, startedAt }: Batch): Promise<boolean> {
     const item = toItem(workItem, space);
     const id = assignmentId(item.id);
+    // Every attempt uses the same command ID, so a repeated task can't start a second search.
     const command = { id: `batch:${startedAt}`, correlation, via: 'jira' } as const;
-    const isOpen = item.space === space.id && item.assignee === undefined && item.progress !== 'closed';
-    const request = (state: Assignment, now: AssignmentCommandTime) =>
+    const needsAssignee = item.space === space.id && item.assignee === undefined && item.progress !== 'closed';
+    const requestRouting = (state: Assignment, now: AssignmentCommandTime) =>
       startSearch(begin(state, now), { cause: 'asked', by });
     const changed = await records.change(id, command, (state, now) =>
-      isOpen && unroutedState(state) === 'idle' ? ok(request(state, now)) : err('not-needed'),
+      needsAssignee && unroutedState(state) === 'idle' ? ok(requestRouting(state, now)) : err('not-needed'),
     );
-    if (changed !== undefined || !isOpen) return changed?.ok === true;
+    if (changed !== undefined) return changed.ok;
+
+    // The work item has no assignment yet.
+    if (!needsAssignee) return false;
     const now = { at: clock.now(), sequence: 1 };
-    const { stored } = await records.create(id, command, request(mirrorItem(item, space, now).next, now));
+    const { stored } = await records.create(id, command, requestRouting(mirrorItem(item, space, now).next, now));
     return stored.commands.includes(command.id);
   }
 
-  /** Throws if the batch must wait. Counts each wait once, however many tasks run into it. */
-  async function admit(space: string, version: number, running: Batch): Promise<void> {
+  /**
+   * If the site's share of REST points is used up, throws the wait, which has the task retried later. Each wait is
+   * added to `waited` once, however many tasks run into it.
+   */
+  async function admitOrThrow(space: string, version: number, running: Batch): Promise<void> {
     const wait = await quota.admitBulk();
     if (wait === undefined) return;
     const from = Math.max(clock.now(), running.waited?.until ?? 0);
@@ -112,8 +119,8 @@ export function createBatches({ store, clock, queue, correlation, jira, quota, t
 
   async function routePage(space: RoutedSpace, running: Batch): Promise<Batch> {
     const workItems = await jira.fetchWorkItems(running.left.slice(0, PAGE), fieldsFor(space, []));
-    const results = await inParallel(MAX_CONCURRENT, workItems, async (each) =>
-      (await route(each, space, running)) ? [assignmentId(each.id)] : [],
+    const results = await inParallel(MAX_CONCURRENT, workItems, async (workItem) =>
+      (await route(workItem, space, running)) ? [assignmentId(workItem.id)] : [],
     );
     const routed = results.flat();
     if (routed.length > 0) await assignments.wakeRouter(routed);
@@ -127,7 +134,7 @@ export function createBatches({ store, clock, queue, correlation, jira, quota, t
       const at = clock.now();
       const next = { by, startedAt: at, advancedAt: at, left, total: left.length, routed: 0 };
       if (!(await documentOf(space).save(store, { version, data: { v: 1, batch: next } }))) return false;
-      await push(space);
+      await queuePage(space);
       return true;
     },
 
@@ -135,12 +142,12 @@ export function createBatches({ store, clock, queue, correlation, jira, quota, t
       const [{ version, data }, space] = await Promise.all([documentOf(id).load(store), tables.loadSpace(id)]);
       if (data.batch === undefined || !isRunning(data.batch)) return;
       const isOn = space !== undefined && positionOf(space) === 'on';
-      if (isOn) await admit(id, version, data.batch);
+      if (isOn) await admitOrThrow(id, version, data.batch);
       const advanced: Batch = isOn ? await routePage(space, data.batch) : { ...data.batch, isStopped: true };
       const next = { ...advanced, advancedAt: clock.now() };
       // If another run has finished this page first, that run queues the next one.
       const isSaved = await documentOf(id).save(store, { version, data: { v: 1, batch: next } });
-      if (isSaved && isRunning(next)) await push(id, PAUSE_SECONDS);
+      if (isSaved && isRunning(next)) await queuePage(id, PAUSE_SECONDS);
     },
 
     async resume() {
@@ -148,23 +155,23 @@ export function createBatches({ store, clock, queue, correlation, jira, quota, t
       if (documents.length === 0) return;
       const rows = await store.getMany(documents.map(({ ref }) => ref));
       await inParallel(MAX_CONCURRENT, documents, async ({ id, from }) => {
-        const found = from(rows).data.batch;
-        if (found && isRunning(found) && clock.now() - found.advancedAt > STALLED_MS) await push(id);
+        const latestBatch = from(rows).data.batch;
+        if (latestBatch && isRunning(latestBatch) && clock.now() - latestBatch.advancedAt > STALLED_MS)
+          await queuePage(id);
       });
     },
 
     async loadView(space) {
-      const found = (await documentOf(space).load(store)).data.batch;
-      if (found === undefined) return undefined;
-      const { total, routed, left, advancedAt } = found;
+      const latestBatch = (await documentOf(space).load(store)).data.batch;
+      if (latestBatch === undefined) return undefined;
+      const { total, routed, left, advancedAt } = latestBatch;
       const counts = { total, routed, skipped: total - left.length - routed };
-      if (isRunning(found)) {
+      if (isRunning(latestBatch)) {
         const until = await quota.bulkWaitsUntil();
         return { ...counts, state: 'running', waitsUntil: until > clock.now() ? until : undefined };
       }
-      return clock.now() - advancedAt < SHOWN_MS
-        ? { ...counts, state: left.length > 0 ? 'stopped' : 'done' }
-        : undefined;
+      if (clock.now() - advancedAt >= SHOWN_AFTER_END_MS) return undefined;
+      return { ...counts, state: left.length > 0 ? 'stopped' : 'done' };
     },
   };
 }

@@ -1,6 +1,7 @@
 import * as z from 'zod/mini';
 import { type Answer, answered, refused } from '../../base/shared/answer';
 import { inParallel } from '../../base/shared/parallel';
+import { err, ok, type Result } from '../../base/shared/result';
 import type { Quota } from '../../clients/atlassian/quota';
 import { call } from '../../features/call';
 import { positionOf } from '../core/switches';
@@ -24,6 +25,9 @@ const spaceScope = z.extend(scope, { space: spaceName });
 const startInput = z.extend(spaceScope, { ids: z.array(z.string()).check(z.minLength(1), z.maxLength(MAX_BATCH)) });
 type Scope = z.output<typeof scope>;
 
+/** `isCut` means that there may be more work than `items`. */
+type RoutableWork = { space: RoutedSpace; items: readonly UnroutedWorkItem[]; isCut: boolean };
+
 /** Each counted work item costs a REST point, whenever a page opens. */
 const MAX_COUNTED = 100;
 const MAX_SPACES = 5;
@@ -38,45 +42,32 @@ export function createUnroutedCalls(deps: Deps) {
   const { tables, pools, routingRights, quota, batches } = deps;
 
   async function loadSpaces({ space, pool }: Scope): Promise<readonly RoutedSpace[]> {
-    const used = pool === undefined ? undefined : ((await pools.list()).find(({ id }) => id === pool)?.spaces ?? []);
-    return (await tables.loadSpaces()).filter(
-      ({ id, key }) => (space === undefined || [id, key].includes(space)) && (used?.includes(id) ?? true),
-    );
+    const poolSpaces = pool === undefined ? undefined : (await pools.list()).find(({ id }) => id === pool)?.spaces;
+    return (await tables.loadSpaces())
+      .filter(({ id, key }) => space === undefined || space === id || space === key)
+      .filter(({ id }) => pool === undefined || poolSpaces?.includes(id));
   }
 
+  /** The caller needs either this right on the scope's pool, or the right to edit the rules of the scope's space. */
   async function hasRight(right: 'maySeePool' | 'mayEditPool', { accountId }: SettingsCaller, { space, pool }: Scope) {
-    const found = pool === undefined ? undefined : await pools.load(pool);
-    if (found !== undefined && (await routingRights[right](accountId, found))) return true;
+    const storedPool = pool === undefined ? undefined : await pools.load(pool);
+    if (storedPool !== undefined && (await routingRights[right](accountId, storedPool))) return true;
     return space !== undefined && routingRights.mayEditTable(space);
   }
 
   /** Refuses callers who may not route in the scope, and spaces in which routing isn't on. */
-  const ifRoutable =
-    <Input extends Scope, T>(
-      run: (
-        space: RoutedSpace,
-        found: Awaited<ReturnType<typeof findUnrouted>>,
-        input: Input,
-        caller: SettingsCaller,
-      ) => Promise<Answer<T>>,
-    ) =>
-    async (input: Input, caller: SettingsCaller): Promise<Answer<T>> => {
-      const [space] = await loadSpaces(input);
-      if (space === undefined || !(await hasRight('mayEditPool', caller, input))) return NOT_ALLOWED;
-      if (positionOf(space) !== 'on') return NOT_ON;
-      const { found, isCut } = await findUnrouted(deps, space, { pool: input.pool, limit: MAX_BATCH });
-      const routable = found.filter(({ reason }) => reason === 'routable');
-      return run(
-        space,
-        { found: routable.slice(0, MAX_BATCH), isCut: isCut || routable.length > MAX_BATCH },
-        input,
-        caller,
-      );
-    };
+  async function findRoutable(input: Scope, caller: SettingsCaller): Promise<Result<RoutableWork, typeof NOT_ALLOWED>> {
+    const [space] = await loadSpaces(input);
+    if (space === undefined || !(await hasRight('mayEditPool', caller, input))) return err(NOT_ALLOWED);
+    if (positionOf(space) !== 'on') return err(NOT_ON);
+    const { found, isCut } = await findUnrouted(deps, space, { pool: input.pool, limit: MAX_BATCH });
+    const routable = found.filter(({ reason }) => reason === 'routable');
+    return ok({ space, items: routable.slice(0, MAX_BATCH), isCut: isCut || routable.length > MAX_BATCH });
+  }
 
   async function countIn(space: RoutedSpace, pool: string | undefined, caller: SettingsCaller): Promise<UnroutedCount> {
     const { found, isCut } = await findUnrouted(deps, space, { pool, limit: MAX_COUNTED });
-    const count = (reason: UnroutedWorkItem['reason']): number => found.filter((each) => each.reason === reason).length;
+    const count = (reason: UnroutedWorkItem['reason']): number => found.filter((item) => item.reason === reason).length;
     const routable = count('routable');
     return {
       space: space.key,
@@ -95,42 +86,40 @@ export function createUnroutedCalls(deps: Deps) {
       input: scope,
       async run(input, caller): Promise<Answer<UnroutedView>> {
         if (!(await hasRight('maySeePool', caller, input))) return NOT_ALLOWED;
-        const all = (await loadSpaces(input)).filter((space) => positionOf(space) === 'on');
-        const heldUntil = all.length === 0 ? undefined : await quota.lowUntil();
+        const routedSpaces = (await loadSpaces(input)).filter((space) => positionOf(space) === 'on');
+        const heldUntil = routedSpaces.length === 0 ? undefined : await quota.lowUntil();
         if (heldUntil !== undefined) return answered({ spaces: [], moreSpaces: 0, heldUntil });
-        const spaces = await inParallel(MAX_CONCURRENT, all.slice(0, MAX_SPACES), (space) =>
+        const spaces = await inParallel(MAX_CONCURRENT, routedSpaces.slice(0, MAX_SPACES), (space) =>
           countIn(space, input.pool, caller),
         );
-        return answered({ spaces, moreSpaces: all.length - spaces.length });
+        return answered({ spaces, moreSpaces: routedSpaces.length - spaces.length });
       },
     }),
 
     'unrouted/preview': call({
       access: 'shared',
       input: spaceScope,
-      run: ifRoutable(
-        async (space, { found, isCut }): Promise<Answer<UnroutedPreview>> =>
-          answered({ items: await previewRouting(deps, space, found), isCut }),
-      ),
+      async run(input, caller): Promise<Answer<UnroutedPreview>> {
+        const routable = await findRoutable(input, caller);
+        if (!routable.ok) return routable.error;
+        const { space, items, isCut } = routable.value;
+        return answered({ items: await previewRouting(deps, space, items), isCut });
+      },
     }),
 
     /** `ids` are the work items of the preview. Baton searches again as the caller, and routes only those it finds. */
     'unrouted/start': call({
       access: 'shared',
       input: startInput,
-      run: ifRoutable(
-        async (
-          space,
-          { found },
-          { ids }: z.output<typeof startInput>,
-          { accountId },
-        ): Promise<Answer<BatchView | null>> => {
-          const confirmed = found.map(({ workItem }) => workItem.id).filter((id) => ids.includes(id));
-          if (confirmed.length === 0) return refused('These work items no longer need routing.');
-          if (!(await batches.start(space.id, confirmed, accountId))) return STILL_RUNNING;
-          return answered((await batches.loadView(space.id)) ?? null);
-        },
-      ),
+      async run(input, caller): Promise<Answer<BatchView | null>> {
+        const routable = await findRoutable(input, caller);
+        if (!routable.ok) return routable.error;
+        const { space, items } = routable.value;
+        const confirmed = items.map(({ workItem }) => workItem.id).filter((id) => input.ids.includes(id));
+        if (confirmed.length === 0) return refused('These work items no longer need routing.');
+        if (!(await batches.start(space.id, confirmed, caller.accountId))) return STILL_RUNNING;
+        return answered((await batches.loadView(space.id)) ?? null);
+      },
     }),
 
     /** Null unless a batch is running in the space, or has just ended. It costs a pool's members no REST points. */

@@ -18,6 +18,7 @@ export type FindDeps = Pick<SettingsDeps, 'jira' | 'tables' | 'pools' | 'approva
 
 export type UnroutedWorkItem = {
   readonly workItem: WorkItem;
+  /** A rule would route it, a person has removed its assignee or ended its search, or no matching rule is turned on. */
   readonly reason: 'routable' | 'released' | 'withoutRule';
   /** Omitted if no rule matches, or if the rule says "not yet". */
   readonly match?: Match;
@@ -34,7 +35,10 @@ type UnroutedQuery = {
   readonly isForApp?: boolean;
 };
 
-/** These are separate searches, so that a long line of waiting work can't hide the work that Baton has never routed. */
+/**
+ * `batonWork` is the state in Baton's property on the work item. These are separate searches, so that a long line of
+ * waiting work can't hide the work that Baton has never routed.
+ */
 const SEARCHES = ['batonWork is EMPTY', 'batonWork = unassigned'];
 const MAX_CONCURRENT = 8;
 
@@ -46,32 +50,34 @@ export async function findUnrouted(
 ): Promise<{ readonly found: readonly UnroutedWorkItem[]; readonly isCut: boolean }> {
   const [published, pools] = await Promise.all([deps.tables.loadRules(space), deps.pools.list()]);
   const rules = applySwitches(published, { space: positionOf(space), pools });
-  const [matches, matchOf, tested] = [
-    compileMatcher(rules),
-    compileTable(rules, space.priorities),
-    approvalsTestedBy(rules),
-  ];
+  const matchingIndexesOf = compileMatcher(rules);
+  const matchOf = compileTable(rules, space.priorities);
+  const testedApprovals = approvalsTestedBy(rules);
+
   const fields = fieldsFor(space, rules);
   const page = { fields, limit, as: isForApp ? undefined : ('asUser' as const) };
   const pages = await Promise.all(SEARCHES.map((clause) => search(deps, space, clause, page)));
   const workItems = [...new Map(pages.flatMap(({ items }) => items.map((item) => [item.id, item]))).values()];
   const stored = await deps.queries.loadMany(workItems.map(({ id }) => assignmentId(id)));
-  const known = new Map(stored.map(({ state }) => [state.item.id, state]));
+  const assignmentsByItem = new Map(stored.map(({ state }) => [state.item.id, state]));
 
+  /** Returns nothing for work that Baton is already handling, that is closed, or that belongs to another pool. */
   async function classify(workItem: WorkItem): Promise<readonly UnroutedWorkItem[]> {
-    const state = unroutedState(known.get(workItem.id));
+    const state = unroutedState(assignmentsByItem.get(workItem.id));
     const reported = toReportedItem(workItem, space);
     if (state === undefined || reported.progress === 'closed') return [];
     const item = toItemFacts(workItem);
-    const facts = withApprovals(
-      item.facts,
-      tested.length === 0 ? [] : await deps.approvalFacts.on(workItem.id, tested),
-    );
-    const matched = matches(facts).flatMap((index) => rules[index] ?? []);
-    const owner = matched.find((rule) => rule.pool !== undefined)?.pool;
-    if (pool !== undefined && (owner ?? pool) !== pool) return [];
+    const approvals = testedApprovals.length === 0 ? [] : await deps.approvalFacts.on(workItem.id, testedApprovals);
+    const facts = withApprovals(item.facts, approvals);
+    const matchingRules = matchingIndexesOf(facts).flatMap((index) => rules[index] ?? []);
+    // A "not yet" rule has no pool, so the work counts for the pool of the next rule that matches.
+    const targetPool = matchingRules.find((rule) => rule.pool !== undefined)?.pool;
+    const isForOtherPool = pool !== undefined && targetPool !== undefined && targetPool !== pool;
+    if (isForOtherPool) return [];
     const match = matchOf({ ...item, facts });
-    return [{ workItem, match, reason: reasonOf(state, matched[0]), place: queueRankOf(reported, match?.demand) }];
+    return [
+      { workItem, match, reason: reasonOf(state, matchingRules[0]), place: queueRankOf(reported, match?.demand) },
+    ];
   }
 
   return {

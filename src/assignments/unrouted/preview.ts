@@ -30,36 +30,33 @@ export async function previewRouting(
   found: readonly UnroutedWorkItem[],
 ): Promise<readonly UnroutedItem[]> {
   const at = clock.now();
-  const used = [...new Set(found.flatMap(({ match }) => (match ? poolsIn(match) : [])))];
-  const loaded = await inParallel(MAX_CONCURRENT, used, (id) => teams.load(id, space.key));
-  const all = loaded.flatMap((teamAt) => (teamAt ? [teamAtNextWorkingTime(teamAt, at)] : []));
+  const poolIds = [...new Set(found.flatMap(({ match }) => (match ? poolsIn(match) : [])))];
+  const loaded = await inParallel(MAX_CONCURRENT, poolIds, (id) => teams.load(id, space.key));
+  const workingTeams = loaded.flatMap((teamAt) => (teamAt ? [teamAtNextWorkingTime(teamAt, at)] : []));
   const workers = await loadWorkers(
     store,
-    all.flatMap(({ members }) => members.map(({ id }) => id)),
+    workingTeams.flatMap(({ members }) => members.map(({ id }) => id)),
   );
+  // Simulates routing as if all work items arrived now and stayed open, so that each choice adds to a person's load.
   const items = found.flatMap(({ workItem: { id, fields }, match }) =>
     match ? [{ id, parent: idOf(fields.parent), createdAt: at, openMs: Number.POSITIVE_INFINITY, match }] : [],
   );
-  const outcomes = replay(items, (pool) => all.find(({ id }) => id === pool), workers);
+  const outcomes = replay(items, (pool) => workingTeams.find(({ id }) => id === pool), workers);
 
   return found.map(({ workItem, match }) => {
     const { id, key, title } = toReportedItem(workItem, space);
     const { to, obstacle } = outcomes.get(id) ?? {};
     const url = new URL(`/browse/${key}`, space.siteUrl).href;
-    return {
-      id,
-      key,
-      title,
-      url,
-      to,
-      obstacle: match ? obstacle && (OBSTACLES[obstacle] ?? 'Nobody can take it') : NOT_YET,
-    };
+    if (match === undefined) return { id, key, title, url, to, obstacle: NOT_YET };
+    return { id, key, title, url, to, obstacle: obstacle && (OBSTACLES[obstacle] ?? 'Nobody can take it') };
   });
 }
 
 /** The pool as it is now or, if no one is at work, when its next shift begins. */
 function teamAtNextWorkingTime(teamAt: (at: Instant) => Team, at: Instant): Team {
-  const now = teamAt(at);
-  const isIdle = now.changesAt < NEVER && !now.members.some(({ isWorking, isAway }) => isWorking && !isAway);
-  return { ...(isIdle ? teamAt(now.changesAt) : now), changesAt: NEVER };
+  const current = teamAt(at);
+  const isAnyoneAtWork = current.members.some(({ isWorking, isAway }) => isWorking && !isAway);
+  const team = !isAnyoneAtWork && current.changesAt < NEVER ? teamAt(current.changesAt) : current;
+  // The simulation sees only this one state of the pool.
+  return { ...team, changesAt: NEVER };
 }
