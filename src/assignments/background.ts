@@ -6,8 +6,41 @@ import { parseRoutingEvent, refsOf } from './events/event';
 import type { AssignmentServices } from './services';
 import { batchTask, metricsTask, type RoutingTask, routingTask } from './store/tasks';
 
-/** Routine tasks look for changes that Baton may have missed. One-off tasks follow a change of settings. */
-function bulkOf(task: RoutingTask): BulkKind | undefined {
+/**
+ * Connects the assignment engine to queued tasks and to Jira's events. Most events concern no routed work. They end
+ * here, before the engine is loaded, and cost no REST points.
+ */
+
+export function handleTasks(services: AssignmentServices): readonly TaskHandler[] {
+  return [
+    routingTask.handledBy((task) => runRoutingTask(services, task), bulkKindOf),
+    batchTask.handledBy(({ space }) => services.batches.advance(space)),
+    metricsTask.handledBy(() => services.metrics.update()),
+  ];
+}
+
+/** `upkeep` does the routing itself. This adds what a task means for on-call schedules and Slack messages. */
+async function runRoutingTask(services: AssignmentServices, task: RoutingTask): Promise<void> {
+  const { upkeep, changes: scheduleChanges, goingAway, workspaceMaintenance, answers } = services;
+  if (task.type === 'refresh-schedules') return scheduleChanges.refreshAll(task.pools);
+  if (task.type === 'reconcile') await workspaceMaintenance.repairMessages();
+  // The router has the clicked message redrawn after its run, so the answer to the click needn't queue a redraw.
+  if (task.type === 'route' && task.clicked !== undefined) await answers.expectRedraw(clickedRowKey(task.clicked));
+
+  await upkeep.run(task);
+
+  // A person is reviewed when their absences change. That affects their shifts, and they may have work to hand over.
+  if (task.type === 'review-routing' && task.scope.person !== undefined) {
+    await scheduleChanges.refreshForPerson(task.scope.person);
+    await goingAway.announce(toAccountId(task.scope.person));
+  }
+}
+
+/**
+ * Bulk tasks wait while the site's share of REST points is used up. `routine` ones look for changes that Baton may have
+ * missed, and `one-off` ones follow a change of settings. Returns undefined for a task that doesn't wait.
+ */
+function bulkKindOf(task: RoutingTask): BulkKind | undefined {
   switch (task.type) {
     case 'reconcile':
     case 'refresh-routing':
@@ -15,8 +48,10 @@ function bulkOf(task: RoutingTask): BulkKind | undefined {
     case 'search-moved':
       return 'routine';
     case 'search-space':
+      // Work that is already assigned is imported once, when routing is turned on.
       return task.what === 'assigned' ? 'one-off' : 'routine';
     case 'review-assignments':
+      // A task with `page` is part of the daily comparison with Jira, as is the lane `check`.
       if (task.page !== undefined) return 'routine';
       return task.isBulk ? 'one-off' : undefined;
     case 'review-lane':
@@ -28,39 +63,21 @@ function bulkOf(task: RoutingTask): BulkKind | undefined {
   }
 }
 
-export const handleTasks = ({
-  upkeep,
-  metrics,
-  batches,
-  changes,
-  goingAway,
-  workspaceMaintenance,
-  answers,
-}: AssignmentServices): readonly TaskHandler[] => [
-  routingTask.handledBy(async (task) => {
-    if (task.type === 'refresh-schedules') return changes.refreshAll(task.pools);
-    if (task.type === 'reconcile') await workspaceMaintenance.repairMessages();
-    if (task.type === 'route' && task.clicked !== undefined) await answers.expectRedraw(clickedRowKey(task.clicked));
-    await upkeep.run(task);
-    if (task.type !== 'review-routing' || task.scope.person === undefined) return;
-    await changes.refreshForPerson(task.scope.person);
-    await goingAway.announce(toAccountId(task.scope.person));
-  }, bulkOf),
-  batchTask.handledBy(({ space }) => batches.advance(space)),
-  metricsTask.handledBy(() => metrics.update()),
-];
-
 /** Loads the engine only for an event in a routed space, or about a work item that has an assignment. */
 export const listenToJira =
-  (open: () => Promise<AssignmentServices>): ProductListener =>
+  (openEngine: () => Promise<AssignmentServices>): ProductListener =>
   async (change, payload) => {
     const event = parseRoutingEvent(payload);
-    const edit = (change.type === 'subject-changed' && change.edit) || {};
+    // An empty edit counts as a change of every field.
+    const edit = change.type === 'subject-changed' ? (change.edit ?? {}) : {};
     const refs = event === undefined ? [] : refsOf(event);
     return {
       refs,
       async handle(rows) {
-        if (event && refs.some(({ key }) => rows.has(key))) await (await open()).intake.handleEvent(event, rows, edit);
+        const concernsRouting = event !== undefined && refs.some(({ key }) => rows.has(key));
+        if (!concernsRouting) return;
+        const { intake } = await openEngine();
+        await intake.handleEvent(event, rows, edit);
       },
     };
   };

@@ -29,6 +29,12 @@ import type { BundleNotifier } from './slack/bundles/notifier';
 import { toAuditEntry } from './store/entries';
 import { assignmentCodec, type StoredAssignment } from './store/store';
 
+/**
+ * Turns the events in an assignment's outbox into messages, webhook events, audit entries, and updates to the work
+ * item's Jira property. Events leave the outbox only after `dispatchEvents` has succeeded, so each step must be safe to
+ * repeat.
+ */
+
 type Deps = ForbiddenNoticeDeps & {
   log: Ports['log'];
   notify: Notify;
@@ -40,71 +46,86 @@ type Deps = ForbiddenNoticeDeps & {
   bundles: Pick<BundleNotifier, 'syncMembers'>;
 };
 
-/** Turns assignment events into messages, audit entries and updates to the Jira property. */
 export function createAssignmentNotifier(deps: Deps): Notifier {
   const { store, clock, log, notify, directory, subjects, pools, bundles } = deps;
   const records = createRecords({ store, clock, codec: assignmentCodec });
-  const refusals = new Map<string, Promise<void>>();
+  const answersByClick = new Map<string, Promise<void>>();
   const loadPool = lazilyFor(pools.load);
   const buildSnapshot = createSnapshots({ directory, audit: createAudit(deps), loadPool, load: records.load });
 
-  async function notifyAbout(stored: StoredAssignment, events: Events): Promise<void> {
-    const snapshot = withCause(stored.outbox, await buildSnapshot(stored));
-    const { created, ...rest } = plan(stored.state, events);
-    await notify(snapshot, { ...rest, created: [...created, ...(await claimForbiddenNotices(deps, stored, events))] });
-    if (events.some(({ event }) => 'refusal' in event && event.refusal !== undefined))
-      await saveRefusedWrite(deps, { record: stored.id, subjectKey: stored.state.item.key });
-    if (changesProperty(stored.state, events)) await updateProperty(snapshot);
-    if (events.some(({ event }) => event.type === 'assignment.repaired' && event.cause === 'property-changed'))
-      await endPropertyFailures(deps, stored.id);
-  }
-
-  async function reportRefusals({ state }: StoredAssignment, events: Events): Promise<void> {
-    for (const { event } of events) {
-      if (event.type !== 'assignment.refused' || event.submission === undefined) continue;
-      const { submission, because } = event;
-      // The members of a bundle share one click and are relayed in parallel, so the click is answered only once.
-      const answer =
-        refusals.get(submission.id) ??
-        deps.answers.refuse(submission, toRefusedClick(because, state, submission.command));
-      refusals.set(submission.id, answer);
-      await answer;
-    }
-  }
-
-  /** A notification row costs two writes, so one is created only if writing the property fails. */
-  async function updateProperty(snapshot: Snapshot): Promise<void> {
-    try {
-      await writeProperty(subjects, snapshot);
-    } catch (error) {
-      log.warn('property-not-written', { record: snapshot.record, ...snapshot.logFields, ...describeError(error) });
-      const row = propertyWriteKey(snapshot.sequence);
-      // The row fails with the same refusal, so that Jira isn't asked twice.
-      const refused = { ...snapshot, texts: { ...snapshot.texts, properties: () => Promise.reject(error) } };
-      await notify(error instanceof PermanentError ? refused : snapshot, { created: [row], updated: [] });
-    }
-  }
-
+  /** Loads all records of a task in one read, and returns the function that relays one of them. */
   async function prepareRelay(ids: readonly string[]): Promise<(id: string) => Promise<void>> {
     const values = await store.getMany([...new Set(ids)].map((key) => ({ entity: 'assignment', key })));
     const batch = [...values.values()].flatMap(parseIfReadable);
-    const noteBatch = lazilyFor((bundle: string) => bundles.syncMembers(bundle, batch));
+    const syncBundleOnce = lazilyFor((bundle: string) => bundles.syncMembers(bundle, batch));
 
     async function dispatchEvents(
       stored: StoredAssignment,
       events: readonly OutboxEntry<AssignmentEvent>[],
     ): Promise<void> {
-      await reportRefusals(stored, events);
+      await answerRefusedClicks(stored, events);
       await notifyAbout(stored, events);
       await deps.publish(assignmentPublication(stored, events));
+      // A bundle is updated once for the whole batch. A record that the relay has loaded again needs its own update.
+      const wasReloaded = !batch.includes(stored);
       for (const bundle of stored.state.asks.flatMap((ask) => ask.bundle ?? [])) {
-        await (batch.includes(stored) ? noteBatch(bundle) : bundles.syncMembers(bundle, [stored]));
+        if (wasReloaded) await bundles.syncMembers(bundle, [stored]);
+        else await syncBundleOnce(bundle);
       }
     }
 
     const relay = createRelay({ records, dispatchEvents, explain: toAuditEntry, log });
     const byId = new Map(batch.map((stored) => [stored.id, stored]));
     return (id) => relay.run(id, byId.get(id));
+  }
+
+  async function notifyAbout(stored: StoredAssignment, events: Events): Promise<void> {
+    const snapshot = withCause(stored.outbox, await buildSnapshot(stored));
+    const { created, ...restOfPlan } = plan(stored.state, events);
+    // These notices say that Jira doesn't let Baton assign.
+    const forbiddenNotices = await claimForbiddenNotices(deps, stored, events);
+    await notify(snapshot, { ...restOfPlan, created: [...created, ...forbiddenNotices] });
+
+    const wasAssigneeRefused = events.some(({ event }) => 'refusal' in event && event.refusal !== undefined);
+    if (wasAssigneeRefused) await saveRefusedWrite(deps, { record: stored.id, subjectKey: stored.state.item.key });
+
+    if (changesProperty(stored.state, events)) await updateProperty(snapshot);
+    const wasPropertyRepaired = events.some(
+      ({ event }) => event.type === 'assignment.repaired' && event.cause === 'property-changed',
+    );
+    if (wasPropertyRepaired) await endPropertyFailures(deps, stored.id);
+  }
+
+  async function answerRefusedClicks({ state }: StoredAssignment, events: Events): Promise<void> {
+    for (const { event } of events) {
+      if (event.type !== 'assignment.refused' || event.submission === undefined) continue;
+      const { submission, because } = event;
+      // The members of a bundle share one click and are relayed in parallel, so the click is answered only once.
+      const answer =
+        answersByClick.get(submission.id) ??
+        deps.answers.refuse(submission, toRefusedClick(because, state, submission.command));
+      answersByClick.set(submission.id, answer);
+      await answer;
+    }
+  }
+
+  /**
+   * Writes the property directly. Only if that fails does the write become a notification, which delivery retries or
+   * reports, because a notification costs two writes to the store.
+   */
+  async function updateProperty(snapshot: Snapshot): Promise<void> {
+    try {
+      await writeProperty(subjects, snapshot);
+    } catch (error) {
+      log.warn('property-not-written', { record: snapshot.record, ...snapshot.logFields, ...describeError(error) });
+      const notification = propertyWriteKey(snapshot.sequence);
+      // After a permanent refusal, delivery's first attempt gets the same error, so that Jira isn't asked twice.
+      const failingSnapshot = { ...snapshot, texts: { ...snapshot.texts, properties: () => Promise.reject(error) } };
+      await notify(error instanceof PermanentError ? failingSnapshot : snapshot, {
+        created: [notification],
+        updated: [],
+      });
+    }
   }
 
   return {
