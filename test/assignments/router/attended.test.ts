@@ -20,7 +20,7 @@ describe.each(['on-call', 'least-loaded'])(
     it.each([
       ['15:00', 'chloe'],
       ['10:00', undefined],
-    ])('goes by her hours in that pool, at %s', async (time, asked) => {
+    ])('uses the holder’s hours in that pool, at %s', async (time, asked) => {
       const desk = await givenShifts({ at: berlin(FRIDAY, '09:00'), pool: { hours: undefined } });
       const people = [{ id: account('dev'), hours: shift('06:00', '14:00') }, { id: account('chloe') }];
       const own = await desk.pool({ name: 'Billing', people });
@@ -329,8 +329,8 @@ describe('after an upgrade', () => {
   });
 });
 
-describe('the cost of attention', () => {
-  it('is no call and no write until the next due time, through every end of a shift', async () => {
+describe('watching held work', () => {
+  it('makes no call and no write until the next due time, even when shifts end', async () => {
     const desk = await givenShifts({ at: berlin(16, '07:00') });
     const id = await desk.held(ofType('hardware'));
     const version = () => desk.story.stored('assignment').find(({ key }) => key === `asg-${id}`)?.value.version;

@@ -81,7 +81,7 @@ describe('the daily check', () => {
     expect([desk.state(id).holder?.id, desk.told('lea')]).toEqual([ANA, []]);
   });
 
-  it('holds nothing against the holders in a space that is hidden from Baton for a while', async () => {
+  it('leaves work with its holders while their space is hidden from Baton', async () => {
     const desk = await givenDesk();
     const id = await desk.held();
     desk.jira.hideProject('SHOP', [APP_ACCOUNT.accountId]);

@@ -226,7 +226,7 @@ describe('in a service space', () => {
     expect([desk.assignee(id), desk.buttons('dev')]).toEqual([undefined, ['accept', 'reassign']]);
   });
 
-  it.each([0, 1, 2])('a question to the customer accepts, if %i events are lost up to their reply', async (lost) => {
+  it.each([0, 1, 2])('counts asking the customer as accepting, if %i events are lost', async (lost) => {
     const desk = await givenShifts({ at: berlin(FRIDAY, '10:00') });
     const id = await desk.report();
     for (let n = 0; n < lost; n += 1) lose(desk);

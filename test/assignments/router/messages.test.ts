@@ -89,7 +89,7 @@ describe('reopened work', () => {
     ['its assignee', 'ana', {}],
     ['a colleague who is asked in her place', 'bert', {}],
     ['a colleague who gets it without an offer', 'bert', { needsAcceptance: false }],
-  ])('says so to %s', async (_who, reader, rule) => {
+  ])('is marked as reopened in the message to %s', async (_who, reader, rule) => {
     const desk = await givenDesk({ rule });
     const id = await desk.report();
     await desk.act(id, 'ana', ACCEPT);
