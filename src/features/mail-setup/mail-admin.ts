@@ -53,15 +53,15 @@ const TEST_MAIL = frameMail({
 /** Backs the email settings page. Callers must first check that the person is an admin. */
 export function createMailAdmin({ settings, mail, fetchAddress, correlation }: Deps) {
   async function save(
-    given: z.output<typeof saveInput>,
+    input: z.output<typeof saveInput>,
     onSaved?: (lines: readonly ChangeLine[]) => Promise<void>,
   ): Promise<Answer<MailView>> {
-    const present = await settings.load();
+    const stored = await settings.load();
     // Reuse the stored key only if the provider is unchanged, so that it is never sent to a different service.
-    const apiKey = given.apiKey === '' && present?.provider === given.provider ? present.apiKey : given.apiKey;
+    const apiKey = input.apiKey === '' && stored?.provider === input.provider ? stored.apiKey : input.apiKey;
     if (apiKey === '') return { ok: false, error: 'Enter the API key of the email service.', field: 'apiKey' };
-    const saved = await settings.save({ ...given, apiKey });
-    await onSaved?.(changesBetween(present, saved));
+    const saved = await settings.save({ ...input, apiKey });
+    await onSaved?.(changesBetween(stored, saved));
     return { ok: true, value: toView(saved) };
   }
 
@@ -90,13 +90,14 @@ export function createMailAdmin({ settings, mail, fetchAddress, correlation }: D
 
 export type MailAdmin = ReturnType<typeof createMailAdmin>;
 
-const changesBetween = (before: MailSettings | undefined, after: MailSettings): readonly ChangeLine[] => [
-  { what: 'Email service', before: before?.provider, after: after.provider },
-  { what: 'Sender of emails', before: before?.from, after: after.from },
-  ...(before?.apiKey === after.apiKey
-    ? []
-    : [{ what: 'API key of the email service', after: before ? 'replaced' : 'set' }]),
-];
+function changesBetween(before: MailSettings | undefined, after: MailSettings): readonly ChangeLine[] {
+  const lines: readonly ChangeLine[] = [
+    { what: 'Email service', before: before?.provider, after: after.provider },
+    { what: 'Sender of emails', before: before?.from, after: after.from },
+  ];
+  if (before?.apiKey === after.apiKey) return lines;
+  return [...lines, { what: 'API key of the email service', after: before ? 'replaced' : 'set' }];
+}
 
 function toView(settings: MailSettings | undefined): MailView {
   if (settings === undefined) return { configured: false };
