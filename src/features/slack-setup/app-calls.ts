@@ -16,7 +16,7 @@ import { retryWhileBusy } from './oauth';
 import { slackCall } from './refusals';
 import { createSlackSettings, type SlackCallDeps } from './settings';
 
-/** Longer than a call can run. */
+/** How long a creation counts as in progress. It is longer than a call can run. */
 const CREATION_MS = 60_000;
 
 /** The lengths are Slack's. https://docs.slack.dev/reference/app-manifest */
@@ -28,20 +28,20 @@ const appInput = z.object({ ...namesInput.shape, token: textUpTo(1_000).check(z.
 
 /** Notes the creation before Slack is asked, so that neither a second click nor a lost answer leads to a second app. */
 function beginCreation(
-  present: SlackSecrets,
+  secrets: SlackSecrets,
   appNames: AppNames,
   at: Instant,
   isAnother: boolean,
 ): Result<SlackSecrets, RefusedAnswer> {
-  const { unfinishedApp } = present;
-  if (hasApp(present)) return err(APP_EXISTS);
+  const { unfinishedApp } = secrets;
+  if (hasApp(secrets)) return err(APP_EXISTS);
   if (unfinishedApp !== undefined && at < unfinishedApp.since + CREATION_MS) return err(JUST_REQUESTED);
   if (unfinishedApp !== undefined && !isAnother) return err(UNCONFIRMED);
-  return ok({ ...present, appNames, unfinishedApp: { step: 'creation', since: at } });
+  return ok({ ...secrets, appNames, unfinishedApp: { step: 'creation', since: at } });
 }
 
-function withCreatedApp(present: SlackSecrets, app: CreatedSlackApp, at: Instant): Result<SlackSecrets, unknown> {
-  const saved = applyAppCredentials(present, app, at);
+function withCreatedApp(secrets: SlackSecrets, app: CreatedSlackApp, at: Instant): Result<SlackSecrets, unknown> {
+  const saved = applyAppCredentials(secrets, app, at);
   return saved.ok ? ok({ ...saved.value, unfinishedApp: { step: 'events', since: at } }) : saved;
 }
 
@@ -53,22 +53,28 @@ export function createAppCalls(deps: SlackCallDeps) {
   const { web, connections, addresses, wait } = deps;
   const { view, change } = createSlackSettings(deps);
 
-  /** Waits for other changes, because Slack gives its answer only once. */
-  const record: typeof connections.change = (decide, by) => retryWhileBusy(wait, () => connections.change(decide, by));
+  /** Waits for concurrent changes instead of failing, because Slack returns a new app's credentials only once. */
+  const changeWithRetry: typeof connections.change = (decide, by) =>
+    retryWhileBusy(wait, () => connections.change(decide, by));
 
+  /**
+   * Creates the app without its event subscriptions, stores its credentials, and then adds the events with an update.
+   * Slack may verify the events URL at once, which needs the signing secret. `unfinishedApp` records the step in
+   * progress.
+   */
   async function create(token: string, names: AppNames, isAnother: boolean, by: AccountId): Promise<Answer<SlackView>> {
     const manifest = withoutEvents(appManifest(await addresses(), names));
-    const begun = await record((present, at) => beginCreation(present, names, at, isAnother), by);
+    const begun = await changeWithRetry((secrets, at) => beginCreation(secrets, names, at, isAnother), by);
     if (!begun.ok) return begun.error;
     let app: CreatedSlackApp;
     try {
       app = await createSlackApp(web, token, manifest);
     } catch (error) {
       if (error instanceof UnknownOutcomeError) return UNCONFIRMED;
-      await record((present) => ok({ ...present, unfinishedApp: undefined }));
+      await changeWithRetry((secrets) => ok({ ...secrets, unfinishedApp: undefined }));
       return toAppRefusal(error);
     }
-    await record((present, at) => withCreatedApp(present, app, at), by);
+    await changeWithRetry((secrets, at) => withCreatedApp(secrets, app, at), by);
     return update(token, names, by);
   }
 
@@ -78,14 +84,16 @@ export function createAppCalls(deps: SlackCallDeps) {
     const manifest = appManifest(await addresses(), appNames);
     const refusal = await updateSlackApp(web, token, appId, manifest).catch(toAppRefusal);
     if (refusal !== undefined) return refusal;
-    await record((present) => ok({ ...present, appNames, unfinishedApp: undefined }), by);
+    await changeWithRetry((secrets) => ok({ ...secrets, appNames, unfinishedApp: undefined }), by);
     return view();
   }
 
   /** The ID is never typed in, because an update with a wrong one would overwrite another app. */
   async function findOwnAppId(): Promise<string | undefined> {
     const secrets = await connections.all();
-    const installed = secrets.connections.find((each) => isUsable(each) && !isOfFormerApp(each, secrets));
+    const installed = secrets.connections.find(
+      (connection) => isUsable(connection) && !isOfFormerApp(connection, secrets),
+    );
     return secrets.client?.appId ?? (installed && findAppId(web, installed.botToken));
   }
 
@@ -108,7 +116,7 @@ export function createAppCalls(deps: SlackCallDeps) {
     'slack/save-names': slackCall({
       access: 'admin',
       input: namesInput,
-      run: (appNames, { accountId: by }) => change(by, (present) => ok({ ...present, appNames })),
+      run: (appNames, { accountId: by }) => change(by, (secrets) => ok({ ...secrets, appNames })),
     }),
 
     'slack/names': call({

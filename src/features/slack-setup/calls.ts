@@ -27,7 +27,7 @@ const secret = (name: string) =>
 /** An empty field keeps the stored secret. */
 const secretOrKept = (name: string) =>
   z.pipe(
-    z.transform((given?: string) => (typeof given === 'string' && given.trim() === '' ? undefined : given)),
+    z.transform((text?: string) => (typeof text === 'string' && text.trim() === '' ? undefined : text)),
     z.optional(secret(name)),
   );
 
@@ -47,9 +47,9 @@ export function createSlackCalls(deps: SlackCallDeps) {
       const error = `Slack does not accept this token (${identity}). Copy it again from OAuth & Permissions.`;
       return refused(error, 'botToken');
     }
-    const changed = await connections.change((present, at): Result<SlackSecrets, ConnectRefusal> => {
+    const changed = await connections.change((secrets, at): Result<SlackSecrets, ConnectRefusal> => {
       const installed = toInstalled(identity, { botToken, scopes: [], installedAt: at, installedBy: by });
-      return installed.ok ? credentials.connectByToken(present, installed.value, signingSecret) : installed;
+      return installed.ok ? credentials.connectByToken(secrets, installed.value, signingSecret) : installed;
     }, by);
     if (!changed.ok) return connectRefusal(changed.error);
     await connected(identity.team);
@@ -62,19 +62,25 @@ export function createSlackCalls(deps: SlackCallDeps) {
    */
   async function remove(connection: Connection, by: AccountId): Promise<Answer<SlackView>> {
     await clientOf(connection).revoke().catch(codeOfRefusal);
-    return change(by, (present) => ok(changes.removeWorkspace(present, connection.team)));
+    return change(by, (secrets) => ok(changes.removeWorkspace(secrets, connection.team)));
   }
 
   /** Runs the self-check, stores the token's scopes, and records that the token works. */
   async function check(connection: Connection, account: AccountId): Promise<Answer<SlackCheckView>> {
-    const { scopes, ...found } = await selfCheck(connection, account);
+    const { scopes, ...report } = await selfCheck(connection, account);
+    const isTokenWorking = scopes !== undefined;
+    if (!isTokenWorking) return answered(report);
+
     const { team, botToken: token } = connection;
-    const isNews = scopes !== undefined && scopes.length > 0 && scopes.join() !== connection.scopes.join();
-    if (scopes !== undefined && (!isUsable(connection) || connection.isUnchecked || isNews)) {
-      await connections.change((present) => ok(changes.noteWorkingToken(present, { team, token, scopes })));
+    const wasLost = !isUsable(connection);
+    const haveScopesChanged = scopes.length > 0 && scopes.join() !== connection.scopes.join();
+    if (wasLost || connection.isUnchecked || haveScopesChanged) {
+      await connections.change((secrets) => ok(changes.noteWorkingToken(secrets, { team, token, scopes })));
     }
-    if (scopes !== undefined) await (isUsable(connection) ? checkChannels(team) : connected(team));
-    return answered(found);
+    // A connection that works again is treated like a new one, which also updates the messages that it missed.
+    if (wasLost) await connected(team);
+    else await checkChannels(team);
+    return answered(report);
   }
 
   return {
@@ -97,8 +103,8 @@ export function createSlackCalls(deps: SlackCallDeps) {
         signingSecret: secretOrKept('signing secret'),
       }),
       run: ({ clientId, clientSecret, signingSecret }, { accountId: by }) =>
-        change(by, (present, at) =>
-          credentials.applyAppCredentials(present, { clientId, clientSecret, signingSecret }, at),
+        change(by, (secrets, at) =>
+          credentials.applyAppCredentials(secrets, { clientId, clientSecret, signingSecret }, at),
         ),
     }),
 
@@ -110,22 +116,23 @@ export function createSlackCalls(deps: SlackCallDeps) {
         wasWrong: z.optional(z.boolean()),
       }),
       run: ({ signingSecret, wasWrong }, { accountId: by }) =>
-        change(by, (present, at) => {
-          const replaced = credentials.replaceSigningSecret(present, signingSecret, at);
+        change(by, (secrets, at) => {
+          const replaced = credentials.replaceSigningSecret(secrets, signingSecret, at);
           return ok(wasWrong ? credentials.endOverlap(replaced) : replaced);
         }),
     }),
 
+    /** Stops accepting the previous signing secret before its day is over. */
     'slack/end-overlap': slackCall({
       access: 'admin',
-      run: (_input, { accountId: by }) => change(by, (present) => ok(credentials.endOverlap(present))),
+      run: (_input, { accountId: by }) => change(by, (secrets) => ok(credentials.endOverlap(secrets))),
     }),
 
     'slack/save-settings': slackCall({
       access: 'admin',
       input: changedSettings(),
       run: (settings, { accountId: by }) =>
-        change(by, (present) => changes.applySettings(present, { ...present.settings, ...settings })),
+        change(by, (secrets) => changes.applySettings(secrets, { ...secrets.settings, ...settings })),
     }),
 
     /**
@@ -141,6 +148,7 @@ export function createSlackCalls(deps: SlackCallDeps) {
       },
     }),
 
+    /** Reports the progress of an authorization, while the admin is on Slack's consent page. */
     'slack/attempt': slackCall({
       access: 'admin',
       input: attempt,
@@ -150,6 +158,7 @@ export function createSlackCalls(deps: SlackCallDeps) {
       },
     }),
 
+    /** Finishes an authorization by connecting the workspace. See `oauth.ts`. */
     'slack/claim': slackCall({
       access: 'admin',
       input: attempt,
@@ -173,27 +182,27 @@ export function createSlackCalls(deps: SlackCallDeps) {
       access: 'admin',
       input: z.object({ teamId, name: textUpTo(80).check(z.trim(), z.minLength(1, 'must not be empty')) }),
       run: ({ teamId: team, name }, { accountId: by }) =>
-        change(by, (present) => changes.changeWorkspace(present, team, { name })),
+        change(by, (secrets) => changes.changeWorkspace(secrets, team, { name })),
     }),
 
     'slack/set-default': slackCall({
       access: 'admin',
       input: workspace,
-      run: ({ teamId: team }, { accountId: by }) => change(by, (present) => changes.makeDefault(present, team)),
+      run: ({ teamId: team }, { accountId: by }) => change(by, (secrets) => changes.makeDefault(secrets, team)),
     }),
 
     /** Revokes Baton's access in Slack, then forgets the workspace. */
     'slack/delete': slackCall({
       access: 'admin',
       input: workspace,
-      run: ({ teamId: team }, { accountId: by }) => withConnection(team, (found) => remove(found, by)),
+      run: ({ teamId: team }, { accountId: by }) => withConnection(team, (connection) => remove(connection, by)),
     }),
 
     /** Posts a test message. */
     'slack/check': slackCall({
       access: 'admin',
       input: workspace,
-      run: ({ teamId: team }, { accountId: by }) => withConnection(team, (found) => check(found, by)),
+      run: ({ teamId: team }, { accountId: by }) => withConnection(team, (connection) => check(connection, by)),
     }),
 
     /** Returns the last line of the check, which says whether a click on the test message's button has arrived. */
@@ -218,7 +227,7 @@ export function createSlackCalls(deps: SlackCallDeps) {
         accounts: z.array(contact).check(z.maxLength(MAX_CONTACTS, `must be at most ${MAX_CONTACTS} people`)),
       }),
       async run({ accounts }, { accountId: by }): Promise<Answer<ContactsView>> {
-        await connections.change((present) => ok({ ...present, contacts: accounts }), by);
+        await connections.change((secrets) => ok({ ...secrets, contacts: accounts }), by);
         return answered(await contacts());
       },
     }),

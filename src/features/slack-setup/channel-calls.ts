@@ -18,6 +18,12 @@ import { connectRefusal, slackCall } from './refusals';
 import { createSlackSettings, type SlackCallDeps } from './settings';
 import { toChannelViews } from './settings-view';
 
+/**
+ * A channel's members may lack access in Jira or Confluence, so Baton posts there only after an admin has confirmed
+ * that they may read titles. A channel is confirmed, stopped, or in shadow mode, where Baton only records what it would
+ * post.
+ */
+
 const channel = matching(/^[CG][A-Z0-9]{1,30}$/, 'must be the id of a channel, such as C0123456789');
 
 /** Creates the calls that find, confirm and stop channels. */
@@ -26,14 +32,14 @@ export function createChannelCalls(deps: SlackCallDeps) {
   const { view, change, withConnection } = createSlackSettings(deps);
 
   async function setChannel(connection: Connection, id: string | null, by: AccountId): Promise<Answer<SlackView>> {
-    const entered = id === null ? undefined : await checkAndJoinChannel(clientOf(connection), id);
-    if (entered?.ok === false) return channelRefused(entered);
-    if (entered !== undefined && isUnconfirmed(await ensureChannelsChecked(connection), entered.channel)) {
-      return refused(`${sharedText(entered.channel.name)} Choose it again to confirm.`, 'channel');
+    const verdict = id === null ? undefined : await checkAndJoinChannel(clientOf(connection), id);
+    if (verdict?.ok === false) return channelRefused(verdict);
+    if (verdict !== undefined && isUnconfirmed(await ensureChannelsChecked(connection), verdict.channel)) {
+      return refused(`${sharedText(verdict.channel.name)} Choose it again to confirm.`, 'channel');
     }
-    const chosen = entered && { id: entered.channel.id, name: entered.channel.name };
+    const chosen = verdict && { id: verdict.channel.id, name: verdict.channel.name };
     const changed = await connections.change(
-      (present) => changes.setDefaultChannel(present, connection.team, chosen),
+      (secrets) => changes.setDefaultChannel(secrets, connection.team, chosen),
       by,
     );
     if (!changed.ok) return connectRefusal(changed.error);
@@ -42,10 +48,12 @@ export function createChannelCalls(deps: SlackCallDeps) {
   }
 
   /**
-   * The first check confirms the channels that are already in use, so it must run before an admin's choice is saved.
+   * Runs the workspace's first channel check if it is still due, and returns the updated connection. That check
+   * confirms the channels already in use, so it must precede an admin's choice. If Slack doesn't answer, the channels
+   * stay unchecked.
    */
   async function ensureChannelsChecked(connection: Connection): Promise<Connection> {
-    if (connection.titleChannels !== undefined) return connection;
+    if (hasCheckedChannels(connection)) return connection;
     await checkChannels(connection.team);
     return (await connections.findByTeam(connection.team)) ?? connection;
   }
@@ -54,20 +62,22 @@ export function createChannelCalls(deps: SlackCallDeps) {
     const verdict = await checkChannel(clientOf(connection), id);
     if (!verdict.ok) return channelRefused(verdict);
     await ensureChannelsChecked(connection);
-    const { id: present, name, isShared } = verdict.channel;
-    return change(by, (secrets) => changes.confirmChannel(secrets, connection.team, { id: present, name }, isShared));
+    const { id: currentId, name, isShared } = verdict.channel;
+    return change(by, (secrets) => changes.confirmChannel(secrets, connection.team, { id: currentId, name }, isShared));
   }
 
   async function shadowChannel(connection: Connection, id: string, by: AccountId): Promise<Answer<SlackView>> {
     const verdict = await checkChannel(clientOf(connection), id);
     if (!verdict.ok) return channelRefused(verdict);
-    if ((await ensureChannelsChecked(connection)).titleChannels === undefined) return connectRefusal('slack-busy');
-    const { id: present, name } = verdict.channel;
-    return change(by, (secrets) => changes.shadowChannel(secrets, connection.team, { id: present, name }));
+    const checked = await ensureChannelsChecked(connection);
+    if (!hasCheckedChannels(checked)) return connectRefusal('slack-busy');
+    const { id: currentId, name } = verdict.channel;
+    return change(by, (secrets) => changes.shadowChannel(secrets, connection.team, { id: currentId, name }));
   }
 
   async function stopChannel(connection: Connection, id: string, by: AccountId): Promise<Answer<SlackView>> {
-    if ((await ensureChannelsChecked(connection)).titleChannels === undefined) return connectRefusal('slack-busy');
+    const checked = await ensureChannelsChecked(connection);
+    if (!hasCheckedChannels(checked)) return connectRefusal('slack-busy');
     return change(by, (secrets) => changes.stopChannel(secrets, connection.team, id));
   }
 
@@ -77,9 +87,15 @@ export function createChannelCalls(deps: SlackCallDeps) {
       access: 'admin',
       input: z.object({ teamId, query: textUpTo(300) }),
       run: ({ teamId: team, query }): Promise<Answer<{ channels: readonly SlackChannelView[]; complete: boolean }>> =>
-        withConnection(team, async (found) => {
-          const { channels, complete } = await searchChannels({ store, clock, client: clientOf(found), team }, query);
-          const marked = channels.map((each) => ({ ...each, isShadow: isInShadow(found, each.id) || undefined }));
+        withConnection(team, async (connection) => {
+          const { channels, complete } = await searchChannels(
+            { store, clock, client: clientOf(connection), team },
+            query,
+          );
+          const marked = channels.map((match) => ({
+            ...match,
+            isShadow: isInShadow(connection, match.id) || undefined,
+          }));
           return answered({ channels: marked, complete });
         }),
     }),
@@ -88,8 +104,8 @@ export function createChannelCalls(deps: SlackCallDeps) {
       access: 'admin',
       input: z.object({ teamId, channel }),
       run: ({ teamId: team, channel: id }): Promise<Answer<SlackChannelView & { joins: boolean }>> =>
-        withConnection(team, async (found) => {
-          const verdict = await checkChannel(clientOf(found), id);
+        withConnection(team, async (connection) => {
+          const verdict = await checkChannel(clientOf(connection), id);
           return verdict.ok ? answered({ ...verdict.channel, joins: verdict.joins }) : channelRefused(verdict);
         }),
     }),
@@ -99,7 +115,7 @@ export function createChannelCalls(deps: SlackCallDeps) {
       access: 'admin',
       input: z.object({ teamId, channel }),
       run: ({ teamId: team, channel: id }, { accountId: by }) =>
-        withConnection(team, (found) => confirmChannel(found, id, by)),
+        withConnection(team, (connection) => confirmChannel(connection, id, by)),
     }),
 
     /**
@@ -110,7 +126,7 @@ export function createChannelCalls(deps: SlackCallDeps) {
       access: 'admin',
       input: z.object({ teamId, channel: z.nullable(channel) }),
       run: ({ teamId: team, channel: id }, { accountId: by }) =>
-        withConnection(team, (found) => setChannel(found, id, by)),
+        withConnection(team, (connection) => setChannel(connection, id, by)),
     }),
 
     /**
@@ -121,7 +137,7 @@ export function createChannelCalls(deps: SlackCallDeps) {
       access: 'admin',
       input: z.object({ teamId, channel }),
       run: ({ teamId: team, channel: id }, { accountId: by }) =>
-        withConnection(team, (found) => shadowChannel(found, id, by)),
+        withConnection(team, (connection) => shadowChannel(connection, id, by)),
     }),
 
     /** Removes a channel's confirmation. */
@@ -129,20 +145,24 @@ export function createChannelCalls(deps: SlackCallDeps) {
       access: 'admin',
       input: z.object({ teamId, channel }),
       run: ({ teamId: team, channel: id }, { accountId: by }) =>
-        withConnection(team, (found) => stopChannel(found, id, by)),
+        withConnection(team, (connection) => stopChannel(connection, id, by)),
     }),
 
     /** Lists the channels that are in use or confirmed. */
     'slack/channels-in-use': slackCall({
       access: 'admin',
       async run(): Promise<Answer<readonly ChannelUseView[]>> {
-        const { connections: all } = await connections.all();
-        const views = await Promise.all(all.map(async (each) => toChannelViews(each, await listChannelUses(each))));
+        const { connections: workspaces } = await connections.all();
+        const views = await Promise.all(
+          workspaces.map(async (connection) => toChannelViews(connection, await listChannelUses(connection))),
+        );
         return answered(views.flat());
       },
     }),
   };
 }
+
+const hasCheckedChannels = ({ titleChannels }: Connection): boolean => titleChannels !== undefined;
 
 const channelRefused = ({ problem, remedy }: Extract<ChannelVerdict, { ok: false }>): RefusedAnswer =>
   refused(`${problem} ${remedy}`, 'channel');

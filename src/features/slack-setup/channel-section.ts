@@ -9,8 +9,18 @@ import { type ImportPlan, type PlanContext, type Section, unwrapAnswer } from '.
 import type { SlackCalls } from './calls';
 import type { ChannelUseView } from './contract';
 
-const CALLS = { off: 'slack/stop-channel', shadow: 'slack/shadow-channel', on: 'slack/confirm-channel' } as const;
-export type ChannelPosition = keyof typeof CALLS;
+/**
+ * The channels' part of the site file, which exports and imports a site's settings. Each channel has a switch with
+ * three positions: on, off, and shadow, where Baton only records what it would post. A channel that the site neither
+ * uses nor has confirmed has no position yet.
+ */
+
+const CALL_BY_POSITION = {
+  off: 'slack/stop-channel',
+  shadow: 'slack/shadow-channel',
+  on: 'slack/confirm-channel',
+} as const;
+export type ChannelPosition = keyof typeof CALL_BY_POSITION;
 
 const exported = z.strictObject({
   workspace: z.pipe(z.string(), z.transform(toSlackTeamId)),
@@ -19,7 +29,7 @@ const exported = z.strictObject({
 });
 
 /** Importing these kinds of items turns on the channels they use. */
-const CONFIRMING = ['slack', 'definition'];
+const KINDS_THAT_TURN_ON = ['slack', 'definition'];
 const ALSO_TURNED_ON = 'To keep it off, also leave out the definitions and settings that post there.';
 
 function positionOf({ isConfirmed, isShadow }: ChannelUseView): ChannelPosition {
@@ -27,17 +37,22 @@ function positionOf({ isConfirmed, isShadow }: ChannelUseView): ChannelPosition 
   return isConfirmed ? 'on' : 'off';
 }
 
-/** The channel's position by the time this item is imported. An unused channel counts as off. */
+/**
+ * The position that the import compares with `wanted`, which is normally the current one. A channel that should be off
+ * is the exception: a definition imported earlier may turn it on, so it must not count as off already.
+ */
 function positionAtImport(
   before: ChannelPosition | undefined,
   wanted: ChannelPosition,
   earlier: readonly ItemName[],
 ): ChannelPosition | undefined {
   if (wanted !== 'off') return before;
-  return earlier.some(({ kind }) => CONFIRMING.includes(kind)) ? before && 'on' : (before ?? 'off');
+  const mayBeTurnedOnEarlier = earlier.some(({ kind }) => KINDS_THAT_TURN_ON.includes(kind));
+  if (!mayBeTurnedOnEarlier) return before ?? 'off';
+  return before === undefined ? undefined : 'on';
 }
 
-function notesOn(
+function importNotes(
   position: ChannelPosition,
   before: ChannelPosition | undefined,
   channel: { id: string; name: string },
@@ -47,19 +62,19 @@ function notesOn(
   return [`#${channel.name} is ${state}, so people get direct messages instead.`];
 }
 
-function marksOn(
+function switchEffects(
   position: ChannelPosition,
   before: ChannelPosition | undefined,
-  what: string,
+  switchName: string,
 ): Pick<ImportPlan, 'turnsOn' | 'keepsOff'> {
-  if (position !== 'on') return { keepsOff: what };
+  if (position !== 'on') return { keepsOff: switchName };
   // Nothing is posted in a channel that is still unused. The items that will use it are flagged separately.
-  return before === undefined || before === 'on' ? {} : { turnsOn: what };
+  return before === undefined || before === 'on' ? {} : { turnsOn: switchName };
 }
 
 /** Exports the switches of Slack channels in the given positions. Any position can be imported. */
 export function channelSection(calls: SlackCalls, positions: readonly ChannelPosition[]): Section {
-  const inUse = async (caller: Administrator): Promise<readonly ChannelUseView[]> =>
+  const loadChannelUses = async (caller: Administrator): Promise<readonly ChannelUseView[]> =>
     unwrapAnswer(await calls['slack/channels-in-use'](caller, {}));
 
   async function plan({ value }: SiteItem, { caller, references, earlier }: PlanContext): Promise<Answer<ImportPlan>> {
@@ -69,33 +84,34 @@ export function channelSection(calls: SlackCalls, positions: readonly ChannelPos
     const checked = await calls['slack/check-channel'](caller, { teamId, channel: channel.id });
     if (!checked.ok) return checked;
 
-    const known = (await inUse(caller)).find((each) => each.teamId === teamId && each.id === channel.id);
-    const before = known && positionOf(known);
-    if (position === 'on' && before !== 'on' && checked.value.isShared)
+    const currentUse = (await loadChannelUses(caller)).find((use) => use.teamId === teamId && use.id === channel.id);
+    const before = currentUse && positionOf(currentUse);
+    const isTurningOn = position === 'on' && before !== 'on';
+    if (isTurningOn && checked.value.isShared)
       return refused(`People from other companies are in #${channel.name}, so turn it on yourself under Switches.`);
     return answered({
       present: positionAtImport(before, position, earlier),
       wanted: position,
-      notes: notesOn(position, before, channel),
-      ...marksOn(position, before, postingIn(channel)),
-      save: () => calls[CALLS[position]](caller, { teamId, channel: channel.id }),
+      notes: importNotes(position, before, channel),
+      ...switchEffects(position, before, postingIn(channel)),
+      save: () => calls[CALL_BY_POSITION[position]](caller, { teamId, channel: channel.id }),
     });
   }
 
   return {
     kind: 'channel',
     async items(caller) {
-      const all = await inUse(caller);
+      const uses = await loadChannelUses(caller);
       // Item names must be unique, and channels in different workspaces can share a name.
       const nameOf = ({ name, workspace, id }: ChannelUseView): string =>
-        all.some((each) => each.name === name && (each.id !== id || each.workspace !== workspace))
+        uses.some((use) => use.name === name && (use.id !== id || use.workspace !== workspace))
           ? `#${name} (${workspace}, ${id})`
           : `#${name}`;
-      return all
-        .filter((each) => positions.includes(positionOf(each)))
-        .map((each) => ({
-          name: nameOf(each),
-          value: { workspace: each.teamId, channel: { id: each.id, name: each.name }, posting: positionOf(each) },
+      return uses
+        .filter((use) => positions.includes(positionOf(use)))
+        .map((use) => ({
+          name: nameOf(use),
+          value: { workspace: use.teamId, channel: { id: use.id, name: use.name }, posting: positionOf(use) },
         }));
     },
     plan,

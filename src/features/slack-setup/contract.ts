@@ -58,6 +58,7 @@ export type SlackView = {
   /** Newest last. A replaced secret is valid until `validUntil`. */
   signingSecrets: readonly { since: number; validUntil?: number; isOld: boolean }[];
   connections: readonly ConnectionView[];
+  /** The maximum number of workspaces. */
   most: number;
   settings: SlackSettings;
   warnings: readonly SlackWarning[];

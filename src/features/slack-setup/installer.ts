@@ -9,8 +9,8 @@ import { mismatchOf, normalizeEmail } from '../../site/people/core/identity';
 type Deps = { log: Log; jira: Pick<Jira, 'fetchEmails'>; client: (token: string) => Pick<SlackClient, 'fetchUser'> };
 
 /**
- * Returns what is known about the Slack user who approved the installation, or undefined if they have the admin's email
- * address.
+ * Returns undefined if the admin approved the installation in Slack themselves, judging by the email address. Otherwise
+ * it returns the unverified installer: with a name, or as `{}` if they couldn't be looked up.
  */
 export type CheckInstaller = (
   installed: InstallationDetails,
@@ -26,8 +26,9 @@ export const createInstallerCheck =
       const [member, emails] = await Promise.all([client(botToken).fetchUser(authorizedBy), jira.fetchEmails([admin])]);
       if (member === undefined) return {};
       const email = emails?.get(admin);
-      const isSame = email && member.email && normalizeEmail(email) === normalizeEmail(member.email);
-      return isSame && mismatchOf(member, team) === undefined ? undefined : { name: member.fullName ?? member.name };
+      const hasSameEmail = email && member.email && normalizeEmail(email) === normalizeEmail(member.email);
+      const isAdmin = hasSameEmail && mismatchOf(member, team) === undefined;
+      return isAdmin ? undefined : { name: member.fullName ?? member.name };
     } catch (error) {
       // The OAuth code can't be used again, so the installation must continue without the check.
       log.warn('slack-installer-not-checked', describeError(error));

@@ -12,7 +12,8 @@ const openChannelSection = async (services: Services, positions: readonly Channe
 export const slackSetup = {
   callPrefixes: ['slack/'],
   calls: async (services) => [(await openSlackSetup(services)).calls],
-  // Importing a setting or a definition turns on its channel, unless the channel is already in shadow mode.
+  // Importing a setting or a definition turns on its channel, unless that is in shadow mode. So shadow mode is imported
+  // before them, and channels are turned off after them.
   sections: async (services) => [
     await openChannelSection(services, ['shadow', 'on']),
     (await import('./site-file')).slackSection((await openSlackSetup(services)).calls),

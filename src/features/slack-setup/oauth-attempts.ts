@@ -51,7 +51,9 @@ export function createAttempts({ store, clock, ids }: { store: Store; clock: Clo
   const randomText = () => sha256Of(ids.next('oauth') + ids.next('oauth')).toString('base64url');
 
   async function begin(account: AccountId, team: SlackTeamId | undefined) {
-    const [state, token] = [randomText(), randomText()];
+    // The state travels through Slack to the callback. The token stays in the admin's browser.
+    const state = randomText();
+    const token = randomText();
     const attempt: OAuthAttempt = {
       id: idOf(state),
       expiresAt: clock.now() + TTL_MS,
@@ -80,9 +82,11 @@ export function createAttempts({ store, clock, ids }: { store: Store; clock: Clo
   /** Returns the attempt only if the request comes from the admin who began it, in the same browser. */
   async function loadOwn(id: string, account: AccountId, token: string): Promise<OAuthAttempt | undefined> {
     const attempt = await load(id);
-    const [expected, given] = [Buffer.from(attempt?.browser ?? ''), Buffer.from(idOf(token))];
-    const isOwn = attempt?.account === account && expected.length === given.length && timingSafeEqual(expected, given);
-    return isOwn ? attempt : undefined;
+    const expected = Buffer.from(attempt?.browser ?? '');
+    const received = Buffer.from(idOf(token));
+    if (attempt?.account !== account) return undefined;
+    const isSameBrowser = expected.length === received.length && timingSafeEqual(expected, received);
+    return isSameBrowser ? attempt : undefined;
   }
 
   return { begin, put, loadOwn, loadByState: (state: string) => load(idOf(state)) };

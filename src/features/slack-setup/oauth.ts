@@ -55,8 +55,12 @@ type StartedAttempt = {
 const RETRY_WAITS_MS = [500, 1_000, 2_000, 3_000, 3_500];
 
 /**
- * OAuth v2. The callback doesn't prove which Jira user is calling, so it doesn't connect the workspace. It exchanges
- * the code and parks the installation until the settings page that began the attempt claims it from the same browser.
+ * Connects a workspace with OAuth v2, in three steps:
+ * 1. `begin` stores an attempt, and returns the URL of Slack's consent page.
+ * 2. `callback` exchanges Slack's code for a token. It can't tell which Jira user is calling, so it only parks the
+ *    installation: the token is stored, but the workspace isn't connected.
+ * 3. `claim` connects it, when called by the admin who began the attempt, from the same browser.
+ *
  * https://docs.slack.dev/authentication/installing-with-oauth
  */
 export function createOAuth(deps: OAuthDeps) {
@@ -64,10 +68,10 @@ export function createOAuth(deps: OAuthDeps) {
   const attempts = createAttempts(deps);
 
   async function begin(account: AccountId, team?: SlackTeamId): Promise<Result<StartedAttempt, BeginRefusal>> {
-    const { client, connections: present } = await connections.all();
+    const { client, connections: workspaces } = await connections.all();
     if (client === undefined) return err('not-configured');
-    if (team !== undefined && !present.some((each) => each.team === team)) return err('not-connected');
-    if (team === undefined && present.length >= MAX_CONNECTIONS) return err('too-many');
+    if (team !== undefined && !workspaces.some((connection) => connection.team === team)) return err('not-connected');
+    if (team === undefined && workspaces.length >= MAX_CONNECTIONS) return err('too-many');
 
     const { attempt, state, token } = await attempts.begin(account, team);
     const url = new URL(authorizeUrl);
@@ -82,7 +86,7 @@ export function createOAuth(deps: OAuthDeps) {
     if (method === 'HEAD') return { ...toPage(200, PAGES.ready), body: '' };
     if (method !== 'GET') return toPage(405, PAGES.method);
     try {
-      return await finish(query);
+      return await handleRedirect(query);
     } catch (error) {
       if (error instanceof ConflictError) return toPage(503, PAGES.busy);
       log.error('slack-callback-failed', describeError(error));
@@ -90,10 +94,10 @@ export function createOAuth(deps: OAuthDeps) {
     }
   }
 
-  async function finish(query: CallbackRequest['query']): Promise<PageAnswer> {
-    const state = single(query.state);
+  async function handleRedirect(query: CallbackRequest['query']): Promise<PageAnswer> {
+    const state = onlyValue(query.state);
     if (state === undefined || state === '') return toPage(400, PAGES['no-state']);
-    const attempt = await redeem(state);
+    const attempt = await redeemState(state);
     if (attempt === 'unknown' || attempt === 'used') {
       log.warn('request-refused', describeRefusal('slack-oauth', `state-${attempt}`, state));
       return toPage(400, PAGES[attempt]);
@@ -108,7 +112,7 @@ export function createOAuth(deps: OAuthDeps) {
   }
 
   /** Marks the OAuth state as used while holding the connections lease, so that two callbacks can't both use it. */
-  async function redeem(state: string): Promise<OAuthAttempt | 'unknown' | 'used'> {
+  async function redeemState(state: string): Promise<OAuthAttempt | 'unknown' | 'used'> {
     let redeemed: OAuthAttempt | 'unknown' | 'used' = 'unknown';
     await retryWhileBusy(wait, () =>
       connections.exclusively(async () => {
@@ -125,10 +129,10 @@ export function createOAuth(deps: OAuthDeps) {
     attempt: OAuthAttempt,
     query: CallbackRequest['query'],
   ): Promise<Result<true, InstallFailure>> {
-    const refusal = single(query.error);
+    const refusal = onlyValue(query.error);
     if (refusal === 'access_denied') return err({ reason: 'access-denied' });
-    const code = single(query.code);
-    if (code === undefined || code === '') return err({ reason: 'slack-refused', code: knownCode(refusal) });
+    const code = onlyValue(query.code);
+    if (code === undefined || code === '') return err({ reason: 'slack-refused', code: safeErrorCode(refusal) });
 
     const { client } = await connections.all();
     if (client === undefined) return err({ reason: 'not-configured' });
@@ -143,16 +147,16 @@ export function createOAuth(deps: OAuthDeps) {
     installation: Installation,
     clientId: string,
   ): Promise<Result<true, InstallFailure>> {
-    const installed = await identify(attempt, installation, clientId);
+    const installed = await verifyInstallation(attempt, installation, clientId);
     const parked = installed.ok ? await park(attempt, installed.value) : installed;
-    const { connections: present } = await connections.all();
+    const { connections: workspaces } = await connections.all();
     // Slack may have returned the token of a working connection, which must not be revoked.
-    const isConnected = present.some(({ team }) => team === installation.team?.id);
+    const isConnected = workspaces.some(({ team }) => team === installation.team?.id);
     if (!parked.ok && !isConnected) await revoke(installation.botToken);
     return parked;
   }
 
-  async function identify(
+  async function verifyInstallation(
     { team: expected, account }: OAuthAttempt,
     installation: Installation,
     clientId: string,
@@ -162,11 +166,11 @@ export function createOAuth(deps: OAuthDeps) {
     const { botToken, botUser, scopes, team, enterprise, installedBy: authorizedBy } = installation;
     const identity = await tryInstallCall(() => clientOf(botToken).whoAmI());
     if (!identity.ok) return identity;
-    const given = { botToken, scopes, enterprise: enterprise?.id, authorizedBy, clientId };
-    const installed = toInstalled(identity.value, { ...given, installedAt: clock.now(), installedBy: account });
+    const details = { botToken, scopes, enterprise: enterprise?.id, authorizedBy, clientId };
+    const installed = toInstalled(identity.value, { ...details, installedAt: clock.now(), installedBy: account });
     if (!installed.ok) return err({ reason: installed.error });
-    const isSame = installed.value.team === team?.id && installed.value.botUser === botUser;
-    return isSame ? installed : err({ reason: 'slack-refused' });
+    const matchesExchange = installed.value.team === team?.id && installed.value.botUser === botUser;
+    return matchesExchange ? installed : err({ reason: 'slack-refused' });
   }
 
   /** Keeps the installation until the administrator confirms it. */
@@ -195,12 +199,12 @@ export function createOAuth(deps: OAuthDeps) {
 
     let team: SlackTeamId | undefined;
     const changed = await connections.change<ClaimRefusal>((secrets) => {
-      const parked = secrets.parked.find((each) => each.attempt === id);
+      const parked = secrets.parked.find((entry) => entry.attempt === id);
       if (parked === undefined) return err('attempt-over');
       team = parked.installed.team;
       const joined = connectWorkspace(secrets, parked.installed);
       if (!joined.ok) return err('too-many');
-      return ok({ ...joined.value, parked: secrets.parked.filter((each) => each !== parked) });
+      return ok({ ...joined.value, parked: secrets.parked.filter((entry) => entry !== parked) });
     }, account);
     if (!changed.ok) return changed;
     await attempts.put({ ...attempt, progress: { type: 'connected', teamName: attempt.progress.teamName } });
@@ -225,21 +229,22 @@ export function createOAuth(deps: OAuthDeps) {
    */
   async function revokeExpired(): Promise<void> {
     const at = clock.now();
-    const { connections: present, parked } = await connections.all();
-    const inUse = [...present, ...parked.flatMap(({ until, installed }) => (at < until ? [installed] : []))];
-    const done: string[] = [];
-    for (const { attempt, until, installed } of parked) {
-      if (at < until) continue;
+    const { connections: workspaces, parked } = await connections.all();
+    const claimable = parked.filter(({ until }) => at < until);
+    const expired = parked.filter(({ until }) => at >= until);
+    const inUse = [...workspaces, ...claimable.map(({ installed }) => installed)];
+    const finishedAttempts: string[] = [];
+    for (const { attempt, installed } of expired) {
       const isInUse = inUse.some(({ team }) => team === installed.team);
-      if (isInUse || (await revoke(installed.botToken))) done.push(attempt);
+      if (isInUse || (await revoke(installed.botToken))) finishedAttempts.push(attempt);
     }
-    if (done.length > 0) await forgetParked(done);
+    if (finishedAttempts.length > 0) await forgetParked(finishedAttempts);
   }
 
-  async function forgetParked(done: readonly string[]): Promise<void> {
+  async function forgetParked(finishedAttempts: readonly string[]): Promise<void> {
     try {
       await connections.change((secrets) =>
-        ok({ ...secrets, parked: secrets.parked.filter(({ attempt }) => !done.includes(attempt)) }),
+        ok({ ...secrets, parked: secrets.parked.filter(({ attempt }) => !finishedAttempts.includes(attempt)) }),
       );
     } catch (error) {
       // Ignore a conflict: the next run deletes the expired installations.
@@ -264,18 +269,25 @@ function refusalOf(
   if (orgWide || team === undefined) return 'org-wide';
   if (rotating) return 'token-rotation';
   if (expected !== undefined && team.id !== expected) return 'other-workspace';
-  const isKnown = connections.some((each) => each.team === team.id);
+  const isKnown = connections.some((connection) => connection.team === team.id);
   return isKnown || connections.length < MAX_CONNECTIONS ? undefined : 'too-many';
 }
 
 /** Describes the workspace that a token belongs to, whether the token came from the consent page or was pasted. */
 export function toInstalled(
   { orgWide, team, teamName, botUser, botId, enterprise, scopes }: Awaited<ReturnType<SlackClient['whoAmI']>>,
-  given: Omit<InstallationDetails, 'team' | 'teamName' | 'botUser' | 'botId'>,
+  details: Omit<InstallationDetails, 'team' | 'teamName' | 'botUser' | 'botId'>,
 ): Result<InstallationDetails, 'org-wide'> {
   if (orgWide) return err('org-wide');
-  const known = { enterprise: enterprise ?? given.enterprise, scopes: scopes.length > 0 ? scopes : given.scopes };
-  return ok({ ...given, ...known, team, teamName, botUser, botId });
+  return ok({
+    ...details,
+    enterprise: enterprise ?? details.enterprise,
+    scopes: scopes.length > 0 ? scopes : details.scopes,
+    team,
+    teamName,
+    botUser,
+    botId,
+  });
 }
 
 /** Retries `work` while another change holds the lease, for a step that the person in the browser can't repeat. */
@@ -291,10 +303,10 @@ export async function retryWhileBusy<T>(wait: OAuthDeps['wait'], work: () => Pro
   return work();
 }
 
-const single = (values: readonly string[] = []): string | undefined => (values.length === 1 ? values[0] : undefined);
+const onlyValue = (values: readonly string[] = []): string | undefined => (values.length === 1 ? values[0] : undefined);
 
 /** Anyone can craft the callback URL, so only text that looks like a Slack error code is shown. */
-const knownCode = (code = ''): string | undefined => (/^\w{1,80}$/.test(code) ? code : undefined);
+const safeErrorCode = (code = ''): string | undefined => (/^\w{1,80}$/.test(code) ? code : undefined);
 
 const REASONS: Readonly<Record<string, InstallRefusal>> = {
   bad_client_secret: 'client-refused',

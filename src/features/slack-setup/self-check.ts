@@ -45,7 +45,7 @@ const line = (
 ): SlackCheckLine => ({ check, state, text, remedy });
 
 /** Without a working token nothing else can be checked. */
-const stoppedBy = (problem: SlackCheckLine): SelfCheck => ({
+const reportBadToken = (problem: SlackCheckLine): SelfCheck => ({
   lines: [
     problem,
     ...(['scopes', 'channel', 'mapping', 'round-trip', 'way-back'] as const).map((check) =>
@@ -55,43 +55,47 @@ const stoppedBy = (problem: SlackCheckLine): SelfCheck => ({
   scopes: undefined,
 });
 
-/** Sends a test message along the same path as a real request, and reports on each stage. */
+/**
+ * Sends a test message along the same path as a real request, and reports one line for each stage: the token, its
+ * scopes, the default channel, finding the admin in Slack (`mapping`), posting and updating (`round-trip`), and
+ * receiving the admin's click (`way-back`).
+ */
 export function createSelfCheck({ clientOf, find, reasonText, ids, inboundCheck }: Deps) {
   return async function run(connection: Connection, account: AccountId): Promise<SelfCheck> {
     const client = clientOf(connection);
-    const identity = await attempt(() => client.whoAmI());
-    if (!identity.ok) return stoppedBy(failed('token', 'Slack refuses the token', identity.error));
+    const identity = await trySlack(() => client.whoAmI());
+    if (!identity.ok) return reportBadToken(failureLine('token', 'Slack refuses the token', identity.error));
     const { team, botUser, scopes } = identity.value;
     if (team !== connection.team || botUser !== connection.botUser) {
       const text = 'The token belongs to another workspace or another Slack app.';
-      return stoppedBy(line('token', 'problem', text, RECONNECT));
+      return reportBadToken(line('token', 'problem', text, RECONNECT));
     }
-    const reach = (await find([account], team)).get(account)?.slack;
-    const user = userIn(team, reach);
+    const lookup = (await find([account], team)).get(account)?.slack;
+    const user = userIn(team, lookup);
     await inboundCheck.begin();
     const check = ids.next('check');
-    const arrival = await sendTestMessage(client, connection, { user, check });
-    const hasArrived = arrival.state === 'ok';
+    const roundTripLine = await sendTestMessage(client, connection, { user, check });
+    const isMessageSent = roundTripLine.state === 'ok';
     const lines = [
       line('token', 'ok', `Baton is signed in to ${connection.teamName}.`),
       scopeLine(scopes.length > 0 ? scopes : connection.scopes),
       await checkDefaultChannel(client, connection),
-      mappingLine(user, reach),
-      arrival,
-      hasArrived
+      mappingLine(user, lookup),
+      roundTripLine,
+      isMessageSent
         ? inboundLine({ type: 'waiting' })
         : line('way-back', 'skipped', 'Not checked, since there is no message with a button.'),
     ];
-    return { lines, scopes, check: hasArrived ? check : undefined };
+    return { lines, scopes, check: isMessageSent ? check : undefined };
   };
 
-  function mappingLine(user: string | undefined, reach: SlackLookup | undefined): SlackCheckLine {
+  function mappingLine(user: string | undefined, lookup: SlackLookup | undefined): SlackCheckLine {
     if (user !== undefined) return line('mapping', 'ok', 'Baton found you in Slack.');
-    if (reach === undefined || reach.type === 'unresolved') {
+    if (lookup === undefined || lookup.type === 'unresolved') {
       return line('mapping', 'problem', 'Jira or Slack did not say who you are in Slack.', TRY_AGAIN);
     }
-    const because = reasonText(reach.type === 'none' ? reach.reason : 'no-slack-user');
-    const isRefused = reach.type === 'none' && reach.reason === 'emails-refused';
+    const because = reasonText(lookup.type === 'none' ? lookup.reason : 'no-slack-user');
+    const isRefused = lookup.type === 'none' && lookup.reason === 'emails-refused';
     const remedy = isRefused
       ? undefined
       : `Use the same email address in Slack and Atlassian, or link your account with ${APP_COMMAND} link.`;
@@ -99,8 +103,8 @@ export function createSelfCheck({ clientOf, find, reasonText, ids, inboundCheck 
   }
 }
 
-const userIn = (team: Connection['team'], reach: SlackLookup | undefined) =>
-  reach?.type === 'user' && reach.team === team ? reach.user : undefined;
+const userIn = (team: Connection['team'], lookup: SlackLookup | undefined) =>
+  lookup?.type === 'user' && lookup.team === team ? lookup.user : undefined;
 
 function scopeLine(scopes: readonly string[]): SlackCheckLine {
   if (scopes.length === 0) return line('scopes', 'skipped', 'Not checked: Slack doesn’t say which scopes it granted.');
@@ -111,8 +115,8 @@ function scopeLine(scopes: readonly string[]): SlackCheckLine {
 
 async function checkDefaultChannel(client: Client, { defaultChannel }: Connection): Promise<SlackCheckLine> {
   if (defaultChannel === undefined) return line('channel', 'skipped', 'No default channel is chosen.');
-  const checked = await attempt(() => checkChannel(client, defaultChannel.id));
-  if (!checked.ok) return failed('channel', `#${defaultChannel.name} could not be checked`, checked.error);
+  const checked = await trySlack(() => checkChannel(client, defaultChannel.id));
+  if (!checked.ok) return failureLine('channel', `#${defaultChannel.name} could not be checked`, checked.error);
   const verdict = checked.value;
   if (!verdict.ok) return line('channel', 'problem', verdict.problem, verdict.remedy);
   return line('channel', 'ok', `Baton ${verdict.joins ? 'can join' : 'is in'} #${verdict.channel.name}.`);
@@ -129,10 +133,11 @@ async function sendTestMessage(
 ): Promise<SlackCheckLine> {
   const to = user ?? defaultChannel?.id;
   if (to === undefined) return line('round-trip', 'skipped', 'There is no Slack user and no channel to write to.');
-  const posted = await attempt(() => client.post(to, CHECK_STARTED));
-  if (!posted.ok) return failed('round-trip', 'The test message was not posted', posted.error);
-  const updated = await attempt(() => client.update(posted.value, checkMessage(check)));
-  if (!updated.ok) return failed('round-trip', 'The test message was posted and could not be updated', updated.error);
+  const posted = await trySlack(() => client.post(to, CHECK_STARTED));
+  if (!posted.ok) return failureLine('round-trip', 'The test message was not posted', posted.error);
+  const updated = await trySlack(() => client.update(posted.value, checkMessage(check)));
+  if (!updated.ok)
+    return failureLine('round-trip', 'The test message was posted and could not be updated', updated.error);
   const where = user !== undefined ? 'you' : `#${defaultChannel?.name}`;
   return line('round-trip', 'ok', `A message to ${where} was posted and updated.`);
 }
@@ -151,7 +156,7 @@ export function inboundLine(checkState: InboundCheckState): SlackCheckLine {
 
 type Failure = { readonly code: string; readonly remedy: string };
 
-async function attempt<T>(call: () => Promise<T>): Promise<Result<T, Failure>> {
+async function trySlack<T>(call: () => Promise<T>): Promise<Result<T, Failure>> {
   try {
     return ok(await call());
   } catch (error) {
@@ -163,7 +168,7 @@ async function attempt<T>(call: () => Promise<T>): Promise<Result<T, Failure>> {
   }
 }
 
-const failed = (check: SlackCheckLine['check'], text: string, { code, remedy }: Failure): SlackCheckLine =>
+const failureLine = (check: SlackCheckLine['check'], text: string, { code, remedy }: Failure): SlackCheckLine =>
   line(check, 'problem', `${text} (${code}).`, remedy);
 
 const remedyOf = (code: string): string => remedyFor(code) ?? TRY_OR_RECONNECT;

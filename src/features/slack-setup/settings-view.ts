@@ -40,7 +40,7 @@ export function toSlackView(
     signingSecrets: signingSecrets
       .filter(({ validUntil }) => validUntil === undefined || at < validUntil)
       .map(({ since, validUntil }) => ({ since, isOld: isOld(since, at), validUntil })),
-    connections: connections.map((each) => toConnectionView(each, secrets)),
+    connections: connections.map((connection) => toConnectionView(connection, secrets)),
     most: MAX_CONNECTIONS,
     settings,
     warnings: warningsOf(secrets, at, refused),
@@ -66,21 +66,25 @@ function toConnectionView(connection: Connection, secrets: SlackSecrets): Connec
 /** `usedBy` is the name of the setting that uses the channel. */
 export type NamedChannel = Channel & { readonly usedBy: string };
 
-export function toChannelViews(connection: Connection, named: readonly NamedChannel[]): readonly ChannelUseView[] {
-  const { team, name: workspace, titleChannels = [], sharedChannels: shared = [], confirmedChannels = [] } = connection;
-  return channelsInUse(connection, [...named, ...titleChannels, ...(connection.shadowChannels ?? [])]).map(
-    ({ id, name }) => ({
+/** Lists every channel of a workspace that is its default, used by a setting, confirmed, or in shadow mode. */
+export function toChannelViews(connection: Connection, uses: readonly NamedChannel[]): readonly ChannelUseView[] {
+  const { team, name: workspace, defaultChannel, titleChannels = [], shadowChannels = [] } = connection;
+  const { sharedChannels: unconfirmedShared = [], confirmedChannels: confirmedShared = [] } = connection;
+  const channels = channelsInUse(connection, [...uses, ...titleChannels, ...shadowChannels]);
+  return channels.map(({ id, name }) => {
+    const settingNames = uses.filter((use) => hasChannel(connection, [use], id)).map(({ usedBy }) => usedBy);
+    return {
       id,
       name,
       teamId: team,
       workspace,
-      usedBy: [...new Set(named.filter((each) => hasChannel(connection, [each], id)).map(({ usedBy }) => usedBy))],
-      isDefault: hasChannel(connection, [connection.defaultChannel ?? []].flat(), id),
+      usedBy: [...new Set(settingNames)],
+      isDefault: defaultChannel !== undefined && hasChannel(connection, [defaultChannel], id),
       isConfirmed: mayReadTitles(connection, id),
       isShadow: isInShadow(connection, id) || undefined,
-      isShared: hasChannel(connection, [...shared, ...confirmedChannels], id) || undefined,
-    }),
-  );
+      isShared: hasChannel(connection, [...unconfirmedShared, ...confirmedShared], id) || undefined,
+    };
+  });
 }
 
 export function toAttemptView(progress: OAuthProgress): SlackAttemptView {
@@ -105,7 +109,7 @@ export function warningsOf(secrets: SlackSecrets, at: Instant, refused?: Inbound
     ...(secrets.unfinishedApp?.step === 'events' ? [NO_EVENTS] : []),
     ...missingChannel(secrets),
     ...refusedRequest(secrets, refused),
-    ...connections.flatMap((each) => accessWarnings(each, secrets)),
+    ...connections.flatMap((connection) => accessWarnings(connection, secrets)),
     ...connections.flatMap(lostChannels),
     ...connections.flatMap(sharedChannels),
     ...(client !== undefined && isOld(client.changedAt, at) ? [OLD_CLIENT_SECRET] : []),

@@ -20,6 +20,7 @@ const messageSettings = z.object({
 });
 type MessageSettings = z.output<typeof messageSettings>;
 
+/** Exports and imports the message settings and the default workspace's default channel, as part of the site file. */
 export function slackSection(calls: SlackCalls): Section {
   async function read(caller: Administrator): Promise<MessageSettings> {
     const { settings, connections } = unwrapAnswer(await calls['slack/get'](caller, {}));
@@ -33,25 +34,35 @@ export function slackSection(calls: SlackCalls): Section {
     kind: 'slack',
     items: async (caller) => [{ name: 'Message settings', value: await read(caller) }],
     async plan({ value }, { caller, references }) {
-      const given = parseOrThrow(messageSettings, value, 'message settings');
+      const imported = parseOrThrow(messageSettings, value, 'message settings');
       const present = await read(caller);
-      const byDefault = given.channel && (await references.delivery({ mode: 'channel', channel: given.channel }));
-      const { channel, workspace: teamId } = byDefault ?? {};
-      const wanted = { ...given, delivery: channel ? given.delivery : 'direct', channel: channel ?? present.channel };
+      // The file may come from another site, so its channel has to be found on this one.
+      const defaultDelivery =
+        imported.channel && (await references.delivery({ mode: 'channel', channel: imported.channel }));
+      const { channel, workspace: teamId } = defaultDelivery ?? {};
+      // Without such a channel, the site keeps its default channel, and people get direct messages.
+      const wanted = {
+        ...imported,
+        delivery: channel ? imported.delivery : 'direct',
+        channel: channel ?? present.channel,
+      };
       async function save(): Promise<Answer<unknown>> {
-        const set = channel && (await calls['slack/set-channel'](caller, { teamId, channel: channel.id }));
-        return set?.ok === false ? set : calls['slack/save-settings'](caller, wanted);
+        if (channel) {
+          const channelAnswer = await calls['slack/set-channel'](caller, { teamId, channel: channel.id });
+          if (!channelAnswer.ok) return channelAnswer;
+        }
+        return calls['slack/save-settings'](caller, wanted);
       }
-      const buttons =
-        given.actionButtons && given.actWithoutLogin
+      const buttonsNote =
+        imported.actionButtons && imported.actWithoutLogin
           ? 'People can decide in Slack.'
           : 'People decide only in Jira and Confluence.';
-      const comments = given.commentsInChannels ? ['Everyone in a channel can read approvers’ comments.'] : [];
+      const commentNotes = imported.commentsInChannels ? ['Everyone in a channel can read approvers’ comments.'] : [];
       return answered({
         present,
         wanted,
-        notes: [buttons, ...comments, ...(channel ? [channelNote(channel)] : [])],
-        alsoTurnsOn: await references.listChannelsTurnedOn([byDefault]),
+        notes: [buttonsNote, ...commentNotes, ...(channel ? [channelNote(channel)] : [])],
+        alsoTurnsOn: await references.listChannelsTurnedOn([defaultDelivery]),
         save,
       });
     },
