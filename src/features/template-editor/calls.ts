@@ -2,17 +2,13 @@ import * as z from 'zod/mini';
 import type { ChangeDescriber } from '../../base/ledger/change-log';
 import type { Clock } from '../../base/ports';
 import { type Answer, answered, refused, refusedFor, toSentences } from '../../base/shared/answer';
-import type { AccountId, Administrator, Instant } from '../../base/shared/brand';
-import { PermanentError, TransientError, UnknownOutcomeError } from '../../base/shared/errors';
+import type { Administrator, Instant } from '../../base/shared/brand';
 import { parseBoundedJson } from '../../base/shared/size';
 import { clip } from '../../messaging/blocks/limits';
 import { type CustomText, confluenceIdOf, type Wording } from '../../messaging/core/wording';
 import type { OneOffSenders } from '../../messaging/delivery/failures/alerts';
-import type { Send } from '../../messaging/delivery/sending/senders';
 import { hasLabel, hasSubject, type Template, variablesOf } from '../../messaging/templates/catalog';
 import { lint } from '../../messaging/templates/lint';
-import { renderMail } from '../../messaging/templates/mail';
-import { renderSlackMessage } from '../../messaging/templates/slack';
 import {
   changesIn,
   customText,
@@ -29,15 +25,8 @@ import { EXCERPT_CHARS, SUBJECT_KINDS } from '../../site/subjects/core/model';
 import type { Subjects } from '../../site/subjects/subjects';
 import { call } from '../call';
 import type { Revision, TemplatePreview, TemplateView, TestResult } from './contract';
-import {
-  EXAMPLE_PAGE,
-  exampleLinesOf,
-  exampleOf,
-  exampleRowOf,
-  previewOf,
-  surfacesOf,
-  type TemplateDraft,
-} from './preview';
+import { EXAMPLE_PAGE, exampleLinesOf, previewOf, type TemplateDraft } from './preview';
+import { sendPreview } from './send-test';
 
 export type ListedTemplate = Template & { readonly group: string };
 
@@ -72,33 +61,36 @@ const file = z.object({
   templates: z._default(z.record(z.string(), customText), {}),
 });
 
-const UNKNOWN = refused('Baton has no such template.', 'id');
+const UNKNOWN_TEMPLATE = refused('Baton has no such template.', 'id');
 const TOO_LARGE = refused(
   `Changed templates can take up to ${MAX_WORDING_BYTES / 1_000} KB in all. Shorten or reset some.`,
 );
 
-const TEST_NOTE = 'This is a test with example values, sent only to you.';
-
 /** Creates the calls of the "Templates" page. */
 export function createTemplateCalls({ clock, listed, templates, subjects, senders, profiles }: Deps) {
-  const viewsOf = (texts: SiteTexts): readonly TemplateView[] => listed.map((each) => toView(each, texts, clock.now()));
-  const find = (id: string): Slot | undefined => listed.flatMap(slotsOf).find((each) => each.id === id);
+  const viewsOf = (texts: SiteTexts): readonly TemplateView[] =>
+    listed.map((template) => toView(template, texts, clock.now()));
+  const findSlot = (id: string): Slot | undefined => listed.flatMap(slotsOf).find((slot) => slot.id === id);
 
   async function buildDraft(
     { siteUrl }: Administrator,
     input: z.output<typeof previewInput>,
   ): Promise<Answer<TemplateDraft>> {
     const { id, text, subject, shown } = input;
-    const slot = find(id);
-    if (slot === undefined) return UNKNOWN;
+    const slot = findSlot(id);
+    if (slot === undefined) return UNKNOWN_TEMPLATE;
     const { template, isConfluence } = slot;
     const faults = lint(template, text);
     if (faults.length > 0) return refusedFor(faults);
     const found = subject && (await subjects.readAsViewer(subject, siteUrl));
     if (subject && !found) return refused('This work item or page doesn’t exist, or you can’t open it.', 'subject');
     const excerpt = found && clip(found.text, EXCERPT_CHARS);
-    const about = found?.subject ?? (isConfluence ? EXAMPLE_PAGE : undefined);
-    return answered({ template, text, scene: { at: clock.now(), subject: about, excerpt, shown } });
+    const exampleSubject = isConfluence ? EXAMPLE_PAGE : undefined;
+    return answered({
+      template,
+      text,
+      scene: { at: clock.now(), subject: found?.subject ?? exampleSubject, excerpt, shown },
+    });
   }
 
   return {
@@ -112,8 +104,8 @@ export function createTemplateCalls({ clock, listed, templates, subjects, sender
       access: 'admin',
       input: saveInput,
       async run({ id, text, revision }, { accountId }): Promise<Answer<readonly TemplateView[]>> {
-        const slot = find(id);
-        if (slot === undefined) return UNKNOWN;
+        const slot = findSlot(id);
+        if (slot === undefined) return UNKNOWN_TEMPLATE;
         const faults = text === undefined ? [] : lint(slot.template, text);
         if (faults.length > 0) return refusedFor(faults);
         const wording = slot.template.follows === undefined ? {} : (await templates.load()).wording;
@@ -121,6 +113,7 @@ export function createTemplateCalls({ clock, listed, templates, subjects, sender
         const saved = await templates.save([{ ...edit, revision }], accountId);
         if (saved.ok) return answered(viewsOf(saved.value));
         if (saved.error === 'too-large') return TOO_LARGE;
+        // The template was saved again after this editor loaded it.
         const version = revisionOf(await templates.load(), id);
         const by = (await templates.history(id))[0]?.by;
         return refuseOlderVersion(profiles, { field: 'revision', version, by, viewer: accountId });
@@ -143,7 +136,7 @@ export function createTemplateCalls({ clock, listed, templates, subjects, sender
       input: previewInput,
       async run(input, caller): Promise<Answer<readonly TestResult[]>> {
         const draft = await buildDraft(caller, input);
-        return draft.ok ? answered(await sendTest(senders, caller.accountId, draft.value)) : draft;
+        return draft.ok ? answered(await sendPreview(senders, caller.accountId, draft.value)) : draft;
       },
     }),
 
@@ -152,7 +145,7 @@ export function createTemplateCalls({ clock, listed, templates, subjects, sender
       access: 'admin',
       input: importInput,
       async run({ json, isDryRun }, { accountId }): Promise<Answer<readonly string[]>> {
-        const edits = editsIn(json, find);
+        const edits = parseImport(json, findSlot);
         if (!edits.ok) return edits;
         const { wording } = await templates.load();
         const names = edits.value.flatMap(({ id, name, after }) => (isSameText(wording[id], after) ? [] : [name]));
@@ -166,7 +159,7 @@ export function createTemplateCalls({ clock, listed, templates, subjects, sender
       access: 'admin',
       input: idInput,
       run: async ({ id }): Promise<Answer<readonly Revision[]>> =>
-        find(id) === undefined ? UNKNOWN : answered(await templates.history(id)),
+        findSlot(id) === undefined ? UNKNOWN_TEMPLATE : answered(await templates.history(id)),
     }),
 
     'templates/export': call({
@@ -181,24 +174,33 @@ export function createTemplateCalls({ clock, listed, templates, subjects, sender
 
 export type TemplateCalls = ReturnType<typeof createTemplateCalls>;
 
-const standardOf = ({ follows, label, body }: Template, wording: Wording): CustomText =>
-  (follows === undefined ? undefined : wording[follows]) ?? { label, body };
+/**
+ * The text that applies until a template is edited: its built-in one. If the template `follows` another that the site
+ * has edited, it inherits that text instead.
+ */
+function standardOf({ follows, label, body }: Template, wording: Wording): CustomText {
+  const inherited = follows === undefined ? undefined : wording[follows];
+  return inherited ?? { label, body };
+}
 
 /**
- * The default text isn't stored for Jira, so that sites using it get later improvements. It is stored for Confluence,
- * which would otherwise fall back to Jira's text.
+ * A text that equals `standard` is saved as a reset, so that the site gets later improvements. A text for Confluence is
+ * always stored, because a reset would make it fall back to Jira's text.
  */
-const toEdit = (
+function toEdit(
   { id, template, isConfluence }: Slot,
   text: CustomText | undefined,
   standard?: CustomText,
-): TemplateEdit => ({
-  id,
-  name: `${template.group}: ${template.name}${isConfluence ? ' (Confluence)' : ''}`,
-  after: !isConfluence && isSameText(standard, text) ? undefined : text,
-});
+): TemplateEdit {
+  const isReset = !isConfluence && isSameText(standard, text);
+  return {
+    id,
+    name: `${template.group}: ${template.name}${isConfluence ? ' (Confluence)' : ''}`,
+    after: isReset ? undefined : text,
+  };
+}
 
-function editsIn(json: string, find: (id: string) => Slot | undefined): Answer<readonly TemplateEdit[]> {
+function parseImport(json: string, findSlot: (id: string) => Slot | undefined): Answer<readonly TemplateEdit[]> {
   const parsed = parseBoundedJson(json);
   if (!parsed.ok) return refused(`The file ${parsed.error}.`);
   const { data } = file.safeParse(parsed.value);
@@ -206,19 +208,20 @@ function editsIn(json: string, find: (id: string) => Slot | undefined): Answer<r
     return refused('Choose a file that Baton exported, with a “label” and a “body” for each template.');
   const edits: TemplateEdit[] = [];
   for (const [id, text] of Object.entries(data.templates)) {
-    const slot = find(id);
+    const slot = findSlot(id);
     if (slot === undefined) return refused(`Baton has no template “${clip(id, 80)}”. Remove it from the file.`);
     const faults = lint(slot.template, text);
     if (faults.length > 0) return refused(`Template “${id}”: ${toSentences(faults)}`);
-    // A text in the file is the template's own, even if it equals the one that it would follow.
-    edits.push(toEdit(slot, text, slot.template.follows === undefined ? slot.template : undefined));
+    // A template that follows another always stores its imported text, because a reset would make it inherit one.
+    const standard = slot.template.follows === undefined ? slot.template : undefined;
+    edits.push(toEdit(slot, text, standard));
   }
   return answered(edits);
 }
 
 function toView(template: ListedTemplate, texts: SiteTexts, at: Instant): TemplateView {
   const { id, group, name, reader, only, main, follows } = template;
-  const ofPages = confluenceIdOf(id);
+  const confluenceId = confluenceIdOf(id);
   return {
     id,
     group,
@@ -235,7 +238,7 @@ function toView(template: ListedTemplate, texts: SiteTexts, at: Instant): Templa
     custom: texts.wording[id],
     revision: revisionOf(texts, id),
     confluence: template.isForPages
-      ? { id: ofPages, custom: texts.wording[ofPages], revision: revisionOf(texts, ofPages) }
+      ? { id: confluenceId, custom: texts.wording[confluenceId], revision: revisionOf(texts, confluenceId) }
       : undefined,
   };
 }
@@ -252,39 +255,11 @@ const toSingleLine = (text: CustomText): string =>
 
 export const templateChangeWords: ChangeDescriber = (event) =>
   changesIn(event).map(({ id, name, before, after }) => {
-    const unset = id.endsWith(confluenceIdOf('')) ? 'Same as Jira' : 'Default';
+    const isConfluence = id.endsWith(confluenceIdOf(''));
+    const unset = isConfluence ? 'Same as Jira' : 'Default';
     return {
       what: `Template “${name}”`,
       before: before === undefined ? unset : toSingleLine(before),
       after: after === undefined ? unset : toSingleLine(after),
     };
   });
-
-/** Sends a preview to the admin who is editing the template. It has no buttons, because they would do nothing. */
-function sendTest(
-  senders: OneOffSenders,
-  to: AccountId,
-  { template, text, scene }: TemplateDraft,
-): Promise<readonly TestResult[]> {
-  const example = exampleOf(template, scene, text);
-  const content = { ...example, facts: [...(example.facts ?? []), TEST_NOTE] };
-  const reading = { row: exampleRowOf(template), people: new Map(), wording: { [template.id]: text } };
-  const prepare = {
-    slack: () => senders.inSlack(to, renderSlackMessage(content, reading)),
-    email: () => senders.byEmail(to, renderMail(content, reading), 'template'),
-  };
-  const surfaces = surfacesOf(template).filter((surface) => surface !== 'comment');
-  return Promise.all(surfaces.map(async (surface) => ({ surface, result: await trySend(prepare[surface]()) })));
-}
-
-async function trySend(prepared: Promise<Send | undefined>): Promise<TestResult['result']> {
-  try {
-    const send = await prepared;
-    if (send === undefined) return 'unreachable';
-    await send();
-    return 'sent';
-  } catch (error) {
-    if ([PermanentError, TransientError, UnknownOutcomeError].some((kind) => error instanceof kind)) return 'failed';
-    throw error;
-  }
-}

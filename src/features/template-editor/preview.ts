@@ -30,10 +30,14 @@ export const EXAMPLE_PAGE: Subject = {
   url: 'https://example.atlassian.net/wiki/spaces/DEMO/pages/1',
 };
 
+/** A value that shows an optional section, but prints nothing. */
+const FLAG_ON: VariableValue = [''];
+
 type PreviewContext = {
   readonly at: Instant;
   readonly subject?: Subject;
   readonly excerpt?: string;
+  /** The variables that the admin turned on or off. By default, flags are off and all others are on. */
   readonly shown?: Readonly<Record<string, boolean>>;
 };
 
@@ -47,10 +51,11 @@ export function exampleOf(
   text?: CustomText,
 ): MessageContent {
   const values = Object.entries(template.variables).map(([name, { example }], index): [string, VariableValue] => {
-    if (!(shown[name] ?? example !== 'flag')) return [name, undefined];
-    const fitting = template.example?.values?.[name];
-    if (example === 'time') return [name, [{ at: (Math.ceil(at / HOUR_MS) + 24 + index) * HOUR_MS }]];
-    return [name, example === 'flag' ? [''] : phrase`${fitting ?? example}`];
+    const isOn = shown[name] ?? example !== 'flag';
+    if (!isOn) return [name, undefined];
+    if (example === 'flag') return [name, FLAG_ON];
+    if (example === 'time') return [name, [{ at: exampleTime(at, index) }]];
+    return [name, phrase`${template.example?.values?.[name] ?? example}`];
   });
   const { about = subject, facts, hasExcerpt } = template.example ?? {};
   const fieldValues = exampleFields(subject, JSON.stringify(text ?? ''));
@@ -64,20 +69,27 @@ export function exampleOf(
   };
 }
 
+/** A full hour about a day from now, and a different one for each variable. */
+const exampleTime = (now: Instant, variableIndex: number): Instant =>
+  (Math.ceil(now / HOUR_MS) + 24 + variableIndex) * HOUR_MS;
+
 /** The label and the body in one line each, for the list of templates. */
 export function exampleLinesOf(template: Template, wording: Wording, at: Instant): { title: string; example: string } {
-  const [slack] = previewOf({
+  const isPage = false;
+  const [firstMessage] = previewOf({
     template,
-    text: customTextIn(wording, template, false) ?? template,
+    text: customTextIn(wording, template, isPage) ?? template,
     scene: { at },
   }).messages;
+  // Without a subject, the headline is only the label.
   const content = { ...exampleOf(template, { at }), about: undefined };
   return {
     title: formatPhrase(compose(content, { row: {}, wording }, 'slack').headline, plainFormat(new Map(), formatUtc)),
-    example: (slack?.body ?? []).map((line) => line.map(({ text }) => text).join('')).join(' '),
+    example: (firstMessage?.body ?? []).map((line) => line.map(({ text }) => text).join('')).join(' '),
   };
 }
 
+/** A stand-in for the notification, whose recipient decides what the message may show. Channels have no recipient. */
 export function exampleRowOf({ only, example }: Template): ReaderContext['row'] {
   if (only === 'channel' || only === 'reply') return {};
   if (example?.reader === 'external') return { recipient: toExternalId('supplier@example.com') };
@@ -103,7 +115,9 @@ export function previewOf({ template, text, scene }: TemplateDraft): TemplatePre
       return {
         surface,
         headline: formatPhrase(headline, format),
-        body: body.map((line) => line.map(({ part, ...look }) => ({ ...look, text: formatPart(part, format) }))),
+        body: body.map((line) =>
+          line.map(({ part, ...formatting }) => ({ ...formatting, text: formatPart(part, format) })),
+        ),
         excerpt,
         facts: facts.map((fact) => formatPhrase(fact, format)),
         actions: actions[surface].map((action) => action.replace('Jira', productOf(scene.subject ?? EXAMPLE))),

@@ -6,8 +6,8 @@ import { createTemplateCalls, type ListedTemplate } from './calls';
 
 /** Lists every type of message, in the order shown on the "Templates" page. */
 export const listTemplates = (services: Services): Promise<readonly ListedTemplate[]> =>
-  gather(services.modules, async (each) =>
-    Object.entries((await each.templates?.(services)) ?? {}).flatMap(([group, { templates }]) =>
+  gather(services.modules, async (appModule) =>
+    Object.entries((await appModule.templates?.(services)) ?? {}).flatMap(([group, { templates }]) =>
       templates.map((template) => ({ ...template, group })),
     ),
   );

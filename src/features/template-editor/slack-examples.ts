@@ -10,7 +10,7 @@ import { listTemplates } from './services';
 export async function buildExampleMessages(services: Services): Promise<readonly SlackExample[]> {
   const wording = wordingIn(await services.store.getMany([WORDING]), services.log);
 
-  function example(template: Template, isPage: boolean): SlackExample {
+  function example(template: Template, { isPage }: { isPage: boolean }): SlackExample {
     const scene = { at: services.clock.now(), subject: isPage ? EXAMPLE_PAGE : undefined };
     const content = exampleOf(template, scene, customTextIn(wording, template, isPage));
     const { blocks } = renderSlackMessage(content, { row: exampleRowOf(template), people: new Map(), wording });
@@ -18,6 +18,10 @@ export async function buildExampleMessages(services: Services): Promise<readonly
   }
 
   return (await listTemplates(services))
-    .filter((each) => surfacesOf(each).includes('slack'))
-    .flatMap((each) => [example(each, false), ...(wording?.[confluenceIdOf(each.id)] ? [example(each, true)] : [])]);
+    .filter((template) => surfacesOf(template).includes('slack'))
+    .flatMap((template) => {
+      const forJira = example(template, { isPage: false });
+      const confluenceText = wording?.[confluenceIdOf(template.id)];
+      return confluenceText ? [forJira, example(template, { isPage: true })] : [forJira];
+    });
 }

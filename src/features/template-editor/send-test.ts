@@ -1,0 +1,39 @@
+import type { AccountId } from '../../base/shared/brand';
+import { PermanentError, TransientError, UnknownOutcomeError } from '../../base/shared/errors';
+import type { OneOffSenders } from '../../messaging/delivery/failures/alerts';
+import type { Send } from '../../messaging/delivery/sending/senders';
+import { renderMail } from '../../messaging/templates/mail';
+import { renderSlackMessage } from '../../messaging/templates/slack';
+import type { TestResult } from './contract';
+import { exampleOf, exampleRowOf, surfacesOf, type TemplateDraft } from './preview';
+
+const TEST_NOTE = 'This is a test with example values, sent only to you.';
+
+/** Sends a preview to the admin who is editing the template. It has no buttons, because they would do nothing. */
+export function sendPreview(
+  senders: OneOffSenders,
+  to: AccountId,
+  { template, text, scene }: TemplateDraft,
+): Promise<readonly TestResult[]> {
+  const example = exampleOf(template, scene, text);
+  const content = { ...example, facts: [...(example.facts ?? []), TEST_NOTE] };
+  const reading = { row: exampleRowOf(template), people: new Map(), wording: { [template.id]: text } };
+  const prepare = {
+    slack: () => senders.inSlack(to, renderSlackMessage(content, reading)),
+    email: () => senders.byEmail(to, renderMail(content, reading), 'template'),
+  };
+  const surfaces = surfacesOf(template).filter((surface) => surface !== 'comment');
+  return Promise.all(surfaces.map(async (surface) => ({ surface, result: await trySend(prepare[surface]()) })));
+}
+
+async function trySend(prepared: Promise<Send | undefined>): Promise<TestResult['result']> {
+  try {
+    const send = await prepared;
+    if (send === undefined) return 'unreachable';
+    await send();
+    return 'sent';
+  } catch (error) {
+    if ([PermanentError, TransientError, UnknownOutcomeError].some((kind) => error instanceof kind)) return 'failed';
+    throw error;
+  }
+}
