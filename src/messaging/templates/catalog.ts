@@ -2,13 +2,21 @@ import type { TemplateText } from '../core/wording';
 import { describeFields, type FieldVariable, SUBJECT_VARIABLES } from './subject-variables';
 import type { Variable, VariableValue } from './variables';
 
+/**
+ * A catalog declares an engine's types of message, each with a default text and the variables that it may use. The
+ * template editor lists `templates`, and the engine calls `say` to begin a message.
+ */
+
 type Entry<Name> = TemplateText & {
   /** The name shown in the editor, such as "Request to a delegate". */
   readonly name: string;
   /** The audience shown in the editor, such as "Approver". */
   readonly reader: string;
   readonly variables: readonly Name[];
-  /** The type whose edited text this one uses until it is edited itself. It must have no other variables than this one. */
+  /**
+   * Another type, whose edited text this one inherits until it is edited itself. This entry must have all of that
+   * type's variables.
+   */
   readonly follows?: string;
   /** Overrides the catalog's setting. */
   readonly isForPages?: boolean;
@@ -63,7 +71,7 @@ export type ValuesOf<V extends Variables> = { readonly [Name in keyof V]?: Param
 
 export type TemplateCatalog<Type extends string = never, V extends Variables = Variables> = {
   readonly templates: readonly Template[];
-  /** Ignores values that the template does not list. */
+  /** Pairs the template of this type with its values. Ignores values that the template does not list. */
   say(type: Type, values?: ValuesOf<V>): Statement;
 };
 
@@ -75,10 +83,12 @@ export function defineCatalog<V extends Variables, Type extends string>(
   { isForPages, fields, main = {} }: Listing<NoInfer<Type>> = {},
 ): TemplateCatalog<Type, V> {
   function mainOf(type: string): Template['main'] {
-    const all = Object.entries<object | undefined>(main);
-    const rank = all.findIndex(([each]) => each === type);
-    const cases = Object.entries(all[rank]?.[1] ?? {}).map(([each, name]) => ({ id: `${prefix}.${each}`, name }));
-    return rank < 0 ? undefined : { rank, cases };
+    const mainMessages = Object.entries<object | undefined>(main);
+    const rank = mainMessages.findIndex(([mainType]) => mainType === type);
+    if (rank < 0) return undefined;
+    const caseNames = mainMessages[rank]?.[1] ?? {};
+    const cases = Object.entries(caseNames).map(([caseType, name]) => ({ id: `${prefix}.${caseType}`, name }));
+    return { rank, cases };
   }
 
   const toTemplate = (type: string, entry: Entry<string>): Template => ({
@@ -99,10 +109,10 @@ export function defineCatalog<V extends Variables, Type extends string>(
       }));
       return templates;
     },
-    say(type, given = {}) {
+    say(type, rawValues = {}) {
       const template = toTemplate(type, entries[type]);
       const values = Object.entries(template.variables).map(([name, { toPhrase }]): [string, VariableValue] => {
-        const value = given[name];
+        const value = rawValues[name];
         return [name, value === undefined ? undefined : toPhrase(value)];
       });
       return { template, values: Object.fromEntries(values) };
@@ -112,6 +122,7 @@ export function defineCatalog<V extends Variables, Type extends string>(
 
 export const hasLabel = ({ only }: Pick<Template, 'only'>): boolean => only !== 'reply' && only !== 'comment';
 
+/** Whether the message is about one work item or page. All other templates set `example.about`. */
 export const hasSubject = ({ example }: Template): boolean => example?.about === undefined;
 
 /** A flag has no text; it only turns an optional section on or off. */
@@ -124,13 +135,13 @@ export type VariableView = {
 
 /** All variables that a site's text may use. A template's own variable hides a general one of the same name. */
 export function variablesOf(template: Template): readonly VariableView[] {
-  const own = Object.entries(template.variables).map(
-    ([name, each]) => [name, { ...each, isFlag: each.example === 'flag' }] as const,
+  const templateVariables = Object.entries(template.variables).map(
+    ([name, variable]) => [name, { ...variable, isFlag: variable.example === 'flag' }] as const,
   );
-  const general = hasSubject(template)
+  const subjectVariables = hasSubject(template)
     ? [...Object.entries(SUBJECT_VARIABLES), ...describeFields(template.fields ?? [])]
     : [];
-  return [...own, ...general.filter(([name]) => !(name in template.variables))].map(
+  return [...templateVariables, ...subjectVariables.filter(([name]) => !(name in template.variables))].map(
     ([name, { description, isFlag = false, isEnglish = false }]) => ({ name, description, isFlag, isEnglish }),
   );
 }

@@ -11,11 +11,18 @@ import type { Line, TextSpan } from './fill';
 import { nameIn, type Phrase, phrase } from './phrase';
 import { richTextOf } from './rich-text';
 
+/**
+ * Renders what changed in a subject, for messages and Slack views. Each section has a heading, who approved and who
+ * edited, and quoted passages with removed words struck out and added words in bold.
+ */
+
 export const COMPARE_LABEL = 'Compare in Confluence';
 
 export const MAX_CHANGE_CHARS = 5_000;
 
 const STYLES = { removed: 'strike', added: 'bold' } as const;
+
+const BLANK_LINE: Line = [];
 
 type Approved = NonNullable<ChangeSection['approved']>;
 
@@ -23,10 +30,17 @@ type NamingText = readonly (string | { readonly person: string })[];
 
 /** " by Ben, Cleo and 2 others" */
 function byPeople(people: Approved['by'], others: number, hasReader = false): NamingText {
-  const rest = others === 0 ? [] : [others === 1 ? '1 other' : `${others} others`];
-  const names = [...(hasReader ? ['you'] : []), ...people.map((person) => ({ person })), ...rest];
-  const before = (index: number) => (index === names.length - 1 ? ' and ' : ', ');
-  return names.flatMap((name, index) => [index === 0 ? ' by ' : before(index), name]);
+  const othersText = others === 1 ? '1 other' : `${others} others`;
+  const names = [
+    ...(hasReader ? ['you'] : []),
+    ...people.map((person) => ({ person })),
+    ...(others === 0 ? [] : [othersText]),
+  ];
+  function separatorBefore(index: number): string {
+    if (index === 0) return ' by ';
+    return index === names.length - 1 ? ' and ' : ', ';
+  }
+  return names.flatMap((name, index) => [separatorBefore(index), name]);
 }
 
 export const approvedBy = ({ by, others = 0, isByReader }: Approved): NamingText =>
@@ -41,7 +55,10 @@ export function editedByPhrase([last, ...earlier]: Approved['by']): NamingText {
   return ['Last edited by ', { person: last }, ...(rest.length === 0 ? [] : [', and earlier', ...rest])];
 }
 
-/** The heading, and who approved. The date of the approval is said once. */
+/**
+ * The heading, and who approved. The date of the approval follows the approvers, or the heading if nothing has changed
+ * since.
+ */
 export function openingOf({
   heading,
   approved,
@@ -62,7 +79,10 @@ export const changePhrases = (sections: readonly ChangeSection[]): readonly Phra
     ...[...sentences, ...passages.map(plainPassage), ...notes].map(splitAtPeople),
   ]);
 
-/** People are named rather than mentioned, because a mention can't be struck out. */
+/**
+ * The sections as formatted lines. Only their sentences can mention people. Elsewhere people become plain names,
+ * because a mention can't be struck out. `isStyled` is false for the plain-text part of an email.
+ */
 export function changeLines(sections: readonly ChangeSection[], people: People, isStyled = true): readonly Line[] {
   const toLine = (text: string | Phrase, formatting: Omit<TextSpan, 'part'> = {}): Line =>
     (typeof text === 'string' ? splitAtPeople(text) : text).map((part) => ({
@@ -78,18 +98,18 @@ export function changeLines(sections: readonly ChangeSection[], people: People, 
       passage.pieces.flatMap(({ text, mark, href = '' }) =>
         toLine(text, { block: 'quote', mark, styles: mark && [STYLES[mark]], url: isWebLink(href) ? href : undefined }),
       ),
-      [],
+      BLANK_LINE,
     ];
   }
 
   return sections.flatMap(({ editedBy, url, sentences, passages, notes, ...section }, index) => [
-    ...(index === 0 ? [] : [[]]),
-    ...openingOf(section).map((each, line) => toLine(each, line === 0 ? { styles: ['bold'] } : {})),
+    ...(index === 0 ? [] : [BLANK_LINE]),
+    ...openingOf(section).map((text, line) => toLine(text, line === 0 ? { styles: ['bold'] } : {})),
     ...(editedBy ? [toLine(editedByPhrase(editedBy))] : []),
     ...(url ? [toLine(COMPARE_LABEL, { url })] : []),
-    ...sentences.map((each) => splitAtPeople(each).map((part) => ({ part }))),
+    ...sentences.map((sentence) => splitAtPeople(sentence).map((part) => ({ part }))),
     ...passages.flatMap(quote),
-    ...notes.map((each) => toLine(each)),
+    ...notes.map((note) => toLine(note)),
   ]);
 }
 
@@ -102,9 +122,9 @@ export function changeBlocks(
 ): KnownBlock[] {
   const lines: Line[] = [
     ...changeLines(sections, people),
-    [],
+    BLANK_LINE,
     [{ part: excerpt, block: 'quote' }],
-    [],
+    BLANK_LINE,
     ...fileLines(files),
   ];
   const elements = richTextOf(lines, people, MAX_CHANGE_CHARS);

@@ -45,10 +45,10 @@ export function renderComment(
     return formatPart(part, {
       text: withMarks,
       time: (at) => withMarks(timeFor(reading)(at)),
-      person: (id) =>
-        !isExternal(id) && (notified.includes(id) || !people.get(id)?.name)
-          ? [mention(id)]
-          : withMarks(nameIn(people, id)),
+      person(id) {
+        const isMentioned = !isExternal(id) && (notified.includes(id) || !people.get(id)?.name);
+        return isMentioned ? [mention(id)] : withMarks(nameIn(people, id));
+      },
     });
   }
 
@@ -68,15 +68,15 @@ export function renderComment(
 
 /** Merges adjacent text nodes with the same marks, as the products' editors do. */
 function mergeTextNodes(nodes: readonly AdfInline[]): readonly AdfInline[] {
-  const all: AdfInline[] = [];
+  const merged: AdfInline[] = [];
   for (const node of nodes) {
-    const last = all.at(-1);
+    const last = merged.at(-1);
     const isAlike =
       last?.type === 'text' && node.type === 'text' && JSON.stringify(last.marks) === JSON.stringify(node.marks);
-    if (isAlike) all[all.length - 1] = { ...last, text: `${last.text}${node.text}` };
-    else all.push(node);
+    if (isAlike) merged[merged.length - 1] = { ...last, text: `${last.text}${node.text}` };
+    else merged.push(node);
   }
-  return all;
+  return merged;
 }
 
 /** The body in one line, for a comment that stands in for an email. */

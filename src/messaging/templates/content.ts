@@ -1,11 +1,11 @@
 import type { ShownFiles } from '../../base/shared/attachments/shown-files';
-import { isExternal, type PersonId, toPersonId } from '../../base/shared/brand';
+import type { PersonId } from '../../base/shared/brand';
 import type { People } from '../../site/people/core/model';
 import { headingOnly } from '../../site/subjects/core/comparison/change-section';
 import type { Subject } from '../../site/subjects/core/model';
 import { hiddenSubject } from '../../site/subjects/core/view';
 import type { Notification } from '../core/model';
-import { accessIn, readsFromOutside } from '../core/stored-access';
+import { accessIn } from '../core/stored-access';
 import { type CustomText, customTextIn, type Wording } from '../core/wording';
 import { fileLines } from './attachments';
 import { hasLabel, type Statement } from './catalog';
@@ -16,6 +16,12 @@ import { type Phrase, type PhrasePart, phrase } from './phrase';
 import { type Review, reviewLines, type SubjectChangeNote } from './review';
 import { type FieldValues, fieldEntries, SUBJECT_VARIABLES } from './subject-variables';
 import { fullNameOf, shortComment, type VariableValue } from './variables';
+import { type MessageSurface, type MessageVisibility, visibilityFor } from './visibility';
+
+/**
+ * An engine describes a message as `MessageContent`. `compose` picks the site's text or the default, fills in its
+ * variables, and removes what the reader may not see. `slack.ts`, `mail.ts`, and `comment.ts` then lay out the result.
+ */
 
 /** A fact without a value is left out. `comment` is quoted, but only to readers who may see comments. */
 export type LabeledFact = {
@@ -38,7 +44,7 @@ export type MessageContent = Statement & {
   readonly isKeyOmitted?: boolean;
   /** The table of facts in an email. */
   readonly labeled?: readonly LabeledFact[];
-  /** Sites can't customize it. */
+  /** What changed in the subject. Sites can't customize it. */
   readonly changed?: SubjectChangeNote;
   /** Shorter values for the default text, where it would repeat the details. A site's own text gets the full ones. */
   readonly briefValues?: Statement['values'];
@@ -61,6 +67,7 @@ export type MessageContent = Statement & {
 
 /** The reader of a message, and the site's custom texts. */
 export type ReaderContext = {
+  /** The notification that is being rendered. `hidden` means that its reader may not see the subject. */
   readonly row: Pick<Notification, 'recipient' | 'hidden' | 'isAccessUnknown' | 'outside'> &
     Partial<Pick<Notification, 'createdAt' | 'progress'>>;
   readonly people: People;
@@ -93,19 +100,6 @@ export type ComposedMessage = {
   readonly details: readonly Phrase[];
 };
 
-type Surface = 'slack' | 'email' | 'comment';
-
-/** The parts of a message that its readers may see. */
-type Visibility = {
-  readonly content: boolean;
-  readonly comment: boolean;
-  readonly quotes: boolean;
-  /** The subject's address and space. */
-  readonly place: boolean;
-  /** Masks an external approver's address in channels and in messages to other external approvers. */
-  readonly shown: (parts: Phrase, standIn?: string) => Phrase;
-};
-
 type ComposeContext = Omit<ReaderContext, 'people'> & Partial<Pick<ReaderContext, 'people'>>;
 
 /** The site's own text for a message, if it has one. */
@@ -114,28 +108,27 @@ export const customTextFor = (
   wording: Wording | undefined,
 ): CustomText | undefined => customTextIn(wording, template, isAboutPages);
 
-export function compose(content: MessageContent, reading: ComposeContext, surface: Surface): ComposedMessage {
+export function compose(content: MessageContent, reading: ComposeContext, surface: MessageSurface): ComposedMessage {
   const { row, wording, commentsInChannels } = reading;
   const { template, notes = [], quotes = [], excerpt = '', list = [], facts = [], details = [] } = content;
   const custom = customTextFor(content, wording);
   const language = custom?.language;
   const visibility = visibilityFor(row, surface, commentsInChannels);
-  const { shown } = visibility;
-  const about =
-    typeof content.about === 'object' && !visibility.content
-      ? hiddenSubject(content.about, accessIn(row))
-      : content.about;
-  const { label, body } = (surface === 'email' ? custom?.email : undefined) ?? custom ?? template;
-  const plainValues = (values: MessageContent['values']) =>
-    valuesOf({ ...content, about, values }, visibility, language, row.recipient);
-  const bodyLines = bodyOf(content, body, (values) =>
-    inLanguage(plainValues(values), reading, language, surface === 'slack'),
-  );
-  const labeled = (content.labeled ?? []).filter(({ isInDefaultText }) => !isInDefaultText || body !== template.body);
-  const title = hasLabel(template)
-    ? fillLabel(label, inLanguage(plainValues(content.values), reading, language, false))
-    : [];
-  const name = nameOf({ ...content, about: isUnnamed(about, visibility, language) ? '' : about });
+  const { maskAddresses } = visibility;
+  const about = visibleAbout(content, visibility, row);
+  const emailText = surface === 'email' ? custom?.email : undefined;
+  const { label, body } = emailText ?? custom ?? template;
+
+  function valuesForReader(values: MessageContent['values'], { isRichText }: { isRichText: boolean }): Values {
+    const visible = visibleValues({ ...content, about, values }, visibility, language, row.recipient);
+    return translateValues(visible, reading, language, isRichText);
+  }
+
+  const bodyLines = bodyOf(content, body, (values) => valuesForReader(values, { isRichText: surface === 'slack' }));
+  const hasCustomBody = body !== template.body;
+  const labeled = (content.labeled ?? []).filter(({ isInDefaultText }) => !isInDefaultText || hasCustomBody);
+  const title = hasLabel(template) ? fillLabel(label, valuesForReader(content.values, { isRichText: false })) : [];
+  const name = nameOf({ ...content, about: omitsSubjectName(about, visibility, language) ? '' : about });
   const { review, fields } = reviewOf(content, visibility);
   return {
     headline: headlineOf(title, name),
@@ -146,19 +139,31 @@ export function compose(content: MessageContent, reading: ComposeContext, surfac
     body: [
       ...bodyLines,
       ...(content.followedBy ? compose(content.followedBy, reading, surface).body : []),
-      ...notes.map((note) => shown(note).map((part) => ({ part }))),
-      ...(visibility.quotes ? quotes : []).map((quote): Line => shown(quote).map((part) => ({ part, block: 'quote' }))),
+      ...notes.map((note) => maskAddresses(note).map((part) => ({ part }))),
+      ...(visibility.quotes ? quotes : []).map(
+        (quote): Line => maskAddresses(quote).map((part) => ({ part, block: 'quote' })),
+      ),
     ],
     excerpt: visibility.content ? excerpt.trim() : '',
     files: visibility.content ? fileLines(content.attachments) : [],
     review,
     fields,
     list,
-    facts: facts.map((fact) => shown(phrase`${fact}`)).filter((fact) => fact.length > 0),
+    facts: facts.map((fact) => maskAddresses(phrase`${fact}`)).filter((fact) => fact.length > 0),
     details: details.map(({ text, comment }) =>
-      shown(comment && visibility.comment ? phrase`${text}: “${shortComment(comment)}”` : text),
+      maskAddresses(comment && visibility.comment ? phrase`${text}: “${shortComment(comment)}”` : text),
     ),
   };
+}
+
+/** Replaces a subject that the reader may not see with a placeholder. */
+function visibleAbout(
+  { about }: MessageContent,
+  visibility: MessageVisibility,
+  row: ReaderContext['row'],
+): MessageContent['about'] {
+  const isHiddenSubject = typeof about === 'object' && !visibility.content;
+  return isHiddenSubject ? hiddenSubject(about, accessIn(row)) : about;
 }
 
 /** `body` is the site's text, or else the default. `forReader` hides and translates values. */
@@ -174,60 +179,50 @@ function bodyOf(
   return lines.length > 0 || hasLabel(template) ? lines : fillDefault();
 }
 
-function visibilityFor(row: ReaderContext['row'], surface: Surface, commentsInChannels = false): Visibility {
-  const { recipient, hidden } = row;
-  const isOutside = readsFromOutside(row);
-  const isChannel = surface === 'slack' && recipient === undefined;
-  // External approvers may be competitors, so they never see each other's addresses.
-  const hidesAddresses = isChannel || isOutside;
-  return {
-    content: !hidden,
-    comment: !hidden && (!isChannel || commentsInChannels) && surface !== 'comment',
-    quotes: !hidden && surface !== 'comment' && recipient !== undefined && !isOutside,
-    place: !hidden && !isOutside,
-    shown: (parts, standIn = 'an external approver') =>
-      hidesAddresses ? parts.map((part) => (isOthersAddress(part, recipient) ? standIn : part)) : parts,
-  };
-}
-
 type Values = ReadonlyMap<string, VariableValue>;
 
 /** The placeholder for a hidden subject's name is in English, so texts in other languages omit it. */
-const isUnnamed = (about: MessageContent['about'], visibility: Visibility, language: string | undefined): boolean =>
-  typeof about === 'object' && !visibility.content && language !== undefined;
+const omitsSubjectName = (
+  about: MessageContent['about'],
+  visibility: MessageVisibility,
+  language: string | undefined,
+): boolean => typeof about === 'object' && !visibility.content && language !== undefined;
 
-function subjectValues(subject: Subject, visibility: Visibility, language: string | undefined): Values {
-  const all = new Map<string, VariableValue>();
+function subjectValues(subject: Subject, visibility: MessageVisibility, language: string | undefined): Values {
+  const values = new Map<string, VariableValue>();
   for (const [name, { of, reveals }] of Object.entries(SUBJECT_VARIABLES)) {
-    const text = reveals === 'name' && isUnnamed(subject, visibility, language) ? UNNAMED : of(subject);
-    if (text !== undefined && (reveals !== 'place' || visibility.place)) all.set(name, [text]);
+    const text = reveals === 'name' && omitsSubjectName(subject, visibility, language) ? UNNAMED : of(subject);
+    const isAllowed = reveals !== 'place' || visibility.place;
+    if (text !== undefined && isAllowed) values.set(name, [text]);
   }
-  return all;
+  return values;
 }
 
-function valuesOf(
+/** The values of the subject's, the fields', and the template's variables. `language` is undefined for English. */
+function visibleValues(
   content: MessageContent,
-  visibility: Visibility,
+  visibility: MessageVisibility,
   language: string | undefined,
   reader: PersonId | undefined,
 ): Values {
   const { template, values, about, fieldValues = {} } = content;
-  const own = Object.entries(template.variables).map(
+  const templateValues = Object.entries(template.variables).map(
     ([name, { reveals, isList, isPerson }]): [string, VariableValue] => {
-      const value = reveals === undefined || visibility[reveals] ? (values[name] ?? []) : [];
-      if (language === undefined) return [name, visibility.shown(value)];
+      const isAllowed = reveals === undefined || visibility[reveals];
+      const value = isAllowed ? (values[name] ?? []) : [];
+      if (language === undefined) return [name, visibility.maskAddresses(value)];
       const named = isPerson ? replacePersonPlaceholders(value, reader) : value;
-      return [name, visibility.shown(isList ? listIn(language, named) : named, UNNAMED)];
+      return [name, visibility.maskAddresses(isList ? listIn(language, named) : named, UNNAMED)];
     },
   );
   return new Map([
     ...(typeof about === 'object' ? subjectValues(about, visibility, language) : []),
     ...(visibility.quotes ? fieldEntries(fieldValues) : []),
-    ...own,
+    ...templateValues,
   ]);
 }
 
-function inLanguage(
+function translateValues(
   values: Values,
   reading: ComposeContext,
   language: string | undefined,
@@ -238,12 +233,17 @@ function inLanguage(
   return new Map([...values].map(([name, value]) => [name, value?.map(translate)]));
 }
 
-function visibleChanges({ changed }: MessageContent, { quotes }: Visibility): SubjectChangeNote {
+function visibleChanges({ changed }: MessageContent, { quotes }: MessageVisibility): SubjectChangeNote {
   const { sections = [], isFirst = false } = changed ?? {};
-  return { isFirst, sections: quotes ? sections : sections.slice(0, isFirst ? 1 : 0).map(headingOnly) };
+  if (quotes) return { isFirst, sections };
+  // Other readers get only the first heading, and only if the change is the reason for the message.
+  return { isFirst, sections: isFirst ? sections.slice(0, 1).map(headingOnly) : [] };
 }
 
-const reviewOf = ({ review }: MessageContent, { quotes }: Visibility): Pick<ComposedMessage, 'review' | 'fields'> =>
+const reviewOf = (
+  { review }: MessageContent,
+  { quotes }: MessageVisibility,
+): Pick<ComposedMessage, 'review' | 'fields'> =>
   quotes && review !== undefined ? { review: reviewLines(review), fields: review.fields } : { review: [], fields: [] };
 
 const headlineOf = (title: Phrase, name: string): Phrase =>
@@ -257,18 +257,15 @@ function nameOf({ template, about = '', isKeyOmitted }: MessageContent): string 
 
 const visibleLabeledFacts = (
   labeled: readonly LabeledFact[],
-  { shown, comment: showsComments }: Visibility,
+  { maskAddresses, comment: showsComments }: MessageVisibility,
 ): readonly LabeledFact[] =>
   labeled
     .filter(({ value }) => value.length > 0)
     .map(({ label, value, comment }) => ({
-      label: shown(label),
-      value: shown(value),
+      label: maskAddresses(label),
+      value: maskAddresses(value),
       comment: comment && showsComments ? shortComment(comment) : undefined,
     }));
-
-const isOthersAddress = (part: PhrasePart, reader: string | undefined): boolean =>
-  typeof part === 'object' && 'person' in part && part.person !== reader && isExternal(toPersonId(part.person));
 
 /** All parts that the content can show, regardless of which variables its template uses. */
 export const partsIn = ({
@@ -294,4 +291,4 @@ export const partsIn = ({
     ...facts,
     ...[...(review?.fields ?? []), ...labeled].flatMap(({ label, value }) => [label, value]),
     ...details.map(({ text }) => text),
-  ].flatMap((each) => each ?? []);
+  ].flatMap((parts) => parts ?? []);

@@ -12,6 +12,12 @@ import {
 import type { Phrase, PhrasePart } from './phrase';
 import type { VariableValue } from './variables';
 
+/**
+ * Fills a template, which is Slack's mrkdwn with Mustache tags, in three steps: resolve the optional sections and put a
+ * placeholder for each variable, parse the markup, and replace the placeholders with the values. Values are never
+ * parsed, so a title such as `*urgent* @here` can't format or mention anything.
+ */
+
 export type TextSpan = MarkupFormatting & { readonly part: PhrasePart };
 /** A line without spans is a blank line between paragraphs. */
 export type Line = readonly TextSpan[];
@@ -25,16 +31,22 @@ export const tokensOf = (source: string): TemplateSpans => new Mustache.Writer()
 
 /** The template's own text as strings, and the values of its variables as phrases. */
 function expand(tokens: TemplateSpans, values: Values): readonly (string | Phrase)[] {
-  return tokens.flatMap(([type, name, , , inner]): readonly (string | Phrase)[] => {
-    const value = values.get(name) ?? [];
-    if (type === 'text') return [name.replaceAll(PLACEHOLDER, '').replaceAll(OWN_URL, '')];
-    if (type === 'name' || type === '&') return [pieceOf(name, value)];
-    const isShown = type === (value.length > 0 ? '#' : '^');
-    return isShown && Array.isArray(inner) ? expand(inner, values) : [];
-  });
+  return tokens.flatMap((token) => expandToken(token, values));
 }
 
-const pieceOf = (name: string, value: Phrase): string | Phrase => (name === 'url' ? OWN_URL : value);
+function expandToken(
+  [type, textOrName, , , children]: TemplateSpans[number],
+  values: Values,
+): readonly (string | Phrase)[] {
+  if (type === 'text') return [textOrName.replaceAll(PLACEHOLDER, '').replaceAll(OWN_URL, '')];
+  const value = values.get(textOrName) ?? [];
+  const isVariable = type === 'name' || type === '&';
+  // `{{url}}` has a placeholder of its own, because it alone may be the address of a link.
+  if (isVariable) return [textOrName === 'url' ? OWN_URL : value];
+  // `{{#due}}…{{/due}}` is shown if `due` has a value, and `{{^due}}…{{/due}}` if it has none.
+  const shownSectionType = value.length > 0 ? '#' : '^';
+  return type === shownSectionType && Array.isArray(children) ? expand(children, values) : [];
+}
 
 type Outline = {
   /** The text with its optional parts resolved, and with a placeholder for each variable. */
@@ -46,17 +58,21 @@ type Outline = {
 export function outlineOf(source: string, values: Values): Outline {
   const lines = source.split(/\r\n|[\r\n\u2028\u2029]/).map((line) => (line.trim() === '' ? BLANK : line));
   const pieces = expand(tokensOf(lines.join('\n')), values);
-  const variables = pieces.filter((piece) => typeof piece !== 'string').values();
-  const ownUrl = (values.get('url') ?? []).filter((part) => typeof part === 'string').join('');
-  const resolve = (text: string): string => decodeEntities(text).split(OWN_URL).join(ownUrl);
+  const remainingValues = pieces.filter((piece) => typeof piece !== 'string').values();
+  const takeNextValue = (): Phrase => remainingValues.next().value ?? [];
+  const subjectUrl = (values.get('url') ?? []).filter((part) => typeof part === 'string').join('');
+  const toFinalText = (text: string): string => decodeEntities(text).split(OWN_URL).join(subjectUrl);
   return {
     markup: pieces.map((piece) => (typeof piece === 'string' ? piece : PLACEHOLDER)).join(''),
     fill({ text, url = '', ...formatting }) {
-      const address = url !== OWN_URL || /^https?:\/\/\S+$/.test(ownUrl) ? resolve(url) : '';
-      return text
-        .split(PLACEHOLDER)
-        .flatMap((literal, index) => [...(index === 0 ? [] : (variables.next().value ?? [])), resolve(literal)])
-        .map((part) => ({ ...formatting, url: address || undefined, part }));
+      const lacksSubjectUrl = url === OWN_URL && !/^https?:\/\/\S+$/.test(subjectUrl);
+      const address = lacksSubjectUrl ? '' : toFinalText(url);
+      const [opening = '', ...afterPlaceholders] = text.split(PLACEHOLDER);
+      const parts = [
+        toFinalText(opening),
+        ...afterPlaceholders.flatMap((literal) => [...takeNextValue(), toFinalText(literal)]),
+      ];
+      return parts.map((part) => ({ ...formatting, url: address || undefined, part }));
     },
   };
 }
@@ -75,9 +91,11 @@ export function fillBody(source: string, values: Values): readonly Line[] {
     const isBlank = runs.every(({ text }) => text === '');
     return isBlank ? [line] : splitAtNewlines(line).filter(hasText).map(tidyLine);
   });
-  return lines
-    .slice(lines.findIndex(hasText), lines.findLastIndex(hasText) + 1)
-    .filter((line, index, all) => line.length > 0 || all[index - 1]?.length !== 0);
+  const trimmed = lines.slice(lines.findIndex(hasText), lines.findLastIndex(hasText) + 1);
+  return trimmed.filter((line, index) => {
+    const isRepeatedBlank = line.length === 0 && trimmed[index - 1]?.length === 0;
+    return !isRepeatedBlank;
+  });
 }
 
 /** Splits a line wherever an engine put a newline as a separate part. Line breaks typed by people don't split it. */
@@ -112,9 +130,10 @@ export function paragraphsOf(lines: readonly Line[]): readonly Paragraph[] {
   const paragraphs: { block: MarkupFormatting['block']; lines: Line[] }[] = [];
   for (const [index, line] of lines.entries()) {
     const [first] = line;
-    const before = lines[index - 1]?.[0];
+    const firstOfPreviousLine = lines[index - 1]?.[0];
     if (first === undefined) continue;
-    if (before === undefined || before.block !== first.block) paragraphs.push({ block: first.block, lines: [] });
+    const startsParagraph = firstOfPreviousLine === undefined || firstOfPreviousLine.block !== first.block;
+    if (startsParagraph) paragraphs.push({ block: first.block, lines: [] });
     paragraphs.at(-1)?.lines.push(line);
   }
   return paragraphs.filter((paragraph) => paragraph.lines.some(hasText));

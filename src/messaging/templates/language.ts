@@ -37,6 +37,7 @@ export const listIn = (language: string, list: Phrase): Phrase =>
     return part.replace(/^(\d+) [a-z ]+$/, '+$1');
   });
 
+/** The exact words that the engines supply in place of a person. */
 const UNKNOWN_PEOPLE = ['An approver', 'the assignee'];
 
 /** Replaces "you" with the reader's name, and words for an unknown person with `UNNAMED`. */
@@ -47,7 +48,7 @@ export const replacePersonPlaceholders = (person: Phrase, reader: PersonId | und
     return UNKNOWN_PEOPLE.includes(part) ? UNNAMED : part;
   });
 
-type Setting = {
+type LanguageContext = {
   readonly language: string;
   readonly timeZone?: string;
   readonly people?: People;
@@ -55,21 +56,25 @@ type Setting = {
   readonly isRichText: boolean;
 };
 
-const timeIn = ({ language, timeZone = 'UTC' }: Setting, at: Instant): string =>
+const timeIn = ({ language, timeZone = 'UTC' }: LanguageContext, at: Instant): string =>
   `${new Intl.DateTimeFormat(language, { dateStyle: 'medium', timeStyle: 'short', timeZone }).format(at)} ${timeZone}`;
 
-function isNamed({ people, isRichText }: Setting, id: PersonId): boolean {
+function canShowName({ people, isRichText }: LanguageContext, id: PersonId): boolean {
   if (isExternal(id)) return true;
   const person = people?.get(id);
   return Boolean(person?.name) || (isRichText && person?.slack.type === 'user');
 }
 
-export function partIn(setting: Setting, part: PhrasePart): PhrasePart {
+/**
+ * Adapts one part of a value to the language: dates and times lose their English words, and a person without a known
+ * name becomes `UNNAMED`.
+ */
+export function partIn(context: LanguageContext, part: PhrasePart): PhrasePart {
   if (typeof part === 'string') return part;
-  if ('person' in part) return isNamed(setting, toPersonId(part.person)) ? part : UNNAMED;
+  if ('person' in part) return canShowName(context, toPersonId(part.person)) ? part : UNNAMED;
   if (part.date)
-    return new Date(part.date).toLocaleDateString(setting.language, { dateStyle: 'medium', timeZone: 'UTC' });
-  return setting.isRichText ? { at: part.at, slackFormat: NUMERIC_SLACK_DATE } : timeIn(setting, part.at);
+    return new Date(part.date).toLocaleDateString(context.language, { dateStyle: 'medium', timeZone: 'UTC' });
+  return context.isRichText ? { at: part.at, slackFormat: NUMERIC_SLACK_DATE } : timeIn(context, part.at);
 }
 
 /** A time in a Slack message where Slack can't format it, such as in the text of a link. */

@@ -12,9 +12,9 @@ import type { VariableValue } from './variables';
 const MAX_LABEL_CHARS = 80;
 const MAX_SOURCE_CHARS = 1_500;
 
-/** Returns the first problem found in each field. */
+/** Validates an admin's text for a template. Returns the first problem found in each field. */
 export function lint(template: Template, { email, language, ...text }: CustomText): DefinitionFaults {
-  const ofEmail = email === undefined ? [] : lintText(template, email);
+  const emailFaults = email === undefined ? [] : lintText(template, email);
   return [
     ...lintText(template, text),
     ...faultIf(
@@ -23,29 +23,30 @@ export function lint(template: Template, { email, language, ...text }: CustomTex
       'must be left out: this template has one text',
     ),
     ...faultIf(language !== undefined && !isLanguage(language), 'language', 'must be a language code, such as “de”'),
-    ...ofEmail.map(({ field, problem }) => ({ field: `email.${field}`, problem })),
+    ...emailFaults.map(({ field, problem }) => ({ field: `email.${field}`, problem })),
   ];
 }
 
 function lintText(template: Template, { label, body }: TemplateText): DefinitionFaults {
   const names = variablesOf(template).map(({ name }) => name);
-  const check = (
+  const checkField = (
     field: string,
     source: string,
     isRequired: boolean,
-    more: () => string | undefined,
+    findContentProblem: () => string | undefined,
   ): DefinitionFaults => {
-    const ofLength = (isRequired ? checkText : checkLength)(field, source, MAX_SOURCE_CHARS);
-    if (ofLength.length > 0) return ofLength;
-    const problem = syntaxProblem(source, names) ?? more();
+    const lengthFaults = (isRequired ? checkText : checkLength)(field, source, MAX_SOURCE_CHARS);
+    if (lengthFaults.length > 0) return lengthFaults;
+    const problem = syntaxProblem(source, names) ?? findContentProblem();
     return problem === undefined ? [] : [{ field, problem }];
   };
   return [
-    ...check('label', label, hasLabel(template), () => labelProblem(label, names)),
-    ...check('body', body, template.body !== '', () => firstProblem(body, names, markupProblem)),
+    ...checkField('label', label, hasLabel(template), () => labelProblem(label, names)),
+    ...checkField('body', body, template.body !== '', () => problemInAnyVariant(body, names, markupProblem)),
   ];
 }
 
+/** A Mustache token is `[type, value, start, end, children]`. Only sections, `#` and `^`, have children. */
 const flattenTokens = (tokens: TemplateSpans): TemplateSpans =>
   tokens.flatMap((token) => [token, ...(Array.isArray(token[4]) ? flattenTokens(token[4]) : [])]);
 
@@ -68,31 +69,39 @@ function syntaxProblem(source: string, names: readonly string[]): string | undef
 }
 
 function tokenProblem([type, value]: TemplateSpans[number], names: readonly string[]): string | undefined {
-  if (type === '!') return undefined;
-  if (type === '>' || type === '=') return `can’t use {{${type}…}}`;
+  const isComment = type === '!';
+  if (isComment) return undefined;
+  const isPartialOrDelimiterChange = type === '>' || type === '=';
+  if (isPartialOrDelimiterChange) return `can’t use {{${type}…}}`;
+  if (type === 'text') {
+    const singleBraced = names.find((name) => value.includes(`{${name}}`));
+    return singleBraced && `needs two braces on each side: {{${singleBraced}}}`;
+  }
+  // A template that offers one `{{field.…}}` variable accepts the name of any field.
   const isKnown = names.includes(value) || (isNamedField(value) && names.some(isNamedField));
-  if (type !== 'text') return isKnown ? undefined : `has the unknown variable {{${value}}}`;
-  const single = names.find((name) => value.includes(`{${name}}`));
-  return single && `needs two braces on each side: {{${single}}}`;
+  return isKnown ? undefined : `has the unknown variable {{${value}}}`;
 }
 
 function labelProblem(label: string, names: readonly string[]): string | undefined {
   if (/[\r\n]/.test(label)) return 'must be one line';
   const [tooLong] = checkLength('', label.replace(/\{\{.*?\}\}/g, ''), MAX_LABEL_CHARS);
-  return tooLong?.problem ?? firstProblem(label, names, labelMarkupProblem);
+  return tooLong?.problem ?? problemInAnyVariant(label, names, labelMarkupProblem);
 }
 
-/** Checks the text with all variables set, with all conditions empty, and with each condition empty in turn. */
-function firstProblem(
+/**
+ * Markup can break when an optional section is left out, such as one that holds the closing `*`. So this checks the
+ * text with all variables set, with all conditions empty, and with each condition empty in turn.
+ */
+function problemInAnyVariant(
   source: string,
   names: readonly string[],
   problemOf: (markup: string) => string | undefined,
 ): string | undefined {
   const conditions = conditionsIn(source);
   return [[], conditions, ...conditions.map((name) => [name])]
-    .map((missing: readonly string[]) => {
+    .map((emptyNames: readonly string[]) => {
       const values = new Map(
-        [...names, ...conditions].map((name): [string, VariableValue] => [name, missing.includes(name) ? [] : ['']]),
+        [...names, ...conditions].map((name): [string, VariableValue] => [name, emptyNames.includes(name) ? [] : ['']]),
       );
       return problemOf(outlineOf(source, values).markup);
     })

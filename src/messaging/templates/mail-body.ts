@@ -1,6 +1,6 @@
 import { type Html, html } from '../../base/shared/html';
 import { oneLine } from '../../clients/mail/text';
-import { type Line, paragraphsOf, partsOf } from './fill';
+import { type Line, type Paragraph, paragraphsOf, partsOf } from './fill';
 import { QUOTE_STYLE } from './mail-frame';
 import { INDENT, isBareLink, type Style } from './markup';
 import { type Format, formatPart, formatPhrase } from './phrase';
@@ -14,15 +14,25 @@ const CODE_STYLE = 'padding:12px;border:1px solid #dcdfe4;white-space:pre-wrap;o
 export const bodyAsText = (body: readonly Line[], format: Format): string[] =>
   paragraphsOf(body).flatMap(({ block, lines }, index) => [
     ...(index === 0 ? [] : ['']),
-    ...lines.map((line) =>
-      block === 'code'
-        ? `    ${formatPhrase(partsOf(line), format).replace(/[^\P{Cc}\t]/gu, ' ')}`.trimEnd()
-        : `${block ? '> ' : ''}${indentOf(line)}${toText(line, format)}`,
-    ),
+    ...lines.map((line) => lineAsText(line, block, format)),
   ]);
 
-const indentOf = ([first]: Line): string =>
-  typeof first?.part === 'string' && first.part.startsWith(INDENT) ? ' '.repeat(first.part.search(/\S|$/)) : '';
+const CONTROL_CHARACTERS_EXCEPT_TAB = /[^\P{Cc}\t]/gu;
+
+function lineAsText(line: Line, block: Paragraph['block'], format: Format): string {
+  if (block === 'code') {
+    const code = formatPhrase(partsOf(line), format).replace(CONTROL_CHARACTERS_EXCEPT_TAB, ' ');
+    return `    ${code}`.trimEnd();
+  }
+  const quoteMark = block === 'quote' ? '> ' : '';
+  return `${quoteMark}${indentOf(line)}${toText(line, format)}`;
+}
+
+/** The indentation of a nested list item, as ordinary spaces. */
+function indentOf([first]: Line): string {
+  if (typeof first?.part !== 'string' || !first.part.startsWith(INDENT)) return '';
+  return ' '.repeat(first.part.search(/\S|$/));
+}
 
 export const bodyAsHtml = (body: readonly Line[], format: Format): Html[] =>
   paragraphsOf(body).map(({ block, lines }) => {

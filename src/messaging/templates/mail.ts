@@ -52,11 +52,12 @@ export function renderMail(
   );
   const format = formatFor(reading);
   const lineOf = (parts: Phrase): string => oneLine(formatPhrase(parts, format));
-  const opening = (isStyled: boolean): readonly Line[] => {
+  const bodyWithChanges = ({ isStyled }: { isStyled: boolean }): readonly Line[] => {
     const changes = changeLines(changed.sections, reading.people, isStyled);
     return changed.isFirst ? [...changes, [], ...body] : [...body, [], ...changes];
   };
-  const text = bodyAsText(opening(false), format);
+  const text = bodyAsText(bodyWithChanges({ isStyled: false }), format);
+  // Any URL on the site will do, because only its origin is used.
   const siteUrl = typeof content.about === 'object' ? content.about.url : (list[0]?.subject.url ?? link?.url);
   const subject = extras.subjectTitle === undefined ? lineOf(headline) : `${extras.subjectTitle}: ${name}`;
   const mail = frameMail({
@@ -66,7 +67,7 @@ export function renderMail(
     name,
     preview: text[0],
     parts: [
-      { text, html: html`${bodyAsHtml(opening(true), format)}` },
+      { text, html: html`${bodyAsHtml(bodyWithChanges({ isStyled: true }), format)}` },
       { text: bodyAsText(review, format), html: html`${bodyAsHtml(review, format)}` },
       quote(excerpt.split('\n').map(oneLine).filter(Boolean)),
       { text: bodyAsText(files, format), html: html`${bodyAsHtml(files, format)}` },

@@ -2,6 +2,11 @@ import { emojiNamed } from './emoji';
 import { isBareLink, OWN_URL, parseMarkup, runsOf, type TextRun } from './markup';
 
 /**
+ * Finds mistakes in an admin's markup. The parser leaves malformed markup as plain text, so whatever still looks like
+ * markup after parsing is a mistake.
+ */
+
+/**
  * Patterns for markup that remains in the text because it could not be parsed. `\uFFFC` is a variable,
  * and `\uFFFB` is `{{url}}`.
  */
@@ -37,19 +42,26 @@ const BROKEN: readonly (readonly [RegExp, (found: string) => string])[] = [
   ],
 ];
 
-/** Replaces parsed markup with a digit. A URL keeps its scheme, so that a variable right after it is detected. */
-function unparsed({ text, url, slack, styles, block }: TextRun): string {
-  if (block === 'code' || styles?.includes('code') || slack) return '0';
+/** Stands for parsed markup. A digit counts as a word for the patterns above, but can't begin an HTML tag. */
+const VALID_MARKUP = '0';
+
+/** Masks what was parsed. A bare URL keeps a scheme, so that a variable right after it is detected. */
+function maskParsed({ text, url, slack, styles, block }: TextRun): string {
+  if (block === 'code' || styles?.includes('code') || slack) return VALID_MARKUP;
   if (url === undefined || text === OWN_URL) return text;
-  return url.startsWith('http') && isBareLink(text, url) ? 'https://' : '0';
+  return url.startsWith('http') && isBareLink(text, url) ? 'https://' : VALID_MARKUP;
 }
 
 /** Returns the first problem that would keep the text from rendering as intended. */
 export function markupProblem(markup: string): string | undefined {
-  const rest = parseMarkup(markup)
-    .map((runs) => runs.map(unparsed).join(''))
+  const unparsedText = parseMarkup(markup)
+    .map((runs) => runs.map(maskParsed).join(''))
     .join('\n');
-  return BROKEN.flatMap(([pattern, problem]) => pattern.exec(rest)?.slice(0, 1).map(problem) ?? [])[0];
+  for (const [pattern, describe] of BROKEN) {
+    const match = pattern.exec(unparsedText);
+    if (match) return describe(match[0]);
+  }
+  return undefined;
 }
 
 /** Titles are plain text, both in Slack headers and in email subjects. */

@@ -1,5 +1,11 @@
 import { isLinkAddress, readCode, readEmoji, type SlackCode } from './slack-codes';
 
+/**
+ * Parses the mrkdwn of a template, so that the same text can be rendered for Slack, email, and comments. Each line
+ * becomes a list of runs, which are pieces of text with one formatting: `Please *decide*` has a plain run and a bold
+ * one.
+ */
+
 export type Style = 'bold' | 'italic' | 'strike' | 'code';
 
 export type MarkupFormatting = {
@@ -26,8 +32,9 @@ export const BLANK = '\u2029';
 export const INDENT = '\u00A0';
 
 const QUOTE = /^\s*(?:>|&gt;)/;
+/** `>>>` quotes everything after it, not only its own line. */
 const LONG_QUOTE = /^\s*(?:>>>|&gt;&gt;&gt;)/;
-const BEFORE_ITEM = /^[ \t]+(?=(?:[-*•◦▪]|\d+[.)]) )/;
+const LIST_INDENTATION = /^[ \t]+(?=(?:[-*•◦▪]|\d+[.)]) )/;
 
 /** Parses Slack's mrkdwn into lines, in linear time. A blank line has no runs. Malformed markup stays plain text. */
 export function parseMarkup(source: string): readonly (readonly TextRun[])[] {
@@ -36,13 +43,14 @@ export function parseMarkup(source: string): readonly (readonly TextRun[])[] {
   function textLine(line: string): readonly TextRun[] {
     const marker = LONG_QUOTE.test(line) ? LONG_QUOTE : QUOTE;
     isRestQuoted ||= marker === LONG_QUOTE;
-    const text = line.replace(marker, '').replace(BEFORE_ITEM, (spaces) => INDENT.repeat(spaces.length));
+    const text = line.replace(marker, '').replace(LIST_INDENTATION, (spaces) => INDENT.repeat(spaces.length));
     const runs = text.trim() === '' ? [] : runsOf(text);
     return isRestQuoted || marker.test(line) ? runs.map((run) => ({ ...run, block: 'quote' })) : runs;
   }
 
   const codeLine = (line: string): readonly TextRun[] => [{ text: line.replaceAll(BLANK, ''), block: 'code' }];
 
+  // The pieces alternate between ordinary text and the inside of a code block.
   return source.split(/```(.+?)```/s).flatMap((piece, index) =>
     piece
       .split('\n')
@@ -51,17 +59,28 @@ export function parseMarkup(source: string): readonly (readonly TextRun[])[] {
   );
 }
 
+/** One character of a bare URL. `\x60` is a backtick. */
 const IN_URL = String.raw`[^\s\p{C}<>|()"“”«»、。，（）\x60\uFFFC]`;
 
-/** No pattern scans past the start of its own next match, which keeps the cost linear. */
+/**
+ * Matches one piece of inline markup. `\uFFFC` is `PLACEHOLDER`, and `\uFFFB` is `OWN_URL`. No pattern scans past the
+ * start of its own next match, which keeps the cost linear.
+ */
 const TOKEN = new RegExp(
   [
+    // `code`
     /(?<![\p{L}\p{N}`])`(?<code>[^`]+)`(?![\p{L}\p{N}])/u.source,
+    // <https://example.com|label>, <@U0123>, <#C0123>, or <!here>
     /<(?<target>(?:[Hh]ttps?:|mailto:|tel:|slack:|[@#!\uFFFB])[^<>|]*)(?:\|(?<label>[^<>]*))?>/u.source,
+    // {{url}}, or a bare URL with balanced parentheses and without trailing punctuation
     String.raw`(?<web>\uFFFB|(?:[Hh]ttps?://|(?<![\p{L}\p{N}.@\uFFFC])www\.)(?:${IN_URL}|\(${IN_URL}*\))*(?:[\p{L}\p{N}/=]|\(${IN_URL}*\)))`,
+    // ben@example.com
     /(?<![\p{L}\p{N}.+'\uFFFC-])(?<mail>[A-Za-z\d][\w.+'-]{0,63}@(?:[A-Za-z\d-]{1,63}\.){1,8}[A-Za-z]{2,24})/u.source,
+    // @here
     /(?<![\p{L}\p{N}\uFFFC])@(?<range>here|channel|everyone)(?![._-]?[\p{L}\p{N}]|\uFFFC)/u.source,
+    // :tada:
     /(?<![A-Za-z\d]):(?<emoji>[a-z\d_+-]{1,100}(?:::skin-tone-[2-6])?):/u.source,
+    // *, _, or ~. Repeated marks, such as **, match as one token and stay plain text.
     /(?<marks>\*+|_+|~+)/u.source,
   ].join('|'),
   'gu',
@@ -93,14 +112,16 @@ const rolesBetween = (before = ' ', after = ' '): Pick<Mark, 'canOpen' | 'canClo
   canClose: !WORD.test(after) && before.trim() !== '',
 });
 
+/** Converts a match of `TOKEN`. Returns undefined if it is not valid markup, and so stays plain text. */
 function runsOfToken(groups: Partial<Record<string, string>>): readonly TextRun[] | undefined {
   const { code, target, label, web, mail, range, emoji } = groups;
   if (code) return [{ text: code, styles: ['code'] }];
   if (web) return linkTo(web.replace(/^www\./, 'https://www.'), [{ text: web }]);
   if (mail) return linkTo(`mailto:${mail}`, [{ text: mail }]);
-  if (target && !/^[@#!]/.test(target))
-    return linkTo(target, label?.trim() ? runsOf(label) : [{ text: target.replace(/^(?:mailto|tel):/, '') }]);
-  if (/[\uFFFB\uFFFC]/.test(`${target}${label}`)) return undefined;
+  const isLink = target && !/^[@#!]/.test(target);
+  if (isLink) return linkTo(target, label?.trim() ? runsOf(label) : [{ text: target.replace(/^(?:mailto|tel):/, '') }]);
+  const hasVariable = /[\uFFFB\uFFFC]/.test(`${target}${label}`);
+  if (hasVariable) return undefined;
   const coded = emoji ? readEmoji(emoji) : readCode(target ?? `!${range}`, label);
   return coded && [coded];
 }
@@ -116,10 +137,13 @@ function pairedMarks(tokens: readonly (TextRun | Mark)[]): ReadonlySet<TextRun |
   const open: Mark[] = [];
   for (const mark of tokens.filter((token) => 'style' in token)) {
     const opener = open.find(({ style }) => style === mark.style);
-    if (opener === undefined && mark.canOpen) open.push(mark);
-    if (opener === undefined || !mark.canClose) continue;
-    paired.add(opener).add(mark);
-    open.length = open.indexOf(opener);
+    if (opener === undefined) {
+      if (mark.canOpen) open.push(mark);
+    } else if (mark.canClose) {
+      paired.add(opener).add(mark);
+      // Marks that were opened inside this pair can't be closed any more.
+      open.splice(open.indexOf(opener));
+    }
   }
   return paired;
 }
@@ -130,7 +154,8 @@ function applyStyles(tokens: readonly (TextRun | Mark)[]): readonly TextRun[] {
   return tokens.flatMap((token) => {
     if (!('style' in token)) return [withStyles(token, active)];
     if (!paired.has(token)) return [withStyles({ text: token.text }, active)];
-    if (!active.delete(token.style)) active.add(token.style);
+    if (active.has(token.style)) active.delete(token.style);
+    else active.add(token.style);
     return [];
   });
 }
@@ -141,9 +166,9 @@ const withStyles = ({ styles = [], ...run }: TextRun, outer: ReadonlySet<Style>)
   styles: styles.includes('code') ? styles : [...new Set([...outer, ...styles])],
 });
 
-function mergeTexts(all: readonly TextRun[]): readonly TextRun[] {
+function mergeTexts(unmerged: readonly TextRun[]): readonly TextRun[] {
   const runs: TextRun[] = [];
-  for (const run of all) {
+  for (const run of unmerged) {
     const last = runs.at(-1);
     if (last && isText(last) && isText(run) && String(last.styles) === String(run.styles))
       runs[runs.length - 1] = { ...last, text: `${last.text}${run.text}` };

@@ -4,14 +4,19 @@ import { spokenName } from '../blocks/elements';
 import type { Sentence } from '../core/inbox';
 import type { Phrase, PhrasePart } from '../core/phrase';
 
+/**
+ * A phrase is a list of texts, people, and times, such as `[{ person }, ' accepted']`. People and times stay
+ * unformatted, so that Slack can show a mention where an email shows a name.
+ */
+
 export type { Phrase, PhrasePart };
 
 /** Builds a phrase from a template literal: phrase`${{ person }} accepted on ${{ at }}.` */
-export const phrase = (literals: TemplateStringsArray, ...holes: readonly (Phrase | PhrasePart)[]): Phrase =>
-  literals.flatMap((literal, index) => [literal, holes[index] ?? ''].flat()).filter((part) => part !== '');
+export const phrase = (literals: TemplateStringsArray, ...values: readonly (Phrase | PhrasePart)[]): Phrase =>
+  literals.flatMap((literal, index) => [literal, values[index] ?? ''].flat()).filter((part) => part !== '');
 
 export const joinPhrases = (phrases: readonly Phrase[], separator: string): Phrase =>
-  phrases.flatMap((each, index) => (index === 0 ? each : [separator, ...each]));
+  phrases.flatMap((parts, index) => (index === 0 ? parts : [separator, ...parts]));
 
 /** How a surface formats the parts of a phrase. */
 export type Format<T = string> = {

@@ -39,12 +39,14 @@ function shortened(comment: string): string {
 
 /** Leaves out the fields, which each surface lays out in its own way. */
 export function reviewLines({ note = '', noteLabel = 'Note', remarks }: Review): readonly Line[] {
-  const noted = note
+  const noteLines = note
     .split(/\r\n?|\n/)
     .filter((line) => line.trim() !== '')
     .map((line, index) => (index === 0 ? labeledLine([noteLabel], line) : toLine([line])));
-  const quoted = remarks.map(({ label, value, isWhole }) =>
-    value === undefined ? toLine(label) : labeledLine(label, isWhole ? oneLine(value) : shortened(value)),
-  );
-  return [...noted, ...quoted];
+  return [...noteLines, ...remarks.map(remarkLine)];
+}
+
+function remarkLine({ label, value, isWhole }: Review['remarks'][number]): Line {
+  if (value === undefined) return toLine(label);
+  return labeledLine(label, isWhole ? oneLine(value) : shortened(value));
 }

@@ -16,49 +16,58 @@ const ELEMENT_CHARS = 25;
  * format, link or mention.
  */
 export function richTextOf(lines: readonly Line[], people: People, maxChars: number): RichTextBlock['elements'] {
-  const shorten = fitInto(maxChars);
-  const all: RichTextBlock['elements'] = [];
-  for (const { block, lines: own } of paragraphsOf(lines)) {
-    const spans = own.flatMap((line, index) => (index === 0 ? line : [{ part: '\n' }, ...line]));
-    const last = all.at(-1);
+  const truncate = createTruncator(maxChars);
+  const rendered: RichTextBlock['elements'] = [];
+  for (const { block, lines: paragraphLines } of paragraphsOf(lines)) {
+    const spans = paragraphLines.flatMap((line, index) => (index === 0 ? line : [{ part: '\n' }, ...line]));
+    const last = rendered.at(-1);
     if (block === 'code') {
-      const elements = shorten([{ type: 'text', text: spans.map((span) => wordsOf(span, people)).join('') }]);
-      all.push({ type: 'rich_text_preformatted', elements: elements.filter((each) => each.type === 'text') });
+      const elements = truncate([{ type: 'text', text: spans.map((span) => plainTextOf(span, people)).join('') }]);
+      rendered.push({
+        type: 'rich_text_preformatted',
+        elements: elements.filter((element) => element.type === 'text'),
+      });
     } else if (block === undefined && last?.type === 'rich_text_section') {
       // Slack puts no space between two sections.
-      last.elements.push(...shorten(elementsOf([{ part: '\n\n' }, ...spans], people)));
+      last.elements.push(...truncate(elementsOf([{ part: '\n\n' }, ...spans], people)));
     } else {
-      all.push({ type: block ? 'rich_text_quote' : 'rich_text_section', elements: shorten(elementsOf(spans, people)) });
+      rendered.push({
+        type: block ? 'rich_text_quote' : 'rich_text_section',
+        elements: truncate(elementsOf(spans, people)),
+      });
     }
   }
-  return all.filter(({ elements }) => elements.length > 0);
+  return rendered.filter(({ elements }) => elements.length > 0);
 }
 
 /** Renders one line, such as an item of a list. */
 export const sectionOf = (line: Line, people: People, maxChars: number): RichTextSection => ({
   type: 'rich_text_section',
-  elements: fitInto(maxChars)(elementsOf(line, people)),
+  elements: createTruncator(maxChars)(elementsOf(line, people)),
 });
 
 /** The most that a line can count toward `maxChars`. */
 export const lengthOf = (line: Line, people: People): number =>
   line.reduce(
-    (sum, span) => sum + Math.max(wordsOf(span, people).length, typeof span.part === 'string' ? 0 : ELEMENT_CHARS),
+    (sum, span) => sum + Math.max(plainTextOf(span, people).length, typeof span.part === 'string' ? 0 : ELEMENT_CHARS),
     0,
   );
 
-const wordsOf = ({ part }: TextSpan, people: People): string => formatPart(part, plainFormat(people, plainTime));
+const plainTextOf = ({ part }: TextSpan, people: People): string => formatPart(part, plainFormat(people, plainTime));
 
-/** Joins the parts of a link or of styled text. Slack would draw a box around each part of inline code. */
+/**
+ * Renders spans, and merges neighbors with the same link or style. Otherwise Slack would draw a separate box around
+ * each part of inline code.
+ */
 function elementsOf(spans: Line, people: People): readonly RichTextElement[] {
-  const all: RichTextElement[] = [];
+  const rendered: RichTextElement[] = [];
   for (const element of spans.map((span) => elementOf(span, people))) {
-    const last = all.at(-1);
+    const last = rendered.at(-1);
     if (last && isFormatted(last) && isFormatted(element) && styleKeyOf(last) === styleKeyOf(element))
       last.text += element.text ?? '';
-    else all.push(element);
+    else rendered.push(element);
   }
-  return all;
+  return rendered;
 }
 
 const isFormatted = (element: RichTextElement): element is RichTextText | RichTextLink =>
@@ -69,9 +78,9 @@ const styleKeyOf = (element: RichTextElement): string => JSON.stringify({ ...ele
 function elementOf(span: TextSpan, people: People): RichTextElement {
   const { part, styles = [], url } = span;
   if (span.slack !== undefined) return span.slack;
-  const emphasis = styles.length === 0 ? undefined : Object.fromEntries(styles.map((each) => [each, true]));
+  const emphasis = styles.length === 0 ? undefined : Object.fromEntries(styles.map((name) => [name, true]));
   const style = span.mark ? MARK_STYLES[span.mark] : emphasis;
-  if (url !== undefined) return { type: 'link', url, text: wordsOf(span, people), style };
+  if (url !== undefined) return { type: 'link', url, text: plainTextOf(span, people), style };
   return formatPart<RichTextElement>(part, {
     text: (text) => ({ type: 'text', text, style }),
     time: dateElement,
@@ -85,17 +94,17 @@ function elementOf(span: TextSpan, people: People): RichTextElement {
 }
 
 /** Truncates elements to a total of `maxChars` across all calls, and drops empty texts, which Slack rejects. */
-function fitInto(maxChars: number): (elements: readonly RichTextElement[]) => RichTextElement[] {
-  let left = maxChars;
+function createTruncator(maxChars: number): (elements: readonly RichTextElement[]) => RichTextElement[] {
+  let charsLeft = maxChars;
   return (elements) =>
     elements.flatMap((element): RichTextElement[] => {
-      if (left <= 0) return [];
+      if (charsLeft <= 0) return [];
       if (element.type !== 'text' && element.type !== 'link') {
-        left -= ELEMENT_CHARS;
+        charsLeft -= ELEMENT_CHARS;
         return [element];
       }
-      const text = clip(element.text ?? '', left);
-      left -= element.text?.length ?? 0;
+      const text = clip(element.text ?? '', charsLeft);
+      charsLeft -= element.text?.length ?? 0;
       return text === '' ? [] : [{ ...element, text }];
     });
 }

@@ -27,7 +27,10 @@ const MAX_CHARS = {
   field: 1_000,
 };
 
-/** An outsider's excerpt is the whole content, and their message has no changes or review. */
+/**
+ * The longer excerpt for an outsider, an approver who can't open the subject. It is all that they see of the content,
+ * and their message has no changes or review.
+ */
 export const MAX_QUOTE_CHARS = 2_500;
 
 /** `controls` are the blocks with the engine's buttons. `textControls` come before the small print. */
@@ -49,19 +52,22 @@ export function draftSlackMessage(
   const spoken = spokenLines(composed, people);
   const fields = fieldBlocks(composed, people);
   const list = listElements(composed, people);
-  // Rich text has no columns, so the fields split it in two.
-  const isListApart = fields.length > 0 && list.length > 0;
-  const [text, items] = [bodyElements(composed, reading), isListApart ? [] : list];
+  // The list normally shares the body's rich text block. Fields come before it and need a block of their own, so with
+  // fields the list moves into a further block below them.
+  const isListBelowFields = fields.length > 0 && list.length > 0;
+  const text = bodyElements(composed, reading);
+  const items = isListBelowFields ? [] : list;
+  // `briefValues` drop from the body what the list repeats. If nothing is left of it, the list opens the message.
   const isListFirst = content.briefValues !== undefined && composed.body.length === 0;
   const body = isListFirst ? [...items, ...text] : [...text, ...items];
-  const below: KnownBlock[] = isListApart ? [{ type: 'rich_text', elements: list }] : [];
+  const listBlocks: KnownBlock[] = isListBelowFields ? [{ type: 'rich_text', elements: list }] : [];
   const headline = oneLine(formatPhrase(composed.headline, plainFormat(people, formatUtc)));
   return {
     title: clip(headline || (body.length === 0 ? content.template.name : ''), LIMITS.headerText),
     body,
     blocks: [
       ...fields,
-      ...below,
+      ...listBlocks,
       ...textControls,
       ...smallPrint(joinPhrases(composed.facts, ' · '), people),
       ...controls,
@@ -70,6 +76,7 @@ export function draftSlackMessage(
   };
 }
 
+/** The whole message as lines of text, for screen readers and notification banners, which get no blocks. */
 function spokenLines(
   { headline, changed, body, excerpt, files, review, fields, list, facts, details }: ComposedMessage,
   people: People,
@@ -78,7 +85,7 @@ function spokenLines(
   const values = fields.map(({ label, value }) => phrase`${label}: ${value}`);
   return [
     headline,
-    ...inOrder(changed, changePhrases(changed.sections), body.map(partsOf)),
+    ...orderChangesAndBody(changed, changePhrases(changed.sections), body.map(partsOf)),
     ...review.map(partsOf),
     [excerpt],
     ...files.map(partsOf),
@@ -87,12 +94,15 @@ function spokenLines(
     ...facts,
     ...details,
   ]
-    .map((each) => oneLine(formatPhrase(each, plainFormat(people, slackDate, escapeMrkdwn))))
-    .filter((each) => each !== '');
+    .map((parts) => oneLine(formatPhrase(parts, plainFormat(people, slackDate, escapeMrkdwn))))
+    .filter((line) => line !== '');
 }
 
-const inOrder = <T>({ isFirst }: ComposedMessage['changed'], changes: readonly T[], body: readonly T[]): T[] =>
-  isFirst ? [...changes, ...body] : [...body, ...changes];
+const orderChangesAndBody = <T>(
+  { isFirst }: ComposedMessage['changed'],
+  changes: readonly T[],
+  body: readonly T[],
+): T[] => (isFirst ? [...changes, ...body] : [...body, ...changes]);
 
 const unstyled = (parts: Phrase): Line => parts.map((part) => ({ part }));
 
@@ -101,7 +111,7 @@ function bodyElements(
   { people, row }: ReaderContext,
 ): RichTextBlock['elements'] {
   const all: RichTextBlock['elements'] = [
-    ...inOrder(
+    ...orderChangesAndBody(
       changed,
       richTextOf(changeLines(changed.sections, people), people, MAX_CHANGE_CHARS),
       richTextOf(body, people, MAX_CHARS.body),
@@ -125,9 +135,9 @@ function listElements({ list, details }: ComposedMessage, people: People): RichT
       MAX_CHARS.item + MAX_CHARS.note,
     );
   });
-  const lengths = details.map((each) => lengthOf(unstyled(each), people));
-  const detailChars = shareOf(lengths, MAX_CHARS.details);
-  const elements = [...items, ...details.map((each) => sectionOf(unstyled(each), people, detailChars))];
+  const lengths = details.map((detail) => lengthOf(unstyled(detail), people));
+  const maxCharsPerDetail = shareOf(lengths, MAX_CHARS.details);
+  const elements = [...items, ...details.map((detail) => sectionOf(unstyled(detail), people, maxCharsPerDetail))];
   return elements.length === 0 ? [] : [{ type: 'rich_text_list', style: 'bullet', elements }];
 }
 
@@ -152,8 +162,8 @@ const toMrkdwn = (parts: Phrase, people: People): string =>
   formatPhrase(parts, { text: escapeMrkdwn, person: (id) => personIn(people, id), time: slackDate });
 
 /** Small print cannot be rich text, so it is plain text unless it contains a mention or a time. */
-function smallPrint(given: Phrase, people: People): KnownBlock[] {
-  const parts = given.map((part) =>
+function smallPrint(facts: Phrase, people: People): KnownBlock[] {
+  const parts = facts.map((part) =>
     typeof part === 'object' && 'person' in part && part.isByName ? nameIn(people, toPersonId(part.person)) : part,
   );
   const text = toMrkdwn(parts, people);

@@ -92,21 +92,29 @@ export function createTemplateStore({
 }: Pick<Ports, 'store' | 'clock' | 'correlation'>): TemplateStore {
   const load = async (): Promise<SiteTexts> => (await templates.load(store)).data;
 
+  /** Returns undefined if another save came first, which makes `retryOnConflict` try again. */
   async function trySaving(edits: readonly TemplateEdit[], actor: AccountId): Promise<SaveResult | undefined> {
     const stored = await templates.load(store);
-    const present = stored.data;
-    const needed = edits.filter(({ id, after }) => !isSameText(present.wording[id], after));
-    if (needed.length === 0) return ok(present);
-    if (needed.some(({ id, revision }) => revision !== undefined && revision !== revisionOf(present, id)))
-      return err('changed');
+    const currentTexts = stored.data;
+    const effectiveEdits = edits.filter(({ id, after }) => !isSameText(currentTexts.wording[id], after));
+    if (effectiveEdits.length === 0) return ok(currentTexts);
+    const hasStaleEdit = effectiveEdits.some(
+      ({ id, revision }) => revision !== undefined && revision !== revisionOf(currentTexts, id),
+    );
+    if (hasStaleEdit) return err('changed');
     const sequence = sequenceOf(stored);
-    const data = needed.reduce((texts, edit) => withEdit(texts, edit, sequence), present);
+    const data = effectiveEdits.reduce((texts, edit) => withEdit(texts, edit, sequence), currentTexts);
     if (Buffer.byteLength(JSON.stringify(data.wording)) > MAX_WORDING_BYTES) return err('too-large');
 
-    const changes = needed.map(({ id, name, after }) => ({ id, name, before: present.wording[id], after }));
+    const changes = effectiveEdits.map(({ id, name, after }) => ({
+      id,
+      name,
+      before: currentTexts.wording[id],
+      after,
+    }));
     const event = { type: 'templates.changed', changes };
-    const about = { record: WORDING.key, sequence, at: clock.now(), actor, correlation };
-    const entry = toAuditWrite({ ...about, list: 'settings', event });
+    const auditFields = { record: WORDING.key, sequence, at: clock.now(), actor, correlation };
+    const entry = toAuditWrite({ ...auditFields, list: 'settings', event });
     return (await templates.save(store, { ...stored, data }, [entry])) ? ok(data) : undefined;
   }
 
@@ -120,7 +128,7 @@ export function createTemplateStore({
           revision: sequence,
           at,
           by: actor,
-          text: changesIn(event).find((each) => each.id === id)?.after,
+          text: changesIn(event).find((edit) => edit.id === id)?.after,
         }))
         .sort((one, other) => other.revision - one.revision);
     },
