@@ -13,6 +13,11 @@ import {
 } from './model';
 import type { SlackSettings } from './settings';
 
+/**
+ * Pure changes to the site's workspaces and their channels. Each takes the stored `SlackSecrets` and returns the new
+ * value or a refusal, for `connections.change` to save. `model.ts` describes the lists of channels.
+ */
+
 export type ChangeRefusal = 'too-many' | 'not-connected' | 'channel-needed' | 'default-needs-channel';
 
 type ChangeResult = Result<SlackSecrets, ChangeRefusal>;
@@ -23,48 +28,42 @@ type ChangeResult = Result<SlackSecrets, ChangeRefusal>;
  */
 export function connectWorkspace(secrets: SlackSecrets, installed: InstallationDetails): ChangeResult {
   const { connections } = secrets;
-  const present = connections.find(({ team }) => team === installed.team);
-  if (present !== undefined) {
-    const {
-      name,
-      isDefault,
-      defaultChannel,
-      movedChannels,
-      confirmedChannels,
-      titleChannels,
-      shadowChannels,
-      sharedChannels,
-      teamName,
-    } = present;
-    const renamed = name === teamName ? installed.teamName : name;
-    const kept = {
-      name: renamed,
-      isDefault,
-      defaultChannel,
-      movedChannels,
-      confirmedChannels,
-      titleChannels,
-      shadowChannels,
-      sharedChannels,
-    };
-    const again: Connection = { ...installed, ...kept, state: { status: 'healthy' } };
-    return ok({ ...secrets, connections: connections.map((each) => (each === present ? again : each)) });
-  }
+  const existing = connections.find(({ team }) => team === installed.team);
+  if (existing !== undefined) return ok(replaceConnection(secrets, existing, reconnect(existing, installed)));
   if (connections.length >= MAX_CONNECTIONS) return err('too-many');
 
-  const isDefault = connections.every((each) => !each.isDefault);
+  const isDefault = connections.every((connection) => !connection.isDefault);
   const added: Connection = { ...installed, name: installed.teamName, isDefault, state: { status: 'healthy' } };
-  const switched = connections.length === 0 ? { ...DEFAULT_POLICY, switchedAt: installed.installedAt } : undefined;
-  return ok({ ...secrets, mechanism: secrets.mechanism ?? switched, connections: [...connections, added] });
+  // The first workspace makes Slack the usual way to notify people, unless the site has already chosen a way.
+  const slackPolicy = connections.length === 0 ? { ...DEFAULT_POLICY, switchedAt: installed.installedAt } : undefined;
+  return ok({ ...secrets, mechanism: secrets.mechanism ?? slackPolicy, connections: [...connections, added] });
+}
+
+function reconnect(existing: Connection, installed: InstallationDetails): Connection {
+  const hasCustomName = existing.name !== existing.teamName;
+  return {
+    ...installed,
+    name: hasCustomName ? existing.name : installed.teamName,
+    isDefault: existing.isDefault,
+    defaultChannel: existing.defaultChannel,
+    movedChannels: existing.movedChannels,
+    confirmedChannels: existing.confirmedChannels,
+    titleChannels: existing.titleChannels,
+    shadowChannels: existing.shadowChannels,
+    sharedChannels: existing.sharedChannels,
+    state: { status: 'healthy' },
+  };
 }
 
 /** If the default workspace is removed, the first remaining one becomes the default. */
 export function removeWorkspace(secrets: SlackSecrets, team: SlackTeamId): SlackSecrets {
-  const left = secrets.connections.filter((each) => each.team !== team);
-  const hasDefault = left.some(({ isDefault }) => isDefault);
+  const remaining = secrets.connections.filter((connection) => connection.team !== team);
+  const hasDefault = remaining.some(({ isDefault }) => isDefault);
   return {
     ...secrets,
-    connections: hasDefault ? left : left.map((each, index) => ({ ...each, isDefault: index === 0 })),
+    connections: hasDefault
+      ? remaining
+      : remaining.map((connection, index) => ({ ...connection, isDefault: index === 0 })),
   };
 }
 
@@ -85,14 +84,14 @@ export function changeWorkspace(
     >
   >,
 ): ChangeResult {
-  return changeOne(secrets, team, (each) => ({ ...each, ...changes }));
+  return updateConnection(secrets, team, (connection) => ({ ...connection, ...changes }));
 }
 
 export function makeDefault(secrets: SlackSecrets, team: SlackTeamId): ChangeResult {
-  if (!secrets.connections.some((each) => each.team === team)) return err('not-connected');
-  const connections = secrets.connections.map((each) => ({ ...each, isDefault: each.team === team }));
+  if (!secrets.connections.some((connection) => connection.team === team)) return err('not-connected');
+  const connections = secrets.connections.map((connection) => ({ ...connection, isDefault: connection.team === team }));
   const changed = { ...secrets, connections };
-  return lacksChannel(changed) && !lacksChannel(secrets) ? err('default-needs-channel') : ok(changed);
+  return losesNeededChannel(secrets, changed) ? err('default-needs-channel') : ok(changed);
 }
 
 export function setDefaultChannel(
@@ -100,11 +99,11 @@ export function setDefaultChannel(
   team: SlackTeamId,
   channel: Connection['defaultChannel'],
 ): ChangeResult {
-  const changed = changeOne(secrets, team, (each) => ({
-    ...(channel === undefined ? each : withConfirmedChannel(each, channel)),
+  const changed = updateConnection(secrets, team, (connection) => ({
+    ...(channel === undefined ? connection : withConfirmedChannel(connection, channel)),
     defaultChannel: channel,
   }));
-  return changed.ok && lacksChannel(changed.value) && !lacksChannel(secrets) ? err('channel-needed') : changed;
+  return changed.ok && losesNeededChannel(secrets, changed.value) ? err('channel-needed') : changed;
 }
 
 /**
@@ -117,32 +116,38 @@ export const confirmChannel = (
   channel: Channel,
   isShared = false,
 ): ChangeResult =>
-  changeOne(secrets, team, (each) => {
-    const others = (all: readonly Channel[] = []) => all.filter(({ id }) => id !== channel.id);
-    const { confirmedChannels, sharedChannels } = each;
+  updateConnection(secrets, team, (connection) => {
+    const otherChannels = (channels: readonly Channel[] = []) => channels.filter(({ id }) => id !== channel.id);
+    const { confirmedChannels, sharedChannels } = connection;
     return {
-      ...withConfirmedChannel(withoutChannel(each, channel.id), channel),
-      confirmedChannels: isShared ? [...others(confirmedChannels), channel] : confirmedChannels,
-      sharedChannels: others(sharedChannels),
+      // Removing the channel first takes it out of shadow mode.
+      ...withConfirmedChannel(withoutChannel(connection, channel.id), channel),
+      confirmedChannels: isShared ? [...otherChannels(confirmedChannels), channel] : confirmedChannels,
+      sharedChannels: otherChannels(sharedChannels),
     };
   });
 
 export const stopChannel = (secrets: SlackSecrets, team: SlackTeamId, id: string): ChangeResult =>
-  changeOne(secrets, team, (each) => withoutChannel(each, id));
+  updateConnection(secrets, team, (connection) => withoutChannel(connection, id));
 
+/** Puts a channel in shadow mode, where Baton only records what it would post. */
 export const shadowChannel = (secrets: SlackSecrets, team: SlackTeamId, channel: Channel): ChangeResult =>
-  changeOne(secrets, team, (each) => {
-    const off = withoutChannel(each, channel.id);
+  updateConnection(secrets, team, (connection) => {
+    const off = withoutChannel(connection, channel.id);
     return { ...off, shadowChannels: [...(off.shadowChannels ?? []), channel] };
   });
 
 /** Records a channel's new ID, so that settings with the former ID still refer to it. */
 export function moveChannel(secrets: SlackSecrets, team: SlackTeamId, { from, to }: ChannelMove): ChangeResult {
-  return changeOne(secrets, team, (each) => {
-    const { defaultChannel, movedChannels = {} } = each;
-    const former = Object.entries(movedChannels).map(([one, other]) => [one, other === from ? to : other]);
+  return updateConnection(secrets, team, (connection) => {
+    const { defaultChannel, movedChannels = {} } = connection;
+    // If A became B earlier, and B now becomes C, then A must lead to C too.
+    const earlierMoves = Object.entries(movedChannels).map(([formerId, currentId]) => [
+      formerId,
+      currentId === from ? to : currentId,
+    ]);
     const moved = defaultChannel?.id === from ? { ...defaultChannel, id: to } : defaultChannel;
-    return { ...each, defaultChannel: moved, movedChannels: { ...Object.fromEntries(former), [from]: to } };
+    return { ...connection, defaultChannel: moved, movedChannels: { ...Object.fromEntries(earlierMoves), [from]: to } };
   });
 }
 
@@ -153,13 +158,16 @@ export function applySettings(
   settings: SlackSettings,
 ): Result<SlackSecrets, 'no-default-channel'> {
   const changed = { ...secrets, settings };
-  const isSame = settings.delivery === secrets.settings.delivery;
-  return lacksChannel(changed) && !isSame ? err('no-default-channel') : ok(changed);
+  const isSameDelivery = settings.delivery === secrets.settings.delivery;
+  return lacksChannel(changed) && !isSameDelivery ? err('no-default-channel') : ok(changed);
 }
 
 /** Whether requests go to a channel by default but no default channel is set. */
 export const lacksChannel = ({ settings, connections }: SlackSecrets): boolean =>
   settings.delivery !== 'direct' && defaultConnectionOf(connections)?.defaultChannel === undefined;
+
+const losesNeededChannel = (before: SlackSecrets, after: SlackSecrets): boolean =>
+  lacksChannel(after) && !lacksChannel(before);
 
 /**
  * Marks a connection as lost, but only if it still uses this `token`. An uninstalled app takes precedence over a dead
@@ -169,35 +177,43 @@ export function markWorkspace(
   secrets: SlackSecrets,
   { team, token, state }: { team: SlackTeamId; token: string; state: Exclude<ConnectionState, { status: 'healthy' }> },
 ): SlackSecrets {
-  const present = secrets.connections.find((each) => each.team === team && each.botToken === token);
-  if (present === undefined || SEVERITY[state.status] <= SEVERITY[present.state.status]) return secrets;
-  const since = present.state.status === 'healthy' ? state.since : present.state.since;
-  const connections = secrets.connections.map((each) =>
-    each === present ? { ...each, state: { ...state, since } } : each,
-  );
-  return { ...secrets, connections };
+  const existing = secrets.connections.find((connection) => connection.team === team && connection.botToken === token);
+  if (existing === undefined || SEVERITY[state.status] <= SEVERITY[existing.state.status]) return secrets;
+  const since = existing.state.status === 'healthy' ? state.since : existing.state.since;
+  return replaceConnection(secrets, existing, { ...existing, state: { ...state, since } });
 }
 
 /** Records that the token works, along with the scopes that Slack reported for it. */
 export function noteWorkingToken(secrets: SlackSecrets, { team, token, scopes }: WorkingToken): SlackSecrets {
-  const present = secrets.connections.find((each) => each.team === team && each.botToken === token);
-  if (present === undefined) return secrets;
-  const known = scopes.length > 0 ? scopes : present.scopes;
+  const existing = secrets.connections.find((connection) => connection.team === team && connection.botToken === token);
+  if (existing === undefined) return secrets;
   const working: Connection = {
-    ...present,
-    scopes: known,
+    ...existing,
+    scopes: scopes.length > 0 ? scopes : existing.scopes,
     state: { status: 'healthy' },
     lastToldAt: undefined,
     isUnchecked: undefined,
   };
-  return { ...secrets, connections: secrets.connections.map((each) => (each === present ? working : each)) };
+  return replaceConnection(secrets, existing, working);
 }
 
 type WorkingToken = { readonly team: SlackTeamId; readonly token: string; readonly scopes: readonly string[] };
 
 const SEVERITY: Record<ConnectionState['status'], number> = { healthy: 0, broken: 1, revoked: 2, uninstalled: 3 };
 
-function changeOne(secrets: SlackSecrets, team: SlackTeamId, to: (each: Connection) => Connection): ChangeResult {
-  if (!secrets.connections.some((each) => each.team === team)) return err('not-connected');
-  return ok({ ...secrets, connections: secrets.connections.map((each) => (each.team === team ? to(each) : each)) });
+function updateConnection(
+  secrets: SlackSecrets,
+  team: SlackTeamId,
+  update: (connection: Connection) => Connection,
+): ChangeResult {
+  if (!secrets.connections.some((connection) => connection.team === team)) return err('not-connected');
+  return ok({
+    ...secrets,
+    connections: secrets.connections.map((connection) => (connection.team === team ? update(connection) : connection)),
+  });
 }
+
+const replaceConnection = (secrets: SlackSecrets, existing: Connection, replacement: Connection): SlackSecrets => ({
+  ...secrets,
+  connections: secrets.connections.map((connection) => (connection === existing ? replacement : connection)),
+});

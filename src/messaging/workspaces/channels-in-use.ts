@@ -33,15 +33,18 @@ export function createChannelCheck({ log, connections, clientOf, listChannelUses
     try {
       const connection = await connections.findByTeam(team);
       if (connection === undefined || !isUsable(connection)) return;
-      const named = await listChannelUses(connection);
-      const byAdmins = named.filter(({ isByLead }) => !isByLead);
-      const found = await checkAndJoinAll(connection, channelsInUse(connection, named));
-      if (isSame(found, connection) && connection.titleChannels !== undefined) return;
-      await connections.change((present) => {
-        const { titleChannels = channelsInUse(connection, byAdmins) } =
-          present.connections.find((each) => each.team === team) ?? {};
-        const changed = changeWorkspace(present, team, { ...found, titleChannels });
-        return changed.ok ? changed : ok(present);
+      const usedChannels = await listChannelUses(connection);
+      const chosenByAdmins = usedChannels.filter(({ isByLead }) => !isByLead);
+      const findings = await checkAndJoinAll(connection, channelsInUse(connection, usedChannels));
+      const isFirstCheck = connection.titleChannels === undefined;
+      if (isAlreadyStored(findings, connection) && !isFirstCheck) return;
+      await connections.change((secrets) => {
+        const latest = secrets.connections.find((workspace) => workspace.team === team);
+        // `titleChannels` are those whose members may read titles. The first check starts that list with the channels
+        // that admins chose, and later checks leave it alone.
+        const titleChannels = latest?.titleChannels ?? channelsInUse(connection, chosenByAdmins);
+        const changed = changeWorkspace(secrets, team, { ...findings, titleChannels });
+        return changed.ok ? changed : ok(secrets);
       });
     } catch (error) {
       log.warn('slack-channels-not-looked-at', { team, ...describeError(error) });
@@ -50,13 +53,13 @@ export function createChannelCheck({ log, connections, clientOf, listChannelUses
 
   async function checkAndJoinAll(connection: Connection, channels: readonly Channel[]): Promise<Findings> {
     const verdicts = await inParallel(MAX_CONCURRENT, channels, ({ id }) => checkOne(connection, id));
-    const found = verdicts.flatMap((each) => (each?.ok ? [each.channel] : []));
-    const shared = found.filter(({ isShared }) => isShared === true).map(({ id, name }) => ({ id, name }));
+    const usable = verdicts.flatMap((verdict) => (verdict?.ok ? [verdict.channel] : []));
+    const shared = usable.filter(({ isShared }) => isShared === true).map(({ id, name }) => ({ id, name }));
     return {
       lostChannels: channels.filter((_, index) => verdicts[index]?.ok !== true),
-      // Channels that were already in use before confirmation was required count as confirmed.
+      // Channels that are already shared at the first check count as confirmed. Those shared later need an admin.
       confirmedChannels: connection.confirmedChannels ?? shared,
-      sharedChannels: shared.filter((each) => isUnconfirmed(connection, { ...each, isShared: true })),
+      sharedChannels: shared.filter((channel) => isUnconfirmed(connection, { ...channel, isShared: true })),
     };
   }
 
@@ -71,16 +74,19 @@ export function createChannelCheck({ log, connections, clientOf, listChannelUses
 }
 
 /** The default channel and the given ones, without duplicates. */
-export function channelsInUse(connection: Connection, named: readonly Channel[]): readonly Channel[] {
-  const all = [connection.defaultChannel ?? [], named].flat();
-  return [...new Map(all.map(({ id, name }) => [currentChannelId(connection, id), { id, name }])).values()];
+export function channelsInUse(connection: Connection, usedChannels: readonly Channel[]): readonly Channel[] {
+  const channels = connection.defaultChannel ? [connection.defaultChannel, ...usedChannels] : usedChannels;
+  return [...new Map(channels.map(({ id, name }) => [currentChannelId(connection, id), { id, name }])).values()];
 }
 
 type Findings = Required<Pick<Connection, 'lostChannels' | 'confirmedChannels' | 'sharedChannels'>>;
 
-const isSame = (found: Findings, { lostChannels = [], confirmedChannels, sharedChannels = [] }: Connection): boolean =>
+const isAlreadyStored = (
+  findings: Findings,
+  { lostChannels = [], confirmedChannels, sharedChannels = [] }: Connection,
+): boolean =>
   confirmedChannels !== undefined &&
-  idsOf(found.lostChannels) === idsOf(lostChannels) &&
-  idsOf(found.sharedChannels) === idsOf(sharedChannels);
+  idsOf(findings.lostChannels) === idsOf(lostChannels) &&
+  idsOf(findings.sharedChannels) === idsOf(sharedChannels);
 
 const idsOf = (channels: readonly Channel[] = []): string => channels.map(({ id }) => id).join();

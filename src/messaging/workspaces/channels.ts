@@ -31,11 +31,11 @@ export async function checkChannel(client: Client, id: string): Promise<ChannelV
   const found = await client.fetchChannel(id);
   if (found === undefined) return unusable('The channel does not exist, or it is private.', 'channel_not_found');
   if (found.archived) return unusable('The channel is archived.', 'is_archived');
-  const [named] = toFoundChannel(found);
-  if (named === undefined) return unusable('This is not a channel.', 'not_in_channel');
-  if (!found.member && named.kind === 'private')
+  const [details] = toFoundChannel(found);
+  if (details === undefined) return unusable('This is not a channel.', 'not_in_channel');
+  if (!found.member && details.kind === 'private')
     return unusable('Baton is not in this private channel.', 'no_permission');
-  return { ok: true, channel: named, joins: !found.member };
+  return { ok: true, channel: details, joins: !found.member };
 }
 
 /** Checks the channel, and joins it if it is public. */
@@ -58,10 +58,14 @@ const unusable = (problem: string, code: string): ChannelVerdict => ({
 });
 
 function toFoundChannel({ id, name, kind, shared }: SlackChannel): readonly FoundChannel[] {
-  return name === undefined || kind === 'direct' ? [] : [{ id, name, kind, isShared: shared ? true : undefined }];
+  if (name === undefined || kind === 'direct') return [];
+  return [{ id, name, kind, isShared: shared ? true : undefined }];
 }
 
-/** Whether the channel is shared with other companies and an administrator has yet to confirm its use. */
+/**
+ * Whether the channel is shared with other companies and an administrator has yet to confirm its use. Before the
+ * workspace's first channel check, `confirmedChannels` is undefined and nothing needs confirming.
+ */
 export const isUnconfirmed = (
   { confirmedChannels }: Pick<Connection, 'confirmedChannels'>,
   { id, isShared }: Pick<FoundChannel, 'id' | 'isShared'>,
@@ -92,28 +96,28 @@ export async function searchChannels(
   workspace: Workspace,
   text: string,
 ): Promise<{ readonly channels: readonly FoundChannel[]; readonly complete: boolean }> {
-  const id = ID.exec(text.trim())?.[1];
+  const id = CHANNEL_ID.exec(text.trim())?.[1];
   const byId = id === undefined ? undefined : await workspace.client.fetchChannel(id);
   if (byId !== undefined) return { channels: toFoundChannel(byId), complete: true };
-  const pages = (await readCached(workspace)) ?? (await readFresh(workspace));
+  const pages = (await loadCachedPages(workspace)) ?? (await fetchAndCachePages(workspace));
   const wanted = nameKey(text).replace(/^#/, '');
   const channels = pages.flatMap((page) => page.channels);
-  const begins = channels.filter(({ name }) => name.startsWith(wanted));
-  const contains = channels.filter(({ name }) => !name.startsWith(wanted) && name.includes(wanted));
-  const found = [...begins.sort(byName), ...contains.sort(byName)];
+  const prefixMatches = channels.filter(({ name }) => name.startsWith(wanted));
+  const otherMatches = channels.filter(({ name }) => !name.startsWith(wanted) && name.includes(wanted));
+  const found = [...prefixMatches.sort(byName), ...otherMatches.sort(byName)];
   const complete = pages.at(-1)?.isLast === true && found.length <= MAX_FOUND;
   return { channels: found.slice(0, MAX_FOUND), complete };
 }
 
 /** Matches a channel ID, alone or in a link. A channel name never matches, because names are lowercase. */
-const ID = /^(?:https:\/\/\S+\/)?([CG][A-Z0-9]{7,29})(?:[/?#]\S*)?$/;
+const CHANNEL_ID = /^(?:https:\/\/\S+\/)?([CG][A-Z0-9]{7,29})(?:[/?#]\S*)?$/;
 const byName = (a: FoundChannel, b: FoundChannel) => (a.name < b.name ? -1 : 1);
 const keysOf = (team: SlackTeamId) => Array.from({ length: MAX_PAGES }, (_, page) => `slack-channels:${team}:${page}`);
 
 /** Pages from Slack are cached for a few minutes, so that each keystroke doesn't load them again. */
 const cacheOf = (workspace: Workspace) => createCache<Page>(workspace, cachedPage, CACHED_MS);
 
-async function readCached(workspace: Workspace): Promise<readonly Page[] | undefined> {
+async function loadCachedPages(workspace: Workspace): Promise<readonly Page[] | undefined> {
   const pages: Page[] = [];
   for (const page of await cacheOf(workspace).get(keysOf(workspace.team))) {
     if (page === undefined) return undefined;
@@ -123,7 +127,7 @@ async function readCached(workspace: Workspace): Promise<readonly Page[] | undef
   return pages;
 }
 
-async function readFresh(workspace: Workspace): Promise<readonly Page[]> {
+async function fetchAndCachePages(workspace: Workspace): Promise<readonly Page[]> {
   const { client, team } = workspace;
   const pages: Page[] = [];
   let cursor: string | undefined;

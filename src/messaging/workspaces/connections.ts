@@ -14,6 +14,8 @@ import {
   toStoredSecrets,
 } from './model';
 
+/** Reads and changes the one Forge secret that holds the site's Slack credentials, workspaces, and message settings. */
+
 export type { Connection, SlackSecrets } from './model';
 
 const KEY = 'slack';
@@ -24,20 +26,20 @@ type Deps = { store: Store; clock: Clock; log: Log; correlation: string };
 
 /** Reads the secret once. Each invocation needs its own instance, so that no tenant data outlives the invocation. */
 export function createConnections({ store, clock, log, correlation }: Deps) {
-  const hold = createLease({ store, clock, log });
+  const withLease = createLease({ store, clock, log });
   const read = async (): Promise<SlackSecrets> => parseSecrets(await store.getSecret(KEY));
-  let known = lazily(read);
+  let loadCached = lazily(read);
 
-  const all = (): Promise<SlackSecrets> => known();
+  const all = (): Promise<SlackSecrets> => loadCached();
 
   /** The default workspace. */
   const loadDefault = async (): Promise<Connection | undefined> => defaultConnectionOf((await all()).connections);
 
   /** `enterprise` is compared only if both sides have one. */
   async function findByTeam(team: SlackTeamId, enterprise?: string): Promise<Connection | undefined> {
-    const found = (await all()).connections.find((each) => each.team === team);
-    const known = found?.enterprise;
-    return enterprise !== undefined && known !== undefined && known !== enterprise ? undefined : found;
+    const found = (await all()).connections.find((connection) => connection.team === team);
+    const canCompare = enterprise !== undefined && found?.enterprise !== undefined;
+    return canCompare && found.enterprise !== enterprise ? undefined : found;
   }
 
   /**
@@ -45,26 +47,30 @@ export function createConnections({ store, clock, log, correlation }: Deps) {
    * throws ConflictError while another change is in progress. Changes by administrators go to the audit log.
    */
   function change<R>(
-    decide: (present: SlackSecrets, at: Instant) => Result<SlackSecrets, R>,
+    decide: (secrets: SlackSecrets, at: Instant) => Result<SlackSecrets, R>,
     by?: AccountId,
   ): Promise<Result<SlackSecrets, R>> {
-    return hold(LEASE, async (held) => {
-      const present = await read();
+    return withLease(LEASE, async (lease) => {
+      const secrets = await read();
       const at = clock.now();
-      const before = withoutExpired(present, at);
+      const before = withoutExpired(secrets, at);
       const decided = decide(before, at);
       if (!decided.ok) return decided;
-      const trail = await extendTrail(before, decided.value, { at, by });
-      held.assertHeld();
+      const trail = await buildNextTrail(before, decided.value, { at, by });
+      lease.assertHeld();
       const next = trail === undefined ? decided.value : { ...decided.value, trail };
       await store.setSecret(KEY, toStoredSecrets(next));
-      known = async () => next;
-      if (trail !== before.trail) await record([...(before.trail?.last ?? []), ...(trail?.last ?? [])]);
+      loadCached = async () => next;
+      if (trail !== before.trail) await writeAuditEntries([...(before.trail?.last ?? []), ...(trail?.last ?? [])]);
       return { ...decided, value: next };
     });
   }
 
-  async function extendTrail(
+  /**
+   * The trail is a copy of the latest audit entries, stored inside the secret so that a failed write to the audit log
+   * can be repeated. Returns the same trail if this change has nothing to audit.
+   */
+  async function buildNextTrail(
     before: SlackSecrets,
     after: SlackSecrets,
     { at, by }: { at: Instant; by: AccountId | undefined },
@@ -87,7 +93,7 @@ export function createConnections({ store, clock, log, correlation }: Deps) {
   }
 
   /** A secret and an audit entry cannot be written atomically. If an entry fails here, the next change retries it. */
-  async function record(entries: readonly AuditEntry[]): Promise<void> {
+  async function writeAuditEntries(entries: readonly AuditEntry[]): Promise<void> {
     try {
       await store.commit(entries.slice(-WRITES_PER_COMMIT).map(toAuditWrite));
     } catch (error) {
@@ -102,7 +108,7 @@ export function createConnections({ store, clock, log, correlation }: Deps) {
     change,
     key: KEY,
     /** Runs `work` while blocking all changes. `work` must not call `change`. */
-    exclusively: (work: () => Promise<void>): Promise<void> => hold(LEASE, work),
+    exclusively: (work: () => Promise<void>): Promise<void> => withLease(LEASE, work),
   };
 }
 

@@ -27,16 +27,16 @@ const ADMIN_CHANGES = ['slack-settings.changed', 'act-trust.changed'];
 export async function findContacts({ connections, audit, profiles, owners }: Deps): Promise<Contacts> {
   async function filterActive(accounts: readonly AccountId[]): Promise<readonly AccountId[]> {
     const active = await profiles.fetchActiveStatus(accounts);
-    return [...new Set(accounts)].filter((each) => active.get(each) === true).slice(0, MAX_CONTACTS);
+    return [...new Set(accounts)].filter((account) => active.get(account) === true).slice(0, MAX_CONTACTS);
   }
 
-  const { contacts = [], connections: all } = await connections.all();
+  const { contacts = [], connections: workspaces } = await connections.all();
   const chosen = await filterActive(contacts);
   if (chosen.length > 0) return { accounts: chosen, isChosen: true };
 
   const { entries } = await audit.loadLatest('settings', RECENT_CHANGES);
-  const savers = entries.filter(({ actor, event }) => actor !== 'system' && ADMIN_CHANGES.includes(event.type));
-  const installers = all.flatMap(({ installedBy }) => installedBy ?? []);
-  const known = [...installers, ...savers.map(({ actor }) => toAccountId(actor)), ...(await owners())];
-  return { accounts: await filterActive(known), isChosen: false };
+  const adminEntries = entries.filter(({ actor, event }) => actor !== 'system' && ADMIN_CHANGES.includes(event.type));
+  const installers = workspaces.flatMap(({ installedBy }) => installedBy ?? []);
+  const candidates = [...installers, ...adminEntries.map(({ actor }) => toAccountId(actor)), ...(await owners())];
+  return { accounts: await filterActive(candidates), isChosen: false };
 }

@@ -6,8 +6,8 @@ import type { Connection, InstallationDetails, SlackSecrets } from './model';
 /** How long a replaced signing secret stays valid. Slack likewise accepts a replaced client secret for a day. */
 export const OVERLAP_MS = 24 * 3_600_000;
 
-/** The placeholder client ID for a workspace that was connected with a pasted token. */
-const UNNAMED = 'unnamed';
+/** The client ID for a workspace whose pasted token belongs to another app, whose real ID was never entered. */
+const UNKNOWN_CLIENT_ID = 'unnamed';
 
 type AppInput = {
   clientId: string;
@@ -26,19 +26,25 @@ export function applyAppCredentials(
   at: Instant,
 ): Result<SlackSecrets, 'client-secret-missing' | 'signing-secret-missing'> {
   const { client } = secrets;
-  const present = client?.id === input.clientId ? client : undefined;
-  const secret = input.clientSecret ?? present?.secret;
-  const signingSecret = input.signingSecret ?? (present && secrets.signingSecrets.at(-1)?.secret);
+  const sameClient = client?.id === input.clientId ? client : undefined;
+  const secret = input.clientSecret ?? sameClient?.secret;
+  const signingSecret = input.signingSecret ?? (sameClient && secrets.signingSecrets.at(-1)?.secret);
   if (secret === undefined) return err('client-secret-missing');
   if (signingSecret === undefined) return err('signing-secret-missing');
 
-  const former = client?.id ?? (isNewest(secrets, signingSecret) ? input.clientId : UNNAMED);
-  const appId = input.appId ?? present?.appId;
+  // Workspaces connected with a pasted token may have no client ID yet, and get the stored one. If none is stored, the
+  // signing secret tells whether they belong to the app that is being entered.
+  const fallbackClientId =
+    client?.id ?? (isCurrentSigningSecret(secrets, signingSecret) ? input.clientId : UNKNOWN_CLIENT_ID);
+  const appId = input.appId ?? sameClient?.appId;
   const next = {
     ...secrets,
-    client: present?.secret === secret ? present : { id: input.clientId, secret, changedAt: at, appId },
+    client: sameClient?.secret === secret ? sameClient : { id: input.clientId, secret, changedAt: at, appId },
     unfinishedApp: undefined,
-    connections: secrets.connections.map((each) => ({ ...each, clientId: each.clientId ?? former })),
+    connections: secrets.connections.map((connection) => ({
+      ...connection,
+      clientId: connection.clientId ?? fallbackClientId,
+    })),
   };
   return ok(replaceSigningSecret(next, signingSecret, at));
 }
@@ -53,8 +59,9 @@ export function connectByToken(
   signingSecret: string,
 ): Result<SlackSecrets, ChangeRefusal | 'other-signing-secret'> {
   const { client, connections, signingSecrets } = secrets;
-  const isAlone = client === undefined && connections.every(({ team }) => team === installed.team);
-  if (signingSecrets.length > 0 && !isAlone && !isNewest(secrets, signingSecret)) return err('other-signing-secret');
+  const isSecretShared = client !== undefined || connections.some(({ team }) => team !== installed.team);
+  const changesSecret = signingSecrets.length > 0 && !isCurrentSigningSecret(secrets, signingSecret);
+  if (changesSecret && isSecretShared) return err('other-signing-secret');
   const signed = replaceSigningSecret(secrets, signingSecret, installed.installedAt);
   return connectWorkspace(signed, { ...installed, clientId: client?.id });
 }
@@ -65,9 +72,9 @@ export const isOfFormerApp = ({ clientId }: Connection, { client }: Pick<SlackSe
 
 /** The old secret stays valid for a day, so that no request is lost during the switch. */
 export function replaceSigningSecret(secrets: SlackSecrets, secret: string, at: Instant): SlackSecrets {
-  const present = secrets.signingSecrets.at(-1);
-  if (present?.secret === secret) return secrets;
-  const former = present === undefined ? [] : [{ ...present, validUntil: at + OVERLAP_MS }];
+  const current = secrets.signingSecrets.at(-1);
+  if (current?.secret === secret) return secrets;
+  const former = current === undefined ? [] : [{ ...current, validUntil: at + OVERLAP_MS }];
   return { ...secrets, signingSecrets: [...former, { secret, since: at }] };
 }
 
@@ -76,7 +83,7 @@ export const endOverlap = (secrets: SlackSecrets): SlackSecrets => ({
   signingSecrets: secrets.signingSecrets.slice(-1),
 });
 
-const isNewest = ({ signingSecrets }: SlackSecrets, secret: string): boolean =>
+const isCurrentSigningSecret = ({ signingSecrets }: SlackSecrets, secret: string): boolean =>
   signingSecrets.at(-1)?.secret === secret;
 
 export const hasApp = ({ client, connections }: SlackSecrets): boolean =>

@@ -11,6 +11,12 @@ import { isOff, mayReadTitles } from './confirmed-channels';
 import type { Connections } from './connections';
 import { type Channel, type Connection, defaultConnectionOf, isUsable } from './model';
 
+/**
+ * A `Delivery` says where requests go: to direct messages, a channel, or both, and in which workspace. A channel needs
+ * an admin's confirmation that its members may read titles (`mayReadTitles`), and a further one if it has members from
+ * other companies (`isUnconfirmed`).
+ */
+
 type Client = Pick<SlackClient, 'fetchChannel' | 'joinChannel'>;
 type ChannelCheck = typeof checkChannel;
 type Deps = {
@@ -41,9 +47,9 @@ export function createDeliveryTargets({ connections, clientOf }: Deps) {
   const inspectAndJoin = (delivery: Delivery) => resolve(delivery, checkAndJoinChannel);
 
   async function resolve(delivery: Delivery, check: ChannelCheck): Promise<Result<DeliveryTarget, DeliveryFault>> {
-    const { connections: all } = await connections.all();
-    const connection = connectionFor(all, delivery);
-    if (connection === undefined) return withoutConnection(all, delivery);
+    const { connections: workspaces } = await connections.all();
+    const connection = connectionFor(workspaces, delivery);
+    if (connection === undefined) return withoutConnection(workspaces, delivery);
     const { team, name } = connection;
     if (!isUsable(connection)) return err({ at: 'workspace', problem: accessLostText(name) });
     if (delivery.mode === 'direct') return ok({ workspace: { team, name } });
@@ -67,8 +73,8 @@ export function createDeliveryTargets({ connections, clientOf }: Deps) {
       return err(`must be confirmed: ${sharedText(verdict.channel.name)} Choose it again to confirm`);
     }
     if (verdict.ok) return ok({ id: verdict.channel.id, name: verdict.channel.name });
-    const which = channel === undefined ? `the default channel of ${name}, #${wanted.name}, fails: ` : '';
-    return err(`must be a channel that Baton can post in: ${which}${faultText(verdict)}`);
+    const defaultChannelNote = channel === undefined ? `the default channel of ${name}, #${wanted.name}, fails: ` : '';
+    return err(`must be a channel that Baton can post in: ${defaultChannelNote}${faultText(verdict)}`);
   }
 
   async function runCheck(check: ChannelCheck, connection: Connection, id: string): Promise<ChannelVerdict> {
@@ -102,9 +108,9 @@ export function createDeliveryTargets({ connections, clientOf }: Deps) {
   }
 
   async function confirm(delivery: Delivery, by: AccountId): Promise<void> {
-    const place = await findUnconfirmedChannel(delivery);
-    if (place !== undefined)
-      await connections.change((present) => confirmChannel(present, place.team, place.channel), by);
+    const unconfirmed = await findUnconfirmedChannel(delivery);
+    if (unconfirmed !== undefined)
+      await connections.change((secrets) => confirmChannel(secrets, unconfirmed.team, unconfirmed.channel), by);
   }
 
   async function findUnconfirmedChannel(
@@ -118,16 +124,25 @@ export function createDeliveryTargets({ connections, clientOf }: Deps) {
 
   /** The usable workspaces, each with the channels that an administrator has confirmed and that Baton can post in. */
   async function listConfirmed(): Promise<readonly ConfirmedWorkspace[]> {
-    const { connections: all } = await connections.all();
-    return inParallel(1, all.filter(isUsable), async (connection) => {
-      const { team, name, defaultChannel, titleChannels = defaultChannel ? [defaultChannel] : [] } = connection;
-      const channels = await inParallel(MAX_CONCURRENT, titleChannels, async ({ id }) => {
-        const verdict = mayReadTitles(connection, id) ? await runCheck(checkChannel, connection, id) : undefined;
-        if (!verdict?.ok || isUnconfirmed(connection, verdict.channel)) return [];
-        return [{ id, name: verdict.channel.name, kind: verdict.channel.kind, isDefault: id === defaultChannel?.id }];
-      });
-      return { team, name, isDefault: connection === defaultConnectionOf(all), channels: channels.flat() };
+    const { connections: workspaces } = await connections.all();
+    return inParallel(1, workspaces.filter(isUsable), async (connection) => {
+      const { team, name } = connection;
+      const channels = await fetchConfirmedChannels(connection);
+      return { team, name, isDefault: connection === defaultConnectionOf(workspaces), channels };
     });
+  }
+
+  async function fetchConfirmedChannels(connection: Connection): Promise<ConfirmedWorkspace['channels']> {
+    const { defaultChannel, titleChannels } = connection;
+    // The list of confirmed channels exists only after the workspace's first channel check.
+    const candidates = titleChannels ?? (defaultChannel ? [defaultChannel] : []);
+    const channels = await inParallel(MAX_CONCURRENT, candidates, async ({ id }) => {
+      if (!mayReadTitles(connection, id)) return [];
+      const verdict = await runCheck(checkChannel, connection, id);
+      if (!verdict.ok || isUnconfirmed(connection, verdict.channel)) return [];
+      return [{ id, name: verdict.channel.name, kind: verdict.channel.kind, isDefault: id === defaultChannel?.id }];
+    });
+    return channels.flat();
   }
 
   return { inspect, inspectConfirmed, inspectAndJoin, confirm, listConfirmed, describe };
@@ -135,8 +150,8 @@ export function createDeliveryTargets({ connections, clientOf }: Deps) {
 
 export type DeliveryTargets = ReturnType<typeof createDeliveryTargets>;
 
-const connectionFor = (all: readonly Connection[], { workspace }: Delivery): Connection | undefined =>
-  workspace === undefined ? defaultConnectionOf(all) : all.find(({ team }) => team === workspace);
+const connectionFor = (workspaces: readonly Connection[], { workspace }: Delivery): Connection | undefined =>
+  workspace === undefined ? defaultConnectionOf(workspaces) : workspaces.find(({ team }) => team === workspace);
 
 /** Formats the text to go after a colon, without the final period. */
 const faultText = ({ problem, remedy }: { problem: string; remedy: string }) =>
@@ -146,18 +161,18 @@ const NOT_CONNECTED = 'Slack is not connected. Connect a workspace under Slack a
 
 /** Without Slack, direct messages are sent as emails. */
 function withoutConnection(
-  all: readonly Connection[],
+  workspaces: readonly Connection[],
   { mode, workspace }: Delivery,
 ): Result<DeliveryTarget, DeliveryFault> {
-  if (workspace !== undefined) return err({ at: 'workspace', problem: unknownWorkspaceText(all) });
+  if (workspace !== undefined) return err({ at: 'workspace', problem: unknownWorkspaceText(workspaces) });
   return mode === 'direct' ? ok({}) : err({ at: 'mode', problem: `must not be ${mode}: ${NOT_CONNECTED}` });
 }
 
-function unknownWorkspaceText(all: readonly Connection[]): string {
-  const known = all.map(({ name }) => name).join(', ');
-  return all.length === 0
+function unknownWorkspaceText(workspaces: readonly Connection[]): string {
+  const names = workspaces.map(({ name }) => name).join(', ');
+  return workspaces.length === 0
     ? 'must not be there: no Slack workspace is connected here. Connect one under Slack and email, or leave it out'
-    : `must be a workspace that is connected here: choose ${known}, or connect it under Slack and email`;
+    : `must be a workspace that is connected here: choose ${names}, or connect it under Slack and email`;
 }
 
 const accessLostText = (name: string) =>

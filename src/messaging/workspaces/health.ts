@@ -41,7 +41,7 @@ export function createConnectionHealth({ clock, log, connections, clientOf, find
     if (!(await isCurrent(connection, event))) return log.info('slack-event-outlived', { team: event.team });
 
     const status = event.type === 'tokens-revoked' ? 'revoked' : 'uninstalled';
-    await mark(connection, { status, since: event.at });
+    await markLost(connection, { status, since: event.at });
   }
 
   /**
@@ -50,18 +50,18 @@ export function createConnectionHealth({ clock, log, connections, clientOf, find
    * works.
    */
   async function isCurrent(connection: Connection, { type, at }: LossEvent): Promise<boolean> {
-    const installed = Math.floor(connection.installedAt / SECOND_MS) * SECOND_MS;
-    if (at < installed) return false;
-    const isCertain = type === 'tokens-revoked' && at >= installed + SECOND_MS;
+    const installedSecond = Math.floor(connection.installedAt / SECOND_MS) * SECOND_MS;
+    if (at < installedSecond) return false;
+    const isCertain = type === 'tokens-revoked' && at >= installedSecond + SECOND_MS;
     return isCertain || (await checkToken(connection)) !== undefined;
   }
 
   /** Slack may report a dead token by mistake, so uncertain codes are confirmed first. */
   async function checkRefusal(connection: Connection, code: string): Promise<void> {
     if (classOf(code) !== 'permanent-for-connection' || !isUsable(connection)) return;
-    const confirmed = needsConfirmation(code) ? await checkToken(connection) : code;
-    if (confirmed === undefined) return log.warn('slack-refusal-passed', { team: connection.team, code });
-    await mark(connection, { status: 'broken', code: confirmed, since: clock.now() });
+    const confirmedCode = needsConfirmation(code) ? await checkToken(connection) : code;
+    if (confirmedCode === undefined) return log.warn('slack-refusal-passed', { team: connection.team, code });
+    await markLost(connection, { status: 'broken', code: confirmedCode, since: clock.now() });
   }
 
   /** Returns Slack's error code, or undefined if the token works. Throws if Slack does not respond. */
@@ -81,7 +81,7 @@ export function createConnectionHealth({ clock, log, connections, clientOf, find
     if (connection === undefined || !isUsable(connection)) return;
     try {
       const code = await checkToken(connection);
-      if (code !== undefined) await mark(connection, { status: 'broken', code, since: clock.now() });
+      if (code !== undefined) await markLost(connection, { status: 'broken', code, since: clock.now() });
       else if (connection.isUnchecked) await noteUnchecked(team, undefined);
     } catch (error) {
       log.warn('slack-connection-not-looked-at', { team, ...describeError(error) });
@@ -92,7 +92,7 @@ export function createConnectionHealth({ clock, log, connections, clientOf, find
   /** Must not throw, because the workspace is connected either way. */
   async function noteUnchecked(team: SlackTeamId, isUnchecked: true | undefined): Promise<void> {
     try {
-      await connections.change((present) => changeWorkspace(present, team, { isUnchecked }));
+      await connections.change((secrets) => changeWorkspace(secrets, team, { isUnchecked }));
     } catch (error) {
       log.warn('slack-connection-not-marked', { team, ...describeError(error) });
     }
@@ -102,9 +102,9 @@ export function createConnectionHealth({ clock, log, connections, clientOf, find
     for (const { team, isUnchecked } of (await connections.all()).connections) if (isUnchecked) await checkNew(team);
   }
 
-  async function mark({ team, botToken: token }: Connection, state: LostState): Promise<void> {
-    const changed = await connections.change((present) => ok(markWorkspace(present, { team, token, state })));
-    const marked = changed.ok ? changed.value.connections.find((each) => each.team === team) : undefined;
+  async function markLost({ team, botToken: token }: Connection, state: LostState): Promise<void> {
+    const changed = await connections.change((secrets) => ok(markWorkspace(secrets, { team, token, state })));
+    const marked = changed.ok ? changed.value.connections.find((connection) => connection.team === team) : undefined;
     if (marked === undefined || isUsable(marked)) return;
     log.error('slack-connection-lost', { team, status: marked.state.status });
     await notifyContacts(marked);
@@ -118,7 +118,9 @@ export function createConnectionHealth({ clock, log, connections, clientOf, find
     const { team } = connection;
     if (!isNotificationDue(connection, clock.now())) return;
     try {
-      const prepared = await Promise.all((await findContactAccounts()).map((each) => prepareAlert(each, connection)));
+      const prepared = await Promise.all(
+        (await findContactAccounts()).map((contact) => prepareAlert(contact, connection)),
+      );
       const notifications = prepared.filter((send) => send !== undefined);
       if (notifications.length === 0) return log.warn('slack-contacts-not-told', { team, error: 'no-way' });
       if ((await claimNotification(team)) === undefined) return;
@@ -137,21 +139,22 @@ export function createConnectionHealth({ clock, log, connections, clientOf, find
     }
   }
 
+  /** Records today's alert. Returns undefined if none is due any more, such as when another invocation came first. */
   async function claimNotification(team: SlackTeamId): Promise<Connection | undefined> {
     let due: Connection | undefined;
-    await connections.change<never>((present: SlackSecrets, at: Instant) => {
-      due = present.connections.find((each) => each.team === team && isNotificationDue(each, at));
-      if (due === undefined) return ok(present);
-      const noted = changeWorkspace(present, team, { lastToldAt: at });
-      return noted.ok ? noted : ok(present);
+    await connections.change<never>((secrets: SlackSecrets, at: Instant) => {
+      due = secrets.connections.find((connection) => connection.team === team && isNotificationDue(connection, at));
+      if (due === undefined) return ok(secrets);
+      const noted = changeWorkspace(secrets, team, { lastToldAt: at });
+      return noted.ok ? noted : ok(secrets);
     });
     return due;
   }
 
   /** Runs daily and notifies the contacts of each connection that is still broken. */
   async function notifyAll(): Promise<void> {
-    const { connections: all } = await connections.all();
-    for (const each of all) await notifyContacts(each);
+    const { connections: workspaces } = await connections.all();
+    for (const connection of workspaces) await notifyContacts(connection);
   }
 
   return { handleLoss, checkRefusal, checkNew, checkUnchecked, notifyAll };

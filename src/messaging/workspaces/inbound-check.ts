@@ -8,6 +8,11 @@ import { FINISH_CHECK } from '../blocks/actions';
 import { actions, label } from '../blocks/elements';
 import { renderNote } from '../blocks/render';
 
+/**
+ * The last stage of an admin's connection test. The test message has a button with the check's ID. A click on it ends
+ * in `noteArrival`, or in `noteRefused` if its signature fails, and the settings page learns which through `poll`.
+ */
+
 export const CHECK_STARTED = renderNote('Baton is testing this connection…');
 export const CHECK_FINISHED = renderNote('The check is finished: Slack’s answer arrived at Baton.');
 
@@ -22,7 +27,7 @@ export function checkMessage(check: string): Message {
 /** A request that claimed to come from Slack and failed verification. */
 export type InboundRefusal = { readonly reason: (typeof REASONS)[number]; readonly at: Instant };
 
-/** `loadLastRefusal` means that a request has failed verification since the check started. */
+/** `refused` means that a request has failed verification since the check started. */
 export type InboundCheckState =
   | { readonly type: 'waiting' }
   | { readonly type: 'arrived' }
@@ -34,7 +39,7 @@ const refusal = z.object({ reason: z.enum(REASONS), at: z.number() });
 const timing = z.object({ at: z.number(), ms: z.number() });
 const lastRefusal = z.object({ v: z.literal(1), refusal: z.optional(refusal) });
 
-const REFUSED = 'slack-refused';
+const REFUSAL_KEY = 'slack-refused';
 const REFUSAL_TTL_MS = 7 * 24 * 3_600_000;
 const WRITE_EVERY_MS = 60_000;
 const CHECK_TTL_SECONDS = 3_600;
@@ -47,33 +52,35 @@ const keyOf = (check: string): string => `slack-check:${check}`;
  */
 export function createInboundCheck({ store, clock, log }: ObservationDeps & { clock: Clock }) {
   async function loadLastRefusal(): Promise<InboundRefusal | undefined> {
-    const value = (await store.getMany([{ key: REFUSED }])).get(REFUSED);
+    const value = (await store.getMany([{ key: REFUSAL_KEY }])).get(REFUSAL_KEY);
     const last = value === undefined ? undefined : readOrThrow(lastRefusal, value, 'last refused request').refusal;
     return last !== undefined && clock.now() < last.at + REFUSAL_TTL_MS ? last : undefined;
   }
 
-  const write = (last: InboundRefusal | undefined) =>
-    store.setMany([{ key: REFUSED, value: { v: 1, refusal: last } }], REFUSAL_TTL_MS / 1_000);
+  const saveLastRefusal = (last: InboundRefusal | undefined) =>
+    store.setMany([{ key: REFUSAL_KEY, value: { v: 1, refusal: last } }], REFUSAL_TTL_MS / 1_000);
 
-  async function noteRefused(why: string): Promise<void> {
-    const reason = REASONS.find((each) => each === why);
+  async function noteRefused(failure: string): Promise<void> {
+    const reason = REASONS.find((reported) => reported === failure);
     if (reason === undefined) return;
-    const [last, at] = [await loadLastRefusal(), clock.now()];
-    if (last === undefined || at - last.at >= WRITE_EVERY_MS) await write({ reason, at });
+    const last = await loadLastRefusal();
+    const at = clock.now();
+    if (last === undefined || at - last.at >= WRITE_EVERY_MS) await saveLastRefusal({ reason, at });
   }
 
   /** Clears an earlier refusal, which would prevent a new one from being written. */
-  const begin = (): Promise<void> => write(undefined);
+  const begin = (): Promise<void> => saveLastRefusal(undefined);
 
   async function noteArrival(check: string, sentAt: Instant): Promise<void> {
     const at = clock.now();
     await store.setMany([{ key: keyOf(check), value: { v: 1, at, ms: at - sentAt } }], CHECK_TTL_SECONDS);
-    if ((await loadLastRefusal()) !== undefined) await write(undefined);
+    if ((await loadLastRefusal()) !== undefined) await saveLastRefusal(undefined);
   }
 
   async function poll(check: string): Promise<InboundCheckState> {
     const click = (await store.getMany([{ key: keyOf(check) }])).get(keyOf(check));
-    // Pass the timing to the site check only now, because Slack was waiting for a response when the click arrived.
+    // The site check reports how long the latest click took to arrive. That is recorded here rather than in
+    // `noteArrival`, where Slack is waiting for a response.
     const timed = timing.safeParse(click).data;
     if (timed !== undefined) await observeIf({ store, log }, 'slack-click', timed, (last) => last.at < timed.at);
     if (click !== undefined) return { type: 'arrived' };

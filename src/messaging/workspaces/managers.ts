@@ -19,14 +19,18 @@ type Deps = {
   directory: Pick<Directory, 'find'>;
   people: { links: Pick<Links, 'loadByUsers'> };
 };
-/** `account` is set if the manager's Slack user is linked to one. */
-type Found = Result<
+/**
+ * `address` is the manager's email address, and `account` is set if their Slack user is linked to one. `no-manager` is
+ * a definite answer, while `manager-unknown` means that Baton couldn't find out. `manager-editable` means that members
+ * can edit the profile field, and so could choose their own approver.
+ */
+type ManagerResult = Result<
   { readonly address: string; readonly account?: AccountId },
   'no-manager' | 'manager-editable' | 'manager-unknown'
 >;
 export type Managers = ReturnType<typeof createManagers>;
 
-const ONE_USER = /^[UW][A-Z0-9]+$/;
+const SINGLE_USER_ID = /^[UW][A-Z0-9]+$/;
 
 function ignoreFailure(error: unknown): undefined {
   if (!(error instanceof TransientError || error instanceof PermanentError)) throw error;
@@ -34,41 +38,45 @@ function ignoreFailure(error: unknown): undefined {
 
 /** Reads managers from Slack profiles, which needs the optional scope `users.profile:read`. */
 export function createManagers({ connections, clientOf, directory, people }: Deps) {
-  const usable = async (): Promise<readonly Connection[]> => (await connections.all()).connections.filter(isUsable);
+  const loadUsableConnections = async (): Promise<readonly Connection[]> =>
+    (await connections.all()).connections.filter(isUsable);
 
-  async function fetchManager(account: AccountId, label: string): Promise<Found> {
+  async function fetchManager(account: AccountId, fieldName: string): Promise<ManagerResult> {
     const slack = (await directory.find([account])).get(account)?.slack;
-    if (slack?.type === 'none' && MISSES.some((each) => each === slack.reason)) return err('no-manager');
-    return slack?.type === 'user' ? fetchFromProfile(slack, label) : err('manager-unknown');
+    const hasNoSlackUser = slack?.type === 'none' && MISSES.some((reason) => reason === slack.reason);
+    if (hasNoSlackUser) return err('no-manager');
+    return slack?.type === 'user' ? fetchFromProfile(slack, fieldName) : err('manager-unknown');
   }
 
-  async function fetchFromProfile(slack: SlackPair, label: string): Promise<Found> {
-    const connection = (await usable()).find(({ team }) => team === slack.team);
+  async function fetchFromProfile(slack: SlackPair, fieldName: string): Promise<ManagerResult> {
+    const connection = (await loadUsableConnections()).find(({ team }) => team === slack.team);
     if (connection === undefined) return err('manager-unknown');
     const client = clientOf(connection);
-    const field = (await client.fetchPersonFields()).find(({ name }) => isSameName(name, label));
+    const field = (await client.fetchPersonFields()).find(({ name }) => isSameName(name, fieldName));
     if (field === undefined) return err('no-manager');
     if (!field.isLocked) return err('manager-editable');
     const user = (await client.fetchProfileValues(slack.user))[field.id]?.value ?? '';
-    return identify(ONE_USER.test(user) ? await client.fetchUser(toSlackUserId(user)) : undefined, slack.team);
+    const manager = SINGLE_USER_ID.test(user) ? await client.fetchUser(toSlackUserId(user)) : undefined;
+    return identify(manager, slack.team);
   }
 
-  async function identify(member: SlackPerson | undefined, team: SlackTeamId): Promise<Found> {
+  async function identify(member: SlackPerson | undefined, team: SlackTeamId): Promise<ManagerResult> {
     if (member?.email === undefined || linkMismatchOf(member, team) !== undefined) return err('no-manager');
     const [link] = (await people.links.loadByUsers([{ team, user: member.id }])).values();
-    return link || member.emailConfirmed ? ok({ address: member.email, account: link?.account }) : err('no-manager');
+    const isVerified = link !== undefined || member.emailConfirmed;
+    return isVerified ? ok({ address: member.email, account: link?.account }) : err('no-manager');
   }
 
   return {
-    fetchManager: async (account: AccountId, label: string): Promise<Found> =>
-      (await fetchManager(account, label).catch(ignoreFailure)) ?? err('manager-unknown'),
+    fetchManager: async (account: AccountId, fieldName: string): Promise<ManagerResult> =>
+      (await fetchManager(account, fieldName).catch(ignoreFailure)) ?? err('manager-unknown'),
 
     /** The profile fields that hold a person, in the workspaces that answer. */
     async fields(): Promise<readonly SlackProfileField[]> {
-      const lists = await inParallel(1, await usable(), (each) =>
-        clientOf(each).fetchPersonFields().catch(ignoreFailure),
+      const lists = await inParallel(1, await loadUsableConnections(), (connection) =>
+        clientOf(connection).fetchPersonFields().catch(ignoreFailure),
       );
-      return lists.flatMap((each) => each ?? []);
+      return lists.flatMap((fields) => fields ?? []);
     },
   };
 }

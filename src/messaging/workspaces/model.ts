@@ -65,8 +65,9 @@ const connection = z.object({
 });
 
 /**
- * `switchedAt` is set when connecting the first workspace makes Slack the default. It stays set until an admin confirms
- * or undoes the switch.
+ * Whether people are notified in Slack, by email, or both: the site's `usual` way, and the ways that they may choose.
+ * `switchedAt` is set when connecting the first workspace makes Slack the default, until an admin confirms or undoes
+ * the switch.
  */
 const mechanism = z.object({
   usual: z.enum(MECHANISMS),
@@ -114,18 +115,18 @@ const secrets = {
   mechanism: z.optional(mechanism),
   trail: z.optional(trail),
 };
-const second = z.object({ v: z.literal(2), ...secrets });
+const version2 = z.object({ v: z.literal(2), ...secrets });
 
 export type Channel = Readonly<z.output<typeof channel>>;
 export type InstallationDetails = DeepReadonly<z.output<typeof installed>>;
 export type Connection = DeepReadonly<z.output<typeof connection>>;
 export type ConnectionState = Connection['state'];
-export type SlackSecrets = DeepReadonly<Omit<z.output<typeof second>, 'v'>>;
+export type SlackSecrets = DeepReadonly<Omit<z.output<typeof version2>, 'v'>>;
 
 export const NO_SECRETS: SlackSecrets = { signingSecrets: [], connections: [], parked: [], settings: DEFAULT_SETTINGS };
 
 /** Version 1 had one workspace with a pasted token. The next authorization adds what is missing. */
-const first = z.lazy(() =>
+const version1 = z.lazy(() =>
   z.pipe(
     z.object({
       v: z.literal(1),
@@ -138,9 +139,9 @@ const first = z.lazy(() =>
       ...NO_SECRETS,
       v,
       signingSecrets: signingSecrets.map((secret) => ({ secret, since: connections[0]?.connectedAt ?? 0 })),
-      connections: connections.map(({ connectedAt, ...known }, index) => ({
-        ...known,
-        name: known.teamName,
+      connections: connections.map(({ connectedAt, ...workspace }, index) => ({
+        ...workspace,
+        name: workspace.teamName,
         scopes: [],
         installedAt: connectedAt,
         isDefault: index === 0,
@@ -149,7 +150,7 @@ const first = z.lazy(() =>
     })),
   ),
 );
-const stored = z.union([second, first]);
+const stored = z.union([version2, version1]);
 
 /** Parses the stored secret in any of its past or current formats. */
 export function parseSecrets(value: unknown): SlackSecrets {
@@ -158,7 +159,7 @@ export function parseSecrets(value: unknown): SlackSecrets {
   return read;
 }
 
-export const toStoredSecrets = (present: SlackSecrets): object => ({ v: 2, ...present });
+export const toStoredSecrets = (value: SlackSecrets): object => ({ v: 2, ...value });
 
 export const MAX_CONNECTIONS = 10;
 

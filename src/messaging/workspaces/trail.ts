@@ -3,6 +3,8 @@ import { DEFAULT_POLICY } from '../core/mechanism';
 import type { Channel, Connection, SlackSecrets } from './model';
 import { SETTING_KEYS, type SlackSettings } from './settings';
 
+/** Turns a change to the stored Slack settings into events for the audit log. */
+
 /** The kinds of change to the secret, other than changes to message settings. */
 export type ConnectionChange =
   | 'mechanism'
@@ -39,24 +41,24 @@ type ChangeDetails = Omit<SlackChange, 'type'>;
 export function changesBetween(before: SlackSecrets, after: SlackSecrets): readonly SlackChange[] {
   const teams = new Set([...before.connections, ...after.connections].map(({ team }) => team));
   const changed: readonly ChangeDetails[] = [
-    ...settingsOf(before, after),
-    ...mechanismOf(before, after),
-    ...[...teams].flatMap((team) => {
-      const [one, other] = [before, after].map(({ connections }) => connections.find((each) => each.team === team));
-      return workspaceOf(one, other);
-    }),
-    ...defaultOf(before, after),
-    ...namesOf(before, after),
-    ...credentialsOf(before, after),
+    ...settingChanges(before, after),
+    ...mechanismChanges(before, after),
+    ...[...teams].flatMap((team) => workspaceChanges(connectionIn(before, team), connectionIn(after, team))),
+    ...defaultWorkspaceChanges(before, after),
+    ...appNameChanges(before, after),
+    ...credentialChanges(before, after),
     ...(String(before.contacts ?? []) === String(after.contacts ?? []) ? [] : [{ what: 'contacts' } as const]),
   ];
-  return changed.map((each) => ({ type: 'slack-settings.changed', ...each }));
+  return changed.map((details) => ({ type: 'slack-settings.changed', ...details }));
 }
 
-const settingsOf = ({ settings: before }: SlackSecrets, { settings: after }: SlackSecrets) =>
+const connectionIn = ({ connections }: SlackSecrets, team: Connection['team']): Connection | undefined =>
+  connections.find((connection) => connection.team === team);
+
+const settingChanges = ({ settings: before }: SlackSecrets, { settings: after }: SlackSecrets) =>
   SETTING_KEYS.flatMap((what) => difference({ what }, before[what], after[what]));
 
-const mechanismOf = (
+const mechanismChanges = (
   { mechanism: before = DEFAULT_POLICY }: SlackSecrets,
   { mechanism: after = DEFAULT_POLICY }: SlackSecrets,
 ): readonly ChangeDetails[] => [
@@ -64,7 +66,7 @@ const mechanismOf = (
   ...difference({ what: 'allowed-mechanisms' }, before.allowed.join(), after.allowed.join()),
 ];
 
-const namesOf = (
+const appNameChanges = (
   { appNames: before = DEFAULT_NAMES }: SlackSecrets,
   { appNames: after = DEFAULT_NAMES }: SlackSecrets,
 ): readonly ChangeDetails[] => [
@@ -72,7 +74,7 @@ const namesOf = (
   ...difference({ what: 'command' }, before.command, after.command),
 ];
 
-function workspaceOf(before: Connection | undefined, after: Connection | undefined): readonly ChangeDetails[] {
+function workspaceChanges(before: Connection | undefined, after: Connection | undefined): readonly ChangeDetails[] {
   if (before === undefined || after === undefined) {
     return difference({ what: 'workspace' }, before?.name, after?.name);
   }
@@ -80,46 +82,53 @@ function workspaceOf(before: Connection | undefined, after: Connection | undefin
   return [
     ...(before.installedAt === after.installedAt ? [] : [{ what: 'access', about } as const]),
     ...difference({ what: 'name' }, before.name, after.name),
-    ...difference({ what: 'default-channel', about }, channelOf(before), channelOf(after)),
-    ...added(before.confirmedChannels, after.confirmedChannels).map(
+    ...difference({ what: 'default-channel', about }, defaultChannelName(before), defaultChannelName(after)),
+    ...addedChannels(before.confirmedChannels, after.confirmedChannels).map(
       (name): ChangeDetails => ({ what: 'shared-channel', about, after: name }),
     ),
-    ...added(before.titleChannels, after.titleChannels).map(
+    ...addedChannels(before.titleChannels, after.titleChannels).map(
       (name): ChangeDetails => ({ what: 'confirmed-channel', about, after: name }),
     ),
-    ...added(after.titleChannels, before.titleChannels).map(
+    ...removedChannels(before.titleChannels, after.titleChannels).map(
       (name): ChangeDetails => ({ what: 'confirmed-channel', about, before: name }),
     ),
-    ...added(before.shadowChannels ?? [], after.shadowChannels).map(
+    ...addedChannels(before.shadowChannels ?? [], after.shadowChannels).map(
       (name): ChangeDetails => ({ what: 'shadow-channel', about, after: name }),
     ),
-    ...added(after.shadowChannels, before.shadowChannels).map(
+    ...removedChannels(before.shadowChannels, after.shadowChannels).map(
       (name): ChangeDetails => ({ what: 'shadow-channel', about, before: name }),
     ),
   ];
 }
 
-/** The first channel check confirms the channels in use automatically, which is not reported. */
-const added = (before: readonly Channel[] | undefined, after: readonly Channel[] = []): readonly string[] =>
-  before === undefined
-    ? []
-    : after.filter(({ id }) => !before.some((each) => each.id === id)).map(({ name }) => `#${name}`);
-
-/** The first workspace becomes the default automatically, which is not reported. */
-function defaultOf(before: SlackSecrets, after: SlackSecrets): readonly ChangeDetails[] {
-  const [former, present] = [before, after].map(({ connections }) => connections.find(({ isDefault }) => isDefault));
-  if (former === undefined || former.team === present?.team) return [];
-  return difference({ what: 'default-workspace' }, former.name, present?.name);
+/** Reports nothing without an earlier list, because then the first channel check has filled it, and not an admin. */
+function addedChannels(before: readonly Channel[] | undefined, after: readonly Channel[] = []): readonly string[] {
+  if (before === undefined) return [];
+  return after.filter(({ id }) => !before.some((channel) => channel.id === id)).map(({ name }) => `#${name}`);
 }
 
-function credentialsOf(before: SlackSecrets, after: SlackSecrets): readonly ChangeDetails[] {
-  const [former, present] = [before, after].map(({ signingSecrets }) => signingSecrets.at(-1)?.secret);
-  const isShorter = former === present && after.signingSecrets.length < before.signingSecrets.length;
+const removedChannels = (
+  before: readonly Channel[] | undefined,
+  after: readonly Channel[] | undefined,
+): readonly string[] => addedChannels(after, before);
+
+/** The first workspace becomes the default automatically, which is not reported. */
+function defaultWorkspaceChanges(before: SlackSecrets, after: SlackSecrets): readonly ChangeDetails[] {
+  const former = before.connections.find(({ isDefault }) => isDefault);
+  const current = after.connections.find(({ isDefault }) => isDefault);
+  if (former === undefined || former.team === current?.team) return [];
+  return difference({ what: 'default-workspace' }, former.name, current?.name);
+}
+
+function credentialChanges(before: SlackSecrets, after: SlackSecrets): readonly ChangeDetails[] {
+  const former = before.signingSecrets.at(-1)?.secret;
+  const current = after.signingSecrets.at(-1)?.secret;
+  const isFormerSecretDropped = former === current && after.signingSecrets.length < before.signingSecrets.length;
   return [
     ...difference({ what: 'client-id' }, before.client?.id, after.client?.id),
     ...(before.client?.secret === after.client?.secret ? [] : [{ what: 'client-secret' } as const]),
-    ...(former === present ? [] : [{ what: 'signing-secret' } as const]),
-    ...(isShorter ? [{ what: 'former-signing-secret' } as const] : []),
+    ...(former === current ? [] : [{ what: 'signing-secret' } as const]),
+    ...(isFormerSecretDropped ? [{ what: 'former-signing-secret' } as const] : []),
   ];
 }
 
@@ -129,4 +138,4 @@ const difference = (
   after: ChangeDetails['after'],
 ): readonly ChangeDetails[] => (before === after ? [] : [{ ...about, before, after }]);
 
-const channelOf = ({ defaultChannel }: Connection) => defaultChannel && `#${defaultChannel.name}`;
+const defaultChannelName = ({ defaultChannel }: Connection) => defaultChannel && `#${defaultChannel.name}`;

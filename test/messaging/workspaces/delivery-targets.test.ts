@@ -157,7 +157,7 @@ describe('a delivery target', () => {
 
 const OUTSIDE: Delivery = { mode: 'both', workspace: team('T1'), channel: { id: 'COUT', name: 'elsewhere' } };
 
-it('joins the channel in enter(), but not in inspect()', async () => {
+it('joins the channel in inspectAndJoin(), but not in inspect()', async () => {
   const { deliveryTargets, slack } = givenTargets();
 
   await deliveryTargets.inspect(OUTSIDE);
@@ -169,7 +169,7 @@ it('joins the channel in enter(), but not in inspect()', async () => {
   expect(slack.counts()['conversations.join']).toBe(1);
 });
 
-it('reports why Baton cannot join the channel in enter()', async () => {
+it('reports why Baton cannot join the channel in inspectAndJoin()', async () => {
   const { deliveryTargets } = givenTargets({ scopes: ['channels:read', 'groups:read'] });
 
   expect(await deliveryTargets.inspectAndJoin(OUTSIDE)).toMatchObject({
