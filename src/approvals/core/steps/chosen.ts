@@ -8,6 +8,11 @@ import { seriesIdOf } from '../verdict/verdict';
 import { isObjection } from './steps';
 import { latestSuccessorOf } from './succession';
 
+/**
+ * In a "chosen" step, the requester picks the approvers at the start. This file reads those choices, and carries them
+ * over to a restart or renewal, whose definition may have changed in the meantime.
+ */
+
 /** What the requester adds to a definition at the start. */
 export type RequesterChoices = Pick<Approval, 'chosen' | 'note' | 'due'>;
 
@@ -42,7 +47,10 @@ export function carriedOver(former: Approval, { steps }: Pick<Definition, 'steps
   };
 }
 
-/** An objection counts even if a new round or a restart has cleared it, or if Baton had to refuse it. */
+/**
+ * The approvers who have rejected or asked for changes, whom a requester may not remove or replace. An objection counts
+ * even if a new round (`hasObjected`) or a restart has cleared it, or if Baton had to refuse it (`objectedIn`).
+ */
 export function objectorsOf({ objectors = [], steps }: Approval): readonly PersonId[] {
   const current = steps.flatMap((step) =>
     step.approvers.filter(({ decision, hasObjected, objectedIn }) =>
@@ -63,10 +71,13 @@ function stillChosenFor(former: Approval, index: number): readonly AccountId[] {
  * and steps of the same name by their order. If each version has only one chosen step, it may have been renamed.
  */
 function formerIndexOf(former: Approval, steps: readonly StepDefinition[], index: number): number {
-  const chosenIn = (all: readonly Pick<StepDefinition, 'asks' | 'name'>[], name?: string): readonly number[] =>
-    all.flatMap((each, position) =>
-      each.asks.type === 'chosen' && (name ?? each.name) === each.name ? [position] : [],
-    );
-  const name = chosenIn(former.steps).length === 1 && chosenIn(steps).length === 1 ? undefined : steps[index]?.name;
-  return chosenIn(former.steps, name)[chosenIn(steps, name).indexOf(index)] ?? -1;
+  const hasOneInBoth = chosenIndexes(former.steps).length === 1 && chosenIndexes(steps).length === 1;
+  const nameToMatch = hasOneInBoth ? undefined : steps[index]?.name;
+  const rankAmongMatches = chosenIndexes(steps, nameToMatch).indexOf(index);
+  return chosenIndexes(former.steps, nameToMatch)[rankAmongMatches] ?? -1;
 }
+
+const chosenIndexes = (steps: readonly Pick<StepDefinition, 'asks' | 'name'>[], onlyName?: string): readonly number[] =>
+  steps.flatMap(({ asks, name }, index) =>
+    asks.type === 'chosen' && (onlyName === undefined || name === onlyName) ? [index] : [],
+  );

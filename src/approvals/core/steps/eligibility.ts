@@ -4,7 +4,11 @@ import type { Approval, Approver, ExcludedPerson, Step } from '../model';
 import { requestersOf } from './stand-in';
 import { currentApprovers, deciderOf, groupsOf, isUndecided } from './steps';
 
-/** Rules for who may decide in a step, given their role in the approval's other steps. */
+/**
+ * Rules for who may decide in a step, given their role in the approval's other steps. A step keeps two lists:
+ * `excluded` has the people whom it would otherwise ask, and `barred` those who may not decide, whether it would ask
+ * them or not.
+ */
 
 type Steps = Pick<Approval, 'steps'>;
 
@@ -23,10 +27,11 @@ function awaitedIn({ status, approvers }: Step): readonly PersonId[] {
  * works both ways: a person who decided in the excluding step is also excluded from earlier and parallel steps.
  */
 export function excludedDeciders({ steps }: Steps, index: number): ReadonlySet<PersonId> {
-  const excludes = (position: number) => steps[position]?.exclude.includes('earlier-deciders') === true;
-  const [firstBeside = index] = groupsOf(steps).find((group) => group.includes(index)) ?? [];
-  const isKeptApart = (other: number) => excludes(index) || (other >= firstBeside && excludes(other));
-  return new Set(steps.filter((_, other) => other !== index && isKeptApart(other)).flatMap(decidersIn));
+  const hasExclusion = (position: number) => steps[position]?.exclude.includes('earlier-deciders') === true;
+  const [groupStart = index] = groupsOf(steps).find((group) => group.includes(index)) ?? [];
+  const isKeptApart = (otherIndex: number) =>
+    hasExclusion(index) || (otherIndex >= groupStart && hasExclusion(otherIndex));
+  return new Set(steps.filter((_, otherIndex) => otherIndex !== index && isKeptApart(otherIndex)).flatMap(decidersIn));
 }
 
 /**
@@ -61,7 +66,7 @@ export const withDeciders = (
   ...[...deciders].map((id): ExcludedPerson => ({ id, because: 'earlier-deciders' })),
 ];
 
-/** Lists only the deciders whom the step itself names, so that the record stays small. */
+/** The step's updated `barred` list. It has only the deciders whom the step names, so that the record stays small. */
 export function barredWithDeciders(
   { barred = [], approvers, deadline, vote }: Step,
   deciders: ReadonlySet<PersonId>,
@@ -76,11 +81,13 @@ export function barredWithDeciders(
 }
 
 /**
- * If a space admin can't give a seat to themselves or the requester, they can't get around that through delegation.
+ * Under a site-wide definition, a space admin can't give a seat to themselves or to the requester. So neither of them
+ * may be a delegate for a seat that this admin gave (`called.by`).
  */
 function isBarredAsDelegate(approval: Approval, seat: Approver | undefined, delegate: PersonId): boolean {
-  if (approval.definition.space !== undefined || seat?.space === undefined || seat.called === undefined) return false;
-  return [seat.called.by, ...requestersOf(approval)].some((each) => each === delegate);
+  const isSiteWide = approval.definition.space === undefined;
+  if (!isSiteWide || seat?.space === undefined || seat.called === undefined) return false;
+  return [seat.called.by, ...requestersOf(approval)].some((id) => id === delegate);
 }
 
 /** Filters a lookup result, removing the approvers and delegates who can't decide in this step. */
@@ -90,20 +97,16 @@ export function eligibleStaffing(approval: Approval, index: number, found: Staff
   const dropped = found.people.map(({ id }) => id).filter((id) => deciders.has(id));
   const people = found.people
     .filter(({ id }) => !deciders.has(id))
-    .map(({ id, delegates }) => ({
-      id,
-      delegates: delegates
-        .filter((each) => delegateRefusal(approval, index, each.id) === undefined)
-        .filter(
-          (each) =>
-            !isBarredAsDelegate(
-              approval,
-              step?.approvers.find((seat) => seat.id === id),
-              each.id,
-            ),
-        ),
-      addressIgnored: delegates.some((each) => isUnnamedAddress(approval, each.id)) || undefined,
-    }));
+    .map(({ id, delegates }) => {
+      const seat = step?.approvers.find((approver) => approver.id === id);
+      const mayStandIn = (delegate: PersonId) =>
+        delegateRefusal(approval, index, delegate) === undefined && !isBarredAsDelegate(approval, seat, delegate);
+      return {
+        id,
+        delegates: delegates.filter((delegate) => mayStandIn(delegate.id)),
+        addressIgnored: delegates.some((delegate) => isUnnamedAddress(approval, delegate.id)) || undefined,
+      };
+    });
   return {
     ...found,
     people,

@@ -16,12 +16,19 @@ export type Evaluation =
     };
 
 const OPEN: Evaluation = { type: 'open' };
+const NO_MODERATOR: Evaluation = { type: 'deadlock', reason: 'no-moderator' };
 const OUT_OF_REACH: Evaluation = { type: 'deadlock', reason: 'quorum-out-of-reach' };
 
+/** Whether the decisions so far close the step, leave it open, or leave it stuck. */
 export function evaluateStep(approval: Approval, step: OpenStep): Evaluation {
   const evaluation = evaluateAsStaffed(step);
-  const restored = isRejection(evaluation) ? withShutOutAddress(approval, step) : undefined;
-  return restored === undefined || isRejection(evaluateAsStaffed(restored)) ? evaluation : OUT_OF_REACH;
+  if (!isRejection(evaluation)) return evaluation;
+
+  // An approver who is asked by email can be shut out for a while, for example by a security level. If the step
+  // wouldn't be rejected with them in their seat, it is only stuck.
+  const withAddressRestored = withShutOutAddress(approval, step);
+  if (withAddressRestored === undefined) return evaluation;
+  return isRejection(evaluateAsStaffed(withAddressRestored)) ? evaluation : OUT_OF_REACH;
 }
 
 const isRejection = (evaluation: Evaluation): boolean => evaluation.type === 'over' && evaluation.status === 'rejected';
@@ -39,13 +46,13 @@ function evaluateAsStaffed(step: OpenStep): Evaluation {
 /** A single decision by an approver added through escalation closes the step. */
 function evaluateEscalation(step: OpenStep): Evaluation | undefined {
   const decision = currentApprovers(step).find(
-    (each) =>
-      each.decision !== undefined && each.decision.kind !== 'abstain' && isEscalatedTo(step, each, each.decision.at),
+    (seat) =>
+      seat.decision !== undefined && seat.decision.kind !== 'abstain' && isEscalatedTo(step, seat, seat.decision.at),
   )?.decision;
   if (decision === undefined) return undefined;
 
   const winner = decision.options?.[0];
-  if (step.vote !== undefined && winner !== undefined) return won(step.vote, winner, 'escalation');
+  if (step.vote !== undefined && winner !== undefined) return closeWithWinner(step.vote, winner, 'escalation');
   return { type: 'over', status: decision.kind === 'reject' ? 'rejected' : 'approved', because: 'escalation' };
 }
 
@@ -73,7 +80,7 @@ function evaluateVote(step: OpenStep, vote: Vote): Evaluation {
 
   switch (result.type) {
     case 'winner':
-      return won(vote, result.option, 'quorum');
+      return closeWithWinner(vote, result.option, 'quorum');
     case 'none':
       return OUT_OF_REACH;
     case 'tie':
@@ -86,16 +93,19 @@ function evaluateVote(step: OpenStep, vote: Vote): Evaluation {
  * act.
  */
 function evaluateModerated(step: OpenStep, vote: Vote, result: VoteResult): Evaluation {
-  const [{ moderator, tie }, { type }] = [vote, result];
-  const isIncomplete = currentApprovers(step).some(isUndecided);
-  if ((type === 'none' && !isIncomplete) || extraApproversResult(step) === 'out-of-reach') return OUT_OF_REACH;
-  const because = [...step.excluded, ...(step.barred ?? [])].find(({ id }) => id === moderator)?.because;
-  const cannotChoose = because !== undefined && type === 'tie' && tie === 'moderator' && !isIncomplete;
-  if (because === 'inactive' || cannotChoose) return { type: 'deadlock', reason: 'no-moderator' };
-  // An excluded moderator can approve only once the quorum has voted.
+  const haveAllAnswered = !currentApprovers(step).some(isUndecided);
+  if (haveAllAnswered && result.type === 'none') return OUT_OF_REACH;
+  if (extraApproversResult(step) === 'out-of-reach') return OUT_OF_REACH;
+
+  const moderatorExclusion = [...step.excluded, ...(step.barred ?? [])].find(({ id }) => id === vote.moderator);
+  if (moderatorExclusion?.because === 'inactive') return NO_MODERATOR;
+  if (moderatorExclusion === undefined || !haveAllAnswered) return OPEN;
+
+  // An excluded moderator, such as the requester, may close the vote but not decide it. So they can't break a tie, and
+  // can approve only once the quorum has voted.
+  if (result.type === 'tie' && vote.tie === 'moderator') return NO_MODERATOR;
   const wouldApprove = result.type === 'winner' && !isRejectingOption(step, result.option);
-  const lacksVotes = because !== undefined && wouldApprove && !isIncomplete && quorumResultOf(step) !== 'approved';
-  return lacksVotes ? OUT_OF_REACH : OPEN;
+  return wouldApprove && quorumResultOf(step) !== 'approved' ? OUT_OF_REACH : OPEN;
 }
 
 /** Approvers who have not voted can still break the tie. */
@@ -104,7 +114,7 @@ function evaluateTie(step: OpenStep, vote: Vote): Evaluation {
   return currentApprovers(step).some(isUndecided) ? OPEN : { type: 'deadlock', reason: 'tie' };
 }
 
-const won = (vote: Vote, option: number, because: StepCloseReason): Evaluation => ({
+const closeWithWinner = (vote: Vote, option: number, because: StepCloseReason): Evaluation => ({
   type: 'over',
   because,
   ...outcomeOf(vote, option),

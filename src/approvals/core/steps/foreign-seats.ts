@@ -6,8 +6,9 @@ import { currentApprovers, isConsent, isObjection, isRejectingOption } from './s
 import { replaceInQuorum } from './succession';
 
 /**
- * A seat that came from a role, a space permission or a space admin counts only while the subject is in that space.
- * In the portal, a seat in a manager's step counts only for the reporter for whom it was given.
+ * A seat that came from a role, a space permission or a space admin counts only while the subject is in that space. In
+ * the portal, a seat in a manager's step counts only for the reporter for whom it was given. After a move or a change
+ * of reporter, such a seat is "foreign": its consent no longer counts, but its objection does.
  */
 
 /** Older seats have no space, and count everywhere. */
@@ -19,23 +20,23 @@ const isForeign = (approval: Approval, seat: Approver): boolean =>
 
 /** A person who objected in another space stays listed, but has no rights from that seat. */
 export const hasSeatHere = (approval: Approval, step: Step, person: PersonId): boolean =>
-  currentApprovers(step).some((each) => each.id === person && !isForeign(approval, each));
+  currentApprovers(step).some((seat) => seat.id === person && !isForeign(approval, seat));
 
 /** The seats that don't count here. An objection stands wherever it was made. */
 const foreignSeatsIn = (approval: Approval, step: Step): readonly Approver[] =>
-  currentApprovers(step).filter((each) => isForeign(approval, each) && !hasOnlyObjected(step, each));
+  currentApprovers(step).filter((seat) => isForeign(approval, seat) && !hasOnlyObjected(step, seat));
 
 const hasOnlyObjected = (step: Step, { decision }: Approver): boolean =>
   decision !== undefined && isObjection(step, decision) && !isConsent(step, decision);
 
-/** Whether the step passed with a decision or a silence that doesn't count here. Seats from `except` count. */
-export const restsOnForeignSeat = (approval: Approval, step: Step, except?: string): boolean =>
-  step.status === 'approved' &&
-  foreignSeatsIn(approval, step).some(
-    (each) =>
-      (isForFormerReporter(each) || each.space !== except) &&
-      (each.decision !== undefined || step.because === 'expiry'),
-  );
+/** Whether the step passed with a decision or a silence that doesn't count here. Seats from `exemptSpace` count. */
+export function restsOnForeignSeat(approval: Approval, step: Step, exemptSpace?: string): boolean {
+  if (step.status !== 'approved') return false;
+  const passedBySilence = step.because === 'expiry';
+  return foreignSeatsIn(approval, step)
+    .filter((seat) => isForFormerReporter(seat) || seat.space !== exemptSpace)
+    .some(({ decision }) => decision !== undefined || passedBySilence);
+}
 
 /** Whether a step of an open approval has to start over. A returned step starts over when it is resubmitted. */
 export const mustStartOver = (approval: Approval, step: Step): boolean =>
@@ -45,43 +46,50 @@ export const mustStartOver = (approval: Approval, step: Step): boolean =>
 
 /** Resets the step to waiting, with the definition's own approvers. Rejections are kept. */
 export function withOwnPeople(approval: Approval, step: Step, at: Instant): Step {
-  const own = withoutForeignSeats(approval, withoutForeignConsent(approval, step), at);
-  const waiting = askLater(own, at);
+  const cleanedStep = withoutForeignSeats(approval, withoutForeignConsent(approval, step), at);
+  const waiting = askLater(cleanedStep, at);
   const rejectionOf = ({ id }: Approver) =>
-    own.approvers.find((each) => each.id === id && each.decision && isObjection(step, each.decision));
-  return { ...waiting, approvers: waiting.approvers.map((each) => rejectionOf(each) ?? each) };
+    cleanedStep.approvers.find((seat) => seat.id === id && seat.decision && isObjection(step, seat.decision));
+  return { ...waiting, approvers: waiting.approvers.map((seat) => rejectionOf(seat) ?? seat) };
 }
 
-/** Keeps only the rejecting options of each objection from another space. */
+/** A vote for several options can both consent and object. In a foreign seat, only its rejecting options stay. */
 function withoutForeignConsent(approval: Approval, step: Step): Step {
-  const approvers = step.approvers.map((each): Approver => {
-    const { decision } = each;
-    if (decision?.options === undefined || !isForeign(approval, each) || !isObjection(step, decision)) return each;
+  const approvers = step.approvers.map((seat): Approver => {
+    const { decision } = seat;
+    if (decision?.options === undefined || !isForeign(approval, seat) || !isObjection(step, decision)) return seat;
     const options = decision.options.filter((option) => isRejectingOption(step, option));
-    return { ...each, decision: { ...decision, options } };
+    return { ...seat, decision: { ...decision, options } };
   });
   return { ...step, approvers };
 }
 
-/** Moves each seat back up its chain of reassignments, until it reaches someone who didn't get it from a space. */
+/**
+ * Removes the foreign seats one at a time. A reassigned seat goes back to its previous holder: if a space admin moved
+ * Ann's seat to Bob, Ann has it again. If hers is foreign too, the next pass handles that.
+ */
 function withoutForeignSeats(approval: Approval, step: Step, at: Instant): Step {
   const [holder] = foreignSeatsIn(approval, step);
   if (holder === undefined) return step;
-  const giver = step.approvers
-    .toSorted((one, other) => (one.left?.at ?? 0) - (other.left?.at ?? 0))
+  const previousHolder = step.approvers
+    .toSorted((a, b) => (a.left?.at ?? 0) - (b.left?.at ?? 0))
     .findLast(({ left }) => left?.reason === 'reassigned' && left.to === holder.id);
-  // The chain breaks if the giver has since held another seat. The next lookup then asks the person named by the step.
-  const named = step.approvers.find(({ id, left }) => id === holder.inPlaceOf && left?.reason === 'reassigned');
-  const heir = giver ?? named;
-  const approvers = step.approvers.map((each): Approver => {
-    if (each === giver) return { ...each, left: undefined };
-    return each === holder || each === heir ? withoutSeat(each, at) : each;
+  // That link is lost if the previous holder has since held another seat. The person whom the step first named then
+  // loses their "reassigned" mark, so that the next lookup asks them.
+  const originalHolder = step.approvers.find(
+    ({ id, left }) => id === holder.inPlaceOf && left?.reason === 'reassigned',
+  );
+  const nextHolder = previousHolder ?? originalHolder;
+  const approvers = step.approvers.map((seat): Approver => {
+    if (seat === previousHolder) return { ...seat, left: undefined };
+    return seat === holder || seat === nextHolder ? withoutSeat(seat, at) : seat;
   });
-  const quorum = heir === undefined || holder.onTop ? step.quorum : replaceInQuorum(step.quorum, holder.id, heir.id);
+  const quorum =
+    nextHolder === undefined || holder.onTop ? step.quorum : replaceInQuorum(step.quorum, holder.id, nextHolder.id);
   return withoutForeignSeats(approval, { ...step, approvers, quorum }, at);
 }
 
-/** A successor inherits only a seat that didn't come from a space, and wasn't for a former reporter. */
+/** Marks the approver as no longer asked. Their successor is kept only if the seat was tied to no space or reporter. */
 const withoutSeat = (
   { id, round, delegates, hasObjected, askedAbout, successor, space, formerReporter }: Approver,
   at: Instant,

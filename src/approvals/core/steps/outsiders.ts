@@ -7,7 +7,13 @@ import { hasEmptySeat } from './quorum';
 import { requestersOf } from './stand-in';
 
 /**
- * Whether the person is an outsider of this step if they can't open the work item. Without a step, any step counts. A
+ * An outsider is an approver who can't open the work item, but to whom Baton shows it anyway: an account without
+ * access, or an email address at an allowed domain. `step.outsiders` allows them, and `approver.outside` marks their
+ * seats. `step.named` is the person whom a text field or a manager lookup named.
+ */
+
+/**
+ * Whether the person's seat lets them take part without access to the work item. Without `index`, any step counts. A
  * person who has left the step and is a delegate there now needs access like any delegate.
  */
 export const hasOutsideSeat = (
@@ -15,8 +21,9 @@ export const hasOutsideSeat = (
   person: PersonId | undefined,
   index?: number,
 ): boolean =>
-  steps.some(({ approvers, outsiders }, n) => {
-    const seat = outsiders && n === (index ?? n) ? approvers.find(({ id }) => id === person) : undefined;
+  steps.some(({ approvers, outsiders }, position) => {
+    if (!outsiders || position !== (index ?? position)) return false;
+    const seat = approvers.find(({ id }) => id === person);
     if (!seat?.outside) return false;
     return seat.left === undefined || !approvers.some(({ delegates }) => delegates.some(({ id }) => id === person));
   });
@@ -43,16 +50,17 @@ export function withUnnamedSeats(
   const steps = approval.steps.map((step, index) => {
     const { asks, named } = step;
     if (asks.type !== 'field') return step;
-    const field = peopleFields[asks.field.id];
-    const names = (person: PersonId): boolean =>
-      field
-        ? field.groups.length > 0 || field.users.some((id) => id === person)
-        : named?.id === person && named.key === addressKeys[index];
-    const approvers = step.approvers.map((each) => {
-      const isUnnamed = (each.outside && !each.added && !each.left && !names(each.id)) || undefined;
-      return isUnnamed === each.isUnnamed ? each : { ...each, isUnnamed };
+    const picker = peopleFields[asks.field.id];
+    const isStillNamed = (person: PersonId): boolean => {
+      // A group's members aren't known here, so any group may include the person.
+      if (picker) return picker.groups.length > 0 || picker.users.some((id) => id === person);
+      return named?.id === person && named.key === addressKeys[index];
+    };
+    const approvers = step.approvers.map((seat) => {
+      const isUnnamed = (seat.outside && !seat.added && !seat.left && !isStillNamed(seat.id)) || undefined;
+      return isUnnamed === seat.isUnnamed ? seat : { ...seat, isUnnamed };
     });
-    return approvers.every((each, n) => each === step.approvers[n]) ? step : { ...step, approvers };
+    return approvers.every((seat, n) => seat === step.approvers[n]) ? step : { ...step, approvers };
   });
   return steps.every((step, index) => step === approval.steps[index]) ? approval : { ...approval, steps };
 }
@@ -63,10 +71,11 @@ export const subjectFromOutside = ({ subject, nameAtClose }: Approval): Approval
   ...nameAtClose,
 });
 
-/** Only the definition or an admin makes an outsider, and never of a requester. */
+/** A person can be an outsider if the definition names them or an admin added them, unless they are a requester. */
 export function mayBecomeOutsider(approval: Approval, { approvers }: Step, person: PersonId): boolean {
   const { called, byAdmin = false } = approvers.find(({ id }) => id === person) ?? {};
-  return (called === undefined || byAdmin) && !requestersOf(approval).some((each) => each === person);
+  const wasAddedByNonAdmin = called !== undefined && !byAdmin;
+  return !wasAddedByNonAdmin && !requestersOf(approval).some((id) => id === person);
 }
 
 export const isAtAllowedDomain = ({ outsiders }: Step, address: string): boolean =>
@@ -76,16 +85,19 @@ export const isAtAllowedDomain = ({ outsiders }: Step, address: string): boolean
       .endsWith(`@${asciiDomain(domain)}`),
   ) === true;
 
-/** An address without an account that no admin has named can be asked only as an outsider. */
+/**
+ * Why an email address that no admin has named can't be asked as an outsider. Undefined if it can, or for an account.
+ */
 export function addressProblem({ sharing }: Approval, step: Step, person: PersonId): NamingProblem | undefined {
   if (!isExternal(person)) return undefined;
   if (!isAtAllowedDomain(step, emailOf(person))) return 'address-not-allowed';
-  return sharing?.isStopped && 'sharing-stopped';
+  return sharing?.isStopped ? 'sharing-stopped' : undefined;
 }
 
 /**
- * The step as it would be if the address that is shut out had its seat again. A security level or a move can be undone,
- * so neither may turn the rejections so far into a final outcome.
+ * A security level or a move stops the sharing, which takes an email address out of its seat. Returns the step with
+ * that seat filled again, or undefined if no address is shut out. Both causes can be undone, so neither may turn the
+ * rejections so far into a final outcome.
  */
 export function withShutOutAddress(approval: Approval, step: OpenStep): OpenStep | undefined {
   const id = step.named?.id;
@@ -96,6 +108,7 @@ export function withShutOutAddress(approval: Approval, step: OpenStep): OpenStep
 
 /** The text in the step's field, if that is a single-line text field with a value. */
 export function typedIn({ asks }: Step, { content }: Pick<SubjectState, 'content'>): string | undefined {
-  const value = asks.type === 'field' && asks.field.id.startsWith('customfield_') && content.sources?.[asks.field.id];
+  if (asks.type !== 'field' || !asks.field.id.startsWith('customfield_')) return undefined;
+  const value = content.sources?.[asks.field.id];
   return typeof value === 'string' ? value.trim() || undefined : undefined;
 }

@@ -40,12 +40,15 @@ export const heldRolesIn = (approval: Approval, person: AccountId): readonly Rol
 /** Where the approval may still need the person. Never empty if a replacement would change the approval. */
 export function openRolesIn(approval: Approval, person: AccountId): readonly RoleInStep[] {
   const role = roleOf(approval, person);
-  const own = role === undefined ? [] : [{ step: 0, role }];
-  const awaited = heldRolesIn(approval, person).filter((each) => each.role !== 'decided');
-  if (awaited.length > 0) return role === 'requester' ? [...own, ...awaited] : awaited;
-  const [first] = neededIn(approval, person);
-  if (first !== undefined) return [{ step: first.step, role: first.when === 'again' ? 'again' : 'missed' }];
-  return own;
+  // The requester and the owner belong to no step, so they are listed under the first.
+  const approvalRoles = role === undefined ? [] : [{ step: 0, role }];
+  const stepRoles = heldRolesIn(approval, person).filter((held) => held.role !== 'decided');
+  if (stepRoles.length > 0) return role === 'requester' ? [...approvalRoles, ...stepRoles] : stepRoles;
+
+  // No step waits for the person, but one may be stuck without them, or need them if it starts over.
+  const [neededRole] = neededIn(approval, person);
+  if (neededRole === undefined) return approvalRoles;
+  return [{ step: neededRole.step, role: neededRole.when === 'again' ? 'again' : 'missed' }];
 }
 
 /** Everyone who may have an open role. */
@@ -67,8 +70,10 @@ const accountsAmong = (holders: readonly { readonly id: PersonId }[]): readonly 
   ...new Set(holders.flatMap(({ id }) => (isExternal(id) ? [] : [id]))),
 ];
 
-const allRolesIn = ({ status, steps }: Approval): readonly (Holder & RoleInStep)[] =>
-  status === 'pending' ? steps.flatMap((each, step) => holdersIn(each).map((holder) => ({ ...holder, step }))) : [];
+function allRolesIn({ status, steps }: Approval): readonly (Holder & RoleInStep)[] {
+  if (status !== 'pending') return [];
+  return steps.flatMap((step, index) => holdersIn(step).map((holder) => ({ ...holder, step: index })));
+}
 
 const toHolders = (role: StepRole, people: readonly PersonId[]): readonly Holder[] =>
   [...new Set(people)].map((id) => ({ id, role }));
@@ -76,16 +81,16 @@ const toHolders = (role: StepRole, people: readonly PersonId[]): readonly Holder
 const idsOf = (people: readonly { readonly id: PersonId }[]): readonly PersonId[] => people.map(({ id }) => id);
 
 function holdersIn(step: Step): readonly Holder[] {
-  const present = currentApprovers(step);
+  const seats = currentApprovers(step);
   switch (step.status) {
     case 'open':
     case 'returned': {
-      const awaited = present.filter(({ decision }) => decision === undefined);
-      const delegates = awaited.flatMap((each) => each.delegates).filter(({ until }) => until > step.staffedAt);
+      const awaited = seats.filter(({ decision }) => decision === undefined);
+      const delegates = awaited.flatMap((seat) => seat.delegates).filter(({ until }) => until > step.staffedAt);
       return [
         ...toHolders('approver', idsOf(awaited)),
         ...toHolders('vacated', vacatedIn(step)),
-        ...toHolders('decided', idsOf(present.filter(({ decision, successor }) => decision && !successor))),
+        ...toHolders('decided', idsOf(seats.filter(({ decision, successor }) => decision && !successor))),
         ...toHolders('delegate', idsOf(delegates)),
         ...overseersOf(step, step.clock?.escalations.slice(step.clock.escalated)),
       ];
@@ -93,7 +98,7 @@ function holdersIn(step: Step): readonly Holder[] {
     case 'waiting':
     case 'resolving':
     case 'left-out':
-      return [...toHolders('later', [...idsOf(present), ...requiredBy(step.quorum)]), ...overseersOf(step)];
+      return [...toHolders('later', [...idsOf(seats), ...requiredBy(step.quorum)]), ...overseersOf(step)];
     case 'approved':
     case 'rejected':
     case 'skipped':
@@ -102,6 +107,7 @@ function holdersIn(step: Step): readonly Holder[] {
   }
 }
 
+/** The step's escalation targets and its moderator. `levels` defaults to all escalation levels. */
 function overseersOf({ deadline, vote }: Step, levels?: readonly { readonly to: AccountId }[]): readonly Holder[] {
   const escalations = (levels ?? deadline?.escalate ?? []).map(({ to }) => to);
   return [...toHolders('escalation', escalations), ...toHolders('moderator', vote?.moderator ? [vote.moderator] : [])];
@@ -126,10 +132,10 @@ export function isNeeded(step: Step, role: StepRole, person: PersonId): boolean 
     case 'approver':
     case 'vacated': {
       const clock = 'clock' in step ? step.clock : undefined;
-      const decidesAlone = (each: Approver) => isUndecided(each) && isEscalatedTo({ clock }, each);
-      return (
-        !step.approvers.some((each) => each.id !== person && decidesAlone(each)) && cannotPassWithout(step, person)
+      const canAnotherDecideAlone = step.approvers.some(
+        (seat) => seat.id !== person && isUndecided(seat) && isEscalatedTo({ clock }, seat),
       );
+      return !canAnotherDecideAlone && cannotPassWithout(step, person);
     }
   }
 }
@@ -140,8 +146,11 @@ function cannotPassWithout(step: QuorumInput & Pick<Step, 'vote'>, person: Perso
   if (approvers.length === 0 && step.excluded.length === 0) return quorum.type === 'named';
   // A moderator closes the vote, whatever the quorum says.
   if (vote?.moderator !== undefined) return currentApprovers(step).every(({ id }) => id === person);
-  const without = approvers.map((each): Approver => (each.id === person ? { ...each, barred: 'inactive' } : each));
-  const quorumResult = quorumResultOf({ ...step, approvers: without, quorum: { ...quorum, fail: undefined } });
+  // Evaluate the quorum as if the person were deactivated, and without its limit on rejections.
+  const withoutPerson = approvers.map(
+    (seat): Approver => (seat.id === person ? { ...seat, barred: 'inactive' } : seat),
+  );
+  const quorumResult = quorumResultOf({ ...step, approvers: withoutPerson, quorum: { ...quorum, fail: undefined } });
   return quorumResult === 'out-of-reach' || quorumResult === 'rejected';
 }
 
@@ -153,14 +162,14 @@ type RoleInDefinition = { readonly role: 'owner' } | { readonly role: DefinedRol
 const listedIn = ({ asks }: StepDefinition): readonly AccountId[] => (asks.type === 'user' ? asks.people : []);
 
 function definedRolesIn({ owner, steps }: Definition): readonly { id: PersonId; heldRole: RoleInDefinition }[] {
-  const inSteps = steps.flatMap((each, step) => {
-    const named = (role: DefinedRole, people: readonly PersonId[]) =>
-      [...new Set(people)].map((id) => ({ id, heldRole: { role, step } }));
+  const inSteps = steps.flatMap((step, index) => {
+    const withRole = (role: DefinedRole, people: readonly PersonId[]) =>
+      [...new Set(people)].map((id) => ({ id, heldRole: { role, step: index } }));
     return [
-      ...named('approver', listedIn(each)),
-      ...named('required', requiredBy(each.quorum)),
-      ...named('escalation', each.deadline?.escalate.map(({ to }) => to) ?? []),
-      ...named('moderator', each.vote?.moderator ? [each.vote.moderator] : []),
+      ...withRole('approver', listedIn(step)),
+      ...withRole('required', requiredBy(step.quorum)),
+      ...withRole('escalation', step.deadline?.escalate.map(({ to }) => to) ?? []),
+      ...withRole('moderator', step.vote?.moderator ? [step.vote.moderator] : []),
     ];
   });
   return [...inSteps, { id: owner, heldRole: { role: 'owner' } }];

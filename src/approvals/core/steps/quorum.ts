@@ -2,6 +2,13 @@ import type { PersonId } from '../../../base/shared/brand';
 import type { Quorum, QuorumRule } from '../definition';
 import type { Approver, DecisionKind, StepTerms } from '../model';
 
+/**
+ * A quorum says how many approvals a step needs, and `quorum.fail` how many rejections end it. Each seat gives one
+ * ballot, even an empty one: `places` is the step's number of seats. Two kinds of approvers are outside the quorum.
+ * Those added by an escalation decide alone, and "extra" ones, added by another approver (`onTop`), must agree in
+ * addition.
+ */
+
 /** The fields of a step that are needed to evaluate its quorum. */
 export type QuorumInput = Pick<StepTerms, 'quorum' | 'approvers' | 'places' | 'excluded' | 'barred'>;
 
@@ -26,25 +33,28 @@ type Answer = 'approved' | 'rejected' | 'abstained' | 'none' | 'missing';
 type Ballot = { readonly id?: PersonId; readonly answer: Answer };
 type Counts = Omit<QuorumTally, 'needed'>;
 
+/** The figures that show a step's progress, such as "2 of 3 approvals". */
 export function tally(step: QuorumInput): QuorumTally {
   const { quorum } = step;
   const ballots = toBallots(step);
   const rules = rulesOf(quorum);
   const reachable = rules.filter((rule) => isReachable(rule, ballots));
-  const nearest = reachable.length > 0 ? reachable : rules;
-  const needed = Math.min(...nearest.map((rule) => approvalsNeeded(rule, ballots)));
-  const onTop = extraBallots(step);
-  const counts = countsOf([...ballots, ...onTop]);
-  const { people, abstained, approved } = countsOf(onTop);
-  const missingOnTop = people - abstained - approved;
-  // Approvals beyond the quorum don't make up for a person who is required on top of it.
-  return { ...counts, needed: Math.max(needed + approved, missingOnTop > 0 ? counts.approved : 0) + missingOnTop };
+  const candidateRules = reachable.length > 0 ? reachable : rules;
+  const neededForQuorum = Math.min(...candidateRules.map((rule) => approvalsNeeded(rule, ballots)));
+
+  const counts = countsOf([...ballots, ...extraBallots(step)]);
+  const extras = countsOf(extraBallots(step));
+  const outstandingExtras = extras.people - extras.abstained - extras.approved;
+  const neededSoFar = neededForQuorum + extras.approved;
+  if (outstandingExtras === 0) return { ...counts, needed: neededSoFar };
+  // Surplus approvals don't make up for an extra approver: with a quorum of 1 and 2 approvals, the tally is 2 of 3.
+  return { ...counts, needed: Math.max(neededSoFar, counts.approved) + outstandingExtras };
 }
 
 /** A step passes if its quorum is met and everyone added on top of the quorum agrees. */
 export function quorumResultOf(step: QuorumInput): QuorumResult {
   const results = [resultOfSeats(step), extraApproversResult(step)];
-  return WORST_FIRST.find((each) => results.includes(each)) ?? 'approved';
+  return WORST_FIRST.find((result) => results.includes(result)) ?? 'approved';
 }
 
 const WORST_FIRST: readonly QuorumResult[] = ['rejected', 'out-of-reach', 'open'];
@@ -74,13 +84,15 @@ function resultOfSeats(step: QuorumInput): QuorumResult {
 function resultOfRule(rule: QuorumRule, ballots: readonly Ballot[]): QuorumResult {
   if (isMet(rule, ballots)) return 'approved';
   if (isReachable(rule, ballots)) return 'open';
-  return isReachable(rule, ballots.map(withoutRejection)) ? 'rejected' : 'out-of-reach';
+  const areRejectionsTheCause = isReachable(rule, ballots.map(withoutRejection));
+  return areRejectionsTheCause ? 'rejected' : 'out-of-reach';
 }
 
-/** Whether the quorum can be met after a change. A step that was already stuck may rely on its empty seats. */
+/** Whether the quorum can be met after a change. If it already couldn't, assumes that empty seats will be filled. */
 export function staysReachable(before: QuorumInput, after: QuorumInput): boolean {
   const canPass = (ballots: readonly Ballot[]) => rulesOf(after.quorum).some((rule) => isReachable(rule, ballots));
-  return canPass(canPass(toBallots(before)) ? toBallots(after) : toBallots(after).map(asFilled));
+  const wasReachable = canPass(toBallots(before));
+  return canPass(wasReachable ? toBallots(after) : toBallots(after).map(asFilled));
 }
 
 /** No rule is met without at least one approval. */
@@ -127,9 +139,9 @@ export const countsEveryone = (quorum: Quorum): boolean =>
 
 /** When an approver leaves, their approval is still required: the seat stays empty until someone fills it. */
 function toBallots(step: QuorumInput): readonly Ballot[] {
-  const present = seatsIn(step.approvers).map(toBallot);
-  const empty = Math.max(0, (step.places ?? formerSeatCount(step)) - present.length);
-  return [...present, ...Array.from({ length: empty }, (): Ballot => ({ answer: 'missing' }))];
+  const occupied = seatsIn(step.approvers).map(toBallot);
+  const empty = Math.max(0, (step.places ?? formerSeatCount(step)) - occupied.length);
+  return [...occupied, ...Array.from({ length: empty }, (): Ballot => ({ answer: 'missing' }))];
 }
 
 const seatsIn = (approvers: readonly Approver[]): readonly Approver[] =>
@@ -152,13 +164,16 @@ export const countSeats = (step: QuorumInput): number => toBallots(step).length;
  * even if their account is inactive, unless their seat was handed on or removed; inactive group members do not.
  */
 export function seatsOnOpening({ asks, vote, approvers, excluded }: OpeningStep): number {
-  const present = seatsIn(approvers);
+  const occupied = seatsIn(approvers);
   const handedOn = approvers.filter(({ left }) => left?.reason === 'reassigned' || left?.reason === 'removed');
-  const filled = new Set([...handedOn.map(({ id }) => id), ...present.flatMap(({ id, inPlaceOf }) => [id, inPlaceOf])]);
+  const accountedFor = new Set([
+    ...handedOn.map(({ id }) => id),
+    ...occupied.flatMap(({ id, inPlaceOf }) => [id, inPlaceOf]),
+  ]);
   const inactive = excluded.filter(
-    ({ id, because }) => because === 'inactive' && id !== vote?.moderator && !filled.has(id),
+    ({ id, because }) => because === 'inactive' && id !== vote?.moderator && !accountedFor.has(id),
   );
-  return present.length + (namesEachPerson(asks) ? inactive.length : 0);
+  return occupied.length + (namesEachPerson(asks) ? inactive.length : 0);
 }
 
 export const namesEachPerson = ({ type }: StepTerms['asks']): boolean =>

@@ -10,7 +10,10 @@ import { countPeople, currentApprovers, deciderOf, isDelegate, isUndecided, list
 import { hasSeatIn, heirOf } from './succession';
 import { requiredBy, vacatedIn } from './vacancies';
 
-/** Which of a person's roles in an approval can pass to someone else, and who can't take them. */
+/**
+ * The rules of "Replace everywhere", with which a Jira admin hands a person's work (`from`) to a successor (`to`):
+ * which of their roles in an approval can pass on, and who can't take them. `commands/replace.ts` makes the change.
+ */
 
 export type ReplaceableRole = {
   readonly step: number;
@@ -20,38 +23,41 @@ export type ReplaceableRole = {
   readonly when: 'now' | 'ahead' | 'again';
 };
 
+/**
+ * Why the successor can't take a role. `has-place`: they already take part. `full`: the approval has too many people.
+ */
 export type RoleObstacle = 'requester' | 'has-place' | 'excluded' | 'full';
 export type Substitution = { readonly from: AccountId; readonly to: AccountId };
 
-function timeOf({ status }: Step): ReplaceableRole['when'] {
+function whenStepRuns({ status }: Step): ReplaceableRole['when'] {
   if (status === 'open' || status === 'returned') return 'now';
   return status === 'waiting' || status === 'resolving' || status === 'left-out' ? 'ahead' : 'again';
 }
 
 export function replaceableIn({ status, steps }: Approval, person: AccountId): readonly ReplaceableRole[] {
   if (status !== 'pending') return [];
-  return steps.flatMap((each, step) => {
-    const times = {
-      approver: approverTimeOf(each, person),
-      escalation: escalationTimeOf(each, person),
-      moderator: moderatorTimeOf(each, person),
-      heir: each.approvers.some((approver) => heirOf(approver) === person) ? 'again' : undefined,
+  return steps.flatMap((step, index) => {
+    const whenByRole = {
+      approver: whenNeededAsApprover(step, person),
+      escalation: whenNeededForEscalation(step, person),
+      moderator: whenNeededAsModerator(step, person),
+      heir: step.approvers.some((approver) => heirOf(approver) === person) ? 'again' : undefined,
     } as const;
     return ROLES.flatMap((role) => {
-      const when = times[role];
-      return when === undefined ? [] : [{ step, role, when }];
+      const when = whenByRole[role];
+      return when === undefined ? [] : [{ step: index, role, when }];
     });
   });
 }
 
 const ROLES = ['approver', 'escalation', 'moderator', 'heir'] as const;
 
-function approverTimeOf(step: Step, person: AccountId): ReplaceableRole['when'] | undefined {
-  const own = currentApprovers(step).find(({ id }) => id === person);
-  const when = own?.decision === undefined ? timeOf(step) : 'again';
-  if (when === 'again' && step.approvers.some((each) => each.id === person && heirOf(each) !== undefined))
-    return undefined;
-  return own !== undefined || isMissedIn(step, person) ? when : undefined;
+function whenNeededAsApprover(step: Step, person: AccountId): ReplaceableRole['when'] | undefined {
+  const seat = currentApprovers(step).find(({ id }) => id === person);
+  const when = seat?.decision === undefined ? whenStepRuns(step) : 'again';
+  const alreadyHasHeir = step.approvers.some((approver) => approver.id === person && heirOf(approver) !== undefined);
+  if (when === 'again' && alreadyHasHeir) return undefined;
+  return seat !== undefined || isMissedIn(step, person) ? when : undefined;
 }
 
 /** Whether the person is no longer asked, although the step still needs their seat filled. */
@@ -60,27 +66,30 @@ function isMissedIn(step: Step, person: AccountId): boolean {
   if (entry?.left?.reason === 'reassigned' || entry?.left?.reason === 'removed') return false;
   if (vacatedIn(step).includes(person) || requiredBy(step.quorum).includes(person)) return true;
   if (step.status !== 'open') return false;
-  if (entry?.added === 'escalation')
-    return step.clock?.escalations[step.clock.escalated - 1]?.to === person && isEscalationBlocked(step);
-  // People who leave are often taken out of their groups, too.
+  if (entry?.added === 'escalation') {
+    const latestLevel = step.clock?.escalations[step.clock.escalated - 1];
+    return latestLevel?.to === person && isEscalationBlocked(step);
+  }
+  // People who leave the company often drop out of their groups, too. They are missed if that leaves the step stuck.
   if (entry !== undefined) return step.deadlock !== undefined && hasEmptySeat(step);
+  // A deactivated person who was never asked is missed only if the step has no one else.
   const isInactive = step.excluded.some(({ id, because }) => id === person && because === 'inactive');
   return isInactive && person !== step.vote?.moderator && currentApprovers(step).length === 0;
 }
 
-const definedLevelsOf = ({ deadline }: Step): readonly AccountId[] => deadline?.escalate.map(({ to }) => to) ?? [];
+const escalationTargetsOf = ({ deadline }: Step): readonly AccountId[] => deadline?.escalate.map(({ to }) => to) ?? [];
 
-function escalationTimeOf(step: Step, person: AccountId): ReplaceableRole['when'] | undefined {
-  if (!definedLevelsOf(step).includes(person)) return undefined;
+function whenNeededForEscalation(step: Step, person: AccountId): ReplaceableRole['when'] | undefined {
+  if (!escalationTargetsOf(step).includes(person)) return undefined;
   const clock = 'clock' in step ? step.clock : undefined;
   const isAhead = clock?.escalations.slice(clock.escalated).some(({ to }) => to === person) ?? true;
-  return isAhead && timeOf(step) !== 'again' ? 'ahead' : 'again';
+  return isAhead && whenStepRuns(step) !== 'again' ? 'ahead' : 'again';
 }
 
 /** The step is the only record of who closed its vote, so that moderator stays. */
-function moderatorTimeOf(step: Step, person: AccountId): ReplaceableRole['when'] | undefined {
+function whenNeededAsModerator(step: Step, person: AccountId): ReplaceableRole['when'] | undefined {
   const hasClosedIt = 'because' in step && step.because === 'moderator';
-  return step.vote?.moderator === person && !hasClosedIt ? timeOf(step) : undefined;
+  return step.vote?.moderator === person && !hasClosedIt ? whenStepRuns(step) : undefined;
 }
 
 /** The person's role outside the steps. The requester of a direct request is its owner too. */
@@ -94,11 +103,15 @@ export function roleOf(approval: Approval, person: AccountId): 'requester' | 'ow
 /** Whether an edit or a request for changes can make this step start over. */
 function mayStartOver({ steps, terms }: Approval, index: number): boolean {
   const { onChange } = terms.changes;
-  const mayBeReturned = (step: Step | undefined) => step?.allow.requestChanges === true && timeOf(step) !== 'again';
+  const mayBeReturned = (step: Step | undefined) =>
+    step?.allow.requestChanges === true && whenStepRuns(step) !== 'again';
   return onChange === 'ask-again' || (onChange === 'mark' ? steps.some(mayBeReturned) : mayBeReturned(steps[index]));
 }
 
-/** The roles that make a replacement necessary in this approval. */
+/**
+ * The roles that make a replacement necessary: those that matter now or ahead. Only if the person has none, and is
+ * neither requester nor owner, do their roles in steps that could start over count.
+ */
 export function neededIn(approval: Approval, person: AccountId): readonly ReplaceableRole[] {
   const all = replaceableIn(approval, person);
   const certain = all.filter(({ when }) => when !== 'again');
@@ -112,14 +125,14 @@ export const dependsOn = (approval: Approval, person: AccountId): boolean =>
 /** Why `to` can't replace `from` in this approval. It checks neither their account nor their access. */
 export function obstacleIn(approval: Approval, swap: Substitution, involved: InvolvedPeople): RoleObstacle | undefined {
   const { from, to } = swap;
-  // The new requester would decide on their own request.
+  // A person who takes part in a step can't become the requester, because they would decide on their own request.
   const takesPart = () =>
     replaceableIn(approval, to).length > 0 ||
-    approval.steps.some((step) => hasSayIn(step, to) || isNamedIn(step, swap));
+    approval.steps.some((step) => hasSayIn(step, to) || hasSeatOrDelegationIn(step, swap));
   if (approval.requester === from && takesPart()) return 'has-place';
   return neededIn(approval, from)
     .map((heldRole) => obstacleAt(approval, heldRole, swap, involved))
-    .find((each) => each !== undefined);
+    .find((obstacle) => obstacle !== undefined);
 }
 
 const isApproving = ({ role }: ReplaceableRole): boolean => role === 'approver' || role === 'heir';
@@ -130,8 +143,12 @@ export const passesOnApprover = (approval: Approval, person: AccountId): boolean
 
 /** The steps that have yet to find their approvers in Jira or Confluence, where a replacement changes nothing. */
 export function lookupsAheadOf(approval: Approval, person: AccountId): readonly Step[] {
-  const own = neededIn(approval, person).flatMap((heldRole) => (isApproving(heldRole) ? [heldRole.step] : []));
-  return approval.steps.filter((step, index) => timeOf(step) === 'ahead' && !listsPeople(step) && !own.includes(index));
+  const approverSteps = neededIn(approval, person).flatMap((heldRole) =>
+    isApproving(heldRole) ? [heldRole.step] : [],
+  );
+  return approval.steps.filter(
+    (step, index) => whenStepRuns(step) === 'ahead' && !listsPeople(step) && !approverSteps.includes(index),
+  );
 }
 
 /**
@@ -148,10 +165,11 @@ export function mayShareSteps(approval: Approval, { from, to }: Substitution, lo
   return gained.length > 0 && steps.length > 1;
 }
 
-/** Whether `to` still holds this seat, which an earlier replacement has promised to `from`. */
+/** Whether this replacement reverses an earlier one: `to` still holds the seat, and `from` is its heir. */
 export const isOwnSeat = (approver: Approver, { from, to }: Substitution): boolean =>
   approver.id === to && heirOf(approver) === from;
 
+/** Why `to` can't take this one role. `involved` has the subject's assignee, reporter, and last editor. */
 export function obstacleAt(
   approval: Approval,
   heldRole: ReplaceableRole,
@@ -161,30 +179,40 @@ export function obstacleAt(
   const { role } = heldRole;
   const step = approval.steps[heldRole.step];
   if (step === undefined) return undefined;
-  if (role === 'heir' && step.approvers.some((each) => isOwnSeat(each, { from, to }))) return undefined;
+  if (role === 'heir' && step.approvers.some((seat) => isOwnSeat(seat, { from, to }))) return undefined;
   if (requestersOf(approval).includes(to)) return 'requester';
-  const approves = isApproving(heldRole);
-  const isAlreadyInvolved = approves
-    ? isNamedIn(step, { from, to }) || approval.steps.some((each) => hasSayIn(each, to))
-    : role === 'escalation' && [...definedLevelsOf(step), ...currentApprovers(step).map(({ id }) => id)].includes(to);
-  if (isAlreadyInvolved) return 'has-place';
+  if (hasConflictingRole(approval, step, heldRole, { from, to })) return 'has-place';
 
-  const isInvolved = step.exclude.some(
-    (each) => each !== 'requester' && each !== 'earlier-deciders' && involved[each] === to,
+  const isExcludedBySubject = step.exclude.some(
+    (exclusion) => exclusion !== 'requester' && exclusion !== 'earlier-deciders' && involved[exclusion] === to,
   );
-  if (isInvolved || exclusionRefusal(approval, step, to) !== undefined) return 'excluded';
-  return approves && countPeople(approval) >= MAX_PEOPLE ? 'full' : undefined;
+  if (isExcludedBySubject || exclusionRefusal(approval, step, to) !== undefined) return 'excluded';
+  return isApproving(heldRole) && countPeople(approval) >= MAX_PEOPLE ? 'full' : undefined;
 }
 
-/** Another approver's delegate would have to give up that role, leaving the approver without a delegate. */
-function isNamedIn(step: Step, { from, to }: Substitution): boolean {
+/**
+ * A new approver must not have a say in any step, because that would turn two signatures into one. A new escalation
+ * target only has to be new to this step, and a moderator may have other roles.
+ */
+function hasConflictingRole({ steps }: Approval, step: Step, heldRole: ReplaceableRole, swap: Substitution): boolean {
+  const { to } = swap;
+  if (isApproving(heldRole)) return hasSeatOrDelegationIn(step, swap) || steps.some((anyStep) => hasSayIn(anyStep, to));
+  if (heldRole.role !== 'escalation') return false;
+  return escalationTargetsOf(step).includes(to) || currentApprovers(step).some(({ id }) => id === to);
+}
+
+/**
+ * Whether `to` has a seat in the step, or is the delegate of an approver other than `from`. Such a delegate would have
+ * to give up that role, leaving the approver without one.
+ */
+function hasSeatOrDelegationIn(step: Step, { from, to }: Substitution): boolean {
   const at = 'staffedAt' in step ? step.staffedAt : Number.POSITIVE_INFINITY;
-  const standsIn = step.approvers.some((each) => each.id !== from && isUndecided(each) && isDelegate(each, to, at));
+  const standsIn = step.approvers.some((seat) => seat.id !== from && isUndecided(seat) && isDelegate(seat, to, at));
   return standsIn || hasSeatIn(step, to);
 }
 
-/** Counts every step, because one person in two steps would turn two signatures into one. */
+/** Whether the person has decided in the step, will inherit a seat there, or is still to be asked. */
 export function hasSayIn(step: Step, person: PersonId): boolean {
-  if (step.approvers.some((each) => deciderOf(each) === person || heirOf(each) === person)) return true;
-  return timeOf(step) !== 'again' && (hasSeatIn(step, person) || requiredBy(step.quorum).includes(person));
+  if (step.approvers.some((seat) => deciderOf(seat) === person || heirOf(seat) === person)) return true;
+  return whenStepRuns(step) !== 'again' && (hasSeatIn(step, person) || requiredBy(step.quorum).includes(person));
 }

@@ -16,16 +16,22 @@ export const asksManager = ({ steps }: Approval): boolean => steps.some(({ asks 
 
 export const isForFormerReporter = ({ formerReporter }: Approver): boolean => formerReporter !== undefined;
 
+/** Whether this manager's step was approved for a person who is no longer the work item's reporter. */
 export const passedForOtherReporter = ({ hasOtherReporter }: Approval, { asks, status }: Step): boolean =>
   hasOtherReporter === true && asks.type === 'manager' && status === 'approved';
 
+/** Whether the step asks a manager, or the person whose email address is typed into a text field. */
 export const namesOnePerson = (step: Step, state: Pick<SubjectState, 'content'>): boolean =>
   step.asks.type === 'manager' || typedIn(step, state) !== undefined;
 
-/** Adds the exclusions that apply although the definition doesn't list them. */
+/**
+ * Excludes both the requester and the reporter, even if the definition doesn't, in two cases: the step asks a manager
+ * or a typed address, or it excludes the requester of a portal request.
+ */
 export function withImpliedExclusions(request: Request, step: Step, state: Pick<SubjectState, 'content'>): Step {
   const { exclude } = step;
   const excludesBoth = namesOnePerson(step, state) || (isShownToCustomer(request) && exclude.includes('requester'));
-  const missing = (['requester', 'reporter'] as const).filter((each) => excludesBoth && !exclude.includes(each));
+  if (!excludesBoth) return step;
+  const missing = (['requester', 'reporter'] as const).filter((role) => !exclude.includes(role));
   return missing.length === 0 ? step : { ...step, exclude: [...exclude, ...missing] };
 }

@@ -8,17 +8,51 @@ import type { Approval, Approver, OpenStep, Step, StepClock, StepTerms } from '.
 import { isObjection, isUndecided, roundOf, termsOf, toOpenStep, toWaitingStep } from './steps';
 
 /**
- * A round is one question about one content: a step's requests, clock, escalations, decisions and silences. Every new
- * round is built here from the step's terms, so nothing of the last one is left behind.
+ * Starts a step over, for example after an edit. A round is one time that a step asks its approvers about one version
+ * of the content, and raising an approver's `round` is what sends them a new request. Every new round is built here
+ * from the step's terms, so no decision or escalation of the last one is left behind.
  */
 
 /** People edit in bursts, so a new request waits until the content has been unchanged for this long. */
 const EDIT_DEBOUNCE_MS = 5 * MINUTE_MS;
 const LONGEST_WAIT_MS = 60 * MINUTE_MS;
 
+/** Begins a round whose requests go out at once. */
+export function askNow(step: Step, at: Instant): OpenStep {
+  const terms = withoutRound(step, at);
+  // `askedAbout` marks a request whose content has changed since it was sent, which isn't true of a new one.
+  const approvers = withNewRequests(terms.approvers).map(({ askedAbout: _, ...approver }) => approver);
+  return toOpenStep({ ...terms, approvers }, at);
+}
+
+/** Begins a round after an edit. Until the new requests go out, people decide from their existing requests. */
+export function askAfterEditsStop({ due }: Pick<Approval, 'due'>, step: Step, at: Instant): OpenStep {
+  // A due date that was chosen for the whole approval stays. Any other clock starts again with the new requests.
+  const clock = due !== undefined && 'clock' in step ? step.clock : undefined;
+  return { ...toOpenStep(withoutRound(step, at), at), clock, nextRequest: planNextRequest(step, at) };
+}
+
+/** Sends a step back to waiting. If it had asked anyone, its round begins when it is reached again. */
+export function askLater(step: Step, at: Instant): Step {
+  if (step.status === 'waiting' || step.status === 'left-out') return step;
+  const terms = withoutRound(step, at);
+  const wasAsked = 'openedAt' in step && step.openedAt !== undefined;
+  return toWaitingStep({ ...terms, approvers: wasAsked ? withNewRequests(terms.approvers) : terms.approvers });
+}
+
+/**
+ * Clears the decisions in a step that isn't open yet. It has any only if a move to another space or a change of
+ * reporter has reset it, which keeps rejections.
+ */
+export function withoutKeptRejections(step: Step): Step {
+  if (step.status !== 'waiting' && step.status !== 'resolving') return step;
+  const approvers = step.approvers.map((seat) => (seat.decision ? withNewRequest(withoutDecision(step, seat)) : seat));
+  return { ...step, approvers };
+}
+
 /** The step without its decisions and escalations. It remembers only comments, and who has objected. */
 function withoutRound(step: Step, at: Instant): StepTerms {
-  const approvers = step.approvers.map((each) => withoutEscalation(withoutDecision(step, each), at));
+  const approvers = step.approvers.map((seat) => withoutEscalation(withoutDecision(step, seat), at));
   return { ...termsOf(step), approvers };
 }
 
@@ -29,138 +63,131 @@ function withoutDecision(step: Step, { decision, objectedIn: _, ...approver }: A
   return { ...approver, earlier, hasObjected: isObjection(step, decision) || undefined };
 }
 
+/** A person whom an escalation added leaves again. If they had reassigned a seat before, that departure is restored. */
 const withoutEscalation = ({ leftBefore, ...approver }: Approver, at: Instant): Approver =>
   approver.added === 'escalation' && approver.left === undefined
     ? { ...approver, left: leftBefore ?? { reason: 'no-longer-named', at } }
     : approver;
 
-const withNewRequests = (approvers: readonly Approver[], which: (approver: Approver) => boolean): readonly Approver[] =>
-  approvers.map((each) => (each.left === undefined && which(each) ? withNewRequest(each) : each));
+const withNewRequests = (approvers: readonly Approver[]): readonly Approver[] =>
+  approvers.map((approver) => (approver.left === undefined ? withNewRequest(approver) : approver));
 
-/** An objection that Baton had to refuse since the last edit still keeps the approver from counting as silent. */
-const withNewRequest = ({ round, objectedIn, ...approver }: Approver, next = round + 1): Approver => ({
+/**
+ * Moves the approver to a new round. `objectedIn` is the round in which Baton had to refuse their objection. It moves
+ * along, so that they still don't count as silent.
+ */
+const withNewRequest = ({ round, objectedIn, ...approver }: Approver, nextRound = round + 1): Approver => ({
   ...approver,
-  round: next,
-  objectedIn: objectedIn === round ? next : undefined,
+  round: nextRound,
+  objectedIn: objectedIn === round ? nextRound : undefined,
 });
 
-/** Begins a round whose requests go out at once. */
-export function askNow(step: Step, at: Instant): OpenStep {
-  const terms = withoutRound(step, at);
-  const approvers = withNewRequests(terms.approvers, () => true).map(({ askedAbout: _, ...each }) => each);
-  return toOpenStep({ ...terms, approvers }, at);
-}
-
-/** Begins a round after an edit. Until the new requests go out, people decide from their existing requests. */
-export function askAfterEditsStop({ due }: Pick<Approval, 'due'>, step: Step, at: Instant): OpenStep {
-  const clock = due !== undefined && 'clock' in step ? step.clock : undefined;
-  return { ...toOpenStep(withoutRound(step, at), at), clock, nextRequest: nextRequestOf(step, at) };
-}
-
-/** A step that isn't open yet has decisions only after a move, which keeps its rejections. */
-export const withoutKeptRejections = (step: Step): Step =>
-  step.status === 'waiting' || step.status === 'resolving'
-    ? {
-        ...step,
-        approvers: step.approvers.map((each) => (each.decision ? withNewRequest(withoutDecision(step, each)) : each)),
-      }
-    : step;
-
-/** Sends a step back to waiting. If it had asked anyone, its round begins when it is reached again. */
-export function askLater(step: Step, at: Instant): Step {
-  if (step.status === 'waiting' || step.status === 'left-out') return step;
-  const terms = withoutRound(step, at);
-  const wasAsked = 'openedAt' in step && step.openedAt !== undefined;
-  return toWaitingStep({ ...terms, approvers: withNewRequests(terms.approvers, () => wasAsked) });
-}
-
-function nextRequestOf(step: Step, at: Instant): OpenStep['nextRequest'] {
-  const since = (step.status === 'open' ? step.nextRequest?.since : undefined) ?? at;
-  return { since, at: Math.min(at + EDIT_DEBOUNCE_MS, since + LONGEST_WAIT_MS), only: clearedPositionsIn(step) };
+/** Plans the delayed requests. Each edit postpones them, up to a limit that counts from the first edit. */
+function planNextRequest(step: Step, at: Instant): OpenStep['nextRequest'] {
+  const earlierPlan = step.status === 'open' ? step.nextRequest : undefined;
+  const firstEditAt = earlierPlan?.since ?? at;
+  const sendAt = Math.min(at + EDIT_DEBOUNCE_MS, firstEditAt + LONGEST_WAIT_MS);
+  return { since: firstEditAt, at: sendAt, only: positionsToAskAgain(step) };
 }
 
 /**
- * An undecided approver keeps their request, which shows the edit. Undefined if everyone needs a new one, because their
- * requests had closed, or their silence would approve.
+ * The positions of the approvers who need a new request, or undefined for everyone. Usually these are the ones who had
+ * decided. An undecided approver keeps their request, which shows the edit.
  */
-function clearedPositionsIn(step: Step): readonly number[] | undefined {
+function positionsToAskAgain(step: Step): readonly number[] | undefined {
+  // Everyone needs one if their requests had closed, or if their silence would approve the new content.
   if (step.status !== 'open' || step.deadline?.onExpiry === 'approve') return undefined;
-  const earlier = step.nextRequest === undefined ? [] : step.nextRequest.only;
-  // A link in an email expires at the deadline, which starts anew.
-  const needsRequest = (each: Approver) =>
-    each.decision !== undefined || (expiryOf(step) !== undefined && usesLink(each));
-  return (
-    earlier &&
-    step.approvers.flatMap((each, position) => (needsRequest(each) || earlier.includes(position) ? [position] : []))
-  );
+  const alreadyPlanned = step.nextRequest === undefined ? [] : step.nextRequest.only;
+  if (alreadyPlanned === undefined) return undefined;
+
+  return step.approvers.flatMap((approver, position) => {
+    // A link in an email expires at the old deadline, and the new round gets a new one.
+    const hasExpiringLink = expiryOf(step) !== undefined && decidesByEmailLink(approver);
+    return approver.decision !== undefined || hasExpiringLink || alreadyPlanned.includes(position) ? [position] : [];
+  });
 }
 
-const usesLink = ({ id, outside, delegates }: Approver): boolean =>
-  outside !== undefined || [id, ...delegates.map((each) => each.id)].some(isExternal);
+const decidesByEmailLink = ({ id, outside, delegates }: Approver): boolean =>
+  outside !== undefined || [id, ...delegates.map((delegate) => delegate.id)].some(isExternal);
 
 export const getsNextRequest = ({ nextRequest, approvers }: OpenStep, approver: Approver): boolean =>
   nextRequest !== undefined && (nextRequest.only?.includes(approvers.indexOf(approver)) ?? true);
 
-/** Sends the delayed requests, and starts `clock`. Anyone who joined after the last edit already has a request. */
+/** Sends the delayed requests, and starts `clock`. Escalations that were already scheduled keep their times. */
 export function withRequestsSent(step: OpenStep, clock: StepClock | undefined, at: Instant): OpenStep {
   const { nextRequest: _, ...rest } = step;
-  const isDue = (each: Approver) => isUndecided(each) && each.askedAbout !== undefined && getsNextRequest(step, each);
-  // A channel gets a new message with the step's highest round.
+  // An approver without `askedAbout` joined after the last edit, so their request is up to date.
+  const isDue = (seat: Approver) => isUndecided(seat) && seat.askedAbout !== undefined && getsNextRequest(step, seat);
+  // A channel's message belongs to the step's highest round, so going above that gives the channel a new one too.
   const round = roundOf(step) + 1;
   const { escalations, escalated } = step.clock ?? clock ?? { escalations: [], escalated: 0 };
   return {
     ...rest,
     openedAt: at,
-    approvers: step.approvers.map((each) => (isDue(each) ? withNewRequest(each, round) : each)),
+    approvers: step.approvers.map((seat) => (isDue(seat) ? withNewRequest(seat, round) : seat)),
     clock: clock && { ...clock, escalations, escalated },
   };
 }
 
 /**
- * Updates each open step's period of silence after a command. The period restarts if the content has changed since it
- * began, and excludes any time when no one could decide.
+ * Runs after each command, for the open steps that count silence as consent at their deadline. The approvers' time to
+ * object restarts if the content has changed, and excludes any period in which no one could decide.
  */
 export function updateSilencePeriods(before: Approval, after: Approval, at: Instant): Approval {
-  const blockedSince = [
-    after.outdatedAt === undefined ? before.outdatedAt : undefined,
-    after.unreadable === undefined ? before.unreadable?.since : undefined,
-  ].filter((each) => each !== undefined);
+  const blockedSince = startOfEndedBlock(before, after);
   const steps = after.steps.map((step, index) => {
-    const former = before.steps[index];
     if (step.status !== 'open' || step.deadline?.onExpiry !== 'approve') return step;
-    if (former === undefined || !('openedAt' in former) || former.openedAt !== step.openedAt) return step;
-    const isOtherContent = contentAskedIn(before, former) !== contentAsked(after);
-    if (isOtherContent && after.terms.changes.onChange !== 'ignore') return restartSilence(step, at);
-    if (blockedSince.length === 0) return step;
-    return { ...step, clock: withGap(step.clock, { from: Math.min(...blockedSince), until: at }) };
+    const former = before.steps[index];
+    const isSameRound = former !== undefined && 'openedAt' in former && former.openedAt === step.openedAt;
+    if (!isSameRound) return step;
+
+    const hasContentChanged = contentAskedIn(before, former) !== contentAsked(after);
+    if (hasContentChanged && after.terms.changes.onChange !== 'ignore') return restartSilence(step, at);
+    if (blockedSince === undefined) return step;
+    return { ...step, clock: withGap(step.clock, { from: blockedSince, until: at }) };
   });
   return steps.every((step, index) => step === after.steps[index]) ? after : { ...after, steps };
 }
 
-/** An outdated approval still asks about the content before the edit. */
+/** If the approval has just stopped being outdated or unreadable, the time at which that state began. */
+function startOfEndedBlock(before: Approval, after: Approval): Instant | undefined {
+  const starts = [
+    after.outdatedAt === undefined ? before.outdatedAt : undefined,
+    after.unreadable === undefined ? before.unreadable?.since : undefined,
+  ].filter((start) => start !== undefined);
+  return starts.length === 0 ? undefined : Math.min(...starts);
+}
+
+/** The digest of the content that requests ask about. For an outdated approval, that is the content before the edit. */
 const contentAsked = (approval: Approval): string =>
   (approval.outdatedAt === undefined ? currentContent(approval) : approval.basis).digest;
 
-/** If an undo reopens a step, the step stopped asking at the time of the undone decision. */
+/**
+ * The digest that this step last asked about. For a closed or returned step, which an undo may reopen, that is the
+ * content of the decision that stopped it.
+ */
 function contentAskedIn(approval: Approval, step: Step): string {
   if (step.status === 'open') return contentAsked(approval);
   const stoppedAt = step.status === 'returned' ? step.returnedAt : 'closedAt' in step && step.closedAt;
-  const last = approval.steps.flatMap(({ approvers }) => approvers).find(({ decision }) => decision?.at === stoppedAt);
-  return last?.decision?.basis ?? contentAsked(approval);
+  const stoppedBy = approval.steps
+    .flatMap(({ approvers }) => approvers)
+    .find(({ decision }) => decision?.at === stoppedAt);
+  return stoppedBy?.decision?.basis ?? contentAsked(approval);
 }
 
 /**
- * Decisions and escalations are kept, and the deadline is an estimate until the new requests go out. A past deadline
- * isn't moved, but no one counts as having had time to review this content.
+ * Gives the approvers their full time again, and keeps decisions and escalations. The new deadline is an estimate until
+ * the new requests go out.
  */
 function restartSilence(step: OpenStep, at: Instant): OpenStep {
   const { clock, openedAt } = step;
-  if (at >= (expiryOf(step) ?? Number.POSITIVE_INFINITY))
-    return { ...step, clock: withGap(clock, { from: openedAt, until: at }) };
+  // A past deadline isn't moved. The whole round becomes a gap instead, because no one had time to review this content.
+  const isPastDeadline = at >= (expiryOf(step) ?? Number.POSITIVE_INFINITY);
+  if (isPastDeadline) return { ...step, clock: withGap(clock, { from: openedAt, until: at }) };
   return {
     ...step,
     openedAt: at,
     clock: clock && { ...clock, dueAt: clock.dueAt + at - openedAt, remindAt: [], reminded: 0, gaps: undefined },
-    nextRequest: nextRequestOf(step, at),
+    nextRequest: planNextRequest(step, at),
   };
 }

@@ -23,7 +23,9 @@ type Candidate = { readonly index: number; readonly step: Step; readonly seat: R
 const ANY_TIME: Instant = Number.NEGATIVE_INFINITY;
 
 type Search = {
+  /** The time at which a delegation must be running. */
   readonly at?: Instant;
+  /** When the click arrived, which is what counts for the deadline. */
   readonly receivedAt?: Instant;
   readonly only?: number;
   /** A delegate of several approvers acts for one of these, if possible. */
@@ -55,25 +57,28 @@ export function seatOf(
 
 /** The decision a person made in a step, as an approver or as a delegate. */
 export const decisionOf = (step: Step, by: PersonId) =>
-  step.approvers.find((each) => each.left === undefined && deciderOf(each) === by)?.decision;
+  step.approvers.find((seat) => seat.left === undefined && deciderOf(seat) === by)?.decision;
 
-/** Each person has one vote per step, even as a delegate. */
+/**
+ * The person's own seat in this step, or else one for which they are a delegate. Each person has one vote per step,
+ * even as a delegate of several approvers.
+ */
 function seatIn(
   approval: Approval,
   { step, index }: Omit<Candidate, 'seat'>,
   by: PersonId,
   { at, receivedAt, preferred }: Search & Record<'at' | 'receivedAt', Instant>,
 ): Result<Approver, ApprovalRefusal> {
-  const asked = currentApprovers(step);
-  const own = asked.find(({ id }) => id === by);
-  const represented = asked.filter((each) => each.barred === undefined && isDelegate(each, by, at));
-  if (own === undefined && represented.length === 0) return err(whyNotAsked(approval, { step, index }, by));
-  if (asked.some((each) => deciderOf(each) === by)) return err('already-decided');
+  const seats = currentApprovers(step);
+  const ownSeat = seats.find(({ id }) => id === by);
+  const delegatedSeats = seats.filter((seat) => seat.barred === undefined && isDelegate(seat, by, at));
+  if (ownSeat === undefined && delegatedSeats.length === 0) return err(whyNotAsked(approval, { step, index }, by));
+  if (seats.some((seat) => deciderOf(seat) === by)) return err('already-decided');
 
-  const excluded = exclusionRefusal(approval, step, by) ?? (own ? undefined : delegateRefusal(approval, index, by));
+  const excluded = exclusionRefusal(approval, step, by) ?? (ownSeat ? undefined : delegateRefusal(approval, index, by));
   if (excluded !== undefined) return err(excluded);
-  const free = represented.filter(isUndecided);
-  const approver = own ?? free.find(({ id }) => preferred?.includes(id)) ?? free[0];
+  const undecidedSeats = delegatedSeats.filter(isUndecided);
+  const approver = ownSeat ?? undecidedSeats.find(({ id }) => preferred?.includes(id)) ?? undecidedSeats[0];
   if (approver === undefined || approver.decision !== undefined) return err('already-decided');
   const refusal = stepRefusal(step, receivedAt);
   return refusal === undefined ? ok(approver) : err(refusal);
@@ -82,11 +87,11 @@ function seatIn(
 function whyNotAsked(approval: Approval, { step, index }: Omit<Candidate, 'seat'>, by: PersonId): ApprovalRefusal {
   if (exclusionReason(approval, step, by) === 'earlier-deciders') return 'decided-other-step';
   if (step.approvers.some(({ id }) => id === by)) return 'no-longer-asked';
-  const wasDelegate = step.approvers.some((each) => isDelegate(each, by, ANY_TIME));
+  const wasDelegate = step.approvers.some((seat) => isDelegate(seat, by, ANY_TIME));
   return (wasDelegate ? delegateRefusal(approval, index, by) : undefined) ?? 'not-an-approver';
 }
 
-/** `step` is one of the approval's steps. */
+/** Why the step excludes the person, if it does. `step` must be the very object in `approval.steps`, not a copy. */
 export function exclusionRefusal(approval: Approval, step: Step, person: PersonId): ApprovalRefusal | undefined {
   if (excludedDeciders(approval, approval.steps.indexOf(step)).has(person)) return 'decided-other-step';
   return exclusionReason(approval, step, person) === undefined ? undefined : 'person-excluded';
@@ -99,13 +104,15 @@ export function exclusionRefusal(approval: Approval, step: Step, person: PersonI
 export function principalOf(approval: Approval, index: number, reader: PersonId): PersonId | undefined {
   const step = approval.steps[index];
   if (step === undefined) return undefined;
-  const seat = seatOf(approval, reader, { only: index, at: step.status === 'open' ? step.staffedAt : undefined });
-  const approver = seat.ok
-    ? seat.value.approver
-    : (step.approvers.find((each) => each.id === reader || deciderOf(each) === reader) ??
-      step.approvers.find((each) => isDelegate(each, reader, ANY_TIME)));
+  const seat = readerSeat(approval, reader, index);
+  const approver = seat.ok ? seat.value.approver : lastSeatOf(step, reader);
   return approver?.id === reader ? undefined : approver?.id;
 }
+
+/** For a reader who can't decide now: the seat that they held or decided in, or else were ever a delegate for. */
+const lastSeatOf = ({ approvers }: Step, reader: PersonId): Approver | undefined =>
+  approvers.find((seat) => seat.id === reader || deciderOf(seat) === reader) ??
+  approvers.find((seat) => isDelegate(seat, reader, ANY_TIME));
 
 /** The result of `principalOf`, and the other approvers for whom the reader could still decide instead. */
 export function principalsOf(approval: Approval, index: number, reader: PersonId): readonly PersonId[] {
@@ -113,7 +120,7 @@ export function principalsOf(approval: Approval, index: number, reader: PersonId
   const first = principalOf(approval, index, reader);
   if (first === undefined) return [];
   if (step?.status !== 'open' || decisionOf(step, reader) !== undefined) return [first];
-  const others = step.approvers.filter((each) => isUndecided(each) && isDelegate(each, reader, step.staffedAt));
+  const others = step.approvers.filter((seat) => isUndecided(seat) && isDelegate(seat, reader, step.staffedAt));
   return [...new Set([first, ...others.map(({ id }) => id)])];
 }
 
@@ -139,6 +146,7 @@ export function stepRefusal(step: Step, at: Instant): ApprovalRefusal | undefine
   }
 }
 
+/** If the steps refuse a person for different reasons, the first of these is reported. */
 const BY_PRIORITY: readonly ApprovalRefusal[] = [
   'step-expired',
   'step-returned',
@@ -152,7 +160,7 @@ const BY_PRIORITY: readonly ApprovalRefusal[] = [
 ];
 
 const highestPriority = (refusals: readonly ApprovalRefusal[]): ApprovalRefusal =>
-  BY_PRIORITY.find((each) => refusals.includes(each)) ?? 'not-an-approver';
+  BY_PRIORITY.find((refusal) => refusals.includes(refusal)) ?? 'not-an-approver';
 
 /** Finds the seat in which a reader may decide, as of the last approver lookup. */
 export function readerSeat(approval: Approval, reader: PersonId, only: number): Result<Seat, ApprovalRefusal> {

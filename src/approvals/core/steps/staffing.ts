@@ -21,6 +21,12 @@ import type { StepExclusion } from '../definition';
 import type { Approval, ExcludedPerson } from '../model';
 import { requestersOf, unapprovedEditorsOf } from './stand-in';
 
+/**
+ * Turns the people that a lookup found into a step's "staffing": its approvers with their delegates and absences.
+ * `barred` lists everyone whom the step's exclusions cover, such as the requester. `excluded` lists the people who were
+ * found but aren't asked, because they are barred or inactive.
+ */
+
 type FoundPerson = Pick<ExcludedPerson, 'id' | 'isCustomer'> & { readonly active: boolean };
 export type FoundPeople = { readonly people: readonly FoundPerson[] };
 
@@ -49,37 +55,31 @@ export const MAX_LISTED_INACTIVE = 25;
  * be arbitrary.
  */
 export function staffingOf({ people }: FoundPeople, context: StaffingContext): Staffing {
-  const barred = withOwnAddresses(barredBy(context), people, context);
-  const inactiveModerator = context.inactiveModerator;
-  const each = [...new Map(people.map((person) => [person.id, person])).values()];
-  const asked = each.filter(({ id, active }) => active && !barred.has(id)).map(({ id }) => id);
+  const barred = withBarredAddresses(barredBy(context), people, context);
+  const candidates = [...new Map(people.map((person) => [person.id, person])).values()];
+  const asked = candidates.filter(({ id, active }) => active && !barred.has(id)).map(({ id }) => id);
   const notAsked = {
     barred: barred.size === 0 ? undefined : [...barred].map(([id, because]) => ({ id, because })),
-    excluded: [
-      ...limitInactive(each.flatMap((person) => exclusionOf(person, barred))).filter(
-        ({ id }) => id !== inactiveModerator,
-      ),
-      ...(inactiveModerator === undefined ? [] : [{ id: inactiveModerator, because: 'inactive' } as const]),
-    ],
+    excluded: listExcluded(candidates, barred, context),
   };
 
-  const problem = problemOf({ found: each.length, asked: asked.length, room: context.room });
+  const problem = problemOf({ found: candidates.length, asked: asked.length, room: context.room });
   if (problem !== undefined) return { people: [], ...notAsked, problem };
   const staffed = asked.map((id) => ({ id, delegates: delegatesOf(id, asked, barred, context) }));
-  const delegates = staffed.flatMap((each) => each.delegates.map(({ id }) => id));
+  const delegates = staffed.flatMap((approver) => approver.delegates.map(({ id }) => id));
   const everyone = [...new Set([...asked, ...delegates].concat(context.moderator ?? []))];
   const away = awayAmong(everyone, context);
   const rules = everyone.flatMap((id) => context.delegations.get(id) ?? []);
-  const next = Math.min(nextDelegation(rules, context) ?? NEVER, ...away.map(({ until }) => until));
+  const nextChangeAt = Math.min(nextDelegation(rules, context) ?? NEVER, ...away.map(({ until }) => until));
   return {
     people: staffed,
     ...notAsked,
     away: away.length === 0 ? undefined : away,
-    delegatingFrom: next === NEVER ? undefined : next,
+    delegatingFrom: nextChangeAt === NEVER ? undefined : nextChangeAt,
   };
 }
 
-/** An absence entered by a lead applies only to that lead's pools. */
+/** The people who are away now. Ignores absences that a lead entered, which apply only to their assignment pools. */
 export const awayAmong = (
   people: readonly PersonId[],
   { delegations, at }: Pick<StaffingContext, 'delegations' | 'at'>,
@@ -93,7 +93,8 @@ export const awayAmong = (
 type ExclusionsByPerson = ReadonlyMap<PersonId, StepExclusion>;
 
 /**
- * Doesn't cover earlier deciders. That set can still change, so they are excluded later, when the result is applied.
+ * The accounts that the step's exclusions cover, each with its reason. Earlier deciders can still change, so they are
+ * excluded later, when the result is applied.
  */
 export function barredBy(
   context: Pick<StaffingContext, 'exclude' | 'requester' | 'formerRequesters' | 'involved' | 'afterEdit' | 'editors'>,
@@ -101,7 +102,7 @@ export function barredBy(
   const { exclude, involved } = context;
   const editors = exclude.includes('last-editor') ? unapprovedEditorsOf(context) : [];
   const barred = new Map<AccountId, StepExclusion>(editors.map((id) => [id, 'last-editor']));
-  for (const because of exclude.filter((each) => each !== 'earlier-deciders')) {
+  for (const because of exclude.filter((exclusion) => exclusion !== 'earlier-deciders')) {
     const people = because === 'requester' ? requestersOf(context) : [involved[because]];
     for (const id of people) if (id !== undefined && !barred.has(id)) barred.set(id, because);
   }
@@ -109,22 +110,30 @@ export function barredBy(
 }
 
 /** Also bars each approver or delegate that is the email address of a barred person. */
-function withOwnAddresses(
+function withBarredAddresses(
   barred: ExclusionsByPerson,
   people: FoundPeople['people'],
   context: StaffingContext,
 ): ExclusionsByPerson {
   const delegates = [...context.delegations.values()].flat().flatMap(({ to }) => to);
-  const named = [...people.map(({ id }) => id), ...delegates].filter(isExternal);
-  const own = [...barred].flatMap(([id, because]) => {
+  const externals = [...people.map(({ id }) => id), ...delegates].filter(isExternal);
+  const barredAddresses = [...barred].flatMap(([id, because]) => {
     const address = context.addresses?.get(id);
-    const same =
-      address === undefined
-        ? []
-        : named.filter((each) => withoutPlusTag(each) === withoutPlusTag(toExternalId(address)));
-    return same.map((each) => [each, because] as const);
+    if (address === undefined) return [];
+    const aliases = externals.filter((external) => withoutPlusTag(external) === withoutPlusTag(toExternalId(address)));
+    return aliases.map((alias) => [alias, because] as const);
   });
-  return new Map([...barred, ...own]);
+  return new Map([...barred, ...barredAddresses]);
+}
+
+function listExcluded(
+  candidates: readonly FoundPerson[],
+  barred: ExclusionsByPerson,
+  { inactiveModerator }: StaffingContext,
+): readonly ExcludedPerson[] {
+  const excluded = limitInactive(candidates.flatMap((person) => exclusionOf(person, barred)));
+  if (inactiveModerator === undefined) return excluded;
+  return [...excluded.filter(({ id }) => id !== inactiveModerator), { id: inactiveModerator, because: 'inactive' }];
 }
 
 function exclusionOf({ id, active, isCustomer }: FoundPerson, barred: ExclusionsByPerson): readonly ExcludedPerson[] {
@@ -135,7 +144,7 @@ function exclusionOf({ id, active, isCustomer }: FoundPerson, barred: Exclusions
 function limitInactive(excluded: readonly ExcludedPerson[]): readonly ExcludedPerson[] {
   const inactive = excluded.filter(({ because }) => because === 'inactive');
   const unlisted = new Set(inactive.slice(MAX_LISTED_INACTIVE));
-  return excluded.filter((each) => !unlisted.has(each));
+  return excluded.filter((person) => !unlisted.has(person));
 }
 
 function problemOf({ found, asked, room }: { found: number; asked: number; room: number }): Staffing['problem'] {

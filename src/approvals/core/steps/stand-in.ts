@@ -30,8 +30,10 @@ export function standInsFor(
 ): readonly PersonId[] {
   if (gone.includes(person)) return gone.includes(owner) ? contacts : [owner];
   const { delegates = [] } = step.approvers.find(({ id }) => id === person) ?? {};
-  const all = [person, ...delegates.flatMap(({ id, until }) => (until > (step.staffedAt ?? 0) ? [id] : []))];
-  return all.every((each) => away.some(({ id }) => id === each)) ? [] : all;
+  const activeDelegates = delegates.filter(({ until }) => until > (step.staffedAt ?? 0));
+  const actors = [person, ...activeDelegates.map(({ id }) => id)];
+  const areAllAway = actors.every((actor) => away.some(({ id }) => id === actor));
+  return areAllAway ? [] : actors;
 }
 
 /** When an absent person without a stand-in returns. `NEVER` if they gave no return date. */
@@ -40,11 +42,17 @@ export const awayUntil = (approval: ApprovalWithAbsences, person: PersonId, step
     ? undefined
     : approval.away?.find(({ id }) => id === person)?.until;
 
-/** Whether the requester may be someone who has only the portal. That outlasts the option, if it is removed before a restart. */
+/**
+ * Whether the requester may be a customer who can use only the service portal. A restart carries `ownerStandsIn` over,
+ * so this stays true even if the definition has lost its portal option.
+ */
 export const isPortalRequest = ({ terms, subject, ownerStandsIn }: Approval): boolean =>
   ownerStandsIn ?? (terms.portal === true && subject.kind === 'work-item');
 
-/** Who does what the approval needs from its requester. Restrictions on the requester don't pass to the owner. */
+/**
+ * Who does the requester's tasks: the requester, or the definition's owner if a portal requester can't open the work
+ * item (`ownerStandsIn`). Restrictions on the requester don't pass to the owner.
+ */
 export const actingRequester = ({
   requester,
   definition,
@@ -65,10 +73,13 @@ export const withRequester = (
 ): Pick<Approval, 'requester' | 'formerRequesters' | 'ownerStandsIn'> => ({
   requester: to,
   ownerStandsIn: undefined,
-  formerRequesters: requestersOf(approval).filter((each) => each !== to),
+  formerRequesters: requestersOf(approval).filter((id) => id !== to),
 });
 
-/** In a request after an edit, a step that excludes the last editor excludes everyone who edited the approved page. */
+/**
+ * If this approval is about edits of an approved page, everyone who made them. A step that excludes the last editor
+ * excludes them all.
+ */
 export const unapprovedEditorsOf = ({
   afterEdit,
   editors = [],

@@ -18,6 +18,14 @@ import { countSeats } from './quorum';
 import { requestersOf, unapprovedEditorsOf } from './stand-in';
 import { withSuccessors } from './succession';
 
+/**
+ * Basic questions about a step and its approvers, and the conversions between a step's statuses. An approver who is no
+ * longer asked stays in the list, marked as `left`. One who is `barred` still has a seat, but may not decide.
+ */
+
+/** A step's `staffedAt` is the time of its last approver lookup. This value makes the next one due at once. */
+export const LOOKUP_DUE: Instant = 0;
+
 /** The fields that a step has in every status. */
 export function termsOf({
   name,
@@ -84,8 +92,8 @@ export const endOfGroup = (steps: readonly Step[], index: number): number =>
     .find((indexes) => indexes.includes(index))
     ?.at(-1) ?? index;
 
-export const indexesOf = (steps: readonly Step[], which: (step: Step) => boolean): readonly number[] =>
-  steps.flatMap((step, index) => (which(step) ? [index] : []));
+export const indexesOf = (steps: readonly Step[], matches: (step: Step) => boolean): readonly number[] =>
+  steps.flatMap((step, index) => (matches(step) ? [index] : []));
 
 export const isPassed = (step: Step | undefined) => step?.status === 'approved' || step?.status === 'left-out';
 
@@ -100,18 +108,21 @@ export const needsLookup = (step: Pick<StepDefinition, 'asks' | 'exclude' | 'out
 export const currentApprovers = (step: Pick<Step, 'approvers'>): readonly Approver[] =>
   step.approvers.filter(({ left }) => left === undefined);
 
-/** Whether a Jira admin has removed the person from the step. Only a person can bring them back. */
+/** Whether a Jira admin has removed the person from the step. No lookup or escalation brings them back. */
 export const isRemovedFrom = ({ approvers }: Pick<Step, 'approvers'>, person: PersonId): boolean =>
   approvers.some(({ id, left }) => id === person && left?.reason === 'removed');
 
-export const isDelegate = ({ delegates }: Approver, by: PersonId, at: Instant): boolean =>
-  delegates.some((each) => each.id === by && at < each.until);
+export const isDelegate = ({ delegates }: Approver, person: PersonId, at: Instant): boolean =>
+  delegates.some((delegate) => delegate.id === person && at < delegate.until);
 
 /** The approver, or the delegate who decided for them. */
 export const deciderOf = ({ id, decision }: Approver): PersonId | undefined =>
   decision === undefined ? undefined : (decision.by ?? id);
 
-/** If a vote has no options because its form never opened, the voter may have meant to choose a rejecting option. */
+/**
+ * Whether the decision is a rejection, a request for changes, or a vote for a rejecting option. A vote without options,
+ * whose form never opened, counts if the voter could have chosen a rejecting one.
+ */
 export function isObjection(
   { vote }: Pick<Step, 'vote'>,
   { kind, options }: Pick<Decision, 'kind' | 'options'>,
@@ -142,9 +153,9 @@ export function exclusionReason(
   { exclude, excluded, barred = [] }: Pick<Step, 'exclude' | 'excluded' | 'barred'>,
   person: PersonId,
 ): ExcludedPerson['because'] | undefined {
-  if (exclude.includes('last-editor') && unapprovedEditorsOf(approval).some((each) => each === person))
+  if (exclude.includes('last-editor') && unapprovedEditorsOf(approval).some((id) => id === person))
     return 'last-editor';
-  if (exclude.includes('requester') && requestersOf(approval).some((each) => each === person)) return 'requester';
+  if (exclude.includes('requester') && requestersOf(approval).some((id) => id === person)) return 'requester';
   return [...barred, ...excluded].find(({ id }) => id === person)?.because;
 }
 
@@ -152,15 +163,15 @@ export function exclusionReason(
 export const isEscalatedTo = (
   { clock }: Pick<OpenStep, 'clock'>,
   { id, added }: Approver,
-  by: Instant = Number.POSITIVE_INFINITY,
+  asOf: Instant = Number.POSITIVE_INFINITY,
 ): boolean =>
   added === 'escalation' ||
-  clock?.escalations.slice(0, clock.escalated).some(({ to, at }) => to === id && at <= by) === true;
+  clock?.escalations.slice(0, clock.escalated).some(({ to, at }) => to === id && at <= asOf) === true;
 
 export const countPeople = (approval: Pick<Approval, 'steps'>): number =>
   approval.steps.reduce((sum, step) => sum + step.approvers.length, 0);
 
-/** A waiting step comes after all earlier ones, even if it once ran ahead of them. */
+/** Also clears `aheadOf`: a waiting step comes after all earlier ones, even those that joined after it first ran. */
 export const toWaitingStep = (step: StepTerms): Step => ({
   ...termsOf(withSuccessors(step)),
   aheadOf: undefined,
@@ -174,23 +185,23 @@ export const toOpenStep = (step: StepTerms, at: Instant): OpenStep => ({
   reminders: step.reminders ?? 0,
   status: 'open',
   openedAt: at,
-  staffedAt: 0,
+  staffedAt: LOOKUP_DUE,
 });
 
 export function toClosedStep(
   step: OpenStep | ReturnedStep,
-  how: { status: ClosedStepStatus; because: StepCloseReason; winner?: number | undefined },
+  ending: { status: ClosedStepStatus; because: StepCloseReason; winner?: number | undefined },
   at: Instant,
 ): ClosedStep {
   return {
     ...termsOf(step),
-    status: how.status,
+    status: ending.status,
     openedAt: step.openedAt,
     closedAt: at,
-    because: how.because,
+    because: ending.because,
     clock: step.clock,
     nextRequest: step.nextRequest,
-    winner: how.winner,
+    winner: ending.winner,
   };
 }
 
@@ -202,7 +213,7 @@ export function readersOf({ approvers }: Pick<Step, 'approvers'>): ReadonlyMap<P
   const readers = new Map<PersonId, number>();
   for (const { id, round, delegates, decision } of approvers) {
     const deciders = decision?.by === undefined ? [] : [decision.by];
-    for (const reader of [id, ...deciders, ...delegates.map((each) => each.id)]) {
+    for (const reader of [id, ...deciders, ...delegates.map((delegate) => delegate.id)]) {
       readers.set(reader, Math.max(round, readers.get(reader) ?? 0));
     }
   }
@@ -220,8 +231,8 @@ export type DecidedApprover = Approver & { readonly decision: Decision };
 
 /** The approver who most recently requested changes. */
 export function changeRequestIn(step: Step | undefined): DecidedApprover | undefined {
-  const made = (step?.approvers ?? []).flatMap((each) =>
-    each.decision?.kind === 'request-changes' ? [{ ...each, decision: each.decision }] : [],
+  const changeRequests = (step?.approvers ?? []).flatMap((seat) =>
+    seat.decision?.kind === 'request-changes' ? [{ ...seat, decision: seat.decision }] : [],
   );
-  return made.sort((one, other) => other.decision.sequence - one.decision.sequence)[0];
+  return changeRequests.sort((a, b) => b.decision.sequence - a.decision.sequence)[0];
 }

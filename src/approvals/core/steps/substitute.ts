@@ -39,7 +39,7 @@ export const substituteInDefinition = (definition: Definition, swap: Substitutio
   ),
 });
 
-const approves = ({ asks, quorum }: StepDefinition, person: AccountId): boolean =>
+const namesApprover = ({ asks, quorum }: StepDefinition, person: AccountId): boolean =>
   (asks.type === 'user' && asks.people.includes(person)) || requiredBy(quorum).includes(person);
 
 const isEscalatedTo = ({ deadline }: StepDefinition, person: AccountId): boolean =>
@@ -54,20 +54,21 @@ export function wouldHoldTwoSeats(
   { from, to }: Substitution,
   groupsOfTo: readonly string[],
 ): boolean {
-  const isAsked = (step: StepDefinition) =>
-    approves(step, to) || (!approves(step, from) && asksAnyOf(step, groupsOfTo));
-  return steps.some(
-    (step) =>
-      (approves(step, from) && steps.some(isAsked)) ||
-      (isEscalatedTo(step, from) && (approves(step, to) || isEscalatedTo(step, to))),
+  // A group doesn't count in a step that names `from`, because that is the seat which `to` takes over.
+  const isAlreadyAsked = steps.some(
+    (step) => namesApprover(step, to) || (!namesApprover(step, from) && asksAnyOf(step, groupsOfTo)),
   );
+  const becomesApprover = steps.some((step) => namesApprover(step, from));
+  if (becomesApprover && isAlreadyAsked) return true;
+  // An escalation target conflicts only with roles in the same step.
+  return steps.some((step) => isEscalatedTo(step, from) && (namesApprover(step, to) || isEscalatedTo(step, to)));
 }
 
 const asksAnyOf = ({ asks }: StepDefinition, groups: readonly string[]): boolean =>
   asks.type === 'group' && asks.groups.some(({ id }) => groups.includes(id));
 
 const namesPerson = (step: StepDefinition, person: AccountId): boolean =>
-  approves(step, person) || isEscalatedTo(step, person) || step.vote?.moderator === person;
+  namesApprover(step, person) || isEscalatedTo(step, person) || step.vote?.moderator === person;
 
 /**
  * Whether `to` could have a say in several steps of a new approval. A role or field could name them, depending on the
@@ -78,12 +79,14 @@ export function mayBeInTwoSteps(
   { from, to }: Substitution,
   groupsOfTo?: readonly string[],
 ): boolean {
-  const mayFind = (step: StepDefinition): boolean =>
+  const mayLookUpSuccessor = (step: StepDefinition): boolean =>
     step.asks.type === 'group' && groupsOfTo !== undefined
       ? asksAnyOf(step, groupsOfTo)
       : step.asks.type !== 'user' && step.asks.type !== 'external';
-  const theirs = steps.filter((step) => namesPerson(step, from) || namesPerson(step, to) || mayFind(step));
-  return steps.some((step) => namesPerson(step, from)) && theirs.length > 1;
+  const possibleSteps = steps.filter(
+    (step) => namesPerson(step, from) || namesPerson(step, to) || mayLookUpSuccessor(step),
+  );
+  return steps.some((step) => namesPerson(step, from)) && possibleSteps.length > 1;
 }
 
 /** Whether a quorum would need `to` in a step that looks its approvers up, and may never ask them. */

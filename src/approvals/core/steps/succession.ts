@@ -2,7 +2,11 @@ import type { AccountId, Instant, PersonId } from '../../../base/shared/brand';
 import type { Quorum, QuorumRule } from '../definition';
 import type { Approver, StepTerms } from '../model';
 
-/** How a seat in a step passes from one person to another. */
+/**
+ * How a seat in a step passes from one person to another. A reassignment hands it over at once. "Replace everywhere"
+ * also records a `successor`, who waits as the seat's heir if it has a decision or its step has closed. Raising an
+ * approver's `round` sends them a new request.
+ */
 
 type StepSeats = Pick<StepTerms, 'approvers' | 'quorum'>;
 type Handover = {
@@ -16,7 +20,8 @@ type Handover = {
 };
 
 /**
- * The seat keeps its weight in the quorum, and its space. Its holder stays listed, so that no lookup brings them back.
+ * Gives the seat to `to`, with its weight in the quorum and its space. The old holder stays listed as `left`, so that
+ * no lookup brings them back.
  */
 export function handOver<S extends StepSeats>(
   step: S,
@@ -24,15 +29,17 @@ export function handOver<S extends StepSeats>(
   { to, by, reason, round, byAdmin, space = seat.space }: Handover,
   at: Instant,
 ): S {
-  const left: Approver = { ...seat, left: { reason: 'reassigned', at, to } };
+  const oldHolder: Approver = { ...seat, left: { reason: 'reassigned', at, to } };
   const isListed = step.approvers.some(({ id }) => id === seat.id);
   const listed = isListed ? step.approvers : [...step.approvers, seat];
-  const { added, onTop, formerReporter, inPlaceOf = added ? undefined : seat.id } = seat;
+  const { added, onTop, formerReporter } = seat;
+  // `inPlaceOf` is the person whom the step first named for this seat. A seat that was added later may have none.
+  const inPlaceOf = seat.inPlaceOf ?? (added ? undefined : seat.id);
   const called = { by, reason };
-  const how = { added: added ?? 'by-hand', onTop, inPlaceOf, space, formerReporter, byAdmin, called } as const;
+  const seatFields = { added: added ?? 'by-hand', onTop, inPlaceOf, space, formerReporter, byAdmin, called } as const;
   return {
     ...step,
-    approvers: withApprover(listed, to, how, round).map((each) => (each.id === seat.id ? left : each)),
+    approvers: withApprover(listed, to, seatFields, round).map((entry) => (entry.id === seat.id ? oldHolder : entry)),
     quorum: seat.onTop ? step.quorum : replaceInQuorum(step.quorum, seat.id, to),
   };
 }
@@ -41,30 +48,32 @@ export function handOver<S extends StepSeats>(
 export function withApprover(
   approvers: readonly Approver[],
   who: PersonId,
-  how: Pick<Approver, 'added' | 'onTop' | 'inPlaceOf' | 'space' | 'formerReporter' | 'called' | 'byAdmin'>,
+  seatFields: Pick<Approver, 'added' | 'onTop' | 'inPlaceOf' | 'space' | 'formerReporter' | 'called' | 'byAdmin'>,
   round = roundAsDelegate(approvers, who) ?? 0,
 ): readonly Approver[] {
-  const known = approvers.find(({ id }) => id === who);
-  if (known === undefined) return [...approvers, { id: who, round, delegates: [], ...how }];
-  const { hasObjected, askedAbout } = known;
-  const again: Approver = {
+  const oldEntry = approvers.find(({ id }) => id === who);
+  if (oldEntry === undefined) return [...approvers, { id: who, round, delegates: [], ...seatFields }];
+  const { hasObjected, askedAbout } = oldEntry;
+  const rejoined: Approver = {
     id: who,
-    round: Math.max(known.round + 1, round),
+    round: Math.max(oldEntry.round + 1, round),
     delegates: [],
     hasObjected,
     askedAbout,
-    ...how,
+    ...seatFields,
   };
-  return approvers.map((each) => (each === known ? again : forwardReassignment(known, each)));
+  return approvers.map((entry) => (entry === oldEntry ? rejoined : forwardReassignment(oldEntry, entry)));
 }
 
 /**
- * Each person is listed only once. If they rejoin, the approver who gave them their earlier seat is pointed at that
- * seat's next holder.
+ * Keeps a chain of reassignments intact when a person rejoins, which overwrites their entry. If a seat went from Ann to
+ * Bob to Cy and Bob rejoins, Ann's entry now points to Cy.
  */
-function forwardReassignment({ id, left: gone }: Approver, other: Approver): Approver {
-  const { left } = other;
-  return gone?.reason === 'reassigned' && left?.to === id ? { ...other, left: { ...left, to: gone.to } } : other;
+function forwardReassignment({ id, left: departure }: Approver, approver: Approver): Approver {
+  const { left } = approver;
+  return departure?.reason === 'reassigned' && left?.to === id
+    ? { ...approver, left: { ...left, to: departure.to } }
+    : approver;
 }
 
 function roundAsDelegate(approvers: readonly Approver[], who: PersonId): number | undefined {
@@ -79,19 +88,20 @@ function roundAsDelegate(approvers: readonly Approver[], who: PersonId): number 
 export function firstRoundOf({ approvers }: Pick<StepSeats, 'approvers'>, who: PersonId, at: Instant): number {
   const round = roundAsDelegate(approvers, who);
   if (round === undefined) return 0;
-  const canDecide = approvers.some(
-    ({ left, decision, barred, askedAbout, delegates }) =>
-      (left ?? decision ?? barred ?? askedAbout) === undefined &&
-      delegates.some(({ id, until }) => id === who && at < until),
-  );
-  return canDecide ? round : round + 1;
+  const hasUsableRequest = approvers.some(({ left, decision, barred, askedAbout, delegates }) => {
+    const isSeatUndecided = left === undefined && decision === undefined && barred === undefined;
+    const isContentUnchanged = askedAbout === undefined;
+    return isSeatUndecided && isContentUnchanged && delegates.some(({ id, until }) => id === who && at < until);
+  });
+  return hasUsableRequest ? round : round + 1;
 }
 
 /** Replaces the old approver with the new one wherever the quorum names them. */
 export function replaceInQuorum(quorum: Quorum, from: PersonId, to: PersonId): Quorum {
-  const rename = <R extends QuorumRule>(rule: R): R =>
-    rule.type === 'named' ? { ...rule, people: rule.people.map((each) => (each === from ? to : each)) } : rule;
-  return quorum.type === 'any-of' ? { ...quorum, rules: quorum.rules.map(rename) } : rename(quorum);
+  const replaceId = (id: PersonId): PersonId => (id === from ? to : id);
+  const replaceInRule = <R extends QuorumRule>(rule: R): R =>
+    rule.type === 'named' ? { ...rule, people: rule.people.map(replaceId) } : rule;
+  return quorum.type === 'any-of' ? { ...quorum, rules: quorum.rules.map(replaceInRule) } : replaceInRule(quorum);
 }
 
 /** Whether the person is an approver in the step, or has decided there for one. */
@@ -119,12 +129,12 @@ export const isReplacedIn = ({ approvers }: Pick<StepSeats, 'approvers'>, person
     ({ id, left, successor }) => id === person && left?.reason === 'reassigned' && successor !== undefined,
   );
 
-/** Follows the chain of replacements from a person named by the step to their current successor. */
+/** Follows the chain of replacements from a person to their current successor. `hopsLeft` ends a circular chain. */
 export function latestSuccessorOf(
   step: Pick<StepSeats, 'approvers'>,
   person: AccountId,
-  hops = step.approvers.length,
+  hopsLeft = step.approvers.length,
 ): AccountId {
   const next = step.approvers.find(({ id }) => id === person)?.successor?.to;
-  return next === undefined || hops === 0 ? person : latestSuccessorOf(step, next, hops - 1);
+  return next === undefined || hopsLeft === 0 ? person : latestSuccessorOf(step, next, hopsLeft - 1);
 }

@@ -8,17 +8,20 @@ import { currentApprovers } from './steps';
 export const requiredBy = (quorum: Quorum): readonly PersonId[] =>
   (quorum.type === 'any-of' ? quorum.rules : [quorum]).flatMap((rule) => (rule.type === 'named' ? rule.people : []));
 
-/** The approvers who were dropped as inactive by a lookup, and whose seats are still empty. */
+/**
+ * The deactivated people whose seats are still empty: the step is short of approvers, or its quorum names them. A
+ * person who was deactivated before being asked has a seat only if the step names people one by one, unlike a group.
+ */
 export function vacatedIn(step: Step): readonly PersonId[] {
   const { approvers, excluded, asks, vote, quorum } = step;
   const dropped = approvers.filter(({ left, added }) => left?.reason === 'inactive' && added !== 'escalation');
   const neverAsked = excluded.filter(
-    ({ id, because }) => because === 'inactive' && id !== vote?.moderator && !approvers.some((each) => each.id === id),
+    ({ id, because }) => because === 'inactive' && id !== vote?.moderator && !approvers.some((seat) => seat.id === id),
   );
-  const isShort = hasEmptySeat(step) || currentApprovers(step).length === 0;
+  const isShortOfApprovers = hasEmptySeat(step) || currentApprovers(step).length === 0;
   return [
-    ...dropped.filter(({ id }) => isShort || requiredBy(quorum).includes(id)),
-    ...neverAsked.filter(({ id }) => (isShort && namesEachPerson(asks)) || requiredBy(quorum).includes(id)),
+    ...dropped.filter(({ id }) => isShortOfApprovers || requiredBy(quorum).includes(id)),
+    ...neverAsked.filter(({ id }) => (isShortOfApprovers && namesEachPerson(asks)) || requiredBy(quorum).includes(id)),
   ].map(({ id }) => id);
 }
 
