@@ -19,6 +19,12 @@ import { editRenewalAt } from '../turns/edit-renewal';
 import { isRequesterPresent, latestStartOf, requesterTurnsOf } from '../turns/requester-turns';
 import { expiryOf, nextOverdueReminderAt } from './overdue';
 
+/**
+ * Computes when an approval next needs attention without anyone acting. A step's `clock` holds the times of its
+ * deadline, reminders, and escalations, and counts those already handled (`reminded`, `escalated`). Routine work isn't
+ * due before `routineAfter`, which is set when Atlassian's quota runs low.
+ */
+
 export const MAX_REQUESTER_REMINDERS = 5;
 /** A check costs up to three REST points, and an idle approval may spend two a day. */
 const REQUESTER_CHECK_MS = 1.5 * DAY_MS;
@@ -55,12 +61,12 @@ export function stepClockOf(
 export function dueNoEarlier(clock: StepClock, dueAt: Instant, at: Instant): StepClock {
   if (dueAt <= clock.dueAt) return clock;
   const shiftMs = Math.floor((dueAt - clock.dueAt) / DAY_MS) * DAY_MS;
-  const remindAt = clock.remindAt.map((each) => each + shiftMs);
+  const remindAt = clock.remindAt.map((time) => time + shiftMs);
   return {
     ...clock,
     dueAt,
     remindAt,
-    reminded: remindAt.filter((each) => each <= at).length,
+    reminded: remindAt.filter((time) => time <= at).length,
     escalations: clock.escalations.map((level, n) =>
       n < clock.escalated ? level : { ...level, at: level.at + shiftMs },
     ),
@@ -76,8 +82,9 @@ export function nextTickAt(approval: Approval): Instant | undefined {
 
 /** Whether the only due work can be postponed: regular approver lookups, and reads of a hidden subject. */
 export function isOnlyRoutineDue(approval: Approval, at: Instant): boolean {
-  const isDue = (each: Approval) => (nextTickAt(each) ?? Number.POSITIVE_INFINITY) <= at;
-  return isDue(approval) && !isDue({ ...approval, routineAfter: at + 1 });
+  const isDue = (state: Approval) => (nextTickAt(state) ?? Number.POSITIVE_INFINITY) <= at;
+  const withRoutinePostponed = { ...approval, routineAfter: at + 1 };
+  return isDue(approval) && !isDue(withRoutinePostponed);
 }
 
 /** Lookups are paused while the subject is unreadable. Reminders and escalations are paused while it is closed. */
@@ -87,18 +94,22 @@ function dueTimesWhilePending(approval: PendingApproval): readonly Instant[] {
     unreadable === undefined
       ? steps.map((step) => nextLookupOf(step, routineAfter))
       : [Math.max(readAgainAt(unreadable), routineAfter)];
-  const deadlines = steps.map(
-    (step) =>
-      expiryOf(step) ??
-      (step.status === 'open' && step.clock?.onExpiry === 'wait' && !step.clock.overdue ? step.clock.dueAt : undefined),
-  );
+  const deadlines = steps.map((step) => expiryOf(step) ?? becomesOverdueAt(step));
   const overdueReminders = steps.map((step) => nextOverdueReminderAt(approval, step));
-  const prompts = unpromptedQuestions(approval).map(({ promptAt }) => promptAt);
+  const questionReminders = unpromptedQuestions(approval).map(({ promptAt }) => promptAt);
   const nudges =
-    subjectClosedAt === undefined ? [...steps.flatMap((step) => nextNudgesOf(approval, step)), ...prompts] : [];
+    subjectClosedAt === undefined
+      ? [...steps.flatMap((step) => nextNudgesOf(approval, step)), ...questionReminders]
+      : [];
   return [...lookups, ...deadlines, ...overdueReminders, ...nudges, nextRequesterCheckAt(approval)].filter(
     (at) => at !== undefined,
   );
+}
+
+/** The deadline of a step that keeps waiting after it, unless the step is already marked as overdue. */
+function becomesOverdueAt(step: Step): Instant | undefined {
+  if (step.status !== 'open' || step.clock?.onExpiry !== 'wait') return undefined;
+  return step.clock.overdue ? undefined : step.clock.dueAt;
 }
 
 /**
@@ -185,10 +196,10 @@ export function nextAccessRetryAt({
 /** The requester is reminded on the step's remaining reminder dates, or once a working day if there are none. */
 export function requesterRemindersOf(step: ReturnedStep): readonly Instant[] {
   const { returnedAt, clock, promptAt } = step;
-  // The first reminder is also the first that the owner hears of changes that a customer was asked for.
-  const ahead = asksCustomerForChanges(step) ? [] : (clock?.remindAt.filter((at) => at > returnedAt) ?? []);
+  // If a customer was asked for the changes, the owner first hears of it from a reminder, so those are always daily.
+  const remaining = asksCustomerForChanges(step) ? [] : (clock?.remindAt.filter((at) => at > returnedAt) ?? []);
   const daily = promptAt ?? Array.from({ length: MAX_REQUESTER_REMINDERS }, (_, n) => returnedAt + (n + 1) * DAY_MS);
-  return (ahead.length > 0 ? ahead : daily).slice(0, MAX_REQUESTER_REMINDERS);
+  return (remaining.length > 0 ? remaining : daily).slice(0, MAX_REQUESTER_REMINDERS);
 }
 
 const nextReminderOf = (step: ReturnedStep): Instant | undefined => requesterRemindersOf(step)[step.prompted ?? 0];
@@ -199,16 +210,19 @@ const nextReminderOf = (step: ReturnedStep): Instant | undefined => requesterRem
  */
 export function nextRequesterCheckAt(approval: Approval): Instant | undefined {
   const { requesterCheck, away, steps, routineAfter = 0 } = approval;
-  const since = latestStartOf(requesterTurnsOf(approval));
-  if (since === undefined) return nextAccessCheckAt(approval);
-  if (requesterCheck === undefined || requesterCheck.at < since) return since;
+  const waitingSince = latestStartOf(requesterTurnsOf(approval));
+  if (waitingSince === undefined) return nextAccessCheckAt(approval);
+  if (requesterCheck === undefined || requesterCheck.at < waitingSince) return waitingSince;
   const reminders = steps.flatMap((step) => (step.status === 'returned' ? requesterRemindersOf(step) : []));
-  const back = away?.find(({ id }) => id === actingRequester(approval))?.until ?? 0;
-  const regular = Math.max(requesterCheck.at + REQUESTER_CHECK_MS, routineAfter);
-  return Math.min(regular, ...[...reminders, back].filter((at) => at > requesterCheck.at));
+  const returnsAt = away?.find(({ id }) => id === actingRequester(approval))?.until ?? 0;
+  const regularCheckAt = Math.max(requesterCheck.at + REQUESTER_CHECK_MS, routineAfter);
+  return Math.min(regularCheckAt, ...[...reminders, returnsAt].filter((at) => at > requesterCheck.at));
 }
 
-/** Whether the owner stands in for the requester of a portal request is also checked at the start, and for each question. */
+/**
+ * If the requester of a portal request can't open the work item, the definition's owner stands in for them. So their
+ * access is also checked at the start, and after each question.
+ */
 function nextAccessCheckAt(approval: Approval): Instant | undefined {
   const { status, startedAt, questions, requesterCheck } = approval;
   const since = questions?.at(-1)?.at ?? startedAt;

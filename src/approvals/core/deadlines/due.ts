@@ -3,8 +3,13 @@ import { DAY_MS } from '../../../base/shared/durations';
 import { awaitsUnarchiving, lastComparedVersion } from '../approval';
 import { checksSeen } from '../content/seen';
 import { APPROVER_LOOKUP_INTERVAL_MS, type Approval, type Step } from '../model';
+import { LOOKUP_DUE } from '../steps/steps';
 import { nextAccessRetryAt, nextApproverLookupAt, readAgainAt } from './clock';
 import { expiryOf } from './overdue';
+
+/**
+ * Says what Baton has to fetch for an approval at a given time: a step's approvers (a lookup), or the subject (a read).
+ */
 
 const WEEK_MS = 7 * DAY_MS;
 
@@ -21,7 +26,7 @@ export const needsSubject = ({ asks, exclude }: Step): boolean =>
   asks.type === 'role' ||
   asks.type === 'space-permission' ||
   asks.type === 'page-owner' ||
-  exclude.some((each) => each === 'assignee' || each === 'reporter' || each === 'last-editor');
+  exclude.some((role) => role === 'assignee' || role === 'reporter' || role === 'last-editor');
 
 /** Whether an edit of the subject can change what requests show, or the approvers. */
 export const isAffectedByEdits = (approval: Approval): boolean =>
@@ -32,19 +37,22 @@ export function isReadDue(approval: Approval, at: Instant): boolean {
   const { status, unreadable, steps, subject } = approval;
   if (status !== 'pending') return at >= (nextAccessRetryAt(approval) ?? Number.POSITIVE_INFINITY);
   if (unreadable !== undefined) return at >= readAgainAt(unreadable);
-  // Even if edits don't matter, a deletion does.
+  // An approval that ignores edits is still read weekly, to notice that its subject is gone.
   const isDaily = subject.kind === 'page' && isAffectedByEdits(approval);
   return steps.some((step) => mayHaveMissedEvent(step, isDaily, at));
 }
 
 /**
- * Assumes that an event may have been missed once a day for pages, because restricted pages send no events, and once a
- * week for work items. Checks are infrequent because each read counts toward a rate limit shared by all customers.
+ * Whether the step's routine lookup should also read the subject, in case an event was missed. That is daily for pages
+ * whose edits matter, because restricted pages send no events, and otherwise weekly, because each read counts toward a
+ * rate limit shared by all customers.
  */
 function mayHaveMissedEvent(step: Step, isDaily: boolean, at: Instant): boolean {
-  if (step.status !== 'open' || step.staffedAt === 0 || at < step.staffedAt + APPROVER_LOOKUP_INTERVAL_MS) return false;
-  const weekAt = (instant: Instant) => Math.floor((instant - step.openedAt) / WEEK_MS);
-  return isDaily || weekAt(at) > weekAt(step.staffedAt);
+  if (step.status !== 'open') return false;
+  const isRoutineLookupDue = step.staffedAt !== LOOKUP_DUE && at >= step.staffedAt + APPROVER_LOOKUP_INTERVAL_MS;
+  if (!isRoutineLookupDue) return false;
+  const weeksOpenAt = (instant: Instant) => Math.floor((instant - step.openedAt) / WEEK_MS);
+  return isDaily || weeksOpenAt(at) > weeksOpenAt(step.staffedAt);
 }
 
 /**

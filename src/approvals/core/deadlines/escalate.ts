@@ -2,8 +2,13 @@ import type { AccountId, Instant, PersonId } from '../../../base/shared/brand';
 import { staffedEvent } from '../commands/merge-approvers';
 import type { ApprovalEvent } from '../event';
 import type { Approval, Approver, OpenStep, PendingApproval } from '../model';
-import { exclusionReason, isRemovedFrom } from '../steps/steps';
+import { exclusionReason, isRemovedFrom, LOOKUP_DUE } from '../steps/steps';
 import { type ApprovalTransition, reevaluateStep, SYSTEM, withStep } from '../transition';
+
+/**
+ * A step's deadline can have escalation levels, each with a time and a person. When a level passes, that person joins
+ * the step and can decide it alone. `clock.escalated` counts the levels that have passed.
+ */
 
 export function escalate(approval: PendingApproval, index: number, step: OpenStep, at: Instant): ApprovalTransition {
   const { after, events } = passDueLevels(approval, index, step, at);
@@ -25,35 +30,37 @@ export function passDueLevels(
   step: OpenStep,
   at: Instant,
 ): { readonly after: OpenStep; readonly events: readonly ApprovalEvent[] } {
-  const after = approval.subjectClosedAt === undefined ? passLevel(approval, step, at) : step;
-  const passed = step.clock?.escalated ?? 0;
-  const added = (after.clock?.escalations ?? [])
-    .slice(passed, after.clock?.escalated)
+  const after = approval.subjectClosedAt === undefined ? advanceLevels(approval, step, at) : step;
+  const passedBefore = step.clock?.escalated ?? 0;
+  const escalationEvents = (after.clock?.escalations ?? [])
+    .slice(passedBefore, after.clock?.escalated)
     .flatMap(({ to }, position): ApprovalEvent[] =>
       exclusionReason(approval, step, to) === undefined && !isRemovedFrom(step, to)
-        ? [{ type: 'step.escalated', step: index, level: passed + position + 1, to }]
+        ? [{ type: 'step.escalated', step: index, level: passedBefore + position + 1, to }]
         : [],
     );
-  const isBarred = after.excluded !== step.excluded;
-  return { after, events: [...added, ...(isBarred ? [staffedEvent(index, step, after)] : [])] };
+  const hasExcludedTarget = after.excluded !== step.excluded;
+  return { after, events: [...escalationEvents, ...(hasExcludedTarget ? [staffedEvent(index, step, after)] : [])] };
 }
 
-function passLevel(approval: PendingApproval, step: OpenStep, at: Instant): OpenStep {
+function advanceLevels(approval: PendingApproval, step: OpenStep, at: Instant): OpenStep {
   const { clock } = step;
   const level = clock?.escalations[clock.escalated];
-  if (clock === undefined || level === undefined || (at < level.at && !isEscalationBlocked(step))) return step;
+  if (clock === undefined || level === undefined) return step;
+  const isDue = at >= level.at || isEscalationBlocked(step);
+  if (!isDue) return step;
 
   const { to } = level;
   // Store the actual time, so that an approver added early can decide alone right away rather than from the planned
   // time.
   const escalations = clock.escalations.with(clock.escalated, { to, at: Math.min(level.at, at) });
-  const passed = { ...step, staffedAt: 0, clock: { ...clock, escalations, escalated: clock.escalated + 1 } };
+  const passed = { ...step, staffedAt: LOOKUP_DUE, clock: { ...clock, escalations, escalated: clock.escalated + 1 } };
   const because = exclusionReason(approval, step, to);
   const after =
     because === undefined
       ? { ...passed, approvers: withEscalated(step.approvers, to) }
       : { ...passed, excluded: [...step.excluded.filter(({ id }) => id !== to), { id: to, because }] };
-  return passLevel(approval, after, at);
+  return advanceLevels(approval, after, at);
 }
 
 /** Reports once that all escalation levels are exhausted. Skips a deadlocked step, which has a separate event. */
@@ -69,16 +76,18 @@ export function exhaustedEvents({ steps }: Approval, index: number, before: Open
  * then decide alone.
  */
 function withEscalated(approvers: readonly Approver[], to: AccountId): readonly Approver[] {
-  const known = approvers.find(({ id }) => id === to);
-  if (known === undefined) return [...approvers, { id: to, round: 0, delegates: [], added: 'escalation' }];
-  if (known.decision !== undefined || isRemovedFrom({ approvers }, to)) return approvers;
-  return approvers.map((each) => (each === known ? askedAgain(known) : each));
+  const existingSeat = approvers.find(({ id }) => id === to);
+  if (existingSeat === undefined) return [...approvers, { id: to, round: 0, delegates: [], added: 'escalation' }];
+  if (existingSeat.decision !== undefined || isRemovedFrom({ approvers }, to)) return approvers;
+  return approvers.map((seat) => (seat === existingSeat ? withNewRequest(existingSeat) : seat));
 }
 
-function askedAgain({ left, ...approver }: Approver): Approver {
-  const again = { ...approver, round: approver.round + 1 };
-  const leftBefore = left?.reason === 'reassigned' ? left : undefined;
-  return left === undefined ? again : { ...again, added: 'escalation', onTop: undefined, leftBefore };
+function withNewRequest({ left, ...approver }: Approver): Approver {
+  const inNewRound = { ...approver, round: approver.round + 1 };
+  if (left === undefined) return inNewRound;
+  // A person who had left returns only for the escalation. `leftBefore` restores their reassignment when it ends.
+  const leftBefore = left.reason === 'reassigned' ? left : undefined;
+  return { ...inNewRound, added: 'escalation', onTop: undefined, leftBefore };
 }
 
 type EscalationState = Pick<OpenStep, 'clock' | 'approvers'>;
@@ -88,16 +97,17 @@ type EscalationState = Pick<OpenStep, 'clock' | 'approvers'>;
  * to.
  */
 export function isEscalationBlocked({ clock, approvers }: EscalationState): boolean {
-  const newest = clock?.escalations[clock.escalated - 1];
-  if (newest === undefined) return false;
+  const latestLevel = clock?.escalations[clock.escalated - 1];
+  if (latestLevel === undefined) return false;
   const cannotDecide = (who: PersonId | undefined): boolean => {
     const approver = approvers.find(({ id }) => id === who);
     if (approver === undefined || approver.barred !== undefined) return true;
     const { left } = approver;
     if (left === undefined) return false;
-    return left.reason !== 'reassigned' || left.at < newest.at || cannotDecide(left.to);
+    const hasHandedOnEscalation = left.reason === 'reassigned' && left.at >= latestLevel.at;
+    return !hasHandedOnEscalation || cannotDecide(left.to);
   };
-  return cannotDecide(newest.to);
+  return cannotDecide(latestLevel.to);
 }
 
 export const isEscalationExhausted = (step: EscalationState): boolean =>

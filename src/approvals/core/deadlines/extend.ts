@@ -10,12 +10,21 @@ import { expiryOf } from './overdue';
 import { withGap } from './time-to-object';
 
 /**
- * No one can open the panel or My work during a pause, so a pause extends every time limit that would cost people a
- * chance to act.
+ * A pause is a period in which Atlassian's API quota is used up, so no one can open the panel or My work. It extends
+ * every time limit that would cost people a chance to act: deadlines, escalations, and the undo window. `extendedFor`
+ * holds the end of the pause, so that no pause extends a limit twice.
  */
 
 /** A pause lasts an hour at most, and moves a limit to little more than an hour after its end. */
 const LONGEST_MOVE_MS = 3 * HOUR_MS;
+
+export function extendDeadlines(start: ApprovalRun, pause: Pause): ApprovalRun {
+  const stepsExtended = start.approval.steps.reduce(
+    (run, step, index) => extendStep(run, { step, index }, pause),
+    start,
+  );
+  return extendUndo(stepsExtended, pause);
+}
 
 /** Whether a pause could change anything now. The undo window matters only once it has expired. */
 export const mayBeExtended = (approval: Approval, at: Instant): boolean =>
@@ -27,17 +36,14 @@ export const isPastMovableLimit = (approval: Approval, at: Instant): boolean =>
 
 function hasUndoJustEnded(approval: Approval, at: Instant): boolean {
   const last = closingDecisionOf(approval);
-  const until = last && undoableUntil(approval, last.decision);
-  return until !== undefined && at >= until && (approval.status !== 'pending' || at < until + LONGEST_MOVE_MS);
+  if (last === undefined) return false;
+  const until = undoableUntil(approval, last.decision);
+  if (at < until) return false;
+  // A closed approval counts until it is final, and a pending one for as long as a pause could still move the limit.
+  return approval.status !== 'pending' || at < until + LONGEST_MOVE_MS;
 }
 
-export const extendDeadlines = (start: ApprovalRun, pause: Pause): ApprovalRun =>
-  extendUndo(
-    start.approval.steps.reduce((run, step, index) => extendStep(run, { step, index }, pause), start),
-    pause,
-  );
-
-/** A step that keeps waiting loses nothing at its deadline, so that deadline stays. */
+/** Whether the step has an escalation ahead, or a deadline that closes it. An overdue mark costs no one a chance. */
 const hasTimeLimit = (step: Step): boolean =>
   expiryOf(step) !== undefined ||
   (step.status === 'open' && step.clock?.escalations[step.clock.escalated] !== undefined);
@@ -45,10 +51,11 @@ const hasTimeLimit = (step: Step): boolean =>
 function extendStep(run: ApprovalRun, { step, index }: { step: Step; index: number }, pause: Pause): ApprovalRun {
   if (step.status !== 'open' || step.clock === undefined) return run;
   const { clock, openedAt: askedAt } = step;
-  const moved = (dueAt: Instant) => dueAfterPause({ askedAt, dueAt, extendedFor: clock.extendedFor }, pause);
-  const dueAt = expiryOf(step) && moved(clock.dueAt);
+  // Returns undefined for a limit that needs no extension.
+  const extendLimit = (dueAt: Instant) => dueAfterPause({ askedAt, dueAt, extendedFor: clock.extendedFor }, pause);
+  const dueAt = expiryOf(step) && extendLimit(clock.dueAt);
   const escalations = clock.escalations.map((level, n) => {
-    const at = n < clock.escalated ? undefined : moved(level.at);
+    const at = n < clock.escalated ? undefined : extendLimit(level.at);
     return at === undefined ? level : { ...level, at };
   });
   if (dueAt === undefined && escalations.every((level, n) => level === clock.escalations[n])) return run;
@@ -75,8 +82,8 @@ function extendUndo(run: ApprovalRun, pause: Pause): ApprovalRun {
   if (until === undefined) return run;
 
   const undo = { until, extendedFor: pause.until };
-  const approvers = step.approvers.map((each) =>
-    each.decision === decision ? { ...each, decision: { ...decision, undo } } : each,
+  const approvers = step.approvers.map((seat) =>
+    seat.decision === decision ? { ...seat, decision: { ...decision, undo } } : seat,
   );
   const next = withStep(approval, index, { ...step, approvers });
   return append(run, {
@@ -90,6 +97,6 @@ function closingDecisionOf(approval: Approval): { index: number; step: Step; dec
   if (approval.terms.undoMinutes === 0 || (approval.status !== 'pending' && approval.settled)) return undefined;
   const [last] = approval.steps
     .flatMap((step, index) => step.approvers.flatMap(({ decision }) => (decision ? [{ index, step, decision }] : [])))
-    .sort((one, other) => other.decision.sequence - one.decision.sequence);
+    .sort((a, b) => b.decision.sequence - a.decision.sequence);
   return last && 'closedAt' in last.step && last.step.closedAt === last.decision.at ? last : undefined;
 }

@@ -5,7 +5,7 @@ import { nextOverdueReminderAt, type Workday } from './overdue';
 
 const MAX_OVERDUE_REMINDERS = 5;
 
-/** Overdue reminders replace any unsent reminders from before the deadline. */
+/** Marks a step that stays open past its deadline. Overdue reminders then replace any unsent earlier ones. */
 export function markOverdue(approval: PendingApproval, index: number, at: Instant): ApprovalTransition {
   const step = approval.steps[index];
   if (step?.status !== 'open' || step.clock?.onExpiry !== 'wait') return { next: approval, events: [] };
@@ -32,17 +32,18 @@ export function remindOverdue(
 
   const { clock } = step;
   const { reminded } = step.clock.overdue;
-  const planned = (overdue: StepClock['overdue'], changes?: Partial<OpenStep>) =>
+  const withSchedule = (overdue: StepClock['overdue'], changes?: Partial<OpenStep>) =>
     withStep(approval, index, { ...step, ...changes, clock: { ...clock, overdue } });
-  if (at < today.workFrom) return { next: planned({ reminded, nextAt: today.workFrom }), events: [] };
+  if (at < today.workFrom) return { next: withSchedule({ reminded, nextAt: today.workFrom }), events: [] };
   if (reminded === MAX_OVERDUE_REMINDERS)
-    return { next: planned({ reminded }), events: [{ type: 'step.reminders-ended', step: index }] };
+    return { next: withSchedule({ reminded }), events: [{ type: 'step.reminders-ended', step: index }] };
 
   const nextAt = today.nextDayFrom;
-  if (lastRemindedAt(step, clock) >= today.startsAt) return { next: planned({ reminded, nextAt }), events: [] };
+  const wasRemindedToday = lastRemindedAt(step, clock) >= today.startsAt;
+  if (wasRemindedToday) return { next: withSchedule({ reminded, nextAt }), events: [] };
   const number = step.reminders + 1;
   return {
-    next: planned({ reminded: reminded + 1, nextAt }, { reminders: number, autoRemindedAt: at }),
+    next: withSchedule({ reminded: reminded + 1, nextAt }, { reminders: number, autoRemindedAt: at }),
     events: [{ type: 'step.reminded', step: index, number, by: SYSTEM }],
   };
 }

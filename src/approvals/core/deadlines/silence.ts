@@ -21,26 +21,36 @@ type DeadlineResult =
   | { readonly status: 'expired'; readonly noConsent?: NoConsentReason }
   | { readonly status: 'approved' | 'rejected'; readonly winner?: number };
 
-type Findings = { readonly reached?: TimeToObject; readonly hasChanged?: boolean };
+type Findings = {
+  /** For each approver whom the request reached, the share of the round (0 to 1) in which they could object. */
+  readonly reached?: TimeToObject;
+  /** Whether the latest read found changed content. */
+  readonly hasChanged?: boolean;
+};
+
+const MIN_SHARE_OF_ROUND = 1 / 2;
 
 /**
- * How a step ends at its deadline. Silence counts as consent only for approvers who had the request for this content
- * for more than half of the round. It never counts as a vote for an option.
+ * How a step ends at its deadline. A vote that has its quorum ends with its result. Otherwise, the step's policy
+ * expires, rejects, or approves it. To approve, silence counts as consent, but only for approvers who had the request
+ * for this content for more than half of the round. It never counts as a vote for an option.
  */
 export function deadlineResult(
   approval: PendingApproval,
   step: OpenStep,
   { reached, hasChanged }: Findings,
 ): DeadlineResult {
-  const doubt = hasChanged ? 'outdated' : contentObstacle(approval);
-  const voted = doubt === undefined ? voteResult(step) : undefined;
-  if (voted !== undefined && !lacksApprovers(step) && quorumResultOf(step) === 'approved') return voted;
+  const contentProblem = hasChanged ? 'outdated' : contentObstacle(approval);
+  const voteOutcome = contentProblem === undefined ? voteResult(step) : undefined;
+  if (voteOutcome !== undefined && !lacksApprovers(step) && quorumResultOf(step) === 'approved') return voteOutcome;
 
   const policy = step.clock?.onExpiry;
   if (policy !== 'approve') return { status: policy === 'reject' ? 'rejected' : 'expired' };
-  const noConsent =
-    doubt ?? obstacleIn(approval, step) ?? missingConsent(step, reached, voted ? extraApproversResult : quorumResultOf);
-  return noConsent === undefined ? (voted ?? { status: 'approved' }) : { status: 'expired', noConsent };
+  // A vote with a result no longer needs its quorum, only the consent of the people whom approvers have added.
+  const evaluate = voteOutcome ? extraApproversResult : quorumResultOf;
+  const noConsent = contentProblem ?? obstacleIn(approval, step) ?? missingConsent(step, reached, evaluate);
+  if (noConsent !== undefined) return { status: 'expired', noConsent };
+  return voteOutcome ?? { status: 'approved' };
 }
 
 function contentObstacle({ outdatedAt, unreadable }: PendingApproval): NoConsentReason | undefined {
@@ -53,25 +63,31 @@ function obstacleIn({ subjectClosedAt }: PendingApproval, { deadlock }: OpenStep
   return deadlock === undefined ? undefined : 'stuck';
 }
 
+/**
+ * Why silence doesn't pass the step, or undefined if it does. It counts ever more approvers as consenting, and the
+ * first group that would pass the step tells what was lacking.
+ */
 function missingConsent(
   step: OpenStep,
   reached: Findings['reached'],
-  judge: typeof quorumResultOf,
+  evaluate: typeof quorumResultOf,
 ): NoConsentReason | undefined {
-  const passesWith = (consents: (approver: Approver) => boolean) => judge(withConsent(step, consents)) === 'approved';
-  if (passesWith((each) => isSilent(each) && (reached?.get(each.id) ?? 0) > 1 / 2)) return undefined;
-  if (passesWith((each) => isSilent(each) && reached?.has(each.id) === true)) return 'too-little-time';
+  const passesWith = (consents: (approver: Approver) => boolean) =>
+    evaluate(withConsent(step, consents)) === 'approved';
+  if (passesWith((seat) => isSilent(seat) && (reached?.get(seat.id) ?? 0) > MIN_SHARE_OF_ROUND)) return undefined;
+  if (passesWith((seat) => isSilent(seat) && reached?.has(seat.id) === true)) return 'too-little-time';
   if (passesWith(isSilent)) return 'not-reached';
   return passesWith(isUndecided) ? 'objection' : 'stuck';
 }
 
+/** An approver whose objection Baton had to refuse in this round is undecided, but not silent. */
 const isSilent = (approver: Approver): boolean => isUndecided(approver) && approver.objectedIn !== approver.round;
 
 /** A stand-in decision for a silent approver. It is only counted, never stored. */
 const CONSENT: Decision = { kind: 'approve', at: 0, via: 'api', sequence: 0, commented: false, basis: '' };
 
 function withConsent(step: OpenStep, consents: (approver: Approver) => boolean): OpenStep {
-  const approvers = step.approvers.map((each) => (consents(each) ? { ...each, decision: CONSENT } : each));
+  const approvers = step.approvers.map((seat) => (consents(seat) ? { ...seat, decision: CONSENT } : seat));
   return { ...step, approvers };
 }
 
@@ -111,13 +127,16 @@ function withObjection(step: Step, by: PersonId): Step {
   const isRunning = step.status === 'open' || step.status === 'returned';
   if (!isRunning || (step.clock ?? step.deadline)?.onExpiry !== 'approve') return step;
   const seats = seatsSpokenFor(step, by).filter(({ objectedIn, round }) => objectedIn !== round);
-  const approvers = step.approvers.map((each) => (seats.includes(each) ? { ...each, objectedIn: each.round } : each));
+  const approvers = step.approvers.map((seat) => (seats.includes(seat) ? { ...seat, objectedIn: seat.round } : seat));
   return seats.length === 0 ? step : { ...step, approvers };
 }
 
-/** Includes delegations that have ended, which may be why the objection was refused. */
+/**
+ * The person's own seat, or else those for which they are a delegate. Includes delegations that have ended, which may
+ * be why the objection was refused.
+ */
 function seatsSpokenFor(step: Step, person: PersonId): readonly Approver[] {
-  const all = currentApprovers(step);
-  const own = all.filter(({ id }) => id === person);
-  return own.length > 0 ? own : all.filter(({ delegates }) => delegates.some(({ id }) => id === person));
+  const seats = currentApprovers(step);
+  const ownSeats = seats.filter(({ id }) => id === person);
+  return ownSeats.length > 0 ? ownSeats : seats.filter(({ delegates }) => delegates.some(({ id }) => id === person));
 }

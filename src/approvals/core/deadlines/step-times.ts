@@ -31,22 +31,22 @@ type Tally = { readonly index: number; readonly name: string; readonly durations
  */
 export function stepTimesOf(approvals: readonly Approval[], since: Instant): readonly DefinitionTimes[] {
   const groups = new Map<DefinitionId, Approval[]>();
-  for (const each of approvals) {
-    const group = groups.get(each.definition.id) ?? [];
-    group.push(each);
-    groups.set(each.definition.id, group);
+  for (const approval of approvals) {
+    const group = groups.get(approval.definition.id) ?? [];
+    group.push(approval);
+    groups.set(approval.definition.id, group);
   }
   return [...groups.values()]
     .map((group) => definitionTimesOf(group, since))
     .filter(({ steps }) => steps.length > 0)
-    .sort((one, other) => slowestOf(other) - slowestOf(one) || one.name.localeCompare(other.name));
+    .sort((a, b) => slowestOf(b) - slowestOf(a) || a.name.localeCompare(b.name));
 }
 
 const slowestOf = ({ steps }: DefinitionTimes): number => Math.max(...steps.map(({ medianMs = -1 }) => medianMs));
 
 /** Steps have no IDs, so two versions of a definition share a step if it has the same number and name in both. */
 function definitionTimesOf(approvals: readonly Approval[], since: Instant): DefinitionTimes {
-  const newest = approvals.reduce((one, other) => (other.definition.version > one.definition.version ? other : one));
+  const newest = approvals.reduce((a, b) => (b.definition.version > a.definition.version ? b : a));
   const tallies = new Map<string, Tally>();
   for (const [index, step] of approvals.flatMap(({ steps }) => [...steps.entries()])) {
     const key = `${index}:${step.name}`;
@@ -59,7 +59,7 @@ function definitionTimesOf(approvals: readonly Approval[], since: Instant): Defi
   const steps = [...tallies.values()]
     .filter(({ durations, open }) => durations.length + open > 0)
     .map((tally) => summarize(tally, newest))
-    .sort((one, other) => Number(one.isFormer) - Number(other.isFormer) || one.index - other.index);
+    .sort((a, b) => Number(a.isFormer) - Number(b.isFormer) || a.index - b.index);
   return { id: newest.definition.id, name: newest.definition.name, steps };
 }
 
@@ -70,16 +70,17 @@ function durationOf(step: Step, since: Instant): number | undefined {
 }
 
 function summarize({ index, name, durations, open }: Tally, newest: Approval): StepTimes {
-  const sorted = durations.toSorted((one, other) => one - other);
+  const sorted = durations.toSorted((a, b) => a - b);
   const decided = sorted.length;
-  const [low, high] = [sorted[Math.floor((decided - 1) / 2)], sorted[Math.floor(decided / 2)]];
+  const lowerMiddle = sorted[Math.floor((decided - 1) / 2)];
+  const upperMiddle = sorted[Math.floor(decided / 2)];
   return {
     index,
     name,
     isFormer: newest.steps[index]?.name !== name,
     decided,
     open,
-    medianMs: low === undefined || high === undefined ? undefined : (low + high) / 2,
+    medianMs: lowerMiddle === undefined || upperMiddle === undefined ? undefined : (lowerMiddle + upperMiddle) / 2,
     mostMs: decided < MIN_FOR_PERCENTILE ? undefined : sorted[Math.ceil((9 * decided) / 10) - 1],
   };
 }

@@ -33,16 +33,17 @@ function tickPending(approval: PendingApproval, command: Tick, at: Instant): App
   return andThen(ticked, (current) => remindOfQuestions(current, at));
 }
 
+/** Sends one reminder (a "prompt") for each question that a portal customer hasn't answered in time. */
 function remindOfQuestions(approval: PendingApproval, at: Instant): ApprovalTransition {
   const due = unpromptedQuestions(approval).filter(({ promptAt }) => promptAt !== undefined && promptAt <= at);
   if (due.length === 0 || approval.subjectClosedAt !== undefined) return { next: approval, events: [] };
-  const questions = approval.questions?.map((each) =>
-    due.includes(each) ? { ...each, isPrompted: true as const } : each,
+  const questions = approval.questions?.map((question) =>
+    due.includes(question) ? { ...question, isPrompted: true as const } : question,
   );
   return {
     next: { ...approval, questions },
     events: due
-      .filter((each) => awaitsAnswer(approval, each))
+      .filter((question) => awaitsAnswer(approval, question))
       .map(({ step, sequence }) => ({ type: 'requester.reminded', step, question: sequence })),
   };
 }
@@ -54,10 +55,15 @@ function remindOfQuestions(approval: PendingApproval, at: Instant): ApprovalTran
 function tickStep(approval: PendingApproval, index: number, command: Tick, at: Instant): ApprovalTransition {
   const step = approval.steps[index];
   if (step?.status === 'open' && isExpired(step, at)) return expire(approval, { index, step }, command, at);
-  return andThen(markOverdue(approval, index, at), (current) => nudge(current, index, command, at));
+  return andThen(markOverdue(approval, index, at), (current) => escalateAndRemind(current, index, command, at));
 }
 
-function nudge(approval: PendingApproval, index: number, { workdays }: Tick, at: Instant): ApprovalTransition {
+function escalateAndRemind(
+  approval: PendingApproval,
+  index: number,
+  { workdays }: Tick,
+  at: Instant,
+): ApprovalTransition {
   const step = approval.steps[index];
   if (approval.subjectClosedAt !== undefined) return { next: approval, events: [] };
   if (step?.status === 'returned') return remindRequester(approval, { index, step }, at);
@@ -73,13 +79,13 @@ function expire(
   at: Instant,
 ): ApprovalTransition {
   const result = deadlineResult(approval, step, { reached: reached?.get(index), hasChanged });
-  const end = { ...result, because: 'expiry' } as const;
-  if (end.status !== 'expired') return closeStep(approval, index, { ...end, by: SYSTEM }, at);
+  const ending = { ...result, because: 'expiry' } as const;
+  if (ending.status !== 'expired') return closeStep(approval, index, { ...ending, by: SYSTEM }, at);
 
-  const after = withStep(approval, index, { ...toClosedStep(step, end, at), noConsent: end.noConsent });
-  const over = closeApproval(after, { outcome: 'expired', by: SYSTEM }, at);
-  const closed: ApprovalEvent = { type: 'step.closed', step: index, ...end };
-  return { next: over.next, events: [closed, ...over.events] };
+  const withExpiredStep = withStep(approval, index, { ...toClosedStep(step, ending, at), noConsent: ending.noConsent });
+  const expired = closeApproval(withExpiredStep, { outcome: 'expired', by: SYSTEM }, at);
+  const stepClosed: ApprovalEvent = { type: 'step.closed', step: index, ...ending };
+  return { next: expired.next, events: [stepClosed, ...expired.events] };
 }
 
 /** Sends one reminder even if several were missed, and none while approvers cannot decide or are away. */
@@ -87,16 +93,17 @@ function remindIfDue(approval: PendingApproval, index: number, at: Instant): App
   const step = approval.steps[index];
   if (step?.status !== 'open' || step.clock === undefined) return { next: approval, events: [] };
   const { clock } = step;
-  const passed = clock.remindAt.filter((each) => at >= each).length;
-  if (passed <= clock.reminded) return { next: approval, events: [] };
+  const dueCount = clock.remindAt.filter((time) => at >= time).length;
+  if (dueCount <= clock.reminded) return { next: approval, events: [] };
 
-  const done = { ...clock, reminded: passed };
+  const advancedClock = { ...clock, reminded: dueCount };
   if (approval.outdatedAt !== undefined || isEveryoneAway(approval, step))
-    return { next: withStep(approval, index, { ...step, clock: done }), events: [] };
+    return { next: withStep(approval, index, { ...step, clock: advancedClock }), events: [] };
 
   const number = step.reminders + 1;
+  // A step that keeps waiting needs this time, so that it sends no overdue reminder on the same day.
   const autoRemindedAt = clock.onExpiry === 'wait' ? at : undefined;
-  const next = withStep(approval, index, { ...step, reminders: number, autoRemindedAt, clock: done });
+  const next = withStep(approval, index, { ...step, reminders: number, autoRemindedAt, clock: advancedClock });
   return { next, events: [{ type: 'step.reminded', step: index, number, by: SYSTEM }] };
 }
 
@@ -106,22 +113,17 @@ function remindRequester(
   { index, step }: { index: number; step: ReturnedStep },
   at: Instant,
 ): ApprovalTransition {
-  const passed = requesterRemindersOf(step).filter((each) => at >= each).length;
-  if (passed <= (step.prompted ?? 0) || !isRequesterPresent(approval)) return { next: approval, events: [] };
+  const dueCount = requesterRemindersOf(step).filter((time) => at >= time).length;
+  if (dueCount <= (step.prompted ?? 0) || !isRequesterPresent(approval)) return { next: approval, events: [] };
   return {
-    next: withStep(approval, index, { ...step, prompted: passed }),
+    next: withStep(approval, index, { ...step, prompted: dueCount }),
     events: [{ type: 'requester.reminded', step: index }],
   };
 }
 
+/** Makes the outcome final once the undo window has ended, and then renews the approval or lets it lapse if due. */
 function tickClosed(approval: ClosedApproval, at: Instant): ApprovalTransition {
-  const settled: ApprovalTransition =
-    approval.settled || at < approval.finalAt
-      ? { next: approval, events: [] }
-      : {
-          next: { ...approval, settled: true },
-          events: [{ type: 'approval.settled', outcome: approval.status }],
-        };
-  const aged = settled.next.status === 'pending' ? settled : renewOrLapse(settled.next, at);
-  return { next: aged.next, events: [...settled.events, ...aged.events] };
+  if (approval.settled || at < approval.finalAt) return renewOrLapse(approval, at);
+  const { next, events } = renewOrLapse({ ...approval, settled: true }, at);
+  return { next, events: [{ type: 'approval.settled', outcome: approval.status }, ...events] };
 }

@@ -7,9 +7,13 @@ import type { Approval, Approver, StepClock } from '../model';
 import { seatOf } from '../steps/seat';
 import { isUndecided } from '../steps/steps';
 
-/** How much of a round each silent approver had to object. */
+/**
+ * A step can approve at its deadline by counting silence as consent. That is fair only to approvers who had time to
+ * object, so this file measures their share of the round. `silence.ts` judges the result.
+ */
 
 type Span = { readonly from: Instant; readonly until: Instant };
+/** A period in which no one could decide. With `isStop`, the clock stood still, so it isn't part of the round. */
 type Gap = NonNullable<StepClock['gaps']>[number];
 
 /** Covers only approvers and delegates who are active and can open the subject. */
@@ -25,45 +29,60 @@ export type Readers = ReadonlyMap<
 
 const MAX_GAPS = 10;
 
-/** Past the limit, the oldest gaps are merged. That can only reduce the time people are counted as having had. */
-export function withGap(clock: StepClock | undefined, gap: Gap): StepClock | undefined {
-  if (clock?.onExpiry !== 'approve' || gap.until <= gap.from) return clock;
-  const all = [...(clock.gaps ?? []), gap];
-  const oldest = all.length > MAX_GAPS ? all.splice(0, 2) : [];
-  const merged = {
-    from: Math.min(...oldest.map(({ from }) => from)),
-    until: Math.max(...oldest.map(({ until }) => until)),
-  };
-  return { ...clock, gaps: oldest.length === 0 ? all : [merged, ...all] };
-}
-
 /** Time counts while the approver or their delegate had the request, was present, and could decide. */
 export function timeToObject(approval: Approval, index: number, readers: Readers): TimeToObject {
   const step = approval.steps[index];
   if (step?.status !== 'open' || step.clock === undefined) return new Map();
   const { dueAt, gaps = [] } = step.clock;
-  const whole = [{ from: step.openedAt, until: dueAt }];
+  const wholeRound = [{ from: step.openedAt, until: dueAt }];
   const stops = gaps.filter(({ isStop }) => isStop);
-  // A pause doesn't always extend the deadline by its full length, and must not reduce the time required for silence to
-  // count.
-  const roundMs = Math.max(1, lengthOf(without(whole, stops)), (step.deadline?.dueInMinutes ?? 0) * MINUTE_MS);
+  // The round counts as at least its defined length, because a quota pause doesn't always extend the deadline in full.
+  const roundMs = Math.max(
+    1,
+    lengthOf(subtractSpans(wholeRound, stops)),
+    (step.deadline?.dueInMinutes ?? 0) * MINUTE_MS,
+  );
 
-  const presenceOf = (reader: PersonId, spans: readonly Span[]): readonly (readonly Span[])[] => {
+  // The parts of `spans` in which the reader could answer. Undefined if the request didn't reach them in time.
+  const availabilityOf = (reader: PersonId, spans: readonly Span[]): readonly Span[] | undefined => {
     const { arrivedAt = dueAt, rules = [] } = readers.get(reader) ?? {};
+    // Absences that apply only to assignment pools don't count.
     const absences = absencesIn(rules.filter((rule) => appliesToPool(rule, undefined)));
-    return arrivedAt < dueAt ? [without(spans, [{ from: 0, until: arrivedAt }, ...absences, ...gaps])] : [];
+    return arrivedAt < dueAt ? subtractSpans(spans, [{ from: 0, until: arrivedAt }, ...absences, ...gaps]) : undefined;
   };
-  const shares = step.approvers.filter(isUndecided).flatMap((approver) => {
+
+  const shares = new Map<PersonId, number>();
+  for (const approver of step.approvers.filter(isUndecided)) {
     const rules = readers.get(approver.id)?.rules;
-    if (rules === undefined) return [];
-    const delegated = delegatesFor(approval, { index, dueAt }, approver).flatMap((id) =>
-      presenceOf(id, delegationsTo(id, rules, approval)),
+    if (rules === undefined) continue;
+    const ofDelegates = delegatesFor(approval, { index, dueAt }, approver).map((id) =>
+      availabilityOf(id, delegationsTo(id, rules, approval)),
     );
-    const had = [...presenceOf(approver.id, whole), ...delegated];
-    const missed = without(whole, had.flat());
-    return had.length === 0 ? [] : [[approver.id, (lengthOf(whole) - lengthOf(missed)) / roundMs] as const];
-  });
-  return new Map(shares);
+    const availabilities = [availabilityOf(approver.id, wholeRound), ...ofDelegates].filter(
+      (spans) => spans !== undefined,
+    );
+    if (availabilities.length === 0) continue;
+    // Availabilities can overlap, so measure the time that none of them covers.
+    const uncovered = subtractSpans(wholeRound, availabilities.flat());
+    shares.set(approver.id, (lengthOf(wholeRound) - lengthOf(uncovered)) / roundMs);
+  }
+  return shares;
+}
+
+/**
+ * Records a gap, if the step approves at its deadline. Past the limit, the two oldest gaps are merged, which can only
+ * reduce the time that people are counted as having had.
+ */
+export function withGap(clock: StepClock | undefined, gap: Gap): StepClock | undefined {
+  if (clock?.onExpiry !== 'approve' || gap.until <= gap.from) return clock;
+  const gaps = [...(clock.gaps ?? []), gap];
+  if (gaps.length <= MAX_GAPS) return { ...clock, gaps };
+  const oldest = gaps.slice(0, 2);
+  const merged = {
+    from: Math.min(...oldest.map(({ from }) => from)),
+    until: Math.max(...oldest.map(({ until }) => until)),
+  };
+  return { ...clock, gaps: [merged, ...gaps.slice(2)] };
 }
 
 /** A delegate of several approvers has one vote, so their time counts for one of them. */
@@ -73,7 +92,8 @@ const delegatesFor = (
   approver: Approver,
 ): readonly PersonId[] =>
   approver.delegates.flatMap(({ id, until }) => {
-    const seat = seatOf(approval, id, { only: index, at: Math.min(until, dueAt) - 1 });
+    const lastMomentAsDelegate = Math.min(until, dueAt) - 1;
+    const seat = seatOf(approval, id, { only: index, at: lastMomentAsDelegate });
     return seat.ok && seat.value.approver.id === approver.id ? [id] : [];
   });
 
@@ -86,13 +106,13 @@ const delegationsTo = (
     ({ to, definitions }) => to.includes(delegate) && (definitions === 'all' || definitions.includes(definition.id)),
   );
 
-const without = (spans: readonly Span[], others: readonly Span[]): readonly Span[] =>
-  others.reduce(
-    (rest, other) =>
+const subtractSpans = (spans: readonly Span[], cuts: readonly Span[]): readonly Span[] =>
+  cuts.reduce(
+    (rest, cut) =>
       rest
         .flatMap(({ from, until }) => [
-          { from, until: Math.min(until, other.from) },
-          { from: Math.max(from, other.until), until },
+          { from, until: Math.min(until, cut.from) },
+          { from: Math.max(from, cut.until), until },
         ])
         .filter(({ from, until }) => from < until),
     spans,
