@@ -15,44 +15,50 @@ export type ObservedContent = {
   readonly at: Instant;
 };
 
+/**
+ * Clears all decisions, and starts over at the first group of parallel steps with the content in `seen`. With
+ * `when-still`, the new requests wait until editing has stopped.
+ */
+export function askAgain(
+  approval: PendingApproval,
+  { seen, changes, at }: ObservedContent,
+  when: 'now' | 'when-still',
+): ApprovalTransition {
+  const { changed: _, outdatedAt: __, ...upToDate } = approval;
+  const endedModeratorTurns = moderatorTurnsIn(approval.steps);
+  const turns = endedModeratorTurns.length === 0 ? undefined : endedModeratorTurns;
+  const contentChanged = { ...changeEvent('ask-again', seen, changes), turns };
+
+  const cause = { at, changes, from: approval.basis.digest, fromVersion: approval.basis.version };
+  const askedAgain = changes.length === 0 ? approval.askedAgain : cause;
+  // A reply is the requester's note from "Submit again". It becomes obsolete once an approver decides in its step.
+  const replies = approval.replies?.filter(
+    ({ step }) => !approval.steps[step]?.approvers.some(({ decision }) => decision),
+  );
+
+  const firstGroup = groupsOf(approval.steps).find((group) =>
+    group.some((index) => approval.steps[index]?.status !== 'left-out'),
+  );
+  const steps = approval.steps.map(withoutKeptRejections).map((step, index): Step => {
+    if (!firstGroup?.includes(index)) return askLater(step, at);
+    if (step.status === 'left-out' || step.status === 'resolving') return step;
+    const eligible = { ...step, approvers: withoutExcluded(approval, step, at) };
+    return when === 'now' ? askNow(eligible, at) : askAfterEditsStop(approval, eligible, at);
+  });
+  const reopenEvents = steps.flatMap(({ status }, index): ApprovalEvent[] =>
+    status === 'open' && approval.steps[index]?.status !== 'open' ? [{ type: 'step.reopened', step: index }] : [],
+  );
+  return {
+    next: { ...withRoundFields(upToDate), askedAgain, replies, basis: seen, steps },
+    events: [contentChanged, ...reopenEvents],
+  };
+}
+
+/** `meaning` is the change's effect: it is only reported, marks the approval as outdated, or starts it over. */
 export function changeEvent(
   meaning: 'tell' | 'mark' | 'ask-again',
   seen: Fingerprint,
   changes: readonly ContentChange[],
 ): Extract<ApprovalEvent, { type: 'content.changed' }> {
   return { type: 'content.changed', meaning, changes, version: seen.version };
-}
-
-/** Starts over at the first group of steps. After an edit, the new requests wait until editing has stopped. */
-export function askAgain(
-  approval: PendingApproval,
-  { seen, changes, at }: ObservedContent,
-  when: 'now' | 'when-still',
-): ApprovalTransition {
-  const { changed: _, outdatedAt: __, ...before } = approval;
-  const turns = moderatorTurnsIn(approval.steps);
-  const changed = { ...changeEvent('ask-again', seen, changes), turns: turns.length === 0 ? undefined : turns };
-  const rest = {
-    ...withRoundFields(before),
-    askedAgain:
-      changes.length === 0
-        ? before.askedAgain
-        : { at, changes, from: approval.basis.digest, fromVersion: approval.basis.version },
-    // A note becomes obsolete once someone decides in its step.
-    replies: before.replies?.filter(({ step }) => !approval.steps[step]?.approvers.some(({ decision }) => decision)),
-  };
-
-  const running = groupsOf(approval.steps).find((group) =>
-    group.some((index) => approval.steps[index]?.status !== 'left-out'),
-  );
-  const steps = approval.steps.map(withoutKeptRejections).map((step, index): Step => {
-    if (!running?.includes(index)) return askLater(step, at);
-    if (step.status === 'left-out' || step.status === 'resolving') return step;
-    const eligible = { ...step, approvers: withoutExcluded(approval, step, at) };
-    return when === 'now' ? askNow(eligible, at) : askAfterEditsStop(approval, eligible, at);
-  });
-  const events = steps.flatMap(({ status }, index): ApprovalEvent[] =>
-    status === 'open' && approval.steps[index]?.status !== 'open' ? [{ type: 'step.reopened', step: index }] : [],
-  );
-  return { next: { ...rest, basis: seen, steps }, events: [changed, ...events] };
 }

@@ -11,10 +11,11 @@ export function cancel(
   { by, reason, comment }: Extract<ApprovalCommand, { type: 'cancel' }>,
   at: Instant,
 ): Result<ApprovalTransition, ApprovalRefusal> {
-  if ('id' in by && !may(approval, by, reason === 'restarted' ? 'restart' : 'cancel')) return err('not-the-requester');
+  const isByPerson = 'id' in by;
+  if (isByPerson && !may(approval, by, reason === 'restarted' ? 'restart' : 'cancel')) return err('not-the-requester');
   if (approval.status !== 'pending')
     return reason === 'subject-deleted' ? noteDeletion(approval) : err('approval-closed');
-  if (!('id' in by)) return ok(closeApproval(approval, { outcome: 'cancelled', by, cancelled: reason }, at));
+  if (!isByPerson) return ok(closeApproval(approval, { outcome: 'cancelled', by, cancelled: reason }, at));
   const cancelled = reason ?? (by.id === approval.requester ? 'by-requester' : 'by-admin');
   const cancellation = comment ? { by: by.id, reason: comment } : undefined;
   return ok(
@@ -32,9 +33,11 @@ export function cancel(
  */
 function noteDeletion(approval: ClosedApproval): Result<ApprovalTransition, ApprovalRefusal> {
   const { status, subjectDeleted } = approval;
+  if (status === 'cancelled' || status === 'expired') return err('approval-closed');
+  // A dormant approval no longer asks anyone to deal with edits or lost access.
   const isDormant = status === 'approved' || approval.isDormant;
-  const isKnown = subjectDeleted && isDormant === approval.isDormant;
-  if (isKnown || status === 'cancelled' || status === 'expired') return err('approval-closed');
+  const isAlreadyRecorded = subjectDeleted && isDormant === approval.isDormant;
+  if (isAlreadyRecorded) return err('approval-closed');
   const next = { ...approval, subjectDeleted: true, isDormant } as const;
   return ok({ next, events: turnEvents(approval, next) });
 }
@@ -45,11 +48,11 @@ export function cancelIfDeleted(
   at: Instant,
 ): Result<ApprovalTransition, ApprovalRefusal> {
   if (!result.ok || result.value.next.subjectDeleted === undefined) return result;
-  const how = { outcome: 'cancelled', by: SYSTEM, cancelled: 'subject-deleted' } as const;
-  return ok(andThen(result.value, (reopened) => closeApproval(reopened, how, at)));
+  const closure = { outcome: 'cancelled', by: SYSTEM, cancelled: 'subject-deleted' } as const;
+  return ok(andThen(result.value, (reopened) => closeApproval(reopened, closure, at)));
 }
 
-/** Archives, deletes or restores a closed approval. Only administrators can delete, and deletion is permanent. */
+/** Archives, deletes or restores (`as: 'none'`) a final approval. Only admins can delete, which is permanent. */
 export function shelve(
   approval: Approval,
   { by, as }: Extract<ApprovalCommand, { type: 'shelve' }>,
@@ -60,6 +63,7 @@ export function shelve(
   const current = approval.shelved?.as ?? 'none';
   if (current === as || current === 'deleted') return err('unchanged');
 
+  // If a person still has to act on the subject, for example after an edit, shelving ends that turn.
   const endsTurns = subjectTurnsOf(approval).length > 0 || undefined;
   const { shelved: _, ...rest } = approval;
   return ok({

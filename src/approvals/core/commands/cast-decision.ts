@@ -11,6 +11,10 @@ import { checkDecision, isBlank } from './checks';
 
 type DecideCommand = Extract<ApprovalCommand, { type: 'decide' }>;
 
+/**
+ * Records a decision in the approver's seat. A request for changes returns the step to the requester, and any other
+ * decision may close it.
+ */
 export function castDecision(
   approval: PendingApproval,
   command: DecideCommand,
@@ -25,7 +29,8 @@ export function castDecision(
   const options = kind === 'vote' ? command.options : undefined;
 
   const isDelegate = approver.id !== by;
-  const { digest: basis, version } = command.served ?? currentContent(approval);
+  // `served` is the content that the form showed. It is newer than the record after an edit that the policy ignores.
+  const { digest: shownDigest, version } = command.served ?? currentContent(approval);
   const decision: Decision = {
     kind,
     at,
@@ -33,31 +38,32 @@ export function castDecision(
     sequence,
     commented: comment !== undefined,
     isPublic: (command.isPublic && comment !== undefined && isForCustomer(approval, kind)) || undefined,
-    // An ignored edit must not make this look like a decision on other content.
+    // Not `shownDigest`: an ignored edit must not make this look like a decision on other content.
     basis: currentContent(approval).digest,
     version,
     by: isDelegate ? by : undefined,
     options,
   };
-  // If there are delegates, the request's other readers may not have seen a change.
+  // A request shows the changes since the content in `askedAbout`. Deciding clears that, unless the approver shares
+  // the request with delegates: one of them may not have seen the changes.
   const askedAbout = approver.delegates.length > 0 ? approver.askedAbout : undefined;
-  const approvers = step.approvers.map((each) => (each === approver ? { ...approver, decision, askedAbout } : each));
-  const [turn] = moderatorTurnsIn([step]);
+  const approvers = step.approvers.map((seat) => (seat === approver ? { ...approver, decision, askedAbout } : seat));
+  const [endedModeratorTurn] = moderatorTurnsIn([step]);
   const event: ApprovalEvent = {
     type: 'decision.made',
     step: index,
     by,
     kind,
     via,
-    basis,
+    basis: shownDigest,
     version,
     inPlaceOf: isDelegate ? approver.id : undefined,
     comment,
     options,
-    turn,
+    turn: endedModeratorTurn,
   };
-  const after = applyDecision(approval, index, { ...step, approvers }, { kind, at, by: actorOf(by) });
-  return ok({ next: after.next, events: [event, ...after.events] });
+  const applied = applyDecision(approval, index, { ...step, approvers }, { kind, at, by: actorOf(by) });
+  return ok({ next: applied.next, events: [event, ...applied.events] });
 }
 
 /** External approvers have no account, so Baton is recorded as the actor of their decisions. */

@@ -46,7 +46,8 @@ function refuseStale(
   { by, round }: DecideCommand,
 ): ApprovalRefusal | undefined {
   if (approval.outdatedAt !== undefined) return 'outdated';
-  return round !== undefined && readersOf(step).get(by) !== round ? 'asked-anew' : undefined;
+  const answersOtherRound = round !== undefined && readersOf(step).get(by) !== round;
+  return answersOtherRound ? 'asked-anew' : undefined;
 }
 
 function refuseInvalid(
@@ -80,13 +81,14 @@ export function isDecisionOffered({ vote, allow }: Pick<OpenStep, 'vote' | 'allo
 export const needsComment = ({ comment }: Pick<OpenStep, 'comment'>, kind: DecisionKind): boolean =>
   comment === 'always' || (comment === 'on-reject' && (kind === 'reject' || kind === 'request-changes'));
 
-/** An approver who decides alone must choose a single option. */
+/** A vote needs distinct options that exist. An escalation's approver decides alone, so they must choose just one. */
 function refuseOptions(step: OpenStep, approver: Approver, options: readonly number[]): ApprovalRefusal | undefined {
   const { vote } = step;
-  const known = options.every((option) => vote?.options[option] !== undefined);
-  if (!known || options.length === 0 || new Set(options).size < options.length) return 'unknown-option';
-  const one = vote?.choice === 'single' || isEscalatedTo(step, approver);
-  return one && options.length > 1 ? 'one-option-only' : undefined;
+  const allExist = options.every((option) => vote?.options[option] !== undefined);
+  const hasDuplicates = new Set(options).size < options.length;
+  if (!allExist || options.length === 0 || hasDuplicates) return 'unknown-option';
+  const allowsOnlyOne = vote?.choice === 'single' || isEscalatedTo(step, approver);
+  return allowsOnlyOne && options.length > 1 ? 'one-option-only' : undefined;
 }
 
 export type FoundDecision = {
@@ -102,49 +104,48 @@ export type FoundDecision = {
  */
 export function checkWithdrawal(
   approval: Approval,
-  { by, step: only }: CommandOf<'withdraw'>,
+  { by, step: onlyStep }: CommandOf<'withdraw'>,
   receivedAt: Instant,
 ): Result<FoundDecision, ApprovalRefusal> {
-  const found = latestDecision(approval, by, only);
+  const found = latestDecision(approval, by, onlyStep);
   if (found === undefined) return err('nothing-to-withdraw');
 
   const { step, decision } = found;
   if (approval.status === 'pending' && step.status === 'open') {
     const refusal = stepRefusal(step, receivedAt);
     if (refusal !== undefined) return err(refusal);
-  } else if (!isInUndoTime(approval, found, receivedAt) && !isPendingReturn(approval, step, decision)) {
+  } else if (!canUndoClosingDecision(approval, found, receivedAt) && !canUndoChangeRequest(approval, step, decision)) {
     return err('too-late-to-withdraw');
   }
   return ok(found);
 }
 
-function latestDecision(approval: Approval, by: PersonId, only: number | undefined): FoundDecision | undefined {
-  const all = approval.steps.flatMap((step, index) =>
-    only !== undefined && only !== index
-      ? []
-      : step.approvers.flatMap((approver): FoundDecision[] => {
-          const { decision } = approver;
-          return decision !== undefined && deciderOf(approver) === by ? [{ index, step, approver, decision }] : [];
-        }),
-  );
-  return all.sort((one, other) => other.decision.sequence - one.decision.sequence)[0];
+function latestDecision(approval: Approval, by: PersonId, onlyStep: number | undefined): FoundDecision | undefined {
+  const decisions = approval.steps.flatMap((step, index) => {
+    if (onlyStep !== undefined && onlyStep !== index) return [];
+    return step.approvers.flatMap((approver): FoundDecision[] => {
+      const { decision } = approver;
+      return decision !== undefined && deciderOf(approver) === by ? [{ index, step, approver, decision }] : [];
+    });
+  });
+  return decisions.sort((a, b) => b.decision.sequence - a.decision.sequence)[0];
 }
 
 /** A request for changes can be withdrawn until the content changes, or another step has consented to a change. */
-const isPendingReturn = (approval: Approval, step: Step, decision: Decision) =>
+const canUndoChangeRequest = (approval: Approval, step: Step, decision: Decision) =>
   step.status === 'returned' &&
   decision.kind === 'request-changes' &&
   (approval.changed === undefined || approval.changed.at < step.returnedAt) &&
   !hasConsentToOtherContent(approval, currentContent(approval).digest, approval.steps.indexOf(step));
 
-function isInUndoTime(approval: Approval, { step, decision }: FoundDecision, at: Instant): boolean {
-  const inTime = at < undoableUntil(approval, decision);
-  const closedStep = 'closedAt' in step && step.closedAt === decision.at;
-  const open = approval.status === 'pending' || (!approval.settled && approval.closedAt === decision.at);
-  const last = approval.steps.every(({ approvers }) =>
-    approvers.every((each) => each.decision === undefined || each.decision.sequence <= decision.sequence),
+function canUndoClosingDecision(approval: Approval, { step, decision }: FoundDecision, at: Instant): boolean {
+  const isInTime = at < undoableUntil(approval, decision);
+  const hasClosedStep = 'closedAt' in step && step.closedAt === decision.at;
+  const isOutcomeReversible = approval.status === 'pending' || (!approval.settled && approval.closedAt === decision.at);
+  const isLatestDecision = approval.steps.every(({ approvers }) =>
+    approvers.every((seat) => seat.decision === undefined || seat.decision.sequence <= decision.sequence),
   );
-  return inTime && closedStep && open && last && step.status !== 'skipped';
+  return isInTime && hasClosedStep && isOutcomeReversible && isLatestDecision && step.status !== 'skipped';
 }
 
 /** Returns the step to send a reminder for. The requester or an admin can send one at most once an hour. */

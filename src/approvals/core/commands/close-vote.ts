@@ -27,12 +27,12 @@ export function closeVote(
   if (approval.outdatedAt !== undefined) return err('outdated');
 
   const actor = { type: 'account', accountId: by.id } as const;
-  const found = resultFor(approval, { step, vote: step.vote }, { by, option });
-  if (!found.ok) return found;
-  if (found.value === 'deadlock') return markTied(approval, index, at);
-  if (found.value.status === 'approved' && !mayApprove(approval, step, by)) return err('too-few-votes');
+  const outcome = resultFor(approval, { step, vote: step.vote }, { by, option });
+  if (!outcome.ok) return outcome;
+  if (outcome.value === 'deadlock') return markTied(approval, index, at);
+  if (outcome.value.status === 'approved' && !mayApprove(approval, step, by)) return err('too-few-votes');
   const because = step.vote.moderator === by.id ? 'moderator' : 'admin';
-  return ok(closeStep(approval, index, { ...found.value, because, by: actor }, at));
+  return ok(closeStep(approval, index, { ...outcome.value, because, by: actor }, at));
 }
 
 function markTied(approval: PendingApproval, index: number, at: Instant): Result<ApprovalTransition, ApprovalRefusal> {
@@ -40,7 +40,10 @@ function markTied(approval: PendingApproval, index: number, at: Instant): Result
   return deadlocked.next === approval ? err('unchanged') : ok(deadlocked);
 }
 
-/** Approving before the quorum has voted is a decision, which a right to repair the vote doesn't include. */
+/**
+ * Whether the caller may close the vote as approved. Once the quorum has voted, anyone who may close it can. Before
+ * that, closing amounts to deciding, which takes a Jira admin, or a moderator whom the step doesn't exclude.
+ */
 function mayApprove(approval: PendingApproval, step: OpenStep, by: CommandCaller): boolean {
   const isModerator = step.vote?.moderator === by.id && exclusionRefusal(approval, step, by.id) === undefined;
   return isModerator || quorumResultOf(step) === 'approved' || may(approval, by, 'close-vote-early');

@@ -3,17 +3,22 @@ import { err, ok, type Result } from '../../../base/shared/result';
 import { may, mayMakeOutsiders, type Role, roleForGivingSeat } from '../authority';
 import type { ApprovalCommand, ApprovalRefusal } from '../command';
 import { MAX_PEOPLE } from '../definition';
-import { type Approval, MAX_REASON_CHARS, type OpenStep, type PendingApproval } from '../model';
+import { type Approval, type CommandCaller, MAX_REASON_CHARS, type OpenStep, type PendingApproval } from '../model';
 import { objectorsOf } from '../steps/chosen';
 import { hasSeatHere } from '../steps/foreign-seats';
 import { countSeats, hasEmptySeat } from '../steps/quorum';
 import { exclusionRefusal } from '../steps/seat';
-import { countPeople, currentApprovers, deciderOf } from '../steps/steps';
+import { countPeople, currentApprovers, deciderOf, LOOKUP_DUE } from '../steps/steps';
 import { firstRoundOf, handOver, withApprover } from '../steps/succession';
 import { heldOrVacatedSeat, nextVacancyIn } from '../steps/vacancies';
 import { type ApprovalTransition, reevaluateStep, SYSTEM, withStep } from '../transition';
 import { checkReminder, findOpenStep } from './checks';
 import { withChosenStep } from './remove-approver';
+
+/**
+ * Reassigning a seat, adding an approver, and reminding by hand. The "giver" is the caller who gives a person a seat,
+ * either through a role (see `authority.ts`) or because they are an approver themselves.
+ */
 
 type CommandOf<T extends ApprovalCommand['type']> = Extract<ApprovalCommand, { type: T }>;
 
@@ -23,19 +28,23 @@ export function giverRoleOf(
   command: CommandOf<'reassign' | 'add-approver'>,
 ): Result<Role | 'approver', ApprovalRefusal> {
   const { by } = command;
-  const [power, to] =
-    command.type === 'reassign' ? (['reassign', command.to] as const) : (['add', command.who] as const);
+  const power = command.type === 'reassign' ? 'reassign' : 'add';
+  const to = command.type === 'reassign' ? command.to : command.who;
   const step = approval.steps[command.step];
   const isApprover = step !== undefined && hasSeatHere(approval, step, by.id);
-  const usesSeat = isApprover && (command.type === 'add-approver' || command.from === by.id);
+  const canActAsApprover = isApprover && (command.type === 'add-approver' || command.from === by.id);
   const role = roleForGivingSeat(approval, by, power, to, command.step);
-  if (!usesSeat) return role;
-  // Otherwise, an approver could add their own address and decide twice.
+  if (!canActAsApprover) return role;
+  // Naming an email address always takes a role. Otherwise, an approver could add their own and decide twice.
   if (isExternal(to)) return may(approval, by, power, command.step) ? role : err('address-needs-admin');
+  // A caller who has both a seat and a role adds people in that role, but reassigns their own seat as an approver.
   return role.ok && power === 'add' ? role : ok('approver');
 }
 
-/** Anyone who may reassign other people's seats can also fill a deactivated approver's empty seat. */
+/**
+ * Hands an undecided seat to another person. A caller who may reassign other people's seats can also fill the empty
+ * seat of a deactivated approver.
+ */
 export function reassign(
   approval: PendingApproval,
   command: CommandOf<'reassign'>,
@@ -53,7 +62,7 @@ export function reassign(
   if (!giver.ok) return err(refusalOfGiver(approval, step, giver.error, { who: to, active, reason }));
   if (seat.decision !== undefined) return err('already-decided');
   if (giver.value === 'direct-requester' && objectorsOf(approval).includes(from)) return err('has-objected');
-  const refusal = refusalFor(approval, step, { who: to, active, reason });
+  const refusal = refusalOfChoice(approval, step, { who: to, active, reason });
   if (refusal !== undefined) return err(refusal);
 
   const handover = {
@@ -62,9 +71,9 @@ export function reassign(
     reason,
     round: firstRoundOf(step, to, at),
     space: spaceOf(approval, giver.value),
-    byAdmin: (step.outsiders && mayMakeOutsiders(approval, by)) || undefined,
+    byAdmin: allowsOutsider(approval, step, by) || undefined,
   };
-  const next = withPeople(approval, command, handOver(step, seat, handover, at));
+  const next = withChangedApprovers(approval, command, handOver(step, seat, handover, at));
   const evaluated = reevaluateStep(next, index, { at, by: SYSTEM });
   return ok({
     next: evaluated.next,
@@ -76,16 +85,26 @@ export function reassign(
 const spaceOf = ({ subject }: Approval, giver: Role | 'approver'): string | undefined =>
   giver === 'space-admin' || giver === 'run-admin' ? subject.containerId : undefined;
 
-/** Schedules a lookup for the new approver's delegates. */
-function withPeople(
+/** Whether the new approver may decide without access to the work item. The step and the giver's role must allow it. */
+const allowsOutsider = (approval: Approval, step: OpenStep, giver: CommandCaller): boolean =>
+  step.outsiders !== undefined && mayMakeOutsiders(approval, giver);
+
+/** Stores the changed step, and schedules a lookup for the new approver's delegates. */
+function withChangedApprovers(
   approval: PendingApproval,
   { by, step: index }: CommandOf<'reassign' | 'add-approver'>,
   step: OpenStep,
 ): PendingApproval {
-  const store = may(approval, { id: by.id }, 'add') ? withChosenStep : withStep;
-  return store(approval, index, { ...step, staffedAt: 0 });
+  const changed = { ...step, staffedAt: LOOKUP_DUE };
+  // Without an admin role, only the requester of a direct request has this power. A restart keeps their choice.
+  const isDirectRequester = may(approval, { id: by.id }, 'add');
+  return isDirectRequester ? withChosenStep(approval, index, changed) : withStep(approval, index, changed);
 }
 
+/**
+ * Adds a person to an open step. If a role adds them, they join the quorum. If an approver does, they are `onTop`:
+ * their decision is required in addition to the quorum, and doesn't count toward it.
+ */
 export function addApprover(
   approval: PendingApproval,
   command: CommandOf<'add-approver'>,
@@ -97,24 +116,28 @@ export function addApprover(
   const step = found.value;
   const giver = giverRoleOf(approval, command);
   if (!giver.ok) return err(refusalOfGiver(approval, step, giver.error, { who, active, reason }));
-  const refusal = refusalFor(approval, step, { who, active, reason });
+  const refusal = refusalOfChoice(approval, step, { who, active, reason });
   if (refusal !== undefined) return err(refusal);
 
   // An admin who is also an approver adds a person to the quorum only if the step has an empty seat or is stuck.
   const isApprover = currentApprovers(step).some(({ id }) => id === by.id);
-  const takesSeat = giver.value !== 'approver' && (!isApprover || hasEmptySeat(step) || step.deadlock !== undefined);
-  const onTop = takesSeat ? undefined : true;
-  const how = {
+  const joinsQuorum = giver.value !== 'approver' && (!isApprover || hasEmptySeat(step) || step.deadlock !== undefined);
+  const onTop = joinsQuorum ? undefined : true;
+  const seatFields = {
     added: 'by-hand',
     onTop,
-    inPlaceOf: takesSeat ? nextVacancyIn(step) : undefined,
+    inPlaceOf: joinsQuorum ? nextVacancyIn(step) : undefined,
     space: spaceOf(approval, giver.value),
-    byAdmin: (step.outsiders && mayMakeOutsiders(approval, by)) || undefined,
+    byAdmin: allowsOutsider(approval, step, by) || undefined,
     called: { by: by.id, reason },
   } as const;
-  const approvers = withApprover(step.approvers, who, how, firstRoundOf(step, who, at));
+  const approvers = withApprover(step.approvers, who, seatFields, firstRoundOf(step, who, at));
   // Count the new seat, so that the added person never fills the seat of an approver who leaves later.
-  const next = withPeople(approval, command, { ...step, approvers, places: countSeats({ ...step, approvers }) });
+  const next = withChangedApprovers(approval, command, {
+    ...step,
+    approvers,
+    places: countSeats({ ...step, approvers }),
+  });
   const evaluated = reevaluateStep(next, index, { at, by: SYSTEM });
   return ok({
     next: evaluated.next,
@@ -141,16 +164,19 @@ export function remind(
 
 type Choice = { readonly who: PersonId; readonly active: boolean; readonly reason: string };
 
-/** Report the role's limit last, because a more privileged role wouldn't help if the step can't accept the person. */
+/**
+ * Picks the refusal for a giver whose role isn't enough. If the step couldn't accept the chosen account anyway, that
+ * reason wins, because asking a more privileged colleague wouldn't help.
+ */
 const refusalOfGiver = (
   approval: PendingApproval,
   step: OpenStep,
   refusal: ApprovalRefusal,
   choice: Choice,
 ): ApprovalRefusal =>
-  refusal === 'not-allowed' || isExternal(choice.who) ? refusal : (refusalFor(approval, step, choice) ?? refusal);
+  refusal === 'not-allowed' || isExternal(choice.who) ? refusal : (refusalOfChoice(approval, step, choice) ?? refusal);
 
-function refusalFor(
+function refusalOfChoice(
   approval: PendingApproval,
   step: OpenStep,
   { who, active, reason }: Choice,
@@ -158,7 +184,7 @@ function refusalFor(
   if (reason.trim() === '') return 'reason-required';
   if (reason.length > MAX_REASON_CHARS) return 'comment-too-long';
   // A delegate who has decided cannot become an approver as well.
-  if (currentApprovers(step).some((each) => each.id === who || deciderOf(each) === who)) return 'already-asked';
+  if (currentApprovers(step).some((seat) => seat.id === who || deciderOf(seat) === who)) return 'already-asked';
   const excluded = exclusionRefusal(approval, step, who);
   if (excluded !== undefined) return excluded;
   if (!active) return 'person-inactive';

@@ -6,46 +6,75 @@ import type { Approval, Approver, ExcludedPerson, OpenStep, Step } from '../mode
 import { currentApprovers, deciderOf, exclusionReason, isEscalatedTo } from '../steps/steps';
 
 /**
- * Keeps approvers who have decided or were added manually, even if they cannot decide now. Approvers who were
- * reassigned or removed are not added back.
+ * Merges a lookup's result into a step's approvers. New people are added, and those no longer found are marked as
+ * `left`, unless they have decided or were added later. People who were reassigned or removed are not added back.
  */
 export function mergeApprovers(
   step: OpenStep,
   { people, excluded, outside }: Staffing,
   at: Instant,
 ): readonly Approver[] {
-  const found = new Map(people.map(({ id, delegates }) => [id, delegates]));
-  const reasons = new Map(excluded.map(({ id, because }) => [id, because]));
-  const known = new Set(step.approvers.map(({ id }) => id));
+  const delegatesByFoundPerson = new Map(people.map(({ id, delegates }) => [id, delegates]));
+  const exclusionReasons = new Map(excluded.map(({ id, because }) => [id, because]));
+  const listedIds = new Set(step.approvers.map(({ id }) => id));
   // A delegate who has decided does not become an approver as well.
   const deciders = new Set(step.approvers.map(deciderOf));
 
-  const kept = step.approvers.map((approver): Approver => {
-    const delegates = found.get(approver.id);
-    if (delegates !== undefined) return mergeFound(approver, withFormerDelegates(approver, delegates, at), deciders);
-    return mergeMissing(approver, { because: reasons.get(approver.id), called: isEscalatedTo(step, approver) }, at);
+  const existing = step.approvers.map((approver): Approver => {
+    const delegates = delegatesByFoundPerson.get(approver.id);
+    if (delegates === undefined) return mergeMissing(step, approver, exclusionReasons.get(approver.id), at);
+    return mergeFound(approver, withFormerDelegates(approver, delegates, at), deciders);
   });
-  const fresh = [...found].filter(([id]) => !known.has(id) && !deciders.has(id));
-  const ignoring = new Set(people.filter(({ addressIgnored }) => addressIgnored).map(({ id }) => id));
-  const all = [...kept, ...fresh.map(([id, delegates]): Approver => ({ id, round: 0, delegates }))];
-  const marked = all.map((each) =>
-    outside && found.has(each.id) ? { ...each, outside: outside.includes(each.id) || undefined } : each,
-  );
-  return marked.map((each) => (ignoring.has(each.id) ? { ...each, addressIgnored: true } : each));
+  const newcomers = [...delegatesByFoundPerson]
+    .filter(([id]) => !listedIds.has(id) && !deciders.has(id))
+    .map(([id, delegates]): Approver => ({ id, round: 0, delegates }));
+
+  // `outside` lists the people who may decide even if they can't open the work item.
+  const markOutsider = (approver: Approver): Approver => {
+    if (!outside || !delegatesByFoundPerson.has(approver.id)) return approver;
+    return { ...approver, outside: outside.includes(approver.id) || undefined };
+  };
+  // These people delegate to an email address that isn't allowed to decide in this approval.
+  const idsWithIgnoredAddress = new Set(people.filter(({ addressIgnored }) => addressIgnored).map(({ id }) => id));
+  return [...existing, ...newcomers]
+    .map(markOutsider)
+    .map((approver) => (idsWithIgnoredAddress.has(approver.id) ? { ...approver, addressIgnored: true } : approver));
 }
 
-function mergeMissing(
+/**
+ * Updates an approver whom the lookup returned. One who had left rejoins in a new round, and now counts as named by the
+ * step even if an escalation first added them.
+ */
+function mergeFound(
   approver: Approver,
-  { because, called }: { because: ExcludedPerson['because'] | undefined; called: boolean },
+  delegates: readonly Delegate[],
+  deciders: ReadonlySet<PersonId | undefined>,
+): Approver {
+  const { left, barred: _, ...rest } = approver;
+  if (left === undefined) return { ...rest, delegates };
+  const staysOut = left.reason === 'reassigned' || left.reason === 'removed' || deciders.has(approver.id);
+  if (staysOut) return approver;
+  return { ...rest, delegates, round: rest.round + 1, added: rest.added === 'escalation' ? undefined : rest.added };
+}
+
+/** Handles an approver whom the lookup didn't return. `because` is set if it excluded them. */
+function mergeMissing(
+  step: OpenStep,
+  approver: Approver,
+  because: ExcludedPerson['because'] | undefined,
   at: Instant,
 ): Approver {
   const { left, decision, added } = approver;
   if (left !== undefined || decision !== undefined) return approver;
-  if (because === undefined && (added !== undefined || called)) return approver;
+  const wasAddedOrEscalatedTo = added !== undefined || isEscalatedTo(step, approver);
+  if (because === undefined && wasAddedOrEscalatedTo) return approver;
   return exclude(approver, because, at);
 }
 
-/** An approver added by hand keeps their seat, so that a required decision does not silently disappear. */
+/**
+ * Takes an approver out of the step. One who was added by hand is only `barred` from deciding and keeps their seat, so
+ * that a required decision does not silently disappear.
+ */
 export function exclude(approver: Approver, because: ExcludedPerson['because'] | undefined, at: Instant): Approver {
   if (because !== undefined && approver.added === 'by-hand') return { ...approver, barred: because };
   return { ...approver, left: { reason: because === 'inactive' ? because : 'no-longer-named', at } };
@@ -67,25 +96,9 @@ export function withFormerDelegates(
   delegates: readonly Delegate[],
   at: Instant,
 ): readonly Delegate[] {
-  const now = new Set(delegates.map(({ id }) => id));
-  const ended = before.delegates.filter(({ id }) => !now.has(id));
-  return [...delegates, ...ended.map((each) => ({ ...each, until: Math.min(each.until, at) }))];
-}
-
-/**
- * An approver who rejoins the step starts a new round. If an escalation first added them, they now count as named by
- * the step.
- */
-function mergeFound(
-  approver: Approver,
-  delegates: readonly Delegate[],
-  deciders: ReadonlySet<PersonId | undefined>,
-): Approver {
-  const { left, barred: _, ...rest } = approver;
-  if (left === undefined) return { ...rest, delegates };
-  return left.reason === 'reassigned' || left.reason === 'removed' || deciders.has(approver.id)
-    ? approver
-    : { ...rest, delegates, round: rest.round + 1, added: rest.added === 'escalation' ? undefined : rest.added };
+  const currentIds = new Set(delegates.map(({ id }) => id));
+  const ended = before.delegates.filter(({ id }) => !currentIds.has(id));
+  return [...delegates, ...ended.map((delegate) => ({ ...delegate, until: Math.min(delegate.until, at) }))];
 }
 
 export function staffedEvent(index: number, before: Step, after: OpenStep): ApprovalEvent {

@@ -11,6 +11,12 @@ import type { Approval } from '../model';
 import { type ApprovalCommandTime, type ApprovalTransition, reevaluateSteps, SYSTEM } from '../transition';
 import { askAgain, changeEvent, type ObservedContent } from './ask-again';
 
+/**
+ * Compares the subject's current content (`seen`) with the approval's basis, and applies the policy for edits: `ignore`
+ * them, `tell` people, `mark` the approval as outdated, or `ask-again`. An approved approval can't ask again, so that
+ * policy marks it too.
+ */
+
 type ObserveCommand = Extract<ApprovalCommand, { type: 'observe' }>;
 
 export function observe(
@@ -18,10 +24,13 @@ export function observe(
   command: ObserveCommand,
   { at, sequence }: ApprovalCommandTime,
 ): Result<ApprovalTransition, ApprovalRefusal> {
+  // Field values that the approval's own actions wrote become part of the basis, so they don't count as edits.
   const current = withWritten(approval, command.seen, command.written ?? []);
   const result = observeContent({ ...current, baselines: command.baselines ?? current.baselines }, command, at);
   if (result.ok) return ok({ ...result.value, next: { ...result.value.next, changedFrom: sequence } });
-  return current === approval ? (noteVersion(approval, command) ?? result) : ok({ next: current, events: [] });
+  const hasNewBasis = current !== approval;
+  if (hasNewBasis) return ok({ next: current, events: [] });
+  return noteVersion(approval, command) ?? result;
 }
 
 /**
@@ -33,8 +42,9 @@ function noteVersion(
   { seen: { version }, minor }: ObserveCommand,
 ): Result<ApprovalTransition, ApprovalRefusal> | undefined {
   const { ignoreMinorEdits } = approval.terms.changes;
-  if (!isWatching(approval) || !ignoreMinorEdits || minor || (version ?? 0) <= lastComparedVersion(approval))
-    return undefined;
+  if (!isWatching(approval) || !ignoreMinorEdits) return undefined;
+  const isNewMajorVersion = !minor && (version ?? 0) > lastComparedVersion(approval);
+  if (!isNewMajorVersion) return undefined;
   return ok({ next: { ...approval, unchangedIn: version }, events: [] });
 }
 
@@ -44,17 +54,18 @@ function observeContent(
   at: Instant,
 ): Result<ApprovalTransition, ApprovalRefusal> {
   const { onChange, ignoreMinorEdits } = approval.terms.changes;
-  const isIgnored = minor && ignoreMinorEdits && !isFileReplaced(approval.basis, seen);
+  const isIgnoredMinorEdit = minor && ignoreMinorEdits && !isFileReplaced(approval.basis, seen);
   if (!isWatching(approval)) return err('unchanged');
 
   const observation = { seen, changes: withQuotes(approval, seen, editsIn(approval, seen)), at };
-  // An undo can reopen an approval whose content changed while it was closed.
-  if (isIgnored && !(asksAgain(approval) && approval.outdatedAt !== undefined)) return err('unchanged');
-  if (observation.changes.length === 0) return contentRestored(approval, seen, at);
+  // An undo can reopen an approval that an edit outdated while it was closed. That one must still start over.
+  const hasYetToStartOver = asksAgain(approval) && approval.outdatedAt !== undefined;
+  if (isIgnoredMinorEdit && !hasYetToStartOver) return err('unchanged');
+  if (observation.changes.length === 0) return recordRevert(approval, seen, at);
   if (approval.status === 'pending' && asksAgain(approval))
     return ok(reevaluateSteps(askAgain(approval, observation, 'when-still'), { at, by: SYSTEM }));
-  if (needsNoRecord(approval, observation)) return err('unchanged');
-  if (isReturned(approval)) return ok(requestedChange(approval, observation));
+  if (hasStoppedRecording(approval) || isAlreadyRecorded(approval, observation)) return err('unchanged');
+  if (isReturned(approval)) return ok(recordRequestedChange(approval, observation));
   return ok(recordChange(approval, observation, onChange === 'tell' ? 'tell' : 'mark'));
 }
 
@@ -66,28 +77,29 @@ const isReturned = ({ steps }: Approval): boolean => steps.some(({ status }) => 
 const asksAgain = (approval: Approval): boolean =>
   approval.status === 'pending' && approval.terms.changes.onChange === 'ask-again' && !isReturned(approval);
 
-/** Once a newer approval has taken over, one change is enough, so that an edit's cost doesn't grow with a page's age. */
-const needsNoRecord = (approval: Approval, observation: ObservedContent): boolean =>
-  (approval.listing?.isRetired === true && approval.changed !== undefined) || isKnown(approval, observation);
+/**
+ * An approval that a newer one has taken over from ("retired") records no further changes. Otherwise, every edit would
+ * rewrite all of a page's past approvals.
+ */
+const hasStoppedRecording = ({ listing, changed }: Approval): boolean =>
+  listing?.isRetired === true && changed !== undefined;
 
-/** Baton takes its label off an outdated approval's subject, which changes the digest but is not another edit. */
-function isKnown({ changed, status, terms }: Approval, { seen, changes }: ObservedContent): boolean {
+/** Whether `changed` already describes the observed content. */
+function isAlreadyRecorded({ changed, status, terms }: Approval, { seen, changes }: ObservedContent): boolean {
   if (seen.digest === changed?.digest) return true;
+  // Baton takes its label off an outdated approval's subject, which changes the digest but is not another edit.
   if (changed === undefined || status === 'pending' || seen.version !== changed.version) return false;
   return changed.content
     ? editsIn({ basis: changed.content, terms }, seen).length === 0
-    : isSame(changes, changed.changes);
+    : areSameChanges(changes, changed.changes);
 }
 
-const isSame = (one: readonly ContentChange[], other: readonly ContentChange[]): boolean =>
-  one.length === other.length && one.every(({ part, after }, n) => part === other[n]?.part && after === other[n].after);
+const areSameChanges = (observed: readonly ContentChange[], recorded: readonly ContentChange[]): boolean =>
+  observed.length === recorded.length &&
+  observed.every(({ part, after }, n) => part === recorded[n]?.part && after === recorded[n].after);
 
 /** Handles content that has been changed back to what was decided on. */
-function contentRestored(
-  approval: Approval,
-  seen: Fingerprint,
-  at: Instant,
-): Result<ApprovalTransition, ApprovalRefusal> {
+function recordRevert(approval: Approval, seen: Fingerprint, at: Instant): Result<ApprovalTransition, ApprovalRefusal> {
   const { changed, ...rest } = approval;
   if (changed === undefined) return err('unchanged');
   return ok(
@@ -99,7 +111,7 @@ function contentRestored(
  * A requested change takes effect when the returned step is resubmitted. Approvers in a parallel step can still decide
  * in the meantime, so they are notified now.
  */
-const requestedChange = (approval: Approval, observation: ObservedContent): ApprovalTransition =>
+const recordRequestedChange = (approval: Approval, observation: ObservedContent): ApprovalTransition =>
   approval.steps.some(({ status }) => status === 'open')
     ? recordChange(approval, observation, 'tell')
     : { next: withChange(approval, observation), events: [] };

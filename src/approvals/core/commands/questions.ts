@@ -9,6 +9,11 @@ import { seatOf } from '../steps/seat';
 import { actingRequester } from '../steps/stand-in';
 import type { ApprovalCommandTime, ApprovalTransition } from '../transition';
 
+/**
+ * Approvers without access to the subject can't comment on it, so they send their questions to the requester through
+ * Baton. A question is identified by the `sequence` of the event that asked it.
+ */
+
 export type Question = NonNullable<Approval['questions']>[number];
 
 export const MAX_QUESTION_CHARS = 500;
@@ -19,7 +24,7 @@ export const questionsLeft = ({ questions = [] }: Approval, person: PersonId): n
   Math.min(MAX_PER_PERSON - questions.filter(({ by }) => by === person).length, MAX_PER_APPROVAL - questions.length);
 
 export const questionAt = ({ questions }: Approval, sequence: number | undefined): Question | undefined =>
-  questions?.find((each) => each.sequence === sequence);
+  questions?.find((question) => question.sequence === sequence);
 
 /** Older records don't say, because only the requester or their stand-in could answer. */
 export const answererOf = (approval: Approval, question: Question | undefined): PersonId =>
@@ -28,12 +33,14 @@ export const answererOf = (approval: Approval, question: Question | undefined): 
 /**
  * Whether the question is unanswered and the person who asked it can still decide. Otherwise, no answer is delivered.
  */
-export function awaitsAnswer(approval: Approval, { step: only, by, answer }: Question): boolean {
-  const step = approval.steps[only];
-  return answer === undefined && step?.status === 'open' && seatOf(approval, by, { only, at: step.staffedAt }).ok;
+export function awaitsAnswer(approval: Approval, { step: index, by, answer }: Question): boolean {
+  const step = approval.steps[index];
+  return (
+    answer === undefined && step?.status === 'open' && seatOf(approval, by, { only: index, at: step.staffedAt }).ok
+  );
 }
 
-/** Only for external approvers and outsiders, who can't comment on the subject. */
+/** Only external approvers and outsiders can ask, and only while they can decide. */
 export function askQuestion(
   approval: Approval,
   { by, step, comment, isPublic }: Extract<ApprovalCommand, { type: 'ask' }>,
@@ -41,8 +48,8 @@ export function askQuestion(
 ): Result<ApprovalTransition, ApprovalRefusal> {
   const seat = seatOf(approval, by, { at, only: step });
   if (!seat.ok) return seat;
-  if (!(isExternal(by) || hasOutsideSeat(approval, by, step)) || questionsLeft(approval, by) <= 0)
-    return err('not-allowed');
+  const isFromOutside = isExternal(by) || hasOutsideSeat(approval, by, step);
+  if (!isFromOutside || questionsLeft(approval, by) <= 0) return err('not-allowed');
   const refusal = textRefusal(comment, MAX_QUESTION_CHARS);
   if (refusal !== undefined) return err(refusal);
   const question = { step, by, at, sequence, isPublic: (isPublic && isForCustomer(approval, 'ask')) || undefined };
@@ -52,22 +59,23 @@ export function askQuestion(
 
 export function answerQuestion(
   approval: Approval,
-  { by, role, question: asked, comment, portalAsk }: Extract<ApprovalCommand, { type: 'answer' }>,
+  { by, role, question: questionSequence, comment, portalAsk }: Extract<ApprovalCommand, { type: 'answer' }>,
   { at, sequence }: ApprovalCommandTime,
 ): Result<ApprovalTransition, ApprovalRefusal> {
-  if (isExternal(by) || (portalAsk === undefined && !mayAnswer(approval, by, role))) return err('not-allowed');
-  const question = questionAt(approval, asked);
+  const isReporterInPortal = portalAsk !== undefined;
+  if (isExternal(by) || (!isReporterInPortal && !mayAnswer(approval, by, role))) return err('not-allowed');
+  const question = questionAt(approval, questionSequence);
   if (question === undefined || !awaitsAnswer(approval, question)) return err('no-answer-needed');
   const refusal = textRefusal(comment, MAX_COMMENT_CHARS);
   if (refusal !== undefined) return err(refusal);
-  const questions = approval.questions?.map((each) =>
-    each === question ? { ...each, answer: { at, sequence, by } } : each,
+  const questions = approval.questions?.map((stored) =>
+    stored === question ? { ...stored, answer: { at, sequence, by } } : stored,
   );
   const { step, by: to } = question;
-  const inPortal = portalAsk !== undefined || undefined;
+  const inPortal = isReporterInPortal || undefined;
   return ok({
     next: { ...approval, questions },
-    events: [{ type: 'question.answered', step, by, to, question: asked, comment, inPortal }],
+    events: [{ type: 'question.answered', step, by, to, question: questionSequence, comment, inPortal }],
   });
 }
 

@@ -11,8 +11,8 @@ import { type ApprovalTransition, reevaluateStep, SYSTEM, withStep } from '../tr
 import { findOpenStep } from './checks';
 
 /**
- * Removes a seat, which may complete its step. The requester of a direct request changes whom it asks, so a restart
- * keeps that. A Jira admin's removal holds only for this approval.
+ * Removes a seat, which may complete its step. If the requester of a direct request (one that asks people of their own
+ * choice) does it, a restart leaves the person out too. A Jira admin's removal holds only for this approval.
  */
 export function removeApprover(
   approval: PendingApproval,
@@ -27,18 +27,21 @@ export function removeApprover(
   if (seat === undefined) return err('not-an-approver');
   if (seat.decision !== undefined) return err('already-decided');
   if (objectorsOf(approval).includes(who)) return err('has-objected');
-  const remains = ({ id, onTop, barred }: Approver) => id !== who && !onTop && barred === undefined;
-  if (!currentApprovers(step).some(remains)) return err('last-approver');
+  const canStillDecide = ({ id, onTop, barred }: Approver) => id !== who && !onTop && barred === undefined;
+  if (!currentApprovers(step).some(canStillDecide)) return err('last-approver');
   if (reason !== undefined && reason.length > MAX_REASON_CHARS) return err('comment-too-long');
 
-  const isOwnRequest = may(approval, { id: by.id }, 'remove');
-  const gone: Approver = isOwnRequest
+  // Without an admin role, only the requester of a direct request has this power.
+  const isDirectRequester = may(approval, { id: by.id }, 'remove');
+  const removedSeat: Approver = isDirectRequester
     ? { ...seat, left: { reason: 'no-longer-named', at } }
     : { ...seat, left: { reason: 'removed', at }, removal: { by: by.id, reason }, successor: undefined };
-  const smaller = withoutSeat(step, gone);
-  if (!isOwnRequest && !staysReachable(step, smaller)) return err('needed-for-quorum');
+  const reducedStep = withoutSeat(step, removedSeat);
+  if (!isDirectRequester && !staysReachable(step, reducedStep)) return err('needed-for-quorum');
 
-  const next = (isOwnRequest ? withChosenStep : withStep)(approval, index, smaller);
+  const next = isDirectRequester
+    ? withChosenStep(approval, index, reducedStep)
+    : withStep(approval, index, reducedStep);
   const evaluated = reevaluateStep(next, index, { at, by: SYSTEM });
   return ok({
     next: evaluated.next,
@@ -46,21 +49,24 @@ export function removeApprover(
   });
 }
 
-function withoutSeat(step: OpenStep, gone: Approver): OpenStep {
+function withoutSeat(step: OpenStep, removedSeat: Approver): OpenStep {
   const { approvers, excluded } = step;
+  // The quorum counts neither people whom another approver added (`onTop`) nor those whom an escalation added.
+  const wasInQuorum = !removedSeat.onTop && removedSeat.added !== 'escalation';
   // A person who was already deactivated when the step opened has no entry yet.
-  const listed = approvers.some(({ id }) => id === gone.id) ? approvers : [...approvers, gone];
+  const listed = approvers.some(({ id }) => id === removedSeat.id) ? approvers : [...approvers, removedSeat];
   return {
     ...step,
-    approvers: listed.map((each) => (each.id === gone.id ? gone : each)),
-    excluded: excluded.filter(({ id }) => id !== gone.id),
-    places: countSeats(step) - (gone.onTop || gone.added === 'escalation' ? 0 : 1),
+    approvers: listed.map((seat) => (seat.id === removedSeat.id ? removedSeat : seat)),
+    excluded: excluded.filter(({ id }) => id !== removedSeat.id),
+    places: countSeats(step) - (wasInQuorum ? 1 : 0),
   };
 }
 
 /** Stores the step's people as the requester's choice, so that lookups and restarts ask the same people. */
 export function withChosenStep(approval: PendingApproval, index: number, step: OpenStep): PendingApproval {
-  const kept = step.approvers.flatMap(({ id, left, removal, onTop }) => (onTop || (left && !removal) ? [] : [id]));
+  // A person whom a Jira admin removed (`removal`) is still part of the requester's choice.
+  const kept = step.approvers.filter(({ left, removal, onTop }) => !onTop && (!left || removal)).map(({ id }) => id);
   const people = [...kept, ...vacatedIn(step)].flatMap((id) => (isExternal(id) ? [] : [id]));
   return withStep({ ...approval, chosen: [{ step: index, people }] }, index, step);
 }

@@ -6,7 +6,10 @@ import type { ApprovalEvent } from '../event';
 import type { Approval, ClosedApproval, RenewalFault } from '../model';
 import type { ApprovalTransition } from '../transition';
 
-/** Requests the renewal before the approval lapses. */
+/**
+ * Moves an approval with a limited validity from `valid` to `renewing` to `lapsed`, as those times come. The event
+ * `approval.renewing` makes Baton try to start a new approval.
+ */
 export function renewOrLapse(approval: ClosedApproval, at: Instant): ApprovalTransition {
   const { validUntil, validity, shelved } = approval;
   if (validUntil === undefined || !approval.settled || shelved?.as === 'deleted') return { next: approval, events: [] };
@@ -14,23 +17,29 @@ export function renewOrLapse(approval: ClosedApproval, at: Instant): ApprovalTra
     return { next: { ...approval, validity: 'renewing' }, events: [{ type: 'approval.renewing' }] };
   }
   if (validity !== 'lapsed' && at >= validUntil) {
-    const events: ApprovalEvent[] = validity === 'valid' && renews(approval) ? [{ type: 'approval.renewing' }] : [];
+    const isRenewalStillDue = validity === 'valid' && renews(approval);
+    const events: ApprovalEvent[] = isRenewalStillDue ? [{ type: 'approval.renewing' }] : [];
     return { next: { ...approval, validity: 'lapsed' }, events: [...events, { type: 'approval.lapsed' }] };
   }
   return { next: approval, events: [] };
 }
 
-/** These reasons are no fault, and can end: a newer approval may be canceled, and a page may leave the archive. */
+/**
+ * Whether the obstacle to a renewal is temporary. `succeeded` means "has a successor", and that newer approval may be
+ * canceled. An archived page may be restored.
+ */
 export const isDeferred = (because: RenewalFault | undefined): boolean =>
   because === 'succeeded' || because === 'page-archived';
 
-/** Records why the renewal did not start. A fault is reported in a notice, so it can't change later. */
+/** Records why the renewal did not start. Without `because`, it clears a temporary obstacle. */
 export function noteRenewalResult(
   approval: Approval,
   { because }: Extract<ApprovalCommand, { type: 'give-up-renewal' }>,
 ): Result<ApprovalTransition, ApprovalRefusal> {
   if (approval.status === 'pending') return err('not-closed');
   const { notRenewed, ...rest } = approval;
-  if (notRenewed === because || (notRenewed !== undefined && !isDeferred(notRenewed))) return err('unchanged');
+  // A permanent obstacle is reported in a notice, so it can't change later.
+  const hasPermanentObstacle = notRenewed !== undefined && !isDeferred(notRenewed);
+  if (notRenewed === because || hasPermanentObstacle) return err('unchanged');
   return ok({ next: because === undefined ? rest : { ...rest, notRenewed: because }, events: [] });
 }

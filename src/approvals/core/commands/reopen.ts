@@ -1,4 +1,5 @@
 import type { Instant } from '../../../base/shared/brand';
+import { MINUTE_MS } from '../../../base/shared/durations';
 import { withOutdated } from '../content/outdated';
 import { withGap } from '../deadlines/time-to-object';
 import type { ApprovalEvent } from '../event';
@@ -7,20 +8,25 @@ import { askLater } from '../steps/round';
 import { endOfGroup, indexesOf, toOpenStep, toWaitingStep } from '../steps/steps';
 import { withEditors } from '../turns/editors';
 
+/** When the decision is undone, and the length of the approval's undo window. */
+type UndoTime = { readonly at: Instant; readonly undoMs: number };
+
 /** Restores the state before a decision: the step's group runs again, and the steps after it go back to waiting. */
 export function reopen(
   approval: Approval,
   { index, step }: { readonly index: number; readonly step: Step },
   at: Instant,
 ): PendingApproval {
-  const resumed = (each: Step) => resume(each, { at, undoMs: approval.terms.undoMinutes * 60_000 });
-  const ahead = indexesOf(approval.steps, ({ aheadOf = [] }) => aheadOf.includes(index));
-  const last = endOfGroup(approval.steps, Math.max(index, ...ahead));
+  const undo = { at, undoMs: approval.terms.undoMinutes * MINUTE_MS };
+  // If this step joined late, later steps were reached before it. Those didn't depend on it, so they keep their state.
+  const reachedEarlier = indexesOf(approval.steps, ({ aheadOf = [] }) => aheadOf.includes(index));
+  const lastKeptIndex = endOfGroup(approval.steps, Math.max(index, ...reachedEarlier));
   const closedAt = approval.status === 'pending' ? undefined : approval.closedAt;
-  const steps = approval.steps.map((each, position): Step => {
-    if (position === index) return resumed(step);
-    if (position > last) return askLater(each, at);
-    return each.status === 'skipped' && each.closedAt === closedAt ? resumed(each) : each;
+  const steps = approval.steps.map((otherStep, position): Step => {
+    if (position === index) return resume(step, undo);
+    if (position > lastKeptIndex) return askLater(otherStep, at);
+    const wasCutShortByOutcome = otherStep.status === 'skipped' && otherStep.closedAt === closedAt;
+    return wasCutShortByOutcome ? resume(otherStep, undo) : otherStep;
   });
   const fields = approval.fields && { ...approval.fields, atClose: undefined };
   return withOutdated(
@@ -41,6 +47,7 @@ export function reopenEvents(before: Approval, { steps }: PendingApproval): read
   });
 }
 
+/** Drops the fields of a closed approval. People who edited the page while it was closed join its `editors`. */
 function toPending(approval: Approval): PendingApproval {
   if (approval.status === 'pending') return approval;
   const { closedAt, finalAt, settled, cancelled, validUntil, validity, notRenewed, shelved, ...pending } = approval;
@@ -52,12 +59,10 @@ function toPending(approval: Approval): PendingApproval {
  * Reopens a step with the time it had left, or returns it to the requester if changes were requested. A step that never
  * opened goes back to waiting.
  */
-function resume(step: Step, how: { readonly at: Instant; readonly undoMs: number }): Step {
+function resume(step: Step, undo: UndoTime): Step {
   const openedAt = 'openedAt' in step ? step.openedAt : undefined;
   if (openedAt === undefined) return toWaitingStep(step);
-  const before = 'clock' in step ? step.clock : undefined;
-  // A step that keeps waiting still accepts a new decision after its deadline, so that deadline stays.
-  const clock = before?.onExpiry === 'wait' ? before : before && extend(before, stoppedAt(step) ?? how.at, how);
+  const clock = resumeClock(step, undo);
   const nextRequest = 'nextRequest' in step ? step.nextRequest : undefined;
   const open: OpenStep = { ...toOpenStep(step, openedAt), clock, nextRequest };
   const returnedAt = step.approvers.find(({ decision }) => decision?.kind === 'request-changes')?.decision?.at;
@@ -65,18 +70,17 @@ function resume(step: Step, how: { readonly at: Instant; readonly undoMs: number
   return { ...open, status: 'returned', returnedAt, prompted: step.status === 'returned' ? step.prompted : undefined };
 }
 
+/** Gives back the time that was left, and at least one undo window, so that there is time for a new decision. */
+function resumeClock(step: Step, { at, undoMs }: UndoTime): StepClock | undefined {
+  const clock = 'clock' in step ? step.clock : undefined;
+  // A step that keeps waiting still accepts a new decision after its deadline, so that deadline stays.
+  if (clock === undefined || clock.onExpiry === 'wait') return clock;
+  const stopTime = stoppedAt(step) ?? at;
+  const dueAt = at + Math.max(clock.dueAt - stopTime, undoMs);
+  return withGap({ ...clock, dueAt }, { from: stopTime, until: at, isStop: true });
+}
+
 function stoppedAt(step: Step): Instant | undefined {
   if (step.status === 'returned') return step.returnedAt;
   return 'closedAt' in step ? step.closedAt : undefined;
 }
-
-/** Leaves time for a new decision, even if the old one is withdrawn at the deadline or after it. */
-const extend = (
-  clock: StepClock,
-  stopped: Instant,
-  { at, undoMs }: { readonly at: Instant; readonly undoMs: number },
-): StepClock | undefined =>
-  withGap(
-    { ...clock, dueAt: at + Math.max(clock.dueAt - stopped, undoMs) },
-    { from: stopped, until: at, isStop: true },
-  );

@@ -16,13 +16,19 @@ import {
 } from '../steps/replaceable';
 import { stepRefusal } from '../steps/seat';
 import { actingRequester, withRequester } from '../steps/stand-in';
+import { LOOKUP_DUE } from '../steps/steps';
 import { substituteId, substituteInApprovers, substituteInEscalations, substituteModerator } from '../steps/substitute';
 import { firstRoundOf, handOver, heirOf } from '../steps/succession';
 import { type ApprovalTransition, reevaluateSteps, SYSTEM, withStep } from '../transition';
 
+/**
+ * "Replace everywhere" in one approval. `steps/replaceable.ts` finds the person's roles, and `when` each one matters:
+ * `now`, `ahead` (not reached yet), or `again` (only if its step starts over).
+ */
+
 type ReplaceCommand = Extract<ApprovalCommand, { type: 'replace' }>;
 
-const REFUSED: Record<RoleObstacle, ApprovalRefusal> = {
+const REFUSAL_BY_OBSTACLE: Record<RoleObstacle, ApprovalRefusal> = {
   requester: 'person-excluded',
   excluded: 'person-excluded',
   'has-place': 'already-asked',
@@ -41,34 +47,44 @@ export function replace(
   const refusal = refusalOf(approval, command, at);
   if (refusal !== undefined) return err(refusal);
 
-  const { by, from, to, reason, involved } = command;
-  // At this point, only roles that may never be needed again can still have an obstacle.
-  const heldRoles = replaceableIn(approval, from).filter(
-    (heldRole) => !obstacleAt(approval, heldRole, command, involved),
+  // An obstacle in a needed role has refused the command. A role that may never be needed again is just skipped.
+  const heldRoles = replaceableIn(approval, command.from).filter(
+    (heldRole) => !obstacleAt(approval, heldRole, command, command.involved),
   );
-  const asRequester = actingRequester(approval) === from || undefined;
-  const owned = {
-    ...approval,
-    definition: { ...approval.definition, owner: substituteId(approval.definition.owner, command) },
-  };
-  const requesters = approval.requester === from ? { ...withRequester(approval, to), requesterSince: at } : {};
-  const requested = asRequester ? { ...owned, ...requesters, requesterCheck: undefined } : owned;
-  const next = heldRoles.reduce((current, heldRole) => replaceAt(current, heldRole, command, at), requested);
-
-  const isAskedNow = ({ role, when }: ReplaceableRole) => role === 'approver' && when === 'now';
-  const about = { by: by.id, from, to, reason };
-  const others = heldRoles.filter((heldRole) => !isAskedNow(heldRole));
-  const events: ApprovalEvent[] = heldRoles
-    .filter(isAskedNow)
-    .map(({ step }) => ({ type: 'approver.reassigned', step, ...about }));
-  if (others.length > 0 || roleOf(approval, from) !== undefined)
-    events.push({
-      type: 'person.replaced',
-      steps: [...new Set(others.map(({ step }) => step))],
-      asRequester,
-      ...about,
-    });
+  const next = heldRoles.reduce(
+    (current, heldRole) => replaceRole(current, heldRole, command, at),
+    replaceOwnerAndRequester(approval, command, at),
+  );
+  const events = replacementEvents(approval, heldRoles, command);
   return ok(reevaluateSteps({ next, events }, { at, by: SYSTEM }));
+}
+
+function replaceOwnerAndRequester(approval: PendingApproval, command: ReplaceCommand, at: Instant): PendingApproval {
+  const { from, to } = command;
+  const definition = { ...approval.definition, owner: substituteId(approval.definition.owner, command) };
+  if (actingRequester(approval) !== from) return { ...approval, definition };
+  // The acting requester can also be the owner, who stands in for a portal customer. The customer then stays.
+  const requesterFields = approval.requester === from ? { ...withRequester(approval, to), requesterSince: at } : {};
+  return { ...approval, definition, ...requesterFields, requesterCheck: undefined };
+}
+
+/** One event for each seat that is being asked now, and one for all the other roles together. */
+function replacementEvents(
+  approval: PendingApproval,
+  heldRoles: readonly ReplaceableRole[],
+  { by, from, to, reason }: ReplaceCommand,
+): readonly ApprovalEvent[] {
+  const isAskedNow = ({ role, when }: ReplaceableRole) => role === 'approver' && when === 'now';
+  const details = { by: by.id, from, to, reason };
+  const reassignments = heldRoles
+    .filter(isAskedNow)
+    .map(({ step }): ApprovalEvent => ({ type: 'approver.reassigned', step, ...details }));
+  const otherRoles = heldRoles.filter((heldRole) => !isAskedNow(heldRole));
+  if (otherRoles.length === 0 && roleOf(approval, from) === undefined) return reassignments;
+
+  const steps = [...new Set(otherRoles.map(({ step }) => step))];
+  const asRequester = actingRequester(approval) === from || undefined;
+  return [...reassignments, { type: 'person.replaced', steps, asRequester, ...details }];
 }
 
 function refusalOf(approval: PendingApproval, command: ReplaceCommand, at: Instant): ApprovalRefusal | undefined {
@@ -79,10 +95,10 @@ function refusalOf(approval: PendingApproval, command: ReplaceCommand, at: Insta
   if (from === to || !dependsOn(approval, from)) return 'unchanged';
   if (approval.steps.some((step) => stepRefusal(step, at) === 'step-expired')) return 'step-expired';
   const obstacle = obstacleIn(approval, command, involved);
-  return obstacle && REFUSED[obstacle];
+  return obstacle && REFUSAL_BY_OBSTACLE[obstacle];
 }
 
-function replaceAt(
+function replaceRole(
   approval: PendingApproval,
   heldRole: ReplaceableRole,
   command: ReplaceCommand,
@@ -91,11 +107,17 @@ function replaceAt(
   const step = approval.steps[heldRole.step];
   if (step === undefined) return approval;
   if (heldRole.role !== 'approver' || !isOnlyListedIn(step, command))
-    return withStep(approval, heldRole.step, withLookupDue(replaceIn(step, heldRole, command, at), heldRole, command));
+    return withStep(
+      approval,
+      heldRole.step,
+      withLookupDue(replaceInStep(step, heldRole, command, at), heldRole, command),
+    );
 
-  const approvers = step.approvers.map((each) => ({ ...each, id: substituteId(each.id, command) }));
-  const chosen = approval.chosen?.map((each) =>
-    each.step === heldRole.step ? { ...each, people: each.people.map((id) => substituteId(id, command)) } : each,
+  const approvers = step.approvers.map((seat) => ({ ...seat, id: substituteId(seat.id, command) }));
+  const chosen = approval.chosen?.map((choice) =>
+    choice.step === heldRole.step
+      ? { ...choice, people: choice.people.map((id) => substituteId(id, command)) }
+      : choice,
   );
   return withStep({ ...approval, chosen }, heldRole.step, { ...substituteInApprovers(step, command), approvers });
 }
@@ -107,34 +129,38 @@ const isOnlyListedIn = (step: Step, { from }: ReplaceCommand): boolean =>
   step.approvers.some(({ id }) => id === from) &&
   step.approvers.every(({ round, left, added }) => round === 0 && left === undefined && added === undefined);
 
-function replaceIn(step: Step, { role, when }: ReplaceableRole, command: ReplaceCommand, at: Instant): Step {
+function replaceInStep(step: Step, { role, when }: ReplaceableRole, command: ReplaceCommand, at: Instant): Step {
   const { from, to, reason } = command;
   const successor = { to, by: command.by.id, reason, at };
-  const withHeir = (isTheirs: (approver: Approver) => boolean) =>
-    step.approvers.map((each) =>
-      isTheirs(each) ? { ...each, successor: isOwnSeat(each, command) ? undefined : successor } : each,
-    );
+  // A seat that can't pass on yet gets a `successor` (its heir), who takes it when the step starts over.
+  const withHeir = (isAffected: (approver: Approver) => boolean) =>
+    step.approvers.map((approver) => {
+      if (!isAffected(approver)) return approver;
+      const reversesEarlierReplacement = isOwnSeat(approver, command);
+      return { ...approver, successor: reversesEarlierReplacement ? undefined : successor };
+    });
 
   switch (role) {
     case 'moderator':
       return substituteModerator(step, command);
     case 'escalation':
-      return withClockLevels(substituteInEscalations(step, command), command);
+      return replaceInClock(substituteInEscalations(step, command), command);
     case 'heir':
-      return { ...step, approvers: withHeir((each) => heirOf(each) === from) };
+      return { ...step, approvers: withHeir((approver) => heirOf(approver) === from) };
     case 'approver': {
-      const known = step.approvers.find(({ id }) => id === from);
-      const seat: Approver = { ...(known ?? { id: from, round: 0, delegates: [] }), successor };
+      const listedSeat = step.approvers.find(({ id }) => id === from);
+      const seat: Approver = { ...(listedSeat ?? { id: from, round: 0, delegates: [] }), successor };
       if (when === 'now') return handOver(step, seat, { ...successor, round: firstRoundOf(step, to, at) }, at);
       if (when === 'ahead') return handOver(step, seat, successor, at);
-      const absent: Approver = { ...seat, left: { reason: 'inactive', at } };
-      return { ...step, approvers: known ? withHeir((each) => each === known) : [...step.approvers, absent] };
+      if (listedSeat) return { ...step, approvers: withHeir((approver) => approver === listedSeat) };
+      // The step never asked the person, so it needs an entry to carry the successor.
+      return { ...step, approvers: [...step.approvers, { ...seat, left: { reason: 'inactive', at } }] };
     }
   }
 }
 
 /** Past escalation levels are left unchanged, because they record who could decide alone. */
-function withClockLevels(step: Step, command: ReplaceCommand): Step {
+function replaceInClock(step: Step, command: ReplaceCommand): Step {
   if ((step.status !== 'open' && step.status !== 'returned') || step.clock === undefined) return step;
   const { escalations, escalated } = step.clock;
   const levels = escalations.map((level, n) =>
@@ -147,5 +173,5 @@ function withClockLevels(step: Step, command: ReplaceCommand): Step {
 function withLookupDue(step: Step, { when }: ReplaceableRole, { from }: ReplaceCommand): Step {
   if (when !== 'now' || (step.status !== 'open' && step.status !== 'returned')) return step;
   const excluded = step.excluded.filter(({ id, because }) => id !== from || because !== 'inactive');
-  return { ...step, excluded, staffedAt: 0 };
+  return { ...step, excluded, staffedAt: LOOKUP_DUE };
 }

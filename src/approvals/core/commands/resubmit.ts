@@ -8,7 +8,13 @@ import { withQuotes } from '../content/baselines';
 import { editsIn } from '../content/own-writes';
 import { withEdit } from '../content/seen';
 import type { ApprovalEvent } from '../event';
-import { MAX_COMMENT_CHARS, type PendingApproval } from '../model';
+import {
+  type Approval,
+  type CommandCaller,
+  MAX_COMMENT_CHARS,
+  type PendingApproval,
+  type ReturnedStep,
+} from '../model';
 import { withRoundFields } from '../steps/last-round';
 import { askNow } from '../steps/round';
 import {
@@ -20,34 +26,29 @@ import {
   withStep,
 } from '../transition';
 import { editNewsAfter } from '../turns/edit-news';
-import { askAgain, changeEvent } from './ask-again';
+import { askAgain, changeEvent, type ObservedContent } from './ask-again';
 import { withoutExcluded } from './merge-approvers';
 
 /**
- * Asks the approvers of the returned step again. If others have decided on the old content and the policy requires it,
- * all steps start over.
+ * "Submit again" after a request for changes: asks the approvers of the returned step about the content in `seen`. If
+ * others have decided on the old content and the policy requires it, all steps start over.
  */
 export function resubmit(
   stored: PendingApproval,
-  {
-    by,
-    step: index,
-    seen,
-    baselines = stored.baselines,
-    comment: typed = '',
-    portalAsk,
-  }: Extract<ApprovalCommand, { type: 'resubmit' }>,
+  command: Extract<ApprovalCommand, { type: 'resubmit' }>,
   { at, sequence }: ApprovalCommandTime,
 ): Result<ApprovalTransition, ApprovalRefusal> {
+  const { by, step: index, seen, baselines = stored.baselines, comment: rawComment = '' } = command;
   const approval = { ...stored, baselines };
   const step = approval.steps[index];
-  if (portalAsk === undefined && !may(approval, by, 'resubmit')) return err('not-the-requester');
+  // Set if the reporter replies in the customer portal, where they need no role in the approval.
+  const inPortal = command.portalAsk !== undefined || undefined;
+  if (!inPortal && !may(approval, by, 'resubmit')) return err('not-the-requester');
   if (step?.status !== 'returned') return err('unchanged');
-  if (typed.length > MAX_COMMENT_CHARS) return err('comment-too-long');
+  if (rawComment.length > MAX_COMMENT_CHARS) return err('comment-too-long');
 
-  const comment = typed.trim() || undefined;
-  const inPortal = portalAsk !== undefined || undefined;
-  const submitted: ApprovalEvent = {
+  const comment = rawComment.trim() || undefined;
+  const event: ApprovalEvent = {
     type: 'step.resubmitted',
     step: index,
     by: by.id,
@@ -55,45 +56,68 @@ export function resubmit(
     comment,
     inPortal,
   };
-  const withReply = ({ replies: before = [] }: Pick<PendingApproval, 'replies'>): PendingApproval['replies'] => {
-    const own = comment === undefined ? [] : [{ step: index, by: by.id, at, sequence, inPortal }];
-    const all = [...before.filter((each) => each.step !== index), ...own];
-    return all.length === 0 ? undefined : all;
-  };
+  const reply = comment === undefined ? undefined : { step: index, by: by.id, at, sequence, inPortal };
   // Edits that the policy ignored are not recorded until the step is resubmitted.
   const changedFrom = seen.digest === currentContent(approval).digest ? approval.changedFrom : sequence;
   const changes = withQuotes(approval, seen, changesBetween(approval.basis, seen));
-  if (mustStartOver(approval, index, seen)) {
-    const again = askAgain(approval, { seen, changes, at }, 'now');
-    const after = reevaluateSteps(again, { at, by: SYSTEM });
-    const edit = { meaning: 'ask-again', sequence: sequence + 1, at, authors: [by] } as const;
-    return ok({
-      next: { ...after.next, editNews: editNewsAfter(approval, edit), changedFrom, replies: withReply(after.next) },
-      events: [submitted, ...after.events],
-    });
-  }
+  const resubmission = { seen, changes, at, index, by, sequence, reply, changedFrom };
 
-  const { changed: _, outdatedAt: __, ...rest } = withRoundFields(approval);
-  const askedAgain =
-    changes.length === 0
-      ? undefined
-      : { at, changes, from: approval.basis.digest, fromVersion: approval.basis.version };
-  const asked = askNow({ ...step, approvers: withoutExcluded(approval, step, at) }, at);
-  const resubmitted = { ...rest, askedAgain, changedFrom, basis: seen, replies: withReply(approval) };
+  const { next, events } = mustStartOver(approval, index, seen)
+    ? restartAllSteps(approval, resubmission)
+    : restartReturnedStep(approval, step, resubmission);
+  return ok({ next, events: [event, ...events] });
+}
+
+type Resubmission = ObservedContent & {
+  readonly index: number;
+  readonly by: CommandCaller;
+  readonly sequence: number;
+  /** The requester's note to the approvers. */
+  readonly reply: NonNullable<PendingApproval['replies']>[number] | undefined;
+  /** The first event whose messages show the latest content. */
+  readonly changedFrom: number | undefined;
+};
+
+function restartAllSteps(approval: PendingApproval, resubmission: Resubmission): ApprovalTransition {
+  const { at, by, sequence, changedFrom } = resubmission;
+  const { next, events } = reevaluateSteps(askAgain(approval, resubmission, 'now'), { at, by: SYSTEM });
+  // People are told of the edit through `content.changed`, which is the event right after `step.resubmitted`.
+  const editNews = editNewsAfter(approval, { meaning: 'ask-again', sequence: sequence + 1, at, authors: [by] });
+  return { next: { ...next, editNews, changedFrom, replies: repliesAfter(next, resubmission) }, events };
+}
+
+function restartReturnedStep(
+  approval: PendingApproval,
+  step: ReturnedStep,
+  resubmission: Resubmission,
+): ApprovalTransition {
+  const { seen, changes, at, index, changedFrom } = resubmission;
+  const { changed: _, outdatedAt: __, ...upToDate } = withRoundFields(approval);
+  const cause = { at, changes, from: approval.basis.digest, fromVersion: approval.basis.version };
+  const askedAgain = changes.length === 0 ? undefined : cause;
+  const reopenedStep = askNow({ ...step, approvers: withoutExcluded(approval, step, at) }, at);
+  const replies = repliesAfter(approval, resubmission);
+  const resubmitted = { ...upToDate, askedAgain, changedFrom, basis: seen, replies };
   // This is where the other steps pick up edits that the policy ignored.
   const { steps, edits } = withEdit(approval, resubmitted, [changeEvent('tell', seen, changes)]);
-  const next = withStep({ ...resubmitted, steps, edits }, index, asked);
-  const evaluated = reevaluateStep(next, index, { at, by: SYSTEM });
-  return ok({ next: evaluated.next, events: [submitted, ...evaluated.events] });
+  const next = withStep({ ...resubmitted, steps, edits }, index, reopenedStep);
+  return reevaluateStep(next, index, { at, by: SYSTEM });
+}
+
+/** A step keeps only the note of its latest resubmission. */
+function repliesAfter({ replies = [] }: Approval, { index, reply }: Resubmission): Approval['replies'] {
+  const ofOtherSteps = replies.filter(({ step }) => step !== index);
+  if (reply !== undefined) return [...ofOtherSteps, reply];
+  return ofOtherSteps.length === 0 ? undefined : ofOtherSteps;
 }
 
 /** Whether another step's round covers different content, and the policy doesn't allow that. */
-function mustStartOver(approval: PendingApproval, returned: number, seen: Fingerprint): boolean {
-  const isChanged = approval.terms.changes.onChange === 'ask-again' && editsIn(approval, seen).length > 0;
-  const isAsking = approval.steps.some(
-    ({ status }, n) => n !== returned && (status === 'open' || status === 'returned'),
+function mustStartOver(approval: PendingApproval, returnedIndex: number, seen: Fingerprint): boolean {
+  const needsNewRound = approval.terms.changes.onChange === 'ask-again' && editsIn(approval, seen).length > 0;
+  const isOtherStepRunning = approval.steps.some(
+    ({ status }, n) => n !== returnedIndex && (status === 'open' || status === 'returned'),
   );
-  return (isChanged && isAsking) || hasConsentToOtherContent(approval, seen.digest, returned);
+  return (needsNewRound && isOtherStepRunning) || hasConsentToOtherContent(approval, seen.digest, returnedIndex);
 }
 
 /** Stores when to remind the requester. Runs once, after the step has been returned or the question asked. */
@@ -102,8 +126,8 @@ export function planPrompts(
   { step: index, at, question }: Extract<ApprovalCommand, { type: 'plan-prompts' }>,
 ): Result<ApprovalTransition, ApprovalRefusal> {
   if (question !== undefined) {
-    const questions = approval.questions?.map((each) =>
-      each.sequence === question ? { ...each, promptAt: at[0] } : each,
+    const questions = approval.questions?.map((stored) =>
+      stored.sequence === question ? { ...stored, promptAt: at[0] } : stored,
     );
     return ok({ next: { ...approval, questions }, events: [] });
   }

@@ -7,18 +7,24 @@ import {
   peopleInOtherSteps,
   withDeciders,
 } from '../steps/eligibility';
-import { isUndecided } from '../steps/steps';
+import { isUndecided, LOOKUP_DUE } from '../steps/steps';
 import { type ApprovalTransition, andThen, reevaluateStep, SYSTEM, withStep } from '../transition';
 import { exclude, staffedEvent, withFormerDelegates } from './merge-approvers';
 
+/**
+ * Separation of duties. A step can exclude the people who decided in other steps, and a person who takes part in one
+ * step can't be a delegate in another. `steps/eligibility.ts` has those rules, and this file applies them to open
+ * steps.
+ */
+
 /** Runs after every command, because a change in one step affects who may decide in the other open steps. */
-export const separateDuties = (before: Approval, first: ApprovalTransition, at: Instant): ApprovalTransition =>
-  first.next.steps.reduce(
-    (transition, _, index) => andThen(transition, (current) => separateIn(current, index, { before, at })),
-    first,
+export const separateDuties = (before: Approval, commandResult: ApprovalTransition, at: Instant): ApprovalTransition =>
+  commandResult.next.steps.reduce(
+    (transition, _, index) => andThen(transition, (current) => separateInStep(current, index, { before, at })),
+    commandResult,
   );
 
-function separateIn(
+function separateInStep(
   approval: PendingApproval,
   index: number,
   { before, at }: { before: Approval; at: Instant },
@@ -28,12 +34,13 @@ function separateIn(
 
   const deciders = excludedDeciders(approval, index);
   const mayStandIn = (id: PersonId) => delegateRefusal(approval, index, id) === undefined;
-  const approvers = step.approvers.map((each) => {
-    if (!isUndecided(each)) return each;
-    return deciders.has(each.id) ? exclude(each, 'earlier-deciders', at) : keepDelegates(each, mayStandIn, at);
+  const approvers = step.approvers.map((approver) => {
+    if (!isUndecided(approver)) return approver;
+    if (deciders.has(approver.id)) return exclude(approver, 'earlier-deciders', at);
+    return endForbiddenDelegations(approver, mayStandIn, at);
   });
   const listed = [...step.approvers, ...step.excluded].map(({ id }) => id);
-  const hasLostPeople = approvers.some((each, position) => each !== step.approvers[position]);
+  const hasLostPeople = approvers.some((approver, position) => approver !== step.approvers[position]);
   const hasFreed = hasFreedPeople(before, approval, index);
   const after: OpenStep = {
     ...step,
@@ -42,11 +49,10 @@ function separateIn(
       ? withDeciders(step.excluded, new Set(listed.filter((id) => deciders.has(id))))
       : step.excluded,
     barred: barredWithDeciders(step, deciders),
-    // Resetting this forces a lookup, which restores people who may decide again and advances an escalation whose
-    // approver has left.
-    staffedAt: hasLostPeople || hasFreed ? 0 : step.staffedAt,
+    // A lookup restores people who may decide again, and advances an escalation whose approver has left.
+    staffedAt: hasLostPeople || hasFreed ? LOOKUP_DUE : step.staffedAt,
   };
-  const changesMessages = hasLostPeople || hasOtherDelegates(before, approval, index);
+  const changesMessages = hasLostPeople || haveDelegateRightsChanged(before, approval, index);
   if (!changesMessages && !hasFreed && JSON.stringify(after.barred) === JSON.stringify(step.barred))
     return { next: approval, events: [] };
   const events = changesMessages ? [staffedEvent(index, step, after)] : [];
@@ -54,14 +60,17 @@ function separateIn(
   return andThen({ next, events }, (current) => reevaluateStep(current, index, { at, by: SYSTEM }));
 }
 
-function keepDelegates(approver: Approver, mayStandIn: (id: PersonId) => boolean, at: Instant): Approver {
+function endForbiddenDelegations(approver: Approver, mayStandIn: (id: PersonId) => boolean, at: Instant): Approver {
   const kept = approver.delegates.filter(({ id, until }) => until <= at || mayStandIn(id));
   if (kept.length === approver.delegates.length) return approver;
   return { ...approver, delegates: withFormerDelegates(approver, kept, at) };
 }
 
-/** Includes delegations that have ended, because the delegate's message may not show that yet. */
-const hasOtherDelegates = (before: Approval, after: Approval, index: number): boolean =>
+/**
+ * Whether the command changed which delegates may decide. Includes delegations that have ended, because the delegate's
+ * message may not show that yet.
+ */
+const haveDelegateRightsChanged = (before: Approval, after: Approval, index: number): boolean =>
   (after.steps[index]?.approvers ?? [])
     .flatMap(({ delegates }) => delegates)
     .some(
@@ -70,8 +79,10 @@ const hasOtherDelegates = (before: Approval, after: Approval, index: number): bo
         excludedDeciders(before, index).has(id) !== excludedDeciders(after, index).has(id),
     );
 
+/** Whether a person who was kept out of this step no longer is, for example after undoing their other decision. */
 const hasFreedPeople = (before: Approval, after: Approval, index: number): boolean =>
-  [excludedDeciders, peopleInOtherSteps].some((keptOut) => {
-    const still = keptOut(after, index);
-    return [...keptOut(before, index)].some((id) => !still.has(id));
-  });
+  hasLostMember(excludedDeciders(before, index), excludedDeciders(after, index)) ||
+  hasLostMember(peopleInOtherSteps(before, index), peopleInOtherSteps(after, index));
+
+const hasLostMember = (before: ReadonlySet<PersonId>, after: ReadonlySet<PersonId>): boolean =>
+  [...before].some((id) => !after.has(id));

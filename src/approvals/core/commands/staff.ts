@@ -22,21 +22,28 @@ import {
 } from '../transition';
 import { mergeApprovers, staffedEvent } from './merge-approvers';
 
+/**
+ * To "staff" a step is to fill in its approvers and delegates from a lookup in Jira or Confluence. Baton does that when
+ * the step is reached (`resolving`), and regularly while it is open. The command also brings the step's `clock`: the
+ * times of its deadline, reminders, and escalations.
+ */
+
 type StaffCommand = Extract<ApprovalCommand, { type: 'staff' }>;
 
 /** Applies the result of an approver lookup, and opens a step that waited for it. */
 export function staff(
   approval: PendingApproval,
-  found: StaffCommand,
+  unfiltered: StaffCommand,
   at: Instant,
 ): Result<ApprovalTransition, ApprovalRefusal> {
-  const step = approval.steps[found.step];
-  const clock = found.clock && dueNoEarlier(found.clock, step?.extendedTo ?? 0, at);
-  const command = { ...found, clock, staffing: eligibleStaffing(approval, found.step, found.staffing) };
+  const step = approval.steps[unfiltered.step];
+  // `extendedTo` is a later due date that an admin has granted.
+  const clock = unfiltered.clock && dueNoEarlier(unfiltered.clock, step?.extendedTo ?? 0, at);
+  const command = { ...unfiltered, clock, staffing: eligibleStaffing(approval, unfiltered.step, unfiltered.staffing) };
   if (step?.status === 'resolving') return ok(openStep(approval, step, command, at));
   if (step?.status !== 'open') return err('unchanged');
-  if (step.nextRequest !== undefined && at >= step.nextRequest.at)
-    return ok(sendRequests(approval, step, { ...found, clock }, at));
+  const areDelayedRequestsDue = step.nextRequest !== undefined && at >= step.nextRequest.at;
+  if (areDelayedRequestsDue) return ok(sendDelayedRequests(approval, step, { ...unfiltered, clock }, at));
   // Keep the current approvers, because a refused lookup doesn't mean that they have left.
   if (areApproversHidden(command.staffing.problem) && currentApprovers(step).length > 0) {
     if (at < nextApproverLookupAt(step)) return err('unchanged');
@@ -53,12 +60,20 @@ export function startClock(approval: Approval, index: number, clock: StepClock, 
   return { next: withStep(approval, index, started), events: [staffedEvent(index, step, started)] };
 }
 
-/** The lookup comes last, so that a person whom it adds gets only one request. */
-function sendRequests(approval: PendingApproval, step: OpenStep, found: StaffCommand, at: Instant): ApprovalTransition {
-  const next = withStep(approval, found.step, withRequestsSent(step, found.clock, at));
-  const event = { type: 'step.asked-again', step: found.step, dueAt: found.clock?.dueAt } as const;
+/**
+ * Sends the requests that waited for editing to stop. The lookup is applied afterward, so that a person whom it adds
+ * gets only one request.
+ */
+function sendDelayedRequests(
+  approval: PendingApproval,
+  step: OpenStep,
+  command: StaffCommand,
+  at: Instant,
+): ApprovalTransition {
+  const next = withStep(approval, command.step, withRequestsSent(step, command.clock, at));
+  const event = { type: 'step.asked-again', step: command.step, dueAt: command.clock?.dueAt } as const;
   return andThen({ next, events: [event] }, (current) => {
-    const staffed = staff(current, found, at);
+    const staffed = staff(current, command, at);
     return staffed.ok ? staffed.value : { next: current, events: [] };
   });
 }
@@ -70,13 +85,13 @@ function openStep(
   at: Instant,
 ): ApprovalTransition {
   const open = toOpenStep(step, at);
-  const found = withStaffing(approval, open, command, at);
-  const staffed = { ...found, places: seatsOnOpening(found) };
+  const withApprovers = withStaffing(approval, open, command, at);
+  const staffed = { ...withApprovers, places: seatsOnOpening(withApprovers) };
   const events: ApprovalEvent[] = [
     { type: 'step.opened', step: command.step },
     staffedEvent(command.step, step, staffed),
   ];
-  return finish(approval, { command, before: open, staffed, events }, at);
+  return escalateAndEvaluate(approval, { command, before: open, staffed, events }, at);
 }
 
 function updateStep(
@@ -86,14 +101,15 @@ function updateStep(
   at: Instant,
 ): Result<ApprovalTransition, ApprovalRefusal> {
   const staffed = withStaffing(approval, step, command, at);
-  const same = isSame(step, staffed) && !hasDelegationEnded(step, at);
-  const isEarly = at < nextApproverLookupAt(step) && step.delegatingFrom === staffed.delegatingFrom;
-  if (same && hasSameNotes(step, staffed) && isEarly) return err('unchanged');
-  const events = same ? [] : [staffedEvent(command.step, step, staffed)];
+  const hasVisibleChange = !hasSamePeopleAndClock(step, staffed) || hasDelegationEnded(step, at);
+  // A due lookup is stored even if it found nothing new, because its time schedules the next one.
+  const changesSchedule = at >= nextApproverLookupAt(step) || step.delegatingFrom !== staffed.delegatingFrom;
+  if (!hasVisibleChange && hasSameBookkeeping(step, staffed) && !changesSchedule) return err('unchanged');
+  const events = hasVisibleChange ? [staffedEvent(command.step, step, staffed)] : [];
   // After the deadline, only a click made in time or the tick may close the step. Both need the current approvers, so
   // store them without evaluating the step.
   if (stepRefusal(step, at) !== undefined) return ok({ next: withStep(approval, command.step, staffed), events });
-  return ok(finish(approval, { command, before: step, staffed, events }, at));
+  return ok(escalateAndEvaluate(approval, { command, before: step, staffed, events }, at));
 }
 
 function withStaffing(
@@ -110,18 +126,27 @@ function withStaffing(
     named: staffing.named,
     staffedAt: at,
     delegatingFrom: staffing.delegatingFrom,
+    // A running clock is kept. A new one doesn't start while the requests are delayed.
     clock: step.nextRequest === undefined ? (step.clock ?? clock) : step.clock,
   };
-  // Anyone who can edit the subject can edit a field, so removing a person must not remove their seat.
   if (step.asks.type !== 'field') return staffed;
-  return { ...staffed, places: countSeats({ ...staffed, places: countSeats(step) }) };
+  // Anyone who can edit the subject can edit the field, so the number of seats (`places`) may grow but never shrink.
+  const seatsBefore = countSeats(step);
+  return { ...staffed, places: countSeats({ ...staffed, places: seatsBefore }) };
 }
 
-/** Records the space on seats that come from its roles or permissions. Older seats still count everywhere. */
+/**
+ * A seat that comes from a space's roles or permissions counts only in that space, so it records the space. An existing
+ * seat without one keeps counting everywhere.
+ */
 function withSpace(step: OpenStep, approvers: readonly Approver[], space: string | undefined): readonly Approver[] {
   if (step.asks.type !== 'role' && step.asks.type !== 'space-permission') return approvers;
-  const older = new Set(currentApprovers(step).flatMap((each) => (each.space === undefined ? [each.id] : [])));
-  return approvers.map((each) => (isUndecided(each) && !each.added && !older.has(each.id) ? { ...each, space } : each));
+  const validEverywhere = new Set(
+    currentApprovers(step).flatMap((seat) => (seat.space === undefined ? [seat.id] : [])),
+  );
+  return approvers.map((seat) =>
+    isUndecided(seat) && !seat.added && !validEverywhere.has(seat.id) ? { ...seat, space } : seat,
+  );
 }
 
 type LookupOutcome = {
@@ -132,7 +157,7 @@ type LookupOutcome = {
 };
 
 /** If the approver of the latest escalation level is gone, the next level is used before the step counts as stuck. */
-function finish(
+function escalateAndEvaluate(
   approval: PendingApproval,
   { command, before, staffed, events }: LookupOutcome,
   at: Instant,
@@ -146,7 +171,10 @@ function finish(
   return { next: evaluated.next, events: [...events, ...escalated.events, ...evaluated.events, ...exhausted] };
 }
 
-/** If the lookup found no approvers, earlier answers must not close the step. */
+/**
+ * Evaluates the step after a successful lookup. After one that found no approvers, earlier answers must not close the
+ * step: it waits for its undecided approvers, or else is stuck.
+ */
 function evaluateStaffing(
   approval: PendingApproval,
   index: number,
@@ -161,10 +189,10 @@ function evaluateStaffing(
   return staffed.approvers.some(isUndecided) ? { next, events: [] } : markDeadlocked(next, index, problem, at);
 }
 
-const isSame = (one: OpenStep, other: OpenStep) =>
-  JSON.stringify([one.approvers, one.excluded, one.clock]) ===
-  JSON.stringify([other.approvers, other.excluded, other.clock]);
+const hasSamePeopleAndClock = (before: OpenStep, after: OpenStep) =>
+  JSON.stringify([before.approvers, before.excluded, before.clock]) ===
+  JSON.stringify([after.approvers, after.excluded, after.clock]);
 
 /** Compared separately, because a change to these doesn't affect the approvers and emits no event. */
-const hasSameNotes = (one: OpenStep, other: OpenStep) =>
-  JSON.stringify([one.barred, one.named]) === JSON.stringify([other.barred, other.named]);
+const hasSameBookkeeping = (before: OpenStep, after: OpenStep) =>
+  JSON.stringify([before.barred, before.named]) === JSON.stringify([after.barred, after.named]);

@@ -42,17 +42,21 @@ export type StartRefusal = 'no-step-applies' | 'page-too-large' | 'not-licensed'
 /** Starts an approval on a subject from a validated definition. */
 export function start(
   definition: Definition,
-  about: NewApproval,
+  request: NewApproval,
   at: Instant,
 ): Result<ApprovalTransition, StartRefusal> {
-  const { id, subject, facts, basis, requester, automatic, changedBy, follows, line, chosen, note, due } = about;
-  if (about.content.isTooLarge) return err('page-too-large');
-  const defined = definition.steps.map((step) => (subject.kind === 'page' ? { ...step, outsiders: undefined } : step));
-  const steps = defined
-    .map((step, index) => toStep(step, chosenFor(about, index), facts, at))
-    .map((step) => withImpliedExclusions({ terms: definition.terms, subject }, step, about));
+  const { id, subject, facts, basis, requester, automatic, changedBy, follows, line, chosen, note, due } = request;
+  if (request.content.isTooLarge) return err('page-too-large');
+  // Only a work item can be shared with outsiders, who decide without having access to it.
+  const stepDefinitions = definition.steps.map((step) =>
+    subject.kind === 'page' ? { ...step, outsiders: undefined } : step,
+  );
+  const steps = stepDefinitions
+    .map((step, index) => toStep(step, chosenFor(request, index), facts, at))
+    .map((step) => withImpliedExclusions({ terms: definition.terms, subject }, step, request));
   if (steps.every(({ status }) => status === 'left-out')) return err('no-step-applies');
 
+  // `schema/approval-schema.ts` explains each field.
   const approval: PendingApproval = {
     id,
     status: 'pending',
@@ -66,27 +70,27 @@ export function start(
     terms: definition.terms,
     subject,
     onlySpace: hasOneSpace(definition.scope) ? subject.containerId : undefined,
-    sharing: steps.some(({ outsiders }) => outsiders) ? sharingOf(definition.scope, about) : undefined,
+    sharing: steps.some(({ outsiders }) => outsiders) ? sharingOf(definition.scope, request) : undefined,
     requester,
     requestedTitle: subject.kind === 'page' && !automatic && follows === undefined ? subject.title : undefined,
-    formerRequesters: about.formerRequesters,
-    firstRequester: about.firstRequester,
-    wasRequestedByHand: about.wasRequestedByHand,
-    afterEdit: about.afterEdit,
-    pageOwner: about.owner && { id: about.owner, since: at },
-    ownerStandsIn: about.ownerStandsIn,
-    objectors: about.objectors,
+    formerRequesters: request.formerRequesters,
+    firstRequester: request.firstRequester,
+    wasRequestedByHand: request.wasRequestedByHand,
+    afterEdit: request.afterEdit,
+    pageOwner: request.owner && { id: request.owner, since: at },
+    ownerStandsIn: request.ownerStandsIn,
+    objectors: request.objectors,
     startedAt: at,
-    startedClosed: about.isClosed || undefined,
+    startedClosed: request.isClosed || undefined,
     basis,
-    fields: readFields({ steps, subject, terms: definition.terms }, about),
-    attachments: toFileList(about.content.attachments),
-    display: readDisplay(about),
+    fields: readFields({ steps, subject, terms: definition.terms }, request),
+    attachments: toFileList(request.content.attachments),
+    display: readDisplay(request),
     steps,
     automatic: automatic || undefined,
-    runBy: about.runBy,
+    runBy: request.runBy,
     follows,
-    restart: about.restart,
+    restart: request.restart,
     line,
     chosen,
     note,
@@ -96,11 +100,12 @@ export function start(
     next: approval,
     events: [
       { type: 'approval.started', by: requester, automatic, changedBy, comment: note?.comment },
-      ...(about.restart ? [{ type: 'approval.restarted', ...about.restart } as const] : []),
+      ...(request.restart ? [{ type: 'approval.restarted', ...request.restart } as const] : []),
       ...leftOutEvents(approval),
     ],
   };
-  const noted = andThen(started, (current) => noteUnchecked(current, [...steps.keys()], about));
+  // A step whose condition can't be checked is asked anyway, and the approval records why.
+  const noted = andThen(started, (current) => noteUnchecked(current, [...steps.keys()], request));
   const advanced = andThen(noted, (current) => advance(current, at, SYSTEM));
   // Evaluate the steps now, so that an unreachable quorum is detected immediately.
   return ok(reevaluateSteps(advanced, { at, by: SYSTEM }));

@@ -23,7 +23,13 @@ import { moderatorTurnsIn } from '../steps/vote';
 import type { ApprovalCommandTime, ApprovalTransition } from '../transition';
 import { andThen } from '../transition';
 
-/** Updates the approval with the facts that it tests or shows, and with its subject's space. Never removes a step or closes anything. */
+/**
+ * A step can have a condition, such as "the amount is over 1,000", and is `left-out` while that is false. If it becomes
+ * true, the step joins a pending approval, while an approved one becomes outdated because the step is missing.
+ * Likewise, a step whose approvers came from a former space or reporter starts over, or counts as missing.
+ */
+
+/** Applies the subject's current field values and space. Never removes a step or closes anything. */
 export function syncConditions(
   approval: Approval,
   command: Extract<ApprovalCommand, { type: 'sync-conditions' }>,
@@ -33,39 +39,40 @@ export function syncConditions(
   if (!isPending && approval.status !== 'approved') return err('unchanged');
 
   const source = isPending ? command : withoutOutcomeChanges(approval, command);
-  // An unknown value adds a step to an open approval. A closed one stays as it is, whether it lacks the step or not.
-  const applies = (when: Condition, index: number) =>
-    isPending || outcomeOf(when, source.facts) !== undefined
-      ? isNeeded(when, source.facts)
-      : approval.missingSteps?.includes(index);
+  const applies = (when: Condition, index: number) => {
+    // A condition that can't be checked adds its step to a pending approval. An approved one keeps its last result.
+    const keepsLastResult = !isPending && outcomeOf(when, source.facts) === undefined;
+    return keepsLastResult ? approval.missingSteps?.includes(index) : isNeeded(when, source.facts);
+  };
   const needed = approval.steps.flatMap(({ status, when }, index) =>
     status === 'left-out' && when !== undefined && applies(when, index) ? [index] : [],
   );
   const noted = noteFields(approval, source, sequence);
   const { next, events } = isPending
-    ? andThen(join(noted.next, needed, source, at), (current) => startOverElsewhere(current, at))
-    : noteMissing(noted.next, needed, at);
+    ? andThen(joinSteps(noted.next, needed, source, at), (current) => restartForeignSteps(current, at))
+    : noteMissingSteps(noted.next, needed, at);
   return next === approval ? err('unchanged') : ok({ next, events: [...noted.events, ...events] });
 }
 
+/** Records the current values of the fields that messages show or conditions test. */
 function noteFields(approval: Approval, source: FieldSource, sequence: number): ApprovalTransition {
   const { fields } = approval;
   if (fields === undefined) {
-    const first = readFields(approval, source);
-    return {
-      next: first === undefined ? approval : { ...approval, fields: { ...first, shownFrom: sequence } },
-      events: [],
-    };
+    const firstRead = readFields(approval, source);
+    if (firstRead === undefined) return { next: approval, events: [] };
+    return { next: { ...approval, fields: { ...firstRead, shownFrom: sequence } }, events: [] };
   }
 
   const values = fieldValues(approval, source);
   const changes = fieldChanges(currentFields(approval), values);
+  // `kept` holds the facts that the outcome itself may change, such as the status. They freeze at approval.
   const kept = factsToKeep(approval, approval.status === 'pending' ? source.facts : fields.kept);
   if (changes.length === 0) {
     const isSame = JSON.stringify(kept) === JSON.stringify(factsToKeep(approval, fields.kept));
     return { next: isSame ? approval : { ...approval, fields: { ...fields, kept } }, events: [] };
   }
-  const changed = fieldChanges(fields.atStart, values).length === 0 ? undefined : { sequence, values };
+  const hasInitialValues = fieldChanges(fields.atStart, values).length === 0;
+  const changed = hasInitialValues ? undefined : { sequence, values };
   const atClose = approval.status === 'pending' ? undefined : (fields.atClose ?? currentFields(approval));
   return {
     next: { ...approval, fields: { ...fields, changed, atClose, kept }, changedFrom: sequence },
@@ -76,21 +83,29 @@ function noteFields(approval: Approval, source: FieldSource, sequence: number): 
 const isReached = ({ status }: Step): boolean => status !== 'waiting' && status !== 'left-out';
 
 /** Adds the steps whose conditions have become true, or can't be checked any more. */
-function join(approval: Approval, needed: readonly number[], source: FieldSource, at: Instant): ApprovalTransition {
+function joinSteps(
+  approval: Approval,
+  needed: readonly number[],
+  source: FieldSource,
+  at: Instant,
+): ApprovalTransition {
   if (needed.length === 0) return { next: approval, events: [] };
-  const { next, events } = andThen(noteUnchecked(approval, needed, source), (noted) => insert(noted, needed, at));
+  const { next, events } = andThen(noteUnchecked(approval, needed, source), (noted) =>
+    scheduleSteps(noted, needed, at),
+  );
   const met = needed.filter((index) => !next.unchecked?.some(({ step }) => step === index));
   const joined = { type: 'steps.joined', steps: met, fields: fieldsReadBySteps(approval, met) } as const;
   return { next, events: met.length === 0 ? events : [joined, ...events] };
 }
 
 /** Restarts the steps that have seats from one of the subject's former spaces, or for a former reporter. */
-function startOverElsewhere(approval: Approval, at: Instant): ApprovalTransition {
+function restartForeignSteps(approval: Approval, at: Instant): ApprovalTransition {
   const foreign = indexesOf(approval.steps, (step) => mustStartOver(approval, step));
   const seats = approval.steps.filter((_, index) => foreign.includes(index)).flatMap(currentApprovers);
   return startOver(approval, { indexes: foreign, hasNewReporter: seats.some(isForFormerReporter) }, at);
 }
 
+/** Restarts the given steps with the definition's own approvers. Other steps keep their decisions. */
 export function startOver(
   approval: Approval,
   { indexes, hasNewReporter }: { readonly indexes: readonly number[]; readonly hasNewReporter: boolean },
@@ -101,7 +116,7 @@ export function startOver(
     indexes.includes(index) ? withOwnPeople(approval, step, at) : step,
   );
   const reached = indexes.filter((index) => approval.steps.slice(index, index + 1).some(isReached));
-  const { next, events } = insert({ ...approval, steps }, reached, at, furthestOf(approval));
+  const { next, events } = scheduleSteps({ ...approval, steps }, reached, at, furthestReachedIndex(approval));
   const turns = moderatorTurnsIn(approval.steps.filter((_, index) => indexes.includes(index)));
   const moved = {
     type: 'steps.moved',
@@ -112,21 +127,23 @@ export function startOver(
   return { next, events: [moved, ...events] };
 }
 
-const furthestOf = ({ steps }: Approval): number => Math.max(...indexesOf(steps, isReached));
+const furthestReachedIndex = ({ steps }: Approval): number => Math.max(...indexesOf(steps, isReached));
 
 /**
- * A step that the approval has already moved past is reached immediately, but opens only after its approver lookup, so
- * that it sends no requests if the same edit restarts the approval.
+ * Puts steps into the running order. A step whose turn is still to come waits. One whose turn has come or passed is
+ * "late", and is reached at once. It opens only after its approver lookup, so that it sends no requests if the same
+ * edit restarts the approval.
  */
-function insert(
+function scheduleSteps(
   approval: Approval,
   needed: readonly number[],
   at: Instant,
-  furthest = furthestOf(approval),
+  furthest = furthestReachedIndex(approval),
 ): ApprovalTransition {
   const late = needed.filter((index) => index <= endOfGroup(approval.steps, furthest));
   const steps = approval.steps.map((step, index): Step => {
-    const aheadOf = [...new Set([...(step.aheadOf ?? []), ...late])].filter((each) => each !== index);
+    // The furthest step remembers the late ones, so that undoing a decision in them doesn't send it back to waiting.
+    const aheadOf = [...new Set([...(step.aheadOf ?? []), ...late])].filter((lateIndex) => lateIndex !== index);
     const marked = index === furthest && aheadOf.length > 0 ? { ...step, aheadOf } : step;
     if (late.includes(index)) return { ...termsOf(marked), status: 'resolving', reachedAt: at };
     return needed.includes(index) ? toWaitingStep(step) : marked;
@@ -134,16 +151,19 @@ function insert(
   return { next: { ...approval, steps }, events: late.map((step) => ({ type: 'step.reached', step })) };
 }
 
-/** An approval for one space stays approved after a move, so that a page can be approved as a draft and then published. */
-function noteMissing(approval: Approval, joined: readonly number[], at: Instant): ApprovalTransition {
+/**
+ * Records the steps that an approved approval now lacks, which make it outdated. If the definition is for one space,
+ * that space's seats still count after a move, so that a page can be approved as a draft and then published.
+ */
+function noteMissingSteps(approval: Approval, nowNeeded: readonly number[], at: Instant): ApprovalTransition {
   const isMissing = (step: Step, index: number) =>
-    joined.includes(index) ||
+    nowNeeded.includes(index) ||
     passedForOtherReporter(approval, step) ||
     restsOnForeignSeat(approval, step, approval.onlySpace);
-  const needed = approval.steps.flatMap((step, index) => (isMissing(step, index) ? [index] : []));
-  if (needed.join() === (approval.missingSteps ?? []).join()) return { next: approval, events: [] };
+  const missing = approval.steps.flatMap((step, index) => (isMissing(step, index) ? [index] : []));
+  if (missing.join() === (approval.missingSteps ?? []).join()) return { next: approval, events: [] };
   return {
-    next: withOutdated({ ...approval, missingSteps: needed.length === 0 ? undefined : needed }, at),
-    events: [{ type: 'steps.missing', steps: needed, fields: fieldsReadBySteps(approval, joined) }],
+    next: withOutdated({ ...approval, missingSteps: missing.length === 0 ? undefined : missing }, at),
+    events: [{ type: 'steps.missing', steps: missing, fields: fieldsReadBySteps(approval, nowNeeded) }],
   };
 }

@@ -8,8 +8,14 @@ import { awaitedIn } from '../steps/vote';
 import { type ApprovalTransition, withStep } from '../transition';
 import { latestStartOf, requesterTurnsOf } from '../turns/requester-turns';
 
+/**
+ * Keeps `approval.away`, the list of absent people, up to date. The requester is told when an absence holds up a step,
+ * and reminders that an approver missed are repeated on their return.
+ */
+
 type StaffCommand = Extract<ApprovalCommand, { type: 'staff' }>;
-type FoundAbsences = NonNullable<Staffing['away']>;
+/** The people whom a lookup checked, and the absences that it found among them. */
+type AbsenceLookup = { readonly lookedUp: readonly PersonId[]; readonly absences: NonNullable<Staffing['away']> };
 
 /** Adds absences and returns to the result of a step's lookup, which is passed as `staffed`. */
 export function syncAbsences(
@@ -21,54 +27,63 @@ export function syncAbsences(
   const { next, events } = staffed.ok ? staffed.value : { next: before, events: [] };
   const step = next.steps[index];
   if (next.status !== 'pending' || step?.status !== 'open') return staffed;
-  const asked = staffing.people.flatMap(({ id, delegates }) => [id, ...delegates.map((each) => each.id)]);
-  const moderator = staffing.problem === undefined ? (step.vote?.moderator ?? []) : [];
-  const noted = withAbsences(next, asked.concat(moderator), staffing.away ?? [], at);
-  const told = notifyRequester(noted, index, staffing.workdayEnd, at);
-  return JSON.stringify(told.next.away) === JSON.stringify(next.away)
-    ? staffed
-    : ok({ next: told.next, events: [...events, ...told.events] });
+  const lookedUp = staffing.people.flatMap(({ id, delegates }) => [id, ...delegates.map((delegate) => delegate.id)]);
+  const moderator = step.vote?.moderator;
+  if (staffing.problem === undefined && moderator !== undefined) lookedUp.push(moderator);
+
+  const updated = withAbsences(next, { lookedUp, absences: staffing.away ?? [] }, at);
+  const notified = notifyRequester(updated, index, staffing.workdayEnd, at);
+  const isUnchanged = JSON.stringify(notified.next.away) === JSON.stringify(next.away);
+  return isUnchanged ? staffed : ok({ next: notified.next, events: [...events, ...notified.events] });
 }
 
-/** Used while no lookup can determine who is back. */
+/** Ends the absences whose end date has passed. Used while lookups are paused. */
 export const withoutEndedAbsences = (approval: PendingApproval, at: Instant): PendingApproval =>
-  withAbsences(approval, [], [], at);
+  withAbsences(approval, { lookedUp: [], absences: [] }, at);
 
-/** `found` lists the people in `asked` who are away. For the rest, any missed reminders become due again. */
-function withAbsences(
-  approval: PendingApproval,
-  asked: readonly PersonId[],
-  found: FoundAbsences,
-  at: Instant,
-): PendingApproval {
-  const { away: known = [] } = approval;
-  const current = known.flatMap((each) => {
-    const until = found.find(({ id }) => id === each.id)?.until ?? (asked.includes(each.id) ? at : each.until);
-    return until > at ? [{ ...each, until }] : [];
-  });
-  const fresh = found.filter(({ id }) => !known.some((each) => each.id === id)).map((each) => ({ ...each, since: at }));
-  const away = [...current, ...fresh];
+/** Stores the absences, and repeats the reminders that were missed by people who are now back. */
+function withAbsences(approval: PendingApproval, lookup: AbsenceLookup, at: Instant): PendingApproval {
+  const { away: stored = [] } = approval;
+  const away = mergeAbsences(stored, lookup, at);
+  const ended = stored.filter((absence) => !away.some(({ id }) => id === absence.id));
   const after = { ...approval, away: away.length === 0 ? undefined : away };
   return approval.steps.reduce((result, step, index) => {
-    const isBack = ({ id }: ApproverAbsence) =>
+    // A return matters to a step if the person can act for a seat that had no one to act for it.
+    const unblocksSeat = ({ id }: ApproverAbsence) =>
       awaitedIn(approval, step).some(
-        (each) => standInsFor(approval, each, { step }).length === 0 && standInsFor(after, each, { step }).includes(id),
+        (awaited) =>
+          standInsFor(approval, awaited, { step }).length === 0 && standInsFor(after, awaited, { step }).includes(id),
       );
-    const since = Math.min(
-      ...known.filter((each) => !away.some(({ id }) => id === each.id) && isBack(each)).map((each) => each.since),
-    );
-    return withStep(result, index, withRestartedReminders(step, since, at));
+    // Infinity if there is no such return, so that no reminder counts as missed.
+    const awaySince = Math.min(...ended.filter(unblocksSeat).map(({ since }) => since));
+    return withStep(result, index, withRestartedReminders(step, awaySince, at));
   }, after);
 }
 
-/** An overdue step starts its reminders over. Any other step repeats its last one. */
-function withRestartedReminders(step: Step, since: Instant, at: Instant): Step {
+/** A stored absence ends at its end date, or as soon as a lookup of that person no longer finds it. */
+function mergeAbsences(
+  stored: readonly ApproverAbsence[],
+  { lookedUp, absences }: AbsenceLookup,
+  at: Instant,
+): readonly ApproverAbsence[] {
+  const ongoing = stored.flatMap((absence) => {
+    const confirmed = absences.find(({ id }) => id === absence.id);
+    if (confirmed === undefined && lookedUp.includes(absence.id)) return [];
+    const { until } = confirmed ?? absence;
+    return until > at ? [{ ...absence, until }] : [];
+  });
+  const begun = absences.filter(({ id }) => !stored.some((absence) => absence.id === id));
+  return [...ongoing, ...begun.map((absence) => ({ ...absence, since: at }))];
+}
+
+/** If the last reminder fell in the absence, the step repeats it. An overdue step starts its reminders over. */
+function withRestartedReminders(step: Step, awaySince: Instant, at: Instant): Step {
   if (step.status !== 'open' || step.clock === undefined) return step;
   const { overdue, remindAt, reminded } = step.clock;
-  const lastAt = overdue === undefined ? remindAt[reminded - 1] : step.autoRemindedAt;
-  if ((lastAt ?? 0) < since) return step;
-  const again = overdue === undefined ? { reminded: reminded - 1 } : { overdue: { reminded: 0, nextAt: at } };
-  return { ...step, clock: { ...step.clock, ...again } };
+  const lastReminderAt = overdue === undefined ? remindAt[reminded - 1] : step.autoRemindedAt;
+  if ((lastReminderAt ?? 0) < awaySince) return step;
+  const rewound = overdue === undefined ? { reminded: reminded - 1 } : { overdue: { reminded: 0, nextAt: at } };
+  return { ...step, clock: { ...step.clock, ...rewound } };
 }
 
 /** Notifies once per absence that lasts past the due date, or longer than a working day if no due date is coming up. */
@@ -81,11 +96,15 @@ function notifyRequester(
   const step = approval.steps[index];
   if (step?.status !== 'open' || workdayEnd === undefined) return { next: approval, events: [] };
   const { dueAt = at } = step.clock ?? {};
-  const isLong = (id: PersonId) => (awayUntil(approval, id, step) ?? 0) > (dueAt > at ? dueAt : workdayEnd);
-  const isUntold = (id: PersonId) => approval.away?.some((each) => each.id === id && each.toldAt === undefined);
-  const people = awaitedIn(approval, step).filter((id) => id !== approval.requester && isLong(id) && isUntold(id));
+  const neededBy = dueAt > at ? dueAt : workdayEnd;
+  const isBackTooLate = (id: PersonId) => (awayUntil(approval, id, step) ?? 0) > neededBy;
+  const isUnreported = (id: PersonId) =>
+    approval.away?.some((absence) => absence.id === id && absence.toldAt === undefined);
+  const people = awaitedIn(approval, step).filter(
+    (id) => id !== approval.requester && isBackTooLate(id) && isUnreported(id),
+  );
   if (people.length === 0) return { next: approval, events: [] };
-  const away = approval.away?.map((each) => (people.includes(each.id) ? { ...each, toldAt: at } : each));
+  const away = approval.away?.map((absence) => (people.includes(absence.id) ? { ...absence, toldAt: at } : absence));
   return { next: { ...approval, away }, events: [{ type: 'step.unavailable', step: index, people }] };
 }
 
@@ -96,14 +115,14 @@ export function noteRequester(
   at: Instant,
 ): Result<ApprovalTransition, ApprovalRefusal> {
   if (approval.status !== 'pending' || approval.requester !== requester) return err('unchanged');
-  const before = approval.requesterCheck?.goneSince;
-  const requesterCheck = { at, goneSince: isGone ? (before ?? at) : undefined };
-  const events: ApprovalEvent[] = isGone && before === undefined ? [{ type: 'requester.deactivated' }] : [];
-  // At the first check of a wait, its notices have yet to go out.
-  const wasTold =
-    (approval.requesterCheck?.at ?? 0) >= (latestStartOf(requesterTurnsOf(approval)) ?? Number.POSITIVE_INFINITY);
-  if (wasTold && ownerStandsIn !== approval.ownerStandsIn)
+  const wasGoneSince = approval.requesterCheck?.goneSince;
+  const requesterCheck = { at, goneSince: isGone ? (wasGoneSince ?? at) : undefined };
+  const events: ApprovalEvent[] = isGone && wasGoneSince === undefined ? [{ type: 'requester.deactivated' }] : [];
+  // The notices of a requester's turn go out after its first check, so only a later check has a change to report.
+  const turnStartedAt = latestStartOf(requesterTurnsOf(approval));
+  const wasCheckedInThisTurn = turnStartedAt !== undefined && (approval.requesterCheck?.at ?? 0) >= turnStartedAt;
+  if (wasCheckedInThisTurn && ownerStandsIn !== approval.ownerStandsIn)
     events.push({ type: 'requester.access-changed', ownerStandsIn: ownerStandsIn === true });
   const checked = { ...approval, ownerStandsIn, requesterCheck };
-  return ok({ next: withAbsences(checked, [actingRequester(checked)], away, at), events });
+  return ok({ next: withAbsences(checked, { lookedUp: [actingRequester(checked)], absences: away }, at), events });
 }

@@ -9,21 +9,32 @@ import { currentApprovers, indexesOf } from '../steps/steps';
 import type { ApprovalTransition } from '../transition';
 import { startOver } from './sync-conditions';
 
+/**
+ * In a portal request, a "manager" step asks the manager of the work item's reporter. If the reporter changes, that
+ * manager's decision no longer counts. `approval.reporter` is the reporter at the last read: null if there was none,
+ * and undefined if Baton hasn't noted one.
+ */
+
 type SyncReporterCommand = Extract<ApprovalCommand, { type: 'sync-reporter' }>;
 
 /** Notes a change of reporter. `sync-conditions` then starts the managers' steps over, or outdates the approval. */
 export function syncReporter(
   approval: Approval,
-  read: SyncReporterCommand,
+  command: SyncReporterCommand,
   at: Instant,
 ): Result<ApprovalTransition, ApprovalRefusal> {
   const next =
-    approval.status === 'pending' ? withReporter(withExclusions(approval, read), read) : withComparison(approval, read);
+    approval.status === 'pending'
+      ? withReporter(withExclusions(approval, command), command)
+      : flagOtherReporter(approval, command);
   if (next === approval) return err('unchanged');
   // A step without approvers has no seat to mark, so it starts over here.
   const indexes = indexesOf(
     approval.steps,
-    (step) => lacksManager(step) && isShownToCustomer(approval) && !isCurrent(reporterAskedFor(approval, step), read),
+    (step) =>
+      lacksManager(step) &&
+      isShownToCustomer(approval) &&
+      !isCurrentReporter(reporterAskedFor(approval, step), command),
   );
   return ok(startOver(next, { indexes, hasNewReporter: true }, at));
 }
@@ -31,43 +42,49 @@ export function syncReporter(
 const lacksManager = (step: Step): boolean =>
   step.asks.type === 'manager' && step.status === 'open' && currentApprovers(step).length === 0;
 
-/** A record without a noted reporter has asked the requester's manager. */
+/** The person whose manager the step has asked. Without a noted reporter, that was the requester. */
 const reporterAskedFor = ({ reporter, requester }: Approval, { named }: Step): AccountId | null =>
   reporter === undefined ? (named?.requester ?? requester) : reporter;
 
-/** An approval that closed without a noted reporter stays as it is. */
-function withComparison(approval: Approval, read: SyncReporterCommand): Approval {
+/** Flags an approved approval while the work item has a different reporter than the one it was approved for. */
+function flagOtherReporter(approval: Approval, command: SyncReporterCommand): Approval {
   if (approval.status !== 'approved' || approval.reporter === undefined || !asksManager(approval)) return approval;
-  const hasOtherReporter = !isCurrent(approval.reporter, read) || undefined;
+  const hasOtherReporter = !isCurrentReporter(approval.reporter, command) || undefined;
   return hasOtherReporter === approval.hasOtherReporter ? approval : { ...approval, hasOtherReporter };
 }
 
-/** Older records lack them, and a field shows that it is for an address only once it has one. */
-function withExclusions(approval: Approval, read: SyncReporterCommand): Approval {
-  const steps = approval.steps.map((step) => withImpliedExclusions(approval, step, read));
+/**
+ * Adds missing exclusions of the requester and the reporter. They can arise after the start, because an approver field
+ * is recognized as holding a typed email address only once it has a value.
+ */
+function withExclusions(approval: Approval, command: SyncReporterCommand): Approval {
+  const steps = approval.steps.map((step) => withImpliedExclusions(approval, step, command));
   return steps.every((step, index) => step === approval.steps[index]) ? approval : { ...approval, steps };
 }
 
-/** Marks the seats that were given for another reporter. */
-function withReporter(approval: Approval, read: SyncReporterCommand): Approval {
+/** Notes the new reporter, and marks the seats that were given for another one. */
+function withReporter(approval: Approval, command: SyncReporterCommand): Approval {
   const { reporter: noted } = approval;
-  if (!isShownToCustomer(approval) || (noted !== undefined && isCurrent(noted, read))) return approval;
+  if (!isShownToCustomer(approval) || (noted !== undefined && isCurrentReporter(noted, command))) return approval;
 
   const steps = approval.steps.map((step): Step => {
     if (step.asks.type !== 'manager') return step;
     const former = reporterAskedFor(approval, step);
-    return { ...step, approvers: step.approvers.map((each) => withMark(each, former, read)) };
+    return { ...step, approvers: step.approvers.map((seat) => markFormerReporter(seat, former, command)) };
   });
-  return { ...approval, reporter: read.involved.reporter ?? null, steps };
+  return { ...approval, reporter: command.involved.reporter ?? null, steps };
 }
 
-/** Whoever has handed their seat on is marked too, because a step that starts over would give it back to them. */
-function withMark(approver: Approver, former: AccountId | null, read: SyncReporterCommand): Approver {
+/**
+ * Marks the seat with the reporter it was given for, or clears the mark if they are the reporter again. An approver who
+ * reassigned their seat is marked too, because a step that starts over would give it back to them.
+ */
+function markFormerReporter(approver: Approver, former: AccountId | null, command: SyncReporterCommand): Approver {
   const { left, formerReporter = former } = approver;
   if (left !== undefined && left.reason !== 'reassigned') return approver;
-  return { ...approver, formerReporter: isCurrent(formerReporter, read) ? undefined : formerReporter };
+  return { ...approver, formerReporter: isCurrentReporter(formerReporter, command) ? undefined : formerReporter };
 }
 
-/** Erasing the reporter doesn't change who it is. */
-const isCurrent = (reporter: AccountId | null, { involved, content }: SyncReporterCommand): boolean =>
+/** Compares without the effects of erasing personal data, which replaces the ID but doesn't change who it is. */
+const isCurrentReporter = (reporter: AccountId | null, { involved, content }: SyncReporterCommand): boolean =>
   withoutCodes(withoutErased(reporter ?? '', content.erased)) === withoutCodes(involved.reporter ?? '');

@@ -8,7 +8,10 @@ import type { ApprovalTransition } from '../transition';
 
 type Placement = Pick<SubjectState, 'subject' | 'facts'>;
 
-/** A security level, or a move out of the definition's scope, makes outsiders people without access. */
+/**
+ * Baton shares a work item with outsiders: approvers who can't open it in Jira. Sharing stops while the work item has a
+ * security level, or is outside the definition's scope.
+ */
 export const sharingOf = (scope: Scope, { subject, facts }: Placement): NonNullable<Approval['sharing']> => ({
   scope,
   isStopped: facts['field:security'] !== undefined || !inScope(scope, subject) || undefined,

@@ -20,22 +20,28 @@ export function syncSubject(
   const { subject, status } = approval;
   const isOver = status !== 'pending' && status !== 'approved';
   const isSame = (['key', 'title', 'container', 'containerId'] as const).every(
-    (each) => subject[each] === current[each],
+    (property) => subject[property] === current[property],
   );
   if (isOver || isSame) return err('unchanged');
 
-  const isInSameSpace = subject.containerId !== undefined && subject.containerId === current.containerId;
-  const origin = approval.movedFrom ?? (isInSameSpace ? undefined : subject.container);
-  const movedFrom = origin === current.container && !isInSameSpace ? undefined : origin;
+  const movedFrom = originalSpaceOf(approval, current);
   const isFinal = approval.status !== 'pending' && approval.settled;
+  // External approvers and outsiders must not learn a name that the subject got after the final outcome.
   const nameAtClose = approval.nameAtClose ?? (isFinal ? { key: subject.key, title: subject.title } : undefined);
   return ok({ next: { ...approval, subject: current, movedFrom, nameAtClose, changedFrom: sequence }, events: [] });
 }
 
+/** The space in which the approval started, or undefined if the subject is still there or has moved back. */
+function originalSpaceOf({ subject, movedFrom }: Approval, current: Approval['subject']): string | undefined {
+  const isInSameSpace = subject.containerId !== undefined && subject.containerId === current.containerId;
+  if (isInSameSpace) return movedFrom;
+  const origin = movedFrom ?? subject.container;
+  return origin === current.container ? undefined : origin;
+}
+
 /**
- * The products respond the same way for a deleted subject and for one that Baton isn't allowed to see, so a pending
- * approval waits instead of being canceled. Decisions are recorded, but no step closes until Baton can compare the
- * content.
+ * Records whether Baton can read the subject. A deleted subject and a hidden one look the same, so a pending approval
+ * waits instead of being canceled. Decisions are recorded, but no step closes until Baton can compare the content.
  */
 export function noteAccess(
   approval: Approval,
@@ -63,18 +69,24 @@ export const assumesSubjectIsReadable = (approval: Approval): boolean =>
 function needsAccess(approval: Approval): boolean {
   if (approval.status !== 'approved') return approval.status === 'pending';
   const { outdatedAt, validity, listing, subjectDeleted, isDormant, resumedAt, terms } = approval;
-  const isGone = subjectDeleted && (isDormant || resumedAt === undefined);
-  const counts = outdatedAt === undefined && validity !== 'lapsed' && !listing?.setAside && !isDeleted(approval);
-  return counts && !isGone && terms.changes.onChange !== 'ignore';
+  // A deletion makes the approval dormant. If it has resumed since, the subject is back.
+  const hasResumed = !isDormant && resumedAt !== undefined;
+  const isGone = subjectDeleted && !hasResumed;
+  const isInForce = outdatedAt === undefined && validity !== 'lapsed' && !listing?.setAside && !isDeleted(approval);
+  return isInForce && !isGone && terms.changes.onChange !== 'ignore';
 }
 
-/** A subject that was closed at the start counts as closed only once it has been reopened and closed again. */
+/**
+ * Records whether the subject is closed (done or archived), which pauses reminders and escalations. A subject that was
+ * closed at the start counts as closed only once it has been reopened and closed again.
+ */
 export function noteClosed(
   approval: Approval,
   closure: Extract<ApprovalCommand, { type: 'note-closed' }>,
   at: Instant,
 ): Result<ApprovalTransition, ApprovalRefusal> {
   if (approval.status !== 'pending' && approval.settled) {
+    // For a final approval, only one case matters: its page has left the archive, so a deferred renewal can start.
     if (closure.isClosed || !awaitsUnarchiving(approval)) return err('unchanged');
     return ok({ next: { ...approval, notRenewed: undefined }, events: [{ type: 'approval.renewing' }] });
   }

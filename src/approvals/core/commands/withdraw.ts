@@ -4,7 +4,7 @@ import { isApprovedQuietly } from '../approval';
 import type { ApprovalCommand, ApprovalRefusal } from '../command';
 import type { ApprovalEvent } from '../event';
 import type { Approval, ApprovalActor, Approver } from '../model';
-import { exclusionReason } from '../steps/steps';
+import { exclusionReason, LOOKUP_DUE } from '../steps/steps';
 import { heirOf, withSuccessors } from '../steps/succession';
 import { moderatorTurnsIn } from '../steps/vote';
 import {
@@ -21,6 +21,7 @@ import { checkWithdrawal, type FoundDecision } from './checks';
 import { exclude } from './merge-approvers';
 import { reopen, reopenEvents } from './reopen';
 
+/** Undoes a decision. An approver who has been excluded from the step since then can't decide again. */
 export function withdraw(
   approval: Approval,
   command: Extract<ApprovalCommand, { type: 'withdraw' }>,
@@ -32,39 +33,42 @@ export function withdraw(
   const { step, approver } = found.value;
   const excluded = exclusionReason(approval, step, approver.id);
   const undecided = withoutDecision(approver);
-  const after = excluded === undefined ? undecided : exclude(undecided, excluded, at);
-  return ok(removeDecision(approval, found.value, { after, by: actorOf(command.by) }, at));
+  const clearedSeat = excluded === undefined ? undecided : exclude(undecided, excluded, at);
+  return ok(removeDecision(approval, found.value, { clearedSeat, by: actorOf(command.by) }, at));
 }
 
 /** Reopens the step if the decision had closed it, and sends later steps back to waiting. */
 function removeDecision(
   approval: Approval,
   { index, step, approver, decision }: FoundDecision,
-  { after, by }: { after: Approver; by: ApprovalActor },
+  { clearedSeat, by }: { clearedSeat: Approver; by: ApprovalActor },
   at: Instant,
 ): ApprovalTransition {
   const decider = decision.by ?? approver.id;
   const inPlaceOf = approver.id === decider ? undefined : approver.id;
-  const [turn] = moderatorTurnsIn([step]);
+  const [endedModeratorTurn] = moderatorTurnsIn([step]);
   const hadAskedCustomer = decision.kind === 'request-changes' ? decision.isPublic : undefined;
   const withdrawn: ApprovalEvent = {
     type: 'decision.withdrawn',
     step: index,
     by: decider,
     inPlaceOf,
-    turn,
+    turn: endedModeratorTurn,
     hadAskedCustomer,
   };
-  const approvers = step.approvers.map((each) => (each === approver ? after : each));
+  const approvers = step.approvers.map((seat) => (seat === approver ? clearedSeat : seat));
   if (approval.status === 'pending' && step.status === 'open') {
     // A replaced approver's seat goes to their successor, and the lookup finds the successor's delegates.
-    const open = heirOf(after) ? withSuccessors({ ...step, approvers, staffedAt: 0 }, at) : { ...step, approvers };
+    const open = heirOf(clearedSeat)
+      ? withSuccessors({ ...step, approvers, staffedAt: LOOKUP_DUE }, at)
+      : { ...step, approvers };
     const evaluated = reevaluateStep(withStep(approval, index, open), index, { at, by });
     return { next: evaluated.next, events: [withdrawn, ...evaluated.events] };
   }
 
   const reopened = reopen(approval, { index, step: { ...step, approvers } }, at);
   const events: ApprovalEvent[] = [withdrawn, ...reopenEvents(approval, reopened)];
+  // Set if the requester was never told of the outcome that is now undone.
   const wasUntold = (isApprovedQuietly(approval) && approval.status === 'approved') || undefined;
   if (approval.status !== 'pending') events.unshift({ type: 'approval.reopened', by: decider, wasUntold });
   const advanced = andThen({ next: reopened, events }, (current) => advance(current, at, by));

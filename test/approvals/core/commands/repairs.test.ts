@@ -198,7 +198,7 @@ describe('removing an approver', () => {
     expect(lastAnswer([userStep(THREE, quorum)], ...commands)).toBe(answer);
   });
 
-  it('survives lookups and new rounds, and ends the delegate’s say', () => {
+  it('survives lookups and new rounds, and stops the delegate from deciding', () => {
     const found = staffing([ADA, [BEN, delegate(DEV)]]);
     const removed = played(asking('ask-again', groupStep()), found, removal(BEN), EDIT, later(HOUR_MS, found));
     const after = replayed(removed, [decision(BEN), decision(DEV), decision(ADA)], START + HOUR_MS);
@@ -231,7 +231,7 @@ describe('removing an approver', () => {
     expect(replay.events.filter(({ type }) => type === 'step.escalated')).toMatchObject([{ to: DEV }]);
   });
 
-  it('takes no seat from the quorum if the person came with an escalation', () => {
+  it('keeps the quorum’s size if an escalation added the person', () => {
     const clock = stepClock({ escalations: [{ to: DEV, at: START }] });
     const { next } = played(
       [groupStep()],
@@ -317,7 +317,7 @@ describe('extending the due date', () => {
     );
   });
 
-  it('leaves a parallel step that is due later', () => {
+  it('keeps the deadline of a parallel step that is due later', () => {
     const second = staffing([CLEO], { step: 1, clock: stepClock({ dueAt: START + 5 * DAY_MS }) });
     const { next, events } = played(
       [step(), { ...userStep([CLEO]), together: true }],

@@ -45,7 +45,7 @@ it.each([
   },
 );
 
-it('asks no one’s manager without a reporter, and counts a first reporter as a change', async () => {
+it('asks no manager if there is no reporter, and counts a first reporter as a change', async () => {
   const story = inPortal(MANAGER).read({ involved: {} });
   expect(requestedFor(story.approval(), subjectState({ involved: {} }))).toBeUndefined();
 
