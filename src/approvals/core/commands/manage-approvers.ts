@@ -102,8 +102,8 @@ function withChangedApprovers(
 }
 
 /**
- * Adds a person to an open step. If a role adds them, they join the quorum. If an approver does, they are `onTop`:
- * their decision is required in addition to the quorum, and doesn't count toward it.
+ * Adds a person to an open step. If an admin or the requester adds them, they join the quorum. If an approver does,
+ * they are `onTop`: their decision is required in addition to the quorum, and doesn't count toward it.
  */
 export function addApprover(
   approval: PendingApproval,

@@ -78,8 +78,8 @@ const asksAgain = (approval: Approval): boolean =>
   approval.status === 'pending' && approval.terms.changes.onChange === 'ask-again' && !isReturned(approval);
 
 /**
- * An approval that a newer one has taken over from ("retired") records no further changes. Otherwise, every edit would
- * rewrite all of a page's past approvals.
+ * An approval that a newer one has taken over from ("retired") stops once it has a change on record. Otherwise, every
+ * edit would rewrite all of a page's past approvals.
  */
 const hasStoppedRecording = ({ listing, changed }: Approval): boolean =>
   listing?.isRetired === true && changed !== undefined;

@@ -27,8 +27,8 @@ export function removeApprover(
   if (seat === undefined) return err('not-an-approver');
   if (seat.decision !== undefined) return err('already-decided');
   if (objectorsOf(approval).includes(who)) return err('has-objected');
-  const canStillDecide = ({ id, onTop, barred }: Approver) => id !== who && !onTop && barred === undefined;
-  if (!currentApprovers(step).some(canStillDecide)) return err('last-approver');
+  const isOtherApprover = ({ id, onTop, barred }: Approver) => id !== who && !onTop && barred === undefined;
+  if (!currentApprovers(step).some(isOtherApprover)) return err('last-approver');
   if (reason !== undefined && reason.length > MAX_REASON_CHARS) return err('comment-too-long');
 
   // Without an admin role, only the requester of a direct request has this power.

@@ -43,7 +43,7 @@ function hasUndoJustEnded(approval: Approval, at: Instant): boolean {
   return approval.status !== 'pending' || at < until + LONGEST_MOVE_MS;
 }
 
-/** Whether the step has an escalation ahead, or a deadline that closes it. An overdue mark costs no one a chance. */
+/** Whether the step has an escalation ahead, or a deadline that closes it rather than just making it overdue. */
 const hasTimeLimit = (step: Step): boolean =>
   expiryOf(step) !== undefined ||
   (step.status === 'open' && step.clock?.escalations[step.clock.escalated] !== undefined);

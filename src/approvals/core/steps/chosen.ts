@@ -48,8 +48,9 @@ export function carriedOver(former: Approval, { steps }: Pick<Definition, 'steps
 }
 
 /**
- * The approvers who have rejected or asked for changes, whom a requester may not remove or replace. An objection counts
- * even if a new round (`hasObjected`) or a restart has cleared it, or if Baton had to refuse it (`objectedIn`).
+ * The approvers who have rejected or asked for changes. No one may remove them, and the requester may not reassign
+ * their seats. An objection counts even if a new round (`hasObjected`) or a restart has cleared it, or if Baton had to
+ * refuse it (`objectedIn`).
  */
 export function objectorsOf({ objectors = [], steps }: Approval): readonly PersonId[] {
   const current = steps.flatMap((step) =>
