@@ -14,18 +14,17 @@ const MAX_NOTICES = 5;
  */
 export function accessNoticeFor(
   approval: Approval,
-  { kind, topic, step, recipient }: PlannedNotification,
+  { kind, topic, step: stepIndex, recipient }: PlannedNotification,
 ): PlannedNotification | undefined {
   const requester = actingRequester(approval);
-  const current = approval.steps[step];
-  if (current === undefined || recipient === requester) return undefined;
+  const step = approval.steps[stepIndex];
+  if (step === undefined || recipient === requester) return undefined;
   if (topic === 'vote-turn') {
-    // The moderator's reminders belong to the same turn, so they add no notice.
-    return moderatorNoAccessKey({ step, recipient: requester, lastAnswer: lastAnswerIn(current) }, recipient);
+    // The key holds the vote's last answer, so that reminders to the moderator cause no further notices.
+    return moderatorNoAccessKey({ step: stepIndex, recipient: requester, lastAnswer: lastAnswerIn(step) }, recipient);
   }
-  const { approvers } = current;
-  const index = approvers.findIndex((each) => each.id === recipient && isUndecided(each));
+  const index = step.approvers.findIndex((approver) => approver.id === recipient && isUndecided(approver));
   if (kind !== 'request' || index < 0) return undefined;
-  if (approvers.length > MAX_NOTICES) return stepNoAccessKey(step, requester);
-  return approverNoAccessKey({ step, recipient: requester, index });
+  if (step.approvers.length > MAX_NOTICES) return stepNoAccessKey(stepIndex, requester);
+  return approverNoAccessKey({ step: stepIndex, recipient: requester, index });
 }

@@ -9,8 +9,8 @@ import { addressIgnoredKey } from '../keys';
 const MAX_CONCURRENT = 4;
 
 /**
- * Tells a person that their delegation to an email address was ignored. Only the first affected approval sends this
- * notice.
+ * Tells an approver that their delegation to an email address was ignored, because no admin has named that address in
+ * this approval. The first affected approval claims the notice, so that later ones don't repeat it.
  */
 export async function claimAddressNotices(
   plan: NotificationPlan,
@@ -18,13 +18,17 @@ export async function claimAddressNotices(
   events: readonly { readonly event: ApprovalEvent }[],
   delegations: Pick<Delegations, 'claimAddressNotice'>,
 ): Promise<NotificationPlan> {
-  const staffed = events.flatMap(({ event }) =>
+  const approvers = events.flatMap(({ event }) =>
     event.type === 'step.staffed' ? (steps[event.step]?.approvers ?? []) : [],
   );
-  const owners = new Set(staffed.filter((each) => each.addressIgnored).map((each) => each.id));
-  const notices = await inParallel(MAX_CONCURRENT, [...owners], async (recipient): Promise<PlannedNotification[]> => {
-    const isFirst = await delegations.claimAddressNotice(recipient, id);
-    return isFirst ? [addressIgnoredKey(recipient)] : [];
-  });
+  const recipients = new Set(approvers.filter((approver) => approver.addressIgnored).map((approver) => approver.id));
+  const notices = await inParallel(
+    MAX_CONCURRENT,
+    [...recipients],
+    async (recipient): Promise<PlannedNotification[]> => {
+      const isFirst = await delegations.claimAddressNotice(recipient, id);
+      return isFirst ? [addressIgnoredKey(recipient)] : [];
+    },
+  );
   return { ...plan, created: [...plan.created, ...notices.flat()] };
 }

@@ -6,10 +6,15 @@ import { closingDecisionOf } from '../../core/steps/decisions';
 import { hasOutsideSeat } from '../../core/steps/outsiders';
 import { deciderOf } from '../../core/steps/steps';
 
+/**
+ * An email can't be updated like a Slack message, so a person who was asked by email gets a closing email once they are
+ * no longer needed. This file says when that is.
+ */
+
 /** The seats in which the person is or was an approver or a delegate. */
 export const seatsInvolving = ({ approvers }: Step, person: PersonId): readonly Approver[] =>
   approvers.filter(
-    (each) => each.id === person || deciderOf(each) === person || each.delegates.some(({ id }) => id === person),
+    (seat) => seat.id === person || deciderOf(seat) === person || seat.delegates.some(({ id }) => id === person),
   );
 
 /**
@@ -17,21 +22,24 @@ export const seatsInvolving = ({ approvers }: Step, person: PersonId): readonly 
  * without a new request. The requester gets the outcome in a notice instead.
  */
 export function isOverFor(approval: Approval, person: PersonId): boolean {
-  const isShutOut = approval.sharing?.isStopped || awaitsRestore(approval);
-  if (isShutOut && hasOutsideSeat(approval, person)) return false;
-  if (approval.status !== 'pending' && approval.settled)
-    return person !== approval.requester && !hasSeenTheEnd(approval, person);
+  // Outsiders hear nothing while sharing with them is stopped, or the subject is deleted.
+  const areOutsidersShutOut = approval.sharing?.isStopped || awaitsRestore(approval);
+  if (areOutsidersShutOut && hasOutsideSeat(approval, person)) return false;
+
+  const isFinal = approval.status !== 'pending' && approval.settled;
+  if (isFinal) return person !== approval.requester && !hasSeenTheEnd(approval, person);
+  return approval.steps.every((step) => step.status === 'left-out' || isReleasedFrom(approval, step, person));
+}
+
+/** Whether each of the person's seats in the step was given up, or others have decided for good. */
+function isReleasedFrom({ terms }: Approval, step: Step, person: PersonId): boolean {
   // An undo or a change of content reopens a step without a new request to those who hadn't decided.
-  const { undoMinutes, changes } = approval.terms;
-  const areDecisionsFinal = undoMinutes === 0 && changes.onChange !== 'ask-again';
-  const isReleased = (step: Step, seat: Approver): boolean => {
+  const areDecisionsFinal = terms.undoMinutes === 0 && terms.changes.onChange !== 'ask-again';
+  return seatsInvolving(step, person).every((seat) => {
     if (seat.left !== undefined) return true;
-    const isDone = step.status === 'approved' || (step.status === 'open' && seat.decision !== undefined);
-    return areDecisionsFinal && isDone && deciderOf(seat) !== person;
-  };
-  return approval.steps.every(
-    (step) => step.status === 'left-out' || seatsInvolving(step, person).every((seat) => isReleased(step, seat)),
-  );
+    const needsNoDecision = step.status === 'approved' || (step.status === 'open' && seat.decision !== undefined);
+    return areDecisionsFinal && needsNoDecision && deciderOf(seat) !== person;
+  });
 }
 
 /** A colleague whose decision ended the approval saw the outcome then. People from outside keep their email as a receipt. */

@@ -16,13 +16,13 @@ export async function claimDelegateNotices(
   const candidates = events.flatMap(({ sequence, event }) => {
     if (event.type !== 'step.staffed') return [];
     return (steps[event.step]?.approvers ?? []).flatMap(({ id: recipient, delegates }) => {
-      const named = delegates.flatMap((each) => (each.enteredBy === undefined ? [] : [each.id]));
-      return named.length === 0 ? [] : [{ step: event.step, recipient, sequence, named }];
+      const namedByAdmin = delegates.flatMap((delegate) => (delegate.enteredBy === undefined ? [] : [delegate.id]));
+      return namedByAdmin.length === 0 ? [] : [{ step: event.step, recipient, sequence, namedByAdmin }];
     });
   });
   // One at a time, because two events can compete for the same claim.
-  const notices = await inParallel(1, candidates, async ({ named, ...row }): Promise<PlannedNotification[]> => {
-    const isFirst = await delegations.claimDelegateNotice(row.recipient, `${id}#${row.sequence}`, named);
+  const notices = await inParallel(1, candidates, async ({ namedByAdmin, ...row }): Promise<PlannedNotification[]> => {
+    const isFirst = await delegations.claimDelegateNotice(row.recipient, `${id}#${row.sequence}`, namedByAdmin);
     return isFirst ? [eventNoticeKey('delegate-named', row)] : [];
   });
   return { ...plan, created: [...plan.created, ...notices.flat()] };

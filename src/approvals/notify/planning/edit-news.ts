@@ -10,16 +10,25 @@ import { editNoticeKey } from '../keys';
 
 type Edit = { readonly sequence: number; readonly event: ApprovalEvent };
 
-/** Reports the edit that `editNews` names, and updates that report after any other. An outdating edit is a turn instead. */
+/**
+ * Plans the notices about an edit. Not every edit gets its own: the core records in `approval.editNews` the last one
+ * that is worth a message. That edit creates the notices, and any other only updates them.
+ */
 export function planEditNews(approval: Approval, { sequence, event }: Edit): NotificationPlan {
-  // An event that an earlier version left in the outbox has no `editNews`.
-  const { sequence: reported } = approval.editNews ?? { sequence };
-  if (event.type !== 'content.changed' || event.meaning === 'mark' || reported === undefined)
-    return { created: [], updated: [] };
-  const topic = event.meaning === 'tell' ? 'content-changed' : 'asked-again';
-  const readers = event.meaning === 'tell' ? changeRecipients(approval) : newRoundRecipients(approval);
-  const rows = [...new Set(readers)].map((recipient) => editNoticeKey(topic, recipient, reported));
-  const isNews = reported === sequence && event.changes.length > 0;
+  const nothing = { created: [], updated: [] };
+  if (event.type !== 'content.changed') return nothing;
+  // An edit that marks the approval as outdated begins a turn, which `turn-notices.ts` reports.
+  if (event.meaning === 'mark') return nothing;
+
+  // An approval that an earlier version of Baton stored has no `editNews`, so its edit is reported.
+  const reportedSequence = approval.editNews ? approval.editNews.sequence : sequence;
+  if (reportedSequence === undefined) return nothing;
+
+  const keepsDecisions = event.meaning === 'tell';
+  const topic = keepsDecisions ? 'content-changed' : 'asked-again';
+  const readers = keepsDecisions ? changeRecipients(approval) : newRoundRecipients(approval);
+  const rows = [...new Set(readers)].map((recipient) => editNoticeKey(topic, recipient, reportedSequence));
+  const isNews = reportedSequence === sequence && event.changes.length > 0;
   return isNews ? { created: rows, updated: [] } : { created: [], updated: rows };
 }
 
@@ -37,5 +46,6 @@ export function isAskedAgain(approval: Approval, person: PersonId): boolean {
   const seat = seatOf(approval, person);
   if (!seat.ok) return false;
   const { step, approver } = seat.value;
+  // `nextRequest` is set while the new requests are delayed. Once they are sent, the approver is in a later round.
   return step.nextRequest === undefined ? approver.round > 0 : getsNextRequest(step, approver);
 }

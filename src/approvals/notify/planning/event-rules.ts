@@ -10,9 +10,15 @@ import { turnsOf } from '../../core/turns/turns';
 import type { Topic } from '../keys';
 import { isAskedAgain } from './edit-news';
 
+/**
+ * Says for each type of event which steps' messages it changes, and which notice reports it. `plan.ts` turns that into
+ * notifications. An event with an empty rule can still cause a notice by beginning a turn: see `turn-notices.ts`.
+ */
+
 /** A notice informs people of an event without asking them for a decision. */
 type Notice = {
   readonly topic: Topic;
+  /** 0 if the notice is about the whole approval. */
   readonly step: number;
   readonly to: readonly PersonId[];
   /** Set if several events share one notice. By default, each event gets a separate notice. */
@@ -35,7 +41,7 @@ type EventRule<E> = {
 
 type StepRef = { readonly step: number };
 const ownStep = ({ step }: StepRef) => [step];
-/** The requests of every open step name a rejection. */
+/** The event's step and all open steps, because the requests of open steps show who has rejected. */
 const withParallelSteps = ({ step }: StepRef, { steps }: Approval) =>
   steps.flatMap(({ status }, index) => (index === step || status === 'open' ? [index] : []));
 const isOwnStep = (event: StepRef, step: number) => event.step === step;
@@ -53,8 +59,8 @@ const EVENT_RULES: { readonly [T in ApprovalEvent['type']]: EventRule<Extract<Ap
     steps: (event, approval) => (event.kind === 'reject' ? withParallelSteps(event, approval) : ownStep(event)),
     notice({ kind, step, by }, approval) {
       const reader = outcomeReaderOf(approval);
-      const goesOn = kind === 'reject' && approval.status === 'pending';
-      return goesOn && by !== reader ? { topic: 'one-rejection', step, to: [reader] } : undefined;
+      const continuesAfterRejection = kind === 'reject' && approval.status === 'pending';
+      return continuesAfterRejection && by !== reader ? { topic: 'one-rejection', step, to: [reader] } : undefined;
     },
   },
   'decision.withdrawn': {
@@ -108,7 +114,7 @@ const EVENT_RULES: { readonly [T in ApprovalEvent['type']]: EventRule<Extract<Ap
   // Each reminder to the moderator is a separate notice.
   'step.reminded': {
     notice({ step, number }, approval) {
-      const turn = turnsOf(approval).find((each) => each.task === 'close-vote' && each.step === step);
+      const turn = turnsOf(approval).find((candidate) => candidate.task === 'close-vote' && candidate.step === step);
       return turn && { topic: 'vote-turn', step, to: [turn.who], reminder: number };
     },
   },
@@ -132,6 +138,7 @@ const EVENT_RULES: { readonly [T in ApprovalEvent['type']]: EventRule<Extract<Ap
   'content.changed': {
     steps: allOpened,
     startsNewRound: ({ meaning }) => meaning === 'ask-again',
+    // 'tell' only reports an edit. No changes means that the edit was undone, which can let decisions resume.
     opensOrCloses: ({ meaning, changes }) => meaning !== 'tell' || changes.length === 0,
   },
   'sharing.stopped': { steps: allOpened },
@@ -154,7 +161,7 @@ const EVENT_RULES: { readonly [T in ApprovalEvent['type']]: EventRule<Extract<Ap
   'steps.missing': { steps: allOpened },
   'conditions.unknown': {},
   'subject.unreadable': {
-    // A security level may be the cause, so outsiders lose their quotes.
+    // The subject may have become confidential, so redraw the messages that quote it to outsiders.
     steps: (_event, approval) => (approval.sharing ? openedSteps(approval) : []),
   },
   'subject.readable': { steps: allOpened, opensOrCloses: always },
@@ -169,9 +176,8 @@ const EVENT_RULES: { readonly [T in ApprovalEvent['type']]: EventRule<Extract<Ap
     opensOrCloses: always,
     notice({ by, wasUntold }, approval) {
       const reader = outcomeReaderOf(approval);
-      return by === reader || approval.subjectDeleted || wasUntold
-        ? undefined
-        : { topic: 'outcome', step: 0, to: [reader] };
+      const needsNoCorrection = by === reader || approval.subjectDeleted || wasUntold;
+      return needsNoCorrection ? undefined : { topic: 'outcome', step: 0, to: [reader] };
     },
   },
   // Removes the buttons that withdraw a decision.
@@ -210,26 +216,33 @@ export const openedSteps = ({ steps }: Approval): readonly number[] =>
 /** Whether the requests for the current round have been sent. */
 export const isOpened = (step: Step) => 'openedAt' in step && step.openedAt !== undefined;
 
-/** Updating a request notifies no one. External approvers find out from their closing email. */
+/**
+ * Tells an approver that another person took their seat away, because the update of their request is silent. External
+ * approvers find out from their closing email.
+ */
 const seatTaken = (step: number, holder: PersonId, by: PersonId): Notice | undefined =>
   holder === by || isExternal(holder) ? undefined : { topic: 'place-taken', step, to: [holder] };
 
-/** The owner stands in only where someone has to act. */
+/** Usually the requester. An owner who stands in for them doesn't get the outcome, because it asks for no action. */
 const outcomeReaderOf = (approval: Approval): PersonId =>
   approval.ownerStandsIn ? approval.requester : problemContactOf(approval);
 
-function outcomeRecipients(
-  { by, outcome }: Extract<ApprovalEvent, { type: 'approval.closed' }>,
-  approval: Approval,
-): readonly PersonId[] {
-  const { requester, editors } = approval;
-  const isUndone = approval.status === 'cancelled' && approval.cancelled === 'edit-undone';
-  const cause = isUndone ? editors?.at(-1)?.id : by.type === 'account' && by.accountId;
-  if (cause === requester || (outcome === 'approved' && isApprovedQuietly(approval))) return [];
-  // "Not approved" takes the place of the outcome.
+type ClosedEvent = Extract<ApprovalEvent, { type: 'approval.closed' }>;
+
+function outcomeRecipients(event: ClosedEvent, approval: Approval): readonly PersonId[] {
+  const { outcome } = event;
+  if (closedBy(event, approval) === approval.requester) return [];
+  if (outcome === 'approved' && isApprovedQuietly(approval)) return [];
+  // An edit that wasn't approved gets the notice 'not-approved' instead.
   if (awaitsRevision(approval)) return [];
   const reader = outcomeReaderOf(approval);
   return outcome === 'expired' ? withOwner(approval, reader) : [reader];
+}
+
+/** The person who ended the approval, either directly or by undoing the edit that it was about. */
+function closedBy({ by }: ClosedEvent, approval: Approval): PersonId | undefined {
+  if (approval.status === 'cancelled' && approval.cancelled === 'edit-undone') return approval.editors?.at(-1)?.id;
+  return by.type === 'account' ? by.accountId : undefined;
 }
 
 /** Approvers whose decisions still count even though the content has changed. */

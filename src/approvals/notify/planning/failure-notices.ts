@@ -6,16 +6,9 @@ import { customerCommentOf } from '../customer-comments';
 import { actionFailedKey, cannotEditKey, failedMessageKey, notDeliveredKey, wrongMarkKey } from '../keys';
 import { accessNoticeFor } from './access-notices';
 
-/** Every start writes the page's property, which shows at no extra cost whether Baton may edit the page. */
-const isRefusedEdit = ({ status }: Approval, { kind, progress }: Notification): boolean =>
-  (status === 'pending' || status === 'approved') &&
-  kind === 'state-property' &&
-  'reason' in progress &&
-  progress.reason === 'confluence-403';
-
 /**
- * Tells the requester about a person who wasn't reached or a page that Baton may not edit, and also the definition's
- * owner about a failed action, a failed comment for or from the customer, or a `mark` that wrongly says "approved".
+ * Plans the notices about a message or write that has failed, for the people who can do something about it. `mark` is
+ * set if the failure left a label or property on the subject that wrongly says "approved".
  */
 export function planFailureNotices(
   approval: Approval,
@@ -33,8 +26,10 @@ export function planFailureNotices(
   }
   if (!isMissedRequest(failed)) return [];
   if (failed.topic === 'vote-turn') return [failedMessageKey('moderator-not-reached', failed, requester)];
-  const notice = causesAccessNotice(failed) ? undefined : accessNoticeFor(approval, failed);
-  return notice === undefined ? [] : [notDeliveredKey(notice)];
+  if (causesAccessNotice(failed)) return [];
+  // "Not delivered" follows the rules of an access notice: only about undecided approvers, and once for a large step.
+  const accessNotice = accessNoticeFor(approval, failed);
+  return accessNotice === undefined ? [] : [notDeliveredKey(accessNotice)];
 }
 
 function actionNoticesFor(approval: Approval, failed: Notification): readonly PlannedNotification[] {
@@ -43,4 +38,12 @@ function actionNoticesFor(approval: Approval, failed: Notification): readonly Pl
   return [requester, definition.owner].map((recipient) => actionFailedKey(failed, recipient, failed.replayed?.at));
 }
 
+/** Whether the requester is already told that this reader has no access, which is enough. */
 const causesAccessNotice = (row: Notification): boolean => accessIn(row) === 'no' && !readsFromOutside(row);
+
+/** Whether Confluence refused to write the page's property, which means that Baton may not edit the page. */
+const isRefusedEdit = ({ status }: Approval, { kind, progress }: Notification): boolean =>
+  (status === 'pending' || status === 'approved') &&
+  kind === 'state-property' &&
+  'reason' in progress &&
+  progress.reason === 'confluence-403';

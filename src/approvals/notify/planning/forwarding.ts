@@ -13,55 +13,78 @@ import { accessNoticeFor } from './access-notices';
 
 type Deps = { profiles: Pick<Profiles, 'fetchActiveStatus'>; contacts: () => Promise<readonly AccountId[]> };
 
-/** Drops notices to deactivated people and to requesters who have only the portal, and forwards the notices that require action. */
-export function forwardingOf(
-  { profiles, contacts }: Deps,
-  approval: Approval,
-): Pick<Snapshot, 'findReasonToDrop' | 'planForwarding'> {
-  /** If Jira refuses the lookup, no one counts as gone. */
-  async function findDeactivated(people: readonly PersonId[]): Promise<readonly PersonId[]> {
-    const accounts = people.flatMap((id) => (isExternal(id) ? [] : [id]));
-    try {
-      const active = await profiles.fetchActiveStatus(accounts, 0);
-      return accounts.filter((id) => active.get(id) !== true);
-    } catch (error) {
-      if (error instanceof PermanentError) return [];
-      throw error;
-    }
-  }
+/** A maximum cache age that forces a new lookup. */
+const SKIP_CACHE = 0;
 
+/**
+ * Delivery calls these for a reader who isn't known to have access. They drop notices to deactivated people, and all
+ * messages to a requester who has only the portal. A dropped notice that asks for action goes to a stand-in.
+ */
+export function forwardingOf(deps: Deps, approval: Approval): Pick<Snapshot, 'findReasonToDrop' | 'planForwarding'> {
   return {
     async findReasonToDrop({ kind, recipient }) {
       if (isPortalRequest(approval) && recipient === approval.requester) return ONLY_PORTAL;
       if (kind !== 'notice' || recipient === undefined) return undefined;
-      return (await findDeactivated([recipient])).length > 0 ? DEACTIVATED : undefined;
+      return (await findDeactivated(deps, [recipient])).length > 0 ? DEACTIVATED : undefined;
     },
 
-    async planForwarding(dropped): Promise<readonly PlannedNotification[]> {
-      const { recipient } = dropped;
-      if (dropped.kind !== 'notice') return [accessNoticeFor(approval, dropped)].filter((each) => each !== undefined);
-      // The owner may have begun to stand in since the notice was planned.
-      const asPlanned = recipient === approval.requester ? { ...approval, ownerStandsIn: undefined } : approval;
-      const asked = noticeTypeOf(dropped)?.asks?.(asPlanned, dropped) ?? [];
-      if (recipient === undefined || !asked.includes(recipient)) return [];
-      const { owner } = approval.definition;
-      const gone = [recipient, ...(recipient === owner ? [] : await findDeactivated([owner]))];
-      const standIns = standInsFor(approval, recipient, {
-        gone,
-        contacts: gone.includes(owner) ? await contacts() : [],
-      });
-      const cause = noticeTypeOf(dropped)?.causeOf?.(approval, dropped);
-      // Skip stand-ins who already get the notice themselves.
-      return standIns.filter((each) => !asked.includes(each)).map((each) => forwardedKey(dropped, each, cause));
+    async planForwarding(dropped) {
+      if (dropped.kind === 'notice') return forwardNotice(deps, approval, dropped);
+      // A request can't be forwarded, so report that its approver has no access.
+      const accessNotice = accessNoticeFor(approval, dropped);
+      return accessNotice === undefined ? [] : [accessNotice];
     },
   };
+}
+
+async function forwardNotice(
+  deps: Deps,
+  approval: Approval,
+  dropped: PlannedNotification,
+): Promise<readonly PlannedNotification[]> {
+  const { recipient } = dropped;
+  const type = noticeTypeOf(dropped);
+  // If the owner has begun to stand in since the notice was planned, `asks` would no longer name the requester.
+  const asPlanned = recipient === approval.requester ? { ...approval, ownerStandsIn: undefined } : approval;
+  const askedPeople = type?.asks?.(asPlanned, dropped) ?? [];
+  if (recipient === undefined || !askedPeople.includes(recipient)) return [];
+
+  const standIns = await findStandIns(deps, approval, recipient);
+  const cause = type?.causeOf?.(approval, dropped);
+  // Skip stand-ins who already get the notice themselves.
+  return standIns
+    .filter((standIn) => !askedPeople.includes(standIn))
+    .map((standIn) => forwardedKey(dropped, standIn, cause));
+}
+
+/** The definition's owner or, if they are gone too, Baton's contacts on the site. */
+async function findStandIns(deps: Deps, approval: Approval, reader: PersonId): Promise<readonly PersonId[]> {
+  const { owner } = approval.definition;
+  const gone = reader === owner ? [reader] : [reader, ...(await findDeactivated(deps, [owner]))];
+  const contacts = gone.includes(owner) ? await deps.contacts() : [];
+  return standInsFor(approval, reader, { gone, contacts });
+}
+
+/** If Jira refuses the lookup, no one counts as deactivated. */
+async function findDeactivated({ profiles }: Deps, people: readonly PersonId[]): Promise<readonly PersonId[]> {
+  const accounts = people.flatMap((id) => (isExternal(id) ? [] : [id]));
+  try {
+    const active = await profiles.fetchActiveStatus(accounts, SKIP_CACHE);
+    return accounts.filter((id) => active.get(id) !== true);
+  } catch (error) {
+    if (error instanceof PermanentError) return [];
+    throw error;
+  }
 }
 
 const asksStandIn = (approval: Approval, notice: PlannedNotification): boolean =>
   approval.ownerStandsIn === true &&
   noticeTypeOf(notice)?.asks?.(approval, notice).includes(approval.definition.owner) === true;
 
-/** While the owner stands in, they get the notices that ask the requester to act. */
+/**
+ * Readdresses the notices that ask the requester to act to the definition's owner, who stands in while the requester of
+ * a portal request can't open the work item.
+ */
 export function withStandIn(
   approval: Approval,
   notices: readonly PlannedNotification[],
@@ -70,9 +93,9 @@ export function withStandIn(
     requester,
     definition: { owner },
   } = approval;
-  return notices.flatMap((each) => {
-    if (each.recipient !== requester || requester === owner || !asksStandIn(approval, each)) return [each];
-    const hasOwn = notices.some(({ topic, recipient }) => topic === each.topic && recipient === owner);
-    return hasOwn ? [] : [{ ...each, recipient: owner }];
+  return notices.flatMap((notice) => {
+    if (notice.recipient !== requester || requester === owner || !asksStandIn(approval, notice)) return [notice];
+    const ownerGetsItAnyway = notices.some(({ topic, recipient }) => topic === notice.topic && recipient === owner);
+    return ownerGetsItAnyway ? [] : [{ ...notice, recipient: owner }];
   });
 }

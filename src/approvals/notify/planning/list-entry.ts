@@ -20,20 +20,29 @@ import { dueDayOf } from '../words/due';
 import { NOT_RENEWED, notRenewedText, renewedApprovalOf } from '../words/renewal';
 import { namedEditorsOf } from '../words/sections';
 
-/** How a request, a reminder or a notice appears in a list. Undefined if it has to go alone, or its line has closed. */
+/**
+ * The line that a request, reminder, or notice gets in a list, the one message that replaces many. Undefined if it has
+ * to be sent on its own, or no longer waits for its reader.
+ */
 export function listEntryIn(approval: Approval, planned: PlannedNotification): ListEntry | undefined {
   const { kind, recipient: reader } = planned;
   if (reader === undefined || isExternal(reader) || hasOutsideSeat(approval, reader, planned.step)) return undefined;
   if (kind === 'notice') return noticeEntryIn(approval, planned, reader);
+  return requestEntryIn(approval, planned, reader);
+}
 
+function requestEntryIn(approval: Approval, planned: PlannedNotification, reader: AccountId): ListEntry | undefined {
+  const { kind } = planned;
   const step = approval.steps[planned.step];
   const seat = readerSeat(approval, reader, planned.step);
-  // Silence is consent only from a person who has had the whole request.
+  // If the step approves itself at its deadline, the approver must get the whole request, and not just a line.
   const mayJoin = kind === 'reminder' || (kind === 'request' && step?.deadline?.onExpiry !== 'approve');
-  if (step?.status !== 'open' || !mayJoin || !seat.ok || approval.outdatedAt !== undefined) return undefined;
+  if (!mayJoin) return undefined;
+  if (step?.status !== 'open' || !seat.ok || approval.outdatedAt !== undefined) return undefined;
+
   const sinceAsked = changeFor(approval, seat.value, reader)?.isSinceAsked ? [CHANGED_SINCE_ASKED] : [];
   const renewed = renewedApprovalOf(approval, reader);
-  // A note says that the comparison has a gap.
+  // A renewal is only called unchanged if everything could be compared. `notes` names what couldn't.
   const isSame = renewed?.compared?.isUnchanged && renewed.compared.notes.length === 0;
   return {
     reader,
@@ -48,6 +57,7 @@ export function listEntryIn(approval: Approval, planned: PlannedNotification): L
   };
 }
 
+/** `forAll` is shown once above the list instead, if every line has the same `text`. */
 const CHANGED_SINCE_ASKED: ListFact = { text: [SINCE_ASKED], forAll: ['They all changed since you were asked'] };
 
 const validityFact = ({ validUntil: at, hasEnded }: NonNullable<ReturnType<typeof renewedApprovalOf>>): ListFact =>
@@ -55,9 +65,10 @@ const validityFact = ({ validUntil: at, hasEnded }: NonNullable<ReturnType<typeo
     ? { text: ['No longer valid'], forAll: ['The last approvals are no longer valid'] }
     : { text: phrase`Valid until ${{ at }}`, forAll: phrase`The current approvals are valid until ${{ at }}` };
 
+/** The parts that were compared with the last approval, such as "text". */
 function samePartsFor(approval: Approval, reader: AccountId): string | undefined {
-  const earlier = approvedBaselineFor(approval, reader)?.approved?.policy;
-  return earlier && comparedParts(approval, earlier);
+  const earlierPolicy = approvedBaselineFor(approval, reader)?.approved?.policy;
+  return earlierPolicy && comparedParts(approval, earlierPolicy);
 }
 
 const toFacts = (...texts: readonly Phrase[]): readonly ListFact[] =>
@@ -66,7 +77,7 @@ const toFacts = (...texts: readonly Phrase[]): readonly ListFact[] =>
 type NoticeLine = Pick<ListEntry, 'topic' | 'facts' | 'dueAt' | 'dueDay'>;
 
 function noticeEntryIn(approval: Approval, planned: PlannedNotification, reader: AccountId): ListEntry | undefined {
-  // A list would still reach a requester who has lost their access.
+  // This requester may have only the portal. A single notice is then dropped, but a list would still be sent.
   if (isPortalRequest(approval) && reader === approval.requester) return undefined;
   const topic = ownTopicOf(planned);
   const line =
@@ -81,6 +92,7 @@ function noticeEntryIn(approval: Approval, planned: PlannedNotification, reader:
 
 function stepLine(approval: Approval, step: Step | undefined, topic: string | undefined): NoticeLine | undefined {
   if (step?.status !== 'open') return undefined;
+  // The list of overdue notices is the one without a topic.
   if (topic === 'overdue') return dueIn(approval, step);
   if (topic !== 'deadlock' || step.deadlock === undefined) return undefined;
   return { topic, facts: toFacts([stuckStepText(approval, step, step.deadlock.reason)]) };
@@ -105,8 +117,9 @@ function editLine(approval: ClosedApproval, topic: string | undefined): NoticeLi
   if (topic === 'edit-waiting' || topic === 'cannot-check') return { topic };
   if (topic === 'not-approved') return { topic, facts: toFacts(approvalResult(approval)) };
   if (approval.status !== 'approved' || (topic !== 'outdated' && topic !== 'content-changed')) return undefined;
-  const facts = [editedByPhrase(namedEditorsOf(approval)), [notRenewedText(approval) ?? []].flat()];
-  return { topic, facts: toFacts(...facts) };
+  const editedBy = editedByPhrase(namedEditorsOf(approval));
+  const whyNotRenewed = [notRenewedText(approval) ?? []].flat();
+  return { topic, facts: toFacts(editedBy, whyNotRenewed) };
 }
 
 const dueIn = (approval: Approval, { clock }: OpenStep): Pick<ListEntry, 'dueAt' | 'dueDay'> => ({
@@ -114,13 +127,15 @@ const dueIn = (approval: Approval, { clock }: OpenStep): Pick<ListEntry, 'dueAt'
   dueDay: dueDayOf(approval, clock?.dueAt),
 });
 
+/** Who asks the reader: the requester, or the person who added them to the step. Readers are never their own sender. */
 function originOf(
   approval: Approval,
-  { id, called }: Approver,
+  { id, called: addition }: Approver,
   { kind, recipient }: PlannedNotification,
 ): Pick<ListEntry, 'sender' | 'reason' | 'inPlaceOf'> {
   const sender = isPersonalFor(approval, recipient) ? approval.requester : undefined;
-  if (id !== recipient) return { sender, inPlaceOf: id };
-  if (kind === 'reminder' || called === undefined) return { sender };
-  return { sender: called.by === recipient ? undefined : called.by, reason: called.reason };
+  const isDelegate = id !== recipient;
+  if (isDelegate) return { sender, inPlaceOf: id };
+  if (kind === 'reminder' || addition === undefined) return { sender };
+  return { sender: addition.by === recipient ? undefined : addition.by, reason: addition.reason };
 }

@@ -1,7 +1,6 @@
 import { requestKey } from '../../../messaging/core/keys';
 import type { Notification } from '../../../messaging/core/model';
 import { ONLY_PORTAL } from '../../../messaging/core/obsolete';
-import type { Approval, Step } from '../../core/model';
 import { isUndecided, readersOf } from '../../core/steps/steps';
 import { awaitsModerator } from '../../core/steps/vote';
 import {
@@ -18,16 +17,20 @@ import type { NoticeEnd } from '../notice-type';
 import { turnNoticeRules } from '../turn-notice';
 import { recentReminders } from './reminder-rounds';
 
-/** For a state that gets a new notice if it comes back, so that the old one stays resolved. */
-const endsOnce =
-  (hasEnded: (approval: Approval, step: Step | undefined) => boolean): NoticeEnd =>
-  (approval) =>
-  ({ isResolved, step }) =>
-    isResolved ?? hasEnded(approval, approval.steps[step]);
+/**
+ * A notice about a problem changes to "Resolved" once the problem has ended. `ENDS` has those checks for outcomes and
+ * failures. Each takes the approval, and then the notice and `load`, which reads the approval's other notifications.
+ */
+
+/** Ends when the vote stops waiting for its moderator. It stays resolved, because a new failure gets a new notice. */
+const endsWithModeratorTurn: NoticeEnd = (approval) => (notice) => {
+  const step = approval.steps[notice.step];
+  return notice.isResolved ?? (step === undefined || !awaitsModerator(approval, step));
+};
 
 /**
- * For a notice about one approver or the whole step. It is sent only once, so it shows the problem again if that
- * comes back.
+ * Ends when the step closes, or the request of each undecided approver whom the notice covers passes `isFine`. Such a
+ * notice is sent only once, so it shows the problem again if that comes back.
  */
 const endsWithRequests =
   (isFine: (request: Notification) => boolean): NoticeEnd =>
@@ -35,16 +38,22 @@ const endsWithRequests =
   async (notice, load) => {
     const step = steps[notice.step];
     if (step?.status !== 'open') return true;
-    const about = approverIndex(notice);
+    const onlyIndex = approverIndex(notice);
     const rounds = readersOf(step);
     const requests = step.approvers
-      .filter((each, index) => isUndecided(each) && (about === undefined || about === index))
+      .filter((approver, index) => isUndecided(approver) && (onlyIndex === undefined || onlyIndex === index))
       .map(({ id }) => requestKey({ step: notice.step, recipient: id, round: rounds.get(id) ?? 0 }));
-    const found = await load(requests);
-    return found.length === requests.length && found.every(isFine);
+    const rows = await load(requests);
+    return rows.length === requests.length && rows.every(isFine);
   };
 
 const isDone = ({ progress: { status } }: Notification): boolean => status !== 'pending' && status !== 'dead';
+
+/** Delivery checks the reader's access, and sets `hidden` unless it is confirmed. */
+function hasReaderAccess({ hidden, progress }: Notification): boolean {
+  const hasOnlyPortal = progress.status === 'suppressed' && progress.reason === ONLY_PORTAL;
+  return !hidden && progress.status !== 'pending' && !hasOnlyPortal;
+}
 
 /** Whether the vote no longer waits for the moderator who got this notice. */
 export const isTurnOver = turnNoticeRules('close-vote').isObsolete;
@@ -57,29 +66,24 @@ const endsWithModeratorAccess: NoticeEnd = (approval) => async (notice, load) =>
   if (step === undefined || isTurnOver(approval, turn)) return true;
   const reminders = recentReminders(step).map((number) => moderatorReminderKey({ ...moderator, number }));
   const checked = (await load([turn, ...reminders])).filter(({ sent, hidden }) => sent !== undefined || hidden);
-  const latest = checked.toSorted((one, other) => one.createdAt - other.createdAt).at(-1);
+  const latest = checked.toSorted((first, second) => first.createdAt - second.createdAt).at(-1);
   return latest !== undefined && !latest.hidden;
 };
 
 /** An expiry ends with a new request, and the deletion of a page with its restoration. Other outcomes stay. */
 const endsWithOutcome: NoticeEnd = (approval) => {
   if (approval.status === 'expired') return turnNoticeRules('replace-expired').end(approval);
-  return approval.status === 'cancelled' && approval.cancelled === 'subject-deleted' && approval.subject.kind === 'page'
-    ? () => approval.subjectRestored === true
-    : undefined;
+  if (approval.status !== 'cancelled') return undefined;
+  const isPageDeleted = approval.cancelled === 'subject-deleted' && approval.subject.kind === 'page';
+  return isPageDeleted ? () => approval.subjectRestored === true : undefined;
 };
 
 export const ENDS = {
   outcome: endsWithOutcome,
-  moderatorMissed: endsOnce((approval, step) => step === undefined || !awaitsModerator(approval, step)),
+  moderatorMissed: endsWithModeratorTurn,
   moderatorWithoutAccess: endsWithModeratorAccess,
   undelivered: endsWithRequests(isDone),
-  withoutAccess: endsWithRequests(
-    ({ hidden, progress }) =>
-      !hidden &&
-      progress.status !== 'pending' &&
-      !(progress.status === 'suppressed' && progress.reason === ONLY_PORTAL),
-  ),
+  withoutAccess: endsWithRequests(hasReaderAccess),
   failedAction:
     () =>
     async ({ failure }, load) =>

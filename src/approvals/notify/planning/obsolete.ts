@@ -11,7 +11,10 @@ import { customerCommentOf } from '../customer-comments';
 import { hasNothingToReport } from '../messages/thread';
 import { noticeTypeOf } from '../notices';
 
-/** Why an unsent notification is no longer needed. */
+/**
+ * Why an unsent notification is no longer needed, or undefined if it still is. The codes are stored, and History turns
+ * them into words. 'settled-before-sent' is the general one, and doesn't imply a final outcome.
+ */
 export function obsoleteReason(approval: Approval, planned: PlannedNotification): string | undefined {
   const step = approval.steps[planned.step];
   switch (planned.kind) {
@@ -46,6 +49,7 @@ function obsoleteReasonForReader(approval: Approval, planned: PlannedNotificatio
   const step = approval.steps[index];
   if (recipient === undefined) return undefined;
   if (step?.status !== 'open') return 'settled-before-sent';
+  // An outdated approval still sends its request, but no reminder and no email copy of it.
   const repeatsRequest = kind === 'reminder' || planned.isCopy;
   if (repeatsRequest && approval.outdatedAt !== undefined) return 'outdated-before-sent';
   if (isSuperseded(step, planned, recipient)) return 'asked-anew-before-sent';
@@ -55,6 +59,7 @@ function obsoleteReasonForReader(approval: Approval, planned: PlannedNotificatio
   return seat.error === 'already-decided' ? 'decided-before-sent' : notAskedReason(approval, index, recipient);
 }
 
+/** Whether the reader has a newer request or, in an overdue step, a newer reminder. */
 function isSuperseded(step: OpenStep, planned: PlannedNotification, recipient: PersonId): boolean {
   const round = requestRoundOf(planned);
   if (round !== undefined && round < (readersOf(step).get(recipient) ?? 0)) return true;
@@ -65,8 +70,11 @@ function isSuperseded(step: OpenStep, planned: PlannedNotification, recipient: P
 }
 
 /** After the subject is closed, only reminders that a person sends by hand are delivered. */
-function pausedReason({ subjectClosedAt }: Approval, { remindedAt = 0 }: OpenStep): string | undefined {
-  return subjectClosedAt !== undefined && remindedAt < subjectClosedAt ? CLOSED_SINCE : undefined;
+function pausedReason(
+  { subjectClosedAt }: Approval,
+  { remindedAt: lastManualReminderAt = 0 }: OpenStep,
+): string | undefined {
+  return subjectClosedAt !== undefined && lastManualReminderAt < subjectClosedAt ? CLOSED_SINCE : undefined;
 }
 
 /** Names the rule that excludes the person, if there is one. */

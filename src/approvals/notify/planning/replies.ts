@@ -16,24 +16,27 @@ type TimedEvent = { readonly sequence: number; readonly at?: Instant; readonly e
 
 export function planReplies(approval: Approval, events: readonly TimedEvent[]): readonly PlannedNotification[] {
   const toDecisions = decisionReplies(approval, events);
-  const final = events.some(({ event }) => event.type === 'approval.settled') ? finalReplies(approval) : [];
+  const toOutcome = events.some(({ event }) => event.type === 'approval.settled') ? finalReplies(approval) : [];
   const isPlanned = ({ step, topic }: PlannedNotification) =>
-    toDecisions.some((each) => each.step === step && each.topic === topic);
-  return [...toDecisions, ...final.filter((each) => !isPlanned(each))];
+    toDecisions.some((reply) => reply.step === step && reply.topic === topic);
+  return [...toDecisions, ...toOutcome.filter((reply) => !isPlanned(reply))];
 }
 
 const decisionReplies = (approval: Approval, events: readonly TimedEvent[]): readonly PlannedNotification[] =>
   events.flatMap(({ sequence, at, event }, position) => {
     if (event.type === 'decision.made') {
-      const made = currentDecisionsOf(approval).find((each) => each.sequence === sequence);
-      return made === undefined ? [] : repliesInStep(approval, event.step, decidedTopic(made.at));
+      const standing = currentDecisionsOf(approval).find((decision) => decision.sequence === sequence);
+      return standing === undefined ? [] : repliesInStep(approval, event.step, decidedTopic(standing.at));
     }
     if (event.type !== 'decision.withdrawn' || at === undefined) return [];
     const hasReopened = events[position - 1]?.event.type === 'approval.reopened';
     return repliesInStep(approval, event.step, hasReopened ? reopenedTopic(at) : undoneTopic(at));
   });
 
-/** Plans a reply in each round. Delivery posts it only under the last request, and only if no round has it yet. */
+/**
+ * Each round has its own channel post, and only delivery knows which were sent. So this plans a reply for every round,
+ * and delivery posts it once, under the last post.
+ */
 function repliesInStep({ steps }: Approval, index: number, topic: string): readonly PlannedNotification[] {
   const step = steps[index];
   if (step === undefined || !isOpened(step)) return [];
@@ -41,11 +44,12 @@ function repliesInStep({ steps }: Approval, index: number, topic: string): reado
 }
 
 /**
- * Plans the outcome for each round of each step. Delivery posts it below the last request in each channel, except in
- * the channel where the reply to the closing decision has announced it. An outcome that was prevented is posted there too.
+ * Plans the outcome for each round of each step. Delivery posts it below the last request in each channel, except where
+ * the plan has a reply to the closing decision, which gives the outcome itself.
  */
 function finalReplies(approval: Approval): readonly PlannedNotification[] {
   if (approval.status === 'pending') return [];
+  // If an approval doesn't count after all, such as after an edit, every channel needs a separate reply that says so.
   const closing = isPrevented(approval) ? undefined : closingDecisionOf(approval);
   const outcomes = openedSteps(approval).flatMap((index): readonly PlannedNotification[] => {
     const step = approval.steps[index];
@@ -55,7 +59,7 @@ function finalReplies(approval: Approval): readonly PlannedNotification[] {
   return [...(closing ? repliesInStep(approval, closing.step, decidedTopic(closing.at)) : []), ...outcomes];
 }
 
-/** The messages of an archived or deleted approval no longer say how it ended. */
+/** The replies with the final outcome. There are none once the approval is archived or deleted (`shelved`). */
 export const outcomeReplies = (approval: Approval): readonly PlannedNotification[] =>
   approval.status !== 'pending' && approval.settled && approval.shelved === undefined ? finalReplies(approval) : [];
 
@@ -63,6 +67,8 @@ const allSentRounds = (step: Step): readonly number[] => sentRounds(step, roundO
 
 /** The latest round that was sent, and up to `olderRounds` rounds before it. */
 export function sentRounds(step: Step, newest: number, olderRounds: number): readonly number[] {
+  // A step that is waiting to open hasn't sent its newest round yet.
   const last = isOpened(step) ? newest : newest - 1;
-  return range(Math.max(0, Math.min(last, newest - olderRounds)), last);
+  const first = Math.max(0, Math.min(last, newest - olderRounds));
+  return range(first, last);
 }

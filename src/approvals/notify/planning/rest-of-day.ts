@@ -10,6 +10,11 @@ import { actingRequester } from '../../core/steps/stand-in';
 import { approvalCodec, type StoredApproval } from '../../store/store';
 import { isForwarded } from '../notices';
 
+/**
+ * Many approvals can renew or lapse on the same day. Their messages wait for each other, so that a reader gets one list
+ * instead of a trickle. This file looks for the approvals that are still to come, and says how long to wait.
+ */
+
 type Deps = Pick<Ports, 'store' | 'clock'>;
 
 /** Enough for the sweep to find what is due, and for its message to join the list. */
@@ -18,7 +23,10 @@ const MARGIN_MS = 10 * MINUTE_MS;
 const LONGEST_RENEWAL_WAIT_MS = 2 * HOUR_MS;
 const MAX_SEARCHED = 1_000;
 
-/** Until when the message of a renewal or a lapse waits for the rest of its day's. Undefined if it can go now. */
+/**
+ * Until when the row waits, or undefined if it can go now. The notice of a lapse waits for its reader's other lapses of
+ * that day (UTC). The message of a renewal waits while other renewals are starting.
+ */
 export async function findRestOfDayWait(
   deps: Deps,
   approval: Approval,
@@ -30,19 +38,29 @@ export async function findRestOfDayWait(
   const now = deps.clock.now();
   if (now >= limit) return undefined;
 
-  const hasSameReader = (other: Approval): boolean =>
-    isForwarded(row) ? other.definition.owner === approval.definition.owner : actingRequester(other) === row.recipient;
-  const last = await findLast(deps, limit, (other) => {
-    if (lapsedAt === undefined) return isBeingRenewed(other, now) ? now : undefined;
-    const at = hasSameReader(other.state) ? unreportedLapseOf(other) : undefined;
-    return at !== undefined && at < limit ? at : undefined;
+  const lastExpectedAt = await findLast(deps, limit, (candidate) => {
+    if (lapsedAt === undefined) return isBeingRenewed(candidate, now) ? now : undefined;
+    if (!hasSameReader(candidate.state, approval, row)) return undefined;
+    const lapsesAt = unreportedLapseOf(candidate);
+    return lapsesAt !== undefined && lapsesAt < limit ? lapsesAt : undefined;
   });
-  return last === undefined ? undefined : Math.min(Math.max(last, now) + MARGIN_MS, limit);
+  if (lastExpectedAt === undefined) return undefined;
+  const waitUntil = Math.max(lastExpectedAt, now) + MARGIN_MS;
+  return Math.min(waitUntil, limit);
+}
+
+/** A lapse is reported to the requester. Who gets a forwarded notice depends on the definition's owner. */
+function hasSameReader(candidate: Approval, approval: Approval, row: Notification): boolean {
+  if (isForwarded(row)) return candidate.definition.owner === approval.definition.owner;
+  return actingRequester(candidate) === row.recipient;
 }
 
 const endOfDay = (at: Instant): Instant => (Math.floor(at / DAY_MS) + 1) * DAY_MS;
 
-/** Searches the approvals that are due before `limit`, latest first, and then those with events to announce. */
+/**
+ * The first time that `timeOf` returns. Searches the approvals that are due before `limit` ('by-due'), latest first,
+ * and then those with events in their outbox ('by-owed').
+ */
 async function findLast(
   { store }: Deps,
   limit: Instant,
@@ -56,7 +74,7 @@ async function findLast(
       range: { from: 1, to: limit },
       descending: true,
     })) {
-      const found = rows.map(({ value }) => timeOf(approvalCodec.parse(value))).find((each) => each !== undefined);
+      const found = rows.map(({ value }) => timeOf(approvalCodec.parse(value))).find((time) => time !== undefined);
       if (found !== undefined) return found;
       searched += rows.length;
       if (searched >= MAX_SEARCHED) break;
@@ -65,7 +83,10 @@ async function findLast(
   return undefined;
 }
 
-/** Whom a renewal asks isn't known before it has started, so all of the site's count. */
+/**
+ * Whether a renewal is due, or is about to send its requests. Its approvers aren't known before it has started, so
+ * every renewal on the site counts.
+ */
 function isBeingRenewed({ state, outbox }: StoredApproval, now: Instant): boolean {
   if (state.status === 'pending') {
     const isAsking = outbox.length > 0 || state.steps.some(({ status }) => status === 'resolving');
@@ -76,6 +97,7 @@ function isBeingRenewed({ state, outbox }: StoredApproval, now: Instant): boolea
   return (isDue && !isDeleted(state)) || outbox.some(({ event }) => event.type === 'approval.renewing');
 }
 
+/** When the approval lapses, if a notice about that is still to come. */
 function unreportedLapseOf({ state, outbox }: StoredApproval): Instant | undefined {
   if (state.status !== 'approved' || state.listing?.isRenewed || isDeferred(state.notRenewed) || isDeleted(state))
     return undefined;

@@ -12,10 +12,15 @@ import { firstUnusedTurnKey, passedOnKey, turnKeyOf, turnNoticeKey } from '../ke
 import { noticeTypeOf, topicOfTask } from '../notices';
 import { isNoticeOfTurn } from '../turn-notice';
 
+/**
+ * Makes sure that a person is told once when it becomes their turn, by comparing the approval's open turns with its
+ * stored notices. A turn with a `key`, such as one question, has one notice for good. Any other turn can get a new one.
+ */
+
 type TimedEvent = { readonly at?: number; readonly event: ApprovalEvent };
 type TurnNotice = { readonly turn: ApprovalTurn; readonly notice: PlannedNotification };
 
-/** The notice that each turn gets, unless it has one. */
+/** The open turns that call for a notice, each with that notice's key. */
 export const turnNoticesOf = (approval: Approval): readonly TurnNotice[] =>
   turnsOf(approval).flatMap((turn) => {
     const { task, isSilent } = turn;
@@ -35,62 +40,81 @@ export function planTurns(
   const isEdited = events.some(({ event }) => event.type === 'content.changed' || event.type === 'steps.missing');
   for (const { turn, notice } of turnNoticesOf(approval)) {
     const ofTopic = stored.filter((row) => ownTopicOf(row) === notice.topic && !row.isCopy);
-    const row = ofTopic.find((each) => isNoticeOfTurn(each, turn) && hasDoneItsJob(approval, each, turn));
-    if (row === undefined) {
+    const existing = ofTopic.find((row) => isNoticeOfTurn(row, turn) && coversTurn(approval, row, turn));
+    if (existing === undefined) {
       if (mayCreate(approval, turn, events)) created.push(firstUnusedTurnKey(notice, ofTopic));
-    } else if (isUnfinished(row, turn, events)) created.push(row);
-    else if (isEdited && row.progress.status !== 'suppressed') updated.push(row);
+      continue;
+    }
+    if (mayNeedSending(existing, turn, events)) created.push(existing);
+    else if (isEdited && existing.progress.status !== 'suppressed') updated.push(existing);
   }
-  // Delivery knows nothing of a request for changes that an earlier version sent.
-  const answered = events.some(({ event }) => endsReturn(approval, event)) ? stored.filter(isOpenChangeRequest) : [];
-  return {
-    created: [...created, ...answered, ...events.flatMap(({ event }) => passedOnFaults(approval, event, stored))],
-    updated,
-  };
+  created.push(...endedChangeRequests(approval, events, stored));
+  created.push(...events.flatMap(({ event }) => passedOnFaults(approval, event, stored)));
+  return { created, updated };
+}
+
+/** Delivery doesn't track the requests for changes that an earlier version of Baton sent, so the plan names them. */
+function endedChangeRequests(
+  approval: Approval,
+  events: readonly TimedEvent[],
+  stored: readonly Notification[],
+): readonly Notification[] {
+  return events.some(({ event }) => endsChangeRequest(approval, event)) ? stored.filter(isOpenChangeRequest) : [];
 }
 
 /** Whether `planTurns` needs the stored notices even if no turn is open. */
 export const concernsStoredNotices = (approval: Approval, event: ApprovalEvent): boolean =>
-  event.type === 'person.replaced' || endsReturn(approval, event);
+  event.type === 'person.replaced' || endsChangeRequest(approval, event);
 
-const endsReturn = ({ steps }: Approval, { type }: ApprovalEvent): boolean =>
+const endsChangeRequest = ({ steps }: Approval, { type }: ApprovalEvent): boolean =>
   type === 'step.resubmitted' || (type === 'approval.closed' && steps.some(changeRequestIn));
 
 const isOpenChangeRequest = (row: Notification): boolean =>
   ownTopicOf(row) === 'changes-requested' && isShownInSlack(row) && !row.isResolved;
 
-/** A notice that was dropped as obsolete has told no one. Neither has one whose reader has left since. */
-function hasDoneItsJob(approval: Approval, row: Notification, { key, who }: ApprovalTurn): boolean {
+/** Whether the stored notice is enough, so that the turn needs no new one. */
+function coversTurn(approval: Approval, row: Notification, { key, who }: ApprovalTurn): boolean {
   if (key !== undefined) return turnKeyOf(row) === key;
+  // A notice that was dropped because of its reader has gone to a stand-in. One dropped as obsolete has told no one.
   if (row.progress.status === 'suppressed') return isReaderDropped(row.progress.reason);
-  return who !== actingRequester(approval) || row.createdAt >= (approval.requesterCheck?.goneSince ?? 0);
+  if (who !== actingRequester(approval)) return true;
+  // If the requester was deactivated after the notice, a new one is needed, which delivery forwards to a stand-in.
+  return row.createdAt >= (approval.requesterCheck?.goneSince ?? 0);
 }
 
-/** An earlier relay of these events may have stopped halfway. A turn with a key has one row, which delivery revives. */
-const isUnfinished = (
-  { createdAt, progress }: Notification,
-  { key }: ApprovalTurn,
-  events: readonly TimedEvent[],
-): boolean => events.some(({ at = 0 }) => at <= createdAt) || (key !== undefined && progress.status === 'suppressed');
+function mayNeedSending(row: Notification, turn: ApprovalTurn, events: readonly TimedEvent[]): boolean {
+  // An earlier relay of these events may have stored the row, and stopped before sending it.
+  if (events.some(({ at = 0 }) => at <= row.createdAt)) return true;
+  // A turn with a key gets no second row, so delivery has to revive a suppressed one.
+  return turn.key !== undefined && row.progress.status === 'suppressed';
+}
 
-/** Retention deletes the rows of a closed approval, so it creates a notice only in the change that begins the turn. */
+/**
+ * An open approval may always create a missing notice. A closed one may only if these events begin the turn or bring it
+ * back, because otherwise the notice may have been sent long ago, and deleted by retention.
+ */
 function mayCreate(approval: Approval, turn: ApprovalTurn, events: readonly TimedEvent[]): boolean {
   if (approval.status === 'pending') return true;
   const isAboutSubject = subjectTurnsOf(approval).some(({ task }) => task === turn.task);
   return events.some(({ at = 0, event }) => {
     if (event.type === 'approval.renewing' && turn.task === 'replace-ending') return true;
     if (event.type === 'approval.lapsed' && turn.task === 'replace-lapsed') return true;
-    // A deadline closes an approval as of the read, which can be a moment before its event is written.
+    // After a deadline, this turn can begin a moment before its event is written, so the times below don't match.
     if (event.type === 'approval.closed' && turn.task === 'revise') return true;
-    return at <= turn.since || (isAboutSubject && bringsTurnsBack(event));
+    const beginsTurn = at <= turn.since;
+    return beginsTurn || (isAboutSubject && bringsTurnsBack(event));
   });
 }
 
+/** Whether turns that had ended apply again. `as: 'none'` means that the approval is no longer archived or deleted. */
 const bringsTurnsBack = (event: ApprovalEvent): boolean =>
   (event.type === 'turns.changed' && event.isBack === true) ||
   (event.type === 'approval.shelved' && event.as === 'none');
 
-/** A fault of delivery is a turn that only its stored notice knows of. It passes to whoever replaces its reader. */
+/**
+ * When a person is replaced, their successor gets their unresolved notices about failures, such as a failed action. The
+ * approval has no turn for those, so they are found among the stored notices.
+ */
 function passedOnFaults(
   approval: Approval,
   event: ApprovalEvent,

@@ -1,0 +1,41 @@
+import type { PlannedNotification } from '../../../messaging/core/model';
+import { awaitsRestore, effectsOf } from '../../core/approval';
+import type { ApprovalEvent } from '../../core/event';
+import type { Approval } from '../../core/model';
+import { labelsOf } from '../../core/verdict/label-state';
+import { actionKey, LABELS_WRITE, OUTCOME_COMMENT, PROPERTY_WRITE } from '../keys';
+
+/** Plans the write of the subject's property and, when the outcome becomes final, its comment and actions. */
+export function subjectUpdates(approval: Approval, events: readonly ApprovalEvent[]): readonly PlannedNotification[] {
+  const isSubjectDeleted = awaitsRestore(approval);
+  if (isSubjectDeleted || needNoWrite(approval, events)) return [];
+
+  const hasBecomeFinal = approval.status !== 'pending' && events.some(({ type }) => type === 'approval.settled');
+  // Deleting a page cancels its approval without a comment, even if the page is restored before this relay.
+  const isRestored = approval.status === 'cancelled' && approval.subjectRestored;
+  if (!hasBecomeFinal || isRestored) return [PROPERTY_WRITE];
+
+  // Changed content was not approved, so no actions follow.
+  const actions = approval.outdatedAt === undefined ? effectsOf(approval) : [];
+  return [PROPERTY_WRITE, OUTCOME_COMMENT, ...actions.map((_, index) => actionKey(index))];
+}
+
+/** The labels are first added by actions. After that, every event that changes the state updates them. */
+export function labelUpdates(approval: Approval, events: readonly ApprovalEvent[]): readonly PlannedNotification[] {
+  if (approval.status !== 'approved' || approval.subjectDeleted || labelsOf(approval).size === 0) return [];
+  if (needNoWrite(approval, events)) return [];
+  const isValid = approval.outdatedAt === undefined && approval.validity !== 'lapsed';
+  const isJustApproved = isValid && events.at(-1)?.type === 'approval.settled';
+  return isJustApproved ? [] : [LABELS_WRITE];
+}
+
+/** These events change no verdict. */
+const ONLY_FOR_MESSAGES: readonly ApprovalEvent['type'][] = ['turns.changed', 'step.undo-ended', 'quotes.removed'];
+
+function needNoWrite({ status }: Approval, events: readonly ApprovalEvent[]): boolean {
+  return events.every(({ type }) => {
+    // After the outcome, Baton doesn't try to write to a subject that it can't read.
+    if (type === 'subject.unreadable') return status !== 'pending';
+    return ONLY_FOR_MESSAGES.includes(type);
+  });
+}
