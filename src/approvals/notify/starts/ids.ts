@@ -1,6 +1,10 @@
 import type { SubjectKey } from '../../../site/subjects/core/model';
 
-/** These records aren't stored. An ID only tells delivery which page or space its notices are about. */
+/**
+ * Every notification belongs to a record, but a refused start and a run (starts on a space's existing pages) have no
+ * approval. Their notices get made-up record IDs, which only tell delivery which page or space they are about.
+ */
+
 export const REFUSAL_PREFIX = 'ref-';
 export const RUN_PREFIX = 'run-';
 

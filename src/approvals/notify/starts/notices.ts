@@ -15,49 +15,60 @@ import type { Definitions } from '../../definition/definitions';
 import { unlessRefused } from '../../definition/space/spaces';
 import { nextRoleKey, ROLES, readerRole } from '../keys';
 
-/** Notices about a definition's starts have no approval, so a row's key holds what its text needs. */
+/**
+ * Delivers the notices about a refused automatic start, and about a run on existing pages. They have no approval, so a
+ * row's topic holds what happened and to which definition. If a reader can't be told, the notice moves on to the next
+ * role: from the actor (who caused the start) to the definition's owner, and then to Baton's contacts on the site.
+ */
 
 export type StartNoticeDeps = Pick<Services, 'profiles' | 'workspaceMaintenance'> & {
   definitions: Pick<Definitions, 'find'>;
 };
 
-/** `actor` completes "Baton couldn’t tell the person who", and "because you". Omit it if the owner is told first. */
+/** `actor` says what the actor did, such as "worked on the page". Omit it if the owner is told first. */
 export type StartNote = { readonly title: string; readonly text: string; readonly actor?: string };
 
+/** `what` is a code for what happened, such as 'page-too-large'. */
 type Topic = { readonly what: string; readonly definition: Definition | undefined };
 
-/** With the version in the key, an owner who has saved the definition hears whether that helped. */
+/** A maximum cache age that forces a new lookup. */
+const SKIP_CACHE = 0;
+
+/** A new version makes a new topic, so that an owner who has edited the definition is told if it fails again. */
 export const startNoticeTopic = (
   what: string,
   { id, version }: Pick<Definition, 'id'> & { version?: number },
 ): string => [what, id, version ?? ''].join(':');
 
-const topicReader = ({ definitions }: Pick<StartNoticeDeps, 'definitions'>) =>
+const createTopicLoader = ({ definitions }: Pick<StartNoticeDeps, 'definitions'>) =>
   lazilyFor(async (topic: string | undefined): Promise<Topic> => {
     const [what = '', id = ''] = topic?.split(':') ?? [];
     return { what, definition: (await definitions.find(toDefinitionId(id)))?.definition };
   });
 
-/** `write` gets `page` only if the row's reader can open it at the time of sending. */
+/** `composeNote` gets `page` only if the row's reader can open it at the time of sending. */
 export function startNoticeSnapshot(
   deps: StartNoticeDeps,
   { record, page }: { record: string; page?: Subject },
-  write: (topic: Topic, page: Subject | undefined) => StartNote | Promise<StartNote>,
+  composeNote: (topic: Topic, page: Subject | undefined) => StartNote | Promise<StartNote>,
 ): Snapshot {
-  const readTopic = topicReader(deps);
+  const loadTopic = createTopicLoader(deps);
 
   async function buildNote(row: Notification) {
     const { topic, hidden } = row;
-    const shown = hidden ? undefined : page;
-    const { title, text, actor } = await write(await readTopic(topic), shown);
+    const visiblePage = hidden ? undefined : page;
+    const { title, text, actor } = await composeNote(await loadTopic(topic), visiblePage);
     const { note, because } = readerWords(readerRole(row), actor);
-    const link = shown && { text: 'Open in Confluence', url: shown.url };
+    const link = visiblePage && { text: 'Open in Confluence', url: visiblePage.url };
     return { title, lines: note === undefined ? [text] : [text, note], link, because };
   }
 
   async function findNextRecipients(dropped: PlannedNotification): Promise<readonly AccountId[]> {
     const role = readerRole(dropped);
-    if (role === ROLES.actor) return [(await readTopic(dropped.topic)).definition?.owner ?? []].flat();
+    if (role === ROLES.actor) {
+      const { definition } = await loadTopic(dropped.topic);
+      return definition === undefined ? [] : [definition.owner];
+    }
     return role === ROLES.owner ? (await deps.workspaceMaintenance.contacts()).accounts : [];
   }
 
@@ -73,8 +84,10 @@ export function startNoticeSnapshot(
     async findReasonToDrop(row) {
       const { recipient } = row;
       if (recipient === undefined || isExternal(recipient)) return undefined;
-      const active = await unlessRefused(deps.profiles.fetchActiveStatus([recipient], 0));
+      const active = await unlessRefused(deps.profiles.fetchActiveStatus([recipient], SKIP_CACHE));
       if (active !== undefined && !active.get(recipient)) return DEACTIVATED;
+      // With a page, delivery only asks about readers who aren't known to have access. Of those, only the actor is
+      // skipped.
       return page !== undefined && readerRole(row) === ROLES.actor ? NO_ACCESS : undefined;
     },
 
@@ -90,7 +103,7 @@ export function startNoticeSnapshot(
       },
       async email({ row }) {
         const { title, lines, link, because } = await buildNote(row);
-        const parts = [...lines.flatMap((each) => each.split('\n')).map(paragraph), ...(link ? [button(link)] : [])];
+        const parts = [...lines.flatMap((line) => line.split('\n')).map(paragraph), ...(link ? [button(link)] : [])];
         return frameMail({
           subject: title,
           title,
@@ -102,6 +115,7 @@ export function startNoticeSnapshot(
   };
 }
 
+/** Why the reader gets the notice: `note` goes below its text, and `because` into an email's footer. */
 function readerWords(role: number, actor: string | undefined): { note?: string; because: string } {
   if (role === ROLES.actor) return { because: `you ${actor}` };
   if (role === ROLES.contact)
@@ -116,11 +130,12 @@ export const startNoticeHistory = (
   detailsOf: (what: string, record: string) => Pick<NotificationDetails, 'label' | 'on'>,
 ): RecordHistory => ({
   async describe(rows) {
-    const readTopic = topicReader(deps);
+    const loadTopic = createTopicLoader(deps);
     const described = rows.map(async ({ key, record, topic }): Promise<[string, NotificationDetails]> => {
-      const { what, definition } = await readTopic(topic);
+      const { what, definition } = await loadTopic(topic);
       const details = detailsOf(what, record);
-      return [key, { ...details, [details.on ? 'definitionName' : 'subject']: definition?.name }];
+      if (details.on) return [key, { ...details, definitionName: definition?.name }];
+      return [key, { ...details, subject: definition?.name }];
     });
     return new Map(await Promise.all(described));
   },

@@ -19,6 +19,8 @@ import {
   startNoticeTopic,
 } from './notices';
 
+/** No one is watching when an automatic start is refused, so Baton reports it in a notice. */
+
 type Deps = StartNoticeDeps & Pick<Services, 'store' | 'clock' | 'ids' | 'correlation' | 'subjects' | 'delivery'>;
 
 /** The other refusals only mean that the definition doesn't apply to the subject. */
@@ -38,7 +40,7 @@ const LABELS: Readonly<Record<string, string>> = {
   'external-not-allowed': 'external approvers',
 } satisfies Record<ReportedRefusal, string>;
 
-const SPLIT = `the page has ${OVER_PAGE_LIMITS}. Split it into smaller pages, and then request approval.`;
+const TOO_LARGE = `the page has ${OVER_PAGE_LIMITS}. Split it into smaller pages, and then request approval.`;
 const ONCE_A_DAY = 'Baton tells you at most once a day, so other starts may have been refused too.';
 
 export function createRefusedStarts(deps: Deps): Notifier & { report: ReportRefusedStart } {
@@ -53,7 +55,10 @@ export function createRefusedStarts(deps: Deps): Notifier & { report: ReportRefu
       const at = clock.now();
       const day = Math.floor(at / DAY_MS);
       const isLarge = refusal === 'page-too-large';
-      const page = isLarge && (await claimLargePageNotice(deps, definition, subject, day)) ? subject : undefined;
+      // The day's first few large pages get a notice each. All other refusals share one that names no subject.
+      const namesPage = isLarge && (await claimLargePageNotice(deps, definition, subject, day));
+      const page = namesPage ? subject : undefined;
+      // A problem of the definition itself is also shown in the lists of definitions and in Health.
       if (!isLarge && refusal !== 'not-licensed') await noteMissedStart(deps, definition, refusal);
 
       const to = isLarge
@@ -71,19 +76,21 @@ export function createRefusedStarts(deps: Deps): Notifier & { report: ReportRefu
       const page = pageOf(record);
       return snapshotOf(deps, record, page && (await subjects.read(page, { skipsPeople: true }))?.subject);
     },
+    // There is no stored record, and so no outbox to relay.
     prepareRelay: async () => async () => {},
   };
 }
 
 function snapshotOf(deps: StartNoticeDeps, record: string, page: Subject | undefined): Snapshot {
-  const snapshot = startNoticeSnapshot(deps, { record, page }, ({ what, definition }, shown) => {
-    const note = noteOf(what, definition, shown);
+  const snapshot = startNoticeSnapshot(deps, { record, page }, ({ what, definition }, visiblePage) => {
+    const note = noteOf(what, definition, visiblePage);
     return record === UNNAMED_REFUSALS ? { ...note, text: `${note.text}\n${ONCE_A_DAY}` } : note;
   });
+  // On a site without an email service, Baton mentions the reader in a comment on the page instead.
   const mention: Snapshot['texts']['mention'] = ({ row }) => {
     // Confluence doesn't notify a person who can't open the page.
     if (row.hidden) throw new PermanentError('needs-mail-api');
-    return `An approval didn’t start automatically, because ${SPLIT}`;
+    return `An approval didn’t start automatically, because ${TOO_LARGE}`;
   };
   return { ...snapshot, texts: { ...snapshot.texts, mention } };
 }
@@ -92,7 +99,7 @@ function noteOf(refusal: string, definition: Definition | undefined, page: Subje
   const name = definition ? `“${definition.name}”` : 'An approval';
   const title = `Baton: ${name} didn’t start`;
   if (refusal === 'page-too-large') {
-    const text = `${name} didn’t start automatically on ${page ? `“${page.title}”` : 'a page'}, because ${SPLIT}`;
+    const text = `${name} didn’t start automatically on ${page ? `“${page.title}”` : 'a page'}, because ${TOO_LARGE}`;
     return { title, text, actor: 'worked on the page' };
   }
   if (definition?.space && (refusal === 'owner-without-access' || refusal === 'external-not-allowed'))
