@@ -24,8 +24,10 @@ type Origin = { readonly approval: unknown; readonly copyOf?: string };
 export async function correctCopy(deps: CopyDeps, copy: SubjectKey, { approval, copyOf }: Origin): Promise<void> {
   const { store, log, jira, subjects } = deps;
   const { loadMany } = createApprovalQueries(store);
-  const [named] = typeof approval === 'string' ? await loadMany([toApprovalId(approval)]) : [];
-  const original = named?.state.subject ?? (copyOf === undefined ? copy : { kind: copy.kind, id: copyOf });
+  const [copiedApproval] = typeof approval === 'string' ? await loadMany([toApprovalId(approval)]) : [];
+  // If neither reference names an original, the copy stands for it, and its labels are left alone.
+  const originalInEvent = copyOf === undefined ? copy : { kind: copy.kind, id: copyOf };
+  const original = copiedApproval?.state.subject ?? originalInEvent;
   // The labels come first, because the property is how a later attempt finds the copy and its original.
   try {
     if (subjectRef(original) !== subjectRef(copy))

@@ -25,6 +25,12 @@ import { createApprovalQueries, type StoredApproval } from '../../store/store';
 import { createSubjectIndex } from '../../store/subject-index';
 import { actionKey, LABELS, OUTCOME_COMMENT } from '../keys';
 
+/**
+ * Keeps a label that an approval's action adds, such as "approved", on the subject only while the verdict holds. Baton
+ * records what it last did with each label: 'added', 'removed', or 'changing' while a write is unconfirmed. A label
+ * that a person has set or removed is 'released', and Baton leaves it alone.
+ */
+
 export type LabelDeps = Pick<Ports, 'store' | 'clock' | 'log' | 'wait'> & {
   notifications: Pick<NotificationStore, 'loadAll'>;
   subjects: Pick<Subjects, 'readWithHistory' | 'setLabel'>;
@@ -33,8 +39,11 @@ export type LabelDeps = Pick<Ports, 'store' | 'clock' | 'log' | 'wait'> & {
 
 /** Access to a single label on a subject, under a lease that locks out other invocations. */
 type LeasedLabel = {
+  /** What Baton last did with the label. */
   readonly recorded: LabelState;
+  /** What the verdicts call for. Undefined if the label may stay as it is. */
   readonly wanted: ReturnType<typeof wantedState>;
+  /** Reads the subject. The state is 'released' if a person has changed the label. */
   read(): Promise<{ readonly state: LabelState; readonly isPresent: boolean }>;
   write(isPresent: boolean): Promise<void>;
 };
@@ -45,7 +54,7 @@ const BUSY_RETRY_MS = 5_000;
 const createOtherApprovalsLoader =
   (deps: Pick<Ports, 'store' | 'wait'>) =>
   async ({ id, subject }: Approval): Promise<readonly Approval[]> => {
-    const ids = (await createSubjectIndex(deps).load(subject)).approvals.filter((each) => each !== id);
+    const ids = (await createSubjectIndex(deps).load(subject)).approvals.filter((otherId) => otherId !== id);
     return ids.length === 0 ? [] : (await createApprovalQueries(deps.store).loadMany(ids)).map(({ state }) => state);
   };
 
@@ -82,8 +91,13 @@ export function withLabels<S extends Pick<Surfaces, 'effect' | 'property'>>(surf
 /** Removes labels that Baton added but no verdict supports. Returns whether there were any. */
 export async function removeUnfoundedLabels(deps: LabelDeps, onSubject: readonly Approval[]): Promise<boolean> {
   const withLeasedLabel = createLabelLease(deps);
-  const labeled = new Map(onSubject.flatMap((each) => labelsOfSeries(each, onSubject).map((name) => [name, each])));
-  const unfounded = [...labeled].filter(([name]) => wantedState(name, onSubject, deps.clock.now()) === 'removed');
+  const approvalByLabel = new Map(
+    onSubject.flatMap((approval) => labelsOfSeries(approval, onSubject).map((name) => [name, approval])),
+  );
+  const unfounded = [...approvalByLabel].filter(
+    ([name]) => wantedState(name, onSubject, deps.clock.now()) === 'removed',
+  );
+  // `wanted` is checked again under the lease, because a verdict may have changed in the meantime.
   const written = await inParallel(1, unfounded, ([name, approval]) =>
     withLeasedLabel(approval, name, async (label) => (label.wanted === 'removed' ? syncLabel(label) : label.recorded)),
   );
@@ -97,20 +111,25 @@ export async function removeUnfoundedLabels(deps: LabelDeps, onSubject: readonly
 export async function removeInheritedLabels(deps: LabelDeps, copy: SubjectKey, original: SubjectKey): Promise<void> {
   const { store, clock, subjects, fetchOwnAccount } = deps;
   const subjectIndex = createSubjectIndex(deps);
-  const [entry, { labels: handled = [] }] = await Promise.all([subjectIndex.load(original), subjectIndex.load(copy)]);
-  const stored = await createApprovalQueries(store).loadMany(entry.approvals);
+  const [originalEntry, { labels: handled = [] }] = await Promise.all([
+    subjectIndex.load(original),
+    subjectIndex.load(copy),
+  ]);
+  const stored = await createApprovalQueries(store).loadMany(originalEntry.approvals);
   const names = new Set(
     stored.flatMap(({ state }) => (state.status === 'approved' ? [...labelsOf(state).keys()] : [])),
   );
   const unhandled = [...names].filter((label) => !handled.some(({ name }) => name === label));
   if (unhandled.length === 0) return;
 
-  const [ofCopy, ofOriginal] = await Promise.all([copy, original].map((each) => subjects.readWithHistory(each)));
+  const [ofCopy, ofOriginal] = await Promise.all([copy, original].map((key) => subjects.readWithHistory(key)));
   if (ofCopy === undefined) return;
-  const baton = await fetchOwnAccount();
+  const batonAccount = await fetchOwnAccount();
   for (const name of unhandled) {
-    const record = entry.labels?.find((each) => each.name === name) ?? (await inferRecord(deps, stored, name));
-    if (isInherited(record, { ofCopy, ofOriginal }, baton)) await subjects.setLabel(ofCopy.state.subject, name, false);
+    const record =
+      originalEntry.labels?.find((label) => label.name === name) ?? (await inferRecord(deps, stored, name));
+    if (isInherited(record, { ofCopy, ofOriginal }, batonAccount))
+      await subjects.setLabel(ofCopy.state.subject, name, false);
     await subjectIndex.noteLabel(copy, { name, state: 'released', at: clock.now() });
   }
 }
@@ -119,32 +138,33 @@ function createLabelLease(deps: LabelDeps) {
   const { store, clock, subjects, fetchOwnAccount } = deps;
   const { loadMany } = createApprovalQueries(store);
   const subjectIndex = createSubjectIndex(deps);
-  const hold = createLease(deps);
+  const holdLease = createLease(deps);
 
   /**
-   * Approvals are read under the lease, so the last invocation to hold it acts on their latest state. Returns whether the
-   * label was written.
+   * Runs `act` on one label, records the state that it returns, and says whether the label was written. Approvals are
+   * read under the lease, so the last invocation to hold it acts on their latest state.
    */
   function withLeasedLabel(
     approval: Approval,
     name: string,
-    act: (turn: LeasedLabel) => Promise<LabelState>,
+    act: (label: LeasedLabel) => Promise<LabelState>,
     context?: DeliveryContext,
   ): Promise<boolean> {
     const { id, subject } = approval;
-    return hold(keyPart(`label:${subjectRef(subject)}:${name}`), async ({ assertHeld }) => {
+    return holdLease(keyPart(`label:${subjectRef(subject)}:${name}`), async ({ assertHeld }) => {
       const entry = await subjectIndex.load(subject);
       const stored = await loadMany([...new Set([...entry.approvals, id])]);
       const all = stored.map(({ state }) => state);
-      let record = entry.labels?.find((each) => each.name === name) ?? (await inferRecord(deps, stored, name));
+      let record = entry.labels?.find((label) => label.name === name) ?? (await inferRecord(deps, stored, name));
       let isWritten = false;
       const state = await act({
         recorded: record.state,
         wanted: wantedState(name, all, clock.now()),
         read: () => read(subject, record),
         async write(isPresent) {
-          // A label that is no longer accurate is removed, regardless of where the subject is.
+          // Adding is refused where the approval may no longer act, such as after a move. Removing is always allowed.
           if (isPresent && context) await throwIfRestricted(context);
+          // Recorded first, so that a write without a response isn't later mistaken for a person's change.
           record = { name, state: 'changing', at: clock.now() };
           await subjectIndex.noteLabel(subject, record);
           assertHeld();
@@ -160,10 +180,10 @@ function createLabelLease(deps: LabelDeps) {
   }
 
   async function read(subject: Subject, record: LabelRecord): ReturnType<LeasedLabel['read']> {
-    const story = await subjects.readWithHistory(subject);
-    if (story === undefined) throw new PermanentError('subject-gone');
-    const state = record.state === 'released' ? record.state : observedState(record, story, await fetchOwnAccount());
-    return { state, isPresent: hasLabel(story.state.facts, record.name) };
+    const history = await subjects.readWithHistory(subject);
+    if (history === undefined) throw new PermanentError('subject-gone');
+    const state = record.state === 'released' ? record.state : observedState(record, history, await fetchOwnAccount());
+    return { state, isPresent: hasLabel(history.state.facts, record.name) };
   }
 
   return withLeasedLabel;
@@ -171,21 +191,23 @@ function createLabelLease(deps: LabelDeps) {
 
 /** Earlier versions of Baton didn't record labels, so a label counts as Baton's if the action that adds it ran. */
 async function inferRecord(deps: LabelDeps, stored: readonly StoredApproval[], name: string): Promise<LabelRecord> {
-  const ran = (
-    await inParallel(1, stored, async (each) => ((await hasRun(deps, each, name)) ? [each.state] : []))
-  ).flat();
-  return ran.length > 0 && ran.every(({ status }) => status === 'approved')
-    ? { name, state: 'added', at: labeledSince(ran, name) }
-    : { name, state: 'released', at: deps.clock.now() };
+  const results = await inParallel(1, stored, async (approval) =>
+    (await hasLabelActionRun(deps, approval, name)) ? [approval.state] : [],
+  );
+  const addedBy = results.flat();
+  const followsVerdict = addedBy.length > 0 && addedBy.every(({ status }) => status === 'approved');
+  if (followsVerdict) return { name, state: 'added', at: labeledSince(addedBy, name) };
+  return { name, state: 'released', at: deps.clock.now() };
 }
 
-async function hasRun(
+async function hasLabelActionRun(
   { notifications }: LabelDeps,
   { id, state, outbox }: StoredApproval,
   name: string,
 ): Promise<boolean> {
   const index = labelsOf(state).get(name);
   if (index === undefined || state.status === 'pending') return false;
+  // The outcome's comment is planned along with the actions. If only its row exists, the action was skipped.
   const found = await notifications.loadAll([
     notificationKey(id, actionKey(index)),
     notificationKey(id, OUTCOME_COMMENT),
@@ -207,6 +229,7 @@ async function add({ wanted, read, write }: LeasedLabel): Promise<LabelState> {
   return 'added';
 }
 
+/** A label that a rejection adds doesn't follow the verdict, so Baton never removes it. */
 async function addAndRelease({ write }: LeasedLabel): Promise<LabelState> {
   await write(true);
   return 'released';

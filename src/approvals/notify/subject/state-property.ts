@@ -14,7 +14,13 @@ import {
   overallVerdictOf,
 } from '../../core/verdict/verdict';
 
-/** The states in JQL and CQL. */
+/**
+ * Sums up a subject's approvals for Jira and Confluence: as properties for JQL, CQL, and automation, as the lozenge on
+ * a work item, and as the byline below a page's title. Stored properties use `AS_RECORDED` instead of the current time,
+ * so they show a lapse only once it is recorded.
+ */
+
+/** The states in JQL and CQL. 'provisional' (approved, but not final yet) counts as 'pending' there. */
 type State = Exclude<DecidingApproval['state'], 'provisional'>;
 
 /** The archived definitions. Their series don't prevent a subject from showing as approved. */
@@ -66,11 +72,11 @@ const CHANGED_LABELS: Partial<Record<DecidingApproval['state'], string>> = {
 const UNCHECKED_LABELS = { page: 'Baton can’t check this page', 'work-item': 'Baton can’t check this work item' };
 
 /** The label for content that has changed since a decision, or may have. */
-function changedLabelOf(shown: DecidingApproval): string | undefined {
-  const { approval, state } = shown;
+function changedLabelOf(verdict: DecidingApproval): string | undefined {
+  const { approval, state } = verdict;
   const saysApproved = state === 'approved' || state === 'provisional';
   if (saysApproved && approval.unreadable !== undefined) return UNCHECKED_LABELS[approval.subject.kind];
-  return hasChangedSinceDecision(approval) ? CHANGED_LABELS[detailOf(shown)] : undefined;
+  return hasChangedSinceDecision(approval) ? CHANGED_LABELS[displayStateOf(verdict)] : undefined;
 }
 
 /** When the approval becomes final, if the lozenge and the byline say that it isn't yet. */
@@ -79,26 +85,28 @@ export function shownFinalAt(
   at: Instant,
   archived?: ArchivedDefinitionIds,
 ): Instant | undefined {
-  const shown = overallVerdictOf(approvals, at, archived);
-  if (shown?.state !== 'provisional' || shown.approval.status === 'pending' || changedLabelOf(shown)) return undefined;
-  return shown.approval.finalAt > at ? shown.approval.finalAt : undefined;
+  const verdict = overallVerdictOf(approvals, at, archived);
+  if (verdict?.state !== 'provisional' || verdict.approval.status === 'pending' || changedLabelOf(verdict))
+    return undefined;
+  return verdict.approval.finalAt > at ? verdict.approval.finalAt : undefined;
 }
 
 /** For display only: the state in JQL stays `pending`. */
 const OVERDUE = 'Approval overdue';
 
-const isOverdue = (shown: DecidingApproval): boolean =>
-  detailOf(shown) === 'pending' && overdueSince(shown.approval) !== undefined;
+const isOverdue = (verdict: DecidingApproval): boolean =>
+  displayStateOf(verdict) === 'pending' && overdueSince(verdict.approval) !== undefined;
 
 /** A pending approval shows as outdated if no one can decide on it. */
-const detailOf = ({ state, approval }: DecidingApproval): DecidingApproval['state'] =>
+const displayStateOf = ({ state, approval }: DecidingApproval): DecidingApproval['state'] =>
   state === 'pending' && approval.outdatedAt !== undefined ? 'outdated' : state;
 
-function stateOf(shown: DecidingApproval): State {
-  const state = detailOf(shown);
+function searchStateOf(verdict: DecidingApproval): State {
+  const state = displayStateOf(verdict);
   return state === 'provisional' ? 'pending' : state;
 }
 
+/** Atlassian's names for the colors of a lozenge. 'moved' is the warning color. */
 const LOZENGE_TYPES: Partial<Record<State, string>> = {
   pending: 'inprogress',
   approved: 'success',
@@ -108,21 +116,21 @@ const LOZENGE_TYPES: Partial<Record<State, string>> = {
 
 /** The lozenge that Jira shows next to the issue context panel's label. */
 export function toLozenge(approvals: readonly Approval[], at: Instant = AS_RECORDED, archived?: ArchivedDefinitionIds) {
-  const shown = overallVerdictOf(approvals, at, archived);
-  if (shown === undefined) return undefined;
-  if (isOverdue(shown)) return { label: OVERDUE, type: 'moved' };
-  const changed = changedLabelOf(shown);
+  const verdict = overallVerdictOf(approvals, at, archived);
+  if (verdict === undefined) return undefined;
+  if (isOverdue(verdict)) return { label: OVERDUE, type: 'moved' };
+  const changed = changedLabelOf(verdict);
   if (changed !== undefined) return { label: changed, type: 'moved' };
-  return { label: LABELS[detailOf(shown)], type: LOZENGE_TYPES[stateOf(shown)] ?? 'default' };
+  return { label: LABELS[displayStateOf(verdict)], type: LOZENGE_TYPES[searchStateOf(verdict)] ?? 'default' };
 }
 
 export type Byline = { readonly title: string; readonly tooltip: string };
 
 export function toByline(approvals: readonly Approval[], at: Instant, archived?: ArchivedDefinitionIds): Byline {
-  const shown = overallVerdictOf(approvals, at, archived);
+  const verdict = overallVerdictOf(approvals, at, archived);
   return {
-    title: shown ? bylineOf(shown) : 'Approvals',
-    tooltip: shown && !isDeleted(shown.approval) ? nameOf(shown) : 'Approvals of this page',
+    title: verdict ? bylineTitleOf(verdict) : 'Approvals',
+    tooltip: verdict && !isDeleted(verdict.approval) ? nameOf(verdict) : 'Approvals of this page',
   };
 }
 
@@ -141,8 +149,8 @@ export function toSearchProperty(
   approvals: readonly Approval[],
   archived?: ArchivedDefinitionIds,
 ): { readonly state: State | 'none' } {
-  const shown = overallVerdictOf(approvals, AS_RECORDED, archived);
-  return { state: shown === undefined ? 'none' : stateOf(shown) };
+  const verdict = overallVerdictOf(approvals, AS_RECORDED, archived);
+  return { state: verdict === undefined ? 'none' : searchStateOf(verdict) };
 }
 
 /** All properties that Baton keeps on a subject, by key. */
@@ -155,13 +163,13 @@ export const toSubjectProperties = (
   ...(kind === 'page' && { [SEARCH_PROPERTY]: toSearchProperty(approvals, archived) }),
 });
 
-function bylineOf(shown: DecidingApproval): string {
-  const state = detailOf(shown);
-  const changed = changedLabelOf(shown);
+function bylineTitleOf(verdict: DecidingApproval): string {
+  const state = displayStateOf(verdict);
+  const changed = changedLabelOf(verdict);
   if (state !== 'pending') return changed ?? LABELS[state];
-  const { steps } = shown.approval;
+  const { steps } = verdict.approval;
   if (steps.some(({ status }) => status === 'returned')) return 'Changes requested';
-  if (isOverdue(shown)) return OVERDUE;
+  if (isOverdue(verdict)) return OVERDUE;
   if (changed !== undefined) return changed;
   const missing = steps
     .filter(({ status }) => status === 'open')
@@ -174,12 +182,12 @@ export function toStateProperty(approvals: readonly Approval[], archived?: Archi
   const overall = overallVerdictOf(approvals, AS_RECORDED, archived);
   const open = openAmong(approvals).map((approval): DecidingApproval => ({ approval, state: 'pending' }));
   const verdicts = decidingApprovalsPerSeries(approvals, AS_RECORDED);
-  const named = [...open, ...verdicts].filter(({ approval }) => !isDeleted(approval));
+  const notDeleted = [...open, ...verdicts].filter(({ approval }) => !isDeleted(approval));
   const holding = verdicts.filter(({ state, approval }) => state === 'approved' && !isDirect(approval.definition));
   return trimToLimit({
     ...(overall && factsOf(overall)),
-    states: unique([...open, ...verdicts].map(stateOf)),
-    definitions: unique(named.map(nameOf)),
+    states: unique([...open, ...verdicts].map(searchStateOf)),
+    definitions: unique(notDeleted.map(nameOf)),
     approved: unique(holding.map(nameOf)),
     openApprovers: unique(open.flatMap(({ approval }) => openApproversOf(approval))),
     outdated: overall?.approval.outdatedAt !== undefined,
@@ -189,9 +197,9 @@ export function toStateProperty(approvals: readonly Approval[], archived?: Archi
 const nameOf = ({ approval }: DecidingApproval): string => approval.definition.name;
 
 /** A deleted approval exposes only its state and its ID, which is used to detect copies of the subject. */
-function factsOf(shown: DecidingApproval) {
-  const { approval } = shown;
-  const bare = { approval: approval.id, state: stateOf(shown) };
+function factsOf(verdict: DecidingApproval) {
+  const { approval } = verdict;
+  const bare = { approval: approval.id, state: searchStateOf(verdict) };
   if (isDeleted(approval)) return bare;
   const running = approval.steps.find(({ status }) => status === 'open' || status === 'returned');
   return {

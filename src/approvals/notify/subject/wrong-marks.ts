@@ -16,6 +16,11 @@ import type { SubjectIndex } from '../../store/subject-index';
 import { LABELS } from '../keys';
 import { PROPERTY, SEARCH_PROPERTY } from './state-property';
 
+/**
+ * A mark is a label or property that shows the verdict on the subject. If Baton fails to update one, the subject may go
+ * on saying "approved" when it no longer is. This file finds out whether it does, so that people can be warned.
+ */
+
 type Deps = Pick<Ports, 'clock'> & {
   jira: Pick<Jira, 'fetchWorkItems'>;
   confluence: Pick<Confluence, 'fetchPageProperty'>;
@@ -36,23 +41,24 @@ type PropertySource = { readonly approval: Approval; readonly texts: Pick<Texts,
  */
 export async function describeWrongMark(
   deps: Deps,
-  written: PropertySource,
+  source: PropertySource,
   failed: Notification,
 ): Promise<string | undefined> {
-  const { approval } = written;
+  const { approval } = source;
   if (failed.kind !== 'state-property' || approval.subjectDeleted) return undefined;
   const onSubject = (await deps.loadApprovals(approval.subject)).map(({ state }) => state);
-  const mark = await (failed.topic === LABELS ? describeWrongLabels : describeWrongProperties)(
-    deps,
-    written,
-    onSubject,
+  const describe = failed.topic === LABELS ? describeWrongLabels : describeWrongProperties;
+  const mark = await describe(deps, source, onSubject);
+
+  const sameWriteOfOthers = onSubject
+    .filter(({ id }) => id !== approval.id)
+    .map(({ id }) => notificationKey(id, failed));
+  if (mark === undefined || sameWriteOfOthers.length === 0) return mark;
+  const rows = await deps.notifications.loadAll(sameWriteOfOthers);
+  const isAlreadyReported = rows.some(
+    ({ progress, reported }) => progress.status === 'dead' && reported?.mark === mark,
   );
-  const others = onSubject.filter(({ id }) => id !== approval.id).map(({ id }) => notificationKey(id, failed));
-  if (mark === undefined || others.length === 0) return mark;
-  const rows = await deps.notifications.loadAll(others);
-  return rows.some(({ progress, reported }) => progress.status === 'dead' && reported?.mark === mark)
-    ? undefined
-    : mark;
+  return isAlreadyReported ? undefined : mark;
 }
 
 async function describeWrongProperties(
@@ -61,9 +67,10 @@ async function describeWrongProperties(
   onSubject: readonly Approval[],
 ): Promise<string | undefined> {
   const series = seriesOf(onSubject, approval);
-  if (!series.some((each) => each.status === 'approved' && each.settled)) return undefined;
+  const wasEverApproved = series.some((member) => member.status === 'approved' && member.settled);
+  if (!wasEverApproved) return undefined;
   const shown = await readProperties(deps, approval.subject);
-  // If Baton can't read the subject either, it has to assume the worst.
+  // If Baton can't read the subject either, it assumes that the properties still say "approved".
   const isWrong = shown
     ? overstatesApproval(shown, (await texts.properties?.()) ?? {})
     : !verdictOf(series, deps.clock.now()).holds;
@@ -106,6 +113,7 @@ async function readProperties({ jira, confluence }: Deps, { kind, id }: SubjectK
 const overstatesApproval = (shown: Properties, wanted: Properties): boolean =>
   Object.keys(wanted).some((key) => claimsIn(shown[key]).some((claim) => !claimsIn(wanted[key]).includes(claim)));
 
+/** What the property says is approved, in a form that can be compared: `['overall', 'by Launch check']`. */
 function claimsIn(property: unknown): readonly string[] {
   const { state, approved } = asRecord(property);
   const definitions = Array.isArray(approved) ? approved.map((name) => `by ${name}`) : [];
