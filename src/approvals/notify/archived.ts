@@ -5,7 +5,10 @@ import type { Approval } from '../core/model';
 import { AS_RECORDED, decidingApprovalsPerSeries, openAmong } from '../core/verdict/verdict';
 import type { Definitions } from '../definition/definitions';
 
-/** The archived definitions among a subject's approvals. Reads nothing unless they can change its overall state. */
+/**
+ * The archived definitions among a subject's approvals, whose verdicts the subject's overall state passes over. They
+ * only matter if several verdicts compete and no approval is open, so nothing is read otherwise.
+ */
 export async function findArchivedDefinitions(
   definitions: Pick<Definitions, 'find'>,
   onSubject: readonly Approval[],
@@ -13,7 +16,9 @@ export async function findArchivedDefinitions(
   const verdicts = decidingApprovalsPerSeries(onSubject, AS_RECORDED);
   if (verdicts.length < 2 || openAmong(onSubject).length > 0) return [];
   const ids = verdicts.flatMap(({ approval: { definition } }) => (isDirect(definition) ? [] : [definition.id]));
-  return (
-    await inParallel(1, ids, async (id) => ((await definitions.find(id))?.state === 'active' ? [] : [id]))
-  ).flat();
+  const archived = await inParallel(1, ids, async (id) => {
+    const stored = await definitions.find(id);
+    return stored?.state === 'active' ? [] : [id];
+  });
+  return archived.flat();
 }

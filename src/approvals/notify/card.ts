@@ -16,7 +16,14 @@ import { includedNotes } from './words/included';
 import { renewalSentence } from './words/renewal';
 import { sectionsFor } from './words/sections';
 
+/**
+ * A card holds what one reader is shown about an approval, so that messages, forms, and pages agree. Every reader gets
+ * the basic facts, and a reader who can decide also gets the changes, remarks, files, and buttons. External approvers
+ * and outsiders (colleagues who decide without access to the subject) get no space, remarks, or renewal.
+ */
+
 type CardReader = RemarkReader & {
+  /** Set for an outsider. An external approver is recognized by their `id`. */
   readonly outside?: true;
   /** The seat in which the reader can decide now. */
   readonly seat?: Seat;
@@ -44,18 +51,57 @@ export type ApprovalCard = Pick<Review, 'note' | 'noteLabel'> & {
   /** The approver whose seat was reassigned to the reader. */
   readonly formerHolder?: PersonId;
   readonly isOwnRequest?: boolean;
+  /** Determines which buttons the reader gets. */
   readonly offers: OfferedActions;
 };
 
 export type CardChanges = Partial<Pick<ApprovalCard, 'change' | 'sections' | 'ownFields'>>;
 
-/** `approval` is the reader's view of it. */
+/** Checks no access: `approval` must hold only what the reader may see. `hidden.ts` removes the rest. */
 export function cardOf(approval: Approval, reader: CardReader): ApprovalCard {
   const { id, outside, seat } = reader;
-  const { subject, note, listing } = approval;
   const isOutside = readsFromOutside({ recipient: id, outside });
+  const card = basicCard(approval, isOutside);
+  if (id === undefined || seat === undefined) return card;
+
+  const { step, approver } = seat;
+  const change = changeFor(approval, seat, id, isOutside);
+  const remarks = isOutside ? [] : remarksOf(approval, seat, reader);
+  const sections = sectionsFor(approval, change, { id, isOutside });
+  const formerHolder = formerHolderOf(step, id);
+  const isOwnSeat = approver.id === id;
+  // An approver who is asked again after an exchange with the requester gets that exchange instead of the first note.
+  const hasReadNote = approver.round > 0 && remarks.some(({ isOwnExchange }) => isOwnExchange);
+  return {
+    ...card,
+    change,
+    included: includedNotes(approval, { hidesTitles: isOutside }),
+    attachments: shownFiles(approval, isOutside),
+    sections,
+    renewal: isOutside ? undefined : renewalSentence(approval, id),
+    note: hasReadNote ? undefined : card.note,
+    noteLabel: noteLabel(approval, change),
+    remarks,
+    fields: fieldEntries(approval, earlierFields(approval, approver, change)),
+    ownFields: fieldsNaming(approval, id),
+    principal: isOwnSeat ? undefined : approver.id,
+    formerHolder: isOwnSeat && formerHolder !== id ? formerHolder : undefined,
+    isOwnRequest: isOwnRequest(approval, seat, id),
+    offers: {
+      decide: step,
+      reassign: isOwnSeat,
+      isChanged: change?.isSinceAsked,
+      hasChanges: listsChanges(sections),
+      // The earlier approvals that a rejection would overrule.
+      ends: approval.listing?.ends,
+    },
+  };
+}
+
+function basicCard(approval: Approval, isOutside: boolean): ApprovalCard {
+  const { subject, note } = approval;
   const showsSpace = subject.kind === 'page' && !isOutside;
-  const card: ApprovalCard = {
+  return {
     space: showsSpace ? (subject.containerName ?? subject.container) : undefined,
     version: closingContent(approval).version,
     note: note?.comment,
@@ -65,46 +111,18 @@ export function cardOf(approval: Approval, reader: CardReader): ApprovalCard {
     fields: fieldEntries(approval),
     offers: {},
   };
-  if (id === undefined || seat === undefined) return card;
-
-  const { step, approver } = seat;
-  const change = changeFor(approval, seat, id, isOutside);
-  const remarks = isOutside ? [] : remarksOf(approval, seat, reader);
-  const sections = sectionsFor(approval, change, { id, isOutside });
-  const formerHolder = formerHolderOf(step, id);
-  return {
-    ...card,
-    change,
-    included: includedNotes(approval, { hidesTitles: isOutside }),
-    attachments: shownFiles(approval, isOutside),
-    sections,
-    renewal: isOutside ? undefined : renewalSentence(approval, id),
-    // An approver who is asked again has read the note, and gets the newer remarks instead.
-    note: approver.round > 0 && remarks.some(({ isOwnExchange }) => isOwnExchange) ? undefined : card.note,
-    noteLabel: noteLabel(approval, change),
-    remarks,
-    fields: fieldEntries(approval, earlierFields(approval, approver, change)),
-    ownFields: fieldsNaming(approval, id),
-    principal: approver.id === id ? undefined : approver.id,
-    formerHolder: approver.id === id && formerHolder !== id ? formerHolder : undefined,
-    isOwnRequest: isOwnRequest(approval, seat, id),
-    offers: {
-      decide: step,
-      reassign: approver.id === id,
-      isChanged: change?.isSinceAsked,
-      hasChanges: listsChanges(sections),
-      ends: listing?.ends,
-    },
-  };
 }
 
-/** The original holder of the seat that has since been reassigned to `id`. */
+/** The first holder of the seat that was reassigned to `id`: Ada, if it went from Ada to Ben and then to `id`. */
 export function formerHolderOf({ approvers }: Pick<Step, 'approvers'>, id: PersonId): PersonId | undefined {
-  const giver = approvers.findLast(({ left }) => left?.to === id);
-  return giver && (formerHolderOf({ approvers: approvers.filter((each) => each !== giver) }, giver.id) ?? giver.id);
+  const predecessor = approvers.findLast(({ left }) => left?.to === id);
+  if (predecessor === undefined) return undefined;
+  // Each approver is visited once, so that the search ends even if a seat was handed back.
+  const remaining = approvers.filter((approver) => approver !== predecessor);
+  return formerHolderOf({ approvers: remaining }, predecessor.id) ?? predecessor.id;
 }
 
-/** "Amount: 50,000 (was 500)". People appear as tokens. */
+/** "Amount: 50,000 (was 500)". People appear as placeholders, which are replaced with names later. */
 export const fieldTexts = ({ fields }: ApprovalCard): readonly string[] =>
   fields.map(({ name, text }) => `${name}: ${text}`);
 

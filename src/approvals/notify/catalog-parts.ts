@@ -2,6 +2,7 @@ import { variable } from '../../messaging/templates/variables';
 
 /** The variables, examples and phrases that the catalogs of approval messages share. */
 
+/** What a template can use as `{{name}}`, each with its description and sample value for the admins' editor. */
 export const VARIABLES = {
   definition: variable.text('Name of the definition', 'Launch check'),
   step: variable.text('Name or number of the step, if there are several', 'Managers'),
@@ -55,7 +56,9 @@ export const VARIABLES = {
   inSlack: variable.flag('The message is read in Slack'),
 };
 
+/** The variables that most messages offer. */
 export const COMMON = ['definition', 'requester', 'step'] as const;
+/** Sample facts and buttons for the editor's preview. They have no effect on real messages. */
 export const OPEN = { facts: ['Launch check'], buttons: ['Open in Jira', 'View details'], link: 'Open in Jira' };
 export const RESTART = { ...OPEN, buttons: ['Request again', ...OPEN.buttons] };
 

@@ -2,6 +2,12 @@ import { type CatalogEntries, defineCatalog, type ValuesOf } from '../../messagi
 import { CHANGED, COMMON, OPEN, RESTART, VARIABLES } from './catalog-parts';
 import { NOTICE_ENTRIES } from './notice-catalog';
 
+/**
+ * The default texts of requests and outcomes, which admins can change. Readers get `label` as the heading and `body`
+ * below it, where `{{#due}}…{{/due}}` shows only if `due` has a value, and `{{^due}}…{{/due}}` only if it has none.
+ * `name`, `reader`, and `example` are for the admins' editor. The keys are stored, so they must not change.
+ */
+
 const REQUEST_VARIABLES = [
   'definition',
   'requester',
@@ -386,6 +392,7 @@ const ENTRIES = {
 export const approvalCatalog = defineCatalog('approval', VARIABLES, ENTRIES, {
   isForPages: true,
   fields: ['priority', 'type', 'status', 'assignee', 'version', 'details'],
+  // The messages that the editor lists first, each with the short names of its special cases.
   main: {
     request: {
       'request-automatic': 'Automatic start',

@@ -23,6 +23,11 @@ import {
 import { type ApprovalMessage, type MessageSource, say } from './messages/message';
 import { decisiveIn } from './messages/outcome';
 
+/**
+ * A customer of a service space has only the portal, so Baton talks to them through public comments on their request.
+ * This file says which events cause such a comment, and what it contains.
+ */
+
 type CommentSource = MessageSource & { readonly reply?: PortalReply };
 
 /** A public comment, which Jira emails to the request's customer. Its row is an `outcome-comment` with a topic. */
@@ -32,10 +37,10 @@ type CustomerComment = {
   /** Whether an unsent comment is no longer needed. */
   readonly isObsolete: (approval: Approval, row: PlannedNotification) => boolean;
   readonly content: (source: CommentSource) => ApprovalMessage;
-  /** The sequences of the words that follow the content. Only words that are marked as public belong here. */
-  readonly quoted: (approval: Approval, row: PlannedNotification) => readonly number[];
+  /** The sequence numbers of the questions, decisions, or replies to quote below the content. Only public ones. */
+  readonly quotedSequences: (approval: Approval, row: PlannedNotification) => readonly number[];
   /** Set if the customer has to respond in the portal. */
-  readonly asks?: true;
+  readonly needsResponse?: true;
   /** Set if the comment repeats what the customer wrote in the portal, so that the agents read it. */
   readonly isReply?: true;
 };
@@ -52,18 +57,21 @@ const CUSTOMER_COMMENTS = {
       say(source, 'customer-question', {
         approver: nameInPublic(source.approval, questionAt(source.approval, eventSequence(source.row))?.by),
       }),
-    quoted: (approval, row) => (questionAt(approval, eventSequence(row))?.isPublic ? [eventSequence(row)] : []),
-    asks: true,
+    quotedSequences: (approval, row) =>
+      questionAt(approval, eventSequence(row))?.isPublic ? [eventSequence(row)] : [],
+    needsResponse: true,
   },
   'customer-changes': {
     label: 'changes for the customer',
     isObsolete: (approval, row) => !areChangesAwaited(approval, row),
     content(source) {
-      const asked = changeRequestIn(source.approval.steps[source.row.step]);
-      return say(source, 'customer-changes', { approver: nameInPublic(source.approval, asked && deciderOf(asked)) });
+      const request = changeRequestIn(source.approval.steps[source.row.step]);
+      return say(source, 'customer-changes', {
+        approver: nameInPublic(source.approval, request && deciderOf(request)),
+      });
     },
-    quoted: (approval, row) => (areChangesAwaited(approval, row) ? [eventSequence(row)] : []),
-    asks: true,
+    quotedSequences: (approval, row) => (areChangesAwaited(approval, row) ? [eventSequence(row)] : []),
+    needsResponse: true,
   },
   // Jira has emailed the request for changes, so deleting its comment wouldn't tell the customer.
   'customer-changes-undone': {
@@ -71,7 +79,7 @@ const CUSTOMER_COMMENTS = {
     // After a newer request for changes, this would seem to withdraw that one.
     isObsolete: ({ steps }, { step }) => asksCustomerForChanges(steps[step]),
     content: (source) => say(source, 'customer-changes-undone'),
-    quoted: () => [],
+    quotedSequences: () => [],
   },
   'customer-reply': {
     label: 'the customer’s reply',
@@ -80,20 +88,20 @@ const CUSTOMER_COMMENTS = {
       say(source, source.reply?.type === 'changes' ? 'customer-resubmitted' : 'customer-answered', {
         person: source.reply?.by ?? ['the customer'],
       }),
-    quoted: (_approval, row) => [eventSequence(row)],
+    quotedSequences: (_approval, row) => [eventSequence(row)],
     isReply: true,
   },
   [CUSTOMER_OUTCOME]: {
     label: 'for the customer',
-    // An approval that its content has outdated is no news to act on, unless the edit is undone.
+    // Don't announce "approved" while an edit has outdated the approval.
     isObsolete: ({ status, outdatedAt }) => status === 'approved' && outdatedAt !== undefined,
     content(source) {
       const { approval } = source;
       const people = [...new Set(decisiveIn(approval).map(({ decider }) => decider))];
-      const deciders = people.map((each) => nameInPublic(approval, each));
+      const deciders = people.map((person) => nameInPublic(approval, person));
       return say(source, 'customer-outcome', { outcome: approval.status, deciders });
     },
-    quoted: reasonsIn,
+    quotedSequences: publicReasonSequences,
   },
 } satisfies Record<CustomerEventTopic | typeof CUSTOMER_OUTCOME, CustomerComment>;
 
@@ -103,14 +111,15 @@ export const customerCommentOf = ({
 }: Pick<PlannedNotification, 'kind' | 'topic'>): CustomerComment | undefined =>
   kind === 'outcome-comment' ? entryOf<CustomerComment>(CUSTOMER_COMMENTS, topic) : undefined;
 
+/** Whether the step still waits for the very request for changes that the row is about. */
 const areChangesAwaited = ({ steps }: Approval, row: PlannedNotification): boolean =>
   asksCustomerForChanges(steps[row.step]) && changeRequestIn(steps[row.step])?.decision.sequence === eventSequence(row);
 
-function reasonsIn(approval: Approval): readonly number[] {
+function publicReasonSequences(approval: Approval): readonly number[] {
   return decisiveIn(approval).flatMap(({ decision }) => (decision.isPublic ? [decision.sequence] : []));
 }
 
-/** An outsider is a colleague. Any other address belongs to another company, and isn't the customer's to know. */
+/** Names colleagues, including outsiders (who decide without access). Hides the address of an external approver. */
 function nameInPublic(approval: Approval, person: PersonId | undefined): Phrase {
   if (person === undefined) return ['an approver'];
   return isExternal(person) && !hasOutsideSeat(approval, person) ? ['an external approver'] : [{ person }];
@@ -121,7 +130,7 @@ export function customerCommentsFor(
   { sequence, event }: { readonly sequence: number; readonly event: ApprovalEvent },
 ): readonly PlannedNotification[] {
   if (!isShownToCustomer(approval) || approval.subjectDeleted) return [];
-  if (event.type === 'approval.settled') return isOutcomeNews(approval) ? [CUSTOMER_OUTCOME_COMMENT] : [];
+  if (event.type === 'approval.settled') return needsOutcomeComment(approval) ? [CUSTOMER_OUTCOME_COMMENT] : [];
   if (event.type === 'question.asked')
     return questionAt(approval, sequence)?.isPublic
       ? [customerCommentKey('customer-question', { step: event.step, sequence })]
@@ -139,28 +148,32 @@ function commentsOnChanges(approval: Approval, event: ApprovalEvent, sequence: n
   return areChangesAwaited(approval, changes) ? [changes] : [];
 }
 
-/** After a restart or an overruling, another approval has the last word. */
-function isOutcomeNews(approval: Approval): boolean {
+/**
+ * The customer is told the outcome, unless one of the definition's actions already posts a public comment and there is
+ * no public reason to add. A cancellation is only reported if a person made it: after a restart or an overruling,
+ * another approval has the last word.
+ */
+function needsOutcomeComment(approval: Approval): boolean {
   if (approval.status === 'pending') return false;
   if (approval.status === 'cancelled')
     return approval.cancelled === 'by-requester' || approval.cancelled === 'by-admin';
-  const isReported = expectedEffects(approval).some((each) => each.type === 'comment' && each.public);
-  return !isReported || reasonsIn(approval).length > 0;
+  const hasPublicCommentAction = expectedEffects(approval).some((effect) => effect.type === 'comment' && effect.public);
+  return !hasPublicCommentAction || publicReasonSequences(approval).length > 0;
 }
 
-/** People's words are added as plain text, outside the template, so that they arrive whole and nothing else can. */
+/** Quotes are added as plain text below the template, so that an edited template can't cut them or quote others. */
 export function renderCustomerComment(
-  { content, quoted, asks }: CustomerComment,
+  { content, quotedSequences, needsResponse }: CustomerComment,
   { approval, comments, reply }: Pick<CommentSource, 'approval' | 'comments' | 'reply'>,
   context: RenderContext,
 ): AdfDocument {
   const { row } = context;
   const lead = renderComment({ ...content({ approval, row, reply }), facts: [] }, context);
-  const quotes = quoted(approval, row).flatMap((sequence): readonly AdfBlock[] => {
+  const quotes = quotedSequences(approval, row).flatMap((sequence): readonly AdfBlock[] => {
     const words = lines(comments?.get(sequence) ?? '');
     return words.length === 0 ? [] : [{ type: 'blockquote', content: words }];
   });
-  return document(...lead.content, ...quotes, ...(asks ? [portalLink(approval)] : []));
+  return document(...lead.content, ...quotes, ...(needsResponse ? [portalLink(approval)] : []));
 }
 
 /** A request's own address has the ID of its portal, which Baton doesn't know. The list of requests needs none. */

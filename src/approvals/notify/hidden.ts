@@ -7,6 +7,13 @@ import { hasLostSeat, hasOutsideSeat, subjectFromOutside } from '../core/steps/o
 import { readerSeat } from '../core/steps/seat';
 import { basisForOutside } from './words/included';
 
+/**
+ * Removes from an approval what a reader may not see. Readers "from outside" are external approvers and outsiders
+ * (colleagues who decide without access to the subject). On a notification, `hidden` means that its reader's access
+ * wasn't confirmed, and `shown` is the approval's sequence number at the time when its message was last rendered.
+ */
+
+/** Returns the whole approval if `access` is 'yes', and otherwise this copy without the subject's content. */
 export const approvalView = defineView<Approval>((approval, access) => ({
   ...approval,
   subject: hiddenSubject(approval.subject, access),
@@ -30,8 +37,8 @@ export const approvalView = defineView<Approval>((approval, access) => ({
 }));
 
 /**
- * All that a message or form may know if its reader is outside: the subject's name, and the number of its files and
- * included pages. Their quote and their page read the subject itself, so only `reading.read` can show them old text.
+ * For a reader from outside, keeps of the content only the subject's name and the number of its files and included
+ * pages. The text that they decide on is read from the subject itself, and never taken from this record.
  */
 export function redactIfOutside(approval: Approval, row: Pick<Notification, 'recipient' | 'outside'>): Approval {
   if (!readsFromOutside(row)) return approval;
@@ -51,9 +58,14 @@ export const APPROVER_TOPICS = ['content-changed', 'answer', 'place-taken', 'dec
 /** Whether the reader was asked from outside, and may now learn only that they are no longer an approver. */
 export function isShutOut(approval: Approval, row: PlannedNotification & StoredAccess): boolean {
   const { kind, topic = '', step, recipient } = row;
-  if (recipient === undefined || (kind === 'notice' && !APPROVER_TOPICS.includes(topic))) return false;
+  if (recipient === undefined) return false;
+  const readsAsApprover = kind !== 'notice' || APPROVER_TOPICS.includes(topic);
+  if (!readsAsApprover) return false;
   if (!row.hidden) return readsFromOutside(row) && hasLostSeat(approval, recipient);
-  return (isExternal(recipient) || hasOutsideSeat(approval, recipient)) && !readerSeat(approval, recipient, step).ok;
+
+  // A hidden row doesn't record whether its reader is an outsider, so look at their seats.
+  const wasAskedFromOutside = isExternal(recipient) || hasOutsideSeat(approval, recipient);
+  return wasAskedFromOutside && !readerSeat(approval, recipient, step).ok;
 }
 
 /** Whether the title, the content or a field has changed since the message was rendered. */
@@ -64,7 +76,7 @@ export const hasChangedSinceShown = ({ changedFrom = 1 }: Approval, { shown }: P
 export const lacksFields = ({ fields }: Approval, { shown }: Pick<Notification, 'shown'>): boolean =>
   shown < (fields?.shownFrom ?? 0);
 
-/** Whether a template could now show this person a display value that is newer than their message. */
+/** Whether the values that templates can show, such as the priority, are newer than this person's message. */
 const lacksDisplay = (
   { display }: Approval,
   { shown, recipient }: Pick<Notification, 'shown' | 'recipient'>,
@@ -77,10 +89,12 @@ export const hasUnshownContent = (approval: Approval, row: Pick<Notification, 's
  * The view for replies that can't wait for an access check. It reveals no more than the clicked message already shows,
  * and a message to a channel or an outsider shows no fields.
  */
-export const viewAsShownIn = (approval: Approval, message: Notification | undefined): View<Approval> =>
-  approvalView(
-    message && (message.recipient === undefined || readsFromOutside(message) || lacksFields(approval, message))
-      ? { ...redactIfOutside(approval, message), fields: undefined }
-      : approval,
-    message === undefined || message.hidden || hasChangedSinceShown(approval, message) ? 'unknown' : 'yes',
-  );
+export function viewAsShownIn(approval: Approval, message: Notification | undefined): View<Approval> {
+  if (message === undefined) return approvalView(approval, 'unknown');
+
+  const isInChannel = message.recipient === undefined;
+  const showsNoFields = isInChannel || readsFromOutside(message) || lacksFields(approval, message);
+  const visible = showsNoFields ? { ...redactIfOutside(approval, message), fields: undefined } : approval;
+  const showsCurrentContent = !message.hidden && !hasChangedSinceShown(approval, message);
+  return approvalView(visible, showsCurrentContent ? 'yes' : 'unknown');
+}

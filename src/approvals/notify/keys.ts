@@ -46,7 +46,7 @@ export type Topic =
   | 'delegate-named'
   | 'place-taken';
 
-/** These notices follow the approval's events after they are sent. */
+/** A notice is normally sent once. These are kept up to date afterwards (`isKept`). */
 const KEPT_TOPICS: readonly Topic[] = [
   'vote-turn',
   'question',
@@ -67,7 +67,7 @@ const notice = (topic: Topic, { step, recipient, round }: StepRecipient & KeyRou
 
 // Replies to a channel request
 
-/** The reply is kept, so that a second write in the same millisecond can still join it. */
+/** The topic holds the time of a decision or undo. Two in one millisecond share a reply, so it is kept up to date. */
 export const channelReplyKey = (topic: string, { step, round }: StepRound): PlannedNotification => ({
   kind: 'channel-outcome',
   topic,
@@ -140,7 +140,7 @@ export const noticeOccurrence = (row: KeyRound): number => row.round;
 /** No event's sequence number gets this high, so a higher value is a time or a moderator's reminder. */
 const SEQUENCE_LIMIT = 1_000_000;
 
-/** A turn is identified by its `key`, or else by its start. */
+/** A turn's `key` tells apart the questions, absences, or votes of one step. Other turns go by their start time. */
 export const turnNoticeKey = (
   topic: Topic,
   { step, who, key, since }: Pick<ApprovalTurn, 'step' | 'who' | 'key' | 'since'>,
@@ -155,7 +155,7 @@ export const turnStartOf = ({ round }: KeyRound): Instant | undefined => (round 
 /** The key of a turn about an absence is the time at which the absence was reported. */
 export const absenceReportedAt = (row: KeyRound): Instant => row.round;
 
-/** A turn that comes back gets a new message, and the old one stays resolved. */
+/** Counts `round` up until the key is new, so that a turn that comes back gets a new message. */
 export function firstUnusedTurnKey(
   wanted: PlannedNotification,
   ofTopic: readonly PlannedNotification[],
@@ -191,7 +191,7 @@ export const moderatorNoAccessKey = (
   failure: { round: lastAnswer, recipient: moderator, reason: 'no-access' },
 });
 
-/** A notice about one approver has their 1-based position instead. */
+/** The `round` of an access notice about all approvers. For one approver, it is their position, counted from 1. */
 const WHOLE_STEP = 0;
 
 export const approverNoAccessKey = ({
@@ -219,13 +219,14 @@ export const failedMessageKey = (
   recipient: PersonId,
 ): PlannedNotification => notice(topic, { step: failed.step, recipient, round: failed.round });
 
-/** Each manual retry gets its own notice. */
+/** Adding the time of a manual retry gives each failed retry its own notice. The sum is never decoded. */
 export const actionFailedKey = (action: KeyRound, recipient: PersonId, retriedAt?: Instant): PlannedNotification =>
   notice('action-failed', { step: 0, recipient, round: actionIndex(action) + (retriedAt ?? 0) });
 
 export const cannotEditKey = (recipient: PersonId): PlannedNotification =>
   notice('cannot-edit', { step: 0, recipient, round: 0 });
 
+/** A mark is what shows the verdict on the subject. It is wrong if it still says "approved" after a failed write. */
 const MARKS = { properties: 0, labels: 1 } as const;
 
 export const wrongMarkKey = (write: PlannedNotification, recipient: PersonId): PlannedNotification =>

@@ -8,6 +8,11 @@ import type { Approval } from '../core/model';
 import { seatOf } from '../core/steps/seat';
 import { readersOf } from '../core/steps/steps';
 
+/**
+ * External approvers and outsiders decide on a web page, without logging in. This file builds their personal links to
+ * that page, and signs and verifies the token in them.
+ */
+
 /** The content of a link with a valid signature. `person` is a keyed hash of the recipient. */
 export type DecisionLink = {
   readonly approval: ApprovalId;
@@ -73,28 +78,31 @@ type LinkContext = {
 const LIFE_MS = 30 * 24 * 3_600_000;
 
 export function createLinks({ key, pageUrl }: Deps) {
-  /** A retry gets the same link, so that the email stays identical. */
+  /**
+   * A retry gets the same link, so that the email stays identical. `until` is the expiry to tell the reader, and is
+   * left out if the step stays open after its deadline.
+   */
   return async function buildDecisionLink(
     context: LinkContext,
     recipient: PersonId,
   ): Promise<{ url: string; until?: Instant }> {
     const [secret, base] = await Promise.all([key(), pageUrl()]);
     const url = new URL(base);
-    const terms = termsOf(context, recipient);
-    url.searchParams.set('t', toToken(secret, { ...terms, approval: context.approval.id, recipient }));
+    const scope = linkScopeOf(context, recipient);
+    url.searchParams.set('t', toToken(secret, { ...scope, approval: context.approval.id, recipient }));
     const { approval } = context;
-    return { url: url.href, until: keepsWaiting(approval, approval.steps[terms.step]) ? undefined : terms.expiresAt };
+    return { url: url.href, until: keepsWaiting(approval, approval.steps[scope.step]) ? undefined : scope.expiresAt };
   };
 }
 
-function termsOf({ approval, row }: LinkContext, recipient: PersonId) {
+function linkScopeOf({ approval, row }: LinkContext, recipient: PersonId) {
   const index = stepOf(approval, row, recipient);
   const step = approval.steps[index];
-  const current = (step === undefined ? undefined : readersOf(step).get(recipient)) ?? 0;
+  const currentRound = (step === undefined ? undefined : readersOf(step).get(recipient)) ?? 0;
   return {
     step: index,
     // Only requests belong to a specific round.
-    round: row.kind === 'request' ? row.round : current,
+    round: row.kind === 'request' ? row.round : currentRound,
     expiresAt: dueAtOf(step) ?? row.createdAt + LIFE_MS,
   };
 }

@@ -1,7 +1,7 @@
 import type { PersonId } from '../../base/shared/brand';
 import type { PlannedNotification } from '../../messaging/core/model';
 import type { EndCheck } from '../../messaging/core/notifier';
-import { phrase } from '../../messaging/templates/phrase';
+import { type Phrase, phrase } from '../../messaging/templates/phrase';
 import type { Approval, Step } from '../core/model';
 import { isPortalRequest } from '../core/steps/stand-in';
 import type { TurnTask } from '../core/turns/turn';
@@ -44,14 +44,20 @@ export type NoticeType = {
   readonly quotes?: 'decisions' | 'questions';
 };
 
-/** Whose notice was forwarded. Of several people, the last is the owner, who would have received it if they were active. */
+/**
+ * The person for whom a forwarded notice was meant. If it asks both the requester and the definition's owner, this is
+ * the owner, who is listed last: such a notice is only forwarded if the owner is deactivated.
+ */
 export const originalReaderOf = (
   { asks }: Pick<NoticeType, 'asks'>,
   approval: Approval,
   notice: PlannedNotification,
 ): PersonId => asks?.(approval, notice).at(-1) ?? approval.requester;
 
-/** The stand-in gets the same message, without the buttons that only the original recipient could use. */
+/**
+ * Derives the type of a notice that goes to a stand-in, because its reader is deactivated or has only the portal. The
+ * stand-in gets the same message with an explanation, and without the buttons that only that reader could use.
+ */
 export function forwarded({
   label,
   isObsolete,
@@ -63,16 +69,18 @@ export function forwarded({
   hasDeadline,
   quotes,
 }: NoticeType): NoticeType {
-  const asSent = (approval: Approval, notice: PlannedNotification): PlannedNotification => ({
+  // The original rules look at the recipient, so give them the first person whom the notice asks.
+  const asOriginal = (approval: Approval, notice: PlannedNotification): PlannedNotification => ({
     ...notice,
     recipient: asks?.(approval, notice)[0],
   });
   return {
     label: `${label}, meant for someone else`,
-    isObsolete: (approval, notice) => isObsolete(approval, asSent(approval, notice)),
+    isObsolete: (approval, notice) => isObsolete(approval, asOriginal(approval, notice)),
     end(approval) {
       const hasEnded = end?.(approval);
-      return hasEnded && ((row, load) => hasEnded({ ...row, ...asSent(approval, row) }, load));
+      if (hasEnded === undefined) return undefined;
+      return (row, load) => hasEnded({ ...row, ...asOriginal(approval, row) }, load);
     },
     isStale,
     isOutOfReach,
@@ -80,22 +88,30 @@ export function forwarded({
     quotes,
     content(source, step) {
       const { approval, row } = source;
-      const message = content({ ...source, row: { ...row, ...asSent(approval, row) } }, step);
-      const person = originalReaderOf({ asks }, approval, row);
-      const remedy =
-        approval.status === 'pending' ? ' A Jira admin can replace them in Baton’s settings, under People.' : '';
-      const why =
-        isPortalRequest(approval) && (person === approval.requester || person === row.recipient)
-          ? standInNote(approval)
-          : phrase`This was meant for ${{ person }}, who is deactivated.${remedy}`;
-      return { ...message, notes: [...(message.notes ?? []), why], offers: { retry: message.offers?.retry } };
+      const message = content({ ...source, row: { ...row, ...asOriginal(approval, row) } }, step);
+      const note = forwardingNote(approval, originalReaderOf({ asks }, approval, row), row);
+      return { ...message, notes: [...(message.notes ?? []), note], offers: { retry: message.offers?.retry } };
     },
   };
 }
 
-/** For a fault of delivery. Its notice also ends for a reader whom someone else has replaced. */
+function forwardingNote(approval: Approval, originalReader: PersonId, { recipient }: PlannedNotification): Phrase {
+  // An owner who acts for the requester is the person whom the notice asks, and so counts as its original reader.
+  const isForRequester = originalReader === approval.requester || originalReader === recipient;
+  if (isPortalRequest(approval) && isForRequester) return standInNote(approval);
+
+  const remedy =
+    approval.status === 'pending' ? ' A Jira admin can replace them in Baton’s settings, under People.' : '';
+  return phrase`This was meant for ${{ person: originalReader }}, who is deactivated.${remedy}`;
+}
+
+/** For a notice about a failed message or write. It is resolved once `end` says so, or its reader is replaced. */
 export const faultNoticeRules = (asks: AskedPeopleSelector, end: NoticeEnd): Pick<NoticeType, 'asks' | 'end'> => ({
   asks,
-  end: (approval) => async (row, load) =>
-    !asks(approval, row).some((each) => each === row.recipient) || (await end(approval)?.(row, load)) === true,
+  end: (approval) => async (row, load) => {
+    const isStillAsked = asks(approval, row).some((person) => person === row.recipient);
+    if (!isStillAsked) return true;
+    const hasEnded = end(approval);
+    return (await hasEnded?.(row, load)) === true;
+  },
 });

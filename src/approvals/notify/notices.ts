@@ -58,6 +58,12 @@ import { isOverFor, seatsInvolving } from './planning/closing';
 import { ENDS, isTurnOver } from './planning/notice-ends';
 import { turnNoticeRules } from './turn-notice';
 
+/**
+ * Lists every type of notice: its text (`content`), whom it `asks` to act, when it needn't be sent (`isObsolete`), and
+ * when a sent one changes to "Resolved" (`end`). `turnNoticeRules` supplies the last three for a notice about a turn.
+ * `notice-type.ts` describes all members, and `planning/` decides when a notice is created.
+ */
+
 const never: NoticePredicate = () => false;
 const always: NoticePredicate = () => true;
 const isClosed: NoticePredicate = ({ status }) => status !== 'pending';
@@ -85,7 +91,10 @@ const isApproverDone: NoticePredicate = (approval, notice) => {
   return approval.steps[notice.step]?.status !== 'open' || (approver !== undefined && !isUndecided(approver));
 };
 
-/** Nothing else would keep a page in view. A work item has its workflow, and an open approval is listed anyway. */
+/**
+ * My work lists these notices only for a page whose approval has closed, because nothing else would remind people of
+ * it. A work item has its workflow, and an open approval is listed anyway.
+ */
 const isAboutClosedPage: NoticePredicate = ({ status, subject }) => status !== 'pending' && subject.kind === 'page';
 
 /** The message says how its turn ended, such as with which answer, instead of "Resolved". */
@@ -101,7 +110,7 @@ const NOTICES = {
     asks: (approval) =>
       approval.status === 'expired' && isPortalRequest(approval) ? requesterAndPortalOwner(approval) : [],
     end: ENDS.outcome,
-    content: (source) => (source.approval.status === 'expired' ? withRestart(outcome) : outcome)(source),
+    content: (source) => (source.approval.status === 'expired' ? withRestart(outcome)(source) : outcome(source)),
   },
   [CLOSING_EMAIL]: {
     label: 'request closed',
@@ -135,7 +144,7 @@ const NOTICES = {
     label: 'a question',
     ...turnNoticeRules('answer'),
     ...SAYS_ITS_OWN_END,
-    // A question has one message, which must be there if its step opens again.
+    // Send an unanswered question even if its step has closed: it gets no second message if the step reopens.
     isObsolete: (approval, notice) => questionAt(approval, eventSequence(notice))?.answer !== undefined,
     quotes: 'questions',
     content: withStepName(question),
@@ -311,18 +320,7 @@ const NOTICES = {
     label: 'a place that someone else reassigned or removed',
     isObsolete: ({ steps }, { step, recipient }) =>
       !steps[step]?.approvers.some(({ id, left }) => id === recipient && left !== undefined),
-    content: withStepName((source, { approvers }) => {
-      const { left, removal } = approvers.find(({ id }) => id === source.row.recipient) ?? {};
-      const to = left?.to;
-      if (removal === undefined)
-        return say(source, 'place-taken', { to, person: approvers.find(({ id }) => id === to)?.called?.by });
-      // A site's own text for `place-taken` may attribute every removal to the requester.
-      return {
-        ...say(source, 'removed'),
-        notes: [phrase`${nameFor(source.row.recipient, removal.by)} removed you as an approver.`],
-        quotes: removal.reason ? [[`Reason: ${oneLine(removal.reason)}`]] : undefined,
-      };
-    }),
+    content: withStepName(seatTaken),
   },
 } satisfies Record<Topic, NoticeType>;
 
@@ -342,25 +340,54 @@ export function noticeTypeOf(row: Pick<PlannedNotification, 'topic'>): NoticeTyp
 export const intendedReaderOf = (approval: Approval, notice: PlannedNotification): PersonId =>
   originalReaderOf(noticeTypeOf({ topic: ownTopicOf(notice) }) ?? {}, approval, notice);
 
-/** The turns that the definition's owner doesn't get in the requester's place. */
-const OWNERS_OWN: readonly TurnTask[] = ['unblock', 'lift-hold', 'close-vote'];
+/** The turns that a definition's owner gets in their own right, and not as the requester's stand-in. */
+const TASKS_IN_OWN_RIGHT: readonly TurnTask[] = ['unblock', 'lift-hold', 'close-vote'];
 
-/** The requester can remind undecided approvers from a notice that is updated when it no longer applies. */
 export function noticeMessage(source: MessageSource, step: Step): ApprovalMessage {
   const { approval, row } = source;
-  const { content, isOutOfReach, asks, task, end }: NoticeType = noticeTypeOf(row) ?? NOTICES.outcome;
-  const isWaiting = step.status === 'open' && approval.outdatedAt === undefined && step.approvers.some(isUndecided);
-  const isUnnamed = row.hidden && isOutOfReach?.(approval, row);
-  const about = isUnnamed ? (source.knownName ?? approval.definition.name) : approval.subject;
+  const type: NoticeType = noticeTypeOf(row) ?? NOTICES.outcome;
+  const about = subjectOrName(type, source);
   if (row.isResolved) return { ...(endedEditNotice(source) ?? resolved(source)), about };
-  const message = {
-    offers: { remind: isWaiting && end?.(approval) !== undefined && row.recipient === actingRequester(approval) },
-    ...content(source, step),
-    about,
-  };
+
+  const message = { offers: { remind: offersRemind(type, source, step) }, ...type.content(source, step), about };
+  return isForRequester(type, source) ? withStandInNote(approval, message) : message;
+}
+
+/** A notice names its subject. If Baton can't open that either, a name replaces "a page you can't open". */
+function subjectOrName(
+  { isOutOfReach }: NoticeType,
+  { approval, row, knownName }: MessageSource,
+): ApprovalMessage['about'] {
+  if (row.hidden && isOutOfReach?.(approval, row)) return knownName ?? approval.definition.name;
+  return approval.subject;
+}
+
+/** The requester can remind undecided approvers, but only from a notice with an `end`, which removes the button. */
+function offersRemind({ end }: NoticeType, { approval, row }: MessageSource, step: Step): boolean {
+  const isWaiting = step.status === 'open' && approval.outdatedAt === undefined && step.approvers.some(isUndecided);
+  return isWaiting && end?.(approval) !== undefined && row.recipient === actingRequester(approval);
+}
+
+/** Whether the notice asks the requester to act, so that an owner who gets it instead has to be told why. */
+function isForRequester({ asks, task }: NoticeType, { approval, row }: MessageSource): boolean {
+  const isRequestersTurn = task !== undefined && !TASKS_IN_OWN_RIGHT.includes(task);
   const isExpiry = row.topic === 'outcome' && approval.status === 'expired';
-  const isForRequester = asks === theRequester || (task !== undefined && !OWNERS_OWN.includes(task)) || isExpiry;
-  return isForRequester ? withStandInNote(approval, message) : message;
+  return asks === theRequester || isRequestersTurn || isExpiry;
+}
+
+function seatTaken(source: MessageSource, { approvers }: Step): ApprovalMessage {
+  const { left, removal: adminRemoval } = approvers.find(({ id }) => id === source.row.recipient) ?? {};
+  if (adminRemoval === undefined) {
+    const to = left?.to;
+    const reassignedBy = approvers.find(({ id }) => id === to)?.called?.by;
+    return say(source, 'place-taken', { to, person: reassignedBy });
+  }
+  // A site's own text for `place-taken` may attribute every removal to the requester.
+  return {
+    ...say(source, 'removed'),
+    notes: [phrase`${nameFor(source.row.recipient, adminRemoval.by)} removed you as an approver.`],
+    quotes: adminRemoval.reason ? [[`Reason: ${oneLine(adminRemoval.reason)}`]] : undefined,
+  };
 }
 
 /** The last email to a person who was asked by email: the outcome, or why they are no longer needed. */
@@ -368,12 +395,14 @@ function closingEmail(source: MessageSource): ApprovalMessage {
   const { approval, row } = source;
   const reader = row.recipient;
   if (reader === undefined) throw new TypeError('a closing email has no reader');
-  const index = approval.steps.findLastIndex((each) => seatsInvolving(each, reader).length > 0);
+  const index = approval.steps.findLastIndex((candidate) => seatsInvolving(candidate, reader).length > 0);
   const step = approval.steps[index];
   if (step === undefined) return say(source, 'removed');
 
   const inStep = { ...source, row: { ...row, step: index } };
-  const hasLeft = approval.steps.every((each) => seatsInvolving(each, reader).every(({ left }) => left !== undefined));
+  const hasLeft = approval.steps.every((candidate) =>
+    seatsInvolving(candidate, reader).every(({ left }) => left !== undefined),
+  );
   if (hasLeft) {
     const to = step.approvers.find(({ id }) => id === reader)?.left?.to;
     return to === undefined ? say(inStep, 'removed') : say(inStep, 'reassigned', { to });

@@ -19,10 +19,16 @@ import { isConsent } from '../core/steps/steps';
 import { DECIDED } from '../core/words';
 import { shortFileName } from './words/files';
 
+/**
+ * Remarks are the lines in a request that tell an approver what happened before, such as "Ben Castle rejected" (the
+ * `label`) with his comment (the `value`). Room is limited, so rejections come first, and old comments are only
+ * counted.
+ */
+
 export type Remark = Review['remarks'][number] & {
   /** Undefined for the reader's own remark. */
   readonly by?: PersonId;
-  /** Whether it is the last round's comment in the reader's seat, or the requester's reply in that step. */
+  /** Whether it is the reader's comment from the last round (or that of their seat), or the requester's reply. */
   readonly isOwnExchange?: boolean;
   /** The label without its date, for pages, which format dates themselves. */
   readonly undated?: { readonly label: Phrase; readonly at: Instant };
@@ -42,10 +48,10 @@ export type RemarkReader = {
 
 /** This many fit into a Slack message beside the longest note and reason. */
 const MAX_COMMENTS = 5;
-/** The reader's own comment, and the reply to it. */
-const OWN_EXCHANGE = 2;
+/** Rejections leave room for two comments: the reader's own, and the reply to it. */
+const RESERVED_FOR_OWN_EXCHANGE = 2;
 const MIN_REASONS = 2;
-/** A name without a reason takes little room. */
+/** A rejection without its reason is short, so twice as many rejections are named as comments fit. */
 const NAMES_PER_COMMENT = 2;
 
 /** What a colleague should know before deciding: rejections, a restart, earlier comments, and files that came late. */
@@ -65,20 +71,22 @@ export function rejectionRemarks(approval: Approval, index: number, reader: Rema
   const { id, comments, maxComments = MAX_COMMENTS, asOf = NEVER, listsStep } = reader;
   const inThisApproval = rejectionsIn(approval)
     .filter(({ at, step, isOfPastRound }) => at <= asOf && (isOfPastRound || !listsStep?.(step)))
-    .map((each) => ({
-      ...signed(each.by, id, occasionOf(approval, index, each)),
-      value: comments?.get(each.sequence),
+    .map((rejection) => ({
+      ...attributed(rejection.by, id, wordsAfterName(approval, index, rejection)),
+      value: comments?.get(rejection.sequence),
     }));
   const all = [...earlierRejectionRemarks(approval, reader), ...inThisApproval];
-  const named = all.slice(-maxComments * NAMES_PER_COMMENT);
-  const maxReasons = Math.max(MIN_REASONS, maxComments - OWN_EXCHANGE);
-  const quoted = named.filter(({ value }) => value !== undefined).slice(-maxReasons);
-  const omitted = all.length - named.length + (approval.listing?.rejected?.others ?? 0);
-  const count = plural(omitted, '# earlier rejection isn’t', '# earlier rejections aren’t');
-  return [
-    ...(omitted === 0 ? [] : [{ label: [`${count} shown here.`] }]),
-    ...named.map((each) => (quoted.includes(each) ? each : withoutReason(each))),
-  ];
+
+  const latest = all.slice(-maxComments * NAMES_PER_COMMENT);
+  const maxReasons = Math.max(MIN_REASONS, maxComments - RESERVED_FOR_OWN_EXCHANGE);
+  const quoted = latest.filter(({ value }) => value !== undefined).slice(-maxReasons);
+  const shown = latest.map((remark) => (quoted.includes(remark) ? remark : withoutReason(remark)));
+
+  // The approval stores some rejections of the earlier request, and only the number of the others.
+  const omittedCount = all.length - latest.length + (approval.listing?.rejected?.others ?? 0);
+  if (omittedCount === 0) return shown;
+  const count = plural(omittedCount, '# earlier rejection isn’t', '# earlier rejections aren’t');
+  return [{ label: [`${count} shown here.`] }, ...shown];
 }
 
 const withoutReason = ({ label, value, ...remark }: Remark): Remark => ({
@@ -94,7 +102,7 @@ export const pastRejectionNotes = (approval: Approval, index: number, reader?: P
 function earlierRejectionRemarks({ listing }: Approval, { id, comments }: RemarkReader): readonly Remark[] {
   return (listing?.rejected?.decisions ?? []).map(({ by, kind, at, sequence, version }) => {
     const what = version === undefined ? 'an earlier request' : `version ${version}`;
-    const remark = signed(by, id, [` ${kind === 'vote' ? 'voted against' : 'rejected'} ${what}`]);
+    const remark = attributed(by, id, [` ${kind === 'vote' ? 'voted against' : 'rejected'} ${what}`]);
     return {
       ...remark,
       label: phrase`${remark.label} on ${{ at, slackFormat: '{date_short}' }}`,
@@ -110,23 +118,23 @@ function commentRemarks(
   { index, approver }: Seat,
   { id, comments, maxComments = MAX_COMMENTS }: RemarkReader,
 ): readonly Remark[] {
-  const all = remarksBefore(approval, index).flatMap((each) => {
-    const value = comments?.get(each.sequence);
-    const isOwnExchange = each.kind === 'reply' ? each.step === index : each.sequence === approver.earlier?.sequence;
-    return value === undefined
-      ? []
-      : { ...signed(each.by, id, occasionOf(approval, index, each)), value, isOwnExchange };
+  const all = remarksBefore(approval, index).flatMap((comment) => {
+    const { kind, step, sequence, by } = comment;
+    const value = comments?.get(sequence);
+    if (value === undefined) return [];
+    const isOwnExchange = kind === 'reply' ? step === index : sequence === approver.earlier?.sequence;
+    return [{ ...attributed(by, id, wordsAfterName(approval, index, comment)), value, isOwnExchange }];
   });
-  const omitted = all.filter(({ isOwnExchange }) => !isOwnExchange).slice(0, Math.max(0, all.length - maxComments));
+  const excess = Math.max(0, all.length - maxComments);
+  const omitted = all.filter(({ isOwnExchange }) => !isOwnExchange).slice(0, excess);
+  if (omitted.length === 0) return all;
+
   const count = omitted.length === 1 ? '1 earlier comment is' : `${omitted.length} earlier comments are`;
-  return [
-    ...(omitted.length === 0 ? [] : [{ label: [`${count} in the approval’s history.`] }]),
-    ...all.filter((each) => !omitted.includes(each)),
-  ];
+  return [{ label: [`${count} in the approval’s history.`] }, ...all.filter((remark) => !omitted.includes(remark))];
 }
 
 /** What follows the author's name, for a reader in the step with this index. */
-function occasionOf({ steps }: Approval, index: number, { kind, at, step, isOfPastRound }: RemarkRef): Phrase {
+function wordsAfterName({ steps }: Approval, index: number, { kind, at, step, isOfPastRound }: RemarkRef): Phrase {
   if (kind === 'reply') return [];
   if (kind === 'reject' && isOfPastRound) return [' rejected before everyone was asked again'];
   if (kind === undefined || isOfPastRound) return phrase`, ${{ at }}`;
@@ -144,13 +152,15 @@ function lateFileRemarks(approval: Approval, reader: PersonId | undefined): read
   });
 }
 
+/** The files that were attached after a person (`after`) approved, and that this person hasn't approved since. */
 function lateFilesFor(approval: Approval, reader: PersonId | undefined): readonly LateFile[] {
   const ofEarlierApproval = (reader && approvedBaselineFor(approval, reader)?.approved?.lateFiles) || [];
   const consents = currentDecisionsOf(approval, isConsent);
+  // File IDs ascend, and `lastFile` is the newest one that existed at the time of the decision.
   const isApprovedSince = ({ after, id }: LateFile) =>
     consents.some(({ by, lastFile = 0 }) => by === after && lastFile >= id);
   return [
-    ...ofEarlierApproval.filter((each) => mayStillBeAttached(approval, each) && !isApprovedSince(each)),
+    ...ofEarlierApproval.filter((file) => mayStillBeAttached(approval, file) && !isApprovedSince(file)),
     ...lateFilesOf(approval),
   ];
 }
@@ -161,7 +171,8 @@ export function lateFileNotes(approval: Approval): readonly Phrase[] {
   return person === undefined ? [] : [phrase`A file was added after ${{ person }}’s approval.`];
 }
 
-const signed = (person: PersonId, reader: PersonId | undefined, words: Phrase): Remark =>
+/** Puts the person's name before the words, or "You" if they are the reader. */
+const attributed = (person: PersonId, reader: PersonId | undefined, words: Phrase): Remark =>
   person === reader ? { label: phrase`You${words}` } : { by: person, label: phrase`${{ person }}${words}` };
 
 function restartRemarks({ restart, status, afterEdit }: Approval, reader: PersonId | undefined): readonly Remark[] {
@@ -170,7 +181,7 @@ function restartRemarks({ restart, status, afterEdit }: Approval, reader: Person
   // The changes already say why an edited page is back.
   if (afterEdit !== undefined && reason === undefined) return [];
   const words = ` restarted this approval${reason === undefined ? ASKED_AGAIN : ''}`;
-  return [{ ...signed(by, reader, [words]), value: reason, isWhole: true }];
+  return [{ ...attributed(by, reader, [words]), value: reason, isWhole: true }];
 }
 
 const ASKED_AGAIN = ', so everyone is asked again.';
@@ -184,5 +195,5 @@ export function reasonsOf(approval: Approval, reader: PersonId | undefined): rea
   if (approval.status === 'pending' || approval.cancellation === undefined) return restartRemarks(approval, reader);
   const { by, reason } = approval.cancellation;
   const words = ` ${approval.cancelled === 'restarted' ? 'restarted' : 'cancelled'} this approval`;
-  return [{ ...signed(by, reader, [words]), value: reason }];
+  return [{ ...attributed(by, reader, [words]), value: reason }];
 }

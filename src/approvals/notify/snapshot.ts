@@ -22,6 +22,7 @@ import { isStale } from './planning/unsent';
 import { hasComments, messageOf } from './texts';
 import { deadlineZoneOf } from './words/due';
 
+/** Answers delivery's questions about one approval. The type `Snapshot` describes each member. */
 export const snapshotOf = (approval: Approval, sequence: number, texts: Texts): Snapshot => ({
   record: approval.id,
   sequence,
@@ -39,12 +40,14 @@ export const snapshotOf = (approval: Approval, sequence: number, texts: Texts): 
   isAwaited: (planned) => isAwaited(approval, planned),
   accountsIn: (all) => accountsIn(approval, all),
   hasUnshownContent: (row) => hasUnshownContent(approval, row),
-  // Access must be checked again before a reader is shown new content or comments.
+  // Access is checked again before a reader is shown new content or comments, and after a click was refused for lack
+  // of access. `shown` and `lastDenial` are the sequence numbers of the last rendering and of that refusal.
   isAccessInDoubt: ({ kind, step, recipient, shown }) =>
     hasUnshownContent(approval, { shown, recipient }) ||
     shown < (approval.lastDenial ?? 0) ||
     mayGainRemarks(approval, { recipient, step, shown }) ||
     hasComments(approval, { kind, step, recipient }),
+  // A principal is an approver for whom the reader acts as a delegate.
   // People with an account always get notices as themselves (as the requester, for example), never as a delegate.
   principalsOf: ({ kind, step, recipient }) =>
     recipient === undefined || (kind === 'notice' && !isExternal(recipient))

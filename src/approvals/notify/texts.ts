@@ -1,7 +1,9 @@
 import type { ApprovalId, PersonId } from '../../base/shared/brand';
 import { lazily } from '../../base/shared/lazily';
+import type { AdfDocument } from '../../clients/atlassian/adf';
+import type { SlackBehavior } from '../../messaging/core/delivery';
 import { CLOSING_EMAIL, type Notification } from '../../messaging/core/model';
-import type { RenderContext, Texts } from '../../messaging/core/notifier';
+import type { ListLine, RenderContext, Texts } from '../../messaging/core/notifier';
 import { accessIn, readsFromOutside } from '../../messaging/core/stored-access';
 import { renderComment, renderMention } from '../../messaging/templates/comment';
 import { companyFromUrl } from '../../messaging/templates/company';
@@ -45,6 +47,12 @@ import { asLatestRequest, closedLine, openLine } from './slack/line';
 import { renderMessage } from './slack/message';
 import { toSubjectProperties } from './subject/state-property';
 
+/**
+ * Renders an approval's notifications for each surface. `messageOf` chooses what a message says, and the functions
+ * before it load what that needs. Readers "from outside" are external approvers and outsiders (`row.outside`):
+ * colleagues who decide without access to the subject. `row.hidden` means that the reader's access wasn't confirmed.
+ */
+
 type ExternalMailOptions = { readonly link?: PersonalLink; readonly company?: string };
 
 /** Call `remember` once the text has reached its reader. */
@@ -67,129 +75,170 @@ type Deps = {
   approvalsOf: (subject: SubjectKey) => Promise<readonly Approval[]>;
 };
 
-/** Renders all notifications of an approval. */
+/** What all texts of one approval are rendered from. */
+type Rendering = {
+  readonly deps: Deps;
+  readonly approval: Approval;
+  readonly sequence: number;
+  readonly loadCommentsOnce: () => Promise<Comments>;
+};
+
+type Comments = ReadonlyMap<number, string>;
+
+/** `contextWithNames` also has the people whom the message names. */
+type PreparedMessage = ExternalMailOptions & { message: ApprovalMessage; contextWithNames: RenderContext };
+
 export const createTexts =
-  ({
-    directory,
-    loadFieldNames,
-    loadComments,
-    buildDecisionLink,
-    definitions,
-    approvalsOf,
-    fetchSiteTitle,
-    fetchOutsiderQuote,
-    isTrusted,
-    loadPortalReply,
-  }: Deps) =>
+  (deps: Deps) =>
   (approval: Approval, sequence: number): Texts => {
-    const { subject } = approval;
-    const loadCommentsOnce = lazily(() => loadComments(approval.id));
-    const loadShownRemarks = async (row: Notification) =>
-      showsRemarks(approval, row) ? loadCommentsOnce() : undefined;
-    const shownTo = (row: Notification): View<Approval> => approvalView(redactIfOutside(approval, row), accessIn(row));
-    const loadShownComments = async (row: Notification, inChannels = false) =>
-      (row.recipient !== undefined || inChannels) && hasComments(approval, row) ? loadCommentsOnce() : undefined;
-
-    async function prepare(
-      context: RenderContext,
-      isEmail: boolean,
-      commentsInChannels?: boolean,
-    ): Promise<{ message: ApprovalMessage; reading: RenderContext } & ExternalMailOptions> {
-      const { row } = context;
-      const { recipient } = row;
-      const comments = await loadShownComments(row, commentsInChannels);
-      const remarks = await loadShownRemarks(row);
-      const fieldNames = recipient !== undefined && needsFieldNames(approval) ? await loadFieldNames() : undefined;
-      const { link, company } = await buildExternalOptions(row);
-      const source = {
-        approval: shownTo(row),
-        row,
-        comments,
-        remarks,
-        fieldNames,
-        isEmail,
-        company,
-        knownName: nameKnownTo(approval, row),
-      };
-      const message = isEmail
-        ? withLabeledFacts(messageOf(source), source)
-        : replaceIfShelved(messageOf(source), source);
-      return { message, link, company, reading: await withNamedPeople(directory, message, context) };
-    }
-
-    /** Empty unless the reader is an external approver or an outsider. */
-    async function buildExternalOptions(row: Notification): Promise<ExternalMailOptions> {
-      const { recipient, topic } = row;
-      if (recipient === undefined || !readsFromOutside(row)) return {};
-      const link = topic === CLOSING_EMAIL ? undefined : await buildDecisionLink({ approval, row }, recipient);
-      return { link, company: companyFromUrl(subject.url, await fetchSiteTitle()).name };
-    }
-
-    async function fetchQuote({ row, afterArrival }: RenderContext): Promise<string | undefined> {
-      const quote = row.outside && row.recipient && (await fetchOutsiderQuote(approval, row.recipient));
-      if (quote) afterArrival?.(quote.remember);
-      return quote?.text;
-    }
-
+    const rendering = { deps, approval, sequence, loadCommentsOnce: lazily(() => deps.loadComments(approval.id)) };
     return {
-      async slack(context, behavior) {
-        const { message, reading, link } = await prepare(context, false, behavior.commentsInChannels);
-        const { row } = context;
-        const quote = message.offers?.decide && (await fetchQuote(context));
-        const isDistrusted = row.outside && !(await isTrusted(row));
-        return renderMessage({ ...message, excerpt: quote ?? message.excerpt }, reading, {
-          subject: shownTo(context.row).subject,
-          sequence,
-          seen: quote === undefined ? seenInRequest(approval) : seenInQuote(approval),
-          behavior: isDistrusted ? { ...behavior, actWithoutLogin: false } : behavior,
-          ends: approval.listing?.ends,
-          page: link?.url,
-        });
-      },
-      async line(context, behavior) {
-        const row = asLatestRequest(approval, context.row);
-        const view = shownTo(row);
-        if (!row.hidden && !row.isResolved && listEntryIn(approval, context.row))
-          return openLine(view.subject, row, behavior);
-        const source = { approval: view, row, comments: row.hidden ? undefined : await loadShownComments(row) };
-        return closedLine(view.subject, replaceIfShelved(messageOf(source), source), { ...context, row }, behavior);
-      },
-      async email(context) {
-        const { message, reading, link, company } = await prepare(context, true);
-        return company === undefined
-          ? renderColleagueMail(shownTo(context.row), message, reading)
-          : renderExternalMail(shownTo(context.row), message, reading, { company, link });
-      },
-      mention(context) {
-        const message = messageOf({ approval: shownTo(context.row), row: context.row, isEmail: true });
-        const call = message.offers?.decide === undefined ? '' : ' Decide under Approvals, below the title.';
-        const name = isDirect(approval.definition) ? '' : `${approval.definition.name}: `;
-        // A mention lists no decisions, so it needs the whole sentence.
-        return `${name}${renderMention({ ...message, briefValues: undefined }, context)}${call}`;
-      },
+      slack: (context, behavior) => renderForSlack(rendering, context, behavior),
+      line: (context, behavior) => renderListLine(rendering, context, behavior),
+      email: (context) => renderEmail(rendering, context),
+      mention: (context) => renderPageMention(approval, context),
       comment: (context) => renderComment(outcomeComment({ approval, row: context.row }), context),
-      async publicComment(context) {
-        const type = customerCommentOf(context.row);
-        if (!type?.isReply)
-          return type && renderCustomerComment(type, { approval, comments: await loadCommentsOnce() }, context);
-        const { row } = context;
-        const reply = await loadPortalReply(approval.id, eventSequence(row));
-        const source = { approval, reply, comments: new Map([[eventSequence(row), reply?.text ?? '']]) };
-        return renderCustomerComment(
-          type,
-          source,
-          await withNamedPeople(directory, type.content({ ...source, row }), context),
-        );
-      },
+      publicComment: (context) => renderPublicComment(rendering, context),
       async properties() {
-        const onSubject = await approvalsOf(subject);
-        return toSubjectProperties(subject.kind, onSubject, await findArchivedDefinitions(definitions, onSubject));
+        const onSubject = await deps.approvalsOf(approval.subject);
+        const archived = await findArchivedDefinitions(deps.definitions, onSubject);
+        return toSubjectProperties(approval.subject.kind, onSubject, archived);
       },
       effect: ({ row }) => effectsOf(approval)[actionIndex(row)],
     };
   };
 
-/** A person who took over the request may never have seen the page. */
+async function renderForSlack(
+  rendering: Rendering,
+  context: RenderContext,
+  behavior: SlackBehavior,
+): ReturnType<Texts['slack']> {
+  const { deps, approval, sequence } = rendering;
+  const { row } = context;
+  const { message, contextWithNames, link } = await prepareMessage(rendering, context, {
+    isEmail: false,
+    commentsInChannels: behavior.commentsInChannels,
+  });
+  const quote = message.offers?.decide && (await fetchQuoteIfOutsider(rendering, context));
+  const isDistrusted = row.outside && !(await deps.isTrusted(row));
+  return renderMessage({ ...message, excerpt: quote ?? message.excerpt }, contextWithNames, {
+    subject: viewFor(approval, row).subject,
+    sequence,
+    seen: quote === undefined ? seenInRequest(approval) : seenInQuote(approval),
+    behavior: isDistrusted ? { ...behavior, actWithoutLogin: false } : behavior,
+    ends: approval.listing?.ends,
+    page: link?.url,
+  });
+}
+
+/** A line is open while it waits for its reader. After that, it says what the row's own message would. */
+async function renderListLine(
+  rendering: Rendering,
+  context: RenderContext,
+  behavior: SlackBehavior,
+): Promise<ListLine> {
+  const { approval } = rendering;
+  const row = asLatestRequest(approval, context.row);
+  const view = viewFor(approval, row);
+  const isOpen = !row.hidden && !row.isResolved && listEntryIn(approval, context.row) !== undefined;
+  if (isOpen) return openLine(view.subject, row, behavior);
+
+  const source = { approval: view, row, comments: row.hidden ? undefined : await loadShownComments(rendering, row) };
+  return closedLine(view.subject, replaceIfShelved(messageOf(source), source), { ...context, row }, behavior);
+}
+
+async function renderEmail(rendering: Rendering, context: RenderContext): ReturnType<Texts['email']> {
+  const { message, contextWithNames, link, company } = await prepareMessage(rendering, context, { isEmail: true });
+  const view = viewFor(rendering.approval, context.row);
+  // Only readers from outside are told which company asks.
+  if (company === undefined) return renderColleagueMail(view, message, contextWithNames);
+  return renderExternalMail(view, message, contextWithNames, { company, link });
+}
+
+/** On a site without an email service, a comment on the page that mentions the reader replaces the email. */
+function renderPageMention(approval: Approval, context: RenderContext): string {
+  const message = messageOf({ approval: viewFor(approval, context.row), row: context.row, isEmail: true });
+  const callToAction = message.offers?.decide === undefined ? '' : ' Decide under Approvals, below the title.';
+  const name = isDirect(approval.definition) ? '' : `${approval.definition.name}: `;
+  // The brief wording relies on a list of decisions below it, which a mention lacks.
+  return `${name}${renderMention({ ...message, briefValues: undefined }, context)}${callToAction}`;
+}
+
+async function renderPublicComment(
+  { deps, approval, loadCommentsOnce }: Rendering,
+  context: RenderContext,
+): Promise<AdfDocument | undefined> {
+  const { row } = context;
+  const type = customerCommentOf(row);
+  if (type === undefined) return undefined;
+  if (!type.isReply) return renderCustomerComment(type, { approval, comments: await loadCommentsOnce() }, context);
+
+  const reply = await deps.loadPortalReply(approval.id, eventSequence(row));
+  const source = { approval, reply, comments: new Map([[eventSequence(row), reply?.text ?? '']]) };
+  const contextWithNames = await withNamedPeople(deps.directory, type.content({ ...source, row }), context);
+  return renderCustomerComment(type, source, contextWithNames);
+}
+
+async function prepareMessage(
+  rendering: Rendering,
+  context: RenderContext,
+  { isEmail, commentsInChannels }: { isEmail: boolean; commentsInChannels?: boolean },
+): Promise<PreparedMessage> {
+  const { deps, approval, loadCommentsOnce } = rendering;
+  const { row } = context;
+  // Both are the same texts: `comments` for showing decisions, and `remarks` for a reader who has yet to decide.
+  const comments = await loadShownComments(rendering, row, commentsInChannels);
+  const remarks = showsRemarks(approval, row) ? await loadCommentsOnce() : undefined;
+  const fieldNames = row.recipient !== undefined && needsFieldNames(approval) ? await deps.loadFieldNames() : undefined;
+  const { link, company } = await buildExternalOptions(rendering, row);
+  const source = {
+    approval: viewFor(approval, row),
+    row,
+    comments,
+    remarks,
+    fieldNames,
+    isEmail,
+    company,
+    knownName: nameKnownTo(approval, row),
+  };
+  const message = isEmail ? withLabeledFacts(messageOf(source), source) : replaceIfShelved(messageOf(source), source);
+  return { message, link, company, contextWithNames: await withNamedPeople(deps.directory, message, context) };
+}
+
+const viewFor = (approval: Approval, row: Notification): View<Approval> =>
+  approvalView(redactIfOutside(approval, row), accessIn(row));
+
+async function loadShownComments(
+  { approval, loadCommentsOnce }: Rendering,
+  row: Notification,
+  commentsInChannels = false,
+): Promise<Comments | undefined> {
+  const isAllowed = row.recipient !== undefined || commentsInChannels;
+  return isAllowed && hasComments(approval, row) ? loadCommentsOnce() : undefined;
+}
+
+/** Empty unless the reader is an external approver or an outsider. */
+async function buildExternalOptions({ deps, approval }: Rendering, row: Notification): Promise<ExternalMailOptions> {
+  const { recipient, topic } = row;
+  if (recipient === undefined || !readsFromOutside(row)) return {};
+  const link = topic === CLOSING_EMAIL ? undefined : await deps.buildDecisionLink({ approval, row }, recipient);
+  return { link, company: companyFromUrl(approval.subject.url, await deps.fetchSiteTitle()).name };
+}
+
+async function fetchQuoteIfOutsider(
+  { deps, approval }: Rendering,
+  { row, afterArrival }: RenderContext,
+): Promise<string | undefined> {
+  if (!row.outside || !row.recipient) return undefined;
+  const quote = await deps.fetchOutsiderQuote(approval, row.recipient);
+  if (quote) afterArrival?.(quote.remember);
+  return quote?.text;
+}
+
+/**
+ * The page's title at the time of the request, which the outcome may show the requester even if the page is gone. A
+ * person who took over the request doesn't get it, because they may never have seen the page.
+ */
 const nameKnownTo = (
   { requester, formerRequesters, requestedTitle }: Approval,
   { recipient, topic }: Notification,
@@ -206,9 +255,15 @@ export function hasComments(
 ): boolean {
   const quotes = noticeTypeOf({ topic })?.quotes;
   if (quotes === 'questions') return true;
-  if (recipient === undefined ? kind !== 'channel-request' : readsFromOutside({ recipient, outside })) return false;
-  const showsAll = status !== 'pending' || quotes === 'decisions';
-  const shown = steps.filter((each, index) => showsAll || (kind !== 'notice' && index === step && 'closedAt' in each));
+  const mayReadComments =
+    recipient === undefined ? kind === 'channel-request' : !readsFromOutside({ recipient, outside });
+  if (!mayReadComments) return false;
+
+  const showsAllSteps = status !== 'pending' || quotes === 'decisions';
+  const shown = steps.filter((candidate, index) => {
+    const isOwnClosedStep = index === step && 'closedAt' in candidate;
+    return showsAllSteps || (kind !== 'notice' && isOwnClosedStep);
+  });
   return decisionsIn(shown).some(({ decision }) => decision.commented);
 }
 
@@ -224,7 +279,10 @@ export function messageOf(source: MessageSource & { readonly approval: View<Appr
   return withOrigin(message, source);
 }
 
-/** It stays the same whatever happens to the approval, and names the subject only while that is as the reader knew it. */
+/**
+ * For a reader from outside who has lost their seat. It reveals nothing that happened later, so it names the definition
+ * instead of a subject that has changed.
+ */
 function removedMessage(source: MessageSource): ApprovalMessage {
   const { definition, subject, changedFrom } = source.approval;
   const about = changedFrom === undefined && !source.row.hidden ? subject : definition.name;
@@ -232,14 +290,14 @@ function removedMessage(source: MessageSource): ApprovalMessage {
 }
 
 /**
- * Says which direct request a message is about, because a subject can have several and they all have the same name. A
- * message that asks for a decision already has the requester, the note and the other approvers, and a note is
- * enough. External approvers don't learn who else was asked.
+ * Adds "Ada asked Ben (Mar 5)" to a message about a direct request (one without a definition), because a subject can
+ * have several, all with the same name. Readers without access don't learn who else was asked.
  */
 function withOrigin(message: ApprovalMessage, { approval, row }: MessageSource): ApprovalMessage {
   const { facts = [], offers, review } = message;
-  const isOutsider = row.hidden || readsFromOutside(row);
-  if (!isDirect(approval.definition) || isOutsider || offers?.decide !== undefined || review?.note) return message;
+  const lacksAccess = row.hidden || readsFromOutside(row);
+  const isAlreadyRecognizable = offers?.decide !== undefined || Boolean(review?.note);
+  if (!isDirect(approval.definition) || lacksAccess || isAlreadyRecognizable) return message;
   const requester = nameFor(row.recipient, approval.requester, 'You');
   const asked = namesFor(row.recipient, chosenFor(approval, 0));
   return { ...message, facts: [...facts, byName(phrase`${requester} asked ${asked} (${{ at: approval.startedAt }})`)] };

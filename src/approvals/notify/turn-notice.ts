@@ -9,7 +9,10 @@ import type { NoticeType } from './notice-type';
 /** A notice that is planned, and may be stored. */
 type Notice = PlannedNotification & Partial<Pick<Notification, 'createdAt' | 'isResolved'>>;
 
-/** Derives from `turnsOf` whom a notice asks, and when it ends. */
+/**
+ * The rules of a notice that tells a person that it is their turn to do `task`. Once that turn is over, an unsent
+ * notice is dropped (`isObsolete`), and a sent one changes to "Resolved" (`end`).
+ */
 export function turnNoticeRules(
   task: TurnTask,
 ): Required<Pick<NoticeType, 'task' | 'asks' | 'isObsolete' | 'causeOf' | 'end'>> {
@@ -19,6 +22,7 @@ export function turnNoticeRules(
     turnsIn(approval, notice).find((turn) => isNoticeOfTurn(notice, turn));
   return {
     task,
+    // `asks` names those who would need a stand-in. A shared turn needs none, because another person has it too.
     asks: (approval, notice) => turnsIn(approval, notice).flatMap(({ who, isShared }) => (isShared ? [] : [who])),
     isObsolete: (approval, notice) => turnOf(approval, notice) === undefined,
     causeOf(approval, notice) {
@@ -32,9 +36,12 @@ export function turnNoticeRules(
 /** Whether a notice of the turn's topic is about this turn, rather than an earlier one or someone else's. */
 export function isNoticeOfTurn(notice: Notice, { who, step, task, key, since }: ApprovalTurn): boolean {
   if (notice.recipient !== who || notice.step !== step) return false;
-  if (key !== undefined) return turnKeyOf(notice) === key || (task === 'close-vote' && isModeratorReminder(notice));
-  return !notice.isResolved && timeOf(notice) >= since;
+  // A turn without a key is recognized by time: a notice from before its start belongs to an earlier turn.
+  if (key === undefined) return !notice.isResolved && timeOf(notice) >= since;
+  // A moderator's reminder holds its own number instead of the key, and belongs to whichever turn is open.
+  if (task === 'close-vote' && isModeratorReminder(notice)) return true;
+  return turnKeyOf(notice) === key;
 }
 
-/** If a notice's key lacks the start of its turn, the time of its creation stands in. */
+/** The start of the notice's turn, or else its creation. A notice that isn't stored yet is newer than any turn. */
 const timeOf = (notice: Notice): Instant => turnStartOf(notice) ?? notice.createdAt ?? Number.POSITIVE_INFINITY;

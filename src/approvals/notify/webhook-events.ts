@@ -22,6 +22,7 @@ export const APPROVAL_EVENTS: EventGroup = {
   },
 };
 
+/** What webhooks are told about the relayed events. Each event also carries the approval's present state. */
 export function approvalPublication(
   stored: StoredApproval,
   relayed: readonly OutboxEntry<ApprovalEvent>[],
@@ -35,7 +36,9 @@ export function approvalPublication(
     definition: { id: definition.id, name: definition.name, version: definition.version },
   };
   const events = relayed.flatMap((entry) => {
-    const event = isTrial(stored.state) || isSecondCause(entry, relayed) ? undefined : toPublic(entry.event);
+    // The trial in Get started is no real approval, and an edit that causes two events is published only once.
+    if (isTrial(stored.state) || isSecondCause(entry, relayed)) return [];
+    const event = toPublic(entry.event);
     return event === undefined ? [] : [{ ...entry, event: { ...common, ...event } }];
   });
   const isDeleted = ('cancelled' in stored.state && stored.state.cancelled === 'subject-deleted') || undefined;
