@@ -223,7 +223,7 @@ export const isOpened = (step: Step) => 'openedAt' in step && step.openedAt !== 
 const seatTaken = (step: number, holder: PersonId, by: PersonId): Notice | undefined =>
   holder === by || isExternal(holder) ? undefined : { topic: 'place-taken', step, to: [holder] };
 
-/** Usually the requester. An owner who stands in for them doesn't get the outcome, because it asks for no action. */
+/** Usually the requester, even while the owner stands in: that applies only where someone has to act. */
 const outcomeReaderOf = (approval: Approval): PersonId =>
   approval.ownerStandsIn ? approval.requester : problemContactOf(approval);
 

@@ -58,8 +58,8 @@ function hasSameReader(candidate: Approval, approval: Approval, row: Notificatio
 const endOfDay = (at: Instant): Instant => (Math.floor(at / DAY_MS) + 1) * DAY_MS;
 
 /**
- * The first time that `timeOf` returns. Searches the approvals that are due before `limit` ('by-due'), latest first,
- * and then those with events in their outbox ('by-owed').
+ * Stops at the first approval for which `timeOf` has a result, and returns that. Searches the approvals that are due
+ * before `limit` ('by-due'), latest first, and then those with events in their outbox ('by-owed').
  */
 async function findLast(
   { store }: Deps,

@@ -55,7 +55,7 @@ export function createRefusedStarts(deps: Deps): Notifier & { report: ReportRefu
       const at = clock.now();
       const day = Math.floor(at / DAY_MS);
       const isLarge = refusal === 'page-too-large';
-      // The day's first few large pages get a notice each. All other refusals share one that names no subject.
+      // The day's first few large pages get a notice each. The notices of all other refusals name no subject.
       const namesPage = isLarge && (await claimLargePageNotice(deps, definition, subject, day));
       const page = namesPage ? subject : undefined;
       // A problem of the definition itself is also shown in the lists of definitions and in Health.
@@ -86,7 +86,7 @@ function snapshotOf(deps: StartNoticeDeps, record: string, page: Subject | undef
     const note = noteOf(what, definition, visiblePage);
     return record === UNNAMED_REFUSALS ? { ...note, text: `${note.text}\n${ONCE_A_DAY}` } : note;
   });
-  // On a site without an email service, Baton mentions the reader in a comment on the page instead.
+  // On a site without an email service, a comment on the page that mentions the reader replaces the email.
   const mention: Snapshot['texts']['mention'] = ({ row }) => {
     // Confluence doesn't notify a person who can't open the page.
     if (row.hidden) throw new PermanentError('needs-mail-api');
