@@ -17,6 +17,11 @@ import { briefStepResult, stepResult } from './outcome';
 import { closureNotes, decisionsSoFar, messageForAllReaders, overdueNotes } from './request';
 import { cardIn } from './review';
 
+/**
+ * The post that asks a step's approvers in a Slack channel. Each round gets a post of its own, which is redrawn as the
+ * approval changes. `thread.ts` has the replies below it.
+ */
+
 /** The limit for delegates, and for approvers outside the channel. Those left out get a direct message. */
 const MAX_NAMED = 10;
 
@@ -27,10 +32,11 @@ const MAX_NAMED = 10;
 export function channelMessage(source: MessageSource, step: Step): ApprovalMessage {
   const message = messageForAllReaders(source, step) ?? stepMessage(source, step);
   const { approval, row } = source;
+  // Only a post that still asks for decisions has `offers`, and only it warns of a change.
   const change = message.offers === undefined ? undefined : changeForAll(approval, row.step);
   const hasChanges = listsChanges(sectionsFor(approval, change, { id: approval.requester }));
   return {
-    details: row.round < roundOf(step) ? [] : decisionsSoFar(source, step),
+    details: isFromEarlierRound(source, step) ? [] : decisionsSoFar(source, step),
     ...message,
     changed: change && { sections: [headingOnly(change)], isFirst: true },
     page: cardIn(source),
@@ -39,14 +45,17 @@ export function channelMessage(source: MessageSource, step: Step): ApprovalMessa
   };
 }
 
+const isFromEarlierRound = ({ row }: MessageSource, step: Step): boolean => row.round < roundOf(step);
+
 function stepMessage(source: MessageSource, step: Step): ApprovalMessage {
   const { approval, row } = source;
   if (step.status !== 'open') {
-    const listsDecisions = row.round >= roundOf(step) && !row.hidden;
+    const listsDecisions = !isFromEarlierRound(source, step) && !row.hidden;
+    // The default text doesn't repeat the names that the list of decisions has.
     const briefValues = listsDecisions ? { result: briefStepResult(step) } : undefined;
     return { ...say(source, 'channel-step-closed', { result: stepResult(step) }), briefValues };
   }
-  if (row.round < roundOf(step)) return say(source, 'replaced');
+  if (isFromEarlierRound(source, step)) return say(source, 'replaced');
   const undecided = step.approvers.filter(isUndecided);
   if (undecided.length === 0) {
     return say(source, 'channel-decided', {
@@ -54,7 +63,7 @@ function stepMessage(source: MessageSource, step: Step): ApprovalMessage {
     });
   }
   const waiting = undecided.map(({ id }) => id);
-  const delegates = [...new Set(undecided.flatMap((each) => each.delegates.map(({ id }) => id)))].filter(
+  const delegates = [...new Set(undecided.flatMap((approver) => approver.delegates.map(({ id }) => id)))].filter(
     (id) => readerSeat(approval, id, row.step).ok,
   );
   const message = say(source, 'channel-request', {
@@ -92,8 +101,8 @@ function summaryOf(step: Step): readonly Phrase[] {
   const rejecters = decisionsIn([step]).flatMap(({ decider, decision }) =>
     decision.kind === 'reject' ? [decider] : [],
   );
-  const who = rejecters.length === 0 ? [] : phrase`${namesFor(undefined, rejecters, MAX_NAMED)} said no.`;
-  const sentences = [resultOf(step), who].filter((each) => each.length > 0);
+  const rejections = rejecters.length === 0 ? [] : phrase`${namesFor(undefined, rejecters, MAX_NAMED)} said no.`;
+  const sentences = [resultOf(step), rejections].filter((sentence) => sentence.length > 0);
   return sentences.length === 0 ? [] : [phrase`${step.name}: ${joinPhrases(sentences, ' ')}`];
 }
 
@@ -105,15 +114,19 @@ function resultOf(step: Step): Phrase {
   return isToldByCounts ? [`${counts.join(', ')}.`] : stepResult(step);
 }
 
-/** Channel members are always listed by name, because the mention is how they are asked. */
+/**
+ * The entries of a list of people. Channel members are always named, because the mention is how they are asked.
+ * Several external approvers become a count, and so do the people outside the channel beyond the limit.
+ */
 function entriesFor(people: readonly PersonId[], audience?: Audience): readonly Phrase[] {
-  const external = people.filter(isExternal).length;
-  const named = people.filter((person) => external === 1 || !isExternal(person));
-  const outside = named.filter((person) => audience?.members.every((each) => each !== person));
-  const counted = outside.length > MAX_NAMED + 1 ? outside.slice(MAX_NAMED) : [];
+  const externalCount = people.filter(isExternal).length;
+  const individuals = people.filter((person) => externalCount === 1 || !isExternal(person));
+  const notInChannel = individuals.filter((person) => audience?.members.every((member) => member !== person));
+  // One person over the limit is still named, to avoid "1 others".
+  const unnamed = notInChannel.length > MAX_NAMED + 1 ? notInChannel.slice(MAX_NAMED) : [];
   return [
-    ...(external > 1 ? [[`${external} external approvers`]] : []),
-    ...named.filter((person) => !counted.includes(person)).map((person) => [{ person }]),
-    ...(counted.length > 0 ? [[`${counted.length} others`]] : []),
+    ...(externalCount > 1 ? [[`${externalCount} external approvers`]] : []),
+    ...individuals.filter((person) => !unnamed.includes(person)).map((person) => [{ person }]),
+    ...(unnamed.length > 0 ? [[`${unnamed.length} others`]] : []),
   ];
 }

@@ -10,7 +10,10 @@ import { notRenewedText } from '../words/renewal';
 import { type ApprovalMessage, decisionLines, type MessageSource, say, sayChanged } from './message';
 import { approvalResult, decisiveIn, outcomeMessage, quoted } from './outcome';
 
-/** Notices about a subject that has changed, or may have. */
+/**
+ * Notices about a subject that has changed, or may have. `approval.changed` is set while the content differs from the
+ * basis. `say` fills in a template, and `sayChanged` also shows the changes.
+ */
 
 export const askedAgain = (source: MessageSource): ApprovalMessage => sayChanged(source, 'changed-asked-again');
 
@@ -20,24 +23,32 @@ export function contentChanged(source: MessageSource): ApprovalMessage {
   const message = sayChanged(source, mayDecide ? 'changed-undecided' : 'changed', {
     isApproved: approval.status === 'approved',
   });
+  // The content is back to what it was before the edit that people were told about (`editNews`).
   const isUndone = approval.changed === undefined && approval.editNews?.from === approval.basis.digest;
   return isUndone ? { ...message, changed: undefined, notes: [['The edit was undone.']] } : message;
 }
 
+/** Tells an editor that their edit hasn't been sent for approval yet. */
 export const editWaiting = (source: MessageSource): ApprovalMessage =>
   source.approval.changed ? sayChanged(source, 'edit-waiting') : say(source, 'edit-waiting');
 
-const AGAIN = { space: 'after a move to another space', reporter: 'for the new reporter' };
+const WHY_NEEDED_AGAIN = { space: 'after a move to another space', reporter: 'for the new reporter' };
 
+/** An approval is outdated either because its content was edited, or because it lacks steps that are needed now. */
 export function outdated(source: MessageSource): ApprovalMessage {
+  const { missingSteps, status } = source.approval;
+  if (missingSteps !== undefined) return outdatedByMissingSteps(source, missingSteps);
+  return status === 'approved' ? outdatedByEdit(source) : sayChanged(source, 'outdated');
+}
+
+function outdatedByMissingSteps(source: MessageSource, missingSteps: readonly number[]): ApprovalMessage {
   const { approval } = source;
-  const { missingSteps, changed, status } = approval;
-  if (missingSteps === undefined)
-    return status === 'approved' ? outdatedByEdit(source) : sayChanged(source, 'outdated');
-  const other = approvedForOther(approval, missingSteps);
-  const missing = `${stepsText(approval, missingSteps)} became necessary${other ? ` again ${AGAIN[other]}` : ''}`;
+  const cause = approvedForOther(approval, missingSteps);
+  const again = cause ? ` again ${WHY_NEEDED_AGAIN[cause]}` : '';
+  const missing = `${stepsText(approval, missingSteps)} became necessary${again}`;
+  const buildMessage = approval.changed ? sayChanged : say;
   return {
-    ...(changed ? sayChanged : say)(source, 'outdated-incomplete', { missing }),
+    ...buildMessage(source, 'outdated-incomplete', { missing }),
     quotes: fieldLines(approval).map(splitAtPeople),
   };
 }
@@ -45,16 +56,20 @@ export function outdated(source: MessageSource): ApprovalMessage {
 function outdatedByEdit(source: MessageSource): ApprovalMessage {
   const { approval } = source;
   const values = { approvedVersion: approval.basis.version };
-  const isRestored = approval.changed === undefined && approval.edited !== undefined;
-  const message = isRestored ? say(source, 'text-restored', values) : sayChanged(source, 'outdated-approved', values);
+  const isEditReverted = approval.changed === undefined && approval.edited !== undefined;
+  const message = isEditReverted
+    ? say(source, 'text-restored', values)
+    : sayChanged(source, 'outdated-approved', values);
   const why = notRenewedText(approval);
   return why === undefined ? message : { ...message, notes: [[why]] };
 }
 
+/** Tells a page's editor or owner that an edit wasn't approved, with the details of the outcome. */
 export function notApproved(source: MessageSource): ApprovalMessage {
   const { approval, row, comments } = source;
   if (approval.status === 'pending') return say(source, 'reopened');
   const { notes, quotes, details, page, briefValues } = outcomeMessage(source, approval);
+  // The text quotes the decisive comment, unless a list of the decisions already shows it.
   const [decisive] = details?.length ? [] : decisiveIn(approval);
   const values = {
     result: approvalResult(approval, row.recipient),
@@ -64,12 +79,14 @@ export function notApproved(source: MessageSource): ApprovalMessage {
   return { ...say(source, 'not-approved', values), notes, quotes, details, page, briefValues };
 }
 
+/** Baton can no longer check the subject, so the labels that it put there may be wrong. */
 export function cannotCheck(source: MessageSource): ApprovalMessage {
   const labels = [...labelsOf(source.approval).keys()];
+  const noun = labels.length === 1 ? 'label' : 'labels';
   return say(source, 'cannot-check', {
     hiddenItem: source.approval.subject.kind === 'page' ? 'page' : 'work item',
     problem: UNCHECKED[source.approval.subject.kind],
-    mark: labels.length === 0 ? undefined : phrase`the ${labels.length === 1 ? 'label' : 'labels'} ${quoted(labels)}`,
+    mark: labels.length === 0 ? undefined : phrase`the ${noun} ${quoted(labels)}`,
   });
 }
 
@@ -80,8 +97,8 @@ export function endedEditNotice(source: MessageSource): ApprovalMessage | undefi
   // The editor may still need the reason after their first correction.
   if (topic === 'not-approved')
     return { ...say(source, 'resolved'), details: decisionLines(source, decisiveIn(approval)) };
-  const isRequested = approval.listing?.replacedBy !== undefined && approval.listing.failed === undefined;
-  return isRequested && (topic === 'edit-waiting' || topic === 'outdated')
+  const hasNewRequest = approval.listing?.replacedBy !== undefined && approval.listing.failed === undefined;
+  return hasNewRequest && (topic === 'edit-waiting' || topic === 'outdated')
     ? say(source, 'sent-for-approval')
     : undefined;
 }

@@ -29,31 +29,41 @@ import {
 import { alsoAsked, isPersonalFor } from './request';
 import { toReview } from './review';
 
+/**
+ * Adapts a message to email. The text must be the same on every attempt to send it, because that is how mail services
+ * recognize a retry.
+ */
+
 const MAX_DECISIONS = 10;
 
-/** Turns the small print of a message into the labeled facts of an email. */
+/**
+ * Turns the small print of a message (`facts` and `details`) into an email's table of labels and values. Rows with an
+ * empty value are left out when the email is rendered.
+ */
 export function withLabeledFacts(message: ApprovalMessage, source: MessageSource): ApprovalMessage {
   const { approval, row } = source;
   const { facts = [], details = [], offers } = message;
-  const names = [definitionFact(approval), ...stepFacts(source)];
-  const name = facts.find((fact) => typeof fact === 'string' && names.includes(fact));
+  // The fact that names the approval, such as "Budget" or "Budget, step Finance", moves into the table.
+  const possibleNames = [definitionFact(approval), ...stepFacts(source)];
+  const approvalName = facts.find((fact) => typeof fact === 'string' && possibleNames.includes(fact));
   const isOutsider = readsFromOutside(row);
-  const isNamed = typeof message.about === 'object' && !row.hidden;
+  const showsSubject = typeof message.about === 'object' && !row.hidden;
   const decisions = approval.status === 'pending' || details.length === 0 ? undefined : decisionFacts(source);
   return {
     ...message,
     // The key means nothing to a person outside the company, so it moves from the title to the facts.
     isKeyOmitted: isOutsider,
+    // The email about an approved request lists the field values.
     review:
       message.template.id === 'approval.approved'
         ? { remarks: [], fields: toReview(cardOf(approval, {})).fields }
         : message.review,
-    facts: facts.filter((fact) => fact !== name),
+    facts: facts.filter((fact) => fact !== approvalName),
     details: decisions === undefined ? details : [],
     labeled: [
       ...pageFacts(message),
-      ...(name === undefined ? [] : nameFacts(source, name !== definitionFact(approval))),
-      { label: ['Reference'], value: phrase`${isOutsider && isNamed ? approval.subject.key : ''}` },
+      ...(approvalName === undefined ? [] : nameFacts(source, approvalName !== definitionFact(approval))),
+      { label: ['Reference'], value: phrase`${isOutsider && showsSubject ? approval.subject.key : ''}` },
       ...(message.labeled ?? []),
       ...(offers?.decide === undefined ? [] : requestFacts(source, offers.decide, message)),
       ...(decisions ?? []),
@@ -74,57 +84,57 @@ const nameFacts = ({ approval, row }: MessageSource, withStep: boolean): readonl
 function requestFacts(source: MessageSource, step: Step, { template }: ApprovalMessage): readonly LabeledFact[] {
   const { approval, row } = source;
   // Only steps that closed before the request, so that a retry has the same text.
-  const earlier = approval.steps.flatMap((each) =>
-    each.status === 'approved' && each.closedAt <= (row.createdAt ?? 0)
-      ? [phrase`${each.name} approved on ${{ at: each.closedAt }}`]
+  const passedSteps = approval.steps.flatMap((otherStep) =>
+    otherStep.status === 'approved' && otherStep.closedAt <= (row.createdAt ?? 0)
+      ? [phrase`${otherStep.name} approved on ${{ at: otherStep.closedAt }}`]
       : [],
   );
   const dueAt = step.status === 'open' && overdueIn(source) === undefined ? step.clock?.dueAt : undefined;
   return [
-    { label: ['So far'], value: joinPhrases(earlier, '; ') },
+    { label: ['So far'], value: joinPhrases(passedSteps, '; ') },
     { label: ['Due'], value: duePhrase(approval, dueAt) ?? [], isInDefaultText: template.body.includes('{{due}}') },
     { label: ['Also asked'], value: alsoAsked(source, step) },
   ];
 }
 
 function decisionFacts({ approval, row, comments }: MessageSource): readonly LabeledFact[] {
-  const all = decisionsIn(approval.steps);
-  const latest = inOrderOfSteps(approval, all.slice(-MAX_DECISIONS)).map(
+  const decisions = decisionsIn(approval.steps);
+  const latest = inOrderOfSteps(approval, decisions.slice(-MAX_DECISIONS)).map(
     ({ id, decider, decision, step }): LabeledFact => {
-      const made = decidedText(step.vote, decision).replace(/^./, (letter) => letter.toUpperCase());
+      const verb = decidedText(step.vote, decision).replace(/^./, (letter) => letter.toUpperCase());
       const former = formerHolderOf(step, id);
       const inPlaceOf = former === undefined ? [] : phrase` in place of ${nameFor(row.recipient, former)}`;
       const onBehalf = decider === id ? inPlaceOf : phrase` for ${nameFor(row.recipient, id)}`;
       const inStep = approval.steps.length > 1 ? ` (${step.name})` : '';
       return {
         label: nameFor(row.recipient, decider, 'You'),
-        value: phrase`${made}${onBehalf} on ${{ at: decision.at }}${inStep}`,
+        value: phrase`${verb}${onBehalf} on ${{ at: decision.at }}${inStep}`,
         comment: comments?.get(decision.sequence),
       };
     },
   );
-  const omitted = all.length - latest.length;
+  const omitted = decisions.length - latest.length;
   return omitted === 0 ? latest : [{ label: ['Earlier'], value: [`${omitted} more`] }, ...latest];
 }
 
 /** The email to a person with an account. `approval` is the reader's view of it. */
-export function renderColleagueMail(approval: Approval, message: ApprovalMessage, reading: RenderContext): Mail {
+export function renderColleagueMail(approval: Approval, message: ApprovalMessage, context: RenderContext): Mail {
   const { subject } = approval;
-  const asks = message.offers?.decide !== undefined;
-  const text = `${asks ? 'Decide' : 'Open'} in ${productOf(subject)}`;
+  const asksForDecision = message.offers?.decide !== undefined;
+  const text = `${asksForDecision ? 'Decide' : 'Open'} in ${productOf(subject)}`;
   const where = subject.kind === 'page' ? 'under Approvals, below the title' : 'in the Approvals panel';
   const { restart } = message.offers ?? {};
   const restartHint = restart && phrase`You can select ${restart.isEarly ? 'Request now' : 'Request again'} ${where}.`;
-  const senderName = senderNameOf(approval, message, reading, 'via Baton');
-  const replies = senderName ? aboutReplies(approval, `add a comment to the ${itemOf(subject)}`) : [];
+  const senderName = senderNameOf(approval, message, context, 'via Baton');
+  const replies = senderName ? noReplyHint(approval, `add a comment to the ${itemOf(subject)}`) : [];
   return renderMail(
     message,
-    reading,
-    { text, url: subject.url, isPrimary: asks },
+    context,
+    { text, url: subject.url, isPrimary: asksForDecision },
     {
       senderName,
-      hint: asks ? phrase`You decide ${where}.${replies}` : restartHint,
-      why: `Baton sent this email because ${roleOf(approval, reading)}.`,
+      hint: asksForDecision ? phrase`You decide ${where}.${replies}` : restartHint,
+      why: `Baton sent this email because ${reasonForEmail(approval, context)}.`,
     },
   );
 }
@@ -142,31 +152,32 @@ function senderNameOf(
 }
 
 /** There is no Reply-To header, because Atlassian may hide the requester's address. */
-const aboutReplies = ({ requester }: Approval, how: string): Phrase =>
+const noReplyHint = ({ requester }: Approval, how: string): Phrase =>
   phrase` Replies to this email don’t reach ${{ person: requester }}. To ask a question, ${how}.`;
 
-function roleOf(approval: Approval, { row }: RenderContext): string {
+/** Completes "Baton sent this email because …". The reader's role is inferred from the notice's topic. */
+function reasonForEmail(approval: Approval, { row }: RenderContext): string {
   const { requester, definition, ownerStandsIn } = approval;
   if (row.kind !== 'notice') return 'you’re asked to decide';
   if (isForwarded(row))
     return `the person it was meant for ${isPortalRequest(approval) ? 'can’t open the work item' : 'is deactivated'}`;
   if (row.recipient === requester) return 'you requested the approval';
-  const isAsOwner =
+  const isToDefinitionOwner =
     row.recipient === definition.owner &&
-    (ownerStandsIn || isShownToCustomer(approval) || OWNER_TOPICS.includes(row.topic ?? ''));
-  if (isAsOwner) return 'you own the definition of this approval';
-  return pageRoleOf(approval, row) ?? 'you were asked to decide';
+    (ownerStandsIn || isShownToCustomer(approval) || DEFINITION_OWNER_TOPICS.includes(row.topic ?? ''));
+  if (isToDefinitionOwner) return 'you own the definition of this approval';
+  return reasonFromPageRole(approval, row) ?? 'you were asked to decide';
 }
 
-function pageRoleOf(approval: Approval, { topic = '', recipient }: RenderContext['row']): string | undefined {
+function reasonFromPageRole(approval: Approval, { topic = '', recipient }: RenderContext['row']): string | undefined {
   const isToApprover = topic === 'content-changed' && approval.status === 'pending';
   if (isToApprover || approval.subject.kind !== 'page') return undefined;
-  if (recipient === approval.pageOwner?.id && OWNED_PAGE_TOPICS.includes(topic)) return 'you own the page';
+  if (recipient === approval.pageOwner?.id && PAGE_OWNER_TOPICS.includes(topic)) return 'you own the page';
   return EDITOR_TOPICS.includes(topic) ? 'you edited the page' : undefined;
 }
 
 const EDITOR_TOPICS = ['edit-waiting', 'outdated', 'not-approved'];
-const OWNED_PAGE_TOPICS = [
+const PAGE_OWNER_TOPICS = [
   'outdated',
   'not-approved',
   'content-changed',
@@ -180,7 +191,14 @@ const OWNED_PAGE_TOPICS = [
   'unavailable',
   'no-access',
 ];
-const OWNER_TOPICS = ['deadlock', 'no-access', 'loop-stopped', 'unchecked', 'customer-not-told', 'reply-not-added'];
+const DEFINITION_OWNER_TOPICS = [
+  'deadlock',
+  'no-access',
+  'loop-stopped',
+  'unchecked',
+  'customer-not-told',
+  'reply-not-added',
+];
 
 /** `until` is omitted if the link stays valid for as long as its step is waiting. */
 export type PersonalLink = { readonly url: string; readonly until?: Instant };
@@ -189,33 +207,35 @@ export type PersonalLink = { readonly url: string; readonly until?: Instant };
 export function renderExternalMail(
   approval: Approval,
   message: ApprovalMessage,
-  reading: RenderContext,
+  context: RenderContext,
   { company, link }: { readonly company: string; readonly link: PersonalLink | undefined },
 ): Mail {
-  const { row, wording } = reading;
+  const { row, wording } = context;
   const { template, offers } = message;
   const why = `${company} uses Baton for approvals. Baton never asks for a password. If you didn’t expect this email, check with your contact at ${company}.`;
   // Settings are only for people with an account.
-  const outside = { ...reading, pagePath: undefined };
+  const externalContext = { ...context, pagePath: undefined };
   if (link === undefined || row.recipient === undefined)
-    return renderMail(message, outside, undefined, { company, why });
+    return renderMail(message, externalContext, undefined, { company, why });
 
-  const asks = offers?.decide !== undefined;
-  const life = link.until === undefined ? ['as long as that decision is needed'] : phrase`until ${{ at: link.until }}`;
-  const isFirst = template.id === 'approval.request-external' && wording?.[template.id] === undefined;
-  const senderName = senderNameOf(approval, message, reading, `at ${company}`);
-  const replies = senderName ? aboutReplies(approval, 'select Review and decide') : [];
+  const asksForDecision = offers?.decide !== undefined;
+  const decisionNoun = offers?.decide?.vote ? 'vote' : 'approval';
+  const linkLifetime =
+    link.until === undefined ? ['as long as that decision is needed'] : phrase`until ${{ at: link.until }}`;
+  const isDefaultFirstRequest = template.id === 'approval.request-external' && wording?.[template.id] === undefined;
+  const senderName = senderNameOf(approval, message, context, `at ${company}`);
+  const replies = senderName ? noReplyHint(approval, 'select Review and decide') : [];
   return renderMail(
     message,
-    outside,
-    { text: asks ? 'Review and decide' : 'Open the approval', url: link.url, isPrimary: asks },
+    externalContext,
+    { text: asksForDecision ? 'Review and decide' : 'Open the approval', url: link.url, isPrimary: asksForDecision },
     {
       company,
       why,
       senderName,
-      subjectTitle: isFirst ? `${company} requests your ${offers?.decide?.vote ? 'vote' : 'approval'}` : undefined,
-      parts: asks ? [paragraph('You can read the details and ask a question before you decide.')] : [],
-      hint: phrase`This link is for ${{ person: row.recipient }} and works for one decision, ${life}. Don’t forward this email: anyone with the link can decide in your name.${replies}`,
+      subjectTitle: isDefaultFirstRequest ? `${company} requests your ${decisionNoun}` : undefined,
+      parts: asksForDecision ? [paragraph('You can read the details and ask a question before you decide.')] : [],
+      hint: phrase`This link is for ${{ person: row.recipient }} and works for one decision, ${linkLifetime}. Don’t forward this email: anyone with the link can decide in your name.${replies}`,
     },
   );
 }

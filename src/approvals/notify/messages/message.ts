@@ -23,11 +23,17 @@ import { hasOnlyApprover, progressText, tallyText } from '../words/status';
 import { detailsFor } from './details';
 
 /**
+ * What all messages about an approval are built from. A `Phrase` is a list of texts, people, and times, which Slack,
+ * email, and comments each format in their own way. A message's `facts` are its small print.
+ */
+
+/**
  * The data that a message is built from. A planned row that isn't stored yet is enough to find out who the message
  * mentions.
  */
 export type MessageSource = {
   readonly approval: Approval;
+  /** The notification. It has no `recipient` in a channel, and is `hidden` if its reader may not see the subject. */
   readonly row: PlannedNotification & Partial<Notification>;
   /** Comment texts, keyed by the sequence number of their decision or question. */
   readonly comments?: ReadonlyMap<number, string>;
@@ -55,15 +61,22 @@ export type ApprovalMessage = MessageContent & {
 /** The step without the decisions that were made after `at`. */
 export const asOf = (step: Step, at: Instant): Step => ({
   ...step,
-  approvers: step.approvers.map((each) => ((each.decision?.at ?? at) > at ? { ...each, decision: undefined } : each)),
+  approvers: step.approvers.map((approver) => {
+    const decidedLater = approver.decision !== undefined && approver.decision.at > at;
+    return decidedLater ? { ...approver, decision: undefined } : approver;
+  }),
 });
 
-/** An email created before the deadline still shows the step as due, so that a retry has the same text. */
+/**
+ * Since when the message's step is overdue, if it is. An email created before the deadline still shows the step as due,
+ * so that a retry has the same text.
+ */
 export function overdueIn({ approval, row, isEmail }: MessageSource): Instant | undefined {
   const since = stepOverdueSince(approval.steps[row.step]);
   return isEmail && since !== undefined && (row.createdAt ?? since) < since ? undefined : since;
 }
 
+/** Builds a message from the catalog's template `type`. `values` add to the variables that every template has. */
 export function say(source: MessageSource, type: MessageType, values: Values = {}): ApprovalMessage {
   const { approval, row, isEmail } = source;
   const overdueSince = overdueIn(source);
@@ -93,7 +106,7 @@ export function say(source: MessageSource, type: MessageType, values: Values = {
   };
 }
 
-/** Empty for a direct request, whose name says nothing. */
+/** The definition's name. Empty for a direct request, which asks chosen people and has no name of its own. */
 export const definitionFact = ({ definition }: Approval): string => (isDirect(definition) ? '' : definition.name);
 
 /** The name of the definition and step, followed by the count, which an only approver doesn't need. */
@@ -124,7 +137,7 @@ export const namesFor = (reader: PersonId | undefined, people: readonly PersonId
     most,
   );
 
-/** For small print, where mentions would stand out. */
+/** Shows people by name instead of @-mentioning them, for small print. */
 export const byName = (parts: Phrase): Phrase =>
   parts.map((part) => (typeof part === 'object' && 'person' in part ? { ...part, isByName: true } : part));
 
@@ -139,17 +152,18 @@ export function sayChanged(source: MessageSource, type: MessageType, values: Val
   return maySee ? { ...message, changed: { sections: latestSectionsOf(approval), isFirst: false } } : message;
 }
 
+/** A decision with its step. `id` holds the seat, and `decider` is that person or their delegate. */
 export type StepDecision = DecidedApprover & { readonly step: Step; readonly decider: PersonId };
 
 /** Oldest first. */
 export const decisionsIn = (steps: readonly Step[]): readonly StepDecision[] =>
   steps
     .flatMap((step) =>
-      step.approvers.flatMap(({ decision, ...each }) =>
-        decision === undefined ? [] : [{ ...each, decision, step, decider: decision.by ?? each.id }],
+      step.approvers.flatMap(({ decision, ...approver }) =>
+        decision === undefined ? [] : [{ ...approver, decision, step, decider: decision.by ?? approver.id }],
       ),
     )
-    .sort((one, other) => one.decision.sequence - other.decision.sequence);
+    .sort((first, second) => first.decision.sequence - second.decision.sequence);
 
 /** "Cleo approved for Ben". */
 export function decisionPhrase({ id, decider, decision, step }: StepDecision, reader?: PersonId): Phrase {
@@ -173,22 +187,36 @@ const MAX_DECISIONS = 9;
  */
 export function decisionLines(
   { approval, row, comments }: MessageSource,
-  all: readonly StepDecision[],
+  decisions: readonly StepDecision[],
   { isByStep = false } = {},
 ): MessageContent['details'] {
   if (row.hidden) return [];
-  const rankOf = ({ decision }: StepDecision) =>
-    decision.kind === 'reject' ? 2 : Number(comments?.has(decision.sequence) === true);
-  const ranked = [...all].sort((one, other) => rankOf(one) - rankOf(other));
-  const rest = all.length > MAX_DECISIONS + 1 ? ranked.slice(0, -MAX_DECISIONS) : [];
-  const shown = all.filter((each) => !rest.includes(each));
-  const lines = (isByStep ? inOrderOfSteps(approval, shown) : shown).map((each) => ({
-    text: phrase`${isByStep ? stepPrefix(approval, each.step) : ''}${decisionPhrase(each, row.recipient)} (${{ at: each.decision.at }})`,
-    comment: comments?.get(each.decision.sequence),
-  }));
-  if (rest.some(({ step }) => step.status === 'open'))
-    return [{ text: [`${rest.length} earlier decisions`] }, ...lines];
-  return [...lines, ...groupedLines(rest, row.recipient).map((text) => ({ text }))];
+  const overflow = decisionsOverLimit(decisions, comments);
+  const shown = decisions.filter((entry) => !overflow.includes(entry));
+  const ordered = isByStep ? inOrderOfSteps(approval, shown) : shown;
+  const lines = ordered.map((entry) => {
+    const prefix = isByStep ? stepPrefix(approval, entry.step) : '';
+    return {
+      text: phrase`${prefix}${decisionPhrase(entry, row.recipient)} (${{ at: entry.decision.at }})`,
+      comment: comments?.get(entry.decision.sequence),
+    };
+  });
+  if (overflow.some(({ step }) => step.status === 'open'))
+    return [{ text: [`${overflow.length} earlier decisions`] }, ...lines];
+  return [...lines, ...groupedLines(overflow, row.recipient).map((text) => ({ text }))];
+}
+
+/** The least important decisions, which get no line of their own. Summarizing only one would save no line. */
+function decisionsOverLimit(
+  decisions: readonly StepDecision[],
+  comments: MessageSource['comments'],
+): readonly StepDecision[] {
+  if (decisions.length <= MAX_DECISIONS + 1) return [];
+  const importanceOf = ({ decision }: StepDecision): number => {
+    if (decision.kind === 'reject') return 2;
+    return comments?.has(decision.sequence) ? 1 : 0;
+  };
+  return decisions.toSorted((first, second) => importanceOf(first) - importanceOf(second)).slice(0, -MAX_DECISIONS);
 }
 
 /** One line for each kind of decision, such as "12 more approved: A, B, …". */

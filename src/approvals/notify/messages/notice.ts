@@ -32,12 +32,12 @@ import { outcomeMessage, quoted, stepResult, tiedOptionNames } from './outcome';
  * they say what happened, not how things stand.
  */
 
-const closed = ({ approval }: MessageSource): ClosedApproval | undefined =>
+const closedApprovalIn = ({ approval }: MessageSource): ClosedApproval | undefined =>
   approval.status === 'pending' ? undefined : approval;
 
-/** Only rows from earlier versions report a renewal that has started. */
+/** Says why a renewal didn't start. Only rows from earlier versions report one that did. */
 export function renewing(source: MessageSource): ApprovalMessage {
-  const { validUntil: until, notRenewed } = closed(source) ?? {};
+  const { validUntil: until, notRenewed } = closedApprovalIn(source) ?? {};
   return say(source, notRenewed ? 'renewal-needed' : 'renewal-started', {
     until,
     why: notRenewed && NOT_RENEWED[notRenewed],
@@ -46,22 +46,30 @@ export function renewing(source: MessageSource): ApprovalMessage {
 
 export const lapsed = (source: MessageSource): ApprovalMessage =>
   say(source, 'lapsed', {
-    until: closed(source)?.validUntil,
+    until: closedApprovalIn(source)?.validUntil,
     hasRenewal: source.approval.listing?.replacedBy !== undefined,
   });
 
+/** Passes on an approver's question, and later says what became of it. */
 export function question(source: MessageSource): ApprovalMessage {
-  const asked = questionAt(source.approval, eventSequence(source.row));
-  const isOpen = asked !== undefined && awaitsAnswer(source.approval, asked);
-  const { requester, definition } = source.approval;
-  if (isOpen && source.row.recipient !== requester && source.row.recipient !== definition.owner)
-    return resolved(source);
-  const person = asked?.answer?.by;
-  if (person !== undefined && person !== source.row.recipient)
-    return say(source, 'question-answered-by', { ...questionValues(source), person });
-  const settled = asked?.answer === undefined ? 'question-closed' : 'question-answered';
-  const notes = isOpen ? customerNotes(source, asked.isPublic) : [];
-  return { ...say(source, isOpen ? 'question' : settled, questionValues(source)), notes, offers: { answer: isOpen } };
+  const { approval, row } = source;
+  const asked = questionAt(approval, eventSequence(row));
+  const isOpen = asked !== undefined && awaitsAnswer(approval, asked);
+  const mayAnswer = row.recipient === approval.requester || row.recipient === approval.definition.owner;
+  if (isOpen && !mayAnswer) return resolved(source);
+
+  const values = questionValues(source);
+  const answerer = asked?.answer?.by;
+  if (answerer !== undefined && answerer !== row.recipient)
+    return say(source, 'question-answered-by', { ...values, person: answerer });
+  if (isOpen)
+    return {
+      ...say(source, 'question', values),
+      notes: customerNotes(source, asked.isPublic),
+      offers: { answer: true },
+    };
+  const type = asked?.answer === undefined ? 'question-closed' : 'question-answered';
+  return { ...say(source, type, values), notes: [], offers: { answer: false } };
 }
 
 export const answer = (source: MessageSource): ApprovalMessage =>
@@ -72,21 +80,22 @@ export const answer = (source: MessageSource): ApprovalMessage =>
 
 function questionValues({ approval, row, comments }: MessageSource): Values {
   const sequence = eventSequence(row);
-  const { by, answer: given } = questionAt(approval, sequence) ?? {};
-  return { approver: by, question: comments?.get(sequence), answer: given && comments?.get(given.sequence) };
+  const { by, answer: reply } = questionAt(approval, sequence) ?? {};
+  return { approver: by, question: comments?.get(sequence), answer: reply && comments?.get(reply.sequence) };
 }
 
+/** If there is time to undo the outcome, the small print says when it is final, and what Baton does then. */
 export function outcome(source: MessageSource): ApprovalMessage {
-  const approval = closed(source);
+  const approval = closedApprovalIn(source);
   if (approval === undefined) return say(source, 'reopened');
   const message = outcomeMessage(source, approval);
   if (approval.finalAt <= approval.closedAt) return message;
   const effects = expectedEffects(approval);
-  const then = listPhrase([...new Set(effects.map(effectText))].map((each) => [each]));
+  const effectList = listPhrase([...new Set(effects.map(effectText))].map((text) => [text]));
   const final = phrase`Final as of ${{ at: approval.finalAt }}`;
   return {
     ...message,
-    facts: [definitionFact(approval), effects.length === 0 ? final : phrase`${final}, when Baton ${then}`],
+    facts: [definitionFact(approval), effects.length === 0 ? final : phrase`${final}, when Baton ${effectList}`],
   };
 }
 
@@ -104,12 +113,12 @@ function effectText(effect: Effect): string {
 }
 
 export function changesRequested(source: MessageSource, step: Step): ApprovalMessage {
-  const asked = changeRequestIn(step);
+  const changeRequest = changeRequestIn(step);
   const message = say(source, 'changes-requested', {
-    person: asked?.decision.by ?? asked?.id ?? ['An approver'],
-    comment: asked && source.comments?.get(asked.decision.sequence),
+    person: changeRequest?.decision.by ?? changeRequest?.id ?? ['An approver'],
+    comment: changeRequest && source.comments?.get(changeRequest.decision.sequence),
   });
-  return { ...message, notes: customerNotes(source, asked?.decision.isPublic) };
+  return { ...message, notes: customerNotes(source, changeRequest?.decision.isPublic) };
 }
 
 /** The rejection that a notice reports, unless it was undone. */
@@ -125,7 +134,7 @@ export function oneRejection(source: MessageSource): ApprovalMessage {
   return { ...say(source, 'one-rejection', { person, comment: comments?.get(eventSequence(row)) }), offers: {} };
 }
 
-/** Says whether the reader has to pass an approver's words on. */
+/** On a request from the service portal, says whether the customer got the approver's words (`isPublic`). */
 function customerNotes({ approval, row }: MessageSource, isPublic: boolean | undefined): readonly Phrase[] {
   if (!isShownToCustomer(approval) || row.recipient === customerOf(approval)) return [];
   return [
@@ -133,17 +142,20 @@ function customerNotes({ approval, row }: MessageSource, isPublic: boolean | und
   ];
 }
 
+/** Asks the moderator to close the vote, for as long as that is their turn. */
 export function voteTurn(source: MessageSource, step: Step): ApprovalMessage {
-  return awaitsModerator(source.approval, step) && step.vote?.moderator === source.row.recipient
-    ? say(source, 'vote-ready', { tied: step.vote?.tie === 'moderator' ? tiedOptionNames(step) : [] })
-    : say(source, 'vote-not-ready', { result: stepResult(step, source.row.recipient) });
+  const { recipient } = source.row;
+  const isReadersTurn = awaitsModerator(source.approval, step) && step.vote?.moderator === recipient;
+  if (!isReadersTurn) return say(source, 'vote-not-ready', { result: stepResult(step, recipient) });
+  return say(source, 'vote-ready', { tied: step.vote?.tie === 'moderator' ? tiedOptionNames(step) : [] });
 }
 
+/** Tells an approver that another person (`enteredBy`) has named delegates for them. */
 export function delegateNamed(source: MessageSource, { approvers }: Step): ApprovalMessage {
   const { recipient } = source.row;
-  const all = approvers.find(({ id }) => id === recipient)?.delegates ?? [];
-  const person = all.find(({ enteredBy }) => enteredBy !== undefined)?.enteredBy;
-  const named = all.flatMap(({ id, enteredBy }) => (person !== undefined && enteredBy === person ? [id] : []));
+  const delegates = approvers.find(({ id }) => id === recipient)?.delegates ?? [];
+  const person = delegates.find(({ enteredBy }) => enteredBy !== undefined)?.enteredBy;
+  const named = delegates.flatMap(({ id, enteredBy }) => (person !== undefined && enteredBy === person ? [id] : []));
   return say(source, 'delegate-named', { person, delegates: namesFor(recipient, named) });
 }
 
@@ -177,17 +189,18 @@ export function unavailable(source: MessageSource): ApprovalMessage {
   return { ...say(source, 'unavailable', { waiting, isDirect: isDirect(approval.definition) }), notes: lines };
 }
 
-const REMEDIES: Record<Doubt, string> = {
+const CONDITION_REMEDIES: Record<Doubt, string> = {
   missing: 'The field was deleted, or belongs to other spaces or work types. Choose the right one in the definition.',
   unreadable: 'Test another field in the definition.',
   'not-a-number': 'Test a number field in the definition.',
 };
 
+/** Says that a step is asked because Baton couldn't evaluate its condition. */
 export function unchecked(source: MessageSource, { name }: Step): ApprovalMessage {
-  const found = source.approval.unchecked?.filter(({ step }) => step === source.row.step) ?? [];
+  const doubts = source.approval.unchecked?.filter(({ step }) => step === source.row.step) ?? [];
   const step = source.approval.steps.length === 1 ? 'The step' : `“${name}”`;
-  const notes = found.map(
-    (each) => phrase`${step} is asked, because ${uncheckedText(each)}. ${REMEDIES[each.because]}`,
+  const notes = doubts.map(
+    (doubt) => phrase`${step} is asked, because ${uncheckedText(doubt)}. ${CONDITION_REMEDIES[doubt.because]}`,
   );
   return { ...say(source, 'unchecked'), notes };
 }
@@ -201,35 +214,38 @@ const LOST_ACCESS: Record<Subject['kind'], string> = {
 export const noAccess = (source: MessageSource): ApprovalMessage =>
   say(source, 'no-access', { problem: LOST_ACCESS[source.approval.subject.kind] });
 
+/** Says why a step is stuck or its last escalation failed, or else that it is no longer stuck. */
 export function deadlock(source: MessageSource, step: Step): ApprovalMessage {
   if (step.status !== 'open') return say(source, 'unstuck');
   if (step.deadlock !== undefined)
-    return say(source, 'stuck', { problem: problemOf(source, step, step.deadlock.reason) });
+    return say(source, 'stuck', { problem: deadlockText(source, step, step.deadlock.reason) });
   const person = isEscalationExhausted(step) ? step.clock?.escalations.at(-1)?.to : undefined;
   if (person === undefined) return say(source, 'unstuck');
   const because = exclusionReason(source.approval, step, person);
   return say(source, 'escalation-failed', { person, why: because && EXCLUDED[because] });
 }
 
-function causeOf({ because, isCustomer }: ExcludedPerson): string {
+function exclusionCause({ because, isCustomer }: ExcludedPerson): string {
   if (isCustomer) return `were ${CUSTOMERS}`;
   return CAUSES[because] ?? 'couldn’t approve their own work';
 }
 
-function problemOf({ approval }: MessageSource, step: Step, reason: DeadlockReason): string | Phrase {
+function deadlockText({ approval }: MessageSource, step: Step, reason: DeadlockReason): string | Phrase {
   const { excluded } = step;
   const name = stepLabel(step.name);
-  const [subject, ofStep] = approval.steps.length === 1 ? ['The request', ''] : [`Step ${name}`, ` of step ${name}`];
+  const isOnlyStep = approval.steps.length === 1;
+  const subject = isOnlyStep ? 'The request' : `Step ${name}`;
+  const ofStep = isOnlyStep ? '' : ` of step ${name}`;
   if (isNamingProblem(reason)) return `${subject} had ${deadlockCauseText(reason)}. An admin can ${REMEDY[reason]}.`;
   switch (reason) {
     case 'nobody-to-ask':
       return `${subject} had ${step.asks.type === 'field' ? emptyFieldText(step.asks.field.name) : 'no approvers. An admin can add one.'}`;
     case 'nobody-active': {
-      const causes = excluded.map(causeOf);
+      const causes = excluded.map(exclusionCause);
       return `The approvers${ofStep} ${[...new Set(causes)].join(' or ') || 'were deactivated'}. An admin can add another.`;
     }
     case 'too-many-people':
-      return `${ofStep ? `With step ${name}, the` : 'The'} approval had more than ${MAX_PEOPLE} approvers. Choose fewer in the definition, then restart the approval.`;
+      return `${isOnlyStep ? 'The' : `With step ${name}, the`} approval had more than ${MAX_PEOPLE} approvers. Choose fewer in the definition, then restart the approval.`;
     case 'quorum-out-of-reach':
       return `${subject} couldn’t get enough approvals. An admin can add or replace an approver, or someone can undo their decision.`;
     case 'tie':
@@ -259,6 +275,7 @@ const EXCLUDED: Record<ExcludedPerson['because'], string> = {
   inactive: 'their account was deactivated',
 };
 
+/** Replaces a notice that no longer asks for anything. */
 export const resolved = (source: MessageSource): ApprovalMessage =>
   say(source, source.row.topic === 'outcome' && source.approval.status === 'cancelled' ? 'restored' : 'resolved');
 

@@ -25,17 +25,17 @@ export function outcomeComment(source: MessageSource): ApprovalMessage {
     notes: [
       ...removalNotes(approval),
       ...(approval.outdatedAt === undefined
-        ? [...changedSinceNotes(approval), ...closedNotes(approval), ...overruledNotes(approval)]
-        : [[changedText(approval)]]),
+        ? [...changedSinceNotes(approval), ...skippedTransitionNotes(approval), ...overruledNotes(approval)]
+        : [[outdatedText(approval)]]),
     ],
-    facts: approval.steps.flatMap((step) => linesOf(approval, step)),
+    facts: approval.steps.flatMap((step) => stepLines(approval, step)),
   };
 }
 
 const outcomeOf = (approval: Approval): string =>
   approval.status === 'cancelled' && approval.cancelled !== undefined ? CANCELLED[approval.cancelled] : approval.status;
 
-function changedText(approval: Approval): string {
+function outdatedText(approval: Approval): string {
   const missing = missingText(approval);
   const cause = missing === undefined ? 'The content changed after the request' : `After a change, ${missing}`;
   return effectsOf(approval).length > 0
@@ -43,18 +43,19 @@ function changedText(approval: Approval): string {
     : `${cause}.`;
 }
 
-const closedNotes = (approval: Approval): readonly Phrase[] =>
+const skippedTransitionNotes = (approval: Approval): readonly Phrase[] =>
   approval.subject.kind === 'work-item' && expectedEffects(approval).length < effectsOf(approval).length
     ? [['The work item was closed after the request, so Baton didn’t change its status.']]
     : [];
 
-function linesOf(approval: Approval, step: Step): readonly Phrase[] {
-  const which = approval.steps.length > 1 ? ` (${step.name})` : '';
-  const decisions = decisionsIn([step]).map((each) => {
-    const { via, at } = each.decision;
-    const basis = basisText(approval, each.decision);
-    return phrase`${decisionPhrase(each)} ${VIA[via]} on ${{ at }}${which}${basis === undefined ? '' : `, ${basis}`}`;
+/** One line for each decision. The result follows if they don't explain it, as after a vote or a deadline. */
+function stepLines(approval: Approval, step: Step): readonly Phrase[] {
+  const stepSuffix = approval.steps.length > 1 ? ` (${step.name})` : '';
+  const decisions = decisionsIn([step]).map((entry) => {
+    const { via, at } = entry.decision;
+    const basis = basisText(approval, entry.decision);
+    return phrase`${decisionPhrase(entry)} ${VIA[via]} on ${{ at }}${stepSuffix}${basis === undefined ? '' : `, ${basis}`}`;
   });
   const result = step.vote === undefined && closingReason(step) === undefined ? [] : stepResult(step);
-  return result.length === 0 ? decisions : [...decisions, phrase`${result}${which}`];
+  return result.length === 0 ? decisions : [...decisions, phrase`${result}${stepSuffix}`];
 }

@@ -25,6 +25,8 @@ import {
 } from './message';
 import { cardIn } from './review';
 
+/** Puts the result of an approval or a step into words. `reader` is the person who is addressed as "you". */
+
 type Reader = PersonId | undefined;
 
 /** The outcome, as notices and emails announce it. */
@@ -32,29 +34,30 @@ export function outcomeMessage(source: MessageSource, approval: ClosedApproval):
   const { row, comments } = source;
   const steps = decisiveSteps(approval);
   const decisive = decisiveIn(approval);
-  const all = decisionsIn(approval.steps);
-  const only = all.length === 1 && decisive[0]?.step.vote === undefined ? decisive[0] : undefined;
+  const decisions = decisionsIn(approval.steps);
+  // A single decision is told in the text, with its comment. Several decisions, or a vote, get a list.
+  const soleDecision = decisions.length === 1 && decisive[0]?.step.vote === undefined ? decisive[0] : undefined;
   const isVote = approval.status === 'approved' && steps.every(({ winner }) => winner !== undefined);
   const message = say(source, isVote ? 'vote-closed' : approval.status, {
     result: approvalResult(approval, row.recipient),
     deciders: [...new Set(decisive.map(({ decider }) => decider))],
-    comment: only && comments?.get(only.decision.sequence),
+    comment: soleDecision && comments?.get(soleDecision.decision.sequence),
     isRequester: row.recipient === approval.requester || row.recipient === actingRequester(approval),
   });
   const notes = outcomeNotes(approval, row.recipient);
-  // The reason follows the notes, and would seem to explain the last of them.
-  const doing = approval.cancelled === 'restarted' ? 'restarting' : 'cancelling';
-  const label = notes.length === 0 ? 'Reason' : `Reason for ${doing}`;
+  // Below other notes, a bare "Reason" would seem to explain the last of them.
+  const action = approval.cancelled === 'restarted' ? 'restarting' : 'cancelling';
+  const label = notes.length === 0 ? 'Reason' : `Reason for ${action}`;
   return {
     ...message,
     page: cardIn(source),
     notes,
     quotes: approval.cancellation && [[`${label}: ${oneLine(approval.cancellation.reason)}`]],
-    ...(only === undefined ? asList(source, approval) : { details: [] }),
+    ...(soleDecision === undefined ? decisionList(source, approval) : { details: [] }),
   };
 }
 
-/** What qualifies the result. An outcome can be sent long after it was reached. */
+/** Caveats about the result, including what has happened since, because an outcome can be sent late. */
 export function outcomeNotes(approval: ClosedApproval, reader?: PersonId): readonly Phrase[] {
   const missing = missingNote(approval);
   return [
@@ -65,14 +68,17 @@ export function outcomeNotes(approval: ClosedApproval, reader?: PersonId): reado
   ];
 }
 
-/** A request lists even a single decision, with its time. */
+/** The outcome as an approver's request shows it. In Slack, even a single decision is listed, with its time. */
 export function outcomeInRequest(source: MessageSource, approval: ClosedApproval): ApprovalMessage {
   const message = outcomeMessage(source, approval);
-  return source.isEmail ? message : { ...message, ...asList(source, approval) };
+  return source.isEmail ? message : { ...message, ...decisionList(source, approval) };
 }
 
-/** One list of all decisions, by step. The sentence about the result keeps only what the list doesn't say. */
-function asList(source: MessageSource, approval: ClosedApproval): Pick<ApprovalMessage, 'details' | 'briefValues'> {
+/** Lists all decisions by step. `briefValues` shorten the default text, so that it doesn't repeat the list. */
+function decisionList(
+  source: MessageSource,
+  approval: ClosedApproval,
+): Pick<ApprovalMessage, 'details' | 'briefValues'> {
   const details = decisionLines(source, decisionsIn(approval.steps), { isByStep: true });
   if (!details?.length) return { details };
   return {
@@ -81,7 +87,7 @@ function asList(source: MessageSource, approval: ClosedApproval): Pick<ApprovalM
   };
 }
 
-/** Such as a vote's winner, or a deadline. Empty if the decisions say it all. */
+/** What a list of the decisions doesn't say, such as a vote's winner or a missed deadline. Often empty. */
 export function resultBeyondDecisions(approval: ClosedApproval, reader?: PersonId): Phrase {
   if (approval.status === 'cancelled') return cancellation(approval, reader);
   const lines = decisiveSteps(approval)
@@ -125,6 +131,7 @@ export function approvalResult(approval: ClosedApproval, reader?: PersonId): Phr
   return joinPhrases(lines, '\n');
 }
 
+/** The steps that ended as the approval did, such as the rejected step of a rejected approval. */
 const decisiveSteps = ({ status, steps }: ClosedApproval): readonly ClosedStep[] =>
   steps.filter((step): step is ClosedStep => step.status === status);
 
@@ -156,15 +163,15 @@ function decisiveDecisions(step: ClosedStep): readonly StepDecision[] {
   if (step.status === 'expired' || step.because === 'expiry') return [];
   const kind = step.status === 'approved' ? 'approve' : 'reject';
   return decisionsIn([step])
-    .filter(({ decision }) => decision.kind === kind || decision.options?.some((each) => each === step.winner))
-    .filter((each) => step.because !== 'escalation' || isEscalatedTo(step, each, each.decision.at));
+    .filter(({ decision }) => decision.kind === kind || decision.options?.some((option) => option === step.winner))
+    .filter((entry) => step.because !== 'escalation' || isEscalatedTo(step, entry, entry.decision.at));
 }
 
 /** Empty for a step without a result. */
 export function stepResult(step: Step, reader?: PersonId): Phrase {
   if (step.status === 'expired') {
     if (tiedOptionNames(step).length > 0) return ['The vote was tied at the deadline.'];
-    const missed = missedDeadline(step, reader, ['Nobody', 'Only']);
+    const missed = missedDeadline(step, reader, { none: 'Nobody', only: 'Only' });
     return step.noConsent === undefined ? missed : phrase`${missed} ${noConsentText(step.noConsent)}`;
   }
   if (step.status !== 'approved' && step.status !== 'rejected') return [];
@@ -177,7 +184,7 @@ export function stepResult(step: Step, reader?: PersonId): Phrase {
 function resultWithoutWinner(step: ClosedStep, reader: Reader): Phrase {
   const verdict = step.status === 'approved' ? 'Approved' : 'Rejected';
   if (step.because === 'expiry') {
-    return phrase`${verdict} automatically: ${missedDeadline(step, reader, ['nobody', 'only'])}`;
+    return phrase`${verdict} automatically: ${missedDeadline(step, reader, { none: 'nobody', only: 'only' })}`;
   }
   const tied = tiedOptionNames(step);
   if (step.status === 'rejected' && tied.length > 0)
@@ -195,7 +202,8 @@ function resultWithoutWinner(step: ClosedStep, reader: Reader): Phrase {
   return phrase`${verdict} by ${listPhrase(names)}${step.because === 'escalation' ? ' after escalation' : ''}.`;
 }
 
-function missedDeadline(step: ClosedStep, reader: Reader, [none, only]: readonly [string, string]): Phrase {
+/** "Nobody decided by Friday", or "Only Ben decided by Friday". The caller capitalizes the first word. */
+function missedDeadline(step: ClosedStep, reader: Reader, { none, only }: { none: string; only: string }): Phrase {
   const deciders = decisionsIn([step]).map(({ decider }) => decider);
   const who = deciders.length === 0 ? none : phrase`${only} ${namesFor(reader, deciders)}`;
   return phrase`${who} decided by ${{ at: step.clock?.dueAt ?? step.closedAt }}.`;
@@ -217,6 +225,7 @@ function winnerSentence(step: ClosedStep, vote: Vote, reader: Reader): Phrase {
 
 /** The names of the options that are tied for first place. */
 export function tiedOptionNames({ vote, approvers }: Step): readonly string[] {
+  // Counts without the vote's tie-breaker, which would hide the tie.
   const result = vote && resultOf({ ...vote, tie: 'deadlock' }, approvers);
   return result?.type === 'tie' ? result.options.map((option) => vote?.options[option]?.name ?? '') : [];
 }

@@ -38,6 +38,7 @@ import { toReview } from './review';
 export function requestMessage(source: MessageSource, step: Step, reader: PersonId): ApprovalMessage {
   const { approval, row } = source;
   if (row.hidden) return hiddenRequest(source, step, reader);
+  // The link to a later reminder that has taken over this message's buttons.
   const newer = replacementOf(row);
   if (newer !== undefined && (approval.status === 'pending' || row.kind === 'reminder')) {
     return { ...say(source, 'replaced'), facts: stepFacts(source).slice(0, 1), offers: { newer } };
@@ -46,31 +47,33 @@ export function requestMessage(source: MessageSource, step: Step, reader: Person
   if (!seat.ok || approval.outdatedAt !== undefined) return closedRequest(source, step, reader);
   // A reminder sent by an earlier app version has no round, so it can't offer a decision.
   if (requestRoundOf(row) === undefined) return { ...openRequest(source, seat.value, reader), offers: {} };
-  return isLatestFor(source, step, reader)
+  return isFromReadersLatestRound(source, step, reader)
     ? openRequest(source, seat.value, reader)
     : closedRequest(source, step, reader);
 }
 
-const isLatestFor = ({ row }: MessageSource, step: Step, reader: PersonId): boolean =>
+const isFromReadersLatestRound = ({ row }: MessageSource, step: Step, reader: PersonId): boolean =>
   (readersOf(step).get(reader) ?? 0) === requestRoundOf(row);
 
+/** The request for a reader who can't decide in it. Only their latest round lists decisions and offers Undo. */
 function closedRequest(source: MessageSource, step: Step, reader: PersonId): ApprovalMessage {
   const { approval } = source;
-  const isLatest = isLatestFor(source, step, reader);
+  const isLatest = isFromReadersLatestRound(source, step, reader);
   const undoable = isLatest ? undoableDecision(source, step, reader) : undefined;
-  const until = undoable && 'closedAt' in step ? undoableUntil(approval, undoable) : undefined;
+  const undoDeadline = undoable && 'closedAt' in step ? undoableUntil(approval, undoable) : undefined;
   const card = cardOf(approval, { id: reader });
-  const isEvident = approval.status === 'pending' && isPassedBy(step, reader);
-  const result = isEvident ? [] : resultNotes(step, reader);
+  const isResultObvious = approval.status === 'pending' && isPassedBy(step, reader);
+  const result = isResultObvious ? [] : resultNotes(step, reader);
   return {
     details: isLatest ? decisionsSoFar(source, step) : [],
     notes: isLatest && approval.status === 'pending' ? [...result, ...pendingNotes(approval)] : [],
+    // Its own details and notes, such as those of an outcome, replace the two above.
     ...noDecisionMessage(source, step, reader),
     review: isLatest ? { ...toReview(card), fields: [] } : undefined,
     page: card,
     facts: [
       ...stepFacts(source),
-      ...(until === undefined ? [] : [phrase`You can undo your decision until ${{ at: until }}`]),
+      ...(undoDeadline === undefined ? [] : [phrase`You can undo your decision until ${{ at: undoDeadline }}`]),
     ],
     offers: { undo: undoable !== undefined },
   };
@@ -112,6 +115,7 @@ function hiddenRequest(source: MessageSource, step: Step, reader: PersonId): App
   return { ...message, facts: [], offers: hasSeat ? { checkAccess: true } : message.offers };
 }
 
+/** The request for a reader who can decide now. The card holds what this reader is shown of the approval. */
 function openRequest(source: MessageSource, seat: Seat, reader: PersonId): ApprovalMessage {
   const { approval } = source;
   const { step } = seat;
@@ -125,10 +129,10 @@ function openRequest(source: MessageSource, seat: Seat, reader: PersonId): Appro
     asOf: frozenAt(source),
   });
   const { change, formerHolder } = card;
-  const message = question(source, seat, reader, card);
+  const message = openingMessage(source, seat, reader, card);
   const excerpt = excerptOf(approval, source.row.createdAt, source.fieldNames, card);
   const others = source.isEmail ? [] : alsoAsked(source, step);
-  const isRequesterKnown = !isPersonalFor(approval, reader) || message.template.body.includes('{{requester}}');
+  const omitsRequesterFact = !isPersonalFor(approval, reader) || message.template.body.includes('{{requester}}');
   return {
     ...message,
     changed: { sections: card.sections, isFirst: change !== undefined },
@@ -151,19 +155,20 @@ function openRequest(source: MessageSource, seat: Seat, reader: PersonId): Appro
       ...stepFacts(source),
       ...managerFacts(approval, step, reader),
       ...(others.length === 0 ? [] : [phrase`Also asked: ${byName(others)}`]),
-      ...(isRequesterKnown ? [] : [phrase`Requested by ${{ person: requester }}`]),
+      ...(omitsRequesterFact ? [] : [phrase`Requested by ${{ person: requester }}`]),
     ],
     details: source.isEmail ? [] : decisionLines(source, decisionsIn([step]).filter(isNoRejection)),
     offers: card.offers,
   };
 }
 
-/** Rejections stand higher up, among the remarks. */
+/** The list of decisions omits rejections, because the message already quotes them further up. */
 const isNoRejection = ({ decision }: StepDecision): boolean => decision.kind !== 'reject';
 
+/** An email shows the state at its creation, so that a retry has the same text. */
 const frozenAt = ({ isEmail, row }: MessageSource): Instant | undefined => (isEmail ? row.createdAt : undefined);
 
-/** A reader from outside learns who rejected, but reads only their own words and the customer's. */
+/** An external approver or outsider learns who rejected, but reads only their own words and the customer's. */
 function notesForOutside(source: MessageSource, reader: PersonId): readonly Phrase[] {
   const { approval, row, remarks } = source;
   const quote = (remark: RemarkRef | undefined): readonly Phrase[] => {
@@ -192,14 +197,17 @@ export function alsoAsked(
   step: Step,
 ): Phrase {
   if (recipient === undefined || readsFromOutside({ recipient, outside })) return [];
-  const own = [recipient, principalOf(approval, index, recipient)];
+  const readersSeats = [recipient, principalOf(approval, index, recipient)];
+  const others = currentApprovers(step).filter(({ id }) => !readersSeats.includes(id));
+  const unlisted = isEmail ? others : others.filter(({ decision }) => decision === undefined);
   return namesFor(
     undefined,
-    currentApprovers(step).flatMap(({ id, decision }) => (own.includes(id) || (decision && !isEmail) ? [] : [id])),
+    unlisted.map(({ id }) => id),
   );
 }
 
-function question(
+/** Chooses the text by why the reader is asked. `principal` is the approver for whom a delegate decides. */
+function openingMessage(
   source: MessageSource,
   { step, approver }: Seat,
   reader: PersonId,
@@ -210,24 +218,27 @@ function question(
   if (principal !== undefined) return say(source, 'request-delegate', { approver: principal });
   if (isEscalatedTo(step, approver)) return say(source, 'request-escalated');
   const isReassigned = step.approvers.some(({ left }) => left?.to === reader && left.at >= step.openedAt);
+  // `called` says who brought this approver in, and why.
   if (approver.called !== undefined && (row.round === 0 || isReassigned)) {
     const { by: person, reason } = approver.called;
     return say(source, isReassigned ? 'request-reassigned' : 'request-added', { person, reason });
   }
-  if (row.round === 0) return firstQuestion(source, step, reader);
+  if (row.round === 0) return firstOpeningMessage(source, step, reader);
   return say(source, 'request-again', {
     changes: changedParts(change?.changes),
     isPersonal: isPersonalFor(approval, reader),
   });
 }
 
+/** Whether another person asks the reader. That isn't so for an automatic start, or for their own request. */
 export const isPersonalFor = ({ automatic, requester }: Approval, reader: PersonId | undefined): boolean =>
   !automatic && requester !== reader;
 
-function firstQuestion(source: MessageSource, { vote }: Step, reader: PersonId): ApprovalMessage {
+function firstOpeningMessage(source: MessageSource, { vote }: Step, reader: PersonId): ApprovalMessage {
   const { outside } = source.row;
-  if (outside ? source.isEmail : isExternal(reader))
-    return say(source, 'request-external', { company: source.company });
+  // An outsider gets the text for external approvers by email, and the ordinary one in Slack.
+  const usesExternalText = outside ? source.isEmail : isExternal(reader);
+  if (usesExternalText) return say(source, 'request-external', { company: source.company });
   const isImpersonal = !outside && !isPersonalFor(source.approval, reader);
   if (vote === undefined) return say(source, isImpersonal ? 'request-automatic' : 'request');
   return say(source, isImpersonal ? 'request-vote-automatic' : 'request-vote', {
@@ -258,9 +269,11 @@ export function messageForAllReaders(source: MessageSource, step: Step): Approva
     return say(source, 'not-yet');
   }
   if (step.status !== 'returned') return undefined;
-  const asked = changeRequestIn(step);
-  const person = asked?.decision.by ?? asked?.id ?? ['An approver'];
-  const requester = asked?.decision.isPublic ? (customerOf(approval) ?? ['the customer']) : actingRequester(approval);
+  const changeRequest = changeRequestIn(step);
+  const person = changeRequest?.decision.by ?? changeRequest?.id ?? ['An approver'];
+  const requester = changeRequest?.decision.isPublic
+    ? (customerOf(approval) ?? ['the customer'])
+    : actingRequester(approval);
   const type = person === row.recipient ? 'returned-by-reader' : 'returned';
   return { ...say(source, type, { person, requester }), details: [] };
 }
@@ -269,24 +282,25 @@ export function messageForAllReaders(source: MessageSource, step: Step): Approva
 function noDecisionMessage(source: MessageSource, step: Step, reader: PersonId): ApprovalMessage {
   const shared = messageForAllReaders(source, step);
   if (shared !== undefined) return shared;
-  const own = decisionOf(step, reader);
-  const left = step.approvers.find(({ id }) => id === reader)?.left;
-  const latest = readersOf(step).get(reader) ?? 0;
-  if (step.status === 'open' && left === undefined && latest > (requestRoundOf(source.row) ?? latest))
-    return say(source, 'replaced');
-  if (own !== undefined)
-    return say(source, 'decided', { decided: DECIDED[own.kind], next: nextActionText(source, step) });
-  if (left?.to !== undefined) return say(source, 'reassigned', { to: left.to });
+  const ownDecision = decisionOf(step, reader);
+  const departure = step.approvers.find(({ id }) => id === reader)?.left;
+  const latestRound = readersOf(step).get(reader) ?? 0;
+  const hasNewerRequest = latestRound > (requestRoundOf(source.row) ?? latestRound);
+  if (step.status === 'open' && departure === undefined && hasNewerRequest) return say(source, 'replaced');
+  if (ownDecision !== undefined)
+    return say(source, 'decided', { decided: DECIDED[ownDecision.kind], next: nextActionText(source, step) });
+  if (departure?.to !== undefined) return say(source, 'reassigned', { to: departure.to });
   return withoutOwnDecision(source, step, reader);
 }
 
+/** For a reader who didn't decide: another person decided in their seat, they were removed, or the step closed. */
 export function withoutOwnDecision(source: MessageSource, step: Step, reader: PersonId): ApprovalMessage {
-  const made = decisionsIn([step]).find(
-    ({ id, delegates }) => id === reader || delegates.some((each) => each.id === reader),
+  const seatDecision = decisionsIn([step]).find(
+    ({ id, delegates }) => id === reader || delegates.some((delegate) => delegate.id === reader),
   );
-  if (made === undefined) return say(source, step.status === 'open' ? 'removed' : 'step-closed');
-  const approver = made.decider === made.id ? undefined : nameFor(reader, made.id);
-  return say(source, 'decided-by-other', { person: made.decider, approver });
+  if (seatDecision === undefined) return say(source, step.status === 'open' ? 'removed' : 'step-closed');
+  const approver = seatDecision.decider === seatDecision.id ? undefined : nameFor(reader, seatDecision.id);
+  return say(source, 'decided-by-other', { person: seatDecision.decider, approver });
 }
 
 /** Outsiders and readers without access don't learn who is asked in other steps. */
@@ -309,7 +323,10 @@ function nextActionText(source: MessageSource, step: Step): Phrase {
     : phrase`Waiting for ${namesFor(row.recipient, waiting)}.`;
 }
 
-/** A message has no clock, so the record says whether the time to undo has ended. */
+/**
+ * The reader's decision, if a trial run of the undo command succeeds. Rendering has no clock, so the trial runs at the
+ * time of the decision, or at the last undo limit that the record knows to have passed (`undoEndedAt`).
+ */
 function undoableDecision({ approval, row }: MessageSource, step: Step, reader: PersonId): Decision | undefined {
   const decision = decisionOf(step, reader);
   const at = Math.max(decision?.at ?? 0, approval.undoEndedAt ?? 0);

@@ -8,6 +8,11 @@ import { readerSeat } from '../../core/steps/seat';
 import { type ApprovalCard, cardOf } from '../card';
 import type { MessageSource } from './message';
 
+/**
+ * The review is the part of a request with the requester's note, the field values, and the remarks. Remarks are what
+ * people wrote earlier in the approval, such as the comment on a rejection.
+ */
+
 /** Whether this reader's request may quote an earlier comment or a note, which have to be loaded first. */
 export function showsRemarks(approval: Approval, row: Pick<Notification, 'recipient' | 'outside' | 'step'>): boolean {
   const { recipient, step } = row;
@@ -16,7 +21,10 @@ export function showsRemarks(approval: Approval, row: Pick<Notification, 'recipi
   return portalNoteFor(approval, step) !== undefined || ownEarlierRemark(approval, step, recipient) !== undefined;
 }
 
-/** Whether an update may add a remark. A request has had the comments of earlier steps since it was sent. */
+/**
+ * Whether redrawing the message may show a remark that it doesn't have yet, so that the reader's access has to be
+ * checked again. `shown` is the sequence number of the state that the message shows now.
+ */
 export function mayGainRemarks(
   approval: Approval,
   { recipient, step, shown }: Pick<Notification, 'recipient' | 'step' | 'shown'>,

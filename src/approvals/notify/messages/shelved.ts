@@ -1,23 +1,33 @@
 import { isShutOut } from '../hidden';
 import { type ApprovalMessage, type MessageSource, say, stepFacts } from './message';
 
-/** These notices are kept up to date from the start. */
+/** The notices about an edit. */
 const EDIT_TOPICS = ['outdated', 'edit-waiting', 'content-changed'];
 
-/** Replaces a Slack message of an archived or deleted approval. Replies in a thread have no buttons, and stay. */
+/** Once an approval is shelved (archived or deleted), its Slack messages say only that, and lose their actions. */
 export function replaceIfShelved(message: ApprovalMessage, source: MessageSource): ApprovalMessage {
   const { approval, row } = source;
   const shelved = approval.status === 'pending' ? undefined : approval.shelved;
-  if (shelved === undefined || row.kind === 'channel-outcome' || isShutOut(approval, row)) return message;
+  if (shelved === undefined) return message;
+
+  // A thread reply has no buttons to remove. A former approver from outside may learn nothing new.
+  const isThreadReply = row.kind === 'channel-outcome';
+  if (isThreadReply || isShutOut(approval, row)) return message;
+
   // An archived approval still counts, so a later notice, such as that it has lapsed, keeps its text.
-  if (row.kind === 'notice' && !row.isKept) return message;
-  const isLaterEdit = shelved.as === 'archived' && !shelved.endsTurns && (row.createdAt ?? 0) >= shelved.at;
-  if (isLaterEdit && EDIT_TOPICS.includes(row.topic ?? '')) return message;
-  const names: readonly unknown[] = [approval.definition.name, stepFacts(source)[0]];
+  const isOneTimeNotice = row.kind === 'notice' && !row.isKept;
+  if (isOneTimeNotice) return message;
+
+  // So does a notice about a later edit, unless the archiving dismissed something that a person had to do.
+  const stillReportsEdits = shelved.as === 'archived' && !shelved.endsTurns;
+  const isAboutLaterEdit = (row.createdAt ?? 0) >= shelved.at && EDIT_TOPICS.includes(row.topic ?? '');
+  if (stillReportsEdits && isAboutLaterEdit) return message;
+
+  const [nameWithStep] = stepFacts(source);
   return {
     ...say(source, shelved.as),
     about: message.about,
-    facts: message.facts?.filter((fact) => names.includes(fact)),
+    facts: message.facts?.filter((fact) => fact === approval.definition.name || fact === nameWithStep),
     offers: { isLinkOnly: true },
   };
 }

@@ -15,6 +15,11 @@ import {
 } from './message';
 import { approvalResult, outcomeNotes, resultBeyondDecisions } from './outcome';
 
+/**
+ * The replies below a request in a channel. A reply's `topic` says what happened and when, as in `decided-<time>`, and
+ * the decisions are looked up by that time. A reply without a topic announces the outcome.
+ */
+
 const MAX_IN_REPLY = 5;
 /** Earlier versions of Baton wrote one reply for every five minutes, with the topic `progress-<number>`. */
 const FORMER_WINDOW_MS = 300_000;
@@ -24,7 +29,7 @@ export const decidedTopic = (at: Instant): string => `decided-${at}`;
 export const undoneTopic = (at: Instant): string => `undone-${at}`;
 export const reopenedTopic = (at: Instant): string => `reopened-${at}`;
 
-/** The period that a reply reports on. */
+/** The period that a reply reports on: the instant in its topic, or the five minutes of a `progress` topic. */
 function periodOf({ startedAt }: Approval, topic = ''): { from: Instant; to: Instant; isUndo: boolean } {
   const [type, number] = topic.split('-');
   if (type !== 'progress') return { from: Number(number), to: Number(number), isUndo: type !== 'decided' };
@@ -43,7 +48,7 @@ export const hasNothingToReport = (approval: Approval, step: Step, topic: string
   !periodOf(approval, topic).isUndo && reportedIn(approval, step, topic).length === 0;
 
 /** A reply that was held up mustn't announce an approval that has stopped counting. */
-function endNotes({ status, outdatedAt, missingSteps, validity }: ClosedApproval): readonly Phrase[] {
+function noLongerCountsNotes({ status, outdatedAt, missingSteps, validity }: ClosedApproval): readonly Phrase[] {
   if (validity === 'lapsed') return [['The approval is no longer valid.']];
   // The note about missing steps already says so.
   const isOutdated = status === 'approved' && outdatedAt !== undefined && missingSteps === undefined;
@@ -75,8 +80,9 @@ export function threadReply(source: MessageSource, step: Step): ApprovalMessage 
 
 const outcomeReply = (source: MessageSource, approval: ClosedApproval): ApprovalMessage => ({
   ...say(source, 'channel-outcome', { result: approvalResult(approval) }),
+  // `briefValues` apply to the default text, which omits a result that doesn't count.
   briefValues: isPrevented(approval) ? { result: [] } : undefined,
-  notes: [...outcomeNotes(approval), ...endNotes(approval)],
+  notes: [...outcomeNotes(approval), ...noLongerCountsNotes(approval)],
   facts: [],
 });
 
@@ -96,13 +102,13 @@ function outcomeAfterDecision(source: MessageSource, approval: ClosedApproval): 
 
 function decisionReply(source: MessageSource, step: Step): ApprovalMessage {
   const { approval, row } = source;
-  const made = reportedIn(approval, step, row.topic);
+  const decisions = reportedIn(approval, step, row.topic);
   const sentences =
-    made.length > MAX_IN_REPLY
-      ? [[`${made.length} people decided.`]]
-      : made.map((each) => phrase`${decisionPhrase(each)}.`);
+    decisions.length > MAX_IN_REPLY
+      ? [[`${decisions.length} people decided.`]]
+      : decisions.map((entry) => phrase`${decisionPhrase(entry)}.`);
   // A person to whom the step was escalated decides alone, and isn't part of the count.
-  const isEscalated = 'closedAt' in step && made.some((each) => isEscalatedTo(step, each, each.decision.at));
+  const isEscalated = 'closedAt' in step && decisions.some((entry) => isEscalatedTo(step, entry, entry.decision.at));
   const progress = isEscalated ? 'Decided after escalation' : countText(asOf(step, periodOf(approval, row.topic).to));
   return {
     ...say(source, 'channel-progress', { decisions: joinPhrases(sentences, ' '), progress }),
