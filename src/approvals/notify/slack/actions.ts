@@ -11,7 +11,7 @@ import { DECISION_LABEL } from '../../core/verdict/labels';
 
 const READING = { title: 'Read and decide', isReadOnly: true, isSlow: true, isDialog: true } as const;
 
-/** The ways to a part of the dialog, which `reading/` renders. */
+/** Each of these shows the "Read and decide" dialog at another position. `approvals/slack/reading/` renders it. */
 export const READING_FORMS = {
   read: READING,
   'read-text': READING,

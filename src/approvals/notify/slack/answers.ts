@@ -13,6 +13,11 @@ import { DECISION_LABEL } from '../../core/verdict/labels';
 import { DECIDED } from '../../core/words';
 import { changesText, refusalText, staleText } from '../words/refusals';
 
+/**
+ * What Baton answers when it refuses a click in Slack. A `Sentence` is a function that returns the text once it is
+ * given a way to name people.
+ */
+
 type ClickRefusal = ApprovalRefusal | 'not-found' | 'not-involved' | 'details-hidden';
 
 export const WHERE_OUTSIDERS_DECIDE = 'Decide in your direct message from Baton, or use the link in your email.';
@@ -55,7 +60,7 @@ const MAX_NAMES = 2;
 
 export function waitingFor(step: Step | undefined, nameOf: NameOf, except?: PersonId): string {
   return listNames(
-    (step?.approvers ?? []).filter((each) => isUndecided(each) && each.id !== except).map(({ id }) => id),
+    (step?.approvers ?? []).filter((approver) => isUndecided(approver) && approver.id !== except).map(({ id }) => id),
     nameOf,
   );
 }
@@ -91,9 +96,10 @@ const INPUT_BY_REFUSAL: Partial<Record<ClickRefusal, string>> = {
   'one-option-only': OPTIONS,
 };
 
-export const refused = (code: ClickRefusal, about?: ClickContext, written?: string): RefusedClick => ({
+/** With `click`, the text can give names and times. `written` is what the person typed, which isn't recorded. */
+export const refused = (code: ClickRefusal, click?: ClickContext, written?: string): RefusedClick => ({
   code,
-  text: refusalSentence(code, about),
+  text: refusalSentence(code, click),
   forEveryone: FOR_EVERYONE.has(code),
   input: INPUT_BY_REFUSAL[code],
   isTemporary: code === 'too-many-clicks' || undefined,
@@ -101,33 +107,41 @@ export const refused = (code: ClickRefusal, about?: ClickContext, written?: stri
   written,
 });
 
-function refusalSentence(refusal: ClickRefusal, about?: ClickContext): Sentence {
-  const said = about === undefined ? undefined : DETAILED_TEXTS[refusal]?.(about);
-  if (about === undefined || said === undefined) return () => refusedText(refusal);
-  const { approval, by } = about;
+/** Prefers the detailed text, but limits what external approvers and outsiders learn from it. */
+function refusalSentence(refusal: ClickRefusal, click?: ClickContext): Sentence {
+  const generic: Sentence = () => refusedText(refusal);
+  if (click === undefined) return generic;
+  const detailed = DETAILED_TEXTS[refusal]?.(click);
+  if (detailed === undefined) return generic;
+
+  const { approval, by } = click;
   const isOutsider = hasOutsideSeat(approval, by);
   if ((isOutsider || isExternal(by)) && hasLostSeat(approval, by)) return () => refusedText('no-longer-asked');
-  if (!isOutsider) return said;
-  if (approval.sharing?.isStopped || mayTellFormerMember(refusal, about)) return () => refusedText(refusal);
-  return (nameOf, quote) => said((id) => (isExternal(id) ? 'an external approver' : nameOf(id)), quote);
+  if (!isOutsider) return detailed;
+  if (approval.sharing?.isStopped || couldLeakOutcome(refusal, click)) return generic;
+  // An external approver's name is their email address, which an outsider isn't shown.
+  return (nameOf, quote) => detailed((id) => (isExternal(id) ? 'an external approver' : nameOf(id)), quote);
 }
 
 const TELLS_OUTCOME: ReadonlySet<ClickRefusal> = new Set(['approval-closed', 'step-closed', 'step-expired']);
 
-/** An answer can't wait for Jira, so it doesn't know whether an outsider is still in the step's group or role. */
-function mayTellFormerMember(refusal: ClickRefusal, { approval, step: index }: ClickContext): boolean {
+/**
+ * Whether the detailed text could reveal the outcome to an outsider who has left the step's group or role. An answer
+ * can't wait for Jira to confirm that they are still a member.
+ */
+function couldLeakOutcome(refusal: ClickRefusal, { approval, step: index }: ClickContext): boolean {
   const { asks, named } = approval.steps[index] ?? {};
   const mayAskGroup = asks?.type === 'group' || asks?.type === 'role' || (asks?.type === 'field' && !named);
   return mayAskGroup && TELLS_OUTCOME.has(refusal);
 }
 
-const DETAILED_TEXTS: Partial<Record<ClickRefusal, (about: ClickContext) => Sentence | undefined>> = {
-  'already-decided': (about) => inStep(about, (step) => alreadyDecidedText(step, about.by)),
+const DETAILED_TEXTS: Partial<Record<ClickRefusal, (click: ClickContext) => Sentence | undefined>> = {
+  'already-decided': (click) => inStep(click, (step) => alreadyDecidedText(step, click.by)),
   'approval-closed': ({ approval }) => closedText(approval),
-  'step-closed': (about) => inStep(about, closedStepText),
-  'step-expired': (about) => inStep(about, expiredText),
-  'no-longer-asked': (about) => inStep(about, (step) => leftText(step, about.by)),
-  'not-an-approver': (about) => inStep(about, notApproverText),
+  'step-closed': (click) => inStep(click, closedStepText),
+  'step-expired': (click) => inStep(click, expiredText),
+  'no-longer-asked': (click) => inStep(click, (step) => leftText(step, click.by)),
+  'not-an-approver': (click) => inStep(click, notApproverText),
   'no-access': ({ approval, by, step }) =>
     hasOutsideSeat(approval, by, step)
       ? () => `You can’t open this work item in Jira, so nothing was changed. ${WHERE_OUTSIDERS_DECIDE}`
@@ -138,11 +152,11 @@ const DETAILED_TEXTS: Partial<Record<ClickRefusal, (about: ClickContext) => Sent
       `${refusedText('access-unknown')} Decide in ${productOf(approval.subject)}.`,
   'content-changed': ({ approval, seen }) =>
     seen === undefined ? undefined : () => escapeMrkdwn(staleText(approval, seen), MAX_CHANGE_CHARS),
-  'step-not-open': (about) => () => `${refusedText('step-not-open')}${changesFor(about)}`,
-  'asked-anew': (about) => () => `${refusedText('asked-anew')}${changesFor(about)}`,
-  outdated: (about) => (nameOf) => {
-    const { requester, outdatedAt } = about.approval;
-    return `The content changed${outdatedAt === undefined ? '' : ` (${slackDate(outdatedAt)})`}, so nobody can decide now.${changesFor(about)} ${nameOf(requester)} can restart the approval.`;
+  'step-not-open': (click) => () => `${refusedText('step-not-open')}${changesFor(click)}`,
+  'asked-anew': (click) => () => `${refusedText('asked-anew')}${changesFor(click)}`,
+  outdated: (click) => (nameOf) => {
+    const { requester, outdatedAt } = click.approval;
+    return `The content changed${outdatedAt === undefined ? '' : ` (${slackDate(outdatedAt)})`}, so nobody can decide now.${changesFor(click)} ${nameOf(requester)} can restart the approval.`;
   },
 };
 
@@ -160,10 +174,14 @@ function inStep(
 }
 
 function alreadyDecidedText(step: Step, by: PersonId): Sentence | undefined {
-  const own = decisionOf(step, by);
-  if (own !== undefined) return () => `You already ${DECIDED[own.kind]} (${slackDate(own.at)}).`;
-  const made = step.approvers.find(({ id }) => id === by)?.decision;
-  return made && ((nameOf) => `${nameOf(made.by ?? by)} already decided for you (${slackDate(made.at)}).`);
+  const ownDecision = decisionOf(step, by);
+  if (ownDecision !== undefined)
+    return () => `You already ${DECIDED[ownDecision.kind]} (${slackDate(ownDecision.at)}).`;
+  const delegateDecision = step.approvers.find(({ id }) => id === by)?.decision;
+  return (
+    delegateDecision &&
+    ((nameOf) => `${nameOf(delegateDecision.by ?? by)} already decided for you (${slackDate(delegateDecision.at)}).`)
+  );
 }
 
 const closedText = (approval: Approval): Sentence | undefined =>
@@ -182,11 +200,11 @@ function tooLateText(
   steps: readonly Step[],
   otherwise: string,
 ): Sentence {
-  const last = steps
+  const lastToDecide = steps
     .flatMap(({ approvers }) => approvers)
     .sort((one, other) => (other.decision?.sequence ?? 0) - (one.decision?.sequence ?? 0))[0];
-  const isDecisive = last?.decision?.at === closedAt && DECIDED[last.decision.kind] === status;
-  const decider = isDecisive ? deciderOf(last) : undefined;
+  const isDecisive = lastToDecide?.decision?.at === closedAt && DECIDED[lastToDecide.decision.kind] === status;
+  const decider = isDecisive ? deciderOf(lastToDecide) : undefined;
   return (nameOf) =>
     `Too late: ${decider === undefined ? otherwise : `${nameOf(decider)} ${status} this`} (${slackDate(closedAt)}).`;
 }
@@ -215,7 +233,7 @@ function notApproverText(step: Step): Sentence {
   const asked = step.approvers.filter(isUndecided).map(({ id }) => id);
   return (nameOf) => {
     const who = listNames(asked, nameOf);
-    const may = who === '' ? '' : ` Baton asked ${who}.`;
-    return `You’re not an approver here.${may} Wrong account? Type \`${APP_COMMAND} link\` in any channel.`;
+    const askedSentence = who === '' ? '' : ` Baton asked ${who}.`;
+    return `You’re not an approver here.${askedSentence} Wrong account? Type \`${APP_COMMAND} link\` in any channel.`;
   };
 }

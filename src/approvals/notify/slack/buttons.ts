@@ -15,10 +15,16 @@ import { CONFIRM_TITLE, confirmText } from '../words/changed';
 import { itemOf } from '../words/status';
 import { BUTTONS, type ButtonId } from './actions';
 
+/**
+ * The buttons of approval messages. `token` is the value that Slack sends back with a click. It identifies the
+ * notification, or else the approval and its step.
+ */
+
 /** In display order. */
 const DECISIONS: readonly DecisionKind[] = ['approve', 'vote', 'request-changes', 'reject', 'abstain'];
 
 const OPEN = 'open';
+const SCREEN_READER_CHARS = 75;
 
 /** Whether the decision needs a choice of options or a comment. A request for changes always asks which ones. */
 const needsForm = (step: Step, kind: DecisionKind): boolean =>
@@ -29,8 +35,9 @@ export type OfferedActions = {
   readonly decide?: Step;
   /** Set if the content has changed since the reader was asked. */
   readonly isChanged?: boolean;
-  /** Set if the dialog opens on changes. */
+  /** Set if the "Read and decide" dialog has changes to show. */
   readonly hasChanges?: boolean;
+  /** The other approvals of the subject that a rejection would overrule. */
   readonly ends?: Listing['ends'];
   /** The reader's time zone, because Slack doesn't format times in a confirmation. */
   readonly timeZone?: string;
@@ -83,7 +90,7 @@ export function messageButtons(
     decisionButton(subject, {
       kind,
       token,
-      form: step !== undefined && needsForm(step, kind),
+      opensForm: step !== undefined && needsForm(step, kind),
       isChanged,
       ends,
       timeZone,
@@ -91,7 +98,7 @@ export function messageButtons(
   const undoButtons = undo ? [undoButton(subject, token)] : [];
   const withComment = commentButtons(step, token);
   if (outside) return [...offered.map(toButton), ...undoButtons, ...menuIfAny(withComment)];
-  const rest = [...withComment, ...(reassign ? [button('reassign-approval', token)] : [])];
+  const menuItems = [...withComment, ...(reassign ? [button('reassign-approval', token)] : [])];
   return [
     ...offered.map(toButton),
     ...(answer ? [button('answer-question', token)] : []),
@@ -100,7 +107,7 @@ export function messageButtons(
     ...(restart ? [restartButton(subject, token, restart)] : []),
     ...(remind ? [remindButton(subject, token)] : []),
     openButton(subject),
-    rest.length === 0 ? details : menuOf([...rest, details]),
+    menuItems.length === 0 ? details : menuOf([...menuItems, details]),
   ];
 }
 
@@ -137,7 +144,7 @@ export function button(id: ButtonId, token: string, description?: string): Butto
     action_id: id,
     text: label(text),
     value: token,
-    accessibility_label: description && plain(description, 75).text,
+    accessibility_label: description && plain(description, SCREEN_READER_CHARS).text,
     style,
   };
 }
@@ -167,12 +174,12 @@ function restartButton(
   token: string,
   { endsEarlier, isEarly }: NonNullable<OfferedActions['restart']>,
 ): Button {
-  const plain = button(
+  const base = button(
     'request-again',
     token,
     `Request approval of ${shortNameOf(subject)} ${isEarly ? 'now' : 'again'}`,
   );
-  if (isEarly) return { ...plain, text: label('Request now') };
+  if (isEarly) return { ...base, text: label('Request now') };
   const warning = endsEarlier ? ' The earlier approval, which still counts, ends at once.' : '';
   const confirm = {
     title: label('Request again?'),
@@ -180,7 +187,7 @@ function restartButton(
     confirm: label(BUTTONS['request-again'].label),
     deny: label('Cancel'),
   };
-  return { ...plain, confirm };
+  return { ...base, confirm };
 }
 
 /** Links to the subject, where people sign in before they decide. */
@@ -189,13 +196,17 @@ const decisionLink = (subject: Subject, kind: DecisionKind): Button => ({
   action_id: `${kind}-link`,
   text: label(DECISION_LABEL[kind]),
   url: subject.url,
-  accessibility_label: plain(`${DECISION_LABEL[kind]} ${shortNameOf(subject)} in ${productOf(subject)}`, 75).text,
+  accessibility_label: plain(
+    `${DECISION_LABEL[kind]} ${shortNameOf(subject)} in ${productOf(subject)}`,
+    SCREEN_READER_CHARS,
+  ).text,
 });
 
 export const approvalLink = (subject: Subject): Button => ({
   ...openButton(subject),
   text: label('View approval'),
-  accessibility_label: plain(`View approval of ${shortNameOf(subject)} in ${productOf(subject)}`, 75).text,
+  accessibility_label: plain(`View approval of ${shortNameOf(subject)} in ${productOf(subject)}`, SCREEN_READER_CHARS)
+    .text,
 });
 
 export const decisionPageButton = (url: string): Button => ({
@@ -228,17 +239,17 @@ function decisionButton(
   {
     kind,
     token,
-    form,
+    opensForm,
     isChanged,
     ends,
     timeZone,
-  }: OfferedActions & { kind: DecisionKind; token: string; form: boolean },
+  }: OfferedActions & { kind: DecisionKind; token: string; opensForm: boolean },
 ): Button {
-  const drawn = button(form ? `${kind}-form` : kind, token, `${DECISION_LABEL[kind]} ${shortNameOf(subject)}`);
+  const base = button(opensForm ? `${kind}-form` : kind, token, `${DECISION_LABEL[kind]} ${shortNameOf(subject)}`);
   // A form already serves as a confirmation.
-  if (form) return drawn;
-  if (kind === 'approve' && isChanged) return { ...drawn, confirm: changedDialog(subject) };
-  return kind === 'reject' ? { ...drawn, confirm: rejectDialog(subject, ends, timeZone) } : drawn;
+  if (opensForm) return base;
+  if (kind === 'approve' && isChanged) return { ...base, confirm: changedDialog(subject) };
+  return kind === 'reject' ? { ...base, confirm: rejectDialog(subject, ends, timeZone) } : base;
 }
 
 const changedDialog = (subject: Subject): ConfirmationDialog => ({

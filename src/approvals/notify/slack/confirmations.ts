@@ -29,6 +29,7 @@ type AnswerContext = ClickContext & { readonly hasUndo?: boolean };
 
 const subjectName = ({ subject }: Approval): string => escapeMrkdwn(shortNameOf(subject), 100);
 
+/** What Baton tells a person once their click has been applied. */
 export function doneText(done: CompletedAction, context: AnswerContext): Sentence {
   const { approval, step, by } = context;
   const name = subjectName(approval);
@@ -58,15 +59,15 @@ function consequencesOf(kind: DecisionKind, context: AnswerContext): readonly st
   const step = approval.steps[context.step];
   if (step?.status === 'returned') return [`You’ll be asked again when ${submitterOf(approval, step)} submits them.`];
 
-  const reached = approval.steps.find(({ status }) => status === 'resolving');
+  const nextStep = approval.steps.find(({ status }) => status === 'resolving');
   return [
     ...(kind === 'reject' ? [goesOnText(step)] : []),
-    ...(reached ? [`Next step: ${escapeMrkdwn(reached.name, 80)}.`] : []),
+    ...(nextStep ? [`Next step: ${escapeMrkdwn(nextStep.name, 80)}.`] : []),
     ...(hasUndo ? undoLimit(context) : []),
   ];
 }
 
-/** A rejection can also leave its step stuck, or be the last answer that the step needed to pass. */
+/** For a rejection that leaves the approval pending. Others can still approve, unless the step is stuck or closed. */
 const goesOnText = (step: Step | undefined): string =>
   step?.status === 'open' && step.deadlock === undefined
     ? 'The approval goes on, because others can still approve.'
@@ -99,7 +100,9 @@ function outcomeSentences(
 ): readonly string[] {
   const isSameAsDecision = DECIDED[kind] === status;
   const isFinal = settled || finalAt <= closedAt;
-  if (isFinal) return isSameAsDecision && kind === 'reject' ? [] : [OUTCOME_TEXTS[status]];
+  // "The approval is rejected" would only repeat "You rejected".
+  if (isFinal && isSameAsDecision && kind === 'reject') return [];
+  if (isFinal) return [OUTCOME_TEXTS[status]];
   const when = finalAt - closedAt <= HOUR_MS ? `at ${slackDate(finalAt, '{time}')}` : slackDate(finalAt);
   return [isSameAsDecision ? `It’s final ${when}.` : `It’s ${status}, and final ${when}.`];
 }

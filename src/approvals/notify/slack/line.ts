@@ -14,19 +14,28 @@ import { pageFactsOf } from '../card';
 import type { ApprovalMessage } from '../messages/message';
 import { approvalLink, checkAccessButton, reviewButton, undoButton } from './buttons';
 
-/** A line stands for its reader's seat in the step, whichever round or reminder put it into the list. */
+/**
+ * When many messages are due for one reader at once, they get one list instead. These functions render one notification
+ * (`row`) as a line of that list.
+ */
+
+/**
+ * Treats the row as its reader's latest request in the step, so that the line stays usable even if a reminder or an
+ * earlier round put it into the list.
+ */
 export function asLatestRequest({ steps }: Approval, row: Notification): Notification {
   const step = steps[row.step];
   if (row.kind === 'notice' || step === undefined || row.recipient === undefined) return row;
   return { ...row, kind: 'request', round: readersOf(step).get(row.recipient) ?? 0, replaced: undefined };
 }
 
+/** A line that still waits for its reader. */
 export function openLine(subject: Subject, { kind, key }: Notification, behavior: SlackBehavior): ListLine {
   if (!behavior.actionButtons) return { subject, button: approvalLink(subject) };
   return { subject, button: kind === 'notice' ? undefined : reviewButton(subject, key, behavior) };
 }
 
-/** Says what the row's own message would, without its content and its note. */
+/** A line with nothing to decide. It says what a separate message would, without the excerpt and the note. */
 export function closedLine(
   subject: Subject,
   message: ApprovalMessage,
@@ -39,11 +48,11 @@ export function closedLine(
     context,
     'slack',
   );
-  const version = pageFactsOf({ version: message.page?.version }).map((each) => [each]);
+  const version = pageFactsOf({ version: message.page?.version }).map((text) => [text]);
   const smallPrint = joinPhrases([...version, ...facts], ' · ');
   const changes = changed.sections.flatMap(({ sentences, passages }) => [...sentences, ...passages.map(plainPassage)]);
   const lines = [...body.map(partsOf), ...changes.map(splitAtPeople), ...details, smallPrint].filter(
-    (each) => each.length > 0,
+    (text) => text.length > 0,
   );
   return { subject, state: { title, lines }, button: buttonOf(subject, message, context.row.key, behavior) };
 }

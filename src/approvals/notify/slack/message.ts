@@ -23,8 +23,15 @@ import {
 } from './buttons';
 import { blockIdOf } from './seen';
 
+/**
+ * Renders an approval's message for Slack, and chooses its buttons. External approvers and outsiders can't open the
+ * subject, so they get a personal link to a decision page. An outsider's message may also quote the content
+ * (`isFromQuote`), and then has decision buttons.
+ */
+
 type MessageOptions = {
   readonly subject: Subject;
+  /** The sequence number of the record's state. It gives each redraw a new block ID. */
   readonly sequence: number;
   /** Identifies the version of the content that the message shows. */
   readonly seen: string;
@@ -45,7 +52,7 @@ export function renderMessage(message: ApprovalMessage, rendering: RenderContext
   );
 }
 
-/** Below their quote, an outsider has their link in place of the dialog. */
+/** The Read button, which opens the dialog. Below the quote in an outsider's message, it opens their decision page. */
 function readControls(row: Notification, offers: OfferedActions, options: MessageOptions): KnownBlock[] {
   const { subject, behavior, page, seen } = options;
   const [read] = readButtons(subject, row.key, offers, behavior);
@@ -73,16 +80,19 @@ function controlsOf(
   offers: OfferedActions,
   { subject, sequence, seen, behavior, page }: MessageOptions,
 ): KnownBlock[] {
-  if (kind === 'channel-outcome') return [];
-  if (page !== undefined && !hasOutsiderButtons({ ...offers, outside }, seen, behavior))
-    return hidden ? [] : decisionPageBlocks(page, offers, behavior);
+  const isThreadReply = kind === 'channel-outcome';
+  if (isThreadReply) return [];
+  const usesDecisionPage = page !== undefined && !hasOutsiderButtons({ ...offers, outside }, seen, behavior);
+  if (usesDecisionPage) return hidden ? [] : decisionPageBlocks(page, offers, behavior);
   if (offers.checkAccess) return [accessControls(subject, { key, isAccessUnknown })];
-  if (hidden && kind !== 'channel-request') return kind === 'notice' ? [actions([openButton(subject)])] : [];
-  const name = kind === 'request' || kind === 'channel-request' ? 'actions' : kind;
+  // A message that hides its subject offers no actions, except in a channel.
+  if (hidden && kind === 'notice') return [actions([openButton(subject)])];
+  if (hidden && kind !== 'channel-request') return [];
+  const blockName = kind === 'request' || kind === 'channel-request' ? 'actions' : kind;
   return [
     {
       ...actions(messageButtons(subject, key, { ...offers, outside }, behavior)),
-      block_id: blockIdOf(`${name}-${sequence}`, seen),
+      block_id: blockIdOf(`${blockName}-${sequence}`, seen),
     },
   ];
 }
@@ -101,12 +111,14 @@ const forwardingWarning = (verb: string): KnownBlock[] =>
 
 /** The link stays personal after a decision, because its page can undo the decision. */
 function decisionPageBlocks(url: string, { decide }: OfferedActions, behavior: SlackBehavior): KnownBlock[] {
-  const asks = decide !== undefined;
+  const asksForDecision = decide !== undefined;
   if (!canDecideInSlack(behavior)) {
-    return [section(`To ${asks ? 'decide' : 'open the approval'}, use the link in the email that Baton sent you.`)];
+    return [
+      section(`To ${asksForDecision ? 'decide' : 'open the approval'}, use the link in the email that Baton sent you.`),
+    ];
   }
   return [
-    actions([asks ? decisionPageButton(url) : approvalPageButton(url)]),
-    ...forwardingWarning(asks ? 'decide' : 'act'),
+    actions([asksForDecision ? decisionPageButton(url) : approvalPageButton(url)]),
+    ...forwardingWarning(asksForDecision ? 'decide' : 'act'),
   ];
 }

@@ -2,6 +2,14 @@ import type { UserAction } from '../../../messaging/bridge/engine';
 import { SEEN_EARLIER, seenOf } from '../../core/content/seen';
 import type { Approval } from '../../core/model';
 
+/**
+ * A decision must say which content the person saw. That mark, `seen`, travels to Slack and back in these forms:
+ *
+ * - The block ID in a message: `actions-<sequence>|<seen>`
+ * - The block ID in the "Read and decide" dialog: `dialog:<row of buttons>:<side>:<part>:<digest>|<seen>`
+ * - A form's metadata, which arrives as `action.seen`: `<seen>` or the dialog's block ID, optionally after `public|`
+ */
+
 /** A button block's ID also encodes which content the message shows, because menu values are too short to hold that. */
 export const blockIdOf = (name: string, seen: string): string => `${name}|${seen}`;
 
@@ -10,11 +18,11 @@ export const blockIdOf = (name: string, seen: string): string => `${name}|${seen
  * is assumed to have seen the stored content if the message was rendered after the last change.
  */
 export function seenIn(approval: Approval, action: Pick<UserAction, 'seen' | 'block' | 'message'>): string {
-  const [name = '', inBlock] = (action.block ?? '').split('|');
-  const said = action.seen?.split('|').at(-1) ?? inBlock;
-  if (said !== undefined) return said;
-  const drawnAt = Number(/^(?:actions|reminder)-(\d+)$/.exec(name)?.[1] ?? action.message?.shown ?? 0);
-  return drawnAt >= (approval.changedFrom ?? 0) ? seenOf(approval) : SEEN_EARLIER;
+  const [blockName = '', seenInBlock] = (action.block ?? '').split('|');
+  const seen = action.seen?.split('|').at(-1) ?? seenInBlock;
+  if (seen !== undefined) return seen;
+  const drawnSequence = Number(/^(?:actions|reminder)-(\d+)$/.exec(blockName)?.[1] ?? action.message?.shown ?? 0);
+  return drawnSequence >= (approval.changedFrom ?? 0) ? seenOf(approval) : SEEN_EARLIER;
 }
 
 const PUBLIC = 'public|';
@@ -24,7 +32,10 @@ export const formMetadata = (seen: string, isPublic: boolean): string => `${isPu
 
 export const isPublicForm = (metadata: string | undefined): boolean => metadata?.startsWith(PUBLIC) === true;
 
-/** A part of the dialog, counted from 0. `digest` is of the text shown, which differs from `seen` after ignored edits. */
+/**
+ * Where the reader is in the dialog: on the changes or the text, and on which part, counted from 0. `digest` identifies
+ * the text shown. Unlike `seen`, it also changes with edits that the approval ignores.
+ */
 export type Bookmark = {
   readonly side: 'changes' | 'text';
   readonly part: number;
