@@ -34,7 +34,10 @@ export const CONFIRM_VOTE_TITLE = 'Vote on the changed version?';
 export const confirmText = ({ kind }: Approval['subject']): string =>
   `This ${kind === 'page' ? 'page' : 'work item'} changed after you were asked.`;
 
-/** `approval` is the reader's view of it. */
+/**
+ * What has changed for one reader: first the changes since they were asked, then any others. Undefined if nothing has.
+ * `approval` must already be limited to what the reader may see.
+ */
 export function changeFor(
   approval: Approval,
   { index, approver }: Omit<Seat, 'step'>,
@@ -46,37 +49,40 @@ export function changeFor(
   // External approvers aren't shown the fields, so only the watched content can change for them.
   const isShown = ({ part }: ContentChange) =>
     !isOutsider || Object.hasOwn(basis.parts, part) || isWatchedChange(approval, part);
-  const since =
-    isOutsider && digestIn(approver.askedAbout ?? '') === digest
-      ? undefined
-      : changedSinceAsked(approval, index, reader);
-  const other = otherChanges(approval, approver);
-  const first = since?.changes ?? [];
-  const rest = (other?.changes ?? []).filter(({ part }) => !first.some((each) => each.part === part));
-  const changes = [...first, ...rest].filter(isShown);
-  if (since === undefined && changes.length === 0) return undefined;
-  const from = (since ?? other)?.fromVersion;
+  const looksUnchanged = isOutsider && digestIn(approver.askedAbout ?? '') === digest;
+  const sinceAsked = looksUnchanged ? undefined : changedSinceAsked(approval, index, reader);
+  const background = backgroundChanges(approval, approver);
+  const newChanges = sinceAsked?.changes ?? [];
+  const backgroundOnly = (background?.changes ?? []).filter(
+    ({ part }) => !newChanges.some((change) => change.part === part),
+  );
+  const changes = [...newChanges, ...backgroundOnly].filter(isShown);
+  if (sinceAsked === undefined && changes.length === 0) return undefined;
+  const fromVersion = (sinceAsked ?? background)?.fromVersion;
   return {
-    heading: since ? SINCE_ASKED : otherHeading(approver),
+    heading: sinceAsked ? SINCE_ASKED : backgroundHeading(approver),
     changes,
-    from: [since?.from, other?.from].find((each) => each !== undefined && each !== digest),
-    url: isOutsider || changes.length === 0 ? undefined : changesUrl(subject, from, version),
+    from: [sinceAsked?.from, background?.from].find(
+      (earlierDigest) => earlierDigest !== undefined && earlierDigest !== digest,
+    ),
+    url: isOutsider || changes.length === 0 ? undefined : changesUrl(subject, fromVersion, version),
     version,
-    isSinceAsked: since !== undefined,
+    isSinceAsked: sinceAsked !== undefined,
   };
 }
 
-const otherHeading = ({ round }: Approver): string => (round > 0 ? 'What changed' : SINCE_REQUEST);
+const backgroundHeading = ({ round }: Approver): string => (round > 0 ? 'What changed' : SINCE_REQUEST);
 
 const isWatchedChange = ({ changed }: Approval, part: string): boolean =>
-  changed?.changes.some((each) => each.part === part) === true;
+  changed?.changes.some((change) => change.part === part) === true;
 
 /**
  * Changes that aren't relative to what the approver was asked about: changes from before they joined, and ignored edits
  * picked up by "Submit again".
  */
-function otherChanges(approval: Approval, { askedAbout, round }: Approver): ChangesSinceRequest | undefined {
+function backgroundChanges(approval: Approval, { askedAbout, round }: Approver): ChangesSinceRequest | undefined {
   const { terms, basis, changed, askedAgain } = approval;
+  // `askedAbout` is set once the content changes after the approver was asked. `changedSinceAsked` covers that.
   if (askedAbout !== undefined && terms.changes.onChange !== 'ignore') return undefined;
   if (changed !== undefined) return { changes: changed.changes, from: basis.digest, fromVersion: basis.version };
   if (round === 0) return undefined;
@@ -103,8 +109,9 @@ export function changeSentences({ changes }: Pick<ShownChange, 'changes'>): read
 }
 
 /**
- * The baseline for a request's field values. A displayed change already includes the earlier values. For an approver
- * who is asked again, the baseline is their last round.
+ * The values behind "(was 500)" in a request's fields. If a change is displayed, it already has the earlier values, so
+ * the fields are compared with themselves. An approver who is asked again gets the values of the last round. Undefined
+ * stands for the default of `fieldEntries`.
  */
 export function earlierFields(
   approval: Approval,
@@ -122,7 +129,7 @@ export const headingWithVersion = ({ heading, version }: ShownChange): string =>
 /** Identifies the content that the requester's note refers to, unless it is the current content. */
 export function noteLabel(approval: Approval, change: Pick<ShownChange, 'heading'> | undefined): string | undefined {
   if (approval.note === undefined) return undefined;
-  const written = approval.note.version;
-  if (written === undefined) return change && 'Note from before the change';
-  return written === currentContent(approval).version ? undefined : `Note on version ${written}`;
+  const noteVersion = approval.note.version;
+  if (noteVersion === undefined) return change && 'Note from before the change';
+  return noteVersion === currentContent(approval).version ? undefined : `Note on version ${noteVersion}`;
 }

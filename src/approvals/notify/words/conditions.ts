@@ -5,8 +5,8 @@ import { currentFields, fieldChanges } from '../../core/content/fields';
 import type { Approval, FieldValue } from '../../core/model';
 
 /**
- * Describes conditions as text. Field values are quoted from the subject and can contain a `personToken`; neither is
- * true of step names.
+ * Words for the field values that step conditions test, and for missing steps: those that an approved approval would
+ * need after a change. Field values can contain a `personToken`, which the caller replaces with a name.
  */
 
 /**
@@ -24,7 +24,8 @@ export function fieldEntries(
   return fields.flatMap((field) => {
     const before = changes.find(({ part }) => part === field.part)?.before;
     const was = before === undefined ? '' : ` (was ${toSingleLine(before)}${then})`;
-    // An approver who is asked because of the wrong Amount must not take the request to have none.
+    // A field that a condition couldn't find is shown as unknown. If it were omitted, approvers would take it to be
+    // empty.
     const missing = approval.unchecked?.find(({ part, because }) => part === field.part && because === 'missing');
     if (field.text === '' && missing) return [{ name: missing.name, text: `unknown, check in Jira${was}` }];
     if (field.text === '' && before === undefined) return [];
@@ -62,8 +63,9 @@ export function missingText(approval: Approval, steps = approval.missingSteps): 
 }
 
 /**
- * A step that has passed can be missing only because of a move or a new reporter. The history also asks after that was
- * undone, so a step without seats from a space counts as missing for its reporter.
+ * Why steps that have already passed are needed again: the subject moved to another space, or has a new reporter.
+ * Undefined if one of the steps never passed. History asks even after the cause was undone, so the reporter is assumed
+ * unless a space granted one of the seats.
  */
 export function approvedForOther(
   { steps, hasOtherReporter }: Approval,

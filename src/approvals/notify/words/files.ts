@@ -7,11 +7,14 @@ import type { Approval } from '../../core/model';
 export const shownFiles = ({ subject, attachments }: Approval, isOutside = false): ShownFiles | undefined =>
   attachments && withLinks(ATTACHMENTS, isOutside ? { ...attachments, named: [] } : attachments, subject.url);
 
-/** The files that an approved approval doesn't cover. Silence approves none that came after the start of its round. */
+/**
+ * The files that an approved approval doesn't cover, usually because they were added later. A step that passed at its
+ * deadline also doesn't cover files that were added during its round, so it gets another label.
+ */
 export function addedFiles({ status, subject, steps, addedFiles: files }: Approval): ShownFiles | undefined {
   if (status !== 'approved' || files === undefined) return undefined;
-  const isBySilence = steps.some((step) => step.status === 'approved' && step.because === 'expiry');
-  return withLinks(isBySilence ? 'Not part of the approval' : 'Added after the approval', files, subject.url);
+  const passedAtDeadline = steps.some((step) => step.status === 'approved' && step.because === 'expiry');
+  return withLinks(passedAtDeadline ? 'Not part of the approval' : 'Added after the approval', files, subject.url);
 }
 
 const MAX_NAME_CHARS = 80;

@@ -14,7 +14,10 @@ export function renewedApprovalOf(approval: Approval, reader: PersonId) {
   return { validUntil, hasEnded, compared, isEdited, isChanged: isEdited || compared?.isUnchanged === false };
 }
 
-/** For a request, whose sections say what changed. */
+/**
+ * Tells an approver how long the approval that is being renewed is valid. Omitted if the request is about an edit and
+ * already shows a comparison with that approval.
+ */
 export function renewalSentence(approval: Approval, reader: PersonId): Phrase | undefined {
   const renewed = renewedApprovalOf(approval, reader);
   const isAboutEdit = approval.afterEdit !== undefined && !isRenewal(approval);

@@ -19,21 +19,29 @@ import { editorsOf } from '../../core/turns/edit-state';
 import { changeSentences, headingWithVersion, type ShownChange } from './changed';
 import { comparedParts, partsNotCoveredBy } from './compared';
 
+/**
+ * Builds the "what changed" sections of a request. There are up to two: since the reader was asked, and since the last
+ * approval. Short fields are described in sentences, and long texts by their changed lines. Messages show the few lines
+ * that the record stores. The dialog and the external page compare afresh, and show all.
+ */
+
 const GAPS = {
   unknown: 'Baton can’t show what changed. Read the whole text.',
   'too-much': 'Too much changed to list. Read the whole text.',
 };
 
-/** The changes since one baseline, before two baselines share their room. */
+/** The changes since one baseline, before they are shortened and worded as a section. */
 export type ChangesSince = Pick<
   ChangeSection,
   'heading' | 'approved' | 'editedBy' | 'url' | 'isUnchanged' | 'passages' | 'notes'
 > & {
-  /** Of the short fields. */
+  /** The changes to short fields. */
   readonly changes: readonly ContentChange[];
+  /** The changed lines of long texts. */
   readonly lines: readonly ChangedLine[];
-  /** The number of lines that the record doesn't have, and the checksums of the first few. */
+  /** How many more lines changed than `lines` has. */
   readonly unlisted: number;
+  /** Checksums of the first few unlisted lines, so that a line in both sections is counted once. */
   readonly next?: readonly string[];
 };
 
@@ -45,7 +53,7 @@ type Compared = {
   readonly isOutside?: boolean;
 };
 
-/** A file may belong to an internal comment. */
+/** External approvers and outsiders see the watched parts, except files, which may belong to an internal comment. */
 export const isShownOutside = ({ terms }: Approval, part: string): boolean =>
   part !== 'attachment' && watchedParts(terms.changes.parts).includes(part);
 
@@ -57,11 +65,11 @@ export function sectionsFor(
 ): readonly ChangeSection[] {
   if (isOutside) return change?.isSinceAsked ? [headingOnly(change)] : [];
   const { version } = currentContent(approval);
-  const both = withoutRepeats(
+  const comparisons = withoutRepeats(
     change && sinceAsked(approval, change, { baseline: baselineBetween(approval, change.from), version }),
     sinceLastApproval(approval, id),
   );
-  return withTopLines(approval, both);
+  return withTopLines(approval, comparisons);
 }
 
 /** The changes since the content that was approved or decided on, for a reader who has nothing to decide. */
@@ -96,19 +104,19 @@ function editedBy(approval: Approval, { isOutside }: Compared): ChangeSection['e
   return editors.length === 0 ? undefined : editors;
 }
 
-/** The sections share the room for the most important lines. */
-function withTopLines({ subject }: Approval, both: readonly ChangesSince[]): readonly ChangeSection[] {
-  const top = topLines(both.flatMap(({ lines }) => lines));
-  const shown = linkedPassages(linesToShow(top), subject);
-  return both.map(({ changes, lines, unlisted, next: _, notes, ...section }) => {
-    const passages = shown.filter((_, index) => lines.some((line) => line === top[index]));
+/** Shows only the most important lines of all sections together, and counts the others: "and 3 more changes". */
+function withTopLines({ subject }: Approval, comparisons: readonly ChangesSince[]): readonly ChangeSection[] {
+  const importantLines = topLines(comparisons.flatMap(({ lines }) => lines));
+  const shown = linkedPassages(linesToShow(importantLines), subject);
+  return comparisons.map(({ changes, lines, unlisted, next: _, notes, ...section }) => {
+    const passages = shown.filter((_, index) => lines.some((line) => line === importantLines[index]));
     const more = unlisted + lines.length - passages.length;
-    const rest = `${passages.length > 0 ? 'and ' : ''}${more} more ${more === 1 ? 'change' : 'changes'}`;
+    const moreNote = `${passages.length > 0 ? 'and ' : ''}${more} more ${more === 1 ? 'change' : 'changes'}`;
     return {
       ...section,
       sentences: changeSentences({ changes }),
       passages,
-      notes: more > 0 ? [rest, ...notes] : notes,
+      notes: more > 0 ? [moreNote, ...notes] : notes,
     };
   });
 }
@@ -120,7 +128,7 @@ export function sinceLastApproval(approval: Approval, reader: PersonId): Changes
   return baseline?.to === digest ? sinceApproved(approval, { reader, baseline, version }) : undefined;
 }
 
-/** For places that have no small print for the version. */
+/** Adds "(now version 7)" to the heading of `change`, for places that show the version nowhere else. */
 export const withVersion = (
   sections: readonly ChangeSection[],
   change: ShownChange | undefined,
@@ -132,13 +140,13 @@ export function wholeSections(
   asked: ChangesSince | undefined,
   approved: ChangesSince | undefined,
 ): { readonly sections: readonly ChangeSection[]; readonly count: number } {
-  const both = withoutRepeats(asked, approved);
+  const comparisons = withoutRepeats(asked, approved);
   return {
-    sections: both.map(({ changes, lines: _, unlisted: __, ...rest }) => ({
+    sections: comparisons.map(({ changes, lines: _, unlisted: __, ...rest }) => ({
       ...rest,
       sentences: changes.map(briefChangeText),
     })),
-    count: both.reduce((sum, { changes, lines }) => sum + changes.length + lines.length, 0),
+    count: comparisons.reduce((sum, { changes, lines }) => sum + changes.length + lines.length, 0),
   };
 }
 
@@ -147,16 +155,21 @@ export function sinceAsked(approval: Approval, change: ShownChange, compared: Co
   const { baseline, isOutside } = compared;
   const stored = isOutside ? [] : change.changes;
   if (baseline !== undefined) {
+    // A change without an `extent` quotes the whole value, as for a short field.
     const fields = stored.filter(({ extent }) => extent === undefined);
-    return { heading, editedBy: editedBy(approval, compared), ...listed(approval, { ...compared, baseline }, fields) };
+    return {
+      heading,
+      editedBy: editedBy(approval, compared),
+      ...changesInBaseline(approval, { ...compared, baseline }, fields),
+    };
   }
-  // A record without baselines has only its stored sentences.
-  const isLost = approval.baselines !== undefined && from !== undefined && !isOutside;
-  const notes = isLost ? [GAPS.unknown] : [];
+  // Without a baseline, only the stored changes can be shown. If the record should have had one, a note says so.
+  const isBaselineLost = approval.baselines !== undefined && from !== undefined && !isOutside;
+  const notes = isBaselineLost ? [GAPS.unknown] : [];
   return {
     heading,
     editedBy: editedBy(approval, compared),
-    url: isLost ? undefined : change.url,
+    url: isBaselineLost ? undefined : change.url,
     changes: stored,
     lines: [],
     passages: [],
@@ -172,9 +185,11 @@ export function sinceApproved(
   const { baseline, isOutside } = compared;
   const { approved, content } = baseline;
   if (approved === undefined) return undefined;
-  const shown = currentFields(approval).filter(({ part }) => approved.fields.some((each) => each.part === part));
-  const fields = fieldChanges(approved.fields, shown);
-  const { notes, ...rest } = listed(approval, compared, isOutside ? [] : fields);
+  const comparableFields = currentFields(approval).filter(({ part }) =>
+    approved.fields.some((field) => field.part === part),
+  );
+  const fields = fieldChanges(approved.fields, comparableFields);
+  const { notes, ...rest } = changesInBaseline(approval, compared, isOutside ? [] : fields);
   const unwatched = partsNotCoveredBy(approval, approved.policy);
   const isChanged = baseline.changes.length + fields.length > 0;
   const since = `since ${content.version === undefined ? 'it' : `version ${content.version}`} was approved`;
@@ -200,17 +215,19 @@ const approvedAsReadBy = (
   isByReader: by.includes(reader) || undefined,
 });
 
-/** `fields` are changes to the fields that requests show, which need not be watched. */
-function listed(
+/** The baseline's changes, plus `fields`: changes to the fields that requests show, which need not be watched. */
+function changesInBaseline(
   approval: Approval,
   { baseline, passages, version, isOutside }: Compared & { baseline: Baseline },
   fields: readonly ContentChange[],
 ): Omit<ChangesSince, 'heading'> {
   const { content, changes, texts, lines, count, gap, isVerified } = baseline;
-  const short = changes.filter(({ part }) => !texts.includes(part) && (!isOutside || isShownOutside(approval, part)));
+  const shortFields = changes.filter(
+    ({ part }) => !texts.includes(part) && (!isOutside || isShownOutside(approval, part)),
+  );
   return {
     url: isVerified && !isOutside ? changesUrl(approval.subject, content.version, version) : undefined,
-    changes: [...short, ...fields.filter(({ part }) => !changes.some((each) => each.part === part))],
+    changes: [...shortFields, ...fields.filter(({ part }) => !changes.some((change) => change.part === part))],
     lines,
     passages: passages ?? [],
     unlisted: passages ? 0 : count - lines.length,
@@ -219,30 +236,40 @@ function listed(
   };
 }
 
-/** A change since the reader was asked isn't listed again under the approval. */
+/** Returns the sections that exist. A change that is in both is listed only in the first. */
 function withoutRepeats(asked: ChangesSince | undefined, approved: ChangesSince | undefined): readonly ChangesSince[] {
-  if (asked === undefined || approved === undefined) return [asked ?? approved ?? []].flat();
-  const keyOf = (line: ChangedLine | string) => (typeof line === 'string' ? line : checksumOfLine(line));
-  const [shown = [], all = []] = [asked, approved].map(({ lines, next = [] }) => [...lines, ...next]);
-  const left = without(all, shown, keyOf);
-  const lines = left.filter((each) => typeof each !== 'string');
-  const unlisted = approved.unlisted - (approved.next?.length ?? 0) + left.length - lines.length;
+  if (asked === undefined) return approved === undefined ? [] : [approved];
+  if (approved === undefined) return [asked];
+
+  const remaining = without(linesAndChecksums(approved), linesAndChecksums(asked), toChecksum);
+  const lines = remaining.filter((line) => typeof line !== 'string');
+  const remainingChecksums = remaining.length - lines.length;
+  const repeatedChecksums = (approved.next?.length ?? 0) - remainingChecksums;
   const changes = without(approved.changes, asked.changes, briefChangeText);
-  const isSame = left.length + changes.length === 0 && approved.unlisted <= asked.unlisted;
-  const hasChanges = approved.lines.length + approved.changes.length > 0;
-  const rest =
-    isSame && hasChanges ? { unlisted: 0, notes: ['See the changes above.', ...approved.notes] } : { unlisted };
-  const passages = isSame ? [] : without(approved.passages, asked.passages, plainPassage);
-  return [asked, { ...approved, editedBy: undefined, lines, changes, passages, ...rest }];
+
+  const addsNothing = remaining.length + changes.length === 0 && approved.unlisted <= asked.unlisted;
+  const passages = addsNothing ? [] : without(approved.passages, asked.passages, plainPassage);
+  const reduced = { ...approved, editedBy: undefined, lines, changes, passages };
+  const hadChanges = approved.lines.length + approved.changes.length > 0;
+  if (addsNothing && hadChanges)
+    return [asked, { ...reduced, unlisted: 0, notes: ['See the changes above.', ...approved.notes] }];
+  return [asked, { ...reduced, unlisted: approved.unlisted - repeatedChecksums }];
 }
 
-/** Each shown change stands for one repeat, because the same edit can be made in several places. */
-function without<T>(all: readonly T[], shown: readonly T[], textOf: (each: T) => string): readonly T[] {
+const linesAndChecksums = ({ lines, next = [] }: ChangesSince): readonly (ChangedLine | string)[] => [
+  ...lines,
+  ...next,
+];
+
+const toChecksum = (line: ChangedLine | string): string => (typeof line === 'string' ? line : checksumOfLine(line));
+
+/** Removes one match for each shown item, because an edit can be made in several places: [a, a] without [a] is [a]. */
+function without<T>(all: readonly T[], shown: readonly T[], textOf: (item: T) => string): readonly T[] {
   const counts = new Map<string, number>();
   for (const text of shown.map(textOf)) counts.set(text, (counts.get(text) ?? 0) + 1);
-  return all.filter((each) => {
-    const left = counts.get(textOf(each)) ?? 0;
-    counts.set(textOf(each), left - 1);
-    return left <= 0;
+  return all.filter((item) => {
+    const toRemove = counts.get(textOf(item)) ?? 0;
+    counts.set(textOf(item), toRemove - 1);
+    return toRemove <= 0;
   });
 }

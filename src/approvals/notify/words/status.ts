@@ -15,7 +15,7 @@ export const OUTCOME_LABEL: Record<ApprovalOutcome, string> = {
 
 export const itemOf = ({ kind }: Subject): string => (kind === 'page' ? 'page' : 'work item');
 
-/** Such a step needs no count. One that has lost its other approvers still does. */
+/** Whether one person decides the step alone, so that a count such as "0 of 1" would add nothing. */
 export const hasOnlyApprover = (step: Step): boolean => currentApprovers(step).length === 1 && tally(step).needed <= 1;
 
 export function progressText(step: Step): string {
@@ -39,8 +39,10 @@ export function tallyText(step: Step): readonly string[] {
   const isUnanimous = approvers.length > 1 && approvers.every(({ decision }) => decision?.kind === 'approve');
   if (isUnanimous) return [`${approvers.length} of ${approvals(approvers.length)}`];
   const counts = decisionCounts(step);
-  const silent = approvers.filter(isUndecided).length;
-  return counts.length === 0 ? [] : [[...counts, ...(silent === 0 ? [] : [`${silent} didn’t decide`])].join(', ')];
+  if (counts.length === 0) return [];
+  const undecided = approvers.filter(isUndecided).length;
+  const parts = undecided === 0 ? counts : [...counts, `${undecided} didn’t decide`];
+  return [parts.join(', ')];
 }
 
 /** "2 approved" and "1 rejected". */

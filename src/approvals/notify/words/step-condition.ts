@@ -28,11 +28,13 @@ const singularNameOf = (field: FieldValue): string => (field.part === 'labels' ?
 function conditionText(condition: Condition, nameOfFact: (fact: string) => string, isNegated = false): string {
   if (condition.op === 'not') return conditionText(condition.of, nameOfFact, !isNegated);
   if ('fact' in condition) return `${nameOfFact(condition.fact)} ${testText(condition, isNegated)}`;
-  const parts = condition.of.map((each) => {
-    const text = conditionText(each, nameOfFact, isNegated);
-    return isCompound(each) && condition.of.length > 1 ? `(${text})` : text;
+  const parts = condition.of.map((operand) => {
+    const text = conditionText(operand, nameOfFact, isNegated);
+    return isCompound(operand) && condition.of.length > 1 ? `(${text})` : text;
   });
-  return parts.join((condition.op === 'all') === isNegated ? ' or ' : ' and ');
+  // Negation swaps the conjunction: "not (A and B)" reads "not A or not B".
+  const needsAll = isNegated ? condition.op !== 'all' : condition.op === 'all';
+  return parts.join(needsAll ? ' and ' : ' or ');
 }
 
 function isCompound(condition: Condition): boolean {
