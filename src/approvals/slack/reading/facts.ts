@@ -7,30 +7,35 @@ import type { Approval } from '../../core/model';
 import { renewedApprovalOf } from '../../notify/words/renewal';
 import type { DialogContent } from './render';
 
+/** Keeps the top of the "Read and decide" dialog short, by moving routine sentences into its small print (`facts`). */
+
 type DialogWords = Pick<DialogContent, 'card' | 'request' | 'facts'>;
 
-/** `left` counts the open lines of the reader's list. */
+/** If the dialog was opened from a list of requests, `left` is how many of them are still open. */
 type DialogReader = { readonly id: PersonId; readonly timeZone?: string; readonly left?: number };
 
-/** Moves what is routine into the small print. What people wrote, and every warning, stay above the text. */
+/**
+ * Collects the small print. If it can say "Valid until …", that replaces the sentence about the renewal in the card and
+ * in the request. What people wrote, and every warning, stay above the text.
+ */
 export function withSmallPrint(approval: Approval, { card, request }: DialogWords, reader: DialogReader): DialogWords {
   const validity = card.renewal && validityOf(approval, reader);
-  const moved = validity ? card.renewal : undefined;
+  const replacedSentence = validity ? card.renewal : undefined;
   return {
     facts: [
       ...(reader.left ? [[`${reader.left} left`]] : []),
       ...(request?.facts ?? []),
       ...(validity ? [validity] : []),
     ],
-    card: moved ? { ...card, renewal: undefined } : card,
-    request: request && { ...request, facts: [], body: bodyWithout(request, moved) },
+    card: replacedSentence ? { ...card, renewal: undefined } : card,
+    request: request && { ...request, facts: [], body: bodyWithout(request, replacedSentence) },
   };
 }
 
 /** The default texts that say only who asks, and by when. */
 const PLAIN_QUESTIONS = ['approval.request', 'approval.request-automatic'];
 
-/** The reader has opened the dialog to decide, so it doesn't ask them to. */
+/** Replaces a text that only asks for approval with the facts "Requested by …" and "Due …". */
 export function withQuestionAsFacts(message: MessageContent): MessageContent {
   const { template, values, facts = [] } = message;
   if (!PLAIN_QUESTIONS.includes(template.id)) return message;

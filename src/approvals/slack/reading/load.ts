@@ -32,6 +32,12 @@ import { withQuestionAsFacts, withSmallPrint } from './facts';
 import { countLeft, onwardButtons } from './onward';
 import { type DialogContent, type DialogPosition, dialogPart, namedInDialog, renderDialog } from './render';
 
+/**
+ * Loads the "Read and decide" dialog, a modal in which an approver pages through the subject's text or its changes, and
+ * then decides. Every click checks access and reads the subject again. The buttons carry a bookmark, which says where
+ * the reader is and which content they saw.
+ */
+
 export type DialogServices = Pick<Ports, 'store' | 'clock' | 'correlation'> & {
   approvals: Pick<ApprovalServices['approvals'], 'noteRefused'>;
   upkeep: Pick<ApprovalServices['upkeep'], 'readAndRefresh'>;
@@ -51,24 +57,28 @@ export async function loadDialog(
   const current = await deps.upkeep.readAndRefresh(stored).catch((error: unknown) => {
     if (!(error instanceof TransientError)) throw error;
   });
+  // `current.state` is the subject as just read, and `current.stored` is the approval after that read.
   if (current?.state === undefined) return err(unreadable(stored.state));
 
   const { state: approval } = current.stored;
   if (click.action === 'reassign-approval') return buildForm(approval, click, deps);
   if (click.action === 'details')
     return addOnwardButtons(await buildForm(approval, click, deps), approval, click, deps);
-  const attempt = attemptIn(click);
-  if (attempt !== undefined) {
+  // A decision's form opens only if the content is unchanged. Otherwise the dialog starts over with the new content.
+  const decisionAttempt = attemptIn(click);
+  if (decisionAttempt !== undefined) {
     const { digest } = fingerprintWithSameScheme(approval.basis, current.state.content, approval.terms.changes);
-    if (digest === bookmarkIn(click)?.digest && hasSeen(approval, { by: click.by, seen: seenIn(approval, click) })) {
+    const hasReadCurrentContent =
+      digest === bookmarkIn(click)?.digest && hasSeen(approval, { by: click.by, seen: seenIn(approval, click) });
+    if (hasReadCurrentContent) {
       const form = await buildForm(approval, click, deps);
       return form.ok ? ok(withBookmark(form.value, click)) : form;
     }
-    await deps.approvals.noteRefused(current.stored, attempt, deps.at);
+    await deps.approvals.noteRefused(current.stored, decisionAttempt, deps.at);
   }
   const content = await buildContent(deps, approval, current.state, click);
   const part = dialogPart(content, positionAfter(click, content));
-  const view = ok(renderDialog(content, part, await lookUp(deps, namedInDialog(content, part))));
+  const view = ok(renderDialog(content, part, await findAccounts(deps, namedInDialog(content, part))));
   return content.refusal === undefined ? view : addOnwardButtons(view, approval, click, deps);
 }
 
@@ -85,36 +95,36 @@ const addOnwardButtons = (
 ): Result<ModalView, RefusedClick> =>
   view.ok ? ok(withOnwardButtons(view.value, onwardButtons(approval, click, at))) : view;
 
-/** The bridge replaces the text if a pause is the cause. */
+/** The bridge replaces this text if the cause is that Baton is paused. */
 const unreadable = ({ subject }: Approval): RefusedClick => ({
   ...refused('access-unknown'),
   text: () => `Baton can’t read this ${itemOf(subject)} right now. Try again, or open it in ${productOf(subject)}.`,
 });
 
-const lookUp = ({ directory }: Deps, ids: readonly PersonId[]): Promise<People> =>
+const findAccounts = ({ directory }: Deps, ids: readonly PersonId[]): Promise<People> =>
   directory.find([...new Set(ids)].flatMap((id) => (isExternal(id) ? [] : [id])));
 
 async function buildContent(
   deps: Deps,
   approval: Approval,
-  state: SubjectState,
+  subjectState: SubjectState,
   { by, step, message, rest }: UserAction,
 ): Promise<DialogContent> {
-  const found = seatOf(approval, by, { at: deps.at, only: step });
-  const seat = found.ok ? found.value : undefined;
+  const seatResult = seatOf(approval, by, { at: deps.at, only: step });
+  const seat = seatResult.ok ? seatResult.value : undefined;
   const outdated = approval.outdatedAt === undefined ? undefined : 'outdated';
-  const refusal = found.ok ? outdated : found.error;
+  const refusal = seatResult.ok ? outdated : seatResult.error;
   const [reading, comments, [reader]] = await Promise.all([
-    deps.reading.read(approval, state, { id: by, seat }),
+    deps.reading.read(approval, subjectState, { id: by, seat }),
     showsRemarks(approval, { recipient: by, step }) ? deps.loadComments(approval.id) : undefined,
-    lookUp(deps, [by]).then((people) => people.values()),
+    findAccounts(deps, [by]).then((people) => people.values()),
   ]);
   const timeZone = firstKnownZone(reader?.timeZone);
   const left = rest && countLeft(rest, approval, refusal === undefined);
   const content = {
-    subject: state.subject,
-    version: state.content.version,
-    isTooLarge: state.content.isTooLarge,
+    subject: subjectState.subject,
+    version: subjectState.content.version,
+    isTooLarge: subjectState.content.isTooLarge,
     reading,
     card: cardOf(approval, { id: by, seat, comments, maxComments: Number.POSITIVE_INFINITY }),
     request: seat && message?.listedIn !== undefined ? await composeRequest(deps, approval, seat, message) : undefined,
@@ -126,7 +136,7 @@ async function buildContent(
   return { ...content, ...withSmallPrint(approval, content, { id: by, timeZone, left }) };
 }
 
-/** What the request would say if it had gone out alone. The reader's access has just been confirmed. */
+/** The full text of a request that was only a line in a list. It isn't hidden, because access was just confirmed. */
 async function composeRequest(
   deps: Deps,
   approval: Approval,
@@ -147,10 +157,14 @@ const MOVES: Readonly<Record<string, (from: Bookmark) => DialogPosition>> = {
   'read-next': ({ side, part }) => ({ side, part: part + 1 }),
 };
 
-/** Even an edit that the approval ignores shifts the parts, so the reader starts over. */
+/** Where the click leads. After any edit the reader starts over, because even an ignored edit shifts the parts. */
 function positionAfter(click: UserAction, { seen, reading }: DialogContent): DialogPosition {
-  const [from, move] = [bookmarkIn(click), entryOf(MOVES, click.action)];
-  if (from === undefined) return { side: 'changes', part: 0 };
-  const hasChanged = from.seen !== seen || from.digest !== reading.digest;
-  return move && !hasChanged ? move(from) : { side: 'changes', part: 0, hasChanged, isUnsaved: move === undefined };
+  const start = { side: 'changes', part: 0 } as const;
+  const bookmark = bookmarkIn(click);
+  if (bookmark === undefined) return start;
+  const move = entryOf(MOVES, click.action);
+  const hasChanged = bookmark.seen !== seen || bookmark.digest !== reading.digest;
+  if (move && !hasChanged) return move(bookmark);
+  // A click that gets here and isn't a move was a decision that has been refused.
+  return { ...start, hasChanged, isUnsaved: move === undefined };
 }

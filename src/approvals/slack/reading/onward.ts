@@ -9,7 +9,10 @@ import { BUTTONS } from '../../notify/slack/actions';
 import { button } from '../../notify/slack/buttons';
 import { asksForDecision, undoBlockId } from '../commands';
 
-/** Names no subject, because the reader may just have been refused for lack of access. */
+/**
+ * The buttons below a result or a refusal: Next request, Undo, and Review again. If the person came from a list of
+ * requests, `rest` holds its other open lines. No button names the subject, because the person may lack access.
+ */
 export function onwardButtons(
   approval: Approval,
   { by, message, step, rest }: Pick<UserAction, 'by' | 'message' | 'step' | 'rest'>,
@@ -29,6 +32,9 @@ export function onwardButtons(
   };
 }
 
-/** Counts approvals, as the list's title does. The list may not have heard of the latest decision on this one yet. */
+/**
+ * The number of approvals that are still open in the list: those of the other lines, plus this one if the reader can
+ * still decide. Its own line may not show the latest decision yet.
+ */
 export const countLeft = ({ records }: RestOfList, { id }: Approval, mayDecide: boolean): number =>
   new Set(mayDecide ? [...records, id] : records).size;

@@ -11,7 +11,10 @@ import type { ChangeSection } from '../../../site/subjects/core/comparison/chang
 import { personToken } from '../../../site/subjects/core/person-token';
 import type { ApprovalCard } from '../../notify/card';
 
-/** The card and the changes as paragraphs of the dialog. People stay tokens until their part is shown. */
+/**
+ * Turns an approval's card (its facts for one reader) and its changes into paragraphs of the "Read and decide" dialog.
+ * People are written as placeholder tokens, so that only the names in the part on screen are looked up.
+ */
 
 export const paragraph = (...spans: readonly Span[]): ModalParagraph => ({ type: 'section', spans });
 export const bold = (text: string): Span => ({ text, mark: 'heading' });
@@ -35,12 +38,15 @@ const sentencesOf = ({ renewal, principal, formerHolder, isOwnRequest }: Approva
   ...(isOwnRequest ? [['This is your own request.']] : []),
 ];
 
-/** The body of a request has the card's sentences. `included` is about the page as it was just read. */
+/**
+ * The paragraphs above the subject's text. If there is a `request`, its text is used, which already has the card's
+ * sentences. `includedNote` warns of text that the page includes from other pages, and is shown once.
+ */
 export function cardParagraphs(
   card: ApprovalCard,
   request: ComposedMessage | undefined,
   timeZone: string | undefined,
-  included: string | undefined,
+  includedNote: string | undefined,
 ): readonly ModalParagraph[] {
   const { note, noteLabel = 'Note', remarks, fields, attachments } = card;
   const labeled = (name: string, text: string | undefined): ModalParagraph =>
@@ -48,8 +54,8 @@ export function cardParagraphs(
   const sentences = request
     ? [...request.body.map(partsOf), joinPhrases(request.facts, ' · '), ...request.details]
     : sentencesOf(card);
-  const texts = sentences.map((each) => textOf(each, timeZone));
-  if (included && !texts.includes(included)) texts.push(included);
+  const texts = sentences.map((sentence) => textOf(sentence, timeZone));
+  if (includedNote && !texts.includes(includedNote)) texts.push(includedNote);
   return inOneBlock([
     ...texts.map((text) => paragraph({ text })),
     ...fields.map(({ name, text }) => labeled(name, text)),
@@ -68,7 +74,7 @@ const filesParagraph = (files: ShownFiles): ModalParagraph =>
 
 export function* sectionParagraphs(section: ChangeSection, timeZone: string | undefined): Generator<ModalParagraph> {
   const { editedBy, sentences, passages, notes } = section;
-  const [heading = '', ...approvers] = openingOf(section).map((each) => textOf(each, timeZone));
+  const [heading = '', ...approvers] = openingOf(section).map((sentence) => textOf(sentence, timeZone));
   const lines = [...approvers, ...(editedBy ? [textOf(editedByPhrase(editedBy), timeZone)] : []), ...sentences];
   yield* inOneBlock([paragraph(bold(heading)), ...lines.map((text) => paragraph({ text }))]);
   for (const passage of passages) yield { type: 'quote', spans: passageSpans(passage) };

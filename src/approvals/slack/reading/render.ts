@@ -44,6 +44,11 @@ import { itemOf } from '../../notify/words/status';
 import type { Reading } from '../../process/reading';
 import { bold, cardParagraphs, paragraph, sectionParagraphs } from './paragraphs';
 
+/**
+ * Draws the "Read and decide" dialog. It has two sides, the changes and the whole text. Each side is split into parts
+ * that fit a modal, and one part is shown at a time.
+ */
+
 /** What one reader, whose access is confirmed, can read about one approval. */
 export type DialogContent = {
   readonly subject: Subject;
@@ -79,21 +84,30 @@ export function dialogPart(content: DialogContent, { part, ...wanted }: DialogPo
   return { ...wanted, side, ...partAt(paragraphsOf(content, side), side === wanted.side ? part : 0) };
 }
 
-/** The card comes first, because a decision also counts for its fields. */
-function* paragraphsOf(
-  { subject, card, request, reading, timeZone, isTooLarge }: DialogContent,
-  side: Bookmark['side'],
-): Generator<ModalParagraph> {
+/** Both sides begin with the card, because a decision also covers the field values in it. */
+function* paragraphsOf(content: DialogContent, side: Bookmark['side']): Generator<ModalParagraph> {
+  const { card, request, reading, timeZone } = content;
   yield* cardParagraphs(card, request, timeZone, reading.included);
-  if (side === 'changes') yield DIVIDER;
-  if (side === 'changes' || !listsChanges(reading.sections))
-    for (const section of reading.sections) yield* sectionParagraphs(section, timeZone);
-  if (side === 'changes') return;
+  if (side === 'changes') {
+    yield DIVIDER;
+    yield* changeParagraphs(content);
+    return;
+  }
+  // Sections that list no changes, such as "Same text as approved", have no side of their own.
+  if (!listsChanges(reading.sections)) yield* changeParagraphs(content);
   yield DIVIDER;
-  if (isTooLarge) yield paragraph({ text: 'This page is too large to show here. Read it in Confluence.' });
-  else if (reading.text.length === 0)
-    yield paragraph({ text: `This ${itemOf(subject)} has no text to approve.`, mark: 'caption' });
-  else yield* documentParagraphs(reading.text);
+  yield* textParagraphs(content);
+}
+
+function* changeParagraphs({ reading, timeZone }: DialogContent): Generator<ModalParagraph> {
+  for (const section of reading.sections) yield* sectionParagraphs(section, timeZone);
+}
+
+function textParagraphs({ subject, reading, isTooLarge }: DialogContent): Iterable<ModalParagraph> {
+  if (isTooLarge) return [paragraph({ text: 'This page is too large to show here. Read it in Confluence.' })];
+  if (reading.text.length === 0)
+    return [paragraph({ text: `This ${itemOf(subject)} has no text to approve.`, mark: 'caption' })];
+  return documentParagraphs(reading.text);
 }
 
 export const namedInDialog = (
@@ -108,6 +122,8 @@ export const namedInDialog = (
 export function renderDialog(content: DialogContent, part: DialogPart, people: People): ModalView {
   const { subject, reading, card, request, token, seen, timeZone, refusal } = content;
   const { side, index, count } = part;
+  // A request in a list has no message of its own, so the dialog offers all of its actions.
+  const buildButtons = request ? buttonsWithoutLink : decisionButtons;
   const bookmark = { side, part: index, digest: reading.digest, seen };
   const row = (name: string, elements: ActionsBlock['elements']): KnownBlock[] =>
     elements.length === 0 ? [] : [{ ...actions(elements), block_id: dialogBlockId(name, bookmark) }];
@@ -133,14 +149,15 @@ export function renderDialog(content: DialogContent, part: DialogPart, people: P
       ]),
       { type: 'divider' },
       ...(refusal === undefined
-        ? row('decisions', (request ? listedButtons : decisionButtons)(subject, token, { ...card.offers, timeZone }))
+        ? row('decisions', buildButtons(subject, token, { ...card.offers, timeZone }))
         : [{ type: 'section', text: mrkdwn(sentenceIn(peopleInWorkspace(undefined, people), refusal)) } as const]),
     ],
   };
 }
 
 /** The link to the subject stands at the top already. */
-const listedButtons: typeof decisionButtons = (...about) => messageButtons(...about).filter((each) => !('url' in each));
+const buttonsWithoutLink: typeof decisionButtons = (subject, token, offers) =>
+  messageButtons(subject, token, offers).filter((element) => !('url' in element));
 
 /** The facts are plain text, because they have names that people chose. */
 function smallPrint(
@@ -163,7 +180,10 @@ function sideButtons({ reading, token }: DialogContent, side: Bookmark['side']):
   return [reading.count === 0 ? changes : { ...changes, text: label(`${changes.text.text} (${reading.count})`) }];
 }
 
-const noticeOf = (subject: Subject, { hasChanged, isUnsaved }: DialogPart): ModalParagraph =>
-  paragraph(bold(hasChanged ? `This ${itemOf(subject)} changed while you were reading.` : ''), {
-    text: isUnsaved ? `${hasChanged ? ' ' : ''}Your decision wasn’t saved.` : '',
-  });
+/** Says why the dialog has started over. Usually empty. */
+function noticeOf(subject: Subject, { hasChanged, isUnsaved }: DialogPart): ModalParagraph {
+  const changed = hasChanged ? `This ${itemOf(subject)} changed while you were reading.` : '';
+  const separator = hasChanged ? ' ' : '';
+  const unsaved = isUnsaved ? `${separator}Your decision wasn’t saved.` : '';
+  return paragraph(bold(changed), { text: unsaved });
+}
