@@ -10,7 +10,7 @@ const blocksWith = (length: number) =>
     selected: { id: 'd0', name: 'D0', steps },
   });
 
-it('says so only if definitions are left out', () => {
+it('mentions Slack’s limit only if definitions are left out', () => {
   expect(JSON.stringify(blocksWith(106))).toContain('only 100 of the 106 definitions');
   expect(JSON.stringify(blocksWith(100))).not.toContain('only 100');
 });

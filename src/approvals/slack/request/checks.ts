@@ -11,6 +11,8 @@ import type { SlackPair } from '../../../site/people/core/model';
 import type { SubjectState } from '../../../site/subjects/core/model';
 import type { Reference } from '../../../site/subjects/core/reference';
 
+/** Checks the people in the `/baton request` form: its sender, and the approvers whom they choose. */
+
 type Deps = Pick<Services, 'clock' | 'clientOf' | 'connections' | 'people' | 'jira' | 'subjects' | 'rights'>;
 
 /** A subject that the requester can open. */
@@ -31,6 +33,7 @@ const notFound = ({ kind }: Reference): string =>
 async function throwLookupFailure({ people }: Deps, pair: SlackPair): Promise<never> {
   const retryAfterMs = await people.trust.askedWaitMs();
   if (retryAfterMs !== undefined) throw new TransientError('lookup ratelimited', { retryAfterMs });
+  // Called only to throw Slack's error, if Slack is the one that fails.
   await people.fetchMember(pair);
   throw new TransientError('jira person-not-resolved');
 }
@@ -83,19 +86,19 @@ export async function resolveChosenAccounts(
   { team, until }: ChosenLookup,
   users: readonly string[],
 ): Promise<Result<readonly AccountId[], string>> {
-  const found: Result<AccountId, string>[] = [];
-  for (const some of inChunks(MAX_CONCURRENT, users)) {
+  const results: Result<AccountId, string>[] = [];
+  for (const chunk of inChunks(MAX_CONCURRENT, users)) {
     if (deps.clock.now() > until) throw new TransientError('lookups-unfinished', { retryAfterMs: 0 });
-    const pairs = some.map((user) => ({ team, user: toSlackUserId(user) }));
-    found.push(...(await inParallel(MAX_CONCURRENT, pairs, (pair) => resolveChosenAccount(deps, pair))));
-    if (found.filter((each) => !each.ok).length >= MAX_NAMED) break;
+    const pairs = chunk.map((user) => ({ team, user: toSlackUserId(user) }));
+    results.push(...(await inParallel(MAX_CONCURRENT, pairs, (pair) => resolveChosenAccount(deps, pair))));
+    if (results.filter((result) => !result.ok).length >= MAX_PROBLEMS_SHOWN) break;
   }
-  const problems = found.flatMap((each) => (each.ok ? [] : [each.error]));
-  if (problems.length === 0) return ok(found.flatMap((each) => (each.ok ? [each.value] : [])));
-  return err(`${[...new Set(problems)].slice(0, MAX_NAMED).join(' ')} Choose someone else.`);
+  const problems = results.flatMap((result) => (result.ok ? [] : [result.error]));
+  if (problems.length === 0) return ok(results.flatMap((result) => (result.ok ? [result.value] : [])));
+  return err(`${[...new Set(problems)].slice(0, MAX_PROBLEMS_SHOWN).join(' ')} Choose someone else.`);
 }
 
-const MAX_NAMED = 3;
+const MAX_PROBLEMS_SHOWN = 3;
 
 /** A person whom Baton knows costs no call to Slack. */
 async function resolveChosenAccount(deps: Deps, pair: SlackPair): Promise<Result<AccountId, string>> {

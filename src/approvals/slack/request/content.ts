@@ -26,7 +26,10 @@ type Reader = { readonly timeZone: () => Promise<string | undefined> };
  */
 export const ANY_DEFINITION = 'any';
 
-/** Returns undefined if nothing can be requested on the subject. `wanted` is the ID of a definition. */
+/**
+ * What the `/baton request` form shows, or undefined if nothing can be requested on the subject. `wanted` is the
+ * person's choice so far: the ID of a definition, `DIRECT`, or `ANY_DEFINITION`.
+ */
 export async function loadContent(
   deps: Deps,
   admitted: AccessibleSubject & Reader,
@@ -38,11 +41,12 @@ export async function loadContent(
     deps.loadApprovals(subject),
   ]);
   const earlier = stored.map(({ state }) => state).sort(newestFirst);
-  const [known] = [wanted, ...earlier.map(({ definition }) => definition.id)].flatMap((id) =>
-    definitions.filter((each) => each.id === id),
-  );
-  const isForPeople = allowsDirect && (wanted === DIRECT || (wanted === undefined && known === undefined));
-  const selected = isForPeople ? undefined : (known ?? definitions[0]);
+  // Of the definitions on offer, prefer the wanted one, and then the one that was last used on this subject.
+  const preferredIds = [wanted, ...earlier.map(({ definition }) => definition.id)];
+  const [preferred] = preferredIds.flatMap((id) => definitions.filter((definition) => definition.id === id));
+  // A direct request asks chosen people without a definition. It is the default if there is no preference.
+  const isDirectRequest = allowsDirect && (wanted === DIRECT || (wanted === undefined && preferred === undefined));
+  const selected = isDirectRequest ? undefined : (preferred ?? definitions[0]);
   if (selected === undefined && !allowsDirect) return undefined;
   const open = openAmong(earlier).find(({ definition }) => definition.id === selected?.id);
   return {
@@ -78,12 +82,12 @@ async function describeSteps(
   const absences = await describeAbsences(deps, steps, admitted);
   return definition.steps.map((step, index) => {
     const isChosen = needsPeople(step, state.subject);
-    const dry = steps[index];
-    const asked = dry === undefined || dry.step.status === 'left-out' ? '' : askedText(dry, nameOf);
+    const preview = steps[index];
+    const asked = preview === undefined || preview.step.status === 'left-out' ? '' : askedText(preview, nameOf);
     const lines = [
       isChosen ? `You choose who approves.${dueText(step)}` : asked,
       absences.get(index),
-      withNames(dry?.condition ?? '', nameOf),
+      withNames(preview?.condition ?? '', nameOf),
     ];
     return { name: step.name, isChosen, text: lines.filter(Boolean).join('\n') || 'Skipped for now.' };
   });

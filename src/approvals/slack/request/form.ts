@@ -37,6 +37,10 @@ import {
 } from './tasks';
 import { chosenField, FIELD, formBlocks, formView, hasField, isProblem, MODE } from './view';
 
+/**
+ * A confirmation, or one of three errors: `faults` in single fields, a refusal that replaces the form (`closed`), or an
+ * unexpected `failure`, after which the person can try again.
+ */
 type Outcome = Result<string, RequestFormRefusal | { readonly failure: string }>;
 
 const NOTHING_OFFERED =
@@ -51,7 +55,12 @@ const LOOKUP_MS = 25_000;
 const MAX_WAITS = 10;
 const MAX_WAIT_SECONDS = 120;
 
-/** The `/baton request` form. Every step checks the person and their access again. */
+/**
+ * The `/baton request` form. It opens as a loading view, and a queued task fills it (`runFill`). Slack sends changes
+ * and submissions to `respond`. A change has the form filled again, with its earlier state as `before`. A submission
+ * starts the approval while Slack waits, or else in a queued task (`runSubmit`). Every step checks the person and their
+ * access again.
+ */
 export function createRequestForm(services: ApprovalServices) {
   const { clock, log, queue, connections, clientOf, correlation } = services;
 
@@ -61,7 +70,7 @@ export function createRequestForm(services: ApprovalServices) {
     return connection && clientOf(connection);
   }
 
-  async function explain(error: unknown): Promise<string> {
+  async function logAndExplain(error: unknown): Promise<string> {
     if (!(error instanceof NotConnectedError)) log.error('command-failed', describeError(error));
     const paused = await createPauseTexts(services).refusal();
     return paused ?? failureText(error, 'Try again in a minute.', correlation);
@@ -75,14 +84,15 @@ export function createRequestForm(services: ApprovalServices) {
   ): Promise<boolean> {
     if (!(error instanceof TransientError) || error instanceof PausedError || error.retryAfterMs === undefined)
       return false;
-    const [seconds, waits] = [taskDelaySeconds(error, 0), (task.waits ?? 0) + 1];
+    const seconds = taskDelaySeconds(error, 0);
+    const waits = (task.waits ?? 0) + 1;
     if (seconds > MAX_WAIT_SECONDS || waits > MAX_WAITS) return false;
     await queue.push('commands', toBody({ ...task, waits }), seconds);
     return true;
   }
 
   /** Returns false if the modal was closed, or has changed since `hash`. */
-  async function show(client: SlackClient, view: FormToFill['view'], content: ModalView): Promise<boolean> {
+  async function updateModal(client: SlackClient, view: FormToFill['view'], content: ModalView): Promise<boolean> {
     try {
       await client.updateView(view, content);
       return true;
@@ -99,10 +109,10 @@ export function createRequestForm(services: ApprovalServices) {
     const content = await buildFormView(client, task).catch(async (error: unknown) => {
       if (await retryLater(error, task, (next) => fillRequestTask.of({ ...next, type: 'fill-request' })))
         return undefined;
-      const failure = await explain(error);
+      const failure = await logAndExplain(error);
       return task.before === undefined ? textView(REQUEST_TITLE, failure) : viewAfter(err({ failure }), task.before);
     });
-    if (content !== undefined) await show(client, task.view, content);
+    if (content !== undefined) await updateModal(client, task.view, content);
   }
 
   async function buildFormView(client: SlackClient, { sender, reference, before }: FormToFill): Promise<ModalView> {
@@ -120,7 +130,7 @@ export function createRequestForm(services: ApprovalServices) {
       reader,
       state.definitionId,
       draft,
-    ).catch(noStepsForNow);
+    ).catch(ignoreTransientError);
     return formView(
       formBlocks({ ...content, absences: await describeAbsences(services, steps, reader) }),
       state,
@@ -165,7 +175,7 @@ export function createRequestForm(services: ApprovalServices) {
     const client = form && (await loadClient(form.sender));
     if (form === undefined || client === undefined) return answer(200);
     if (submission.kind === 'form-change') return refill(form, submission.hash);
-    if (selectedDefinitionId(form) !== form.state.definitionId) return refuseUnseen(form);
+    if (selectedDefinitionId(form) !== form.state.definitionId) return refuseUntilRefilled(form);
     const outcome = await retryOrExplain(form, startOrQueue(client, form, deadline));
     return outcome === 'queued' ? update(textView(REQUEST_TITLE, SENDING)) : answerWith(outcome, form);
   }
@@ -176,7 +186,7 @@ export function createRequestForm(services: ApprovalServices) {
   }
 
   /** The person has chosen another definition, and hasn't seen its steps yet. */
-  async function refuseUnseen(form: SubmittedForm): Promise<SlackAnswer> {
+  async function refuseUntilRefilled(form: SubmittedForm): Promise<SlackAnswer> {
     await refill(form);
     const changed = hasField(form.blocks, FIELD.definition) ? FIELD.definition : FIELD.mode;
     return errorsAnswer({ [changed]: 'The form is still loading. Check it, then try again.' });
@@ -201,7 +211,7 @@ export function createRequestForm(services: ApprovalServices) {
       const isQueued = await retryLater(error, form, (next) =>
         submitRequestTask.of({ ...next, type: 'submit-request' }),
       );
-      return isQueued ? 'queued' : err({ failure: await explain(error) });
+      return isQueued ? 'queued' : err({ failure: await logAndExplain(error) });
     });
 
   async function runSubmit(form: SubmittedForm): Promise<void> {
@@ -214,7 +224,8 @@ export function createRequestForm(services: ApprovalServices) {
       ),
     );
     if (outcome === 'queued') return;
-    if ((await show(client, form.view, viewAfter(outcome, form))) || outcome.ok) return;
+    const isShown = await updateModal(client, form.view, viewAfter(outcome, form));
+    if (isShown || outcome.ok) return;
     // A person who has closed the modal would otherwise assume that the request was made.
     const text = `${'failure' in outcome.error ? UNCONFIRMED : REFUSED} ${reasonOf(outcome.error)}`;
     const to = addressOf(form.sender);
@@ -235,7 +246,7 @@ export function createRequestForm(services: ApprovalServices) {
 }
 
 /** The form still works without the chosen people's absences. */
-function noStepsForNow(error: unknown): readonly DryRunStep[] {
+function ignoreTransientError(error: unknown): readonly DryRunStep[] {
   if (error instanceof TransientError) return [];
   throw error;
 }
@@ -255,7 +266,10 @@ function selectedDefinitionId({ state, draft }: SubmittedForm): string {
 
 const noteIn = (draft: SlackRequestDraft): string | undefined => draft[FIELD.note]?.text;
 
-/** Slack forgets the value of an input that an update removes, as when the person looks at a definition. */
+/**
+ * The inputs of a direct request, which are saved in the form's state. Switching to a definition removes them from the
+ * form, and Slack would forget their values.
+ */
 const inputsToKeep = (draft: SlackRequestDraft): SlackRequestDraft =>
   Object.fromEntries(
     Object.entries(draft).filter(([field]) => [chosenField(0), FIELD.mustApprove, FIELD.dueOn].includes(field)),

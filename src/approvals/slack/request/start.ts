@@ -52,6 +52,7 @@ export async function prepare(
   return err({ faults: { ...toFaults(checked.ok ? checked.value.refusals : [checked.error]), ...faults } });
 }
 
+/** The Slack users chosen for each step, from the fields named `chosen.<step>`. */
 export const chosenIn = (draft: SlackRequestDraft): readonly { step: number; users: readonly string[] }[] =>
   Object.entries(draft).flatMap(([field, { chosen: users }]) => {
     const step = Number(field.split('.')[1]);

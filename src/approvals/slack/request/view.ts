@@ -108,18 +108,19 @@ function directFields({ absences }: FormContent): readonly KnownBlock[] {
 
 function definitionFields(
   { id, name, steps, open }: NonNullable<FormContent['selected']>,
-  { definitions: all, absences }: FormContent,
+  { definitions: offered, absences }: FormContent,
 ): readonly KnownBlock[] {
-  const first = all.slice(0, MAX_OPTIONS);
-  const listed = first.some((each) => each.id === id) ? first : [...first.slice(0, -1), { id, name }];
-  const options = listed.map((each) => option(each.id, each.name));
-  const more = `Slack can list only ${MAX_OPTIONS} of the ${all.length} definitions. For the others, request approval on the work item or page.`;
+  const first = offered.slice(0, MAX_OPTIONS);
+  // The selected definition must be in the menu, so it takes the last place if it is beyond Slack's limit.
+  const listed = first.some((definition) => definition.id === id) ? first : [...first.slice(0, -1), { id, name }];
+  const options = listed.map((definition) => option(definition.id, definition.name));
+  const overflowHint = `Slack can list only ${MAX_OPTIONS} of the ${offered.length} definitions. For the others, request approval on the work item or page.`;
   return [
     field(
       FIELD.definition,
       'Definition',
       { type: 'static_select', options, initial_option: option(id, name) },
-      { dispatch_action: true, hint: all.length > MAX_OPTIONS ? plain(more, LABEL_CHARS) : undefined },
+      { dispatch_action: true, hint: offered.length > MAX_OPTIONS ? plain(overflowHint, LABEL_CHARS) : undefined },
     ),
     ...context(
       open
@@ -131,8 +132,8 @@ function definitionFields(
         : [],
     ),
     ...steps.map(({ name: stepName, isChosen, text }, index) => {
-      const alone = isUnnamedStep(stepName) ? 'Approvers' : stepName;
-      const heading = steps.length > 1 ? numberedStep(index, stepName) : alone;
+      const onlyStepHeading = isUnnamedStep(stepName) ? 'Approvers' : stepName;
+      const heading = steps.length > 1 ? numberedStep(index, stepName) : onlyStepHeading;
       return isChosen ? peopleField(index, heading, [text, absences?.get(index)]) : stepBlock(heading, text);
     }),
     noteField(),
@@ -177,10 +178,14 @@ export function formView(
 ): ModalView {
   const warning = (id: string, text: ReturnType<typeof plain | typeof mrkdwn>): KnownBlock[] =>
     context([mrkdwn(':warning:'), text]).map((block) => ({ ...block, block_id: `${PROBLEM}${id}` }));
-  const unplaced = Object.keys(faults).filter((id) => !hasField(blocks, id));
-  const faulty = [...unplaced, ...blocks.flatMap(({ block_id: id = '' }) => (id in faults ? [id] : []))];
-  const omitted = faulty.slice(MAX_FAULTS);
-  const more = `The first ${MAX_FAULTS} problems are marked. ${plural(omitted.length, 'There is # more', 'There are # more')}.`;
+  // A fault is shown below its field, or at the top if the form has no such field.
+  const faultsWithoutField = Object.keys(faults).filter((id) => !hasField(blocks, id));
+  const faultIdsInOrder = [
+    ...faultsWithoutField,
+    ...blocks.flatMap(({ block_id: id = '' }) => (id in faults ? [id] : [])),
+  ];
+  const omitted = faultIdsInOrder.slice(MAX_FAULTS);
+  const omittedText = `The first ${MAX_FAULTS} problems are marked. ${plural(omitted.length, 'There is # more', 'There are # more')}.`;
   const faultAt = (id = ''): KnownBlock[] => {
     const text = faults[id];
     return text === undefined || omitted.includes(id) ? [] : warning(id, plain(text, LABEL_CHARS));
@@ -194,8 +199,8 @@ export function formView(
     close: label('Cancel'),
     blocks: [
       ...(failure === undefined ? [] : warning('form', mrkdwn(failure))),
-      ...(omitted.length === 0 ? [] : warning('more', mrkdwn(more))),
-      ...unplaced.flatMap((id) => faultAt(id)),
+      ...(omitted.length === 0 ? [] : warning('more', mrkdwn(omittedText))),
+      ...faultsWithoutField.flatMap((id) => faultAt(id)),
       ...blocks.flatMap((block) => (isProblem(block) ? [] : [filledIn(block, draft), ...faultAt(block.block_id)])),
     ],
   };
