@@ -17,6 +17,11 @@ import { bookmarkIn, isPublicForm, seenIn } from '../notify/slack/seen';
 import { DECISION_KINDS, type SlackCommand, slackCommand } from '../schema/submission-schema';
 
 /**
+ * Turns a click or a submitted form into a command for the approval. It checks that the action fits the message that it
+ * came from. Whether the person may take it is checked later.
+ */
+
+/**
  * Parses a queued command. Earlier app versions used a different name for reassignments, and omitted `seen` from
  * decisions. A decision without `seen` counts only if the content hasn't changed.
  */
@@ -32,6 +37,9 @@ export function queuedCommand(approval: Approval, queued: unknown): SlackCommand
 /** The decision that a button or form stands for. */
 const kindOf = (action: string): DecisionKind | undefined =>
   DECISION_KINDS.find((kind) => action === kind || action === `decide-${kind}`);
+
+/** The refusal for an action that its message doesn't offer. */
+const NOT_OFFERED = err(refusedBy('message-unknown'));
 
 type Handler = (action: UserAction, approval: Approval) => Result<SlackCommand, RefusedClick>;
 
@@ -58,20 +66,22 @@ const HANDLERS: Record<
 
 /** Converts a click or a submitted form into a command. */
 export const commandFor = (approval: Approval, action: UserAction): Result<SlackCommand, RefusedClick> =>
-  entryOf(HANDLERS, action.action)?.(action, approval) ?? unknown;
+  entryOf(HANDLERS, action.action)?.(action, approval) ?? NOT_OFFERED;
 
-/** A decision can come only from a request, a reminder, or the dialog. */
+/** A decision can come only from the dialog, a channel post, a request, or a reminder. That determines its round. */
 function decisionHandler(kind: DecisionKind): Handler {
   return (action, approval) => {
     const { message } = action;
-    // A new request may go out while the person is already reading its content.
-    if (splitSeen(bookmarkIn(action)?.seen ?? '').content === seenOf(approval))
-      return ok(
-        decision(approval, action, kind, readersOf(approval.steps[action.step] ?? { approvers: [] }).get(action.by)),
-      );
+    // A dialog that shows the current content counts for the person's latest round, even one that began as they read.
+    const isFromCurrentDialog = splitSeen(bookmarkIn(action)?.seen ?? '').content === seenOf(approval);
+    if (isFromCurrentDialog) {
+      const latestRound = readersOf(approval.steps[action.step] ?? { approvers: [] }).get(action.by);
+      return ok(decision(approval, action, kind, latestRound));
+    }
     if (message?.kind === 'channel-request') return channelDecision(approval, action, kind);
-    const round = message?.kind === 'request' || message?.kind === 'reminder' ? requestRoundOf(message) : undefined;
-    return round === undefined ? unknown : ok(decision(approval, action, kind, round));
+    if (message?.kind !== 'request' && message?.kind !== 'reminder') return NOT_OFFERED;
+    const round = requestRoundOf(message);
+    return round === undefined ? NOT_OFFERED : ok(decision(approval, action, kind, round));
   };
 }
 
@@ -84,10 +94,10 @@ const UNDO_BLOCK = 'undo:';
 export const undoBlockId = ({ sequence }: Decision): string => `${UNDO_BLOCK}${sequence}`;
 
 function withdrawal({ by, message, step, block }: UserAction, approval: Approval): Result<SlackCommand, RefusedClick> {
-  if (message === undefined || !asksForDecision(message)) return unknown;
+  if (message === undefined || !asksForDecision(message)) return NOT_OFFERED;
   const namesDecision = block?.startsWith(UNDO_BLOCK) === true;
   // The post in a channel has no Undo of its own.
-  if (message.kind === 'channel-request' && !namesDecision) return unknown;
+  if (message.kind === 'channel-request' && !namesDecision) return NOT_OFFERED;
   const decisions = approval.steps[step]?.approvers.flatMap(({ decision }) => decision ?? []) ?? [];
   const isDecisionGone = namesDecision && !decisions.some((each) => undoBlockId(each) === block);
   if (!isDecisionGone) return ok({ type: 'withdraw', by, step });
@@ -100,11 +110,11 @@ function withdrawal({ by, message, step, block }: UserAction, approval: Approval
 /** A reminder can be sent from a request, from a notice, or from App Home, where there is no message. */
 function reminder({ by, message, step: index }: UserAction): Result<SlackCommand, RefusedClick> {
   const mayRemind = message === undefined || message.kind === 'notice' || message.kind === 'request';
-  return mayRemind && !isExternal(by) ? ok({ type: 'remind', by: { id: by }, step: index }) : unknown;
+  return mayRemind && !isExternal(by) ? ok({ type: 'remind', by: { id: by }, step: index }) : NOT_OFFERED;
 }
 
 function answer({ by, message, step: index, entries }: UserAction): Result<SlackCommand, RefusedClick> {
-  if (message?.topic !== 'question' || message.hidden) return unknown;
+  if (message?.topic !== 'question' || message.hidden) return NOT_OFFERED;
   return ok({
     type: 'answer',
     by,
@@ -117,9 +127,10 @@ function answer({ by, message, step: index, entries }: UserAction): Result<Slack
 function reassignment({ by, step, team, entries }: UserAction): Result<SlackCommand, RefusedClick> {
   const user = entries?.get(PERSON)?.user;
   const reason = entries?.get(REASON)?.text?.trim();
-  // Only the form for an approval with several steps has this box.
+  // Set if "Reassign anyway" is unchecked, so that a person with a say in another step is refused. Only the form for an
+  // approval with several steps has that box.
   const asksFirst = entries?.get(SECOND_STEP)?.chosen.length === 0 || undefined;
-  if (isExternal(by)) return unknown;
+  if (isExternal(by)) return NOT_OFFERED;
   if (user === undefined || team === undefined) {
     return err({ code: 'person-required', text: () => 'Choose a person.', forEveryone: false, input: PERSON });
   }
@@ -127,8 +138,6 @@ function reassignment({ by, step, team, entries }: UserAction): Result<SlackComm
     ? ok({ type: 'reassign-in-slack', by, step, team, user, reason, asksFirst })
     : err({ ...refused('reason-required'), input: REASON });
 }
-
-const unknown = err(refusedBy('message-unknown'));
 
 /**
  * Accepts a click on a channel message only if the message is from the step's latest round. The decision is then
@@ -139,10 +148,10 @@ function channelDecision(
   action: UserAction,
   kind: DecisionKind,
 ): Result<SlackCommand, RefusedClick> {
-  const asked = approval.steps[action.step];
-  if (asked === undefined || action.message === undefined) return unknown;
-  if (action.message.round < roundOf(asked)) return err(refused('asked-anew'));
-  return ok(decision(approval, action, kind, readersOf(asked).get(action.by)));
+  const step = approval.steps[action.step];
+  if (step === undefined || action.message === undefined) return NOT_OFFERED;
+  if (action.message.round < roundOf(step)) return err(refused('asked-anew'));
+  return ok(decision(approval, action, kind, readersOf(step).get(action.by)));
 }
 
 function decision(approval: Approval, action: UserAction, kind: DecisionKind, round?: number): SlackCommand {
@@ -166,6 +175,7 @@ function decision(approval: Approval, action: UserAction, kind: DecisionKind, ro
 const optionsIn = ({ entries }: UserAction): readonly number[] | undefined =>
   entries && (entries.get(OPTIONS)?.chosen ?? []).map((value) => (/^\d{1,3}$/.test(value) ? Number(value) : -1));
 
+/** The decision that the person tried to make, if any, so that it can be noted when it is refused. */
 export function attemptIn(action: UserAction): DecisionAttempt | undefined {
   const kind = kindOf(action.action);
   return kind && { by: action.by, kind, step: action.step, options: optionsIn(action) };

@@ -31,12 +31,18 @@ type Deps = DialogServices & {
 const RETRY = 'retry-action';
 const REQUEST_AGAIN = 'request-again';
 
-/** The buttons, forms and answers of approvals in Slack. */
+/**
+ * Connects approvals to the Slack bridge. For each click, the bridge gets a command with two members: `run`, to run it
+ * while Slack waits, and `what`, the same command as JSON. If the command `isSlow` or time runs out, the bridge queues
+ * `what`, and later passes it to the `run` at the end of this function.
+ */
 export function createApprovalClicks(deps: Deps): SlackClicks {
   const { clock, approvals, loadComments, access } = deps;
 
-  /** Tries again if the click is too late for a time limit that a pause moves. */
-  const store: Approvals['submit'] = async (stored, ...click) => {
+  /**
+   * Time limits are extended by the time that Baton was paused. So a late click is tried again after extending them.
+   */
+  const submitAllowingForPause: Approvals['submit'] = async (stored, ...click) => {
     const result = await approvals.submit(stored, ...click);
     const isLate = result.refusal === 'step-expired' || result.refusal === 'too-late-to-withdraw';
     const extended = isLate ? await deps.upkeep.extendLimitsForPause(stored) : stored;
@@ -51,11 +57,13 @@ export function createApprovalClicks(deps: Deps): SlackClicks {
   ): Promise<ClickOutcome> {
     const by = actorIdOf(command);
     const click = { id, correlation, receivedAt, answerTo, by, command };
-    const { approval, refusal, isRepeated, replaced, isDone } = await store(stored, click, attempts);
+    const { approval, refusal, isRepeated, replaced, isDone } = await submitAllowingForPause(stored, click, attempts);
     if (refusal === undefined) {
       const queueCheck = (clicked?: ClickedRow) => approvals.queueCheck(approval.id, clicked);
+      // An undo of a decision that was still waiting for its check takes effect at once.
       if (isDone && replaced?.command.type === 'decide')
         return ok({ queueCheck, text: undoneText(replaced.command.kind) });
+      // Any other click gets its answer later, from the task that `queueCheck` queues.
       return ok({ queueCheck, stored: isRepeated ? undefined : click });
     }
     const answer = refused(refusal, { approval, step: command.step, by }, textIn(command));
@@ -83,20 +91,22 @@ export function createApprovalClicks(deps: Deps): SlackClicks {
       commandFor(action) {
         if (action.action === RETRY) return retryCommand(approval, action);
         if (action.action === REQUEST_AGAIN) return restartCommand(stored, action);
-        const what = commandFor(approval, action);
-        if (!what.ok) return what;
+        const command = commandFor(approval, action);
+        if (!command.ok) return command;
         return ok({
-          what: what.value,
-          run: (id, attempts, receipt) => submit(stored, what.value, { ...id, ...receipt }, attempts),
+          what: command.value,
+          run: (id, attempts, receipt) => submit(stored, command.value, { ...id, ...receipt }, attempts),
         });
       },
       async noteRefused(action) {
         const attempt = attemptIn(action);
         if (attempt !== undefined) await approvals.noteRefused(stored, attempt, readAt);
       },
-      async buildForm(action, known) {
-        const context = { at: clock.now(), known, loadComments, access };
-        if (Object.hasOwn(READING_FORMS, action.action) || bookmarkIn(action))
+      async buildForm(action, findPeople) {
+        const context = { at: clock.now(), findPeople, loadComments, access };
+        const opensDialog = Object.hasOwn(READING_FORMS, action.action);
+        const isFromDialog = bookmarkIn(action) !== undefined;
+        if (opensDialog || isFromDialog)
           return (await import('./reading/load')).loadDialog({ ...deps, ...context }, stored, action);
         return (await import('./forms')).buildForm(approval, action, context);
       },

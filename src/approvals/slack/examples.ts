@@ -16,7 +16,7 @@ import { waitingView } from '../notify/inbox';
 import { reviewButton } from '../notify/slack/buttons';
 import { DECISION_KINDS } from '../schema/submission-schema';
 import { renderDetails } from './details';
-import { answerView, reassignForm, renderDecisionForm } from './forms';
+import { answerView, reassignForm, renderDecisionForm } from './form-views';
 import { toRequest, toTask } from './inbox';
 import { type DialogContent, dialogPart, renderDialog } from './reading/render';
 import { type FormContent, formBlocks, formView } from './request/view';
@@ -60,7 +60,7 @@ function approvalWith(step: OpenStep): Approval {
   };
 }
 
-/** The views about a made-up approval. */
+/** Every kind of view, filled with a made-up approval, for the site check. */
 export async function approvalExamples(at: Instant): Promise<readonly SlackExample[]> {
   const step = openStep(at);
   const approval = approvalView(approvalWith(step), 'yes');

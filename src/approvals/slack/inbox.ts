@@ -44,9 +44,16 @@ import { withVersion } from '../notify/words/sections';
 import { hasOnlyApprover, progressText } from '../notify/words/status';
 import type { Outsiders } from '../process/outsiders';
 
+/** An inbox is read at any time, so it shows no excerpt that is only trusted just after the start. */
+const LONG_AFTER_START = Number.POSITIVE_INFINITY;
+
 const noun = { one: 'approval', many: 'approvals' };
 
-/** A person's approvals for App Home, `/baton list` and the digest. */
+/**
+ * A person's approvals for App Home, `/baton list` and the digest. The caller checks their access to each subject, and
+ * then renders the entry with `shownWith`, or with `shownOutside` for an outsider. An entry with `needsAccess` is left
+ * out for a reader without access.
+ */
 export function inboxItems(
   { waiting, started }: ApprovalInbox,
   account: AccountId,
@@ -55,26 +62,26 @@ export function inboxItems(
   // A request that was returned for changes is already listed as a task, so don't list it twice.
   const returned = new Set(waiting.flatMap(({ type, approval }) => (type === 'resubmit' ? [approval.id] : [])));
   return {
-    tasks: waiting.map((each) => ({
-      subject: each.approval.subject,
-      needsAccess: each.type === 'resubmit' && isPortalRequest(each.approval),
-      principals: each.type === 'decide' ? principalsOf(each.approval, each.index, account) : undefined,
-      shownWith: (access) => ({ ...toTask(waitingView(each, access), account), click: each.click }),
+    tasks: waiting.map((task) => ({
+      subject: task.approval.subject,
+      needsAccess: task.type === 'resubmit' && isPortalRequest(task.approval),
+      principals: task.type === 'decide' ? principalsOf(task.approval, task.index, account) : undefined,
+      shownWith: (access) => ({ ...toTask(waitingView(task, access), account), click: task.click }),
       async shownOutside() {
-        if (each.type !== 'decide' || !hasOutsideSeat(each.approval, account, each.index)) return undefined;
-        if (hasLostSeat(each.approval, account)) return undefined;
-        const access = await outsiders.fetchAccess(each.approval, account).catch((error: unknown) => {
+        if (task.type !== 'decide' || !hasOutsideSeat(task.approval, account, task.index)) return undefined;
+        if (hasLostSeat(task.approval, account)) return undefined;
+        const access = await outsiders.fetchAccess(task.approval, account).catch((error: unknown) => {
           if (!(error instanceof TransientError)) throw error;
         });
-        return access === 'outside' ? toOutsiderTask(each, account) : undefined;
+        return access === 'outside' ? toOutsiderTask(task, account) : undefined;
       },
     })),
     requests: started
       .filter(({ id }) => !returned.has(id))
-      .map((each) => ({
-        subject: each.subject,
-        needsAccess: isPortalRequest(each),
-        shownWith: (access) => toRequest(approvalView(each, access)),
+      .map((approval) => ({
+        subject: approval.subject,
+        needsAccess: isPortalRequest(approval),
+        shownWith: (access) => toRequest(approvalView(approval, access)),
       })),
   };
 }
@@ -87,18 +94,19 @@ const toOutsiderTask = (waiting: WaitingApproval, account: AccountId): OpenTask 
   buttons: () => [],
 });
 
+/** The inbox entry for something that the person has to do. */
 export function toTask(waiting: View<WaitingApproval>, account: AccountId): OpenTask {
   const { approval, step } = waiting;
   const { subject, requester } = approval;
   const isUnconfirmed = waiting.type === 'decide' && waiting.access === 'unknown';
-  const turn = isUnconfirmed ? [() => unknownAccessText(subject)] : turnLines(waiting);
+  const instructions = isUnconfirmed ? [() => unknownAccessText(subject)] : turnLines(waiting);
   const isPaused = approval.subjectClosedAt !== undefined;
   const card = cardOfTask(waiting, account);
   const attachments = card?.attachments;
   const sections = withVersion(card?.sections ?? [], card?.change);
-  const excerpt = card?.offers.decide ? excerptOf(approval, Number.POSITIVE_INFINITY, {}, card) : '';
+  const excerpt = card?.offers.decide ? excerptOf(approval, LONG_AFTER_START, {}, card) : '';
   const lines = [
-    ...turn,
+    ...instructions,
     ...(card ? cardLines(approval, card) : []),
     ...(isPaused ? [() => SUBJECT_CLOSED[subject.kind]] : []),
   ];
@@ -118,16 +126,17 @@ export function toTask(waiting: View<WaitingApproval>, account: AccountId): Open
     inPlaceOf: inPlaceOf(waiting, account),
     holdsUp: waiting.type !== 'decide',
     isPaused,
-    instruction: turn[0],
+    instruction: instructions[0],
     lines: [
-      ...changePhrases(sections).map((each) => toSentence(each, slackDate)),
+      ...changePhrases(sections).map((change) => toSentence(change, slackDate)),
       ...lines,
       ...toSentences(attachments ? [filesText(attachments)] : []),
     ],
+    // Replaces `lines` on surfaces that can format changes, excerpts, and links to files.
     styled:
       sections.length > 0 || excerpt !== '' || attachments ? { sections, excerpt, attachments, lines } : undefined,
     blockId: waiting.type === 'decide' ? blockIdOf(waiting.token, seenInRequest(approval)) : undefined,
-    // A full App Home has no blocks left for a second row.
+    // The Read button shares a row with the others, to stay within App Home's limit on blocks.
     buttons: (behavior, timeZone) =>
       card?.offers.decide && waiting.type === 'decide'
         ? [

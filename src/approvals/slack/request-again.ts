@@ -37,7 +37,7 @@ export async function requestAgain(
   const state = await services.subjects.read(approval.subject);
   if (state === undefined || !(await services.rights.checkRights(state.subject, by)).ok) return refuseAs('no-access');
   const onSubject = (await services.loadApprovals(approval.subject)).map((each) => each.state);
-  // The stored listing can be a few seconds behind.
+  // The listing says whether a newer approval replaces this one. The stored copy can be a few seconds behind.
   const listed = { ...approval, listing: listingsInSeries(onSubject)(approval) };
   const isReplaced = listed.listing.replacedBy !== undefined;
   // An earlier run may have stopped between cancelling this approval and starting the next.

@@ -2,7 +2,8 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { ApprovalCommand } from '../../../src/approvals/core/command';
 import type { Approval } from '../../../src/approvals/core/model';
-import { peopleInTimeline, renderDetails, type TimelineData } from '../../../src/approvals/slack/details';
+import { peopleInTimeline, renderDetails } from '../../../src/approvals/slack/details';
+import type { TimelineData } from '../../../src/approvals/slack/timeline';
 import { toAccountId } from '../../../src/base/shared/brand';
 import { checkedView, textsOf } from '../../messaging/bridge/view-limits';
 import {

@@ -1,0 +1,197 @@
+import type { InputBlock, KnownBlock, ModalView, MrkdwnElement, PlainTextOption } from '@slack/types';
+import { isExternal, type PersonId } from '../../base/shared/brand';
+import { stepFact } from '../../base/shared/steps/step-names';
+import {
+  context,
+  label,
+  mrkdwn,
+  nameOfSubject,
+  personIn,
+  plain,
+  section,
+  shortNameOf,
+  slackDate,
+} from '../../messaging/blocks/elements';
+import { clip } from '../../messaging/blocks/limits';
+import { title } from '../../messaging/bridge/views';
+import { changeBlocks } from '../../messaging/templates/changes';
+import type { People } from '../../site/people/core/model';
+import type { View } from '../../site/subjects/core/view';
+import { needsComment } from '../core/commands/checks';
+import { customerOf, isForCustomer, publicWordsText } from '../core/customer';
+import type { Vote } from '../core/definition';
+import { isDirect } from '../core/direct';
+import { type Approval, type DecisionKind, MAX_COMMENT_CHARS, MAX_REASON_CHARS, type OpenStep } from '../core/model';
+import { isOwnRequest, type Seat } from '../core/steps/seat';
+import { canReject, isEscalatedTo } from '../core/steps/steps';
+import { DECISION_LABEL } from '../core/verdict/labels';
+import type { CardChanges } from '../notify/card';
+import { FORMS } from '../notify/slack/actions';
+import { COMMENT, OPTIONS, PERSON, REASON, SECOND_STEP } from '../notify/slack/answers';
+import { endsText } from '../notify/slack/buttons';
+import { fieldBlocks, namedInChanges, namedInFields } from '../notify/slack/fields';
+import {
+  CONFIRM_TITLE,
+  CONFIRM_VOTE_TITLE,
+  confirmText,
+  earlierFields,
+  type ShownChange,
+} from '../notify/words/changed';
+import { dueDayOf } from '../notify/words/due';
+import { withVersion } from '../notify/words/sections';
+
+/**
+ * The modals for deciding, reassigning, and answering a question. `forms.ts` has already checked the reader's access.
+ */
+
+const COMMENT_LABEL: Record<DecisionKind, string> = {
+  approve: 'Comment',
+  reject: 'Why are you rejecting this?',
+  'request-changes': 'What should change?',
+  abstain: 'Comment',
+  vote: 'Comment',
+};
+
+export async function renderDecisionForm(
+  approval: View<Approval>,
+  seat: Seat,
+  { kind, by, change, sections = [] }: { kind: DecisionKind; by: PersonId } & CardChanges,
+  findPeople: (ids: readonly PersonId[]) => Promise<People>,
+): Promise<ModalView> {
+  const { definition, subject } = approval;
+  const { step, approver } = seat;
+  const named = [...(approver.id === by ? [] : [approver.id]), ...namedInFields(approval), ...namedInChanges(sections)];
+  const customer = isForCustomer(approval, kind) ? customerOf(approval) : undefined;
+  if (customer !== undefined) named.push(customer);
+  const people: People = named.length === 0 ? new Map() : await findPeople(named);
+  const customerHint = publicWordsText(customer && people.get(customer)?.name);
+  const factsForDelegate = approver.id === by ? [] : delegateFacts(approval, seat, by, people);
+  const facts = isDirect(definition) ? [] : [plain(definition.name, 150), ...stepFacts(approval, step)];
+  return {
+    type: 'modal',
+    title: title(DECISION_LABEL[kind]),
+    submit: label(DECISION_LABEL[kind]),
+    close: label('Cancel'),
+    blocks: [
+      section(nameOfSubject(subject) || definition.name),
+      ...changeBlocks(withVersion(sections, change), people),
+      ...(isExternal(by) ? [] : fieldBlocks(approval, people, earlierFields(approval, approver, change))),
+      ...confirmationBlocks(approval, kind, change),
+      ...overruleWarningBlocks(approval, step, kind),
+      ...context([...facts, ...factsForDelegate, ...dueFacts(approval, step)]),
+      ...(kind === 'vote' && step.vote !== undefined ? [optionInput(step.vote, isSingleChoice(seat))] : []),
+      {
+        ...commentInput(COMMENT_LABEL[kind], needsComment(step, kind)),
+        hint: isForCustomer(approval, kind) ? plain(customerHint, 2_000) : undefined,
+      },
+    ],
+  };
+}
+
+function confirmationBlocks({ subject }: Approval, kind: DecisionKind, change: ShownChange | undefined): KnownBlock[] {
+  if (!change?.isSinceAsked || (kind !== 'approve' && kind !== 'vote')) return [];
+  const question = kind === 'vote' ? CONFIRM_VOTE_TITLE : CONFIRM_TITLE;
+  return [{ type: 'section', text: mrkdwn(`*${question}* ${confirmText(subject)}`) }];
+}
+
+/** Warns that a rejection would also end other approvals of the subject. */
+const overruleWarningBlocks = ({ listing }: Approval, step: Seat['step'], kind: DecisionKind): KnownBlock[] =>
+  listing?.ends && canReject(step, kind) ? [{ type: 'section', text: mrkdwn(endsText(listing.ends, slackDate)) }] : [];
+
+const stepFacts = ({ steps }: Approval, { name }: OpenStep): ReturnType<typeof plain>[] =>
+  steps.length === 1 ? [] : [plain(stepFact(name), 150)];
+
+/** Tells a delegate who they are deciding for, and points out if they are also the requester. */
+const delegateFacts = (approval: Approval, seat: Seat, by: PersonId, people: People): MrkdwnElement[] => [
+  mrkdwn(`For ${personIn(people, seat.approver.id)}`),
+  ...(isOwnRequest(approval, seat, by) ? [mrkdwn('*This is your own request*')] : []),
+];
+
+function dueFacts(approval: Approval, { clock }: OpenStep): MrkdwnElement[] {
+  if (clock === undefined) return [];
+  const due = dueDayOf(approval, clock.dueAt) ?? slackDate(clock.dueAt);
+  return [mrkdwn(`${clock.overdue ? 'Overdue since' : 'Due'} ${due}`)];
+}
+
+/** An approver added by escalation decides alone, so they can choose only one option. */
+const isSingleChoice = ({ step, approver }: Seat) => step.vote?.choice === 'single' || isEscalatedTo(step, approver);
+
+/** Slack allows at most ten radio buttons or checkboxes. With more options than that, a menu is used instead. */
+const MAX_BOXES = 10;
+
+function optionInput(vote: Vote, single: boolean): InputBlock {
+  const element = { type: elementOf(vote, single), action_id: OPTIONS, options: vote.options.map(toOption) };
+  return { type: 'input', block_id: OPTIONS, label: label(single ? 'Your vote' : 'Your votes'), element };
+}
+
+type ChoiceElement = 'radio_buttons' | 'static_select' | 'checkboxes' | 'multi_static_select';
+
+function elementOf({ options }: Vote, single: boolean): ChoiceElement {
+  const fits = options.length <= MAX_BOXES;
+  if (single) return fits ? 'radio_buttons' : 'static_select';
+  return fits ? 'checkboxes' : 'multi_static_select';
+}
+
+function toOption({ name, rejects }: Vote['options'][number], index: number): PlainTextOption {
+  const description = rejects ? { description: label('If this wins, the approval is rejected.') } : {};
+  return { text: plain(clip(name, 75) || `Option ${index + 1}`, 75), value: String(index), ...description };
+}
+
+function commentInput(name: string, required: boolean): InputBlock {
+  return {
+    type: 'input',
+    block_id: COMMENT,
+    optional: !required,
+    label: label(name),
+    element: {
+      type: 'plain_text_input',
+      action_id: COMMENT,
+      multiline: true,
+      max_length: MAX_COMMENT_CHARS,
+    },
+  };
+}
+
+/** The chosen person's account is found only after the form has closed, so the form asks in advance. */
+const SECOND_STEP_INPUT: InputBlock = {
+  type: 'input',
+  block_id: SECOND_STEP,
+  optional: true,
+  label: label('If they also have a say in another step'),
+  element: { type: 'checkboxes', action_id: SECOND_STEP, options: [{ text: label('Reassign anyway'), value: 'yes' }] },
+};
+
+export const reassignForm = ({ subject, steps }: View<Approval>): ModalView => ({
+  type: 'modal',
+  title: title(FORMS['reassign-approval'].title),
+  submit: label('Reassign'),
+  close: label('Cancel'),
+  blocks: [
+    {
+      type: 'input',
+      block_id: PERSON,
+      label: plain(`Who should decide on ${shortNameOf(subject)}?`, 150),
+      element: { type: 'users_select', action_id: PERSON },
+    },
+    {
+      type: 'input',
+      block_id: REASON,
+      label: label('Reason'),
+      element: { type: 'plain_text_input', action_id: REASON, max_length: MAX_REASON_CHARS },
+    },
+    ...(steps.length > 1 ? [SECOND_STEP_INPUT] : []),
+  ],
+});
+
+export function answerView(text: string | undefined): ModalView {
+  return {
+    type: 'modal',
+    title: title(FORMS['answer-question'].title),
+    submit: label('Send answer'),
+    close: label('Cancel'),
+    blocks: [
+      { type: 'section', text: plain(`“${text}”`, 3_000) },
+      { ...commentInput('Your answer', true), hint: label('It goes by email to someone outside your company.') },
+    ],
+  };
+}
