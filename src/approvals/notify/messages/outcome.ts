@@ -202,7 +202,7 @@ function resultWithoutWinner(step: ClosedStep, reader: Reader): Phrase {
   return phrase`${verdict} by ${listPhrase(names)}${step.because === 'escalation' ? ' after escalation' : ''}.`;
 }
 
-/** "Nobody decided by Friday", or "Only Ben decided by Friday". The caller capitalizes the first word. */
+/** "Nobody decided by Friday", or "Only Ben decided by Friday". The caller supplies the first word. */
 function missedDeadline(step: ClosedStep, reader: Reader, { none, only }: { none: string; only: string }): Phrase {
   const deciders = decisionsIn([step]).map(({ decider }) => decider);
   const who = deciders.length === 0 ? none : phrase`${only} ${namesFor(reader, deciders)}`;

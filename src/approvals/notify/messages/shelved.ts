@@ -1,7 +1,7 @@
 import { isShutOut } from '../hidden';
 import { type ApprovalMessage, type MessageSource, say, stepFacts } from './message';
 
-/** The notices about an edit. */
+/** These notices have `isKept` from the start, so they never count as one-time notices below. */
 const EDIT_TOPICS = ['outdated', 'edit-waiting', 'content-changed'];
 
 /** Once an approval is shelved (archived or deleted), its Slack messages say only that, and lose their actions. */

@@ -24,8 +24,7 @@ export function fieldEntries(
   return fields.flatMap((field) => {
     const before = changes.find(({ part }) => part === field.part)?.before;
     const was = before === undefined ? '' : ` (was ${toSingleLine(before)}${then})`;
-    // A field that a condition couldn't find is shown as unknown. If it were omitted, approvers would take it to be
-    // empty.
+    // A field that a condition couldn't find is shown as unknown, so that approvers don't take it to be empty.
     const missing = approval.unchecked?.find(({ part, because }) => part === field.part && because === 'missing');
     if (field.text === '' && missing) return [{ name: missing.name, text: `unknown, check in Jira${was}` }];
     if (field.text === '' && before === undefined) return [];
