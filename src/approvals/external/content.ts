@@ -8,7 +8,7 @@ import { peopleIn } from '../../site/subjects/core/person-token';
 import type { Reading } from '../process/reading';
 import { createHtmlWriter, isPlaceholder } from './document-html';
 
-/** The changes and the text on the page behind a link. */
+/** The subject's text and its changes, as the decision page shows them to an external approver. */
 export type ExternalContent = {
   readonly title: string;
   readonly digest: string;
@@ -21,6 +21,7 @@ export type ExternalContent = {
 /** A web trigger's response holds 5 MB. */
 const MAX_BYTES = { text: 3_500_000, changes: 800_000 };
 
+/** Renders the changes, and then the text. The reader is told to ask `contact` for whatever can't be shown. */
 export function renderContent(
   { subject, content }: SubjectState,
   { digest, text, sections, included }: Reading,
@@ -29,17 +30,17 @@ export function renderContent(
   const writer = createHtmlWriter(nameOf, MAX_BYTES.text);
   const body = content.isTooLarge ? NOTHING : writer.text(text);
   const isWhole = !content.isTooLarge && !writer.isCut();
-  const ask = html`Ask <bdi>${nameOf(contact)}</bdi>`;
-  const cut = isWhole
+  const askContact = html`Ask <bdi>${nameOf(contact)}</bdi>`;
+  const cutWarning = isWhole
     ? NOTHING
-    : html`<p class="fault">The text is too long to show in full. ${ask} for all of it before you decide.</p>`;
-  const files = content.attachments?.length ?? 0;
-  const hasPlaceholders = files > 0 || text.some(({ cells }) => cells.some(({ runs }) => runs.some(isPlaceholder)));
+    : html`<p class="fault">The text is too long to show in full. ${askContact} for all of it before you decide.</p>`;
+  const fileCount = content.attachments?.length ?? 0;
+  const hasPlaceholders = fileCount > 0 || text.some(({ cells }) => cells.some(({ runs }) => runs.some(isPlaceholder)));
   const markup = html`${renderChanges(sections, nameOf)}
-${included ? html`<p>${included}</p>` : NOTHING}${cut}
-${body.markup === '' ? NOTHING : html`<h2>Content</h2><section class="content" aria-label="Content">${body}</section>${cut}`}
-${files > 0 ? html`<p>${ATTACHMENTS}: ${files}</p>` : NOTHING}
-${hasPlaceholders ? html`<p class="hint">Pictures, files, and embedded items can’t be shown here. ${ask} if you need them.</p>` : NOTHING}`;
+${included ? html`<p>${included}</p>` : NOTHING}${cutWarning}
+${body.markup === '' ? NOTHING : html`<h2>Content</h2><section class="content" aria-label="Content">${body}</section>${cutWarning}`}
+${fileCount > 0 ? html`<p>${ATTACHMENTS}: ${fileCount}</p>` : NOTHING}
+${hasPlaceholders ? html`<p class="hint">Pictures, files, and embedded items can’t be shown here. ${askContact} if you need them.</p>` : NOTHING}`;
   return { title: subject.title, digest, version: content.version, markup, isWhole };
 }
 
@@ -57,8 +58,8 @@ const passagesOf = ({ sentences, passages }: ChangeSection): readonly Passage[] 
   ...passages,
 ];
 
-/** Those in the changes come first. */
+/** The people whom the content mentions. Only the first ones get a name lookup, so those in the changes lead. */
 export const mentionedIn = ({ text, sections }: Reading): readonly AccountId[] => [
-  ...sections.flatMap(passagesOf).flatMap((each) => peopleIn(captionOf(each) + textOfRuns(each.pieces))),
+  ...sections.flatMap(passagesOf).flatMap((passage) => peopleIn(captionOf(passage) + textOfRuns(passage.pieces))),
   ...text.flatMap(({ cells }) => cells.flatMap(({ runs }) => peopleIn(textOfRuns(runs)))),
 ];

@@ -12,6 +12,7 @@ import {
 } from '../../site/subjects/core/document';
 import { withNames } from '../../site/subjects/core/person-token';
 
+/** Consecutive blocks that are rendered together, such as the rows of a table. */
 type Group = readonly [Block, ...Block[]];
 
 /** The colors of panels, by their type in either format. Any other panel is blue. */
@@ -25,102 +26,109 @@ export const isPlaceholder = ({ is }: Piece): boolean => is === 'file' || is ===
 
 /** Writes documents and changes as HTML. After about `maxBytes` of JSON, it only closes what is open. */
 export function createHtmlWriter(nameOf: (id: AccountId) => string, maxBytes: number) {
-  let [written, isCut] = [0, false];
+  let writtenBytes = 0;
+  let isCut = false;
 
-  function each<T>(all: readonly T[], render: (one: T) => Html): Html {
+  function renderWithinLimit<T>(items: readonly T[], render: (item: T) => Html): Html {
     const parts: Html[] = [];
-    for (const one of all) {
-      isCut ||= written > maxBytes;
+    for (const item of items) {
+      isCut ||= writtenBytes > maxBytes;
       if (isCut) break;
-      const before = written;
-      const part = render(one);
-      written = before + Buffer.byteLength(JSON.stringify(part.markup));
+      const bytesBefore = writtenBytes;
+      const part = render(item);
+      // Not `+=`: nested calls have already counted the part's children, which its own size includes.
+      writtenBytes = bytesBefore + Buffer.byteLength(JSON.stringify(part.markup));
       parts.push(part);
     }
     return html`${parts}`;
   }
 
-  /** A single run can be as long as the page. */
-  const words = (text: string): Html =>
-    each(withNames(text, nameOf).match(/.{1,10000}/gsu) ?? [], (some) => html`${some}`);
+  /** Writes in chunks, so that the limit can also cut a single run of text that is as long as the page. */
+  const renderText = (text: string): Html =>
+    renderWithinLimit(withNames(text, nameOf).match(/.{1,10000}/gsu) ?? [], (chunk) => html`${chunk}`);
 
-  function piece(given: Piece): Html {
-    const { text, href = '', mark } = given;
-    const plain = isPlaceholder(given) ? html`<span class="absent">${words(text)}</span>` : words(text);
+  function renderPiece(piece: Piece): Html {
+    const { text, href = '', mark } = piece;
+    const plain = isPlaceholder(piece) ? html`<span class="absent">${renderText(text)}</span>` : renderText(text);
     const linked = href === '' ? plain : withTarget(plain, href);
     if (mark === undefined) return linked;
     return mark === 'added' ? html`<ins>${linked}</ins>` : html`<del>${linked}</del>`;
   }
 
-  const line = ({ cells }: Block): Html => each(cells[0]?.runs ?? [], piece);
+  const renderLine = ({ cells }: Block): Html => renderWithinLimit(cells[0]?.runs ?? [], renderPiece);
 
-  function cell({ runs, isHeader, colspan = 1, rowspan = 1 }: Cell): Html {
+  function renderCell({ runs, isHeader, colspan = 1, rowspan = 1 }: Cell): Html {
     const tag = isHeader ? 'th' : 'td';
     const spans = colspan * rowspan > 1 ? html` colspan="${colspan}" rowspan="${rowspan}"` : NOTHING;
     const width = textOfRuns(runs).length > SHORT_CELL_CHARS ? html` class="long"` : NOTHING;
-    return html`<${tag}${spans}${width}>${each(runs, piece)}</${tag}>`;
+    return html`<${tag}${spans}${width}>${renderWithinLimit(runs, renderPiece)}</${tag}>`;
   }
 
-  function lists(blocks: readonly Block[], depth: number): Html {
+  /** Rebuilds nested lists from flat blocks: an item owns the deeper blocks that follow it. */
+  function renderLists(blocks: readonly Block[], depth: number): Html {
     const items = groupsOf(blocks, (_, { level = 1 }) => level > depth);
-    const alike = groupsOf(items, ([first], [next]) => isNumbered(first) === isNumbered(next));
-    return each(alike, (group) => {
+    const lists = groupsOf(items, ([first], [next]) => isNumbered(first) === isNumbered(next));
+    return renderWithinLimit(lists, (group) => {
       const tag = isNumbered(group[0][0]) ? 'ol' : 'ul';
-      return html`<${tag} dir="auto">${each(group, (one) => item(one, depth))}</${tag}>`;
+      return html`<${tag} dir="auto">${renderWithinLimit(group, (item) => renderListItem(item, depth))}</${tag}>`;
     });
   }
 
-  function item(group: Group, depth: number): Html {
+  function renderListItem(group: Group, depth: number): Html {
     const [first, ...nested] = group;
-    // A nested list goes on after a picture or a paragraph.
-    if ((first.level ?? 1) > depth) return html`<li class="indent">${lists(group, depth + 1)}</li>`;
+    // A nested list that continues after a picture or a paragraph has no parent item, so it gets an empty one.
+    if ((first.level ?? 1) > depth) return html`<li class="indent">${renderLists(group, depth + 1)}</li>`;
     const value = isNumbered(first) ? html` value="${Number.parseInt(first.marker ?? '', 10)}"` : NOTHING;
-    return html`<li${value}>${line(first)}${lists(nested, depth + 1)}</li>`;
+    return html`<li${value}>${renderLine(first)}${renderLists(nested, depth + 1)}</li>`;
   }
 
-  function ofOneKind(group: Group): Html {
+  function renderSameKind(group: Group): Html {
     switch (group[0].kind) {
       case 'heading':
-        return each(group, (block) => {
+        return renderWithinLimit(group, (block) => {
           // The page's own headings take the first two levels.
           const level = Math.min((block.level ?? 1) + 2, 6);
-          return html`<h${level} dir="auto">${line(block)}</h${level}>`;
+          return html`<h${level} dir="auto">${renderLine(block)}</h${level}>`;
         });
       case 'text':
-        return each(group, (block) => html`<p dir="auto">${line(block)}</p>`);
+        return renderWithinLimit(group, (block) => html`<p dir="auto">${renderLine(block)}</p>`);
       case 'item':
-        return lists(group, 1);
+        return renderLists(group, 1);
       case 'code':
-        return html`<pre>${each(group, (block) => html`${line(block)}\n`)}</pre>`;
+        return html`<pre>${renderWithinLimit(group, (block) => html`${renderLine(block)}\n`)}</pre>`;
       case 'row':
-        return html`<div class="table" tabindex="0" dir="auto"><table>${each(group, ({ cells }) => html`<tr>${each(cells, cell)}</tr>`)}</table></div>`;
+        return html`<div class="table" tabindex="0" dir="auto"><table>${renderWithinLimit(group, ({ cells }) => html`<tr>${renderWithinLimit(cells, renderCell)}</tr>`)}</table></div>`;
     }
   }
 
-  function inOneBox(group: Group): Html {
+  /** A box is a quote or a colored panel around blocks. */
+  function renderBox(group: Group): Html {
     const [{ box }] = group;
-    const inner = each(groupsOf(group, isSameKind), ofOneKind);
+    const inner = renderWithinLimit(groupsOf(group, isSameKind), renderSameKind);
     if (box === undefined) return inner;
     return box === 'quote'
       ? html`<blockquote>${inner}</blockquote>`
       : html`<div class="panel ${TONES.get(box) ?? 'blue'}">${inner}</div>`;
   }
 
-  function passage(change: Passage): Html {
-    const caption = captionOf(change) && html`<p class="hint" dir="auto">${words(captionOf(change))}</p>`;
-    return html`<div class="change">${caption}<p dir="auto">${each(withArrowsForward(change.pieces), piece)}</p></div>`;
+  function renderPassage(change: Passage): Html {
+    const caption = captionOf(change) && html`<p class="hint" dir="auto">${renderText(captionOf(change))}</p>`;
+    return html`<div class="change">${caption}<p dir="auto">${renderWithinLimit(withArrowsForward(change.pieces), renderPiece)}</p></div>`;
   }
 
   return {
-    text: (document: Document): Html => each(groupsOf(document, isSameBox), inOneBox),
-    passages: (all: readonly Passage[]): Html => each(all, passage),
+    text: (document: Document): Html => renderWithinLimit(groupsOf(document, isSameBox), renderBox),
+    passages: (passages: readonly Passage[]): Html => renderWithinLimit(passages, renderPassage),
     isCut: (): boolean => isCut,
   };
 }
 
 const MAX_TOOLTIP_CHARS = 3_000;
 
-/** A new tab keeps what the reader has typed. Any other target is a tooltip, because a later change may quote it. */
+/**
+ * A web link opens in a new tab, which keeps what the reader has typed. Any other target is shown as a tooltip, because
+ * a later change may quote it.
+ */
 const withTarget = (words: Html, href: string): Html =>
   isWebLink(href)
     ? html`<a href="${href}" rel="noreferrer" target="_blank">${words}</a>`
@@ -129,10 +137,10 @@ const withTarget = (words: Html, href: string): Html =>
 const RIGHT_TO_LEFT = /^\P{L}*[\p{sc=Arabic}\p{sc=Hebrew}]/u;
 
 /** Browsers don't mirror an arrow, so in right-to-left text it would point from the new words to the old. */
-const withArrowsForward = (pieces: readonly Piece[]): readonly Piece[] =>
-  RIGHT_TO_LEFT.test(textOfRuns(pieces))
-    ? pieces.map((each) => (each.text === ' → ' && !each.mark ? { text: ' ← ' } : each))
-    : pieces;
+function withArrowsForward(pieces: readonly Piece[]): readonly Piece[] {
+  if (!RIGHT_TO_LEFT.test(textOfRuns(pieces))) return pieces;
+  return pieces.map((piece) => (piece.text === ' → ' && !piece.mark ? { text: ' ← ' } : piece));
+}
 
 const isNumbered = ({ marker = '' }: Block): boolean => /^\d/.test(marker);
 
@@ -142,9 +150,9 @@ const isSameKind = (first: Block, next: Block): boolean =>
   first.kind === next.kind && (first.kind !== 'row' || first.level === next.level);
 
 /** Groups neighbors for as long as they belong to the first of their group. */
-function groupsOf<T>(all: readonly T[], belongs: (first: T, next: T) => boolean): readonly (readonly [T, ...T[]])[] {
+function groupsOf<T>(items: readonly T[], belongs: (first: T, next: T) => boolean): readonly (readonly [T, ...T[]])[] {
   const groups: [T, ...T[]][] = [];
-  for (const next of all) {
+  for (const next of items) {
     const last = groups.at(-1);
     if (last && belongs(last[0], next)) last.push(next);
     else groups.push([next]);

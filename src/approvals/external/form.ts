@@ -5,6 +5,8 @@ import { DECISION_KINDS } from '../schema/submission-schema';
 import type { ExternalPageContext } from './layout';
 import type { ExternalFormFault } from './words';
 
+/** Parses the forms of the decision page for external approvers, and renders the parts that they share. */
+
 /** The submitted form. The person is identified only by the token in the link, never by a form field. */
 export type FormInput = {
   /** Undefined unless the submitted value matches one of the form's buttons. */
@@ -29,27 +31,27 @@ const DECISIONS = [...DECISION_KINDS, 'withdraw', 'ask'] as const;
 export function parseForm(body: string): FormInput {
   const fields = new URLSearchParams(body);
   const options = fields.getAll('option');
-  const seen = only(fields, 'seen') ?? '';
+  const seen = singleValue(fields, 'seen') ?? '';
   return {
-    decision: DECISIONS.find((each) => each === only(fields, 'decision')),
+    decision: DECISIONS.find((decision) => decision === singleValue(fields, 'decision')),
     comment: textIn(fields, 'comment'),
     question: textIn(fields, 'question'),
-    options: options.every((each) => /^\d{1,3}$/.test(each)) ? options.map(Number) : undefined,
+    options: options.every((option) => /^\d{1,3}$/.test(option)) ? options.map(Number) : undefined,
     seen: /^\d{1,9}$/.test(seen) ? seen : '',
-    basis: only(fields, 'basis'),
-    isPublic: only(fields, 'public') === 'yes' || undefined,
+    basis: singleValue(fields, 'basis'),
+    isPublic: singleValue(fields, 'public') === 'yes' || undefined,
   };
 }
 
 /** A repeated field is ignored. */
-function only(fields: URLSearchParams, name: string): string | undefined {
+function singleValue(fields: URLSearchParams, name: string): string | undefined {
   const values = fields.getAll(name);
   return values.length === 1 ? values[0] : undefined;
 }
 
 /** Browsers send line breaks as CRLF. */
 const textIn = (fields: URLSearchParams, name: string): string =>
-  (only(fields, name) ?? '').replace(/\r\n?/g, '\n').trim();
+  (singleValue(fields, name) ?? '').replace(/\r\n?/g, '\n').trim();
 
 /** A form that cannot be accepted. */
 export type RejectedForm = { readonly fault: ExternalFormFault; readonly sent: FormInput };
@@ -57,7 +59,7 @@ export type RejectedForm = { readonly fault: ExternalFormFault; readonly sent: F
 export const hiddenFields = ({ approval, sequence, content }: ExternalPageContext): Html =>
   html`<input type="hidden" name="seen" value="${sequence}"><input type="hidden" name="basis" value="${(content ?? currentContent(approval)).digest}">`;
 
-/** Goes into a form along with the sentence that says who can read its words. */
+/** Sets `isPublic`. Add it only to a form that warns that the customer can read what is typed. */
 export const PUBLIC_MARK = html`<input type="hidden" name="public" value="yes">`;
 
 /** Shows the text that the person typed, on a page that no longer has their form. */
@@ -70,17 +72,19 @@ export function renderTypedText(sent: FormInput | undefined): Html {
 export function retryForm(sent: FormInput): Html {
   const { decision, seen, basis, options = [] } = sent;
   if (decision === undefined) return NOTHING;
-  const [field, label] = decision === 'ask' ? (['question', 'Question'] as const) : (['comment', 'Comment'] as const);
-  const kept = (name: string, value: string | number | undefined) =>
-    value === undefined ? NOTHING : html`<input type="hidden" name="${name}" value="${value}">`;
+  const field = decision === 'ask' ? 'question' : 'comment';
+  const label = decision === 'ask' ? 'Question' : 'Comment';
   const text = html`<label for="text">${label}</label><textarea id="text" name="${field}" rows="3">${sent[field]}</textarea>`;
   const isPublic = sent.isPublic && decision !== 'withdraw' && isAddressedToCustomer(decision);
-  const audience = html`${PUBLIC_MARK}<p class="hint">${publicWordsText(undefined)}</p>`;
-  return html`<form method="post">${kept('seen', seen)}${kept('basis', basis)}${options.map((each) => kept('option', each))}
-${sent[field] === '' ? NOTHING : html`${text}${isPublic ? audience : NOTHING}`}
+  const audience = isPublic ? html`${PUBLIC_MARK}<p class="hint">${publicWordsText(undefined)}</p>` : NOTHING;
+  return html`<form method="post">${hiddenField('seen', seen)}${hiddenField('basis', basis)}${options.map((option) => hiddenField('option', option))}
+${sent[field] === '' ? NOTHING : html`${text}${audience}`}
 <div class="buttons"><button name="decision" value="${decision}">Try again</button></div>
 </form>`;
 }
+
+const hiddenField = (name: string, value: string | number | undefined): Html =>
+  value === undefined ? NOTHING : html`<input type="hidden" name="${name}" value="${value}">`;
 
 /** Focuses the invalid field, so that its error is visible and screen readers announce it. */
 export function faultAt(

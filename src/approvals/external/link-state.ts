@@ -11,7 +11,10 @@ import { deciderOf, isEscalatedTo, readersOf } from '../core/steps/steps';
 import { cardOf } from '../notify/card';
 import type { DecisionLink } from '../notify/link';
 
-/** What the holder of a valid link can do right now. */
+/**
+ * What the holder of a valid decision link can do right now: `open` if they can decide, `used` if they have.
+ * `inPlaceOf` is the approver for whom they act as a delegate.
+ */
 export type LinkState =
   | {
       readonly type: 'open';
@@ -36,6 +39,9 @@ export type LinkState =
   | { readonly type: 'closed'; readonly outcome: ApprovalOutcome }
   | { readonly type: BlockedState };
 
+export type OpenLinkState = Extract<LinkState, { type: 'open' }>;
+
+/** Why the holder can't decide. `NOTICE` in `words.ts` has the explanation of each. */
 type BlockedState =
   | 'not-found'
   | 'expired'
@@ -50,7 +56,7 @@ type BlockedState =
 
 const KINDS: readonly DecisionKind[] = ['approve', 'reject', 'vote', 'request-changes', 'abstain'];
 
-/** `markOf` is used to identify the link's recipient. Only external approvers and outsiders can match. */
+/** A link names its recipient only by a keyed hash, which `markOf` computes for a person. */
 export function linkStateOf(
   approval: Approval,
   link: DecisionLink,
@@ -64,11 +70,13 @@ export function linkStateOf(
   const wasApprover = step.approvers.some(({ id }) => id === person);
   if (!wasApprover && isUnnamedAddress(approval, person)) return { type: 'no-longer-asked' };
 
-  if (link.round < (readersOf(step).get(person) ?? 0)) return { type: 'superseded' };
+  const latestRound = readersOf(step).get(person) ?? 0;
+  if (link.round < latestRound) return { type: 'superseded' };
 
-  const decided = step.approvers.find((each) => each.left === undefined && deciderOf(each) === person);
-  if (decided?.decision !== undefined) {
-    const withdrawn = decide(
+  const decidedSeat = step.approvers.find((approver) => approver.left === undefined && deciderOf(approver) === person);
+  if (decidedSeat?.decision !== undefined) {
+    // `decide` is pure, so this only asks the rules whether an undo would be accepted.
+    const trialWithdrawal = decide(
       approval,
       { type: 'withdraw', by: person, step: link.step },
       { at, sequence: sequence + 1 },
@@ -77,9 +85,9 @@ export function linkStateOf(
       type: 'used',
       person,
       step,
-      decision: decided.decision,
-      mayWithdraw: withdrawn.ok,
-      inPlaceOf: decided.id === person ? undefined : decided.id,
+      decision: decidedSeat.decision,
+      mayWithdraw: trialWithdrawal.ok,
+      inPlaceOf: decidedSeat.id === person ? undefined : decidedSeat.id,
     };
   }
   return undecidedState(approval, link, { person, at });
@@ -87,14 +95,14 @@ export function linkStateOf(
 
 function undecidedState(
   approval: Approval,
-  { step: only, expiresAt }: DecisionLink,
+  { step: stepIndex, expiresAt }: DecisionLink,
   { person, at }: { person: PersonId; at: Instant },
 ): LinkState {
   if (approval.status !== 'pending') return { type: 'closed', outcome: approval.status };
-  const isOld = at >= Math.max(expiresAt, extendedDeadlineOf(approval, only));
-  if (isOld && !keepsWaiting(approval, approval.steps[only])) return { type: 'expired' };
+  const isPastExpiry = at >= Math.max(expiresAt, extendedDeadlineOf(approval, stepIndex));
+  if (isPastExpiry && !keepsWaiting(approval, approval.steps[stepIndex])) return { type: 'expired' };
 
-  const seat = seatOf(approval, person, { at, only });
+  const seat = seatOf(approval, person, { at, only: stepIndex });
   if (!seat.ok) return { type: BLOCKED_BY[seat.error] ?? 'no-longer-asked' };
   if (approval.outdatedAt !== undefined) return { type: 'outdated' };
 
@@ -111,11 +119,15 @@ function undecidedState(
   };
 }
 
-/** A link contains the deadline from when it was sent, but a pause or an admin may have extended it since. */
+/**
+ * The step's deadline if a pause or an admin has extended it, or else 0. A link knows only the deadline from when it
+ * was sent.
+ */
 function extendedDeadlineOf({ steps }: Approval, index: number): Instant {
   const step = steps[index];
   if (step?.status !== 'open' || step.clock === undefined) return 0;
-  return (step.clock.extendedFor ?? step.extendedTo) === undefined ? 0 : step.clock.dueAt;
+  const isExtended = (step.clock.extendedFor ?? step.extendedTo) !== undefined;
+  return isExtended ? step.clock.dueAt : 0;
 }
 
 const BLOCKED_BY: Partial<Record<string, BlockedState>> = {
@@ -135,6 +147,6 @@ export function holderOf(
 ): PersonId | undefined {
   const readers = readersOf(steps[link.step] ?? { approvers: [] });
   return [...readers.keys()].find(
-    (each) => (isExternal(each) || hasOutsideSeat({ steps }, each, link.step)) && markOf(each) === link.person,
+    (reader) => (isExternal(reader) || hasOutsideSeat({ steps }, reader, link.step)) && markOf(reader) === link.person,
   );
 }

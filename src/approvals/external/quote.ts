@@ -20,10 +20,13 @@ type Deps = {
 /** A message's header may cut a longer title. */
 const MAX_TITLE_CHARS = 80;
 
-/** Changes are only behind the link. */
+/** A quote lists no changes: only the decision page does. So it treats all earlier content as never shown. */
 const WITHOUT_CHANGES = { wasShown: async () => false };
 
-/** All of the watched content as one text. Undefined if it doesn't fit into a message. */
+/**
+ * All of the watched content as one text, for the message to an approver who can't open the subject. Undefined if it
+ * can't be shared, or doesn't fit. The result's `remember` records that the reader was shown this content.
+ */
 export async function readQuote(
   { outsiders, profiles, reading, shown }: Deps,
   approval: Approval,
@@ -35,11 +38,11 @@ export async function readQuote(
   // A message can't point out an edit that Baton hasn't recorded yet, but the link's page can.
   if (approval.terms.changes.onChange !== 'ignore' && digest !== currentContent(approval).digest) return undefined;
   const { subject } = state;
-  const isInHeader = subject.title.length <= MAX_TITLE_CHARS && subject.title === approval.subject.title;
-  const whole = `${isInHeader ? '' : `${subject.title}\n`}${plainTextOfBlocks(document)}`;
-  if (whole.length > MAX_QUOTE_CHARS) return undefined;
-  const known = await profiles.fetchByIds(peopleIn(whole));
-  const text = withNames(whole, (id) => known.get(id)?.name ?? 'a colleague');
+  const isTitleInHeader = subject.title.length <= MAX_TITLE_CHARS && subject.title === approval.subject.title;
+  const textWithIds = `${isTitleInHeader ? '' : `${subject.title}\n`}${plainTextOfBlocks(document)}`;
+  if (textWithIds.length > MAX_QUOTE_CHARS) return undefined;
+  const mentionedProfiles = await profiles.fetchByIds(peopleIn(textWithIds));
+  const text = withNames(textWithIds, (id) => mentionedProfiles.get(id)?.name ?? 'a colleague');
   return text.length > MAX_QUOTE_CHARS
     ? undefined
     : { text, remember: () => shown.remember({ reader, subject, digest }) };

@@ -9,11 +9,9 @@ import { decisionsIn } from '../notify/messages/message';
 import { lateFileNotes, pastRejectionNotes } from '../notify/remarks';
 import { deadlineZoneOf } from '../notify/words/due';
 import type { ExternalPageContext } from './layout';
-import type { LinkState } from './link-state';
+import type { OpenLinkState } from './link-state';
 
 /** What has happened so far, as the page behind a link shows it. It quotes only the reader and the customer. */
-
-type OpenLinkState = Extract<LinkState, { type: 'open' }>;
 
 /** External approvers may be competitors, so they never see each other's addresses. */
 const namesShownTo =
@@ -50,6 +48,7 @@ export function ownEarlierComment({ approval, comments }: ExternalPageContext, {
   return text ? html`<h2>${heading}</h2><div class="content"><p dir="auto">${text}</p></div>` : NOTHING;
 }
 
+/** The note that the request's customer wrote in the service portal, if this step has one. */
 export function portalNote({ approval, nameOf, comments }: ExternalPageContext, step: Step): Html {
   const note = portalNoteFor(approval, approval.steps.indexOf(step));
   return note === undefined

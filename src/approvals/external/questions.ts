@@ -1,0 +1,56 @@
+import type { PersonId } from '../../base/shared/brand';
+import { type Html, html, NOTHING } from '../../base/shared/html';
+import { mailTime } from '../../messaging/templates/mail';
+import { answererOf, MAX_QUESTION_CHARS, type Question, questionsLeft } from '../core/commands/questions';
+import { customerOf, isForCustomer, publicWordsText } from '../core/customer';
+import { actingRequester } from '../core/steps/stand-in';
+import { deadlineZoneOf } from '../notify/words/due';
+import { faultAt, hiddenFields, PUBLIC_MARK, type RejectedForm } from './form';
+import type { ExternalPageContext } from './layout';
+
+/** The part of the decision page where an external approver asks questions, and reads the answers. */
+
+/** A person sees only their own questions: other external approvers may be from other companies. */
+export function ownQuestions(context: ExternalPageContext, person: PersonId): Html {
+  const questions = context.approval.questions?.filter(({ by }) => by === person) ?? [];
+  return questions.length === 0
+    ? NOTHING
+    : html`<h2>Your questions</h2>${questions.map((question) => renderQuestionAndAnswer(context, question))}`;
+}
+
+function renderQuestionAndAnswer({ approval, nameOf, comments }: ExternalPageContext, question: Question): Html {
+  const renderMessage = (who: string, { at, sequence }: Pick<Question, 'at' | 'sequence'>): Html =>
+    html`<p class="hint"><bdi>${who}</bdi>, ${mailTime(at, deadlineZoneOf(approval))}</p><p dir="auto">${comments.get(sequence) ?? ''}</p>`;
+  const answer =
+    question.answer === undefined
+      ? html`<p class="hint">No answer yet.</p>`
+      : renderMessage(nameOf(answererOf(approval, question)), question.answer);
+  return html`<div class="content">${renderMessage('You', question)}${answer}</div>`;
+}
+
+export function questionForm(context: ExternalPageContext, person: PersonId, rejected: RejectedForm | undefined): Html {
+  const requester = context.nameOf(actingRequester(context.approval));
+  const left = questionsLeft(context.approval, person);
+  if (left <= 0) return html`<p class="hint">For more questions, contact <bdi>${requester}</bdi> directly.</p>`;
+  const { attributes, message } = faultAt('question', rejected);
+  return html`<details${rejected?.fault.at === 'question' ? html` open` : NOTHING}><summary>Ask <bdi>${questionRecipientName(context)}</bdi> a question</summary>
+<form method="post">
+${hiddenFields(context)}
+<label for="question">Question</label>
+<p class="hint" id="question-hint">You get the answer by email. At most ${MAX_QUESTION_CHARS} characters. Questions left: ${left}.</p>${message}
+<textarea id="question" name="question" rows="3"${attributes}>
+${rejected?.sent.question ?? ''}</textarea>
+${isForCustomer(context.approval, 'ask') ? html`${PUBLIC_MARK}<p><strong>${publicWordsText(customerName(context))}</strong></p>` : NOTHING}
+<div class="buttons"><button name="decision" value="ask">Send question</button></div>
+</form></details>`;
+}
+
+export function customerName({ approval, nameOf }: ExternalPageContext): string | undefined {
+  const customer = customerOf(approval);
+  return customer && nameOf(customer);
+}
+
+export const questionRecipientName = (context: ExternalPageContext): string =>
+  isForCustomer(context.approval, 'ask')
+    ? (customerName(context) ?? 'the customer')
+    : context.nameOf(actingRequester(context.approval));
