@@ -27,9 +27,11 @@ export const outsidePages = ({ kind }: Viewer['place']): SignOff =>
 const input = z.extend(watchInput, {
   /** The version on screen, which doesn't change with later edits. Defaults to the current version. */
   pageVersion: z.optional(z.int().check(z.positive())),
-  /** The reader has asked for this load, so it doesn't give way to a crowd. */
+  /**
+   * While a crowd reads a page, `forge/macro.ts` defers the loads of its macro, except those that a reader asks for.
+   */
   isSelected: z.optional(z.boolean()),
-  /** From the first answer that gave way. */
+  /** When a load of this macro was first deferred. */
   deferredAt: z.optional(z.number()),
 });
 
@@ -41,27 +43,28 @@ export function createSignOffCalls(services: ApprovalServices) {
   const readSignOffs = createReadSignOffs(services);
   const watch = createWatch(services);
 
-  /** Builds the view from the page content that the records last saw. */
+  /** What a poll compares to detect a change. It uses the content that the records last saw, and reads no page. */
   function snapshotOf(stored: readonly StoredApproval[], viewer: AccountId): ViewSnapshot {
-    const [all, at] = [statesOf(stored), clock.now()];
-    const current = currentAmong(all).map((approval) => {
+    const approvals = statesOf(stored);
+    const at = clock.now();
+    const current = currentAmong(approvals).map((approval) => {
       const { digest, version = 0 } = currentContent(approval);
       return { approval, digest, version };
     });
-    return { content: toSignOffs(current, all, { at, viewer }), expiresAt: viewExpiryOf(all, at) };
+    return { content: toSignOffs(current, approvals, { at, viewer }), expiresAt: viewExpiryOf(approvals, at) };
   }
 
   return {
     'approvals/sign-offs': call({
       access: 'user',
       input,
-      async run({ pageVersion, deferredAt, ...asked }, viewer): Promise<Answer<WatchResponse<View>>> {
+      async run({ pageVersion, deferredAt, ...watchRequest }, viewer): Promise<Answer<WatchResponse<View>>> {
         const { place, space, accountId } = viewer;
         if (place.kind !== 'page') return answered({ view: { signOffs: [outsidePages(place)], names: {} } });
-        const watched = await watch.loadOrPoll<SignOffsView>(viewer, asked, {
+        const watched = await watch.loadOrPoll<SignOffsView>(viewer, watchRequest, {
           snapshots: async () => [snapshotOf(await services.loadApprovals(place), accountId)],
           async open() {
-            const read = await readSignOffs({
+            const result = await readSignOffs({
               page: place,
               reader: 'viewer',
               space,
@@ -69,9 +72,9 @@ export function createSignOffCalls(services: ApprovalServices) {
               deferredAt,
               viewer: accountId,
             });
-            if (read === undefined) return { view: { signOffs: [UNREADABLE] } };
-            const snapshots = [snapshotOf(read.stored, accountId)];
-            return { view: read.view, subject: { ...place, container: read.container }, snapshots };
+            if (result === undefined) return { view: { signOffs: [UNREADABLE] } };
+            const snapshots = [snapshotOf(result.stored, accountId)];
+            return { view: result.view, subject: { ...place, container: result.container }, snapshots };
           },
         });
         return answered(watched);

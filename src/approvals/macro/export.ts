@@ -31,7 +31,7 @@ export const peopleInSignOffs = (signOffs: readonly SignOff[]): readonly string[
  * The macro in a PDF or Word file. Includes the export time, because the file doesn't update when the approval changes.
  */
 export function toAdf(signOffs: readonly SignOff[], context: ExportContext, at: number): ExportedMacro {
-  const blocks = signOffs.flatMap((each) => blocksOf(each, context));
+  const blocks = signOffs.flatMap((signOff) => blocksOf(signOff, context));
   return document<AdfBlock | AdfTable>(
     ...blocks,
     paragraph(...text(`Approval status as of ${dayAndTime(at, context.timeZone)}.`)),
@@ -54,13 +54,16 @@ function blocksOf(signOff: SignOff, context: ExportContext): readonly (AdfBlock 
   ];
 }
 
-function cellsOf(
-  { step, person, inPlaceOf, decision, at, dueAt, dueOn }: SignOffRow,
-  { names, timeZone }: ExportContext,
-): readonly string[] {
+function cellsOf(row: SignOffRow, { names, timeZone }: ExportContext): readonly string[] {
+  const { step, person, inPlaceOf, decision, at } = row;
   const approver = [person, inPlaceOf].flatMap((id) => (id === undefined ? [] : nameOf(id, names))).join(' for ');
-  const due = dueAt === undefined ? '' : `Due ${dueOn ? calendarDay(Date.parse(dueOn)) : dayAndTime(dueAt, timeZone)}`;
+  const due = dueText(row, timeZone);
   return [step, approver, decision, at === undefined ? due : dayAndTime(at, timeZone)];
+}
+
+function dueText({ dueAt, dueOn }: SignOffRow, timeZone: string | undefined): string {
+  if (dueAt === undefined) return '';
+  return `Due ${dueOn ? calendarDay(Date.parse(dueOn)) : dayAndTime(dueAt, timeZone)}`;
 }
 
 const fillIn = (parts: SignOffText, { names, timeZone }: ExportContext): string =>

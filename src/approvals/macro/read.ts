@@ -34,7 +34,7 @@ type SignOffRequest = {
   readonly space?: Viewer['space'];
   /** The version on the reader's screen. Defaults to the current version. */
   readonly version?: number;
-  /** When the macro first gave way to a crowd. The text on screen is at least that old. */
+  /** When a load was first deferred because of too many readers. The text on screen is at least that old. */
   readonly deferredAt?: number;
   readonly viewer?: AccountId;
   /** The person who exports the page. They get their own time zone, but no buttons. */
@@ -55,51 +55,79 @@ type SignOffsResult = { readonly view: SignOffsView; readonly container: string;
 export function createReadSignOffs(deps: SignOffDeps) {
   const { clock, log, confluence, subjects, upkeep, loadApprovals } = deps;
 
+  async function readSignOffs(request: SignOffRequest): Promise<SignOffsResult | undefined> {
+    // The records are loaded first, so that the page is never older than what they have seen.
+    const loaded = await loadApprovals(request.page);
+    const latest = await readPage({ ...request, version: undefined });
+    if (latest === undefined) {
+      // The page may be hidden from Baton rather than from the reader. A queued read as the app finds out.
+      const assumedReadable = statesOf(loaded).filter(assumesSubjectIsReadable);
+      await deps.approvals.queueRead(assumedReadable.map(({ id }) => id));
+      return undefined;
+    }
+
+    const container = latest.spaceKey;
+    const { number: latestVersion, createdAt } = latest.version;
+    // Notices deleted page versions, which the approvals must stop quoting.
+    const stored = await deps.checkVersions(loaded, { version: latestVersion, versionAt: Date.parse(createdAt) });
+    if (showsUnknownVersion(request, latest)) return { view: { signOffs: [EDITED_SINCE_OPENED] }, container, stored };
+
+    const pageVersion = Math.min(request.version ?? latestVersion, latestVersion);
+    if (currentOf(stored).length === 0)
+      return { view: { signOffs: toSignOffs([], [], readerOf(request)), pageVersion }, container, stored };
+
+    const compile = pageVersion < latestVersion ? compileForEarlierVersion : compileForCurrentVersion;
+    const compiled = await compile(request, latest, stored);
+    if (compiled === undefined) return undefined;
+    return { view: { signOffs: compiled.signOffs, pageVersion }, container, stored: compiled.stored };
+  }
+
   const readPage = ({ page, reader, version, space }: SignOffRequest): Promise<ConfluencePage | undefined> =>
     confluence.fetchPageAtVersion(reader, page.id, { version, space });
 
-  /** Lets the byline, labels, and searches catch up too. Returns false if no record was behind. */
+  /**
+   * Updates the records that haven't seen the page as it is shown, which also corrects the byline, labels, and
+   * searches. Returns whether any was behind.
+   */
   async function catchUp(page: SubjectKey, current: readonly StoredApproval[], shown: SubjectState): Promise<boolean> {
     const { withPage } = await import('./compare');
     const behind = current.filter(
-      (each) => changeKeyOf(withPage(each, shown, clock.now())) !== changeKeyOf(each.state),
+      (record) => changeKeyOf(withPage(record, shown, clock.now())) !== changeKeyOf(record.state),
     );
     if (behind.length === 0) return false;
     try {
       const state = await subjects.read(page);
       if (state === undefined) await upkeep.noteUnreadable(behind);
-      else await inParallel(1, behind, (each) => upkeep.refresh(each, state));
+      else await inParallel(1, behind, (record) => upkeep.refresh(record, state));
     } catch (error) {
       log.warn('upkeep-failed', { record: behind[0]?.id, ...describeError(error) });
     }
     return true;
   }
 
-  async function readCurrent(
+  async function compileForCurrentVersion(
     request: SignOffRequest,
     latest: ConfluencePage,
     loaded: StoredApprovals,
   ): Promise<CompiledSignOffs> {
     const state = await fetchShownState(confluence, latest, request.reader);
-    const stored = (await catchUp(request.page, currentOf(loaded), state)) ? await loadApprovals(request.page) : loaded;
+    const wasBehind = await catchUp(request.page, currentOf(loaded), state);
+    const stored = wasBehind ? await loadApprovals(request.page) : loaded;
     const { compare, withPage } = await import('./compare');
-    // Only Baton's own read may advance a pending approval.
-    const current = currentOf(stored).map((each) =>
-      compare(
-        each.state.status === 'pending' ? each.state : withPage(each, state, clock.now()),
-        state,
-        latest.version.number,
-      ),
-    );
-    const needsZone = current.some(({ approval }) => approval.status === 'approved' && !approval.settled);
-    const timeZone = needsZone
+    const current = currentOf(stored).map((record) => {
+      // A closed approval is updated in memory with the reader's page. Only Baton's own read may advance a pending one.
+      const approval = record.state.status === 'pending' ? record.state : withPage(record, state, clock.now());
+      return compare(approval, state, latest.version.number);
+    });
+    const showsFinalTime = current.some(({ approval }) => approval.status === 'approved' && !approval.settled);
+    const timeZone = showsFinalTime
       ? await resolveReaderZone(deps, request.viewer ?? request.exporter, 'cached')
       : undefined;
     const signOffs = toSignOffs(current, statesOf(stored), { ...readerOf(request), timeZone });
     return { stored, signOffs: withIncludedNote(signOffs, state.content.included, request) };
   }
 
-  async function readEarlier(
+  async function compileForEarlierVersion(
     request: SignOffRequest,
     latest: ConfluencePage,
     stored: StoredApprovals,
@@ -109,7 +137,7 @@ export function createReadSignOffs(deps: SignOffDeps) {
     const { number: version } = earlier.version;
     const state = await fetchShownState(confluence, earlier, request.reader);
     const { compare } = await import('./compare');
-    const approved = approvedAmong(statesOf(stored)).map((each) => compare(each, state, version));
+    const approved = approvedAmong(statesOf(stored)).map((approval) => compare(approval, state, version));
     const page = { id: latest.id, url: latest.url, version, latest: latest.version.number };
     const signOffs = toEarlierSignOffs(approved, page, readerOf(request));
     return { stored, signOffs: withIncludedNote(signOffs, state.content.included, request) };
@@ -121,40 +149,10 @@ export function createReadSignOffs(deps: SignOffDeps) {
     hidesPeople,
   });
 
-  return async function readSignOffs(request: SignOffRequest): Promise<SignOffsResult | undefined> {
-    // The records are loaded first, so that the page is never older than what they have seen.
-    const loaded = await loadApprovals(request.page);
-    const latest = await readPage({ ...request, version: undefined });
-    if (latest === undefined) {
-      // The page may be hidden from Baton rather than from the reader.
-      await deps.approvals.queueRead(
-        statesOf(loaded)
-          .filter(assumesSubjectIsReadable)
-          .map(({ id }) => id),
-      );
-      return undefined;
-    }
-    const { number, createdAt } = latest.version;
-    const stored = await deps.checkVersions(loaded, { version: number, versionAt: Date.parse(createdAt) });
-    if (showsUnknownVersion(request, latest))
-      return { view: { signOffs: [EDITED_SINCE_OPENED] }, container: latest.spaceKey, stored };
-    const pageVersion = Math.min(request.version ?? latest.version.number, latest.version.number);
-    const read = pageVersion < latest.version.number ? readEarlier : readCurrent;
-    const compiled =
-      currentOf(stored).length === 0
-        ? { stored, signOffs: toSignOffs([], [], readerOf(request)) }
-        : await read(request, latest, stored);
-    return (
-      compiled && {
-        view: { signOffs: compiled.signOffs, pageVersion },
-        container: latest.spaceKey,
-        stored: compiled.stored,
-      }
-    );
-  };
+  return readSignOffs;
 }
 
-/** Forge may not say which version is on screen. A late load can assume the current one only if there was no edit. */
+/** Forge may not say which version is on screen. A deferred load assumes the latest, unless an edit came since. */
 const showsUnknownVersion = ({ version, deferredAt }: SignOffRequest, latest: ConfluencePage): boolean =>
   version === undefined && deferredAt !== undefined && Date.parse(latest.version.createdAt) > deferredAt;
 

@@ -26,10 +26,17 @@ export const rowsOf = (approval: Approval, digest: string): readonly SignOffRow[
 
 function decisionRow(step: Step, { id, decision }: Approver, digest: string): readonly SignOffRow[] {
   if (decision === undefined) return [];
-  const { by, at, basis, version } = decision;
-  const about = basis === digest ? '' : ` (${version === undefined ? 'earlier text' : `version ${version}`})`;
+  const { by: delegate, at, basis, version } = decision;
+  const decidedOn = version === undefined ? 'earlier text' : `version ${version}`;
+  const versionSuffix = basis === digest ? '' : ` (${decidedOn})`;
   return [
-    { step: step.name, person: by ?? id, inPlaceOf: by && id, decision: decisionText(step, decision) + about, at },
+    {
+      step: step.name,
+      person: delegate ?? id,
+      inPlaceOf: delegate && id,
+      decision: decisionText(step, decision) + versionSuffix,
+      at,
+    },
   ];
 }
 
@@ -46,7 +53,7 @@ const removedRows = ({ name, approvers }: Step): readonly SignOffRow[] =>
 function undecidedRows({ status, due }: Approval, step: Step): readonly SignOffRow[] {
   const decision = undecidedText(step);
   if (decision === undefined) return [];
-  const people = step.approvers.filter((each) => each.left === undefined && each.decision === undefined);
+  const people = step.approvers.filter((approver) => approver.left === undefined && approver.decision === undefined);
   const dueAt = step.status === 'open' ? step.clock?.dueAt : undefined;
   const row = { step: step.name, decision, dueAt, dueOn: dueDateOf({ due }, dueAt) };
   if (step.approvers.length === 0) return status === 'pending' ? [row] : [];

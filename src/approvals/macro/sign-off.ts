@@ -10,6 +10,8 @@ import { allowedActionsOf } from '../views/may-view';
 import type { SignOff, SignOffText } from './contract';
 import { rowsOf } from './rows';
 
+/** Words one approval for the sign-off macro: whether it covers the text on screen, and what the reader can do. */
+
 /**
  * An approval, paired with the page on the reader's screen. `digest` is the page's digest, computed with the approval's
  * scheme.
@@ -69,7 +71,7 @@ function pendingVerdict(compared: PageComparison<PendingApproval>, context: Sign
   const { viewer, at } = context;
   const { decide, closeVote, resubmit } =
     viewer === undefined ? NO_ACTIONS : allowedActionsOf(approval, { id: viewer }, at);
-  const action = (decide ?? closeVote) ? 'decide' : resubmit && 'resubmit';
+  const action = pendingActionOf({ decide, closeVote, resubmit });
   const returned = resubmit && {
     approvalId: approval.id,
     definitionName: approval.definition.name,
@@ -88,6 +90,11 @@ function pendingVerdict(compared: PageComparison<PendingApproval>, context: Sign
 
 const NO_ACTIONS: Partial<AllowedActionsView> = {};
 
+function pendingActionOf({ decide, closeVote, resubmit }: Partial<AllowedActionsView>): SignOff['action'] {
+  if (decide || closeVote) return 'decide';
+  return resubmit ? 'resubmit' : undefined;
+}
+
 function waitingText(decide: AllowedActionsView['decide']): string {
   if (decide === undefined) return 'is waiting for approval';
   return decide.kinds.includes('vote') ? 'needs your vote' : 'needs your approval';
@@ -99,12 +106,13 @@ function sinceRequest(
   { lastApproved }: SignOffContext,
 ): Pick<SignOff, 'notes' | 'links'> {
   const { subject, basis, askedAgain } = approval;
-  const asked = digest === basis.digest || version === basis.version ? undefined : basis.version;
-  const since = lastApproved ?? asked ?? askedAgain?.fromVersion;
-  const url = changesUrl(subject, since, version);
+  const showsRequestedText = digest === basis.digest || version === basis.version;
+  const requestedVersion = showsRequestedText ? undefined : basis.version;
+  const fromVersion = lastApproved ?? requestedVersion ?? askedAgain?.fromVersion;
+  const url = changesUrl(subject, fromVersion, version);
   return {
-    notes: asked === undefined ? [] : [[`The approval was requested for version ${asked}.`]],
-    links: url === undefined ? [] : [{ label: `See changes since version ${since}`, url }],
+    notes: requestedVersion === undefined ? [] : [[`The approval was requested for version ${requestedVersion}.`]],
+    links: url === undefined ? [] : [{ label: `See changes since version ${fromVersion}`, url }],
   };
 }
 
@@ -131,30 +139,30 @@ function closedVerdict(compared: PageComparison<ClosedApproval>, context: SignOf
 function shortfallOf(compared: PageComparison<ClosedApproval>, context: SignOffContext): Verdict | undefined {
   const { approval, version } = compared;
   const { validUntil, validity } = approval;
-  const approved = closingContent(approval).version;
-  const history = approvedBy(approval, context);
+  const approvedVersion = closingContent(approval).version;
+  const whoApproved = approvedBy(approval, context);
   const problem = {
     tone: 'warning',
     layout: 'none',
-    links: linksTo(approval, approved, version),
+    links: linksTo(approval, approvedVersion, version),
     action: 'request',
   } as const;
 
   // Check the time here, because the sweep may not have recorded the lapse yet.
   if (validUntil !== undefined && (validity === 'lapsed' || context.at >= validUntil)) {
-    const notes = [[...history, ' The approval was valid until ', { day: validUntil }, '.']];
+    const notes = [[...whoApproved, ' The approval was valid until ', { day: validUntil }, '.']];
     return { ...problem, headline: 'Approval no longer valid', notes };
   }
   if (!isSameText(compared)) {
-    const now = version === approved ? 'A file on this page has changed.' : notApproved(version, context);
+    const difference = version === approvedVersion ? 'A file on this page has changed.' : notApproved(version, context);
     const headline = staysValid(approval) ? 'Changed since the approval' : 'Approval outdated';
-    return { ...problem, headline, notes: [[`${now} `, ...history]] };
+    return { ...problem, headline, notes: [[`${difference} `, ...whoApproved]] };
   }
   if (approval.outdatedAt !== undefined) {
     return {
       ...problem,
       headline: 'Approval outdated',
-      notes: [[...history, ` But ${outdatedCause(approval, context)}.`]],
+      notes: [[...whoApproved, ` But ${outdatedCause(approval, context)}.`]],
     };
   }
   if (hasEarlierDecisions(approval)) {
@@ -172,15 +180,15 @@ function shortfallOf(compared: PageComparison<ClosedApproval>, context: SignOffC
 
 function approvedVerdict({ approval, version }: PageComparison<ClosedApproval>, context: SignOffContext): Verdict {
   const { validUntil, settled, finalAt } = approval;
-  const approved = closingContent(approval).version;
-  const notes = version === approved ? [] : [[`You’re reading version ${version}, which has the same text.`]];
-  if (settled) return { tone: 'good', headline: `Version ${approved} is approved`, validUntil, notes };
+  const approvedVersion = closingContent(approval).version;
+  const notes = version === approvedVersion ? [] : [[`You’re reading version ${version}, which has the same text.`]];
+  if (settled) return { tone: 'good', headline: `Version ${approvedVersion} is approved`, validUntil, notes };
   // The sweep takes a few minutes to make it final.
   if (context.at >= finalAt) return { tone: 'waiting', headline: 'Approved, not final yet', notes };
   return {
     tone: 'waiting',
     headline: `Approved, final at ${clockTime(finalAt, context.timeZone)}`,
-    notes: [[`Until then, the last decision on version ${approved} can be undone.`], ...notes],
+    notes: [[`Until then, the last decision on version ${approvedVersion} can be undone.`], ...notes],
   };
 }
 

@@ -19,6 +19,8 @@ import { includedSentence } from '../notify/words/included';
 import type { SignOff } from './contract';
 import { approvedBy, baseSignOff, isSameText, type PageComparison, type SignOffContext, toSignOff } from './sign-off';
 
+/** Chooses which of a page's approvals the sign-off macro shows, and in which order. `sign-off.ts` words each one. */
+
 export type SignOffReader = Pick<SignOffContext, 'at' | 'viewer' | 'hidesPeople' | 'timeZone'>;
 
 /** An entry that is about the page rather than one approval. */
@@ -36,7 +38,7 @@ export const pageStatement = (headline: string, note?: string): SignOff => ({
 
 export const NO_APPROVAL = pageStatement('No approval yet');
 
-/** Pages of earlier versions show this. Newer ones replace it with a button. */
+/** The answer to a load that was deferred. The current front end shows a button instead of this text. */
 export const DEFERRED = pageStatement(
   'Many people are reading this page',
   'To see whether it’s approved, reload the page in a minute.',
@@ -48,21 +50,21 @@ export const EDITED_SINCE_OPENED = pageStatement(
 );
 
 /** Each series' deciding approval, plus any other open approvals in that series. */
-export function currentAmong(all: readonly Approval[]): readonly Approval[] {
-  const deciding = decidingApprovalsPerSeries(all, AS_RECORDED).map(({ approval }) => approval);
-  const open = groupBySeries(all)
+export function currentAmong(approvals: readonly Approval[]): readonly Approval[] {
+  const deciding = decidingApprovalsPerSeries(approvals, AS_RECORDED).map(({ approval }) => approval);
+  const open = groupBySeries(approvals)
     .flat()
     .filter(({ status }) => status === 'pending');
   return [...new Set([...deciding, ...open])].sort(newestFirst);
 }
 
 /** Every final approval that the page has had, newest first. */
-export const approvedAmong = (all: readonly Approval[]): readonly ClosedApproval[] =>
-  groupBySeries(all)
+export const approvedAmong = (approvals: readonly Approval[]): readonly ClosedApproval[] =>
+  groupBySeries(approvals)
     .flat()
-    .filter((each) => !isDeleted(each) && !isRetracted(each, all))
+    .filter((approval) => !isDeleted(approval) && !isRetracted(approval, approvals))
     .sort(newestFirst)
-    .flatMap((each) => (each.status === 'approved' && each.settled ? [each] : []));
+    .flatMap((approval) => (approval.status === 'approved' && approval.settled ? [approval] : []));
 
 /** A deleted approval still decides its series, but only its state is shown. */
 function withoutDetails({ id, status }: Approval): SignOff {
@@ -77,40 +79,49 @@ function withoutDetails({ id, status }: Approval): SignOff {
 /** For the page's current version. `current` is newest first, and `all` includes the approvals that were replaced. */
 export function toSignOffs(
   current: readonly PageComparison[],
-  all: readonly Approval[],
+  approvals: readonly Approval[],
   reader: SignOffReader,
 ): readonly SignOff[] {
-  const shown = current.filter((each, index) => !isLeftOut(each, current, index, all));
-  const signOffs = shown.map((each): SignOff => {
-    const earlier = approvedAmong(all).find((other) => isComparable(other, each.approval));
+  const shown = current.filter((compared, index) => !isLeftOut(compared, current, index, approvals));
+  const signOffs = shown.map((compared): SignOff => {
+    const earlier = approvedAmong(approvals).find((other) => sharesHistory(other, compared.approval));
     const lastApproved = earlier && closingContent(earlier).version;
-    const signOff = isDeleted(each.approval)
-      ? withoutDetails(each.approval)
-      : toSignOff(each, { ...reader, lastApproved, hasOthers: shown.length > 1 });
-    return isCancelledAfterObjection(each.approval) ? { ...signOff, tone: 'warning' } : signOff;
+    const signOff = isDeleted(compared.approval)
+      ? withoutDetails(compared.approval)
+      : toSignOff(compared, { ...reader, lastApproved, hasOthers: shown.length > 1 });
+    return isCancelledAfterObjection(compared.approval) ? { ...signOff, tone: 'warning' } : signOff;
   });
   const sorted = signOffs.sort((one, other) => rankOf(one) - rankOf(other));
   return forReader(sorted.length === 0 ? [{ ...NO_APPROVAL, action: 'request' }] : sorted, reader);
 }
 
-const isComparable = (one: Approval, other: Approval): boolean =>
+/** Whether two different approvals are in the same series, or are both direct requests. */
+const sharesHistory = (one: Approval, other: Approval): boolean =>
   one.id !== other.id &&
   (seriesIdOf(one) === seriesIdOf(other) || (isDirect(one.definition) && isDirect(other.definition)));
 
 /**
- * Direct requests never replace each other, so those about earlier text would pile up. They are left out once there is
- * a newer request, and so is an abandoned series.
+ * Leaves out abandoned series, whose requests were all cancelled without an objection, and old direct requests.
+ * `current` is newest first, and `index` is the position of `compared` in it.
  */
 function isLeftOut(
   compared: PageComparison,
   current: readonly PageComparison[],
   index: number,
-  all: readonly Approval[],
+  approvals: readonly Approval[],
 ): boolean {
   const { status, definition } = compared.approval;
-  const isLive = ({ approval }: PageComparison) => !isAbandoned(seriesOf(all, approval));
-  if (!isLive(compared)) return index > 0 || current.some(isLive);
-  return status !== 'pending' && isDirect(definition) && !isSameText(compared) && current.slice(0, index).some(isLive);
+  const isLive = ({ approval }: PageComparison) => !isAbandoned(seriesOf(approvals, approval));
+  if (!isLive(compared)) {
+    // If every series is abandoned, the newest one stays.
+    const isNewest = index === 0;
+    return !isNewest || current.some(isLive);
+  }
+
+  // Direct requests never replace each other, so those about earlier text would pile up.
+  const isOldDirectRequest = status !== 'pending' && isDirect(definition) && !isSameText(compared);
+  const newer = current.slice(0, index);
+  return isOldDirectRequest && newer.some(isLive);
 }
 
 const TONES: readonly SignOff['tone'][] = ['bad', 'warning', 'waiting', 'good', 'quiet'];
@@ -130,7 +141,7 @@ export function toEarlierSignOffs(
   const url = changesUrl(page, version, latest);
   const links = [{ label: `Read version ${latest}`, url: page.url }, ...(url ? [{ label: 'See changes', url }] : [])];
   const signOffs = approved
-    .filter((each) => isSameText(each) && !hasEarlierDecisions(each.approval))
+    .filter((compared) => isSameText(compared) && !hasEarlierDecisions(compared.approval))
     .map(({ approval, digest }): SignOff => {
       const headline = `Version ${closingContent(approval).version} was approved`;
       return { ...baseSignOff(approval, digest), tone: 'quiet', headline, notes: [[note]], links };
@@ -140,39 +151,46 @@ export function toEarlierSignOffs(
 }
 
 /** Used when the reader's page version is unknown, so it only lists which versions were approved. */
-export function toUncheckedSignOffs(all: readonly Approval[], reader: SignOffReader): readonly SignOff[] {
-  const approved = approvedAmong(all).filter((each) => !hasEarlierDecisions(each));
-  const latest = approved.filter((each) => approved.find((other) => seriesIdOf(other) === seriesIdOf(each)) === each);
-  const unknown = pageStatement(
+export function toUncheckedSignOffs(approvals: readonly Approval[], reader: SignOffReader): readonly SignOff[] {
+  const approved = approvedAmong(approvals).filter((approval) => !hasEarlierDecisions(approval));
+  const newestPerSeries = approved.filter(
+    (approval) => approved.find((other) => seriesIdOf(other) === seriesIdOf(approval)) === approval,
+  );
+  const disclaimer = pageStatement(
     'Baton can’t check this version',
     'Confluence doesn’t tell Baton which version is shown here. Open the page to see whether its text is approved.',
   );
-  const records = latest.map((approval): SignOff => {
+  const signOffs = newestPerSeries.map((approval): SignOff => {
     const { digest, version } = closingContent(approval);
     const headline = `Sign-offs of version ${version}`;
     return { ...baseSignOff(approval, digest), tone: 'quiet', headline, notes: [approvedBy(approval, reader)] };
   });
-  const included = latest.map(({ basis }) => basis.parts.body?.included).find(Boolean);
-  return forReader([unknown, ...withIncludedNote(records, included, reader)], reader);
+  const included = newestPerSeries.map(({ basis }) => basis.parts.body?.included).find(Boolean);
+  return forReader([disclaimer, ...withIncludedNote(signOffs, included, reader)], reader);
 }
 
-/** Says once which pages aren't checked, beside the good news if there is any. */
+/**
+ * Baton doesn't check the pages that this page includes. One sign-off says so: the first approved one, or else the
+ * first.
+ */
 export function withIncludedNote(
   signOffs: readonly SignOff[],
   included: IncludedPages | undefined,
   { hidesPeople }: Pick<SignOffReader, 'hidesPeople'>,
 ): readonly SignOff[] {
   const note = includedSentence(included, { hidesTitles: hidesPeople });
-  const noted = signOffs.find(({ tone }) => tone === 'good') ?? signOffs[0];
-  return signOffs.map((each) => (note && each === noted ? { ...each, notes: [...each.notes, [note]] } : each));
+  const annotated = signOffs.find(({ tone }) => tone === 'good') ?? signOffs[0];
+  return signOffs.map((signOff) =>
+    note && signOff === annotated ? { ...signOff, notes: [...signOff.notes, [note]] } : signOff,
+  );
 }
 
 /** Only viewers get buttons, and the button to request an approval appears only once. */
 function forReader(signOffs: readonly SignOff[], { viewer, hidesPeople }: SignOffReader): readonly SignOff[] {
   const firstRequest = signOffs.find(({ action }) => action === 'request');
-  return signOffs.map((each) => {
-    const hasAction = viewer !== undefined && (each.action !== 'request' || each === firstRequest);
-    const shown = { ...each, action: hasAction ? each.action : undefined };
+  return signOffs.map((signOff) => {
+    const hasAction = viewer !== undefined && (signOff.action !== 'request' || signOff === firstRequest);
+    const shown = { ...signOff, action: hasAction ? signOff.action : undefined };
     return hidesPeople ? { ...shown, rows: [], origin: [], links: [], layout: 'none' } : shown;
   });
 }
