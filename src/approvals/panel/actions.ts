@@ -29,6 +29,7 @@ const decideInput = z.object({
   approvalId,
   step: z.optional(step),
   decision: z.enum(DECISION_KINDS),
+  /** Identifies the content that the page showed. */
   seen: z.optional(z.string()),
   comment: z.optional(z.string()),
   /** Whether the form said that the request's customer can read the comment. */
@@ -54,6 +55,7 @@ export const approvalAction = z.discriminatedUnion('type', [
     from: shownPerson,
     to: person,
     reason,
+    /** Refuses to give someone a say in a second step, so that the form can ask for a confirmation. */
     asksFirst: z.optional(z.boolean()),
   }),
   z.object({ type: z.literal('add-approver'), step, who: person, reason }),
@@ -79,27 +81,27 @@ const SHELF_BY_ACTION = { archive: 'archived', unarchive: 'none', delete: 'delet
 export function createActionCalls(deps: PanelContext) {
   const { clock, access, showOne, upkeep, correlation, people } = deps;
 
-  async function apply(
+  async function loadAndRun(
     viewer: Viewer,
     input: CallRef & { readonly approvalId: ApprovalId },
-    commandOn: (approval: Approval) => ApprovalPersonCommand,
+    buildCommand: (approval: Approval) => ApprovalPersonCommand,
   ): Promise<Answer<ApprovalView>> {
     const visible = await access.loadApproval(viewer, input.approvalId);
     if (!visible.ok) return visible.error;
-    return run(viewer, visible.value, commandOn(visible.value.stored.state), input);
+    return runCommand(viewer, visible.value, buildCommand(visible.value.stored.state), input);
   }
 
-  async function run(
+  async function runCommand(
     viewer: Viewer,
     { stored, state }: VisibleApproval,
-    what: ApprovalPersonCommand,
+    command: ApprovalPersonCommand,
     input: CallRef,
   ): Promise<Answer<ApprovalView>> {
     const { definition } = stored.state;
-    if (definition.space && addsAddress(what) && (await deps.confinement.bansExternal(definition)))
+    if (definition.space && addsExternalApprover(command) && (await deps.confinement.bansExternal(definition)))
       return refused(refusedText('external-not-allowed', kindOf(viewer)));
-    const result = await upkeep.handle(stored, what, causeOf(viewer, state, input));
-    return result.ok ? showOne(result.value, viewer) : toRefusal(result.error, what, viewer);
+    const result = await upkeep.handle(stored, command, causeOf(viewer, state, input));
+    return result.ok ? showOne(result.value, viewer) : toRefusal(result.error, command, viewer);
   }
 
   /** The command ID stays the same when a call is repeated, and differs between viewers. */
@@ -107,6 +109,7 @@ export function createActionCalls(deps: PanelContext) {
     id: `${viaOf(viewer)}:${viewer.accountId}:${input.requestId}`,
     correlation,
     isBulk: (input.batchSize ?? 1) > MAX_SINGLE_MESSAGES,
+    // The subject was just read as the viewer, which proves their access. `present` is what that read returned.
     proof: 'read-as-person',
     present: subject,
   });
@@ -118,36 +121,59 @@ export function createActionCalls(deps: PanelContext) {
   ): Promise<Answer<ApprovalView>> {
     const due = await parseDueDate(input, clock.now());
     if (!due.ok) return refused(due.error, 'dueOn');
-    return run(viewer, visible, { type: input.type, by: { id: viewer.accountId }, due: due.value }, input);
+    return runCommand(viewer, visible, { type: input.type, by: { id: viewer.accountId }, due: due.value }, input);
   }
 
-  async function resolveCommand(what: PlainAction, approval: Approval, id: AccountId): Promise<ApprovalPersonCommand> {
+  async function restartApproval(
+    viewer: Viewer,
+    visible: VisibleApproval,
+    input: Extract<Action, { type: 'restart' }> & CallRef,
+  ): Promise<Answer<ApprovalView>> {
+    const { subject } = visible.state;
+    const state = await deps.subjects.readIfVisible(subject, viewer.siteUrl);
+    if (state === undefined) return refused(NOT_VISIBLE[subject.kind]);
+    const cause = causeOf(viewer, visible.state, input);
+    const result = await restart(
+      deps,
+      { stored: visible.stored, state, by: viewer.accountId, request: input.requestId, reason: input.reason },
+      cause,
+    );
+    return result.ok ? showOne(result.value, viewer) : refused(result.error.message);
+  }
+
+  async function resolveCommand(
+    action: PlainAction,
+    approval: Approval,
+    id: AccountId,
+  ): Promise<ApprovalPersonCommand> {
     const by = { id };
-    const kindsIn = (step: number): AccountKinds => ({ withCustomers: approval.steps[step]?.outsiders !== undefined });
-    switch (what.type) {
+    const accountKindsFor = (step: number): AccountKinds => ({
+      withCustomers: approval.steps[step]?.outsiders !== undefined,
+    });
+    switch (action.type) {
       case 'cancel':
-        return { type: 'cancel', by, comment: what.reason };
+        return { type: 'cancel', by, comment: action.reason };
       case 'archive':
       case 'unarchive':
       case 'delete':
-        return { type: 'shelve', by, as: SHELF_BY_ACTION[what.type] };
+        return { type: 'shelve', by, as: SHELF_BY_ACTION[action.type] };
       case 'resubmit':
       case 'remind':
-        return { ...what, by };
+        return { ...action, by };
       case 'remove-approver':
-        return { ...what, by, reason: what.reason || undefined };
+        return { ...action, by, reason: action.reason || undefined };
       case 'reassign': {
-        const { id: to, active } = await people.resolvePerson(what.to, kindsIn(what.step));
-        return { ...what, by, to, active };
+        const { id: to, active } = await people.resolvePerson(action.to, accountKindsFor(action.step));
+        return { ...action, by, to, active };
       }
       case 'add-approver': {
-        const { id: who, active } = await people.resolvePerson(what.who, kindsIn(what.step));
-        return { ...what, by, who, active };
+        const { id: who, active } = await people.resolvePerson(action.who, accountKindsFor(action.step));
+        return { ...action, by, who, active };
       }
       case 'answer':
-        return { ...what, by: id };
+        return { ...action, by: id };
       case 'close-vote':
-        return { ...what, by, seen: what.seen ?? seenOf(approval) };
+        return { ...action, by, seen: action.seen ?? seenOf(approval) };
     }
   }
 
@@ -161,7 +187,7 @@ export function createActionCalls(deps: PanelContext) {
       input: decideInput,
       async run(input, viewer): Promise<Answer<ApprovalView>> {
         const { decision: kind, step, seen, comment, isPublic, options } = input;
-        const decided = {
+        const decision = {
           by: viewer.accountId,
           via: viaOf(viewer),
           kind,
@@ -173,15 +199,15 @@ export function createActionCalls(deps: PanelContext) {
         const receivedAt = clock.now();
         try {
           // Older front ends don't send `seen`. They always showed the stored content, so that is the default.
-          return await apply(viewer, input, (approval) => ({
+          return await loadAndRun(viewer, input, (approval) => ({
             type: 'decide',
-            ...decided,
+            ...decision,
             seen: seen ?? seenInRequest(approval),
           }));
         } catch (error) {
           // A rejection that fails because of an outage or a pause must not count as consent at the deadline.
           const stored = await deps.approvals.load(input.approvalId);
-          if (stored !== undefined) await deps.approvals.noteRefused(stored, decided, receivedAt);
+          if (stored !== undefined) await deps.approvals.noteRefused(stored, decision, receivedAt);
           throw error;
         }
       },
@@ -195,8 +221,8 @@ export function createActionCalls(deps: PanelContext) {
         if (!visible.ok) return visible.error;
         const { stored } = visible.value;
         if (!mayRetry(stored.state, viewer.accountId)) return refused('Ask the requester or an admin to try again.');
-        const tried = await deps.retryAction(stored.state, { by: viewer.accountId, index: input.index });
-        return tried.ok ? showOne(stored, viewer) : refused(tried.error.text);
+        const retry = await deps.retryAction(stored.state, { by: viewer.accountId, index: input.index });
+        return retry.ok ? showOne(stored, viewer) : refused(retry.error.text);
       },
     }),
 
@@ -204,7 +230,7 @@ export function createActionCalls(deps: PanelContext) {
       access: 'user',
       input: withdrawInput,
       run: async ({ step, ...input }, viewer): Promise<Answer<ApprovalView>> =>
-        apply(viewer, input, () => ({ type: 'withdraw', by: viewer.accountId, step })),
+        loadAndRun(viewer, input, () => ({ type: 'withdraw', by: viewer.accountId, step })),
     }),
 
     /** Returns the approval, or the new one after a restart. */
@@ -215,22 +241,11 @@ export function createActionCalls(deps: PanelContext) {
         const visible = await access.loadApproval(viewer, input.approvalId);
         if (!visible.ok) return visible.error;
 
-        const { stored } = visible.value;
-        const by = viewer.accountId;
         const { action } = input;
         if (action.type === 'move-due-date') return moveDueDate(viewer, visible.value, { ...input, ...action });
-        if (action.type !== 'restart')
-          return run(viewer, visible.value, await resolveCommand(action, stored.state, by), input);
-        const { subject } = visible.value.state;
-        const state = await deps.subjects.readIfVisible(subject, viewer.siteUrl);
-        if (state === undefined) return refused(NOT_VISIBLE[subject.kind]);
-        const cause = causeOf(viewer, visible.value.state, input);
-        const result = await restart(
-          deps,
-          { stored, state, by, request: input.requestId, reason: action.reason },
-          cause,
-        );
-        return result.ok ? showOne(result.value, viewer) : refused(result.error.message);
+        if (action.type === 'restart') return restartApproval(viewer, visible.value, { ...input, ...action });
+        const command = await resolveCommand(action, visible.value.stored.state, viewer.accountId);
+        return runCommand(viewer, visible.value, command, input);
       },
     }),
 
@@ -243,29 +258,31 @@ export function createActionCalls(deps: PanelContext) {
   };
 }
 
-/** The usual texts of these refusals speak to the approver. */
+/** Texts for a person who removes an approver. The usual texts of these refusals address the approver. */
 const REMOVAL_REFUSALS: Partial<Record<RefusedCall['code'], string>> = {
   'already-decided': 'This person has decided in the meantime, so they stay an approver.',
   'not-an-approver': 'This person is no longer an approver.',
   'step-returned': 'Changes were requested. Try again once they’re submitted.',
 };
 
-function toRefusal({ code, approval }: RefusedCall, what: ApprovalPersonCommand, viewer: Viewer): RefusedAnswer {
-  if (code === 'content-changed' && 'seen' in what) return refused(staleText(approval, what.seen), 'seen');
+/** The second argument of `refused` names the input field that the refusal is about. */
+function toRefusal({ code, approval }: RefusedCall, command: ApprovalPersonCommand, viewer: Viewer): RefusedAnswer {
+  if (code === 'content-changed' && 'seen' in command) return refused(staleText(approval, command.seen), 'seen');
   if (code === 'second-step') return refused(refusedText(code), 'asksFirst');
   if (code === 'due-date-not-later') return refused(refusedText(code), 'dueOn');
-  const ofRemoval = what.type === 'remove-approver' ? REMOVAL_REFUSALS[code] : undefined;
-  if (ofRemoval !== undefined) return refused(ofRemoval);
-  const because = code === 'person-excluded' ? exclusionOf(approval, what) : undefined;
+  const removalText = command.type === 'remove-approver' ? REMOVAL_REFUSALS[code] : undefined;
+  if (removalText !== undefined) return refused(removalText);
+  const because = code === 'person-excluded' ? exclusionOf(approval, command) : undefined;
   return refused(because === undefined ? refusedText(code, kindOf(viewer)) : excludedRefusal(because));
 }
 
-const addsAddress = (what: ApprovalPersonCommand): boolean =>
-  (what.type === 'reassign' && isExternal(what.to)) || (what.type === 'add-approver' && isExternal(what.who));
+const addsExternalApprover = (command: ApprovalPersonCommand): boolean =>
+  (command.type === 'reassign' && isExternal(command.to)) ||
+  (command.type === 'add-approver' && isExternal(command.who));
 
 /** Why the person being added is not allowed to decide, if a rule excludes them. */
-function exclusionOf(approval: Approval, what: ApprovalPersonCommand): ExcludedPerson['because'] | undefined {
-  if (what.type !== 'reassign' && what.type !== 'add-approver') return undefined;
-  const step = approval.steps[what.step];
-  return step && exclusionReason(approval, step, what.type === 'reassign' ? what.to : what.who);
+function exclusionOf(approval: Approval, command: ApprovalPersonCommand): ExcludedPerson['because'] | undefined {
+  if (command.type !== 'reassign' && command.type !== 'add-approver') return undefined;
+  const step = approval.steps[command.step];
+  return step && exclusionReason(approval, step, command.type === 'reassign' ? command.to : command.who);
 }

@@ -39,9 +39,9 @@ export function createInboxCalls({
   polledAccess,
   accessToUnread,
 }: Pick<PanelContext, 'loadInbox' | 'names' | 'polledAccess' | 'accessToUnread'>) {
-  async function askAsViewer(subjects: readonly Subject[]): Promise<readonly boolean[]> {
+  async function checkAccessAsViewer(subjects: readonly Subject[]): Promise<readonly boolean[]> {
     const visible = await names.fetchVisible(subjects);
-    return subjects.map((each) => visible.has(subjectRef(each)));
+    return subjects.map((subject) => visible.has(subjectRef(subject)));
   }
 
   return {
@@ -50,22 +50,27 @@ export function createInboxCalls({
       async run(_input, viewer): Promise<Answer<readonly InboxEntry[]>> {
         const { accountId } = viewer;
         const { waiting } = await loadInbox(accountId);
-        const shown = waiting.map((each) => ({
-          subject: each.approval.subject,
-          text: each.type === 'resubmit' ? each.remark : textOf(each),
+        const displayedItems = waiting.map((task) => ({
+          subject: task.approval.subject,
+          text: task.type === 'resubmit' ? task.remark : quotedTextKeyOf(task),
         }));
-        const isVisible = await polledAccess(accountId, shown, askAsViewer);
-        const views = await inParallel(MAX_CONCURRENT, [...waiting.entries()], async ([index, each]) =>
-          waitingView(each, isVisible[index] ? 'yes' : await accessToUnread(viewer, each.approval.subject)),
+        // Granted access is cached for a few minutes, but only while the `text` of the row stays the same.
+        const isVisible = await polledAccess(accountId, displayedItems, checkAccessAsViewer);
+        // A subject that wasn't returned may be hidden, or its access unknown. `waitingView` then hides its details.
+        const views = await inParallel(MAX_CONCURRENT, [...waiting.entries()], async ([index, task]) =>
+          waitingView(task, isVisible[index] ? 'yes' : await accessToUnread(viewer, task.approval.subject)),
         );
-        return answered(views.map((each) => toEntry(each, viewer)));
+        return answered(views.map((task) => toEntry(task, viewer)));
       },
     }),
   };
 }
 
-/** A row quotes the note, any edit, and the remarks, so a new one needs a new check of the viewer's access. */
-const textOf = ({ approval, index }: WaitingApproval): string | undefined =>
+/**
+ * A key that changes whenever the row would quote something new, such as an edit, a note, or a remark. That forces a
+ * new check of the viewer's access.
+ */
+const quotedTextKeyOf = ({ approval, index }: WaitingApproval): string | undefined =>
   [
     approval.edits && seenOf(approval),
     approval.baselines?.[0]?.read,
@@ -79,8 +84,9 @@ const textOf = ({ approval, index }: WaitingApproval): string | undefined =>
     .filter(Boolean)
     .join(' ') || undefined;
 
+/** What a poll of My work hashes to detect a change. It is never shown, so it needs no access check. */
 export function toInboxSnapshot({ waiting, started }: ApprovalInbox, viewer: Viewer, at: Instant): InboxSnapshot {
-  const content = waiting.map((each) => toEntry(waitingView(each, 'yes'), viewer));
+  const content = waiting.map((task) => toEntry(waitingView(task, 'yes'), viewer));
   const approvals = waiting.map(({ approval }) => approval);
   return { content, size: waiting.length + started.length, expiresAt: viewExpiryOf(approvals, at) };
 }

@@ -7,18 +7,21 @@ import { type Byline, shownFinalAt, toByline, toLozenge } from '../notify/subjec
 import type { ApprovalServices } from '../services';
 
 /**
- * The stored state is still accurate during a pause, unless a decision or a deadline is waiting for the pause to end.
+ * The status lozenge of the panel. It shows the stored state of the approvals, or "Paused" if a decision or a deadline
+ * is waiting for Atlassian's API quota. `moved` is the name of Atlassian's yellow lozenge.
  */
 export async function loadLozenge(services: ApprovalServices, subject: SubjectKey, reader?: AccountId) {
   const { clock, quota, definitions, loadApprovals } = services;
-  const all = await loadApprovals(subject);
-  const isWaiting = all.some(({ state, pausedUntil }) => state.status === 'pending' && pausedUntil !== undefined);
-  const until = isWaiting ? await quota.pausedUntil() : undefined;
-  if (until !== undefined) {
+  const stored = await loadApprovals(subject);
+  const waitsForQuota = stored.some(
+    ({ state, pausedUntil }) => state.status === 'pending' && pausedUntil !== undefined,
+  );
+  const pauseEnd = waitsForQuota ? await quota.pausedUntil() : undefined;
+  if (pauseEnd !== undefined) {
     const timeZone = await resolveReaderZone(services, reader, 'cached');
-    return { label: `Paused until ${clockTime(until, timeZone)}`, type: 'moved' };
+    return { label: `Paused until ${clockTime(pauseEnd, timeZone)}`, type: 'moved' };
   }
-  const approvals = all.map(({ state }) => state);
+  const approvals = stored.map(({ state }) => state);
   const archived = await findArchivedDefinitions(definitions, approvals);
   const lozenge = toLozenge(approvals, clock.now(), archived);
   const finalAt = shownFinalAt(approvals, clock.now(), archived);

@@ -38,12 +38,13 @@ const pageInput = z.object({ cursor: z.optional(z.string().check(z.maxLength(8_0
 /** The calls for listing approvals that involve the viewer but need no action from them. */
 export function createOwnListCalls({ queries, notifications, names, accessToUnread }: Deps) {
   /** Checks access again, because the viewer may no longer be able to open the subject. */
-  async function present(approvals: readonly Approval[], viewer: Viewer): Promise<readonly ListedApproval[]> {
+  async function buildRows(approvals: readonly Approval[], viewer: Viewer): Promise<readonly ListedApproval[]> {
     const visible = await names.fetchVisible(approvals.map(({ subject }) => subject));
-    const listed = await inParallel(MAX_CONCURRENT, approvals, async (each) => {
-      const access = visible.has(subjectRef(each.subject)) ? 'yes' : await accessToUnread(viewer, each.subject);
-      const isWithheld = access !== 'yes' && isPortalRequest(each) && each.requester === viewer.accountId;
-      return isWithheld ? [] : [toListed(approvalView(each, access), viewer)];
+    const listed = await inParallel(MAX_CONCURRENT, approvals, async (approval) => {
+      const access = visible.has(subjectRef(approval.subject)) ? 'yes' : await accessToUnread(viewer, approval.subject);
+      // Without access, a row only loses its details. A requester who may have only the portal gets no row at all.
+      const isWithheld = access !== 'yes' && isPortalRequest(approval) && approval.requester === viewer.accountId;
+      return isWithheld ? [] : [toListed(approvalView(approval, access), viewer)];
     });
     return listed.flat();
   }
@@ -57,8 +58,8 @@ export function createOwnListCalls({ queries, notifications, names, accessToUnre
         const open = await queries.listOpenRequests(viewer.accountId);
         // If the approval at the cursor has since closed, the list starts over, so that no approval is skipped.
         const rest = open.slice(open.findIndex(({ id }) => id === cursor) + 1);
-        const [page = [], next] = inChunks(PAGE_SIZE, rest);
-        return answered({ rows: await present(page, viewer), cursor: next && page.at(-1)?.id });
+        const [page = [], nextPage] = inChunks(PAGE_SIZE, rest);
+        return answered({ rows: await buildRows(page, viewer), cursor: nextPage && page.at(-1)?.id });
       },
     }),
 
@@ -72,15 +73,15 @@ export function createOwnListCalls({ queries, notifications, names, accessToUnre
       async run(input, viewer): Promise<Answer<{ rows: readonly ListedApproval[]; cursor?: string }>> {
         let { cursor } = input;
         const done = new Map<string, Approval>();
-        for (let asked = 0; asked < MAX_QUERIES && done.size < PAGE_SIZE; asked += 1) {
+        for (let queryCount = 0; queryCount < MAX_QUERIES && done.size < PAGE_SIZE; queryCount += 1) {
           const page = await notifications.listDoneRecords(viewer.accountId, PAGE_SIZE, cursor);
           const stored = await queries.loadMany([...new Set(page.records)].map(toApprovalId));
-          const own = stored.filter(({ state }) => isDoneFor(state, viewer.accountId));
-          for (const { state } of own) done.set(state.id, state);
+          const doneRecords = stored.filter(({ state }) => isDoneFor(state, viewer.accountId));
+          for (const { state } of doneRecords) done.set(state.id, state);
           cursor = page.cursor;
           if (cursor === undefined) break;
         }
-        return answered({ rows: await present([...done.values()], viewer), cursor });
+        return answered({ rows: await buildRows([...done.values()], viewer), cursor });
       },
     }),
   };
@@ -92,7 +93,7 @@ const isDoneFor = (approval: Approval, viewer: AccountId): boolean =>
 
 function lastDecisionBy({ steps }: Approval, viewer: AccountId): ListedApproval['decision'] {
   const { id, decision } =
-    steps.flatMap(({ approvers }) => approvers).findLast((each) => deciderOf(each) === viewer) ?? {};
+    steps.flatMap(({ approvers }) => approvers).findLast((approver) => deciderOf(approver) === viewer) ?? {};
   return decision && { kind: decision.kind, at: decision.at, inPlaceOf: id === viewer ? undefined : id };
 }
 

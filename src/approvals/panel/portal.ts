@@ -19,17 +19,30 @@ import type { PortalEntry, PortalStatus } from '../views/contract';
 import { portalReplyInput } from '../views/inputs';
 import { stuckReasonOf } from '../views/stuck';
 
+/**
+ * What the reporter of a request sees of its approvals in the Jira Service Management portal, and their replies. An
+ * "ask" here is an approver's question or request for changes that the reporter can reply to.
+ */
+
 /** The visitor, and the key of the request that they have open. Both come from Forge's context. */
 export type PortalVisit = { readonly key: string; readonly viewer: AccountId };
 
-/** `shown` are the definitions that the portal shows. */
-type OwnRequest = { readonly subject: SubjectKey; readonly item: WorkItem; readonly shown: readonly DefinitionId[] };
+/** A request whose reporter is the visitor. The portal shows only the approvals of `shownDefinitions`. */
+type OwnRequest = {
+  readonly subject: SubjectKey;
+  readonly item: WorkItem;
+  readonly shownDefinitions: readonly DefinitionId[];
+};
 
+const VISIBLE_CHARACTER = /[^\s\p{Cf}]/u;
 const NOTHING: PortalStatus = { approvals: [] };
 
 const NOT_REPORTER = 'Only the person this request is for can reply.';
-const LATE = 'This no longer needs a reply. Reload the page to see what has changed.';
-const REFUSALS: Partial<Record<ApprovalRefusal, string>> = { 'not-allowed': NOT_REPORTER, 'no-answer-needed': LATE };
+const TOO_LATE = 'This no longer needs a reply. Reload the page to see what has changed.';
+const REFUSALS: Partial<Record<ApprovalRefusal, string>> = {
+  'not-allowed': NOT_REPORTER,
+  'no-answer-needed': TOO_LATE,
+};
 
 export async function readPortalStatus(services: ApprovalServices, visit: PortalVisit): Promise<PortalStatus> {
   const request = await fetchOwnRequest(services, visit);
@@ -46,16 +59,17 @@ export async function replyInPortal(
   const request = await fetchOwnRequest(services, visit);
   if (request === undefined) return refused(NOT_REPORTER);
   const text = typed.trim();
-  if (!/[^\s\p{Cf}]/u.test(text)) return refused('Write your reply first.', 'text');
+  if (!VISIBLE_CHARACTER.test(text)) return refused('Write your reply first.', 'text');
   if (text.length > MAX_COMMENT_CHARS)
     return refused(`Shorten your reply to ${MAX_COMMENT_CHARS.toLocaleString('en-US')} characters.`, 'text');
 
   const stored = (await services.loadApprovals(request.subject)).find(({ state }) => id.startsWith(`${state.id}:`));
-  if (stored === undefined || !isShown(stored.state, request)) return refused(LATE);
+  if (stored === undefined || !isShown(stored.state, request)) return refused(TOO_LATE);
   const commandId = `portal:${visit.viewer}:${id}:${requestId}`;
-  if (!stored.commands.includes(commandId)) {
-    const ask = customerAsksOf(stored.state).find((each) => idOf(stored.state, each) === id);
-    if (ask === undefined) return refused(LATE);
+  const isAlreadyApplied = stored.commands.includes(commandId);
+  if (!isAlreadyApplied) {
+    const ask = customerAsksOf(stored.state).find((openAsk) => askIdOf(stored.state, openAsk) === id);
+    if (ask === undefined) return refused(TOO_LATE);
     const cause = { id: commandId, correlation: services.correlation, proof: 'reporter-in-portal' } as const;
     const result = await services.upkeep.handle(stored, toCommand(ask, visit.viewer, text), cause);
     if (!result.ok) return refused(REFUSALS[result.error.code] ?? 'Your reply can’t be sent now. Try again later.');
@@ -63,15 +77,15 @@ export async function replyInPortal(
   return answered(await loadStatus(services, request));
 }
 
-const idOf = ({ id }: Approval, { sequence }: OpenAsk): string => `${id}:${sequence}`;
+const askIdOf = ({ id }: Approval, { sequence }: OpenAsk): string => `${id}:${sequence}`;
 
 const toCommand = ({ type, step, sequence }: OpenAsk, by: AccountId, comment: string): ApprovalPersonCommand =>
   type === 'question'
     ? { type: 'answer', by, question: sequence, comment, portalAsk: sequence }
     : { type: 'resubmit', by: { id: by }, step, comment, portalAsk: sequence };
 
-const isShown = ({ terms, definition }: Approval, { shown }: OwnRequest): boolean =>
-  terms.portal === true && shown.includes(definition.id);
+const isShown = ({ terms, definition }: Approval, { shownDefinitions }: OwnRequest): boolean =>
+  terms.portal === true && shownDefinitions.includes(definition.id);
 
 /**
  * Undefined unless the visitor is the reporter. Reads as the app, because Forge can't make calls for an account without
@@ -81,51 +95,56 @@ async function fetchOwnRequest(
   { jira, portalSection }: ApprovalServices,
   { key, viewer }: PortalVisit,
 ): Promise<OwnRequest | undefined> {
-  const shown = (await portalSection.listShownDefinitions()) ?? [];
-  if (shown.length === 0) return undefined;
+  const shownDefinitions = (await portalSection.listShownDefinitions()) ?? [];
+  if (shownDefinitions.length === 0) return undefined;
   const item = await jira.fetchWorkItemAsApp(key);
   if (item === undefined || asRecord(item.fields.reporter).accountId !== viewer) return undefined;
-  return { subject: { kind: 'work-item', id: item.id }, item, shown };
+  return { subject: { kind: 'work-item', id: item.id }, item, shownDefinitions };
 }
 
 async function loadStatus(services: ApprovalServices, request: OwnRequest): Promise<PortalStatus> {
   const { clock, store, queries } = services;
-  const { subject, shown } = request;
+  const { subject, shownDefinitions } = request;
   const rows = await store.getMany([entryRef(subject), waitingRef(subject)]);
   const entry = parseEntry(rows.get(entryRef(subject).key));
   const stored = await queries.loadMany(entry.approvals);
-  const all = stored.map(({ state }) => state);
-  const decidingApprovals = decidingApprovalsPerSeries(all, clock.now()).filter(({ approval }) =>
+  const approvals = stored.map(({ state }) => state);
+  const decidingApprovals = decidingApprovalsPerSeries(approvals, clock.now()).filter(({ approval }) =>
     isShown(approval, request),
   );
-  const refusals = refusedStartsIn(entry, all, decidingApprovals).filter(({ definition }) =>
-    shown.includes(definition),
+  // An approval that should have started, but was refused, shows as stuck instead of its definition's last result.
+  const refusals = refusedStartsIn(entry, approvals, decidingApprovals).filter(({ definition }) =>
+    shownDefinitions.includes(definition),
   );
-  const missed = (await Promise.all(refusals.map((each) => loadDefinitionIfDue(services, request, each)))).flat();
+  const unstartedDefinitions = (
+    await Promise.all(refusals.map((refusal) => loadDefinitionIfDue(services, request, refusal)))
+  ).flat();
   const entries = await Promise.all(
     decidingApprovals
-      .filter(({ approval }) => !missed.some(({ id }) => id === approval.definition.id))
-      .map((each) => buildEntry(services, each, all)),
+      .filter(({ approval }) => !unstartedDefinitions.some(({ id }) => id === approval.definition.id))
+      .map((deciding) => buildEntry(services, deciding, approvals)),
   );
   return {
-    isStartWaiting: waitingToStart(subject, rows, stored).some((each) => shown.includes(each)) || undefined,
-    approvals: [...missed.map(({ name }): PortalEntry => ({ name, state: 'pending', isStuck: true })), ...entries],
+    isStartWaiting: waitingToStart(subject, rows, stored).some((id) => shownDefinitions.includes(id)) || undefined,
+    approvals: [
+      ...unstartedDefinitions.map(({ name }): PortalEntry => ({ name, state: 'pending', isStuck: true })),
+      ...entries,
+    ],
   };
 }
 
 /** The starts that were refused, unless an approval has started since, or an earlier one still holds. */
 const refusedStartsIn = (
   { starts }: SubjectEntry,
-  all: readonly Approval[],
+  approvals: readonly Approval[],
   decidingApprovals: readonly DecidingApproval[],
 ): SubjectEntry['starts'] =>
-  starts
-    .filter(({ isRefused }) => isRefused)
-    .filter(({ definition, at }) => !all.some((each) => each.definition.id === definition && each.startedAt >= at))
-    .filter(
-      ({ definition: id }) =>
-        !decidingApprovals.some(({ approval, state }) => approval.definition.id === id && state === 'approved'),
-    );
+  starts.filter(({ isRefused, definition: id, at }) => {
+    if (!isRefused) return false;
+    const hasStartedSince = approvals.some(({ definition, startedAt }) => definition.id === id && startedAt >= at);
+    if (hasStartedSince) return false;
+    return !decidingApprovals.some(({ approval, state }) => approval.definition.id === id && state === 'approved');
+  });
 
 /** The definition of a refused start, unless it has stopped applying or the request has been closed since. */
 async function loadDefinitionIfDue(
@@ -142,20 +161,20 @@ async function loadDefinitionIfDue(
 async function buildEntry(
   { remarks }: ApprovalServices,
   { approval, state }: DecidingApproval,
-  all: readonly Approval[],
+  approvals: readonly Approval[],
 ): Promise<PortalEntry> {
   const { name } = approval.definition;
-  // A renewal can ask while the approval before it still holds.
-  const [open] = openAmong(seriesOf(all, approval));
+  // The ask comes from the series' open approval, which may be a renewal of the one that still holds.
+  const [open] = openAmong(seriesOf(approvals, approval));
   const [ask] = open === undefined ? [] : customerAsksOf(open);
   if (open === undefined || ask === undefined)
-    return { name, state, isStuck: awaitsTeam({ approval, state }) || undefined };
+    return { name, state, isStuck: awaitsServiceTeam({ approval, state }) || undefined };
   const text = (await remarks.loadComments(open.id)).get(ask.sequence) ?? '';
-  return { name, state, asks: { id: idOf(open, ask), type: ask.type, text } };
+  return { name, state, asks: { id: askIdOf(open, ask), type: ask.type, text } };
 }
 
-/** For an approval that asks nothing that the customer can read. */
-function awaitsTeam({ approval, state }: DecidingApproval): boolean {
+/** Whether only the service team can move the approval on. Assumes that none of its open asks is for the customer. */
+function awaitsServiceTeam({ approval, state }: DecidingApproval): boolean {
   if (approval.status !== 'pending') return state === 'outdated' || state === 'lapsed';
   return approval.outdatedAt !== undefined || stuckReasonOf(approval) !== undefined || openAsksOf(approval).length > 0;
 }

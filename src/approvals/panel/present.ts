@@ -27,30 +27,32 @@ function createPresentation({
   audit,
   words,
 }: Pick<PanelDeps, 'clock' | 'roles' | 'notifications' | 'audit' | 'words'>) {
-  const present = (stored: readonly StoredApproval[], viewer: AccountId) => buildViews(stored, viewer, true);
+  const present = (stored: readonly StoredApproval[], viewer: AccountId) =>
+    buildViews(stored, viewer, { checksRights: true });
 
   /** Makes no call to Jira or Confluence, and so offers only the actions that need no admin rights. */
-  const presentUnchecked = (stored: readonly StoredApproval[], viewer: AccountId) => buildViews(stored, viewer, false);
+  const presentUnchecked = (stored: readonly StoredApproval[], viewer: AccountId) =>
+    buildViews(stored, viewer, { checksRights: false });
 
   function buildViews(
     stored: readonly StoredApproval[],
     viewer: AccountId,
-    checksRights: boolean,
+    { checksRights }: { checksRights: boolean },
   ): Promise<readonly ApprovalView[]> {
     const at = clock.now();
-    return inParallel(MAX_CONCURRENT, stored, async (each) => {
-      const { plain, dependsOnRole } = allowedActionsWithoutRole(each.state, viewer, at);
+    return inParallel(MAX_CONCURRENT, stored, async (record) => {
+      const { plain: actionsWithoutRole, dependsOnRole } = allowedActionsWithoutRole(record.state, viewer, at);
       const [noticeOf, comments, role, failedActions] = await Promise.all([
         notifications.loadRequests(
-          each.state.id,
-          each.state.steps.map((step) => ({ readers: readersOf(step) })),
+          record.state.id,
+          record.state.steps.map((step) => ({ readers: readersOf(step) })),
         ),
-        readComments(each, audit.read),
-        checksRights && dependsOnRole ? roles.fetchViewerRole(each.state, each.state.subject) : undefined,
-        loadFailedActions(notifications, each.state, viewer),
+        readComments(record, audit.read),
+        checksRights && dependsOnRole ? roles.fetchViewerRole(record.state, record.state.subject) : undefined,
+        loadFailedActions(notifications, record.state, viewer),
       ]);
-      const may = role === undefined ? plain : allowedActionsOf(each.state, { id: viewer, role }, at);
-      const view = toApprovalView(each.state, {
+      const may = role === undefined ? actionsWithoutRole : allowedActionsOf(record.state, { id: viewer, role }, at);
+      const view = toApprovalView(record.state, {
         at,
         may,
         viewer,
@@ -63,13 +65,16 @@ function createPresentation({
     });
   }
 
-  /** Returns the approval as the caller sees it. Their change is stored by now, so a failed lookup mustn't refuse it. */
+  /**
+   * Returns the approval as the caller sees it. If the lookup of their admin rights fails temporarily, the view lacks
+   * the admin's actions: their change is stored by now, so the call mustn't fail.
+   */
   async function showOne(
     stored: StoredApproval,
     viewer: Viewer,
     { checksRights = true } = {},
   ): Promise<Answer<ApprovalView>> {
-    const [view] = await buildViews([stored], viewer.accountId, checksRights).catch((error: unknown) => {
+    const [view] = await buildViews([stored], viewer.accountId, { checksRights }).catch((error: unknown) => {
       if (!checksRights || !(error instanceof TransientError)) throw error;
       return presentUnchecked([stored], viewer.accountId);
     });

@@ -16,6 +16,11 @@ import { type Approvals, approvalId } from '../store/approvals';
 import type { StoredApproval } from '../store/store';
 import { refusedText } from '../views/words';
 
+/**
+ * A restart replaces an approval with a new one, its successor. The successor's ID derives from a request ID, so calls
+ * that use the same request ID start only one approval between them.
+ */
+
 export type RestartCause = Parameters<ApprovalUpkeep['handle']>[2];
 
 export type RestartDeps = RequestDeps & {
@@ -31,6 +36,7 @@ type Restart = {
   readonly stored: StoredApproval;
   readonly state: SubjectState;
   readonly by: AccountId;
+  /** The caller's idempotency key. */
   readonly request: string;
   readonly reason?: string;
 };
@@ -40,76 +46,42 @@ export const ALREADY_RESTARTED: RestartRefusal = {
   message: 'This request was already restarted. Restart the newest one, or request a new approval.',
 };
 
-const requestIdOf = (former: Approval, request: string): string =>
-  restartsOnce(former) ? `restart:${former.id}` : `restart:${former.id}:${request}`;
-
-/** The IDs that the approval can have which this request starts in place of `former`. */
-export const successorIds = (former: Approval, request: string): readonly Approval['id'][] =>
-  [requestIdOf(former, request), turnRequestIdOf(former)].map((each) =>
-    approvalId(former.subject, former.definition, each),
-  );
-
-/** The ID to request with, and the approval that it has started if it can be used only once. */
-async function findSuccessor(
-  { approvals }: RestartDeps,
-  former: Approval,
-  request: string,
-): Promise<{ readonly requestId: string; readonly successor?: StoredApproval }> {
-  const load = (requestId: string) => approvals.load(approvalId(former.subject, former.definition, requestId));
-  const own = requestIdOf(former, request);
-  const isFirstTurn = former.edited?.after === undefined && former.resumedAt === undefined;
-  if (restartsOnce(former) && isFirstTurn) return { requestId: own, successor: await load(own) };
-  if (!hasSharedTurn(former)) return { requestId: own, successor: restartsOnce(former) ? await load(own) : undefined };
-
-  const requestId = turnRequestIdOf(former);
-  const successor = await load(requestId);
-  const mayStartAnother = successor !== undefined && successor.state.status !== 'pending' && !restartsOnce(former);
-  return mayStartAnother ? { requestId: own } : { requestId, successor };
-}
-
-const loadFailedRequest = async ({ approvals }: RestartDeps, { listing }: Approval): Promise<Approval | undefined> =>
-  listing?.failed && (await approvals.load(listing.failed.id))?.state;
-
 /** Cancels the running approval and starts a new one with the current definition. */
 export async function restart(
   deps: RestartDeps,
   { stored, state, by, request, reason }: Restart,
-  command: RestartCause,
+  cause: RestartCause,
 ): Promise<Result<StoredApproval, RestartRefusal>> {
   const { approvals, clock } = deps;
   const approval = stored.state;
-  const { id: follows, basis } = approval;
-  const next = restartedBy(approval, by);
-  const { requester } = next;
+  const { id, basis } = approval;
+  const nextRequester = restartedBy(approval, by);
+  const { requester } = nextRequester;
   const refuse = (code: RefusalReason) => err({ code, message: refusedText(code, state.subject.kind) });
   const cancellation = { type: 'cancel', by: { id: by }, reason: 'restarted', comment: reason } as const;
-  const role = await resolveCommandRole(deps.roles, approval, { ...command, command: cancellation });
+  const role = await resolveCommandRole(deps.roles, approval, { ...cause, command: cancellation });
   const { requestId, successor } = await findSuccessor(deps, approval, request);
-  // An editor's right ends with their own request, which they may send twice.
+  // A repeated call skips the permission check, because an editor loses the right to restart by using it.
   const isRepeated = successor?.state.restart?.by === by;
   if (!isRepeated && !may(approval, { id: by, role }, 'restart')) return refuse('not-the-requester');
   if (successor) return successor.state.status === 'pending' ? ok(successor) : err(ALREADY_RESTARTED);
 
-  const failed = await loadFailedRequest(deps, approval);
-  const checked = await checkRestart(deps, withPeopleOf(failed, approval), state, next);
+  const failedRequest = await loadFailedRequest(deps, approval);
+  const checked = await checkRestart(deps, withPeopleOf(failedRequest, approval), state, nextRequester);
   if (!checked.ok) return err({ code: 'cannot-restart', message: checked.error });
   const { definition, carried } = checked.value;
 
   // Check these first, so that the running approval isn't canceled if the new one would be refused.
-  const tried = start(
-    definition,
-    { ...state, ...carried, id: follows, basis, requester, automatic: false },
-    clock.now(),
-  );
-  if (!tried.ok) return refuse(tried.error);
+  const trialStart = start(definition, { ...state, ...carried, id, basis, requester, automatic: false }, clock.now());
+  if (!trialStart.ok) return refuse(trialStart.error);
   const refusal = await approvals.findStartRefusal(definition, state.subject);
   if (refusal !== undefined) return refuse(refusal);
-  const closed = approval.status === 'pending' ? await deps.upkeep.handle(stored, cancellation, command) : ok(stored);
+  const closed = approval.status === 'pending' ? await deps.upkeep.handle(stored, cancellation, cause) : ok(stored);
   if (!closed.ok) return refuse(closed.error.code);
   // Cancelling applies any waiting clicks first, and one of them may be an objection.
-  const { objectors } = carriedOver(withPeopleOf(failed, closed.value.state), definition, clock.now());
+  const { objectors } = carriedOver(withPeopleOf(failedRequest, closed.value.state), definition, clock.now());
 
-  const { correlation, token } = command;
+  const { correlation, token } = cause;
   const begun = await approvals.begin(
     definition,
     { ...carried, objectors, restart: { by, reason: reason || undefined }, state, requester, requestId, token },
@@ -117,3 +89,40 @@ export async function restart(
   );
   return begun.ok ? begun : refuse(begun.error);
 }
+
+/** A direct request can be restarted only once, so its request ID is the same for every call. */
+const ownRequestIdOf = (former: Approval, request: string): string =>
+  restartsOnce(former) ? `restart:${former.id}` : `restart:${former.id}:${request}`;
+
+/** The possible IDs of the approval that this call starts in place of `former`. */
+export const successorIds = (former: Approval, request: string): readonly Approval['id'][] =>
+  [ownRequestIdOf(former, request), turnRequestIdOf(former)].map((requestId) =>
+    approvalId(former.subject, former.definition, requestId),
+  );
+
+/** Chooses the request ID. If other calls share that ID, also loads the successor that one of them has started. */
+async function findSuccessor(
+  { approvals }: RestartDeps,
+  former: Approval,
+  request: string,
+): Promise<{ readonly requestId: string; readonly successor?: StoredApproval }> {
+  const load = (requestId: string) => approvals.load(approvalId(former.subject, former.definition, requestId));
+  const ownRequestId = ownRequestIdOf(former, request);
+  // A later turn to request approval begins after a failed request, or when a dormant approval resumes.
+  const isFirstTurn = former.edited?.after === undefined && former.resumedAt === undefined;
+  if (restartsOnce(former) && isFirstTurn) return { requestId: ownRequestId, successor: await load(ownRequestId) };
+  if (!hasSharedTurn(former)) {
+    const successor = restartsOnce(former) ? await load(ownRequestId) : undefined;
+    return { requestId: ownRequestId, successor };
+  }
+
+  // After an edit, several people and Baton itself may each request approval again. They share the ID of that turn.
+  const requestId = turnRequestIdOf(former);
+  const successor = await load(requestId);
+  const mayStartAnother = successor !== undefined && successor.state.status !== 'pending' && !restartsOnce(former);
+  return mayStartAnother ? { requestId: ownRequestId } : { requestId, successor };
+}
+
+/** The last request after this approval, if it didn't pass. The successor takes over its approvers and objectors. */
+const loadFailedRequest = async ({ approvals }: RestartDeps, { listing }: Approval): Promise<Approval | undefined> =>
+  listing?.failed && (await approvals.load(listing.failed.id))?.state;

@@ -32,13 +32,15 @@ const startInput = z.extend(previewInput, { requestId, readsRightsLater: z.optio
 export function createSubjectCalls(deps: PanelContext) {
   const { access, definitions } = deps;
 
-  const visitApprovals = async (
+  /** Loads the approvals, and updates them for what a visit can reveal, such as a newer or a deleted page version. */
+  async function visitApprovals(
     { subject, version, versionAt }: ShownSubject,
     { accountId }: Viewer,
-  ): Promise<readonly StoredApproval[]> =>
-    inParallel(1, await deps.checkVersions(await deps.loadApprovals(subject), { version, versionAt }), (each) =>
-      deps.upkeep.visit(each, accountId, version),
-    );
+  ): Promise<readonly StoredApproval[]> {
+    const loaded = await deps.loadApprovals(subject);
+    const checked = await deps.checkVersions(loaded, { version, versionAt });
+    return inParallel(1, checked, (record) => deps.upkeep.visit(record, accountId, version));
+  }
 
   async function readSubject(viewer: Viewer): Promise<Result<SubjectState, RefusedAnswer>> {
     const { place, siteUrl, space } = viewer;
@@ -89,7 +91,7 @@ export function createSubjectCalls(deps: PanelContext) {
       async run(_input, { accountId, place }): Promise<Answer<null>> {
         const stored = 'id' in place ? await deps.loadApprovals(place) : [];
         const readable = stored.filter(({ state }) => state.unreadable === undefined);
-        await inParallel(1, readable, (each) => deps.upkeep.visit(each, accountId));
+        await inParallel(1, readable, (record) => deps.upkeep.visit(record, accountId));
         return answered(null);
       },
     }),
@@ -150,9 +152,10 @@ export function createSubjectCalls(deps: PanelContext) {
         const visible = await access.loadApproval(viewer, input.approvalId);
         if (!visible.ok) return visible.error;
         const { stored, state } = visible.value;
-        const read = readHistory(stored, deps.audit.read, input.from);
-        const [page, admin] = await Promise.all([read, deps.roles.administers(state.subject)]);
-        const messages = page.next === undefined ? await deps.messagesOf(stored.id, 'requests') : undefined;
+        const historyRead = readHistory(stored, deps.audit.read, input.from);
+        const [page, admin] = await Promise.all([historyRead, deps.roles.administers(state.subject)]);
+        const isLastPage = page.next === undefined;
+        const messages = isLastPage ? await deps.messagesOf(stored.id, 'requests') : undefined;
         return answered({ ...toHistoryView(stored.state, page, { admin, isVisible: true }), ...messages });
       },
     }),

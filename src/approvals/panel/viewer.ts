@@ -15,11 +15,16 @@ import type { InboxEntry } from '../views/contract';
 import { NO_BLOG_POSTS, NO_SUBJECT, NOT_VISIBLE, refusedText } from '../views/words';
 import type { PanelDeps } from './deps';
 
+/** The kind of subject that the viewer has open. Undefined elsewhere, such as in My work. */
 export const kindOf = ({ place }: Viewer): Subject['kind'] | undefined => ('id' in place ? place.kind : undefined);
 
+/** The product in which the viewer acts. */
 export const viaOf = ({ place, product = 'jira' }: Viewer): Product => (place.kind === 'page' ? 'confluence' : product);
 
-/** A page named in a payload grants nothing: it is read with the viewer's permissions, like the context's subject. */
+/**
+ * Treats the viewer as being on the page that a payload names. That grants nothing, because the page is still read with
+ * the viewer's permissions.
+ */
 export const onPage = (viewer: Viewer, pageId: string | undefined): Viewer =>
   pageId === undefined ? viewer : { ...viewer, place: { kind: 'page', id: pageId } };
 
@@ -42,7 +47,7 @@ const isParticipant = (approval: Approval, id: AccountId, at: Instant): boolean 
   approval.steps.some(
     ({ approvers, vote }) =>
       vote?.moderator === id ||
-      approvers.some((each) => each.id === id || deciderOf(each) === id || isDelegate(each, id, at)),
+      approvers.some((approver) => approver.id === id || deciderOf(approver) === id || isDelegate(approver, id, at)),
   );
 
 export type VisibleApproval = { readonly stored: StoredApproval; readonly state: ShownSubject };
@@ -67,27 +72,30 @@ export function createViewerAccess({
    */
   async function loadApproval(viewer: Viewer, id: ApprovalId): Promise<Result<VisibleApproval, RefusedAnswer>> {
     if (viewer.place.kind === 'nowhere') return loadOwnApproval(viewer, id);
-    const [state, stored] = await Promise.all([fetchSubject(viewer), find(id)]);
+    const [state, stored] = await Promise.all([fetchSubject(viewer), loadUnlessDeleted(id)]);
     if (!state.ok) return state;
     if (stored === undefined || !isSameSubject(stored.state.subject, state.value.subject)) return err(notFound(viewer));
-    return ok(await checkVersion(stored, state.value));
+    return ok(await checkForDeletedVersions(stored, state.value));
   }
 
   async function loadOwnApproval(viewer: Viewer, id: ApprovalId): Promise<Result<VisibleApproval, RefusedAnswer>> {
-    const stored = await find(id);
+    const stored = await loadUnlessDeleted(id);
     if (stored === undefined || !isParticipant(stored.state, viewer.accountId, clock.now()))
       return err(notFound(viewer));
     const state = await subjects.readAsViewer(stored.state.subject, viewer.siteUrl);
-    return state === undefined ? err(notFound(viewer)) : ok(await checkVersion(stored, state));
+    return state === undefined ? err(notFound(viewer)) : ok(await checkForDeletedVersions(stored, state));
   }
 
-  async function checkVersion(stored: StoredApproval, state: ShownSubject): Promise<VisibleApproval> {
+  /**
+   * An approval must stop quoting a page version that was deleted, so an unfamiliar latest version is checked first.
+   */
+  async function checkForDeletedVersions(stored: StoredApproval, state: ShownSubject): Promise<VisibleApproval> {
     if (!hasUncheckedVersion(stored.state, state)) return { stored, state };
     const checked = await checkVersions(await loadApprovals(state.subject), state);
     return { stored: checked.find(({ id }) => id === stored.id) ?? stored, state };
   }
 
-  async function find(id: ApprovalId): Promise<StoredApproval | undefined> {
+  async function loadUnlessDeleted(id: ApprovalId): Promise<StoredApproval | undefined> {
     const stored = await approvals.load(id);
     return stored === undefined || isDeleted(stored.state) ? undefined : stored;
   }

@@ -3,8 +3,9 @@ import type { Store } from '../../base/ports';
 import { answered } from '../../base/shared/answer';
 import type { AccountId, DefinitionId } from '../../base/shared/brand';
 import { inParallel } from '../../base/shared/parallel';
+import type { WorkItem } from '../../clients/atlassian/jira/work-items';
 import type { FirstViews, PanelOptions, ViewSnapshot } from '../../features/first-views/engine';
-import type { LocatedSubject } from '../../site/subjects/reading/opened-subject';
+import type { LocatedSubject, OpenedSubject } from '../../site/subjects/reading/opened-subject';
 import { isDeleted } from '../core/approval';
 import { needsReadAtVisit } from '../core/deadlines/due';
 import { newestFirst } from '../core/verdict/order';
@@ -44,21 +45,27 @@ type PanelSnapshot = ViewSnapshot & {
   };
 };
 
-/** The approvals' part of `panel/watch`. */
+/**
+ * The approvals' part of `panel/watch`. `openPanel` builds the view, and catches up with edits whose events were
+ * missed. `loadPanelSnapshot` serves the polls, and reads only the store.
+ */
 export function createPanelWatch(deps: Deps): Pick<FirstViews, 'panelRefs' | 'openPanel' | 'loadPanelSnapshot'> {
   const { store, queries, definitions, upkeep, connections } = deps;
 
-  /** A brief panel only has to know whether anything can be requested, and the lists of definitions grow with the site. */
+  /**
+   * What can be requested on the subject. A brief panel, which leaves out what only dialogs need, asks only whether
+   * anything can. If direct requests are on, it needn't read the lists of definitions, which grow with the site.
+   */
   const loadOffer = async (subject: LocatedSubject, { isBrief }: PanelOptions) =>
     isBrief && (await deps.directSettings.isStoredAsOn())
       ? { ids: [], allowsDirect: true }
       : definitions.listOfferedIds(subject);
 
-  async function read(
+  async function loadSnapshot(
     viewer: AccountId,
     subject: LocatedSubject,
     options: PanelOptions,
-    prepare = async (stored: readonly StoredApproval[]) => stored,
+    updateRecords = async (stored: readonly StoredApproval[]) => stored,
   ): Promise<PanelSnapshot> {
     const [rows, { ids: offered, allowsDirect }, connection] = await Promise.all([
       store.getMany([entryRef(subject), waitingRef(subject)]),
@@ -66,7 +73,7 @@ export function createPanelWatch(deps: Deps): Pick<FirstViews, 'panelRefs' | 'op
       connections.loadDefault(),
     ]);
     const entry = parseEntry(rows.get(entryRef(subject).key));
-    const stored = await prepare(await queries.loadMany(entry.approvals));
+    const stored = await updateRecords(await queries.loadMany(entry.approvals));
     const shown = stored.filter(({ state }) => !isDeleted(state)).sort((a, b) => newestFirst(a.state, b.state));
     const approvals = shown.length === 0 ? [] : (await deps.presentUnchecked(shown, viewer)).map(withoutRoutineNotices);
     const isStartWaiting = waitingToStart(subject, rows, stored).length > 0 || undefined;
@@ -86,30 +93,41 @@ export function createPanelWatch(deps: Deps): Pick<FirstViews, 'panelRefs' | 'op
     return { stored, content, expiresAt: viewExpiryOf(states, deps.clock.now()) };
   }
 
-  function catchUp(stored: StoredApproval, pageVersion: number | undefined): Promise<StoredApproval> {
-    deps.reads.endView();
-    return upkeep.catchUp(stored, pageVersion);
+  /** Updates the records that are behind, for example because the viewer has opened a newer version of the page. */
+  async function catchUp(
+    loaded: readonly StoredApproval[],
+    { pageVersion, versionAt }: OpenedSubject,
+  ): Promise<readonly StoredApproval[]> {
+    const checked = await deps.checkVersions(loaded, { version: pageVersion, versionAt });
+    return inParallel(1, checked, async (record) => {
+      if (!needsReadAtVisit(record.state, pageVersion)) return record;
+      // Processing must not decide on the reads that the view has cached.
+      deps.reads.endView();
+      return upkeep.catchUp(record, pageVersion);
+    });
+  }
+
+  /** Has Baton read the work item itself for each approval that doesn't match what the viewer got. */
+  async function queueStaleApprovals(stored: readonly StoredApproval[], workItem: WorkItem): Promise<void> {
+    const { compareWithSubject, staleAmong } = await import('../process/compare-subject');
+    const { toWorkItemState } = await import('../../site/subjects/reading/work-item');
+    const state = toWorkItemState(workItem, '');
+    const compare = (record: StoredApproval) => compareWithSubject(deps.subjects, record, state, deps.clock.now());
+    await deps.approvals.queueRead(staleAmong(await inParallel(1, stored, compare)));
   }
 
   return {
     panelRefs: (_viewer, subject) => [entryRef(subject), waitingRef(subject), DIRECT_SETTINGS],
-    loadPanelSnapshot: ({ accountId }, subject, options) => read(accountId, subject, options),
+    loadPanelSnapshot: ({ accountId }, subject, options) => loadSnapshot(accountId, subject, options),
 
     async openPanel(viewer, opened, { isBrief }) {
       if (opened === undefined) return { part: { approvals: noSubject(viewer) }, content: null };
-      const { subject, name, pageVersion, versionAt, workItem } = opened;
-      const { stored, ...snapshot } = await read(viewer.accountId, subject, { isBrief }, async (loaded) =>
-        inParallel(1, await deps.checkVersions(loaded, { version: pageVersion, versionAt }), async (each) =>
-          needsReadAtVisit(each.state, pageVersion) ? catchUp(each, pageVersion) : each,
-        ),
+      const { subject, name, pageVersion, workItem } = opened;
+      const { stored, ...snapshot } = await loadSnapshot(viewer.accountId, subject, { isBrief }, (loaded) =>
+        catchUp(loaded, opened),
       );
-      if (workItem !== undefined && stored.length > 0) {
-        const { compareWithSubject, staleAmong } = await import('../process/compare-subject');
-        const { toWorkItemState } = await import('../../site/subjects/reading/work-item');
-        const state = toWorkItemState(workItem, '');
-        const compare = (each: StoredApproval) => compareWithSubject(deps.subjects, each, state, deps.clock.now());
-        await deps.approvals.queueRead(staleAmong(await inParallel(1, stored, compare)));
-      }
+      if (workItem !== undefined && stored.length > 0) await queueStaleApprovals(stored, workItem);
+
       const { offered, allowsDirect } = snapshot.content;
       const listed = isBrief ? [] : await definitions.findAllActive(offered);
       const view: SubjectView = {
@@ -128,15 +146,17 @@ export function createPanelWatch(deps: Deps): Pick<FirstViews, 'panelRefs' | 'op
   };
 }
 
-const ROUTINE = ['pending', 'sent', 'updated'];
+const ROUTINE_STATUSES = ['pending', 'sent', 'updated'];
 
 /** The panel mentions only unusual deliveries, so the progress of a normal one must not count as a change. */
 const withoutRoutineNotices = (approval: ApprovalView): ApprovalView => ({
   ...approval,
   steps: approval.steps.map((step) => ({
     ...step,
-    approvers: step.approvers.map((each) =>
-      each.notice !== undefined && ROUTINE.includes(each.notice.status) ? { ...each, notice: undefined } : each,
+    approvers: step.approvers.map((approver) =>
+      approver.notice !== undefined && ROUTINE_STATUSES.includes(approver.notice.status)
+        ? { ...approver, notice: undefined }
+        : approver,
     ),
   })),
 });
