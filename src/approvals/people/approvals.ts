@@ -20,7 +20,13 @@ import type { RefusedCall } from '../process/upkeep';
 import type { ApprovalServices } from '../services';
 import { createLaterSteps } from './later-steps';
 
-const RESULTS: Partial<Record<ApprovalRefusal, PlaceResult>> = {
+/**
+ * The part of Replace everywhere that hands open approvals `from` one person `to` another. A "place" is anything that
+ * names the person, here an approval. The result `gone` means that there is nothing left to replace, and `has-place`
+ * that the successor already has a seat.
+ */
+
+const RESULT_BY_REFUSAL: Partial<Record<ApprovalRefusal, PlaceResult>> = {
   unchanged: 'gone',
   'approval-closed': 'gone',
   'subject-deleted': 'gone',
@@ -40,13 +46,13 @@ const RESULTS: Partial<Record<ApprovalRefusal, PlaceResult>> = {
 export function createApprovalReplacer(services: ApprovalServices): Replacer {
   const { approvals, queries, personReferences, access, upkeep, correlation } = services;
   const viewerNames = createViewerNames(services);
-  const later = createLaterSteps(services);
+  const laterSteps = createLaterSteps(services);
 
   /** Leaves out the approvals whose subject the admin can't open. */
-  async function fetchVisibleNames(all: readonly Approval[]): Promise<ReadonlyMap<string, PlaceName>> {
-    const visible = await viewerNames.fetchVisible(all.map(({ subject }) => subject));
+  async function fetchVisibleNames(candidates: readonly Approval[]): Promise<ReadonlyMap<string, PlaceName>> {
+    const visible = await viewerNames.fetchVisible(candidates.map(({ subject }) => subject));
     return new Map(
-      all.flatMap(({ id, subject }): [string, PlaceName][] => {
+      candidates.flatMap(({ id, subject }): [string, PlaceName][] => {
         const { key, title } = visible.get(subjectRef(subject)) ?? {};
         if (title === undefined) return [];
         return [[id, key ? { name: key, title: `${key} ${title}` } : { name: `“${title}”` }]];
@@ -54,29 +60,29 @@ export function createApprovalReplacer(services: ApprovalServices): Replacer {
     );
   }
 
-  /** Reads the subject only if a step excludes people who are named there. */
+  /** The people whom the subject names, such as its assignee. Reads it only if a step excludes any of them. */
   async function fetchInvolved(approval: Approval): Promise<InvolvedPeople> {
-    const isNeeded = approval.steps.some(({ exclude }) =>
-      exclude.some((each) => each !== 'requester' && each !== 'earlier-deciders'),
+    const needsSubject = approval.steps.some(({ exclude }) =>
+      exclude.some((exclusion) => exclusion !== 'requester' && exclusion !== 'earlier-deciders'),
     );
-    return (isNeeded ? (await later.fetchState(approval))?.involved : undefined) ?? {};
+    return (needsSubject ? (await laterSteps.fetchState(approval))?.involved : undefined) ?? {};
   }
 
   /** Whether a later step would find the new approver again, which would turn two signatures into one. */
   async function isAskedLater(approval: Approval, { from, to }: Handover): Promise<boolean> {
     if (!passesOnApprover(approval, from) && actingRequester(approval) !== from) return false;
-    return (await later.findStepsNaming(approval, lookupsAheadOf(approval, from), to)).surely.length > 0;
+    return (await laterSteps.findStepsNaming(approval, lookupsAheadOf(approval, from), to)).surely.length > 0;
   }
 
   async function findWarnings(approval: Approval, { from, to }: Handover): Promise<ReplacementWarnings> {
-    const ahead = lookupsAheadOf(approval, from);
-    const [former, successor] = await Promise.all([
-      later.findStepsNaming(approval, ahead, from),
-      later.findStepsNaming(approval, ahead, to),
+    const stepsAhead = lookupsAheadOf(approval, from);
+    const [namingFormer, namingSuccessor] = await Promise.all([
+      laterSteps.findStepsNaming(approval, stepsAhead, from),
+      laterSteps.findStepsNaming(approval, stepsAhead, to),
     ]);
     return {
-      mayBeAskedTwice: mayShareSteps(approval, { from, to }, successor.maybe),
-      staysInLaterStep: former.surely.length > 0,
+      mayBeAskedTwice: mayShareSteps(approval, { from, to }, namingSuccessor.maybe),
+      staysInLaterStep: namingFormer.surely.length > 0,
     };
   }
 
@@ -95,14 +101,14 @@ export function createApprovalReplacer(services: ApprovalServices): Replacer {
     kind: 'approval',
     check,
 
-    async find(person, from) {
-      const { approvals: found, cursor } = await personReferences.findOpenApprovals(person, from, (each) =>
-        dependsOn(each, person),
+    async find(person, startCursor) {
+      const { approvals: found, cursor } = await personReferences.findOpenApprovals(person, startCursor, (approval) =>
+        dependsOn(approval, person),
       );
       const names = await fetchVisibleNames(found);
-      const shown = found.flatMap((each) => {
-        const name = names.get(each.id);
-        return name === undefined ? [] : [{ id: each.id, ...name, waits: waitsFor(each, person) }];
+      const shown = found.flatMap((approval) => {
+        const name = names.get(approval.id);
+        return name === undefined ? [] : [{ id: approval.id, ...name, waits: waitsFor(approval, person) }];
       });
       return { places: shown, hidden: found.length - shown.length, cursor };
     },
@@ -110,8 +116,8 @@ export function createApprovalReplacer(services: ApprovalServices): Replacer {
     findNames: async (ids) =>
       fetchVisibleNames((await queries.loadMany(ids.map(toApprovalId))).map(({ state }) => state)),
 
-    async apply(place, { id, by, from, to, reason, isBulk }) {
-      const stored = await approvals.load(place);
+    async apply(approvalId, { id, by, from, to, reason, isBulk }) {
+      const stored = await approvals.load(approvalId);
       if (stored === undefined) return 'gone';
       if (await isAskedLater(stored.state, { from, to })) return 'has-place';
       const command = { type: 'replace', by: { id: by }, from, to, reason } as const;
@@ -126,9 +132,10 @@ export function createApprovalReplacer(services: ApprovalServices): Replacer {
 
 function resultOf({ code, approval }: RefusedCall, to: AccountId): PlaceResult {
   if (code === 'person-excluded') return requestersOf(approval).includes(to) ? 'requester' : 'excluded';
-  return RESULTS[code] ?? 'failed';
+  return RESULT_BY_REFUSAL[code] ?? 'failed';
 }
 
+/** When the approval needs the person. `again` means only if a step starts over. */
 function waitsFor(approval: Approval, person: AccountId): ReplaceablePlace['waits'] {
   if (actingRequester(approval) === person && requesterTurnsOf(approval).length > 0)
     return lacksRequester(approval) ? 'stuck' : 'now';

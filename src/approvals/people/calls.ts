@@ -57,13 +57,15 @@ export function createPersonApprovalCalls({
       access: 'admin',
       input: z.object({ accountId, cursor }),
       async run(input): Promise<Answer<{ rows: readonly ApprovalPlaceView[]; cursor?: string }>> {
-        const awaits = (approval: Approval): boolean => openRolesIn(approval, input.accountId).length > 0;
-        const found = await personReferences.findOpenApprovals(input.accountId, input.cursor, awaits);
-        const shown = await fetchVisibleSubjects(
+        const needsPerson = (approval: Approval): boolean => openRolesIn(approval, input.accountId).length > 0;
+        const found = await personReferences.findOpenApprovals(input.accountId, input.cursor, needsPerson);
+        const visibleSubjectOf = await fetchVisibleSubjects(
           names,
           found.approvals.map(({ subject }) => subject),
         );
-        const rows = found.approvals.flatMap((each) => toViews(each, input.accountId, shown(each.subject)));
+        const rows = found.approvals.flatMap((approval) =>
+          toViews(approval, input.accountId, visibleSubjectOf(approval.subject)),
+        );
         return answered({ rows, cursor: found.cursor });
       },
     }),
@@ -82,12 +84,12 @@ export function createPersonApprovalCalls({
         if (!successor.ok && successor.error === 'no-access') return NO_ACCESS[kind];
 
         const active = successor.ok || (await rights.checkAccountRights(change.to)).ok;
-        const done = await upkeep.handle(
+        const result = await upkeep.handle(
           stored,
           { type: 'reassign', by: { id: admin.accountId }, ...change, active },
           { id: `jira:${admin.accountId}:${request}`, correlation, proof: 'read-as-person', present: state.subject },
         );
-        return done.ok ? answered(null) : toRefusal(done.error, change);
+        return result.ok ? answered(null) : toRefusal(result.error, change);
       },
     }),
   };
@@ -101,48 +103,55 @@ function toRefusal({ code, approval }: RefusedCall, change: { step: number; to: 
   return because ? refused(excludedRefusal(because), 'to') : refused(refusedText(code, approval.subject.kind));
 }
 
+/** `ahead` means that the person isn't needed yet, like one who is asked `again` only if the step starts over. */
 function stageOf({ status }: Step, role: StepRole): ApprovalPlaceView['stage'] {
   if (role === 'again' || role === 'owner') return 'ahead';
   return status === 'open' || status === 'returned' || status === 'left-out' ? status : 'ahead';
 }
 
+/** One row for each role in which the approval may still need the person. */
 const toViews = (approval: Approval, person: AccountId, subject: PlaceSubject): readonly ApprovalPlaceView[] =>
   openRolesIn(approval, person).flatMap(({ step: index, role }): readonly ApprovalPlaceView[] => {
     const step = approval.steps[index];
     if (step === undefined || role === 'decided') return [];
-    const about = {
-      approvalId: approval.id,
-      subject,
-      definitionName: approval.definition.name,
-      step: index,
-      stepName: step.name,
-    };
+    const details =
+      role === 'requester' ? requesterDetails(approval) : stepRoleDetails(approval, step, role, person, subject);
     return [
       {
-        ...about,
-        ...(role === 'requester' ? requesterPlace(approval) : stepPlace(approval, step, role, person, subject)),
+        approvalId: approval.id,
+        subject,
+        definitionName: approval.definition.name,
+        step: index,
+        stepName: step.name,
+        ...details,
       },
     ];
   });
 
-type Place = Pick<ApprovalPlaceView, 'role' | 'stage' | 'isNeeded' | 'isStuck' | 'dueAt' | 'dueOn' | 'canReassign'>;
+type RoleDetails = Pick<
+  ApprovalPlaceView,
+  'role' | 'stage' | 'isNeeded' | 'isStuck' | 'dueAt' | 'dueOn' | 'canReassign'
+>;
 
-function requesterPlace(approval: Approval): Place {
+function requesterDetails(approval: Approval): RoleDetails {
   const isAwaited = requesterTurnsOf(approval).length > 0;
   const stage = isAwaited ? 'open' : 'ahead';
   return { role: 'requester', stage, isNeeded: isAwaited, isStuck: lacksRequester(approval), canReassign: false };
 }
 
-function stepPlace(
+function stepRoleDetails(
   approval: Approval,
   step: Step,
   role: Exclude<StepRole, 'decided'>,
   person: AccountId,
   subject: PlaceSubject,
-): Place {
+): RoleDetails {
   const stage = stageOf(step, role);
   const open = step.status === 'open' && stage === 'open' ? step : undefined;
+  // A `vacated` seat lost its approver to deactivation, and can be reassigned. A `missed` person is no longer asked,
+  // for example after leaving a group, although the step is stuck without them.
   const isApprover = role === 'approver' || role === 'vacated';
+  const canAdminOpenSubject = subject.url !== undefined;
   return {
     role: isApprover || role === 'missed' ? 'approver' : role,
     stage,
@@ -150,6 +159,6 @@ function stepPlace(
     isStuck: open?.deadlock !== undefined,
     dueAt: open?.clock?.dueAt,
     dueOn: dueDateOf(approval, open?.clock?.dueAt),
-    canReassign: isApprover && open !== undefined && subject.url !== undefined,
+    canReassign: isApprover && open !== undefined && canAdminOpenSubject,
   };
 }

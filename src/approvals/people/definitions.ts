@@ -13,53 +13,62 @@ import { unlessRefused } from '../definition/space/spaces';
 import type { ApprovalServices } from '../services';
 
 const MAX_CONCURRENT = 4;
+/** A maximum cache age that forces a new lookup. */
+const SKIP_CACHE = 0;
 
 /** Two spaces can each have a definition with the same name. */
 const nameOf = ({ name, space }: Definition): PlaceName => ({ name: space ? `${name} (${space.name})` : name });
 
 /** Replaces a person in all active site and space definitions. Each changed definition gets a new version. */
 export function createDefinitionReplacer({ definitions, personReferences, lists, jira }: ApprovalServices): Replacer {
-  async function load(id: string): Promise<Definition | undefined> {
+  async function loadActive(id: string): Promise<Definition | undefined> {
     const found = await definitions.find(toDefinitionId(id));
     return found?.state === 'active' ? found.definition : undefined;
   }
 
-  /** False if the product gives no answer. Each start checks the owner's access to its subject anyway. */
-  async function isShutOut({ product, id, key }: OwningSpace, person: AccountId): Promise<boolean> {
+  /**
+   * Whether the person can't open the space. False if in doubt, because each start checks the owner's access anyway.
+   */
+  async function surelyLacksAccess({ product, id, key }: OwningSpace, person: AccountId): Promise<boolean> {
+    // Jira's "no" is reliable only if Baton has the permission to browse users.
     if (product === 'jira') return (await jira.mayBrowse(key, person)) === false && jira.mayBrowseUsers();
     const { users, groups, others = [], isCut } = await lists.fetchSpaceHolders(id, 'read-space');
-    if (isCut || others.length > 0 || users.includes(person)) return false;
-    return !(await lists.fetchGroups(person, 0)).some((group) => groups.includes(group));
+    const hasUnlistedReaders = isCut || others.length > 0;
+    if (hasUnlistedReaders || users.includes(person)) return false;
+    return !(await lists.fetchGroups(person, SKIP_CACHE)).some((group) => groups.includes(group));
   }
 
   /** Calls Jira once per invocation. */
-  const fetchGroupsOnce = lazilyFor((person: AccountId) => unlessRefused(lists.fetchGroups(person, 0)));
+  const fetchGroupsOnce = lazilyFor((person: AccountId) => unlessRefused(lists.fetchGroups(person, SKIP_CACHE)));
   const fetchGroupsIfNeeded = async ({ steps }: Definition, person: AccountId) =>
     steps.some(({ asks }) => asks.type === 'group') ? fetchGroupsOnce(person) : [];
 
   async function findObstacle(definition: Definition, handover: Handover): Promise<ReplacementObstacle | undefined> {
-    // A space's definition acts with its owner's access.
-    const owned = definition.owner === handover.from ? definition.space : undefined;
-    if (owned !== undefined && (await unlessRefused(isShutOut(owned, handover.to)))) return 'no-access';
+    // A space's definition acts with its owner's access, so a new owner must be able to open the space.
+    const ownedSpace = definition.owner === handover.from ? definition.space : undefined;
+    if (ownedSpace !== undefined && (await unlessRefused(surelyLacksAccess(ownedSpace, handover.to))))
+      return 'no-access';
     const groups = (await fetchGroupsIfNeeded(definition, handover.to)) ?? [];
     if (wouldHoldTwoSeats(definition, handover, groups)) return 'has-place';
     return wouldMissQuorum(definition, handover, groups) ? 'not-asked' : undefined;
   }
 
   /** Returns undefined if someone else saved the definition first. */
-  async function tryOnce(id: string, replacement: Replacement): Promise<PlaceResult | undefined> {
+  async function tryToReplace(id: string, replacement: Replacement): Promise<PlaceResult | undefined> {
     const { from, to } = replacement;
-    const present = await load(id);
-    if (present === undefined) return 'gone';
-    if (rolesInDefinition(present, from).length === 0)
-      return rolesInDefinition(present, to).length > 0 ? 'replaced' : 'gone';
-    return (await findObstacle(present, replacement)) ?? saveWith(present, replacement);
+    const definition = await loadActive(id);
+    if (definition === undefined) return 'gone';
+    if (rolesInDefinition(definition, from).length === 0) {
+      const isAlreadyReplaced = rolesInDefinition(definition, to).length > 0;
+      return isAlreadyReplaced ? 'replaced' : 'gone';
+    }
+    return (await findObstacle(definition, replacement)) ?? saveReplacement(definition, replacement);
   }
 
-  async function saveWith(present: Definition, replacement: Replacement): Promise<PlaceResult | undefined> {
+  async function saveReplacement(definition: Definition, replacement: Replacement): Promise<PlaceResult | undefined> {
     const { from, by } = replacement;
     // Names in conditions are read in the owner's language, so their IDs are stored before the owner changes.
-    const resolved = present.owner === from ? await definitions.resolve(present) : present;
+    const resolved = definition.owner === from ? await definitions.resolve(definition) : definition;
     const {
       version,
       owner,
@@ -70,23 +79,27 @@ export function createDefinitionReplacer({ definitions, personReferences, lists,
     } = substituteInDefinition(resolved, replacement);
     const saved = await definitions.save(draft, by, version, { space, owner });
     if (saved.ok) return 'replaced';
-    return saved.error.type === 'changed' || saved.error.type === 'gone' ? undefined : 'invalid';
+    const hasLostRace = saved.error.type === 'changed' || saved.error.type === 'gone';
+    return hasLostRace ? undefined : 'invalid';
   }
 
   return {
     kind: 'definition',
 
     find: async (person) => ({
-      places: (await personReferences.findDefinitions(person)).map((each) => ({ id: each.id, ...nameOf(each) })),
+      places: (await personReferences.findDefinitions(person)).map((definition) => ({
+        id: definition.id,
+        ...nameOf(definition),
+      })),
     }),
 
     async findNames(ids) {
-      const found = await inParallel(MAX_CONCURRENT, ids, load);
-      return new Map(found.flatMap((each) => (each ? [[each.id, nameOf(each)] as const] : [])));
+      const found = await inParallel(MAX_CONCURRENT, ids, loadActive);
+      return new Map(found.flatMap((definition) => (definition ? [[definition.id, nameOf(definition)] as const] : [])));
     },
 
     async check(id, handover) {
-      const definition = await load(id);
+      const definition = await loadActive(id);
       if (definition === undefined || rolesInDefinition(definition, handover.from).length === 0)
         return { obstacle: 'gone' };
       return {
@@ -95,6 +108,6 @@ export function createDefinitionReplacer({ definitions, personReferences, lists,
       };
     },
 
-    apply: (id, replacement) => retryOnConflict(`definition ${id}`, () => tryOnce(id, replacement)),
+    apply: (id, replacement) => retryOnConflict(`definition ${id}`, () => tryToReplace(id, replacement)),
   };
 }

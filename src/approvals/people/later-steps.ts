@@ -13,9 +13,12 @@ type Deps = Pick<ApprovalServices, 'approverLookup' | 'lists' | 'subjects'>;
 /** `maybe` includes `surely`, plus the steps that Jira or Confluence gave no answer for. */
 type Finding = { readonly surely: readonly Step[]; readonly maybe: readonly Step[] };
 
+/** A maximum cache age that forces a new lookup. */
+const SKIP_CACHE = 0;
+
 /** Determines who an approval's later steps would ask now. Reads are cached for the invocation. */
 export function createLaterSteps({ approverLookup, lists, subjects }: Deps) {
-  const fetchGroupsOnce = lazilyFor((person: AccountId) => unlessRefused(lists.fetchGroups(person, 0)));
+  const fetchGroupsOnce = lazilyFor((person: AccountId) => unlessRefused(lists.fetchGroups(person, SKIP_CACHE)));
   const fetchState = lazilyFor(
     ({ subject }: Approval): Promise<SubjectState | undefined> => unlessRefused(subjects.read(subject)),
     ({ id }) => id,
@@ -23,12 +26,15 @@ export function createLaterSteps({ approverLookup, lists, subjects }: Deps) {
 
   /** Undefined if it is unknown whether the step names the person. */
   async function isNamedInStep(approval: Approval, step: Step, person: AccountId): Promise<boolean | undefined> {
-    const isOnSubject = step.asks.type === 'field' || step.asks.type === 'page-owner';
-    const state = isOnSubject ? await fetchState(approval) : emptyStateOf(approval);
-    const named = state && (await unlessRefused(approverLookup.fetchPrincipals(approval, step, state, 0)));
-    if (named === undefined || named.isCut) return undefined;
-    if (named.users.includes(person)) return true;
-    return named.groups.length > 0 && (await fetchGroupsOnce(person))?.some((id) => named.groups.includes(id));
+    const needsSubject = step.asks.type === 'field' || step.asks.type === 'page-owner';
+    const state = needsSubject ? await fetchState(approval) : emptyStateOf(approval);
+    const principals =
+      state && (await unlessRefused(approverLookup.fetchPrincipals(approval, step, state, SKIP_CACHE)));
+    if (principals === undefined || principals.isCut) return undefined;
+    if (principals.users.includes(person)) return true;
+    if (principals.groups.length === 0) return false;
+    const personGroups = await fetchGroupsOnce(person);
+    return personGroups?.some((id) => principals.groups.includes(id));
   }
 
   return {
@@ -36,11 +42,11 @@ export function createLaterSteps({ approverLookup, lists, subjects }: Deps) {
 
     /** Which of these steps name the person. */
     async findStepsNaming(approval: Approval, steps: readonly Step[], person: AccountId): Promise<Finding> {
-      const asking = steps.filter((step) => !isReplacedIn(step, person));
-      const answers = await inParallel(1, asking, (step) => isNamedInStep(approval, step, person));
+      const candidates = steps.filter((step) => !isReplacedIn(step, person));
+      const answers = await inParallel(1, candidates, (step) => isNamedInStep(approval, step, person));
       return {
-        surely: asking.filter((_, index) => answers[index] === true),
-        maybe: asking.filter((_, index) => answers[index] !== false),
+        surely: candidates.filter((_, index) => answers[index] === true),
+        maybe: candidates.filter((_, index) => answers[index] !== false),
       };
     },
   };

@@ -21,7 +21,7 @@ export const createPersonPage = ({
   definitions,
 }: Pick<ApprovalServices, 'personReferences' | 'definitions'>): PersonReferences => ({
   findForPerson: async (person) => ({
-    definitions: (await personReferences.findDefinitions(person)).map((each) => toView(each, person)),
+    definitions: (await personReferences.findDefinitions(person)).map((definition) => toView(definition, person)),
   }),
 
   async listMentions() {
@@ -33,15 +33,19 @@ export const createPersonPage = ({
   },
 });
 
+/**
+ * A mention says that something depends on a person. It `isEssential` if deactivating them would block it, and
+ * `admitsCustomer` if they may take part as an outsider, without access to the subject.
+ */
 const approvalMentions = (approval: Approval): readonly Mention[] =>
   peopleInApproval(approval).flatMap((person) => {
-    const awaited = openRolesIn(approval, person);
-    const isEssential = awaited.some(({ step: index, role }) => {
+    const openRoles = openRolesIn(approval, person);
+    const isEssential = openRoles.some(({ step: index, role }) => {
       const step = approval.steps[index];
       if (role === 'requester') return requesterTurnsOf(approval).length > 0;
       return step?.status === 'open' && isNeeded(step, role, person);
     });
-    return awaited.length === 0
+    return openRoles.length === 0
       ? []
       : [{ person, kind: 'approval', id: approval.id, isEssential, admitsCustomer: hasOutsideSeat(approval, person) }];
   });
@@ -65,9 +69,9 @@ function toView(definition: Definition, person: AccountId): DefinitionPlaceView 
     if (heldRole.role === 'owner') return [{ role: 'owner', isNeeded: needsOwner(definition) }];
     const step = definition.steps[heldRole.step];
     if (step === undefined) return [];
-    const about = { stepName: step.name, isNeeded: isNeededByDefinition(step, heldRole.role, person) };
-    if (heldRole.role !== 'approver') return [{ ...about, role: heldRole.role }];
-    return [{ ...about, role: 'approver', approvers: step.asks.type === 'user' ? step.asks.people.length : 0 }];
+    const stepDetails = { stepName: step.name, isNeeded: isNeededByDefinition(step, heldRole.role, person) };
+    if (heldRole.role !== 'approver') return [{ ...stepDetails, role: heldRole.role }];
+    return [{ ...stepDetails, role: 'approver', approvers: step.asks.type === 'user' ? step.asks.people.length : 0 }];
   });
   return { id: definition.id, name: definition.name, space: definition.space?.name, roles };
 }
