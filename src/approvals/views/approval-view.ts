@@ -11,7 +11,7 @@ import { overdueSince } from '../core/deadlines/overdue';
 import { isDirect } from '../core/direct';
 import type { Approval, Approver, ClosedStep, Decision, Step } from '../core/model';
 import { extraApprovers, tally } from '../core/steps/quorum';
-import { seatOf } from '../core/steps/seat';
+import { type Seat, seatOf } from '../core/steps/seat';
 import { awayUntil } from '../core/steps/stand-in';
 import { currentApprovers, isUndecided } from '../core/steps/steps';
 import { countVotes } from '../core/steps/vote';
@@ -28,6 +28,10 @@ import type { AllowedActionsView, ApprovalView, ApproverView, ChangeView, Decisi
 import { toTurnsView } from './turn-view';
 import { asksText, barredText, extraApproversText, leftText, quorumText, tieText, toAwayView } from './words';
 
+/**
+ * Turns a stored approval into what the panel and the byline show. `contract.ts` describes the members of the views.
+ */
+
 export type ApprovalContext = Omit<StepContext, 'aboutOf' | 'awayUntil' | 'stuck'> & {
   readonly may: AllowedActionsView;
   readonly viewer?: PersonId;
@@ -39,9 +43,8 @@ const standInOf = ({ ownerStandsIn, definition }: Approval): string | undefined 
 export function toApprovalView(approval: Approval, context: ApprovalContext): ApprovalView {
   const { basis, changed, askedAgain } = approval;
   const { viewer, may } = context;
-  const seat =
-    viewer === undefined || may.decide === undefined ? undefined : seatOf(approval, viewer, { at: context.at });
-  const card = cardOf(approval, { id: viewer, seat: seat?.ok ? seat.value : undefined });
+  const seat = decidingSeatOf(approval, context);
+  const card = cardOf(approval, { id: viewer, seat });
   const unreadable = approval.unreadable && UNREADABLE[approval.subject.kind];
   const stepContext = {
     ...context,
@@ -73,10 +76,7 @@ export function toApprovalView(approval: Approval, context: ApprovalContext): Ap
     ...linksView(approval),
     requester: approval.requester,
     standIn: standInOf(approval),
-    paused:
-      approval.status === 'pending' && approval.subjectClosedAt !== undefined
-        ? SUBJECT_CLOSED[approval.subject.kind]
-        : undefined,
+    paused: pausedText(approval),
     automatic: approval.automatic === true,
     startedAt: approval.startedAt,
     ...closedView(approval, context.at),
@@ -93,19 +93,32 @@ export function toApprovalView(approval: Approval, context: ApprovalContext): Ap
   };
 }
 
+/** The seat in which the viewer can decide now, if any. */
+function decidingSeatOf(approval: Approval, { viewer, may, at }: ApprovalContext): Seat | undefined {
+  if (viewer === undefined || may.decide === undefined) return undefined;
+  const seat = seatOf(approval, viewer, { at });
+  return seat.ok ? seat.value : undefined;
+}
+
+function pausedText(approval: Approval): string | undefined {
+  const isPaused = approval.status === 'pending' && approval.subjectClosedAt !== undefined;
+  return isPaused ? SUBJECT_CLOSED[approval.subject.kind] : undefined;
+}
+
 const restartView = (approval: Approval): Pick<ApprovalView, 'awaitsRestart' | 'keepsEarlier'> => ({
   awaitsRestart: needsNewApproval(approval) || undefined,
   keepsEarlier: keepsEarlier(approval) || undefined,
 });
 
+/** Everyone sees why the approval was restarted or cancelled. A viewer who can decide also sees earlier comments. */
 function remarksFor(
   approval: Approval,
-  seat: ReturnType<typeof seatOf> | undefined,
+  seat: Seat | undefined,
   { viewer, commentOf }: ApprovalContext,
 ): readonly Remark[] {
-  if (!viewer || !seat?.ok) return reasonsOf(approval, viewer);
+  if (!viewer || !seat) return reasonsOf(approval, viewer);
   const listsStep = (index: number) => approval.steps[index]?.status === 'open';
-  return remarksOf(approval, seat.value, { id: viewer, comments: { get: commentOf }, listsStep });
+  return remarksOf(approval, seat, { id: viewer, comments: { get: commentOf }, listsStep });
 }
 
 function linksView(approval: Approval): Pick<ApprovalView, 'approvedVersion' | 'changesUrl'> {
@@ -123,15 +136,19 @@ const toReplyViews = ({ replies, steps }: Approval, { commentOf }: ApprovalConte
     return text === undefined || steps[step]?.status !== 'open' ? [] : [{ step, by, text }];
   });
 
+/**
+ * A change is shown as its values before and after. It gets a sentence too if those aren't enough, or it names people.
+ */
 function toChangeView(change: ContentChange): ChangeView {
   const { before, after, extent } = change;
   const text = splitAtPeople(changeText(change));
-  const isEvident = before !== after && extent !== 'passages' && text.every((piece) => typeof piece === 'string');
+  const isSelfExplanatory =
+    before !== after && extent !== 'passages' && text.every((piece) => typeof piece === 'string');
   return {
     part: partName(change),
     before: withNames(before, String),
     after: withNames(after, String),
-    text: isEvident ? undefined : text,
+    text: isSelfExplanatory ? undefined : text,
   };
 }
 
@@ -168,21 +185,22 @@ function toStepView(step: Step, index: number, context: StepContext): StepView {
   const { approved, needed } = tally(step);
   const vote = toVoteView(step, context);
   const closedBy = closingReason(step);
-  const onTop = extraApprovers(step).length;
-  const people = currentApprovers(step).length - onTop;
+  // Extra approvers must approve in addition to the quorum, so they are counted separately.
+  const extraCount = extraApprovers(step).length;
+  const people = currentApprovers(step).length - extraCount;
   const quorum = { vote: step.vote !== undefined, ...(people === 0 ? {} : { people }) };
   return {
     name: step.name,
     together: step.together,
     state: step.status,
     asks: asksText(step.asks, people === 0 ? undefined : people),
-    quorum: quorumText(step.quorum, quorum) + extraApproversText(onTop),
+    quorum: quorumText(step.quorum, quorum) + extraApproversText(extraCount),
     approved,
     needed,
     needsAnyOne: needsAnyOne(step) || undefined,
     planned: plannedApproverOf(step),
     approvers: step.approvers.map((approver) => toApproverView(approver, { step, index }, context)),
-    excluded: neverAsked(step).map((each) => ({ id: each.id, because: excludedText(each) })),
+    excluded: neverAsked(step).map((person) => ({ id: person.id, because: excludedText(person) })),
     vote,
     ...runningView(step, context.stuck),
     dueOn: step.status === 'open' ? dueDateOf(context, step.clock?.dueAt) : undefined,
@@ -192,8 +210,9 @@ function toStepView(step: Step, index: number, context: StepContext): StepView {
 
 function needsAnyOne(step: Step): boolean {
   const { approved, needed } = tally(step);
-  const countsHeads = ['any', 'number', 'percent'].includes(step.quorum.type) && extraApprovers(step).length === 0;
-  return step.status === 'open' && countsHeads && needed - approved === 1;
+  const areApproversEqual =
+    ['any', 'number', 'percent'].includes(step.quorum.type) && extraApprovers(step).length === 0;
+  return step.status === 'open' && areApproversEqual && needed - approved === 1;
 }
 
 function plannedApproverOf({ status, asks, approvers }: Step): PersonId | undefined {
@@ -203,8 +222,8 @@ function plannedApproverOf({ status, asks, approvers }: Step): PersonId | undefi
 
 /** Excluded people who were never approvers. Former approvers stay in the approver list, with the reason they left. */
 const neverAsked = ({ approvers, excluded }: Step): Step['excluded'] => {
-  const known = new Set(approvers.map(({ id }) => id));
-  return excluded.filter(({ id }) => !known.has(id));
+  const approverIds = new Set(approvers.map(({ id }) => id));
+  return excluded.filter(({ id }) => !approverIds.has(id));
 };
 
 function runningView(step: Step, stuck: string | undefined): Pick<StepView, 'openedAt' | 'dueAt' | 'deadlock'> {
@@ -245,13 +264,13 @@ function toApproverView(
   context: StepContext,
 ): ApproverView {
   const { id, decision, delegates, added, onTop, called, removal } = approver;
-  const row = context.noticeOf(index, id);
+  const request = context.noticeOf(index, id);
   return {
     id,
     delegates: delegates.flatMap(({ id: who, until }) => (context.at < until ? [{ id: who, until }] : [])),
     away: step.status === 'open' && isUndecided(approver) ? toAwayView(context.awayUntil(id, step)) : undefined,
     decision: decision && toDecisionView(decision, step, context),
-    notice: row && toNoticeView(row, context.words),
+    notice: request && toNoticeView(request, context.words),
     left: notAskedText(step, approver),
     removal,
     added,
@@ -262,9 +281,9 @@ function toApproverView(
 }
 
 function predecessorOf({ approvers }: Step, person: PersonId): ApproverView['predecessor'] {
-  const giver = approvers.findLast(({ left }) => left?.to === person);
-  const hasLeft = giver?.successor?.to === person && giver.successor.reason === DEACTIVATED_REASON;
-  return giver && { id: giver.id, hasLeft };
+  const predecessor = approvers.findLast(({ left }) => left?.to === person);
+  const hasLeft = predecessor?.successor?.to === person && predecessor.successor.reason === DEACTIVATED_REASON;
+  return predecessor && { id: predecessor.id, hasLeft };
 }
 
 /** Why this person is no longer asked or cannot answer. */
@@ -272,7 +291,7 @@ function notAskedText({ excluded }: Step, { id, left, decision, barred }: Approv
   if (left !== undefined)
     return leftText(
       left,
-      excluded.find((each) => each.id === id),
+      excluded.find((person) => person.id === id),
     );
   return decision === undefined && barred !== undefined ? barredText(barred) : undefined;
 }

@@ -10,7 +10,12 @@ import type { Seat } from '../core/steps/seat';
 import { type ApprovalCard, fieldTexts } from '../notify/card';
 import type { Remark } from '../notify/remarks';
 import { addedFiles } from '../notify/words/files';
-import type { AllowedActionsView, ApprovalView, ChangeSectionView, ShownChangeView } from './contract';
+import type { AllowedActionsView, ApprovalView, ChangeSectionView, HistoryText, ShownChangeView } from './contract';
+
+/**
+ * A card (`notify/card.ts`) holds what one reader is shown about an approval. These functions convert it for the front
+ * end. `splitAtPeople` separates the account IDs from a text, so that the front end can fill in the names.
+ */
 
 const KINDS: readonly DecisionKind[] = ['approve', 'reject', 'vote', 'request-changes', 'abstain'];
 
@@ -25,18 +30,19 @@ export const toCardView = (
   fields: approval.fields && fieldTexts(card).map(splitAtPeople),
 });
 
-/** A page's texts hold no times, so a label says "earlier" instead. */
-export const toRemarkViews = (remarks: readonly Remark[]): ApprovalView['remarks'] =>
-  remarks.length === 0
-    ? undefined
-    : remarks.map(({ by, label, undated, value = '' }) => ({
-        by,
-        at: undated?.at,
-        label: (undated?.label ?? label).map((part) =>
-          typeof part === 'string' || 'person' in part ? part : 'earlier',
-        ),
-        text: value,
-      }));
+export function toRemarkViews(remarks: readonly Remark[]): ApprovalView['remarks'] {
+  if (remarks.length === 0) return undefined;
+  return remarks.map(({ by, label, undated, value = '' }) => ({
+    by,
+    at: undated?.at,
+    label: withoutTimes(undated?.label ?? label),
+    text: value,
+  }));
+}
+
+/** A text for the front end holds only words and people, so a time in it becomes "earlier". */
+const withoutTimes = (label: Remark['label']): HistoryText =>
+  label.map((part) => (typeof part === 'string' || 'person' in part ? part : 'earlier'));
 
 /** What the panel, the byline and My work need for the viewer's decision. */
 export function toDecideView(
@@ -45,12 +51,12 @@ export function toDecideView(
   card: ApprovalCard,
 ): Omit<NonNullable<AllowedActionsView['decide']>, 'step'> {
   const kinds = KINDS.filter((kind) => isDecisionOffered(step, kind));
-  const reads = kinds.filter((kind) => isForCustomer(approval, kind));
+  const publicKinds = kinds.filter((kind) => isForCustomer(approval, kind));
   return {
     content: seenInRequest(approval),
     kinds,
     explain: kinds.filter((kind) => needsComment(step, kind)),
-    customer: reads.length === 0 ? undefined : { id: customerOf(approval), reads },
+    customer: publicKinds.length === 0 ? undefined : { id: customerOf(approval), reads: publicKinds },
     inPlaceOf: card.principal,
     wasCleared: approver.wasCleared,
     ends: card.offers.ends,
@@ -62,15 +68,15 @@ export function toDecideView(
 function toShownChangeView({ change, sections, version }: ApprovalCard): ShownChangeView | undefined {
   const [first] = sections;
   if (first === undefined) return undefined;
-  const texts = sections.flatMap((each) => [
-    each.heading,
-    ...each.sentences,
-    ...each.passages.map(plainPassage),
-    ...each.notes,
+  const [_firstHeading, ...plainLines] = sections.flatMap((section) => [
+    section.heading,
+    ...section.sentences,
+    ...section.passages.map(plainPassage),
+    ...section.notes,
   ]);
   return {
     heading: first.heading,
-    sentences: texts.slice(1).map(splitAtPeople),
+    sentences: plainLines.map(splitAtPeople),
     url: first.url,
     version,
     isSinceAsked: change?.isSinceAsked === true,
@@ -89,8 +95,8 @@ export const toSectionView = ({
   approved: approved && { by: approvedBy(approved), at: approved.at },
   editedBy: editedBy && editedByPhrase(editedBy),
   sentences: sentences.map(splitAtPeople),
-  passages: passages.map((each) => ({
-    caption: splitAtPeople(captionOf(each)),
-    pieces: each.pieces.map(({ text, mark }) => ({ text: splitAtPeople(text), mark })),
+  passages: passages.map((passage) => ({
+    caption: splitAtPeople(captionOf(passage)),
+    pieces: passage.pieces.map(({ text, mark }) => ({ text: splitAtPeople(text), mark })),
   })),
 });

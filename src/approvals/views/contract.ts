@@ -6,6 +6,11 @@ import type { ApprovalOutcome, DecisionKind, DecisionSurface, Step } from '../co
 import type { TurnTask } from '../core/turns/turn';
 import type { DecidingApproval } from '../core/verdict/verdict';
 
+/**
+ * What the front end receives about approvals. People are IDs, times are epoch milliseconds, and a numeric `step` is an
+ * index.
+ */
+
 export type DefinitionSummary = {
   id: string;
   name: string;
@@ -205,7 +210,7 @@ export type ApprovalView = {
   turns: readonly TurnView[];
   /** When Baton asks the approvers about an edit. */
   renewsAt?: number;
-  /** A sentence that says why Baton didn't. */
+  /** A sentence that says why Baton didn't ask the approvers about an edit. */
   notRenewed?: string;
   /** Set while Baton can't read the subject. Says how to give it access. */
   unreadable?: string;
@@ -293,7 +298,7 @@ export type InboxEntry = {
   requester: string;
   step: number;
   stepName: string;
-  /** Pages don’t name an only step. */
+  /** Set if the row shouldn't name the step, usually because the approval has no other. */
   isOnlyStep?: true;
   since: number;
   dueAt?: number;
@@ -313,7 +318,7 @@ export type InboxEntry = {
   task: InboxTask;
 };
 
-/** A request's customer `reads` the comments of these decisions, if their form says so. */
+/** The customer of a portal request. `reads` are the decisions whose comments they can read, if the form says so. */
 type CustomerView = { id?: string; reads: readonly DecisionKind[] };
 
 export type InboxTask =

@@ -36,22 +36,23 @@ export function createDeliveryPreview({
 }: Deps): PreviewDelivery {
   return async function previewDelivery(people, delivery) {
     const usesEmail = await isEmailSite();
-    const wanted: Delivery = usesEmail ? { mode: 'direct' } : (delivery ?? { mode: await siteMode() });
+    const settings: Delivery = usesEmail ? { mode: 'direct' } : (delivery ?? { mode: await siteMode() });
     const accounts = people.flatMap((id) => (isExternal(id) ? [] : [id]));
-    const place = await targetOf(wanted);
-    const prefer = wanted.mode === 'direct' ? wanted.workspace : place.workspace?.team;
-    const [known, mails, emailReaders] = await Promise.all([
-      find(accounts, prefer),
+    const target = await targetOf(settings);
+    const preferredTeam = settings.mode === 'direct' ? settings.workspace : target.workspace?.team;
+    const [directoryEntries, hasMailService, emailReaders] = await Promise.all([
+      find(accounts, preferredTeam),
       reachesExternals(),
       findEmailReaders(accounts),
     ]);
-    const channelTeam = wanted.mode === 'channel' && place.channel !== undefined ? place.workspace?.team : undefined;
+    const channelTeam =
+      settings.mode === 'channel' && target.channel !== undefined ? target.workspace?.team : undefined;
     const contactMethodOf = (id: PersonId): ContactMethod => {
-      if (isExternal(id)) return mails ? 'email' : 'nobody';
-      return emailReaders.includes(id) ? 'email' : slackContactMethod(known.get(id)?.slack, channelTeam);
+      if (isExternal(id)) return hasMailService ? 'email' : 'nobody';
+      return emailReaders.includes(id) ? 'email' : slackContactMethod(directoryEntries.get(id)?.slack, channelTeam);
     };
     return {
-      where: usesEmail ? 'email' : whereText(wanted, place),
+      where: usesEmail ? 'email' : whereText(settings, target),
       to: new Map(people.map((id) => [id, contactMethodOf(id)])),
     };
   };
@@ -63,11 +64,11 @@ function slackContactMethod(slack: SlackLookup | undefined, channelTeam: SlackTe
 }
 
 /** Falls back to direct messages if the channel no longer exists. */
-function whereText({ mode, workspace: isNamed }: Delivery, { workspace, channel }: DeliveryTarget): string {
+function whereText({ mode, workspace: chosenWorkspace }: Delivery, { workspace, channel }: DeliveryTarget): string {
   if (workspace === undefined) return 'email, since Slack is not connected';
   if (mode === 'direct' || channel === undefined) {
-    return isNamed === undefined ? 'direct message' : `direct message in ${workspace.name}`;
+    return chosenWorkspace === undefined ? 'direct message' : `direct message in ${workspace.name}`;
   }
-  const there = `#${channel.name} in ${workspace.name}`;
-  return mode === 'both' ? `direct message and ${there}` : there;
+  const channelText = `#${channel.name} in ${workspace.name}`;
+  return mode === 'both' ? `direct message and ${channelText}` : channelText;
 }

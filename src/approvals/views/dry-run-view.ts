@@ -12,6 +12,8 @@ import type { DeliveryPreview, PreviewDelivery } from './delivery-preview';
 import type { DryRunView } from './editor-contract';
 import { asksText, quorumText, refusedText, toAwayView } from './words';
 
+/** A dry run shows whom a definition would ask about a subject, and how, without starting an approval. */
+
 const MAX_CONCURRENT = 4;
 
 /** These texts are short, because the page also lists who is excluded and why. */
@@ -40,18 +42,18 @@ export async function buildDryRunView(
 ): Promise<DryRunView> {
   const { key, title, url, kind } = subject;
   const deliveries = new Map(run.steps.map(({ delivery }) => [deliveryKey(delivery), delivery]));
-  const previews = await inParallel(MAX_CONCURRENT, [...deliveries], async ([place, delivery]) => {
-    const sameDelivery = run.steps.filter((step) => deliveryKey(step.delivery) === place);
-    return [place, await previewDelivery(peopleOf(sameDelivery), delivery)] as const;
+  const previews = await inParallel(MAX_CONCURRENT, [...deliveries], async ([settingsKey, delivery]) => {
+    const sameDelivery = run.steps.filter((step) => deliveryKey(step.delivery) === settingsKey);
+    return [settingsKey, await previewDelivery(peopleOf(sameDelivery), delivery)] as const;
   });
-  const ways = new Map(previews);
+  const previewsByDelivery = new Map(previews);
   return {
     subject: { key, title, url },
     problems: run.refused === undefined ? [] : [refusedText(run.refused, kind)],
     automatic: run.automatic,
     steps: run.steps.flatMap((step) => {
-      const found = ways.get(deliveryKey(step.delivery));
-      return found === undefined ? [] : [toDryStepView(step, found, subject)];
+      const preview = previewsByDelivery.get(deliveryKey(step.delivery));
+      return preview === undefined ? [] : [toDryStepView(step, preview, subject)];
     }),
   };
 }
@@ -60,7 +62,9 @@ const deliveryKey = (delivery: Delivery | undefined) => JSON.stringify(delivery 
 
 const peopleOf = (steps: readonly DryRunStep[]): readonly PersonId[] => [
   ...new Set(
-    steps.flatMap(({ people }) => people.flatMap(({ id, delegates }) => [id, ...delegates.map((each) => each.id)])),
+    steps.flatMap(({ people }) =>
+      people.flatMap(({ id, delegates }) => [id, ...delegates.map((delegate) => delegate.id)]),
+    ),
   ),
 ];
 
@@ -69,7 +73,7 @@ function toDryStepView(
   { where, to }: DeliveryPreview,
   subject: Subject,
 ): DryRunView['steps'][number] {
-  const counted = people.length === 0 ? {} : { people: people.length };
+  const approverCount = people.length === 0 ? {} : { people: people.length };
   return {
     name: step.name,
     group,
@@ -79,15 +83,15 @@ function toDryStepView(
     terms: { quorum: step.quorum, deadline: step.deadline },
     asks: asksText(step.asks),
     where: step.asks.type === 'external' ? 'email' : where,
-    quorum: quorumText(step.quorum, { vote: step.vote !== undefined, ...counted }),
+    quorum: quorumText(step.quorum, { vote: step.vote !== undefined, ...approverCount }),
     people: people.map(({ id, delegates, awayUntil }) => ({
       id,
       away: toAwayView(awayUntil),
-      delegates: delegates.map((each) => each.id),
+      delegates: delegates.map((delegate) => delegate.id),
       reachedBy: to.get(id) ?? 'nobody',
-      cannotOpen: cannotOpen.some((each) => each === id) || undefined,
+      cannotOpen: cannotOpen.some((person) => person === id) || undefined,
     })),
-    excluded: excluded.map((each) => ({ id: each.id, because: excludedText(each) })),
+    excluded: excluded.map((person) => ({ id: person.id, because: excludedText(person) })),
     problem: problem && dryRunProblemText(problem, step),
     dueAt: clock?.dueAt,
     reminders: clock?.remindAt ?? [],

@@ -13,21 +13,37 @@ import {
   splitByAge,
 } from '../core/verdict/verdict';
 
-/** The IDs of the approvals that the panel folds away. `onSubject` includes deleted approvals, as for a verdict. */
-export const foldedApprovalIds = (onSubject: readonly Approval[], at: Instant): readonly string[] =>
-  onSubject.filter((each) => !isDeleted(each) && !hasCard(each, onSubject, at)).map(({ id }) => id);
+/**
+ * The IDs of the approvals that the panel folds away as earlier ones. `subjectApprovals` must include the deleted ones,
+ * because they can still determine a verdict.
+ */
+export const foldedApprovalIds = (subjectApprovals: readonly Approval[], at: Instant): readonly string[] =>
+  subjectApprovals
+    .filter((approval) => !isDeleted(approval) && !isShownInFull(approval, subjectApprovals, at))
+    .map(({ id }) => id);
 
-/** A card is for an approval that is open, that has the next step after an edit, or that determines a verdict. */
-function hasCard(approval: Approval, onSubject: readonly Approval[], at: Instant): boolean {
+/** The panel shows an approval in full if it is open, has the next step after an edit, or determines a verdict. */
+function isShownInFull(approval: Approval, subjectApprovals: readonly Approval[], at: Instant): boolean {
   if (approval.status === 'pending') return true;
-  if (approval.shelved !== undefined) return false;
-  const successors = openOrApprovedAfter(approval, onSubject);
-  // A record keeps its turns until the queue has told it of a newer request.
-  if (successors.length === 0 && hasNextStep(approval)) return true;
-  if (onSubject.some((other) => isFailedRequestFor(other, approval))) return false;
-  if (overallVerdictOf(onSubject, at)?.approval === approval) return true;
+  const isArchivedOrDeleted = approval.shelved !== undefined;
+  if (isArchivedOrDeleted) return false;
 
-  const series = seriesOf(onSubject, approval);
+  const successors = openOrApprovedAfter(approval, subjectApprovals);
+  // A newer request takes over the next step at once, although the older record learns of it only through the queue.
+  if (successors.length === 0 && hasNextStep(approval)) return true;
+  if (subjectApprovals.some((other) => isFailedRequestFor(other, approval))) return false;
+  if (overallVerdictOf(subjectApprovals, at)?.approval === approval) return true;
+
+  return representsSeries(approval, seriesOf(subjectApprovals, approval), successors, at);
+}
+
+/** Whether the approval determines its series' verdict, or soon will, and that verdict still matters. */
+function representsSeries(
+  approval: Approval,
+  series: readonly Approval[],
+  successors: readonly Approval[],
+  at: Instant,
+): boolean {
   if (isAbandoned(series)) return false;
   const deciding = decidingApprovalIn(series, at);
   if (deciding?.approval !== approval) return isAboutToDecide(approval, series);
@@ -35,15 +51,18 @@ function hasCard(approval: Approval, onSubject: readonly Approval[], at: Instant
   return !successors.some((newer) => replacesDirectRequest(newer, approval));
 }
 
-/** Direct requests count as one definition. */
-const openOrApprovedAfter = (approval: Approval, onSubject: readonly Approval[]): readonly Approval[] =>
-  splitByAge(approval, onSubject)
-    .newer.filter((each) => each.definition.id === approval.definition.id && !isDeleted(each))
+/** The newer open or approved approvals of the same definition. All direct requests share one definition. */
+const openOrApprovedAfter = (approval: Approval, subjectApprovals: readonly Approval[]): readonly Approval[] =>
+  splitByAge(approval, subjectApprovals)
+    .newer.filter((newer) => newer.definition.id === approval.definition.id && !isDeleted(newer))
     .filter(({ status }) => status === 'pending' || status === 'approved');
 
 const hasNextStep = (approval: Approval): boolean => awaitsEditRenewal(approval) || subjectTurnsOf(approval).length > 0;
 
-/** A cancelled request determines no verdict, but its card already says where the edit stands. */
+/**
+ * Whether `request` followed the outdated approval, and now has the next step itself, for example after it was
+ * cancelled. It then already shows where the edit stands.
+ */
 const isFailedRequestFor = (request: Approval, { id, outdatedAt }: Approval): boolean =>
   outdatedAt !== undefined && request.follows === id && hasNextStep(request);
 
@@ -51,7 +70,10 @@ const isFailedRequestFor = (request: Approval, { id, outdatedAt }: Approval): bo
 const isAboutToDecide = (approval: Approval, series: readonly Approval[]): boolean =>
   approval.status === 'approved' && !approval.settled && splitByAge(approval, series).newer.length === 0;
 
-/** Each direct request has a verdict of its own. An objection stands until someone is asked about other content. */
+/**
+ * Each direct request is a series of its own, but the panel lets a newer one replace it. A request that met an
+ * objection stays until a newer one is about other content.
+ */
 function replacesDirectRequest(newer: Approval, older: Approval): boolean {
   if (!isDirect(older.definition)) return false;
   const isOpposed = older.status === 'rejected' || isCancelledAfterObjection(older);

@@ -14,6 +14,8 @@ import { approvedLines } from '../store/approved';
 import type { HistoryText, HistoryView } from './contract';
 import { approvalId } from './inputs';
 
+/** Describes the events of an approval as text. The front end fills in the names of people. */
+
 export const historyInput = z.object({ approvalId, from: z.optional(z.int().check(z.gte(1))) });
 
 /**
@@ -22,10 +24,10 @@ export const historyInput = z.object({ approvalId, from: z.optional(z.int().chec
  */
 export const toHistoryView = (
   approval: Approval,
-  { entries: happenings, next }: HistoryPage,
+  { entries, next }: HistoryPage,
   { admin, isVisible }: { admin: boolean; isVisible: boolean },
 ): HistoryView => ({
-  entries: happenings.map(({ sequence, at, correlation, event, approved }) => {
+  entries: entries.map(({ sequence, at, correlation, event, approved }) => {
     const text = [...historyText(approval, event), ...(isVisible ? quoteIn(approval, event, sequence) : [])];
     return {
       sequence,
@@ -38,8 +40,6 @@ export const toHistoryView = (
   }),
   next,
 });
-
-/** Describes the events of an approval as text. The front end fills in the names of people. */
 
 type EventOf<T extends ApprovalEvent['type']> = Extract<ApprovalEvent, { type: T }>;
 
@@ -226,16 +226,17 @@ function startedOverText(approval: Approval, { steps, hasNewReporter }: EventOf<
   return `${stepNames(approval, steps)} started over, because ${cause}`;
 }
 
-const seriesChangeText = ({ endsOthers, isBaseline }: EventOf<'line.changed'>): string =>
-  isBaseline
-    ? 'The comparison with an earlier approval was updated'
-    : `A rejection would ${endsOthers ? 'now also' : 'no longer'} end another approval`;
+function seriesChangeText({ endsOthers, isBaseline }: EventOf<'line.changed'>): string {
+  if (isBaseline) return 'The comparison with an earlier approval was updated';
+  return `A rejection would ${endsOthers ? 'now also' : 'no longer'} end another approval`;
+}
 
 type ConditionEvent = EventOf<'steps.left-out' | 'steps.joined' | 'steps.missing' | 'conditions.unknown'>;
 
 function conditionsText(approval: Approval, { type, steps }: ConditionEvent): string {
   const names = stepNames(approval, steps);
-  const [was, condition] = steps.length === 1 ? ['was', 'its condition'] : ['were', 'their conditions'];
+  const was = steps.length === 1 ? 'was' : 'were';
+  const condition = steps.length === 1 ? 'its condition' : 'their conditions';
   switch (type) {
     case 'steps.left-out':
       return `${names} ${was} left out, because ${condition} ${was}n’t met`;
@@ -253,8 +254,9 @@ function conditionsText(approval: Approval, { type, steps }: ConditionEvent): st
 /** Values quoted from the subject, to append to an event's text. Only for readers who can open the subject. */
 export function quoteIn({ quotesFrom = 0 }: Approval, event: ApprovalEvent, sequence: number): HistoryText {
   if (event.type === 'content.changed') {
+    // Events before `quotesFrom` may quote a page version that has been deleted since.
     const changes = sequence < quotesFrom ? withoutQuotes(event.changes) : event.changes;
-    return changes.flatMap((each) => splitAtPeople(` ${changeText(each)}`));
+    return changes.flatMap((change) => splitAtPeople(` ${changeText(change)}`));
   }
   if (event.type === 'fields.changed') return splitAtPeople(`. ${event.changes.map(changeText).join(' ')}`);
   return 'fields' in event && event.fields.length > 0 ? splitAtPeople(`. ${valuesText(event.fields)}`) : [];
@@ -323,10 +325,10 @@ function replacedIn(approval: Approval, { steps, asRequester }: EventOf<'person.
 }
 
 function staffedText({ asked, left }: EventOf<'step.staffed'>, step: string): HistoryText {
-  const now: HistoryText = asked.length === 0 ? [] : [`Asked in ${step}: `, ...people(asked)];
-  const gone: HistoryText = left.length === 0 ? [] : [`No longer asked in ${step}: `, ...people(left)];
-  if (now.length + gone.length === 0) return [`The approvers and deadline of ${step} were refreshed`];
-  return now.length > 0 && gone.length > 0 ? [...now, '. ', ...gone] : [...now, ...gone];
+  const askedText: HistoryText = asked.length === 0 ? [] : [`Asked in ${step}: `, ...people(asked)];
+  const leftText: HistoryText = left.length === 0 ? [] : [`No longer asked in ${step}: `, ...people(left)];
+  if (askedText.length + leftText.length === 0) return [`The approvers and deadline of ${step} were refreshed`];
+  return askedText.length > 0 && leftText.length > 0 ? [...askedText, '. ', ...leftText] : [...askedText, ...leftText];
 }
 
 /** The comment or reason that a person gave with the event. */

@@ -16,8 +16,9 @@ import type { AllowedActionsView, TiedOption } from './contract';
 /** Placeholders for a person who has yet to be chosen. No account has this ID or address. */
 const PLACEHOLDER = toAccountId('placeholder');
 const EXTERNAL_PLACEHOLDER = toExternalId('placeholder@baton.invalid');
+/** Sample input for the trial commands, so that none is refused for what the viewer has yet to enter. */
 const LATER_DATE = { at: Number.MAX_SAFE_INTEGER, timeZone: 'UTC' };
-const CHOSEN = { active: true, reason: 'because' };
+const VALID_INPUT = { active: true, reason: 'because' };
 
 /** Tries a command without any effect. Undefined if the rules accept it. */
 export function refusalOf(approval: Approval, command: ApprovalCommand, at: Instant): ApprovalRefusal | undefined {
@@ -29,16 +30,17 @@ export function refusalOf(approval: Approval, command: ApprovalCommand, at: Inst
 export function allowedActionsOf(approval: Approval, by: CommandCaller, at: Instant): AllowedActionsView {
   const accepts = (command: ApprovalCommand) => refusalOf(approval, command, at) === undefined;
   const steps = approval.steps.map((step, index) => ({ step, index }));
-  const stepsFor = (toCommand: (step: number) => ApprovalCommand) =>
+  const stepsAccepting = (toCommand: (step: number) => ApprovalCommand) =>
     steps.filter(({ index }) => accepts(toCommand(index))).map(({ index }) => index);
   const seats = steps.flatMap(({ step, index }) =>
     [...currentApprovers(step).map(({ id }) => id), ...vacatedIn(step)].map((from) => ({ step: index, from })),
   );
-  const seatsFor = (toCommand: (step: number, from: PersonId) => ApprovalCommand) =>
+  const seatsAccepting = (toCommand: (step: number, from: PersonId) => ApprovalCommand) =>
     seats.filter(({ step, from }) => accepts(toCommand(step, from)));
 
-  const remove = seatsFor((step, who) => ({ type: 'remove-approver', by, step, who }));
-  const [resubmit] = stepsFor((step) => ({ type: 'resubmit', by, step, seen: approval.basis }));
+  const remove = seatsAccepting((step, who) => ({ type: 'remove-approver', by, step, who }));
+  const removesOnlyAsAdmin = remove.length > 0 && !may(approval, { id: by.id }, 'remove');
+  const [resubmit] = stepsAccepting((step) => ({ type: 'resubmit', by, step, seen: approval.basis }));
   return {
     ...decideView(approval, by, at),
     ...withdrawView(approval, by, accepts),
@@ -46,15 +48,17 @@ export function allowedActionsOf(approval: Approval, by: CommandCaller, at: Inst
     ...closeVoteView(approval, by, accepts),
     answer: approval.questions
       ?.map(({ sequence }) => sequence)
-      .filter((question) => accepts({ type: 'answer', by: by.id, role: by.role, question, comment: CHOSEN.reason })),
-    remind: stepsFor((step) => ({ type: 'remind', by, step })),
-    reassign: seatsFor((step, from) => ({ type: 'reassign', by, step, from, to: PLACEHOLDER, ...CHOSEN })),
+      .filter((question) =>
+        accepts({ type: 'answer', by: by.id, role: by.role, question, comment: VALID_INPUT.reason }),
+      ),
+    remind: stepsAccepting((step) => ({ type: 'remind', by, step })),
+    reassign: seatsAccepting((step, from) => ({ type: 'reassign', by, step, from, to: PLACEHOLDER, ...VALID_INPUT })),
     remove: remove.length === 0 ? undefined : remove,
-    removalNeedsReason: (remove.length > 0 && !may(approval, { id: by.id }, 'remove')) || undefined,
+    removalNeedsReason: removesOnlyAsAdmin || undefined,
     moveDueDate: accepts({ type: 'move-due-date', by, due: LATER_DATE }) || undefined,
-    addTo: stepsFor((step) => ({ type: 'add-approver', by, step, who: PLACEHOLDER, ...CHOSEN })),
+    addTo: stepsAccepting((step) => ({ type: 'add-approver', by, step, who: PLACEHOLDER, ...VALID_INPUT })),
     askByAddress: steps.some(({ index }) =>
-      accepts({ type: 'add-approver', by, step: index, who: EXTERNAL_PLACEHOLDER, ...CHOSEN }),
+      accepts({ type: 'add-approver', by, step: index, who: EXTERNAL_PLACEHOLDER, ...VALID_INPUT }),
     ),
     cancel: accepts({ type: 'cancel', by }),
     restart: may(approval, by, 'restart'),
@@ -64,15 +68,18 @@ export function allowedActionsOf(approval: Approval, by: CommandCaller, at: Inst
   };
 }
 
-/** Unless the actions depend on a role, the caller can skip reading it, which costs a call to Jira or Confluence. */
+/**
+ * `plain` is what the person may do without an admin role. `dependsOnRole` says whether a role could change that. If
+ * not, the caller can skip reading the role, which costs a call to Jira or Confluence.
+ */
 export function allowedActionsWithoutRole(
   approval: Approval,
   id: CommandCaller['id'],
   at: Instant,
 ): { readonly plain: AllowedActionsView; readonly dependsOnRole: boolean } {
   const plain = allowedActionsOf(approval, { id }, at);
-  const widest = allowedActionsOf(approval, { id, role: JIRA_ADMIN }, at);
-  return { plain, dependsOnRole: JSON.stringify(plain) !== JSON.stringify(widest) };
+  const asJiraAdmin = allowedActionsOf(approval, { id, role: JIRA_ADMIN }, at);
+  return { plain, dependsOnRole: JSON.stringify(plain) !== JSON.stringify(asJiraAdmin) };
 }
 
 type CommandPredicate = (command: ApprovalCommand) => boolean;
@@ -92,7 +99,9 @@ function withdrawView(
 ): Pick<AllowedActionsView, 'withdraw'> {
   const [newest] = approval.steps
     .flatMap((step, index) => {
-      const decisions = step.approvers.flatMap((each) => (deciderOf(each) === id ? (each.decision ?? []) : []));
+      const decisions = step.approvers.flatMap((approver) =>
+        deciderOf(approver) === id ? (approver.decision ?? []) : [],
+      );
       return decisions.map((decision) => ({ step, index, decision }));
     })
     .filter(({ index }) => accepts({ type: 'withdraw', by: id, step: index }))

@@ -20,17 +20,19 @@ export function toTurnsView(approval: Approval, viewer: PersonId = approval.requ
   const { status, subject, unreadable } = approval;
   const version = status === 'approved' ? undefined : lastApprovedVersionOf(approval);
   const sections = shownSections(approval, viewer).map(toSectionView);
-  const advice = status === 'pending' ? UNREADABLE : UNCHECKED;
+  const unreadableAdvice = status === 'pending' ? UNREADABLE : UNCHECKED;
   return {
     turns: groupedTurns(approval),
     renewsAt: awaitsEditRenewal(approval) ? editRenewalAt(approval) : undefined,
     notRenewed: awaitsRequest(approval) ? notRenewedText(approval) : undefined,
-    unreadable: unreadable && (status === 'pending' || status === 'approved') ? advice[subject.kind] : undefined,
+    unreadable:
+      unreadable && (status === 'pending' || status === 'approved') ? unreadableAdvice[subject.kind] : undefined,
     sections: sections.length === 0 ? undefined : sections,
     lastApprovedVersion: version === undefined ? undefined : { version, url: versionUrl(subject, version) },
   };
 }
 
+/** Merges the turns of all people who have the same task in the same step. */
 function groupedTurns(approval: Approval): readonly TurnView[] {
   const groups = new Map<string, TurnView>();
   for (const { task, step, who, since } of turnsOf(approval)) {
@@ -40,12 +42,16 @@ function groupedTurns(approval: Approval): readonly TurnView[] {
   return [...groups.values()];
 }
 
-function shownSections(approval: Approval, id: PersonId): ReturnType<typeof sectionsFor> {
+/**
+ * The changes to show. An edit since the request comes first. Without one, a pending approval shows what differs from
+ * the content that was approved before, or else the edit that made it ask again.
+ */
+function shownSections(approval: Approval, viewer: PersonId): ReturnType<typeof sectionsFor> {
   if (isEditedSinceReturn(approval))
-    return latestSectionsOf(approval).map((each) => ({ ...each, heading: 'Edited since' }));
+    return latestSectionsOf(approval).map((section) => ({ ...section, heading: 'Edited since' }));
   if (approval.changed !== undefined) return latestSectionsOf(approval);
   if (approval.status !== 'pending') return [];
-  const sinceApproved = sectionsFor(approval, undefined, { id }).filter(({ isUnchanged }) => !isUnchanged);
+  const sinceApproved = sectionsFor(approval, undefined, { id: viewer }).filter(({ isUnchanged }) => !isUnchanged);
   return sinceApproved.length > 0 ? sinceApproved : latestSectionsOf(approval);
 }
 

@@ -17,7 +17,7 @@ import { EXCLUDED, excludedText } from '../core/words';
 import { type RefusalReason, refusalText } from '../notify/words/refusals';
 import type { AwayView } from './contract';
 
-/** Describes a definition as text. The front end adds the names of people. */
+/** The texts that pages show about definitions, approvers, and refusals. The front end adds the names of people. */
 
 const PERMISSION_TEXTS: Record<SpacePermission, string> = {
   'administer-space': 'everyone who may administer the space',
@@ -50,15 +50,15 @@ export function asksText(asks: ApproverSource, people?: number): string {
 }
 
 /** `people` is undefined if the number is not known. */
-export function quorumText(quorum: Quorum, about: { readonly people?: number; readonly vote: boolean }): string {
-  const { people } = about;
-  const verb = about.vote ? 'vote' : 'approve';
-  const failed =
+export function quorumText(quorum: Quorum, step: { readonly people?: number; readonly vote: boolean }): string {
+  const { people } = step;
+  const verb = step.vote ? 'vote' : 'approve';
+  const failureRule =
     quorum.fail === undefined ? '' : `; ${plural(quorum.fail, '# rejection fails it', '# rejections fail it')}`;
   if (quorum.type === 'any-of')
-    return `${quorum.rules.map((rule) => ruleText(rule, people)).join(' or ')} must ${verb}${failed}`;
-  if (quorum.type === 'all-responded') return `everyone decides, one ${verb}s${failed}`;
-  return `${ruleText(quorum, people)} must ${verb}${failed}`;
+    return `${quorum.rules.map((rule) => ruleText(rule, people)).join(' or ')} must ${verb}${failureRule}`;
+  if (quorum.type === 'all-responded') return `everyone decides, one ${verb}s${failureRule}`;
+  return `${ruleText(quorum, people)} must ${verb}${failureRule}`;
 }
 
 /** A suffix for the quorum text that counts the added approvers. */
@@ -118,10 +118,10 @@ export function effectText(effect: Effect): string {
   }
 }
 
-const keyListText = (one: string, keys: readonly string[]) =>
-  keys.length === 0 ? '' : `${one}${keys.length === 1 ? '' : 's'} ${keys.join(', ')}`;
-
-/** Describes the state of an approval as text, with what to do next if something is wrong. */
+function keyListText(noun: string, keys: readonly string[]): string {
+  if (keys.length === 0) return '';
+  return `${noun}${keys.length === 1 ? '' : 's'} ${keys.join(', ')}`;
+}
 
 const LEFT: Record<NonNullable<Approver['left']>['reason'], string> = {
   reassigned: 'Reassigned to someone else.',
@@ -172,8 +172,10 @@ export const NO_SUCH_SUBJECT: Record<Kind, string> = {
   page: 'Confluence shows you no page with this id. It is the number in the address of the page.',
 };
 
-export const toAwayView = (until: Instant | undefined): AwayView | undefined =>
-  until === undefined ? undefined : { until: until === NEVER ? undefined : until };
+export function toAwayView(until: Instant | undefined): AwayView | undefined {
+  if (until === undefined) return undefined;
+  return { until: until === NEVER ? undefined : until };
+}
 
 /** A sentence to append, or nothing if the step has no deadline. */
 export function dueText({ deadline }: StepDefinition): string {
