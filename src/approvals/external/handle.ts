@@ -141,7 +141,7 @@ export function createExternalPage(deps: Deps) {
     return denial ? toNoticePage(denial, renderTypedText(result.sent)) : render(updatedVisit, result, state);
   }
 
-  /** The link's holder, if they are an outsider: an approver with an account who can't open the subject. */
+  /** The link's holder, if their seat lets them decide as an outsider: without access to the subject. */
   async function findOutsider(visit: ExternalVisit): Promise<PersonId | undefined> {
     const holder = visit.stored.state.sharing && (await findLinkHolder(visit));
     return hasOutsideSeat(visit.stored.state, holder, visit.link.step) ? holder : undefined;

@@ -76,7 +76,7 @@ function withoutDetails({ id, status }: Approval): SignOff {
   return status === 'rejected' ? { ...shown, tone: 'bad', headline: 'Approval rejected' } : shown;
 }
 
-/** For the page's current version. `current` is newest first, and `all` includes the approvals that were replaced. */
+/** For the page's current version. `current` is newest first, and `approvals` includes those that were replaced. */
 export function toSignOffs(
   current: readonly PageComparison[],
   approvals: readonly Approval[],
