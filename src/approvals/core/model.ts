@@ -3,7 +3,8 @@ import type { Subject } from '../../site/subjects/core/model';
 import type { Approval } from '../schema/approval-schema';
 import type { Scope } from './definition';
 
-export type { Approval, ApprovalActor, CancelReason, DeadlockReason } from '../schema/approval-schema';
+export type { Approval, ApprovalActor, CancelReason } from '../schema/approval-schema';
+export type { DeadlockReason } from '../schema/step-schema';
 
 export type PendingApproval = Extract<Approval, { status: 'pending' }>;
 export type ClosedApproval = Exclude<Approval, PendingApproval>;

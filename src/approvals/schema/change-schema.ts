@@ -4,6 +4,7 @@ import { toApprovalId, toPersonId } from '../../base/shared/brand';
 import { definedTerms } from './definition-contract';
 import { fingerprint } from './fingerprint-schema';
 
+/** One changed part of a subject, such as a field. `ContentChange` explains the values of `extent`. */
 export const change = z.object({
   part: anyText,
   name: optionalText,
@@ -29,12 +30,16 @@ export const fieldValues = z.lazy(() =>
   ),
 );
 
-/** Missing in older records, until their content changes. */
+/**
+ * Each baseline is earlier content of the subject, with the differences between it and the present content. Missing in
+ * older records, until their content changes.
+ */
 export const baselines = optionalLazy(() => z.array(z.lazy(baseline)));
 
 function baseline() {
   const person = z.pipe(anyText, z.transform(toPersonId));
   const people = z.array(person);
+  /** What a piece of text refers to, such as a file or another page. */
   const target = z.object({
     file: optionalText,
     title: optionalText,
@@ -44,6 +49,7 @@ function baseline() {
     anchor: optionalText,
   });
   const piece = z.object({ target: z.optional(target), text: anyText, mark: z.optional(z.enum(['removed', 'added'])) });
+  /** One change in a long text, with a few words around it. `ChangedLine` explains the members. */
   const line = z.object({
     where: anyText,
     label: optionalText,
@@ -72,8 +78,9 @@ function baseline() {
     content: fingerprint,
     /** Set if the content is that of an earlier approval. */
     approved: z.optional(approved),
-    /** The digest of the content that it was compared with. `read` differs after an edit that the approval ignores. */
+    /** The digest of the content that the baseline was compared with. */
     to: anyText,
+    /** The digest of the content that was read. It differs from `to` after an edit that the approval ignores. */
     read: anyText,
     changes: z.array(change),
     /** The changed parts that are long texts. `lines` has the five most important of their `count` changes. */

@@ -36,13 +36,14 @@ export type DraftParts = Partial<Omit<DefinitionDraft, 'id' | 'steps'>> & {
  * `allow`, `comment` (default: never), `exclude`, everything in a vote except its options, and everything in a deadline
  * except its length.
  */
-export function parseDraft(written: unknown): Result<DefinitionDraft, DefinitionFault[]> {
+export function parseDraft(input: unknown): Result<DefinitionDraft, DefinitionFault[]> {
   // Check the count first, because validating thousands of steps would take seconds.
-  if (hasTooManySteps(written)) return err([{ field: 'steps', problem: `must have at most ${MAX_STEPS} steps` }]);
-  const parsed = draft.safeParse(written);
+  if (hasTooManySteps(input)) return err([{ field: 'steps', problem: `must have at most ${MAX_STEPS} steps` }]);
+  const parsed = draft.safeParse(input);
   if (!parsed.success) return err(toIssues(parsed.error.issues));
-  const { baton: fileMark, format: _format, templates: _templates, ...read } = parsed.data;
-  return ok(fileMark === undefined ? read : withoutIds<DefinitionDraft>(read, mapDefinitionIds));
+  const { baton: fileMark, format: _format, templates: _templates, ...parts } = parsed.data;
+  // A file may come from another site, where the same names have other IDs.
+  return ok(fileMark === undefined ? parts : withoutIds<DefinitionDraft>(parts, mapDefinitionIds));
 }
 
 /** Parses a draft from a file's text. */
@@ -53,9 +54,9 @@ export function parseDraftFile(text: string): Result<DefinitionDraft, Definition
 }
 
 /** Returns the valid parts of an invalid draft, so that their other faults can be reported too. */
-export function readableParts(written: unknown): DraftParts {
+export function readableParts(input: unknown): DraftParts {
   const { steps, ...rest } = asRecord(
-    withoutUnknown(hasTooManySteps(written) ? { ...asRecord(written), steps: [] } : written),
+    withoutUnknown(hasTooManySteps(input) ? { ...asRecord(input), steps: [] } : input),
   );
   const { name, description, scope, startWhen, terms } = definitionParts;
   return {
@@ -68,26 +69,28 @@ export function readableParts(written: unknown): DraftParts {
   };
 }
 
-function hasTooManySteps(written: unknown): boolean {
-  const { steps } = asRecord(written);
+function hasTooManySteps(input: unknown): boolean {
+  const { steps } = asRecord(input);
   return Array.isArray(steps) && steps.length > MAX_STEPS;
 }
 
 /** Removes unknown properties, which would otherwise hide other faults in the same object. */
-function withoutUnknown(written: unknown): unknown {
-  const issues = draft.safeParse(written).error?.issues ?? [];
+function withoutUnknown(input: unknown): unknown {
+  const issues = draft.safeParse(input).error?.issues ?? [];
   return issues
     .slice(0, MAX_ISSUES)
     .reduce(
-      (value, issue) => (issue.code === 'unrecognized_keys' ? without(value, issue.path, new Set(issue.keys)) : value),
-      written,
+      (value, issue) =>
+        issue.code === 'unrecognized_keys' ? omitKeysAt(value, issue.path, new Set(issue.keys)) : value,
+      input,
     );
 }
 
-/** Copies only the objects along the path. */
-function without(value: unknown, [name, ...path]: readonly PropertyKey[], keys: ReadonlySet<string>): unknown {
-  if (Array.isArray(value)) return value.map((each, index) => (index === name ? without(each, path, keys) : each));
+/** Removes `keys` from the object at a path, such as `['steps', 0]`. Copies only the objects along that path. */
+function omitKeysAt(value: unknown, [name, ...path]: readonly PropertyKey[], keys: ReadonlySet<string>): unknown {
+  if (Array.isArray(value))
+    return value.map((child, index) => (index === name ? omitKeysAt(child, path, keys) : child));
   const members = Object.entries(asRecord(value));
   if (name === undefined) return Object.fromEntries(members.filter(([key]) => !keys.has(key)));
-  return Object.fromEntries(members.map(([key, each]) => [key, key === name ? without(each, path, keys) : each]));
+  return Object.fromEntries(members.map(([key, child]) => [key, key === name ? omitKeysAt(child, path, keys) : child]));
 }

@@ -2,6 +2,11 @@ import * as z from 'zod/mini';
 import { optionalLazy, optionalTrue } from '../../base/ledger/schema-parts';
 import { SCHEMES } from '../../site/subjects/core/model';
 
+/**
+ * Hashes of a subject's content, by which Baton notices edits. `digest` covers all of it, and `parts` has each watched
+ * part, such as a field. This is the stored form of `Fingerprint` in `site/subjects/core/model.ts`, which explains the
+ * members. Change both together.
+ */
 export const fingerprint = z.object({
   digest: z.string(),
   version: z.optional(z.number()),

@@ -3,6 +3,11 @@ import { optionalLazy } from '../../base/ledger/schema-parts';
 import { toAccountId, toPersonId } from '../../base/shared/brand';
 import { scope } from './scope-schema';
 
+/**
+ * What an approval stores about outsiders, and about approvers who are found by their email address. An outsider can't
+ * open the work item, but is asked anyway, because the step allows their email domain.
+ */
+
 export const outsideSeat = {
   /** Set if the approver is an outsider whenever they can't open the work item. */
   outside: z.optional(z.literal(true)),
@@ -15,8 +20,8 @@ export const outsideSeat = {
 const person = z.pipe(z.string(), z.transform(toPersonId));
 
 /**
- * The last person found for an address in a field or for the manager of `requester`, who is the reporter in the portal.
- * `key` is a hash of the address.
+ * The result of the last lookup in a step that asks a manager, or the address in a text field. `key` is a hash of the
+ * address. `requester` is the person whose manager was looked up: for a portal request, the reporter.
  */
 export const namedPerson = optionalLazy(() =>
   z.object({

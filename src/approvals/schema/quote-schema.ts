@@ -1,7 +1,10 @@
 import * as z from 'zod/mini';
 import { anyNumber, anyText, optionalLazy, optionalNumber, optionalText } from '../../base/ledger/schema-parts';
 
-/** What an approval keeps so that it can give up words that were removed on purpose. */
+/**
+ * An approval quotes its subject. These members let Baton remove the quotes again when a page version is deleted, or a
+ * person's data is erased.
+ */
 export const quoteSources = {
   /** The page's latest version at the last check for deleted versions, and when it was created. */
   checkedVersion: optionalLazy(() => z.object({ number: anyNumber, at: anyNumber })),

@@ -3,30 +3,17 @@ import { outboxEntryShape } from '../../base/ledger/outbox';
 import type { StoredRecord } from '../../base/ledger/record';
 import type { DeepReadonly } from '../../base/shared/parse';
 import { REFUSALS } from '../core/refusal';
-import {
-  type Approval,
-  account,
-  actor,
-  approval,
-  closedBecause,
-  closedStatus,
-  deadlockReason,
-  decisionKind,
-  excluded,
-  index,
-  instant,
-  noConsent,
-  outcome,
-  person,
-  revokedBecause,
-  uncheckedStep,
-  via,
-} from './approval-schema';
+import { type Approval, actor, approval, outcome } from './approval-schema';
+import { excluded } from './approver-schema';
 import { change, fieldValues } from './change-schema';
+import { account, decisionKind, index, instant, person, via } from './common-schema';
+import { closedBecause, closedStatus, deadlockReason, noConsent, uncheckedStep } from './step-schema';
 import { type SlackCommand, submission } from './submission-schema';
 
 /** An approval's events, and the record that stores them with the approval. */
 
+/** Only in entries of format 1, which removed a decision that failed its check. */
+const revokedBecause = z.enum(['no-longer-named', 'inactive', 'no-access']);
 const onStep = { step: index };
 /** Identifies the moderator's turn that the event ends. */
 const endsTurn = { turn: z.optional(z.number()) };
@@ -256,12 +243,18 @@ export const approvalEvent = z.lazy(() =>
 export const approvalRecord = z.object({
   version: z.number(),
   data: z.object({
+    /** The format. `store/upgrade.ts` converts format 1 when it is read. */
     v: z.literal([1, 2]),
+    /** The number of the latest event. */
     sequence: z.number(),
     approval,
+    /** The outbox: events that haven't been relayed yet. */
     owed: z.array(z.object({ ...outboxEntryShape, event: approvalEvent, context: z.optional(z.unknown()) })),
+    /** Clicks from Slack that wait for their check. */
     submitted: z.optional(z.array(submission)),
+    /** Jira or Confluence has asked Baton to pause its reads until then, so clicks and deadlines wait. */
     pausedUntil: z.optional(instant),
+    /** The IDs of the latest commands, by which a repeated one is recognized. */
     commands: z.array(z.string()),
   }),
 });

@@ -20,8 +20,10 @@ export const slackCommand = z.lazy(() =>
       step,
       round: z.optional(z.number()),
       seen: z.string(),
+      /** The digest of the whole text, if the person was shown it. */
       read: z.optional(z.string()),
       comment: z.optional(z.string()),
+      /** Set if the form said that the request's customer can read the comment. */
       isPublic: z.optional(z.boolean()),
       options: z.optional(z.array(z.number())),
     }),
@@ -37,6 +39,7 @@ export const slackCommand = z.lazy(() =>
       team: z.pipe(z.string(), z.transform(toSlackTeamId)),
       user: z.pipe(z.string(), z.transform(toSlackUserId)),
       reason: z.string(),
+      /** Set until the person has confirmed that the new approver may get a say in a second step. */
       asksFirst: z.optional(z.literal(true)),
     }),
   ]),

@@ -10,7 +10,7 @@ import { currentApprovers } from '../core/steps/steps';
 import { vacatedIn } from '../core/steps/vacancies';
 import { countVotes } from '../core/steps/vote';
 import type { ScriptVerdict } from '../core/verdict/for-scripts';
-import { closedBecause } from '../schema/approval-schema';
+import { closedBecause } from '../schema/step-schema';
 import { DECISION_KINDS } from '../schema/submission-schema';
 
 const voteAnswer = z.object({

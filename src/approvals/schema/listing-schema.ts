@@ -1,0 +1,73 @@
+import * as z from 'zod/mini';
+import {
+  anyNumber,
+  anyText,
+  optionalLazy,
+  optionalNumber,
+  optionalText,
+  optionalTrue,
+} from '../../base/ledger/schema-parts';
+import { account, approvalRef, decisionKind, instant, optionalInstant, person, textRef } from './common-schema';
+
+/**
+ * An approval's listing notes how it relates to the subject's other approvals, so that lists and messages needn't read
+ * those. `core/verdict/series.ts` computes it, and `store/marks.ts` writes it. An approval is overruled if the
+ * rejection of another one keeps it from counting.
+ */
+
+export const listing = optionalLazy(() =>
+  z.object({
+    /** The approval that lists show instead of this one: the next newer one that counts, or an older rejection. */
+    replacedBy: z.optional(approvalRef),
+    /**
+     * Why the verdict doesn't come from this open or approved approval. Omitted while it still holds alongside its
+     * renewal.
+     */
+    setAside: z.optional(z.enum(['overruled', 'replaced'])),
+    /** How many approvals would be overruled if this open approval were rejected, and the newest of them. */
+    ends: z.optional(z.object({ count: anyNumber, id: approvalRef, startedAt: instant })),
+    /**
+     * The newest approved approval that this one has replaced. `hasEnded` (the series' verdict no longer holds) and
+     * `version` (the approved page version) are set only while this one is open.
+     */
+    earlier: z.optional(
+      z.object({ id: approvalRef, validUntil: optionalInstant, hasEnded: optionalTrue, version: optionalNumber }),
+    ),
+    /** Set if this approval is valid for a limited time, and a newer one is approved and final. */
+    isRenewed: optionalTrue,
+    /** Set if a newer approval, other than a renewal, was started after this one expired or lapsed. */
+    isRequestedAgain: optionalTrue,
+    /** Set if this approval's content has changed, and a newer one is approved and final. */
+    isRetired: optionalTrue,
+    /** The last request after this approval of a page, if none of them is open or approved. */
+    failed: z.optional(z.object({ id: approvalRef, closedAt: instant, digest: anyText, requester: account })),
+    /** Set on a failed request after an edit, once the page needs nothing more from its editors. */
+    isFollowedUp: optionalTrue,
+    /**
+     * Set when a change of this listing has ended someone's turn, or brought one back. It is cleared once the update of
+     * their notices has been requested.
+     */
+    turnChange: z.optional(z.enum(['ended', 'back'])),
+    /** The approvals among the baselines that no longer count. */
+    voidBaselines: z.optional(z.array(approvalRef)),
+    /** While this approval is open: the rejections in the latest request that has failed since the last approval. */
+    rejected: z.optional(
+      z.object({
+        id: approvalRef,
+        decisions: z.array(z.object({ ...textRef, by: person, kind: decisionKind, version: optionalNumber })),
+        /** The number of rejections before those. */
+        others: anyNumber,
+      }),
+    ),
+    /**
+     * The key and ID of the subject's present space, if it has moved. Not used for pending and approved approvals,
+     * which keep their own `subject` up to date.
+     */
+    movedTo: optionalText,
+    movedToId: optionalText,
+    /** The latest page version that a list compared and found to have no effect on the approval. */
+    comparedVersion: optionalNumber,
+    /** A later page version in which a list found the approved text. */
+    sameTextIn: optionalNumber,
+  }),
+);

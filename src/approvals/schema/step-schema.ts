@@ -1,0 +1,158 @@
+import * as z from 'zod/mini';
+import {
+  anyNumber,
+  anyText,
+  optionalLazy,
+  optionalNumber,
+  optionalText,
+  optionalTrue,
+} from '../../base/ledger/schema-parts';
+import { NAMING_PROBLEMS } from '../core/steps/naming-problems';
+import { approver, excluded } from './approver-schema';
+import { account, index, instant, optionalInstant } from './common-schema';
+import { definedStep, onExpiry } from './definition-contract';
+import { namedPerson } from './outsider-schema';
+
+/** A step of an approval, as it is stored. It goes from `waiting` through `resolving` and `open` to a closed status. */
+
+/** A step is `left-out` if its condition is false, and `skipped` if the approval closed before the step did. */
+export const closedStatus = z.enum(['approved', 'rejected', 'skipped', 'left-out', 'expired']);
+/** Why a step closed. `moderator` and `admin` mean that a person closed a vote manually. */
+export const closedBecause = z.enum(['quorum', 'escalation', 'expiry', 'moderator', 'admin']);
+/** Why a step expired although it is set to approve at its deadline. */
+export const noConsent = z.enum([
+  'not-reached',
+  'too-little-time',
+  'objection',
+  'outdated',
+  'subject-closed',
+  'unreadable',
+  'stuck',
+]);
+/** Why a step can neither pass nor fail. */
+export const deadlockReason = z.enum([
+  'nobody-to-ask',
+  'nobody-active',
+  'too-many-people',
+  /** Jira does not let Baton see who the approvers are. */
+  'group-hidden',
+  'role-hidden',
+  'too-many-permissions',
+  ...NAMING_PROBLEMS,
+  'quorum-out-of-reach',
+  'tie',
+  /** The moderator's account is inactive, or the moderator is not allowed to break the tie. */
+  'no-moderator',
+]);
+
+/**
+ * A step's deadline. `remindAt` and `escalations` are in ascending order, and `reminded` and `escalated` count how many
+ * of them are done.
+ */
+const clock = z.object({
+  dueAt: instant,
+  onExpiry,
+  remindAt: z.array(instant),
+  reminded: anyNumber,
+  escalations: z.array(z.object({ at: instant, to: account })),
+  escalated: anyNumber,
+  /** The end of the last pause that extended the deadline. */
+  extendedFor: optionalInstant,
+  /**
+   * The periods when no one could decide, for a step that approves at its deadline. `isStop` means that the clock was
+   * stopped too.
+   */
+  gaps: optionalLazy(() => z.array(z.object({ from: instant, until: instant, isStop: optionalTrue }))),
+  /**
+   * Set once a step that keeps waiting has passed its deadline. `nextAt` is the earliest time for the next reminder or
+   * the notice to the requester, and is missing after that notice.
+   */
+  overdue: optionalLazy(() => z.object({ reminded: anyNumber, nextAt: optionalInstant })),
+});
+
+/** What a step has in every status: a copy of its definition, and its people. */
+const commonToSteps = {
+  ...definedStep.shape,
+  /** The steps that joined late, after the approval had already reached this step. */
+  aheadOf: z.optional(z.array(index)),
+  approvers: z.array(approver),
+  named: namedPerson,
+  /**
+   * The minimum number of approvers that the quorum is based on: the number when the step opened, or more if people
+   * have since been added to the approver field. Missing in older records.
+   */
+  places: optionalNumber,
+  excluded: z.array(excluded),
+  /** Everyone who is not allowed to decide in this step, even if it would not ask them. Omitted if there are none. */
+  barred: z.optional(z.array(excluded)),
+  /** Number of reminders sent so far, in all rounds. Omitted if there are none. */
+  reminders: optionalNumber,
+  /** Time of the last scheduled reminder, in any round. Stored only for a step that keeps waiting. */
+  autoRemindedAt: optionalInstant,
+  /** The due date that a Jira admin has granted. No later round is due before it. */
+  extendedTo: optionalInstant,
+};
+/**
+ * Set after an edit, until the new round's requests go out at `at`. `since` is the time of the first edit. `only` has
+ * the positions of the approvers who get one. Without it, all of them do.
+ */
+const nextRequest = optionalLazy(() => z.object({ since: instant, at: instant, only: z.optional(z.array(index)) }));
+
+/** What a step also has while it is `open` or `returned`. */
+const running = {
+  /** When the current round began. */
+  openedAt: instant,
+  clock: z.optional(clock),
+  nextRequest,
+  deadlock: z.optional(z.object({ reason: deadlockReason, since: instant })),
+  /** Time of the last approver lookup; 0 for never. */
+  staffedAt: instant,
+  /** When the next known delegation or absence starts, or the next absence ends. */
+  delegatingFrom: optionalInstant,
+  reminders: anyNumber,
+  /** Time of the last reminder sent by hand. */
+  remindedAt: optionalInstant,
+};
+export const storedStep = z.discriminatedUnion('status', [
+  z.object({ ...commonToSteps, status: z.literal('waiting') }),
+  /** Reached, and waiting for the approver lookup. */
+  z.object({ ...commonToSteps, status: z.literal('resolving'), reachedAt: instant }),
+  z.object({ ...commonToSteps, ...running, status: z.literal('open') }),
+  /** An approver requested changes, and the requester has to resubmit. */
+  z.object({
+    ...commonToSteps,
+    ...running,
+    status: z.literal('returned'),
+    returnedAt: instant,
+    /** Number of reminders sent to the requester. Omitted if there are none. */
+    prompted: optionalNumber,
+    /** When to remind the requester. These times fall within the calendar's working hours. */
+    promptAt: z.optional(z.array(instant)),
+  }),
+  z.object({
+    ...commonToSteps,
+    status: closedStatus,
+    openedAt: optionalInstant,
+    closedAt: instant,
+    clock: z.optional(clock),
+    nextRequest,
+    /** The content's digest at the deadline, if the deadline decided the step. Missing in older records. */
+    basis: optionalText,
+    /** The winning option of a vote. */
+    winner: z.optional(index),
+    /** Omitted if the step never ran, and in older records. */
+    because: z.optional(closedBecause),
+    noConsent: z.optional(noConsent),
+    /** Set if the step was left out by a condition that neither the record nor the current definition contains. */
+    isConditionUnknown: optionalTrue,
+  }),
+]);
+
+/** A step that is asked because Baton can't check this field of its condition. */
+export const uncheckedStep = () => ({
+  step: index,
+  part: anyText,
+  name: anyText,
+  because: z.enum(['missing', 'unreadable', 'not-a-number']),
+});
+export type DeadlockReason = z.output<typeof deadlockReason>;
