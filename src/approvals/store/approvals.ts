@@ -23,6 +23,12 @@ import { approvalCodec, type StoredApproval } from './store';
 import type { SubjectIndex } from './subject-index';
 import type { readTask } from './tasks';
 
+/**
+ * Starts approvals and stores clicks, both of which are safe to repeat. Nothing here applies a decision: only `process`
+ * does, after it has read fresh facts. A click loads this file while Slack is waiting, so code that a click doesn't
+ * need is imported where it is used.
+ */
+
 type Deps = Pick<Ports, 'store' | 'clock' | 'queue' | 'log' | 'isLicensed' | 'correlation'> & {
   subjectIndex: Pick<SubjectIndex, 'register'>;
   baselines: { initialize(approval: Approval, state: SubjectState): Promise<Approval> };
@@ -36,6 +42,7 @@ export type StartRequest = CarriedOver & {
   readonly requester: AccountId;
   readonly requestId: string;
   readonly automatic?: boolean;
+  /** The admin whose run over a space's existing pages starts the approval. */
   readonly runBy?: AccountId;
   readonly isBulk?: CommandId['isBulk'];
   /** The person or app whose change started the approval. */
@@ -46,7 +53,7 @@ export type StartRequest = CarriedOver & {
 };
 
 /** Internal commands that need no fresh facts and can't approve anything. */
-type Note =
+type InternalCommand =
   | Extract<ApprovalCommand, { type: 'plan-prompts' | 'note-requester' | 'give-up-renewal' | 'stop-loop' }>
   | Extract<ApprovalCommand, { type: 'end-edit-renewal' | 'make-dormant' }>
   /** Only for a cancelled approval, whose subject is back. */
@@ -63,24 +70,23 @@ type SubmitResult = {
   readonly approval: StoredApproval['state'];
   readonly refusal?: ApprovalRefusal;
   readonly isRepeated?: true;
+  /** An earlier click that was still waiting for its check, and that this one replaces. */
   readonly replaced?: ApprovalClick;
   /** Set if the click only undid `replaced`, which leaves nothing to check. */
   readonly isDone?: boolean;
 };
 
+/** The longest delay that Forge's queue accepts. */
 const MAX_DELAY_SECONDS = 900;
 
-/**
- * Starts approvals and stores clicks. Decisions are applied only by `process`. A click loads this file while Slack is
- * waiting, so code that a click doesn't need is imported where it is used.
- */
 export function createApprovals(deps: Deps) {
   const { store, clock, queue, log, isLicensed, subjectIndex } = deps;
   const records = createRecords({ store, clock, codec: approvalCodec });
 
+  /** Creates the approval and queues its relay, which asks the approvers. */
   async function begin(
     definition: Definition,
-    { state, requestId, automatic = false, token, isBulk, onRepeat, ...about }: StartRequest,
+    { state, requestId, automatic = false, token, isBulk, onRepeat, ...requestDetails }: StartRequest,
     correlation: string,
   ): Promise<Result<StoredApproval, StartRefusal>> {
     const { fingerprintOf } = await import('../../site/subjects/content/fingerprint');
@@ -89,13 +95,15 @@ export function createApprovals(deps: Deps) {
     const id = approvalId(subject, definition, requestId);
     const basis = fingerprintOf(content, definition.terms.changes);
     const { isClosed, owner } = state;
-    const approval = { ...about, id, subject, facts, content, basis, automatic, isClosed, owner };
-    const started = start(definition, approval, clock.now());
+    const input = { ...requestDetails, id, subject, facts, content, basis, automatic, isClosed, owner };
+    const started = start(definition, input, clock.now());
     if (!started.ok) return started;
     const refusal = await findStartRefusal(definition, subject);
+    // A refusal only stops a new approval. A repeated request still gets the one that it started.
     if (refusal !== undefined && (await records.load(id)) === undefined) return err(refusal);
 
     const next = await deps.baselines.initialize(started.value.next, state);
+    // The index comes first, so that a crash can't leave an approval that its subject doesn't list.
     await subjectIndex.register(subject, id);
     const { stored, repeated } = await records.create(
       id,
@@ -103,13 +111,19 @@ export function createApprovals(deps: Deps) {
       { ...started.value, next },
     );
     await queueRelay(id);
-    if (repeated) noteOnReceipt({ outcome: 'duplicate' });
-    if (repeated) await onRepeat?.();
+    if (repeated) {
+      noteOnReceipt({ outcome: 'duplicate' });
+      await onRepeat?.();
+    }
     return ok(stored);
   }
 
-  const findStartRefusal = async (definition: Definition, subject: Subject): Promise<StartRefusal | undefined> =>
-    (await isLicensed()) ? definition.space && deps.confinement.findStartRefusal(definition, subject) : 'not-licensed';
+  /** Every start needs a license. A definition that belongs to a space must also stay within that space's limits. */
+  async function findStartRefusal(definition: Definition, subject: Subject): Promise<StartRefusal | undefined> {
+    if (!(await isLicensed())) return 'not-licensed';
+    if (definition.space === undefined) return undefined;
+    return deps.confinement.findStartRefusal(definition, subject);
+  }
 
   /** Stores a click. The caller queues its check. */
   async function submitClick(loaded: StoredApproval, click: ApprovalClick, attempts?: number): Promise<SubmitResult> {
@@ -127,15 +141,15 @@ export function createApprovals(deps: Deps) {
     }
   }
 
-  /** Returns the record unchanged if there is nothing to do. Doesn't queue the relay. */
+  /** Applies an internal command, without queuing the relay. Returns the record unchanged if there is nothing to do. */
   async function note(
     stored: StoredApproval,
-    what: Note,
-    id = `${what.type}:${stored.version}`,
+    command: InternalCommand,
+    id = `${command.type}:${stored.version}`,
   ): Promise<StoredApproval> {
     const { decide } = await import('../core/decide');
     const cause = { id, correlation: correlationAfter(stored, deps.correlation) };
-    const applied = await records.change(stored.id, cause, (state, now) => decide(state, what, now), {
+    const applied = await records.change(stored.id, cause, (state, now) => decide(state, command, now), {
       current: stored,
     });
     return applied?.ok ? applied.value.stored : stored;
@@ -186,13 +200,14 @@ export function createApprovals(deps: Deps) {
   };
 }
 
+/** Tells `storeClick` whether a click may join the waiting ones, and which clicks leave that list. */
 const admitClick = (click: ApprovalClick) => (approval: StoredApproval['state'], waiting: readonly ApprovalClick[]) => {
   const result = submit(approval, waiting, click);
   if (!result.ok) return result;
   const { submitted, replaced } = result.value;
   // The replaced click leaves the waiting list, and so does an undo whose only effect was to cancel that click.
-  const done = [...waiting, click].filter((each) => !submitted.includes(each));
-  const changes = done.map((cause) => ({
+  const removedClicks = [...waiting, click].filter((candidate) => !submitted.includes(candidate));
+  const changes = removedClicks.map((cause) => ({
     next: approval,
     events: cause === replaced ? [refusalEvent(cause, 'replaced')] : [],
     cause,

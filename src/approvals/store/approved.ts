@@ -4,7 +4,11 @@ import { splitAtPeople } from '../../site/subjects/core/person-token';
 import type { ApprovedContent } from '../core/content/approved';
 import { nameOf, toSingleLine } from '../core/content/field-text';
 
-const stored = z.object({
+/**
+ * When an approval is approved, its audit entry keeps the values that were approved. This file reads and shows them.
+ */
+
+const auditContext = z.object({
   approved: z.object({
     fingerprint: z.string(),
     version: z.optional(z.number()),
@@ -16,7 +20,7 @@ const stored = z.object({
 
 /** Only the entry that closed an approval as approved has this context, and older entries lack it. */
 export const parseApprovedContent = (context: unknown): ApprovedContent | undefined =>
-  context === undefined ? undefined : stored.safeParse(context).data?.approved;
+  context === undefined ? undefined : auditContext.safeParse(context).data?.approved;
 
 /** One line for each value. Only for readers who can open the subject. */
 export function approvedLines({ version, isUnwatched, values, omitted }: ApprovedContent): readonly AuditText[] {

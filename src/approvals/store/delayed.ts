@@ -11,6 +11,7 @@ export async function* listDelayedDecisions({
   for await (const rows of queryPages(store, {
     entity: 'approval',
     index: 'by-owed',
+    // The index has the time of a record's oldest waiting click or event, and 0 if nothing waits.
     range: { from: 1, to: clock.now() },
   })) {
     yield rows.flatMap(({ value }) => {

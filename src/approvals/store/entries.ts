@@ -7,19 +7,21 @@ import { approvalEvent } from '../schema/record-schema';
 import { parseApprovedContent } from './approved';
 import type { StoredApproval } from './store';
 
+/**
+ * Reads an approval's events, and the comments in them. Events are numbered by `sequence`, from 1. Each is in the
+ * record's outbox until it is relayed, and in the audit log after that, so readers look in both.
+ */
+
 type ReadAudit = (record: string, sequences: readonly number[]) => Promise<ReadonlyMap<number, AuditEntry>>;
 
-const PAGE = 50;
+const PAGE_SIZE = 50;
 
-/**
- * Reads a page of an approval's events by key, oldest first. Events that are not in the audit log yet are read from the
- * record.
- */
+/** Reads a page of events, oldest first. */
 export async function readHistory(stored: StoredApproval, readAudit: ReadAudit, from = 1): Promise<HistoryPage> {
-  const last = Math.min(stored.sequence, from + PAGE - 1);
-  const sequences = Array.from({ length: Math.max(0, last - from + 1) }, (_, n) => from + n);
+  const last = Math.min(stored.sequence, from + PAGE_SIZE - 1);
+  const sequences = Array.from({ length: Math.max(0, last - from + 1) }, (_, offset) => from + offset);
   const audit = await readAudit(stored.id, sequences);
-  const unrelayed = new Map(stored.outbox.map((each) => [each.sequence, toAuditEntry(stored, each)]));
+  const unrelayed = new Map(stored.outbox.map((waiting) => [waiting.sequence, toAuditEntry(stored, waiting)]));
   const entries = sequences.flatMap((sequence): readonly HistoryEntry[] => {
     const entry = audit.get(sequence) ?? unrelayed.get(sequence);
     if (entry === undefined) return [];
@@ -30,18 +32,18 @@ export async function readHistory(stored: StoredApproval, readAudit: ReadAudit, 
   return { entries, next: last < stored.sequence ? last + 1 : undefined };
 }
 
-/** Reads one event, which is in the record until it is relayed. */
 export async function readEvent(
   { id, outbox }: StoredApproval,
   readAudit: ReadAudit,
   sequence: number,
 ): Promise<ApprovalEvent | undefined> {
-  const own = outbox.find((each) => each.sequence === sequence);
-  if (own !== undefined) return own.event;
+  const unrelayed = outbox.find((waiting) => waiting.sequence === sequence);
+  if (unrelayed !== undefined) return unrelayed.event;
   const entry = (await readAudit(id, [sequence])).get(sequence);
   return entry && readOrThrow(approvalEvent, entry.event, 'event of the audit log');
 }
 
+/** Adds the definition and the subject to the event, and leaves out the stored click that a refusal carries. */
 export function toAuditEntry({ id, state }: StoredApproval, outboxEntry: OutboxEntry<ApprovalEvent>): AuditEntry {
   const { definition, subject } = state;
   const context = { definition: definition.id, definitionVersion: definition.version, subject: subject.id };
@@ -57,13 +59,13 @@ function actorOf(event: ApprovalEvent): string {
   return event.by.type === 'account' ? event.by.accountId : 'system';
 }
 
-/**
- * Reads the comments on decisions, and the questions, answers and notes, keyed by sequence. A comment comes from the
- * record until its event is relayed, and from the audit log after that.
- */
+/** Reads the comments on decisions, and the questions, answers and notes, keyed by sequence. */
 export async function readComments(stored: StoredApproval, readAudit: ReadAudit): Promise<ReadonlyMap<number, string>> {
-  const [own, earlier] = await Promise.all([readOwnComments(stored, readAudit), readEarlierReasons(stored, readAudit)]);
-  return new Map([...own, ...earlier]);
+  const [comments, earlierReasons] = await Promise.all([
+    readOwnComments(stored, readAudit),
+    readEarlierReasons(stored, readAudit),
+  ]);
+  return new Map([...comments, ...earlierReasons]);
 }
 
 /** Why the request before this one was rejected. The reasons stay in its audit entries, where erasure finds them. */
@@ -93,7 +95,7 @@ async function readOwnComments(stored: StoredApproval, readAudit: ReadAudit): Pr
   if (sequences.length === 0) return new Map();
 
   const audit = await readAudit(stored.id, sequences);
-  const unrelayed = new Map(stored.outbox.map((each) => [each.sequence, each.event]));
+  const unrelayed = new Map(stored.outbox.map((entry) => [entry.sequence, entry.event]));
   return new Map(
     sequences.flatMap((sequence) => {
       const event = unrelayed.get(sequence) ?? audit.get(sequence)?.event;

@@ -12,6 +12,12 @@ import { type Listing, listingsInSeries } from '../core/verdict/series';
 import { approvalCodec, type StoredApproval } from './store';
 import type { SubjectIndex } from './subject-index';
 
+/**
+ * An approval's marks are what lists need to know of it: its `listing`, such as "replaced by a newer approval", and the
+ * index attributes that follow from that. They depend on the subject's other approvals, so they are updated for a whole
+ * subject at once. An update adds no event, so no one is notified.
+ */
+
 type Deps = { store: Pick<Store, 'getMany' | 'commit'>; subjectIndex: Pick<SubjectIndex, 'load'> };
 
 type Request = {
@@ -25,48 +31,63 @@ type Request = {
 
 type Row = { readonly raw: Readonly<Record<string, unknown>>; readonly stored: StoredApproval };
 
+/** `next` is the approval with its new listing, and `raw` its row as it was read. */
+type PlannedUpdate = { readonly next: Approval; readonly raw: Row['raw']; write: EntityWrite };
+
 /** This many maximum-size records fit in one commit, along with their successors. */
 const PER_COMMIT = 8;
 
-/** Maintains the notes and attributes used to list a subject's approvals. Adds no event, so no one is notified. */
 export function createMarks({ store, subjectIndex }: Deps) {
-  async function read(subject: SubjectKey, including: ApprovalId | undefined): Promise<readonly Row[]> {
+  async function loadRows(subject: SubjectKey, including: ApprovalId | undefined): Promise<readonly Row[]> {
     const ids = new Set([...(await subjectIndex.load(subject)).approvals, ...(including ? [including] : [])]);
     const values = await store.getMany([...ids].map((key) => ({ entity: 'approval', key })));
     return [...values.values()].map((value) => ({ raw: asRecord(value), stored: approvalCodec.parse(value) }));
   }
 
   /** Returns undefined if another write came first. */
-  async function attempt(subject: SubjectKey, { including, note }: Request): Promise<readonly Approval[] | undefined> {
-    const rows = await read(subject, including);
-    const listingFor = listingsInSeries(rows.map(({ stored }) => stored.state));
-    const planned = rows.map((row) => {
-      const { state } = row.stored;
-      const listing = { ...state.listing, ...listingFor(state), ...note?.(state) };
-      const next = { ...state, listing: compact({ ...listing, turnChange: turnChangeBy(listing, state) }) };
-      return { next, write: toWrite(row, next), raw: row.raw };
-    });
+  async function tryToUpdate(
+    subject: SubjectKey,
+    { including, note }: Request,
+  ): Promise<readonly Approval[] | undefined> {
+    const rows = await loadRows(subject, including);
+    const planned = planUpdates(rows, note);
+    const isCommitted = await commitChanged(planned);
+    return isCommitted ? planned.map(({ next }) => next) : undefined;
+  }
 
+  /** Returns false at the first conflict. */
+  async function commitChanged(planned: readonly PlannedUpdate[]): Promise<boolean> {
     let waiting = planned.filter(({ write, raw }) => !isDeepStrictEqual(write.value, raw));
     while (waiting.length > 0) {
       const [changed = []] = inChunks(PER_COMMIT, waiting);
       // The commit includes each successor, so that it fails if the successor was canceled since it was read.
       const successors = planned.filter(({ next }) =>
-        changed.some((each) => each.next.listing?.replacedBy === next.id),
+        changed.some((update) => update.next.listing?.replacedBy === next.id),
       );
       const batch = new Set([...changed, ...successors]);
-      if ((await store.commit([...batch].map(({ write }) => write))) === 'conflict') return undefined;
-      for (const each of batch) each.write = { ...each.write, ifVersion: Number(each.write.value.version) };
-      waiting = waiting.filter((each) => !batch.has(each));
+      if ((await store.commit([...batch].map(({ write }) => write))) === 'conflict') return false;
+      // A successor can be in a later batch too, which must expect the version that was just written.
+      for (const update of batch) update.write = { ...update.write, ifVersion: Number(update.write.value.version) };
+      waiting = waiting.filter((update) => !batch.has(update));
     }
-    return planned.map(({ next }) => next);
+    return true;
   }
 
   return {
     /** Writes only what is out of date. Returns the subject's approvals. */
     update: (subject: SubjectKey, request: Request = {}): Promise<readonly Approval[]> =>
-      retryOnConflict(`approvals of ${subjectRef(subject)}`, () => attempt(subject, request)),
+      retryOnConflict(`approvals of ${subjectRef(subject)}`, () => tryToUpdate(subject, request)),
   };
+}
+
+function planUpdates(rows: readonly Row[], note: Request['note']): readonly PlannedUpdate[] {
+  const listingFor = listingsInSeries(rows.map(({ stored }) => stored.state));
+  return rows.map((row) => {
+    const { state } = row.stored;
+    const listing = { ...state.listing, ...listingFor(state), ...note?.(state) };
+    const next = { ...state, listing: compact({ ...listing, turnChange: turnChangeBy(listing, state) }) };
+    return { next, write: toWrite(row, next), raw: row.raw };
+  });
 }
 
 /** Drops undefined properties, as the store does. */
@@ -77,7 +98,7 @@ function compact(listing: Listing): Listing | undefined {
 
 /**
  * Patches the row instead of encoding it again, which would convert an older format and could make work due. The
- * version stays the same unless the notes change, because any other write computes the same attributes.
+ * version stays the same unless the listing changes, because any other write computes the same attributes.
  */
 function toWrite({ raw, stored: { id, version, state } }: Row, next: Approval): EntityWrite {
   const data = asRecord(raw.data);

@@ -23,18 +23,19 @@ const PAGE_SIZE = 100;
 const MAX_PAGES = 10;
 /** Once a search has found this many, it stops at the end of the current page. */
 const ENOUGH = 50;
-const OPEN = 'open ';
-const STUCK = 'stuck ';
+const OPEN_PREFIX = 'open ';
+const STUCK_PREFIX = 'stuck ';
 
-function toPosition(cursor = STUCK): Position {
-  if (cursor.startsWith(OPEN)) return { list: 'open', cursor: cursor.slice(OPEN.length) || undefined };
-  if (cursor.startsWith(STUCK)) return { list: 'stuck', cursor: cursor.slice(STUCK.length) || undefined };
+/** A search's cursor is the name of a list, followed by the store's cursor in it. The name alone means its start. */
+function toPosition(cursor = STUCK_PREFIX): Position {
+  if (cursor.startsWith(OPEN_PREFIX)) return { list: 'open', cursor: cursor.slice(OPEN_PREFIX.length) || undefined };
+  if (cursor.startsWith(STUCK_PREFIX)) return { list: 'stuck', cursor: cursor.slice(STUCK_PREFIX.length) || undefined };
   throw new StaleCursorError();
 }
 
 function cursorAfter({ list }: Position, next: string | undefined): string | undefined {
-  if (next !== undefined) return `${list === 'open' ? OPEN : STUCK}${next}`;
-  return list === 'stuck' ? OPEN : undefined;
+  if (next !== undefined) return `${list === 'open' ? OPEN_PREFIX : STUCK_PREFIX}${next}`;
+  return list === 'stuck' ? OPEN_PREFIX : undefined;
 }
 
 /** Finds the open approvals and the definitions that depend on people. Doesn't check access. */
@@ -43,7 +44,7 @@ export function createApprovalReferences({ store, queries, definitions }: Deps) 
    * Approvers aren't indexed, so this scans the open approvals: stuck approvals first, then the rest from oldest to
    * newest.
    */
-  async function search(concerns: ApprovalPredicate, from: string | undefined, enough: number): Promise<ApprovalPage> {
+  async function search(isMatch: ApprovalPredicate, from: string | undefined, enough: number): Promise<ApprovalPage> {
     const found = new Map<string, Approval>();
     let cursor = from;
     for (let pages = 0; pages < MAX_PAGES && found.size < enough; pages += 1) {
@@ -56,7 +57,8 @@ export function createApprovalReferences({ store, queries, definitions }: Deps) 
         cursor: position.cursor,
       });
       const listed = page.rows.map(({ value }) => approvalCodec.parse(value).state);
-      for (const each of listed.filter((one) => !isTrial(one) && concerns(one))) found.set(each.id, each);
+      for (const approval of listed.filter((candidate) => !isTrial(candidate) && isMatch(candidate)))
+        found.set(approval.id, approval);
       cursor = cursorAfter(position, page.cursor);
       if (cursor === undefined) break;
     }
@@ -71,11 +73,11 @@ export function createApprovalReferences({ store, queries, definitions }: Deps) 
     async findOpenApprovals(
       person: AccountId,
       from?: string,
-      concerns: ApprovalPredicate = (approval) => heldRolesIn(approval, person).length > 0,
+      isMatch: ApprovalPredicate = (approval) => heldRolesIn(approval, person).length > 0,
     ): Promise<ApprovalPage> {
-      const { approvals, cursor } = await search(concerns, from, ENOUGH);
-      const exact = (await queries.loadMany(approvals.map(({ id }) => id))).map(({ state }) => state);
-      return { approvals: exact.filter((each) => each.status === 'pending' && concerns(each)), cursor };
+      const { approvals, cursor } = await search(isMatch, from, ENOUGH);
+      const reloaded = (await queries.loadMany(approvals.map(({ id }) => id))).map(({ state }) => state);
+      return { approvals: reloaded.filter((approval) => approval.status === 'pending' && isMatch(approval)), cursor };
     },
 
     /** Open approvals straight from the index, up to the limit of one search. */
@@ -83,6 +85,6 @@ export function createApprovalReferences({ store, queries, definitions }: Deps) 
 
     /** The active site and space definitions, sorted by name. */
     findDefinitions: async (person: AccountId): Promise<readonly Definition[]> =>
-      (await definitions.list()).filter((each) => rolesInDefinition(each, person).length > 0),
+      (await definitions.list()).filter((definition) => rolesInDefinition(definition, person).length > 0),
   };
 }

@@ -17,6 +17,10 @@ import { withUncheckedClicks } from './upgrade';
 
 export type { StoredApproval };
 
+/**
+ * Converts between an approval's record and its row. The members beside `data` are attributes for the indexes in
+ * `manifest.yml`. For example, the sweep finds deadlines by `dueAt`, and waiting clicks and events by `owedSince`.
+ */
 export const approvalCodec: Codec<Approval, ApprovalEvent, SlackCommand> = {
   entity: 'approval',
 
@@ -41,7 +45,8 @@ export const approvalCodec: Codec<Approval, ApprovalEvent, SlackCommand> = {
     };
   },
 
-  // The values are captured at closing, because the record may pick up more edits before the event is relayed.
+  // Gives the audit entry the approved values. They are captured at closing, because the record may pick up more edits
+  // before the event is relayed.
   contextsOf: (_before, { next, events }) =>
     events.map((event) =>
       event.type === 'approval.closed' && event.outcome === 'approved'
@@ -66,8 +71,8 @@ export const PENDING_LISTS = ['open', 'stuck'] as const satisfies readonly Appro
 export function createApprovalQueries(store: Store) {
   /** Reads by key, in the order of the IDs. Missing approvals are left out. */
   async function loadMany(ids: readonly ApprovalId[]): Promise<readonly StoredApproval[]> {
-    const exact = await store.getMany(ids.map((key) => ({ entity: 'approval', key })));
-    return ids.flatMap((id) => (exact.has(id) ? [approvalCodec.parse(exact.get(id))] : []));
+    const values = await store.getMany(ids.map((key) => ({ entity: 'approval', key })));
+    return ids.flatMap((id) => (values.has(id) ? [approvalCodec.parse(values.get(id))] : []));
   }
 
   const reloadByKey = async (rows: EntityPage['rows']) => loadMany(rows.map(({ key }) => toApprovalId(key)));
@@ -75,13 +80,13 @@ export function createApprovalQueries(store: Store) {
   /** Newest first. */
   async function listByRequester(list: ApprovalListName, requester: AccountId): Promise<readonly Approval[]> {
     const found: Approval[] = [];
-    const newest = {
+    const query = {
       entity: 'approval',
       index: 'by-requester',
       partition: [requester, list],
       descending: true,
     } as const;
-    for await (const rows of queryPages(store, newest)) {
+    for await (const rows of queryPages(store, query)) {
       found.push(...(await reloadByKey(rows)).map(({ state }) => state).filter(({ status }) => status === 'pending'));
       if (found.length >= MAX_LISTED) break;
     }
@@ -97,7 +102,7 @@ export function createApprovalQueries(store: Store) {
      */
     async listOpenRequests(requester: AccountId): Promise<readonly Approval[]> {
       const lists = await Promise.all(PENDING_LISTS.map((list) => listByRequester(list, requester)));
-      return [...new Map(lists.flat().map((each) => [each.id, each])).values()].sort(newestFirst);
+      return [...new Map(lists.flat().map((approval) => [approval.id, approval])).values()].sort(newestFirst);
     },
 
     /** Whether any approval is pending or closed. The index can lag. */

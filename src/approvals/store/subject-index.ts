@@ -32,10 +32,12 @@ export type SubjectEntry = {
 /** The last change that was handled, whether or not it started an approval. All changes before `at` are handled too. */
 type HandledChange = {
   readonly definition: DefinitionId;
+  /** How many changes have been handled for this definition. */
   readonly times: number;
   readonly at: Instant;
+  /** The change's ID. */
   readonly change: string;
-  /** When Baton has since seen a page to which the definition didn't apply. */
+  /** When Baton later saw that the definition no longer applied to the page. */
   readonly endedAt?: Instant;
   /** Set if the change should have started an approval, and Baton had to refuse. */
   readonly isRefused?: true;
@@ -64,8 +66,8 @@ const row = z.object({
 
 const EMPTY_ENTRY: SubjectEntry = { version: 0, approvals: [], starts: [] };
 /**
- * The number of approvals shown to users. Additional ones are kept only if they can still change or still count at the
- * gate.
+ * How many approvals an entry lists. It grows beyond that only for approvals that can still change, or that the
+ * workflow rule still counts.
  */
 const MAX_SETTLED = 100;
 const MAX_REPORTED = 50;
@@ -94,7 +96,7 @@ export function createSubjectIndex({ store, wait }: { store: Store; wait: Wait }
 
   /** Call this before storing the approval itself. Registering the same approval twice has no effect. */
   async function register(subject: SubjectKey, id: ApprovalId): Promise<void> {
-    await change(subject, async (entry) =>
+    await updateEntry(subject, async (entry) =>
       entry.approvals.includes(id) ? entry : { ...entry, approvals: [...(await makeRoom(entry.approvals)), id] },
     );
   }
@@ -109,15 +111,15 @@ export function createSubjectIndex({ store, wait }: { store: Store; wait: Wait }
     if (tooMany <= 0) return ids;
     const approvals = (await loadMany(ids)).map(({ state }) => state);
     const kept = new Set(approvalsToKeep(approvals).map(({ id }) => id));
-    const dropped = new Set(ids.filter((each) => !kept.has(each)).slice(0, tooMany));
-    return ids.filter((each) => !dropped.has(each));
+    const dropped = new Set(ids.filter((id) => !kept.has(id)).slice(0, tooMany));
+    return ids.filter((id) => !dropped.has(id));
   }
 
   /** Records a handled change. Keeps the newer one if an older one is written late. */
   async function noteHandled(subject: SubjectKey, handled: HandledChange): Promise<void> {
-    await change(subject, async (entry) => {
-      const others = entry.starts.filter((each) => each.definition !== handled.definition);
-      const before = entry.starts.find((each) => each.definition === handled.definition);
+    await updateEntry(subject, async (entry) => {
+      const others = entry.starts.filter((start) => start.definition !== handled.definition);
+      const before = entry.starts.find((start) => start.definition === handled.definition);
       return isHandled({ id: handled.change, at: handled.at }, before)
         ? entry
         : { ...entry, starts: [...others, handled] };
@@ -125,42 +127,49 @@ export function createSubjectIndex({ store, wait }: { store: Store; wait: Wait }
   }
 
   const noteEnded = (subject: SubjectKey, definition: DefinitionId, at: Instant): Promise<void> =>
-    change(subject, async (entry) => {
-      const last = entry.starts.find((each) => each.definition === definition);
+    updateEntry(subject, async (entry) => {
+      const last = entry.starts.find((start) => start.definition === definition);
       if (last === undefined || last.endedAt !== undefined || last.at > at) return entry;
-      return { ...entry, starts: entry.starts.map((each) => (each === last ? { ...last, endedAt: at } : each)) };
+      return { ...entry, starts: entry.starts.map((start) => (start === last ? { ...last, endedAt: at } : start)) };
     });
 
   /** Keeps the newer record when an older one is written late. */
   async function noteLabel(subject: SubjectKey, label: LabelRecord): Promise<void> {
-    await change(subject, async (entry) => {
+    await updateEntry(subject, async (entry) => {
       const { labels = [] } = entry;
       const before = labels.find(({ name }) => name === label.name);
       const isKnown =
         before !== undefined && (before.at > label.at || (before.at === label.at && before.state === label.state));
-      return isKnown ? entry : { ...entry, labels: [...labels.filter((each) => each !== before), label] };
+      return isKnown ? entry : { ...entry, labels: [...labels.filter((record) => record !== before), label] };
     });
   }
 
   const noteTouch = (subject: SubjectKey, at: Instant): Promise<void> =>
-    change(subject, async (entry) => (at > (entry.touchedAt ?? 0) ? { ...entry, touchedAt: at } : entry));
+    updateEntry(subject, async (entry) => (at > (entry.touchedAt ?? 0) ? { ...entry, touchedAt: at } : entry));
 
   /** Reads the entry again after the write, so that the later of two simultaneous events sees both. */
-  async function noteReported(subject: SubjectKey, { by: _, ...told }: ReportedChange): Promise<SubjectEntry> {
-    await change(subject, async (entry) => {
-      const recent = (entry.reported ?? []).filter(({ at }) => at > told.at - DAY_MS);
-      if (recent.some(({ id }) => id === told.id)) return entry;
-      return { ...entry, reported: [told, ...recent].sort((one, other) => other.at - one.at).slice(0, MAX_REPORTED) };
+  async function noteReported(subject: SubjectKey, { by: _, ...change }: ReportedChange): Promise<SubjectEntry> {
+    await updateEntry(subject, async (entry) => {
+      const recent = (entry.reported ?? []).filter(({ at }) => at > change.at - DAY_MS);
+      if (recent.some(({ id }) => id === change.id)) return entry;
+      return {
+        ...entry,
+        reported: [change, ...recent].sort((first, second) => second.at - first.at).slice(0, MAX_REPORTED),
+      };
     });
     return load(subject);
   }
 
-  async function change(subject: SubjectKey, to: (entry: SubjectEntry) => Promise<SubjectEntry>): Promise<void> {
+  /** Retries after a conflict. Writes nothing if `update` returns the entry that it was given. */
+  async function updateEntry(
+    subject: SubjectKey,
+    update: (entry: SubjectEntry) => Promise<SubjectEntry>,
+  ): Promise<void> {
     const key = subjectRef(subject);
     const pause = (attempt: number) => wait(Math.min(FIRST_WAIT_MS * 2 ** (attempt - 1), LONGEST_WAIT_MS));
     const attempt = async (): Promise<true | undefined> => {
       const current = await load(subject);
-      const next = await to(current);
+      const next = await update(current);
       if (next === current) return true;
       const { version: _, starts, ...rest } = next;
       const data = { ...rest, v: 1, matches: starts };
@@ -173,6 +182,7 @@ export function createSubjectIndex({ store, wait }: { store: Store; wait: Wait }
   return { load, register, noteHandled, noteEnded, noteLabel, noteTouch, noteReported };
 }
 
+/** Whether a change is the last handled one, or older than it. */
 export const isHandled = (
   { id, at }: { readonly id: string; readonly at: Instant },
   handled: HandledChange | undefined,

@@ -2,6 +2,10 @@ import { LOST_RELAY_MS, type SweepSource, searchIndex } from '../../base/ledger/
 import { taskBody } from '../../base/ledger/task';
 import type { upkeepTask } from './tasks';
 
+/**
+ * What the sweep looks for: approvals whose clicks or events still wait because their relay was lost, and approvals
+ * with something due, such as a reminder.
+ */
 export const approvalSweep: readonly SweepSource[] = [
   {
     name: 'owed-events',

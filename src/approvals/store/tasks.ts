@@ -3,30 +3,39 @@ import { defineTask } from '../../base/ledger/task';
 import { toApprovalId, toDefinitionId } from '../../base/shared/brand';
 import { SUBJECT_KINDS } from '../../site/subjects/core/model';
 
+/** The payloads of the engine's queued tasks. `../background.ts` names the handler of each. */
+
 const approval = z.pipe(z.string(), z.transform(toApprovalId));
 
-/** Lists approvals that have work due. Earlier versions queued one approval per task. */
+/** Does what is due in these approvals, such as reminders. Earlier versions queued one approval per task. */
 export const upkeepTask = defineTask(
   z.object({ type: z.literal('upkeep'), upkeep: z.union([approval, z.array(approval)]) }),
 );
 
-/** Lists approvals with an approver whose delegations have changed. */
+/** Looks up the approvers of these approvals again, because someone's delegations have changed. */
 export const approversTask = defineTask(z.object({ type: z.literal('approvers'), approvers: z.array(approval) }));
 
-/** Lists approvals whose subject differs from what they last saw. */
+/** Makes these approvals reread their subject, which differs from what they last saw. */
 export const readTask = defineTask(z.object({ type: z.literal('read-subject'), approvals: z.array(approval) }));
 
 /**
- * The next step of the backfill. `version` is the backfill document's version, so that a repeated task does nothing.
+ * Continues the backfill, which updates the rows of older approvals. `version` is the backfill document's version, so
+ * that a repeated task does nothing.
  */
 export const backfillTask = defineTask(
   z.object({ type: z.literal('approval-backfill'), version: z.number(), isBulk: z.optional(z.boolean()) }),
 );
 
-/** Continues with the product events that were deferred during a bulk change, after the lane `after`. */
+/**
+ * Continues with the product events that were deferred during a bulk change. The events that one person caused form a
+ * lane. Lanes take turns, and `after` is the last one served.
+ */
 export const backlogTask = defineTask(z.object({ type: z.literal('event-backlog'), after: z.optional(z.string()) }));
 
-/** Continues with the starts that wait for the site's share. Only the task with the latest `at` does anything. */
+/**
+ * Continues with the automatic starts that wait for the site's share of REST points. Only the task with the latest `at`
+ * does anything.
+ */
 export const waitingStartsTask = defineTask(
   z.object({ type: z.literal('waiting-starts'), at: z.number(), after: z.optional(z.string()) }),
 );
@@ -47,7 +56,10 @@ export const searchTask = defineTask(
 /** Continues a space's run over its existing pages. */
 export const existingTask = defineTask(z.object({ type: z.literal('existing-pages'), spaceId: z.string() }));
 
-/** Ends a definition's turns, or brings them back. Continues in the stage with this index, from this position. */
+/**
+ * Ends people's turns in the approvals of an archived definition, or brings them back once it is restored. It continues
+ * in the list with the index `stage`, at the position `from`.
+ */
 export const archivedTask = defineTask(
   z.object({
     type: z.literal('definition-archived'),

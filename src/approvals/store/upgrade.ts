@@ -14,22 +14,22 @@ export function withUncheckedClicks(stored: StoredApproval): StoredApproval {
   if (found.length === 0) return stored;
 
   const unchecked = new Map(
-    found.sort((one, other) => one.sequence - other.sequence).map((each) => [each.sequence, each.click]),
+    found.sort((first, second) => first.sequence - second.sequence).map(({ sequence, click }) => [sequence, click]),
   );
-  const undecided = (approver: Approver): Approver =>
+  const withoutUncheckedDecision = (approver: Approver): Approver =>
     unchecked.has(approver.decision?.sequence ?? 0) ? { ...approver, decision: undefined } : approver;
   return {
     ...stored,
     state: {
       ...state,
-      steps: state.steps.map((step): Step => ({ ...step, approvers: step.approvers.map(undecided) })),
+      steps: state.steps.map((step): Step => ({ ...step, approvers: step.approvers.map(withoutUncheckedDecision) })),
     },
     submitted: [...unchecked.values()],
-    outbox: outbox.map((each) => {
-      const click = unchecked.get(each.sequence);
+    outbox: outbox.map((entry) => {
+      const click = unchecked.get(entry.sequence);
       return click === undefined
-        ? each
-        : { ...each, event: { type: 'decision.received', step: click.command.step, by: click.by } };
+        ? entry
+        : { ...entry, event: { type: 'decision.received', step: click.command.step, by: click.by } };
     }),
   };
 }
@@ -41,11 +41,16 @@ function uncheckedClick(
 ): { sequence: number; click: ApprovalClick } | undefined {
   if (decision?.via !== 'slack') return undefined;
   const { sequence, at, kind, options, basis: seen, by = id } = decision;
-  const made = outbox.find((each) => each.sequence === sequence);
-  if (made === undefined && at < (state.unreadable?.since ?? Number.POSITIVE_INFINITY)) return undefined;
+  const unrelayed = outbox.find((entry) => entry.sequence === sequence);
+  const wasSubjectReadable = at < (state.unreadable?.since ?? Number.POSITIVE_INFINITY);
+  const wasChecked = unrelayed === undefined && wasSubjectReadable;
+  if (wasChecked) return undefined;
 
-  const comment = made?.event.type === 'decision.made' ? made.event.comment : undefined;
+  const comment = unrelayed?.event.type === 'decision.made' ? unrelayed.event.comment : undefined;
   const command = { type: 'decide', by, kind, via: 'slack', step, seen, comment, options } as const;
-  const name = `unchecked:${sequence}`;
-  return { sequence, click: { id: name, correlation: made?.correlation ?? name, receivedAt: at, by, command } };
+  const clickId = `unchecked:${sequence}`;
+  return {
+    sequence,
+    click: { id: clickId, correlation: unrelayed?.correlation ?? clickId, receivedAt: at, by, command },
+  };
 }

@@ -5,7 +5,16 @@ import { SUBJECT_KINDS, type SubjectKey, subjectRef } from '../../site/subjects/
 import { reportedChange, subjectTask } from '../../site/subjects/events/product-event';
 import type { StoredApproval } from './store';
 
-/** Changes when an entry is added again, so that a run which read the subject before that doesn't strike it off. */
+/**
+ * A waiting row holds the work that Baton has deferred for one subject: product events and automatic starts. This file
+ * has its stored shape. `events/waiting-rows.ts` writes the rows, and serves them in turns by who caused them, so that
+ * one person's bulk change doesn't hold up everyone else.
+ */
+
+/**
+ * Changes when an event or start is added again. A task removes only the entries that it has read, so the new one stays
+ * for the next task.
+ */
 const serial = z.optional(z.number());
 
 const row = z.object({
@@ -29,10 +38,10 @@ const row = z.object({
         serial,
       }),
     ),
-    /** A short hash of the person whose turns the row takes. */
+    /** A short hash of the person who caused the work. */
     lane: z.optional(z.string()),
     queuedAt: z.optional(z.number()),
-    /** Until then, the row takes no turns. */
+    /** The end of a backoff, until which the row is skipped. */
     restsUntil: z.optional(z.number()),
   }),
 });
@@ -48,7 +57,10 @@ export const waitingRef = (subject: SubjectKey) =>
 
 export const parseWaiting = (value: unknown): WaitingRow => readOrThrow(row, value, 'waiting row');
 
-/** A start waits only if nothing in its series holds or can come to hold, so that waiting never leaves a gate open. */
+/**
+ * A start may be deferred unless the subject has a pending or approved approval of the same definition. That one could
+ * let a transition pass, although the new approval should have replaced it.
+ */
 export const mayWait = (definition: DefinitionId, onSubject: readonly StoredApproval[]): boolean =>
   !onSubject.some(
     ({ state }) => state.definition.id === definition && (state.status === 'pending' || state.status === 'approved'),
