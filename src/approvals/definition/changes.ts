@@ -10,20 +10,20 @@ const MAX_VALUE_CHARS = 500;
 /**
  * Lists the changes for the audit log. Compares the two versions in their exported form, so that no field is missed.
  */
-export function changesBetween(former: StoredDefinition | undefined, present: StoredDefinition): readonly ChangeLine[] {
-  const what = `Definition ${present.definition.name}`;
-  const spaceLine = { what: `${what}: Space`, before: spaceOf(former), after: spaceOf(present) };
+export function changesBetween(former: StoredDefinition | undefined, saved: StoredDefinition): readonly ChangeLine[] {
+  const what = `Definition ${saved.definition.name}`;
+  const spaceLine = { what: `${what}: Space`, before: spaceOf(former), after: spaceOf(saved) };
   if (former === undefined) return [{ what, after: 'created' }, spaceLine];
   const ownerLine = {
     what: `${what}: Owner`,
     before: former.definition.owner,
-    after: present.definition.owner,
+    after: saved.definition.owner,
     arePeople: true,
   };
-  if (former.state !== present.state) return [{ what, before: former.state, after: present.state }, ownerLine];
+  if (former.state !== saved.state) return [{ what, before: former.state, after: saved.state }, ownerLine];
 
-  const before = new Map(valuesIn(exportDefinition(former.definition), ''));
-  const after = new Map(valuesIn(exportDefinition(present.definition), ''));
+  const before = new Map(flatten(exportDefinition(former.definition), ''));
+  const after = new Map(flatten(exportDefinition(saved.definition), ''));
   const paths = [...new Set([...before.keys(), ...after.keys()])].filter(
     (path) => before.get(path) !== after.get(path),
   );
@@ -32,11 +32,11 @@ export function changesBetween(former: StoredDefinition | undefined, present: St
     ...excerpts(before.get(path), after.get(path)),
     arePeople: accountsIn([before.get(path) ?? '', after.get(path) ?? '']).length > 0 || undefined,
   }));
-  const more = paths.length - lines.length;
+  const omittedCount = paths.length - lines.length;
   return [
     spaceLine,
     ...lines,
-    ...(more > 0 ? [{ what: `${what}: Other changed fields`, after: String(more) }] : []),
+    ...(omittedCount > 0 ? [{ what: `${what}: Other changed fields`, after: String(omittedCount) }] : []),
     ownerLine,
   ];
 }
@@ -44,14 +44,15 @@ export function changesBetween(former: StoredDefinition | undefined, present: St
 const spaceOf = (stored: StoredDefinition | undefined): string | undefined =>
   stored?.definition.space && `${stored.definition.space.name} (${spaceText(stored.definition.space)})`;
 
-function valuesIn(value: unknown, path: string): readonly (readonly [path: string, value: string])[] {
+/** Lists every plain value with its path, such as `['steps[0].name', 'Legal']`. */
+function flatten(value: unknown, path: string): readonly (readonly [path: string, value: string])[] {
   if (value === undefined || value === null) return [];
   if (typeof value !== 'object') return [[path, String(value)]];
-  if (Array.isArray(value)) return value.flatMap((each, index) => valuesIn(each, `${path}[${index}]`));
-  return Object.entries(value).flatMap(([name, each]) => valuesIn(each, path === '' ? name : `${path}.${name}`));
+  if (Array.isArray(value)) return value.flatMap((child, index) => flatten(child, `${path}[${index}]`));
+  return Object.entries(value).flatMap(([name, child]) => flatten(child, path === '' ? name : `${path}.${name}`));
 }
 
-/** Returns excerpts of two long texts, starting at the first chunk in which they differ. */
+/** Returns the first chunk in which two texts differ. They must differ somewhere, or this never ends. */
 function excerpts(before: string | undefined, after: string | undefined, from = 0): Omit<ChangeLine, 'what'> {
   const to = from + MAX_VALUE_CHARS;
   if (before?.slice(from, to) === after?.slice(from, to)) return excerpts(before, after, to);

@@ -79,7 +79,7 @@ function checkSteps(steps: readonly StepDefinition[]): DefinitionFaults {
   ];
 }
 
-/** An upper bound for the stored size. */
+/** An upper bound for the stored size, which counts three bytes for each character outside ASCII. */
 function bytesOf(draft: DefinitionDraft): number {
   const json = JSON.stringify(draft);
   return json.length + 2 * (json.match(/[^\x20-\x7f]/g)?.length ?? 0);

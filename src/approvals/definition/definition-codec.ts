@@ -27,7 +27,9 @@ const record = z.object({
   }),
 });
 
-/** The `state` of the entity's other rows, which hold runs over existing pages. */
+/**
+ * The entity `definition` also stores the runs that start approvals on existing pages. Their rows have this `state`.
+ */
 export const RUN_STATE = 'existing';
 
 export type DefinitionState = 'active' | 'archived';
@@ -38,6 +40,7 @@ export function exportDefinition(definition: Omit<DefinitionDraft, 'id'>): Reado
   return { ...FILE_MARK, ...partsOf(withoutIds(definition, mapDefinitionIds)) };
 }
 
+/** `name`, `state` and `trigger` are outside `data` so that indexes can use them. */
 export function toStored(definition: Definition, state: DefinitionState): EntityValue {
   const { name, ...details } = partsOf(definition);
   const { id, version, owner, startWhen, startsSince, formerStarts, space } = definition;

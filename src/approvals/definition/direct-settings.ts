@@ -5,6 +5,11 @@ import type { AccountId } from '../../base/shared/brand';
 import type { DeepReadonly } from '../../base/shared/parse';
 import type { DirectSettings } from '../core/direct';
 
+/**
+ * The site's settings for direct requests: approvals for which the requester picks the approvers, without a definition
+ * of an admin.
+ */
+
 const fields = z.readonly(z.array(z.string()));
 /** `isOn` is missing until an admin chooses, or a site without definitions saves its first one. */
 const schema = z.object({ v: z.literal(1), isOn: z.optional(z.boolean()), details: fields, watched: fields });
@@ -28,7 +33,7 @@ const document = defineDocument<StoredSettings>({
 export const DIRECT_SETTINGS = document.ref;
 
 /**
- * Direct requests are on by default only on a site that has never had a definition. On other sites, filters on
+ * Direct requests are on by default only on a site that has never had a definition. On other sites, JQL filters on
  * `batonState` would begin to count them.
  */
 export function createDirectSettings(ports: ChangeLogPorts) {
@@ -47,10 +52,10 @@ export function createDirectSettings(ports: ChangeLogPorts) {
 
   /** Stores the default "on", so that it survives the site's first definition. */
   async function persistDefault(): Promise<void> {
-    const present = await document.load(store);
-    if (present.data.isOn !== undefined || !(await isOn(present))) return;
+    const stored = await document.load(store);
+    if (stored.data.isOn !== undefined || !(await isOn(stored))) return;
     // A lost race means that another write has stored a choice.
-    await document.save(store, { ...present, data: { ...present.data, isOn: true } });
+    await document.save(store, { ...stored, data: { ...stored.data, isOn: true } });
   }
 
   return {
@@ -58,24 +63,24 @@ export function createDirectSettings(ports: ChangeLogPorts) {
     isStoredAsOn: async (): Promise<boolean> => (await document.load(store)).data.isOn === true,
 
     async load(): Promise<DirectSettings & { readonly version: number }> {
-      const present = await document.load(store);
-      const { details, watched } = present.data;
-      return { isOn: await isOn(present), details, watched, version: Math.max(1, present.version) };
+      const stored = await document.load(store);
+      const { details, watched } = stored.data;
+      return { isOn: await isOn(stored), details, watched, version: Math.max(1, stored.version) };
     },
 
     /** `values` must have been read with `DIRECT_SETTINGS`. `hasDefinitions` saves a query if it is true. */
     async isOnIn(values: ReadonlyMap<string, unknown>, hasDefinitions: boolean): Promise<boolean> {
-      const present = document.from(values);
-      return present.data.isOn ?? (!hasDefinitions && (await isOn(present)));
+      const stored = document.from(values);
+      return stored.data.isOn ?? (!hasDefinitions && (await isOn(stored)));
     },
 
     async save(change: Partial<DirectSettings>, by: AccountId): Promise<void> {
       await persistDefault();
-      await document.update(ports, by, (present) => ({
+      await document.update(ports, by, (stored) => ({
         v: 1,
-        isOn: change.isOn ?? present.isOn ?? false,
-        details: change.details ?? present.details,
-        watched: change.watched ?? present.watched,
+        isOn: change.isOn ?? stored.isOn ?? false,
+        details: change.details ?? stored.details,
+        watched: change.watched ?? stored.watched,
       }));
     },
   };

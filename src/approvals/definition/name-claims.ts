@@ -11,6 +11,12 @@ import { DIRECT_NAME } from '../core/direct';
 import { isSameSpace } from '../core/owning-space';
 import type { DefinitionState, StoredDefinition } from './definition-codec';
 
+/**
+ * Keeps the names of definitions unique, because searches and scripts rely on them. The index of definitions lags, so
+ * each normalized form of a name also has a claim: a row that points to the last definition with that name, and is
+ * written together with it.
+ */
+
 type Deps = {
   store: Pick<Store, 'getEntity' | 'getMany' | 'createEntity' | 'commit'>;
   find: (id: DefinitionId) => Promise<StoredDefinition | undefined>;
@@ -37,24 +43,19 @@ async function buildNameForms(name: string): Promise<readonly string[]> {
   return [...new Set([foldName(name), skeleton(foldName(name)), skeleton(skeleton(name))])];
 }
 
-const claim = z.object({ v: z.literal(1), holder: z.optional(z.pipe(z.string(), z.transform(toDefinitionId))) });
+const claimSchema = z.object({ v: z.literal(1), holder: z.optional(z.pipe(z.string(), z.transform(toDefinitionId))) });
 
 const claimOn = (form: string) =>
   defineDocument({
     entity: 'subject',
     key: `definitions:name:${createHash('sha256').update(form).digest('hex')}`,
-    schema: claim,
+    schema: claimSchema,
     initial: { v: 1 },
   });
 
-/**
- * Keeps names unique, because searches and scripts rely on them. The index lags, so each form of a name also has a row
- * that points to its last holder and is written with the definition. After a rename, the row only stops spaces from
- * reusing a site definition's name.
- */
-export function createNameClaims({ store, find, list: listNow }: Deps) {
+export function createNameClaims({ store, find, list: queryByState }: Deps) {
   // Each list is read only once per invocation, because any name taken in the meantime has its own row.
-  const list = lazilyFor(listNow);
+  const list = lazilyFor(queryByState);
 
   async function loadClaims(name: string) {
     const rows = (await buildNameForms(name)).map(claimOn);
@@ -64,55 +65,67 @@ export function createNameClaims({ store, find, list: listNow }: Deps) {
 
   type Claims = Awaited<ReturnType<typeof loadClaims>>;
 
-  async function isTaken({ id, name, space }: Claimant, claims: Claims): Promise<boolean> {
-    // Earlier versions of Baton allowed names that only look alike, and both definitions must stay editable.
-    const keepsName = (await list('active')).some((each) => each.id === id && each.name === name);
-    const forms = keepsName ? [foldName(name)] : await buildNameForms(name);
-    const hasName = async (other: string): Promise<boolean> =>
-      (keepsName ? [foldName(other)] : await buildNameForms(other)).some((form) => forms.includes(form));
-    if (space !== undefined && ((await hasName(DIRECT_NAME)) || forms.some(looksLikeId))) return true;
+  async function isTaken(claimant: Claimant, claims: Claims): Promise<boolean> {
+    const { id, name, space } = claimant;
+    const belongsToSpace = space !== undefined;
+    // A new name must not even look like another one. An unchanged name is compared only in its folded form, because
+    // earlier versions of Baton allowed lookalikes, and those definitions must stay editable.
+    const keepsName = (await list('active')).some((active) => active.id === id && active.name === name);
+    const buildForms = async (text: string): Promise<readonly string[]> =>
+      keepsName ? [foldName(text)] : buildNameForms(text);
+    const forms = await buildForms(name);
+    const matchesName = async (otherName: string): Promise<boolean> =>
+      (await buildForms(otherName)).some((form) => forms.includes(form));
 
-    const listed = [...(await list('active')), ...(space === undefined ? [] : await list('archived'))];
-    const named = await Promise.all(listed.map(async (each) => ((await hasName(each.name)) ? [each.id] : [])));
-    const holders = claims.slice(0, forms.length).flatMap(({ data }) => data.holder ?? []);
-    const found = await Promise.all(
-      [...new Set([...named.flat(), ...holders])].filter((each) => each !== id).map(find),
+    const isReserved = belongsToSpace && ((await matchesName(DIRECT_NAME)) || forms.some(looksLikeId));
+    if (isReserved) return true;
+
+    const listed = [...(await list('active')), ...(belongsToSpace ? await list('archived') : [])];
+    const idsFromIndex = await Promise.all(
+      listed.map(async (definition) => ((await matchesName(definition.name)) ? [definition.id] : [])),
     );
-    // Approvals keep their original name, so searches still use it after the definition is archived or renamed.
-    const blocks = async ({ definition, state }: StoredDefinition): Promise<boolean> => {
-      const isForeign = space !== undefined && !isSameSpace(space, definition.space);
-      if (await hasName(definition.name)) return state === 'active' || isForeign;
-      return isForeign && definition.space === undefined;
-    };
-    return (await Promise.all(found.map((each) => each !== undefined && blocks(each)))).includes(true);
+    // The claims are in the order of the forms, so an unchanged name uses only the first.
+    const idsFromClaims = claims.slice(0, forms.length).flatMap(({ data }) => data.holder ?? []);
+    const rivalIds = [...new Set([...idsFromIndex.flat(), ...idsFromClaims])].filter((rivalId) => rivalId !== id);
+    const rivals = (await Promise.all(rivalIds.map(find))).filter((rival) => rival !== undefined);
+    const blocks = await Promise.all(
+      rivals.map(async (rival) =>
+        blocksName(rival, claimant, { stillHasName: await matchesName(rival.definition.name) }),
+      ),
+    );
+    return blocks.includes(true);
   }
 
   /** Returns false if another write came first. */
   async function saveClaims(
     claims: Claims,
     holder: DefinitionId,
-    along: readonly EntityWrite[] = [],
+    otherWrites: readonly EntityWrite[] = [],
   ): Promise<boolean> {
-    // A commit can only check the version of an existing row.
-    const exist = await Promise.all(
+    // A commit can only check the version of an existing row, so missing rows (version 0) are created first.
+    const rowsExist = await Promise.all(
       claims.map(({ row, version, data }) => version > 0 || row.save(store, { version, data })),
     );
-    const writes = claims.map((each) => ({
-      ...each.row.ref,
-      value: { version: sequenceOf(each) + 1, data: { v: 1, holder } },
-      ifVersion: sequenceOf(each),
+    const writes = claims.map((claim) => ({
+      ...claim.row.ref,
+      value: { version: sequenceOf(claim) + 1, data: { v: 1, holder } },
+      ifVersion: sequenceOf(claim),
     }));
-    return exist.every(Boolean) && (await store.commit([...writes, ...along])) === 'committed';
+    return rowsExist.every(Boolean) && (await store.commit([...writes, ...otherWrites])) === 'committed';
   }
 
   return {
     isTaken: async (claimant: Claimant): Promise<boolean> => isTaken(claimant, await loadClaims(claimant.name)),
 
-    /** Must run before a rename, because a definition that an earlier version of Baton saved has no rows yet. */
+    /**
+     * Claims a definition's present name before a rename, since one that an earlier version of Baton saved has no
+     * claims.
+     */
     async reserve({ id, name }: Definition): Promise<void> {
       await retryOnConflict(`name of ${id}`, async () => {
-        const others = (await loadClaims(name)).filter(({ data }) => data.holder !== id);
-        return others.length === 0 || (await saveClaims(others, id)) || undefined;
+        const notYetHeld = (await loadClaims(name)).filter(({ data }) => data.holder !== id);
+        if (notYetHeld.length === 0) return true;
+        return (await saveClaims(notYetHeld, id)) ? true : undefined;
       });
     },
 
@@ -123,4 +136,20 @@ export function createNameClaims({ store, find, list: listNow }: Deps) {
       return (await saveClaims(claims, claimant.id, writes)) ? 'committed' : 'conflict';
     },
   };
+}
+
+/**
+ * An active definition blocks its name for everyone. Approvals keep the name that they started with, and searches still
+ * use it, so a space also can't take:
+ * - the name of an archived definition of the site or of another space
+ * - the former name of a site definition
+ */
+function blocksName(
+  rival: StoredDefinition,
+  { space }: Claimant,
+  { stillHasName }: { stillHasName: boolean },
+): boolean {
+  if (stillHasName && rival.state === 'active') return true;
+  if (space === undefined || isSameSpace(space, rival.definition.space)) return false;
+  return stillHasName || rival.definition.space === undefined;
 }

@@ -13,6 +13,13 @@ import type { Definition, Scope } from '../core/definition';
 import { inScope, kindsOf, spacesIn, toScope } from '../core/scope';
 import { definitionParts } from '../schema/definition-contract';
 
+/**
+ * Finds the definitions that apply to a subject without reading them all. Two rows list the active definitions with
+ * their scopes, one the manual and one the automatic ones. A third, small row sums up the automatic list, so that most
+ * product events need nothing else. All three are written together with the definitions, and the first read creates a
+ * missing one.
+ */
+
 export const START_MODES = ['manual', 'automatic'] as const;
 export type StartMode = (typeof START_MODES)[number];
 
@@ -21,7 +28,7 @@ export type ScopeLocation = Pick<Subject, 'kind'> & Partial<Space>;
 
 /** The fields used by start conditions. Omitted if unknown, in which case any field may matter. */
 const fields = z.optional(z.array(z.string()));
-const entry = z.object({
+const entrySchema = z.object({
   id: z.pipe(z.string(), z.transform(toDefinitionId)),
   scope: definitionParts.scope,
   fields,
@@ -33,9 +40,15 @@ const entry = z.object({
   anyStep: z.optional(condition),
   portal: z.optional(z.literal(true)),
 });
-const row = z.object({ version: z.number(), data: z.object({ v: z.literal(1), entries: z.array(entry) }) });
+const listSchema = z.object({
+  version: z.number(),
+  data: z.object({ v: z.literal(1), entries: z.array(entrySchema) }),
+});
 
-/** The scopes and fields of all automatic definitions together. Every product event reads this row. */
+/**
+ * The scopes and fields of all automatic definitions together. Every product event reads this row. `coversSteps` says
+ * that `fields` includes those of the steps' conditions. A summary without it is missing or old, and is rebuilt.
+ */
 const summary = defineDocument({
   entity: 'subject',
   key: 'definitions:summary',
@@ -43,7 +56,7 @@ const summary = defineDocument({
   initial: { v: 1, scope: { type: 'global' } },
 });
 
-export type ScopeListEntry = DeepReadonly<z.output<typeof entry>>;
+export type ScopeListEntry = DeepReadonly<z.output<typeof entrySchema>>;
 type ScopeList = { readonly version: number; readonly entries: readonly ScopeListEntry[] };
 type Summary = Pick<ScopeListEntry, 'scope' | 'fields'>;
 
@@ -53,38 +66,33 @@ const MAX_CONDITION_CHARS = 500;
 const MAX_SUMMARY_KEYS = 200;
 const MAX_SUMMARY_FIELDS = 150;
 
-const refOf = (starts: StartMode) => ({ entity: 'subject', key: `definitions:${starts}` }) as const;
+const refOf = (mode: StartMode) => ({ entity: 'subject', key: `definitions:${mode}` }) as const;
 export const AUTOMATIC_LIST: StoreRef = refOf('automatic');
 const startModeOf = ({ startWhen }: Pick<Definition, 'startWhen'>): StartMode =>
   startWhen === undefined ? 'manual' : 'automatic';
 
-/**
- * Lists the active definitions with their scopes and start conditions, so that a read by key finds the definitions that
- * apply to a subject. The lists and their summary are written together with the definitions. Earlier versions of Baton
- * had neither, so the first read creates them.
- */
 export function createScopeLists({
   store,
   listByStartMode,
 }: {
   store: Pick<Store, 'getEntity' | 'getMany' | 'createEntity' | 'commit'>;
   /** Returns all active definitions with the given start mode. */
-  listByStartMode: (starts: StartMode) => Promise<readonly Definition[]>;
+  listByStartMode: (mode: StartMode) => Promise<readonly Definition[]>;
 }) {
   const parse = (value: unknown): ScopeList => {
-    const { version, data } = readOrThrow(row, value, 'stored scopes');
+    const { version, data } = readOrThrow(listSchema, value, 'stored scopes');
     return { version, entries: data.entries };
   };
 
-  async function load(starts: StartMode): Promise<ScopeList> {
-    const { entity, key } = refOf(starts);
+  async function load(mode: StartMode): Promise<ScopeList> {
+    const { entity, key } = refOf(mode);
     const value = await store.getEntity(entity, key);
     if (value !== undefined) return parse(value);
-    const first = { version: 1, entries: (await listByStartMode(starts)).map(toEntry) };
-    await store.createEntity(entity, key, toValue(first));
-    const list = parse((await store.getEntity(entity, key)) ?? toValue(first));
+    const initial = { version: 1, entries: (await listByStartMode(mode)).map(toEntry) };
+    await store.createEntity(entity, key, toValue(initial));
+    const list = parse((await store.getEntity(entity, key)) ?? toValue(initial));
     // Otherwise each event of the site's first bulk change would try to create the summary.
-    if (starts === 'automatic') await store.createEntity(entity, summary.ref.key, toSummaryValue(list));
+    if (mode === 'automatic') await store.createEntity(entity, summary.ref.key, toSummaryValue(list));
     return list;
   }
 
@@ -94,8 +102,8 @@ export function createScopeLists({
    */
   async function createSummary(): Promise<Summary> {
     const { version, entries: stored } = await load('automatic');
-    const current = stored.every(isComplete) ? [] : (await listByStartMode('automatic')).map(toEntry);
-    const entries = stored.map((old) => (isComplete(old) ? old : (current.find(({ id }) => id === old.id) ?? old)));
+    const current = stored.every(listsAllFields) ? [] : (await listByStartMode('automatic')).map(toEntry);
+    const entries = stored.map((old) => (listsAllFields(old) ? old : (current.find(({ id }) => id === old.id) ?? old)));
     await store.commit(writesFor('automatic', { version, entries }));
     return summaryOf(entries);
   }
@@ -106,7 +114,7 @@ export function createScopeLists({
 
     /** Whether the lists among `values` name any definition. */
     hasEntries: (values: ReadonlyMap<string, unknown>): boolean =>
-      START_MODES.map((starts) => values.get(refOf(starts).key)).some(
+      START_MODES.map((mode) => values.get(refOf(mode).key)).some(
         (value) => value !== undefined && parse(value).entries.length > 0,
       ),
 
@@ -119,52 +127,54 @@ export function createScopeLists({
     /** Whether any automatic definition may care about this edit. `values` must have been read with `summaryRef`. */
     async mayConcern(place: ScopeLocation, edit: Edit, values: ReadonlyMap<string, unknown>): Promise<boolean> {
       const stored = summary.from(values).data;
-      const { scope, fields: read } = stored.coversSteps ? stored : await createSummary();
-      return mayApply(scope, place) && (read === undefined || mayChange(edit, read));
+      const { scope, fields: testedFields } = stored.coversSteps ? stored : await createSummary();
+      return mayApply(scope, place) && (testedFields === undefined || mayChange(edit, testedFields));
     },
 
     /** The definitions that may apply to a subject. `values` can hold a list that was read with `refs`. */
     async listInScope(
       place: ScopeLocation,
-      starts: StartMode,
+      mode: StartMode,
       values?: ReadonlyMap<string, unknown>,
     ): Promise<readonly ScopeListEntry[]> {
-      const value = values?.get(refOf(starts).key);
-      const { entries } = value === undefined ? await load(starts) : parse(value);
+      const value = values?.get(refOf(mode).key);
+      const { entries } = value === undefined ? await load(mode) : parse(value);
       return entries.filter(({ scope }) => mayApply(scope, place));
     },
 
     /** The definitions that are missing from their list, or listed with a different scope or condition. */
-    async findStaleIds(starts: StartMode, active: readonly Definition[]): Promise<readonly DefinitionId[]> {
-      const { entries } = await load(starts);
-      const listed = new Map(entries.map((each) => [each.id, each]));
-      return active.filter((each) => !isSame(listed.get(each.id), toEntry(each))).map(({ id }) => id);
+    async findStaleIds(mode: StartMode, active: readonly Definition[]): Promise<readonly DefinitionId[]> {
+      const { entries } = await load(mode);
+      const listed = new Map(entries.map((entry) => [entry.id, entry]));
+      return active
+        .filter((definition) => !isSameJson(listed.get(definition.id), toEntry(definition)))
+        .map(({ id }) => id);
     },
 
     /**
-     * The writes that list these definitions as `read` returns them, and remove those that it leaves out. The lists
-     * are loaded first, so that the commit fails if one of the definitions is saved in the meantime.
+     * The writes that list these definitions as `loadActive` returns them, and remove those that it leaves out. The
+     * lists are loaded first, so that the commit fails if one of the definitions is saved in the meantime.
      */
     async planWrites(
       ids: readonly DefinitionId[],
-      read: () => Promise<readonly Definition[]>,
+      loadActive: () => Promise<readonly Definition[]>,
     ): Promise<readonly EntityWrite[]> {
-      const lists = await Promise.all(START_MODES.map(async (starts) => ({ starts, list: await load(starts) })));
-      const active = await read();
-      return lists.flatMap(({ starts, list: { version, entries } }): readonly EntityWrite[] => {
+      const lists = await Promise.all(START_MODES.map(async (mode) => ({ mode, list: await load(mode) })));
+      const active = await loadActive();
+      return lists.flatMap(({ mode, list: { version, entries } }): readonly EntityWrite[] => {
         const before = entries.filter(({ id }) => ids.includes(id));
-        const after = active.filter((each) => startModeOf(each) === starts).map(toEntry);
-        if (isSame(before, after)) return [];
-        return writesFor(starts, { version, entries: [...entries.filter(({ id }) => !ids.includes(id)), ...after] });
+        const after = active.filter((definition) => startModeOf(definition) === mode).map(toEntry);
+        if (isSameJson(before, after)) return [];
+        return writesFor(mode, { version, entries: [...entries.filter(({ id }) => !ids.includes(id)), ...after] });
       });
     },
   };
 }
 
-/** The list's version guards the summary too. */
-function writesFor(starts: StartMode, { version, entries }: ScopeList): readonly EntityWrite[] {
-  const list = { ...refOf(starts), value: toValue({ version: version + 1, entries }), ifVersion: version };
-  if (starts === 'manual') return [list];
+/** The summary's write needs no version check, because it is committed together with the list's. */
+function writesFor(mode: StartMode, { version, entries }: ScopeList): readonly EntityWrite[] {
+  const list = { ...refOf(mode), value: toValue({ version: version + 1, entries }), ifVersion: version };
+  if (mode === 'manual') return [list];
   return [list, { ...summary.ref, value: toSummaryValue({ version: version + 1, entries }) }];
 }
 
@@ -176,18 +186,18 @@ const toSummaryValue = ({ version, entries }: ScopeList) => ({
 });
 
 const areShort = (...conditions: readonly (Condition | undefined)[]): boolean =>
-  conditions.map((each) => JSON.stringify(each)).join('').length <= MAX_CONDITION_CHARS;
+  conditions.map((part) => JSON.stringify(part)).join('').length <= MAX_CONDITION_CHARS;
 
-const isComplete = ({ fields, stepFields }: ScopeListEntry): boolean =>
+const listsAllFields = ({ fields, stepFields }: ScopeListEntry): boolean =>
   fields !== undefined && stepFields !== undefined;
 
 function toEntry({ id, scope, startWhen, steps, terms }: Definition): ScopeListEntry {
   const portal = terms.portal || undefined;
   // Parsing puts the properties in the same order as in a stored entry, so that the two can be compared.
-  if (startWhen === undefined) return entry.parse({ id, scope, portal });
+  if (startWhen === undefined) return entrySchema.parse({ id, scope, portal });
   const anyStep = anyStepCondition({ steps });
   const stepFields = anyStep ? fieldsReadBy(anyStep) : [];
-  return entry.parse({
+  return entrySchema.parse({
     id,
     scope,
     portal,
@@ -198,14 +208,15 @@ function toEntry({ id, scope, startWhen, steps, terms }: Definition): ScopeListE
   });
 }
 
-const isSame = (one: unknown, other: unknown): boolean => JSON.stringify(one) === JSON.stringify(other);
+const isSameJson = (one: unknown, other: unknown): boolean => JSON.stringify(one) === JSON.stringify(other);
 
 function summaryOf(entries: readonly ScopeListEntry[]): Summary {
-  const all = [...new Set(entries.flatMap(({ fields = [], stepFields = [] }) => [...fields, ...stepFields]))];
-  const isListable = all.length <= MAX_SUMMARY_FIELDS && entries.every(isComplete);
-  return { scope: unionOf(entries.map(({ scope }) => scope)), fields: isListable ? all : undefined };
+  const testedFields = [...new Set(entries.flatMap(({ fields = [], stepFields = [] }) => [...fields, ...stepFields]))];
+  const isListable = testedFields.length <= MAX_SUMMARY_FIELDS && entries.every(listsAllFields);
+  return { scope: unionOf(entries.map(({ scope }) => scope)), fields: isListable ? testedFields : undefined };
 }
 
+/** A scope that covers all of these. It falls back to `global`, which costs more reads but misses no event. */
 function unionOf(scopes: readonly Scope[]): Scope {
   const chosen = scopes.filter((scope) => scope.type === 'chosen');
   const spacesBy = (kind: Subject['kind']) => chosen.flatMap((scope) => spacesOf(spacesIn(scope, kind)));
@@ -219,8 +230,10 @@ function unionOf(scopes: readonly Scope[]): Scope {
     ({ kind, container, containerId }) => idOfKey(spacesIn(union, kind), container) === containerId,
   );
   const isShort = union.projects.length + union.spaces.length <= MAX_SUMMARY_KEYS;
-  return chosen.length === scopes.length && isExact && isShort ? union : { type: 'global' };
+  const hasGlobalScope = chosen.length < scopes.length;
+  return !hasGlobalScope && isExact && isShort ? union : { type: 'global' };
 }
 
+/** `container` is the key of the subject's space. If it is unknown, any scope with that kind of subject may apply. */
 export const mayApply = (scope: Scope, { kind, container, containerId }: ScopeLocation): boolean =>
   container === undefined ? kindsOf(scope).includes(kind) : inScope(scope, { kind, container, containerId });

@@ -21,15 +21,18 @@ export async function listUsedChannels(
   { definitions }: Deps,
   { team, isDefault }: Connection,
 ): Promise<readonly ChannelUse[]> {
-  const deliveries = (await definitions.list()).flatMap(({ name, terms, steps, space }) =>
-    [terms, ...steps].map(({ delivery }) => delivery && { ...delivery, usedBy: name, isByLead: space && true }),
+  const isInWorkspace = (workspace: string | undefined): boolean =>
+    workspace === undefined ? isDefault : workspace === team;
+
+  return (await definitions.list()).flatMap(({ name, terms, steps, space }) =>
+    [terms, ...steps].flatMap(({ delivery }) => {
+      if (delivery?.channel === undefined || delivery.mode === 'direct') return [];
+      if (!isInWorkspace(delivery.workspace)) return [];
+      // Only a Jira admin's choice confirms a channel, so a space's definition counts like a pool lead's choice.
+      const isByLead = space === undefined ? undefined : true;
+      return [{ ...delivery.channel, usedBy: name, isByLead }];
+    }),
   );
-  return deliveries.flatMap((each) => {
-    const isHere = each?.workspace === undefined ? isDefault : each.workspace === team;
-    return isHere && each?.mode !== 'direct' && each?.channel !== undefined
-      ? [{ ...each.channel, usedBy: each.usedBy, isByLead: each.isByLead }]
-      : [];
-  });
 }
 
 export async function listDefinitionsNeedingMail({ definitions }: Deps): Promise<readonly string[]> {
@@ -40,6 +43,10 @@ export async function listDefinitionsNeedingMail({ definitions }: Deps): Promise
 type HealthDeps = Deps &
   Parameters<typeof findStartProblems>[0] & { vocabulary: Pick<Vocabulary, 'findUnmatched'>; fieldList: FieldList };
 
+/**
+ * What Health reports for each definition: names that match nothing on the site, field warnings, and why it can't
+ * start.
+ */
 export async function findUnmatchedNames(deps: HealthDeps): Promise<readonly UnmatchedNamesView[]> {
   const active = await deps.definitions.list();
   const problems = await findStartProblems(deps, active);

@@ -2,33 +2,48 @@ import { isCustomField } from '../../site/subjects/core/changelog';
 import { spacesOf } from '../../site/subjects/core/spaces';
 import { fieldsInCondition, type UsedField } from '../../site/subjects/fields/check-fields';
 import type { FieldUsage } from '../../site/subjects/fields/field-problems';
-import type { DefinitionDraft } from '../core/definition';
+import type { DefinitionDraft, StepDefinition, Terms } from '../core/definition';
 import { spacesIn } from '../core/scope';
 
-/** Empty for a definition of pages, which have no fields. Its author may have no access to Jira. */
+/**
+ * Lists the Jira fields that a definition uses, and the spaces that must have them. Empty for a definition that covers
+ * only pages: they have no fields, and its author may have no access to Jira.
+ */
 export function fieldUsageOf({ name, scope, startWhen, steps, terms }: Omit<DefinitionDraft, 'id'>): FieldUsage {
   const chosen = scope.type === 'global' ? undefined : spacesOf(spacesIn(scope, 'work-item'));
   const spaces = chosen?.map(({ container: key, containerId: id }) => ({ key, id }));
   if (spaces?.length === 0) return { used: [], spaces };
-  // System fields are in every space, and the checks of the terms know their types.
-  const custom = (path: string, id: string, use: UsedField['use']) => (isCustomField(id) ? [{ path, id, use }] : []);
-  const used = [
-    ...fieldsInCondition('startWhen', startWhen, 'start').map((each) => ({ ...each, conditionOf: name })),
-    ...steps.flatMap(({ name: conditionOf, when, asks }, n) => [
-      ...fieldsInCondition(`steps[${n}].when`, when, 'test').map((each) => ({
-        ...each,
-        conditionOf,
-        stepCondition: when,
-      })),
-      ...(asks.type === 'field' ? custom(`steps[${n}].asks.field`, asks.field.id, 'other') : []),
-    ]),
-    ...(terms.details ?? []).flatMap((id, n) => custom(`terms.details[${n}]`, id, 'show')),
-    ...terms.changes.parts.flatMap((id, n) => custom(`terms.changes.parts[${n}]`, id, 'watch')),
-    ...(['onApproved', 'onRejected'] as const).flatMap((outcome) =>
-      terms[outcome].flatMap((effect, n) =>
-        effect.type === 'set-field' ? custom(`terms.${outcome}[${n}].field`, effect.field, 'other') : [],
-      ),
-    ),
-  ];
-  return { used, spaces };
+
+  const startFields = fieldsInCondition('startWhen', startWhen, 'start').map((field) => ({
+    ...field,
+    conditionOf: name,
+  }));
+  return { used: [...startFields, ...steps.flatMap(fieldsInStep), ...fieldsInTerms(terms)], spaces };
 }
+
+function fieldsInStep({ name, when, asks }: StepDefinition, index: number): readonly UsedField[] {
+  const tested = fieldsInCondition(`steps[${index}].when`, when, 'test').map((field) => ({
+    ...field,
+    conditionOf: name,
+    stepCondition: when,
+  }));
+  if (asks.type !== 'field') return tested;
+  return [...tested, ...listIfCustom(`steps[${index}].asks.field`, asks.field.id, 'other')];
+}
+
+function fieldsInTerms(terms: Terms): readonly UsedField[] {
+  const shown = (terms.details ?? []).flatMap((id, index) => listIfCustom(`terms.details[${index}]`, id, 'show'));
+  const watched = terms.changes.parts.flatMap((id, index) =>
+    listIfCustom(`terms.changes.parts[${index}]`, id, 'watch'),
+  );
+  const setByActions = (['onApproved', 'onRejected'] as const).flatMap((outcome) =>
+    terms[outcome].flatMap((effect, index) =>
+      effect.type === 'set-field' ? listIfCustom(`terms.${outcome}[${index}].field`, effect.field, 'other') : [],
+    ),
+  );
+  return [...shown, ...watched, ...setByActions];
+}
+
+/** System fields are left out: they are in every space, and the checks of the terms know their types. */
+const listIfCustom = (path: string, id: string, use: UsedField['use']): readonly UsedField[] =>
+  isCustomField(id) ? [{ path, id, use }] : [];

@@ -32,23 +32,25 @@ export function checkWithinScope({ scope, steps, startWhen, terms }: DefinitionD
   const kinds = kindsOf(scope);
   if (kinds.length === 0) return [];
 
-  const needs = (path: string, kind: Kind | undefined) =>
+  const checkScopeHas = (path: string, kind: Kind | undefined) =>
     faultIf(
       kind !== undefined && !kinds.includes(kind),
       path,
-      `must not be there: the scope has no ${WORDS[kind ?? 'page']}`,
+      `must not be there: the scope has no ${SPACE_NAMES[kind ?? 'page']}`,
     );
-  const checkEffect = (path: string, { type }: Effect) => needs(path, KIND_OF_EFFECT[type]);
+  const checkEffect = (path: string, { type }: Effect) => checkScopeHas(path, KIND_OF_EFFECT[type]);
 
   return [
     ...checkEach('steps', steps, (path, { asks, outsiders, when }) => [
-      ...needs(`${path}.outsiders`, outsiders && 'work-item'),
-      ...needs(`${path}.asks`, KIND_OF_ASKED[asks.type]),
+      ...checkScopeHas(`${path}.outsiders`, outsiders && 'work-item'),
+      ...checkScopeHas(`${path}.asks`, KIND_OF_ASKED[asks.type]),
       ...(when === undefined ? [] : checkFeasible(`${path}.when`, when, scope)),
     ]),
     ...(startWhen === undefined ? [] : checkFeasible('startWhen', startWhen, scope)),
-    ...checkEach('terms.details', terms.details ?? [], (path, id) => (id === 'labels' ? [] : needs(path, 'work-item'))),
-    ...(terms.portal ? needs('terms.portal', 'work-item') : []),
+    ...checkEach('terms.details', terms.details ?? [], (path, id) =>
+      id === 'labels' ? [] : checkScopeHas(path, 'work-item'),
+    ),
+    ...(terms.portal ? checkScopeHas('terms.portal', 'work-item') : []),
     ...checkEach('terms.onApproved', terms.onApproved, checkEffect),
     ...checkEach('terms.onRejected', terms.onRejected, checkEffect),
   ];
@@ -62,8 +64,9 @@ const checkFeasible = (field: string, condition: Condition, scope: Scope): Defin
     'must be possible for something in the scope',
   );
 
-const WORDS: Readonly<Record<Kind, string>> = { 'work-item': 'Jira space', page: 'Confluence space' };
+const SPACE_NAMES: Readonly<Record<Kind, string>> = { 'work-item': 'Jira space', page: 'Confluence space' };
 
+/** The kind of subject that each source of approvers needs. Undefined if it works for both kinds. */
 const KIND_OF_ASKED: Readonly<Record<ApproverSource['type'], Kind | undefined>> = {
   user: undefined,
   group: undefined,

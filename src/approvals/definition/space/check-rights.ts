@@ -33,23 +33,26 @@ export const EXTERNAL_NOT_ALLOWED =
   'must not be email addresses: a Jira admin hasn’t allowed external approvers in the definitions of spaces';
 
 /** Refuses anything that would let a space admin do or see more through Baton than they could on their own. */
-export function checkSpaceRights({ steps, startWhen, terms }: Parts, allowance: SpaceRights): DefinitionFaults {
-  const checkAction = (path: string, effect: Effect): DefinitionFaults => checkEffect(path, effect, allowance);
+export function checkSpaceRights({ steps, startWhen, terms }: Parts, rights: SpaceRights): DefinitionFaults {
+  const checkAction = (path: string, effect: Effect): DefinitionFaults => checkEffect(path, effect, rights);
   return [
     ...checkEach('steps', steps, (path, { asks, outsiders, when, delivery }) => [
-      ...faultIf(outsiders !== undefined && !allowance.allowsExternal, `${path}.outsiders`, OUTSIDERS_NOT_ALLOWED),
-      ...checkAsked(`${path}.asks`, asks, allowance),
+      ...faultIf(outsiders !== undefined && !rights.allowsExternal, `${path}.outsiders`, OUTSIDERS_NOT_ALLOWED),
+      ...checkAsked(`${path}.asks`, asks, rights),
       ...checkFieldsRead(`${path}.when`, when),
-      ...checkChannel(`${path}.delivery`, delivery, allowance),
+      ...checkChannel(`${path}.delivery`, delivery, rights),
     ]),
     ...checkFieldsRead('startWhen', startWhen),
     ...checkListedSize('startWhen', startWhen),
     ...checkEach('terms.changes.parts', terms.changes.parts, (path, id) => checkReadable(path, [id])),
     ...checkEach('terms.onApproved', terms.onApproved, checkAction),
     ...checkEach('terms.onRejected', terms.onRejected, checkAction),
-    ...checkChannel('terms.delivery', terms.delivery, allowance),
+    ...checkChannel('terms.delivery', terms.delivery, rights),
   ];
 }
+
+/** User pickers, and text fields with an address. Any other field of approvers is treated as one of groups. */
+const PERSON_FIELD_TYPE = /^(user|string$)/;
 
 function checkAsked(
   path: string,
@@ -57,7 +60,7 @@ function checkAsked(
   { allowsExternal, fieldTypes, permissions }: SpaceRights,
 ): DefinitionFaults {
   if (asks.type === 'external') return faultIf(!allowsExternal, path, EXTERNAL_NOT_ALLOWED);
-  const isGroupField = asks.type === 'field' && !/^(user|string$)/.test(fieldTypes?.get(asks.field.id) ?? '');
+  const isGroupField = asks.type === 'field' && !PERSON_FIELD_TYPE.test(fieldTypes?.get(asks.field.id) ?? '');
   const listsMembers = asks.type === 'group' || asks.type === 'role' || isGroupField;
   return faultIf(
     listsMembers && permissions?.includes('USER_PICKER') === false,
@@ -133,9 +136,13 @@ function checkChannel(path: string, delivery: Delivery | undefined, { workspaces
   );
 }
 
-export function isDeliveryAllowed({ mode, workspace, channel }: Delivery, all: readonly ConfirmedWorkspace[]): boolean {
+/** Direct messages are always allowed. A channel must be in `workspaces`, and an unset choice means the default one. */
+export function isDeliveryAllowed(
+  { mode, workspace, channel }: Delivery,
+  workspaces: readonly ConfirmedWorkspace[],
+): boolean {
   if (mode === 'direct') return true;
-  const found = all.find(({ team, isDefault }) => (workspace === undefined ? isDefault : team === workspace));
+  const found = workspaces.find(({ team, isDefault }) => (workspace === undefined ? isDefault : team === workspace));
   return found?.channels.some(({ id, isDefault }) => (channel === undefined ? isDefault : id === channel.id)) === true;
 }
 
@@ -147,9 +154,9 @@ export function withoutPrivateChannels(
   workspaces: readonly ConfirmedWorkspace[],
   stored?: Pick<DefinitionDraft, 'steps' | 'terms'>,
 ): readonly ConfirmedWorkspace[] {
-  const kept = stored === undefined ? [] : deliveriesOf(stored).map(({ channel }) => channel?.id);
-  return workspaces.map((each) => ({
-    ...each,
-    channels: each.channels.filter(({ id, kind }) => kind === 'public' || kept.includes(id)),
+  const chosenChannelIds = stored === undefined ? [] : deliveriesOf(stored).map(({ channel }) => channel?.id);
+  return workspaces.map((workspace) => ({
+    ...workspace,
+    channels: workspace.channels.filter(({ id, kind }) => kind === 'public' || chosenChannelIds.includes(id)),
   }));
 }

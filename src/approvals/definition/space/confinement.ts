@@ -30,9 +30,9 @@ export function createConfinement({ store, access, spaces }: Deps) {
   ): Promise<SpaceRefusal | undefined> {
     if (space === undefined) return undefined;
     if (subject.kind !== subjectKindOf(space)) return 'outside-space';
-    const around = await spaces.fetchCurrentSpaceId(subject);
-    if (around === undefined) return 'owner-without-access';
-    if (around !== space.id) return 'outside-space';
+    const currentSpaceId = await spaces.fetchCurrentSpaceId(subject);
+    if (currentSpaceId === undefined) return 'owner-without-access';
+    if (currentSpaceId !== space.id) return 'outside-space';
     return (await access.fetchAccess(subject, owner)) === 'yes' ? undefined : 'owner-without-access';
   }
 

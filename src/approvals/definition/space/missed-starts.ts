@@ -10,6 +10,11 @@ import type { SubjectKey } from '../../../site/subjects/core/model';
 import type { Definition } from '../../core/definition';
 import { type OwningSpace, SPACE_REFUSALS, type SpaceRefusal } from '../../core/owning-space';
 
+/**
+ * No one is watching when Baton refuses an automatic start. So each definition has a row with its last refusal, which
+ * the settings and Health show, and with the day's pages that were too large.
+ */
+
 const SHOWN_MS = 7 * DAY_MS;
 
 /** Omits the subject, because readers may not be able to open it. */
@@ -17,7 +22,7 @@ const missed = z.object({ at: z.number(), definitionVersion: z.number(), because
 
 const largePages = z.object({ day: z.number(), ids: z.array(z.string()) });
 
-const lastMissOf = ({ id }: Pick<Definition, 'id'>) =>
+const missedStartsOf = ({ id }: Pick<Definition, 'id'>) =>
   defineDocument({
     entity: 'subject',
     key: `definitions:missed:${id}`,
@@ -39,23 +44,26 @@ export async function noteMissedStart(
   because: SpaceRefusal,
 ): Promise<void> {
   const last = { at: deps.clock.now(), definitionVersion: definition.version, because };
-  await lastMissOf(definition).updateOrRefuse(deps, 'system', (present) => {
-    const isSame = present.last?.definitionVersion === definition.version && present.last.because === because;
-    return isSame && last.at - (present.last?.at ?? 0) < DAY_MS ? err('noted') : ok({ ...present, last });
+  await missedStartsOf(definition).updateOrRefuse(deps, 'system', (stored) => {
+    const isSame = stored.last?.definitionVersion === definition.version && stored.last.because === because;
+    const isWithinDay = last.at - (stored.last?.at ?? 0) < DAY_MS;
+    return isSame && isWithinDay ? err('noted') : ok({ ...stored, last });
   });
 }
 
-/** Records a page that is too large, and returns whether it is one of the day's first few. Safe to repeat. */
+/**
+ * Returns whether a page that is too large gets a notice of its own, as only the day's first few do. Safe to repeat.
+ */
 export async function claimLargePageNotice(
   deps: ChangeLogPorts,
   definition: Definition,
   { id }: SubjectKey,
   day: number,
 ): Promise<boolean> {
-  const added = await lastMissOf(definition).updateOrRefuse<'listed' | 'full'>(deps, 'system', (present) => {
-    const ids = present.large?.day === day ? present.large.ids : [];
+  const added = await missedStartsOf(definition).updateOrRefuse<'listed' | 'full'>(deps, 'system', (stored) => {
+    const ids = stored.large?.day === day ? stored.large.ids : [];
     if (ids.includes(id)) return err('listed');
-    return ids.length < MAX_SINGLE_MESSAGES ? ok({ ...present, large: { day, ids: [...ids, id] } }) : err('full');
+    return ids.length < MAX_SINGLE_MESSAGES ? ok({ ...stored, large: { day, ids: [...ids, id] } }) : err('full');
   });
   return added.ok || added.error === 'listed';
 }
@@ -66,12 +74,12 @@ export async function loadRecentMissedStarts(
   definitions: readonly Definition[],
   now: Instant,
 ): Promise<ReadonlyMap<string, SpaceRefusal>> {
-  const values = await store.getMany(definitions.map((each) => lastMissOf(each).ref));
+  const values = await store.getMany(definitions.map((definition) => missedStartsOf(definition).ref));
   return new Map(
-    definitions.flatMap((each) => {
-      const { last } = lastMissOf(each).from(values).data;
-      const isRecent = last?.definitionVersion === each.version && now - last.at < SHOWN_MS;
-      return isRecent ? [[each.id, last.because] as const] : [];
+    definitions.flatMap((definition) => {
+      const { last } = missedStartsOf(definition).from(values).data;
+      const isRecent = last?.definitionVersion === definition.version && now - last.at < SHOWN_MS;
+      return isRecent ? [[definition.id, last.because] as const] : [];
     }),
   );
 }

@@ -16,17 +16,17 @@ export async function findStartProblems(
   { store, clock, profiles }: Deps,
   definitions: readonly Definition[],
 ): Promise<Readonly<Record<string, string>>> {
-  const owned = definitions.filter(({ space }) => space !== undefined);
-  if (owned.length === 0) return {};
-  const [active, isExternalAllowed, missed] = await Promise.all([
-    unlessRefused(profiles.fetchActiveStatus(owned.map(({ owner }) => owner))),
+  const spaceDefinitions = definitions.filter(({ space }) => space !== undefined);
+  if (spaceDefinitions.length === 0) return {};
+  const [activeByAccount, isExternalAllowed, missed] = await Promise.all([
+    unlessRefused(profiles.fetchActiveStatus(spaceDefinitions.map(({ owner }) => owner))),
     allowsExternal(store),
-    loadRecentMissedStarts(store, owned, clock.now()),
+    loadRecentMissedStarts(store, spaceDefinitions, clock.now()),
   ]);
 
   function problemOf(definition: Definition): string | undefined {
     const { id, owner, space } = definition;
-    if (active !== undefined && !active.get(owner)) return OWNER_GONE;
+    if (activeByAccount !== undefined && !activeByAccount.get(owner)) return OWNER_GONE;
     if (hasExternalApprovers(definition) && !isExternalAllowed) return EXTERNAL;
     return space && missed.get(id) === 'owner-without-access'
       ? missedStartText(space, 'owner-without-access')
@@ -34,9 +34,9 @@ export async function findStartProblems(
   }
 
   return Object.fromEntries(
-    owned.flatMap((each) => {
-      const problem = problemOf(each);
-      return problem === undefined ? [] : [[each.id, problem]];
+    spaceDefinitions.flatMap((definition) => {
+      const problem = problemOf(definition);
+      return problem === undefined ? [] : [[definition.id, problem]];
     }),
   );
 }
