@@ -15,6 +15,7 @@ type Deps = {
   loadApprovals(subject: SubjectKey): Promise<readonly StoredApproval[]>;
 };
 
+/** Loads the approvals behind some audit entries, and returns a function that puts each of those entries into words. */
 export const approvalAuditWords =
   ({ queries }: Deps): DescriberFor =>
   async (entries) => {
@@ -30,7 +31,7 @@ export const createApprovalAudit = ({ loadApprovals }: Deps): EngineAudit => ({
   loadAuditedRecords: async (subject) =>
     (await loadApprovals(subject)).map((stored) => ({
       ...stored,
-      outbox: stored.outbox.map((each) => toAuditEntry(stored, each)),
+      outbox: stored.outbox.map((entry) => toAuditEntry(stored, entry)),
     })),
 });
 
@@ -48,11 +49,11 @@ function describe(approval: Approval, entry: AuditEntry): Description | undefine
     rule: { name, version },
     content: approved && { fingerprint: approved.fingerprint, version: approved.version },
     approved: approved && approvedLines(approved),
-    ...factsOf(approval, event, entry.sequence),
+    ...eventDetailsOf(approval, event, entry.sequence),
   };
 }
 
-function factsOf({ steps }: Approval, event: ApprovalEvent, sequence: number): Partial<Description> {
+function eventDetailsOf({ steps }: Approval, event: ApprovalEvent, sequence: number): Partial<Description> {
   if (event.type === 'approver.reassigned' || event.type === 'person.replaced')
     return { from: event.from, to: event.to };
   if (event.type === 'approval.closed') return { before: 'pending', after: event.outcome };

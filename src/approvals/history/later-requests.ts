@@ -6,6 +6,8 @@ import type { Approval, Step } from '../core/model';
 import { currentApprovers, exclusionReason, groupsOf, isPassed, readersOf } from '../core/steps/steps';
 import type { ApprovalServices } from '../services';
 
+/** History also shows the requests that are still to come, which explains why someone has no message yet. */
+
 type Deps = Pick<ApprovalServices, 'loadApprovals' | 'personReferences'>;
 
 /** Finds the steps that haven't opened yet. A search for a person finds only the steps that name them. */
@@ -20,7 +22,7 @@ export async function findLaterRequests(
   const { approvals, cursor } = await personReferences.findOpenApprovals(
     person,
     undefined,
-    (each) => requestsIn(each).length > 0,
+    (approval) => requestsIn(approval).length > 0,
   );
   return { requests: approvals.flatMap(requestsIn), isCut: cursor !== undefined };
 }
@@ -28,25 +30,35 @@ export async function findLaterRequests(
 function laterRequestsIn(approval: Approval, person: PersonId | undefined): readonly LaterRequest[] {
   const { status, steps, subject } = approval;
   if (status !== 'pending') return [];
-  const opened = steps.filter((step) => 'openedAt' in step);
+  const openedSteps = steps.filter((step) => 'openedAt' in step);
+  const matchesSearch = (id: PersonId): boolean => person === undefined || id === person;
+  const isInOpenedStep = (id: PersonId): boolean => openedSteps.some((step) => readersOf(step).has(id));
+
   return steps.flatMap((step, index) => {
-    const named = currentApprovers(step).filter(
-      ({ id }) => id === (person ?? id) && exclusionReason(approval, step, id) === undefined,
+    const approvers = currentApprovers(step).filter(
+      ({ id }) => matchesSearch(id) && exclusionReason(approval, step, id) === undefined,
     );
-    if (step.status !== 'waiting' || (person !== undefined && named.length === 0)) return [];
+    if (step.status !== 'waiting') return [];
+    if (person !== undefined && approvers.length === 0) return [];
+
+    const name = isUnnamedStep(step.name) ? '' : `, ${step.name},`;
+    const condition = step.when ? ', if its condition applies' : '';
     return {
       on: subject,
-      people: named.map(({ id }) => id),
-      wasAsked: named.some(({ id, round }) => round > 0 || opened.some((each) => readersOf(each).has(id))),
-      when: `Step ${index + 1}${isUnnamedStep(step.name) ? '' : `, ${step.name},`} opens ${afterWhat(steps, index)}${step.when ? ', if its condition applies' : ''}.`,
+      people: approvers.map(({ id }) => id),
+      wasAsked: approvers.some(({ id, round }) => round > 0 || isInOpenedStep(id)),
+      when: `Step ${index + 1}${name} opens ${describeWait(steps, index)}${condition}.`,
     };
   });
 }
 
-function afterWhat(steps: readonly Step[], index: number): string {
-  const names = groupsOf(steps)
-    .filter((group) => group.every((each) => each < index))
-    .map((group) => steps.filter((step, each) => group.includes(each) && !isPassed(step)).map(({ name }) => name))
+/** Names the nearest earlier steps that have yet to pass, as in "after Legal and Finance approve". */
+function describeWait(steps: readonly Step[], stepIndex: number): string {
+  // A group holds the indexes of steps that run at the same time.
+  const earlierGroups = groupsOf(steps).filter((group) => group.every((index) => index < stepIndex));
+  const names = earlierGroups
+    .map((group) => steps.filter((step, index) => group.includes(index) && !isPassed(step)).map(({ name }) => name))
     .findLast(({ length }) => length > 0);
-  return names === undefined ? 'next' : `after ${list(names)} ${names.length === 1 ? 'approves' : 'approve'}`;
+  if (names === undefined) return 'next';
+  return `after ${list(names)} ${names.length === 1 ? 'approves' : 'approve'}`;
 }

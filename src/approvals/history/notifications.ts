@@ -10,20 +10,25 @@ import type { ApprovalQueries } from '../store/store';
 import { effectText } from '../views/words';
 import { type RetryDeps, retryFailedAction, TOO_LATE } from './retry-action';
 
-type Parts = { queries: Pick<ApprovalQueries, 'loadMany'> };
+type Deps = { queries: Pick<ApprovalQueries, 'loadMany'> };
 
-export const createApprovalHistory = ({ queries }: Parts): RecordHistory => ({
+/** Only work items have a key, such as ABC-1. */
+const KEY_OF_PAGES = '';
+
+/** Tells History what each notification of an approval is about. */
+export const createApprovalHistory = ({ queries }: Deps): RecordHistory => ({
   async describe(notifications) {
     const ids = [...new Set(notifications.map(({ record }) => toApprovalId(record)))];
     const found = await queries.loadMany(ids);
     const approvals = new Map(found.map(({ state }) => [state.id, state]));
-    return new Map(notifications.map((each) => [each.key, describe(each, approvals.get(toApprovalId(each.record)))]));
+    return new Map(notifications.map((row) => [row.key, describe(row, approvals.get(toApprovalId(row.record)))]));
   },
 
-  productOf: ({ subjectKey }) => (subjectKey === '' ? 'confluence' : 'jira'),
+  productOf: ({ subjectKey }) => (subjectKey === KEY_OF_PAGES ? 'confluence' : 'jira'),
 });
 
-export const openApprovalHistory = (deps: Parts & RetryDeps): RecordHistory => ({
+/** Also lets History retry an outcome's failed action, such as a transition. */
+export const openApprovalHistory = (deps: Deps & RetryDeps): RecordHistory => ({
   ...createApprovalHistory(deps),
   async retryAction(row, by) {
     const [stored] = await deps.queries.loadMany([toApprovalId(row.record)]);
@@ -33,17 +38,20 @@ export const openApprovalHistory = (deps: Parts & RetryDeps): RecordHistory => (
 
 /** `approval` is undefined if it was permanently deleted. */
 function describe(row: DescribedRow, approval: Approval | undefined): NotificationDetails {
-  const effect = row.kind === 'effect' && approval !== undefined ? effectsOf(approval)[actionIndex(row)] : undefined;
   return {
-    topic:
-      row.topic === LABELS
-        ? 'labels'
-        : ((customerCommentOf(row) ?? noticeTypeOf(row))?.label ?? (effect && effectText(effect))),
+    topic: topicOf(row, approval),
     subject: approval?.subject.kind === 'page' ? approval.subject.title : undefined,
     definitionName: approval?.definition.name,
-    on: approval?.subject ?? (row.subjectKey === '' ? undefined : { kind: 'work-item', id: row.subjectKey }),
+    on: approval?.subject ?? (row.subjectKey === KEY_OF_PAGES ? undefined : { kind: 'work-item', id: row.subjectKey }),
     reason: approval && exactReason(row, approval),
   };
+}
+
+function topicOf(row: DescribedRow, approval: Approval | undefined): string | undefined {
+  const effect = row.kind === 'effect' && approval !== undefined ? effectsOf(approval)[actionIndex(row)] : undefined;
+  if (row.topic === LABELS) return 'labels';
+  const messageType = customerCommentOf(row) ?? noticeTypeOf(row);
+  return messageType?.label ?? (effect && effectText(effect));
 }
 
 /**

@@ -26,7 +26,10 @@ const NO_ACCESS: RetryOutcome = err({
   text: 'Baton couldn’t confirm that you can open the work item or page.',
 });
 
-/** Hands a failed action back to delivery, if the outcome that it belongs to still counts. */
+/**
+ * An outcome's actions, such as a transition, are delivered like notifications. This hands a failed one back to
+ * delivery, if the outcome still counts.
+ */
 export async function retryFailedAction(
   deps: RetryDeps,
   approval: Approval,
@@ -38,16 +41,21 @@ export async function retryFailedAction(
   if (row?.progress.status === 'sent') return ok('done');
   if (row?.progress.status === 'pending') return ok('running');
 
-  const all = (await loadApprovals(subject)).map(({ state }) => state);
-  const counts =
-    approval.status === 'approved' ? holdsIn(all, approval, clock.now()) : approval.outdatedAt === undefined;
-  if (row?.progress.status !== 'dead' || successorsOf(approval, all).length > 0 || !counts) return TOO_LATE;
+  const subjectApprovals = (await loadApprovals(subject)).map(({ state }) => state);
+  const outcomeStillCounts =
+    approval.status === 'approved'
+      ? holdsIn(subjectApprovals, approval, clock.now())
+      : approval.outdatedAt === undefined;
+  if (row?.progress.status !== 'dead') return TOO_LATE;
+  const isSuperseded = successorsOf(approval, subjectApprovals).length > 0;
+  if (isSuperseded || !outcomeStillCounts) return TOO_LATE;
   if ((await access.fetchAccess(subject, by)) !== 'yes') return NO_ACCESS;
 
   const at = clock.now();
   const stored = await notifications.replace(markReplayed(row, by, at), [
     toReplayWrite(row, subject, { at, actor: by, correlation }),
   ]);
+  // Another write to the row came first, so look at its new status.
   if (stored === undefined) return retryFailedAction(deps, approval, { by, index });
   await queue.push('delivery', { record, rows: [row.key] });
   return ok('queued');

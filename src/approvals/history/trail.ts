@@ -7,15 +7,18 @@ import { areApproversHidden, exclusionReason, readersOf } from '../core/steps/st
 import { excludedText } from '../core/words';
 import { refusalsOn } from '../notify/starts/ids';
 
-const EXPLAINED = 5;
+const MAX_EXPLAINED_APPROVALS = 5;
 
-/** Summarizes approvals for the notification history. `approvals` belong to one subject and are sorted oldest first. */
+/**
+ * Tells History which records can have notifications about a subject and, in a search for a person, why steps didn't
+ * ask them. `approvals` are the subject's, oldest first.
+ */
 export function approvalTrail(
   subject: SubjectKey,
   approvals: readonly Approval[],
   person: PersonId | undefined,
 ): Trail {
-  const newest = approvals.slice(-EXPLAINED).reverse();
+  const newest = approvals.slice(-MAX_EXPLAINED_APPROVALS).reverse();
   return {
     records: [...(subject.kind === 'page' ? [refusalsOn(subject)] : []), ...approvals.map(({ id }) => id)],
     notes: person === undefined ? [] : newest.flatMap((approval) => notesOn(approval, person)),
@@ -32,9 +35,10 @@ function whyNotAsked(approval: Approval, step: Step, person: PersonId): string |
   const because = exclusionReason(approval, step, person);
   const isCustomer = step.excluded.find(({ id }) => id === person)?.isCustomer;
   if (because !== undefined) return `This person ${excludedText({ because, isCustomer })}, so they can’t decide.`;
-  // A step of other people says nothing about a person whom another step has asked.
+  // If another step has asked the person, a step that is for other people needs no explanation.
   const isForOthers = step.approvers.length > 0 && !readersOf(step).has(person);
-  if (isForOthers && approval.steps.some((each) => hasOpened(each) && readersOf(each).has(person))) return undefined;
+  if (isForOthers && approval.steps.some((otherStep) => hasOpened(otherStep) && readersOf(otherStep).has(person)))
+    return undefined;
   if (step.status === 'left-out') return 'The step was skipped, because its condition didn’t apply.';
   if (!hasOpened(step)) {
     return approval.status === 'pending' ? 'The step hasn’t started yet.' : 'The approval ended before this step.';
@@ -47,11 +51,9 @@ const hasOpened = (step: Step): boolean => 'openedAt' in step && step.openedAt !
 /** One person can be both an account and an address, and Baton can't always tell that they belong together. */
 function whyNotAmongApprovers(step: Step, person: PersonId): string {
   const problem = 'deadlock' in step ? step.deadlock?.reason : undefined;
-  if (
-    problem !== undefined &&
-    (step.approvers.length === 0 || areApproversHidden(problem) || step.named?.id === person)
-  )
-    return 'The step is stuck, and couldn’t ask its approvers. The work item or page says why.';
+  const couldNotAsk =
+    problem !== undefined && (step.approvers.length === 0 || areApproversHidden(problem) || step.named?.id === person);
+  if (couldNotAsk) return 'The step is stuck, and couldn’t ask its approvers. The work item or page says why.';
   if (isExternal(person))
     return 'No external approver has this address. If it belongs to an account, search for the person’s name.';
   return [...readersOf(step).keys()].some(isExternal)
