@@ -23,10 +23,16 @@ import {
 } from './store/tasks';
 import { waitingRef } from './store/waiting-row';
 
+/**
+ * The engine's work that no person waits for: queued tasks (described in `store/tasks.ts`), events from Jira and
+ * Confluence, and the scheduled searches for lost events.
+ */
+
 export function handleTasks(services: ApprovalServices): readonly TaskHandler[] {
   const { log, upkeep, backlog, waitingStarts } = services;
   const openRequestForm = async () => (await import('./slack/request/form')).createRequestForm(services);
   return [
+    // Handling an event can defer automatic starts. `flush` queues their tasks, also after a failure.
     subjectTask.handledBy((event) => backlog.runPostponed(event).finally(waitingStarts.flush)),
     backlogTask.handledBy(({ after }) => backlog.run(after).finally(waitingStarts.flush)),
     waitingStartsTask.handledBy(waitingStarts.run),
@@ -61,7 +67,7 @@ async function refreshFromSubject(
   const stored = await queries.loadMany(ids);
   const state = stored[0] && (await subjects.read(stored[0].state.subject));
   if (state === undefined) await upkeep.noteUnreadable(stored);
-  else await inParallel(1, stored, (each) => upkeep.refresh(each, state));
+  else await inParallel(1, stored, (approval) => upkeep.refresh(approval, state));
 }
 
 /**
@@ -82,7 +88,7 @@ export const listenToProducts =
     },
   });
 
-/** The event's subject, if its priority has changed. A start that is waiting there may have become urgent. */
+/** Deferred starts go ahead on work items of the highest priority, so a change of priority has them checked again. */
 async function recheckUrgency(
   { waitingStarts }: ApprovalServices,
   event: KnownSubjectEvent,
@@ -105,7 +111,10 @@ export async function recoverLostEvents(services: ApprovalServices): Promise<voi
   await (await openWorkItemSearch(services))();
 }
 
-/** Starts pages whose turn has come, or whose event was lost. On most sites, one read shows that there are none. */
+/**
+ * Continues the runs that start approvals on a space's existing pages, and searches for pages whose event was lost. On
+ * most sites, one read shows that there is nothing to do.
+ */
 export async function startDuePages(services: ApprovalServices): Promise<void> {
   const { lastTurn } = await import('./existing/stored-run');
   const { PAGE_SEARCH_REFS } = await import('./events/missed-page-events');

@@ -35,7 +35,7 @@ import { createWithoutAccessCalls } from './settings/without-access';
 import { createDeliveryPreview } from './views/delivery-preview';
 import { createGateCalls } from './workflow/calls';
 
-function depsOf(services: ApprovalServices) {
+function createCallDeps(services: ApprovalServices) {
   const { connections, directory, mail } = services;
   const deliveryTargets = createDeliveryTargets({ connections, clientOf: services.plainClientOf });
   return {
@@ -63,7 +63,7 @@ function depsOf(services: ApprovalServices) {
 
 /** The calls for the panel, the byline, "My work" and the approval settings. */
 export function createApprovalCalls(services: ApprovalServices) {
-  const deps = depsOf(services);
+  const deps = createCallDeps(services);
   const panel = createPanelContext(deps);
 
   return {
@@ -99,5 +99,5 @@ async function findEmailReaders(
     services.connections.all(),
     services.store.getMany(preferences.refs([...new Set(accounts)])),
   ]);
-  return accounts.filter((each) => mechanismFor(preferences.of(each, values)?.mechanism, mechanism) === 'email');
+  return accounts.filter((account) => mechanismFor(preferences.of(account, values)?.mechanism, mechanism) === 'email');
 }

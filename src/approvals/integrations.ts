@@ -1,8 +1,9 @@
 import { createAudit } from '../base/ledger/audit';
 import { saveHealthSample } from '../base/ledger/samples';
-import type { AccountId } from '../base/shared/brand';
+import type { AccountId, PersonId } from '../base/shared/brand';
 import { createPersonFinder } from '../features/web-api/people';
 import { createVisibility } from '../features/web-api/visibility';
+import type { Approval } from './core/model';
 import { createExternalPage } from './external/handle';
 import type { ApprovalServices } from './services';
 import { readComments } from './store/entries';
@@ -27,6 +28,19 @@ export function createIntegrations(services: ApprovalServices) {
 
   const findPerson = createPersonFinder(services);
   const loadComments = (stored: StoredApproval) => readComments(stored, createAudit(services).read);
+
+  /**
+   * Whether the external page must hide the subject. An outsider (an approver who is asked without access to the work
+   * item) is checked in person. For an external approver, a space's definition must still be allowed on the subject.
+   */
+  async function isWithheld(approval: Approval, outsider?: PersonId): Promise<boolean> {
+    if (outsider !== undefined) {
+      const access = await services.outsiders.fetchAccess(approval, outsider);
+      return access !== 'yes' && access !== 'outside';
+    }
+    const refusal = await services.confinement.findRefusal(approval.definition, approval.subject);
+    return refusal !== undefined;
+  }
 
   const operations = createOperations({
     clock,
@@ -56,11 +70,7 @@ export function createIntegrations(services: ApprovalServices) {
       names: fetchNames,
       fetchSiteTitle: jira.fetchSiteTitle,
       mayOpen: async ({ subject }, person) => (await rights.checkRights(subject, person)).ok,
-      async isWithheld(approval, outsider) {
-        if (outsider !== undefined)
-          return !['yes', 'outside'].includes(await services.outsiders.fetchAccess(approval, outsider));
-        return (await services.confinement.findRefusal(approval.definition, approval.subject)) !== undefined;
-      },
+      isWithheld,
       loadComments,
       now: clock.now,
       correlation,

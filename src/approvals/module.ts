@@ -7,6 +7,11 @@ import { REFUSAL_PREFIX, RUN_PREFIX } from './notify/starts/ids';
 import { subjectShownBy } from './store/shown-subject';
 import { APPROVAL_SCOPES, UNNAMED_SCOPES } from './web-api/scopes';
 
+/**
+ * What the approval engine adds to the app. `features/module.ts` and `features/engine.ts` describe the members. Each
+ * member imports its code only when it is called, which keeps cold starts short.
+ */
+
 const openApprovals = async (services: Services) => services.once((await import('./services')).createApprovalServices);
 const openCalls = async (services: Services) =>
   (await import('./calls')).createApprovalCalls(await openApprovals(services));
@@ -88,6 +93,7 @@ const approval: EngineRecordType = {
   onStaleMessage: null,
 };
 
+/** For notifications that have no stored record behind them, and so no buttons or audit entries of their own. */
 const UNSTORED = { entity: null, slack: null, auditWords: null, closedAt: async () => 0, onStaleMessage: null };
 
 /** An automatic start that Baton refused. */
@@ -242,4 +248,5 @@ export const approvals = {
     (await import('./definition/usage')).findUnmatchedNames(await openApprovals(services)),
 } satisfies Engine;
 
+/** What the macro shows in place of the sign-offs while too many people are reading the page. */
 export const deferredSignOffs = async () => [(await import('./macro/view')).DEFERRED];

@@ -33,7 +33,9 @@ export async function createApprovalNotifier(services: ApprovalServices, shared:
   const { delivery } = services;
   const { clock, jira, connections, people, directory, subjects } = services;
   const { approvals, loadApprovals, remarks, linkKey } = services;
-  const listeners = await Promise.all(services.modules.flatMap((each) => each.approvalChanges?.(shared) ?? []));
+  const listeners = await Promise.all(
+    services.modules.flatMap((appModule) => appModule.approvalChanges?.(shared) ?? []),
+  );
 
   const textDeps = {
     loadFieldNames: lazily(() => fetchReadableFields(services)),
@@ -43,6 +45,7 @@ export async function createApprovalNotifier(services: ApprovalServices, shared:
     loadPortalReply: remarks.loadPortalReply,
     buildDecisionLink: createLinks({ key: linkKey.load, pageUrl: () => services.webTriggerUrl('external-approval') }),
     definitions: services.definitions,
+    /** Whether the Slack user who gets an outsider's message may decide. If not, it must not carry their link. */
     async isTrusted({ recipient, slack }: Notification): Promise<boolean> {
       if (recipient === undefined || slack?.user === undefined) return false;
       const { trust, mayAct } = await people.trust.checkTrust(recipient, slack.team, slack.user);
@@ -53,11 +56,11 @@ export async function createApprovalNotifier(services: ApprovalServices, shared:
   const contacts = lazily(async () => (await services.workspaceMaintenance.contacts()).accounts);
 
   function snapshot({ state: stored, sequence, submitted }: StoredApproval, read = loadApprovals): Snapshot {
-    // A message that was held up can go out after a delegation has ended, and before the lookup that notices it.
+    // Leaves out delegations that have ended since the last lookup, because a message can go out late.
     const state = withDelegationsAt(stored, clock.now());
     const fetchOutsiderQuote = async (approval: Approval, reader: PersonId): Promise<Quote | undefined> =>
       (await import('./external/quote')).readQuote(services, approval, reader).catch((error: unknown) => {
-        // A message has to say that its click is delayed while Jira is down.
+        // While Jira is down, a message must still say that a click is delayed, so it goes without the quote.
         if (error instanceof TransientError && submitted?.length) return undefined;
         throw error;
       });
@@ -74,17 +77,10 @@ export async function createApprovalNotifier(services: ApprovalServices, shared:
         (await import('./notify/planning/rest-of-day')).findRestOfDayWait(services, state, row),
       describeWrongMark: async (failed) =>
         (await import('./notify/subject/wrong-marks')).describeWrongMark(services, { approval: state, texts }, failed),
-      outsiderCheckOf({ kind, topic = '', step, recipient }) {
-        // A notice about a change asks for a decision, so the step that waits for the reader counts.
-        const isAwaited = recipient !== undefined && undecidedIn(state).includes(recipient);
-        const steps = state.steps.filter(
-          ({ status }) => topic !== 'content-changed' || status === 'open' || !isAwaited,
-        );
-        const isAsked =
-          kind === 'notice'
-            ? APPROVER_TOPICS.includes(topic) && hasOutsideSeat({ steps }, recipient)
-            : hasOutsideSeat(state, recipient, step);
-        return recipient && isAsked ? () => services.outsiders.fetchAccess(state, recipient) : undefined;
+      outsiderCheckOf(row) {
+        const { recipient } = row;
+        if (!isForOutsideSeat(state, row) || !recipient) return undefined;
+        return () => services.outsiders.fetchAccess(state, recipient);
       },
       findRestriction: state.definition.space && ((row) => services.confinement.findDeliveryRefusal(state, row)),
     };
@@ -114,6 +110,28 @@ export async function createApprovalNotifier(services: ApprovalServices, shared:
   };
 }
 
+/**
+ * Whether the reader gets this message in a seat that allows an outsider: an approver who is asked even if they can't
+ * open the work item. Such a reader gets a different access check.
+ */
+function isForOutsideSeat(
+  approval: Approval,
+  { kind, topic = '', step, recipient }: Pick<Notification, 'kind' | 'topic' | 'step' | 'recipient'>,
+): boolean {
+  if (kind !== 'notice') return hasOutsideSeat(approval, recipient, step);
+  if (!APPROVER_TOPICS.includes(topic)) return false;
+
+  // For a notice, a seat in any step counts. But a notice about an edit asks an undecided reader to decide, so then
+  // only the open steps count.
+  const isUndecided = recipient !== undefined && undecidedIn(approval).includes(recipient);
+  const asksForDecision = topic === 'content-changed' && isUndecided;
+  const steps = asksForDecision ? approval.steps.filter(({ status }) => status === 'open') : approval.steps;
+  return hasOutsideSeat({ steps }, recipient);
+}
+
+/**
+ * When the approval closed, for the retention of its notifications. `NEVER` keeps them, and 0 means that it is gone.
+ */
 export async function loadClosingTime({ approvals }: ApprovalServices, record: string): Promise<Instant> {
   const stored = await approvals.load(toApprovalId(record));
   if (stored === undefined) return 0;

@@ -31,6 +31,14 @@ import type { ApprovalServices } from './services';
 import { toAuditEntry } from './store/entries';
 import type { StoredApproval } from './store/store';
 
+/**
+ * The relay runs after an approval's record has changed. It has the stored clicks checked, and then turns the outbox's
+ * events into notifications, webhook events, and updates of the subject's other approvals. Events leave the outbox only
+ * after that, so a failed run is repeated, and each step must be safe to repeat.
+ */
+
+type Outbox = StoredApproval['outbox'];
+
 type Steps = {
   load(id: string): Promise<StoredApproval | undefined>;
   process(stored: StoredApproval): Promise<StoredApproval>;
@@ -43,19 +51,14 @@ type Steps = {
  */
 export async function relayApproval({ load, process, announce }: Steps, id: string): Promise<void> {
   const stored = await load(id);
-  if (stored === undefined || (stored.outbox.length === 0 && !stored.submitted?.length)) return;
+  if (stored === undefined) return;
+  if (stored.outbox.length === 0 && !stored.submitted?.length) return;
   const processed = await causedBy(pendingCorrelation(stored), () => process(stored));
   if ((await announce(processed)) === 'more') await relayApproval({ load, process, announce }, id);
 }
 
-/** The price of an automatic start covers a few messages. Each further one costs an access check. */
-const START = { messages: 3, pointsPerMessage: 3 };
-
-async function chargeForLargeStart({ quota }: Pick<ApprovalServices, 'quota'>, messages: number): Promise<void> {
-  if (messages > START.messages) await quota.spend({ points: (messages - START.messages) * START.pointsPerMessage });
-}
-
 type Audience = {
+  /** Other modules that follow verdicts, such as routing. */
   readonly listeners: readonly ApprovalListener[];
   readonly notify: Notify;
   snapshot(stored: StoredApproval, read?: ApprovalServices['loadApprovals']): Snapshot;
@@ -66,56 +69,71 @@ export function createApprovalRelay(services: ApprovalServices, { listeners, not
   const publish = createPublisher(services);
 
   /** Turns events into notifications and webhook events. The ledger then writes their audit entries. */
-  async function dispatchEvents(stored: StoredApproval, outbox: StoredApproval['outbox']): Promise<void> {
-    // Not with the record: a rule that is saved before the events are stored must hear of them.
+  async function dispatchEvents(stored: StoredApproval, outbox: Outbox): Promise<void> {
+    const { state: approval } = stored;
+    const { subject } = approval;
+    const isStarting = hasEvent(outbox, 'approval.started');
+    // Webhooks and routing rules are read after the record, so that all that were saved before the events hear of them.
     services.reads.expect([WEBHOOKS, ...listeners.flatMap(({ refs }) => refs)]);
-    await answers.sendRefusals(stored.state, outbox);
-    const { subject } = stored.state;
-    // The subject's property needs all of its approvals anyway, so reuse that read.
+    await answers.sendRefusals(approval, outbox);
+
+    // Delivery may read all of the subject's approvals to write its property. If it does, that read is reused below.
     let lastRead: readonly StoredApproval[] | undefined;
-    const read = async () => {
+    const loadAndRemember = async () => {
       lastRead = await loadApprovals(subject);
       return lastRead;
     };
-    const present = withCause(stored.outbox, snapshot(stored, read));
-    const notices = await loadNotices(stored.state, outbox);
-    const own = await claimUncheckedNotices(plan(stored.state, outbox, notices), stored.state, outbox, services.store);
-    const planned = await claimAddressNotices(own, stored.state, outbox, delegations);
-    await notify(present, await claimDelegateNotices(planned, stored.state, outbox, delegations));
-    // Delivery resolves notices along with other rows, and this event may have planned none.
-    if (outbox.some(({ event }) => event.type === 'turns.changed'))
-      await services.queue.push('delivery', { record: stored.id, rows: [] });
-    await redrawAfterRemoval(outbox, present);
-    await noteLeftOut(services, present, excludedRecipientsIn(stored.state, outbox));
-    const onSubject = lastRead ?? (await read());
-    await publish(approvalPublication(stored, outbox, scriptVerdictOf(stored.state, statesOf(onSubject), clock.now())));
-    if (subject.kind === 'page' && outbox.some((each) => each.event.type === 'approval.started' || isApproval(each)))
-      await notePagesInUse(services.store);
-    await propagateVerdict(stored, outbox, { onSubject, present });
-    if (stored.state.automatic && outbox.some(({ event }) => event.type === 'approval.started'))
-      await chargeForLargeStart(services, planned.created.length);
+    const currentSnapshot = withCause(stored.outbox, snapshot(stored, loadAndRemember));
+    const messageCount = await notifyPeople(stored, outbox, currentSnapshot);
+
+    const onSubject = lastRead ?? (await loadAndRemember());
+    const verdict = scriptVerdictOf(approval, statesOf(onSubject), clock.now());
+    await publish(approvalPublication(stored, outbox, verdict));
+    if (subject.kind === 'page' && (isStarting || outbox.some(closesAsApproved))) await notePagesInUse(services.store);
+    await propagateVerdict(stored, outbox, { onSubject, currentSnapshot });
+    if (approval.automatic && isStarting) await chargeForLargeStart(services, messageCount);
+  }
+
+  /** Returns the number of new notifications, without the notices about delegates. */
+  async function notifyPeople(
+    { id, state: approval }: StoredApproval,
+    outbox: Outbox,
+    currentSnapshot: Snapshot,
+  ): Promise<number> {
+    const storedNotices = await loadNotices(approval, outbox);
+    const basePlan = plan(approval, outbox, storedNotices);
+    // Some notices concern many approvals, such as "this condition can't be checked". The first to claim one sends it.
+    const withUnchecked = await claimUncheckedNotices(basePlan, approval, outbox, services.store);
+    const withAddresses = await claimAddressNotices(withUnchecked, approval, outbox, delegations);
+    const fullPlan = await claimDelegateNotices(withAddresses, approval, outbox, delegations);
+    await notify(currentSnapshot, fullPlan);
+
+    // Each run of delivery resolves the notices whose turn has ended. This event may plan no message, so ask for a run.
+    if (hasEvent(outbox, 'turns.changed')) await services.queue.push('delivery', { record: id, rows: [] });
+    await redrawAfterRemoval(outbox, currentSnapshot);
+    await noteLeftOut(services, currentSnapshot, excludedRecipientsIn(approval, outbox));
+    return withAddresses.created.length;
   }
 
   /** Archiving, deleting, and removing quotes change all messages, also those that no plan covers. */
-  async function redrawAfterRemoval(outbox: StoredApproval['outbox'], present: Snapshot): Promise<void> {
-    const types = outbox.map(({ event }) => event.type);
-    if (types.includes('quotes.removed')) await forgetMessageTexts(services, present.record);
-    if (types.includes('quotes.removed') || types.includes('approval.shelved')) await redrawAll(services, present);
+  async function redrawAfterRemoval(outbox: Outbox, currentSnapshot: Snapshot): Promise<void> {
+    if (hasEvent(outbox, 'quotes.removed')) await forgetMessageTexts(services, currentSnapshot.record);
+    if (hasEvent(outbox, 'quotes.removed') || hasEvent(outbox, 'approval.shelved'))
+      await redrawAll(services, currentSnapshot);
   }
 
-  /** Most changes need no notice, and read none. */
-  async function loadNotices(approval: Approval, outbox: StoredApproval['outbox']): Promise<readonly Notification[]> {
+  /** Loads the stored notices that planning has to know of. Most changes concern none, and cost no read. */
+  async function loadNotices(approval: Approval, outbox: Outbox): Promise<readonly Notification[]> {
     const expected = turnNoticesOf(approval).map(({ notice }) => notice);
     const isNeeded = expected.length > 0 || outbox.some(({ event }) => concernsStoredNotices(approval, event));
     return isNeeded ? services.notifications.loadNotices(approval.id, expected) : [];
   }
 
-  /** Only existing reminders and notices need an update here, because every later event plans the requests again. */
-  async function onOvertaken(
-    { state }: StoredApproval,
-    outbox: StoredApproval['outbox'],
-    latest: StoredApproval,
-  ): Promise<void> {
+  /**
+   * Called if newer events were stored during this run. Their relay may have come too early to update the reminders and
+   * notices that this run sent, so this redraws them. Requests don't need that: every event plans them again.
+   */
+  async function onOvertaken({ state }: StoredApproval, outbox: Outbox, latest: StoredApproval): Promise<void> {
     const updated = plan(state, outbox).created.filter(
       ({ kind, isKept }) => kind === 'reminder' || (kind === 'notice' && isKept),
     );
@@ -124,37 +142,46 @@ export function createApprovalRelay(services: ApprovalServices, { listeners, not
 
   /**
    * Updates everything that depends on several approvals: labels, routing, lists, and open approvals that are
-   * overruled.
+   * overruled, which means that another one's rejection keeps them from counting.
    */
   async function propagateVerdict(
     { state: approval }: StoredApproval,
-    outbox: StoredApproval['outbox'],
-    { onSubject, present }: { readonly onSubject: readonly StoredApproval[]; readonly present: Snapshot },
+    outbox: Outbox,
+    {
+      onSubject,
+      currentSnapshot,
+    }: { readonly onSubject: readonly StoredApproval[]; readonly currentSnapshot: Snapshot },
   ): Promise<void> {
-    const { subject, definition } = approval;
-    const all = statesOf(onSubject);
+    const { subject } = approval;
+    const subjectApprovals = statesOf(onSubject);
     // `plan` covers an approval's own labels. This covers labels added by other approvals in its series.
-    if (hasOthersLabels(approval, all) && outbox.some((each) => mayChangeOthersLabels(approval, each)))
-      await notify(present, { created: [LABELS_WRITE], updated: [] });
+    if (hasOthersLabels(approval, subjectApprovals) && outbox.some((entry) => mayChangeOthersLabels(approval, entry)))
+      await notify(currentSnapshot, { created: [LABELS_WRITE], updated: [] });
     // A decision within a step can lift an overruling, which shows up as a change in the lists.
-    const movesInLists = hasStaleListings(all);
-    const toTell = subject.kind === 'work-item' && (movesInLists || outbox.some(mayChangeState)) ? listeners : [];
-    for (const each of toTell) await each.handle({ workItemId: subject.id, definition: definition.id }, services.store);
+    const areListingsStale = hasStaleListings(subjectApprovals);
+    if (subject.kind === 'work-item' && (areListingsStale || outbox.some(mayChangeVerdict)))
+      await tellListeners(approval);
     await cancelOverruledOrUndone(services, onSubject);
-    if (movesInLists || all.some(hasTurnChange)) await markSeries(services, all);
+    if (areListingsStale || subjectApprovals.some(hasTurnChange)) await markSeries(services, subjectApprovals);
+  }
+
+  async function tellListeners({ subject, definition }: Approval): Promise<void> {
+    for (const listener of listeners)
+      await listener.handle({ workItemId: subject.id, definition: definition.id }, services.store);
   }
 
   /**
-   * A new approval must be placed in its series before its requests are rendered, since they say what a rejection would
-   * end. An outdated direct request, or a failed one about an edit, must know whether it is still anyone's turn.
+   * Updates the approval's `listing`, its notes about the subject's other approvals, if its messages depend on it. A
+   * new approval's requests say what a rejection would end. An outdated direct request, or a failed request about an
+   * edit, must know whether it is still anyone's turn.
    */
   async function refreshListing(stored: StoredApproval): Promise<StoredApproval> {
-    const isStarting = stored.outbox.some(({ event }) => event.type === 'approval.started');
+    const isStarting = hasEvent(stored.outbox, 'approval.started');
     const isOutdating = isDirect(stored.state.definition) && stored.outbox.some(({ event }) => outdates(event));
     if (!isStarting && !isOutdating && !awaitsRevision(stored.state)) return stored;
-    const all = statesOf(await loadApprovals(stored.state.subject));
-    if (!hasStaleListings(all)) return stored;
-    await markSeries(services, all, stored.state.id);
+    const subjectApprovals = statesOf(await loadApprovals(stored.state.subject));
+    if (!hasStaleListings(subjectApprovals)) return stored;
+    await markSeries(services, subjectApprovals, stored.state.id);
     return (await approvals.load(stored.state.id)) ?? stored;
   }
 
@@ -172,11 +199,12 @@ export function createApprovalRelay(services: ApprovalServices, { listeners, not
 /**
  * These events never change whether an approval counts as approved. If they close it, a separate event reports that.
  */
-const WITHIN_STEPS = /^(step|decision|question|approver|requester|command|line|turns|quotes)\./;
+const VERDICT_NEUTRAL_EVENTS = /^(step|decision|question|approver|requester|command|line|turns|quotes)\./;
 
-const mayChangeState = ({ event }: { readonly event: ApprovalEvent }): boolean => !WITHIN_STEPS.test(event.type);
+const mayChangeVerdict = ({ event }: { readonly event: ApprovalEvent }): boolean =>
+  !VERDICT_NEUTRAL_EVENTS.test(event.type);
 
-const isApproval = ({ event }: { readonly event: ApprovalEvent }): boolean =>
+const closesAsApproved = ({ event }: { readonly event: ApprovalEvent }): boolean =>
   event.type === 'approval.closed' && event.outcome === 'approved';
 
 function hasOthersLabels(approval: Approval, onSubject: readonly Approval[]): boolean {
@@ -184,10 +212,25 @@ function hasOthersLabels(approval: Approval, onSubject: readonly Approval[]): bo
   return !approval.subjectDeleted && labelsOfSeries(approval, others).length > 0;
 }
 
-/** Approving never removes another approval's labels, and the approval's own labels are added by its actions. */
+/**
+ * Any event that can change the verdict can change the labels of the series. The exception is approving content that
+ * isn't outdated: that removes no label, and the approval's actions add its own.
+ */
 function mayChangeOthersLabels({ status, outdatedAt }: Approval, entry: { readonly event: ApprovalEvent }): boolean {
-  const isApproving = isApproval(entry) || (entry.event.type === 'approval.settled' && status === 'approved');
-  return mayChangeState(entry) && !(isApproving && outdatedAt === undefined);
+  const isApproving = closesAsApproved(entry) || (entry.event.type === 'approval.settled' && status === 'approved');
+  return mayChangeVerdict(entry) && !(isApproving && outdatedAt === undefined);
 }
 
 const statesOf = (stored: readonly StoredApproval[]): readonly Approval[] => stored.map(({ state }) => state);
+
+/** The REST points that an automatic start is charged cover a few messages. Each further one costs an access check. */
+const MESSAGES_COVERED_BY_START = 3;
+const POINTS_PER_MESSAGE = 3;
+
+async function chargeForLargeStart({ quota }: Pick<ApprovalServices, 'quota'>, messages: number): Promise<void> {
+  const extraMessages = messages - MESSAGES_COVERED_BY_START;
+  if (extraMessages > 0) await quota.spend({ points: extraMessages * POINTS_PER_MESSAGE });
+}
+
+const hasEvent = (outbox: Outbox, type: ApprovalEvent['type']): boolean =>
+  outbox.some(({ event }) => event.type === type);
