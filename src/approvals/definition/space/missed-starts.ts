@@ -11,8 +11,9 @@ import type { Definition } from '../../core/definition';
 import { type OwningSpace, SPACE_REFUSALS, type SpaceRefusal } from '../../core/owning-space';
 
 /**
- * No one is watching when Baton refuses an automatic start. So each definition has a row with its last refusal, which
- * the settings and Health show, and with the day's pages that were too large.
+ * No one is watching when Baton refuses an automatic start. So a row per definition holds the day's pages that were too
+ * large and, for a space's definition, the last start that its limits refused. The settings and Health report that
+ * refusal if the owner lacked access.
  */
 
 const SHOWN_MS = 7 * DAY_MS;
