@@ -3,16 +3,10 @@ import { err, ok, type Result } from '../../../base/shared/result';
 import { type Condition, outcomeOf } from '../../../site/subjects/core/condition';
 import { isNeeded } from '../../../site/subjects/core/edit';
 import type { ApprovalCommand, ApprovalRefusal } from '../command';
-import {
-  currentFields,
-  type FieldSource,
-  factsToKeep,
-  fieldChanges,
-  fieldsReadBySteps,
-  fieldValues,
-  readFields,
-  withoutOutcomeChanges,
-} from '../content/fields';
+import { fieldChanges } from '../content/field-changes';
+import { fieldValues, readFields } from '../content/field-values';
+import { currentFields, type FieldSource, fieldsReadBySteps } from '../content/fields';
+import { factsToKeep, withoutOutcomeChanges } from '../content/outcome-changes';
 import { withOutdated } from '../content/outdated';
 import { noteUnchecked } from '../content/unchecked';
 import type { Approval, Step } from '../model';

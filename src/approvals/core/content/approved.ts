@@ -22,8 +22,8 @@ const MAX_CHARS = 12_000;
 
 export function approvedContentOf(approval: Approval): ApprovedContent {
   const { digest: fingerprint, version } = currentContent(approval);
-  const isUnwatched = approval.terms.changes.onChange === 'ignore' || undefined;
-  const all = approval.subject.kind === 'page' ? [] : valuesOf(approval, isUnwatched ? [] : watchedValues(approval));
+  const isUnwatched = ignoresEdits(approval) || undefined;
+  const all = approval.subject.kind === 'page' ? [] : workItemValues(approval);
   const values: Value[] = [];
   let chars = 0;
   for (const value of all) {
@@ -33,12 +33,15 @@ export function approvedContentOf(approval: Approval): ApprovedContent {
   return { fingerprint, version, isUnwatched, values, omitted: all.length - values.length || undefined };
 }
 
-/** The summary, the fields that requests show, and the rest of the watched content. */
-function valuesOf(approval: Approval, watched: readonly Value[]): readonly Value[] {
+/** The summary, the fields that requests show, and the rest of the watched content. A field's first value wins. */
+function workItemValues(approval: Approval): readonly Value[] {
+  const watched = ignoresEdits(approval) ? [] : watchedValues(approval);
   const shown = currentFields(approval).map(({ part, name, text }) => ({ part, name, text }));
   const all = [{ part: 'summary', text: approval.subject.title }, ...shown, ...watched];
-  return all.filter(({ part }, index) => all.findIndex((each) => each.part === part) === index);
+  return all.filter(({ part }, index) => all.findIndex((value) => value.part === part) === index);
 }
+
+const ignoresEdits = ({ terms }: Approval): boolean => terms.changes.onChange === 'ignore';
 
 function watchedValues({ basis, changed }: Approval): readonly Value[] {
   const values = Object.entries((changed?.content ?? basis).parts).map(([part, { name, excerpt }]) => ({
@@ -46,11 +49,12 @@ function watchedValues({ basis, changed }: Approval): readonly Value[] {
     name,
     text: excerpt,
   }));
-  return [...(changed?.changes ?? []).filter(({ part }) => !changed?.content?.parts[part]).map(afterEdit), ...values];
+  const changesWithoutExcerpt = (changed?.changes ?? []).filter(({ part }) => !changed?.content?.parts[part]);
+  return [...changesWithoutExcerpt.map(valueAfterChange), ...values];
 }
 
 /** If a long text was edited while the approval was pending, an older record has only the changed passage. */
-function afterEdit({ part, name, after, extent }: ContentChange): Value {
+function valueAfterChange({ part, name, after, extent }: ContentChange): Value {
   if (extent === undefined || extent === 'structure') return { part, name, text: after };
   return { part, name, text: after === '' ? '…' : `… ${after} …` };
 }

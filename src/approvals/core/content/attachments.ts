@@ -14,6 +14,12 @@ import type { SubjectReading } from '../fresh';
 import type { Approval } from '../model';
 import type { ApprovalTransition } from '../transition';
 
+/**
+ * An approval keeps track of two sets of a work item's files. The "listed" ones are all that its requests show. The
+ * "watched" ones were there when a round began or someone approved: removing or replacing one is an edit, while adding
+ * another file is not. A "mark" is a short string that identifies a set of files, and is empty for none.
+ */
+
 export type FileList = NonNullable<Approval['attachments']>;
 
 const MAX_NAMED = 5;
@@ -31,7 +37,7 @@ export const isWatchingFiles = ({ subject, terms: { changes } }: Approval): bool
 export const contentIn = (approval: Approval, { state, content }: SubjectReading): Fingerprint =>
   isWatchingFiles(approval) ? withFiles(content, state.content.attachments ?? [], approval.basis) : content;
 
-/** Until the outcome is final, an undo can bring the requests back. */
+/** Whether the listed files differ from the work item's. That matters until the outcome can no longer be undone. */
 export const isFileListStale = (approval: Approval, { attachments = [] }: SubjectContent): boolean =>
   (approval.status === 'pending' || !approval.settled) && markOf(attachments) !== listedFilesMark(approval);
 
@@ -50,6 +56,7 @@ export function syncFiles(
   };
 }
 
+/** Notes on an approved approval which of the work item's files it doesn't cover. */
 export function withAddedFiles(approval: Approval, files: readonly AttachedFile[]): Approval {
   if (approval.status !== 'approved' || !isWatchingFiles(approval)) return approval;
   const covered = new Set(coveredBy(watchedMark(approval.basis), files));
@@ -57,9 +64,11 @@ export function withAddedFiles(approval: Approval, files: readonly AttachedFile[
   return addedFiles?.mark === approval.addedFiles?.mark ? approval : { ...approval, addedFiles };
 }
 
-/** Without a reading, only the record's own list is known. */
-export const areFilesIntact = (approval: Approval, mark: string, reading: SubjectReading | undefined): boolean =>
-  reading ? isIntact(mark, reading.state.content.attachments ?? []) : mark === '' || mark === listedFilesMark(approval);
+/** Whether none of the mark's files was removed or replaced. Without a reading, only the listed files are known. */
+export function areFilesIntact(approval: Approval, mark: string, reading: SubjectReading | undefined): boolean {
+  if (reading) return isIntact(mark, reading.state.content.attachments ?? []);
+  return mark === '' || mark === listedFilesMark(approval);
+}
 
 /** Watches the files of `mark` from now on, because someone approved them or a round began with them. */
 export function watchFiles(approval: Approval, mark: string, reading: SubjectReading | undefined): Approval {
@@ -69,14 +78,13 @@ export function watchFiles(approval: Approval, mark: string, reading: SubjectRea
   return basis === approval.basis ? approval : { ...approval, basis };
 }
 
-/** Whether a rejection was about the files of an approval. Files that were added in between don't lift it. */
+/** Whether a rejection was about the files that another approval approved. True if the files can't tell them apart. */
 export function rejectsFilesOf(rejected: Approval, approved: Approval): boolean {
-  if (
-    !isWatchingFiles(rejected) ||
-    !isWatchingFiles(approved) ||
-    listedFilesMark(rejected) === listedFilesMark(approved)
-  )
-    return true;
-  const isLater = 'closedAt' in rejected && 'closedAt' in approved && rejected.closedAt > approved.closedAt;
-  return isLater && !approved.changed?.changes.some(({ part }) => part === ATTACHMENT);
+  if (!isWatchingFiles(rejected) || !isWatchingFiles(approved)) return true;
+  if (listedFilesMark(rejected) === listedFilesMark(approved)) return true;
+
+  // A later rejection still covers the approved files if others were merely added in between.
+  const isRejectedLater = 'closedAt' in rejected && 'closedAt' in approved && rejected.closedAt > approved.closedAt;
+  const haveApprovedFilesChanged = approved.changed?.changes.some(({ part }) => part === ATTACHMENT);
+  return isRejectedLater && !haveApprovedFilesChanged;
 }

@@ -4,6 +4,12 @@ import type { Approval } from '../model';
 import type { ApprovalTransition } from '../transition';
 import { closingContent } from './page-versions';
 
+/**
+ * Baselines let a request say what has changed. One with `approved` is the content of an earlier approval. Any other is
+ * content that this approval showed before an edit. `to` is the digest of the approval's content that the comparison
+ * belongs to, and `read` is the subject's digest at that time, which differs after an ignored edit.
+ */
+
 /** Earlier content, and how the approval's current content differs from it. */
 export type Baseline = NonNullable<Approval['baselines']>[number];
 
@@ -13,7 +19,7 @@ export type BaselineSource = Pick<Baseline, 'content' | 'approved'>;
 /** Each one costs a read of the page at every edit, and room in the record. */
 export const MAX_BASELINES = 4;
 
-/** The digest within a `seen` mark. */
+/** The digest within a `seen` mark, which is everything before the first dot. */
 export const digestIn = (seen: string): string => seen.replace(/\..*/, '');
 
 /** The comparison of two of the approval's own contents. */
@@ -22,16 +28,18 @@ export const baselineBetween = (
   from: string | undefined,
   to: string = currentContent(approval).digest,
 ): Baseline | undefined =>
-  approval.baselines?.find((each) => each.approved === undefined && each.content.digest === from && each.to === to);
+  approval.baselines?.find(
+    (baseline) => baseline.approved === undefined && baseline.content.digest === from && baseline.to === to,
+  );
 
-/** Gives the changes from the basis to `seen` their quotes. Without a comparison, they have only the excerpts. */
+/** Replaces each change of a text by the one from the stored comparison, if any, which quotes the changed words. */
 export function withQuotes(
   approval: Approval,
   seen: Fingerprint,
   changes: readonly ContentChange[],
 ): readonly ContentChange[] {
   const { changes: quoted = [], texts = [] } = baselineBetween(approval, approval.basis.digest, seen.digest) ?? {};
-  return changes.map((each) => quoted.find(({ part }) => part === each.part && texts.includes(part)) ?? each);
+  return changes.map((change) => quoted.find(({ part }) => part === change.part && texts.includes(part)) ?? change);
 }
 
 /** The fingerprints of the approval's own contents that it still has. */
@@ -41,25 +49,41 @@ export const knownContents = ({ basis, changed, baselines = [] }: Approval): rea
   ...baselines.flatMap(({ content, approved }) => (approved ? [] : [content])),
 ];
 
-/** What an edit has to be compared with, the most important first. A string is a digest of the approval's own. */
+/**
+ * What an edit has to be compared with, the most important first. This approval's own contents are given as digests.
+ */
 export function baselinesAfterEdit(before: Approval, after: Approval): readonly (BaselineSource | string)[] {
-  if (after.status !== 'pending' && after.settled)
-    return [...new Set([before.basis.digest, closingContent(before).digest])];
-  const approved = before.baselines?.filter((each) => each.approved !== undefined) ?? [];
-  const asked = after.steps
+  const isFinal = after.status !== 'pending' && after.settled;
+  if (isFinal) return [...new Set([before.basis.digest, closingContent(before).digest])];
+
+  const earlierApprovals = before.baselines?.filter(({ approved }) => approved !== undefined) ?? [];
+  const lastApproval = earlierApprovals.slice(0, 1);
+  const recentDigests = [currentContent(before).digest, after.askedAgain?.from ?? []].flat();
+  const candidates = [
+    before.basis.digest,
+    ...lastApproval,
+    ...digestsAskedAbout(after),
+    ...earlierApprovals,
+    ...recentDigests,
+  ];
+  return [...new Set(candidates)].slice(0, MAX_BASELINES);
+}
+
+/** The contents that the current approvers were asked about. Those of undecided approvers come first. */
+const digestsAskedAbout = ({ steps }: Approval): readonly string[] =>
+  steps
     .flatMap(({ approvers }) => approvers.filter(({ left }) => left === undefined))
     .sort((one, other) => Number(one.decision !== undefined) - Number(other.decision !== undefined))
     .flatMap(({ askedAbout }) => (askedAbout === undefined ? [] : [digestIn(askedAbout)]));
-  const recent = [currentContent(before).digest, after.askedAgain?.from ?? []].flat();
-  const all = new Set([before.basis.digest, ...approved.slice(0, 1), ...asked, ...approved, ...recent]);
-  return [...all].slice(0, MAX_BASELINES);
-}
 
-/** Whether an edit that the approval ignores has overtaken its comparison with an earlier approval. */
+/** Whether the subject was edited since it was compared with an earlier approval. */
 export const isComparisonStale = ({ status, baselines = [] }: Approval, { digest }: Fingerprint): boolean =>
   status === 'pending' && baselines.some(({ approved, read }) => approved !== undefined && read !== digest);
 
-/** Even a minor edit must not leave "Same text", or an old number, in a request. */
+/**
+ * Stores new comparisons after an edit that the approval ignores, such as a minor one. Otherwise, its requests would
+ * keep saying "Same text", or an old number of changes.
+ */
 export function syncBaselinesAfterIgnoredEdit(
   approval: Approval,
   { content, baselines }: { readonly content: Fingerprint; readonly baselines?: readonly Baseline[] },

@@ -18,15 +18,21 @@ import { asksManager } from '../steps/reporter';
 import { isWatchingFiles } from './attachments';
 import { detailFields } from './fields';
 
-/** Whether the approval has to read its subject after this edit. Archived approvals still count at the gate. */
+/** Tells from an event alone whether an edit can matter, so that most edits cost no read of the subject. */
+
+/** Whether the approval has to read its subject after this edit. */
 export function isConcernedBy(approval: Approval, edit: Edit): boolean {
   const { status, subject, unreadable } = approval;
-  if (status !== 'pending' && (status !== 'approved' || approval.shelved?.as === 'deleted')) return false;
+  // This includes an archived approval, because it still counts for the workflow rule.
+  const isApproved = status === 'approved' && approval.shelved?.as !== 'deleted';
+  if (status !== 'pending' && !isApproved) return false;
+
   const isRenamed = edit.title !== undefined && edit.title !== subject.title;
-  return isRenamed || unreadable !== undefined || lacksConditions(approval) || mayChange(edit, fieldsOf(approval));
+  const needsReadAnyway = unreadable !== undefined || lacksConditions(approval);
+  return isRenamed || needsReadAnyway || mayChange(edit, relevantFields(approval));
 }
 
-const fieldsOf = (approval: Approval): readonly string[] => [
+const relevantFields = (approval: Approval): readonly string[] => [
   ...RECORD_FIELDS,
   // A security level may have hidden other edits from Baton.
   'security',
@@ -38,6 +44,7 @@ const fieldsOf = (approval: Approval): readonly string[] => [
   ...(approval.status === 'pending' ? approval.steps.flatMap(lookupFields) : []),
 ];
 
+/** The reporter matters as the customer of an open request, or as the person whose manager has approved. */
 const tracksReporter = (approval: Approval): boolean =>
   approval.status === 'pending'
     ? isShownToCustomer(approval)
@@ -49,18 +56,19 @@ function watchedFields({ subject, terms: { changes } }: Approval): readonly stri
   return subject.kind === 'page' ? [PAGE_BODY] : watchedParts(changes.parts).filter((part) => part !== 'title');
 }
 
+/** The fields that affect whom a step asks or excludes. */
 const lookupFields = ({ asks, exclude, named }: Step): readonly string[] => [
   ...(asks.type === 'field' ? [asks.field.id] : []),
   ...(exclude.includes('reporter') || named !== undefined ? ['reporter'] : []),
   ...(asks.type === 'page-owner' || exclude.includes('last-editor') ? [PAGE_BODY] : []),
 ];
 
-/** `anyStep` decides whether any step applies. If it isn't known, `stepFields` are the fields that it reads. */
+/** `anyStep` holds if one of the steps applies. If it isn't known, `stepFields` are the fields that it would test. */
 type Start = { readonly startWhen: Condition; readonly anyStep?: Condition; readonly stepFields?: readonly string[] };
 
 /** Whether this edit may be the one that made a definition apply. */
 export function mayStart({ startWhen, anyStep, stepFields }: Start, kind: Subject['kind'], edit: Edit): boolean {
-  const known: KnownFacts = (fact) => (isFactOf(kind, fact) ? edit.facts?.[fact] : []);
+  const factsInEvent: KnownFacts = (fact) => (isFactOf(kind, fact) ? edit.facts?.[fact] : []);
   const mayAddStep = anyStep ? mayAffect(edit, anyStep) : stepFields === undefined || mayChange(edit, stepFields);
-  return (mayAddStep || mayAffect(edit, startWhen)) && mayHold(startWhen, known);
+  return (mayAddStep || mayAffect(edit, startWhen)) && mayHold(startWhen, factsInEvent);
 }

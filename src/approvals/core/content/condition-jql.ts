@@ -6,8 +6,16 @@ import { type NamedSpaces, spacesOf } from '../../../site/subjects/core/spaces';
 import type { Definition } from '../definition';
 import { isFactOf, spacesIn } from '../scope';
 
-/** `true` matches every work item, and `false` none. */
+/**
+ * Turns a definition's start condition into a search. The search may find too much, but never too little, so whatever
+ * JQL can't express matches everything.
+ */
+
+/** A clause, or `true` to match everything, or `false` to match nothing. */
 export type Jql = string | boolean;
+
+const MATCH_ALL = true;
+const MATCH_NONE = false;
 
 /**
  * Jira refuses a search that names a hidden project, a missing option, or an operator that a custom field lacks. A
@@ -17,13 +25,12 @@ export type Precision = 'strict' | 'lenient';
 
 /** A clause that matches at least the work items to which the definition applies. */
 export function startJql({ scope, startWhen }: Pick<Definition, 'scope' | 'startWhen'>, precision: Precision): Jql {
-  if (startWhen === undefined || (scope.type === 'chosen' && scope.projects.length === 0)) return false;
-  const projects =
-    scope.type === 'global' || precision === 'lenient' || oneOf('project', idsOf(spacesIn(scope, 'work-item')));
-  return join('AND', [
-    projects,
-    clauseOf(startWhen, (fact) => isFactOf('work-item', fact.fact) && factJql(fact, precision)),
-  ]);
+  if (startWhen === undefined || (scope.type === 'chosen' && scope.projects.length === 0)) return MATCH_NONE;
+  const searchesEverywhere = scope.type === 'global' || precision === 'lenient';
+  const projects = searchesEverywhere ? MATCH_ALL : oneOf('project', idsOf(spacesIn(scope, 'work-item')));
+  const factClause = (condition: FactCondition): Jql =>
+    isFactOf('work-item', condition.fact) ? factJql(condition, precision) : MATCH_NONE;
+  return join('AND', [projects, clauseOf(startWhen, factClause)]);
 }
 
 /**
@@ -31,15 +38,17 @@ export function startJql({ scope, startWhen }: Pick<Definition, 'scope' | 'start
  * keys too.
  */
 export function startCql({ scope, startWhen }: Pick<Definition, 'scope' | 'startWhen'>): Jql {
-  if (startWhen === undefined) return false;
-  return join('AND', [scope.type === 'global' || quotedOneOf('space', scope.spaces), clauseOf(startWhen, factCql)]);
+  if (startWhen === undefined) return MATCH_NONE;
+  const spaces = scope.type === 'global' ? MATCH_ALL : quotedOneOf('space', scope.spaces);
+  return join('AND', [spaces, clauseOf(startWhen, factCql)]);
 }
 
 export function join(operator: 'AND' | 'OR', parts: readonly Jql[]): Jql {
-  const decisive = operator === 'OR';
-  if (parts.includes(decisive)) return decisive;
-  const clauses = [...new Set(parts)].filter((each) => typeof each === 'string');
-  return clauses.length > 1 ? `(${clauses.join(` ${operator} `)})` : (clauses[0] ?? !decisive);
+  if (operator === 'OR' && parts.includes(MATCH_ALL)) return MATCH_ALL;
+  if (operator === 'AND' && parts.includes(MATCH_NONE)) return MATCH_NONE;
+  const clauses = [...new Set(parts)].filter((part) => typeof part === 'string');
+  if (clauses.length > 1) return `(${clauses.join(` ${operator} `)})`;
+  return clauses[0] ?? (operator === 'AND' ? MATCH_ALL : MATCH_NONE);
 }
 
 function clauseOf(condition: Condition, factClause: (condition: FactCondition) => Jql): Jql {
@@ -52,7 +61,7 @@ function clauseOf(condition: Condition, factClause: (condition: FactCondition) =
       );
     // A clause may match too much, so its negation could match too little.
     case 'not':
-      return true;
+      return MATCH_ALL;
     case 'is':
     case 'contains':
     case 'exists':
@@ -81,7 +90,7 @@ function jqlNameOf(field: string): string | undefined {
 function factJql(condition: FactCondition, precision: Precision): Jql {
   const field = fieldOf(condition.fact) ?? condition.fact;
   const name = jqlNameOf(field);
-  if (name === undefined) return true;
+  if (name === undefined) return MATCH_ALL;
   const exists = `${name} is not EMPTY`;
   switch (condition.op) {
     // JQL's text search matches whole words, so it would miss some of the work items.
@@ -107,17 +116,20 @@ function valuesOf(condition: Extract<Condition, { op: 'is' }>): readonly string[
 }
 
 function factCql(condition: FactCondition): Jql {
-  if (!isFactOf('page', condition.fact)) return false;
-  if (condition.op !== 'is') return true;
+  if (!isFactOf('page', condition.fact)) return MATCH_NONE;
+  if (condition.op !== 'is') return MATCH_ALL;
   // Confluence stores labels in lowercase.
   const values = condition.fact === 'label' ? condition.values.map((each) => each.toLowerCase()) : condition.values;
   return quotedOneOf(condition.fact, values);
 }
 
-const quotedOneOf = (name: string, values: readonly string[]): Jql =>
-  values.length > 0 && `${name} in (${values.map(quote).join(', ')})`;
+const quotedOneOf = (name: string, values: readonly string[]): Jql => inClause(name, values.map(quote));
 
-const oneOf = (name: string, values: readonly string[]): Jql =>
-  values.length > 0 && `${name} in (${values.map((each) => (/^\d+$/.test(each) ? each : quote(each))).join(', ')})`;
+const oneOf = (name: string, values: readonly string[]): Jql => inClause(name, values.map(quoteUnlessId));
+
+const inClause = (name: string, literals: readonly string[]): Jql =>
+  literals.length === 0 ? MATCH_NONE : `${name} in (${literals.join(', ')})`;
+
+const quoteUnlessId = (value: string): string => (/^\d+$/.test(value) ? value : quote(value));
 
 const quote = (text: string): string => `"${text.replace(/["\\]/g, '\\$&').replace(/\s/g, ' ')}"`;

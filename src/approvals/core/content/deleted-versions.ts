@@ -8,8 +8,10 @@ import { authorsKnownTo } from '../turns/editors';
 import type { Baseline } from './baselines';
 
 /**
- * Confluence doesn't report that a version was deleted, and renumbers the later ones. So an approval remembers a
- * version's number and time. If that number is gone, or belongs to a later version, one up to it was deleted.
+ * When a version of a page is deleted, approvals stop quoting its text, and correct their version numbers.
+ *
+ * Confluence doesn't report a deletion, and renumbers the later versions. So an approval remembers one version's number
+ * and time, its "stamp". If that number is gone, or now has a later time, that version or one before it was deleted.
  */
 
 export type VersionStamp = NonNullable<Approval['checkedVersion']>;
@@ -28,14 +30,14 @@ export type VersionDeletion = {
 export const toStamp = ({ version, versionAt }: ReadVersion): VersionStamp | undefined =>
   version === undefined || versionAt === undefined ? undefined : { number: version, at: versionAt };
 
-/** An older record knows only a time by which its version existed. */
+/** The version at the last check for deletions. An older record knows only a time by which its version existed. */
 export function checkedVersionOf(approval: Approval): VersionStamp {
   const { checkedVersion, startedAt, changed, askedAgain, steps } = approval;
   if (checkedVersion !== undefined) return checkedVersion;
-  const rounds = steps.map((step) => ('openedAt' in step ? (step.openedAt ?? 0) : 0));
+  const roundStarts = steps.map((step) => ('openedAt' in step ? (step.openedAt ?? 0) : 0));
   return {
     number: currentVersion(approval),
-    at: Math.max(startedAt, changed?.at ?? 0, askedAgain?.at ?? 0, ...rounds),
+    at: Math.max(startedAt, changed?.at ?? 0, askedAgain?.at ?? 0, ...roundStarts),
   };
 }
 
@@ -47,11 +49,17 @@ export function hasUncheckedVersion(approval: Approval, read: ReadVersion): bool
   return latest !== undefined && !isStillLatest(checkedVersionOf(approval), latest);
 }
 
-/** A retired approval leaves the check to the newer one, so that an edit's cost doesn't grow with a page's age. */
+/**
+ * An approval is retired once its content has changed and a newer one is approved and final. It then leaves the check
+ * to the newer one, so that an edit's cost doesn't grow with a page's age.
+ */
 export const needsVersionCheck = (approval: Approval, read: ReadVersion): boolean =>
   !approval.listing?.isRetired && hasUncheckedVersion(approval, read);
 
-/** Baton can't tell which version was deleted, so only the excerpt of the latest one stays. */
+/**
+ * Removes all quotes and excerpts, because Baton can't tell which version was deleted. Only the excerpts of the current
+ * content stay, if that is certainly still the page's latest version.
+ */
 export function applyVersionDeletion(
   approval: Approval,
   deletion: VersionDeletion,
@@ -59,16 +67,16 @@ export function applyVersionDeletion(
 ): ApprovalTransition {
   // An older record may have started after a deletion that no one noticed at the time.
   const isInOldNumbering = checkedVersionOf(approval).at <= deletion.known.at || approval.checkedVersion !== undefined;
-  const current = isInOldNumbering ? renumber(approval, deletion) : approval;
-  const { basis, changed, askedAgain, edits, baselines } = current;
-  const lowestNumber = currentVersion(approval) - (isInOldNumbering ? deletion.count : 0);
-  const isLatest = isStillLatest({ ...checkedVersionOf(current), number: lowestNumber }, deletion.latest);
-  const unlessLatest = (content: Fingerprint) => (isLatest ? content : withoutExcerpts(content));
+  const renumbered = isInOldNumbering ? renumber(approval, deletion) : approval;
+  const { basis, changed, askedAgain, edits, baselines } = renumbered;
+  const lowestPossibleNumber = currentVersion(approval) - (isInOldNumbering ? deletion.count : 0);
+  const isLatest = isStillLatest({ ...checkedVersionOf(renumbered), number: lowestPossibleNumber }, deletion.latest);
+  const stripUnlessLatest = (content: Fingerprint) => (isLatest ? content : withoutExcerpts(content));
   const next = {
-    ...current,
+    ...renumbered,
     quotesFrom: sequence,
-    basis: changed ? withoutExcerpts(basis) : unlessLatest(basis),
-    changed: changed && { ...unquote(changed), content: changed.content && unlessLatest(changed.content) },
+    basis: changed ? withoutExcerpts(basis) : stripUnlessLatest(basis),
+    changed: changed && { ...unquote(changed), content: changed.content && stripUnlessLatest(changed.content) },
     askedAgain: askedAgain && unquote(askedAgain),
     edits: edits?.map(unquote),
     baselines: baselines?.map(unquoteBaseline),
@@ -76,15 +84,18 @@ export function applyVersionDeletion(
   return { next, events: [{ type: 'quotes.removed' }] };
 }
 
-/** Lowers the numbers after which a version counts as new. In doubt, a version counts as new again. */
+/**
+ * Lowers the stored version numbers as if every deleted version came before them. A number that ends up too low only
+ * makes Baton treat a version as new again.
+ */
 function renumber(approval: Approval, { count, remaining }: VersionDeletion): Approval {
   const { basis, changed, unchangedIn, listing, askedAgain, startedAt } = approval;
   const lower = (number: number) => Math.max(0, number - count);
-  const lowered = (content: Fingerprint, readAt: Instant) => {
-    const former = content.renumbered ?? content.version ?? 0;
+  const renumberContent = (content: Fingerprint, readAt: Instant) => {
+    const formerNumber = content.renumbered ?? content.version ?? 0;
     // Content keeps its number if only later versions were deleted. Otherwise, it would count as a major edit of itself.
-    const found = remaining.find((each) => each.number <= former && each.at <= readAt);
-    return { ...content, renumbered: Math.max(lower(former), found?.number ?? 0) };
+    const survivor = remaining.find((stamp) => stamp.number <= formerNumber && stamp.at <= readAt);
+    return { ...content, renumbered: Math.max(lower(formerNumber), survivor?.number ?? 0) };
   };
   const { number, at } = checkedVersionOf(approval);
   return {
@@ -92,8 +103,8 @@ function renumber(approval: Approval, { count, remaining }: VersionDeletion): Ap
     checkedVersion: { number: lower(number), at },
     authorsKnownTo: lower(authorsKnownTo(approval)),
     unchangedIn: unchangedIn && lower(unchangedIn),
-    basis: lowered(basis, askedAgain?.at ?? startedAt),
-    changed: changed && { ...changed, content: changed.content && lowered(changed.content, changed.at) },
+    basis: renumberContent(basis, askedAgain?.at ?? startedAt),
+    changed: changed && { ...changed, content: changed.content && renumberContent(changed.content, changed.at) },
     listing: listing && { ...listing, comparedVersion: undefined, sameTextIn: undefined },
   };
 }

@@ -1,5 +1,7 @@
 import type { Approval, FieldValue } from '../model';
-import { type FieldSource, fieldChanges, readValues } from './fields';
+import { fieldChanges } from './field-changes';
+import { readValues } from './field-values';
+import type { FieldSource } from './fields';
 
 /** The facts that message templates can use in every approval of a work item. */
 const FACTS = ['priority', 'type', 'status', 'field:assignee'];
@@ -14,7 +16,8 @@ export function readDisplay(source: FieldSource): Approval['display'] {
 
 /** Updates the display values of a pending approval. No decision depends on them, so a change causes no event. */
 export function withDisplay(approval: Approval, source: FieldSource, sequence: number): Approval {
-  const [before, values] = [approval.display?.values ?? [], valuesIn(source)];
+  const before = approval.display?.values ?? [];
+  const values = valuesIn(source);
   const isSame = before.length === values.length && fieldChanges(before, values).length === 0;
   return isSame || approval.status !== 'pending' ? approval : { ...approval, display: { values, shownFrom: sequence } };
 }

@@ -29,36 +29,38 @@ export function writtenFields(approval: Approval, content: SubjectContent): read
 /** Makes the written values part of what was approved, so that any later edit of their fields is a change. */
 export function withWritten<A extends Approval>(approval: A, seen: Fingerprint, written: readonly string[]): A {
   const { basis } = approval;
-  const fresh = written.filter((part) => basis.parts[part]?.hash !== seen.parts[part]?.hash);
-  if (fresh.length === 0) return approval;
-  const entriesOf = ({ parts }: Fingerprint, isFresh: boolean) =>
-    Object.entries(parts).filter(([part]) => fresh.includes(part) === isFresh);
-  const parts = Object.fromEntries([...entriesOf(basis, false), ...entriesOf(seen, true)]);
-  return { ...approval, basis: { ...basis, parts } };
+  const newlyWritten = written.filter((part) => basis.parts[part]?.hash !== seen.parts[part]?.hash);
+  if (newlyWritten.length === 0) return approval;
+  const untouchedParts = Object.entries(basis.parts).filter(([part]) => !newlyWritten.includes(part));
+  const writtenParts = Object.entries(seen.parts).filter(([part]) => newlyWritten.includes(part));
+  return { ...approval, basis: { ...basis, parts: Object.fromEntries([...untouchedParts, ...writtenParts]) } };
 }
 
 /**
- * The definition's own labels are added and removed as the verdict changes, even if another approval in the series is
- * open.
+ * The changes from the basis to `seen`, apart from the labels that this or an earlier approval's actions add. Baton
+ * adds and removes those as the verdict changes, even while another approval in the series is open.
  */
 export function editsIn(
   { basis, terms }: Pick<Approval, 'basis' | 'terms'>,
   seen: Fingerprint,
   earlierLabels: readonly string[] = [],
 ): readonly ContentChange[] {
-  const own = [...ownLabels(terms), ...earlierLabels];
-  return changesBetween(withoutLabels(basis, own), withoutLabels(seen, own));
+  const ignoredLabels = [...ownLabels(terms), ...earlierLabels];
+  return changesBetween(withoutLabels(basis, ignoredLabels), withoutLabels(seen, ignoredLabels));
 }
 
 export const ownLabels = ({ onApproved }: Approval['terms']): readonly string[] =>
   onApproved.flatMap((effect) => (effect.type === 'add-label' ? [effect.label] : []));
 
-/** Each label is one passage. Older fingerprints have only an excerpt, so labels are compared by their text. */
-function withoutLabels(fingerprint: Fingerprint, own: readonly string[]): Fingerprint {
+/**
+ * A fingerprint stores each label as a "passage": a short hash, followed by the label. Older fingerprints have only an
+ * excerpt, so the text of the remaining labels serves as their hash.
+ */
+function withoutLabels(fingerprint: Fingerprint, ignoredLabels: readonly string[]): Fingerprint {
   const { labels, ...parts } = fingerprint.parts;
-  if (labels === undefined || own.length === 0) return fingerprint;
-  const all = labels.passages?.map((each) => each.slice(PASSAGE_HASH_CHARS)) ?? labels.excerpt.split('\n');
-  const text = all.filter((label) => !own.includes(label)).join('\n');
-  const rest = { hash: text, name: labels.name, excerpt: text.slice(0, EXCERPT_CHARS) };
-  return { ...fingerprint, parts: text === '' ? parts : { ...parts, labels: rest } };
+  if (labels === undefined || ignoredLabels.length === 0) return fingerprint;
+  const allLabels = labels.passages?.map((passage) => passage.slice(PASSAGE_HASH_CHARS)) ?? labels.excerpt.split('\n');
+  const text = allLabels.filter((label) => !ignoredLabels.includes(label)).join('\n');
+  const remaining = { hash: text, name: labels.name, excerpt: text.slice(0, EXCERPT_CHARS) };
+  return { ...fingerprint, parts: text === '' ? parts : { ...parts, labels: remaining } };
 }

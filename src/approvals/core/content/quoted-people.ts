@@ -9,6 +9,11 @@ import {
 import type { SubjectContent } from '../../../site/subjects/core/model';
 import type { Approval } from '../model';
 
+/**
+ * An approval stores excerpts of its subject, in which an @mention is only a name. To erase a person's data later,
+ * Baton has to know whose name that is, so the approval's `mentions` pairs each quoted name with its account.
+ */
+
 type Mentioned = Pick<SubjectContent, 'mentions' | 'erased'>;
 
 /** Notes whose names the approval quotes, so that erasure finds them. Removes the names that erasure has missed. */
@@ -27,13 +32,16 @@ export function withQuotedPeople(stored: Approval, content: Mentioned): Approval
   return noted.length > (approval.mentions?.length ?? 0) ? { ...approval, mentions: noted } : approval;
 }
 
-/** An older record quotes names without their accounts, so only a read of the work item shows who was erased. */
+/**
+ * The names of erased people that the approval still quotes. An older record quotes names without their accounts, so
+ * only a read of the work item shows who was erased.
+ */
 export const missedByErasure = (approval: Approval, { mentions = [], erased }: Mentioned): readonly NameToErase[] =>
   namesToErase([...mentions, ...(approval.mentions ?? [])], erased).filter((name) =>
     hasName(quotedTextOf(approval), name),
   );
 
-/** The old and new names of people who were erased or renamed, which is not an edit. */
+/** The names to ignore when comparing texts: the old and new names of people who were erased or renamed. */
 export function unstableNames(
   { mentions: noted = [] }: Pick<Approval, 'mentions'>,
   { mentions = [], erased = [] }: Mentioned,

@@ -10,6 +10,12 @@ import { isWatchingFiles, listedFilesMark } from './attachments';
 import { baselineBetween, digestIn } from './baselines';
 import { detailFields, fieldsRevision } from './fields';
 
+/**
+ * A person must decide on the content that they were shown. So each request carries a `seen` mark: the content's
+ * digest, plus the revision of the shown fields and a mark of the files where needed. This file builds and checks that
+ * mark, and keeps a short log of edits to tell a person what has changed since theirs.
+ */
+
 type Edit = NonNullable<Approval['edits']>[number];
 
 /** Only the latest edits are stored individually, because every decision rewrites the whole record. */
@@ -40,56 +46,64 @@ const QUOTED = '.quoted';
 export const seenInQuote = (approval: Approval): string => currentContent(approval).digest + QUOTED;
 export const isFromQuote = (seen: string): boolean => seen.endsWith(QUOTED);
 
-type Sighting = { readonly by: PersonId; readonly seen: string; readonly via?: DecisionSurface };
+/** Who decides, where, and with which mark. */
+type SeenClaim = { readonly by: PersonId; readonly seen: string; readonly via?: DecisionSurface };
 
-const isFromOutside = ({ by, seen, via }: Sighting): boolean => isExternal(by) || via === 'email' || isFromQuote(seen);
+const isFromOutside = ({ by, seen, via }: SeenClaim): boolean => isExternal(by) || via === 'email' || isFromQuote(seen);
 
 /** The mark of the files that the person had in view. A reader from outside is told the number of all files. */
-export const seenFiles = (approval: Approval, sighting: Sighting): string =>
-  isFromOutside(sighting) ? listedFilesMark(approval) : splitSeen(sighting.seen).files;
+export const seenFiles = (approval: Approval, claim: SeenClaim): string =>
+  isFromOutside(claim) ? listedFilesMark(approval) : splitSeen(claim.seen).files;
 
 /** Whether the person was shown the current content. External approvers and outsiders aren't shown the fields. */
-export function hasSeen(approval: Approval, sighting: Sighting): boolean {
-  const seen = splitSeen(sighting.seen).content;
-  if (isFromOutside(sighting))
-    return (
-      approval.terms.changes.onChange === 'ignore' ||
-      seen === currentContent(approval).digest ||
-      seen === seenInQuote(approval)
-    );
-  return !checksSeen(approval) || seen === seenOf(approval);
+export function hasSeen(approval: Approval, claim: SeenClaim): boolean {
+  const seen = splitSeen(claim.seen).content;
+  if (!isFromOutside(claim)) return !checksSeen(approval) || seen === seenOf(approval);
+  if (approval.terms.changes.onChange === 'ignore') return true;
+  return seen === currentContent(approval).digest || seen === seenInQuote(approval);
 }
+
+// Recording edits
 
 /** Records the changes that one read found, so that a person who decides on older content can be told what changed. */
 export function withEdit(before: Approval, after: Approval, events: readonly ApprovalEvent[]): Approval {
-  const [from, to] = [seenOf(before), seenOf(after)];
+  const from = seenOf(before);
+  const to = seenOf(after);
   // Until the outcome is final, an undo can bring the requests back.
   if ((after.status !== 'pending' && after.settled) || from === to) return after;
   const changes = events.flatMap((event) => ('changes' in event ? (event.changes ?? []) : []));
   const fromVersion = currentContent(before).version;
   const edit = { from, fromVersion, changes: mergeByPart([...contentChanges(before, after), ...changes]) };
   const steps = after.steps.map((step, index) => withAskedContent(step, before.steps[index], { from, to }));
-  return { ...after, steps, edits: withoutOldEdits([...(after.edits ?? []), edit], steps) };
+  return { ...after, steps, edits: compactEdits([...(after.edits ?? []), edit], steps) };
 }
 
-/** Records the pre-edit content for everyone who had already been asked. */
+/** Sets `askedAbout` for everyone who was asked before the edit. It stays at the first content that they were shown. */
 function withAskedContent(step: Step, before: Step | undefined, { from, to }: { from: string; to: string }): Step {
   if (before === undefined || !('openedAt' in before) || before.openedAt === undefined) return step;
-  // A person who has left may get a seat again, and decide from their old message. An outsider must not learn more.
-  const wasAsked = ({ id }: Approver) =>
-    before.approvers.some((each) => each.id === id && (!each.left || !(each.outside || isExternal(id))));
-  // Reverting to the original content is also a change for anyone who was asked again, and for delegates who joined in
-  // between.
-  const isNews = ({ round, delegates }: Approver) => round > 0 || delegates.length > 0;
-  const approvers = step.approvers.map((each) => {
-    const { askedAbout = from } = each;
-    return wasAsked(each) ? { ...each, askedAbout: askedAbout === to && isNews(each) ? from : askedAbout } : each;
+  const approvers = step.approvers.map((approver) => {
+    if (!wasAskedIn(before, approver)) return approver;
+    const { askedAbout = from, round, delegates } = approver;
+    // After edits from A to B and back to A, a person who may have been sent B has to hear what changed since B.
+    const isReverted = askedAbout === to;
+    const mayHaveSeenEdit = round > 0 || delegates.length > 0;
+    return { ...approver, askedAbout: isReverted && mayHaveSeenEdit ? from : askedAbout };
   });
   return { ...step, approvers };
 }
 
-/** Older edits are merged, so that each starts at content that someone was asked about. */
-function withoutOldEdits(edits: readonly Edit[], steps: readonly Step[]): readonly Edit[] {
+/**
+ * Includes a person who has left the step, because they may get a seat again and decide from their old message. An
+ * outsider or external approver who has left must not learn more.
+ */
+const wasAskedIn = ({ approvers }: Step, { id }: Approver): boolean =>
+  approvers.some((seat) => seat.id === id && !(seat.left && (seat.outside || isExternal(id))));
+
+/**
+ * Keeps the latest edits, and a few before them that start at content that someone was asked about. Any other edit is
+ * merged into the kept one before it, or dropped if there is none.
+ */
+function compactEdits(edits: readonly Edit[], steps: readonly Step[]): readonly Edit[] {
   const asked = new Set(steps.flatMap(({ approvers }) => approvers.map(({ askedAbout }) => askedAbout)));
   const older: Edit[] = [];
   for (const edit of edits.slice(0, -KEPT_EDITS)) {
@@ -100,41 +114,61 @@ function withoutOldEdits(edits: readonly Edit[], steps: readonly Step[]): readon
   return [...older, ...edits.slice(-KEPT_EDITS)];
 }
 
-/** Each approval stores its changes from the basis, so this reverses the changes of `one` and adds those of `other`. */
-function contentChanges(one: Approval, other: Approval): readonly ContentChange[] {
-  const undone = (one.changed?.changes ?? []).map((each) => ({ ...each, before: each.after, after: each.before }));
-  const made = other.changed?.changes ?? [];
-  return currentContent(one).digest === currentContent(other).digest ? [] : [...undone, ...made];
+/** Both states store their changes from the basis, so this reverses the earlier ones and adds the later ones. */
+function contentChanges(earlier: Approval, later: Approval): readonly ContentChange[] {
+  const undone = (earlier.changed?.changes ?? []).map((change) => ({
+    ...change,
+    before: change.after,
+    after: change.before,
+  }));
+  const made = later.changed?.changes ?? [];
+  return currentContent(earlier).digest === currentContent(later).digest ? [] : [...undone, ...made];
 }
+
+/** One change for each part. Parts that were changed back are left out, unless nothing else would remain. */
+function mergeByPart(changes: readonly ContentChange[]): readonly ContentChange[] {
+  const byPart = new Map<string, ContentChange>();
+  for (const change of changes) byPart.set(change.part, mergeChanges(byPart.get(change.part) ?? change, change));
+  const merged = [...byPart.values()];
+  const lasting = merged.filter((change) => !isChangedBack(change));
+  return lasting.length > 0 ? lasting : merged;
+}
+
+/**
+ * A value that is quoted whole has no `extent`, and goes from its first state to its last. A long text keeps its last
+ * quote. A change of `structure` isn't visible in the text, so it doesn't replace a quote.
+ */
+function mergeChanges(earlier: ContentChange, later: ContentChange): ContentChange {
+  if (later.extent === 'unquoted') return later;
+  const areWholeValues = earlier.extent === undefined && later.extent === undefined;
+  if (areWholeValues || earlier === later) return { ...later, before: earlier.before };
+  if (later.extent === 'structure') return earlier;
+  return { ...later, extent: 'passages' };
+}
+
+function isChangedBack({ before, after, extent }: ContentChange): boolean {
+  const quoteMayHideChange = extent === 'structure' || extent === 'unquoted' || after.endsWith('…');
+  return before === after && !quoteMayHideChange;
+}
+
+// Telling a person what has changed
 
 /** The changes since the person saw the content, as far as the record still has them. */
 export function changesSince(approval: Approval, seen: string): readonly ContentChange[] {
   const { edits = [], changed } = approval;
   if (edits.length === 0 || seen === seenOf(approval)) return changed?.changes ?? [];
-  const first = edits.findLastIndex(({ from }) => from === seen);
-  const merged = mergeByPart(edits.slice(Math.max(0, first)).flatMap(({ changes }) => changes));
-  const from = digestIn(seen);
-  const watched = from === currentContent(approval).digest ? [] : baselineBetween(approval, from)?.changes;
-  if (watched === undefined) return merged;
-  return [...watched, ...merged.filter(({ part, extent }) => !extent && !watched.some((each) => each.part === part))];
-}
-
-/** One change for each part, from its first value to its last. Of a long text, it has the last quote. */
-function mergeByPart(changes: readonly ContentChange[]): readonly ContentChange[] {
-  const byPart = new Map<string, ContentChange>();
-  for (const each of changes) {
-    const first = byPart.get(each.part) ?? each;
-    const isWhole = first.extent === undefined && each.extent === undefined;
-    if (each.extent === 'unquoted') byPart.set(each.part, each);
-    else if (isWhole || first === each) byPart.set(each.part, { ...each, before: first.before });
-    else if (each.extent !== 'structure') byPart.set(each.part, { ...each, extent: 'passages' });
-  }
-  // Identical quotes mean that the part was restored, unless the change isn't visible in a quote.
-  const visible = [...byPart.values()].filter(
-    ({ before, after, extent }) =>
-      before !== after || extent === 'structure' || extent === 'unquoted' || after.endsWith('…'),
+  const firstUnseen = Math.max(
+    0,
+    edits.findLastIndex(({ from }) => from === seen),
   );
-  return visible.length > 0 ? visible : [...byPart.values()];
+  const logged = mergeByPart(edits.slice(firstUnseen).flatMap(({ changes }) => changes));
+
+  // A direct comparison of the two contents takes precedence. The log adds only the whole values that it lacks.
+  const from = digestIn(seen);
+  const compared = from === currentContent(approval).digest ? [] : baselineBetween(approval, from)?.changes;
+  if (compared === undefined) return logged;
+  const comparedParts = compared.map(({ part }) => part);
+  return [...compared, ...logged.filter(({ part, extent }) => !extent && !comparedParts.includes(part))];
 }
 
 /** How the content differs from what a person was asked about. The versions are page versions. */
@@ -157,19 +191,28 @@ export function changedSinceAsked(
 ): ChangesSinceRequest | undefined {
   const step = approval.steps[index];
   if (step?.status !== 'open' || !checksSeen(approval)) return undefined;
-  const awaited = step.approvers.filter(isUndecided);
-  const own = awaited.filter(({ id }) => id === (reader ?? id));
-  const seats = own.length > 0 ? own : awaited.filter(({ delegates }) => delegates.some(({ id }) => id === reader));
-  const asked = seats.flatMap(({ askedAbout }) => (askedAbout && askedAbout !== seenOf(approval) ? [askedAbout] : []));
+  const seats = undecidedSeatsOf(step, reader);
+  const staleMarks = seats.flatMap(({ askedAbout }) =>
+    askedAbout && askedAbout !== seenOf(approval) ? [askedAbout] : [],
+  );
   const { edits = [] } = approval;
   const position = (seen: string) => edits.findLastIndex(({ from }) => from === seen);
-  const [first] = asked.sort((one, other) => position(one) - position(other));
-  if (first === undefined) return undefined;
-  const { fromVersion } = edits[Math.max(0, position(first))] ?? {};
+  const [oldestMark] = staleMarks.sort((one, other) => position(one) - position(other));
+  if (oldestMark === undefined) return undefined;
+  const { fromVersion } = edits[Math.max(0, position(oldestMark))] ?? {};
   return {
-    changes: changesSince(approval, first),
-    from: digestIn(first),
+    changes: changesSince(approval, oldestMark),
+    from: digestIn(oldestMark),
     fromVersion,
     version: currentContent(approval).version,
   };
+}
+
+/** The reader's own seat, or else those for which they are a delegate. */
+function undecidedSeatsOf({ approvers }: Step, reader: PersonId | undefined): readonly Approver[] {
+  const undecided = approvers.filter(isUndecided);
+  if (reader === undefined) return undecided;
+  const ownSeats = undecided.filter(({ id }) => id === reader);
+  if (ownSeats.length > 0) return ownSeats;
+  return undecided.filter(({ delegates }) => delegates.some(({ id }) => id === reader));
 }

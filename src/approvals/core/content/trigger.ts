@@ -9,7 +9,10 @@ import { inScope } from '../scope';
 /** The change that made a definition apply to a subject. */
 export type Trigger = Omit<PastState, 'facts'>;
 
-/** The present and past facts of a subject. */
+/**
+ * A subject's present facts, and its changes, newest first. Each change has the facts from just before it, or none if
+ * it created the subject.
+ */
 export type FactHistory = {
   readonly state: { readonly subject: Pick<Subject, 'kind'>; readonly facts: SubjectFacts };
   readonly past: readonly PastState[];
@@ -48,8 +51,8 @@ export function triggerOf(definition: StartTerms, { state, past }: FactHistory):
 
 /** The history as it was just before the given time. */
 export function historyUntil({ state, past }: FactHistory, at: Instant): FactHistory {
-  const facts = past.findLast((each) => each.at >= at)?.facts ?? state.facts;
-  return { state: { ...state, facts }, past: past.filter((each) => each.at < at) };
+  const facts = past.findLast((change) => change.at >= at)?.facts ?? state.facts;
+  return { state: { ...state, facts }, past: past.filter((change) => change.at < at) };
 }
 
 /** The definition with its present start condition, and then with each former one. */
@@ -72,12 +75,12 @@ export const firstStartsSince = (definition: Definition): Instant | undefined =>
  * labels one by one, so of two that were set together, neither looks like the one that made the condition true.
  */
 export function isLabelFor(definition: StartTerms, { added, removed }: ReportedChange): boolean {
-  function names(condition: Condition, isNegated: boolean): boolean {
-    if (condition.op === 'not') return names(condition.of, !isNegated);
-    if ('of' in condition) return condition.of.some((each) => names(each, isNegated));
+  function matchesChange(condition: Condition, isNegated: boolean): boolean {
+    if (condition.op === 'not') return matchesChange(condition.of, !isNegated);
+    if ('of' in condition) return condition.of.some((part) => matchesChange(part, isNegated));
     return condition.fact === 'label' && holds(condition, isNegated ? removed : added);
   }
-  return conditionsOf(definition).some((each) => names(each, false));
+  return conditionsOf(definition).some((part) => matchesChange(part, false));
 }
 
 /**

@@ -2,7 +2,8 @@ import { doubtsAbout } from '../../../site/subjects/core/edit';
 import type { Approval } from '../model';
 import type { ApprovalTransition } from '../transition';
 import { nameOf } from './field-text';
-import { type FieldSource, readValues } from './fields';
+import { readValues } from './field-values';
+import type { FieldSource } from './fields';
 
 type Unchecked = NonNullable<Approval['unchecked']>;
 

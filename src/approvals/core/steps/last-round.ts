@@ -1,5 +1,6 @@
 import type { ContentChange } from '../../../site/subjects/core/model';
-import { currentFields, fieldChanges } from '../content/fields';
+import { fieldChanges } from '../content/field-changes';
+import { currentFields } from '../content/fields';
 import type { Approval } from '../model';
 
 /** Records the field values with which a new round starts, and how they differ from the previous round's. */

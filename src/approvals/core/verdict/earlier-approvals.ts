@@ -1,9 +1,11 @@
-import { type ApprovalId, toPersonId } from '../../../base/shared/brand';
+import { type ApprovalId, type PersonId, toPersonId } from '../../../base/shared/brand';
 import { isDeleted, isTrial } from '../approval';
 import { decidersOf, hasEarlierDecisions } from '../content/approved-text';
 import { type Baseline, MAX_BASELINES } from '../content/baselines';
-import { approvedFields, fieldChanges, fieldsRevision } from '../content/fields';
+import { fieldChanges } from '../content/field-changes';
+import { fieldsRevision } from '../content/fields';
 import { lateFilesOf } from '../content/late-files';
+import { approvedFields } from '../content/outcome-changes';
 import { ownLabels } from '../content/own-writes';
 import { closingContent } from '../content/page-versions';
 import { isDirect } from '../direct';
@@ -13,18 +15,27 @@ import { rejectionsIn } from '../steps/remarks';
 import { isObjection } from '../steps/steps';
 import { overrulerOf, seriesOf } from './verdict';
 
+/**
+ * Finds what a request tells its approvers about the subject's past: the content that was last approved, to show the
+ * changes since, and who rejected the last attempt.
+ */
+
 type EarlierApproval = { readonly approval: Approval; readonly approved: NonNullable<Baseline['approved']> };
 
 const MAX_NAMED = 3;
 
-/** The approvals that a new one is compared with: the last, and for a direct request each reader's own last. */
+/**
+ * The approvals that a new one is compared with: the last one, and for a direct request also the last one that each of
+ * its approvers approved. `readers` are the approvers who get that comparison.
+ */
 export function earlierApprovals(started: Approval, onSubject: readonly Approval[]): readonly EarlierApproval[] {
   const isDirectRequest = isDirect(started.definition);
   const candidates = comparableWith(started, onSubject)
     .filter(isBaseline)
-    .sort((one, other) => other.closedAt - one.closedAt || other.startedAt - one.startedAt)
+    .sort(lastClosedFirst)
     .map((approval) => ({ approval, by: decidersOf(approval, ['approve']).map(toPersonId) }));
   const asked = isDirectRequest ? started.steps.flatMap(({ approvers }) => approvers.map(({ id }) => id)) : [];
+  const lastApprovedBy = (person: PersonId) => candidates.find(({ by }) => by.includes(person))?.approval;
   return candidates
     .map(({ approval, by }) => ({
       approval,
@@ -33,7 +44,7 @@ export function earlierApprovals(started: Approval, onSubject: readonly Approval
         at: approval.closedAt,
         by: by.slice(0, MAX_NAMED),
         others: by.slice(MAX_NAMED).length,
-        readers: asked.filter((id) => candidates.find((each) => each.by.includes(id))?.approval === approval),
+        readers: asked.filter((id) => lastApprovedBy(id) === approval),
         policy: approval.terms.changes,
         labels: ownLabels(approval.terms),
         fields: approvedFields(approval),
@@ -43,6 +54,9 @@ export function earlierApprovals(started: Approval, onSubject: readonly Approval
     .filter(({ approved }, index) => index === 0 || approved.readers.length > 0)
     .slice(0, MAX_BASELINES);
 }
+
+const lastClosedFirst = (one: ClosedApproval, other: ClosedApproval): number =>
+  other.closedAt - one.closedAt || other.startedAt - one.startedAt;
 
 /** Each direct request begins a series of its own, so it looks back on all approvals of its subject. */
 const comparableWith = (approval: Approval, onSubject: readonly Approval[]): readonly Approval[] =>
@@ -54,16 +68,23 @@ function isBaseline(approval: Approval): approval is ClosedApproval {
   if (status !== 'approved' || terms.changes.onChange === 'ignore') return false;
   if (isDeleted(approval) || isTrial(approval)) return false;
   const { digest } = closingContent(approval);
-  const hasEarlierSilence = steps.some((step) => step.status === 'approved' && (step.basis ?? digest) !== digest);
-  return !hasEarlierDecisions(approval) && !hasEarlierSilence && !hasEarlierValues(approval);
+  const hasAutoApprovedEarlierText = steps.some(
+    (step) => step.status === 'approved' && (step.basis ?? digest) !== digest,
+  );
+  return !hasEarlierDecisions(approval) && !hasAutoApprovedEarlierText && !hasDecisionsOnEarlierValues(approval);
 }
 
-/** Decisions stand when a field changes that is shown but not watched. */
-function hasEarlierValues(approval: Approval): boolean {
+/**
+ * Whether a shown field changed between two decisions. If the field isn't watched, the first decision stands, although
+ * it was made on another value. The revision is the sequence number of that change.
+ */
+function hasDecisionsOnEarlierValues(approval: Approval): boolean {
   const { steps, fields } = approval;
   const revision = fieldsRevision(approval);
-  const decided = steps.flatMap(({ approvers }) => approvers.flatMap(({ decision }) => decision?.sequence ?? []));
-  const isBetween = Math.min(...decided) < revision && revision < Math.max(...decided);
+  const decisionSequences = steps.flatMap(({ approvers }) =>
+    approvers.flatMap(({ decision }) => decision?.sequence ?? []),
+  );
+  const isBetween = Math.min(...decisionSequences) < revision && revision < Math.max(...decisionSequences);
   return isBetween && fieldChanges(fields?.round?.values ?? fields?.atStart ?? [], approvedFields(approval)).length > 0;
 }
 
@@ -72,7 +93,9 @@ export function voidBaselinesOf(approval: Approval, onSubject: readonly Approval
   if (approval.status !== 'pending') return undefined;
   const ids = (approval.baselines ?? []).flatMap(({ approved }) => {
     const earlier = onSubject.find(({ id }) => id === approved?.id);
-    return !earlier || (isBaseline(earlier) && earlier.closedAt === approved?.at) ? [] : [earlier.id];
+    if (earlier === undefined) return [];
+    const stillStands = isBaseline(earlier) && earlier.closedAt === approved?.at;
+    return stillStands ? [] : [earlier.id];
   });
   return ids.length === 0 ? undefined : ids;
 }
@@ -102,20 +125,23 @@ export function earlierRejectionOf(approval: Approval, onSubject: readonly Appro
 }
 
 /** The last of these approvals that someone rejected, unless another was approved after it. */
-function lastFailedAmong(some: readonly Approval[], onSubject: readonly Approval[]): Approval | undefined {
-  const counts = (each: Approval) =>
-    each.status === 'approved'
-      ? !isDeleted(each) && overrulerOf(each, onSubject) === undefined
-      : rejectionsOfFailed(each).length > 0;
-  const [last] = some
-    .filter((each): each is ClosedApproval => each.status !== 'pending' && !isTrial(each) && counts(each))
-    .sort((one, other) => other.closedAt - one.closedAt || other.startedAt - one.startedAt);
+function lastFailedAmong(candidates: readonly Approval[], onSubject: readonly Approval[]): Approval | undefined {
+  const isApprovedOrRejected = (approval: Approval) =>
+    approval.status === 'approved'
+      ? !isDeleted(approval) && overrulerOf(approval, onSubject) === undefined
+      : rejectionsOfFailed(approval).length > 0;
+  const [last] = candidates
+    .filter(
+      (approval): approval is ClosedApproval =>
+        approval.status !== 'pending' && !isTrial(approval) && isApprovedOrRejected(approval),
+    )
+    .sort(lastClosedFirst);
   return last?.status === 'approved' ? undefined : last;
 }
 
 /** A vote counts as a rejection only if it rejected its step. */
 const rejectionsOfFailed = (approval: Approval): NonNullable<EarlierRejection>['decisions'] => [
-  ...rejectionsIn(approval).map((each) => ({ ...each, kind: 'reject' as const })),
+  ...rejectionsIn(approval).map((rejection) => ({ ...rejection, kind: 'reject' as const })),
   ...currentDecisionsOf(
     approval,
     (step, decision) => decision.kind === 'vote' && step.status === 'rejected' && isObjection(step, decision),

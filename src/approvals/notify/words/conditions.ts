@@ -1,7 +1,8 @@
 import { list } from '../../../base/shared/format';
 import { quotedStepLabel } from '../../../base/shared/steps/step-names';
+import { fieldChanges } from '../../core/content/field-changes';
 import { nameOf, toSingleLine } from '../../core/content/field-text';
-import { currentFields, fieldChanges } from '../../core/content/fields';
+import { currentFields } from '../../core/content/fields';
 import type { Approval, FieldValue } from '../../core/model';
 
 /**

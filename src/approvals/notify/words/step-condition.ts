@@ -6,7 +6,7 @@ import { fieldOf } from '../../../site/subjects/core/fact-fields';
 import { formatSeconds, formatValue } from '../../../site/subjects/core/format-value';
 import type { SubjectState } from '../../../site/subjects/core/model';
 import { nameOf, toSingleLine } from '../../core/content/field-text';
-import { readValues } from '../../core/content/fields';
+import { readValues } from '../../core/content/field-values';
 import { uncheckedText } from '../../core/content/unchecked';
 import type { FieldValue } from '../../core/model';
 import { isFactOf } from '../../core/scope';

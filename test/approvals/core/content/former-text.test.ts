@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { fieldChanges, readValues } from '../../../../src/approvals/core/content/fields';
+import { fieldChanges } from '../../../../src/approvals/core/content/field-changes';
+import { readValues } from '../../../../src/approvals/core/content/field-values';
 import { doc, fieldWith, node, text } from '../../../site/subjects/content/given-content';
 
 const valuesOf = (value: unknown) => readValues(['field:field'], { facts: {}, content: fieldWith(value) });
@@ -12,7 +13,7 @@ describe.each([
   [`${'| Japan | 150 |\n'.repeat(30).slice(0, 200)}…`, doc(node('table', ...Array(30).fill(row)))],
   ['Pay  [~accountid:ben]\n\n150', 'Pay  [~accountid:ben]\n\n150'],
 ])('the text %j of an older record', (stored, value) => {
-  it('changes only with an edit', () => {
+  it('counts as changed after an edit, but not when it is only spelled differently', () => {
     const before = [{ part: 'field', text: stored }];
 
     expect(fieldChanges(before, valuesOf(value))).toEqual([]);

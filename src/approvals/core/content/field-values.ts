@@ -1,0 +1,99 @@
+import { fieldTypeOf } from '../../../base/shared/fields';
+import { withoutErased } from '../../../site/people/core/erasure';
+import { FORMER_USER, namesToErase, withoutMentioned } from '../../../site/people/core/mentions';
+import { formatSeconds } from '../../../site/subjects/core/format-value';
+import { isDocument } from '../../../site/subjects/core/has-value';
+import { EXCERPT_CHARS } from '../../../site/subjects/core/model';
+import { withoutCutToken } from '../../../site/subjects/core/person-token';
+import type { Approval, FieldValue } from '../model';
+import { fieldChanges } from './field-changes';
+import { type ApprovalSetup, currentFields, type FieldSource, partOf, shownFacts } from './fields';
+import { factsToKeep } from './outcome-changes';
+import { unstableNames } from './quoted-people';
+
+/**
+ * Reads the values that a request shows from its subject, without the personal data of erased people. A "fact" is a
+ * field as a condition names it, such as `field:duedate`, and a "part" is its ID, such as `duedate`.
+ */
+
+/** Confluence supplies no names for its fields, and both products call a project a space. */
+const DISPLAY_NAMES = new Map([
+  ['labels', 'Labels'],
+  ['space', 'Space'],
+  ['project', 'Space'],
+]);
+
+/** Builds an approval's initial `fields`. Returns undefined if it shows none. */
+export function readFields(approval: ApprovalSetup, source: FieldSource): Approval['fields'] {
+  const atStart = fieldValues(approval, source);
+  if (atStart.length === 0) return undefined;
+  return { atStart, kept: factsToKeep(approval, source.facts) };
+}
+
+/** Reads the shown fields. Keeps a stored value that differs only by its format, an erasure, or a person's new name. */
+export function fieldValues(
+  approval: ApprovalSetup & Pick<Approval, 'fields' | 'mentions'>,
+  source: FieldSource,
+): readonly FieldValue[] {
+  const storedValues = currentFields(approval);
+  const ignoredNames = unstableNames(approval, source.content);
+  // An erasure that is still under way may not have reached the record yet.
+  const redactedValues = withoutMentioned(withoutErased(storedValues, source.content.erased), ignoredNames);
+  const valuesWithRedactions = storedValues.filter((stored, index) => hasRedaction(stored, redactedValues[index]));
+
+  return readValues(shownFacts(approval), source).map((fresh) => {
+    const rawValue = storedValues.find((stored) => stored.part === fresh.part && isSameInRawFormat(stored, source));
+    if (rawValue !== undefined) return rawValue;
+
+    const stored = valuesWithRedactions.find(({ part }) => part === fresh.part);
+    if (stored === undefined) return fresh;
+    const isSameOnceRedacted = fieldChanges(redactedValues, [withoutMentioned(fresh, ignoredNames)]).length === 0;
+    return isSameOnceRedacted ? stored : fresh;
+  });
+}
+
+/** Whether an address or a name was removed from the stored value earlier, or from its redacted copy just now. */
+const hasRedaction = (stored: FieldValue, redacted: FieldValue | undefined): boolean =>
+  stored.erased !== undefined || stored.text.includes(FORMER_USER) || stored.text !== redacted?.text;
+
+/** Older records store some values as Jira sends them, such as a number of seconds instead of "4h". */
+function isSameInRawFormat({ part, text }: FieldValue, { facts, content }: FieldSource): boolean {
+  const rawSeconds = isDuration(part) ? facts[`field:${part}`]?.[0] : undefined;
+  const rawText = content.encoded?.[part] ?? rawSeconds;
+  return rawText !== undefined && text === truncate(rawText);
+}
+
+/** Reads the field behind each fact, formatted for display. */
+export function readValues(factNames: readonly string[], source: FieldSource): readonly FieldValue[] {
+  const { facts, content } = source;
+  const values = factNames.map((fact) => {
+    const part = partOf(fact);
+    return {
+      part,
+      name: DISPLAY_NAMES.get(part) ?? content.names?.[part],
+      text: withoutErased(truncate(displayText(fact, source)), content.erased),
+      ids: facts[`id:${fact}`],
+      isRichText: isDocument(content.sources?.[part]) || undefined,
+    };
+  });
+  return withoutMentioned(values, namesToErase(content.mentions, content.erased));
+}
+
+function displayText(fact: string, { facts, content }: FieldSource): string {
+  const part = partOf(fact);
+  const formatted = content.parts[part];
+  // Labels come from the facts, because the content would include the labels that Baton added.
+  if (formatted !== undefined && part !== 'labels') return formatted;
+
+  const values = facts[fact] ?? [];
+  const lines = isDuration(part) ? values.map((seconds) => formatSeconds(Number(seconds))) : values;
+  return lines.toSorted().join('\n');
+}
+
+function truncate(text: string): string {
+  const chars = [...text];
+  if (chars.length <= EXCERPT_CHARS) return text;
+  return `${withoutCutToken(chars.slice(0, EXCERPT_CHARS).join(''))}…`;
+}
+
+const isDuration = (part: string): boolean => fieldTypeOf(part)?.format === 'seconds';
