@@ -9,6 +9,12 @@ import { awaitsRequest, awaitsRevision, contactOf, isShelvedOrDormant, mayTakeOv
 import { requesterAndPortalOwner, requesterTurnsOf, turnsFor } from './requester-turns';
 import type { ApprovalTurn, TurnTask } from './turn';
 
+/**
+ * A closed approval can still give people a turn: its subject was edited or hidden, it expired, or its validity ends.
+ * `listing` has its notes about the subject's other approvals, such as that a newer one has taken over. The "contact"
+ * looks after the subject between approvals, and is the requester or the page's owner.
+ */
+
 /** The part of `turnsOf` for an approval that has an outcome. */
 export const closedTurnsOf = (approval: ClosedApproval): readonly ApprovalTurn[] =>
   isDeleted(approval) ? [] : [...subjectTurnsOf(approval), ...expiryTurns(approval), ...validityTurns(approval)];
@@ -18,29 +24,34 @@ export function subjectTurnsOf(approval: Approval): readonly ApprovalTurn[] {
   if (approval.status === 'pending' || isShelvedOrDormant(approval)) return [];
   if (awaitsRevision(approval)) return firstPerPerson(revisionTurns(approval));
   if (!awaitsRequest(approval)) return accessTurns(approval);
-  return approval.edited?.renewAt === undefined
-    ? firstPerPerson(requestTurns(approval))
-    : editorTurns(approval, 'renew');
+  const isRenewalPlanned = approval.edited?.renewAt !== undefined;
+  return isRenewalPlanned ? editorTurns(approval, 'renew') : firstPerPerson(requestTurns(approval));
 }
 
-/** The event that has a closed approval's notices planned again, if its turns differ, or those of a failed request may. */
+/** Returns `turns.changed` if the turns differ, which has the notices planned again. */
 export function turnEvents(before: Approval, after: Approval): readonly ApprovalEvent[] {
-  const concernsFailed = after.listing?.failed !== undefined && before.isDormant !== after.isDormant;
-  return concernsFailed || turnsText(before) !== turnsText(after) ? [{ type: 'turns.changed' }] : [];
+  // Archiving the page or the definition makes this approval dormant, which also ends a later failed request's turns.
+  const affectsFailedRequest = after.listing?.failed !== undefined && before.isDormant !== after.isDormant;
+  return affectsFailedRequest || serializeTurns(before) !== serializeTurns(after) ? [{ type: 'turns.changed' }] : [];
 }
 
-/** What a new listing does to an approval's turns. A change that the notices have yet to follow stays. */
+/** Whether a new listing ends some of an approval's turns, or brings some back. */
 export function turnChangeBy(listing: Approval['listing'], before: Approval): 'ended' | 'back' | undefined {
   const after = { ...before, listing };
-  const count = (each: Approval) => subjectTurnsOf(each).length + requesterTurnsOf(each).length;
-  if (count(after) > count(before)) return 'back';
-  return before.listing?.turnChange ?? (turnsText(before) === turnsText(after) ? undefined : 'ended');
+  const countTurns = (approval: Approval) => subjectTurnsOf(approval).length + requesterTurnsOf(approval).length;
+  if (countTurns(after) > countTurns(before)) return 'back';
+  const unannouncedChange = before.listing?.turnChange;
+  if (unannouncedChange !== undefined) return unannouncedChange;
+  return serializeTurns(before) === serializeTurns(after) ? undefined : 'ended';
 }
 
-const turnsText = (approval: Approval): string =>
+const serializeTurns = (approval: Approval): string =>
   JSON.stringify(approval.status === 'pending' ? requesterTurnsOf(approval) : closedTurnsOf(approval));
 
-/** The requester of an approval that followed an edit was only its editor, and doesn't look after the page. */
+/**
+ * Who hears that the validity ends. That is the requester, unless they only became one by editing the page, in which
+ * case `firstRequester` is set.
+ */
 const validityContactOf = (approval: Approval): AccountId =>
   approval.firstRequester === undefined ? actingRequester(approval) : contactOf(approval);
 
@@ -48,34 +59,38 @@ const validityContactOf = (approval: Approval): AccountId =>
 export const problemContactOf = (approval: Approval): AccountId =>
   isRenewal(approval) ? validityContactOf(approval) : actingRequester(approval);
 
-const editorTurns = ({ edited, resumedAt = 0 }: ClosedApproval, task: TurnTask): readonly ApprovalTurn[] =>
-  (edited?.by ?? []).flatMap(({ id: who, isMember, since }) =>
-    isMember && since !== undefined
-      ? [{ who, task, step: 0, since: Math.max(since, edited?.notRenewed?.at ?? 0, resumedAt), isShared: true }]
-      : [],
-  );
+/** A turn for each member of Confluence who has edited the page since the current turn began. */
+function editorTurns({ edited, resumedAt = 0 }: ClosedApproval, task: TurnTask): readonly ApprovalTurn[] {
+  const renewalFailedAt = edited?.notRenewed?.at ?? 0;
+  return (edited?.by ?? []).flatMap(({ id: who, isMember, since: firstEditAt }) => {
+    if (!isMember || firstEditAt === undefined) return [];
+    return [{ who, task, step: 0, since: Math.max(firstEditAt, renewalFailedAt, resumedAt), isShared: true }];
+  });
+}
 
+/** The turns to request approval again after an edit. */
 function requestTurns(approval: ClosedApproval): readonly ApprovalTurn[] {
   const { edited, outdatedAt = 0, resumedAt = 0, subject } = approval;
   const task = 'replace-outdated';
   const since = Math.max(edited?.since ?? outdatedAt, edited?.notRenewed?.at ?? 0, resumedAt);
   if (subject.kind === 'work-item')
     return turnsFor(approval, requesterAndPortalOwner(approval), { task, step: 0, since });
-  const able = (edited?.by ?? []).map(({ id }) => id).filter((id) => mayRequestAgain(approval, id));
+  const eligibleEditors = (edited?.by ?? []).map(({ id }) => id).filter((id) => mayRequestAgain(approval, id));
   return [
-    contactTurn(approval, ableContactOf(approval), { task, since }),
-    ...editorTurns(approval, task).filter(({ who }) => able.some((each) => each === who)),
+    contactTurn(approval, contactWhoMayRequest(approval), { task, since }),
+    ...editorTurns(approval, task).filter(({ who }) => eligibleEditors.some((editor) => editor === who)),
   ];
 }
 
+/** The turns to improve or undo an edit that wasn't approved. A requester who cancelled needs no notice of that. */
 function revisionTurns(approval: ClosedApproval): readonly ApprovalTurn[] {
   const { requester, closedAt: since, cancelled, editors = [] } = approval;
-  const turn = { task: 'revise', step: 0, since } as const;
+  const revision = { task: 'revise', step: 0, since } as const;
   const members = editors.flatMap(({ id, isMember }) => (isMember ? [id] : []));
-  const others = [requester, ...members].map((who) => ({ ...turn, who, isShared: true }));
-  return [{ ...turn, who: contactOf(approval) }, ...others].map((each) => ({
-    ...each,
-    isSilent: each.who === requester && cancelled === 'by-requester',
+  const sharedTurns = [requester, ...members].map((who) => ({ ...revision, who, isShared: true }));
+  return [{ ...revision, who: contactOf(approval) }, ...sharedTurns].map((turn) => ({
+    ...turn,
+    isSilent: turn.who === requester && cancelled === 'by-requester',
   }));
 }
 
@@ -83,7 +98,7 @@ const mayRequestAgain = (approval: Approval, person: AccountId): boolean =>
   person === approval.requester || mayTakeOver(approval, person);
 
 /** An owner who is a chosen approver can't request approval, so the turn stays with the requester. */
-function ableContactOf(approval: Approval): AccountId {
+function contactWhoMayRequest(approval: Approval): AccountId {
   const contact = contactOf(approval);
   return mayRequestAgain(approval, contact) ? contact : approval.requester;
 }
@@ -104,8 +119,8 @@ const firstPerPerson = (turns: readonly ApprovalTurn[]): readonly ApprovalTurn[]
 /** Lost access matters only while the approval says that the subject is approved. */
 function accessTurns(approval: ClosedApproval): readonly ApprovalTurn[] {
   const { status, unreadable, outdatedAt, validity, listing, subject } = approval;
-  const counts = status === 'approved' && outdatedAt === undefined && validity !== 'lapsed' && !listing?.replacedBy;
-  if (unreadable === undefined || !counts) return [];
+  const isInForce = status === 'approved' && outdatedAt === undefined && validity !== 'lapsed' && !listing?.replacedBy;
+  if (unreadable === undefined || !isInForce) return [];
   const who = subject.kind === 'page' ? contactOf(approval) : actingRequester(approval);
   return [{ who, task: 'allow-check', step: 0, since: unreadable.since }];
 }
@@ -120,7 +135,10 @@ function expiryTurns(approval: ClosedApproval): readonly ApprovalTurn[] {
   });
 }
 
-/** No one has to act if a newer approval has taken over, or the page is archived. */
+/**
+ * The turns to request approval again because the renewal couldn't start, or the approval has lapsed. No one has to act
+ * if a newer approval has taken over, or the page is archived.
+ */
 function validityTurns(approval: ClosedApproval): readonly ApprovalTurn[] {
   const { validUntil, validity, notRenewed, listing } = approval;
   if (validUntil === undefined || isDeferred(notRenewed) || listing?.isRenewed) return [];

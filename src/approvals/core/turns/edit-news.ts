@@ -3,7 +3,10 @@ import { currentContent } from '../approval';
 import type { Approval, PageEditor, Step } from '../model';
 import { contactOf } from './edit-state';
 
-/** An edit that gives no one a turn is news once. Later edits only update the message about it. */
+/**
+ * Decides whether an edit that gives no one a turn is "news", which gets a message of its own. Other edits only update
+ * the last such message, so that a series of edits doesn't flood anyone.
+ */
 
 /** `sequence` is that of the edit's event. A work item's `authors` are unknown. */
 type ReportedEdit = {
@@ -13,7 +16,7 @@ type ReportedEdit = {
   readonly authors: readonly PageEditor[];
 };
 
-/** Says which edit people have last been told of, given the approval before a new one. */
+/** The approval's next `editNews`: this edit if it is news, or else the last one that was. */
 export function editNewsAfter(before: Approval, edit: ReportedEdit): Approval['editNews'] {
   const { sequence, at } = edit;
   // Earlier versions reported every edit, and didn't note that.
@@ -27,10 +30,16 @@ type LastNews = NonNullable<Approval['editNews']>;
 
 function isNews(before: Approval, { meaning, authors }: ReportedEdit, last: LastNews): boolean {
   const isOnlyBy = (person: PersonId) => authors.length > 0 && authors.every(({ id }) => id === person);
+  // Marking the approval as outdated gives someone a turn, which has its own notice.
   if (meaning === 'mark') return false;
+  // A new round is news if it discards answers, unless the requester caused it.
   if (meaning === 'ask-again') return before.steps.some(hasAnswer) && !isOnlyBy(before.requester);
-  if (before.status !== 'pending' && (before.listing?.replacedBy || isOnlyBy(contactOf(before)))) return false;
-  return last.sequence === undefined || before.steps.some((step) => isDecidedSince(step, last));
+
+  // Under `tell`, decisions stand. The first edit is news, and so is the first after each further decision.
+  const isClosed = before.status !== 'pending';
+  if (isClosed && (before.listing?.replacedBy || isOnlyBy(contactOf(before)))) return false;
+  const isFirstNews = last.sequence === undefined;
+  return isFirstNews || before.steps.some((step) => isDecidedSince(step, last));
 }
 
 const hasAnswer = ({ status, approvers }: Step): boolean =>

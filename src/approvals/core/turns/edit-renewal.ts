@@ -7,31 +7,34 @@ import { awaitsRequest, isShelvedOrDormant } from './edit-state';
 
 /** When an edited page goes back to its approvers by itself, and in whose name. */
 
-/** Two thirds of the follow-up edits on real pages come within this time. */
-const STILL_MS = 30 * MINUTE_MS;
+/** How long a renewal waits for further edits. Two thirds of those on real pages come within this time. */
+const QUIET_PERIOD_MS = 30 * MINUTE_MS;
 const LONGEST_WAIT_MS = 4 * HOUR_MS;
 
-/** Takes a definition or an approval. A renewal needs both to agree. */
+/** Whether edits start a new approval automatically. That must be true of both the approval and today's definition. */
 export const renewsEdits = ({ terms: { changes }, steps }: Pick<Definition, 'terms' | 'steps'>): boolean =>
   changes.renew === true && changes.onChange === 'ask-again' && canRenewEdits(steps);
 
-/** Plans the renewal after another edit, or notes why there is none. */
+/**
+ * Plans or postpones the renewal after an edit, or notes in `notRenewed` why there is none. It starts in an editor's
+ * name, so it takes an edit by a member of Confluence (`isByPerson`), and not by an app or a guest.
+ */
 export function withRenewalTime(
   approval: ClosedApproval,
   edits: PageEdits,
   { isByPerson, at }: { readonly isByPerson: boolean; readonly at: Instant },
 ): PageEdits {
-  const { notRenewed, renewAt, isIncomplete } = edits;
+  const { notRenewed, renewAt, isIncomplete: hasUnknownEditors } = edits;
   if (!renewsEdits(approval) || !awaitsRequest({ ...approval, edited: edits })) return edits;
-  // The turn has passed to people, and another try would only tell them again.
+  // After a failure, people were asked to request approval themselves. Only the lack of a member gets another try.
   if (notRenewed !== undefined && notRenewed.because !== 'no-member') return edits;
-  if (isIncomplete)
+  if (hasUnknownEditors)
     return { ...edits, renewAt: undefined, notRenewed: { because: 'editors-unknown', at: notRenewed?.at ?? at } };
   if (!isByPerson) return renewAt || notRenewed ? edits : { ...edits, notRenewed: { because: 'no-member', at } };
 
   const since = renewAt === undefined ? at : edits.since;
-  const stillAt = Math.min(at + STILL_MS, since + LONGEST_WAIT_MS);
-  return { ...edits, since, notRenewed: undefined, renewAt: Math.max(stillAt, approval.finalAt) };
+  const quietAt = Math.min(at + QUIET_PERIOD_MS, since + LONGEST_WAIT_MS);
+  return { ...edits, since, notRenewed: undefined, renewAt: Math.max(quietAt, approval.finalAt) };
 }
 
 /** When the renewal after an edit is due. It may have to wait for the site's share of Atlassian's quota. */
@@ -45,8 +48,12 @@ export const awaitsEditRenewal = (approval: Approval): boolean =>
   !isShelvedOrDormant(approval) &&
   awaitsRequest(approval);
 
-/** The people in whose name the renewal can start, in order of preference. Restored text is not its editor's work. */
+/**
+ * The people in whose name the renewal can start, the latest editor first. If the approved text was only restored after
+ * a failed request, that request's requester comes before them, because the text isn't the editor's work.
+ */
 export function renewalRequestersOf({ edited, changed, listing }: Approval): readonly AccountId[] {
   const members = (edited?.by ?? []).flatMap(({ id, isMember }) => (isMember ? [id] : [])).toReversed();
-  return changed === undefined && listing?.failed ? [listing.failed.requester, ...members] : members;
+  const isRestored = changed === undefined;
+  return isRestored && listing?.failed ? [listing.failed.requester, ...members] : members;
 }

@@ -7,12 +7,16 @@ import { latestSuccessorOf } from '../steps/succession';
 
 /** Whether an approved approval has stopped counting after an edit, and no request has been made about that edit. */
 export function awaitsRequest(approval: Approval): boolean {
-  const { status, outdatedAt, edited, listing } = approval;
+  const { status, outdatedAt, changed, edited, listing } = approval;
   if (status !== 'approved') return false;
-  const isTakenBack = approval.changed === undefined && listing?.replacedBy === undefined;
-  if (listing?.failed !== undefined && !isTakenBack)
-    return isOutdatedByEdits(approval) && edited?.after === listing.failed.closedAt;
-  return outdatedAt !== undefined && listing?.replacedBy === undefined;
+  const isReplaced = listing?.replacedBy !== undefined;
+  const isEditUndone = changed === undefined && !isReplaced;
+  const failedRequest = listing?.failed;
+  if (failedRequest === undefined || isEditUndone) return outdatedAt !== undefined && !isReplaced;
+
+  // A later request has failed, so only a further edit calls for another one.
+  const isEditedSinceFailure = edited?.after === failedRequest.closedAt;
+  return isOutdatedByEdits(approval) && isEditedSinceFailure;
 }
 
 /** Whether the request was rejected, expired, or was cancelled by a person. */
@@ -25,7 +29,7 @@ export function hasFailed(approval: Approval): boolean {
 export const awaitsRevision = (approval: Approval): boolean =>
   approval.afterEdit !== undefined && hasFailed(approval) && !approval.listing?.isFollowedUp;
 
-/** Whether the approval, its subject, or its definition was put away, so that edits are no one's turn. */
+/** Whether the approval, its subject, or its definition was archived or deleted, so that edits are no one's turn. */
 export const isShelvedOrDormant = ({ shelved, isDormant }: ClosedApproval): boolean =>
   shelved?.as === 'deleted' || shelved?.endsTurns === true || isDormant === true;
 
@@ -48,13 +52,16 @@ export function mayTakeOver(approval: Approval, person: AccountId): boolean {
   return isAboutEdit && (isEditor || approval.pageOwner?.id === person) && !wouldLoseApprover(approval, person);
 }
 
-/** No one can be chosen for their own request, and a step may exclude the other editors along with the requester. */
+/**
+ * Whether a chosen approver would be excluded if this person became the requester. No one can be chosen for their own
+ * request, and a step may exclude the other editors too.
+ */
 function wouldLoseApprover(approval: Approval, requester: AccountId): boolean {
   const editors = editorsOf(approval).map(({ id }) => id);
   return (approval.chosen ?? []).some(({ step: index, people }) => {
     const step = approval.steps[index];
-    const lost = step && excludesEditors(step) ? [requester, ...editors] : [requester];
-    return step !== undefined && people.some((id) => lost.includes(latestSuccessorOf(step, id)));
+    const excluded = step && excludesEditors(step) ? [requester, ...editors] : [requester];
+    return step !== undefined && people.some((id) => excluded.includes(latestSuccessorOf(step, id)));
   });
 }
 

@@ -7,7 +7,11 @@ import type { SubjectReading } from '../fresh';
 import type { Approval, ClosedApproval, PageEditor, PageEdits } from '../model';
 import { renewsEdits, withRenewalTime } from './edit-renewal';
 
-/** Records who has edited a page. Baton can miss a version, so it never says who wrote which words. */
+/**
+ * Records who has edited a page. An open approval keeps them in `editors`, so that its steps can exclude them. An
+ * approved one keeps them in `edited`, because it becomes their turn to get the page approved again. Baton can miss a
+ * version, so it never says who wrote which words.
+ */
 
 export const MAX_EDITORS = 50;
 
@@ -21,14 +25,18 @@ export function authorsKnownTo(approval: Approval): number {
 export function recordEditsWhileOpen(approval: Approval, reading: SubjectReading, at: Instant): Approval {
   const { authors, content } = reading;
   if (approval.status !== 'pending') return approval;
-  const owned = approval.pageOwner ? withPageOwner(approval, reading, at) : approval;
-  if (authors === undefined || content.version === authorsKnownTo(approval)) return owned;
+  const withOwner = approval.pageOwner ? withPageOwner(approval, reading, at) : approval;
+  if (authors === undefined || content.version === authorsKnownTo(approval)) return withOwner;
   const isEdit = content.digest !== currentContent(approval).digest && !reading.isMinor;
-  const request = isEdit && approval.approvedBefore !== undefined ? asRequestAfterEdit(owned) : owned;
+  const request = isEdit && approval.approvedBefore !== undefined ? asRequestAfterEdit(withOwner) : withOwner;
   return withEditors({ ...request, authorsKnownTo: content.version }, authors.people);
 }
 
-/** A request by a rule, or at the end of the validity, takes the place of the renewal that the edit would have started. */
+/**
+ * Marks a request as being about edits of an approved page. An automatic one, by a rule or at the end of the validity,
+ * takes the place of the renewal that the edit would have started. Like that renewal, it gets a `firstRequester`, which
+ * makes `withEditors` count the editors as requesters.
+ */
 export function asRequestAfterEdit<A extends Approval>(approval: A): A {
   const { afterEdit = 'request', firstRequester, automatic, requester } = approval;
   const isInPlaceOfRenewal = automatic && renewsEdits(approval);
@@ -47,15 +55,19 @@ export function withEditors<A extends Approval>(
 ): A {
   const { afterEdit, firstRequester, requester, formerRequesters = [], chosen = [] } = approval;
   if (added.length === 0) return approval;
-  const editors = lastOfEach([...(approval.editors ?? []), ...added]).map(({ id, isMember }) => ({ id, isMember }));
-  if (afterEdit === undefined || firstRequester === undefined) return { ...approval, editors };
+  const editors = lastEntryPerEditor([...(approval.editors ?? []), ...added]).map(({ id, isMember }) => ({
+    id,
+    isMember,
+  }));
+  const editorsCountAsRequesters = afterEdit !== undefined && firstRequester !== undefined;
+  if (!editorsCountAsRequesters) return { ...approval, editors };
 
   const exempt = [requester, ...(keepsChosen ? chosen.flatMap(({ people }) => people) : [])];
-  const others = added.map(({ id }) => id).filter((id) => !exempt.includes(id));
-  return { ...approval, editors, formerRequesters: [...new Set([...formerRequesters, ...others])] };
+  const coRequesters = added.map(({ id }) => id).filter((id) => !exempt.includes(id));
+  return { ...approval, editors, formerRequesters: [...new Set([...formerRequesters, ...coRequesters])] };
 }
 
-const lastOfEach = <E extends PageEditor>(editors: readonly E[]): readonly E[] =>
+const lastEntryPerEditor = <E extends PageEditor>(editors: readonly E[]): readonly E[] =>
   editors.filter((editor, index) => editors.findLastIndex(({ id }) => id === editor.id) === index);
 
 function withPageOwner<A extends Approval>(approval: A, { state: { owner } }: SubjectReading, at: Instant): A {
@@ -93,12 +105,16 @@ function withPageEdits(before: Approval, approval: ClosedApproval, reading: Subj
 const hasApprovedText = (approval: Approval): boolean =>
   currentContent(approval).digest === closingContent(approval).digest;
 
+/** An approval is dormant while its page or its definition is archived. Edits are then no one's turn. */
 function withDormancy(approval: ClosedApproval, { state, definition }: SubjectReading, at: Instant): ClosedApproval {
   const isDormant = (state.subject.kind === 'page' && state.isClosed) || definition === 'archived' || undefined;
   if (isDormant === approval.isDormant) return approval;
   return { ...approval, isDormant, resumedAt: isDormant ? approval.resumedAt : at };
 }
 
+/**
+ * The approval's next `edited`, with the new authors and the time of the renewal. Undefined if the edits are undone.
+ */
 function editsAfter(
   approval: ClosedApproval,
   { authors, definition }: SubjectReading,
@@ -106,7 +122,7 @@ function editsAfter(
 ): PageEdits | undefined {
   const { listing, edited } = approval;
   const isRestored = hasApprovedText(approval);
-  // Restoring the text doesn't take back a rejection.
+  // Restoring the text doesn't take back a rejection. The turn then goes on, with only the person who restored it.
   const isStillRefused = listing?.failed !== undefined && listing.replacedBy !== undefined;
   if (isRestored && !isStillRefused) return undefined;
 
@@ -127,12 +143,18 @@ function withAuthors(
   { people, isComplete }: NonNullable<SubjectReading['authors']>,
   at: Instant,
 ): PageEdits {
-  const added = people.map((each) => ({ ...each, since: edits.by.find(({ id }) => id === each.id)?.since ?? at }));
-  const by = lastOfEach([...edits.by, ...added]);
+  const added = people.map((author) => ({
+    ...author,
+    since: edits.by.find(({ id }) => id === author.id)?.since ?? at,
+  }));
+  const by = lastEntryPerEditor([...edits.by, ...added]);
   return { ...edits, by, isIncomplete: edits.isIncomplete || !isComplete || by.length > MAX_EDITORS || undefined };
 }
 
-/** The first edit begins a turn, and so does the first after a failed request. Any other joins the present one. */
+/**
+ * The first edit begins a turn, and so does the first after a failed request. Any other joins the present one. `after`
+ * names that failed request by its closing time, and so says that a new request is due.
+ */
 function turnOfEdit(approval: ClosedApproval, at: Instant): PageEdits {
   const { edited, listing, outdatedAt = at } = approval;
   const failed = isOutdatedByEdits(approval) ? listing?.failed : undefined;
@@ -140,7 +162,9 @@ function turnOfEdit(approval: ClosedApproval, at: Instant): PageEdits {
   if (edited === undefined) return { since: at, after: failed.closedAt, by: [] };
   // Baton doesn't repeat a request for the text that has failed.
   if (currentContent(approval).digest === failed.digest) return { ...edited, after: undefined };
-  if (edited.after === failed.closedAt) return edited;
+  const hasTurnSinceFailure = edited.after === failed.closedAt;
+  if (hasTurnSinceFailure) return edited;
+  // The earlier editors stay listed, but without `since`, because they haven't edited in the new turn.
   const by = edited.by.map(({ id, isMember }) => ({ id, isMember }));
   return { since: at, after: failed.closedAt, by, isIncomplete: edited.isIncomplete };
 }

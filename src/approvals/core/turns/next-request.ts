@@ -10,22 +10,28 @@ import { seriesIdOf } from '../verdict/verdict';
 import { awaitsRevision, editorsOf, hasFailed, isRequestedByHand, mayTakeOver } from './edit-state';
 import { asRequestAfterEdit, authorsKnownTo, withEditors } from './editors';
 
-/** What the next request takes over from an edited page: its requester, and the editors whom its steps may exclude. */
+/**
+ * What the next request takes over from an edited page: its requester, and the editors whom its steps may exclude.
+ *
+ * A step that excludes the requester also excludes the `formerRequesters`, who can include editors. `firstRequester` is
+ * set once an edit has led to a request, and is the person who was the requester before that.
+ */
 
-/** It replaces these parts of `carriedOver`. */
+/** Overrides what `carriedOver` passes on to the new approval. An explicit `undefined` clears a member. */
 export type NextRequester = CarriedOver & { readonly requester: AccountId };
 
 /** A restart keeps its requester, who could otherwise approve their own request. After an edit, others can take over. */
 export function restartedBy(former: Approval, by: AccountId): NextRequester {
   const { requester, status, edited, firstRequester } = former;
-  // Request now only brings the renewal forward, so it excludes the same people.
+  // An editor's "Request now" only brings the planned renewal forward, so it excludes the same people.
   const isEarlyRenewal = edited?.renewAt !== undefined && edited.by.some(({ id }) => id === by);
   if ((by !== requester || isEarlyRenewal) && mayTakeOver(former, by)) return takenOverBy(former, by);
+  // Editors whose edits were approved no longer count as requesters.
   const hasApprovedEditors = status === 'approved' && edited !== undefined && firstRequester !== undefined;
   return hasApprovedEditors ? { requester, formerRequesters: undefined } : { requester };
 }
 
-/** Those who asked for content that was approved have no part in the new request. */
+/** Makes an editor or the page's owner the requester. Earlier requesters stay excluded, unless their request passed. */
 export const takenOverBy = (former: Approval, requester: AccountId): NextRequester => ({
   requester,
   formerRequesters: former.status === 'approved' ? undefined : withRequester(former, requester).formerRequesters,
@@ -34,7 +40,10 @@ export const takenOverBy = (former: Approval, requester: AccountId): NextRequest
   due: undefined,
 });
 
-/** A renewal at the end of the validity excludes no editor of content that was approved. */
+/**
+ * A renewal at the end of the validity keeps the requester. If an editor had taken over, it goes back to the first
+ * requester, and no longer excludes the editors, whose content was approved.
+ */
 export function renewedByValidity(former: Approval): NextRequester {
   const { requester, formerRequesters, firstRequester, subject } = former;
   if (firstRequester !== undefined) return { requester: firstRequester, formerRequesters: undefined };
@@ -46,26 +55,30 @@ export function renewedByValidity(former: Approval): NextRequester {
 export const hasSharedTurn = (approval: Approval): boolean =>
   hasFailed(approval) ? approval.afterEdit !== undefined : approval.edited !== undefined && isOutdatedByEdits(approval);
 
-/** They all use this ID for their request, so that they start one approval between them. */
+/** The request ID for everyone who shares a turn, so that they start only one approval between them. */
 export const turnRequestIdOf = ({ id, edited, resumedAt }: Approval): string =>
   ['turn', id, edited?.since, edited?.after, resumedAt].join(':');
 
-/** Gives a new approval of a page the editors since its last one. Its first read adds those whom that one has missed. */
+/** Gives a page's new approval the editors since the last approved one. Its first read adds any that are missing. */
 export function withInheritedEditors<A extends Approval>(started: A, others: readonly Approval[]): A {
   const approved = started.subject.kind === 'page' ? lastApprovedBefore(started, others) : undefined;
   if (approved === undefined) return started;
-  const content = closingContent(approved);
-  const isSame = isSameContent(content, started.basis);
-  if (!isOutdatedByEdits(approved)) return isSame ? started : withEditors(started, editorsOf(approved));
+  const approvedContent = closingContent(approved);
+  const isEdited = !isSameContent(approvedContent, started.basis);
+  if (!isOutdatedByEdits(approved)) return isEdited ? withEditors(started, editorsOf(approved)) : started;
 
-  const request = { ...started, approvedBefore: content.version };
-  if (!isSame && mayBeOutdated(approved, started)) return withEditsOf(approved, asRequestAfterEdit(request));
-  // The approved text is back, but the request about its edit still stands in the way.
-  const former = others.find(({ id }) => id === started.follows);
-  const isRefused = others.some((each) => seriesIdOf(each) === seriesIdOf(started) && awaitsRevision(each));
-  const isRestored =
-    approved.edited !== undefined || isRefused || (former?.afterEdit !== undefined && former.status !== 'approved');
-  return isRestored ? asRequestAfterEdit(request) : request;
+  const request = { ...started, approvedBefore: approvedContent.version };
+  if (isEdited && mayBeOutdated(approved, started)) return withEditsOf(approved, asRequestAfterEdit(request));
+  // Even if the approved text is back, this request may be needed only because of an earlier edit.
+  const isAboutEarlierEdit = approved.edited !== undefined || followsUnapprovedEdit(started, others);
+  return isAboutEarlierEdit ? asRequestAfterEdit(request) : request;
+}
+
+/** Whether an earlier request about an edit is being restarted, or has failed and still awaits a revision. */
+function followsUnapprovedEdit(started: Approval, others: readonly Approval[]): boolean {
+  const predecessor = others.find(({ id }) => id === started.follows);
+  if (predecessor?.afterEdit !== undefined && predecessor.status !== 'approved') return true;
+  return others.some((other) => seriesIdOf(other) === seriesIdOf(started) && awaitsRevision(other));
 }
 
 function withEditsOf<A extends Approval>(approved: Approval, request: A): A {
@@ -75,15 +88,25 @@ function withEditsOf<A extends Approval>(approved: Approval, request: A): A {
   const takesOver =
     !isDirect(definition) && requester !== approved.requester && editors.some(({ id }) => id === requester);
   const firstRequester = takesOver ? (approved.firstRequester ?? approved.requester) : request.firstRequester;
-  return withEditors({ ...request, firstRequester, authorsKnownTo: authorsKnownTo(approved) }, editors, !automatic);
+  const keepsChosenApprovers = !automatic;
+  return withEditors(
+    { ...request, firstRequester, authorsKnownTo: authorsKnownTo(approved) },
+    editors,
+    keepsChosenApprovers,
+  );
 }
 
-/** The approval may have yet to hear of a new version. If it ignores minor edits, it may have heard and not minded. */
+/**
+ * Whether the approval is outdated, or has yet to see the page version of the new request. If it ignores minor edits, a
+ * newer version proves nothing, because it may have seen and ignored that one.
+ */
 const mayBeOutdated = (approved: Approval, { basis }: Approval): boolean =>
   approved.outdatedAt !== undefined ||
   (!approved.terms.changes.ignoreMinorEdits && basis.version !== authorsKnownTo(approved));
 
-/** An edit must not wipe out who has objected to the `failed` request since, or who was replaced in it. */
+/**
+ * Copies the people of a later, failed request, so that an edit doesn't wipe out who objected or was replaced there.
+ */
 export function withPeopleOf(failed: Approval | undefined, approved: Approval): Approval {
   if (failed === undefined || seriesIdOf(failed) !== seriesIdOf(approved)) return approved;
   const { steps, chosen, objectors } = failed;

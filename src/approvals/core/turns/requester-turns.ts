@@ -18,25 +18,30 @@ export function requesterTurnsOf(approval: Approval): readonly ApprovalTurn[] {
 
 function resubmitTurns(approval: Approval, step: Step, index: number): readonly ApprovalTurn[] {
   if (step.status !== 'returned') return [];
-  const asked = changeRequestIn(step);
+  const changeRequest = changeRequestIn(step);
   const turn = { task: 'resubmit', step: index, since: step.returnedAt } as const;
-  const turns = responseTurns(approval, turn, asked?.decision.isPublic === true);
-  const isOwnDoing = asked !== undefined && deciderOf(asked) === approval.requester;
-  const isPresent = approval.requesterCheck?.goneSince === undefined;
-  return isOwnDoing && isPresent ? turns.map((each) => ({ ...each, isSilent: true })) : turns;
+  const turns = responseTurns(approval, turn, changeRequest?.decision.isPublic === true);
+  const isAskedByRequester = changeRequest !== undefined && deciderOf(changeRequest) === approval.requester;
+  const isRequesterActive = approval.requesterCheck?.goneSince === undefined;
+  return isAskedByRequester && isRequesterActive ? turns.map((response) => ({ ...response, isSilent: true })) : turns;
 }
 
-/** The turns to respond to an approver. A customer who gets the words as a comment has time before the owner is told. */
+/**
+ * The turns to respond to an approver's question or request for changes. They go to the requester, and for a portal
+ * request also to the definition's owner. The owner's turn is silent (it sends no notice) if the customer hears of it
+ * anyway: through a public comment, or as a requester who can open the work item.
+ */
 export function responseTurns(
   approval: Approval,
   turn: Omit<ApprovalTurn, 'who'>,
   isPublic: boolean,
 ): readonly ApprovalTurn[] {
   const { requester, ownerStandsIn } = approval;
-  const isOwnerSpared = isPublic || (customerOf(approval) === requester && !ownerStandsIn);
-  return turnsFor(approval, requesterAndPortalOwner(approval), turn).map((each) => {
-    const isSilent = isOwnerSpared && (each.who !== requester || ownerStandsIn === true);
-    return { ...each, isSilent, isShared: isSilent && each.who !== actingRequester(approval) };
+  const reachesCustomer = isPublic || (customerOf(approval) === requester && !ownerStandsIn);
+  return turnsFor(approval, requesterAndPortalOwner(approval), turn).map((response) => {
+    const isOwnersTurn = response.who !== requester || ownerStandsIn === true;
+    const isSilent = reachesCustomer && isOwnersTurn;
+    return { ...response, isSilent, isShared: isSilent && response.who !== actingRequester(approval) };
   });
 }
 

@@ -7,30 +7,40 @@ import { editNewsAfter } from './edit-news';
 import { recordEditsAfterApproval } from './editors';
 import { turnsOf } from './turns';
 
-/** Works out whom a read concerns. `start` is the run before its facts were applied, and `run` the one after. */
+/**
+ * Records what a read of the subject means for people: who edited it, whose turns changed, and whether the edit is
+ * worth a message. `start` is the run before the facts were applied, and `run` the one after.
+ */
 export function syncTurns(start: ApprovalRun, run: ApprovalRun, reading: SubjectReading): ApprovalRun {
   const before = start.approval;
   const { at } = run.now;
-  const events = eventsOf(run).slice(eventsOf(start).length);
+  const newEvents = eventsOf(run).slice(eventsOf(start).length);
   const next = withOngoingDeadlocks(before, recordEditsAfterApproval(before, run.approval, reading, at));
+  // `isBack` has notices sent for turns that began in the past.
+  const handoverEvents = hasTurnChangedHands(before, next, at)
+    ? [{ type: 'turns.changed', isBack: true } as const]
+    : [];
 
-  const edit = events.filter((each) => each.type === 'content.changed').find(({ changes }) => changes.length > 0);
-  const passed = hasTurnPassed(before, next, at) ? [{ type: 'turns.changed', isBack: true } as const] : [];
-  const isAnnounced = events.length + passed.length > 0;
-  if (edit === undefined) return append(run, { next, events: isAnnounced ? passed : turnEvents(before, next) });
-  const sequence = start.now.sequence + events.indexOf(edit);
+  const edit = newEvents.filter((event) => event.type === 'content.changed').find(({ changes }) => changes.length > 0);
+  if (edit === undefined) {
+    // Any event updates the notices, so changed turns need their own only if there is no other.
+    const hasEvents = newEvents.length + handoverEvents.length > 0;
+    return append(run, { next, events: hasEvents ? handoverEvents : turnEvents(before, next) });
+  }
+
+  const sequence = start.now.sequence + newEvents.indexOf(edit);
   const authors = reading.authors?.isComplete ? reading.authors.people : [];
   const editNews = editNewsAfter({ ...before, pageOwner: next.pageOwner }, { ...edit, sequence, at, authors });
-  return append(run, { next: { ...next, editNews }, events: passed });
+  return append(run, { next: { ...next, editNews }, events: handoverEvents });
 }
 
 /** Whether a turn that began earlier has fallen to someone else, such as the requester of a page that is now theirs. */
-function hasTurnPassed(before: Approval, after: Approval, at: Instant): boolean {
+function hasTurnChangedHands(before: Approval, after: Approval, at: Instant): boolean {
   const former = subjectTurnsOf(before).map(({ who }) => who);
   return subjectTurnsOf(after).some(({ who, since }) => since < at && !former.includes(who));
 }
 
-/** A step that starts over after an edit, and is stuck for the same reason, is no news. */
+/** A step that starts over and is stuck for the same reason keeps its deadlock's time, so that no new turn begins. */
 function withOngoingDeadlocks(before: Approval, after: Approval): Approval {
   const steps = after.steps.map((step, index) => {
     const former = before.steps[index];
@@ -40,7 +50,10 @@ function withOngoingDeadlocks(before: Approval, after: Approval): Approval {
   return steps.every((step, index) => step === after.steps[index]) ? after : { ...after, steps };
 }
 
-/** Only an event has notices resolved, and a turn can end without one, such as when an approver is back from an absence. */
+/**
+ * Adds `turns.changed` if a turn has ended without any event, such as when an approver is back from an absence. Its
+ * notice would otherwise stay open, because only events update notices.
+ */
 export function withEndedTurns(before: Approval, run: ApprovalRun): ApprovalRun {
   if (eventsOf(run).length > 0) return run;
   const count = (approval: Approval) => turnsOf(approval).filter(({ task }) => task !== 'decide').length;

@@ -7,6 +7,11 @@ import { closedTurnsOf, problemContactOf } from './closed-turns';
 import { requesterTurnsOf, responseTurns, turnsFor } from './requester-turns';
 import type { ApprovalTurn } from './turn';
 
+/**
+ * Works out who has to do what before an approval can go on. Turns are derived from the record and never stored, so
+ * notices, the panel's heading, and My work always agree. A turn about the whole approval has `step: 0`.
+ */
+
 /** Who has to do what now, and since when. A notice is sent when its turn appears, and resolved when it goes. */
 export function turnsOf(approval: Approval): readonly ApprovalTurn[] {
   if (approval.status !== 'pending') return closedTurnsOf(approval);
@@ -21,6 +26,7 @@ export function turnsOf(approval: Approval): readonly ApprovalTurn[] {
 const stepTurns = (approval: PendingApproval, step: OpenStep, index: number): readonly ApprovalTurn[] =>
   [stuckTurns, decisionTurns, overdueTurns, absenceTurns].flatMap((turnsIn) => turnsIn(approval, step, index));
 
+/** An approval is on hold while Baton can't read its subject. */
 function holdTurns(approval: PendingApproval): readonly ApprovalTurn[] {
   const { unreadable, definition } = approval;
   if (unreadable === undefined) return [];
@@ -31,6 +37,7 @@ function holdTurns(approval: PendingApproval): readonly ApprovalTurn[] {
   });
 }
 
+/** A step needs help if it can neither pass nor fail, or if its escalation is blocked and no further one is left. */
 function stuckTurns(approval: PendingApproval, step: OpenStep, index: number): readonly ApprovalTurn[] {
   const exhaustedAt = isEscalationExhausted(step) ? step.clock?.escalations.at(-1)?.at : undefined;
   const since = step.deadlock?.since ?? exhaustedAt;
@@ -50,7 +57,7 @@ function decisionTurns(approval: PendingApproval, step: OpenStep, index: number)
   return awaitedIn(approval, step).map((who) => ({ ...turn, who, step: index }));
 }
 
-/** An overdue step becomes a person's business once Baton has stopped reminding. */
+/** Someone has to chase the approvers of an overdue step once Baton has no further reminder planned. */
 function overdueTurns(
   approval: PendingApproval,
   { clock, autoRemindedAt = 0 }: OpenStep,
@@ -61,13 +68,17 @@ function overdueTurns(
   return turnsFor(approval, [problemContactOf(approval)], { task: 'chase', step: index, since });
 }
 
-/** An absence gets one notice, even if several steps wait for that person. */
+/**
+ * One turn for each long absence that the step waits for. It is silent, which means that it sends no notice, if an
+ * earlier open step has the same turn, or if the requester was told before this step opened.
+ */
 function absenceTurns(approval: PendingApproval, step: OpenStep, index: number): readonly ApprovalTurn[] {
-  const inOtherSteps = approval.steps
+  const absencesInEarlierSteps = approval.steps
     .slice(0, index)
-    .flatMap((each) => (each.status === 'open' ? longAbsencesIn(approval, each) : []));
+    .flatMap((earlier) => (earlier.status === 'open' ? longAbsencesIn(approval, earlier) : []));
   return longAbsencesIn(approval, step).flatMap((since) => {
-    const isSilent = inOtherSteps.includes(since) || Math.max(since, approval.requesterSince ?? 0) < step.openedAt;
+    const wasToldBeforeStep = Math.max(since, approval.requesterSince ?? 0) < step.openedAt;
+    const isSilent = absencesInEarlierSteps.includes(since) || wasToldBeforeStep;
     return turnsFor(approval, [problemContactOf(approval)], {
       task: 'cover-absence',
       step: index,
