@@ -6,7 +6,11 @@ import { objectorsOf } from '../steps/chosen';
 import { hasFailed } from '../turns/edit-state';
 import { AS_RECORDED, seriesIdOf, seriesOf, splitByAge, successorsOf, verdictOf } from './verdict';
 
-/** How the approval of a page and the requests that follow its edits affect each other. No verdict depends on this. */
+/**
+ * When an approved page is edited, a new request follows, which can fail: it is rejected, expires, or is cancelled.
+ * This file works out how the approved approval and those requests affect each other, which decides whose turn it is.
+ * No verdict depends on it. `authorsKnownTo` serves here as the last page version that an approval has seen.
+ */
 
 /** The older and the newer approvals of the same definition, newest first. Direct requests count as one definition. */
 const relativesOf = (approval: Approval, onSubject: readonly Approval[]) =>
@@ -18,10 +22,15 @@ const relativesOf = (approval: Approval, onSubject: readonly Approval[]) =>
 const isApproved = (approval: Approval): approval is ClosedApproval =>
   approval.status === 'approved' && !isDeleted(approval);
 
-/** A restart continues its own direct request, even if there is a newer one. */
+/**
+ * The last approved approval of the same definition. One from the same series is preferred, so that a restart continues
+ * its own direct request, even if there is a newer one.
+ */
 export function lastApprovedBefore(approval: Approval, onSubject: readonly Approval[]): ClosedApproval | undefined {
   const approved = relativesOf(approval, onSubject).older.filter(isApproved);
-  return approved.find((each) => seriesIdOf(each) === seriesIdOf(approval) && !each.listing?.isRetired) ?? approved[0];
+  return (
+    approved.find((older) => seriesIdOf(older) === seriesIdOf(approval) && !older.listing?.isRetired) ?? approved[0]
+  );
 }
 
 /** Whether further edits no longer matter to the approval, unless they bring its content back. */
@@ -30,8 +39,9 @@ export const isRetired = (approval: Approval, onSubject: readonly Approval[]): b
   approval.changed !== undefined &&
   // Under `tell`, the change can be older than the decisions, which were then about the present content.
   approval.changed.digest !== closingContent(approval).digest &&
-  relativesOf(approval, onSubject).newer.some((each) => isApproved(each) && each.settled);
+  relativesOf(approval, onSubject).newer.some((newer) => isApproved(newer) && newer.settled);
 
+/** The latest failed request after a page's approved approval. Undefined if any later one is open or approved. */
 export function failedRequestAfter(
   approval: Approval,
   onSubject: readonly Approval[],
@@ -39,9 +49,11 @@ export function failedRequestAfter(
   if (approval.status !== 'approved' || approval.subject.kind !== 'page') return undefined;
   const { newer } = relativesOf(approval, onSubject);
   if (newer.some(({ status }) => status === 'pending' || status === 'approved')) return undefined;
-  const counts = (each: Approval) =>
-    successorsOf(approval, onSubject).includes(each) || (isDirect(each.definition) && each.status !== 'cancelled');
-  const failed = newer.find((each) => hasFailed(each) && (each.afterEdit !== undefined || counts(each)));
+  const concernsApproval = (request: Approval) =>
+    request.afterEdit !== undefined ||
+    successorsOf(approval, onSubject).includes(request) ||
+    (isDirect(request.definition) && request.status !== 'cancelled');
+  const failed = newer.find((request) => hasFailed(request) && concernsApproval(request));
   if (failed === undefined || failed.status === 'pending') return undefined;
   return {
     id: failed.id,
@@ -51,26 +63,37 @@ export function failedRequestAfter(
   };
 }
 
-/** Whether the page was requested, edited, restored, or put away after this request about an edit had failed. */
+/** Whether the page was requested, edited, restored, or archived after this request about an edit had failed. */
 export function isFollowedUp(request: Approval, onSubject: readonly Approval[]): boolean {
   if (request.status === 'pending' || request.afterEdit === undefined || !hasFailed(request)) return false;
   const { newer } = relativesOf(request, onSubject);
-  if (newer.some((each) => each.status !== 'cancelled' || hasFailed(each))) return true;
+  const isRequestedAgain = newer.some((later) => later.status !== 'cancelled' || hasFailed(later));
+  if (isRequestedAgain) return true;
+
   const approved = lastApprovedBefore(request, onSubject);
   if (approved === undefined) return false;
-  if (approved.isDormant || approved.edited?.after === request.closedAt) return true;
+  const isEditedAgain = approved.edited?.after === request.closedAt;
+  if (approved.isDormant || isEditedAgain) return true;
+
   const hasSeenEdit = (approved.authorsKnownTo ?? 0) >= currentVersion(request);
-  return hasSeenEdit && approved.changed === undefined && successorsOf(approved, onSubject).length === 0;
+  const isRestored = hasSeenEdit && approved.changed === undefined;
+  return isRestored && successorsOf(approved, onSubject).length === 0;
 }
 
 /** The renewals that Baton cancels, because their edit was undone and the approval before them holds again. */
 export const undoneAmong = (onSubject: readonly Approval[]): readonly Approval[] =>
-  onSubject.filter((renewal) => {
-    if (renewal.status !== 'pending' || renewal.afterEdit !== 'renewal') return false;
-    const approved = onSubject.filter(isApproved).find(({ id }) => id === renewal.follows);
-    if (approved === undefined || approved.validity === 'renewing' || objectorsOf(renewal).length > 0) return false;
-    // The renewal may have seen an edit that has yet to reach the approval.
-    const isAhead = currentVersion(renewal) > (approved.authorsKnownTo ?? 0);
-    const { holds, by } = verdictOf(seriesOf(onSubject, renewal), AS_RECORDED);
-    return holds && by === approved.id && (!isAhead || isSameContent(currentContent(renewal), approved.basis));
-  });
+  onSubject.filter((approval) => isRenewalOfUndoneEdit(approval, onSubject));
+
+function isRenewalOfUndoneEdit(renewal: Approval, onSubject: readonly Approval[]): boolean {
+  if (renewal.status !== 'pending' || renewal.afterEdit !== 'renewal') return false;
+  const approved = onSubject.filter(isApproved).find(({ id }) => id === renewal.follows);
+  if (approved === undefined) return false;
+  const isNeededAnyway = approved.validity === 'renewing' || objectorsOf(renewal).length > 0;
+  if (isNeededAnyway) return false;
+
+  const verdict = verdictOf(seriesOf(onSubject, renewal), AS_RECORDED);
+  if (!verdict.holds || verdict.by !== approved.id) return false;
+  // The approval may hold only because it has yet to see an edit that the renewal has seen.
+  const isRenewalAhead = currentVersion(renewal) > (approved.authorsKnownTo ?? 0);
+  return !isRenewalAhead || isSameContent(currentContent(renewal), approved.basis);
+}

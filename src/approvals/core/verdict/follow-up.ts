@@ -13,9 +13,13 @@ import { successorsOf } from './verdict';
 
 /** Whether an approval can be renewed or restarted. `carriedOver` defines what the new approval inherits. */
 
-/** `renewal` is the ID that the renewal gets, because an earlier attempt may have started it. */
-export const needsRenewal = (approval: Approval, onSubject: readonly Approval[], renewal: ApprovalId): boolean =>
-  renews(approval) && (successorsOf(approval, onSubject)[0]?.id ?? renewal) === renewal;
+/** Whether the approval renews automatically, and no other approval has replaced it. */
+export function needsRenewal(approval: Approval, onSubject: readonly Approval[], renewalId: ApprovalId): boolean {
+  if (!renews(approval)) return false;
+  const [successor] = successorsOf(approval, onSubject);
+  // An earlier attempt may have started this very renewal.
+  return successor === undefined || successor.id === renewalId;
+}
 
 /** The starting values for a renewal, given the current definition and subject. */
 export function renewalOf(
@@ -43,6 +47,9 @@ export function needsNewApproval(approval: Approval): boolean {
   return approval.status === 'expired' || approval.validity === 'lapsed';
 }
 
-/** Whether this open approval leaves the one before it in force. Its own restart wouldn't, because it lies between them. */
+/**
+ * Whether the approval that this open one follows is still in force. `listing.ends` names the newest live approval that
+ * a rejection would end. Restarting this one ends it too, because the restart no longer follows it directly.
+ */
 export const keepsEarlier = ({ follows, listing }: Approval): boolean =>
   follows !== undefined && listing?.ends?.id === follows;

@@ -5,14 +5,17 @@ import { holdsIn, overrulerOf, seriesOf, type Verdict, verdictOf } from './verdi
 /** What the web API, automation actions and webhooks say about whether an approval counts. */
 export type ScriptVerdict = { readonly holds: boolean; readonly outdated: boolean; readonly verdict: Verdict };
 
-/** Older scripts test for approved, final and not outdated, so that must mean the same as `holds`. */
+/**
+ * `outdated` is wider here than elsewhere: it also covers an approval that has lapsed, or that a rejection overrules.
+ * Older scripts test for approved, final and not outdated, so that must mean the same as `holds`.
+ */
 export function scriptVerdictOf(approval: Approval, onSubject: readonly Approval[], at: Instant): ScriptVerdict {
-  const series = seriesOf(onSubject, approval).map((each) => (each.id === approval.id ? approval : each));
+  // The given approval takes precedence over its copy in the list.
+  const series = seriesOf(onSubject, approval).map((listed) => (listed.id === approval.id ? approval : listed));
   const holds = holdsIn(series, approval, at);
   const isOverruled = overrulerOf(approval, series) !== undefined;
-  const hasEnded =
-    approval.status === 'pending'
-      ? isOverruled
-      : approval.status === 'approved' && (isOverruled || (approval.settled && !holds));
+  const isOpenOrApproved = approval.status === 'pending' || approval.status === 'approved';
+  const isFinallyApproved = approval.status === 'approved' && approval.settled;
+  const hasEnded = (isOpenOrApproved && isOverruled) || (isFinallyApproved && !holds);
   return { holds, outdated: approval.outdatedAt !== undefined || hasEnded, verdict: verdictOf(series, at) };
 }

@@ -5,6 +5,11 @@ import type { Approval } from '../model';
 import { holdsIn, seriesOf, verdictOf } from './verdict';
 
 /**
+ * A label that an approval adds follows its verdict: Baton removes it when the verdict stops holding, and restores it
+ * when the verdict holds again. Once a person sets or removes the label, Baton leaves it alone.
+ */
+
+/**
  * The result of Baton's last action on a label. `changing` is stored before each write, so that a write that gets no
  * response still counts as Baton's. A `released` label was set or removed by a person, or added after a rejection, and
  * is left alone.
@@ -21,8 +26,8 @@ export const labelName = ({ kind }: SubjectKey, label: string): string =>
 export function labelsOf(approval: Approval): ReadonlyMap<string, number> {
   const effects = approval.status !== 'pending' && approval.settled ? effectsOf(approval) : [];
   return new Map(
-    effects.flatMap((each, index) =>
-      each.type === 'add-label' ? [[labelName(approval.subject, each.label), index]] : [],
+    effects.flatMap((effect, index) =>
+      effect.type === 'add-label' ? [[labelName(approval.subject, effect.label), index]] : [],
     ),
   );
 }
@@ -43,14 +48,15 @@ export function wantedState(
   onSubject: readonly Approval[],
   at: Instant,
 ): 'added' | 'removed' | undefined {
-  const calling = onSubject.flatMap((each) => {
-    if (!labelsOf(each).has(name)) return [];
-    const series = seriesOf(onSubject, each);
+  const supporters = onSubject.flatMap((approval) => {
+    if (!labelsOf(approval).has(name)) return [];
+    const series = seriesOf(onSubject, approval);
     const { holds, by } = verdictOf(series, at);
-    return holds && holdsIn(series, each, at) ? [{ decides: by === each.id }] : [];
+    if (!holds || !holdsIn(series, approval, at)) return [];
+    return [{ isDeciding: by === approval.id }];
   });
-  if (calling.length === 0) return 'removed';
-  return calling.some(({ decides }) => decides) ? 'added' : undefined;
+  if (supporters.length === 0) return 'removed';
+  return supporters.some(({ isDeciding }) => isDeciding) ? 'added' : undefined;
 }
 
 export const hasLabel = ({ label = [] }: SubjectFacts, name: string): boolean => label.includes(name);
@@ -62,10 +68,11 @@ export function observedState(
   baton: AccountId,
 ): LabelState {
   const isPresent = hasLabel(history.state.facts, name);
-  const last = history.past.find(({ facts }) => facts !== undefined && hasLabel(facts, name) !== isPresent);
-  if (last !== undefined && last.at >= at && last.by !== baton) return 'released';
-  const found = isPresent ? 'added' : 'removed';
-  return state === 'changing' || state === found ? found : 'released';
+  // `past` is newest first, and has the facts from before each change.
+  const lastToggle = history.past.find(({ facts }) => facts !== undefined && hasLabel(facts, name) !== isPresent);
+  if (lastToggle !== undefined && lastToggle.at >= at && lastToggle.by !== baton) return 'released';
+  const actualState = isPresent ? 'added' : 'removed';
+  return state === 'changing' || state === actualState ? actualState : 'released';
 }
 
 /** Whether a copy has a label only because Baton added it to the original, which Baton may no longer be able to read. */
@@ -74,12 +81,18 @@ export function isInherited(
   { ofCopy, ofOriginal }: { readonly ofCopy: SubjectWithHistory; readonly ofOriginal?: SubjectWithHistory },
   baton: AccountId,
 ): boolean {
-  if (record.state === 'released' || observedState({ ...record, state: 'added', at: 0 }, ofCopy, baton) !== 'added')
-    return false;
+  if (record.state === 'released') return false;
+  const addedFromTheStart: LabelRecord = { ...record, state: 'added', at: 0 };
+  const isUntouchedOnCopy = observedState(addedFromTheStart, ofCopy, baton) === 'added';
+  if (!isUntouchedOnCopy) return false;
   const isOnOriginal = ofOriginal !== undefined && hasLabel(ofOriginal.state.facts, record.name);
   return !isOnOriginal || observedState(record, ofOriginal, baton) === 'added';
 }
 
 /** When the label was first due to be added to the subject, or infinity if it never was. */
 export const labeledSince = (onSubject: readonly Approval[], name: string): Instant =>
-  Math.min(...onSubject.flatMap((each) => (each.status !== 'pending' && labelsOf(each).has(name) ? each.finalAt : [])));
+  Math.min(
+    ...onSubject.flatMap((approval) =>
+      approval.status !== 'pending' && labelsOf(approval).has(name) ? approval.finalAt : [],
+    ),
+  );

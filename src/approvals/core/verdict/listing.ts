@@ -6,7 +6,11 @@ import { overdueSince } from '../deadlines/overdue';
 import type { Approval, ClosedApproval, PendingApproval } from '../model';
 import { lacksRequester } from '../turns/requester-turns';
 
-// The values in this file are stored in indexes. If you change one, add a pass in `events/backfill/passes.ts`.
+/**
+ * Computes the attributes by which lists find and sort an approval: its space, its stage, its position (by time), and
+ * its rank (by stage, and then by the end of its validity). These values are stored in indexes. If you change one, add
+ * a pass in `events/backfill/passes.ts`.
+ */
 
 /** Each approval is in exactly one stage. `outdated`, `lapsed` and `replaced` are approved ones that no longer count. */
 export type ListStage =
@@ -138,8 +142,10 @@ export const listedValidUntil = (approval: Approval): Instant | undefined =>
   approval.status === 'pending' ? approval.listing?.earlier?.validUntil : approval.validUntil;
 
 /** The common prefix of all ranks in a stage, or of the ranks with this date. `never` means no end date. */
-export const rankPrefix = (stage: RankedStage, validUntil?: Instant | 'never'): string =>
-  validUntil === undefined ? RANKS[stage] : `${RANKS[stage]}:${validUntil === 'never' ? NO_END : sortable(validUntil)}`;
+export function rankPrefix(stage: RankedStage, validUntil?: Instant | 'never'): string {
+  if (validUntil === undefined) return RANKS[stage];
+  return `${RANKS[stage]}:${validUntil === 'never' ? NO_END : sortable(validUntil)}`;
+}
 
 export function rankOf(approval: Approval): string {
   const stage = rankedStageOf(approval);

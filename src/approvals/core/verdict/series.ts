@@ -8,6 +8,12 @@ import { earlierApprovalsKey, earlierRejectionOf, voidBaselinesOf } from './earl
 import { newestFirst } from './order';
 import { AS_RECORDED, endedByRejecting, holdsIn, overrulerOf, seriesOf, successorsOf, verdictOf } from './verdict';
 
+/**
+ * Each approval stores a `listing`: notes about the other approvals of its subject, such as which one has replaced it.
+ * Lists and messages can then work from one record. This file computes the notes, and `approval-schema.ts` describes
+ * each of them. No decision depends on them.
+ */
+
 export type Listing = NonNullable<Approval['listing']>;
 
 /**
@@ -17,28 +23,29 @@ export type Listing = NonNullable<Approval['listing']>;
 export function listingsInSeries(
   onSubject: readonly Approval[],
 ): (approval: Approval) => Omit<Listing, 'movedTo' | 'movedToId' | 'comparedVersion' | 'sameTextIn'> {
-  const present = onSubject.toSorted(newestFirst);
-  const successors = new Map(present.map((each) => [each.id, listedInsteadOf(each, present)]));
+  const sorted = onSubject.toSorted(newestFirst);
+  const successors = new Map(sorted.map((other) => [other.id, listedInsteadOf(other, sorted)]));
 
-  const wasApproved = (each: Approval) => each.status === 'approved' && !isDeleted(each) && !isRetracted(each, present);
+  const wasApproved = (other: Approval) =>
+    other.status === 'approved' && !isDeleted(other) && !isRetracted(other, sorted);
 
   return (approval) => {
     const { id } = approval;
     const replacedBy = successors.get(id)?.at(-1)?.id;
-    const isBefore = (other: Approval) => successors.get(other.id)?.some((each) => each.id === id);
-    const earlier = replacedBy ? undefined : present.find((each) => wasApproved(each) && isBefore(each));
+    const isReplacedByThis = (other: Approval) => successors.get(other.id)?.some((successor) => successor.id === id);
+    const earlier = replacedBy ? undefined : sorted.find((other) => wasApproved(other) && isReplacedByThis(other));
     return {
       replacedBy,
-      setAside: setAsideReasonOf(approval, present),
-      ends: rejectionImpactOf(approval, present),
-      voidBaselines: voidBaselinesOf(approval, present),
-      rejected: earlierRejectionOf(approval, present),
-      earlier: earlier?.status === 'approved' ? earlierNote(approval, earlier, present) : undefined,
-      isRetired: isRetired(approval, present) || undefined,
-      failed: failedRequestAfter(approval, present),
-      isFollowedUp: isFollowedUp(approval, present) || undefined,
-      isRenewed: isRenewed(approval, present) || undefined,
-      isRequestedAgain: successors.get(id)?.some((each) => startedAfterEnd(approval, each)) || undefined,
+      setAside: setAsideReasonOf(approval, sorted),
+      ends: rejectionImpactOf(approval, sorted),
+      voidBaselines: voidBaselinesOf(approval, sorted),
+      rejected: earlierRejectionOf(approval, sorted),
+      earlier: earlier?.status === 'approved' ? earlierNote(approval, earlier, sorted) : undefined,
+      isRetired: isRetired(approval, sorted) || undefined,
+      failed: failedRequestAfter(approval, sorted),
+      isFollowedUp: isFollowedUp(approval, sorted) || undefined,
+      isRenewed: isRenewed(approval, sorted) || undefined,
+      isRequestedAgain: successors.get(id)?.some((other) => startedAfterEnd(approval, other)) || undefined,
     };
   };
 }
@@ -53,9 +60,12 @@ function earlierNote(approval: Approval, earlier: ClosedApproval, onSubject: rea
 const isRenewed = (approval: Approval, onSubject: readonly Approval[]): boolean =>
   approval.status === 'approved' &&
   approval.validUntil !== undefined &&
-  successorsOf(approval, onSubject).some((each) => each.status === 'approved' && each.settled && !isDeleted(each));
+  successorsOf(approval, onSubject).some((newer) => newer.status === 'approved' && newer.settled && !isDeleted(newer));
 
-/** A renewal doesn't count. It may start only at the lapse, of which the requester still has to hear. */
+/**
+ * Whether `newer` started after the approval had expired or lapsed. An automatic renewal doesn't count, because it may
+ * start right at the lapse, of which the requester still has to hear.
+ */
 function startedAfterEnd(approval: Approval, newer: Approval): boolean {
   const { startedAt } = newer;
   if (isRenewal(newer)) return false;
@@ -63,6 +73,7 @@ function startedAfterEnd(approval: Approval, newer: Approval): boolean {
   return approval.status === 'approved' && approval.validUntil !== undefined && startedAt >= approval.validUntil;
 }
 
+/** Why the verdict doesn't come from this open or approved approval. Undefined if nothing has set it aside. */
 function setAsideReasonOf(approval: Approval, onSubject: readonly Approval[]): Listing['setAside'] {
   if (approval.status !== 'pending' && approval.status !== 'approved') return undefined;
   if (overrulerOf(approval, onSubject) !== undefined) return 'overruled';
@@ -76,24 +87,26 @@ function rejectionImpactOf(approval: Approval, onSubject: readonly Approval[]): 
   return newest && { count: ended.length, id: newest.id, startedAt: newest.startedAt };
 }
 
-/** The approvals that take over this one's row, newest first like `present`. */
-function listedInsteadOf(approval: Approval, present: readonly Approval[]): readonly Approval[] {
-  const successors = successorsOf(approval, present);
-  return present.filter((each) => successors.includes(each) || isOvertaken(approval, each, present));
+/** The approvals that take over this one's row in lists, newest first. */
+function listedInsteadOf(approval: Approval, sorted: readonly Approval[]): readonly Approval[] {
+  const successors = successorsOf(approval, sorted);
+  return sorted.filter((other) => successors.includes(other) || isOvertaken(approval, other, sorted));
 }
 
 /**
- * Direct requests never replace each other, but a request for earlier text would be listed as a problem forever. So a
- * newer request takes over its row, as in the macro.
+ * Whether a newer direct request takes over the row of one that no longer holds, or whose rejected text has been
+ * edited. Each direct request is a series of its own, so the old one would otherwise be listed as a problem forever.
  */
-function isOvertaken(approval: Approval, other: Approval, present: readonly Approval[]): boolean {
+function isOvertaken(approval: Approval, other: Approval, sorted: readonly Approval[]): boolean {
   if (!isDirect(approval.definition) || !isDirect(other.definition) || isDeleted(other)) return false;
   if (other.id === approval.id || other.status === 'cancelled' || newestFirst(other, approval) > 0) return false;
   if (approval.status === 'approved')
-    return approval.outdatedAt !== undefined || (approval.settled && !holdsIn(present, approval, AS_RECORDED));
-  const [rejected, latest] = [closingContent(approval), currentContent(other)];
-  const isLaterText = !isSameContent(latest, rejected) && (latest.version ?? 0) > (rejected.version ?? 0);
-  return approval.status === 'rejected' && isLaterText;
+    return approval.outdatedAt !== undefined || (approval.settled && !holdsIn(sorted, approval, AS_RECORDED));
+  if (approval.status !== 'rejected') return false;
+
+  const rejected = closingContent(approval);
+  const latest = currentContent(other);
+  return !isSameContent(latest, rejected) && (latest.version ?? 0) > (rejected.version ?? 0);
 }
 
 /** Whether the approved text was also rejected. If so, the approval isn't even shown as history. */
@@ -106,7 +119,7 @@ export function isRetracted(approval: Approval, onSubject: readonly Approval[]):
 /** Whether the stored listings of a subject's approvals are out of date. */
 export function hasStaleListings(onSubject: readonly Approval[]): boolean {
   const listingFor = listingsInSeries(onSubject);
-  return onSubject.some((each) => listingKey(listingFor(each)) !== listingKey(each.listing));
+  return onSubject.some((approval) => listingKey(listingFor(approval)) !== listingKey(approval.listing));
 }
 
 function listingKey(listing: Listing = {}): string {

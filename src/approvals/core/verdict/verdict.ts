@@ -6,8 +6,15 @@ import type { Approval, ClosedApproval, Step } from '../model';
 import { isConsent, isObjection } from '../steps/steps';
 import { newestFirst } from './order';
 
-/** Combines a series' approvals into one verdict. This is the only code that decides which of them counts. */
+/**
+ * Combines a series' approvals into one verdict, and is the only code that decides which of them counts. The newest one
+ * decides, skipping cancelled ones, but an approved one stays in force while its renewal is under way. A rejection by
+ * people "overrules" every older approval, and any newer one that someone had already begun to approve.
+ *
+ * Throughout, `onSubject` is all approvals of one subject, and a "direct request" is one without a saved definition.
+ */
 
+/** `provisional` is approved, but can still be undone. `lapsed` is past the end of its validity. */
 export type VerdictState = Approval['status'] | 'not-started' | 'provisional' | 'outdated' | 'lapsed';
 
 export type Verdict = {
@@ -22,24 +29,27 @@ export type Verdict = {
 /** An approval, with the state that it gives its series. */
 export type DecidingApproval = { readonly approval: Approval; readonly state: Exclude<VerdictState, 'not-started'> };
 
-/** The time to use for a stored copy of a verdict. The copy is rewritten when the sweep records a lapse. */
+/**
+ * Pass this as the time to ignore the clock, so that only a lapse that the sweep has recorded counts. Stored copies of
+ * a verdict use it, and are rewritten at that point.
+ */
 export const AS_RECORDED: Instant = 0;
 
 /**
  * A definition's approvals of one subject form a series, named by its ID. Each direct request begins a series of
  * its own, which only a restart continues.
  */
-export const seriesIdOf = ({ definition, line, id }: Approval): string =>
-  isDirect(definition) ? (line ?? id) : definition.id;
+export const seriesIdOf = ({ definition, line: firstRequestId, id }: Approval): string =>
+  isDirect(definition) ? (firstRequestId ?? id) : definition.id;
 
 export const seriesOf = (onSubject: readonly Approval[], approval: Approval): readonly Approval[] =>
-  onSubject.filter((each) => seriesIdOf(each) === seriesIdOf(approval));
+  onSubject.filter((other) => seriesIdOf(other) === seriesIdOf(approval));
 
-/** Leaves out trials, which no surface may mistake for real approvals. */
-export const groupBySeries = (onSubject: readonly Approval[]): readonly (readonly Approval[])[] =>
-  [...new Set(onSubject.filter((each) => !isTrial(each)).map(seriesIdOf))].map((seriesId) =>
-    onSubject.filter((each) => seriesIdOf(each) === seriesId),
-  );
+/** Leaves out the trials from Get started, which no surface may mistake for real approvals. */
+export function groupBySeries(onSubject: readonly Approval[]): readonly (readonly Approval[])[] {
+  const seriesIds = new Set(onSubject.filter((approval) => !isTrial(approval)).map(seriesIdOf));
+  return [...seriesIds].map((seriesId) => onSubject.filter((approval) => seriesIdOf(approval) === seriesId));
+}
 
 /** `series` includes archived and deleted approvals, in any order. */
 export function verdictOf(series: readonly Approval[], at: Instant): Verdict {
@@ -52,13 +62,15 @@ export function verdictOf(series: readonly Approval[], at: Instant): Verdict {
 
 /** The verdict with the approval that it comes from, for surfaces that show details. Undefined for an empty series. */
 export function decidingApprovalIn(series: readonly Approval[], at: Instant): DecidingApproval | undefined {
-  const [newest, before] = countedApprovalsIn(series);
+  const [newest, previous] = countedApprovalsIn(series);
   if (newest === undefined) return undefined;
-  const own = decidingApprovalFor(newest, series, at);
-  const isUnfinished = own.state === 'pending' || own.state === 'provisional';
-  const renewed =
-    isUnfinished && before && before.id === newest.follows ? decidingApprovalFor(before, series, at) : undefined;
-  return renewed?.state === 'approved' ? renewed : own;
+  const byNewest = decidingApprovalFor(newest, series, at);
+  const isUnfinished = byNewest.state === 'pending' || byNewest.state === 'provisional';
+  const renewsPrevious = previous !== undefined && previous.id === newest.follows;
+  if (!isUnfinished || !renewsPrevious) return byNewest;
+
+  const byPrevious = decidingApprovalFor(previous, series, at);
+  return byPrevious.state === 'approved' ? byPrevious : byNewest;
 }
 
 /**
@@ -89,14 +101,16 @@ const isFinal = (approval: Approval): boolean => approval.status !== 'pending' &
 /** The approvals that aren't skipped, newest first. If all are skipped, returns only the newest. */
 function countedApprovalsIn(series: readonly Approval[]): readonly Approval[] {
   const sorted = series.toSorted(newestFirst);
-  const counting = sorted.filter((each) => !isSkipped(each, series));
+  const counting = sorted.filter((approval) => !isSkipped(approval, series));
   return counting.length > 0 ? counting : sorted.slice(0, 1);
 }
 
-/** A restart cancels the old approval before starting the new one. No earlier approval may hold in between. */
+/** A cancelled approval is skipped, so that the one before it counts again, unless someone had objected to it. */
 function isSkipped(approval: Approval, series: readonly Approval[]): boolean {
   if (approval.status !== 'cancelled' || isCancelledAfterObjection(approval)) return false;
-  return approval.cancelled !== 'restarted' || series.some(({ follows }) => follows === approval.id);
+  if (approval.cancelled !== 'restarted') return true;
+  // A restart cancels the old approval before starting the new one. No earlier approval may hold in between.
+  return series.some(({ follows }) => follows === approval.id);
 }
 
 /** An objection can't be cancelled away, so such an approval counts both in its series and beside other series. */
@@ -110,12 +124,15 @@ const hasObjection = (step: Step): boolean =>
 /** The approvals that have replaced this one in its series, newest first. A renewal does so as soon as it starts. */
 export function successorsOf(approval: Approval, onSubject: readonly Approval[]): readonly Approval[] {
   const series = seriesOf(onSubject, approval);
-  const counting = countedApprovalsIn(series);
-  const [newest] = counting;
-  if (newest !== undefined && overrulerOf(newest, series)?.id === approval.id) return [];
-  const rejection = overrulerOf(approval, series);
-  return counting.filter((each) => each.id !== approval.id && (newestFirst(each, approval) < 0 || each === rejection));
+  const counted = countedApprovalsIn(series);
+  const [newest] = counted;
+  const overrulesNewest = newest !== undefined && overrulerOf(newest, series)?.id === approval.id;
+  if (overrulesNewest) return [];
+  const overruler = overrulerOf(approval, series);
+  return counted.filter((other) => other.id !== approval.id && (isNewerThan(other, approval) || other === overruler));
 }
+
+const isNewerThan = (approval: Approval, other: Approval): boolean => newestFirst(approval, other) < 0;
 
 /** The others, newest first, whether or not they count. */
 export function splitByAge(
@@ -124,10 +141,12 @@ export function splitByAge(
 ): Record<'older' | 'newer', readonly Approval[]> {
   const others = all.filter(({ id }) => id !== approval.id).sort(newestFirst);
   return {
-    older: others.filter((each) => newestFirst(approval, each) < 0),
-    newer: others.filter((each) => newestFirst(approval, each) > 0),
+    older: others.filter((other) => isNewerThan(approval, other)),
+    newer: others.filter((other) => isNewerThan(other, approval)),
   };
 }
+
+// Overruling
 
 /** The rejection that overrules an approval. If there are several, a final one wins, because it can't be undone. */
 export function overrulerOf(approval: Approval, series: readonly Approval[]): ClosedApproval | undefined {
@@ -139,23 +158,24 @@ export function overrulerOf(approval: Approval, series: readonly Approval[]): Cl
 }
 
 /** Whether a rejection of `rejected` at this time overrules the other approval. */
-function wouldOverrule(rejected: Approval, other: Approval, at: Instant): boolean {
+function wouldOverrule(rejected: Approval, other: Approval, rejectedAt: Instant): boolean {
   if (other.id === rejected.id || seriesIdOf(other) !== seriesIdOf(rejected)) return false;
-  const hasConsent = other.startedAt < at && other.steps.some((step) => consentSince(step) <= at);
-  return hasConsent || newestFirst(rejected, other) < 0;
+  const hadConsentByThen = other.startedAt < rejectedAt && other.steps.some((step) => consentSince(step) <= rejectedAt);
+  return hadConsentByThen || isNewerThan(rejected, other);
 }
 
-/**
- * A lost vote counts as a rejection by people, even if the deadline closed it. Older records don't store why a step
- * closed.
- */
+/** False if a deadline rejected the approval only because no one answered. */
 const isRejectedByPeople = (approval: Approval): approval is ClosedApproval =>
-  approval.status === 'rejected' &&
-  approval.steps.some(
-    (step) =>
-      step.status === 'rejected' &&
-      (step.winner !== undefined || (step.because === undefined ? hasObjection(step) : step.because !== 'expiry')),
-  );
+  approval.status === 'rejected' && approval.steps.some(isStepRejectedByPeople);
+
+function isStepRejectedByPeople(step: Step): boolean {
+  if (step.status !== 'rejected') return false;
+  // A lost vote counts, even if the deadline closed it.
+  if (step.winner !== undefined) return true;
+  // Older records don't store why a step closed.
+  if (step.because === undefined) return hasObjection(step);
+  return step.because !== 'expiry';
+}
 
 /** When the step got its first approving decision, or the start of a silence that could approve it. */
 function consentSince(step: Step): Instant {
@@ -165,6 +185,7 @@ function consentSince(step: Step): Instant {
   return Math.min(...consents, silenceSince(step) ?? Number.POSITIVE_INFINITY);
 }
 
+/** In a step that approves at its deadline, silence is consent from the start, unless people approved it themselves. */
 function silenceSince(step: Step): Instant | undefined {
   if (!('openedAt' in step) || step.deadline?.onExpiry !== 'approve') return undefined;
   const isDecided = step.status === 'approved' && step.because !== 'expiry';
@@ -173,7 +194,7 @@ function silenceSince(step: Step): Instant | undefined {
 
 /** The open approvals that Baton cancels, because a final rejection overrules them. */
 export const overruledAmong = (onSubject: readonly Approval[]): readonly Approval[] =>
-  onSubject.filter((each) => isOpen(each) && overrulerOf(each, onSubject)?.settled === true);
+  onSubject.filter((approval) => isOpen(approval) && overrulerOf(approval, onSubject)?.settled === true);
 
 /** Whether the actions of an outcome may run. They wait while an overruling rejection can still be undone. */
 export function actionClearanceOf(approval: Approval, onSubject: readonly Approval[]): 'run' | 'wait' | 'never' {
@@ -183,32 +204,35 @@ export function actionClearanceOf(approval: Approval, onSubject: readonly Approv
 }
 
 /** The approvals, open or approved, that would no longer count if this one were rejected now. Newest first. */
-export const endedByRejecting = (approval: Approval, onSubject: readonly Approval[]): readonly Approval[] =>
-  onSubject
-    .filter((each) => wouldOverrule(approval, each, Number.MAX_SAFE_INTEGER))
-    .filter((each) =>
-      ['pending', 'provisional', 'approved'].includes(decidingApprovalFor(each, onSubject, AS_RECORDED).state),
-    )
+export function endedByRejecting(approval: Approval, onSubject: readonly Approval[]): readonly Approval[] {
+  const afterAllDecisions = Number.MAX_SAFE_INTEGER;
+  const liveStates: readonly VerdictState[] = ['pending', 'provisional', 'approved'];
+  return onSubject
+    .filter((other) => wouldOverrule(approval, other, afterAllDecisions))
+    .filter((other) => liveStates.includes(decidingApprovalFor(other, onSubject, AS_RECORDED).state))
     .sort(newestFirst);
+}
+
+// All series of a subject
 
 /**
  * The approvals that a verdict could depend on, now or after a cancellation or an undo. The rest can be dropped, oldest
  * first. Nothing replaces a direct request, so its series is needed only while it holds.
  */
 export function approvalsToKeep(onSubject: readonly Approval[]): readonly Approval[] {
-  const lastWords = groupBySeries(onSubject).flatMap((series) => {
+  const lastFinalOutcomes = groupBySeries(onSubject).flatMap((series) => {
     const last = countedApprovalsIn(series).find(isFinal);
     return last && (!isDirect(last.definition) || holdsIn(series, last, AS_RECORDED)) ? [last] : [];
   });
-  const couldHold = onSubject.filter((each) => isOpen(each) || each.status === 'approved');
-  const rejections = [...lastWords, ...couldHold].flatMap((each) => overrulerOf(each, onSubject) ?? []);
-  return [...new Set([...onSubject.filter((each) => !isFinal(each)), ...lastWords, ...rejections])];
+  const couldHold = onSubject.filter((approval) => isOpen(approval) || approval.status === 'approved');
+  const rejections = [...lastFinalOutcomes, ...couldHold].flatMap((approval) => overrulerOf(approval, onSubject) ?? []);
+  return [...new Set([...onSubject.filter((approval) => !isFinal(approval)), ...lastFinalOutcomes, ...rejections])];
 }
 
 /** The open approvals of a subject that can still pass, newest first. */
 export const openAmong = (onSubject: readonly Approval[]): readonly Approval[] =>
   groupBySeries(onSubject)
-    .flatMap((series) => series.filter((each) => isOpen(each) && overrulerOf(each, series) === undefined))
+    .flatMap((series) => series.filter((approval) => isOpen(approval) && overrulerOf(approval, series) === undefined))
     .sort(newestFirst);
 
 /** The deciding approval for each of a subject's series, newest first. */
@@ -219,7 +243,7 @@ export const decidingApprovalsPerSeries = (onSubject: readonly Approval[], at: I
 
 /** Whether every approval in the series was cancelled, and no one had objected. */
 export const isAbandoned = (series: readonly Approval[]): boolean =>
-  series.every((each) => each.status === 'cancelled' && !isCancelledAfterObjection(each));
+  series.every((approval) => approval.status === 'cancelled' && !isCancelledAfterObjection(approval));
 
 /**
  * One state for all series of a subject: an open approval, or else the newest verdict, but never "approved" while a
@@ -234,12 +258,12 @@ export function overallVerdictOf(
   if (open !== undefined) return { approval: open, state: 'pending' };
 
   const all = decidingApprovalsPerSeries(onSubject, at);
-  const live = all.filter(({ approval }) => !isAbandoned(seriesOf(onSubject, approval)));
-  const active = live.filter(({ approval }) => !archived.includes(approval.definition.id));
-  const [newest, ...others] = [active, live, all].find((each) => each.length > 0) ?? [];
+  const notAbandoned = all.filter(({ approval }) => !isAbandoned(seriesOf(onSubject, approval)));
+  const active = notAbandoned.filter(({ approval }) => !archived.includes(approval.definition.id));
+  const [newest, ...others] = [active, notAbandoned, all].find((candidates) => candidates.length > 0) ?? [];
   if (newest?.state !== 'approved' && newest?.state !== 'provisional') return newest;
-  const against = others.filter((each) => contradicts(each, newest.approval));
-  return against.find(({ state }) => state !== 'provisional') ?? against[0] ?? newest;
+  const contradicting = others.filter((other) => contradicts(other, newest.approval));
+  return contradicting.find(({ state }) => state !== 'provisional') ?? contradicting[0] ?? newest;
 }
 
 /**
