@@ -10,6 +10,7 @@ import type { Approval } from './model';
 import { type ApprovalRun, append, applyAll, eventsOf } from './run';
 import { mustStartOver } from './steps/foreign-seats';
 import { withUnnamedSeats } from './steps/outsiders';
+import type { ApprovalTransition } from './transition';
 import { recordEditsWhileOpen } from './turns/editors';
 import { syncTurns } from './turns/sync-turns';
 
@@ -28,15 +29,26 @@ export function applyFacts(
     observationOf(run.approval, reading),
     { type: 'note-access', isReadable: true },
   ]);
-  const after = append(observed, syncBaselinesAfterIgnoredEdit(observed.approval, reading, observed.now.sequence));
-  const events = eventsOf(after).slice(eventsOf(run).length);
-  const edited = withEdit(run.approval, after.approval, events);
-  const named = reading.addressKeys ? withUnnamedSeats(edited, reading.state, reading.addressKeys) : edited;
-  const shown = withDisplay(named, reading.state, run.now.sequence);
-  const listed = syncFiles(shown, reading, after.now.sequence);
-  const isNewRound = events.some((each) => each.type === 'content.changed' && each.meaning === 'ask-again');
-  const next = isNewRound ? watchFiles(listed.next, listedFilesMark(listed.next), reading) : listed.next;
-  return syncTurns(run, append(after, { ...listed, next: withQuoteSources(next, reading) }), reading);
+  const compared = append(observed, syncBaselinesAfterIgnoredEdit(observed.approval, reading, observed.now.sequence));
+  const recorded = append(compared, recordDetails(run, compared, reading));
+  return syncTurns(run, recorded, reading);
+}
+
+/**
+ * Updates the rest of the record: the log of edits, the outsiders' seats, the values for templates, the files, and the
+ * sources of quotes. `start` is the run before the facts were applied.
+ */
+function recordDetails(start: ApprovalRun, run: ApprovalRun, reading: SubjectReading): ApprovalTransition {
+  const newEvents = eventsOf(run).slice(eventsOf(start).length);
+  let approval = withEdit(start.approval, run.approval, newEvents);
+  if (reading.addressKeys) approval = withUnnamedSeats(approval, reading.state, reading.addressKeys);
+  approval = withDisplay(approval, reading.state, start.now.sequence);
+
+  const fileSync = syncFiles(approval, reading, run.now.sequence);
+  approval = fileSync.next;
+  const isNewRound = newEvents.some((event) => event.type === 'content.changed' && event.meaning === 'ask-again');
+  if (isNewRound) approval = watchFiles(approval, listedFilesMark(approval), reading);
+  return { ...fileSync, next: withQuoteSources(approval, reading) };
 }
 
 const withQuoteSources = (approval: Approval, { checkedVersion, state }: SubjectReading): Approval =>
@@ -57,14 +69,16 @@ export function applyFactsBeforeLookups(run: ApprovalRun, reading: SubjectReadin
     { type: 'note-closed', isClosed, closedSince },
     ...(mayBeRestored(run.approval) ? [] : [observationOf(run.approval, reading)]),
   ]);
-  // A seat from another space is kept only for its objection, which an edit can clear.
+  // After a move, a seat from the former space is kept only for its objection. If the edit has just cleared that,
+  // syncing the conditions again makes the step start over.
   const { approval } = observed;
   return approval.steps.some((step) => mustStartOver(approval, step)) ? applyAll(observed, [syncConditions]) : observed;
 }
 
-/** An outdated approval's content may have been restored, which would unblock its steps. */
+/** Restored content would unblock an outdated approval's steps, so its content is compared only after the lookups. */
 const mayBeRestored = ({ outdatedAt }: Approval): boolean => outdatedAt !== undefined;
 
+/** The command that compares the subject's content with the approval's. */
 const observationOf = (approval: Approval, reading: SubjectReading): ApprovalCommand => ({
   type: 'observe',
   seen: contentIn(approval, reading),

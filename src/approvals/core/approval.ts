@@ -4,6 +4,11 @@ import { withoutFiles } from '../../site/subjects/core/attachments';
 import type { Effect } from '../../site/subjects/core/model';
 import type { Approval, Decision, Step } from './model';
 
+/**
+ * Small questions about one approval. Several depend on its policy for edits, `terms.changes.onChange`: `ignore` them,
+ * `tell` people but keep the decisions, `mark` the approval as outdated, or `ask-again` in a new round.
+ */
+
 export function effectsOf({ status, terms }: Pick<Approval, 'status' | 'terms'>): readonly Effect[] {
   if (status === 'approved') return terms.onApproved;
   return status === 'rejected' ? terms.onRejected : [];
@@ -24,10 +29,14 @@ type Content = { readonly digest: string; readonly formerDigest?: string; readon
 /** The latest content that Baton has seen. New decisions apply to this content. */
 export const currentContent = ({ basis, changed }: Pick<Approval, 'basis' | 'changed'>): Content => changed ?? basis;
 
-/** Compares the content of two approvals, which may have different schemes, without a work item's files. */
+/**
+ * Compares the content of two approvals, without a work item's files. They may have hashed it in different ways, so a
+ * match with `formerDigest`, the digest in the former scheme, counts too.
+ */
 export function isSameContent(one: Content, other: Content): boolean {
-  const [own, others] = [withoutFiles(one.digest), withoutFiles(other.digest)];
-  return own === others || one.formerDigest === others || own === other.formerDigest;
+  const digest = withoutFiles(one.digest);
+  const otherDigest = withoutFiles(other.digest);
+  return digest === otherDigest || one.formerDigest === otherDigest || digest === other.formerDigest;
 }
 
 /**
@@ -67,23 +76,27 @@ export const TRIAL = toDefinitionId('trial');
  */
 export const isTrial = ({ definition }: Approval): boolean => definition.id === TRIAL;
 
-/** The page version of the current content, in today's numbering. Use it to compare versions, and not to name one. */
-export const currentVersion = ({ basis, changed }: Approval): number =>
-  (changed ? changed.content : basis)?.renumbered ?? (changed ?? basis).version ?? 0;
+/** The page version of the current content, corrected for deleted versions. For comparisons, and not for display. */
+export function currentVersion({ basis, changed }: Approval): number {
+  if (changed) return changed.content?.renumbered ?? changed.version ?? 0;
+  return basis.renumbered ?? basis.version ?? 0;
+}
 
 /** The latest page version that Baton has compared with the approval. */
 export const lastComparedVersion = (approval: Approval): number =>
   Math.max(currentVersion(approval), approval.unchangedIn ?? 0);
 
-/** Whether a decision or silence that still counts applied to different content. False if the policy allows that. */
-export function hasConsentToOtherContent({ steps, terms, basis }: Approval, digest: string, except: number): boolean {
-  const { onChange } = terms.changes;
-  const isAboutOther = (step: Step) =>
+/**
+ * Whether a step has a decision, or was approved at its deadline, on content other than `digest`. False if the policy
+ * lets decisions stand after an edit.
+ */
+export function hasConsentToOtherContent(approval: Approval, digest: string, exceptStep: number): boolean {
+  if (!isOutdatedByEdits(approval)) return false;
+  const { steps, basis } = approval;
+  const isAboutOtherContent = (step: Step) =>
     step.approvers.some(({ decision }) => decision !== undefined && decision.basis !== digest) ||
     (step.status === 'approved' && step.because === 'expiry' && (step.basis ?? basis.digest) !== digest);
-  return (
-    (onChange === 'mark' || onChange === 'ask-again') && steps.some((step, n) => n !== except && isAboutOther(step))
-  );
+  return steps.some((step, index) => index !== exceptStep && isAboutOtherContent(step));
 }
 
 /** Whether Baton starts a new approval when this one's validity ends. */
@@ -99,7 +112,10 @@ export function renewalTimeOf({ terms }: Pick<Approval, 'terms'>, validUntil: In
 export const isRenewal = ({ automatic, follows, afterEdit }: Approval): boolean =>
   automatic === true && follows !== undefined && afterEdit !== 'renewal';
 
-/** Whether the requester hears nothing if it is approved. The admin of a run gets one message at its end instead. */
+/**
+ * Whether the requester hears nothing if it is approved: an edit started it, or an admin's run over a space's existing
+ * pages did. That admin gets one message at the end of the run instead.
+ */
 export const isApprovedQuietly = ({ runBy, afterEdit }: Approval): boolean =>
   runBy !== undefined || afterEdit === 'renewal';
 

@@ -9,18 +9,25 @@ import { actingRequester, requestersOf } from './steps/stand-in';
 import { hasNoSeat } from './steps/vacancies';
 import { mayTakeOver } from './turns/edit-state';
 
-/** Who may manage an approval. What approvers and moderators may do follows from their seat in a step instead. */
+/**
+ * Says who may manage an approval, such as by cancelling it or adding an approver. A caller can have several roles, and
+ * acts in the most privileged one that has the power. What approvers and moderators may do follows from their seat in a
+ * step instead.
+ */
 
-const REQUESTER = ['remind', 'resubmit', 'cancel', 'restart', 'archive'] as const;
-const ADMIN = [...REQUESTER, 'delete', 'close-vote', 'add', 'reassign'] as const;
+const REQUESTER_POWERS = ['remind', 'resubmit', 'cancel', 'restart', 'archive'] as const;
+const ADMIN_POWERS = [...REQUESTER_POWERS, 'delete', 'close-vote', 'add', 'reassign'] as const;
 
 const POWERS = {
-  'jira-admin': [...ADMIN, 'replace', 'remove', 'move-due-date', 'close-vote-early'],
-  token: ADMIN,
-  'space-admin': ADMIN,
+  'jira-admin': [...ADMIN_POWERS, 'replace', 'remove', 'move-due-date', 'close-vote-early'],
+  /** A script with the token of a Jira admin. */
+  token: ADMIN_POWERS,
+  'space-admin': ADMIN_POWERS,
+  /** A space admin who started approvals on all existing pages of the space, which is called a run. */
   'run-admin': ['add', 'reassign'],
+  /** The requester of a direct request, who chose the approvers without a saved definition. */
   'direct-requester': ['add', 'reassign', 'remove', 'move-due-date'],
-  requester: REQUESTER,
+  requester: REQUESTER_POWERS,
   /** The definition's owner can respond for a customer who doesn't. */
   'portal-owner': ['resubmit'],
   /** An editor or the owner of a page that needs approval again. */
@@ -32,18 +39,32 @@ export type Power = (typeof POWERS)[Role][number];
 
 export const JIRA_ADMIN: AdminRole = { type: 'jira-admin' };
 
+export const may = (approval: Approval, by: CommandCaller, power: Power, step?: number): boolean =>
+  roleWith(approval, by, power, step) !== undefined;
+
+/** The caller's most privileged role that has this power. */
+const roleWith = (approval: Approval, by: CommandCaller, power: Power, step?: number): Role | undefined =>
+  rolesOf(approval, by, power, step).find((role) => POWERS[role].some((granted) => granted === power));
+
 /** The caller's roles in this approval, most privileged first. `step` is the step that they want to change. */
-function rolesOf(approval: Approval, { id, role }: CommandCaller, power: Power, step?: number): readonly Role[] {
+function rolesOf(approval: Approval, caller: CommandCaller, power: Power, step?: number): readonly Role[] {
   const { requester, definition } = approval;
-  const isRequester = id === requester || id === actingRequester(approval);
-  const isVoid =
-    role?.type === 'space-admin' && (requestersOf(approval).includes(id) || !inScope(role.scope, role.subject));
-  const own: readonly Role[] = isDirect(definition) ? ['direct-requester', 'requester'] : ['requester'];
-  const ofRun: readonly Role[] = repairsOwnRun(approval, { id, role }, power, step) ? ['run-admin'] : [];
-  const ofPortal: readonly Role[] = id === definition.owner && isShownToCustomer(approval) ? ['portal-owner'] : [];
-  const ofPage: readonly Role[] = mayTakeOver(approval, id) ? ['editor'] : [];
-  const asAdmin = role === undefined || isVoid ? [] : [role.type];
-  return [...asAdmin, ...ofRun, ...(isRequester ? own : []), ...ofPortal, ...ofPage];
+  const isRequester = caller.id === requester || caller.id === actingRequester(approval);
+
+  const roles: Role[] = [];
+  if (caller.role !== undefined && adminRoleApplies(approval, caller.id, caller.role)) roles.push(caller.role.type);
+  if (repairsOwnRun(approval, caller, power, step)) roles.push('run-admin');
+  if (isRequester && isDirect(definition)) roles.push('direct-requester');
+  if (isRequester) roles.push('requester');
+  if (caller.id === definition.owner && isShownToCustomer(approval)) roles.push('portal-owner');
+  if (mayTakeOver(approval, caller.id)) roles.push('editor');
+  return roles;
+}
+
+/** A space admin counts as an admin only in other people's requests, and only within the definition's scope. */
+function adminRoleApplies(approval: Approval, id: CommandCaller['id'], role: AdminRole): boolean {
+  if (role.type !== 'space-admin') return true;
+  return !requestersOf(approval).includes(id) && inScope(role.scope, role.subject);
 }
 
 /**
@@ -56,14 +77,7 @@ function repairsOwnRun({ runBy, steps }: Approval, { id, role }: CommandCaller, 
   return step?.status === 'open' && step.deadlock !== undefined && (power !== 'add' || hasNoSeat(step));
 }
 
-/** The caller's most privileged role that has this power. */
-const roleWith = (approval: Approval, by: CommandCaller, power: Power, step?: number): Role | undefined =>
-  rolesOf(approval, by, power, step).find((role) => POWERS[role].some((each) => each === power));
-
-export const may = (approval: Approval, by: CommandCaller, power: Power, step?: number): boolean =>
-  roleWith(approval, by, power, step) !== undefined;
-
-/** Anyone who may submit again for a customer may also answer for them. */
+/** The requester answers the approvers' questions. So does anyone who may submit again for a portal customer. */
 export const mayAnswer = (approval: Approval, id: PersonId, role?: AdminRole): boolean =>
   id === actingRequester(approval) ||
   (!isExternal(id) && isShownToCustomer(approval) && may(approval, { id, role }, 'resubmit'));
@@ -90,7 +104,8 @@ function roleLimitRefusal(
 ): ApprovalRefusal | undefined {
   if (isExternal(to)) return addressRefusal(role, by);
   if (role === 'token' && to === by.id) return 'token-creator';
-  // A space's definition applies only in that space, and its admins could name anyone in the definition anyway.
+  // A space admin can't give a seat to themselves or a requester. The exception is the space's own definition, in
+  // which they could name anyone anyway.
   const isLimited = role === 'run-admin' || (role === 'space-admin' && approval.definition.space === undefined);
   return isLimited && (to === by.id || requestersOf(approval).includes(to)) ? 'needs-jira-admin' : undefined;
 }
@@ -102,7 +117,10 @@ function addressRefusal(role: Role, by: CommandCaller): ApprovalRefusal | undefi
   return by.role.allowsExternal ? undefined : 'address-needs-jira-admin';
 }
 
-/** An outsider sees what an email address sees, so making one takes the same right. */
+/**
+ * An outsider is an approver who is shown the content although they can't open the subject. They see what an approver
+ * by email sees, so making one takes the same right.
+ */
 export function mayMakeOutsiders(approval: Approval, by: CommandCaller): boolean {
   const role = roleWith(approval, by, 'add');
   return role !== undefined && addressRefusal(role, by) === undefined;

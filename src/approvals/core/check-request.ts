@@ -6,6 +6,8 @@ import { chosenFor, needsPeople } from './steps/chosen';
 import { quorumResultOf } from './steps/quorum';
 import { excludedText } from './words';
 
+/** Checks the approvers that a requester has chosen, so that no approval starts with a step that could never pass. */
+
 /** `field` is `definitionId`, `chosen.<step>`, `mustApprove`, `note` or `dueOn`. `message` is ready to show. */
 export type RequestRefusal<Code extends string = string> = {
   readonly field: string;
@@ -28,17 +30,6 @@ type Context = {
 
 type Problem = Omit<RequestRefusal, 'field'>;
 
-/** Merges the entries for each step, and drops values that can't be account IDs. */
-export function accountsChosen(chosen: EnteredChoices): NonNullable<Approval['chosen']> {
-  return [...new Set(chosen.map(({ step }) => step))].flatMap((step) => {
-    const people = [...new Set(peopleEnteredFor(chosen, step).filter((id) => ACCOUNT_ID.test(id)))].map(toAccountId);
-    return people.length === 0 ? [] : [{ step, people }];
-  });
-}
-
-const peopleEnteredFor = (chosen: EnteredChoices, index: number): readonly string[] =>
-  chosen.flatMap(({ step, people }) => (step === index ? people : []));
-
 /** Returns at most one refusal for each step. */
 export function checkChosen(
   { steps }: Pick<Definition, 'steps'>,
@@ -52,22 +43,36 @@ export function checkChosen(
   });
 }
 
+/** Merges the entries for each step, and drops values that can't be account IDs. */
+export function accountsChosen(chosen: EnteredChoices): NonNullable<Approval['chosen']> {
+  return [...new Set(chosen.map(({ step }) => step))].flatMap((step) => {
+    const people = [...new Set(peopleEnteredFor(chosen, step).filter((id) => ACCOUNT_ID.test(id)))].map(toAccountId);
+    return people.length === 0 ? [] : [{ step, people }];
+  });
+}
+
+const peopleEnteredFor = (chosen: EnteredChoices, index: number): readonly string[] =>
+  chosen.flatMap(({ step, people }) => (step === index ? people : []));
+
 function problemOfStep(
   steps: readonly StepDefinition[],
   chosen: EnteredChoices,
   index: number,
   context: Context,
 ): Problem | undefined {
-  const [step, entered] = [steps[index], peopleEnteredFor(chosen, index)];
+  const step = steps[index];
+  const entered = peopleEnteredFor(chosen, index);
   if (step?.asks.type !== 'chosen') return entered.length === 0 ? undefined : NOT_CHOSEN;
   if (entered.length === 0) return needsPeople(step, context.subject) ? NO_ONE : undefined;
   if (countListed(steps) + chosen.flatMap(({ people }) => people).length > MAX_PEOPLE) return TOO_MANY;
-  const refused = entered.map((id) => problemOfPerson(id, step, context)).find((each) => each !== undefined);
-  if (refused !== undefined) return refused;
+  const personProblem = entered
+    .map((id) => problemOfPerson(id, step, context))
+    .find((problem) => problem !== undefined);
+  if (personProblem !== undefined) return personProblem;
   if (new Set(entered).size < entered.length) return TWICE;
   return (
     problemOfQuorum(step, entered.length) ??
-    problemOfDuties(steps, chosen, index) ??
+    problemOfEarlierSteps(steps, chosen, index) ??
     problemOfLaterSteps(steps, chosen, index, context)
   );
 }
@@ -119,14 +124,14 @@ function problemOfPerson(
     return { code: 'person-inactive', message: `${name} ${why}, and can’t approve. Choose someone else.` };
   }
   const because = exclude.find(
-    (each) => each !== 'requester' && each !== 'earlier-deciders' && involved[each] === entered,
+    (exclusion) => exclusion !== 'requester' && exclusion !== 'earlier-deciders' && involved[exclusion] === entered,
   );
   if (because === undefined) return undefined;
   const message = `${name} ${excludedText({ because })}, and can’t approve this step. Choose someone else.`;
   return { code: 'person-excluded', message };
 }
 
-function canMeet({ quorum }: StepDefinition, people: readonly AccountId[]): boolean {
+function canReachQuorum({ quorum }: StepDefinition, people: readonly AccountId[]): boolean {
   const approvers = people.map((id) => ({ id, round: 0, delegates: [] }));
   return quorumResultOf({ quorum: { ...quorum, fail: undefined }, approvers, excluded: [] }) === 'open';
 }
@@ -155,16 +160,16 @@ function certainDeciders(
   if (step === undefined || step.when !== undefined) return [];
   const people = listedIn(steps, chosen, index);
   const without = (id: AccountId) => people.filter((each) => each !== id);
-  return people.filter((id) => step.quorum.type === 'all' || !canMeet(step, without(id)));
+  return people.filter((id) => step.quorum.type === 'all' || !canReachQuorum(step, without(id)));
 }
 
 /** Whether the step excludes earlier deciders, and can't pass without people who are certain to be among them. */
-function lacksOwnPeople(steps: readonly StepDefinition[], chosen: EnteredChoices, index: number): boolean {
+function isBlockedByEarlierDeciders(steps: readonly StepDefinition[], chosen: EnteredChoices, index: number): boolean {
   const step = steps[index];
   if (step === undefined || !step.exclude.includes('earlier-deciders')) return false;
   const deciders = steps.slice(0, index).flatMap((_, earlier) => certainDeciders(steps, chosen, earlier));
-  const left = listedIn(steps, chosen, index).filter((id) => !deciders.includes(id));
-  return !canMeet(step, left);
+  const remaining = listedIn(steps, chosen, index).filter((id) => !deciders.includes(id));
+  return !canReachQuorum(step, remaining);
 }
 
 const SAME_PEOPLE = {
@@ -172,11 +177,11 @@ const SAME_PEOPLE = {
   message: 'This step needs people who don’t decide an earlier step. Choose someone else.',
 };
 
-const problemOfDuties = (
+const problemOfEarlierSteps = (
   steps: readonly StepDefinition[],
   chosen: EnteredChoices,
   index: number,
-): Problem | undefined => (lacksOwnPeople(steps, chosen, index) ? SAME_PEOPLE : undefined);
+): Problem | undefined => (isBlockedByEarlierDeciders(steps, chosen, index) ? SAME_PEOPLE : undefined);
 
 /** Finds a chosen person whose decision would make it impossible to pass a later step with fixed approvers. */
 function problemOfLaterSteps(
@@ -189,7 +194,7 @@ function problemOfLaterSteps(
   for (const [later, { asks, when, name }] of steps.entries()) {
     if (later <= index || asks.type !== 'user' || when !== undefined) continue;
     const needed = asks.people.find((id) => deciders.includes(id));
-    if (needed === undefined || !lacksOwnPeople(steps, chosen, later)) continue;
+    if (needed === undefined || !isBlockedByEarlierDeciders(steps, chosen, later)) continue;
     const person = accounts?.get(needed)?.name ?? UNNAMED;
     const message = `${person} is needed in “${name}”, and can’t decide both steps. Choose someone else.`;
     return { code: 'person-excluded', message };

@@ -16,14 +16,14 @@ export type OpenAsk = {
 /** What the approvers are waiting to hear, oldest first. */
 export function openAsksOf(approval: Approval): readonly OpenAsk[] {
   if (approval.status !== 'pending') return [];
-  const changes = approval.steps.flatMap((each, step): OpenAsk[] => {
-    const made = each.status === 'returned' ? changeRequestIn(each)?.decision : undefined;
-    return made ? [{ type: 'changes', step, sequence: made.sequence, isPublic: made.isPublic }] : [];
+  const changeRequests = approval.steps.flatMap((step, index): OpenAsk[] => {
+    const decision = step.status === 'returned' ? changeRequestIn(step)?.decision : undefined;
+    return decision ? [{ type: 'changes', step: index, sequence: decision.sequence, isPublic: decision.isPublic }] : [];
   });
   const questions = (approval.questions ?? [])
-    .filter((each) => awaitsAnswer(approval, each))
+    .filter((question) => awaitsAnswer(approval, question))
     .map(({ step, sequence, isPublic }): OpenAsk => ({ type: 'question', step, sequence, isPublic }));
-  return [...changes, ...questions].sort((one, other) => one.sequence - other.sequence);
+  return [...changeRequests, ...questions].sort((one, other) => one.sequence - other.sequence);
 }
 
 /** The open asks that the customer can read, and so reply to. */

@@ -2,6 +2,8 @@ import type { AccountId, PersonId } from '../../base/shared/brand';
 import type { Approval, DecisionKind, Step } from './model';
 import { changeRequestIn } from './steps/steps';
 
+/** In Jira Service Management, the customer can follow an approval in the portal, and read some of its comments. */
+
 /** Whether the work item's customer follows the approval, whoever requested it. */
 export const isShownToCustomer = ({ terms, subject }: Pick<Approval, 'terms' | 'subject'>): boolean =>
   terms.portal === true && subject.kind === 'work-item';
@@ -9,17 +11,19 @@ export const isShownToCustomer = ({ terms, subject }: Pick<Approval, 'terms' | '
 export const isAddressedToCustomer = (kind: DecisionKind | 'ask'): boolean =>
   kind === 'reject' || kind === 'request-changes' || kind === 'ask';
 
-/** Whether the form for these words tells their author that the customer can read them. */
+/** Whether the customer can read the comment on this kind of decision, which its form then has to say. */
 export const isForCustomer = (approval: Pick<Approval, 'terms' | 'subject'>, kind: DecisionKind | 'ask'): boolean =>
   isShownToCustomer(approval) && isAddressedToCustomer(kind);
 
 /** The customer, if the record knows who that is. A person who starts an approval by hand can be anyone. */
 export function customerOf({ reporter, requester, automatic, ownerStandsIn }: Approval): AccountId | undefined {
+  // Null means that the work item has no reporter, and undefined that none was recorded.
   if (reporter !== undefined) return reporter ?? undefined;
+  // The definition's owner stands in for a requester who can't open the work item, as is the case for a customer.
   return automatic || ownerStandsIn ? requester : undefined;
 }
 
-/** The definition's owner looks after a customer's request, whoever started its approval. */
+/** The person, and for a customer's request also the definition's owner, who looks after it. */
 export const withOwner = (approval: Approval, person: PersonId): readonly PersonId[] =>
   isShownToCustomer(approval) ? [person, approval.definition.owner] : [person];
 

@@ -26,7 +26,7 @@ import { updateSilencePeriods } from './steps/round';
 import type { ApprovalCommandTime, ApprovalTransition } from './transition';
 import { endEditRenewal, makeDormant } from './turns/commands';
 
-/** Pure: the same approval, command and instant always give the same transition or refusal. */
+/** Applies one command. Pure: the same approval, command and instant always give the same transition or refusal. */
 export function decide(
   approval: Approval,
   command: ApprovalCommand,
@@ -35,10 +35,11 @@ export function decide(
   const decided = dispatch(approval, command, now);
   if (!decided.ok) return decided;
   if (approval.status === 'pending' || !approval.settled) {
+    // Any command can affect when approvers are able to object, and who is excluded for having decided another step.
     const next = updateSilencePeriods(approval, decided.value.next, now.at);
     return ok(separateDuties(approval, { ...decided.value, next }, now.at));
   }
-  return ok({ ...decided.value, next: annotate(approval, decided.value.next) });
+  return ok({ ...decided.value, next: keepFinalOutcome(approval, decided.value.next) });
 }
 
 /**
@@ -47,8 +48,12 @@ export function decide(
  */
 type Annotations = Omit<PendingApproval, 'status' | 'steps'>;
 
-const annotate = ({ status, steps, closedAt, finalAt, settled }: ClosedApproval, notes: Annotations): Approval => ({
-  ...notes,
+/** Takes over a command's changes, but restores the outcome and the steps, which never change once they are final. */
+const keepFinalOutcome = (
+  { status, steps, closedAt, finalAt, settled }: ClosedApproval,
+  updated: Annotations,
+): Approval => ({
+  ...updated,
   status,
   steps,
   closedAt,

@@ -4,19 +4,14 @@ import { type IdResolver, mapConditionIds, mapEffectIds, type SpaceMapper } from
 import type { Scope } from '../schema/scope-schema';
 import { spacesIn, toScope } from './scope';
 
+/** A definition refers to spaces, statuses, and the like by key or name, and stores their IDs beside these. */
+
 type MappableDefinition = {
   readonly scope: Scope;
   readonly startWhen?: Condition;
   readonly steps: readonly { readonly when?: Condition }[];
   readonly terms: Readonly<Record<'onApproved' | 'onRejected', readonly Effect[]>>;
 };
-
-function mapScope(scope: Scope, toSpaces: SpaceMapper | undefined): Scope {
-  if (scope.type === 'global' || toSpaces === undefined) return scope;
-  const next = toScope((kind) => toSpaces(spacesIn(scope, kind)));
-  // Keys change only together with their IDs.
-  return [scope, next].some(({ projectIds, spaceIds }) => projectIds ?? spaceIds) ? next : scope;
-}
 
 /** Maps the IDs in the scope and in every condition and action of a definition. */
 export const mapDefinitionIds = <T extends MappableDefinition>(
@@ -34,3 +29,11 @@ export const mapDefinitionIds = <T extends MappableDefinition>(
     onRejected: draft.terms.onRejected.map((effect) => mapEffectIds(effect, toIds)),
   },
 });
+
+function mapScope(scope: Scope, toSpaces: SpaceMapper | undefined): Scope {
+  if (scope.type === 'global' || toSpaces === undefined) return scope;
+  const next = toScope((kind) => toSpaces(spacesIn(scope, kind)));
+  // Mapping changes a key only together with its ID, so a scope that has no IDs before or after stays as it is.
+  const hasIds = [scope, next].some(({ projectIds, spaceIds }) => projectIds ?? spaceIds);
+  return hasIds ? next : scope;
+}

@@ -17,33 +17,39 @@ import { hasSayIn } from './steps/replaceable';
 import { areApproversHidden, isConsent, isEscalatedTo } from './steps/steps';
 import type { ApprovalTransition } from './transition';
 
-/** Applies a person's command. The approval must already be up to date with `fresh`. */
+/**
+ * Applies a person's command. The approval must already be up to date with `fresh`. Some checks follow `decide`,
+ * because only its events say which seat was used. It is pure, so a refusal simply discards its result.
+ */
 export function execute(
   { approval, now }: ApprovalRun,
   { command, receivedAt }: DirectCall,
   actor: VerifiedActor,
   fresh: FreshApprovalFacts,
 ): Result<ApprovalTransition, ApprovalRefusal> {
-  const inPortal = portalRefusal(approval, command, fresh);
-  if (inPortal !== undefined) return err(inPortal);
-  const complete = withFacts(approval, command, fresh);
-  if (!complete.ok) return complete;
-  const decided = decide(approval, complete.value, { ...now, receivedAt });
+  const replyRefusal = portalRefusal(approval, command, fresh);
+  if (replyRefusal !== undefined) return err(replyRefusal);
+  const fullCommand = completeCommand(approval, command, fresh);
+  if (!fullCommand.ok) return fullCommand;
+  const decided = decide(approval, fullCommand.value, { ...now, receivedAt });
   if (!decided.ok) return decided;
+  const { next, events } = decided.value;
 
-  const events = actsFromSeat(approval, complete.value) ? decided.value.events : [];
-  const [seat] = events.flatMap((event) => seatUsedIn(event, actor.id) ?? []);
+  const seat = actsFromSeat(approval, fullCommand.value) ? firstSeatUsedIn(events, actor.id) : undefined;
   const refusal = seat && seatRefusal(approval, seat, actor, fresh);
   if (refusal !== undefined) return err(refusal);
-  if (asksFirst(command) && givesSeatInSecondStep(approval, complete.value, fresh)) return err('second-step');
-  const files = filesInView(approval, command);
-  if (isStale(approval, command, fresh) || !areFilesIntact(approval, files, fresh.reading))
-    return err('content-changed');
-  const { next } = decided.value;
-  const isWatched = command.type === 'resubmit' || hasConsentAt(next, now.sequence);
-  if (!isWatched) return decided;
-  const noted = withFilesOfDecision(next, now.sequence, files);
-  return ok({ ...decided.value, next: watchFiles(noted, files, fresh.reading) });
+  const needsConfirmation = asksFirst(command) && givesSeatInSecondStep(approval, fullCommand.value, fresh);
+  if (needsConfirmation) return err('second-step');
+
+  const filesMark = filesInView(approval, command);
+  if (isAboutStaleContent(approval, command, fresh)) return err('content-changed');
+  if (!areFilesIntact(approval, filesMark, fresh.reading)) return err('content-changed');
+
+  // Once files are approved or submitted again, removing or replacing one of them counts as an edit.
+  const startsWatchingFiles = command.type === 'resubmit' || hasConsentAt(next, now.sequence);
+  if (!startsWatchingFiles) return decided;
+  const withDecidedFiles = withFilesOfDecision(next, now.sequence, filesMark);
+  return ok({ ...decided.value, next: watchFiles(withDecidedFiles, filesMark, fresh.reading) });
 }
 
 /** A reply in the portal counts only from the current reporter, and only while what they read is still asked. */
@@ -52,13 +58,14 @@ function portalRefusal(
   command: ApprovalPersonCommand,
   { reading }: FreshApprovalFacts,
 ): ApprovalRefusal | undefined {
-  const asked = 'portalAsk' in command ? command.portalAsk : undefined;
-  if (asked === undefined) return undefined;
+  const askSequence = 'portalAsk' in command ? command.portalAsk : undefined;
+  if (askSequence === undefined) return undefined;
   if (reading === undefined) return 'subject-unreadable';
   if (reading.state.involved.reporter !== actorIdOf(command)) return 'not-allowed';
-  return customerAsksOf(approval).some(({ sequence }) => sequence === asked) ? undefined : 'no-answer-needed';
+  return customerAsksOf(approval).some(({ sequence }) => sequence === askSequence) ? undefined : 'no-answer-needed';
 }
 
+/** The mark that identifies the attachments that the person was shown. Empty for none. */
 function filesInView(approval: Approval, command: ApprovalPersonCommand): string {
   if (command.type === 'resubmit') return listedFilesMark(approval);
   return command.type === 'decide' ? seenFiles(approval, command) : '';
@@ -69,8 +76,10 @@ const hasConsentAt = ({ steps }: Approval, sequence: number): boolean =>
     step.approvers.some(({ decision }) => decision?.sequence === sequence && isConsent(step, decision)),
   );
 
+/** False if the caller changes the approvers as an admin or requester, for which they need no seat of their own. */
 function actsFromSeat(approval: Approval, command: ApprovalCommand): boolean {
-  if (command.type !== 'reassign' && command.type !== 'add-approver') return command.type !== 'replace';
+  if (command.type === 'replace') return false;
+  if (command.type !== 'reassign' && command.type !== 'add-approver') return true;
   const giver = giverRoleOf(approval, command);
   return giver.ok && giver.value === 'approver';
 }
@@ -85,7 +94,12 @@ function givesSeatInSecondStep(
   return isAskedLater || steps.some((step, index) => index !== command.step && hasSayIn(step, command.to));
 }
 
-function isStale(approval: Approval, command: ApprovalPersonCommand, { reading }: FreshApprovalFacts): boolean {
+/** `command.read` is the digest of the whole text, if the person was shown that in a dialog or behind a link. */
+function isAboutStaleContent(
+  approval: Approval,
+  command: ApprovalPersonCommand,
+  { reading }: FreshApprovalFacts,
+): boolean {
   if (command.type !== 'decide' && command.type !== 'close-vote') return false;
   if (command.read !== undefined && reading !== undefined) {
     if (command.read !== contentIn(approval, reading).digest) return true;
@@ -95,7 +109,7 @@ function isStale(approval: Approval, command: ApprovalPersonCommand, { reading }
   return !hasSeen(approval, { ...command, by: actorIdOf(command) });
 }
 
-const UNFIT = {
+const SUCCESSOR_REFUSALS = {
   inactive: 'person-inactive',
   'no-access': 'person-without-access',
   'access-unknown': 'person-unconfirmed',
@@ -107,10 +121,11 @@ function withSuccessorChecked(
 ): Result<ApprovalCommand, ApprovalRefusal> {
   if (reading === undefined) return err('subject-unreadable');
   const successor = rights.get(command.to) ?? err('access-unknown' as const);
-  return successor.ok ? ok({ ...command, involved: reading.state.involved }) : err(UNFIT[successor.error]);
+  return successor.ok ? ok({ ...command, involved: reading.state.involved }) : err(SUCCESSOR_REFUSALS[successor.error]);
 }
 
-function withFacts(
+/** Adds what a surface can't be trusted to supply, such as the caller's admin role and the subject's content. */
+function completeCommand(
   approval: Approval,
   command: ApprovalPersonCommand,
   fresh: FreshApprovalFacts,
@@ -161,6 +176,9 @@ function withFacts(
 
 type SeatRef = { readonly step: number; readonly holder: PersonId };
 
+const firstSeatUsedIn = (events: readonly ApprovalEvent[], actor: PersonId): SeatRef | undefined =>
+  events.flatMap((event) => seatUsedIn(event, actor) ?? [])[0];
+
 /** The approver's seat used by the command that caused this event, if any. */
 function seatUsedIn(event: ApprovalEvent, actor: PersonId): SeatRef | undefined {
   const { type } = event;
@@ -184,12 +202,12 @@ function seatRefusal(
 
   const step = steps[seat.step];
   const approver = step?.approvers.find(({ id }) => id === seat.holder);
-  const staffing = lookups.find((each) => each.step === seat.step)?.staffing;
+  const staffing = lookups.find((lookup) => lookup.step === seat.step)?.staffing;
   if (step === undefined || approver === undefined || staffing === undefined) return undefined;
   const clock = 'clock' in step ? step.clock : undefined;
+  // A person who was added by hand or by an escalation doesn't have to be named by the step.
   if (approver.added !== undefined || isEscalatedTo({ clock }, approver)) return undefined;
   if (areApproversHidden(staffing.problem)) return 'membership-unknown';
-  return [...staffing.people, ...staffing.excluded].some(({ id }) => id === approver.id)
-    ? undefined
-    : 'no-longer-asked';
+  const isStillNamed = [...staffing.people, ...staffing.excluded].some(({ id }) => id === approver.id);
+  return isStillNamed ? undefined : 'no-longer-asked';
 }

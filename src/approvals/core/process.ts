@@ -26,7 +26,13 @@ import { hasOutsideSeat } from './steps/outsiders';
 import { refusalEvent } from './submit';
 import type { ApprovalTransition } from './transition';
 
-/** The commands for which facts were read. */
+/**
+ * The pure part of processing an approval: it turns fresh facts and people's commands into a "run", the transitions
+ * that one write will store. Facts come first, so that no command is judged on stale data. Deadlines come last, so that
+ * a click that arrived in time still counts.
+ */
+
+/** The commands for which facts were read: stored clicks from Slack, and a call whose caller waits for the answer. */
 export type PendingCommands = {
   readonly clicks: readonly ApprovalClick[];
   readonly call?: DirectCall;
@@ -43,85 +49,98 @@ export function processApproval(
   { clicks, call, hasMore = false }: PendingCommands,
   fresh: FreshApprovalFacts,
 ): ProcessedApproval {
-  const current = applyFacts(start, fresh.reading, fresh.lookups);
-  const afterClicks = clicks.reduce((run, click) => handleClick(run, click, fresh), current);
-  const { run, refusal }: ProcessedApproval =
-    call === undefined ? { run: afterClicks } : handleAfterClicks({ current, afterClicks }, call, fresh);
-  if (hasMore) return { run, refusal };
-
-  const { steps } = start.approval;
-  const hasChanged = checksSeen(start.approval) && seenOf(current.approval) !== seenOf(start.approval);
-  const reached = new Map([...fresh.readers].map(([n, readers]) => [n, timeToObject(run.approval, n, readers)]));
-  const tick: ApprovalCommand = { type: 'tick', reached, hasChanged, workdays: fresh.workdays };
-  // Close an expired step before applying the edit. Otherwise, asking again would give the step a new deadline.
-  const hasExpired = hasChanged && run === current && steps.some((step) => isExpired(step, fresh.at));
-  if (hasExpired) return { run: applyFacts(applyAll(start, [tick], fresh.at), fresh.reading), refusal };
-  const done = applyAll(run, [tick], fresh.at);
-  const files = fresh.reading?.state.content.attachments;
-  return { run: files ? append(done, { next: withAddedFiles(done.approval, files), events: [] }) : done, refusal };
+  const afterFacts = applyFacts(start, fresh.reading, fresh.lookups);
+  const afterClicks = clicks.reduce((run, click) => handleClick(run, click, fresh), afterFacts);
+  const { run: afterCommands, refusal }: ProcessedApproval =
+    call === undefined ? { run: afterClicks } : handleCall({ afterFacts, afterClicks }, call, fresh);
+  if (hasMore) return { run: afterCommands, refusal };
+  return { run: doDueWork({ start, afterFacts, afterCommands }, fresh), refusal };
 }
 
-/** Submitting again can't answer a request for changes that is still a waiting click, because no one has read it. */
-function handleAfterClicks(
-  { current, afterClicks }: Record<'current' | 'afterClicks', ApprovalRun>,
+/** Applies a `tick`, the command that handles whatever is due, such as reminders and deadlines. */
+function doDueWork(
+  { start, afterFacts, afterCommands }: Record<'start' | 'afterFacts' | 'afterCommands', ApprovalRun>,
+  fresh: FreshApprovalFacts,
+): ApprovalRun {
+  const wasEdited = checksSeen(start.approval) && seenOf(afterFacts.approval) !== seenOf(start.approval);
+  const timesToObject = new Map(
+    [...fresh.readers].map(([step, readers]) => [step, timeToObject(afterCommands.approval, step, readers)]),
+  );
+  const tick: ApprovalCommand = {
+    type: 'tick',
+    reached: timesToObject,
+    hasChanged: wasEdited,
+    workdays: fresh.workdays,
+  };
+
+  const commandsChangedNothing = afterCommands === afterFacts;
+  if (wasEdited && commandsChangedNothing && start.approval.steps.some((step) => isExpired(step, fresh.at))) {
+    // Start over, and close the expired step before applying the edit. Asking again would give it a new deadline.
+    return applyFacts(applyAll(start, [tick], fresh.at), fresh.reading);
+  }
+
+  const afterTick = applyAll(afterCommands, [tick], fresh.at);
+  const files = fresh.reading?.state.content.attachments;
+  if (!files) return afterTick;
+  return append(afterTick, { next: withAddedFiles(afterTick.approval, files), events: [] });
+}
+
+function handleCall(
+  { afterFacts, afterClicks }: Record<'afterFacts' | 'afterClicks', ApprovalRun>,
   call: DirectCall,
   fresh: FreshApprovalFacts,
 ): ProcessedApproval {
   const { command } = call;
-  const isEarly = command.type === 'resubmit' && current.approval.steps[command.step]?.status !== 'returned';
-  return isEarly
-    ? { run: afterClicks, refusal: handle(current, call, fresh).refusal }
-    : handle(afterClicks, call, fresh);
+  const resubmitsTooEarly =
+    command.type === 'resubmit' && afterFacts.approval.steps[command.step]?.status !== 'returned';
+  if (!resubmitsTooEarly) return handleCommand(afterClicks, call, fresh);
+  // One of the clicks may have asked for changes, but the caller can't have read that. Refuse as if it hadn't arrived.
+  return { run: afterClicks, refusal: handleCommand(afterFacts, call, fresh).refusal };
 }
 
+/** A click never has an admin role. No caller waits for its answer, so a refusal is stored as an event. */
 function handleClick(before: ApprovalRun, click: ApprovalClick, fresh: FreshApprovalFacts): ApprovalRun {
-  const { run, refusal } = handle(before, click, { ...fresh, role: undefined });
+  const { run, refusal } = handleCommand(before, click, { ...fresh, role: undefined });
   if (refusal === undefined) return run;
+  // After a refusal for lack of access, `lastDenial` has the readers of earlier messages checked again.
   const next = isDenial(refusal) ? { ...run.approval, lastDenial: run.now.sequence } : run.approval;
   return append(run, { next, events: [refusalEvent(click, refusal)] }, click.id);
 }
 
-/** Refuses clicks that can't be checked because a product permanently rejects the read. */
-export const refuseUnchecked = (start: ApprovalRun, clicks: readonly ApprovalClick[]): ApprovalRun =>
-  clicks.reduce(
-    (run, click) =>
-      append(run, { next: afterRefusal(run, click), events: [refusalEvent(click, 'access-unknown')] }, click.id),
-    start,
-  );
+/** Remembers a refused objection, so that a step that approves at its deadline doesn't take the person for silent. */
+const noteRefusedObjection = (
+  { approval }: ApprovalRun,
+  { command, receivedAt }: DirectCall,
+): ApprovalRun['approval'] => (command.type === 'decide' ? noteObjection(approval, command, receivedAt) : approval);
 
-const afterRefusal = ({ approval }: ApprovalRun, { command, receivedAt }: DirectCall): ApprovalRun['approval'] =>
-  command.type === 'decide' ? noteObjection(approval, command, receivedAt) : approval;
-
-function handle(run: ApprovalRun, call: DirectCall, fresh: FreshApprovalFacts): ProcessedApproval {
+function handleCommand(run: ApprovalRun, call: DirectCall, fresh: FreshApprovalFacts): ProcessedApproval {
   const { id, command } = call;
   const result = applyOrRefuse(run, call, fresh);
-  if (result.ok) {
-    const applied = append(run, result.value, id);
-    // These commands reopen steps that weren't open when the facts were applied, so the facts are applied again.
-    if (command.type === 'resubmit') return { run: applyFacts(applied, fresh.reading) };
-    return {
-      run:
-        command.type === 'withdraw'
-          ? applyFacts(applied, fresh.reading, stillValidLookups(run.approval, applied, fresh))
-          : applied,
-    };
-  }
-  return { run: append(run, { next: afterRefusal(run, call), events: [] }), refusal: result.error };
+  if (!result.ok)
+    return { run: append(run, { next: noteRefusedObjection(run, call), events: [] }), refusal: result.error };
+
+  const applied = append(run, result.value, id);
+  // These two commands reopen steps that weren't open when the facts were applied, so the facts are applied again.
+  if (command.type === 'resubmit') return { run: applyFacts(applied, fresh.reading) };
+  if (command.type === 'withdraw')
+    return { run: applyFacts(applied, fresh.reading, stillValidLookups(run.approval, applied, fresh)) };
+  return { run: applied };
 }
 
-/**
- * A step that starts over in another space needs a new lookup. Otherwise, the people it dropped would be added back.
- * The same goes for the editors who were unknown while the approval was `closed`.
- */
+/** The approver lookups that can be used again after an undo. A stale one would add back people who were dropped. */
 function stillValidLookups(
-  closed: Approval,
+  beforeUndo: Approval,
   run: ApprovalRun,
   { lookups, reading }: FreshApprovalFacts,
 ): FreshApprovalFacts['lookups'] {
-  const after = reading === undefined ? run : applyFactsBeforeLookups(run, reading);
-  if (after.approval.editors !== closed.editors) return [];
-  const events = eventsOf(after).slice(eventsOf(run).length);
-  return lookups.filter(({ step }) => !events.some((each) => each.type === 'steps.moved' && each.steps.includes(step)));
+  const preview = reading === undefined ? run : applyFactsBeforeLookups(run, reading);
+  // Any step may exclude the people who edited the page while the approval was closed.
+  const hasNewEditors = preview.approval.editors !== beforeUndo.editors;
+  if (hasNewEditors) return [];
+
+  const newEvents = eventsOf(preview).slice(eventsOf(run).length);
+  const stepsRestartedByMove = newEvents.flatMap((event) => (event.type === 'steps.moved' ? event.steps : []));
+  return lookups.filter(({ step }) => !stepsRestartedByMove.includes(step));
 }
 
 function applyOrRefuse(
@@ -136,21 +155,40 @@ function applyOrRefuse(
   return rights.error === 'access-unknown' && run.approval.status === 'cancelled' ? err('approval-closed') : rights;
 }
 
+/** People act with their own access. An outsider, who has a seat but can't open the subject, has narrower rights. */
 function rightsFor(approval: Approval, command: ApprovalPersonCommand, fresh: FreshApprovalFacts): ActorRights {
   const id = actorIdOf(command);
-  const own = fresh.rights.get(id) ?? err('access-unknown' as const);
-  if ((own.ok && !isExternal(id)) || !hasOutsideSeat(approval, id, 'step' in command ? command.step : undefined))
-    return own;
-  const outside = (fresh.reading && fresh.outsiders?.get(id)) ?? err('access-unknown' as const);
-  return outside.ok && (approval.sharing?.isStopped || !isForOutsiders(command)) ? err('no-access') : outside;
+  const ownRights = fresh.rights.get(id) ?? err('access-unknown' as const);
+  if (ownRights.ok && !isExternal(id)) return ownRights;
+  const step = 'step' in command ? command.step : undefined;
+  if (!hasOutsideSeat(approval, id, step)) return ownRights;
+
+  if (fresh.reading === undefined) return err('access-unknown');
+  const outsiderRights = fresh.outsiders?.get(id) ?? err('access-unknown' as const);
+  if (!outsiderRights.ok) return outsiderRights;
+  if (approval.sharing?.isStopped || !isForOutsiders(command)) return err('no-access');
+  return outsiderRights;
 }
 
-/** An outsider decides only where they are shown the content: through their link, or below the quote. */
+/** An outsider decides only where they see the content: behind their link, or in the Slack message that quotes it. */
 const isForOutsiders = (command: ApprovalPersonCommand): boolean =>
   command.type === 'decide'
     ? command.via === 'email' || (command.via === 'slack' && isFromQuote(command.seen))
     : command.type === 'withdraw' || command.type === 'ask';
 
+/** Refuses clicks that can't be checked because a product permanently rejects the read. */
+export const refuseUnchecked = (start: ApprovalRun, clicks: readonly ApprovalClick[]): ApprovalRun =>
+  clicks.reduce(
+    (run, click) =>
+      append(
+        run,
+        { next: noteRefusedObjection(run, click), events: [refusalEvent(click, 'access-unknown')] },
+        click.id,
+      ),
+    start,
+  );
+
+/** Cancels, archives, or deletes an approval. That needs the caller's rights, but no fresh facts about the subject. */
 export function doHousekeeping(
   run: ApprovalRun,
   { id, command }: DirectCall<HousekeepingCommand>,

@@ -10,6 +10,8 @@ import {
 } from '../../site/subjects/core/spaces';
 import type { Scope } from '../schema/scope-schema';
 
+/** A definition's scope is the whole site, or chosen Jira spaces (`projects`) and Confluence spaces (`spaces`). */
+
 type ChosenScope = Extract<Scope, { type: 'chosen' }>;
 
 export const spacesIn = (scope: ChosenScope, kind: Subject['kind']): NamedSpaces =>
@@ -18,8 +20,9 @@ export const spacesIn = (scope: ChosenScope, kind: Subject['kind']): NamedSpaces
     : { kind, keys: scope.projects, ids: scope.projectIds };
 
 /** The inverse of `spacesIn`. */
-export function toScope(named: (kind: Subject['kind']) => Omit<NamedSpaces, 'kind'>): ChosenScope {
-  const [projects, spaces] = [named('work-item'), named('page')];
+export function toScope(spacesFor: (kind: Subject['kind']) => Omit<NamedSpaces, 'kind'>): ChosenScope {
+  const projects = spacesFor('work-item');
+  const spaces = spacesFor('page');
   return {
     type: 'chosen',
     projects: projects.keys,
@@ -29,10 +32,10 @@ export function toScope(named: (kind: Subject['kind']) => Omit<NamedSpaces, 'kin
   };
 }
 
-export const scopeOfOne = ({ kind, container, containerId }: Space): Scope =>
-  toScope((each) =>
-    each === kind ? { keys: [container], ids: containerId ? { [container]: containerId } : undefined } : { keys: [] },
-  );
+export function scopeOfOne({ kind, container: key, containerId: id }: Space): Scope {
+  const ids = id ? { [key]: id } : undefined;
+  return toScope((subjectKind) => (subjectKind === kind ? { keys: [key], ids } : { keys: [] }));
+}
 
 export const inScope = (scope: Scope, space: Space): boolean =>
   scope.type === 'global' || namesSpace(spacesIn(scope, space.kind), space);
@@ -43,27 +46,40 @@ export const hasOneSpace = (scope: Scope): boolean =>
 export const kindsOf = (scope: Scope): readonly Subject['kind'][] =>
   SUBJECT_KINDS.filter((kind) => scope.type === 'global' || spacesIn(scope, kind).keys.length > 0);
 
+/** Whether this kind of subject has the fact that a condition tests. A work item's space is the fact `project`. */
+export function isFactOf(kind: Subject['kind'], fact: string): boolean {
+  if (fact === 'label') return true;
+  if (fact === 'space') return kind === 'page';
+  return kind === 'work-item';
+}
+
 /** Whether any subject in scope could meet the condition. */
 export const canHold = (condition: Condition, scope: Scope): boolean =>
-  kindsOf(scope).some((kind) => outcomesOf(condition, { kind, scope }).yes);
+  kindsOf(scope).some((kind) => outcomesOf(condition, { kind, scope }).canBeTrue);
 
 /** The results that a condition can have across all in-scope subjects of one kind. */
-type Outcomes = { readonly yes: boolean; readonly no: boolean };
+type Outcomes = { readonly canBeTrue: boolean; readonly canBeFalse: boolean };
 type Subjects = { readonly kind: Subject['kind']; readonly scope: Scope };
 
 function outcomesOf(condition: Condition, subjects: Subjects): Outcomes {
   switch (condition.op) {
     case 'all': {
-      const parts = condition.of.map((each) => outcomesOf(each, subjects));
-      return { yes: parts.every(({ yes }) => yes), no: parts.some(({ no }) => no) };
+      const parts = condition.of.map((part) => outcomesOf(part, subjects));
+      return {
+        canBeTrue: parts.every(({ canBeTrue }) => canBeTrue),
+        canBeFalse: parts.some(({ canBeFalse }) => canBeFalse),
+      };
     }
     case 'any': {
-      const parts = condition.of.map((each) => outcomesOf(each, subjects));
-      return { yes: parts.some(({ yes }) => yes), no: parts.every(({ no }) => no) };
+      const parts = condition.of.map((part) => outcomesOf(part, subjects));
+      return {
+        canBeTrue: parts.some(({ canBeTrue }) => canBeTrue),
+        canBeFalse: parts.every(({ canBeFalse }) => canBeFalse),
+      };
     }
     case 'not': {
-      const { yes, no } = outcomesOf(condition.of, subjects);
-      return { yes: no, no: yes };
+      const { canBeTrue, canBeFalse } = outcomesOf(condition.of, subjects);
+      return { canBeTrue: canBeFalse, canBeFalse: canBeTrue };
     }
     case 'is':
     case 'contains':
@@ -74,15 +90,12 @@ function outcomesOf(condition: Condition, subjects: Subjects): Outcomes {
   }
 }
 
-export const isFactOf = (kind: Subject['kind'], fact: string): boolean =>
-  fact === 'label' || kind === (fact === 'space' ? 'page' : 'work-item');
-
 function outcomesOfFact(condition: FactCondition, { kind, scope }: Subjects): Outcomes {
   const { fact } = condition;
-  if (!isFactOf(kind, fact)) return { yes: false, no: true };
+  if (!isFactOf(kind, fact)) return { canBeTrue: false, canBeFalse: true };
   if (scope.type === 'global' || fact !== SPACE_FACT[kind] || namesUnknownSpace(condition))
-    return { yes: true, no: true };
+    return { canBeTrue: true, canBeFalse: true };
 
   const answers = spacesOf(spacesIn(scope, kind)).map((space) => holds(condition, spaceFacts(space)));
-  return { yes: answers.includes(true), no: answers.includes(false) };
+  return { canBeTrue: answers.includes(true), canBeFalse: answers.includes(false) };
 }

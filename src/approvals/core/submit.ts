@@ -10,6 +10,11 @@ import type { ApprovalClick } from './person-command';
 import { decisionOf } from './steps/seat';
 import { needsLookup } from './steps/steps';
 
+/**
+ * A click from Slack waits in the record until Baton has read fresh facts to check it. Meanwhile, the person can click
+ * again: a repetition is refused, and another decision or an undo (`withdraw`) replaces their waiting decision.
+ */
+
 type SubmitResult = {
   readonly submitted: readonly ApprovalClick[];
   /** The person's earlier decision, which was still waiting and won't count. */
@@ -23,23 +28,25 @@ export function submit(
   click: ApprovalClick,
 ): Result<SubmitResult, ApprovalRefusal> {
   const { by, command } = click;
-  const own = waiting.filter((each) => each.by === by && each.command.step === command.step);
-  const last = own.at(-1);
-  if (last !== undefined && isRepetition(approval, last, click)) return err('already-saving');
+  const ownClicks = waiting.filter((earlier) => earlier.by === by && earlier.command.step === command.step);
+  const lastClick = ownClicks.at(-1);
+  if (lastClick !== undefined && isRepetition(approval, lastClick, click)) return err('already-saving');
 
-  const replaces = command.type === 'decide' || command.type === 'withdraw';
-  const replaced = replaces ? own.find((each) => each.command.type === 'decide') : undefined;
-  const others = waiting.filter((each) => each !== replaced);
-  const kept = replaced && replacementRefusal(approval, replaced, click);
-  if (kept !== undefined) return err(kept);
-  if (replaced !== undefined && undoesOnlyWaitingClick(approval, own, click))
-    return ok({ submitted: others, replaced });
+  const canReplace = command.type === 'decide' || command.type === 'withdraw';
+  const replaced = canReplace ? ownClicks.find((earlier) => earlier.command.type === 'decide') : undefined;
+  const remaining = waiting.filter((earlier) => earlier !== replaced);
+  if (replaced !== undefined) {
+    const refusal = replacementRefusal(approval, replaced, click);
+    if (refusal !== undefined) return err(refusal);
+    if (undoesOnlyWaitingClick(approval, ownClicks, click)) return ok({ submitted: remaining, replaced });
+  }
 
   // Don't refuse the click early if an undo is waiting, because the undo may reopen the step.
-  const isUndoing = others.some((each) => each.command.type === 'withdraw');
-  const refusal = isUndoing ? undefined : certainRefusal(approval, click);
-  return refusal === undefined ? ok({ submitted: [...others, click], replaced }) : err(refusal);
+  const refusal = remaining.some(isUndo) ? undefined : certainRefusal(approval, click);
+  return refusal === undefined ? ok({ submitted: [...remaining, click], replaced }) : err(refusal);
 }
+
+const isUndo = ({ command }: ApprovalClick): boolean => command.type === 'withdraw';
 
 /**
  * Why a click can't replace a waiting decision: it is older and was delayed in the queue, or it came after the
@@ -58,29 +65,34 @@ function replacementRefusal(
 /** Whether the click only undoes a waiting decision, leaving no applied decision to withdraw. */
 function undoesOnlyWaitingClick(
   { steps }: Approval,
-  own: readonly ApprovalClick[],
+  ownClicks: readonly ApprovalClick[],
   { by, command }: ApprovalClick,
 ): boolean {
   const step = steps[command.step];
-  const stands = step && decisionOf(step, by) && own.every((each) => each.command.type !== 'withdraw');
-  return command.type === 'withdraw' && !stands;
+  const hasDecisionToWithdraw = step && decisionOf(step, by) && !ownClicks.some(isUndo);
+  return command.type === 'withdraw' && !hasDecisionToWithdraw;
 }
 
-/** The same decision on an outdated copy of the message must not replace one that was made on the current content. */
+/**
+ * Whether both clicks have the same command. If the waiting decision is on the current content, it doesn't matter what
+ * the new click saw: the same decision from an outdated copy of the message must not replace it.
+ */
 function isRepetition(approval: Approval, { command: waiting }: ApprovalClick, { command }: ApprovalClick): boolean {
-  const isCurrent = waiting.type === 'decide' && waiting.seen === seenInRequest(approval);
-  const members = Object.keys({ ...waiting, ...command }).filter(
-    (name) => !isCurrent || !['seen', 'read'].includes(name),
-  );
-  return JSON.stringify(waiting, members) === JSON.stringify(command, members);
+  const isOnCurrentContent = waiting.type === 'decide' && waiting.seen === seenInRequest(approval);
+  const ignoredKeys = isOnCurrentContent ? ['seen', 'read'] : [];
+  const comparedKeys = Object.keys({ ...waiting, ...command }).filter((key) => !ignoredKeys.includes(key));
+  return JSON.stringify(waiting, comparedKeys) === JSON.stringify(command, comparedKeys);
 }
 
 function certainRefusal(approval: Approval, click: ApprovalClick): ApprovalRefusal | undefined {
-  const checked = check(approval, click);
+  const checked = checkAgainstRecord(approval, click);
   return checked.ok || mayPassLater(approval, click.command.step, checked.error) ? undefined : checked.error;
 }
 
-function check(approval: Approval, { command, receivedAt: at }: ApprovalClick): Result<unknown, ApprovalRefusal> {
+function checkAgainstRecord(
+  approval: Approval,
+  { command, receivedAt: at }: ApprovalClick,
+): Result<unknown, ApprovalRefusal> {
   if (command.type === 'withdraw') return checkWithdrawal(approval, command, at);
   if (command.type === 'answer') return answerQuestion(approval, command, { at, sequence: Number.MAX_SAFE_INTEGER });
   if (approval.status !== 'pending') return err('approval-closed');
@@ -94,7 +106,10 @@ function check(approval: Approval, { command, receivedAt: at }: ApprovalClick): 
   }
 }
 
-/** Whether the check could lift the refusal, by rereading the subject or a member list, or by running into a pause. */
+/**
+ * Whether fresh facts could lift the refusal: the content may be restored, a pause may extend the deadline, or the
+ * person may have joined the step's group.
+ */
 export function mayPassLater({ steps }: Approval, index: number, refusal: ApprovalRefusal): boolean {
   if (refusal === 'outdated' || refusal === 'step-expired') return true;
   const step = steps[index];

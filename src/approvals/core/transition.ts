@@ -1,4 +1,5 @@
 import type { Instant } from '../../base/shared/brand';
+import { DAY_MS, MINUTE_MS } from '../../base/shared/durations';
 import { currentContent } from './approval';
 import type { ApprovalEvent } from './event';
 import type {
@@ -17,6 +18,11 @@ import type {
 import { evaluateStep } from './steps/evaluate';
 import { NAMING_PROBLEMS } from './steps/naming-problems';
 import { groupsOf, isPassed, isUndecided, needsLookup, termsOf, toClosedStep, toOpenStep } from './steps/steps';
+
+/**
+ * The moves that all commands share: opening and closing steps, and closing the approval. Each returns a transition,
+ * which is the next state with the events that led to it. Steps that run at the same time form a group.
+ */
 
 /**
  * `sequence` is the number of the command's first event. If the command had to wait, time limits are checked against
@@ -48,11 +54,14 @@ export function advance(approval: PendingApproval, at: Instant, by: ApprovalActo
 
   const waiting = group.filter((index) => approval.steps[index]?.status === 'waiting');
   const unchanged: ApprovalTransition = { next: approval, events: [] };
-  return waiting.reduce((transition, index) => andThen(transition, (current) => reach(current, index, at)), unchanged);
+  return waiting.reduce(
+    (transition, index) => andThen(transition, (current) => reachStep(current, index, at)),
+    unchanged,
+  );
 }
 
 /** Opens a step right away if the definition lists its approvers. Any other step waits for an approver lookup. */
-function reach(approval: PendingApproval, index: number, at: Instant): ApprovalTransition {
+function reachStep(approval: PendingApproval, index: number, at: Instant): ApprovalTransition {
   const step = approval.steps[index];
   if (step === undefined) return { next: approval, events: [] };
   if (needsLookup(step)) {
@@ -69,18 +78,18 @@ export function closeApproval(
   at: Instant,
 ): ApprovalTransition {
   const { terms, cancellation } = approval;
-  const decided = (outcome === 'approved' || outcome === 'rejected') && isDecidedAt(approval, at);
+  const isClosedByDecision = (outcome === 'approved' || outcome === 'rejected') && isDecidedAt(approval, at);
   const validity = outcome === 'approved' ? terms.validity : undefined;
-  const finalAt = decided ? at + terms.undoMinutes * 60_000 : at;
+  const finalAt = isClosedByDecision ? at + terms.undoMinutes * MINUTE_MS : at;
   const next: ClosedApproval = {
     ...approval,
-    steps: approval.steps.map((step) => skip(step, at)),
+    steps: approval.steps.map((step) => skipIfUnfinished(step, at)),
     status: outcome,
     closedAt: at,
     finalAt,
     settled: finalAt <= at,
     cancelled,
-    validUntil: validity && at + validity.days * 86_400_000,
+    validUntil: validity && at + validity.days * DAY_MS,
     validity: validity && 'valid',
   };
   const closed: ApprovalEvent = {
@@ -100,7 +109,7 @@ export function withStep<A extends Approval>(approval: A, index: number, step: S
   return { ...approval, steps: approval.steps.map((each, position) => (position === index ? step : each)) };
 }
 
-function skip(step: Step, at: Instant): Step {
+function skipIfUnfinished(step: Step, at: Instant): Step {
   switch (step.status) {
     case 'waiting':
     case 'resolving':
@@ -184,7 +193,7 @@ export function closeStep(
   return reevaluateSteps(advanced, { at, by });
 }
 
-/** Emits one event per reason. */
+/** Marks an open step as stuck. Does nothing if it is already stuck for this reason. */
 export function markDeadlocked(
   approval: PendingApproval,
   index: number,
