@@ -13,9 +13,11 @@ export const KINDS = [
   'reminder',
   /** A one-time message to one person. */
   'notice',
-  /** These three are written on the subject itself. The last two wait until the outcome can no longer be undone. */
+  /** The property on the subject that makes its state searchable. */
   'state-property',
+  /** A comment on the subject, once the outcome is final. */
   'outcome-comment',
+  /** An action on the subject, such as a transition, once the outcome is final. */
   'effect',
   /** One event for one webhook. The topic is the webhook's ID, and `webhooks/` sends it. */
   'webhook',
@@ -57,6 +59,8 @@ export type ListLines = Omit<ListRef, 'reader'> & {
 
 /**
  * The operations that a row can be claimed for. If a claim expires, the operation determines whether a retry is safe.
+ * `retract` takes back a message to the wrong user. `direct` replaces a failed channel request or list with direct
+ * messages.
  */
 export const OPERATIONS = ['post', 'update', 'retract', 'email', 'direct', 'comment', 'property', 'effect'] as const;
 export type Operation = (typeof OPERATIONS)[number];
@@ -88,9 +92,10 @@ export type DeliveryProgress =
   /** Not delivered yet. If `fallback` is set, it says why the first route failed, and the next route is used. */
   | { readonly status: 'pending'; readonly fallback?: Reason }
   | { readonly status: 'sent' | 'updated' }
+  /** Delivered by the next route, such as email. `reason` says why the first one failed. */
   | { readonly status: 'fallen-back'; readonly reason: Reason }
   | { readonly status: 'dead'; readonly reason: Reason; readonly fallback?: Reason }
-  /** Keeps `fallback`, so that delivery resumes on the same route if the notification is needed after all. */
+  /** Deliberately not sent. Keeps `fallback`, so that delivery resumes on the same route if it is needed after all. */
   | { readonly status: 'suppressed'; readonly reason: Reason; readonly fallback?: Reason };
 
 export type Status = DeliveryProgress['status'];
@@ -164,67 +169,105 @@ export const WITHHELD: Reason = 'webhook-withheld';
 /** When an event happened, and in which invocation. */
 export type NotificationCause = { readonly at: Instant; readonly correlation: string };
 
-/** One row of the history: a single notification to one reader, from the first attempt to the last update. */
-export type Notification = PlannedNotification & {
+/**
+ * A single notification to one reader, from the first attempt to the last update. The code calls it a "row". It is
+ * stored as one flat object: the parts below only group its members.
+ */
+export type Notification = PlannedNotification &
+  RowIdentity &
+  RowRoute &
+  RowAttempts &
+  RowAccess &
+  RowContent &
+  RowSlackMessages &
+  RowListing &
+  RowFailure &
+  RowKindDetails;
+
+/** What the row belongs to, and what caused it. */
+type RowIdentity = {
   readonly key: string;
   /** Increases with every write, and is used for conditional writes. */
   readonly version: number;
   /** The ID of the engine's record that the notification is about. */
   readonly record: string;
   readonly subjectKey: string;
-  /** Why this person got a direct message although the channel should have been enough. */
-  readonly directly?: Reason;
-  readonly route?: DeliveryRoute;
-  /** Why email failed for a reader who prefers it, so that Slack was used instead. */
-  readonly mailRefused?: Reason;
-  /** Set unless the product confirmed that the reader may see the subject. The message then shows nothing about it. */
-  readonly hidden?: true;
-  /** Set along with `hidden` if the product gave no answer. */
-  readonly isAccessUnknown?: true;
-  /** Set if the reader was an outsider at the last check. */
-  readonly outside?: true;
-  /** Whether the reader can still respond. If so, the notification is in their inbox. */
-  readonly asks: boolean;
   readonly createdAt: Instant;
   readonly cause?: NotificationCause;
   /** The correlation ID of the event behind the latest update. */
   readonly updateCause?: string;
-  /** `retries` and `rateLimits` are totals over the row's lifetime. */
-  readonly retries?: number;
-  readonly rateLimits?: number;
+};
+
+/** Which way the notification takes, and how far it has come. */
+type RowRoute = {
   readonly progress: DeliveryProgress;
-  /** The service's error message for the last attempt. Show it only to people who can open the subject. */
-  readonly explanation?: string;
-  /** The `explanation` of the last failed post, which is kept during the fallback. */
-  readonly slackExplanation?: string;
+  /** Set if the reader wants email. Undefined means Slack, with email as the fallback. */
+  readonly route?: DeliveryRoute;
+  /** Why this person got a direct message although the channel should have been enough. */
+  readonly directly?: Reason;
+  /** Why email failed for a reader who prefers it, so that Slack was used instead. */
+  readonly mailRefused?: Reason;
   /**
-   * Set once the people who can act on this failure have their notices. `asks` is the row's value at that time. `held`
-   * lists the people who are notified in the next hourly bundle instead. `mark` describes what is now wrong on the
-   * subject. `concernsNoOne` is set if there was no one to tell.
+   * Set if an email was never confirmed. The email may still have arrived, even if it was later retried or followed by
+   * a Slack message.
    */
-  readonly reported?: {
-    readonly at: Instant;
-    readonly asks: boolean;
-    readonly held?: readonly AccountId[];
-    readonly mark?: string;
-    readonly concernsNoOne?: true;
-  };
+  readonly unanswered?: true;
+  /** Set when an admin sends an emailed request to Slack, until that post finishes. The row stays `fallen-back`. */
+  readonly isOwedInSlack?: true;
+};
+
+type RowAttempts = {
+  /** The lease that an invocation takes before it calls a service, so that no other makes the same call. */
+  readonly claim?: Claim<Operation>;
   /** Attempts since the last success or change of route. */
   readonly attempts: number;
   /** When the next attempt is due, if one is needed. */
   readonly retryAt: Instant;
   /** Why the row is waiting for `retryAt`. */
   readonly waitsFor?: Reason;
-  /** How often the row has been held for a list. */
-  readonly listTries?: number;
-  /** The row no longer waits for a list, on any route. */
-  readonly goesAlone?: true;
-  /** Set if the row was sent in a list. `posted` is where that list was first posted in Slack. */
-  readonly list?: { readonly size: number; readonly posted?: SlackPost['posted'] };
-  /** The key of the list whose line follows this row. Lists from earlier versions have none, and stay as they are. */
-  readonly listedIn?: string;
-  /** Only for a list. */
-  readonly lines?: ListLines;
+  /** `retries` and `rateLimits` are totals over the row's lifetime. */
+  readonly retries?: number;
+  readonly rateLimits?: number;
+};
+
+/** Whether the reader may see the subject. */
+type RowAccess = {
+  /** Set unless the product confirmed that the reader may see the subject. The message then shows nothing about it. */
+  readonly hidden?: true;
+  /** Set along with `hidden` if the product gave no answer. */
+  readonly isAccessUnknown?: true;
+  /** Set if the reader was an outsider at the last check: a person who is asked without access to the subject. */
+  readonly outside?: true;
+  /** When the message first showed a subject that it had been hiding. */
+  readonly revealedAt?: Instant;
+};
+
+/** What the reader sees, and whether that is up to date. */
+type RowContent = {
+  /** Whether the reader can still respond. If so, the notification is in their inbox. */
+  readonly asks: boolean;
+  /**
+   * `shown` is the sequence number of the record state that the reader sees. `wanted` is the sequence number of the
+   * latest state, which they should see.
+   */
+  readonly shown: number;
+  readonly wanted: number;
+  /** The `contentHash` of what the reader sees, if the engine provides one. Unrelated to the daily digest. */
+  readonly digest?: string;
+  /**
+   * An update that no event of the record calls for, as after a click. `owed`: the message needs an update that begins
+   * from now on. `begun`: that update has been claimed. `after-click`: the message shows a waiting click, and needs an
+   * update when that ends.
+   */
+  readonly redraw?: 'owed' | 'begun' | 'after-click';
+  readonly sent?: Transcript & { readonly at: Instant; readonly attempts: number };
+  /** The text that would have been posted if the channel were not in shadow mode. */
+  readonly shadow?: Transcript;
+  readonly updatedAt?: Instant;
+};
+
+/** The row's current message in Slack, and those that came before it. */
+type RowSlackMessages = {
   readonly slack?: SlackMessage;
   /** The message went to the wrong Slack user and still has to be retracted. */
   readonly misdelivered?: true;
@@ -234,10 +277,50 @@ export type Notification = PlannedNotification & {
   readonly former?: readonly DirectMessage[];
   /** Messages that Slack no longer lets Baton update. Clicks on their buttons are refused. */
   readonly lost?: readonly { readonly channel: string; readonly ts: string }[];
-  /** Only for a reminder: the round of the request that it repeats. */
-  readonly asking?: number;
   /** Set once a reminder has replaced the message at `ts`. `by` is the link to the reminder. */
   readonly replaced?: { readonly ts: string; readonly by: string };
+};
+
+/** For a row that waits for a list, or was sent as a line of one. */
+type RowListing = {
+  /** How often the row has been held for a list. If set, the row waits for others before it is sent. */
+  readonly listTries?: number;
+  /** The row no longer waits for a list, on any route. */
+  readonly goesAlone?: true;
+  /** Set if the row was sent in a list. `posted` is where that list was first posted in Slack. */
+  readonly list?: { readonly size: number; readonly posted?: SlackPost['posted'] };
+  /** The key of the list whose line follows this row. Lists from earlier versions have none, and stay as they are. */
+  readonly listedIn?: string;
+};
+
+/** What a failure said, and what was done about it. */
+type RowFailure = {
+  /** The service's error message for the last attempt. Show it only to people who can open the subject. */
+  readonly explanation?: string;
+  /** The `explanation` of the last failed post, which is kept during the fallback. */
+  readonly slackExplanation?: string;
+  /** Set once the people who can act on this failure have their notices. */
+  readonly reported?: {
+    readonly at: Instant;
+    /** The row's `asks` at that time. */
+    readonly asks: boolean;
+    /** The people who hear of it in the next hourly summary instead. */
+    readonly held?: readonly AccountId[];
+    /** Describes what the failure left wrong on the subject, such as a label that still says "approved". */
+    readonly mark?: string;
+    readonly concernsNoOne?: true;
+  };
+  /** An admin has marked the failure as handled, so Health no longer counts it. */
+  readonly isDismissed?: true;
+  /** When an admin last had the notification sent again. */
+  readonly replayed?: { readonly at: Instant; readonly by: string };
+};
+
+type RowKindDetails = {
+  /** Only for a list. */
+  readonly lines?: ListLines;
+  /** Only for a reminder: the round of the request that it repeats. */
+  readonly asking?: number;
   /** Only for a notice about a state: set if that state has ended. */
   readonly isResolved?: true;
   /** Only for a webhook: its name at the time, and the event. */
@@ -250,41 +333,9 @@ export type Notification = PlannedNotification & {
   };
   /** Only for a request in a channel. */
   readonly audience?: Audience;
-  /**
-   * `shown` is the sequence number of the record state that the reader sees. `wanted` is the sequence number of the
-   * latest state, which they should see.
-   */
-  readonly shown: number;
-  readonly wanted: number;
-  /** A hash of the content that the reader sees, if the engine provides one. */
-  readonly digest?: string;
-  /**
-   * A click changes a message without an event. `outbox`: the message needs an update that begins from now on. `begun`:
-   * that update has been claimed. `after-click`: the message shows a waiting click, and needs an update when that ends.
-   */
-  readonly redraw?: 'owed' | 'begun' | 'after-click';
-  readonly claim?: Claim<Operation>;
-  readonly sent?: Transcript & { readonly at: Instant; readonly attempts: number };
-  /** The text that would have been posted if the channel were not in shadow mode. */
-  readonly shadow?: Transcript;
-  readonly updatedAt?: Instant;
-  /** When the message first showed a subject that it had been hiding. */
-  readonly revealedAt?: Instant;
-  /**
-   * Set if an email was never confirmed. The email may still have arrived, even if it was later retried or followed by
-   * a Slack message.
-   */
-  readonly unanswered?: true;
-  /**
-   * Set when an admin sends an emailed request to Slack, and cleared when that post finishes. The row stays
-   * `fallen-back`.
-   */
-  readonly isOwedInSlack?: true;
-  /** An admin has marked the failure as handled, so Health no longer counts it. */
-  readonly isDismissed?: true;
-  readonly replayed?: { readonly at: Instant; readonly by: string };
 };
 
+/** Whether the row is an event that its webhook has yet to receive. This is not the outbox of a record. */
 export const isInOutbox = ({ kind, progress }: Notification): boolean =>
   kind === 'webhook' && progress.status === 'pending';
 
@@ -301,14 +352,18 @@ const REPORTED_KINDS: readonly Kind[] = [
 export function hasFailed(row: Notification): boolean {
   const { kind, progress, waitsFor, misdelivered } = row;
   const isStopped = progress.status === 'dead' || (progress.status === 'pending' && waitsFor === 'mail-plan-used');
-  return REPORTED_KINDS.includes(kind) && isStopped && (!isShownInSlack(row) || misdelivered === true);
+  const hasReachedReader = isShownInSlack(row) && !misdelivered;
+  return REPORTED_KINDS.includes(kind) && isStopped && !hasReachedReader;
 }
 
 /** Whether the row has a message of its own, or a line in a list that was posted. */
 export const isShownInSlack = ({ slack, list, listedIn }: Notification): boolean =>
   slack?.posted !== undefined || (listedIn !== undefined && list?.posted !== undefined);
 
-/** The write that stores a failure also makes the row due, so the sweep sends the notice after a crash. */
+/**
+ * Whether people still have to be told of the row's failure: once, and again if its reader has since been asked to
+ * respond. Such a row is stored as due, so the sweep sends the notice after a crash.
+ */
 export const awaitsReport = (row: Notification): boolean =>
   hasFailed(row) && (row.reported === undefined || (row.asks && !row.reported.asks));
 

@@ -14,8 +14,23 @@ import type { ListRef, Notification, NotificationCause, PlannedNotification, Rea
 import type { Phrase } from './phrase';
 import type { Wording } from './wording';
 
+/**
+ * What delivery needs from an engine. Delivery knows nothing of approvals or assignments: it gets a `Snapshot` from the
+ * record's `Notifier`, and asks that whom to notify, whether it is still needed, and what to say.
+ * `approvals/notify/snapshot.ts` is an example.
+ */
+
 /** A record's state at one point in time, with everything needed to deliver its notifications. */
-export type Snapshot = {
+export type Snapshot = SnapshotRecord &
+  SnapshotReaders &
+  SnapshotRelevance &
+  SnapshotTiming &
+  SnapshotAccess &
+  SnapshotContent &
+  SnapshotClosing &
+  SnapshotFailures;
+
+type SnapshotRecord = {
   readonly record: string;
   /** Extra fields to log along with the record's ID. */
   readonly logFields?: LogFields;
@@ -27,53 +42,85 @@ export type Snapshot = {
   readonly submitted?: readonly WaitingClick[];
   /** Undefined unless the record is about a single work item or page. */
   readonly subject?: Subject;
-  /** The subject has left the project or space for which the record's channels were chosen. */
-  readonly isMoved?: boolean;
-  /** Why the record may not act on its subject now, or show it to a channel or to a person without an account. */
-  findRestriction?(planned: Pick<PlannedNotification, 'topic' | 'recipient'>): Promise<Reason | undefined>;
+  /** When work on the subject started. No transition runs if the subject has been closed since then. */
+  readonly start?: Start;
+};
+
+type SnapshotReaders = {
   /** The people of a step; undefined for a step that does not exist. */
   groupOf(step: number): ReaderGroup | undefined;
-  /** Why an unsent notification is no longer needed, or undefined if it still is. */
-  obsoleteReason(planned: PlannedNotification): Reason | undefined;
-  /** Whether a failed notification is too old to replay, even though it is not obsolete. */
-  isStale?(planned: PlannedNotification): boolean;
-  /** Undefined unless the notification is a notice about a state that can end. */
-  endCheckOf?(planned: PlannedNotification): EndCheck | undefined;
-  /** Whether the notification's reader can still respond. */
-  isAwaited(planned: PlannedNotification): boolean;
   /** The readers of these notifications and the accounts that their texts name. */
   accountsIn(all: readonly PlannedNotification[]): readonly AccountId[];
+  /** Why the row's reader gets nothing, if so. Not called once they are known to see the subject. */
+  findReasonToDrop?(planned: PlannedNotification): Promise<Reason | undefined>;
+  /** The notices that forward a dropped row to other people. Each is sent once. */
+  planForwarding?(dropped: PlannedNotification): Promise<readonly PlannedNotification[]>;
+};
+
+/** Whether a notification is still needed. */
+type SnapshotRelevance = {
+  /** Why an unsent notification is no longer needed, or undefined if it still is. */
+  obsoleteReason(planned: PlannedNotification): Reason | undefined;
+  /** Whether the notification's reader can still respond. */
+  isAwaited(planned: PlannedNotification): boolean;
+  /** Whether a failed notification is too old to replay, even though it is not obsolete. */
+  isStale?(planned: PlannedNotification): boolean;
+  /** Undefined unless the notification is a notice about a state that can end, such as a stuck approval. */
+  endCheckOf?(planned: PlannedNotification): EndCheck | undefined;
+};
+
+/** Whether a notification may wait for quiet hours, for a list, or for Slack. */
+type SnapshotTiming = {
   /** Whether the notification is sent even during the reader's quiet hours. */
   isUrgent?(planned: PlannedNotification): boolean;
-  /** Undefined unless the notification may join a list, or stay an open line of one. */
-  listEntryOf?(planned: PlannedNotification): ListEntry | undefined;
-  /** For a daily row: until when it waits for the rest of its day's, if any are still to come. */
-  findRestOfDayWait?(row: Notification): Promise<Instant | undefined>;
   /** The time by which the reader has to act. */
   deadlineOf?(planned: PlannedNotification): Instant | undefined;
   /** The time zone of the deadline, for readers whose own zone is unknown. */
   timeZoneOf?(planned: PlannedNotification): string | undefined;
   /** When the reader's time to respond ends, if that isn't `deadlineOf`. It doesn't cut quiet hours short. */
   respondBy?(planned: PlannedNotification): Instant | undefined;
+  /** Undefined unless the notification may join a list, or stay an open line of one. */
+  listEntryOf?(planned: PlannedNotification): ListEntry | undefined;
+  /** For a row with `isDaily`: until when it waits for the day's other renewals or lapses, if any are to come. */
+  findRestOfDayWait?(row: Notification): Promise<Instant | undefined>;
+};
+
+/** Who may be shown the subject. */
+type SnapshotAccess = {
+  /** The subject has left the project or space for which the record's channels were chosen. */
+  readonly isMoved?: boolean;
+  /** Why the record may not act on its subject now, or show it to a channel or to a person without an account. */
+  findRestriction?(planned: Pick<PlannedNotification, 'topic' | 'recipient'>): Promise<Reason | undefined>;
   /** When the engine last confirmed with the product that the reader, or the channel, may see the subject. */
   accessSeenAt?(planned: PlannedNotification): Instant | undefined;
-  /**
-   * A short hash of a message's content. If the engine provides it, events that don't change the message cause no
-   * update.
-   */
-  contentHash?(planned: PlannedNotification): string | undefined;
   /** Whether the readers' access to the subject must be checked again before the message is updated. */
   isAccessInDoubt?(row: Pick<Notification, 'kind' | 'step' | 'recipient' | 'shown'>): boolean;
-  /** Whether the subject has changed since the message was drawn, even without an event. */
-  hasUnshownContent?(row: Pick<Notification, 'recipient' | 'shown'>): boolean;
   /** The people on whose behalf the reader acts. The reader sees the subject only if one of them may see it too. */
   principalsOf?(planned: Pick<PlannedNotification, 'kind' | 'step' | 'recipient'>): readonly PersonId[];
-  /** Undefined unless the reader may be an outsider. The check replaces the usual one, before every message and update. */
+  /**
+   * Undefined unless the reader may be an outsider, who is asked without access to the subject. The check replaces the
+   * usual one, before every message and update.
+   */
   outsiderCheckOf?(
     planned: Pick<PlannedNotification, 'kind' | 'topic' | 'step' | 'recipient'>,
   ): (() => Promise<ReaderAccess>) | undefined;
   /** The notice to send, once, if the reader of this request cannot open the subject. */
   accessNoticeFor?(request: PlannedNotification): PlannedNotification | undefined;
+};
+
+type SnapshotContent = {
+  readonly texts: Texts;
+  /**
+   * A short hash of a message's content. If the engine provides it, events that don't change the message cause no
+   * update.
+   */
+  contentHash?(planned: PlannedNotification): string | undefined;
+  /** Whether the subject has changed since the message was drawn, even without an event. */
+  hasUnshownContent?(row: Pick<Notification, 'recipient' | 'shown'>): boolean;
+};
+
+/** How channels and readers of emails learn that a request has ended. */
+type SnapshotClosing = {
   /** The replies that announce a final outcome in channels. Empty while there is none to announce. */
   outcomeReplies?(): readonly PlannedNotification[];
   /** Whether this reply to a decision also gives the outcome, so that its channel needs no other. */
@@ -82,6 +129,9 @@ export type Snapshot = {
   isOverFor?(person: PersonId, request: PlannedNotification): boolean;
   /** The closing email for a notice whose request has ended. Sent only if the notice went by email. */
   closingEmailFor?(notice: PlannedNotification): PlannedNotification | undefined;
+};
+
+type SnapshotFailures = {
   /**
    * Describes anything misleading that this failure left on the subject, such as a label that should have been removed.
    */
@@ -91,13 +141,6 @@ export type Snapshot = {
     failed: Notification,
     mark?: string,
   ): readonly PlannedNotification[] | Promise<readonly PlannedNotification[]>;
-  /** Why the row's reader gets nothing, if so. Not called once they are known to see the subject. */
-  findReasonToDrop?(planned: PlannedNotification): Promise<Reason | undefined>;
-  /** The notices that forward a dropped row to other people. Each is sent once. */
-  planForwarding?(dropped: PlannedNotification): Promise<readonly PlannedNotification[]>;
-  /** When work on the subject started. No transition runs if the subject has been closed since then. */
-  readonly start?: Start;
-  readonly texts: Texts;
 };
 
 /** One line of a list. The last four members are shown only if all lines agree. */
@@ -133,6 +176,7 @@ export type WaitingClick = Pick<Submission<{ readonly type: string }>, 'command'
 
 export const clicksOn = ({ submitted = [] }: Snapshot, { key }: Notification): readonly WaitingClick[] =>
   submitted.filter(({ answerTo }) => answerTo?.row === key);
+
 /** Whether the state that a notice reports has ended. `load` reads other rows of the record, and omits missing ones. */
 export type EndCheck = (
   notice: Notification,
