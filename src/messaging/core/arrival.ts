@@ -3,31 +3,46 @@ import { SAME_BATCH_MS } from './channel';
 import { LINKED_SINCE } from './misdelivered';
 import { isShownInSlack, type Notification } from './model';
 
+/**
+ * Works out from the stored notifications when a request reached its reader, for `approvals/process/arrivals.ts`. A
+ * message that hides its subject counts only from the update that reveals it.
+ */
+
 /** When Slack, a product or the email service accepted the message with its subject visible. Undefined if none has. */
 export function arrivalOf(row: Notification): Instant | undefined {
-  // Older rows have no send time, and neither does a post that was confirmed only by a click.
-  const sentAt = row.sent?.at ?? row.createdAt;
-  return !row.hidden && isAccepted(row) ? Math.max(sentAt, row.revealedAt ?? 0) : undefined;
+  if (row.hidden || !isAccepted(row)) return undefined;
+  return Math.max(sendTimeOf(row), row.revealedAt ?? 0);
 }
+
+/** Older rows have no send time, and neither does a post that was confirmed only by a click. */
+const sendTimeOf = ({ sent, createdAt }: Notification): Instant => sent?.at ?? createdAt;
 
 function isAccepted(row: Notification): boolean {
   const { kind, progress, misdelivered } = row;
-  // A channel request falls back to direct messages, which have their own rows.
+  // A fallback email counts. A channel request falls back to direct messages instead, which have their own rows.
   if (progress.status === 'fallen-back' && kind !== 'channel-request') return true;
   // A posted message has arrived, even if its last update failed.
   return !misdelivered && (progress.status === 'sent' || isShownInSlack(row));
 }
 
 /** Whether the post in a channel notified the reader of this request. A later edit notifies no one. */
-export function mentionsRecipientOf({ audience, sent, createdAt }: Notification, request: Notification): boolean {
-  const { recipient, hidden, misdelivered, former = [], directly } = request;
-  const isWrongUser = misdelivered || former.length > 0 || directly === LINKED_SINCE;
-  if (hidden || isWrongUser || request.createdAt - (sent?.at ?? createdAt) > SAME_BATCH_MS) return false;
+export function mentionsRecipientOf(channelPost: Notification, request: Notification): boolean {
+  const wasAskedAfterPost = request.createdAt - sendTimeOf(channelPost) > SAME_BATCH_MS;
+  if (request.hidden || hadWrongSlackUser(request) || wasAskedAfterPost) return false;
 
-  const members = audience?.members ?? [];
-  // Older rows store only the text, so treat every member named in the text as mentioned.
-  const mentioned = sent?.mentioned ?? sent?.text.flatMap((part) => (typeof part === 'string' ? [] : [part.person]));
-  return [members, mentioned ?? []].every((people) => people.some((each) => each === recipient));
+  const isRecipient = (person: string): boolean => person === request.recipient;
+  const channelMembers = channelPost.audience?.members ?? [];
+  return channelMembers.some(isRecipient) && peopleMentionedIn(channelPost).some(isRecipient);
+}
+
+/** Whether Baton first took another Slack user for the reader. `former` has the messages retracted from such users. */
+const hadWrongSlackUser = ({ misdelivered, former = [], directly }: Notification): boolean =>
+  misdelivered || former.length > 0 || directly === LINKED_SINCE;
+
+function peopleMentionedIn({ sent }: Notification): readonly string[] {
+  if (sent === undefined) return [];
+  // Older rows store only the text, so treat everyone named in the text as mentioned.
+  return sent.mentioned ?? sent.text.flatMap((part) => (typeof part === 'string' ? [] : [part.person]));
 }
 
 /** The row's `revealedAt` after a successful attempt. */

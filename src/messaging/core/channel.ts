@@ -9,6 +9,9 @@ import type { Snapshot } from './notifier';
  * People can be asked in a channel, directly, or both. There is one row for the channel request and one for each person
  * asked. A direct message is skipped only if the step is channel-only and the post mentions the person, who is a
  * channel member.
+ *
+ * Replies in the request's thread have the kind `channel-outcome`. One with a topic reports progress, such as a
+ * decision, and one without reports the outcome. A reply's parent is the channel request of its step and round.
  */
 
 export const TOLD_IN_CHANNEL: Reason = 'told-in-channel';
@@ -40,8 +43,8 @@ export function channelRequestsFor(
   { groupOf }: Snapshot,
   all: readonly PlannedNotification[],
 ): readonly PlannedNotification[] {
-  const asked = new Set(all.flatMap(({ kind, step }) => (kind === 'request' ? [step] : [])));
-  return [...asked].flatMap((step) => {
+  const askedSteps = new Set(all.flatMap(({ kind, step }) => (kind === 'request' ? [step] : [])));
+  return [...askedSteps].flatMap((step) => {
     const group = groupOf(step);
     return group === undefined ? [] : [channelRequestKey({ step, round: group.round })];
   });
@@ -58,74 +61,98 @@ export function openChannelRequests(
 ): readonly PlannedNotification[] {
   // The channel row is written first. If only a person's row exists, the step started with direct messages.
   const isAskedDirectly = ({ step, round }: PlannedNotification) =>
-    all.some((each) => each.kind === 'request' && each.step === step && each.round === round && existing(each));
-  return all.filter((each) => {
-    if (each.kind !== 'channel-request') return false;
-    if (existing(each) !== undefined) return true;
-    return destinationOf(snapshot, each, site).mode !== 'direct' && !isAskedDirectly(each);
+    all.some((row) => row.kind === 'request' && row.step === step && row.round === round && existing(row));
+  return all.filter((planned) => {
+    if (planned.kind !== 'channel-request') return false;
+    if (existing(planned) !== undefined) return true;
+    return destinationOf(snapshot, planned, site).mode !== 'direct' && !isAskedDirectly(planned);
   });
 }
 
-/** An outcome falls back on the round before, if its own request was being posted but never arrived. */
-const possibleParentsOf = (reply: PlannedNotification): readonly PlannedNotification[] =>
-  (reply.topic === undefined && reply.round > 0 ? [reply, { ...reply, round: reply.round - 1 }] : [reply]).map(
-    channelRequestKey,
-  );
+const reportsOutcome = (reply: PlannedNotification): boolean => reply.topic === undefined;
 
+const parentOf = (reply: PlannedNotification, existing: FindRow): Notification | undefined =>
+  existing(channelRequestKey(reply));
+
+const channelOfReply = (reply: PlannedNotification, existing: FindRow): string | undefined =>
+  postedChannelOf(parentOf(reply, existing));
+
+/** A reply goes under its parent. If that never arrives, an outcome can go under the request of the round before. */
+function possibleParentsOf(reply: PlannedNotification): readonly PlannedNotification[] {
+  const parent = channelRequestKey(reply);
+  const canFallBack = reportsOutcome(reply) && reply.round > 0;
+  return canFallBack ? [parent, channelRequestKey({ ...reply, round: reply.round - 1 })] : [parent];
+}
+
+/** The request in whose thread the reply belongs. */
 export const threadRequestOf = (reply: PlannedNotification, existing: FindRow): Notification | undefined =>
   possibleParentsOf(reply)
-    .map((each) => existing(each))
+    .map((parent) => existing(parent))
     .find((request) => request !== undefined && (isPostedOrPosting(request) || reachesChannel(request)));
 
 /** The requests that `openChannelOutcomes` and `threadRequestOf` look up for these rows. */
 export const parentRequestsOf = (all: readonly PlannedNotification[]): readonly PlannedNotification[] =>
   all.filter(({ kind }) => kind === 'channel-outcome').flatMap(possibleParentsOf);
 
-/** The channel replies that exist or have to be created. Each channel hears the outcome once. */
+/**
+ * The channel replies that exist or have to be created. Each channel hears the outcome once: either in the closing
+ * reply, which reports the last decision along with the outcome, or in a reply of its own.
+ */
 export function openChannelOutcomes(
   all: readonly PlannedNotification[],
   existing: FindRow,
   isClosingReply: Snapshot['isClosingReply'] = () => false,
 ): readonly PlannedNotification[] {
-  const replies = placedReplies(all, existing);
-  const closing = replies.find((each) => isClosingReply(each) && existing(each)?.progress.status !== 'suppressed');
+  const replies = withoutRepeatedReplies(all, existing);
+  const closing = replies.find((reply) => isClosingReply(reply) && existing(reply)?.progress.status !== 'suppressed');
   if (closing === undefined) return replies;
-  const requestOf = (each: PlannedNotification) => existing(channelRequestKey(each));
-  const channel = postedChannelOf(requestOf(closing));
-  const outcome = replies.find((each) => each.topic === undefined && postedChannelOf(requestOf(each)) === channel);
+  const channel = channelOfReply(closing, existing);
+  const outcome = replies.find((reply) => reportsOutcome(reply) && channelOfReply(reply, existing) === channel);
   if (outcome === undefined) return replies;
-  // Unlike the closing reply, the outcome can fall back on an earlier thread if the last request never arrives.
-  const isClosingEnough = existing(outcome) === undefined && requestOf(closing)?.slack?.posted !== undefined;
-  const needless = isClosingEnough ? outcome : closing;
-  return replies.filter((each) => each !== needless || existing(each) !== undefined);
+
+  // The closing reply is enough once its thread exists. Until then, keep the outcome, which can use an earlier thread.
+  const isClosingEnough = existing(outcome) === undefined && parentOf(closing, existing)?.slack?.posted !== undefined;
+  const redundant = isClosingEnough ? outcome : closing;
+  return replies.filter((reply) => reply !== redundant || existing(reply) !== undefined);
 }
 
-/**
- * Chooses the thread of each reply. If several steps asked in one channel, the outcome is posted
- * under the last request. Progress is posted once, under the last request of its own step.
- */
-function placedReplies(all: readonly PlannedNotification[], existing: FindRow): readonly PlannedNotification[] {
-  const outcomes = all.filter(({ kind }) => kind === 'channel-outcome');
-  const requestOf = (each: PlannedNotification) => existing(channelRequestKey(each));
-  const channelOf = (each: PlannedNotification) => postedChannelOf(requestOf(each));
-  return outcomes.filter((each) => {
-    if (existing(each) !== undefined) return true;
-    const channel = channelOf(each);
-    if (each.topic !== undefined) {
-      const rounds = outcomes.filter(({ step, topic }) => step === each.step && topic === each.topic);
-      return channel !== undefined && rounds.every((other) => other.round <= each.round && !existing(other));
-    }
-    const sameChannel = outcomes.filter((other) => other.topic === undefined && channelOf(other) === channel);
-    if (channel === undefined || sameChannel.some((other) => existing(other) !== undefined)) return false;
-    // A request that hasn't been posted yet will be suppressed along with its reply, so prefer one that was posted.
-    const begun = sameChannel.filter((other) => isPostedOrPosting(requestOf(other)));
-    // A post that is under way may still fail, which is safe only if there is a round to fall back on.
-    const safe = begun.filter((other) => possibleParentsOf(other).some((parent) => existing(parent)?.slack?.posted));
-    return each === (safe.at(-1) ?? begun.at(-1) ?? sameChannel.at(-1));
+/** The same reply may be planned under several requests. Keeps the one that is already stored, or else chooses one. */
+function withoutRepeatedReplies(
+  all: readonly PlannedNotification[],
+  existing: FindRow,
+): readonly PlannedNotification[] {
+  const replies = all.filter(({ kind }) => kind === 'channel-outcome');
+  return replies.filter((reply) => {
+    if (existing(reply) !== undefined) return true;
+    const channel = channelOfReply(reply, existing);
+    if (channel === undefined) return false;
+    if (reportsOutcome(reply)) return reply === chooseOutcomeReply(channel, replies, existing);
+
+    // Progress is posted once, under the last request of its own step.
+    const sameProgress = replies.filter(({ step, topic }) => step === reply.step && topic === reply.topic);
+    return sameProgress.every((candidate) => candidate.round <= reply.round && !existing(candidate));
   });
 }
 
-/** Whether a click has revealed this unconfirmed post, and it hasn't been redrawn since. */
+/** The outcome goes under the channel's last request. Returns undefined if the channel already has its reply. */
+function chooseOutcomeReply(
+  channel: string,
+  replies: readonly PlannedNotification[],
+  existing: FindRow,
+): PlannedNotification | undefined {
+  const candidates = replies.filter((reply) => reportsOutcome(reply) && channelOfReply(reply, existing) === channel);
+  if (candidates.some((reply) => existing(reply) !== undefined)) return undefined;
+
+  // A request that hasn't been posted yet will be suppressed along with its reply, so prefer one that was posted.
+  const withStartedPost = candidates.filter((reply) => isPostedOrPosting(parentOf(reply, existing)));
+  // A post that is under way may still fail, so prefer a reply that is sure to have a thread.
+  const withSureThread = withStartedPost.filter((reply) =>
+    possibleParentsOf(reply).some((parent) => existing(parent)?.slack?.posted),
+  );
+  return withSureThread.at(-1) ?? withStartedPost.at(-1) ?? candidates.at(-1);
+}
+
+/** Whether Slack never confirmed this post, a click has revealed where it is, and it hasn't been redrawn since. */
 export const isJustRevealed = (request: Notification | undefined): boolean =>
   request?.slack?.posted !== undefined && request.sent === undefined && request.shown === 0;
 
@@ -160,7 +187,7 @@ function reachesChannel({ progress }: Notification): boolean {
 export function withChannel(row: Notification, destination: MessageDestination | undefined, at: Instant): Notification {
   const isNew = row.progress.status === 'pending' && row.progress.fallback === undefined && row.slack === undefined;
   if (!isNew || destination === undefined || destination.mode === 'direct') return row;
-  // The row is due immediately, so that its text is recorded before anyone decides.
+  // In shadow mode, Baton only records what it would have posted. That is due at once, before anyone decides.
   if (destination.shadow !== undefined)
     return { ...fallBackToDirect(row, IN_SHADOW, at), slack: destination.shadow, retryAt: at };
   return destination.place.ok
@@ -183,12 +210,12 @@ export const fallBackToDirect = (row: Notification, reason: Reason, at: Instant)
 export function withThread(row: Notification, request: Notification | undefined): Notification {
   const { progress } = row;
   const isDropped = progress.status === 'suppressed' && progress.reason === NOT_ASKED_IN_CHANNEL;
-  if (isDropped && row.topic === undefined && request?.slack?.posted !== undefined)
+  if (isDropped && reportsOutcome(row) && request?.slack?.posted !== undefined)
     return withThread({ ...row, attempts: 0, retryAt: 0, progress: { status: 'pending' } }, request);
   if (progress.status !== 'pending' || row.slack !== undefined) return row;
-  const asked: ChannelMessage | undefined = request?.slack?.channel === undefined ? undefined : request.slack;
-  if (asked?.posted !== undefined) {
-    const { posted, ...place } = asked;
+  const parent: ChannelMessage | undefined = request?.slack?.channel === undefined ? undefined : request.slack;
+  if (parent?.posted !== undefined) {
+    const { posted, ...place } = parent;
     return { ...row, slack: { ...place, thread: posted.ts } };
   }
   const mayBePosted = request !== undefined && (request.claim !== undefined || reachesChannel(request));
@@ -199,20 +226,21 @@ export function withThread(row: Notification, request: Notification | undefined)
 export type ChannelRequestState = { readonly row: Notification; readonly isEnough: boolean };
 
 /**
- * Decides whether a person needs a direct message in addition to the channel message, and why. Slack doesn't notify
- * anyone of an edit, so people who are asked later need one, as do people who are not in the channel.
+ * In a channel-only step, decides whether the post is enough for this person, or why they need a direct message. Slack
+ * doesn't notify anyone of an edit, so people who are asked later need one, as do people who are not in the channel.
+ * Returns undefined if there is nothing to choose, and the row is sent as usual.
  */
 export function chooseChannelOrDirect(
   row: Notification,
-  asked: ChannelRequestState | undefined,
+  channelRequest: ChannelRequestState | undefined,
 ): { readonly inChannel: true } | { readonly directly: Reason } | undefined {
-  if (asked === undefined || !asked.isEnough || row.recipient === undefined) return undefined;
+  if (channelRequest === undefined || !channelRequest.isEnough || row.recipient === undefined) return undefined;
   if (row.kind !== 'request' || row.directly !== undefined) return undefined;
-  if (!reachesChannel(asked.row) || asked.row.slack?.team !== row.slack?.team) return undefined;
-  if (row.createdAt - asked.row.createdAt > SAME_BATCH_MS) return { directly: ASKED_LATER };
-  const isMember = asked.row.audience?.members.some((each) => each === row.recipient) === true;
+  if (!reachesChannel(channelRequest.row) || channelRequest.row.slack?.team !== row.slack?.team) return undefined;
+  if (row.createdAt - channelRequest.row.createdAt > SAME_BATCH_MS) return { directly: ASKED_LATER };
+  const isMember = channelRequest.row.audience?.members.some((account) => account === row.recipient) === true;
   if (!isMember) return { directly: NOT_IN_CHANNEL };
-  const isLeftOut = unmentionedMembers(asked.row).some((each) => each === row.recipient);
+  const isLeftOut = unmentionedMembers(channelRequest.row).some((account) => account === row.recipient);
   return isLeftOut ? { directly: NOT_MENTIONED } : { inChannel: true };
 }
 
@@ -221,7 +249,7 @@ export function chooseChannelOrDirect(
  */
 export function unmentionedMembers({ audience, sent }: Notification): readonly AccountId[] {
   const mentioned = sent?.mentioned;
-  return mentioned === undefined ? [] : (audience?.members ?? []).filter((each) => !mentioned.includes(each));
+  return mentioned === undefined ? [] : (audience?.members ?? []).filter((account) => !mentioned.includes(account));
 }
 
 /**
@@ -233,8 +261,10 @@ export function requireDirectMessage(row: Notification, reason: Reason, at: Inst
   if (progress.status === 'suppressed' && progress.reason === TOLD_IN_CHANNEL) {
     return { ...row, directly: reason, attempts: 0, retryAt: at, progress: { status: 'pending' } };
   }
-  const isOpen = progress.status === 'pending' || progress.status === 'suppressed';
-  return isOpen && progress.fallback === undefined && row.slack === undefined ? { ...row, directly: reason } : row;
+  // A row that has no route yet is marked, so that it isn't left to the channel later.
+  const isUndelivered = progress.status === 'pending' || progress.status === 'suppressed';
+  const isUnrouted = isUndelivered && progress.fallback === undefined && row.slack === undefined;
+  return isUnrouted ? { ...row, directly: reason } : row;
 }
 
 /** A person who is asked in a channel, with their Slack user in that workspace. */
@@ -261,16 +291,18 @@ export function unknownMembers(
   const place = placeOf(row, destination);
   if (group === undefined || place === undefined || snapshot.obsoleteReason(request) !== undefined) return undefined;
 
-  // Only the first post notifies the people it mentions; an edit notifies no one.
   const isPosted = row?.slack?.posted !== undefined;
   const people = [...group.readers.keys()].flatMap((account) => {
-    if (isExternal(account) || isKnown(row?.audience, account) || (isPosted && !isUnrouted(account))) return [];
+    if (isExternal(account) || isMembershipKnown(row?.audience, account)) return [];
+    // After the post, it is too late for a mention. Membership then matters only for choosing a person's route.
+    if (isPosted && !isUnrouted(account)) return [];
     const slack = personOf(account)?.slack;
     return slack?.type === 'user' && slack.team === place.team ? [{ account, user: slack.user }] : [];
   });
   return people.length === 0 ? undefined : { place, people };
 }
 
+/** The channel that the request is in or will go to. Undefined if Baton can't use it. */
 function placeOf(row: Notification | undefined, destination: MessageDestination): ChannelMessage | undefined {
   if (row !== undefined && row.progress.status !== 'suppressed' && !reachesChannel(row)) return undefined;
   if (row?.slack?.channel !== undefined) return row.slack;
@@ -283,11 +315,11 @@ function placeOf(row: Notification | undefined, destination: MessageDestination)
  */
 export function withAudience(row: Notification, found: Audience | undefined): Notification {
   const { members, others } = row.audience ?? { members: [], others: [] };
-  const isNew = (each: AccountId) => !isKnown(row.audience, each);
-  const more = { members: found?.members.filter(isNew) ?? [], others: found?.others.filter(isNew) ?? [] };
-  if (more.members.length + more.others.length === 0) return row;
-  return { ...row, audience: { members: [...members, ...more.members], others: [...others, ...more.others] } };
+  const isNew = (account: AccountId) => !isMembershipKnown(row.audience, account);
+  const added = { members: found?.members.filter(isNew) ?? [], others: found?.others.filter(isNew) ?? [] };
+  if (added.members.length + added.others.length === 0) return row;
+  return { ...row, audience: { members: [...members, ...added.members], others: [...others, ...added.others] } };
 }
 
-const isKnown = (audience: Audience | undefined, account: AccountId): boolean =>
+const isMembershipKnown = (audience: Audience | undefined, account: AccountId): boolean =>
   audience !== undefined && (audience.members.includes(account) || audience.others.includes(account));

@@ -27,6 +27,7 @@ export type Site = {
     readonly channel?: ChannelMessage['channel'] | undefined;
     /** Whether an administrator has yet to confirm that the members of a channel may read titles. */
     readonly isUnconfirmed?: (channel: string) => boolean;
+    /** In shadow mode, people are asked directly, and History shows what Baton would have posted. */
     readonly isInShadow?: (channel: string) => boolean;
   }[];
 };
@@ -49,20 +50,21 @@ export const IN_SHADOW: Reason = 'channel-in-shadow';
 /** Uses the site's default unless `delivery` is set. */
 export function deliveryFor(
   delivery: Delivery | undefined,
-  { mode: usual, mechanism, workspaces }: Site,
+  { mode: siteMode, mechanism, workspaces }: Site,
 ): MessageDestination {
-  const { mode, workspace, channel }: Delivery = delivery ?? { mode: usual };
+  const { mode, workspace, channel }: Delivery = delivery ?? { mode: siteMode };
   if (mode === 'direct' || isEmailSite(mechanism)) return { mode: 'direct', workspace };
-  const [first] = workspaces;
-  if (first === undefined) return { mode, place: err('not-connected') };
+  const [defaultWorkspace] = workspaces;
+  if (defaultWorkspace === undefined) return { mode, place: err('not-connected') };
 
-  const found = workspace === undefined ? first : workspaces.find(({ team }) => team === workspace);
-  if (found === undefined) return { mode, place: err('workspace-not-connected') };
-  const where = channel ?? found.channel;
-  if (where === undefined) return { mode, place: err('no-channel') };
-  const place = { team: found.team, channel: where };
-  if (found.isInShadow?.(where.id)) return { mode, place: err(IN_SHADOW), shadow: place };
-  if (found.isUnconfirmed?.(where.id)) return { mode, place: err('channel-not-confirmed') };
+  const chosenWorkspace =
+    workspace === undefined ? defaultWorkspace : workspaces.find(({ team }) => team === workspace);
+  if (chosenWorkspace === undefined) return { mode, place: err('workspace-not-connected') };
+  const chosenChannel = channel ?? chosenWorkspace.channel;
+  if (chosenChannel === undefined) return { mode, place: err('no-channel') };
+  const place = { team: chosenWorkspace.team, channel: chosenChannel };
+  if (chosenWorkspace.isInShadow?.(chosenChannel.id)) return { mode, place: err(IN_SHADOW), shadow: place };
+  if (chosenWorkspace.isUnconfirmed?.(chosenChannel.id)) return { mode, place: err('channel-not-confirmed') };
   return { mode, place: ok(place) };
 }
 

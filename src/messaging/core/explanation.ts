@@ -4,20 +4,25 @@ import type { Notification } from './model';
 const MAX_CHARS = 300;
 /** Limits how much of a huge response is processed. */
 const READ_CHARS = 2_000;
-const ADDRESS = /[^\s@<>'"(),;:]+@[^\s@<>'"(),;:]+\.\p{L}{2,}/gu;
+const INVISIBLE_OR_BROKEN_CHARS = /[\p{Cf}\p{Cs}]/gu;
+const SPACES_AND_CONTROLS = /[\s\p{Cc}]+/gu;
+const EMAIL_ADDRESS = /[^\s@<>'"(),;:]+@[^\s@<>'"(),;:]+\.\p{L}{2,}/gu;
 
-/** The service's own message as one short line. Email addresses are removed, because erasure couldn't find them. */
+/**
+ * The error message of the service that refused a call, as one short line. Email addresses are removed, because the
+ * line is stored, and erasing a person's data wouldn't find them there.
+ */
 export function explanationOf(error: unknown): string | undefined {
   if (!(error instanceof PermanentError) || error.explanation === undefined) return undefined;
   const line = error.explanation
     .slice(0, READ_CHARS)
-    .replace(/[\p{Cf}\p{Cs}]/gu, '')
-    .replace(/[\s\p{Cc}]+/gu, ' ')
-    .replace(ADDRESS, '[address]');
+    .replace(INVISIBLE_OR_BROKEN_CHARS, '')
+    .replace(SPACES_AND_CONTROLS, ' ')
+    .replace(EMAIL_ADDRESS, '[address]');
   const characters = [...line.trim()];
-  return (
-    (characters.length > MAX_CHARS ? [...characters.slice(0, MAX_CHARS - 1), '…'] : characters).join('') || undefined
-  );
+  if (characters.length === 0) return undefined;
+  if (characters.length <= MAX_CHARS) return characters.join('');
+  return `${characters.slice(0, MAX_CHARS - 1).join('')}…`;
 }
 
 /** Slack's codes are single words. Every other reason for a failure has a hyphen. */

@@ -2,7 +2,7 @@ import { list } from '../../base/shared/format';
 import type { Person } from '../../site/people/core/model';
 import { type FailureDetails, hasFailed, type Notification, type Reason, SLACK_COPY } from './model';
 
-/** Whether the row was its reader's only message. A failed copy doesn't matter, because the original has its own row. */
+/** Whether the row failed and was its reader's only message. A failed copy doesn't count: the original has a row. */
 export const isMissed = (row: Notification): boolean => hasFailed(row) && !row.isCopy && row.topic !== SLACK_COPY;
 
 /** Whether the row is an action, a comment or a property that couldn't be written. */
@@ -11,6 +11,10 @@ export const isFailedChange = (row: Notification): boolean => hasFailed(row) && 
 /** Whether the reader has to respond, and no route has reached them. */
 export const isMissedRequest = (row: Notification): boolean => row.asks && isMissed(row);
 
+/**
+ * What a notice about this failed row needs: why its last route failed (`reason`), and why the one before did
+ * (`fallback`). A failed row that isn't dead waits for a larger email plan, which `waitsFor` says.
+ */
 export function detailsOf({
   round,
   recipient,
@@ -27,7 +31,8 @@ export function detailsOf({
 const DISCONNECTED_PREFIX = 'disconnected:';
 
 /**
- * Lists the disconnected workspaces in the reason, because a person who wasn't found elsewhere may be in one of them.
+ * A person who wasn't found in Slack may be in a workspace that has been disconnected. If there are any, this replaces
+ * the reason `no-slack-user` with one that names them, such as `disconnected:Acme or Labs`.
  */
 export function withDisconnectedReason(person: Person | undefined, names: readonly string[] = []): Person | undefined {
   if (names.length === 0 || person?.slack.type !== 'none' || person.slack.reason !== 'no-slack-user') return person;

@@ -9,6 +9,11 @@ import type { Subject } from '../../site/subjects/core/model';
 import type { SlackBehavior } from './delivery';
 import type { WaitingClick } from './notifier';
 
+/**
+ * A person's inbox is what waits for them, and what they have requested. Each engine describes its open records in
+ * these types, so that App Home and the digest can list them without knowing the engine.
+ */
+
 /** A text that can name and quote people. Each surface formats names and quotations in its own way. */
 export type Sentence = (nameOf: (id: PersonId) => string, quote: (text: string) => string) => string;
 
@@ -45,7 +50,7 @@ export type OpenTask = OpenItem & {
   readonly holdsUp?: boolean;
   /** The ID of the block that holds its buttons. Slack sends it back with a click. */
   readonly blockId?: string;
-  /** Shown in place of the buttons. */
+  /** The reader's click that is still being checked. It is shown in place of the buttons. */
   readonly click?: WaitingClick;
   /** Small print in App Home, as mrkdwn. */
   readonly facts?: Sentence;
@@ -53,7 +58,7 @@ export type OpenTask = OpenItem & {
   readonly instruction?: Sentence;
   /** The changes, the instruction, and what people wrote. */
   readonly lines: readonly Sentence[];
-  /** The changes and the excerpt, for a surface that has styles. Its `lines` are those without the changes. */
+  /** Replaces `lines` on a surface with rich text: `sections` has the subject's changes, and `lines` the rest. */
   readonly styled?: {
     readonly sections: readonly ChangeSection[];
     readonly excerpt: string;
@@ -86,7 +91,7 @@ export type InboxCandidate<T> = {
   /** The people on whose behalf the reader acts. */
   readonly principals?: readonly PersonId[];
   readonly shownWith: (access: Access) => T;
-  /** The item for a reader without access, if they are an outsider. */
+  /** The item for an outsider: a reader who is asked on purpose although they can't open the subject. */
   readonly shownOutside?: () => Promise<T | undefined>;
   /** If set, a reader who can't open the subject doesn't see the item at all, not even as a placeholder. */
   readonly needsAccess?: boolean;
@@ -103,7 +108,10 @@ export type InboxLimits = { readonly tasks: number; readonly requests: number };
 
 export type InboxLoader = (account: AccountId, listed: InboxLimits) => Promise<Inbox>;
 
-/** Only a click in App Home shows there, because no other click publishes App Home again when it ends. */
+/**
+ * The person's latest click in App Home that is still being checked. Clicks in messages are left out: they don't
+ * refresh App Home when they end, so it would keep showing them.
+ */
 export const clickAtHome = <C>(
   account: AccountId,
   submitted: readonly Submission<C>[] = [],
@@ -122,18 +130,15 @@ export const mostUrgentFirst = (one: OpenTask, other: OpenTask): number =>
 
 const urgencyOf = ({ dueAt, holdsUp }: OpenTask): Instant => (holdsUp ? 0 : (dueAt ?? Number.MAX_SAFE_INTEGER));
 
-/** The people named in the sentences. */
+/** Finds the people named in the sentences, by rendering each one and noting whose names it asks for. */
 export function namedIn(sentences: readonly Sentence[]): readonly PersonId[] {
   const named = new Set<PersonId>();
-  for (const sentence of sentences) {
-    sentence(
-      (id) => {
-        named.add(id);
-        return '';
-      },
-      () => '',
-    );
-  }
+  const noteName = (id: PersonId): string => {
+    named.add(id);
+    return '';
+  };
+  const skipQuote = (): string => '';
+  for (const sentence of sentences) sentence(noteName, skipQuote);
   return [...named];
 }
 

@@ -23,12 +23,16 @@ export function addJitter(
 ): RetryDecision {
   const { key, createdAt, claim, rateLimits = 0 } = message;
   const doing = claim?.doing;
-  if (verdict.type !== 'later' || verdict.failed || (doing !== 'post' && doing !== 'email')) return verdict;
-  // A post may be old only because its workspace was paused, so also cap the jitter by how often it was rate-limited.
+  const isAskedToWait = verdict.type === 'later' && !verdict.failed;
+  const isNewMessage = doing === 'post' || doing === 'email';
+  if (!isAskedToWait || !isNewMessage) return verdict;
+
+  // A post's age may come from a pause of its workspace, and not from collisions. So its jitter is also capped: at 4
+  // seconds for its first rate limit, 8 for the second, and so on.
   const growsWithRefusals = doing === 'post' && isRateLimited && rateLimits !== 'not-counted';
   const maxMs = growsWithRefusals ? FIRST_JITTER_MS * 2 ** rateLimits : MAX_JITTER_MS;
-  const waitedMs = Math.min(Math.max(0, at - createdAt), maxMs, MAX_JITTER_MS);
-  return { ...verdict, dueAt: verdict.dueAt + Math.floor(fractionOf(key) * waitedMs) };
+  const spreadMs = Math.min(Math.max(0, at - createdAt), maxMs, MAX_JITTER_MS);
+  return { ...verdict, dueAt: verdict.dueAt + Math.floor(fractionOf(key) * spreadMs) };
 }
 
 /** A number from 0 to 1, taken from the hexadecimal hash at the end of the key. */

@@ -3,6 +3,11 @@ import type { ListLines, Notification, Reason } from './model';
 import { NOT_SEEN } from './next-action';
 import { MAX_REPLACED } from './progress';
 
+/**
+ * A list is one Slack message that replaces many, and has a row of its own. Its members are the rows that it replaces,
+ * and it shows one line for each of their records. A line is open while its reader still has something to do.
+ */
+
 /** Slack allows 50 blocks in a message, and each line takes one. */
 export const MAX_LINES = 40;
 /** Changes that come together share one update. */
@@ -10,24 +15,29 @@ export const GATHER_MS = 2_000;
 const BETWEEN_UPDATES_MS = 20_000;
 
 type Members = ListLines['members'];
+type Member = Members[number];
 
+const isOpenMember = ([, isOpen]: Member): boolean => isOpen;
+
+/** A row's key is `<record ID>:<hash>`. */
 const recordOf = (key: string): string => key.slice(0, key.lastIndexOf(':'));
 
-/** A reader can be asked in two steps of one record, which the list names once. */
+/** One member for each record. If a reader is asked in two steps of a record, the first open member is its line. */
 export function linesOf(members: Members): Members {
-  const byRecord = new Map<string, Members[number]>();
+  const byRecord = new Map<string, Member>();
   for (const member of members) {
     const [key, isOpen] = member;
-    const known = byRecord.get(recordOf(key));
-    if (known === undefined || (isOpen && !known[1])) byRecord.set(recordOf(key), member);
+    const chosen = byRecord.get(recordOf(key));
+    if (chosen === undefined || (isOpen && !isOpenMember(chosen))) byRecord.set(recordOf(key), member);
   }
   return [...byRecord.values()];
 }
 
 /** Lines keep their order. If there are too many, open ones take the place of closed ones. */
 export function shownLines(lines: Members): Members {
-  const shown = new Set(lines.toSorted(([, one], [, other]) => Number(other) - Number(one)).slice(0, MAX_LINES));
-  return lines.filter((each) => shown.has(each));
+  const openFirst = [...lines.filter(isOpenMember), ...lines.filter((line) => !isOpenMember(line))];
+  const shown = new Set(openFirst.slice(0, MAX_LINES));
+  return lines.filter((line) => shown.has(line));
 }
 
 /** The open lines of a list, apart from one row's. */
@@ -39,46 +49,55 @@ export type RestOfList = {
 
 export function restOfList({ lines }: Notification, key: string): RestOfList {
   const members = lines?.members ?? [];
-  const index = members.findIndex(([each]) => each === key);
+  const index = members.findIndex(([memberKey]) => memberKey === key);
   const others = [...members.slice(index + 1), ...members.slice(0, Math.max(index, 0))];
-  const open = others.filter(([, isOpen]) => isOpen).map(([each]) => each);
-  return { next: open[0], records: open.map(recordOf) };
+  const openKeys = others.filter(isOpenMember).map(([memberKey]) => memberKey);
+  return { next: openKeys[0], records: openKeys.map(recordOf) };
 }
 
-/** Notes that a line has changed. Returns the same row if an update that will show it hasn't begun yet. */
-export function withChangedLine(list: Notification, [key, isOpen]: Members[number], at: Instant): Notification {
+/** Stores whether a line is open, and schedules an update of the list by raising `wanted` above `shown`. */
+export function withChangedLine(list: Notification, [key, isOpen]: Member, at: Instant): Notification {
   const { lines, shown, wanted, claim, retryAt } = list;
-  const before = lines?.members.find(([each]) => each === key);
+  const before = lines?.members.find(([memberKey]) => memberKey === key);
   if (lines === undefined || before === undefined) return list;
-  if (shown < wanted && claim === undefined && before[1] === isOpen) return list;
-  const members = lines.members.map((each) => (each === before ? ([key, isOpen] as const) : each));
+
+  const isUpdatePending = shown < wanted;
+  const willShowChange = isUpdatePending && claim === undefined && isOpenMember(before) === isOpen;
+  if (willShowChange) return list;
+
+  const members = lines.members.map((member) => (member === before ? ([key, isOpen] as const) : member));
   return {
     ...list,
     lines: { ...lines, members },
     wanted: wanted + 1,
-    retryAt: shown < wanted ? retryAt : at + GATHER_MS,
+    retryAt: isUpdatePending ? retryAt : at + GATHER_MS,
   };
 }
 
 /**
- * Has a row sent by itself, because its list couldn't be posted again. It goes by email if the list may have arrived, or
- * was replaced too often. Returns the same row if it has left that list.
+ * Takes a row out of a list that Slack no longer updates, and that couldn't be posted again. The row is then sent as a
+ * message of its own. It goes by email instead if the new list may have arrived, or the list was replaced too often.
+ * Returns the same row if it has already left that list.
  */
 export function withoutLostList(row: Notification, list: Notification, reason: Reason, at: Instant): Notification {
   if (row.listedIn !== list.key || row.list?.posted === undefined) return row;
   const mayHaveArrived = reason === NOT_SEEN;
   const unlisted = { ...row, list: undefined, listedIn: mayHaveArrived ? list.key : undefined };
-  if (row.progress.status === 'fallen-back') return unlisted;
+  const wasEmailed = row.progress.status === 'fallen-back';
+  if (wasEmailed) return unlisted;
+
   const unsent = { ...unlisted, attempts: 0, retryAt: at };
-  return mayHaveArrived || (list.lost?.length ?? 0) > MAX_REPLACED
-    ? { ...unsent, listTries: 1, progress: { status: 'pending', fallback: reason } }
-    : { ...unsent, goesAlone: true, progress: { status: 'pending' } };
+  const needsEmail = mayHaveArrived || (list.lost?.length ?? 0) > MAX_REPLACED;
+  // With `listTries`, the row waits for the list's other rows, so that they can share one email.
+  if (needsEmail) return { ...unsent, listTries: 1, progress: { status: 'pending', fallback: reason } };
+  return { ...unsent, goesAlone: true, progress: { status: 'pending' } };
 }
 
+/** The earliest time for a list's next update. Other rows can be updated at any time. */
 export const nextListUpdateAt = ({ kind, updatedAt }: Notification): Instant =>
   kind === 'list' && updatedAt !== undefined ? updatedAt + BETWEEN_UPDATES_MS : 0;
 
-/** A line's buttons act for its row. Their block says which list they are in. */
+/** A line's button identifies only the line's row, so its `block_id` carries the key of the list. */
 export const lineBlockId = (list: string, index: number): string => `line ${index} ${list}`;
 export const listOfBlock = (block: string | undefined): string | undefined =>
   /^line \d+ (lst-[0-9a-f]+:[0-9a-f]{24})$/.exec(block ?? '')?.[1];

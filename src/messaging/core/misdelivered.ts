@@ -2,6 +2,7 @@ import type { Instant } from '../../base/shared/brand';
 import { requireDirectMessage, TOLD_IN_CHANNEL } from './channel';
 import type { DirectMessage, Notification, Reason } from './model';
 
+/** The reason for a direct message to a person who was linked to another Slack user after a channel asked them. */
 export const LINKED_SINCE: Reason = 'linked-since';
 
 /**
@@ -14,7 +15,9 @@ export function markMisdelivered(row: Notification, at: Instant): Notification {
   if (progress.status === 'suppressed' && progress.reason === TOLD_IN_CHANNEL) {
     return requireDirectMessage(row, LINKED_SINCE, at);
   }
-  if (row.list?.posted && (progress.status === 'sent' || progress.status === 'updated')) {
+  const isLineOfList = row.list?.posted && (progress.status === 'sent' || progress.status === 'updated');
+  if (isLineOfList) {
+    // A line has no message of its own to retract. With `listTries`, it waits for others to form a new list.
     const unlisted = { ...row, slack: undefined, list: undefined, listedIn: undefined };
     return { ...unlisted, listTries: 1, retryAt: at, progress: { status: 'pending' } };
   }
@@ -27,17 +30,17 @@ export function markMisdelivered(row: Notification, at: Instant): Notification {
  */
 export function markRetracted(row: Notification): Notification {
   const { claim: _, misdelivered: __, slack, former = [], ...rest } = row;
-  const messages = slack?.user === undefined ? former : [...former, slack];
+  const retracted = slack?.user === undefined ? former : [...former, slack];
   const wasEmailed = rest.progress.status === 'fallen-back';
   const nextState = wasEmailed ? { shown: rest.wanted } : { progress: { status: 'pending' } as const, shown: 0 };
-  return { ...rest, ...nextState, former: messages, attempts: 0, retryAt: 0 };
+  return { ...rest, ...nextState, former: retracted, attempts: 0, retryAt: 0 };
 }
 
 /** If a retracted message went to the right user after all, restores that message instead of sending a new one. */
 export function restoreRetracted(row: Notification, { team, user }: DirectMessage): Notification | undefined {
   const { former = [] } = row;
-  const before = former.find((each) => each.team === team && each.user === user);
-  if (before === undefined) return undefined;
-  const others = former.filter((each) => each !== before);
-  return { ...row, slack: before, former: others, progress: { status: 'sent' }, shown: 0 };
+  const restored = former.find((message) => message.team === team && message.user === user);
+  if (restored === undefined) return undefined;
+  const others = former.filter((message) => message !== restored);
+  return { ...row, slack: restored, former: others, progress: { status: 'sent' }, shown: 0 };
 }

@@ -3,6 +3,12 @@ import { type Instant, isExternal } from '../../base/shared/brand';
 import { HOUR_MS } from '../../base/shared/durations';
 import { CLOSING_EMAIL, isShownInSlack, type Notification, type Operation, type Reason, SLACK_COPY } from './model';
 
+/**
+ * Reads from a notification's row what to do next, and when. A pending row needs its first delivery, and a delivered
+ * one needs an update while `shown` lags behind `wanted`. A dead row needs nothing, unless it is only "late": an update
+ * or a property that Baton still retries. `progress.ts` changes the row after each attempt.
+ */
+
 /** The next action for a notification, based only on its row. */
 export type NextAction =
   | { readonly type: 'nothing' }
@@ -10,7 +16,8 @@ export type NextAction =
   | { readonly type: 'busy' }
   | { readonly type: 'act'; readonly doing: Operation };
 
-const FIRST_ROUTE: Record<Notification['kind'], Operation | undefined> = {
+/** Webhook events and digests have none, because their own modules send them. */
+const FIRST_OPERATION: Record<Notification['kind'], Operation | undefined> = {
   request: 'post',
   'channel-request': 'post',
   'channel-outcome': 'post',
@@ -27,10 +34,11 @@ const FIRST_ROUTE: Record<Notification['kind'], Operation | undefined> = {
 /** A row for a person without an account has a single route: email, or Slack if it is the Slack copy. */
 export const isToExternal = ({ recipient }: Notification): boolean => recipient !== undefined && isExternal(recipient);
 export const isEmailOnly = ({ isCopy, topic }: Notification): boolean => isCopy || topic === CLOSING_EMAIL;
-export const startsWithEmail = (row: Notification): boolean =>
-  isToExternal(row)
-    ? row.topic !== SLACK_COPY
-    : isEmailOnly(row) || row.route === 'email' || row.route === 'email-first';
+
+export function startsWithEmail(row: Notification): boolean {
+  if (isToExternal(row)) return row.topic !== SLACK_COPY;
+  return isEmailOnly(row) || row.route === 'email' || row.route === 'email-first';
+}
 
 /** The reason stored when Slack or the email service never confirmed a message. */
 export const NOT_SEEN: Reason = 'answer-not-seen';
@@ -56,8 +64,9 @@ export function nextAction(row: Notification, at: Instant): NextAction {
 export function nextDueAt(row: Notification): Instant | undefined {
   if (row.claim !== undefined) return row.claim.until;
   if (pendingOperation(row) !== undefined) return row.retryAt;
-  // The run that ends the click may die before it has the message redrawn.
-  return row.redraw === 'after-click' && canBeRedrawn(row) ? (row.updatedAt ?? row.createdAt) : undefined;
+  // A message that shows a waiting click stays due, because the run that ends the click may die before the redraw.
+  const showsWaitingClick = row.redraw === 'after-click' && canBeRedrawn(row);
+  return showsWaitingClick ? (row.updatedAt ?? row.createdAt) : undefined;
 }
 
 export const isPropertyLate = ({ kind, progress }: Notification): boolean =>
@@ -67,25 +76,27 @@ export const isPropertyLate = ({ kind, progress }: Notification): boolean =>
 export const isUpdateLate = (row: Notification): boolean =>
   row.progress.status === 'dead' && UNREACHABLE.includes(row.progress.reason) && isShownInSlack(row);
 
-/** A list whose post wasn't confirmed may have arrived, so its rows report to it too. */
-const hasCopyToUpdate = (row: Notification): boolean =>
+/** Whether the row has a message or a line to keep current. An unconfirmed list counts, since it may have arrived. */
+const hasMessageToUpdate = (row: Notification): boolean =>
   isKeptUpToDate(row) && (row.slack?.posted ?? row.listedIn) !== undefined;
 
 export const canBeRedrawn = (row: Notification): boolean =>
-  hasCopyToUpdate(row) && (row.progress.status !== 'dead' || isUpdateLate(row));
+  hasMessageToUpdate(row) && (row.progress.status !== 'dead' || isUpdateLate(row));
 
 export const needsRedraw = ({ redraw }: Notification): boolean => redraw === 'owed' || redraw === 'begun';
 
 function pendingOperation(row: Notification): Operation | undefined {
   if (row.misdelivered) return 'retract';
-  return row.isOwedInSlack ? 'post' : operationFor(row);
+  // An admin has asked for an emailed request to be posted in Slack too.
+  if (row.isOwedInSlack) return 'post';
+  return operationForStatus(row);
 }
 
-function operationFor(row: Notification): Operation | undefined {
+function operationForStatus(row: Notification): Operation | undefined {
   const { progress } = row;
   switch (progress.status) {
     case 'pending':
-      if (progress.fallback === undefined && !startsWithEmail(row)) return FIRST_ROUTE[row.kind];
+      if (progress.fallback === undefined && !startsWithEmail(row)) return FIRST_OPERATION[row.kind];
       return standsForOthers(row) ? 'direct' : 'email';
     case 'sent':
     case 'updated':
@@ -98,40 +109,46 @@ function operationFor(row: Notification): Operation | undefined {
   }
 }
 
-/** If Slack doesn't take such a message, the rows that it stands for are sent instead. */
+/** If Slack doesn't take such a message, the operation `direct` sends the rows that it stands for instead. */
 const standsForOthers = ({ kind }: Notification): boolean => kind === 'channel-request' || kind === 'list';
 
-const isStillRetried = (row: Notification): boolean =>
-  isUpdateLate(row) || (isPropertyLate(row) && row.attempts < PROPERTY_RETRY.attempts && !isRefusedForGood(row));
+function isStillRetried(row: Notification): boolean {
+  if (isUpdateLate(row)) return true;
+  return isPropertyLate(row) && row.attempts < PROPERTY_RETRY.attempts && !isRefusedForGood(row);
+}
 
-/** Jira is asked once for each state, unless what it still shows wrongly says "approved". */
-const isRefusedForGood = ({ progress, shown, wanted, reported }: Notification): boolean =>
-  'reason' in progress && progress.reason === JIRA_FORBIDS && shown >= wanted && reported?.mark === undefined;
+/** Jira's 403 is final, unless there is a newer state to write, or the work item still wrongly says "approved". */
+function isRefusedForGood({ progress, shown, wanted, reported }: Notification): boolean {
+  const isForbidden = 'reason' in progress && progress.reason === JIRA_FORBIDS;
+  const hasNewerState = shown < wanted;
+  const hasWrongMark = reported?.mark !== undefined;
+  return isForbidden && !hasNewerState && !hasWrongMark;
+}
 
 /** A message that asks for something is updated when the request ends. Other messages don't change once sent. */
 const isKeptUpToDate = ({ kind, isKept }: Pick<Notification, 'kind' | 'isKept'>): boolean =>
   kind === 'request' || kind === 'channel-request' || kind === 'reminder' || kind === 'list' || isKept === true;
 
-/** A comment for customers is dropped while it would mislead them, and posted if that changes. */
+/** A comment with a topic is for customers. It is held back while it would mislead them, and posted if that ends. */
 export const isCommentHeldBack = ({ kind, topic, progress }: Notification): boolean =>
   kind === 'outcome-comment' && topic !== undefined && progress.status === 'suppressed';
 
 /** Whether the notification is in the reader's inbox or in Slack, or may still be posted. */
-export const mayNeedUpdate = (row: Notification): boolean =>
-  row.asks ||
-  isCommentHeldBack(row) ||
-  row.lost !== undefined ||
-  (hasCopyToUpdate(row) && row.progress.status === 'fallen-back') ||
-  (row.slack !== undefined && isKeptUpToDate(row) && ['pending', 'sent', 'updated'].includes(row.progress.status));
+export function mayNeedUpdate(row: Notification): boolean {
+  if (row.asks || isCommentHeldBack(row) || row.lost !== undefined) return true;
+  const { status } = row.progress;
+  if (status === 'fallen-back') return hasMessageToUpdate(row);
+  return row.slack !== undefined && isKeptUpToDate(row) && ['pending', 'sent', 'updated'].includes(status);
+}
 
 function updateOperation(row: Notification): Operation | undefined {
   if (row.kind === 'state-property') return 'property';
-  if (hasCopyToUpdate(row)) return 'update';
-  // People who were added to the step later need a direct message too, and so does a line that opens again.
+  if (hasMessageToUpdate(row)) return 'update';
+  // Once a channel request or list has become direct messages, a new approver or a reopened line needs one too.
   return standsForOthers(row) && row.progress.status === 'fallen-back' ? 'direct' : undefined;
 }
 
-/** Resend recognizes a repeated email for 24 hours. */
+/** Resend, an email service, recognizes a repeated email for 24 hours. */
 const SAFE_TO_REPEAT_MS = 23 * HOUR_MS;
 
 /** Whether an email that may have been sent could arrive twice if it were sent again now. */

@@ -6,6 +6,11 @@ import { isCommentHeldBack } from './next-action';
 import type { Snapshot } from './notifier';
 import { replacesLost, revive, suppress } from './progress';
 
+/**
+ * A notification is obsolete if it is no longer needed before it is sent, such as a request in a step that has closed.
+ * Its row is then suppressed, and an undo can revive it. In the stored reasons, "settled" means obsolete.
+ */
+
 /** Creates a row. It starts out suppressed if the notification is no longer needed. */
 export function newNotification(
   { kind, step, recipient, round, topic, isKept, isCopy, isOneOfMany, isDaily, failure }: PlannedNotification,
@@ -38,20 +43,26 @@ export const belongsInInbox = (planned: PlannedNotification, snapshot: Snapshot)
 /** Suppresses a pending notification that is no longer needed, and revives it if it is needed again. */
 export function suppressIfObsolete(row: Notification, snapshot: Snapshot): Notification {
   if (row.claim !== undefined || replacesLost(row)) return row;
+  // An admin has asked to post an emailed request in Slack too. If it has ended, only that post is canceled.
   if (row.isOwedInSlack) return snapshot.isAwaited(row) ? row : { ...row, isOwedInSlack: undefined };
-  return suppressOrRevive(row, snapshot);
+
+  const { progress } = row;
+  if (progress.status === 'suppressed') return shouldRevive(row, progress.reason, snapshot) ? revive(row) : row;
+  if (progress.status !== 'pending') return row;
+
+  const reason = snapshot.obsoleteReason(row);
+  if (reason === undefined) return row;
+  // The email service may have accepted an earlier attempt without confirming it.
+  const mayHaveArrived = row.attempts > 0;
+  return suppress(row, mayHaveArrived ? 'settled-while-sending' : reason);
 }
 
-function suppressOrRevive(row: Notification, snapshot: Snapshot): Notification {
-  const { progress } = row;
-  if (progress.status === 'suppressed') {
-    const mustBeSentOnce = row.failure !== undefined || isCommentHeldBack(row);
-    const isNeeded = snapshot.isAwaited(row) || (mustBeSentOnce && isDueAgain(row, snapshot));
-    return progress.reason !== TOLD_IN_CHANNEL && !isReaderDropped(progress.reason) && isNeeded ? revive(row) : row;
-  }
-  const reason = progress.status === 'pending' ? snapshot.obsoleteReason(row) : undefined;
-  // The email service may have accepted an earlier attempt without confirming it.
-  return reason === undefined ? row : suppress(row, row.attempts > 0 ? 'settled-while-sending' : reason);
+/** A row comes back if its reader can respond again. So does a failure notice or a comment that applies again. */
+function shouldRevive(row: Notification, suppressedFor: Reason, snapshot: Snapshot): boolean {
+  const mustBeSentOnce = row.failure !== undefined || isCommentHeldBack(row);
+  const isNeeded = snapshot.isAwaited(row) || (mustBeSentOnce && isDueAgain(row, snapshot));
+  const staysSuppressed = suppressedFor === TOLD_IN_CHANNEL || isReaderDropped(suppressedFor);
+  return isNeeded && !staysSuppressed;
 }
 
 /** Whether the row was dropped as obsolete, but is needed again after an undo. */

@@ -20,6 +20,15 @@ import {
   UNREACHABLE,
 } from './next-action';
 
+/**
+ * How a notification's row changes during delivery. It gets a route (`withRoute`, `withSlackUser`), is claimed for one
+ * attempt (`markClaimed`), and then records the result (`markDelivered`, `markFailed`). If a route fails for good,
+ * `giveUpRoute` moves on to the next, so a message that may have arrived is never repeated the same way.
+ *
+ * A row with `isOwedInSlack` is the exception throughout: it has arrived by email, and an admin has asked to post it in
+ * Slack too. If that fails, the email stands.
+ */
+
 const UPDATE_RETRY_MS = 5_000;
 const LONGEST_RETRY_MS = 900_000;
 /** About two and a half hours. */
@@ -49,11 +58,15 @@ export function settleExpiredClaim(row: Notification, at: Instant): Notification
 export function withRoute(row: Notification, route: DeliveryRoute | undefined): Notification {
   const isEmailReader = route === 'email' || route === 'email-first';
   if (row.isOwedInSlack && isEmailReader) return { ...row, isOwedInSlack: undefined };
-  const { progress, attempts, unanswered, mailRefused } = row;
-  const isOpen = progress.status === 'pending' && progress.fallback === undefined && !isEmailOnly(row);
-  const isTried = attempts > 0 || unanswered || mailRefused !== undefined || wasPosted(row);
-  return isOpen && !isTried && row.route !== route ? { ...row, route } : row;
+  const canChooseRoute = isPendingOnFirstRoute(row) && !isEmailOnly(row) && !wasTried(row);
+  return canChooseRoute && row.route !== route ? { ...row, route } : row;
 }
+
+const isPendingOnFirstRoute = ({ progress }: Notification): boolean =>
+  progress.status === 'pending' && progress.fallback === undefined;
+
+const wasTried = (row: Notification): boolean =>
+  row.attempts > 0 || row.unanswered || row.mailRefused !== undefined || wasPosted(row);
 
 /**
  * Stores the reader's Slack user before the post, so that a click can be checked against it even if Slack never
@@ -63,10 +76,10 @@ export function withRoute(row: Notification, route: DeliveryRoute | undefined): 
 export function withSlackUser(
   row: Notification,
   person: Person | undefined,
-  asked?: ChannelRequestState,
+  channelRequest?: ChannelRequestState,
 ): Notification {
   if (row.isOwedInSlack) return withSlackUserAfterEmail(row, person);
-  return withFirstSlackUser(row, person, asked);
+  return withFirstSlackUser(row, person, channelRequest);
 }
 
 function withSlackUserAfterEmail(row: Notification, person: Person | undefined): Notification {
@@ -79,27 +92,32 @@ function withSlackUserAfterEmail(row: Notification, person: Person | undefined):
 
 /** Gives up on a failed Slack post when the reader already has the request by email. */
 function keepEmail(row: Notification, reason: Reason): Notification {
-  const { claim: _, isOwedInSlack: __, ...rest } = row;
-  return { ...rest, attempts: 0, retryAt: 0, progress: { status: 'fallen-back', reason } };
+  const { claim: _, isOwedInSlack: __, ...unclaimed } = row;
+  return { ...unclaimed, attempts: 0, retryAt: 0, progress: { status: 'fallen-back', reason } };
 }
 
-function withFirstSlackUser(row: Notification, person: Person | undefined, asked?: ChannelRequestState): Notification {
-  const isOpen = row.progress.status === 'pending' && row.progress.fallback === undefined;
-  if (row.recipient === undefined || !isOpen || person === undefined || startsWithEmail(row)) return row;
+function withFirstSlackUser(
+  row: Notification,
+  person: Person | undefined,
+  channelRequest?: ChannelRequestState,
+): Notification {
+  const needsSlackUser = row.recipient !== undefined && isPendingOnFirstRoute(row) && !startsWithEmail(row);
+  if (!needsSlackUser || person === undefined) return row;
 
   const { slack } = person;
   if (slack.type === 'unresolved') return row;
   if (slack.type === 'none') return { ...row, progress: fallBackToEmail(row, slack.reason) };
   if (row.slack?.user === slack.user && row.slack.team === slack.team) return row;
   const reader = { team: slack.team, user: slack.user };
-  const before = restoreRetracted(row, reader);
-  if (before !== undefined) return before;
-  const known = { ...row, slack: reader };
-  const choice = chooseChannelOrDirect(known, asked);
-  if (choice === undefined) return known;
-  if ('directly' in choice) return { ...known, directly: choice.directly };
+  const restored = restoreRetracted(row, reader);
+  if (restored !== undefined) return restored;
+
+  const addressed = { ...row, slack: reader };
+  const choice = chooseChannelOrDirect(addressed, channelRequest);
+  if (choice === undefined) return addressed;
+  if ('directly' in choice) return { ...addressed, directly: choice.directly };
   // For "both", the channel message counts as the Slack part, so only the email is left to send.
-  return row.route === 'both' ? { ...row, route: 'email-first' } : suppress(known, TOLD_IN_CHANNEL);
+  return row.route === 'both' ? { ...row, route: 'email-first' } : suppress(addressed, TOLD_IN_CHANNEL);
 }
 
 /** Delays the row without counting an attempt, because none could succeed before `until`. */
@@ -108,7 +126,7 @@ export const postpone = (row: Notification, until: Instant): Notification => ({ 
 export const markClaimed = (row: Notification, doing: Operation, at: Instant): Notification => ({
   ...row,
   claim: takeClaim(doing, at),
-  redraw: row.redraw && 'begun',
+  redraw: row.redraw === undefined ? undefined : 'begun',
   waitsFor: undefined,
   explanation: undefined,
   // A failed property write is retried for weeks, but reported and dismissed only once for each state.
@@ -126,10 +144,10 @@ export function markDelivered(
   { shown, asks, slack, hidden, digest }: Pick<Notification, 'shown' | 'asks' | 'slack' | 'hidden' | 'digest'>,
 ): Notification {
   if (row.claim?.doing === 'retract') return markRetracted(row);
-  const { claim: _, isOwedInSlack: __, ...rest } = row;
-  const progress =
-    isUpdateLate(row) || isPropertyLate(row) ? ({ status: 'updated' } as const) : deliveredProgress(row.progress);
-  return { ...rest, shown, asks, attempts: 0, retryAt: 0, progress, slack: slack ?? row.slack, hidden, digest };
+  const { claim: _, isOwedInSlack: __, ...unclaimed } = row;
+  const hasCaughtUp = isUpdateLate(row) || isPropertyLate(row);
+  const progress: DeliveryProgress = hasCaughtUp ? { status: 'updated' } : deliveredProgress(row.progress);
+  return { ...unclaimed, shown, asks, attempts: 0, retryAt: 0, progress, slack: slack ?? row.slack, hidden, digest };
 }
 
 /**
@@ -141,12 +159,17 @@ export function markFailed(
   at: Instant,
   isAwaited = row.asks,
 ): Notification {
-  const { claim, ...rest } = row;
+  const { claim, ...unclaimed } = row;
   switch (verdict.type) {
     case 'later':
-      return { ...rest, retryAt: verdict.dueAt, attempts: verdict.failed ? rest.attempts : rest.attempts - 1 };
+      // Being asked to wait is no failure, so it takes back the attempt that the claim counted.
+      return {
+        ...unclaimed,
+        retryAt: verdict.dueAt,
+        attempts: verdict.failed ? unclaimed.attempts : unclaimed.attempts - 1,
+      };
     case 'give-up':
-      if (isMoot(row, verdict.reason)) return suppress(row, verdict.reason);
+      if (isHarmlessRefusal(row, verdict.reason)) return suppress(row, verdict.reason);
       // An update is safe to repeat, so it is retried for longer than a post.
       return claim?.doing === 'update' && verdict.reason === TOO_MANY
         ? scheduleRepeat(row, at)
@@ -164,15 +187,18 @@ const NOTHING_VISIBLE: readonly Reason[] = ['reader-without-access', 'needs-mail
 /** The reason stored when an action is skipped because another decision overruled its outcome. */
 export const OVERRULED = 'overruled';
 
-/** Whether the refusal leaves nothing to repair. A reader who has lost access needs no closing email. */
-const isMoot = ({ topic }: Notification, reason: Reason): boolean =>
-  reason === CLOSED_SINCE || reason === OVERRULED || (topic === CLOSING_EMAIL && NOTHING_VISIBLE.includes(reason));
+/** Whether the refusal leaves nothing to repair, so that the row is suppressed instead of reported as failed. */
+function isHarmlessRefusal({ topic }: Notification, reason: Reason): boolean {
+  const isActionOutdated = reason === CLOSED_SINCE || reason === OVERRULED;
+  const isClosingEmailWithoutAccess = topic === CLOSING_EMAIL && NOTHING_VISIBLE.includes(reason);
+  return isActionOutdated || isClosingEmailWithoutAccess;
+}
 
 /** Repeats an idempotent action with growing delays, up to `MAX_REPEATS` times. */
 function scheduleRepeat(row: Notification, at: Instant): Notification {
   if (row.attempts >= MAX_REPEATS) return giveUpRoute(row, TOO_MANY, at);
-  const { claim: _, ...rest } = row;
-  return { ...rest, retryAt: at + Math.min(UPDATE_RETRY_MS * 2 ** (row.attempts - 1), LONGEST_RETRY_MS) };
+  const { claim: _, ...unclaimed } = row;
+  return { ...unclaimed, retryAt: at + Math.min(UPDATE_RETRY_MS * 2 ** (row.attempts - 1), LONGEST_RETRY_MS) };
 }
 
 /**
@@ -182,22 +208,27 @@ function scheduleRepeat(row: Notification, at: Instant): Notification {
 export function giveUpRoute(row: Notification, reason: Reason, at: Instant, isAwaited = row.asks): Notification {
   if (row.claim?.doing === 'retract') return markRetracted(row);
   if (row.isOwedInSlack) return keepEmail(row, reason);
-  return leaveRoute(row, reason, at, isAwaited);
+
+  const { claim, ...unclaimed } = row;
+  if (claim?.doing === 'update') return afterUpdateFailure(unclaimed, reason, at, isAwaited);
+  if (claim?.doing === 'property') return afterPropertyFailure(unclaimed, reason, at);
+  // The row's delivery is already over, so it keeps its status and only stops being due.
+  if (row.progress.status !== 'pending')
+    return { ...unclaimed, shown: row.wanted, redraw: undefined, attempts: 0, retryAt: 0 };
+
+  const hasFallbackFailed = row.progress.fallback !== undefined;
+  const isRepostOfEndedRequest = row.lost !== undefined && !isAwaited;
+  if (hasFallbackFailed || isRepostOfEndedRequest)
+    return { ...unclaimed, progress: { ...row.progress, status: 'dead', reason } };
+  return afterFirstRouteFailure(unclaimed, reason, at);
 }
 
-function leaveRoute(row: Notification, reason: Reason, at: Instant, isAwaited: boolean): Notification {
-  const { claim, ...rest } = row;
-  if (claim?.doing === 'update') return afterUpdateFailure(rest, reason, at, isAwaited);
-  if (claim?.doing === 'property') return afterPropertyFailure(rest, reason, at);
-  if (row.progress.status !== 'pending')
-    return { ...rest, shown: row.wanted, redraw: undefined, attempts: 0, retryAt: 0 };
-  const isDeadEnd = row.progress.fallback !== undefined || (row.lost !== undefined && !isAwaited);
-  if (isDeadEnd) return { ...rest, progress: { ...row.progress, status: 'dead', reason } };
-  if (row.kind === 'channel-request') return fallBackToDirect(rest, reason, at);
-  if (startsWithEmail(row)) return afterEmailFailure(rest, reason, at);
-  return row.recipient === undefined || isToExternal(row)
-    ? { ...rest, progress: { status: 'dead', reason } }
-    : { ...rest, attempts: 0, retryAt: at, progress: fallBackToEmail(row, reason) };
+function afterFirstRouteFailure(row: Notification, reason: Reason, at: Instant): Notification {
+  if (row.kind === 'channel-request') return fallBackToDirect(row, reason, at);
+  if (startsWithEmail(row)) return afterEmailFailure(row, reason, at);
+  const hasSingleRoute = row.recipient === undefined || isToExternal(row);
+  if (hasSingleRoute) return { ...row, progress: { status: 'dead', reason } };
+  return { ...row, attempts: 0, retryAt: at, progress: fallBackToEmail(row, reason) };
 }
 
 /** Falls back to email, unless an earlier email may already have arrived. */
@@ -225,7 +256,7 @@ function afterUpdateFailure(row: Notification, reason: Reason, at: Instant, isAw
 
 /**
  * Shows the failure to admins but keeps retrying, because searches return stale data until the write succeeds. After
- * Jira's 403, nothing is left to show, so only a newer state or a wrong mark leads to another write.
+ * Jira's 403, the state counts as shown, which ends the retries: see `isRefusedForGood` in `next-action.ts`.
  */
 function afterPropertyFailure(row: Notification, reason: Reason, at: Instant): Notification {
   const delayMs = Math.min(PROPERTY_RETRY.firstMs * 2 ** (row.attempts - 1), PROPERTY_RETRY.longestMs);
@@ -246,25 +277,25 @@ export const withWantedSequence = (row: Notification, wanted: number): Notificat
  * Whether the pending post replaces a message that can't be updated. It is needed even once the row is obsolete,
  * because the old message still shows its buttons.
  */
-export const replacesLost = ({ progress, lost }: Notification): boolean =>
-  lost !== undefined && progress.status === 'pending' && progress.fallback === undefined;
+export const replacesLost = (row: Notification): boolean => row.lost !== undefined && isPendingOnFirstRoute(row);
 
 /**
  * For a reader who is asked again. Restarts delivery if their earlier message could be neither updated nor replaced. A
  * request that never arrived is reported again, because its notice may have been dropped in the meantime.
  */
 export function reopenDeadRequest(row: Notification): Notification {
-  if (row.progress.status === 'dead' && wasPosted(row) && !isUpdateLate(row))
-    return { ...row, attempts: 0, retryAt: 0, progress: { status: 'pending' } };
+  const hasLostItsMessage = row.progress.status === 'dead' && wasPosted(row) && !isUpdateLate(row);
+  if (hasLostItsMessage) return { ...row, attempts: 0, retryAt: 0, progress: { status: 'pending' } };
+  // Clearing `reported.asks` makes `awaitsReport` true again.
   return row.reported?.asks ? { ...row, reported: { ...row.reported, asks: false } } : row;
 }
 
 const wasPosted = ({ slack, lost }: Notification): boolean => slack?.posted !== undefined || lost !== undefined;
 
 export function suppress(row: Notification, reason: Reason): Notification {
-  const { claim: _, ...rest } = row;
+  const { claim: _, ...unclaimed } = row;
   const fallback = row.progress.status === 'pending' ? row.progress.fallback : undefined;
-  return { ...rest, progress: { status: 'suppressed', reason, fallback } };
+  return { ...unclaimed, progress: { status: 'suppressed', reason, fallback } };
 }
 
 /** Resumes a suppressed row on the route where it left off, so that nothing is posted twice. */

@@ -20,12 +20,10 @@ const DAY_MINUTES = 1_440;
 /** When the current quiet hours end; undefined outside quiet hours. `wallClock` is the person's local time of day. */
 export function quietUntil({ quietHours }: Preferences, wallClock: string, at: Instant): Instant | undefined {
   if (quietHours === undefined) return undefined;
-  const [from, to, now] = [quietHours.from, quietHours.to, wallClock].map(minutesOf);
-  if (from === undefined || to === undefined || now === undefined) return undefined;
-
-  const length = (to - from + DAY_MINUTES) % DAY_MINUTES;
-  const passed = (now - from + DAY_MINUTES) % DAY_MINUTES;
-  return passed < length ? Math.floor(at / MINUTE_MS) * MINUTE_MS + (length - passed) * MINUTE_MS : undefined;
+  const quietMinutes = minutesBetween(quietHours.from, quietHours.to);
+  const minutesLeft = quietMinutes - minutesBetween(quietHours.from, wallClock);
+  const startOfMinute = Math.floor(at / MINUTE_MS) * MINUTE_MS;
+  return minutesLeft > 0 ? startOfMinute + minutesLeft * MINUTE_MS : undefined;
 }
 
 /** Ignores quiet hours if waiting would leave the reader less than an hour before the deadline. */
@@ -40,15 +38,22 @@ export function deferForQuietHours(row: Notification, until: Instant | undefined
   if (until === undefined && row.waitsFor === 'quiet-hours' && isUnsent(row)) {
     return { ...row, retryAt: row.createdAt, waitsFor: undefined };
   }
-  if (until === undefined || row.claim !== undefined || row.attempts > 0 || row.retryAt >= until) return row;
+  if (until === undefined || row.retryAt >= until) return row;
+
   const { progress } = row;
   const isFallback = progress.status === 'pending' && progress.fallback !== undefined;
-  const mayWait = isUnsent(row) && !isFallback && row.recipient !== undefined;
+  const hasStarted = row.claim !== undefined || row.attempts > 0 || isFallback;
+  const mayWait = isUnsent(row) && !hasStarted && row.recipient !== undefined;
   return mayWait ? { ...row, retryAt: until, waitsFor: 'quiet-hours' } : row;
 }
 
+/** Whether a new message is still to go out. That includes an emailed request that an admin has sent to Slack. */
 export const isUnsent = ({ progress, isOwedInSlack }: Notification): boolean =>
   progress.status === 'pending' || isOwedInSlack === true;
+
+/** Counts forward, across midnight if needed: from 23:00 to 01:00 is 120 minutes. */
+const minutesBetween = (from: string, to: string): number =>
+  (minutesOf(to) - minutesOf(from) + DAY_MINUTES) % DAY_MINUTES;
 
 function minutesOf(time: string): number {
   const [hours = 0, minutes = 0] = time.split(':').map(Number);

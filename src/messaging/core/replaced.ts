@@ -1,6 +1,11 @@
 import { reminderKey, reminderNumber, requestKey } from './keys';
 import type { Notification, PlannedNotification } from './model';
 
+/**
+ * A reminder in Slack takes over the buttons of the request and of earlier reminders, which then link to it. These
+ * functions find the messages that it replaces.
+ */
+
 type Row = PlannedNotification & Partial<Notification>;
 
 /** The round of requests that a message belongs to. Undefined for a reminder stored by an earlier version of Baton. */
@@ -21,13 +26,14 @@ export const MAX_REMINDERS = 10;
 export function messagesBefore(reminder: Notification): readonly PlannedNotification[] {
   const { step, recipient, asking, hidden, slack } = reminder;
   if (asking === undefined || hidden || slack?.posted === undefined) return [];
-  const previous = reminderNumber(reminder) - 1;
-  const reminders = Array.from({ length: Math.min(previous, MAX_REMINDERS) }, (_, n) =>
-    reminderKey({ step, recipient, number: previous - n }),
+  const earlierCount = reminderNumber(reminder) - 1;
+  const reminders = Array.from({ length: Math.min(earlierCount, MAX_REMINDERS) }, (_, index) =>
+    reminderKey({ step, recipient, number: earlierCount - index }),
   );
   return [requestKey({ step, recipient, round: asking }), ...reminders];
 }
 
+/** Whether the message is idle, is in the reminder's conversation and round, and hasn't been replaced yet. */
 export const isReplaceableBy = (row: Notification, reminder: Notification): boolean =>
   row.claim === undefined &&
   row.slack?.posted?.channel === reminder.slack?.posted?.channel &&

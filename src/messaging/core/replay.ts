@@ -7,6 +7,12 @@ import type { Snapshot } from './notifier';
 import { MAX_REPLACED } from './progress';
 import { STALLED } from './stall';
 
+/**
+ * An admin can have a notification sent again in two ways. A failed one starts over (`findReplayObstacle`,
+ * `markReplayed`). An open request that fell back to email is posted in Slack too (`missingPostOf`,
+ * `markForSlackReplay`).
+ */
+
 export type ReplayObstacle = 'not-failed' | 'not-a-message' | 'digest' | 'arrived' | 'may-have-arrived' | 'outdated';
 
 /**
@@ -33,14 +39,22 @@ export function findReplayObstacle(
   if (row.kind === 'webhook') return undefined;
   if (isShownInSlack(row) || row.lost !== undefined) return 'arrived';
   if (row.kind in NEVER_REPLAYED) return NEVER_REPLAYED[row.kind];
-  if (row.unanswered || progress.reason === NOT_SEEN || progress.fallback === NOT_SEEN) return 'may-have-arrived';
-  if (progress.fallback === undefined && !startsWithEmail(row) && mayHideAnAttempt(row)) return 'may-have-arrived';
+  if (mayHaveArrived(row, progress)) return 'may-have-arrived';
   const isNeeded = snapshot !== undefined && snapshot.obsoleteReason(row) === undefined && !snapshot.isStale?.(row);
   return isNeeded ? undefined : 'outdated';
 }
 
+/** Whether this is a webhook event that was held back because the webhook's owner couldn't open the subject. */
 const isWithheld = ({ progress }: Notification): boolean =>
   progress.status === 'suppressed' && progress.reason === WITHHELD;
+
+function mayHaveArrived(row: Notification, { reason, fallback }: { reason: Reason; fallback?: Reason }): boolean {
+  const isUnconfirmed = row.unanswered || reason === NOT_SEEN || fallback === NOT_SEEN;
+  if (isUnconfirmed) return true;
+  // A person's row that began in Slack normally says in `fallback` how its post ended.
+  const lacksPostResult = fallback === undefined && !startsWithEmail(row);
+  return lacksPostResult && mayHideAnAttempt(row);
+}
 
 /** Whether an earlier attempt may have gone unrecorded. Older versions stored only the last attempt's result. */
 const mayHideAnAttempt = ({ recipient, slack, attempts }: Notification): boolean =>
@@ -69,11 +83,12 @@ export const isSlackFailure = (reason: Reason): boolean =>
 /** Whether this is an open request or offer that went by email because it couldn't be posted. */
 export function isMissingInSlack(row: Notification): boolean {
   const { kind, asks, progress, slack, lost = [], former, mailRefused, isOwedInSlack, claim } = row;
-  const isUntouched = [slack?.posted, row.list?.posted, former, mailRefused, isOwedInSlack, claim].every(
-    (each) => !each,
-  );
-  const isFallback = progress.status === 'fallen-back';
-  return kind === 'request' && asks && isFallback && isUntouched && lost.length <= MAX_REPLACED;
+  const isOpenEmailedRequest = kind === 'request' && asks && progress.status === 'fallen-back';
+  const wasPosted = Boolean(slack?.posted || row.list?.posted || former);
+  const prefersEmail = Boolean(mailRefused);
+  const isBeingSent = Boolean(isOwedInSlack || claim);
+  const wasReplacedTooOften = lost.length > MAX_REPLACED;
+  return isOpenEmailedRequest && !wasPosted && !prefersEmail && !isBeingSent && !wasReplacedTooOften;
 }
 
 /** Whether the email was sent because Slack failed, and not because Baton couldn't find the reader there. */

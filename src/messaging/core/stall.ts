@@ -17,16 +17,22 @@ export type Stall = { readonly since: Instant; readonly until: Instant; readonly
 const UNTIL_LAG_MS = MINUTE_MS;
 const SINCE_LAG_MS = 10_000;
 
+/** Starts or extends the stall when Slack asks Baton to wait for `waitMs`. */
 export function stallAfterRefusal(stall: Stall | undefined, at: Instant, waitMs: number): Stall {
   const until = at + waitMs;
   if (stall === undefined) return { since: at, until };
-  return until - stall.until < UNTIL_LAG_MS ? stall : { ...stall, until };
+  const isCloseEnough = until - stall.until < UNTIL_LAG_MS;
+  return isCloseEnough ? stall : { ...stall, until };
 }
 
-/** A post that was already on its way can succeed during a wait. Other posts are still held, so the stall restarts. */
+/**
+ * A successful post ends the stall. But a post that was already on its way can succeed during a wait, while the others
+ * are still held. The stall then counts from now.
+ */
 export function stallAfterPost(stall: Stall | undefined, at: Instant): Stall | undefined {
   if (stall === undefined || at >= stall.until) return undefined;
-  return at - stall.since < SINCE_LAG_MS && stall.outageSince === undefined ? stall : { since: at, until: stall.until };
+  const hasJustStarted = at - stall.since < SINCE_LAG_MS && stall.outageSince === undefined;
+  return hasJustStarted ? stall : { since: at, until: stall.until };
 }
 
 /** Whether Slack is still asking Baton to wait. If not, any waiting message is delayed for another reason. */

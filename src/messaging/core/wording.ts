@@ -13,14 +13,19 @@ export type Wording = Readonly<Record<string, CustomText>>;
 
 export const confluenceIdOf = (templateId: string): string => `${templateId}@confluence`;
 
-/** A message about a page uses Jira's text until Confluence has its own. A template without either uses the one it follows. */
+/**
+ * The site's text for a template, if it has one. A message about a page prefers the text for Confluence. A template
+ * without a text uses that of the template that it `follows`, as an automatic start uses the request's.
+ */
 export function customTextIn(
   wording: Wording | undefined,
   { id, follows }: { readonly id: string; readonly follows?: string },
   isPage: boolean,
 ): CustomText | undefined {
-  const own = (isPage ? wording?.[confluenceIdOf(id)] : undefined) ?? wording?.[id];
-  return own ?? (follows === undefined ? undefined : customTextIn(wording, { id: follows }, isPage));
+  const confluenceText = isPage ? wording?.[confluenceIdOf(id)] : undefined;
+  const text = confluenceText ?? wording?.[id];
+  if (text !== undefined) return text;
+  return follows === undefined ? undefined : customTextIn(wording, { id: follows }, isPage);
 }
 
 /** A revision without `text` means that the template was reset. */

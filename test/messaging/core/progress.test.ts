@@ -182,13 +182,13 @@ describe('a delivery', () => {
 });
 
 describe('a failure', () => {
-  it('caused by a rate limit does not count as an attempt', () => {
+  it('does not count as an attempt if it is a rate limit', () => {
     const row = markFailed(held('post', { attempts: 3 }), { type: 'later', dueAt: AT + 9, failed: false }, AT);
 
     expect(row).toMatchObject({ progress: { status: 'pending' }, attempts: 2, retryAt: AT + 9 });
   });
 
-  it('that is temporary keeps the attempt count and the delivery route', () => {
+  it('keeps the attempt count and the route if it is temporary', () => {
     const row = markFailed(held('post', { attempts: 3 }), { type: 'later', dueAt: AT + 9, failed: true }, AT);
 
     expect(row).toMatchObject({ progress: { status: 'pending' }, attempts: 3, retryAt: AT + 9 });
@@ -213,7 +213,7 @@ describe('a failure', () => {
     expect(markFailed(row, { type: 'give-up', reason: 'not_allowed' }, AT)).toMatchObject({ progress });
   });
 
-  it('of both the post and the fallback email keeps both reasons', () => {
+  it('keeps both reasons if the post and the fallback email fail', () => {
     const mailNext = giveUpRoute(held('post'), 'channel_not_found', AT);
 
     expect(nextAction(mailNext, AT)).toEqual(act('email'));

@@ -5,12 +5,19 @@ import type { DeliveryRoute } from '../mechanism';
 import type { Reason } from '../model';
 import { NOT_SEEN } from '../next-action';
 
+/**
+ * The states of one person's daily digest, which `messaging/digest/digests.ts` stores and acts on. A due digest starts
+ * a run, which tries Slack and email in the order that its reader prefers. Each attempt first takes a claim, a short
+ * lease that keeps other invocations from sending it too.
+ */
+
 /** `at` is `HH:MM` in the person's time zone; `days` are 1 (Monday) to 7. */
 export type DigestPlan = { readonly at: string; readonly days: readonly number[] };
 
 /** How the last digest ended: `reason` says why Slack could not be used, `mail` why email could not. */
 export type DigestOutcome = {
   readonly at: Instant;
+  /** `sent` is in Slack, and `fallen-back` by email, even by choice. `not-seen` means that no confirmation came. */
   readonly status: 'sent' | 'fallen-back' | 'nothing-to-tell' | 'not-seen' | 'not-sent';
   readonly reason?: Reason;
   readonly mail?: Reason;
@@ -54,6 +61,7 @@ export type DigestStep =
   | { readonly type: 'nothing' }
   /** Store the digest; there is nothing to send now. */
   | { readonly type: 'store'; readonly digest: Digest }
+  /** Store the digest with its new claim, and then send it. */
   | { readonly type: 'act'; readonly digest: ClaimedDigest };
 
 /** When the sweep next has to check the digest. */
@@ -74,18 +82,18 @@ export function nextDigestStep(
 ): DigestStep {
   if (digest?.status !== 'planned' || isHeld(digest.run?.claim, at)) return { type: 'nothing' };
   // The claim expired without an outcome, so the digest may have been sent.
-  const free = isClaimed(digest) ? markDigestFailed(digest, { type: 'unknown' }, at) : digest;
-  if (free.status !== 'planned') return { type: 'store', digest: free };
+  const unclaimed = isClaimed(digest) ? markDigestFailed(digest, { type: 'unknown' }, at) : digest;
+  if (unclaimed.status !== 'planned') return { type: 'store', digest: unclaimed };
 
-  const due = free.nextAt <= at ? startRun(free, at, nextAt, route) : free;
-  const { run } = due;
-  if (run === undefined || run.retryAt > at)
-    return due === digest ? { type: 'nothing' } : { type: 'store', digest: due };
+  const current = unclaimed.nextAt <= at ? startRun(unclaimed, at, nextAt, route) : unclaimed;
+  const { run } = current;
+  const isAttemptDue = run !== undefined && run.retryAt <= at;
+  if (!isAttemptDue) return current === digest ? { type: 'nothing' } : { type: 'store', digest: current };
   if (quietUntil !== undefined && quietUntil > at && !isInProgress(run)) {
-    return { type: 'store', digest: { ...due, run: { ...run, retryAt: quietUntil } } };
+    return { type: 'store', digest: { ...current, run: { ...run, retryAt: quietUntil } } };
   }
   const claim = takeClaim(operationOf(run), at);
-  return { type: 'act', digest: { ...due, run: { ...run, attempts: run.attempts + 1, claim } } };
+  return { type: 'act', digest: { ...current, run: { ...run, attempts: run.attempts + 1, claim } } };
 }
 
 const operationOf = ({ fallback, route }: DigestRun): 'post' | 'email' =>
@@ -106,6 +114,7 @@ const startRun = (
 export const isInProgress = ({ claim, attempts, fallback, mail }: DigestRun): boolean =>
   claim !== undefined || attempts > 0 || (fallback ?? mail) !== undefined;
 
+/** Ends the run. Suspends the digest if the outcome shows that the next one couldn't reach the person either. */
 export function finishDigest(digest: PlannedDigest, last: DigestOutcome): Digest {
   const { run: _, ...rest } = digest;
   const reason = unreachableReason(last);
@@ -128,6 +137,7 @@ export function markDigestFailed(
   const { claim: _, ...run } = digest.run;
   switch (verdict.type) {
     case 'later': {
+      // Being asked to wait is no failure, so it takes back the attempt that the claim counted.
       const attempts = verdict.failed ? run.attempts : run.attempts - 1;
       return { ...digest, run: { ...run, retryAt: verdict.dueAt, attempts } };
     }
@@ -142,13 +152,20 @@ export function markDigestFailed(
 function giveUpRoute(digest: ClaimedDigest, reason: Reason, at: Instant): Digest {
   const { since, claim, route, fallback, mail } = digest.run;
   const restarted = { since, attempts: 0, retryAt: at };
-  if (route === 'email-first') return { ...digest, run: { ...restarted, mail: reason } };
-  if (claim.doing === 'post' && mail === undefined) return { ...digest, run: { ...restarted, fallback: reason } };
-  const reasons = claim.doing === 'post' ? { reason, mail } : { reason: fallback, mail: reason };
+  const canTrySlack = route === 'email-first';
+  if (canTrySlack) return { ...digest, run: { ...restarted, mail: reason } };
+  const hasPostFailed = claim.doing === 'post';
+  const canTryEmail = hasPostFailed && mail === undefined;
+  if (canTryEmail) return { ...digest, run: { ...restarted, fallback: reason } };
+
+  const slackReason = hasPostFailed ? reason : fallback;
+  const mailReason = hasPostFailed ? mail : reason;
+  const mayHaveArrived = slackReason === NOT_SEEN || mailReason === NOT_SEEN;
   return finishDigest(digest, {
     at,
-    status: Object.values(reasons).includes(NOT_SEEN) ? 'not-seen' : 'not-sent',
-    ...reasons,
+    status: mayHaveArrived ? 'not-seen' : 'not-sent',
+    reason: slackReason,
+    mail: mailReason,
   });
 }
 
@@ -171,9 +188,9 @@ const NO_EMAIL_ROUTE: ReadonlySet<Reason> = new Set(['no-email', 'no-mail-api'])
 
 function unreachableReason({ status, reason, mail = '' }: DigestOutcome): Reason | undefined {
   if (status !== 'not-sent' || reason === undefined) return undefined;
-  return reason === DEACTIVATED || (PERSONAL_SLACK_FAILURES.has(reason) && NO_EMAIL_ROUTE.has(mail))
-    ? reason
-    : undefined;
+  if (reason === DEACTIVATED) return reason;
+  const hasNoRoute = PERSONAL_SLACK_FAILURES.has(reason) && NO_EMAIL_ROUTE.has(mail);
+  return hasNoRoute ? reason : undefined;
 }
 
 /** Outcomes in which the digest reached, or may have reached, the person. */

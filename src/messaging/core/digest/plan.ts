@@ -3,9 +3,10 @@ import type { WallClock } from '../../../base/time/wall-clock';
 import { type Preferences, quietUntil } from '../quiet';
 import { type Digest, type DigestPlan, type DigestRun, isInProgress, lastDeliveredAt } from './digest';
 
+/** Without a plan, the digest is turned off. */
 type DigestChoice = { readonly timeZone: string; readonly plan: DigestPlan | undefined };
 
-/** The first planned time after the day of `at`. */
+/** The first planned time after the day of `at`. Searches from its last millisecond, to include midnight. */
 export const nextDayAfter = (wallClock: WallClock, plan: DigestPlan, timeZone: string, at: Instant): Instant =>
   wallClock.nextAfter(plan, timeZone, wallClock.endOfDay(timeZone, at) - 1);
 
@@ -19,25 +20,26 @@ export function applyDigestPlan(
   { at, wallClock }: { at: Instant; wallClock: WallClock },
 ): Digest | undefined {
   const digest = before?.digest;
-  const last = digest?.last === undefined ? {} : { last: digest.last };
-  if (plan === undefined) return digest === undefined ? undefined : { status: 'off', ...last };
+  const history = digest?.last === undefined ? {} : { last: digest.last };
+  if (plan === undefined) return digest === undefined ? undefined : { status: 'off', ...history };
 
-  const isSame = before?.timeZone === timeZone && digest?.status === 'planned' && samePlan(digest.plan, plan);
-  const run = digest?.status === 'planned' ? keepRun(digest.run, isSame, at) : undefined;
-  if (isSame) return run === undefined ? digest : { ...digest, run };
+  const isSamePlan = before?.timeZone === timeZone && digest?.status === 'planned' && samePlan(digest.plan, plan);
+  const run = digest?.status === 'planned' ? runAfterSave(digest.run, isSamePlan, at) : undefined;
+  if (isSamePlan) return run === undefined ? digest : { ...digest, run };
 
+  // A run that is left is being sent right now, so it counts as today's digest.
   const deliveredAt = run === undefined ? lastDeliveredAt(digest) : at;
   const nextAt = Math.max(
     wallClock.nextAfter(plan, timeZone, at),
     deliveredAt === undefined ? at : nextDayAfter(wallClock, plan, timeZone, deliveredAt),
   );
-  return { status: 'planned', plan, nextAt, ...last, ...(run === undefined ? {} : { run }) };
+  return { status: 'planned', plan, nextAt, ...history, ...(run === undefined ? {} : { run }) };
 }
 
 /** Makes a waiting run due immediately, since the quiet hours may have changed. Drops it if the plan has changed. */
-function keepRun(run: DigestRun | undefined, isSame: boolean, at: Instant): DigestRun | undefined {
+function runAfterSave(run: DigestRun | undefined, isSamePlan: boolean, at: Instant): DigestRun | undefined {
   if (run === undefined || isInProgress(run)) return run;
-  return isSame ? { ...run, retryAt: at } : undefined;
+  return isSamePlan ? { ...run, retryAt: at } : undefined;
 }
 
 const samePlan = (one: DigestPlan, other: DigestPlan) => one.at === other.at && sameDays(one.days, other.days);
@@ -45,5 +47,8 @@ const sameDays = (one: readonly number[], other: readonly number[]) =>
   [...one].sort().join() === [...other].sort().join();
 
 /** If quiet hours delay the digests of this plan, returns the time of day at which they end. */
-export const quietEndFor = (preferences: Preferences, { at }: DigestPlan): string | undefined =>
-  quietUntil(preferences, at, 0) === undefined ? undefined : preferences.quietHours?.to;
+export function quietEndFor(preferences: Preferences, { at: timeOfDay }: DigestPlan): string | undefined {
+  const anyDate: Instant = 0;
+  const isInQuietHours = quietUntil(preferences, timeOfDay, anyDate) !== undefined;
+  return isInQuietHours ? preferences.quietHours?.to : undefined;
+}
