@@ -4,11 +4,18 @@ import type { MessageContent, ReaderContext } from '../templates/content';
 import { variable } from '../templates/variables';
 import type { DigestContent } from './content';
 
+/**
+ * The default texts, in Mustache, above the daily digest and above each kind of list. Admins can change them under
+ * Message templates, whose preview adds the `example`. `label` is a message's title.
+ */
+
 const LIST_EXAMPLE = { about: '', facts: ['The list follows here.'], link: 'Open My work' };
-const LIST = { isForPages: true, example: LIST_EXAMPLE };
-const TO_REVIEW = { ...LIST, example: { ...LIST_EXAMPLE, buttons: ['Review'] } };
+const LIST_OPTIONS = { isForPages: true, example: LIST_EXAMPLE };
+const REVIEW_LIST_OPTIONS = { ...LIST_OPTIONS, example: { ...LIST_EXAMPLE, buttons: ['Review'] } };
+/** A template that reads "1 approval is" or "12 approvals are". */
 const counted = (one: string, many: string): string => `{{size}} {{#isOne}}${one}{{/isOne}}{{^isOne}}${many}{{/isOne}}`;
-const EDITED =
+/** Reads "1 approved page was edited" or "5 approved items were edited". */
+const EDITED_LABEL =
   '{{size}} approved {{#isAboutPages}}page{{/isAboutPages}}{{^isAboutPages}}item{{/isAboutPages}}{{#isOne}} was{{/isOne}}{{^isOne}}s were{{/isOne}} edited';
 const AS_DELEGATE = '{{#approver}}You decide in place of {{approver}}.{{/approver}}';
 
@@ -46,7 +53,7 @@ export const digestCatalog = defineCatalog(
       label: `${counted('approval needs', 'approvals need')} your decision`,
       body: `{{#sender}}{{sender}} asked you to decide.{{/sender}}\n{{#reason}}Reason: “{{reason}}”{{/reason}}\n${AS_DELEGATE}`,
       variables: ['size', 'isOne', 'sender', 'reason', 'approver'],
-      ...TO_REVIEW,
+      ...REVIEW_LIST_OPTIONS,
     },
     reminders: {
       name: 'List of reminders',
@@ -54,7 +61,7 @@ export const digestCatalog = defineCatalog(
       label: `${counted('approval still needs', 'approvals still need')} your decision`,
       body: `{{#sender}}Requested by {{sender}}.{{/sender}}\n${AS_DELEGATE}`,
       variables: ['size', 'isOne', 'sender', 'approver'],
-      ...TO_REVIEW,
+      ...REVIEW_LIST_OPTIONS,
     },
     overdue: {
       name: 'List of overdue requests',
@@ -62,7 +69,7 @@ export const digestCatalog = defineCatalog(
       label: `${counted('of your requests is', 'of your requests are')} overdue`,
       body: 'Baton has stopped sending reminders. Open a request to send one yourself or to cancel it, or ask an admin to reassign it.',
       variables: ['size', 'isOne'],
-      ...LIST,
+      ...LIST_OPTIONS,
     },
     deadlock: {
       name: 'List of stuck approvals',
@@ -70,7 +77,7 @@ export const digestCatalog = defineCatalog(
       label: `${counted('approval is', 'approvals are')} stuck`,
       body: 'Open each one to see why. An admin can add or reassign an approver.',
       variables: ['size', 'isOne'],
-      ...LIST,
+      ...LIST_OPTIONS,
     },
     renewing: {
       name: 'List of approvals that need a renewal',
@@ -78,7 +85,7 @@ export const digestCatalog = defineCatalog(
       label: `${counted('approval needs', 'approvals need')} a renewal`,
       body: 'Baton couldn’t start a new approval for these.',
       variables: ['size', 'isOne'],
-      ...LIST,
+      ...LIST_OPTIONS,
     },
     lapsed: {
       name: 'List of approvals that are no longer valid',
@@ -86,7 +93,7 @@ export const digestCatalog = defineCatalog(
       label: `${counted('approval is', 'approvals are')} no longer valid`,
       body: 'Open those that you still need, and request approval again.',
       variables: ['size', 'isOne'],
-      ...LIST,
+      ...LIST_OPTIONS,
     },
     'edit-waiting': {
       name: 'List of edits that need approval',
@@ -94,23 +101,23 @@ export const digestCatalog = defineCatalog(
       label: `${counted('of your edits needs', 'of your edits need')} approval`,
       body: 'Baton asks the approvers by itself. You’ll hear if they don’t approve.',
       variables: ['size', 'isOne'],
-      ...LIST,
+      ...LIST_OPTIONS,
     },
     outdated: {
       name: 'List of outdated approvals',
       reader: 'Editors, contact person',
-      label: EDITED,
+      label: EDITED_LABEL,
       body: 'Their approvals are outdated. Open each one, and select Request again.',
       variables: ['size', 'isOne', 'isAboutPages'],
-      ...LIST,
+      ...LIST_OPTIONS,
     },
     'content-changed': {
       name: 'List of edits after the approval',
       reader: 'Contact person',
-      label: EDITED,
+      label: EDITED_LABEL,
       body: 'That didn’t reset their approvals. You’ll get no message about further edits until they are approved again.',
       variables: ['size', 'isOne', 'isAboutPages'],
-      ...LIST,
+      ...LIST_OPTIONS,
     },
     'not-approved': {
       name: 'List of edits that weren’t approved',
@@ -118,7 +125,7 @@ export const digestCatalog = defineCatalog(
       label: `${counted('edit wasn’t', 'edits weren’t')} approved`,
       body: 'Open each page to see why. Then edit it, restore its approved version, or request approval again.',
       variables: ['size', 'isOne'],
-      ...LIST,
+      ...LIST_OPTIONS,
     },
     'cannot-check': {
       name: 'List of approvals that Baton can’t check',
@@ -126,7 +133,7 @@ export const digestCatalog = defineCatalog(
       label: `Baton can’t check ${counted('approval', 'approvals')}`,
       body: 'These may have changed since their approval, and keep their labels. Add Baton under each page’s Restrictions, or let it browse each work item.',
       variables: ['size', 'isOne'],
-      ...LIST,
+      ...LIST_OPTIONS,
     },
     decided: {
       name: 'List of requests that has ended',
@@ -135,7 +142,7 @@ export const digestCatalog = defineCatalog(
       body: '',
       variables: [],
       only: 'slack',
-      ...LIST,
+      ...LIST_OPTIONS,
     },
     resolved: {
       name: 'List of problems that has ended',
@@ -144,13 +151,13 @@ export const digestCatalog = defineCatalog(
       body: '',
       variables: [],
       only: 'slack',
-      ...LIST,
+      ...LIST_OPTIONS,
     },
   },
   { main: { daily: {} } },
 );
 
-/** Renders the title and the text above the list. */
+/** Renders the daily digest's title and the text above its tasks. `draw` formats them for Slack or for email. */
 export const renderOpening = <T>(
   { account, tasks, requests, people, wording }: DigestContent,
   draw: (content: MessageContent, reading: ReaderContext) => T,

@@ -41,42 +41,46 @@ export type DigestDeps = {
 };
 
 type ClaimedPreferences = StoredPreferences & { readonly account: AccountId; readonly digest: ClaimedDigest };
-type Change = (digest: ClaimedDigest) => Digest;
-type SendResult = { readonly change: Change; readonly sent?: DigestContent };
-type DigestUpdate = { readonly present: StoredPreferences; readonly digest: Digest; readonly sent?: DigestContent };
+type DigestChange = (digest: ClaimedDigest) => Digest;
+/** `change` records the result. It is a function, so that it can be applied again after a conflicting write. */
+type SendResult = { readonly change: DigestChange; readonly sent?: DigestContent };
+type DigestUpdate = { readonly latest: StoredPreferences; readonly digest: Digest; readonly sent?: DigestContent };
 
-/** One round for Slack, one for email, and one to check that nothing is left to do. */
-const ROUNDS = 3;
-const ATTEMPTS = 5;
+/** One pass for Slack, one for email, and one to check that nothing is left to do. */
+const MAX_PASSES = 3;
+const MAX_WRITE_ATTEMPTS = 5;
 
-/** Sends one person's digest if it is due. */
+/**
+ * Sends one person's digest if it is due. The digest's state is part of their preferences. Each pass claims it there
+ * with a conditional write, tries one route, and stores the outcome. `core/digest/digest.ts` has the rules.
+ */
 export function createDigests(deps: DigestDeps) {
   const { clock, log, preferences, loadWallClock, outages, isActive, buildContent, post, email } = deps;
 
   async function run(account: AccountId): Promise<void> {
-    for (let round = 0; round < ROUNDS; round += 1) {
+    for (let pass = 0; pass < MAX_PASSES; pass += 1) {
       const claimed = await claimDigest(account);
       if (claimed === undefined) return;
       const after = await storeOutcome(claimed, await trySending(claimed));
-      if (after?.status !== 'planned' || after.run === undefined) return;
+      if (hasRunEnded(after)) return;
     }
   }
 
   /** The write that claims a digest also plans the next one, so a second run finds nothing to do. */
   async function claimDigest(account: AccountId): Promise<ClaimedPreferences | undefined> {
-    const present = await preferences.loadVersioned(account);
-    if (present?.preferences.digest?.status !== 'planned') return undefined;
+    const latest = await preferences.loadVersioned(account);
+    if (latest?.preferences.digest?.status !== 'planned') return undefined;
     const at = clock.now();
-    const { timeZone, digest, mechanism } = present.preferences;
+    const { timeZone, digest, mechanism } = latest.preferences;
     const nextAt = nextDayAfter(await loadWallClock(), digest.plan, timeZone, at);
     const route = routeFor(mechanism, await deps.policy());
-    const step = nextDigestStep(digest, at, { nextAt, route, quietUntil: quietHoursEnd(present.preferences, at) });
+    const step = nextDigestStep(digest, at, { nextAt, route, quietUntil: quietHoursEnd(latest.preferences, at) });
     if (step.type === 'nothing') return undefined;
 
-    const stored = await save(account, { present, digest: step.digest });
+    const stored = await save(account, { latest, digest: step.digest });
     if (stored === undefined) return undefined;
     if (step.type === 'act') return { ...stored, account, digest: step.digest };
-    report(account, step.digest);
+    logIfEnded(account, step.digest);
     return undefined;
   }
 
@@ -85,11 +89,11 @@ export function createDigests(deps: DigestDeps) {
     const { since, claim } = digest.run;
     const message = { key: digestKey(account, since), createdAt: since, claim, rateLimits: 'not-counted' } as const;
     for (let { attempts } = digest.run; ; attempts += 1) {
-      const tried = await attempt(clock, { ...message, attempts }, () => send(account, timeZone, digest));
-      if (tried.ok) return tried.value;
+      const result = await attempt(clock, { ...message, attempts }, () => send(account, timeZone, digest));
+      if (result.ok) return result.value;
 
-      const { error, at } = tried.error;
-      const verdict = await giveUpIfStalled(digest, tried.error.verdict);
+      const { error, at } = result.error;
+      const verdict = await giveUpIfStalled(digest, result.error.verdict);
       log.warn('digest-failed', { account, doing: claim.doing, attempts, verdict, ...describeError(error) });
       if (verdict.type === 'again') continue;
       requestRetry(account, digest, verdict);
@@ -102,7 +106,7 @@ export function createDigests(deps: DigestDeps) {
       deps.retryIn(account, verdict.dueAt - clock.now());
   }
 
-  /** Gives up on a post if Slack has been stalled for too long. */
+  /** Gives up on a post if Slack has asked Baton to wait, and has accepted no post for too long. */
   async function giveUpIfStalled(
     { run: { claim, since } }: ClaimedDigest,
     verdict: RetryDecision,
@@ -125,7 +129,8 @@ export function createDigests(deps: DigestDeps) {
     }
     const content = await buildContent(account, timeZone);
     if (isEmpty(content)) return { change: (current) => finishDigest(current, { at, status: 'nothing-to-tell' }) };
-    await (claim.doing === 'post' ? post(content) : email(content, `digest-${account}-${since}`));
+    if (claim.doing === 'post') await post(content);
+    else await email(content, `digest-${account}-${since}`);
     return { change: (current) => markDigestDelivered(current, at), sent: content };
   }
 
@@ -133,54 +138,64 @@ export function createDigests(deps: DigestDeps) {
    * Applies the change to the latest stored state, since the owner may have saved another plan in the meantime.
    * Retries, so that a brief store failure does not leave a delivered post without an outcome.
    */
-  async function storeOutcome(claimed: ClaimedPreferences, { change, sent }: SendResult): Promise<Digest | undefined> {
-    let present: StoredPreferences = claimed;
-    for (let nth = 1; nth <= ATTEMPTS; nth += 1) {
-      const digest = applyChange(present, claimed, change);
-      const tried = await write(claimed.account, { present, digest, sent }, nth);
-      if (tried === 'written') return report(claimed.account, digest);
-      present = tried;
+  async function storeOutcome(claimed: ClaimedPreferences, { change, sent }: SendResult): Promise<Digest> {
+    let latest: StoredPreferences = claimed;
+    for (let writeAttempt = 1; writeAttempt <= MAX_WRITE_ATTEMPTS; writeAttempt += 1) {
+      const digest = applyChange(latest, claimed, change);
+      const result = await trySaving(claimed.account, { latest, digest, sent }, writeAttempt);
+      if (result === 'written') {
+        logIfEnded(claimed.account, digest);
+        return digest;
+      }
+      latest = result;
     }
     throw new ConflictError('a digest keeps changing');
   }
 
   /** If the write has to be retried, returns the preferences to base the retry on. */
-  async function write(account: AccountId, update: DigestUpdate, nth: number): Promise<'written' | StoredPreferences> {
+  async function trySaving(
+    account: AccountId,
+    update: DigestUpdate,
+    writeAttempt: number,
+  ): Promise<'written' | StoredPreferences> {
     try {
       if ((await save(account, update)) !== undefined) return 'written';
-      return (await preferences.loadVersioned(account)) ?? update.present;
+      return (await preferences.loadVersioned(account)) ?? update.latest;
     } catch (error) {
-      if (nth === ATTEMPTS) throw error;
-      log.warn('digest-outcome-not-stored', { account, attempt: nth, ...describeError(error) });
-      return update.present;
+      if (writeAttempt === MAX_WRITE_ATTEMPTS) throw error;
+      log.warn('digest-outcome-not-stored', { account, attempt: writeAttempt, ...describeError(error) });
+      return update.latest;
     }
   }
 
-  /** The write that ends a digest also adds its row to the history. */
-  function save(account: AccountId, { present, digest, sent }: DigestUpdate): Promise<StoredPreferences | undefined> {
-    const row = toDigestRow(account, { before: present.preferences.digest, after: digest, sent });
-    return preferences.replace(account, withDigest(present, digest), row && [toWrite(row)]);
+  /** Returns undefined after a conflict. The write that ends a digest also adds its row to the history. */
+  function save(account: AccountId, { latest, digest, sent }: DigestUpdate): Promise<StoredPreferences | undefined> {
+    const row = toDigestRow(account, { before: latest.preferences.digest, after: digest, sent });
+    return preferences.replace(account, withDigest(latest, digest), row && [toWrite(row)]);
   }
 
-  function report(account: AccountId, digest: Digest): Digest {
-    const isOver = digest.status !== 'planned' || digest.run === undefined;
-    if (isOver) log.info('digest-ended', { account, digest: digest.status, ...digest.last });
-    return digest;
+  function logIfEnded(account: AccountId, digest: Digest): void {
+    if (hasRunEnded(digest)) log.info('digest-ended', { account, digest: digest.status, ...digest.last });
   }
 
   return { run };
 }
+
+const hasRunEnded = (digest: Digest): boolean => digest.status !== 'planned' || digest.run === undefined;
 
 const withDigest = ({ version, preferences }: StoredPreferences, digest: Digest): StoredPreferences => ({
   version,
   preferences: { ...preferences, digest },
 });
 
-/** If the claim was lost meanwhile, only the outcome is recorded. */
+/**
+ * Applies the change if this run still holds the claim, which its `until` identifies. Otherwise, as when the owner has
+ * turned the digest off meanwhile, the stored state stays and only gets the outcome.
+ */
 function applyChange(
   { preferences: { digest } }: StoredPreferences,
   claimed: ClaimedPreferences,
-  change: Change,
+  change: DigestChange,
 ): Digest {
   const { claim } = claimed.digest.run;
   if (digest?.status === 'planned' && digest.run?.claim?.until === claim.until) {

@@ -16,6 +16,7 @@ import { renderOpening } from './catalog';
 import type { DigestContent } from './content';
 import { planText } from './words';
 
+/** A digest's state around one write. `sent` is its content, if it was delivered. */
 type Transition = { readonly before: Digest | undefined; readonly after: Digest; readonly sent?: DigestContent };
 
 export const digestKey = (recipient: AccountId, at: Instant): string =>
@@ -28,9 +29,11 @@ export function toDigestRow(
   recipient: AccountId,
   { before, after: { last }, sent }: Transition,
 ): Notification | undefined {
-  if (last === undefined || last.at <= (before?.last?.at ?? 0)) return undefined;
+  const hasNewOutcome = last !== undefined && last.at > (before?.last?.at ?? 0);
+  if (!hasNewOutcome) return undefined;
   const { at, status, mail } = last;
-  const { route, attempts = 1 } = (before?.status === 'planned' && before.run) || {};
+  const run = before?.status === 'planned' ? before.run : undefined;
+  const attempts = run?.attempts ?? 1;
   return {
     ...endedDigestKey(recipient, at),
     key: digestKey(recipient, at),
@@ -39,7 +42,7 @@ export function toDigestRow(
     subjectKey: '',
     asks: false,
     createdAt: at,
-    route,
+    route: run?.route,
     mailRefused: status === 'sent' ? mail : undefined,
     progress: progressOf(last),
     attempts: 0,
@@ -50,6 +53,10 @@ export function toDigestRow(
   };
 }
 
+/**
+ * `reason` says why Slack failed, and `mail` why email did. An email without a `reason` was the reader's choice, so
+ * History shows it as sent, and not as a fallback.
+ */
 function progressOf({ status, reason, mail = NOT_SEEN }: DigestOutcome): DeliveryProgress {
   switch (status) {
     case 'sent':

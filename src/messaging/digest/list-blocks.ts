@@ -22,7 +22,7 @@ import type { MessageContent, ReaderContext } from '../templates/content';
 import { formatPhrase, type Phrase, plainFormat } from '../templates/phrase';
 import { draftSlackMessage, MARKUP } from '../templates/slack';
 import { CHANGED } from './list-facts';
-import { restOf } from './list-message';
+import { moreLinesNote } from './list-message';
 
 /** `note` follows the link of an open line. */
 export type DrawnLine = ListLine & { readonly note?: Phrase; readonly isChanged?: boolean };
@@ -41,17 +41,20 @@ type ListDrawing = {
 /** What the buttons and the small print take of a message's characters. */
 const RESERVED = { perLine: 15, perMessage: 200 };
 const SHORT_TITLE_CHARS = 60;
+const SPOKEN_TITLE_CHARS = 100;
+const BACKTICK = '`';
 const SHORTENED = 'Slack limits the length of a message, so some lines are shortened. Follow a link to see everything.';
 
 /** Each line is a section, because no other block has room for a button. */
 export function renderList({ key, opening, lines, more, home }: ListDrawing, reading: ReaderContext): Message {
   const draft = draftSlackMessage(opening, reading);
-  const room =
+  const charsForLines =
     LIMITS.messageText - draft.spoken.join('').length - RESERVED.perMessage - lines.length * RESERVED.perLine;
-  const whole = lines.map((each) => textOf(each, reading.people));
-  const fits = whole.join('').length <= room && whole.every(({ length }) => length <= LIMITS.sectionText);
-  const texts = fits ? whole : shortened(lines, reading.people, room);
-  const facts = [...restOf(more), ...(fits ? [] : [SHORTENED])];
+  const fullTexts = lines.map((line) => lineText(line, reading.people));
+  const fits =
+    fullTexts.join('').length <= charsForLines && fullTexts.every(({ length }) => length <= LIMITS.sectionText);
+  const texts = fits ? fullTexts : shortenLines(lines, reading.people, charsForLines);
+  const smallPrint = [...moreLinesNote(more), ...(fits ? [] : [SHORTENED])];
   const sections = texts.map(
     (text, index): KnownBlock => ({
       type: 'section',
@@ -64,50 +67,60 @@ export function renderList({ key, opening, lines, more, home }: ListDrawing, rea
     ...draft,
     blocks: [
       ...sections,
-      ...context(facts.map((each) => plain(each, RESERVED.perMessage))),
+      ...context(smallPrint.map((note) => plain(note, RESERVED.perMessage))),
       ...(home ? [homeButton(home)] : []),
     ],
-    spoken: [...draft.spoken, ...lines.map((each) => spokenOf(each, reading.people)), ...restOf(more)],
+    spoken: [...draft.spoken, ...lines.map((line) => spokenOf(line, reading.people)), ...moreLinesNote(more)],
   });
 }
 
-/** Titles give way first, so that every line keeps its link and its state. */
-function shortened(lines: readonly DrawnLine[], people: People, room: number): readonly string[] {
-  const texts = lines.map((each) => textOf(each, people, SHORT_TITLE_CHARS));
-  const share = Math.min(
+/** Shortens the titles first, so that every line keeps its link and its state. Then cuts the longest lines. */
+function shortenLines(lines: readonly DrawnLine[], people: People, charsForLines: number): readonly string[] {
+  const texts = lines.map((line) => lineText(line, people, SHORT_TITLE_CHARS));
+  const maxLineChars = Math.min(
     shareOf(
       texts.map(({ length }) => length),
-      room,
+      charsForLines,
     ),
     LIMITS.sectionText,
   );
-  return texts.map((each) => withCodeClosed(clipMrkdwn(each, share - 1)));
+  return texts.map((text) => withCodeClosed(clipMrkdwn(text, maxLineChars - BACKTICK.length)));
 }
 
 /** Without its closing backtick, Slack would style a person's text that was cut. */
-const withCodeClosed = (text: string): string =>
-  text.replace(/<.*?>/g, '').split('`').length % 2 === 1 ? text : `${text}\``;
+function withCodeClosed(text: string): string {
+  const withoutLinks = text.replace(/<.*?>/g, '');
+  const backticks = withoutLinks.split(BACKTICK).length - 1;
+  return backticks % 2 === 0 ? text : `${text}${BACKTICK}`;
+}
 
-function textOf({ subject, state, note = [], isChanged }: DrawnLine, people: People, titleChars?: number): string {
-  const write = (parts: Phrase): string =>
+/**
+ * The link to the subject, followed by a closed line's state or an open line's note. `titleChars` shortens the link.
+ */
+function lineText({ subject, state, note = [], isChanged }: DrawnLine, people: People, titleChars?: number): string {
+  const toMrkdwn = (parts: Phrase): string =>
     formatPhrase(parts, { text: asText, person: (id) => personIn(people, id), time: slackDate });
   const name = escapeMrkdwn(oneLine(nameOfSubject(subject)) || 'Untitled', titleChars).replaceAll('|', '¦');
   // A page's address ends with its title, which Confluence doesn't need.
   const url = titleChars === undefined ? subject.url : subject.url.replace(/(\/pages\/\d+)\/.*$/, '$1');
-  const status = state?.title.length ? `*${write(state.title)}*` : write(note);
-  const first = [`<${escapeUrl(url)}|${name}>`, isChanged && `*${CHANGED}*`, status].filter(Boolean).join(' · ');
-  return [first, ...(state?.lines ?? []).map(write)].filter(Boolean).join('\n');
+  const status = state?.title.length ? `*${toMrkdwn(state.title)}*` : toMrkdwn(note);
+  const heading = [`<${escapeUrl(url)}|${name}>`, isChanged && `*${CHANGED}*`, status].filter(Boolean).join(' · ');
+  return [heading, ...(state?.lines ?? []).map(toMrkdwn)].filter(Boolean).join('\n');
 }
 
-/** mrkdwn has no escapes for styles, but shows code as it is. */
-const asText = (text: string): string =>
-  MARKUP.test(text.replaceAll('>', ''))
-    ? `\`${escapeMrkdwn(oneLine(text)).replaceAll('`', 'ˋ')}\``
-    : escapeMrkdwn(text);
+/** Keeps Slack from styling a text. mrkdwn can't escape `*` or `_`, so a text with such markup is shown as code. */
+function asText(text: string): string {
+  const hasStyleMarkup = MARKUP.test(text.replaceAll('>', ''));
+  if (!hasStyleMarkup) return escapeMrkdwn(text);
+  // A backtick would end the code early, so it becomes a look-alike.
+  const code = escapeMrkdwn(oneLine(text)).replaceAll(BACKTICK, 'ˋ');
+  return `${BACKTICK}${code}${BACKTICK}`;
+}
 
+/** The line as screen readers get it. */
 function spokenOf({ subject, state, note = [], isChanged }: DrawnLine, people: People): string {
   const status = formatPhrase(state?.title ?? note, plainFormat(people, slackDate, escapeMrkdwn));
-  return [escapeMrkdwn(oneLine(`${subject.key} ${subject.title}`), 100), isChanged && CHANGED, status]
+  return [escapeMrkdwn(oneLine(`${subject.key} ${subject.title}`), SPOKEN_TITLE_CHARS), isChanged && CHANGED, status]
     .filter(Boolean)
     .join(': ');
 }

@@ -10,6 +10,7 @@ import type { SlackMessageRef } from '../../clients/slack/client';
 import { emailCopyKey } from '../core/keys';
 import { LIST_PREFIX, type ListRef, MAX_SINGLE_MESSAGES, type Notification, type Transcript } from '../core/model';
 import { nextAction } from '../core/next-action';
+import type { Snapshot } from '../core/notifier';
 import { newNotification } from '../core/obsolete';
 import { markClaimed, markDelivered, markFailed } from '../core/progress';
 import { toStoredAccess } from '../core/stored-access';
@@ -27,18 +28,20 @@ type SentList = { readonly transcript: Transcript; readonly posted?: SlackMessag
 /** How to reach the list's reader now. `post` and `email` throw errors that `judge` understands. */
 export type ListReader = {
   readonly quietUntil: Instant | undefined;
+  /** Returns the row with the reader's current route and Slack user. */
   address(row: Notification): Notification;
-  /** `record` is the list's own. */
+  /** `record` is the record ID for the row of the list itself. */
   post(members: readonly ListMember[], record: string): Promise<SentList>;
   /** The email service sends only one email for each `key`. */
   email(members: readonly ListMember[], key: string): Promise<SentList>;
 };
 
-/**
- * `copies` has the email copy for a reader who gets both. `toSync` is the row if it has changed during the post, or is
- * a notice whose end delivery has to watch for.
- */
-type StoredMember = { readonly copies: readonly ListMember[]; readonly toSync?: Notification };
+type StoredMember = {
+  /** The email copy, for a reader who gets both Slack and email. */
+  readonly copies: readonly ListMember[];
+  /** The row, if ordinary delivery has to look at it again. */
+  readonly toSync?: Notification;
+};
 
 type Failure = Exclude<RetryDecision, { type: 'again' }>;
 /** `toEmail` has the rows that now need an email: copies, or the fallback of an unconfirmed post. */
@@ -51,41 +54,44 @@ export function createListDelivery(deps: CollectorDeps & { log: Log; wait: Wait 
   const storeOutcome = createOutcomeStorage(deps);
   const listRows = createListRows(deps);
 
-  /** Returns when to continue, if rows are left. */
+  /** `oldest` is when the oldest waiting row was created. Returns when to continue, if rows are left. */
   async function deliver(oldest: Instant): Promise<Instant | undefined> {
     const { members: found, hasMore } = await collect(list, { oldest, quietUntil: reader.quietUntil });
     const members = found.toSorted((one, other) => byUrgency(one.entry, other.entry));
-    const by = (route: Route | undefined) => members.filter(({ row }) => routeOf(row) === route);
+    const membersOn = (route: Route | undefined) => members.filter(({ row }) => routeOf(row) === route);
 
-    await sendSingly(by(undefined).map(({ row }) => row));
-    const posted = await sendBy('post', by('post'));
-    const emailed = await sendBy('email', [...by('email'), ...posted.toEmail]);
+    const unlistable = membersOn(undefined);
+    await sendSingly(unlistable.map(({ row }) => row));
+    const posted = await sendBy('post', membersOn('post'));
+    const emailed = await sendBy('email', [...membersOn('email'), ...posted.toEmail]);
     return posted.againAt ?? emailed.againAt ?? (hasMore ? clock.now() : undefined);
   }
 
+  /** How the row would be sent if it were due now. Undefined if it needs neither a post nor an email. */
   function routeOf(row: Notification): Route | undefined {
     const next = nextAction({ ...reader.address(row), retryAt: 0 }, clock.now());
     return next.type === 'act' && (next.doing === 'post' || next.doing === 'email') ? next.doing : undefined;
   }
 
   async function sendBy(route: Route, members: readonly ListMember[]): Promise<RouteResult> {
-    if (sizeOf(members) <= MAX_SINGLE_MESSAGES) {
+    if (countLines(members) <= MAX_SINGLE_MESSAGES) {
       await sendSingly(members.map(({ row }) => row));
       return { toEmail: [] };
     }
     const record = `${LIST_PREFIX}${hashOf([clock.now(), ...members.map(({ row }) => row.key)])}`;
     const listedIn = route === 'post' ? listKeyOf(record) : undefined;
-    const claimed = (await inParallel(ROWS_AT_ONCE, members, (each) => claim(each, route, listedIn))).flat();
-    // Some rows became obsolete in the meantime.
-    if (sizeOf(claimed) <= MAX_SINGLE_MESSAGES) return storeFailure(claimed, { type: 'give-up', reason: 'too-few' });
+    const claimed = (await inParallel(ROWS_AT_ONCE, members, (member) => claim(member, route, listedIn))).flat();
+    // If too few rows could be claimed, as when some became obsolete, giving up releases them to go singly.
+    if (countLines(claimed) <= MAX_SINGLE_MESSAGES)
+      return storeFailure(claimed, { type: 'give-up', reason: 'too-few' });
 
     const sent = await trySending(route, claimed, record);
     if (!sent.ok) return storeFailure(claimed, sent.error);
     const { posted } = sent.value;
     // If this fails, the rows must still be stored as sent. The first click then finds the list.
     if (listedIn && posted) await listRows.markPosted(listedIn, posted).catch(warnAbout(listedIn));
-    const size = sizeOf(claimed);
-    const stored = await inParallel(ROWS_AT_ONCE, claimed, (each) => storeSent(each, sent.value, size));
+    const size = countLines(claimed);
+    const stored = await inParallel(ROWS_AT_ONCE, claimed, (member) => storeSent(member, sent.value, size));
     await queueDelivery(stored.flatMap(({ toSync }) => toSync ?? []));
     return { toEmail: stored.flatMap(({ copies }) => copies) };
   }
@@ -95,11 +101,11 @@ export function createListDelivery(deps: CollectorDeps & { log: Log; wait: Wait 
 
   /** A row whose claim fails keeps waiting. Throwing would leave the other claims looking like an unconfirmed post. */
   async function claim(member: ListMember, route: Route, listedIn?: string): Promise<readonly ListMember[]> {
-    const row = await changeWaiting(member.row, (present) =>
-      routeOf(present) === route
-        ? markClaimed({ ...reader.address(present), listedIn: listedIn ?? present.listedIn }, route, clock.now())
-        : undefined,
-    ).catch(warnAbout(member.row.key));
+    const claimIfOnRoute = (latest: Notification): Notification | undefined => {
+      if (routeOf(latest) !== route) return undefined;
+      return markClaimed({ ...reader.address(latest), listedIn: listedIn ?? latest.listedIn }, route, clock.now());
+    };
+    const row = await changeWaiting(member.row, claimIfOnRoute).catch(warnAbout(member.row.key));
     return row ? [{ ...member, row }] : [];
   }
 
@@ -114,13 +120,14 @@ export function createListDelivery(deps: CollectorDeps & { log: Log; wait: Wait 
     let mayHaveArrived = false;
 
     for (let attempts = 1; ; attempts += 1) {
-      const tried = await attempt(clock, { ...message, attempts }, () =>
-        reader[route](members, route === 'post' ? record : key),
+      const result = await attempt(clock, { ...message, attempts }, () =>
+        route === 'post' ? reader.post(members, record) : reader.email(members, key),
       );
-      if (tried.ok) return tried;
-      const { error, verdict } = tried.error;
+      if (result.ok) return result;
+      const { error, verdict } = result.error;
       log.warn('list-failed', { account: list.reader, doing: route, attempts, verdict, ...describeError(error) });
-      // A later list can have other rows, so the email service wouldn't recognize it as a repeat.
+      // An unconfirmed email is retried only here, under the same key. A later list can have other rows and thus
+      // another key, so the email service wouldn't recognize it as a repeat.
       mayHaveArrived ||= error instanceof UnansweredMailError;
       if (verdict.type !== 'again') return err(mayHaveArrived ? { type: 'unknown' } : verdict);
     }
@@ -129,43 +136,48 @@ export function createListDelivery(deps: CollectorDeps & { log: Log; wait: Wait 
   async function storeSent(member: ListMember, sent: SentList, size: number): Promise<StoredMember> {
     const { row, snapshot } = member;
     const at = clock.now();
-    // A row that was in another list before already has its copy.
-    const copies =
-      sent.posted && row.route === 'both' && !row.isOwedInSlack && !row.sent ? [waitingCopyOf(member, at)] : [];
+    // A reader who chose both gets an email copy of the post, unless the row was emailed or in another list before.
+    const wasSentBefore = row.isOwedInSlack || row.sent !== undefined;
+    const needsEmailCopy = sent.posted !== undefined && row.route === 'both' && !wasSentBefore;
+    const copies = needsEmailCopy ? [waitingCopyOf(member, at)] : [];
     log.info('message-sent', { notification: row.key, doing: row.claim?.doing, cause: row.cause?.correlation });
 
-    const stored = await storeOutcome({ row, snapshot, along: copies.map(toWrite) }, (present) => ({
-      ...markDelivered(present, { shown: snapshot.sequence, asks: present.asks }),
+    const stored = await storeOutcome({ row, snapshot, along: copies.map(toWrite) }, (latest) => ({
+      ...markDelivered(latest, { shown: snapshot.sequence, asks: latest.asks }),
       ...toStoredAccess('yes'),
       list: { size, posted: sent.posted },
       // An emailed request keeps the email's time, because that is when its reader was reached.
-      sent: present.isOwedInSlack ? present.sent : { ...sent.transcript, at, attempts: 1 },
+      sent: latest.isOwedInSlack ? latest.sent : { ...sent.transcript, at, attempts: 1 },
     }));
-    const needsLook = stored && sent.posted && (stored.shown < stored.wanted || snapshot.endCheckOf?.(stored));
-    return { copies: copies.map((copy) => ({ ...member, row: copy })), toSync: needsLook ? stored : undefined };
+    const needsSync = stored !== undefined && sent.posted !== undefined && mayBeOutOfDate(stored, snapshot);
+    return { copies: copies.map((copy) => ({ ...member, row: copy })), toSync: needsSync ? stored : undefined };
   }
 
   async function storeFailure(members: readonly ListMember[], failure: Failure): Promise<RouteResult> {
     const stored = await inParallel(ROWS_AT_ONCE, members, async (member) => {
-      const row = await storeOutcome(member, (present) => afterFailure(present, failure, clock.now()));
+      const row = await storeOutcome(member, (latest) => afterFailure(latest, failure, clock.now()));
       return row === undefined ? [] : [{ ...member, row }];
     });
-    const waits = ({ row }: ListMember): boolean => awaitsList(row, clock.now());
+    const isStillWaiting = ({ row }: ListMember): boolean => awaitsList(row, clock.now());
 
-    await queueDelivery(stored.flat().flatMap((each) => (waits(each) ? [] : [each.row])));
-    return failure.type === 'later'
-      ? { toEmail: [], againAt: failure.dueAt }
-      : { toEmail: stored.flat().filter(waits) };
+    const released = stored.flat().filter((member) => !isStillWaiting(member));
+    await queueDelivery(released.map(({ row }) => row));
+    if (failure.type === 'later') return { toEmail: [], againAt: failure.dueAt };
+    return { toEmail: stored.flat().filter(isStillWaiting) };
   }
 
   return deliver;
 }
 
+/** Whether the record changed during the post, or the row is a notice about a state that may have ended. */
+const mayBeOutOfDate = (row: Notification, snapshot: Snapshot): boolean =>
+  row.shown < row.wanted || snapshot.endCheckOf?.(row) !== undefined;
+
 const hashOf = (parts: readonly (string | number)[]): string =>
   createHash('sha256').update(parts.join()).digest('hex').slice(0, 24);
 
 /** A reader can be asked in two steps of one record, which the list names once. */
-const sizeOf = (members: readonly ListMember[]): number => new Set(members.map(({ row }) => row.record)).size;
+const countLines = (members: readonly ListMember[]): number => new Set(members.map(({ row }) => row.record)).size;
 
 function waitingCopyOf({ row, snapshot }: ListMember, at: Instant): Notification {
   const copy = emailCopyKey(row);
@@ -180,10 +192,12 @@ function afterFailure(row: Notification, failure: Failure, at: Instant): Notific
     case 'give-up':
       return releaseFromList(unclaimed, at);
     case 'later':
+      // Both wait for the next list, but only a real failure uses up one of the row's tries.
       return isAskedToWait(failure) ? { ...unclaimed, waitsFor: 'list' } : holdForList(unclaimed, at);
     case 'unknown': {
       const failed = markFailed(row, failure, at);
-      return row.claim?.doing === 'post' && failed.progress.status === 'pending' ? holdForList(failed, at) : failed;
+      const fallsBackToEmail = row.claim?.doing === 'post' && failed.progress.status === 'pending';
+      return fallsBackToEmail ? holdForList(failed, at) : failed;
     }
   }
 }

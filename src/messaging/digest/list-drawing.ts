@@ -18,10 +18,15 @@ import { ROWS_AT_ONCE } from '../delivery/lists/collect';
 import { isOpenLine } from '../delivery/lists/list-rows';
 import type { NotificationStore } from '../delivery/store';
 import { partsIn } from '../templates/content';
-import { accountsNamed } from '../templates/phrase';
+import { accountsNamed, type Phrase } from '../templates/phrase';
 import { type DrawnLine, renderList } from './list-blocks';
 import { sortFacts } from './list-facts';
 import { listOpening } from './list-message';
+
+/**
+ * Builds a list's Slack message from the present state of its lines. Each line is another notification's row, whose
+ * engine supplies its text, and whose reader's access is checked as for a message of its own.
+ */
 
 export type ListDrawingDeps = {
   clock: Clock;
@@ -31,7 +36,7 @@ export type ListDrawingDeps = {
   loadSnapshot: Notifier['snapshot'];
 };
 
-/** A row says whether its reader may see the subject of this very snapshot. */
+/** A line whose `row.hidden` says whether the reader is kept from seeing the subject of this snapshot. */
 export type CheckedLine = { readonly row: Notification; readonly snapshot: Snapshot };
 
 /** The rows that the list has room for now. A row that retention has deleted is left out. */
@@ -40,18 +45,18 @@ export async function loadLines(
   list: Notification,
   { members }: ListLines,
 ): Promise<readonly CheckedLine[]> {
-  const all = linesOf(members);
-  const firstShown = new Set(all.slice(0, MAX_LINES).map(([key]) => key));
-  const rows = await deps.notifications.loadAll(shownLines(all).map(([key]) => key));
+  const allLines = linesOf(members);
+  const keysInFirstPost = new Set(allLines.slice(0, MAX_LINES).map(([key]) => key));
+  const rows = await deps.notifications.loadAll(shownLines(allLines).map(([key]) => key));
   const lines = await inParallel(ROWS_AT_ONCE, rows, async (row) => {
     const snapshot = await deps.loadSnapshot(row.record);
-    const isNew = list.claim?.doing !== 'update' || !firstShown.has(row.key);
+    const isNew = list.claim?.doing !== 'update' || !keysInFirstPost.has(row.key);
     return snapshot ? [{ snapshot, row: await recheckAccess(deps, { row, snapshot }, isNew) }] : [];
   });
   return lines.flat();
 }
 
-/** The rules of a single message apply: a yes holds for the snapshot that was checked, and a no is checked each time. */
+/** Checks access for a line that is new to the message, is hidden, or may have changed. Others keep their result. */
 async function recheckAccess(
   { access, clock }: ListDrawingDeps,
   { row, snapshot }: CheckedLine,
@@ -59,16 +64,19 @@ async function recheckAccess(
 ): Promise<Notification> {
   const isUpToDate = !isNew && row.claim === undefined && row.shown >= snapshot.sequence;
   if (isUpToDate && !row.hidden) return row;
+  // This claim isn't stored. It only tells the check whether to treat the line as a new message or as an update.
   const claimed = markClaimed(row, isNew ? 'post' : 'update', clock.now());
-  const found = await causedBy(latestCorrelation(row), () => checkReadersAccess(access, claimed, snapshot));
-  return { ...row, ...toStoredAccess(found) };
+  const readerAccess = await causedBy(latestCorrelation(row), () => checkReadersAccess(access, claimed, snapshot));
+  return { ...row, ...toStoredAccess(readerAccess) };
 }
 
-/** The entries of the open lines that the reader may see. */
-const entriesOf = (lines: readonly CheckedLine[]): readonly ListEntry[] =>
-  lines.flatMap(({ row, snapshot }) => (!row.hidden && isOpenLine(row, snapshot) && snapshot.listEntryOf?.(row)) || []);
+/** Undefined unless the line is open, and the reader may see its subject. */
+function visibleEntryOf({ row, snapshot }: CheckedLine): ListEntry | undefined {
+  if (row.hidden || !isOpenLine(row, snapshot)) return undefined;
+  return snapshot.listEntryOf?.(row);
+}
 
-/** Draws the list of `context.row`. Lines that aren't shown count as they last reported. */
+/** Draws the list of `context.row`. `lines` are those that fit. For the rest, `stored` says which are open. */
 export async function drawList(
   { clock, directory }: Pick<ListDrawingDeps, 'clock' | 'directory'>,
   { stored, lines }: { stored: ListLines; lines: readonly CheckedLine[] },
@@ -76,30 +84,39 @@ export async function drawList(
   behavior: SlackBehavior,
 ): Promise<Message> {
   const { key, slack } = context.row;
-  const all = linesOf(stored.members);
-  const unshown = all.filter(([each]) => !lines.some(({ row }) => row.key === each));
-  const left =
-    lines.filter(({ row, snapshot }) => isOpenLine(row, snapshot)).length +
-    unshown.filter(([, isOpen]) => isOpen).length;
+  const allLines = linesOf(stored.members);
+  const unshown = allLines.filter(([lineKey]) => !lines.some(({ row }) => row.key === lineKey));
+  const openShown = lines.filter(({ row, snapshot }) => isOpenLine(row, snapshot));
+  const openUnshown = unshown.filter(([, isOpen]) => isOpen);
+  const openCount = openShown.length + openUnshown.length;
+
   const isAboutPages = lines.every(({ snapshot }) => snapshot.subject?.kind === 'page');
-  const entries = entriesOf(lines);
+  const entries = lines.flatMap((line) => visibleEntryOf(line) ?? []);
   const { shared, noteOf, isMarked } = sortFacts(entries, { at: clock.now(), timeZone: context.timeZone });
-  const opening = listOpening(stored, { entries, left, isAboutPages, shared });
+  const opening = listOpening(stored, { entries, left: openCount, isAboutPages, shared });
+
   const drawn = await inParallel(ROWS_AT_ONCE, lines, async (line): Promise<readonly DrawnLine[]> => {
     const { row, snapshot } = line;
-    const given = await snapshot.texts.line?.({ ...context, row }, behavior);
-    const [[entry], [click]] = [entriesOf([line]), clicksOn(snapshot, row)];
-    if (given === undefined) return [];
-    if (click !== undefined) return [{ subject: given.subject, note: [activityOf(click)] }];
-    return [{ ...given, note: entry && noteOf(entry), isChanged: entry && isMarked(entry) }];
+    const content = await snapshot.texts.line?.({ ...context, row }, behavior);
+    const entry = visibleEntryOf(line);
+    const [waitingClick] = clicksOn(snapshot, row);
+    if (content === undefined) return [];
+    if (waitingClick !== undefined) return [{ subject: content.subject, note: [activityOf(waitingClick)] }];
+    return [{ ...content, note: entry && noteOf(entry), isChanged: entry && isMarked(entry) }];
   });
-  const parts = drawn
-    .flat()
-    .flatMap(({ state, note = [] }) => [...note, ...(state?.title ?? []), ...(state?.lines.flat() ?? [])]);
+
+  const parts = drawn.flat().flatMap(phraseOfLine);
   const people = await directory.find(accountsNamed([...partsIn(opening), ...parts]), slack?.team);
-  const home = slack && left > 0 && behavior.actionButtons ? { team: slack.team, appId: stored.appId } : undefined;
+  const linksToHome = slack !== undefined && openCount > 0 && behavior.actionButtons;
+  const home = linksToHome ? { team: slack.team, appId: stored.appId } : undefined;
   return renderList(
     { key, opening, lines: drawn.flat(), more: unshown.length, home },
     { ...context, people: peopleInWorkspace(slack?.team, people) },
   );
 }
+
+const phraseOfLine = ({ state, note = [] }: DrawnLine): Phrase => [
+  ...note,
+  ...(state?.title ?? []),
+  ...(state?.lines.flat() ?? []),
+];

@@ -10,7 +10,7 @@ export type ListSetting = { readonly at: Instant; readonly timeZone?: string; re
 
 export const CHANGED = 'Changed';
 
-/** A date that is further away has no time. */
+/** A date within this distance is shown with its time of day. Any other is shown as a day. */
 const NEAR_MS = 2 * DAY_MS;
 
 type SortedFacts = {
@@ -18,41 +18,47 @@ type SortedFacts = {
   readonly shared: Phrase;
   /** What is left to say on an entry's line, apart from the mark `CHANGED`. */
   noteOf(entry: ListEntry): Phrase;
+  /** Whether the line gets the mark `CHANGED`. If all have changed, `shared` says so instead. */
   isMarked(entry: ListEntry): boolean;
 };
 
 /** Sorts the facts of a list's open lines into those that are said once above them, and those that stay on a line. */
 export function sortFacts(entries: readonly ListEntry[], setting: ListSetting): SortedFacts {
-  const keyOf = ({ text }: ListFact): string => asRead(text, setting);
-  const [first = [], ...others] = entries.map((each) => factsOf(each, setting.at));
-  const otherKeys = others.map((facts) => facts.map(keyOf));
-  const common =
-    others.length === 0 ? [] : first.filter((fact) => otherKeys.every((keys) => keys.includes(keyOf(fact))));
-  const commonKeys = common.map(keyOf);
+  const commonFacts = findCommonFacts(entries, setting);
+  const commonKeys = commonFacts.map((fact) => factKey(fact, setting));
   const comparison = comparisonSentence(entries);
-  const purpose = sharedValue(entries, 'purpose');
+  const definitionName = sharedValue(entries, 'purpose');
   const sentences = [
-    ...(purpose ? [[purpose]] : []),
-    ...common.map(({ text, forAll = text }) => forAll),
+    ...(definitionName ? [[definitionName]] : []),
+    ...commonFacts.map(({ text, forAll = text }) => forAll),
     ...(comparison ? [[comparison]] : []),
   ];
   const haveAllChanged = comparison !== undefined && entries.every(({ isChanged }) => isChanged);
   return {
     shared: withShortDates(joinPhrases(sentences.map(withPeriod), ' '), setting),
     noteOf(entry) {
-      const same = entry.sameParts && comparison === undefined ? [[`Same ${entry.sameParts}`]] : [];
-      const own = factsOf(entry, setting.at).filter((fact) => !commonKeys.includes(keyOf(fact)));
-      return withShortDates(joinPhrases([...same, ...own.map(({ text }) => text)], ' · '), setting);
+      const unchangedNote = entry.sameParts && comparison === undefined ? [[`Same ${entry.sameParts}`]] : [];
+      const lineFacts = factsOf(entry, setting.at).filter((fact) => !commonKeys.includes(factKey(fact, setting)));
+      return withShortDates(joinPhrases([...unchangedNote, ...lineFacts.map(({ text }) => text)], ' · '), setting);
     },
     isMarked: ({ isChanged = false }) => isChanged && !haveAllChanged,
   };
 }
 
+/** The facts that every entry has. A single entry keeps its facts on its line. */
+function findCommonFacts(entries: readonly ListEntry[], setting: ListSetting): readonly ListFact[] {
+  const [firstFacts = [], ...otherFacts] = entries.map((entry) => factsOf(entry, setting.at));
+  if (otherFacts.length === 0) return [];
+  const otherKeys = otherFacts.map((facts) => facts.map((fact) => factKey(fact, setting)));
+  return firstFacts.filter((fact) => otherKeys.every((keys) => keys.includes(factKey(fact, setting))));
+}
+
+/** The member's value, if all entries have the same. */
 export const sharedValue = <Name extends keyof ListEntry>(
   entries: readonly ListEntry[],
   name: Name,
 ): ListEntry[Name] | undefined =>
-  entries.every((each) => each[name] === entries[0]?.[name]) ? entries[0]?.[name] : undefined;
+  entries.every((entry) => entry[name] === entries[0]?.[name]) ? entries[0]?.[name] : undefined;
 
 function factsOf({ dueAt, dueDay, facts = [] }: ListEntry, now: Instant): readonly ListFact[] {
   if (dueAt === undefined) return facts;
@@ -61,7 +67,10 @@ function factsOf({ dueAt, dueDay, facts = [] }: ListEntry, now: Instant): readon
   return [...facts, { text: phrase`Due ${due}`, forAll: phrase`They’re due ${due}` }];
 }
 
-/** Undefined unless it covers every line, because a line without a mark then reads as one that hasn't changed. */
+/**
+ * Says how the subjects compare with their last approval, such as "2 changed, and 5 have the same text as approved".
+ * Undefined unless that is known for every line, because a line without the mark would be taken as unchanged.
+ */
 function comparisonSentence(entries: readonly ListEntry[]): string | undefined {
   if (entries.length < 2) return undefined;
   const same = entries.filter(({ isChanged }) => !isChanged);
@@ -78,8 +87,8 @@ const withPeriod = (parts: Phrase): Phrase => (/[.!?]$/.test(String(parts.at(-1)
 const isNear = (date: Instant, { at }: ListSetting): boolean => Math.abs(date - at) <= NEAR_MS;
 
 /** Two facts are the same if they read the same, even if their times are some minutes apart. */
-const asRead = (parts: Phrase, setting: ListSetting): string =>
-  formatPhrase(parts, {
+const factKey = (fact: ListFact, setting: ListSetting): string =>
+  formatPhrase(fact.text, {
     text: String,
     person: String,
     time: (at) => (isNear(at, setting) ? String(Math.floor(at / MINUTE_MS)) : calendarDay(at, setting.timeZone)),
@@ -87,7 +96,8 @@ const asRead = (parts: Phrase, setting: ListSetting): string =>
 
 const withShortDates = (parts: Phrase, setting: ListSetting): Phrase =>
   parts.map((part): PhrasePart => {
-    if (typeof part === 'string' || 'person' in part || part.day || isNear(part.at, setting)) return part;
+    if (typeof part === 'string' || 'person' in part) return part;
+    if (part.day || isNear(part.at, setting)) return part;
     return setting.isEmail
       ? { ...part, day: calendarDay(part.at, setting.timeZone) }
       : { ...part, slackFormat: '{date_short}' };

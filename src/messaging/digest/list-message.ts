@@ -9,6 +9,7 @@ import { joinPhrases, type Phrase, phrase } from '../templates/phrase';
 import { digestCatalog } from './catalog';
 import { CHANGED, type ListSetting, sharedValue, sortFacts } from './list-facts';
 
+/** The templates of lists without a topic. A topic is itself the name of its template. */
 const TEMPLATES = { request: 'requests', reminder: 'reminders', notice: 'overdue' } as const;
 
 /** `entries` are those of the open lines that the reader may see, and `left` counts all open lines. */
@@ -19,7 +20,7 @@ type Opening = {
   readonly shared?: Phrase;
 };
 
-/** Counts what is left, and says once what all of it shares. */
+/** The title and text above a list: how many lines are open, and the facts that they all share. */
 export function listOpening(
   { kind, topic }: Omit<ListRef, 'reader'>,
   { entries, left, isAboutPages, shared = [] }: Opening,
@@ -32,11 +33,12 @@ export function listOpening(
     reason: sharedValue(entries, 'reason'),
     approver: sharedValue(entries, 'inPlaceOf'),
   };
-  const ended = kind === 'notice' ? 'resolved' : 'decided';
-  // Nothing is known here about lines that are hidden, or that didn't fit.
+  const endedTemplate = kind === 'notice' ? 'resolved' : 'decided';
+  const template = left === 0 ? endedTemplate : (topic ?? TEMPLATES[kind]);
+  // The shared facts may not hold for lines that are hidden or didn't fit, so the text then says which it means.
   const scope = entries.length < left ? `About the ${entries.length} named below and still open: ` : '';
   const notes = shared.length === 0 ? [] : [phrase`${scope}${shared}`];
-  return { ...digestCatalog.say(left === 0 ? ended : (topic ?? TEMPLATES[kind]), values), notes, isAboutPages };
+  return { ...digestCatalog.say(template, values), notes, isAboutPages };
 }
 
 /** The content of an emailed list, whose entries are in the order to show. */
@@ -48,18 +50,19 @@ export function listContent(
   const { shared, noteOf, isMarked } = sortFacts(entries, { ...setting, isEmail: true });
   const isAboutPages = entries.every(({ subject }) => subject.kind === 'page');
   const factsOf = (entry: ListEntry): readonly Phrase[] =>
-    [isMarked(entry) ? [CHANGED] : [], noteOf(entry)].filter((each) => each.length > 0);
+    [isMarked(entry) ? [CHANGED] : [], noteOf(entry)].filter((fact) => fact.length > 0);
   return {
     ...listOpening(list, { entries, left: entries.length, isAboutPages, shared }),
     list: entries
       .slice(0, MAX_LINES)
-      .map((each) => ({ subject: each.subject, note: joinPhrases(factsOf(each), ' · ') })),
-    facts: restOf(entries.length - MAX_LINES),
+      .map((entry) => ({ subject: entry.subject, note: joinPhrases(factsOf(entry), ' · ') })),
+    facts: moreLinesNote(entries.length - MAX_LINES),
   };
 }
 
-export const restOf = (count: number): readonly string[] => (count > 0 ? [`… and ${count} more`] : []);
+export const moreLinesNote = (count: number): readonly string[] => (count > 0 ? [`… and ${count} more`] : []);
 
+/** Sorts subjects that changed since their approval first, then by deadline, then by key and title. */
 export const byUrgency = (one: ListEntry, other: ListEntry): number =>
   Number(other.isChanged ?? false) - Number(one.isChanged ?? false) ||
   (one.dueAt ?? Number.MAX_SAFE_INTEGER) - (other.dueAt ?? Number.MAX_SAFE_INTEGER) ||
@@ -74,7 +77,7 @@ export const renderListMail = (content: MessageContent, reading: ReaderContext, 
     { why: 'Baton sent this list instead of one email for each approval.' },
   );
 
-/** Leaves out the entries, because an admin who can open one of their subjects may not be allowed to see the others. */
+/** The text that History keeps: only the opening, because an admin may not be allowed to see every line's subject. */
 export const listTranscript = (content: MessageContent, reading: ReaderContext): Transcript => ({
   ...toTranscript(mailOpening({ ...content, notes: [] }, reading), [...reading.people.values()]),
   isCut: true,

@@ -7,7 +7,10 @@ import type { DescribedRow, NotificationDetails } from '../delivery/describe';
 import { listKeyOf } from '../delivery/lists/list-rows';
 import { drawList, type ListDrawingDeps, loadLines } from './list-drawing';
 
-/** Keeps a posted list up to date. If Slack loses it while a line is open, it is sent again like any other message. */
+/**
+ * Lets ordinary delivery keep a posted list up to date, and post it again if it is deleted while a line is open. A list
+ * has no record and no events, so its snapshot is made from its own row, and there is nothing to relay.
+ */
 export function createListNotifier(deps: ListDrawingDeps): Notifier {
   function textsOf(stored: ListLines): Texts {
     return {
@@ -23,14 +26,16 @@ export function createListNotifier(deps: ListDrawingDeps): Notifier {
     { record, wanted, recipient, progress, former, misdelivered }: Notification,
     lines: ListLines,
   ): Snapshot {
-    const isOpen = lines.members.some(([, each]) => each);
+    const hasOpenLine = lines.members.some(([, isOpen]) => isOpen);
+    const wasRetracted = former !== undefined && former.length > 0;
+    const wentToWrongUser = misdelivered || wasRetracted;
     return {
       record,
       sequence: wanted,
       groupOf: () => undefined,
       // The rows of a list that went to the wrong person are sent again by themselves.
-      obsoleteReason: () => (misdelivered || former?.length ? 'list-not-posted' : undefined),
-      isAwaited: () => isOpen && progress.status !== 'suppressed' && !misdelivered && !former?.length,
+      obsoleteReason: () => (wentToWrongUser ? 'list-not-posted' : undefined),
+      isAwaited: () => hasOpenLine && progress.status !== 'suppressed' && !wentToWrongUser,
       accountsIn: () => (recipient === undefined || isExternal(recipient) ? [] : [recipient]),
       texts: textsOf(lines),
     };
@@ -45,13 +50,14 @@ export function createListNotifier(deps: ListDrawingDeps): Notifier {
   };
 }
 
-/** A list is kept for as long as one of its rows is. */
+/** When the list closed, for retention: never while one of its rows is left, and long ago once they are all gone. */
 export async function loadListClosedAt(
   { notifications }: Pick<ListDrawingDeps, 'notifications'>,
   record: string,
 ): Promise<Instant> {
   const members = (await notifications.load(listKeyOf(record)))?.lines?.members ?? [];
-  return (await notifications.loadAll(members.map(([key]) => key))).length > 0 ? NEVER : 0;
+  const remainingRows = await notifications.loadAll(members.map(([key]) => key));
+  return remainingRows.length > 0 ? NEVER : 0;
 }
 
 export const describeLists = (rows: readonly DescribedRow[]): ReadonlyMap<string, NotificationDetails> =>

@@ -26,26 +26,29 @@ type Deps = Omit<DigestServices, 'inboxes'> & CollectorDeps & { config: Config }
 
 /** Sends the rows that wait for a reader, if their time has come. */
 export const sendList = (deps: Deps, list: ListRef): Promise<void> =>
-  createBursts(deps).whenDue(list, async (oldest) =>
-    createListDelivery(deps, list, await openReader(deps, list))(oldest),
-  );
+  createBursts(deps).whenDue(list, async (oldest) => {
+    const deliver = createListDelivery(deps, list, await openReader(deps, list));
+    return deliver(oldest);
+  });
 
 /** Looks the reader up again, because their Slack user and their settings may have changed while the rows waited. */
 async function openReader(deps: Deps, list: ListRef): Promise<ListReader> {
   const { reader, kind, topic } = list;
   const { store, clock, log, directory, connections, homes } = deps;
-  const [outages, preferences] = [createOutages(deps, 'slack'), createPreferences(deps)];
+  const outages = createOutages(deps, 'slack');
+  const preferences = createPreferences(deps);
   const values = await store.getMany([WORDING, outages.ref, ...preferences.refs([reader])]);
   outages.learn(values);
-  const own = preferences.of(reader, values);
-  const route = routeFor(own?.mechanism, (await connections.all()).mechanism);
+  const readerSettings = preferences.of(reader, values);
+  const route = routeFor(readerSettings?.mechanism, (await connections.all()).mechanism);
   const person = (await directory.find([reader])).get(reader);
 
+  /** The list as an email shows it. A post draws its own lines, and uses this content only for History's text. */
   async function compose(members: readonly ListMember[]): Promise<[MessageContent, ReaderContext]> {
-    const entries = new Map(members.map(({ row, entry }) => [row.record, entry]));
+    const entryByRecord = new Map(members.map(({ row, entry }) => [row.record, entry]));
     const deadlineZone = members.map(({ row, snapshot }) => snapshot.timeZoneOf?.(row)).find(Boolean);
-    const timeZone = own?.timeZone ?? person?.timeZone ?? deadlineZone;
-    const content = listContent(list, [...entries.values()], { at: clock.now(), timeZone });
+    const timeZone = readerSettings?.timeZone ?? person?.timeZone ?? deadlineZone;
+    const content = listContent(list, [...entryByRecord.values()], { at: clock.now(), timeZone });
     return [
       content,
       {
@@ -58,30 +61,34 @@ async function openReader(deps: Deps, list: ListRef): Promise<ListReader> {
   }
 
   return {
-    quietUntil: own && quietHoursEnd(own, clock.now()),
+    quietUntil: readerSettings && quietHoursEnd(readerSettings, clock.now()),
     address: (row) => withSlackUser(withRoute(row, route), person),
 
     async post(members, record) {
-      const to = requireSlackUser(person);
+      const slackUser = requireSlackUser(person);
       const [content, reading] = await compose(members);
-      const appId = await resolveAppId(deps, to.team);
-      const stored = { kind, topic, appId, members: members.map(({ row }) => [row.key, true] as const) };
+      const appId = await resolveAppId(deps, slackUser.team);
+      const openMembers = members.map(({ row }) => [row.key, true] as const);
+      const stored = { kind, topic, appId, members: openMembers };
+      // The list's row is stored before the post, so that a click finds it even if Slack never confirms the post.
       const row = await createListRows(deps).reserve(record, {
         reader,
-        slack: { team: to.team, user: to.user },
+        slack: { team: slackUser.team, user: slackUser.user },
         lines: stored,
       });
-      const shown = new Set(shownLines(linesOf(stored.members)).map(([key]) => key));
+      const shownKeys = new Set(shownLines(linesOf(stored.members)).map(([key]) => key));
+      // A row becomes a member only if its reader can open the subject, so access needs no second check.
       const lines = members
-        .filter((each) => shown.has(each.row.key))
-        .map((each) => ({ ...each, row: { ...each.row, ...toStoredAccess('yes') } }));
+        .filter((member) => shownKeys.has(member.row.key))
+        .map((member) => ({ ...member, row: { ...member.row, ...toStoredAccess('yes') } }));
       const message = await drawList(deps, { stored, lines }, { ...reading, row }, (await connections.all()).settings);
-      const posted = await createSlackSender({ ...deps, outages }).sendDirect(to, () => message, 'list');
+      const posted = await createSlackSender({ ...deps, outages }).sendDirect(slackUser, () => message, 'list');
       return { posted, transcript: listTranscript(content, reading) };
     },
 
     async email(members, key) {
       const [content, reading] = await compose(members);
+      // Jira can send an email only as a notification about a work item.
       const workItem = members.find(({ entry }) => entry.subject.kind === 'work-item')?.entry.subject.id;
       const { url } = await homes.resolveHome(reader, workItem === undefined ? 'page' : 'work-item');
       await createEmailSender(deps).sendEmail(reader, renderListMail(content, reading, url), { key, workItem });
@@ -90,7 +97,7 @@ async function openReader(deps: Deps, list: ListRef): Promise<ListReader> {
   };
 }
 
-/** Only Slack knows the ID of an app that was set up by hand. */
+/** The Slack app's ID, for the link to App Home. If the app was set up by hand, only Slack knows it. */
 async function resolveAppId({ connections, http, config }: Deps, team: SlackTeamId): Promise<string> {
   const token = await createClientLoader({ connections, clientOf: ({ botToken }) => botToken })(team);
   return (await connections.all()).client?.appId ?? findAppId({ http, apiUrl: config.slackApiUrl }, token);

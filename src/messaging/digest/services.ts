@@ -57,11 +57,14 @@ export async function sendDigests(deps: DigestServices, accounts: readonly Accou
       inbox.tasks.filter(({ isPaused }) => !isPaused),
       wallClock.endOfDay(timeZone, at),
     );
-    // Hidden work items have no key. An empty digest isn't sent, so skip the lookup for its link.
-    const opensJira =
-      tasks.length === 0 || tasks.some(({ subject }) => subject.kind === 'work-item' && subject.key !== '');
+    // The digest links to My work in a product that the reader has. A visible work item, one with a key, proves that
+    // they have Jira. Otherwise that takes a lookup, which an empty digest skips because it isn't sent.
+    const seesWorkItem = tasks.some(({ subject }) => subject.kind === 'work-item' && subject.key !== '');
+    const opensJira = seesWorkItem || tasks.length === 0;
     const home = await homes.resolveHome(account, opensJira ? 'work-item' : undefined);
-    const others = peopleIn(groups.flatMap((group) => group.tasks)).flatMap((id) => (isExternal(id) ? [] : [id]));
+    const namedAccounts = peopleIn(groups.flatMap((group) => group.tasks)).flatMap((id) =>
+      isExternal(id) ? [] : [id],
+    );
     return {
       account,
       at,
@@ -69,21 +72,21 @@ export async function sendDigests(deps: DigestServices, accounts: readonly Accou
       tasks,
       groups,
       requests: inbox.requests.filter(({ waitsForOthers, isPaused }) => waitsForOthers && !isPaused),
-      people: await directory.find([...new Set([account, ...others])]),
+      people: await directory.find([...new Set([account, ...namedAccounts])]),
       pageUrl: home.url,
       isWithoutJira: home.product === 'confluence',
       wording: await wording(),
     };
   }
 
-  const retries = new Map<AccountId, number>();
+  const retryDelaysMs = new Map<AccountId, number>();
   const digests = createDigests({
     clock,
     log,
     preferences: createPreferences(deps),
     loadWallClock,
     outages,
-    retryIn: (account, delayMs) => retries.set(account, delayMs),
+    retryIn: (account, delayMs) => retryDelaysMs.set(account, delayMs),
     policy: async () => (await connections.all()).mechanism,
     isActive: async (account) => (await profiles.fetchByIds([account])).get(account)?.active === true,
     buildContent,
@@ -91,7 +94,14 @@ export async function sendDigests(deps: DigestServices, accounts: readonly Accou
     email: createDigestMail(createEmailSender({ jira, mail })),
   });
   await runEach(log, 'digest', accounts, digests.run);
-  if (retries.size === 0) return;
-  const delaySeconds = Math.max(1, Math.ceil(Math.max(...retries.values()) / 1_000));
-  await deps.queue.push('commands', digestsTask.of({ type: 'digests', digests: [...retries.keys()] }), delaySeconds);
+  if (retryDelaysMs.size === 0) return;
+
+  // One task retries all failed posts, once the last of them is due.
+  const longestDelayMs = Math.max(...retryDelaysMs.values());
+  const delaySeconds = Math.max(1, Math.ceil(longestDelayMs / 1_000));
+  await deps.queue.push(
+    'commands',
+    digestsTask.of({ type: 'digests', digests: [...retryDelaysMs.keys()] }),
+    delaySeconds,
+  );
 }

@@ -242,7 +242,7 @@ describe('a digest that cannot be posted', () => {
   it.each([
     ['the workspace is not connected', 'not-connected', 'no-mail-api'],
     ['the mail service refuses', 'no-slack-user', 'mail-key-refused'],
-  ])('or emailed records both reasons and is scheduled for the next day, if %s', async (_what, reason, mail) => {
+  ])('records both reasons and waits a day if the email fails too: %s', async (_what, reason, mail) => {
     const { run, stored, due, log } = await given({ posts: [refused(reason)], mails: [refused(mail)] });
 
     await run();
@@ -327,7 +327,7 @@ describe('an invocation that crashes', () => {
     };
   };
 
-  it('while posting leaves the digest to be emailed, never posted again', async () => {
+  it('leads to an email, and no second post, if it was posting', async () => {
     let store: StoreInterceptor = dyingAfter(1);
     const { run, did, due, clock, stored } = await given({ around: (call, effect) => store(call, effect) });
 
@@ -344,7 +344,7 @@ describe('an invocation that crashes', () => {
     expect(await stored()).toMatchObject({ last: { status: 'fallen-back', reason: 'answer-not-seen' } });
   });
 
-  it('while emailing does not cause a second email', async () => {
+  it('causes no second email if it was emailing', async () => {
     let store: StoreInterceptor = dyingAfter(3);
     const { run, did, clock, stored, log, due } = await given({
       posts: [refused('no-slack-user')],
@@ -364,7 +364,7 @@ describe('an invocation that crashes', () => {
     expect(log.events()).toContain('digest-ended');
   });
 
-  it('or stalls, and then finishes late, does not interfere with the next invocation', async () => {
+  it('does not disturb the next invocation if it only stalled and finishes late', async () => {
     const all = await given({
       mails: [new TransientError('mail-rate-limited', { retryAfterMs: 30_000 })],
       async meanwhile() {
@@ -385,7 +385,7 @@ describe('an invocation that crashes', () => {
     });
   });
 
-  it('before claiming the digest leaves it to the next invocation', async () => {
+  it('leaves the digest to the next invocation if it had no claim yet', async () => {
     let store: StoreInterceptor = dyingAfter(0);
     const { run, did, due } = await given({ around: (call, effect) => store(call, effect) });
 
