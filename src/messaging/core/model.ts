@@ -15,7 +15,7 @@ export const KINDS = [
   'notice',
   /** The property on the subject that makes its state searchable. */
   'state-property',
-  /** A comment on the subject, once the outcome is final. */
+  /** A comment on the subject: about a final outcome, about a new holder, or with news for customers. */
   'outcome-comment',
   /** An action on the subject, such as a transition, once the outcome is final. */
   'effect',

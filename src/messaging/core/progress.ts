@@ -23,7 +23,7 @@ import {
 /**
  * How a notification's row changes during delivery. It gets a route (`withRoute`, `withSlackUser`), is claimed for one
  * attempt (`markClaimed`), and then records the result (`markDelivered`, `markFailed`). If a route fails for good,
- * `giveUpRoute` moves on to the next, so a message that may have arrived is never repeated the same way.
+ * `giveUpRoute` moves on to the next. The verdict `unknown` for a post or an email also ends its route.
  *
  * A row with `isOwedInSlack` is the exception throughout: it has arrived by email, and an admin has asked to post it in
  * Slack too. If that fails, the email stands.
