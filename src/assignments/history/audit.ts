@@ -19,6 +19,7 @@ const KINDS: Partial<Record<AssignmentEvent['type'], Description['kind']>> = {
   'assignment.forbidden': 'write',
   'assignment.repaired': 'repair',
 };
+/** Events that report what someone did in Jira itself, and not through Baton. */
 const SEEN_IN_JIRA: ReadonlySet<string> = new Set([
   'assignment.overridden',
   'assignment.started',
@@ -26,18 +27,22 @@ const SEEN_IN_JIRA: ReadonlySet<string> = new Set([
   'assignment.stopped',
   'assignment.closed',
 ]);
+/** The audit log explains a choice to no one in particular, with the details that a lead or an admin may see. */
+const ANY_ADMIN = { id: toAccountId(''), isInCharge: true };
 
+/** Puts the audit entries of assignments into words. Entries of other records get no description. */
 export const assignmentAuditWords =
   ({ pools }: Deps): DescriberFor =>
   async () => {
-    const names = new Map((await pools.list()).map(({ id, name }) => [id, name]));
+    const poolNames = new Map((await pools.list()).map(({ id, name }) => [id, name]));
     return (entry) => {
-      const logged = parse(entry);
+      const logged = parseLoggedEvent(entry);
       const on = { kind: 'work-item', id: entry.record.slice(ASSIGNMENT_PREFIX.length) } as const;
-      return logged && { ...describe(logged, names), on };
+      return logged && { ...describe(logged, poolNames), on };
     };
   };
 
+/** Lets the audit log find what belongs to one work item, or to one pool. */
 export const createAssignmentAudit = ({ assignments, pools, ...ports }: Deps & PoolMessageDeps): EngineAudit => ({
   async loadAuditedRecords({ kind, id }) {
     const stored = kind === 'page' ? undefined : await assignments.load(assignmentId(id));
@@ -45,11 +50,11 @@ export const createAssignmentAudit = ({ assignments, pools, ...ports }: Deps & P
     return [
       {
         ...stored,
-        outbox: stored.outbox.map((each) => toAuditEntry(stored, each)),
+        outbox: stored.outbox.map((entry) => toAuditEntry(stored, entry)),
         holdingsFrom: (entries) =>
           holdingsOf(
             stored.state,
-            entries.flatMap((entry) => parse(entry) ?? []),
+            entries.flatMap((entry) => parseLoggedEvent(entry) ?? []),
           ),
       },
     ];
@@ -62,27 +67,29 @@ export const createAssignmentAudit = ({ assignments, pools, ...ports }: Deps & P
     },
 
     isOfPool: (entry, id) =>
-      [id, scheduleId(id)].includes(entry.record) || [entry.event.pool, parse(entry)?.context.pool].includes(id),
+      [id, scheduleId(id)].includes(entry.record) ||
+      [entry.event.pool, parseLoggedEvent(entry)?.context.pool].includes(id),
 
     findPoolMessages: (messages, id) => findPoolMessages(ports, messages, id),
   },
 });
 
-function parse(entry: AuditEntry): LoggedEvent | undefined {
+function parseLoggedEvent(entry: AuditEntry): LoggedEvent | undefined {
   const event = entry.record.startsWith(ASSIGNMENT_PREFIX) ? assignmentEvent.safeParse(entry.event).data : undefined;
   return event && { at: entry.at, event, context: eventContext.safeParse(entry.context).data ?? {} };
 }
 
 function describe({ event, context }: LoggedEvent, poolNames: ReadonlyMap<string, string>): Description {
   const { pool, table, via, holders, states } = context;
+  const [formerHolder, newHolder] = holders ?? [];
   return {
     kind: KINDS[event.type] ?? 'event',
     text: sentenceOf(event),
     happenedAt: 'changedAt' in event ? event.changedAt : undefined,
     remark: 'reason' in event ? event.reason : undefined,
     source: SEEN_IN_JIRA.has(event.type) ? 'jira' : via,
-    from: holders?.[0] ?? undefined,
-    to: holders?.[1] ?? undefined,
+    from: formerHolder ?? undefined,
+    to: newHolder ?? undefined,
     before: states?.[0],
     after: states?.[1],
     pool: pool && (poolNames.get(pool) ?? pool),
@@ -92,7 +99,7 @@ function describe({ event, context }: LoggedEvent, poolNames: ReadonlyMap<string
 }
 
 function describeChoice(resolved: AssignmentResolvedEvent): Partial<Description> {
-  const { candidates } = toExplanation(resolved, { id: toAccountId(''), isInCharge: true });
+  const { candidates } = toExplanation(resolved, ANY_ADMIN);
   return {
     pool: resolved.poolName,
     rule: { name: resolved.ruleName, version: resolved.table },

@@ -6,10 +6,16 @@ import { createBundles, currentMembers, membersAt } from '../slack/bundles/bundl
 import { scheduleCodec } from '../store/schedule-store';
 import { createAssignmentQueries } from '../store/store';
 
+/**
+ * Tells retention when a record closed, which is when its notifications start to age. `NEVER` keeps them, because the
+ * record is still open or has events to relay. 0 means that only their own age counts.
+ */
+
 /** The time at which the last of these assignments closed. */
 export async function loadAssignmentsCloseTime({ store }: Host, ids: readonly string[]): Promise<Instant> {
   const stored = await createAssignmentQueries(store).loadMany(ids);
-  return Math.max(0, ...stored.map(({ state, outbox }) => (outbox.length > 0 ? NEVER : (state.closed?.at ?? NEVER))));
+  const closeTimes = stored.map(({ state, outbox }) => (outbox.length > 0 ? NEVER : (state.closed?.at ?? NEVER)));
+  return Math.max(0, ...closeTimes);
 }
 
 export async function loadBundleCloseTime(host: Host, id: string): Promise<Instant> {

@@ -8,30 +8,39 @@ import { foundInJira, ruleSentenceOf, sentenceOf } from './audit-words';
 
 export type LoggedEvent = { readonly at: Instant; readonly event: AssignmentEvent; readonly context: EventContext };
 
-/** Lists who held the work item, when, and why. `log` is sorted oldest first, and its beginning may be missing. */
+/**
+ * Lists who held the work item, when, and why. A holding without a `person` is a period in which no one did. `log` is
+ * sorted oldest first, and its beginning may be missing.
+ */
 export function holdingsOf(assignment: Assignment, log: readonly LoggedEvent[]): readonly Holding[] {
-  const all: Holding[] = [];
+  const holdings: Holding[] = [];
 
   /** Baton can adopt Jira's assignee without an event. Only the next change or the current state reveals that. */
-  function catchUp(person: string | undefined, since: Instant | undefined): void {
-    if (person === undefined || since === undefined || all.at(-1)?.person === person) return;
-    all.push({ person, from: since, reasons: [foundInJira(person)] });
+  function addUnloggedHolder(person: string | undefined, since: Instant | undefined): void {
+    if (person === undefined || since === undefined || holdings.at(-1)?.person === person) return;
+    holdings.push({ person, from: since, reasons: [foundInJira(person)] });
   }
 
   for (const [index, logged] of log.entries()) {
     const { event, context } = logged;
-    const [from, to] = context.holders?.map((id) => id ?? undefined) ?? [];
-    catchUp(from, context.since);
-    const at = startOf(logged, all.at(-1));
-    if (to !== undefined) all.push({ person: to, from: at, reasons: reasonsFor(to, log.slice(0, index + 1)) });
-    else if (from !== undefined || isTurningPoint(event, all.at(-1))) {
-      all.push({ from: at, isClosed: event.type === 'assignment.closed', reasons: [withReason(event)] });
-    } else if (isPartOfSearch(event)) all.push(...all.splice(-1).map((last) => withStep(last, event)));
+    const [formerHolder, newHolder] = context.holders?.map((id) => id ?? undefined) ?? [];
+    addUnloggedHolder(formerHolder, context.since);
+
+    const latest = holdings.at(-1);
+    const from = startOf(logged, latest);
+    if (newHolder !== undefined) {
+      holdings.push({ person: newHolder, from, reasons: reasonsFor(newHolder, log.slice(0, index + 1)) });
+    } else if (formerHolder !== undefined || opensOrCloses(event, latest)) {
+      holdings.push({ from, isClosed: event.type === 'assignment.closed', reasons: [sentenceWithReason(event)] });
+    } else if (latest !== undefined && isPartOfSearch(event)) {
+      holdings[holdings.length - 1] = withSearchStep(latest, event);
+    }
   }
   const holder = activeHolderOf(assignment);
-  catchUp(holder?.id, holder?.since);
-  return all
-    .map((each, index) => ({ ...each, until: all[index + 1]?.from }))
+  addUnloggedHolder(holder?.id, holder?.since);
+
+  return holdings
+    .map((holding, index) => ({ ...holding, until: holdings[index + 1]?.from }))
     .filter(({ from, until }) => from !== until);
 }
 
@@ -40,8 +49,9 @@ const startOf = ({ at, event }: LoggedEvent, last: Holding | undefined): Instant
   Math.max(('changedAt' in event ? event.changedAt : undefined) ?? at, last?.from ?? 0);
 
 /** Whether the event creates, closes or reopens a work item that has no holder. */
-function isTurningPoint(event: AssignmentEvent, last: Holding | undefined): boolean {
-  if (event.type !== 'assignment.requested') return event.type === 'assignment.closed';
+function opensOrCloses(event: AssignmentEvent, last: Holding | undefined): boolean {
+  if (event.type === 'assignment.closed') return true;
+  if (event.type !== 'assignment.requested') return false;
   return last === undefined ? event.cause === 'created' : last.isClosed === true;
 }
 
@@ -53,10 +63,10 @@ const isPartOfSearch = ({ type }: AssignmentEvent): boolean =>
   type === 'assignment.released';
 
 /** The steps of a search explain why the work item had no holder. */
-const withStep = (holding: Holding, event: AssignmentEvent): Holding =>
-  holding.person === undefined ? { ...holding, reasons: [...holding.reasons, withReason(event)] } : holding;
+const withSearchStep = (holding: Holding, event: AssignmentEvent): Holding =>
+  holding.person === undefined ? { ...holding, reasons: [...holding.reasons, sentenceWithReason(event)] } : holding;
 
-const withReason = (event: AssignmentEvent): AuditText =>
+const sentenceWithReason = (event: AssignmentEvent): AuditText =>
   'reason' in event && event.reason !== undefined
     ? [...sentenceOf(event), `:${quoted(event.reason)}`]
     : sentenceOf(event);
@@ -67,19 +77,29 @@ function reasonsFor(person: string, log: readonly LoggedEvent[]): readonly Audit
   const last = events.at(-1);
   if (last?.type === 'assignment.overridden') return [sentenceOf(last)];
   if (last?.type === 'assignment.reassigned' && (last.how === 'chosen' || last.how === 'taken-over'))
-    return [withReason(last)];
+    return [sentenceWithReason(last)];
 
   const choice = events.findLast((event) => event.type === 'assignment.resolved');
-  const isChosen =
+  const cameThroughBaton =
     last?.type === 'assignment.accepted' ||
     last?.type === 'assignment.reassigned' ||
     (last === choice && choice?.outcome === 'assigned');
-  if (last === undefined || !isChosen) return [foundInJira(person)];
-  if (choice?.to !== person) return [withReason(last)];
+  if (last === undefined || !cameThroughBaton) return [foundInJira(person)];
+  if (choice?.to !== person) return [sentenceWithReason(last)];
+  return reasonsForChoice(events, choice, last);
+}
+
+/** For a person whom Baton chose: the request, the rule, the choice, and the `last` event, such as their acceptance. */
+function reasonsForChoice(
+  events: readonly AssignmentEvent[],
+  choice: Extract<AssignmentEvent, { type: 'assignment.resolved' }>,
+  last: AssignmentEvent,
+): readonly AuditText[] {
   const request = events.findLast((event) => event.type === 'assignment.requested');
-  return [
-    ...(request === undefined || request.cause === 'created' ? [] : [withReason(request)]),
-    ...(choice.why === 'named' ? [] : [ruleSentenceOf(choice)]),
-    ...[...new Set([choice, last])].map(sentenceOf),
-  ];
+  const reasons: AuditText[] = [];
+  if (request !== undefined && request.cause !== 'created') reasons.push(sentenceWithReason(request));
+  if (choice.why !== 'named') reasons.push(ruleSentenceOf(choice));
+  reasons.push(sentenceOf(choice));
+  if (last !== choice) reasons.push(sentenceOf(last));
+  return reasons;
 }

@@ -6,11 +6,14 @@ import type { MessageRef } from '../../features/audit/engine';
 import { ASSIGNMENT_PREFIX, assignmentId } from '../core/assignment';
 import { scheduleId } from '../core/on-call/id';
 import { eventSequence } from '../notify/keys';
-import { BUNDLE_PREFIX, createBundles, type Member } from '../slack/bundles/bundles';
+import { BUNDLE_PREFIX, createBundles } from '../slack/bundles/bundles';
 import { createAssignmentQueries } from '../store/store';
 import { summaryId } from '../team-load/summaries/id';
 
 export type PoolMessageDeps = Pick<Ports, 'store' | 'clock' | 'correlation'>;
+
+/** The event that caused a message: the ID of its assignment, and its sequence number there. */
+type EventRef = { readonly id: string; readonly sequence: number };
 
 const MAX_CONCURRENT = 4;
 
@@ -24,32 +27,47 @@ export async function findPoolMessages(
   messages: readonly MessageRef[],
   pool: string,
 ): Promise<readonly string[]> {
-  const found = await inParallel(MAX_CONCURRENT, messages, async (each) => ({
-    ...each,
-    members: await loadMembers(deps, each),
+  const messagesWithCauses = await inParallel(MAX_CONCURRENT, messages, async (message) => ({
+    ...message,
+    causes: await loadCauses(deps, message),
   }));
-  const keyOf = ({ id, round }: Member): string => auditKey(id, round);
-  const members = [...new Map(found.flatMap((each) => each.members).map((each) => [keyOf(each), each])).values()];
-  const entries = await deps.store.getMany(members.map((each) => ({ entity: 'audit', key: keyOf(each) })));
-  const withoutEvent = new Set(members.flatMap((each) => (entries.has(keyOf(each)) ? [] : [each.id])));
-  const assignments = await createAssignmentQueries(deps.store).loadMany([...withoutEvent]);
-  const currentPools = new Map(assignments.map(({ id, state }) => [id, state.routing?.pool]));
+  const poolOf = await loadPoolLookup(
+    deps,
+    messagesWithCauses.flatMap(({ causes }) => causes),
+  );
 
-  function poolOf(member: Member): unknown {
-    if (!entries.has(keyOf(member))) return currentPools.get(member.id);
-    const { event, context } = parseEntry(entries.get(keyOf(member)));
-    return event.pool ?? asRecord(context).pool;
-  }
-
-  const own = [scheduleId(pool), summaryId(pool)];
-  return found
-    .filter((each) => own.includes(each.record) || each.members.some((member) => poolOf(member) === pool))
+  const poolRecords = [scheduleId(pool), summaryId(pool)];
+  return messagesWithCauses
+    .filter(({ record, causes }) => poolRecords.includes(record) || causes.some((cause) => poolOf(cause) === pool))
     .map(({ key }) => key);
 }
 
-async function loadMembers(deps: PoolMessageDeps, message: MessageRef): Promise<readonly Member[]> {
+/** An assignment's message has one cause, a bundle's has one for each work item, and other messages have none. */
+async function loadCauses(deps: PoolMessageDeps, message: MessageRef): Promise<readonly EventRef[]> {
   const { record } = message;
-  if (record.startsWith(ASSIGNMENT_PREFIX)) return [{ id: record, round: eventSequence(message) }];
-  const bundle = record.startsWith(BUNDLE_PREFIX) ? await createBundles(deps).records.load(record) : undefined;
-  return bundle?.state.members.map(([item, asked]) => ({ id: assignmentId(item), round: asked })) ?? [];
+  if (record.startsWith(ASSIGNMENT_PREFIX)) return [{ id: record, sequence: eventSequence(message) }];
+  if (!record.startsWith(BUNDLE_PREFIX)) return [];
+  const bundle = await createBundles(deps).records.load(record);
+  return bundle?.state.members.map(([item, sequence]) => ({ id: assignmentId(item), sequence })) ?? [];
 }
+
+/** The lookup returns the pool in an event's audit entry or, without an entry, the work item's current pool. */
+async function loadPoolLookup(
+  { store }: PoolMessageDeps,
+  causes: readonly EventRef[],
+): Promise<(cause: EventRef) => unknown> {
+  const keys = new Set(causes.map(auditKeyOf));
+  const entries = await store.getMany([...keys].map((key) => ({ entity: 'audit', key })));
+  const idsWithoutEntry = new Set(causes.filter((cause) => !entries.has(auditKeyOf(cause))).map(({ id }) => id));
+  const assignments = await createAssignmentQueries(store).loadMany([...idsWithoutEntry]);
+  const currentPools = new Map(assignments.map(({ id, state }) => [id, state.routing?.pool]));
+
+  return (cause) => {
+    const key = auditKeyOf(cause);
+    if (!entries.has(key)) return currentPools.get(cause.id);
+    const { event, context } = parseEntry(entries.get(key));
+    return event.pool ?? asRecord(context).pool;
+  };
+}
+
+const auditKeyOf = ({ id, sequence }: EventRef): string => auditKey(id, sequence);
