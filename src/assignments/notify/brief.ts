@@ -2,11 +2,17 @@ import { type Phrase, phrase } from '../../messaging/templates/phrase';
 import type { Person } from '../../site/people/core/model';
 import type { Assignment, Demand } from '../schema/assignment-schema';
 
-/** The priority, type, reporter and SLA, during a search or a question to the lead, or for a holder who got no offer. */
+/**
+ * A work item's brief is its priority, type, reporter and SLA. It is stored in the search for an assignee, in
+ * `attention` while the lead is asked, or with a holder who got no offer.
+ */
 export const briefOf = ({ search, escalation, attention, holder }: Assignment): Demand['brief'] =>
   search?.demand?.brief ?? (escalation && attention) ?? holder?.brief;
 
-/** The fact lines, if any, and the person named in them. */
+/**
+ * The brief as lines, such as "High priority · Bug · Reported by Ada". `named` lists the reporter, so that their name
+ * can be erased from stored messages.
+ */
 export function briefFacts({ priority, type, reporter, sla }: Demand['brief'] = {}): {
   facts: readonly Phrase[];
   named: readonly Person[];

@@ -13,7 +13,7 @@ type AssignmentCard = {
   readonly brief: readonly Phrase[];
   /** The people whom `brief` names in plain text. */
   readonly named: readonly Person[];
-  /** The three below describe a reassignment that is waiting, and are empty otherwise. First, who asked and why. */
+  /** Who asked for a reassignment, and why. Like the next two, it is empty unless Baton is looking for an assignee. */
   readonly handOver: Phrase;
   /** The change of the work item that led to it, and whether its holder is off duty. */
   readonly change: Phrase;
@@ -24,25 +24,32 @@ type AssignmentCard = {
 /** `reader` is undefined for a channel. */
 export function assignmentCardOf(assignment: Assignment, reader: AccountId | undefined): AssignmentCard {
   const { search, holder } = assignment;
-  const { facts: brief, named } = briefFacts(reader && briefOf(assignment));
-  const change = search?.cause === 'hand-over' || holder !== undefined ? search?.change : undefined;
-  const changed = change === undefined ? [] : [`${changeText(change, { showsValues: reader !== undefined })}.`];
+  const { facts: brief, named } = briefFacts(reader === undefined ? undefined : briefOf(assignment));
   return {
     brief,
     named,
     handOver: handOverText(assignment, reader),
-    change: joinPhrases(
-      [search?.cause === 'reopened' ? [REOPENED] : [], changed, unattendedText(assignment, reader)].filter(
-        (each) => each.length > 0,
-      ),
-      ' ',
-    ),
+    change: whatChangedText(assignment, reader),
     meanwhile: search && holder ? meanwhileText(holder.id, reader) : [],
   };
 }
 
 export const reassignmentLines = ({ change, handOver, meanwhile }: AssignmentCard): readonly Phrase[] =>
   [change, handOver, meanwhile].filter((line) => line.length > 0);
+
+function whatChangedText(assignment: Assignment, reader: AccountId | undefined): Phrase {
+  const { search, holder } = assignment;
+  if (search === undefined) return [];
+  const sentences: Phrase[] = [];
+  if (search.cause === 'reopened') sentences.push([REOPENED]);
+  const isReassignment = search.cause === 'hand-over' || holder !== undefined;
+  if (isReassignment && search.change !== undefined) {
+    sentences.push([`${changeText(search.change, { showsValues: reader !== undefined })}.`]);
+  }
+  const unattended = unattendedText(assignment, reader);
+  if (unattended.length > 0) sentences.push(unattended);
+  return joinPhrases(sentences, ' ');
+}
 
 function unattendedText({ search, holder }: Assignment, reader?: AccountId): Phrase {
   if (search?.cause !== 'unattended' || holder === undefined) return [];
@@ -58,7 +65,8 @@ const meanwhileText = (holder: AccountId, reader: AccountId | undefined): Phrase
 function handOverText(assignment: Assignment, reader: AccountId | undefined): Phrase {
   const { search } = assignment;
   if (search?.by === undefined) return [];
-  if (search.cause !== 'hand-over' && search.reason === undefined && search.to === undefined) return [];
+  const isPlainRoutingRequest = search.cause !== 'hand-over' && search.reason === undefined && search.to === undefined;
+  if (isPlainRoutingRequest) return [];
   const end = search.reason === undefined ? '.' : `:${quoted(search.reason)}`;
   if (offerOf(assignment)?.to === reader) return phrase`${{ person: search.by }} asks you to take over${end}`;
   return phrase`${search.by === reader ? 'You' : { person: search.by }} asked for another assignee${end}`;

@@ -9,15 +9,15 @@ import { workCatalog } from './catalog';
 import { type AssignmentTopic, eventSequence } from './keys';
 import type { WorkContent } from './messages/content';
 import {
-  choiceRefused,
-  forbidden,
-  holderGone,
-  moved,
-  notReleased,
-  notStarted,
-  reassigned,
-  unstartedApproval,
-  warned,
+  cannotAssignNotice,
+  choiceRefusedNotice,
+  holderGoneNotice,
+  movedNotice,
+  notReleasedNotice,
+  notStartedNotice,
+  reassignedNotice,
+  unstartedApprovalNotice,
+  warningNotice,
 } from './messages/notice';
 import { lapsedAsksOf } from './planning/closing';
 import { poolNameOf } from './words';
@@ -45,7 +45,7 @@ const NOTICES = {
   reassigned: {
     label: 'Reassigned',
     isObsolete: (assignment, { recipient }) => isClosed(assignment) || assignment.holder?.id === recipient,
-    content: reassigned,
+    content: reassignedNotice,
   },
   moved: {
     label: 'Work item moved',
@@ -53,12 +53,12 @@ const NOTICES = {
     isObsolete: (assignment, notice) =>
       isClosed(assignment) ||
       assignment.asks.some((ask) => ask.to === notice.recipient && ask.round > eventSequence(notice)),
-    content: moved,
+    content: movedNotice,
   },
   'holder-gone': {
     label: 'Reassigned',
     isObsolete: isClosed,
-    content: holderGone,
+    content: holderGoneNotice,
   },
   'not-accepted': {
     label: 'Still assigned to you',
@@ -76,7 +76,7 @@ const NOTICES = {
       hasBegun(assignment) ||
       waitsForOthers(assignment),
     ends: true,
-    content: notStarted,
+    content: notStartedNotice,
   },
   'sla-warning': {
     label: 'SLA at risk',
@@ -87,36 +87,36 @@ const NOTICES = {
       assignment.holder?.id !== recipient ||
       assignment.attention?.warned !== recipient,
     ends: true,
-    content: warned,
+    content: warningNotice,
   },
   'still-waiting': {
     label: 'Work still waiting',
     isObsolete: (assignment) => deferralOf(assignment) === undefined,
     ends: true,
-    content: warned,
+    content: warningNotice,
   },
   refused: {
     label: 'Not assigned',
     isObsolete: isClosed,
     ends: true,
-    content: choiceRefused,
+    content: choiceRefusedNotice,
   },
   'not-released': {
     label: 'Assignee not removed',
     isObsolete: isClosed,
     ends: true,
-    content: notReleased,
+    content: notReleasedNotice,
   },
   'unstarted-approval': {
     label: 'Approval not started',
     isObsolete: (assignment) => !deferralOf(assignment)?.approvals?.some(isUnstarted),
     ends: true,
-    content: unstartedApproval,
+    content: unstartedApprovalNotice,
   },
   forbidden: {
     label: 'Access needed',
     isObsolete: () => false,
-    content: forbidden,
+    content: cannotAssignNotice,
   },
   'cannot-browse': {
     label: 'Routing stopped',

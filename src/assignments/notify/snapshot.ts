@@ -23,9 +23,10 @@ import type { Pools } from '../definition/pools';
 import type { Ask, Assignment } from '../schema/assignment-schema';
 import { type AssignmentEvent, assignmentEvent } from '../schema/event-schema';
 import type { StoredAssignment } from '../store/store';
+import { accessSeenAt, isHeld, isUrgent } from './ask-rules';
 import { workCatalog } from './catalog';
 import { askRoundOf, eventSequence } from './keys';
-import { accessSeenAt, askContent, assignedEmail, isHeld, isUrgent } from './messages/asks';
+import { askContent, assignedEmail } from './messages/asks';
 import { hiddenWorkContent, type WorkContent, withWorkItem } from './messages/content';
 import { closingEmail, notReached, withFacts } from './messages/notice';
 import { noticeTypeOf } from './notices';
@@ -35,6 +36,12 @@ import { ASSIGNMENT_BUTTONS } from './slack/actions';
 import { propertyOf } from './state-property';
 import { contentHash, textsOf } from './texts';
 import { choiceReasonTextsInRound } from './words';
+
+/**
+ * Answers delivery's questions about an assignment's notifications (`row`): where each goes, whether it is still
+ * needed, and what it says now. A row is an ask (of the kind `request` or `channel-request`), a notice, or a write to
+ * the work item. The type `Snapshot` describes each question.
+ */
 
 type Deps = {
   directory: Pick<Directory, 'find'>;
@@ -53,10 +60,11 @@ export function createSnapshots({
   /** The destination of the open offer. A message that was already posted stays where it is. */
   async function resolveDelivery(assignment: Assignment): Promise<Delivery> {
     const { routing, asks } = assignment;
-    const isOwnOffer =
-      offerOf(assignment) !== undefined &&
-      asks.find(({ round }) => round === offerOf(assignment)?.round)?.bundle === undefined;
-    const channel = routing && isOwnOffer ? (await loadPool(routing.pool))?.channel : undefined;
+    const offer = offerOf(assignment);
+    if (offer === undefined || routing === undefined) return DIRECT;
+    const isBundled = asks.find(({ round }) => round === offer.round)?.bundle !== undefined;
+    if (isBundled) return DIRECT;
+    const channel = (await loadPool(routing.pool))?.channel;
     if (channel === undefined) return DIRECT;
     return { mode: 'channel', workspace: channel.workspace, channel: { id: channel.id, name: channel.name } };
   }
@@ -72,30 +80,39 @@ export function createSnapshots({
     medium: 'slack' | 'email',
   ): Promise<WorkContent> {
     const view = assignmentView(stored.state, accessIn(row));
-    if (row.isResolved) return visibleContent(row, view, workCatalog.say('resolved'));
-    if (row.failure !== undefined) return visibleContent(row, view, withFacts(stored.state, notReached(row)));
-    const reader = readerOf(row);
-    if (row.topic === CLOSING_EMAIL && reader !== undefined) {
-      return visibleContent(row, view, closingEmail(stored.state, reader));
-    }
-    const emailed = medium === 'email' && row.topic === 'assigned' && assignedEmail(stored.state, row.round, reader);
-    if (emailed) return visibleContent(row, view, emailed);
-    return visibleContent(row, view, await buildStatement(stored, row));
+    return visibleContent(row, view, await buildStatement(stored, row, medium));
   }
 
-  async function buildStatement(stored: StoredAssignment, row: Notification): Promise<WorkContent> {
+  /** What the message says, before the work item is added and the reader's access is considered. */
+  async function buildStatement(
+    stored: StoredAssignment,
+    row: Notification,
+    medium: 'slack' | 'email',
+  ): Promise<WorkContent> {
+    const { state: assignment } = stored;
+    const reader = readerOf(row);
+    if (row.isResolved) return workCatalog.say('resolved');
+    // Such a row tells a lead about the failure of another notification.
+    if (row.failure !== undefined) return withFacts(assignment, notReached(row));
+    if (row.topic === CLOSING_EMAIL && reader !== undefined) return closingEmail(assignment, reader);
+    const email =
+      row.topic === 'assigned' && medium === 'email' ? assignedEmail(assignment, row.round, reader) : undefined;
+    return email ?? buildNoticeOrAsk(stored, row);
+  }
+
+  async function buildNoticeOrAsk(stored: StoredAssignment, row: Notification): Promise<WorkContent> {
+    const { state: assignment } = stored;
     const reader = readerOf(row);
     const notice = noticeTypeOf(row);
-    return notice?.content !== undefined && reader !== undefined
-      ? notice.content(stored.state, await loadEvent(stored, eventSequence(row)), reader)
-      : statementOf(stored.state, row);
+    if (notice?.content === undefined || reader === undefined) return askStatementOf(assignment, row);
+    return notice.content(assignment, await loadEvent(stored, eventSequence(row)), reader);
   }
 
   return async function buildSnapshot(stored) {
     const { id, sequence, state } = stored;
     const delivery = await resolveDelivery(state);
     return {
-      ...rulesOf(state),
+      ...deliveryRulesOf(state),
       record: id,
       sequence,
       submitted: stored.submitted,
@@ -103,16 +120,18 @@ export function createSnapshots({
       subject: subjectOf(state),
       groupOf(step) {
         const round = askRoundOf({ step });
-        const asks = state.asks.filter((each) => each.round === round);
-        const where = offerOf(state)?.round === round ? delivery : DIRECT;
+        const asks = state.asks.filter((ask) => ask.round === round);
+        const destination = offerOf(state)?.round === round ? delivery : DIRECT;
         const readers = new Map(asks.map(({ to }) => [to, round]));
-        return asks.length === 0 ? undefined : { readers, round, delivery: where };
+        return asks.length === 0 ? undefined : { readers, round, delivery: destination };
       },
       texts: {
         ...textsOf(directory, ASSIGNMENT_BUTTONS, (row, medium) => buildContent(stored, row, medium)),
         comment: (context) => commentOf(assignmentView(state, accessIn(context.row)), context),
         async properties() {
-          const { key, value } = propertyOf(((await load(id)) ?? stored).state);
+          // Delivery calls this until the value stops changing, so each call loads the record again.
+          const latest = (await load(id)) ?? stored;
+          const { key, value } = propertyOf(latest.state);
           return { [key]: value };
         },
       },
@@ -130,13 +149,16 @@ const askOf = ({ asks }: Assignment, row: PlannedNotification): Ask | undefined 
 const readerOf = ({ recipient }: PlannedNotification): AccountId | undefined =>
   recipient === undefined || isExternal(recipient) ? undefined : recipient;
 
-const rulesOf = (state: Assignment): Omit<Snapshot, 'record' | 'sequence' | 'groupOf' | 'texts'> => ({
+const deliveryRulesOf = (state: Assignment): Omit<Snapshot, 'record' | 'sequence' | 'groupOf' | 'texts'> => ({
   isAwaited: (row) => isRequest(row) && isAwaited(state, row),
   obsoleteReason: (row) => (isObsolete(state, row) ? 'settled-before-sent' : undefined),
-  // A state that comes back gets a new notice, so the old one stays resolved.
-  endCheckOf: (row) => noticeTypeOf(row)?.ends && ((notice) => notice.isResolved ?? isObsolete(state, notice)),
-  accountsIn: (all) =>
-    [...new Set([state.holder?.id, offerOf(state)?.to, ...all.map(readerOf)])].filter((id) => id !== undefined),
+  endCheckOf(row) {
+    if (!noticeTypeOf(row)?.ends) return undefined;
+    // A resolved notice stays resolved. If its problem comes back, that gets a new notice.
+    return (notice) => notice.isResolved ?? isObsolete(state, notice);
+  },
+  accountsIn: (rows) =>
+    [...new Set([state.holder?.id, offerOf(state)?.to, ...rows.map(readerOf)])].filter((id) => id !== undefined),
   isOverFor: (person, request) => lapsedAsksOf(state, person).some(({ round }) => round === request.round),
   planFailureNotices: (failed) => planFailureNotices([state.routing], failed),
   isUrgent(row) {
@@ -149,49 +171,55 @@ const rulesOf = (state: Assignment): Omit<Snapshot, 'record' | 'sequence' | 'gro
   },
   accessSeenAt(row) {
     const ask = askOf(state, row);
-    return ask === undefined || isRestrictedIn(row, state) ? undefined : accessSeenAt(state, ask);
+    return ask === undefined || isRestrictedForChannel(row, state) ? undefined : accessSeenAt(state, ask);
   },
   isAccessInDoubt: ({ recipient }) =>
     !canSkipAccessCheck(state) || state.search?.hiddenFrom?.some((id) => id === recipient) === true,
   contentHash: (row) =>
-    isRequest(row) ? contentHash(withWorkItem(assignmentView(state, 'yes'), statementOf(state, row))) : undefined,
+    isRequest(row) ? contentHash(withWorkItem(assignmentView(state, 'yes'), askStatementOf(state, row))) : undefined,
 });
 
 function isObsolete(assignment: Assignment, row: PlannedNotification): boolean {
   if (row.kind === 'notice') return noticeTypeOf(row)?.isObsolete(assignment, row) ?? true;
   if (row.kind === 'outcome-comment' || row.topic === 'assigned') return !isHeld(assignment, row.round);
   if (row.topic === 'misplaced') return misplacementOf(assignment)?.round !== row.round;
-  return isRequest(row) && row.topic !== 'relieved' && !isAwaited(assignment, row);
+  // This message reports a reassignment that has happened, so it stays true.
+  if (row.topic === 'relieved') return false;
+  return isRequest(row) && !isAwaited(assignment, row);
 }
 
 /** If the assignment no longer lists the ask, it ended long ago and is shown as an ended offer. */
-const statementOf = (assignment: Assignment, row: PlannedNotification): WorkContent =>
-  askContent(
-    assignment,
-    askOf(assignment, row) ?? { kind: row.topic === 'relieved' ? row.topic : 'offer', round: row.round },
-    readerOf(row),
-  );
+function askStatementOf(assignment: Assignment, row: PlannedNotification): WorkContent {
+  const fallbackKind = row.topic === 'relieved' ? 'relieved' : 'offer';
+  return askContent(assignment, askOf(assignment, row) ?? { kind: fallbackKind, round: row.round }, readerOf(row));
+}
 
-const isRestrictedIn = ({ kind }: PlannedNotification, { item }: Assignment): boolean =>
+const isRestrictedForChannel = ({ kind }: PlannedNotification, { item }: Assignment): boolean =>
   kind === 'channel-request' && item.security !== undefined;
 
-const ABOUT_SPACE: readonly PlannedNotification['topic'][] = ['forbidden', 'cannot-browse'];
+const TOPICS_ABOUT_SPACE: readonly PlannedNotification['topic'][] = ['forbidden', 'cannot-browse'];
 
-/** If the work item was moved or restricted after its message was posted, the update reveals nothing new about it. */
+/**
+ * Adds as much of the work item as the reader may see. `row.hidden` is set unless Jira confirmed their access. If the
+ * work item was moved or restricted after the message was posted, the update reveals nothing new about it.
+ */
 function visibleContent(row: Notification, assignment: View<Assignment>, statement: WorkContent): WorkContent {
   const content = withWorkItem(assignment, statement);
-  if (ABOUT_SPACE.includes(row.topic)) {
+  if (TOPICS_ABOUT_SPACE.includes(row.topic)) {
     return { ...statement, about: spaceKeyOf(assignment.item), link: row.hidden ? undefined : content.link };
   }
-  if (row.hidden && row.recipient !== undefined) return hiddenWorkContent(assignment, statement);
+  const isChannel = row.recipient === undefined;
+  if (row.hidden && !isChannel) return hiddenWorkContent(assignment, statement);
+
   const title = statement.template.label;
   const hasEnded = isRequest(row) && statement.buttons === undefined;
-  if (hasEnded && row.subjectKey !== assignment.item.key) {
-    const space = row.recipient === undefined ? undefined : spaceKeyOf(assignment.item);
+  const hasMoved = row.subjectKey !== assignment.item.key;
+  if (hasEnded && hasMoved) {
+    const space = isChannel ? undefined : spaceKeyOf(assignment.item);
     return { ...workCatalog.say('moved', { title, space }), about: row.subjectKey };
   }
   if (!row.hidden) return content;
-  // A channel message keeps its buttons, because the person it asks has no other message.
+  // A channel sees only the key. An open offer keeps its buttons, because the person it asks has no other message.
   return { ...content, ...(hasEnded ? workCatalog.say('restricted', { title }) : statement), about: row.subjectKey };
 }
 

@@ -5,6 +5,8 @@ import type { Assignment } from '../schema/assignment-schema';
 import type { AssignmentEvent } from '../schema/event-schema';
 import type { Events } from './planning/plan';
 
+/** Baton copies an assignment's state into a property of its work item, so that JQL can search for it. */
+
 /** manifest.yml defines the JQL names for `state`, `pool` and `offeredTo`. */
 type Property = {
   readonly state: State;
@@ -18,9 +20,7 @@ type Property = {
 export const PROPERTY_KEY = 'baton-assignment';
 
 export function propertyOf(assignment: Assignment): { readonly key: string; readonly value: Property } {
-  const { holder, search, closed } = assignment;
-  // If a hand-over ends without a new holder, the previous rule is restored later, without a separate event.
-  const { routing } = ((search ?? closed) === undefined && holder?.heldUnder) || assignment;
+  const routing = effectiveRouting(assignment);
   const offer = offerOf(assignment);
   const value = {
     state: stateOf(assignment),
@@ -33,6 +33,15 @@ export function propertyOf(assignment: Assignment): { readonly key: string; read
   return { key: PROPERTY_KEY, value };
 }
 
+/**
+ * Usually the assignment's `routing`. If a hand-over ends without a new holder, the previous rule (`heldUnder`) applies
+ * again. It is restored later, without an event that would write the property, so the property shows it right away.
+ */
+function effectiveRouting({ routing, holder, search, closed }: Assignment): Assignment['routing'] {
+  if (search !== undefined || closed !== undefined) return routing;
+  return holder?.heldUnder?.routing ?? routing;
+}
+
 /** Whether the work item was routed, and Baton can still write to it. */
 export function hasProperty({ routing, wasRouted, closed, postponed, withdrawn }: Assignment): boolean {
   if (routing === undefined && !wasRouted) return false;
@@ -40,12 +49,13 @@ export function hasProperty({ routing, wasRouted, closed, postponed, withdrawn }
 }
 
 /**
- * Relies on the events alone, because storing the last value or reading it from Jira costs more than a needless write.
+ * Whether the property has to be written after these events. Relies on the events alone, because storing the last value
+ * or reading it from Jira costs more than a needless write.
  */
 export const changesProperty = (assignment: Assignment, events: Events): boolean =>
-  hasProperty(assignment) && events.some(({ event }) => isChange(assignment, event));
+  hasProperty(assignment) && events.some(({ event }) => mayChangeProperty(assignment, event));
 
-function isChange({ asks, closed, holder, withdrawn }: Assignment, event: AssignmentEvent): boolean {
+function mayChangeProperty({ asks, closed, holder, withdrawn }: Assignment, event: AssignmentEvent): boolean {
   switch (event.type) {
     case 'assignment.escalated':
       // Work that no rule assigned may only now be getting a pool, and a withdrawn search may have left another rule's

@@ -9,7 +9,10 @@ import { briefOf } from '../brief';
 import { workCatalog } from '../catalog';
 import type { AssignmentButtonId } from '../slack/actions';
 
-/** `ButtonId` lists the buttons of the message's record type. The bridge handles "Check again". */
+/**
+ * A message before it is rendered for Slack or email. `ButtonId` lists the buttons of its record type. Any message can
+ * also have "Check again", which the bridge handles.
+ */
 export type WorkContent<ButtonId extends string = AssignmentButtonId> = MessageContent & {
   readonly buttons?: readonly (ButtonId | typeof CHECK_ACCESS)[];
   /** People named in plain text in the facts. The history stores their accounts instead, so that they can be erased. */
@@ -18,6 +21,7 @@ export type WorkContent<ButtonId extends string = AssignmentButtonId> = MessageC
   readonly link?: { readonly url: string; readonly name: string; readonly label?: string };
 };
 
+/** Adds the work item's name, link, and field values to a message. A `View` has only what its reader may see. */
 export function withWorkItem(assignment: View<Assignment>, statement: WorkContent): WorkContent {
   const subject = subjectIn(assignment);
   const link = assignment.closed?.isDeleted ? undefined : { url: subject.url, name: subject.key || subject.title };

@@ -11,10 +11,14 @@ import { workCatalog } from '../catalog';
 import { theApprovals } from '../deferral-words';
 import { lapsedAsksOf } from '../planning/closing';
 import { departureText, poolNameOf } from '../words';
-import { endedTemplateOf, statusText } from './asks';
+import { endedTemplateOf } from './asks';
 import type { WorkContent } from './content';
+import { statusText } from './status';
 
-/** Notices don't follow later changes, so they say what happened, not who has the work item. `../notices.ts` lists them all. */
+/**
+ * The content of each notice that `../notices.ts` lists, made from the event that caused it. Notices don't follow later
+ * changes, so they say what happened, not who has the work item.
+ */
 
 const { say } = workCatalog;
 
@@ -41,33 +45,35 @@ export function closingEmail(assignment: Assignment, reader: AccountId): WorkCon
   return say(endedTemplateOf(kind), { status: latestText(assignment, reader) });
 }
 
-export const moved = (assignment: Assignment, _event: AssignmentEvent, reader: AccountId): WorkContent =>
+export const movedNotice = (assignment: Assignment, _event: AssignmentEvent, reader: AccountId): WorkContent =>
   say('moved-away', { space: spaceKeyOf(assignment.item), status: latestText(assignment, reader) });
 
 /** A fallback that doesn't depend on the event, so it is correct after any event. */
 const currentStateMessage = (assignment: Assignment, reader: AccountId): WorkContent =>
   say('reassigned', { status: latestText(assignment, reader) });
 
-export function holderGone(assignment: Assignment, event: AssignmentEvent, reader: AccountId): WorkContent {
+export function holderGoneNotice(assignment: Assignment, event: AssignmentEvent, reader: AccountId): WorkContent {
   if (event.type !== 'assignment.resolved' || event.gone === undefined) return currentStateMessage(assignment, reader);
   const left = departureText(event.gone.because, assignment);
   return say('holder-gone', { holder: event.gone.who, left, routed: event.outcome, to: event.to });
 }
 
-export function notStarted(assignment: Assignment, event: AssignmentEvent, reader: AccountId): WorkContent {
+export function notStartedNotice(assignment: Assignment, event: AssignmentEvent, reader: AccountId): WorkContent {
   if (event.type !== 'assignment.reminded') return currentStateMessage(assignment, reader);
   const values = { pool: poolNameOf(assignment), rule: assignment.routing?.ruleName, to: event.who };
   return withFacts(assignment, say(reader === event.who ? 'start-reminder' : 'not-started', values));
 }
 
-export function warned(assignment: Assignment, event: AssignmentEvent): WorkContent {
+/** Warns of work that a rule keeps waiting, if the event names a rule, and otherwise of an SLA at risk. */
+export function warningNotice(assignment: Assignment, event: AssignmentEvent): WorkContent {
   const rule = event.type === 'assignment.warned' ? event.ruleName : undefined;
   const statement =
     rule === undefined ? say('sla-warning', { pool: poolNameOf(assignment) }) : say('still-waiting', { rule });
   return withFacts(assignment, statement);
 }
 
-export function reassigned(assignment: Assignment, event: AssignmentEvent, reader: AccountId): WorkContent {
+/** Tells the former holder how they lost the work item. */
+export function reassignedNotice(assignment: Assignment, event: AssignmentEvent, reader: AccountId): WorkContent {
   const loss = lossText(assignment, event);
   if (loss !== undefined) return say('unassigned', { loss });
   if (event.type === 'assignment.overridden' && event.to !== undefined) {
@@ -91,7 +97,8 @@ const actorOf = (by: AccountId | undefined): PhrasePart => (by === undefined ? '
 
 /** Says why the reader lost the work item, unless the event names their successor. */
 function lossText(assignment: Assignment, event: AssignmentEvent): Phrase | undefined {
-  if (event.type === 'assignment.released' || (event.type === 'assignment.overridden' && event.to === undefined)) {
+  const isUnassignedInJira = event.type === 'assignment.overridden' && event.to === undefined;
+  if (event.type === 'assignment.released' || isUnassignedInJira) {
     return phrase`${actorOf(event.by)} removed you as the assignee.`;
   }
   if (event.type !== 'assignment.rejected') return undefined;
@@ -103,7 +110,8 @@ function lossText(assignment: Assignment, event: AssignmentEvent): Phrase | unde
   return [`Baton took this work item back${causes[event.because] ?? ''}.`];
 }
 
-export function choiceRefused(assignment: Assignment, event: AssignmentEvent, reader: AccountId): WorkContent {
+/** Says why the chosen person couldn't be assigned. `refusal` is set if Jira refused the change. */
+export function choiceRefusedNotice(assignment: Assignment, event: AssignmentEvent, reader: AccountId): WorkContent {
   if (event.type !== 'assignment.rejected') return currentStateMessage(assignment, reader);
   const { who, because, refusal } = event;
   const problems: Partial<Record<typeof because, string>> = {
@@ -125,13 +133,14 @@ function nextAfterRefusal({ search, holder }: Assignment, who: AccountId): Phras
   return isReplaced ? phrase`This work item went to ${{ person: holder.id }} instead.` : ['Choose someone else.'];
 }
 
-export function notReleased(assignment: Assignment, event: AssignmentEvent, reader: AccountId): WorkContent {
+/** Says that Jira refused to leave the work item unassigned. */
+export function notReleasedNotice(assignment: Assignment, event: AssignmentEvent, reader: AccountId): WorkContent {
   if (event.type !== 'assignment.written') return currentStateMessage(assignment, reader);
   const to = event.to === reader ? ['you'] : event.to;
   return { ...say('not-released', { to }), quotes: quotesOf(event.refusal) };
 }
 
-export const forbidden = ({ item }: Assignment, event: AssignmentEvent): WorkContent => ({
+export const cannotAssignNotice = ({ item }: Assignment, event: AssignmentEvent): WorkContent => ({
   ...say('forbidden', { space: spaceKeyOf(item) }),
   quotes: quotesOf(event.type === 'assignment.forbidden' ? event.refusal : undefined),
 });
@@ -141,7 +150,11 @@ function quotesOf(refusal: WriteRefusal): readonly Phrase[] {
   return quote === undefined ? [] : [[quote]];
 }
 
-export const unstartedApproval = (assignment: Assignment, event: AssignmentEvent, reader: AccountId): WorkContent =>
+export const unstartedApprovalNotice = (
+  assignment: Assignment,
+  event: AssignmentEvent,
+  reader: AccountId,
+): WorkContent =>
   event.type === 'assignment.unstarted-approval'
     ? withFacts(assignment, say('unstarted-approval', { approvals: theApprovals(event.approvals) }))
     : currentStateMessage(assignment, reader);

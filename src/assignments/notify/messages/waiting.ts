@@ -9,18 +9,24 @@ const MAX_COUNTED = 300;
 /** The unassigned work that Baton doesn't route. `isCut` means that there may be more. */
 export type UnroutedTally = { readonly count: number; readonly isCut: boolean };
 
-/** Tells a lead how much work is waiting in a pool. Says "nothing" only if `unrouted` rules out other work too. */
+const NOT_COUNTED: UnroutedTally = { count: 0, isCut: true };
+
+/**
+ * Tells a lead how much work is waiting in a pool. `stalledWork` is the result of `describeStalledWork`. The text says
+ * "Nothing is waiting" only if the caller has counted the unrouted work, and found none.
+ */
 export async function describeWaitingWork(
   queries: Pick<AssignmentQueries, 'loadWaiting' | 'loadOffered'>,
   pool: string,
-  { count, isCut }: UnroutedTally = { count: 0, isCut: true },
-  leftOver: Phrase = [],
+  unrouted: UnroutedTally = NOT_COUNTED,
+  stalledWork: Phrase = [],
 ): Promise<Phrase> {
   const waiting = await queries.loadWaiting(pool, MAX_COUNTED);
-  if (waiting.length === 0 && count === 0 && !isCut && leftOver.length === 0)
-    return offeredText(await queries.loadOffered(pool, MAX_COUNTED));
-  const amount = `${isCut ? 'at least ' : ''}${plural(count, '# unassigned work item', '# unassigned work items')}`;
-  return [...routedText(waiting), ...leftOver, ...(count === 0 ? [] : [` Baton isn’t routing ${amount}.`])];
+  const mayHaveUnrouted = unrouted.count !== 0 || unrouted.isCut;
+  if (waiting.length > 0 || stalledWork.length > 0 || mayHaveUnrouted) {
+    return [...routedText(waiting), ...stalledWork, ...unroutedText(unrouted)];
+  }
+  return offeredText(await queries.loadOffered(pool, MAX_COUNTED));
 }
 
 /** The sentences about work that is overdue with its assignee, or waits under "not yet". Empty if there is none. */
@@ -31,12 +37,18 @@ export async function describeStalledWork(
 ): Promise<Phrase> {
   const [notYet, overdue] = await Promise.all([queries.countNotYet(pool), queries.countOverdue(pool, now)]);
   const amount = ({ count, isCut }: typeof overdue): string => `${isCut ? 'At least ' : ''}${workItems(count)}`;
-  return [
-    ...(notYet
-      ? phrase` ${amount(notYet)} not ready for routing${notYet.count > 1 ? ', the oldest' : ''} since ${{ at: notYet.oldestSince }}.`
-      : []),
-    ...(overdue.count > 0 ? [` ${amount(overdue)} assigned and overdue.`] : []),
-  ];
+  const overdueText = overdue.count > 0 ? [` ${amount(overdue)} assigned and overdue.`] : [];
+  if (!notYet) return overdueText;
+
+  const oldest = notYet.count > 1 ? ', the oldest' : '';
+  const notYetText = phrase` ${amount(notYet)} not ready for routing${oldest} since ${{ at: notYet.oldestSince }}.`;
+  return [...notYetText, ...overdueText];
+}
+
+function unroutedText({ count, isCut }: UnroutedTally): Phrase {
+  if (count === 0) return [];
+  const amount = `${isCut ? 'at least ' : ''}${plural(count, '# unassigned work item', '# unassigned work items')}`;
+  return [` Baton isn’t routing ${amount}.`];
 }
 
 function offeredText(offered: readonly StoredAssignment[]): Phrase {

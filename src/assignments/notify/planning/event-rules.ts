@@ -8,25 +8,28 @@ import type { AssignmentNotice } from '../notices';
  * them a request.
  */
 export function noticeOf({ routing, holder }: Assignment, event: AssignmentEvent): AssignmentNotice | undefined {
-  const notice = (
-    topic: AssignmentNotice['topic'],
-    to: AccountId | undefined,
-    except?: AccountId,
-  ): AssignmentNotice | undefined => (to === undefined || to === except ? undefined : { topic, to });
-  const forLead = (topic: AssignmentNotice['topic']): AssignmentNotice | undefined =>
-    routing && { topic, to: routing.lead, isForLead: true };
   if (event.type === 'assignment.reassigned' || event.type === 'assignment.released') {
-    return notice('reassigned', event.from, event.by);
+    const isOwnAction = event.from === event.by;
+    return isOwnAction ? undefined : noticeTo(event.from, 'reassigned');
   }
-  const reminder = reminderIn(event);
-  if (reminder !== undefined) return reminder;
-  if (event.type === 'assignment.resolved' && event.gone) return forLead('holder-gone');
-  const refused = refusalIn(event);
-  // If Jira refused a rule's choice, the lead is told why.
-  if (refused !== undefined) return notice(refused.topic, refused.by) ?? forLead(refused.topic);
-  if (event.type !== 'assignment.withdrawn') return undefined;
-  return event.because === 'not-accepted' ? notice('not-accepted', holder?.id) : notice('moved', event.formerHolder);
+  if (event.type === 'assignment.resolved' && event.gone) return noticeToLead(routing, 'holder-gone');
+  if (event.type === 'assignment.withdrawn') {
+    if (event.because === 'not-accepted') return noticeTo(holder?.id, 'not-accepted');
+    return noticeTo(event.formerHolder, 'moved');
+  }
+  const refusal = refusalIn(event);
+  // The person who made the choice is told. If a rule made it, the lead is.
+  if (refusal !== undefined) return noticeTo(refusal.by, refusal.topic) ?? noticeToLead(routing, refusal.topic);
+  return reminderIn(event);
 }
+
+const noticeTo = (to: AccountId | undefined, topic: AssignmentNotice['topic']): AssignmentNotice | undefined =>
+  to === undefined ? undefined : { topic, to };
+
+const noticeToLead = (
+  routing: Assignment['routing'],
+  topic: AssignmentNotice['topic'],
+): AssignmentNotice | undefined => (routing === undefined ? undefined : { topic, to: routing.lead, isForLead: true });
 
 function reminderIn(event: AssignmentEvent): AssignmentNotice | undefined {
   if (event.type === 'assignment.reminded') return { topic: 'not-started', to: event.to };
@@ -39,7 +42,9 @@ function reminderIn(event: AssignmentEvent): AssignmentNotice | undefined {
 function refusalIn(event: AssignmentEvent): { topic: AssignmentNotice['topic']; by?: AccountId } | undefined {
   if (event.type === 'assignment.written') return event.refusal && { topic: 'not-released', by: event.releasedBy };
   if (event.type !== 'assignment.rejected' || event.because === 'declined') return undefined;
-  return (event.by ?? event.refusal) && { topic: 'refused', by: event.by };
+  const wasChosenByPerson = event.by !== undefined;
+  const wasRefusedByJira = event.refusal !== undefined;
+  return wasChosenByPerson || wasRefusedByJira ? { topic: 'refused', by: event.by } : undefined;
 }
 
 /**
@@ -50,14 +55,14 @@ export function lossNoticeOf(
   event: AssignmentEvent,
   { holders, since }: EventContext = {},
 ): AssignmentNotice | undefined {
-  const former = since === undefined ? holders?.[0] : undefined;
-  if (former == null) return undefined;
+  const [formerHolder] = holders ?? [];
+  if (formerHolder == null || since !== undefined) return undefined;
+  return isLossToReport(event, formerHolder) ? { topic: 'reassigned', to: formerHolder } : undefined;
+}
+
+function isLossToReport(event: AssignmentEvent, formerHolder: AccountId): boolean {
+  if (event.type === 'assignment.overridden') return event.by !== formerHolder;
+  if (event.type !== 'assignment.rejected' || event.who !== formerHolder) return false;
   // A rejection with `by` means that Jira refused that person's choice, so the work never reached the holder.
-  const isLost =
-    (event.type === 'assignment.overridden' && event.by !== former) ||
-    (event.type === 'assignment.rejected' &&
-      event.who === former &&
-      event.by === undefined &&
-      event.because !== 'inactive');
-  return isLost ? { topic: 'reassigned', to: former } : undefined;
+  return event.by === undefined && event.because !== 'inactive';
 }

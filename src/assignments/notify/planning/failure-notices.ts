@@ -9,13 +9,19 @@ type Leads = Pick<Routing, 'lead' | 'standIns'> | undefined;
 
 /** Notifies the leads that a message about work didn't reach a person. */
 export function planFailureNotices(routings: readonly Leads[], failed: Notification): readonly PlannedNotification[] {
-  if (failed.kind !== 'request' || !(failed.asks || failed.topic === 'assigned')) return [];
-  const leads = new Set(routings.flatMap((each) => leadsToNotify(each, failed)));
+  const awaitsAnswer = failed.asks;
+  const isWorthReporting = failed.kind === 'request' && (awaitsAnswer || failed.topic === 'assigned');
+  if (!isWorthReporting) return [];
+  const leads = new Set(routings.flatMap((routing) => leadsToNotify(routing, failed)));
   return [...leads].map((to) => notReachedKey(to, detailsOf(failed)));
 }
 
-/** If the only stand-in wasn't reached, the lead is told despite their absence, because no one else knows. */
+/**
+ * The lead or, while they are away, their stand-ins, without the person who wasn't reached. If that leaves no one, the
+ * lead is told anyway.
+ */
 function leadsToNotify(routing: Leads, { recipient }: Notification): readonly AccountId[] {
+  if (routing === undefined) return [];
   const others = leadsOf(routing).filter((id) => id !== recipient);
-  return others.length > 0 || routing === undefined ? others : [routing.lead];
+  return others.length > 0 ? others : [routing.lead];
 }

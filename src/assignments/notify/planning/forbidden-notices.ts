@@ -16,7 +16,7 @@ import type { Events } from './plan';
 
 export type ForbiddenNoticeDeps = Pick<Ports, 'store' | 'clock'> & { tables: Pick<Tables, 'loadSpace'> };
 
-const lease = z.optional(
+const leaseSchema = z.optional(
   z.object({ version: z.number(), data: z.object({ v: z.literal(1), until: z.number(), event: z.string() }) }),
 );
 
@@ -36,8 +36,8 @@ export async function claimForbiddenNotices(
     if (topic === undefined) continue;
     const readers = new Set([...leadsOf(state.routing), (await deps.tables.loadSpace(space))?.savedBy]);
     for (const to of [...readers].filter((each) => each !== undefined)) {
-      const isFirst = await claimDailyLease(deps, `${topic}:${space}:${keyPart(to)}`, auditKey(id, sequence));
-      if (isFirst) rows.push(eventNoticeKey(topic, to, sequence));
+      const isFirstToday = await claimDailyLease(deps, `${topic}:${space}:${keyPart(to)}`, auditKey(id, sequence));
+      if (isFirstToday) rows.push(eventNoticeKey(topic, to, sequence));
     }
   }
   return rows;
@@ -52,8 +52,10 @@ function topicOf(event: AssignmentEvent, { postponed }: Assignment): AssignmentN
 /** The first event claims the lease for a day. If that same event is relayed again, its claim succeeds again. */
 const claimDailyLease = ({ store, clock }: ForbiddenNoticeDeps, key: string, event: string): Promise<boolean> =>
   retryOnConflict(key, async () => {
-    const held = readOrThrow(lease, await store.getEntity('lease', key), 'lease');
-    if (held !== undefined && clock.now() < held.data.until) return held.data.event === event;
+    const lease = readOrThrow(leaseSchema, await store.getEntity('lease', key), 'lease');
+    if (lease !== undefined && clock.now() < lease.data.until) return lease.data.event === event;
     const data = { v: 1, until: clock.now() + DAY_MS, event };
-    return (await writeNext(store, { entity: 'lease', key, version: held?.version ?? 0 }, { data })) || undefined;
+    const isWritten = await writeNext(store, { entity: 'lease', key, version: lease?.version ?? 0 }, { data });
+    // Undefined makes `retryOnConflict` try again.
+    return isWritten ? true : undefined;
   });

@@ -15,41 +15,45 @@ export type Events = readonly Pick<OutboxEntry<AssignmentEvent>, 'sequence' | 'a
 
 /** The notifications that these events create or may update. A bundle plans its own message. */
 export function plan(assignment: Assignment, events: Events): NotificationPlan {
-  const own = assignment.asks.filter(({ bundle }) => bundle === undefined);
+  const unbundledAsks = assignment.asks.filter(({ bundle }) => bundle === undefined);
+  // An ask's round is the sequence number of the event that caused it.
   const isNew = ({ round }: Ask): boolean => events.some(({ sequence }) => sequence === round);
+  const isNewAssignment = events[0]?.sequence === 1;
   return {
     created: [
-      ...own.filter(isNew).flatMap(rowsOf),
+      ...unbundledAsks.filter(isNew).flatMap(notificationsOf),
       ...noticesOf(assignment, events),
       ...commentsOf(assignment, events),
     ],
-    updated: own.filter((ask) => !isNew(ask)).flatMap(rowsOf),
-    // A new assignment has no notices yet, and a write to Jira ends none.
-    mayEndNotices: events[0]?.sequence !== 1 && events.some(({ event }) => event.type !== 'assignment.written'),
+    updated: unbundledAsks.filter((ask) => !isNew(ask)).flatMap(notificationsOf),
+    // Any event but a write to Jira may resolve an earlier notice, such as "Work not started".
+    mayEndNotices: !isNewAssignment && events.some(({ event }) => event.type !== 'assignment.written'),
   };
 }
 
-const rowsOf = (ask: Ask): readonly PlannedNotification[] =>
+/** An offer is planned for the pool's channel and for the person. Delivery decides which of them to send. */
+const notificationsOf = (ask: Ask): readonly PlannedNotification[] =>
   ask.kind === 'offer' ? [channelOfferKey(ask), askKey(ask)] : [askKey(ask)];
 
 /** A person whose choice was refused gets only that notice, because the events that follow would repeat it. */
 function noticesOf(assignment: Assignment, events: Events): readonly PlannedNotification[] {
-  const all = events.flatMap(({ sequence, event, context }) => {
-    if (assignment.asks.some(({ kind, round }) => kind === 'relieved' && round === sequence)) return [];
-    const notices = [noticeOf(assignment, event), lossNoticeOf(event, eventContext.safeParse(context).data)];
-    return notices.flatMap((notice) =>
-      notice === undefined
-        ? []
-        : readersOf(assignment, event, notice).map((to) => eventNoticeKey(notice.topic, to, sequence)),
-    );
-  });
-  const refusals = all.filter(({ topic }) => topic === 'refused');
-  return all.filter(
-    (each) => refusals.includes(each) || !refusals.some(({ recipient }) => recipient === each.recipient),
-  );
+  const notices = events.flatMap((entry) => noticesOfEvent(assignment, entry));
+  const refusalReaders = notices.filter(({ topic }) => topic === 'refused').map(({ recipient }) => recipient);
+  return notices.filter(({ topic, recipient }) => topic === 'refused' || !refusalReaders.includes(recipient));
 }
 
-/** A lead or a stand-in who was chosen for the work item learns of it from their own message. */
+function noticesOfEvent(
+  assignment: Assignment,
+  { sequence, event, context }: Events[number],
+): readonly PlannedNotification[] {
+  // A `relieved` ask already tells the former holder that the work was reassigned while they were off duty.
+  if (assignment.asks.some(({ kind, round }) => kind === 'relieved' && round === sequence)) return [];
+  return [noticeOf(assignment, event), lossNoticeOf(event, eventContext.safeParse(context).data)]
+    .filter((notice) => notice !== undefined)
+    .flatMap((notice) => readersOf(assignment, event, notice).map((to) => eventNoticeKey(notice.topic, to, sequence)));
+}
+
+/** A notice for the lead goes to them or their stand-ins, except one who was chosen and so gets their own message. */
 function readersOf(
   { routing }: Assignment,
   event: AssignmentEvent,
@@ -66,8 +70,8 @@ function readersOf(
 function commentsOf({ routing, holder }: Assignment, events: Events): readonly PlannedNotification[] {
   if (!routing?.comments || holder?.round === undefined || holder.why === 'named') return [];
   const until = holder.since + RETENTION_DAYS.min * DAY_MS;
-  const isWritten = events.some(
+  const isAssigneeWritten = events.some(
     ({ at, event }) => event.type === 'assignment.written' && event.to === holder.id && at < until,
   );
-  return isWritten ? [holderCommentKey(holder.round)] : [];
+  return isAssigneeWritten ? [holderCommentKey(holder.round)] : [];
 }

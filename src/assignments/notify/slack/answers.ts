@@ -30,6 +30,7 @@ function doneText({ type, to }: ClickCommand, name: string): Phrase {
   }
 }
 
+/** The refusals that a person can correct in the form, with the input that shows the error. */
 const INPUT_BY_REFUSAL: Partial<Record<AssignmentRefusal, string>> = {
   'reason-required': INPUT.reason,
   'reason-too-long': INPUT.reason,
@@ -50,6 +51,7 @@ export function toRefusedClick(
       isOneOfMany ? phrase`Baton couldn’t change at least one of these work items. ${text}` : text,
       slackDate,
     ),
+    // These two apply to every reader, which means that the message is out of date.
     forEveryone: code === 'closed' || code === 'too-late',
     input: INPUT_BY_REFUSAL[code],
     written: reason,

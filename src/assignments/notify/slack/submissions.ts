@@ -19,21 +19,25 @@ const NO_ROOM: RefusedClick = {
   isTemporary: true,
 };
 
-type Rules<S, C> = {
+type Rules<State, Command> = {
   /** Refuses a click only for reasons that fresh facts could not change. */
-  refusalOf(state: S, click: Submission<C>): RefusedClick | undefined;
+  refusalOf(state: State, click: Submission<Command>): RefusedClick | undefined;
   /** Whether a person's later command replaces their earlier one. */
-  replaces(later: C, earlier: C): boolean;
+  replaces(later: Command, earlier: Command): boolean;
 };
 
-/** Stores clicks with their assignment or schedule. The caller queues their check. */
-export function createSubmit<S, E, C extends { readonly type: string }>(
-  deps: { records: Records<S, E, C>; clock: Clock },
-  rules: Rules<S, C>,
+/**
+ * Creates the function that stores a click in its assignment, bundle, or schedule. The click waits there until it is
+ * checked against fresh facts, which the caller has to queue.
+ */
+export function createSubmit<State, Event, Command extends { readonly type: string }>(
+  deps: { records: Records<State, Event, Command>; clock: Clock },
+  rules: Rules<State, Command>,
 ) {
-  const admitting = (click: Submission<C>) => (state: S, waiting: readonly Submission<C>[]) => {
+  /** Decides whether the click joins those that are waiting. A double click is refused. */
+  const admissionFor = (click: Submission<Command>) => (state: State, waiting: readonly Submission<Command>[]) => {
     const earlier = waiting.find(({ by, command }) => by === click.by && rules.replaces(click.command, command));
-    if (isDeepStrictEqual(earlier?.command, JSON.parse(JSON.stringify(click.command)))) return err(ALREADY_SAVING);
+    if (isDeepStrictEqual(earlier?.command, asStored(click.command))) return err(ALREADY_SAVING);
     const refusal = rules.refusalOf(state, click);
     if (refusal !== undefined) return err(refusal);
     return ok({
@@ -46,12 +50,12 @@ export function createSubmit<S, E, C extends { readonly type: string }>(
 
   return async function submit(
     id: string,
-    click: Submission<C>,
-    { attempts, current }: ChangeOptions<S, E, C> = {},
+    click: Submission<Command>,
+    { attempts, current }: ChangeOptions<State, Event, Command> = {},
   ): Promise<ClickOutcome> {
     const loaded = current ?? (await deps.records.load(id));
     if (loaded === undefined) return err(refusedBy('message-unknown'));
-    const result = await storeClick(deps, loaded, { click, attempts, admit: admitting(click) });
+    const result = await storeClick(deps, loaded, { click, attempts, admit: admissionFor(click) });
     switch (result.status) {
       case 'repeated':
         return ok({});
@@ -64,3 +68,6 @@ export function createSubmit<S, E, C extends { readonly type: string }>(
     }
   };
 }
+
+/** Drops undefined members, as storing does. */
+const asStored = (command: unknown): unknown => JSON.parse(JSON.stringify(command));

@@ -1,0 +1,35 @@
+import type { Instant } from '../../base/shared/brand';
+import { offerOf } from '../core/assignment';
+import type { Ask, Assignment } from '../schema/assignment-schema';
+
+/**
+ * What delivery and bundles need to know about an ask. Its `round` identifies it, and the offer or holder that it is
+ * about has the same round.
+ */
+
+/** Whether the recipient of this round still holds the work item. */
+export const isHeld = ({ holder, closed }: Assignment, round: number): boolean =>
+  holder?.round === round && closed === undefined;
+
+/** Whether the ask is sent during quiet hours too. */
+export function isUrgent({ routing, search }: Assignment, kind: Ask['kind']): boolean {
+  // The time to accept keeps running during quiet hours.
+  if (kind === 'offer') return true;
+  // On-call work can't wait either, but doesn't wake a holder for whom Baton has found, or is finding, a replacement.
+  const isHolderReplaced = kind === 'relieved' || (kind === 'misplaced' && search !== undefined);
+  return routing?.isOnCall === true && !isHolderReplaced;
+}
+
+/** The time when Jira confirmed to the router that the recipient of this round can see the work item. */
+export function accessSeenAt(assignment: Assignment, { kind, round }: Ask): Instant | undefined {
+  if (assignment.isAccessUnknown) return undefined;
+  const { holder, write } = assignment;
+  const offer = offerOf(assignment);
+  if (offer?.round === round) return offer.at;
+  if (kind !== 'assigned' || holder?.round !== round) return undefined;
+  // If a person was chosen by name, their access isn't checked until the assignee is written.
+  return holder.how !== 'chosen' || write?.status === 'done' ? holder.since : undefined;
+}
+
+/** Whether routing was turned off in the space, which then accepts no commands. */
+export const isTurnedOff = ({ withdrawn }: Assignment): boolean => withdrawn === 'turned-off';

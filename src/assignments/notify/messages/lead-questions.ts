@@ -1,0 +1,75 @@
+import type { AccountId } from '../../../base/shared/brand';
+import { type Phrase, phrase } from '../../../messaging/templates/phrase';
+import { isStarted } from '../../core/assignment';
+import type { Ask, Assignment } from '../../schema/assignment-schema';
+import { assignmentCardOf } from '../card';
+import { workCatalog } from '../catalog';
+import { choiceReasonTextsInRound, departureText, newRoundText, obstacleText, poolNameOf } from '../words';
+import type { WorkContent } from './content';
+
+const { say } = workCatalog;
+
+/** Asks the lead to confirm Baton's choice (a suggestion), or to choose someone themselves (an escalation). */
+export function questionToLead(assignment: Assignment, kind: Ask['kind'], reader: AccountId | undefined): WorkContent {
+  const { brief, named, change } = assignmentCardOf(assignment, reader);
+  const notes = [change, ...standInNotes(assignment), newRoundText(assignment)].filter((note) => note.length > 0);
+  const pool = poolNameOf(assignment);
+  const phase = assignment.search?.phase;
+  if (kind === 'suggestion' && phase?.type === 'suggested') {
+    const statement = say('suggestion', {
+      pool,
+      to: phase.to,
+      why: choiceReasonTextsInRound(assignment, phase.why, phase.round).they,
+      due: phase.until,
+    });
+    return { ...statement, facts: [...brief, pool], named, notes, buttons: ['confirm', 'choose-other'] };
+  }
+  const statement = say('escalation', {
+    pool,
+    problem: escalationText(assignment),
+    next: remedyText(assignment),
+    allBusy: assignment.escalation?.because === 'unavailable',
+    noneAccepted: assignment.escalation?.because === 'not-accepted',
+  });
+  const facts = problemNamesPool(assignment) ? brief : [...brief, pool];
+  return { ...statement, facts, named, notes, buttons: ['assign', 'take-over'] };
+}
+
+const problemNamesPool = ({ escalation }: Assignment): boolean =>
+  escalation?.because === 'holder-gone' ? escalation.departure === 'left-pool' : escalation?.because !== 'holder-away';
+
+const standInNotes = ({ routing }: Assignment): readonly Phrase[] =>
+  routing?.standIns === undefined
+    ? []
+    : [phrase`You’re deciding for ${{ person: routing.lead }}, who isn’t available.`];
+
+/** Explains why the lead has to step in. */
+function escalationText(assignment: Assignment): Phrase {
+  const { search, escalation, holder } = assignment;
+  const phase = search?.phase;
+  if (phase?.type === 'suggested')
+    return phrase`Baton suggests ${{ person: phase.to }} because ${choiceReasonTextsInRound(assignment, phase.why, phase.round).they}.`;
+  if (escalation === undefined) return [];
+  if (escalation.because === 'holder-away') {
+    const work = isStarted(assignment) ? 'has this work in progress' : 'hasn’t started this work';
+    return phrase`${holder ? { person: holder.id } : 'The assignee'} isn’t available for a day or more, and ${work}.`;
+  }
+  if (escalation.because !== 'holder-gone') return obstacleText(escalation.because, assignment);
+  const left = departureText(escalation.departure ?? 'left-pool', assignment);
+  return phrase`${holder ? { person: holder.id } : 'The assignee'} ${left} with this work in progress.`;
+}
+
+/** A shorter version for lists, which have no room to show a time. */
+export const briefEscalationText = (assignment: Assignment): Phrase =>
+  assignment.escalation?.because === 'unavailable'
+    ? [`Everyone in ${poolNameOf(assignment)} is busy or not available.`]
+    : escalationText(assignment);
+
+function remedyText({ escalation, search }: Assignment): string {
+  if (search?.cause === 'unattended') return 'Please choose who continues. If it can wait, choose the same assignee.';
+  const because = escalation?.because;
+  if (because === 'unavailable') return 'Baton keeps trying, or you can choose an assignee.';
+  if (because === 'holder-away') return 'Please choose who continues, unless it can wait.';
+  if (because === 'holder-gone') return 'Please choose who continues.';
+  return `Please choose an assignee${because === 'not-accepted' ? '' : ', or update the pool'}.`;
+}
