@@ -16,6 +16,11 @@ import type {
 import type { Schedule, ScheduleEvent, SwapAnswer } from '../schema/schedule-schema';
 import type { StoredSchedule } from '../store/schedule-store';
 
+/**
+ * A click on Accept or Decline in a swap request is first only stored in the schedule. These functions check the stored
+ * clicks, or postpone that while Jira doesn't respond.
+ */
+
 type Deps = Pick<Ports, 'clock' | 'queue' | 'log'> & {
   records: Records<Schedule, ScheduleEvent, SwapAnswer>;
   answers: LateAnswers;
@@ -35,18 +40,18 @@ export type ScheduleDecider = (
 export async function processClicks(
   { records, clock, answers }: Deps,
   stored: StoredSchedule,
-  judge: ScheduleDecider,
+  decide: ScheduleDecider,
 ): Promise<StoredSchedule | undefined> {
   if (!hasSubmissions(stored)) return stored;
   let { state, sequence } = stored;
   const changes: (ScheduleChange & { cause: Cause })[] = [];
   const applied: Click[] = [];
   for (const click of stored.submitted ?? []) {
-    const decided = await causedBy(click.correlation, () =>
-      judge(state, click.command, { at: click.receivedAt, sequence: sequence + 1 }),
+    const decision = await causedBy(click.correlation, () =>
+      decide(state, click.command, { at: click.receivedAt, sequence: sequence + 1 }),
     );
-    const change = decided.ok ? decided.value : refuse(state, click, decided.error);
-    if (decided.ok) applied.push(click);
+    const change = decision.ok ? decision.value : refusalChange(state, click, decision.error);
+    if (decision.ok) applied.push(click);
     changes.push({ ...change, cause: { correlation: click.correlation } });
     state = change.next;
     sequence += change.events.length;
@@ -69,11 +74,12 @@ export async function postponeClicks(deps: Deps, stored: StoredSchedule, error: 
 
 /** Reports the delay to people who clicked after the check was postponed. */
 export async function reportNewDelays(deps: Deps, stored: StoredSchedule): Promise<void> {
-  for (const click of (await delayClicks(deps, stored, stored.pausedUntil))?.delayed ?? [])
-    await deps.answers.showDelay(click);
+  const result = await delayClicks(deps, stored, stored.pausedUntil);
+  for (const click of result?.delayed ?? []) await deps.answers.showDelay(click);
 }
 
-const refuse = (next: Schedule, submission: Click, because: ScheduleRefusal): ScheduleChange => ({
+/** Leaves the schedule as it is, and adds the event from which the relay tells the person. */
+const refusalChange = (next: Schedule, submission: Click, because: ScheduleRefusal): ScheduleChange => ({
   next,
   events: [{ type: 'swap.refused', by: submission.command.by, because, submission }],
 });

@@ -11,31 +11,36 @@ import type { Pools } from '../definition/pools';
 import { type ScheduleEvent, scheduleEvent, type TimeSpan } from '../schema/schedule-schema';
 import { scheduleNoticeTypeOf } from './notify/notices';
 
+/**
+ * Describes a schedule's events for the audit log, and its notifications for History. An edit is shown as lines with a
+ * value before and after, like a change of settings. Other events are shown as sentences.
+ */
+
 type Line = ReturnType<ChangeDescriber>[number];
 
-const during = ({ from, until }: TimeSpan): string => `${formatUtc(from)} to ${formatUtc(until)}`;
+const spanText = ({ from, until }: TimeSpan): string => `${formatUtc(from)} to ${formatUtc(until)}`;
 
-function linesOf(event: ScheduleEvent): readonly Line[] {
+function editLinesOf(event: ScheduleEvent): readonly Line[] {
   switch (event.type) {
     case 'rotation.saved': {
       const { layers, timeZone } = event.rotation;
-      const each = layers.map(
+      const layerTexts = layers.map(
         ({ people, every, unit, handOver }) => `team of ${people.length}, ${every}-${unit} turns from ${handOver}`,
       );
-      return [{ what: 'rotation', after: each.length === 0 ? 'none' : `${each.join('; ')} (${timeZone})` }];
+      return [{ what: 'rotation', after: layerTexts.length === 0 ? 'none' : `${layerTexts.join('; ')} (${timeZone})` }];
     }
     case 'shifts.imported':
       return [{ what: 'imported shifts', after: String(event.count) }];
     case 'person.replaced':
       return [{ what: 'all upcoming shifts', before: event.from, after: event.to, arePeople: true }];
     case 'override.added':
-      return [{ what: 'override', person: event.override.person, after: during(event.override) }];
+      return [{ what: 'override', person: event.override.person, after: spanText(event.override) }];
     case 'override.removed':
-      return [{ what: 'override', person: event.override.person, before: during(event.override), after: 'removed' }];
+      return [{ what: 'override', person: event.override.person, before: spanText(event.override), after: 'removed' }];
     case 'swap.ended': {
       const { status, by, to, inReturn } = event.swap;
-      const back = inReturn === undefined ? [] : [{ what: 'swap', person: by, after: during(inReturn) }];
-      return status === 'accepted' ? [{ what: 'swap', person: to, after: during(event.swap) }, ...back] : [];
+      const returnLines = inReturn === undefined ? [] : [{ what: 'swap', person: by, after: spanText(inReturn) }];
+      return status === 'accepted' ? [{ what: 'swap', person: to, after: spanText(event.swap) }, ...returnLines] : [];
     }
     case 'user-group.changed':
       return [{ what: 'Slack user group', after: event.handle === undefined ? 'off' : `@${event.handle}` }];
@@ -53,7 +58,7 @@ function linesOf(event: ScheduleEvent): readonly Line[] {
 }
 
 /** Whether a person changed the schedule, as opposed to time passing or a swap being requested. */
-export const isEdit = (event: ScheduleEvent): boolean => linesOf(event).length > 0;
+export const isEdit = (event: ScheduleEvent): boolean => editLinesOf(event).length > 0;
 
 /** Edits are listed in the audit log together with settings changes. */
 export function toScheduleAuditEntry(record: string, entry: OutboxEntry<ScheduleEvent>, poolName: string): AuditEntry {
@@ -66,13 +71,16 @@ export function toScheduleAuditEntry(record: string, entry: OutboxEntry<Schedule
   };
 }
 
-const named = z.object({ poolName: z.string() });
+const withPoolName = z.object({ poolName: z.string() });
 
 /** Describes the entries that aren't listed with the changes to settings. */
 export const describeScheduleEntry: EntryDescriber = (entry) => {
-  const [event, pool] = [scheduleEvent.safeParse(entry.event).data, named.safeParse(entry.event).data?.poolName];
-  const text = event && !isEdit(event) ? sentenceOf(event) : undefined;
-  return text && { kind: 'event', text: [`On call in ${pool}: `, ...text], pool };
+  const event = scheduleEvent.safeParse(entry.event).data;
+  if (event === undefined || isEdit(event)) return undefined;
+  const sentence = sentenceOf(event);
+  if (sentence === undefined) return undefined;
+  const pool = withPoolName.safeParse(entry.event).data?.poolName;
+  return { kind: 'event', text: [`On call in ${pool}: `, ...sentence], pool };
 };
 
 function sentenceOf(event: ScheduleEvent): AuditText | undefined {
@@ -87,21 +95,21 @@ function sentenceOf(event: ScheduleEvent): AuditText | undefined {
     return ['Baton offered ', { person: event.who }, ' to reassign their work and shifts'];
   if (!('swap' in event)) return undefined;
   const { by, to, status } = event.swap;
-  return [{ person: by }, ' asked ', { person: to }, ` to cover ${during(event.swap)} (${status})`];
+  return [{ person: by }, ' asked ', { person: to }, ` to cover ${spanText(event.swap)} (${status})`];
 }
 
-export const scheduleChangeWords: ChangeDescriber = (given) => {
-  const [event, pool] = [scheduleEvent.safeParse(given).data, named.safeParse(given).data];
-  return event && pool
-    ? linesOf(event).map((line) => ({ ...line, what: `On call in ${pool.poolName}: ${line.what}` }))
-    : [];
+export const scheduleChangeWords: ChangeDescriber = (storedEvent) => {
+  const event = scheduleEvent.safeParse(storedEvent).data;
+  const pool = withPoolName.safeParse(storedEvent).data?.poolName;
+  if (event === undefined || pool === undefined) return [];
+  return editLinesOf(event).map((line) => ({ ...line, what: `On call in ${pool}: ${line.what}` }));
 };
 
 export const createScheduleHistory = ({ pools }: { pools: Pick<Pools, 'list'> }): RecordHistory => ({
   async describe(rows) {
-    const listed = await pools.list();
+    const allPools = await pools.list();
     const nameOf = (record: string): string =>
-      listed.find(({ id }) => id === poolIdOf(record))?.name ?? 'Archived pool';
+      allPools.find(({ id }) => id === poolIdOf(record))?.name ?? 'Archived pool';
     return new Map(
       rows.map((row) => [row.key, { subject: nameOf(row.record), label: scheduleNoticeTypeOf(row)?.label }]),
     );

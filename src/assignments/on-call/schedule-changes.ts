@@ -25,6 +25,11 @@ import type { Schedule } from '../schema/schedule-schema';
 import { type StoredSchedule, scheduleCodec } from '../store/schedule-store';
 import { postponeClicks, processClicks, reportNewDelays, type ScheduleDecider } from './clicks';
 
+/**
+ * Runs commands on a pool's on-call schedule: reads the facts, lets the core decide, and stores the result. A review is
+ * the command that Baton gives itself at `reviewAt`, to do what is due, such as announcing a shift or a gap.
+ */
+
 type Deps = Pick<Ports, 'store' | 'clock' | 'queue' | 'log' | 'ids' | 'correlation'> &
   StandInDeps & {
     pools: Pick<Pools, 'load' | 'loadAll'>;
@@ -40,9 +45,9 @@ type ApplyResult = Promise<Result<StoredSchedule, ScheduleRefusal>>;
 export type ScheduleChanges = {
   /** Returns an empty schedule if none is stored. */
   load(poolId: string): Promise<Schedule>;
-  /** Deactivated accounts don't count as members. */
+  /** The pool's lead and members, with their absences. Deactivated accounts don't count as members. */
   loadCrew(pool: Pool): Promise<Crew>;
-  /** Without an id, the command is treated as new. */
+  /** Applies the command, and queues the relay. A command with an ID is applied only once. */
   handle(poolId: string, command: ScheduleCommand, id?: CommandId): ApplyResult;
   /** Like `handle`, but does not queue the relay. */
   apply(poolId: string, command: ScheduleCommand, id?: CommandId): ApplyResult;
@@ -59,18 +64,6 @@ export type ScheduleChanges = {
   /** Refreshes these pools, which also restores Slack user groups that were edited by hand. */
   refreshAll(poolIds: readonly string[]): Promise<void>;
 };
-
-/** People without working hours get office hours. The schedule's holidays count for everyone. */
-async function buildWorkingHours(pool: Pool, schedule: Schedule): Promise<WorkingHours> {
-  return {
-    time: await loadWorkingTime(),
-    of(person) {
-      const own = pool.people.find(({ id }) => id === person)?.hours ?? pool.hours;
-      const calendar = own?.hours.length ? withoutWholeDays(own) : officeHoursIn(own?.timeZone ?? schedule.timeZone);
-      return { ...calendar, holidays: [...(own?.holidays ?? []), ...schedule.holidays] };
-    },
-  };
-}
 
 export function createScheduleChanges(deps: Deps): ScheduleChanges {
   const { store, clock, queue, log, ids, correlation, pools, delegations, profiles, membership } = deps;
@@ -93,6 +86,7 @@ export function createScheduleChanges(deps: Deps): ScheduleChanges {
       const { standIns } = command.type === 'review' ? await findStandIns(deps, pool, now.at) : {};
       const hours = command.type === 'review' ? await buildWorkingHours(pool, schedule) : undefined;
       const context = { ...now, zones, hours, crew: { ...crew, standIns } };
+      // Baton's own commands have no `by`, and need no check of rights.
       if (!('by' in command)) return decideScheduleCommand(schedule, command, context);
       const rights = await deps.rights.checkAccountRights(command.by);
       const hasLeftPool = needsMembership(command) && !(await membership.isMember(pool, command.by));
@@ -106,35 +100,45 @@ export function createScheduleChanges(deps: Deps): ScheduleChanges {
     return retryOnConflict<Awaited<ApplyResult>>(`schedule ${id}`, async () => {
       const [pool, loaded] = await Promise.all([pools.load(poolId), records.load(id)]);
       if (pool === undefined && loaded === undefined) return err('no-pool');
-      const judge = await buildDecider(pool);
-      const stored = await processClicks({ ...deps, records }, loaded ?? (await create(poolId)), judge);
+      const decide = await buildDecider(pool);
+      const stored = await processClicks({ ...deps, records }, loaded ?? (await createEmpty(poolId)), decide);
+      // Undefined means that another write came first, and makes `retryOnConflict` try again.
       if (stored === undefined) return undefined;
-      if (pool !== undefined) return applyTo(stored, judge, command, cause);
-      return (
-        (await records.save(stored, [{ ...retire(stored.state), cause: { correlation } }], clock.now())) &&
-        err('no-pool')
-      );
+      return pool === undefined ? retireAndRefuse(stored) : decideAndSave(stored, decide, command, cause);
     });
   }
 
-  const create = async (poolId: string): Promise<StoredSchedule> =>
+  /** The schedule of an archived pool ends too, and takes no more commands. */
+  async function retireAndRefuse(stored: StoredSchedule): Promise<Awaited<ApplyResult> | undefined> {
+    const saved = await records.save(stored, [{ ...retire(stored.state), cause: { correlation } }], clock.now());
+    return saved === undefined ? undefined : err('no-pool');
+  }
+
+  const createEmpty = async (poolId: string): Promise<StoredSchedule> =>
     (await records.create(scheduleId(poolId), newCommand(), { next: emptySchedule(poolId), events: [] })).stored;
 
-  async function applyTo(stored: StoredSchedule, judge: ScheduleDecider, command: ScheduleCommand, cause: CommandId) {
-    if (stored.commands.includes(cause.id)) return ok(stored);
+  async function decideAndSave(
+    stored: StoredSchedule,
+    decide: ScheduleDecider,
+    command: ScheduleCommand,
+    cause: CommandId,
+  ) {
+    const isAlreadyApplied = stored.commands.includes(cause.id);
+    if (isAlreadyApplied) return ok(stored);
     const at = clock.now();
-    const decided = await judge(stored.state, command, { at, sequence: stored.sequence + 1 });
-    if (!decided.ok) return decided;
-    const saved = await records.save(stored, [{ ...decided.value, cause }], at);
+    const decision = await decide(stored.state, command, { at, sequence: stored.sequence + 1 });
+    if (!decision.ok) return decision;
+    const saved = await records.save(stored, [{ ...decision.value, cause }], at);
     return saved && ok(saved);
   }
 
   async function stage(pool: Pool, command: ScheduleCommand): ReturnType<ScheduleChanges['stage']> {
     const state = emptySchedule(pool.id);
-    const decided = await (await buildDecider(pool))(state, command, { at: clock.now(), sequence: 1 });
-    if (!decided.ok) return decided;
+    const decide = await buildDecider(pool);
+    const decision = await decide(state, command, { at: clock.now(), sequence: 1 });
+    if (!decision.ok) return decision;
     const blank = { id: scheduleId(pool.id), version: 0, sequence: 0, outbox: [], commands: [], state };
-    return ok({ ...records.stage(blank, decided.value, correlation), ifVersion: undefined });
+    return ok({ ...records.stage(blank, decision.value, correlation), ifVersion: undefined });
   }
 
   async function reviewIfDue(stored: StoredSchedule): Promise<void> {
@@ -187,6 +191,20 @@ export function createScheduleChanges(deps: Deps): ScheduleChanges {
       for (const { id, members } of await pools.loadAll()) {
         if (members.some((member) => member.id === person)) await refresh(id);
       }
+    },
+  };
+}
+
+/** People without working hours get office hours. The schedule's holidays count for everyone. */
+async function buildWorkingHours(pool: Pool, schedule: Schedule): Promise<WorkingHours> {
+  return {
+    time: await loadWorkingTime(),
+    of(person) {
+      const configured = pool.people.find(({ id }) => id === person)?.hours ?? pool.hours;
+      const calendar = configured?.hours.length
+        ? withoutWholeDays(configured)
+        : officeHoursIn(configured?.timeZone ?? schedule.timeZone);
+      return { ...calendar, holidays: [...(configured?.holidays ?? []), ...schedule.holidays] };
     },
   };
 }

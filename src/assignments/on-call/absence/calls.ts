@@ -21,7 +21,7 @@ type Deps = Pick<Ports, 'clock' | 'ids' | 'correlation'> & {
   goingAway: LeaveHandOver;
 };
 
-const LISTED = 20;
+const MAX_LISTED_WORK = 20;
 const MAX_CONCURRENT = 4;
 
 /** The calls behind My settings that let a person hand over their work and shifts. */
@@ -30,7 +30,7 @@ export function createLeaveCalls({ clock, ids, correlation, jira, changes, going
 
   async function toView(viewer: AccountId, duties: LeaveDuties): Promise<LeaveView> {
     const { pool, leave, work, shifts } = duties;
-    const subjects = work.slice(0, LISTED).map(subjectOf);
+    const subjects = work.slice(0, MAX_LISTED_WORK).map(subjectOf);
     const [visible, colleagues, { swaps }] = await Promise.all([
       jira.fetchWorkItemsAsUser(
         subjects.map(({ id }) => id),
@@ -40,7 +40,7 @@ export function createLeaveCalls({ clock, ids, correlation, jira, changes, going
       changes.load(pool.id),
     ]);
     const listed = subjects.filter((subject) => visible.some(({ id }) => id === subject.id));
-    const open = swaps.filter((swap) => swap.by === viewer && statusAt(swap, clock.now()) === 'open');
+    const openSwaps = swaps.filter((swap) => swap.by === viewer && statusAt(swap, clock.now()) === 'open');
     return {
       poolId: pool.id,
       poolName: pool.name,
@@ -49,7 +49,7 @@ export function createLeaveCalls({ clock, ids, correlation, jira, changes, going
       moreWork: work.length - listed.length,
       shifts,
       colleagues,
-      asked: open.filter((swap) => overlap(swap, leave)).map(({ to }) => to),
+      asked: openSwaps.filter((swap) => overlap(swap, leave)).map(({ to }) => to),
     };
   }
 
@@ -58,7 +58,9 @@ export function createLeaveCalls({ clock, ids, correlation, jira, changes, going
       access: 'user',
       run: async (_input, { accountId }): Promise<Answer<readonly LeaveView[]>> =>
         answered(
-          await inParallel(MAX_CONCURRENT, await goingAway.loadDuties(accountId), (each) => toView(accountId, each)),
+          await inParallel(MAX_CONCURRENT, await goingAway.loadDuties(accountId), (duties) =>
+            toView(accountId, duties),
+          ),
         ),
     }),
 
@@ -67,8 +69,10 @@ export function createLeaveCalls({ clock, ids, correlation, jira, changes, going
       access: 'user',
       input: z.object({ poolId }),
       async run(input, { accountId, product = 'jira' }): Promise<Answer<string>> {
-        const done = await goingAway.handOver(accountId, input.poolId, { ...newCommand(), via: product });
-        return done.offered === 0 && done.left > 0 ? refused(handedOverText(done)) : answered(handedOverText(done));
+        const counts = await goingAway.handOver(accountId, input.poolId, { ...newCommand(), via: product });
+        return counts.offered === 0 && counts.left > 0
+          ? refused(handedOverText(counts))
+          : answered(handedOverText(counts));
       },
     }),
 

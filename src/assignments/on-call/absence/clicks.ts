@@ -26,7 +26,7 @@ export const leaveCommand = z.discriminatedUnion('type', [
   z.object({ type: z.literal('ask-to-cover'), person: account, pool: z.string(), during: z.number(), to: account }),
 ]);
 
-const COLLEAGUE = 'colleague';
+const COLLEAGUE_INPUT = 'colleague';
 /** Slack's limit. */
 const MAX_OPTIONS = 100;
 
@@ -39,8 +39,11 @@ const NO_COLLEAGUE = refusal(
 
 /** The absence that the clicked message is about. Undefined if it is over, or was changed since. */
 function leaveOf({ pool, notices }: Schedule, { message, by }: UserAction): LeaveRef | undefined {
-  const notice = message && notices.find(({ id, to }) => id === scheduleNoticeId(message) && to === by);
-  return notice && { person: notice.to, pool, during: notice.until - 1 };
+  if (message === undefined) return undefined;
+  const notice = notices.find(({ id, to }) => id === scheduleNoticeId(message) && to === by);
+  if (notice === undefined) return undefined;
+  // The notice expires when the absence ends, so the millisecond before lies within the absence.
+  return { person: notice.to, pool, during: notice.until - 1 };
 }
 
 /** Handles the buttons in the message sent to a person who is going away. */
@@ -57,15 +60,16 @@ export function createLeaveClicks({ goingAway, profiles }: AbsenceClickDeps) {
   }
 
   function commandFor(schedule: Schedule, action: UserAction): ReturnType<SlackRecord['commandFor']> {
-    const { data: what } = leaveCommand.safeParse({
+    const { data: command } = leaveCommand.safeParse({
       type: action.action,
       person: action.by,
       pool: schedule.pool,
       during: leaveOf(schedule, action)?.during,
-      to: action.entries?.get(COLLEAGUE)?.chosen[0],
+      to: action.entries?.get(COLLEAGUE_INPUT)?.chosen[0],
     });
-    if (what === undefined) return err(NO_SHIFTS);
-    return ok({ what, isSlow: true, run: (id) => run(what, id) });
+    // A request for cover doesn't parse without `during`, which is missing once the absence is over.
+    if (command === undefined) return err(NO_SHIFTS);
+    return ok({ what: command, isSlow: true, run: (id) => run(command, id) });
   }
 
   async function buildCoverForm(schedule: Schedule, action: UserAction): ReturnType<SlackRecord['buildForm']> {
@@ -86,7 +90,7 @@ export function createLeaveClicks({ goingAway, profiles }: AbsenceClickDeps) {
 function coverForm(options: PlainTextOption[]): ModalView {
   const select = {
     type: 'static_select',
-    action_id: COLLEAGUE,
+    action_id: COLLEAGUE_INPUT,
     options,
     placeholder: label('Choose a person'),
   } as const;
@@ -95,7 +99,7 @@ function coverForm(options: PlainTextOption[]): ModalView {
     title: title(SCHEDULE_FORMS['ask-to-cover'].title),
     submit: label('Ask'),
     close: label('Cancel'),
-    blocks: [input(COLLEAGUE, 'Who should cover your shifts?', select)],
+    blocks: [input(COLLEAGUE_INPUT, 'Who should cover your shifts?', select)],
   };
 }
 

@@ -45,6 +45,7 @@ export type LeaveRef = { readonly person: AccountId; readonly pool: string; read
 /** `left` counts the work items that the person keeps, because of a refusal or because there were too many. */
 export type HandOverCounts = { readonly offered: number; readonly left: number };
 
+const ONE_AT_A_TIME = 1;
 const MAX_CONCURRENT = 4;
 /** Each work item takes several calls to Jira, and a page waits for all of them. */
 const MAX_HANDED_OVER = 25;
@@ -63,36 +64,46 @@ export function createLeaveHandOver({
   rights,
 }: Deps) {
   const loadUnstartedWork = async (person: AccountId): Promise<readonly Assignment[]> =>
-    (await queries.loadHeldWork(person))
-      .map(({ state }) => state)
-      .filter((each) => !isStarted(each) && each.search === undefined && each.withdrawn !== 'turned-off');
+    (await queries.loadHeldWork(person)).map(({ state }) => state).filter(canHandOver);
 
   async function loadShifts(person: AccountId, pool: Pool, { from, until }: Absence): Promise<readonly TimeSpan[]> {
     const ahead = daysFrom(Math.max(from, clock.now()), LOOKAHEAD_DAYS);
     const duties = (await schedules.loadRota(pool.id))?.duties({ ...ahead, until: Math.min(until, ahead.until) }) ?? [];
-    return joinBy(duties.filter(({ people }) => people[0] === person).map(spanOf));
+    // The first of a duty's people is on call, and the others are backups.
+    const shifts = duties.filter(({ people }) => people[0] === person).map(spanOf);
+    return joinBy(shifts);
   }
 
   async function loadDuties(person: AccountId): Promise<readonly LeaveDuties[]> {
-    const [all, unstarted] = await Promise.all([pools.loadAll(), loadUnstartedWork(person)]);
-    const found = await inParallel(MAX_CONCURRENT, all, async (pool) => {
-      const work = unstarted.filter(({ routing }) => routing?.pool === pool.id);
-      if (work.length === 0 && !pool.members.some(({ id }) => id === person)) return [];
-      const leaves = longAbsencesIn((await delegations.loadAbsences([person], pool.id)).get(person), clock.now());
-      return inParallel(1, leaves, async (leave) => ({
-        pool,
-        leave,
-        work: leave === leaves[0] ? work : [],
-        shifts: await loadShifts(person, pool, leave),
-      }));
-    });
-    return found.flat().filter(({ work, shifts }) => work.length + shifts.length > 0);
+    const [allPools, unstarted] = await Promise.all([pools.loadAll(), loadUnstartedWork(person)]);
+    const dutiesByPool = await inParallel(MAX_CONCURRENT, allPools, (pool) =>
+      loadDutiesInPool(person, pool, unstarted),
+    );
+    return dutiesByPool.flat().filter(({ work, shifts }) => work.length + shifts.length > 0);
   }
 
-  const find = async ({ person, pool, during }: LeaveRef): Promise<LeaveDuties | undefined> =>
-    (await loadDuties(person)).find(
-      (each) => each.pool.id === pool && each.leave.from <= during && during < each.leave.until,
-    );
+  async function loadDutiesInPool(
+    person: AccountId,
+    pool: Pool,
+    unstarted: readonly Assignment[],
+  ): Promise<readonly LeaveDuties[]> {
+    const work = unstarted.filter(({ routing }) => routing?.pool === pool.id);
+    if (work.length === 0 && !pool.members.some(({ id }) => id === person)) return [];
+    const absences = await delegations.loadAbsences([person], pool.id);
+    const leaves = longAbsencesIn(absences.get(person), clock.now());
+    const [nextLeave] = leaves;
+    return inParallel(ONE_AT_A_TIME, leaves, async (leave) => ({
+      pool,
+      leave,
+      work: leave === nextLeave ? work : [],
+      shifts: await loadShifts(person, pool, leave),
+    }));
+  }
+
+  async function find({ person, pool: poolId, during }: LeaveRef): Promise<LeaveDuties | undefined> {
+    const duties = await loadDuties(person);
+    return duties.find(({ pool, leave }) => pool.id === poolId && leave.from <= during && during < leave.until);
+  }
 
   async function handOverOne(person: AccountId, assignment: Assignment, cause: CommandId): Promise<boolean> {
     const caller = await rights.checkRights(subjectOf(assignment), person);
@@ -114,10 +125,10 @@ export function createLeaveHandOver({
     /** Offers the person's unstarted work to the pool. They keep each work item until a colleague accepts it. */
     async handOver(person: AccountId, pool: string, cause: CommandId): Promise<HandOverCounts> {
       const work = (await loadUnstartedWork(person)).filter(({ routing }) => routing?.pool === pool);
-      const done = await inParallel(MAX_CONCURRENT, work.slice(0, MAX_HANDED_OVER), (each) =>
-        handOverOne(person, each, cause),
+      const results = await inParallel(MAX_CONCURRENT, work.slice(0, MAX_HANDED_OVER), (assignment) =>
+        handOverOne(person, assignment, cause),
       );
-      const offered = done.filter(Boolean).length;
+      const offered = results.filter(Boolean).length;
       return { offered, left: work.length - offered };
     },
 
@@ -139,7 +150,12 @@ export function createLeaveHandOver({
 
 export type LeaveHandOver = ReturnType<typeof createLeaveHandOver>;
 
+/** Unstarted work can be handed over, unless Baton is already looking for someone else, or routing is turned off. */
+const canHandOver = (assignment: Assignment): boolean =>
+  !isStarted(assignment) && assignment.search === undefined && assignment.withdrawn !== 'turned-off';
+
 function overallSpanOf(shifts: readonly TimeSpan[]): TimeSpan | undefined {
-  const [first, last] = [shifts[0], shifts.at(-1)];
+  const first = shifts[0];
+  const last = shifts.at(-1);
   return first && last && { from: first.from, until: last.until };
 }

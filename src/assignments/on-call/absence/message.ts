@@ -25,7 +25,8 @@ export async function buildGoingAwayContent(
   const lines = shifts
     .slice(0, LISTED_SHIFTS)
     .map(({ from, until }) => phrase`You’re on call from ${{ at: from }} to ${{ at: until }}.`);
-  const [moreShifts, moreWork] = [shifts.length - lines.length, work.length - listed.length];
+  const moreShifts = shifts.length - lines.length;
+  const moreWork = work.length - listed.length;
   if (moreShifts > 0) lines.push([plural(moreShifts, 'You have # more shift.', 'You have # more shifts.')]);
   return {
     ...onCallCatalog.say('going-away', {

@@ -4,9 +4,14 @@ import type { Instant } from '../../../base/shared/brand';
 import { isTimeZone } from '../../../base/time/wall-clock';
 import type { TimeSpan } from '../../schema/schedule-schema';
 
+/**
+ * Reads the times and people of shifts from what the library, node-ical, returns. An instance is one occurrence of an
+ * event. `timeZone` applies to dates that have no zone of their own.
+ */
+
 const FIXED_OFFSET = /^[+-][01]\d:[0-5]\d$/;
 
-/** The library has already translated Windows time zone names. */
+/** The event's first time zone that isn't valid, if any. The library has already translated Windows names. */
 export function unknownZoneOf({ start, end }: VEvent): string | undefined {
   const timed = [start, end].filter((date): date is DateWithTimeZone => date !== undefined && !date.dateOnly);
   return timed.map(({ tz = '' }) => tz).find((tz) => !FIXED_OFFSET.test(tz) && !isTimeZone(Temporal, tz));
@@ -22,12 +27,11 @@ export function spanOfInstance({ start, end, isFullDay, event }: EventInstance, 
 /** A repeated shift keeps its wall-clock length. Otherwise, a daylight saving change would leave an hour uncovered. */
 export function endOfRepeat({ start, end = start }: VEvent, from: Instant, timeZone: string): Instant {
   const zone = start.dateOnly ? timeZone : (start.tz ?? timeZone);
-  const onWall = (at: Instant): Temporal.PlainDateTime =>
+  const wallClockAt = (at: Instant): Temporal.PlainDateTime =>
     Temporal.Instant.fromEpochMilliseconds(at).toZonedDateTimeISO(zone).toPlainDateTime();
-  const wallOf = (date: Date) => onWall(start.dateOnly ? midnightOf(date, timeZone) : date.getTime());
-  return onWall(from)
-    .add(wallOf(end).since(wallOf(start)))
-    .toZonedDateTime(zone).epochMilliseconds;
+  const wallClockOfDate = (date: Date) => wallClockAt(start.dateOnly ? midnightOf(date, timeZone) : date.getTime());
+  const length = wallClockOfDate(end).since(wallClockOfDate(start));
+  return wallClockAt(from).add(length).toZonedDateTime(zone).epochMilliseconds;
 }
 
 /** The library represents an all-day date as midnight in the process's time zone. */
@@ -46,11 +50,13 @@ export function namesOf(
   const title = textOf(summary);
   const guests = [attendee ?? []]
     .flat()
-    .filter((each) => typeof each === 'string' || isOnDuty(each.params))
+    .filter((guest) => typeof guest === 'string' || isOnDuty(guest.params))
     .map(addressOf);
   if (guests.length === 0 || namesMember(title)) return [title];
-  const host = addressOf(organizer);
-  return [...new Set(guests)].sort((one, other) => Number(one === host) - Number(other === host));
+  const organizerAddress = addressOf(organizer);
+  return [...new Set(guests)].sort(
+    (one, other) => Number(one === organizerAddress) - Number(other === organizerAddress),
+  );
 }
 
 const isOnDuty = ({ PARTSTAT, ROLE, CUTYPE }: Record<string, unknown>): boolean =>

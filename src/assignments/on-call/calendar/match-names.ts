@@ -17,9 +17,9 @@ export function memberNamed(name: string, members: readonly KnownMember[]): Acco
   const words = wordsOf(name);
   const byEmail = members.filter(({ email }) => email?.toLowerCase() === name.toLowerCase());
   const byName = members.filter((member) => {
-    const own = wordsOf(member.name);
-    return own.length > 0 && own.every((word) => words.includes(word));
+    const nameWords = wordsOf(member.name);
+    return nameWords.length > 0 && nameWords.every((word) => words.includes(word));
   });
-  const [only, other] = byEmail.length > 0 ? byEmail : byName;
-  return other === undefined ? only?.id : undefined;
+  const matches = byEmail.length > 0 ? byEmail : byName;
+  return matches.length === 1 ? matches[0]?.id : undefined;
 }

@@ -11,24 +11,25 @@ import {
   trimCalendar,
   wallTimeOf,
 } from '../../../base/shared/calendar-text';
-import { DAY_MS } from '../../../base/shared/durations';
+import { DAY_MS, MINUTE_MS } from '../../../base/shared/durations';
 import { InvalidInputError } from '../../../base/shared/errors';
 import { normalizeUnicode } from '../../../base/shared/names';
-import { isDate } from '../../../base/time/check-calendar';
+
+/**
+ * Rewrites the lines of an iCalendar file so that the library, node-ical, reads them correctly. A series is an event
+ * that repeats by a rule (`RRULE`) or on added dates (`RDATE`), apart from excluded ones (`EXDATE`). An exception has
+ * the series' `UID`, and replaces the date in its `RECURRENCE-ID`. An event's revisions differ in `SEQUENCE`.
+ */
 
 /** `problem` completes a sentence that starts with "File". */
 export const unreadable = (problem: string): Error => new InvalidInputError('calendar', [{ field: 'file', problem }]);
 
 export const quotedExcerpt = (text: string): string => `“${text.length > 60 ? `${text.slice(0, 60)}…` : text}”`;
 
-const MAX_LINE_CHARS = 5_000;
-const MAX_GUESTS = 50;
-const TIMED = /^(DTSTART|DTEND|EXDATE|RECURRENCE-ID)\b/;
-const UNSUPPORTED = /^(EXRULE|RECURRENCE-ID.*THISANDFUTURE|RRULE.*(SECONDLY|MINUTELY|BY(SECOND|MINUTE)=\d+,))/i;
-const DURATION = /^\+?P(?=.)(\d{1,3}W)?(\d{1,4}D)?(T(?=.)(\d{1,5}H)?(\d{1,6}M)?(\d{1,8}S)?)?$/;
-const TIME = /^(\d{4})(\d\d)(\d\d)(T([01]\d|2[0-3])[0-5]\d[0-5]\dZ?)?$/;
-/** Outlook's names for a zone of the file. If the file doesn't define it, the library uses the process's time zone. */
-const CUSTOM_ZONE = /;TZID="?((?:tzone:(?!\/\/Microsoft\/Utc)|Customized Time Zone|\(no TZ description\))[^";]*)/i;
+/** A line's head is copied for each of its dates, so its length is limited. */
+const MAX_HEAD_CHARS = 200;
+export const MAX_GUESTS = 50;
+export const DATE_PROPERTY = /^(DTSTART|DTEND|EXDATE|RECURRENCE-ID)\b/;
 const OUTLOOK_UTC = /;TZID="?tzone:\/\/Microsoft\/Utc"?/i;
 
 export type Lines = readonly string[];
@@ -54,10 +55,10 @@ export function normalizeCalendar(text: string, at: Instant): NormalizedCalendar
   if (!lines.includes('BEGIN:VCALENDAR')) throw unreadable('isn’t a calendar. Choose an iCalendar file (.ics)');
   if (!isComplete(lines)) throw unreadable('is incomplete. Export it again');
 
-  const events = groupedBy(componentsIn(lines, 'VEVENT'), revisionKey).flatMap(latestRevisions);
+  const events = groupEvents(componentsIn(lines, 'VEVENT'), revisionKey).flatMap(latestRevisions);
   return {
     zones: componentsIn(lines, 'VTIMEZONE'),
-    events: groupedBy(events, (event) => lineOf(event, 'UID'))
+    events: groupEvents(events, (event) => lineOf(event, 'UID'))
       .flatMap(splitOutExceptions)
       .filter((event) => !isCanceled(event))
       .map(splitAddedDates),
@@ -69,7 +70,8 @@ const isCanceled = (event: Lines): boolean => event.includes('STATUS:CANCELLED')
 const has = (event: Lines, name: string): boolean => lineOf(event, name) !== undefined;
 export const linesNamed = (event: Lines, name: string): Lines => event.filter((line) => line.startsWith(name));
 
-function groupedBy(events: readonly Lines[], keyOf: (event: Lines) => unknown): readonly (readonly Lines[])[] {
+/** Groups the events by key. An event without a UID is a group of its own. */
+function groupEvents(events: readonly Lines[], keyOf: (event: Lines) => unknown): readonly (readonly Lines[])[] {
   const groups = new Map<unknown, Lines[]>();
   for (const event of events) {
     const key = has(event, 'UID') ? keyOf(event) : event;
@@ -86,21 +88,24 @@ function latestRevisions(events: readonly Lines[]): readonly Lines[] {
   return events.filter((event) => sequenceOf(event) === latest);
 }
 
-/** `events` share a UID. */
+/** Makes each exception a complete event, and excludes its date from the series. `events` share a UID. */
 function splitOutExceptions(events: readonly Lines[]): readonly Lines[] {
   const series = events.find((event) => (has(event, 'RRULE') || has(event, 'RDATE')) && !has(event, 'RECURRENCE-ID'));
   if (series === undefined) return events;
   if (isCanceled(series)) return [];
-  const replaced = events.flatMap((event) => lineOf(event, 'RECURRENCE-ID')?.replace('RECURRENCE-ID', 'EXDATE') ?? []);
+  const replacedDates = events.flatMap(
+    (event) => lineOf(event, 'RECURRENCE-ID')?.replace('RECURRENCE-ID', 'EXDATE') ?? [],
+  );
   const start = lineOf(series, 'DTSTART') ?? '';
+  // One guest more than the limit is enough for `problemOf` to refuse the event.
   const names = [...linesNamed(series, 'SUMMARY'), ...linesNamed(series, 'ATTENDEE').slice(0, MAX_GUESTS + 1)];
-  const inherited = { start, names, length: lengthOf(series) };
+  const inherited = { start, names, lengthMs: lengthOf(series) };
   return events.map((event) => {
     if (has(event, 'RECURRENCE-ID')) return inheritFromSeries(event, inherited);
-    const excluded = [...linesNamed(event, 'EXDATE'), ...(event === series ? replaced : [])];
+    const excluded = [...linesNamed(event, 'EXDATE'), ...(event === series ? replacedDates : [])];
     return [
       ...event.filter((line) => !line.startsWith('EXDATE')),
-      ...excluded.flatMap((each) => normalizeDateLine(start, each)),
+      ...excluded.flatMap((line) => normalizeDateLine(start, line)),
     ];
   });
 }
@@ -111,73 +116,52 @@ function splitAddedDates(event: Lines): Lines {
 }
 
 /** An exception inherits from its series only what it leaves out. */
-function inheritFromSeries(event: Lines, series: { start: string; names: Lines; length: number }): Lines {
+function inheritFromSeries(event: Lines, series: { start: string; names: Lines; lengthMs: number }): Lines {
   const [replaced = ''] = normalizeDateLine(
     series.start,
     lineOf(event, 'RECURRENCE-ID')?.replace('RECURRENCE-ID', 'EXDATE') ?? '',
   );
-  const days = Math.floor(series.length / DAY_MS);
-  const minutes = (series.length % DAY_MS) / 60_000;
-  const hasLength = has(event, 'DTEND') || has(event, 'DURATION') || !(series.length > 0);
-  return [
-    ...event,
-    ...(has(event, 'DTSTART') ? [] : [replaced.replace('EXDATE', 'DTSTART')]),
-    ...(hasLength ? [] : [`DURATION:P${days}D${minutes === 0 ? '' : `T${minutes}M`}`]),
-    ...(has(event, 'SUMMARY') || has(event, 'ATTENDEE') ? [] : series.names),
-  ];
+  const lines = [...event];
+  if (!has(event, 'DTSTART')) lines.push(replaced.replace('EXDATE', 'DTSTART'));
+  if (!has(event, 'DTEND') && !has(event, 'DURATION') && series.lengthMs > 0) lines.push(durationLine(series.lengthMs));
+  const namesSomeone = has(event, 'SUMMARY') || has(event, 'ATTENDEE');
+  return namesSomeone ? lines : [...lines, ...series.names];
+}
+
+function durationLine(lengthMs: number): string {
+  const days = Math.floor(lengthMs / DAY_MS);
+  const minutes = (lengthMs % DAY_MS) / MINUTE_MS;
+  return minutes === 0 ? `DURATION:P${days}D` : `DURATION:P${days}DT${minutes}M`;
 }
 
 /** Splits an `EXDATE` or `RDATE` line into one line per date, with a time of day if and only if `start` has one. */
 function normalizeDateLine(start: string, line: string): Lines {
-  const [head, values] = split(line);
-  const [startHead, first] = split(start);
-  const time = first.slice(8);
+  const [head, values] = splitLine(line);
+  const [startHead, startValue] = splitLine(start);
+  const startTime = startValue.slice('YYYYMMDD'.length, 'YYYYMMDDThhmmssZ'.length);
+  const startHasTime = startTime !== '';
   const name = line.startsWith('RDATE') ? 'RDATE' : 'EXDATE';
   return values.split(',').map((value) => {
-    if (value.includes('/') || value.includes('T') === (time !== '')) return `${head.slice(0, 200)}:${value}`;
-    if (time !== '') return `${startHead.slice(0, 200).replace('DTSTART', name)}:${value}${time.slice(0, 8)}`;
-    // In UTC, the local midnight can fall on the day before.
-    const noon = new Date(wallTimeOf(`:${value}`) + (value.endsWith('Z') ? DAY_MS / 2 : 0));
-    return `${name};VALUE=DATE:${noon.toJSON()?.slice(0, 10).replaceAll('-', '') ?? value}`;
+    const isPeriod = value.includes('/');
+    const hasTime = value.includes('T');
+    if (isPeriod || hasTime === startHasTime) return `${head.slice(0, MAX_HEAD_CHARS)}:${value}`;
+    if (startHasTime) return `${startHead.slice(0, MAX_HEAD_CHARS).replace('DTSTART', name)}:${value}${startTime}`;
+    return `${name};VALUE=DATE:${withoutTime(value)}`;
   });
 }
 
-export function split(line: string): readonly [head: string, value: string] {
+/** In UTC, a local midnight can fall on the day before, so 20260301T230000Z becomes 20260302. */
+function withoutTime(value: string): string {
+  const roundingMs = value.endsWith('Z') ? DAY_MS / 2 : 0;
+  const date = new Date(wallTimeOf(`:${value}`) + roundingMs);
+  // `toJSON` returns null for an invalid date, which stays as it is.
+  return date.toJSON()?.slice(0, 'YYYY-MM-DD'.length).replaceAll('-', '') ?? value;
+}
+
+/** Splits a line such as `DTSTART;TZID=UTC:20260301T090000` at its last colon. */
+export function splitLine(line: string): readonly [head: string, value: string] {
   const colon = line.lastIndexOf(':');
   return [line.slice(0, colon), line.slice(colon + 1)];
-}
-
-const isTime = (value: string): boolean => TIME.test(value) && isDate(value.replace(TIME, '$1-$2-$3'));
-
-/** An added date can be a period, with an end or a duration after a slash. */
-function hasValidDates(line: string): boolean {
-  if (!line.startsWith('RDATE')) return !TIMED.test(line) || split(line)[1].split(',').every(isTime);
-  const [start = '', ...ends] = split(line)[1].split('/');
-  return isTime(start) && ends.length <= 1 && ends.every((end) => isTime(end) || DURATION.test(end));
-}
-
-export const definedZonesIn = (zones: readonly Lines[]): ReadonlySet<string> =>
-  new Set(
-    zones
-      .filter((zone) => has(zone, 'TZOFFSETTO'))
-      .flatMap((zone) => lineOf(zone, 'TZID')?.replace(/^[^:]*:|"/g, '') ?? []),
-  );
-
-/** Finds what the library would silently misread. The result completes a sentence that starts with the event's title. */
-export function problemOf(event: Lines, definedZones: ReadonlySet<string>): string | undefined {
-  if (linesNamed(event, 'ATTENDEE').length > MAX_GUESTS) return `has more than ${MAX_GUESTS} guests`;
-  const long = event.find((line) => line.length > MAX_LINE_CHARS);
-  if (long !== undefined) return `has a line that is too long: ${quotedExcerpt(long)}`;
-  const unsupported = event.find((line) => UNSUPPORTED.test(line)) ?? linesNamed(event, 'RRULE')[1];
-  if (unsupported !== undefined) return `repeats in a way that Baton can’t read: ${quotedExcerpt(unsupported)}`;
-  const invalid = event.find((line) => !hasValidDates(line));
-  if (invalid !== undefined) return `has an invalid date: ${quotedExcerpt(invalid)}`;
-  const zone = event
-    .map((line) => CUSTOM_ZONE.exec(split(line)[0])?.[1])
-    .find((name) => name && !definedZones.has(name));
-  if (zone !== undefined) return `names the unknown time zone ${quotedExcerpt(zone)}`;
-  const hasOneSpan = linesNamed(event, 'DTSTART').length === 1 && linesNamed(event, 'DTEND').length <= 1;
-  return hasOneSpan ? undefined : 'needs one start and one end';
 }
 
 /**
@@ -189,5 +173,7 @@ export const forLibrary = (event: Lines, uid: string, timeZone: string): Lines =
   ...event
     .filter((line) => !/^(UID|RECURRENCE-ID|SEQUENCE|RDATE)/.test(line))
     .map((line) => line.replace(OUTLOOK_UTC, ';TZID=UTC'))
-    .map((line) => (/T\d{6}$/.test(line) && !/;TZID=/i.test(line) ? line.replace(TIMED, `$1;TZID=${timeZone}`) : line)),
+    .map((line) => (hasTimeWithoutZone(line) ? line.replace(DATE_PROPERTY, `$1;TZID=${timeZone}`) : line)),
 ];
+
+const hasTimeWithoutZone = (line: string): boolean => /T\d{6}$/.test(line) && !/;TZID=/i.test(line);

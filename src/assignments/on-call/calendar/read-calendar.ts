@@ -8,16 +8,9 @@ import { LIMITS } from '../../core/on-call/limits';
 import { daysFrom, overlap } from '../../core/on-call/spans';
 import type { TimeSpan } from '../../schema/schedule-schema';
 import { listedDatesOf, withAddedDates } from './added-dates';
+import { definedZonesIn, problemOf } from './check-event';
 import { namesOf, spanOfInstance, unknownZoneOf } from './instances';
-import {
-  definedZonesIn,
-  forLibrary,
-  type Lines,
-  normalizeCalendar,
-  problemOf,
-  quotedExcerpt,
-  unreadable,
-} from './normalize';
+import { forLibrary, type Lines, normalizeCalendar, quotedExcerpt, unreadable } from './normalize';
 import { effortOf } from './repeats';
 
 /** `name` is the title of the event or an attendee's email address. */
@@ -62,13 +55,14 @@ const BAD_RULE = 'has a repeat rule that Baton can’t read';
  */
 export function readCalendar(text: string, options: CalendarOptions, expand = expandRecurringEvent): CalendarShifts {
   const { zones, events, past } = normalizeCalendar(text, options.at);
-  const spendDates = budgetOf(MAX_FILE_DATES, 'has too many repeating events. Export only the on-call calendar');
+  const spendDates = createBudget(MAX_FILE_DATES, 'has too many repeating events. Export only the on-call calendar');
   const context = { ...options, year: daysFrom(options.at, LIMITS.daysAhead), expand, spendDates };
   const definedZones = definedZonesIn(zones);
   const problems = new Map(events.map((event) => [event, problemOf(event, definedZones)]));
   const readable = events.filter((event) => problems.get(event) === undefined);
   const parsed = parseEvents(readable, zones, options.timeZone);
 
+  // Keyed by content, which drops duplicates.
   const shifts = new Map<string, NamedShift>();
   const skipped: SkippedEvent[] = [];
   for (const event of events) {
@@ -77,12 +71,13 @@ export function readCalendar(text: string, options: CalendarOptions, expand = ex
     if (read.ok) for (const shift of read.value) shifts.set(JSON.stringify(shift), shift);
     else skipped.push({ title: titleOf(event), problem: read.error });
   }
-  if (shifts.size === 0) throw noShifts(skipped);
+  if (shifts.size === 0) throw noShiftsError(skipped);
   const sorted = [...shifts.values()].sort((one, other) => one.from - other.from);
   return { ...monthsThatFit(sorted, options), skipped, past };
 }
 
-function budgetOf(limit: number, problem: string): (amount: number) => void {
+/** Returns a function that adds up work, and refuses the whole file once the sum passes the limit. */
+function createBudget(limit: number, problem: string): (amount: number) => void {
   let spent = 0;
   return (amount) => {
     spent += amount;
@@ -96,13 +91,14 @@ const titleOf = (event: Lines): string =>
     .replace(/\\([,;\\])/g, '$1')
     .slice(0, 60) || 'Untitled';
 
-const noShifts = ([first]: readonly SkippedEvent[]): Error =>
+const noShiftsError = ([first]: readonly SkippedEvent[]): Error =>
   unreadable(
     first === undefined
       ? 'has no shifts in the next 12 months. Export a current calendar'
       : `has no shifts that Baton can read. The event ${quotedExcerpt(first.title)} ${first.problem}. Correct it, and export again`,
   );
 
+/** Keeps all shifts if a schedule can store that many, and otherwise as many whole months as fit. */
 function monthsThatFit(
   shifts: readonly NamedShift[],
   { at, timeZone }: CalendarOptions,
@@ -131,20 +127,24 @@ function unlessUnreadable<T>(read: () => T): T | undefined {
 }
 
 /**
- * One bad event makes the library reject the whole list, so a rejected list is bisected until only that event is
- * dropped.
+ * Parses the events with the library, node-ical. One bad event makes it reject the whole list, so a rejected list is
+ * bisected until only that event is dropped.
  */
-function parseEvents(all: readonly Lines[], zones: readonly Lines[], timeZone: string): ReadonlyMap<Lines, VEvent> {
-  const spendChars = budgetOf(MAX_PARSED_CHARS, 'has too many events that can’t be read. Export it again');
-  const head = zones.flatMap((zone) => wrap('VTIMEZONE', zone));
+function parseEvents(
+  allEvents: readonly Lines[],
+  zones: readonly Lines[],
+  timeZone: string,
+): ReadonlyMap<Lines, VEvent> {
+  const spendChars = createBudget(MAX_PARSED_CHARS, 'has too many events that can’t be read. Export it again');
+  const zoneLines = zones.flatMap((zone) => wrap('VTIMEZONE', zone));
 
   function parse(events: readonly Lines[]): readonly (readonly [Lines, VEvent])[] {
-    const body = events.flatMap((event, index) => wrap('VEVENT', forLibrary(event, `e${index}`, timeZone)));
-    const lines = wrap('VCALENDAR', [...head, ...body]);
+    const eventLines = events.flatMap((event, index) => wrap('VEVENT', forLibrary(event, `e${index}`, timeZone)));
+    const lines = wrap('VCALENDAR', [...zoneLines, ...eventLines]);
     spendChars(lines.reduce((sum, line) => sum + line.length, 0));
     const components = unlessUnreadable(() => sync.parseICS(lines.join('\r\n')));
     if (components === undefined) {
-      const half = events.length >> 1;
+      const half = Math.floor(events.length / 2);
       return half === 0 ? [] : [...parse(events.slice(0, half)), ...parse(events.slice(half))];
     }
     return events.flatMap((event, index) => {
@@ -153,7 +153,7 @@ function parseEvents(all: readonly Lines[], zones: readonly Lines[], timeZone: s
     });
   }
 
-  return new Map(parse(all));
+  return new Map(parse(allEvents));
 }
 
 function problemOfParsed(lines: Lines, event: VEvent): string | undefined {
@@ -174,6 +174,7 @@ function shiftsOf(lines: Lines, event: VEvent | undefined, context: Context): Re
   const range = { from: year.from - DAY_MS, until: year.until + DAY_MS };
   const { periods, dates: ruleDates } = effortOf(lines, range);
   const dates = ruleDates + listedDatesOf(lines).length;
+  // Negated, so that NaN is refused too.
   if (!(dates <= MAX_EVENT_DATES)) return err('repeats too often, or has repeated for too long');
   spendDates(dates);
   const limits = { from: new Date(range.from), to: new Date(range.until), maxIterations: 2 * periods + 10 };
@@ -184,11 +185,12 @@ function shiftsOf(lines: Lines, event: VEvent | undefined, context: Context): Re
   if (!spans.ok) return spans;
 
   const names = namesOf(event, context.namesMember);
+  // Each name gets its own copy of every shift. The first name's were counted above.
   spendDates(spans.value.length * (names.length - 1));
-  const last = year.until + OVERHANG_DAYS * DAY_MS;
+  const latestEnd = year.until + OVERHANG_DAYS * DAY_MS;
   return ok(
     spans.value
       .filter((span) => span.from < span.until && overlap(span, year))
-      .flatMap(({ from, until }) => names.map((name) => ({ from, until: Math.min(until, last), name }))),
+      .flatMap(({ from, until }) => names.map((name) => ({ from, until: Math.min(until, latestEnd), name }))),
   );
 }

@@ -21,7 +21,8 @@ import {
 type Content = (schedule: Schedule, notice: PlannedNotification, at: Instant) => ScheduleContent | undefined;
 
 /**
- * Every message about a schedule is a notice. The core decides who gets one, and `plan.ts` adds the notices for swaps.
+ * Every message about a schedule is a notice. The core decides who gets one, and `notifier.ts` adds the notices for
+ * swaps.
  */
 type NoticeType = {
   /** The notice's name in the notification history. */
@@ -35,17 +36,17 @@ type NoticeType = {
   readonly tab?: 'people';
 };
 
-const isOver: NoticeType['isObsolete'] = (content) => content === undefined;
+const hasNoContent: NoticeType['isObsolete'] = (content) => content === undefined;
 
 /** Renders a notice that is stored in the schedule, as long as it hasn't expired. */
-const stored =
+const storedNoticeContent =
   <T extends ScheduleNotice['topic']>(
     topic: T,
     content: (notice: ScheduleNotice & { topic: T }, schedule: Schedule) => ScheduleContent | undefined,
   ): Content =>
   (schedule, row, at) => {
     const notice = schedule.notices
-      .filter((each): each is ScheduleNotice & { topic: T } => each.topic === topic)
+      .filter((candidate): candidate is ScheduleNotice & { topic: T } => candidate.topic === topic)
       .find(({ id, to, until }) => id === scheduleNoticeId(row) && to === row.recipient && at < until);
     return notice && content(notice, schedule);
   };
@@ -61,62 +62,63 @@ const swapContent =
 const NOTICES: Record<ScheduleTopic, NoticeType> = {
   'shift-started': {
     label: 'Shift started',
-    isObsolete: isOver,
+    isObsolete: hasNoContent,
     isUrgent: true,
-    content: stored('shift-started', shiftStarted),
+    content: storedNoticeContent('shift-started', shiftStarted),
   },
   'shift-ahead': {
     label: 'Shift reminder',
-    isObsolete: isOver,
-    content: stored('shift-ahead', shiftsAhead),
+    isObsolete: hasNoContent,
+    content: storedNoticeContent('shift-ahead', shiftsAhead),
   },
   'shifts-changed': {
     label: 'Shifts changed',
-    isObsolete: isOver,
-    content: stored('shifts-changed', shiftsChanged),
+    isObsolete: hasNoContent,
+    content: storedNoticeContent('shifts-changed', shiftsChanged),
   },
   gap: {
     label: 'Nobody on call',
-    isObsolete: isOver,
-    content: stored('gap', ({ standsInFor }, schedule) => gapsFound(schedule, standsInFor)),
+    isObsolete: hasNoContent,
+    content: storedNoticeContent('gap', ({ standsInFor }, schedule) => gapsFound(schedule, standsInFor)),
   },
   'new-lead': {
     label: 'New lead',
-    isObsolete: isOver,
+    isObsolete: hasNoContent,
     tab: 'people',
-    content: stored('new-lead', () => onCallCatalog.say('new-lead')),
+    content: storedNoticeContent('new-lead', () => onCallCatalog.say('new-lead')),
   },
   'set-away': {
     label: 'Marked as away',
-    isObsolete: isOver,
+    isObsolete: hasNoContent,
     tab: 'people',
-    content: stored('set-away', absenceChanged),
+    content: storedNoticeContent('set-away', absenceChanged),
   },
   'set-back': {
     label: 'Marked as back',
-    isObsolete: isOver,
+    isObsolete: hasNoContent,
     tab: 'people',
-    content: stored('set-back', absenceChanged),
+    content: storedNoticeContent('set-back', absenceChanged),
   },
   'going-away': {
     label: 'While you’re away',
-    isObsolete: isOver,
+    isObsolete: hasNoContent,
     // The notifier replaces this with the person's work and shifts, which the schedule doesn't hold.
-    content: stored('going-away', () => OUTDATED_CONTENT),
+    content: storedNoticeContent('going-away', () => OUTDATED_CONTENT),
   },
   'swap-request': {
     label: 'Swap requested',
+    // A request has buttons only while it is open.
     isObsolete: (content) => content?.buttons === undefined,
     content: swapContent(swapRequestContent),
   },
   'swap-outcome': {
     label: 'Outcome of a swap request',
-    isObsolete: isOver,
+    isObsolete: hasNoContent,
     content: swapContent(swapOutcomeContent),
   },
   [CLOSING_EMAIL]: {
     label: 'Request closed',
-    isObsolete: isOver,
+    isObsolete: hasNoContent,
     content: swapContent(swapRequestContent),
   },
 };

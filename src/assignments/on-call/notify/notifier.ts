@@ -41,6 +41,7 @@ type Deps = Pick<Ports, 'store' | 'clock' | 'log'> & {
   pageUrl: () => Promise<string>;
 };
 
+/** Connects on-call schedules to delivery: relays a schedule's events, and supplies the content of its messages. */
 export function createScheduleNotifier(deps: Deps): Notifier {
   const { store, clock, log, notify, changes, pools, assignments, userGroups } = deps;
   const records = createRecords({ store, clock, codec: scheduleCodec });
@@ -48,7 +49,7 @@ export function createScheduleNotifier(deps: Deps): Notifier {
   const loadPoolName = async (record: string): Promise<string> =>
     (await pools.load(poolIdOf(record)))?.name ?? 'Archived pool';
 
-  function snapshotOf({ id, sequence, state, submitted }: StoredSchedule, name: string): Snapshot {
+  function snapshotOf({ id, sequence, state, submitted }: StoredSchedule, poolName: string): Snapshot {
     const at = clock.now();
     const noticeContentOf = (planned: PlannedNotification): ScheduleContent | undefined =>
       scheduleNoticeTypeOf(planned)?.content(state, planned, at);
@@ -58,20 +59,20 @@ export function createScheduleNotifier(deps: Deps): Notifier {
 
     async function buildLeaveContent(row: PlannedNotification): Promise<ScheduleContent> {
       const notice = state.notices.find((each) => each.id === scheduleNoticeId(row));
-      const leave = notice && { person: notice.to, pool: state.pool, during: notice.until - 1 };
-      const duties = leave && (await deps.goingAway.find(leave));
-      const content = duties ? await buildGoingAwayContent(deps.access, leave.person, duties) : OUTDATED_CONTENT;
-      return { ...content, about: name, link: { name, url: `${await pageUrl()}/settings` } };
+      if (notice === undefined) return OUTDATED_CONTENT;
+      // The notice expires when the absence ends, so the millisecond before lies within the absence.
+      const duties = await deps.goingAway.find({ person: notice.to, pool: state.pool, during: notice.until - 1 });
+      return duties ? buildGoingAwayContent(deps.access, notice.to, duties) : OUTDATED_CONTENT;
+    }
+
+    async function withPoolLink(content: ScheduleContent, path: string): Promise<ScheduleContent> {
+      return { ...content, about: poolName, link: { name: poolName, url: `${await pageUrl()}/${path}` } };
     }
 
     async function buildContent(planned: PlannedNotification): Promise<ScheduleContent> {
-      if (planned.topic === 'going-away') return buildLeaveContent(planned);
+      if (planned.topic === 'going-away') return withPoolLink(await buildLeaveContent(planned), 'settings');
       const tab = scheduleNoticeTypeOf(planned)?.tab ?? 'on-call';
-      return {
-        ...(noticeContentOf(planned) ?? OUTDATED_CONTENT),
-        about: name,
-        link: { name, url: `${await pageUrl()}/pools/${state.pool}/${tab}` },
-      };
+      return withPoolLink(noticeContentOf(planned) ?? OUTDATED_CONTENT, `pools/${state.pool}/${tab}`);
     }
 
     return {
@@ -89,18 +90,19 @@ export function createScheduleNotifier(deps: Deps): Notifier {
   }
 
   async function relay(record: string): Promise<void> {
-    const name = await loadPoolName(record);
+    const poolName = await loadPoolName(record);
     await createRelay({
       records,
       log,
-      explain: (stored, entry) => toScheduleAuditEntry(stored.id, entry, name),
+      explain: (stored, entry) => toScheduleAuditEntry(stored.id, entry, poolName),
       async dispatchEvents(stored, outbox) {
         for (const { event } of outbox) {
           if (event.type !== 'swap.refused' || event.submission === undefined) continue;
           await deps.answers.refuse(event.submission, { text: () => REFUSALS[event.because] });
         }
+        // An edit may change who is on call, so the router looks at the pool's work again.
         if (outbox.some(({ event }) => isEdit(event))) await assignments.queueReview({ pool: stored.state.pool });
-        await notify(withCause(outbox, snapshotOf(stored, name)), plan(stored.state, outbox));
+        await notify(withCause(outbox, snapshotOf(stored, poolName)), plan(stored.state, outbox));
       },
     }).run(record);
   }
@@ -133,19 +135,16 @@ function plan({ notices }: Schedule, outbox: readonly OutboxEntry<ScheduleEvent>
   const swapsIn = (type: ScheduleEvent['type']): readonly ShiftSwap[] =>
     outbox.flatMap(({ event }) => (event.type === type && 'swap' in event ? [event.swap] : []));
   const ended = swapsIn('swap.ended');
+  const endedWithOutcome = ended.filter(({ status }) => status !== 'cancelled' && status !== 'expired');
+  // A notice's ID is the sequence number of the event that caused it.
+  const newNotices = notices
+    .filter(({ id }) => outbox.some(({ sequence }) => sequence === id))
+    .map(({ topic, to, id }) => scheduleNoticeKey(topic, to, id));
+  const correctedReminders = outbox.flatMap(({ event }) =>
+    event.type === 'reminder.corrected' ? [scheduleNoticeKey('shift-ahead', event.who, event.id)] : [],
+  );
   return {
-    created: [
-      ...swapsIn('swap.requested').map(requestOf),
-      ...ended.filter(({ status }) => status !== 'cancelled' && status !== 'expired').map(outcomeOf),
-      ...notices
-        .filter(({ id }) => outbox.some(({ sequence }) => sequence === id))
-        .map(({ topic, to, id }) => scheduleNoticeKey(topic, to, id)),
-    ],
-    updated: [
-      ...ended.map(requestOf),
-      ...outbox.flatMap(({ event }) =>
-        event.type === 'reminder.corrected' ? [scheduleNoticeKey('shift-ahead', event.who, event.id)] : [],
-      ),
-    ],
+    created: [...swapsIn('swap.requested').map(requestOf), ...endedWithOutcome.map(outcomeOf), ...newNotices],
+    updated: [...ended.map(requestOf), ...correctedReminders],
   };
 }

@@ -25,10 +25,11 @@ type ScheduleClicks = Pick<SlackEngine, 'run'> & { parse(stored: unknown): Promi
 /** Handles the buttons in swap requests and absence messages. */
 export function createScheduleClicks(deps: Deps): ScheduleClicks {
   const { queue } = deps;
-  const leaves = createLeaveClicks(deps);
+  const absenceClicks = createLeaveClicks(deps);
   const submit = createSubmit(
     { records: createRecords({ ...deps, codec: scheduleCodec }), clock: deps.clock },
     {
+      // A person's later answer to the same swap replaces their earlier one.
       replaces: (later, earlier) => later.id === earlier.id,
       refusalOf(schedule, { command, receivedAt }) {
         const found = swapFor(schedule, command, receivedAt);
@@ -37,7 +38,8 @@ export function createScheduleClicks(deps: Deps): ScheduleClicks {
     },
   );
 
-  async function store(
+  /** Stores the answer in the schedule, whose relay checks it. `what` is the command as JSON, as it is queued. */
+  async function storeSwapAnswer(
     id: string,
     what: unknown,
     received: CommandId & Receipt,
@@ -55,17 +57,19 @@ export function createScheduleClicks(deps: Deps): ScheduleClicks {
     const { id } = current;
     return {
       id,
+      // Only channel messages need this, and a schedule has none.
       accountsAsked: () => [],
-      buildForm: (action) => leaves.buildCoverForm(current.state, action),
-      commandFor(given) {
-        const { action, by, message } = given;
-        if (message?.topic === 'going-away') return leaves.commandFor(current.state, given);
+      buildForm: (action) => absenceClicks.buildCoverForm(current.state, action),
+      commandFor(userAction) {
+        const { action, by, message } = userAction;
+        if (message?.topic === 'going-away') return absenceClicks.commandFor(current.state, userAction);
         const answer = entryOf(ANSWERS, action);
         if (message === undefined || answer === undefined) return err(refusedBy('message-unknown'));
         const what = { type: 'answer-swap', id: swapIdOf(message), by, answer };
         return ok({
           what,
-          run: (commandId, attempts, receipt) => store(id, what, { ...commandId, ...receipt }, { attempts, current }),
+          run: (commandId, attempts, receipt) =>
+            storeSwapAnswer(id, what, { ...commandId, ...receipt }, { attempts, current }),
         });
       },
     };
@@ -73,9 +77,12 @@ export function createScheduleClicks(deps: Deps): ScheduleClicks {
 
   return {
     parse,
+    /** Runs a command that was queued, instead of being run during the click. */
     run(id, what, commandId, receipt) {
-      const { data: aboutLeave } = leaveCommand.safeParse(what);
-      return aboutLeave ? leaves.run(aboutLeave, commandId) : store(id, what, { ...commandId, ...receipt });
+      const { data: absenceCommand } = leaveCommand.safeParse(what);
+      return absenceCommand
+        ? absenceClicks.run(absenceCommand, commandId)
+        : storeSwapAnswer(id, what, { ...commandId, ...receipt });
     },
   };
 }
