@@ -22,33 +22,41 @@ type Colleague = Team['members'][number] & { readonly name: string };
 
 /** Slack's limit on options. People who don't fit in the list can be chosen through "someone else". */
 const MAX_OPTIONS = 100;
+/** Leaves room for the option that a form preselects, such as "Next person". */
+const MAX_CHOICES = MAX_OPTIONS - 1;
+const MAX_OPTION_CHARS = 75;
 
-export const option = (value: string, text: string): PlainTextOption => ({ value, text: plain(text, 75) });
+export const option = (value: string, text: string): PlainTextOption => ({
+  value,
+  text: plain(text, MAX_OPTION_CHARS),
+});
 
 /** The options for passing these work items on: colleagues in their pool, and other pools. */
 export async function buildDestinationOptions(
   deps: FormChoiceDeps,
-  all: readonly Assignment[],
+  assignments: readonly Assignment[],
   except: readonly (AccountId | undefined)[],
 ): Promise<PlainTextOption[]> {
-  const [people, pools] = await Promise.all([listColleagues(deps, all), deps.pools.list()]);
-  const usable = pools.filter((pool) => all.every(({ item }) => isUsableIn(pool, item.space)));
-  const others = usable.filter(({ id }) => all.some(({ routing }) => routing?.pool !== id)).slice(0, MAX_OPTIONS - 1);
+  const [people, pools] = await Promise.all([listColleagues(deps, assignments), deps.pools.list()]);
+  const usable = pools.filter((pool) => assignments.every(({ item }) => isUsableIn(pool, item.space)));
+  const otherPools = usable
+    .filter(({ id }) => assignments.some(({ routing }) => routing?.pool !== id))
+    .slice(0, MAX_CHOICES);
   return [
     ...people
       .filter(({ id, isAway }) => !isAway && !except.includes(id))
-      .slice(0, MAX_OPTIONS - 1 - others.length)
+      .slice(0, MAX_CHOICES - otherPools.length)
       .map(({ id, name }) => option(`${WHO.person}${id}`, name)),
-    ...others.map(({ id, name }) => option(`${WHO.pool}${id}`, `Pool: ${name}`)),
+    ...otherPools.map(({ id, name }) => option(`${WHO.pool}${id}`, `Pool: ${name}`)),
   ];
 }
 
 /** The options for the lead. Load and absence are shown as notes, and don't exclude anyone. */
 export async function buildAssigneeOptions(
   deps: FormChoiceDeps,
-  all: readonly Assignment[],
+  assignments: readonly Assignment[],
 ): Promise<PlainTextOption[]> {
-  const people = (await listColleagues(deps, all)).slice(0, MAX_OPTIONS - 1);
+  const people = (await listColleagues(deps, assignments)).slice(0, MAX_CHOICES);
   const workers = await loadWorkers(
     deps.store,
     people.map(({ id }) => id),
@@ -62,17 +70,19 @@ export async function buildAssigneeOptions(
 /** The pool members that Jira accepts as assignees, sorted by name. */
 async function listColleagues(
   { teams, profiles, clock }: FormChoiceDeps,
-  all: readonly Assignment[],
+  assignments: readonly Assignment[],
 ): Promise<readonly Colleague[]> {
-  const spaceByPool = new Map(all.flatMap(({ routing, item }) => (routing ? [[routing.pool, spaceKeyOf(item)]] : [])));
-  const found = await Promise.all([...spaceByPool].map(([pool, space]) => teams.load(pool, space)));
-  const members = new Map(
-    found.flatMap((teamAt) => teamAt?.(clock.now()).members ?? []).map((each) => [each.id, each]),
+  const spaceByPool = new Map(
+    assignments.flatMap(({ routing, item }) => (routing ? [[routing.pool, spaceKeyOf(item)]] : [])),
   );
-  const known = await profiles.fetchByIds([...members.keys()]);
+  const teamLookups = await Promise.all([...spaceByPool].map(([pool, space]) => teams.load(pool, space)));
+  const members = new Map(
+    teamLookups.flatMap((teamAt) => teamAt?.(clock.now()).members ?? []).map((member) => [member.id, member]),
+  );
+  const profileById = await profiles.fetchByIds([...members.keys()]);
   return [...members.values()]
     .flatMap((member) => {
-      const name = known.get(member.id)?.name;
+      const name = profileById.get(member.id)?.name;
       return name && member.isActive && member.isAssignable ? [{ ...member, name }] : [];
     })
     .sort((a, b) => a.name.localeCompare(b.name, 'en'));

@@ -28,7 +28,8 @@ export type AssignmentClickDeps = {
 export function createAssignmentClicks({ assignments, forms, clock }: AssignmentClickDeps): SlackClicks {
   const submit = createClickSubmit(assignments, clock);
 
-  async function store(
+  /** Stores the click for the router to check. A refusal hands back the reason that the person had `written`. */
+  async function storeCommand(
     id: string,
     command: QueuedCommand,
     received: CommandId & Receipt,
@@ -42,14 +43,15 @@ export function createAssignmentClicks({ assignments, forms, clock }: Assignment
   async function buildForm(state: Assignment, action: UserAction): ReturnType<SlackRecord['buildForm']> {
     const { action: form } = action;
     if (!isKeyOf(ASSIGNMENT_FORMS, form)) return err(refusedBy('message-unknown'));
-    const what = parseQueuedCommand(action);
-    if (!what.ok) return what;
-    const { type, by } = what.value;
-    // No person has been chosen yet, so the check uses the reader as a placeholder.
-    const code = refusalOf(state, type === 'assign' ? { ...what.value, type, to: by } : what.value);
-    const refusal = code && toRefusedClick(code, state, what.value);
-    if (refusal !== undefined && refusal.input !== INPUT.reason) return err(refusal);
-    return ok(await forms.buildAssignmentForm(form, state, by, refusal !== undefined));
+    const command = parseQueuedCommand(action);
+    if (!command.ok) return command;
+    const { type, by } = command.value;
+    // Tries the command first, so that no one fills in a form in vain. The reader stands in for the person to choose.
+    const code = refusalOf(state, type === 'assign' ? { ...command.value, type, to: by } : command.value);
+    const refusal = code === undefined ? undefined : toRefusedClick(code, state, command.value);
+    const needsReason = refusal?.input === INPUT.reason;
+    if (refusal !== undefined && !needsReason) return err(refusal);
+    return ok(await forms.buildAssignmentForm(form, state, by, needsReason));
   }
 
   function toRecord(current: StoredAssignment): SlackRecord {
@@ -59,12 +61,12 @@ export function createAssignmentClicks({ assignments, forms, clock }: Assignment
       logFields: logFieldsOf(state),
       accountsAsked: ({ round }) => state.asks.flatMap((ask) => (ask.round === round ? [ask.to] : [])),
       commandFor(action) {
-        const what = parseQueuedCommand(action);
-        if (!what.ok) return what;
+        const command = parseQueuedCommand(action);
+        if (!command.ok) return command;
         return ok({
-          what: what.value,
+          what: command.value,
           run: (commandId, attempts, receipt) =>
-            store(id, what.value, { ...commandId, ...receipt }, { attempts, current }),
+            storeCommand(id, command.value, { ...commandId, ...receipt }, { attempts, current }),
         });
       },
       buildForm: (action) => buildForm(state, action),
@@ -73,7 +75,8 @@ export function createAssignmentClicks({ assignments, forms, clock }: Assignment
 
   return {
     parse: async (stored) => toRecord(assignmentCodec.parse(stored)),
+    /** Runs a command that was queued as JSON, instead of being run during the click. */
     run: (id, what, commandId, receipt) =>
-      store(id, readOrThrow(queuedCommandSchema, what, 'Slack command'), { ...commandId, ...receipt }),
+      storeCommand(id, readOrThrow(queuedCommandSchema, what, 'Slack command'), { ...commandId, ...receipt }),
   };
 }

@@ -43,27 +43,31 @@ const SEEN_BY_NEXT = 'The next person sees your reason.';
 const SEEN_BY_HOLDER = 'The current assignee sees your reason.';
 
 export function createWorkForms(deps: FormChoiceDeps & { access: Pick<SubjectAccess, 'fetchAccess'> }): WorkForms {
-  async function buildDestinationInputs(all: readonly Assignment[], name: string, pool: string): Promise<InputBlock[]> {
-    const options = await buildDestinationOptions(deps, all, all.flatMap(involvedIn));
-    return whoInputs(name, options, option(WHO.next, `Next person in ${pool}`));
+  async function buildDestinationInputs(
+    assignments: readonly Assignment[],
+    workName: string,
+    pool: string,
+  ): Promise<InputBlock[]> {
+    const options = await buildDestinationOptions(deps, assignments, assignments.flatMap(involvedIn));
+    return whoInputs(workName, options, option(WHO.next, `Next person in ${pool}`));
   }
 
   async function assignmentInputs(
     form: AssignmentFormId,
     assignment: Assignment,
-    name: string,
+    workName: string,
     needsReason: boolean,
   ): Promise<KnownBlock[]> {
-    const reason = reasonInput(needsReason, assignment.holder && SEEN_BY_HOLDER);
+    const reason = reasonInput({ isRequired: needsReason, hint: assignment.holder ? SEEN_BY_HOLDER : undefined });
     switch (form) {
       case 'reassign': {
-        const who = await buildDestinationInputs([assignment], name, poolNameOf(assignment));
-        return [...who, reasonInput(needsReason, needsReason ? SEEN_BY_NEXT : undefined)];
+        const who = await buildDestinationInputs([assignment], workName, poolNameOf(assignment));
+        return [...who, reasonInput({ isRequired: needsReason, hint: needsReason ? SEEN_BY_NEXT : undefined })];
       }
       case 'assign':
-        return [...whoInputs(name, await buildAssigneeOptions(deps, [assignment])), reason];
+        return [...whoInputs(workName, await buildAssigneeOptions(deps, [assignment])), reason];
       case 'take-over':
-        return [section(`You’ll become the assignee of ${name}.`), reason];
+        return [section(`You’ll become the assignee of ${workName}.`), reason];
     }
   }
 
@@ -74,28 +78,32 @@ export function createWorkForms(deps: FormChoiceDeps & { access: Pick<SubjectAcc
     seen: number,
   ): Promise<KnownBlock[]> {
     const items = listed.map(({ item }) => option(assignmentId(item.id), fullNameOf(item)));
-    const which = itemsInput(
-      count > 1 ? [option(`${ALL_ITEMS}${seen || ''}`, `All ${workItems(count)}`), ...items] : items,
-    );
+    // The value carries `seen`, so that "All" leaves out work that joins the bundle while the form is open.
+    const allOption = option(`${ALL_ITEMS}${seen || ''}`, `All ${workItems(count)}`);
+    const itemPicker = itemsInput(count > 1 ? [allOption, ...items] : items);
     switch (form) {
       case 'assign': {
         const areSuggested = listed.every(({ search }) => search?.phase.type === 'suggested');
         const suggested = areSuggested ? option(WHO.next, 'The person Baton suggests for each') : undefined;
         const who = whoInputs('them', await buildAssigneeOptions(deps, listed), suggested);
-        return [itemsInput(items, items), ...who, reasonInput(listed.some(isStarted))];
+        return [itemsInput(items, items), ...who, reasonInput({ isRequired: listed.some(isStarted) })];
       }
       case 'reassign':
-        return [which, ...(await buildDestinationInputs(listed, 'them', 'the pool')), reasonInput(true, SEEN_BY_NEXT)];
+        return [
+          itemPicker,
+          ...(await buildDestinationInputs(listed, 'them', 'the pool')),
+          reasonInput({ isRequired: true, hint: SEEN_BY_NEXT }),
+        ];
       case 'choose':
-        return [which, answerInput()];
+        return [itemPicker, answerInput()];
     }
   }
 
   return {
     async buildAssignmentForm(form, assignment, by, needsReason) {
       const access = await withFailFast(deps.access).fetchAccess(subjectOf(assignment), by);
-      const name = shortNameOf(subjectIn(assignmentView(assignment, access)));
-      return modal(ASSIGNMENT_FORMS[form], await assignmentInputs(form, assignment, name, needsReason));
+      const workName = shortNameOf(subjectIn(assignmentView(assignment, access)));
+      return modal(ASSIGNMENT_FORMS[form], await assignmentInputs(form, assignment, workName, needsReason));
     },
     buildBundleForm: async (form, listed, count, seen) =>
       modal(BUNDLE_FORMS[form], await bundleInputs(form, listed, count, seen)),
@@ -115,8 +123,8 @@ const modal = (form: WorkForm, blocks: KnownBlock[]): ModalView => ({
   blocks,
 });
 
-function whoInputs(name: string, choices: readonly PlainTextOption[], preselected?: PlainTextOption): InputBlock[] {
-  const question = `Who should take ${name}?`;
+function whoInputs(workName: string, choices: readonly PlainTextOption[], preselected?: PlainTextOption): InputBlock[] {
+  const question = `Who should take ${workName}?`;
   const placeholder = label('Choose a person');
   const anyone = { type: 'users_select', action_id: INPUT.other, placeholder } as const;
   const options = [...(preselected === undefined ? [] : [preselected]), ...choices];
@@ -134,7 +142,7 @@ function whoInputs(name: string, choices: readonly PlainTextOption[], preselecte
   ];
 }
 
-const reasonInput = (isRequired: boolean, hint?: string): InputBlock => ({
+const reasonInput = ({ isRequired, hint }: { isRequired: boolean; hint?: string }): InputBlock => ({
   ...input(INPUT.reason, 'Reason', { type: 'plain_text_input', action_id: INPUT.reason, max_length: MAX_REASON_CHARS }),
   optional: !isRequired,
   hint: hint === undefined ? undefined : label(hint),
@@ -163,7 +171,12 @@ function answerInput(): InputBlock {
 export function exampleForms(): readonly SlackExample[] {
   const choices = [option('example', 'Example')];
   const who = whoInputs('DEMO-1', choices, option(WHO.next, 'Next person'));
-  const blocks = [itemsInput(choices, choices), ...who, answerInput(), reasonInput(true, SEEN_BY_NEXT)];
+  const blocks = [
+    itemsInput(choices, choices),
+    ...who,
+    answerInput(),
+    reasonInput({ isRequired: true, hint: SEEN_BY_NEXT }),
+  ];
   return Object.values({ ...ASSIGNMENT_FORMS, ...BUNDLE_FORMS }).map((form) => ({
     name: form.title,
     view: modal(form, blocks),

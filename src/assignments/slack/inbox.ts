@@ -19,8 +19,9 @@ import { ASSIGNMENT_PREFIX, assignmentId, isAwaited, offerOf, subjectOf } from '
 import { assignmentView, subjectIn } from '../core/view';
 import type { Pools } from '../definition/pools';
 import { assignmentCardOf, reassignmentLines } from '../notify/card';
-import { ASK_LABEL, askContent, briefEscalationText } from '../notify/messages/asks';
-import { withWorkItem } from '../notify/messages/content';
+import { ASK_LABEL, askContent } from '../notify/messages/asks';
+import { type WorkContent, withWorkItem } from '../notify/messages/content';
+import { briefEscalationText } from '../notify/messages/lead-questions';
 import { describeWaitingWork } from '../notify/messages/waiting';
 import { ASSIGNMENT_BUTTONS } from '../notify/slack/actions';
 import { buttonsOf } from '../notify/slack/buttons';
@@ -42,15 +43,19 @@ const SHOWN_POOLS = 10;
 /** A person's work for App Home, `/baton` and the digest: their offers, and the requests they get as a lead. */
 export async function loadInboxEntries(deps: Deps, account: AccountId): Promise<InboxEntries> {
   const [rows, pools] = await Promise.all([deps.notifications.loadOpenRequests(account), deps.pools.loadAll()]);
-  const led = pools.filter(({ lead }) => lead === account);
-  const bundled = await inParallel(MAX_CONCURRENT, recordsIn(rows, BUNDLE_PREFIX), (id) => loadOpenMemberIds(deps, id));
-  const stored = await deps.queries.loadMany([...new Set([...recordsIn(rows, ASSIGNMENT_PREFIX), ...bundled.flat()])]);
+  const ledPools = pools.filter(({ lead }) => lead === account);
+  const bundledIds = await inParallel(MAX_CONCURRENT, recordIdsIn(rows, BUNDLE_PREFIX), (id) =>
+    loadOpenMemberIds(deps, id),
+  );
+  const stored = await deps.queries.loadMany([
+    ...new Set([...recordIdsIn(rows, ASSIGNMENT_PREFIX), ...bundledIds.flat()]),
+  ]);
   const tasks = stored.flatMap(({ state, submitted }) =>
     state.asks
       .filter((ask) => ask.to === account && isAwaited(state, ask))
       .map((ask) => toEntry(state, ask, clickAtHome(account, submitted))),
   );
-  return { tasks, requests: [], overviews: led.length === 0 ? [] : [() => buildOverview(deps, led)] };
+  return { tasks, requests: [], overviews: ledPools.length === 0 ? [] : [() => buildOverview(deps, ledPools)] };
 }
 
 async function buildOverview({ queries }: Deps, pools: readonly Pool[]): Promise<Overview> {
@@ -61,13 +66,13 @@ async function buildOverview({ queries }: Deps, pools: readonly Pool[]): Promise
   return { title: 'Your pools', lines: more > 0 ? [...lines, () => `… and ${more} more`] : lines };
 }
 
-const recordsIn = (rows: readonly Notification[], prefix: string): readonly string[] => [
+const recordIdsIn = (rows: readonly Notification[], prefix: string): readonly string[] => [
   ...new Set(rows.map(({ record }) => record).filter((id) => id.startsWith(prefix))),
 ];
 
 async function loadOpenMemberIds(deps: Deps, id: string): Promise<readonly string[]> {
   const bundle = await createBundles(deps).records.load(id);
-  return bundle === undefined ? [] : membersAt(bundle.state, 'open').map((each) => each.id);
+  return bundle === undefined ? [] : membersAt(bundle.state, 'open').map((member) => member.id);
 }
 
 const toEntry = (assignment: Assignment, ask: Ask, click: OpenTask['click']): InboxCandidate<OpenTask> => ({
@@ -83,28 +88,28 @@ function linesOf(view: View<Assignment>, { kind, to }: Ask): OpenTask['lines'] {
 }
 
 function toTask(assignment: View<Assignment>, ask: Ask): OpenTask {
-  const whole = withWorkItem(assignment, askContent(assignment, ask, ask.to));
-  const content = assignment.access === 'yes' ? whole : { ...whole, facts: [], buttons: [] };
+  const fullContent = withWorkItem(assignment, askContent(assignment, ask, ask.to));
+  const content = assignment.access === 'yes' ? fullContent : { ...fullContent, facts: [], buttons: [] };
+  const offer = offerOf(assignment);
+  // These buttons belong to no notification, so their token names the assignment and the ask.
   const token = partToken(assignmentId(assignment.item.id), ask.round);
   return {
     noun: WORK_ITEM,
     subject: subjectIn(assignment),
     title: ASK_LABEL[ask.kind],
-    facts: content.facts?.length
-      ? toSentence(
-          joinPhrases(
-            content.facts.map((each) => phrase`${each}`),
-            ' · ',
-          ),
-          slackDate,
-        )
-      : undefined,
+    facts: factsLine(content),
     since: sinceOf(assignment),
-    dueAt: offerOf(assignment)?.round === ask.round ? offerOf(assignment)?.until : undefined,
+    dueAt: offer?.round === ask.round ? offer.until : undefined,
     instruction: assignment.access === 'yes' ? undefined : linesOf(assignment, ask)[0],
     lines: linesOf(assignment, ask),
     buttons: (behavior) => buttonsOf(ASSIGNMENT_BUTTONS, content, { token, behavior }),
   };
+}
+
+function factsLine({ facts = [] }: WorkContent): OpenTask['facts'] {
+  if (facts.length === 0) return undefined;
+  const phrases = facts.map((fact) => phrase`${fact}`);
+  return toSentence(joinPhrases(phrases, ' · '), slackDate);
 }
 
 const sinceOf = (assignment: Assignment): Instant =>

@@ -30,7 +30,7 @@ type Source =
   | CommandSource<typeof BUNDLE_BUTTONS, typeof BUNDLE_FORMS>;
 
 /** The command of each button and form. `as-chosen` means that the person picks the command in the form. */
-const TYPES: Record<Source, QueuedCommand['type'] | 'as-chosen'> = {
+const COMMAND_TYPES: Record<Source, QueuedCommand['type'] | 'as-chosen'> = {
   accept: 'accept',
   'accept-all': 'accept',
   confirm: 'assign',
@@ -49,15 +49,17 @@ export function parseQueuedCommand({
   entries,
   team,
 }: UserAction): Result<QueuedCommand, RefusedClick> {
+  // A Slack user picked under "Or someone else" replaces the choice in the list of people and pools.
   const user = entries?.get(INPUT.other)?.user;
-  const who = user === undefined ? entries?.get(INPUT.who)?.chosen[0] : undefined;
+  const listChoice = user === undefined ? entries?.get(INPUT.who)?.chosen[0] : undefined;
   const idAfter = (prefix: string): string | undefined =>
-    who?.startsWith(prefix) ? who.slice(prefix.length) : undefined;
-  if (action === 'assign' && entries !== undefined && (who ?? user) === undefined) {
+    listChoice?.startsWith(prefix) ? listChoice.slice(prefix.length) : undefined;
+  const isAssignFormSubmitted = action === 'assign' && entries !== undefined;
+  if (isAssignFormSubmitted && listChoice === undefined && user === undefined) {
     const input = entries.has(INPUT.who) ? INPUT.who : INPUT.other;
     return err({ code: 'person-required', text: () => 'Choose a person.', forEveryone: false, input });
   }
-  const type = entryOf(TYPES, action);
+  const type = entryOf(COMMAND_TYPES, action);
   const { data } = queuedCommandSchema.safeParse({
     type: type === 'as-chosen' ? entries?.get(INPUT.answer)?.chosen[0] : type,
     by,

@@ -18,16 +18,19 @@ export type ProcessedAssignment = {
   readonly delayed?: readonly AssignmentClick[];
 };
 
-/** A click in a bundle gets one answer for all its work items. The relay reports refusals from the outbox. */
-export async function reportResults(deps: ResultsDeps, all: readonly ProcessedAssignment[]): Promise<void> {
+/**
+ * Tells people that their clicks were applied or are delayed. A click in a bundle gets one answer for all its work
+ * items. Refused clicks are reported elsewhere, by the relay.
+ */
+export async function reportResults(deps: ResultsDeps, processed: readonly ProcessedAssignment[]): Promise<void> {
   const { answers, log } = deps;
-  for (const { click } of byClick(all, 'delayed')) await answers.showDelay(click);
-  for (const { click, records } of byClick(all, 'applied')) {
+  for (const { click } of groupByClick(processed, 'delayed')) await answers.showDelay(click);
+  for (const { click, records } of groupByClick(processed, 'applied')) {
     const { id, correlation, command } = click;
     const [{ state }] = records;
-    for (const each of records) {
-      const about = { record: each.id, ...logFieldsOf(each.state) };
-      log.info('command-applied', { ...about, command: command.type, id, correlation, via: 'slack' });
+    for (const record of records) {
+      const logFields = { record: record.id, ...logFieldsOf(record.state) };
+      log.info('command-applied', { ...logFields, command: command.type, id, correlation, via: 'slack' });
     }
     if (command.inBundle === undefined) await answers.confirm(click, confirmation(command, state.item.key));
     else {
@@ -39,20 +42,17 @@ export async function reportResults(deps: ResultsDeps, all: readonly ProcessedAs
   }
 }
 
-/**
- * Several runs may each check some of the work items, so only the last one answers. The answer goes the way of a refusal,
- * which is sent once for each click, whether from here or from the relay of a work item that refused it.
- */
+/** Answers a click on a bundle once all its work items have checked it, which can take several runs of the router. */
 async function answerForBundle(deps: ResultsDeps, bundle: string, click: AssignmentClick): Promise<void> {
   const { id, command } = click;
   const stored = await createBundles(deps).records.load(bundle);
   const ids = stored?.state.members.map(([item]) => assignmentId(item)) ?? [];
-  const members = (await createAssignmentQueries(deps.store).loadMany(ids)).filter(({ commands }) =>
-    commands.includes(id),
-  );
-  if (members.some(({ submitted = [] }) => submitted.some((each) => each.id === id))) return;
+  const allMembers = await createAssignmentQueries(deps.store).loadMany(ids);
+  const clickedMembers = allMembers.filter(({ commands }) => commands.includes(id));
+  const isStillWaiting = clickedMembers.some(({ submitted = [] }) => submitted.some((waiting) => waiting.id === id));
+  if (isStillWaiting) return;
 
-  const refusals = members.flatMap(({ state, outbox }) =>
+  const refusals = clickedMembers.flatMap(({ state, outbox }) =>
     outbox.flatMap(({ event }) =>
       event.type === 'assignment.refused' && event.submission?.id === id
         ? [toRefusedClick(event.because, state, command)]
@@ -60,17 +60,23 @@ async function answerForBundle(deps: ResultsDeps, bundle: string, click: Assignm
     ),
   );
   const [refusal] = refusals;
-  const done = confirmation(command, workItems(members.length - refusals.length));
+  const confirmationText = confirmation(command, workItems(clickedMembers.length - refusals.length));
+  // `leftOut` counts the work items that refused the click at once, and so never stored it.
   const leftOut = command.leftOut === undefined ? '' : `Baton couldn’t change ${workItems(command.leftOut)}.`;
-  const text: Sentence = (...formats) => `${done(...formats)} ${refusal?.text(...formats) ?? leftOut}`.trimEnd();
+  const text: Sentence = (...formats) =>
+    `${confirmationText(...formats)} ${refusal?.text(...formats) ?? leftOut}`.trimEnd();
+  // Even a success goes through `refuse`, which answers each click only once. The relay of a work item that refused
+  // the click calls it too.
   await deps.answers.refuse(click, { text, written: refusal?.written });
 }
 
-function byClick(all: readonly ProcessedAssignment[], result: 'applied' | 'delayed') {
+function groupByClick(processed: readonly ProcessedAssignment[], result: 'applied' | 'delayed') {
   const groups = new Map<string, { click: AssignmentClick; records: [StoredAssignment, ...StoredAssignment[]] }>();
-  for (const { stored, [result]: clicks = [] } of all) {
-    for (const click of clicks)
-      groups.set(click.id, { click, records: [stored, ...(groups.get(click.id)?.records ?? [])] });
+  for (const assignment of processed) {
+    for (const click of assignment[result] ?? []) {
+      const earlierRecords = groups.get(click.id)?.records ?? [];
+      groups.set(click.id, { click, records: [assignment.stored, ...earlierRecords] });
+    }
   }
   return groups.values();
 }
@@ -80,8 +86,9 @@ async function updateBundle(deps: ResultsDeps, id: string, changed: readonly Sto
   const { records, updateStages } = createBundles(deps);
   try {
     const stored = await records.load(id);
-    if (stored !== undefined && (await updateStages(stored, changed)) !== stored)
-      await deps.queue.push('relay', { id });
+    if (stored === undefined) return;
+    const updated = await updateStages(stored, changed);
+    if (updated !== stored) await deps.queue.push('relay', { id });
   } catch (error) {
     deps.log.warn('bundle-not-updated', { record: id, ...describeError(error) });
   }

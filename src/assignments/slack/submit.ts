@@ -7,7 +7,10 @@ import type { Assignment } from '../schema/assignment-schema';
 import type { ClickCommand } from '../schema/event-schema';
 import type { Assignments } from '../store/assignments';
 
-/** Uses the Slack user ID as a placeholder, because finding the account needs a call to Jira. */
+/**
+ * Why the stored assignment refuses the click, if it does. If the person chose a Slack user (`other`), that user's ID
+ * stands in for their account, because finding the account needs a call to Jira.
+ */
 export const refusalOfClick = (state: Assignment, command: ClickCommand): ReturnType<typeof refusalOf> =>
   refusalOf(state, command.other === undefined ? command : { ...command, to: toAccountId(command.other.user) });
 
@@ -16,6 +19,7 @@ export const createClickSubmit = ({ records }: Pick<Assignments, 'records'>, clo
   createSubmit(
     { records, clock },
     {
+      // The round identifies the ask, so a person's later answer to the same ask replaces their earlier one.
       replaces: (later, earlier) => later.round === earlier.round,
       refusalOf(state, { command }) {
         const code = refusalOfClick(state, command);

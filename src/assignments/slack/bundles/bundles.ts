@@ -17,12 +17,17 @@ import { createNotificationStore, notificationKey } from '../../../messaging/del
 import { ASSIGNMENT_PREFIX, assignmentId, hasLapsed, isAwaited, misplacementOf, offerOf } from '../../core/assignment';
 import { CHANGES } from '../../core/codes';
 import type { AssignmentCommandTime } from '../../core/transition';
+import { isHeld, isTurnedOff, isUrgent } from '../../notify/ask-rules';
 import { bundleMessageKey } from '../../notify/keys';
-import { isHeld, isTurnedOff, isUrgent } from '../../notify/messages/asks';
 import { bundleButtons } from '../../notify/slack/actions';
 import type { Ask, Assignment } from '../../schema/assignment-schema';
 import type { StoredAssignment } from '../../store/store';
 import { type QueuedCommand, queuedCommandSchema } from '../queued-commands';
+
+/**
+ * A bundle is one message that lists many asks of one kind for one person, such as 40 offers after an import. Its
+ * members are the assignments of those asks. This file stores bundles, and tracks the stage of each member.
+ */
 
 export const BUNDLE_PREFIX = bundleButtons.prefix;
 /** If a person gets more than this many asks of one kind, the asks are bundled into one message. */
@@ -30,8 +35,11 @@ export const SINGLE_ASKS = 3;
 export const MAX_BUNDLE_MEMBERS = 500;
 
 /**
- * A member's stage only moves forward, so a late report changes nothing. `new` means that the member's ask isn't yet
- * known to refer to this bundle.
+ * A member's stage only moves forward, so a late report changes nothing.
+ * - `new`: the member's ask isn't yet known to refer to this bundle.
+ * - `open`: the ask waits for the reader's answer.
+ * - `held`: the ask needs no answer but is still listed, usually because the reader has the work item.
+ * - `ended`: the member is no longer listed.
  */
 const STAGES = ['new', 'open', 'held', 'ended'] as const;
 export type BundleStage = (typeof STAGES)[number];
@@ -53,8 +61,9 @@ const bundle = z.object({
   /** What changed, if a change ended a member's ask. */
   endedBy: z.optional(z.enum(CHANGES)),
   /**
-   * Each member is the work item's id, the round of its ask, its stage and, if it joined later, the first sequence that
-   * includes it. Members are tuples, because there can be 500.
+   * Each member is `[work item ID, round of its ask, stage, listedSince]`, a tuple because there can be 500. Only a
+   * member that joined later has `listedSince`, the bundle's first sequence number that includes it. That keeps "Accept
+   * all" from accepting work that the clicked message didn't show yet.
    */
   members: z.array(z.tuple([z.string(), z.number(), z.enum(STAGES), z.optional(z.number())])),
 });
@@ -72,17 +81,16 @@ const row = z.object({
   }),
 });
 
-/**
- * One message that groups many asks of one kind for one person. The bundle stores each member's stage, so an update
- * only has to read the members listed in the message.
- */
+/** A bundle stores each member's stage, so an update only has to read the members listed in the message. */
 export type Bundle = DeepReadonly<z.output<typeof bundle>>;
+type StoredMember = Bundle['members'][number];
 type BundleEvent = z.output<typeof event>;
 export type StoredBundle = StoredRecord<Bundle, BundleEvent, QueuedCommand>;
 
 /** `id` is the assignment's id. */
 export type Member = { readonly id: string; readonly round: number };
 
+/** Bundles share the entity of assignments, so they fill its attributes `pool`, `space`, and `dueAt` with blanks. */
 const codec: Codec<Bundle, BundleEvent, QueuedCommand> = {
   entity: 'assignment',
   parse(value) {
@@ -131,18 +139,16 @@ export function createBundles({ store, clock, correlation }: Pick<Ports, 'store'
   const records = createRecords({ store, clock, codec });
   const command = { id: correlation, correlation };
 
-  async function create({ id, kind, to, members: all }: Draft): Promise<void> {
-    if (all.length > MAX_BUNDLE_MEMBERS) throw new RangeError(`bundle ${id} has ${all.length} members`);
-    const members = all.map((each) => [itemOf(each), each.round, 'new'] as const);
+  async function create({ id, kind, to, members: draftMembers }: Draft): Promise<void> {
+    if (draftMembers.length > MAX_BUNDLE_MEMBERS)
+      throw new RangeError(`bundle ${id} has ${draftMembers.length} members`);
+    const members = draftMembers.map((member) => [itemOf(member), member.round, 'new'] as const);
     const next = { kind, to, at: clock.now(), members };
     await records.create(id, command, { next, events: [{ type: 'bundle.created' }] });
   }
 
   async function join(id: string, draft: Draft): Promise<boolean> {
-    // Only a Slack message can be extended. An email would never show the new members.
-    const message = await createNotificationStore(store).load(notificationKey(id, bundleMessageKey(draft)));
-    if (message?.slack?.posted === undefined || message.progress.status === 'dead' || message.route === 'both')
-      return false;
+    if (!(await canExtendMessage(id, draft))) return false;
     const changed = await records.change(
       id,
       command,
@@ -153,6 +159,12 @@ export function createBundles({ store, clock, correlation }: Pick<Ports, 'store'
       { attempts: ATTEMPTS },
     );
     return changed?.ok === true;
+  }
+
+  /** Only a message that went to Slack alone can be extended. An email would never show the new members. */
+  async function canExtendMessage(id: string, draft: Draft): Promise<boolean> {
+    const message = await createNotificationStore(store).load(notificationKey(id, bundleMessageKey(draft)));
+    return message?.slack?.posted !== undefined && message.progress.status !== 'dead' && message.route !== 'both';
   }
 
   async function joinLatest(draft: Draft): Promise<string | undefined> {
@@ -202,21 +214,22 @@ function tryAddMembers(
   added: readonly Member[],
   { at, sequence }: AssignmentCommandTime,
 ): Bundle | undefined {
-  const items = new Set(added.map(itemOf));
-  const first: BundleStage = isAboutHeldWork(state) ? 'held' : 'open';
+  const addedItems = new Set(added.map(itemOf));
+  const unansweredStage: BundleStage = isAboutHeldWork(state) ? 'held' : 'open';
   const isUntouched = state.members.every(
-    ([item, , stage]) => stage === 'new' || (stage === first && !items.has(item)),
+    ([item, , stage]) => stage === 'new' || (stage === unansweredStage && !addedItems.has(item)),
   );
   const members = [
-    ...state.members.filter(([item]) => !items.has(item)),
-    ...added.map((each) => [itemOf(each), each.round, 'new', sequence] as const),
+    ...state.members.filter(([item]) => !addedItems.has(item)),
+    ...added.map((member) => [itemOf(member), member.round, 'new', sequence] as const),
   ];
   const isRecent = at - state.at < JOINABLE_SECONDS * 1_000;
   return isUntouched && isRecent && members.length <= MAX_BUNDLE_MEMBERS ? { ...state, members } : undefined;
 }
 
 /** The first sequence that includes all members, or 0 if none joined later. */
-export const completeSince = ({ members }: Bundle): number => Math.max(0, ...members.map(([, , , since = 0]) => since));
+export const completeSince = ({ members }: Bundle): number =>
+  Math.max(0, ...members.map(([, , , listedSince = 0]) => listedSince));
 
 /** The members in a stage. Leaves out those that joined after the sequence `seen`. */
 export const membersAt = (
@@ -224,8 +237,8 @@ export const membersAt = (
   wanted: BundleStage,
   seen = Number.POSITIVE_INFINITY,
 ): readonly Member[] =>
-  members.flatMap(([item, round, stage, since = 0]) =>
-    stage === wanted && since <= seen ? [{ id: assignmentId(item), round }] : [],
+  members.flatMap(([item, round, stage, listedSince = 0]) =>
+    stage === wanted && listedSince <= seen ? [{ id: assignmentId(item), round }] : [],
   );
 
 /** The members shown in the message: those awaiting an answer or, if there are none, those that the reader holds. */
@@ -242,39 +255,48 @@ export const isForLead = ({ kind }: Pick<Ask, 'kind'>): boolean => kind === 'sug
 
 /** Returns the same bundle if no member has moved forward. */
 function advanceMembers(id: string, state: Bundle, assignments: readonly StoredAssignment[], sequence: number): Bundle {
-  const own = assignments.map((each) => each.state).filter(({ asks }) => asks.some((ask) => ask.bundle === id));
-  const byItem = new Map(own.map((each) => [each.item.id, each]));
+  const asksInBundle = ({ asks }: Assignment): readonly Ask[] => asks.filter((ask) => ask.bundle === id);
+  const bundled = assignments.map((stored) => stored.state).filter((assignment) => asksInBundle(assignment).length > 0);
+  const byItem = new Map(bundled.map((assignment) => [assignment.item.id, assignment]));
   const members = state.members.map((member) => {
-    const [item, , before, since] = member;
+    const [item] = member;
     const assignment = byItem.get(item);
-    // Read the round from the ask, because a command that lost a race ends up with a later round than planned.
-    const round = assignment?.asks.findLast((ask) => ask.bundle === id)?.round;
-    if (assignment === undefined || round === undefined) return member;
-    const stage = stageOf(assignment, round);
-    if (STAGES.indexOf(stage) <= STAGES.indexOf(before)) return member;
-    return since === undefined
-      ? ([item, round, stage] as const)
-      : ([item, round, stage, before === 'new' ? sequence : since] as const);
+    return assignment === undefined ? member : advanceMember(id, member, assignment, sequence);
   });
   if (members.every((member, index) => member === state.members[index])) return state;
-  const ends = own.flatMap((each) => (state.kind === 'offer' ? (offerOf(each)?.until ?? []) : []));
+
+  // Each call sees only some of the members, so a fact stays once it is set.
+  const asks = bundled.flatMap(asksInBundle);
+  const hasLapsedAsk = (assignment: Assignment): boolean =>
+    asksInBundle(assignment).some((ask) => hasLapsed(assignment, ask));
+  const deadlines = state.kind === 'offer' ? bundled.flatMap((assignment) => offerOf(assignment)?.until ?? []) : [];
   return {
     ...state,
     members,
-    isUrgent: state.isUrgent || own.some((each) => isUrgent(each, state.kind)),
-    hasLapsed:
-      state.hasLapsed || own.some((each) => each.asks.some((ask) => ask.bundle === id && hasLapsed(each, ask))),
-    endedBy:
-      state.endedBy ?? own.flatMap(({ asks }) => asks).find((ask) => ask.bundle === id && ask.endedBy)?.endedBy?.what,
-    isAccepted: state.isAccepted || own.some(({ asks }) => asks.some((ask) => ask.bundle === id && ask.isAccepted)),
-    isRepeated: state.isRepeated || own.some(({ asks }) => asks.some((ask) => ask.bundle === id && ask.isRepeated)),
-    respondBy: state.respondBy ?? (ends.length === 0 ? undefined : Math.min(...ends)),
+    isUrgent: state.isUrgent || bundled.some((assignment) => isUrgent(assignment, state.kind)),
+    hasLapsed: state.hasLapsed || bundled.some(hasLapsedAsk),
+    endedBy: state.endedBy ?? asks.find((ask) => ask.endedBy)?.endedBy?.what,
+    isAccepted: state.isAccepted || asks.some((ask) => ask.isAccepted),
+    isRepeated: state.isRepeated || asks.some((ask) => ask.isRepeated),
+    respondBy: state.respondBy ?? (deadlines.length === 0 ? undefined : Math.min(...deadlines)),
   };
+}
+
+function advanceMember(bundleId: string, member: StoredMember, assignment: Assignment, sequence: number): StoredMember {
+  const [item, , storedStage, listedSince] = member;
+  // Read the round from the ask, because a command that lost a race ends up with a later round than planned.
+  const round = assignment.asks.findLast((ask) => ask.bundle === bundleId)?.round;
+  if (round === undefined) return member;
+  const stage = stageOf(assignment, round);
+  if (STAGES.indexOf(stage) <= STAGES.indexOf(storedStage)) return member;
+  if (listedSince === undefined) return [item, round, stage];
+  // The message shows a member only once it has left the stage `new`.
+  return [item, round, stage, storedStage === 'new' ? sequence : listedSince];
 }
 
 export function stageOf(assignment: Assignment, round: number): BundleStage {
   if (isAwaited(assignment, { round })) return 'open';
-  // This list says what happened, so its members never leave it.
+  // A `relieved` ask reports work that was reassigned while its holder was off duty. That stays true, so it never ends.
   if (assignment.asks.some((ask) => ask.round === round && ask.kind === 'relieved')) return 'held';
   if (misplacementOf(assignment)?.round === round) return 'held';
   return isHeld(assignment, round) && !isTurnedOff(assignment) ? 'held' : 'ended';

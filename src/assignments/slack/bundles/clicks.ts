@@ -41,19 +41,23 @@ export function createBundleClicks(deps: AssignmentClickDeps & BundleListDeps & 
   const { forms, queue, clock } = deps;
   const { records } = createBundles(deps);
   const { submitAll } = createMemberClicks(deps);
-  const submit = createSubmit({ records, clock }, { replaces: () => false, refusalOf: () => undefined });
+  const submitToBundle = createSubmit({ records, clock }, { replaces: () => false, refusalOf: () => undefined });
 
-  /** A click that would take longer than Slack waits is stored with the bundle, whose relay passes it on. */
-  async function store(
+  /**
+   * Stores the click with each member. If that would take longer than Slack waits, stores it with the bundle, whose
+   * relay passes it on.
+   */
+  async function storeCommand(
     id: string,
-    what: QueuedCommand,
+    command: QueuedCommand,
     received: CommandId & Receipt,
     options?: { attempts: number; current: StoredBundle },
   ): Promise<ClickOutcome> {
-    const { members = [], other, by } = what;
-    if (members.length <= MAX_AT_ONCE && other === undefined) return submitAll(id, what, received);
-    const outcome = await submit(id, { ...received, by, command: what }, options);
-    if (!outcome.ok) return err({ ...outcome.error, written: what.reason });
+    const { members = [], other: slackUserToLookUp, by } = command;
+    const isQuick = members.length <= MAX_AT_ONCE && slackUserToLookUp === undefined;
+    if (isQuick) return submitAll(id, command, received);
+    const outcome = await submitToBundle(id, { ...received, by, command }, options);
+    if (!outcome.ok) return err({ ...outcome.error, written: command.reason });
     return ok({ ...outcome.value, queueCheck: () => queue.push('relay', { id }) });
   }
 
@@ -61,23 +65,23 @@ export function createBundleClicks(deps: AssignmentClickDeps & BundleListDeps & 
     if (!isKeyOf(BUNDLE_FORMS, action)) return err(refusedBy('message-unknown'));
     const count = membersFor(stored.state, action).length;
     const views = count === 0 ? [] : await loadMemberViews(deps, stored, 'form');
-    const listed = views.filter(({ access }) => access === 'yes');
-    return listed.length === 0
-      ? err(views.length === 0 ? TOO_LATE : noneVisible(views))
-      : ok(await forms.buildBundleForm(action, listed, count, completeSince(stored.state)));
+    if (views.length === 0) return err(TOO_LATE);
+    const visible = views.filter(({ access }) => access === 'yes');
+    if (visible.length === 0) return err(noneVisible(views));
+    return ok(await forms.buildBundleForm(action, visible, count, completeSince(stored.state)));
   }
 
   const toRecord = (stored: StoredBundle): SlackRecord => ({
     id: stored.id,
     accountsAsked: () => [stored.state.to],
     commandFor(action) {
-      const given = parseQueuedCommand(action);
-      if (!given.ok) return given;
-      const what = { ...given.value, members: [...chosenIn(stored.state, action)] };
+      const parsed = parseQueuedCommand(action);
+      if (!parsed.ok) return parsed;
+      const command = { ...parsed.value, members: [...chosenMembers(stored.state, action)] };
       return ok({
-        what,
+        what: command,
         run: (commandId, attempts, receipt) =>
-          store(stored.id, what, { ...commandId, ...receipt }, { attempts, current: stored }),
+          storeCommand(stored.id, command, { ...commandId, ...receipt }, { attempts, current: stored }),
       });
     },
     buildForm: ({ action }) => buildForm(stored, action),
@@ -85,20 +89,27 @@ export function createBundleClicks(deps: AssignmentClickDeps & BundleListDeps & 
 
   return {
     parse: async (stored) => toRecord(records.parse(stored)),
-    run: (id, what, commandId, receipt) =>
-      store(id, readOrThrow(queuedCommandSchema, what, 'Slack command'), { ...commandId, ...receipt }),
+    run: (id, command, commandId, receipt) =>
+      storeCommand(id, readOrThrow(queuedCommandSchema, command, 'Slack command'), { ...commandId, ...receipt }),
   };
 }
 
-const membersFor = (bundle: Bundle, action: string, seen?: number): readonly Member[] =>
-  membersAt(bundle, action === 'reassign' || action === 'hand-over' ? 'held' : 'open', seen);
+/** The members that an action can apply to. Leaves out those that joined after the bundle's sequence number `seen`. */
+function membersFor(bundle: Bundle, action: string, seen?: number): readonly Member[] {
+  const passesWorkOn = action === 'reassign' || action === 'hand-over';
+  return membersAt(bundle, passesWorkOn ? 'held' : 'open', seen);
+}
 
-/** "All" means the members that the message or form counted. A lead's answer applies only to the listed members. */
-function chosenIn(bundle: Bundle, { action, entries, message }: UserAction): readonly Member[] {
+function chosenMembers(bundle: Bundle, { action, entries, message }: UserAction): readonly Member[] {
   const chosen = entries?.get(INPUT.items)?.chosen;
+  // A button, such as "Accept all", applies to the members that its message counted.
   if (chosen === undefined) return membersFor(bundle, action, message?.shown ?? 0);
-  const all = isForLead(bundle) ? undefined : chosen.find((value) => value.startsWith(ALL_ITEMS));
-  return all === undefined
-    ? membersFor(bundle, action).filter(({ id }) => chosen.includes(id))
-    : membersFor(bundle, action, Number(all.slice(ALL_ITEMS.length)));
+
+  // The option "All" applies to the members that its form counted. A lead has to select each work item.
+  const allOption = chosen.find((value) => value.startsWith(ALL_ITEMS));
+  if (allOption !== undefined && !isForLead(bundle)) {
+    const seen = Number(allOption.slice(ALL_ITEMS.length));
+    return membersFor(bundle, action, seen);
+  }
+  return membersFor(bundle, action).filter(({ id }) => chosen.includes(id));
 }

@@ -4,12 +4,19 @@ import { offerOf, subjectOf } from '../../core/assignment';
 import { assignmentCardOf } from '../../notify/card';
 import { workCatalog } from '../../notify/catalog';
 import { changeClause } from '../../notify/change-words';
-import { briefEscalationText, endedTemplateOf } from '../../notify/messages/asks';
+import { endedTemplateOf } from '../../notify/messages/asks';
 import type { WorkContent } from '../../notify/messages/content';
+import { briefEscalationText } from '../../notify/messages/lead-questions';
 import type { BundleButtonId } from '../../notify/slack/actions';
 import { workItems } from '../../notify/words';
 import type { Assignment } from '../../schema/assignment-schema';
 import { type Bundle, currentMembers, isForLead, membersAt } from './bundles';
+
+/**
+ * A bundle's message lists the work items that wait for an answer (`open`). Once there are none, it lists those that
+ * the reader has (`held`), and finally it says that all have `ended`. Work items that the reader can't open are only
+ * counted.
+ */
 
 type BundleContent = WorkContent<BundleButtonId>;
 
@@ -21,24 +28,18 @@ export function bundleContent(bundle: Bundle, views: readonly View<Assignment>[]
   const count = currentMembers(bundle).length;
   if (count === 0) return endedListContent(bundle);
   const isOpen = membersAt(bundle, 'open').length > 0;
-  const notes = listed.map((each) => (isOpen ? noteOn(each, bundle) : heldNoteOn(each, bundle)));
+  const notes = listed.map((view) => (isOpen ? openNoteOn(view, bundle) : heldNoteOn(view, bundle)));
   const isSameNote = isOpen && listed.length === count && new Set(notes.map((note) => JSON.stringify(note))).size === 1;
-  const statement = isOpen
-    ? requestListContent(bundle, listed, isSameNote ? notes[0] : undefined)
-    : heldListContent(bundle);
+  // A note that all work items share stands once above the list, instead of in every line.
+  const sharedNote = isSameNote ? notes[0] : undefined;
+  const lineNotes = isSameNote ? [] : notes;
+  const statement = isOpen ? requestListContent(bundle, listed, sharedNote) : heldListContent(bundle);
   const about = workItems(count);
-  if (listed.length === 0) {
-    const link = linkTo(
-      views.filter(({ access }) => access === 'unknown'),
-      about,
-    );
-    const title = statement.template.label;
-    const hidden = link === undefined ? say('list-hidden', { title }) : say('unconfirmed', { title, canCheck: isOpen });
-    return { ...hidden, about, link, buttons: ['check-access'] };
-  }
-  const briefs = listed.map((each) => assignmentCardOf(each, bundle.to));
+  if (listed.length === 0) return hiddenListContent(views, { title: statement.template.label, about, isOpen });
+
+  const cards = listed.map((view) => assignmentCardOf(view, bundle.to));
   const noteAt = (index: number): Phrase => {
-    const parts = [...(briefs[index]?.brief ?? []), isSameNote ? [] : (notes[index] ?? [])];
+    const parts = [...(cards[index]?.brief ?? []), lineNotes[index] ?? []];
     return joinPhrases(
       parts.filter((part) => part.length > 0),
       ' · ',
@@ -47,11 +48,23 @@ export function bundleContent(bundle: Bundle, views: readonly View<Assignment>[]
   return {
     ...statement,
     about,
-    list: listed.map((each, index) => ({ subject: subjectOf(each), note: noteAt(index) })),
-    named: briefs.flatMap(({ named }) => named),
+    list: listed.map((view, index) => ({ subject: subjectOf(view), note: noteAt(index) })),
+    named: cards.flatMap(({ named }) => named),
     facts: factsOf(bundle, count - listed.length, isOpen),
-    link: linkTo(listed, about),
+    link: searchLinkTo(listed, about),
   };
+}
+
+/** For a reader who is shown none of the work items. It links to those for which Jira didn't deny access. */
+function hiddenListContent(
+  views: readonly View<Assignment>[],
+  { title, about, isOpen }: { title: string; about: string; isOpen: boolean },
+): BundleContent {
+  const unconfirmed = views.filter(({ access }) => access === 'unknown');
+  const link = searchLinkTo(unconfirmed, about);
+  const statement =
+    link === undefined ? say('list-hidden', { title }) : say('unconfirmed', { title, canCheck: isOpen });
+  return { ...statement, about, link, buttons: ['check-access'] };
 }
 
 /** The last email about a bundle. `views` holds the first few of its ended members. */
@@ -62,15 +75,15 @@ export function bundleClosing(bundle: Bundle, views: readonly View<Assignment>[]
   return {
     ...say('list-closing', { title: say(endedTemplateOf(bundle.kind)).template.label }),
     about,
-    list: listed.map((each) => ({ subject: subjectOf(each), note: [] })),
+    list: listed.map((view) => ({ subject: subjectOf(view), note: [] })),
     facts: listed.length > 0 && count > listed.length ? [`And ${count - listed.length} more`] : [],
-    link: linkTo(listed, about),
+    link: searchLinkTo(listed, about),
   };
 }
 
-function linkTo(all: readonly Assignment[], name: string): BundleContent['link'] {
-  const [first] = all;
-  const jql = `key in (${all.map(({ item }) => item.key).join(',')})`;
+function searchLinkTo(assignments: readonly Assignment[], name: string): BundleContent['link'] {
+  const [first] = assignments;
+  const jql = `key in (${assignments.map(({ item }) => item.key).join(',')})`;
   return first && { url: new URL(`/issues/?jql=${encodeURIComponent(jql)}`, first.siteUrl).href, name };
 }
 
@@ -102,7 +115,7 @@ const changeFacts = ({ endedBy: what }: Bundle): readonly string[] =>
   what === undefined ? [] : [`Baton routed work again because ${changeClause({ what })}`];
 
 /** The message is updated only when a member changes stage, so a note must stay true for a whole stage. */
-const noteOn = (assignment: Assignment, bundle: Bundle): Phrase =>
+const openNoteOn = (assignment: Assignment, bundle: Bundle): Phrase =>
   isForLead(bundle) ? briefEscalationText(assignment) : assignmentCardOf(assignment, bundle.to).handOver;
 
 function heldNoteOn({ holder }: Assignment, { kind }: Bundle): Phrase {
@@ -113,10 +126,11 @@ function heldNoteOn({ holder }: Assignment, { kind }: Bundle): Phrase {
 function factsOf(bundle: Bundle, more: number, isOpen: boolean): readonly string[] {
   const held = isOpen ? membersAt(bundle, 'held').length : 0;
   const ended = membersAt(bundle, 'ended').length;
+  const formerState = bundle.isRepeated ? 'in this list' : 'waiting for you';
   return [
     ...(more > 0 ? [`And ${more} more`] : []),
     ...(held > 0 ? [`You accepted ${held}`] : []),
-    ...(ended > 0 ? [`${ended} no longer ${bundle.isRepeated ? 'in this list' : 'waiting for you'}`] : []),
+    ...(ended > 0 ? [`${ended} no longer ${formerState}`] : []),
     ...changeFacts(bundle),
   ];
 }

@@ -13,7 +13,7 @@ import { type Bundle, currentMembers, type Member, type StoredBundle, stageOf } 
 
 export type BundleListDeps = Pick<Ports, 'store' | 'clock'> & { access: Pick<SubjectAccess, 'fetchAccess'> };
 
-const LISTED = 20;
+const MAX_LISTED = 20;
 const MAX_CONCURRENT = 4;
 
 /**
@@ -26,20 +26,26 @@ export async function loadMemberViews(
   use: 'new' | 'update' | 'form',
   shown: readonly Member[] = currentMembers(state),
 ): Promise<readonly View<Assignment>[]> {
-  const rounds = new Map(shown.slice(0, LISTED).map((each) => [each.id, each.round]));
+  const reader = state.to;
+  const rounds = new Map(shown.slice(0, MAX_LISTED).map((member) => [member.id, member.round]));
   const members = await createAssignmentQueries(deps.store).loadMany([...rounds.keys()]);
-  const items = members.map((each) => {
-    // An ask may have ended because its reader lost access, so an earlier check no longer counts.
-    const hasEnded = stageOf(each.state, rounds.get(each.id) ?? 0) === 'ended';
-    return { subject: subjectOf(each.state), text: JSON.stringify([id, each.state.item.security, hasEnded]) };
+
+  // Cached access counts only while `text` stays the same. An ask may have ended because its reader lost access.
+  const cacheItems = members.map((member) => ({
+    subject: subjectOf(member.state),
+    text: JSON.stringify([id, member.state.item.security, hasEnded(member, rounds)]),
+  }));
+  const fetchAccess = lazilyFor((subject: Subject) => deps.access.fetchAccess(subject, reader));
+  const checkWithCache = createPolledAccess(deps);
+  // This runs for every use, because it also fills the cache for later updates.
+  const isVisible = await checkWithCache(reader, cacheItems, (subjects) =>
+    inParallel(MAX_CONCURRENT, subjects, async (subject) => (await fetchAccess(subject)) === 'yes'),
+  );
+
+  return inParallel(MAX_CONCURRENT, [...members.entries()], async ([index, { state: assignment }]) => {
+    if (use === 'update' && isVisible[index]) return assignmentView(assignment, 'yes');
+    return assignmentView(assignment, await fetchAccess(subjectOf(assignment)));
   });
-  const accessTo = lazilyFor((subject: Subject) => deps.access.fetchAccess(subject, state.to));
-  const isVisible = await createPolledAccess(deps)(state.to, items, (subjects) =>
-    inParallel(MAX_CONCURRENT, subjects, async (subject) => (await accessTo(subject)) === 'yes'),
-  );
-  return inParallel(MAX_CONCURRENT, [...members.entries()], async ([index, { state: each }]) =>
-    assignmentView(each, use === 'update' && isVisible[index] ? 'yes' : await accessTo(subjectOf(each))),
-  );
 }
 
 /** Loads a bundle's current members in order, until it has enough active asks to fill the message. */
@@ -49,12 +55,16 @@ export async function loadUntilListIsFull(
 ): Promise<readonly StoredAssignment[]> {
   const loaded: StoredAssignment[] = [];
   let activeCount = 0;
-  for (const page of inChunks(LISTED, currentMembers(state))) {
+  for (const page of inChunks(MAX_LISTED, currentMembers(state))) {
     const rounds = new Map(page.map(({ id, round }) => [id, round]));
     const found = await createAssignmentQueries(store).loadMany([...rounds.keys()]);
     loaded.push(...found);
-    activeCount += found.filter((each) => stageOf(each.state, rounds.get(each.id) ?? 0) !== 'ended').length;
-    if (activeCount >= LISTED) break;
+    activeCount += found.filter((member) => !hasEnded(member, rounds)).length;
+    if (activeCount >= MAX_LISTED) break;
   }
   return loaded;
 }
+
+/** `rounds` identifies each assignment's ask in the bundle. */
+const hasEnded = ({ id, state }: StoredAssignment, rounds: ReadonlyMap<string, number>): boolean =>
+  stageOf(state, rounds.get(id) ?? 0) === 'ended';

@@ -24,7 +24,7 @@ export type MemberClickDeps = Pick<AssignmentClickDeps, 'assignments' | 'people'
 export const MAX_AT_ONCE = 8;
 
 /** After this delay, the router has usually written the assignees, or Jira has refused them. */
-const WRITTEN_SECONDS = 10;
+const RELAY_DELAY_SECONDS = 10;
 
 export const TOO_LATE: RefusedClick = {
   code: 'too-late',
@@ -32,7 +32,10 @@ export const TOO_LATE: RefusedClick = {
   forEveryone: true,
 };
 
-/** Takes a click on a bundle to the bundle's members. */
+/**
+ * Copies a click on a bundle, such as "Accept all", to its members: the assignments that it lists. Each of them then
+ * checks the click like one on a message of its own.
+ */
 export function createMemberClicks(deps: MemberClickDeps) {
   const { assignments, people, answers, store, clock, log, ids, queue } = deps;
   const { records, create } = createBundles(deps);
@@ -44,67 +47,74 @@ export function createMemberClicks(deps: MemberClickDeps) {
    */
   async function createAssigneeBundles(
     { type, by, to: chosen, other }: QueuedCommand,
-    all: readonly StoredAssignment[],
+    selected: readonly StoredAssignment[],
   ): Promise<ReadonlyMap<string, string>> {
-    const bundleOf = new Map<string, string>();
-    const assigneeOf = ({ state }: StoredAssignment): AccountId | undefined =>
-      other === undefined ? (chosen ?? nomineeOf(state)) : undefined;
-    for (const to of new Set(type === 'assign' ? all.map(assigneeOf) : [])) {
-      const members = all
-        .filter((each) => assigneeOf(each) === to)
+    const bundleIds = new Map<string, string>();
+    // `other` is a chosen Slack user whose account isn't known yet.
+    if (type !== 'assign' || other !== undefined) return bundleIds;
+    const assigneeOf = ({ state }: StoredAssignment): AccountId | undefined => chosen ?? nomineeOf(state);
+    for (const to of new Set(selected.map(assigneeOf))) {
+      // The new ask's round will be the sequence number of the assignment's next event.
+      const members = selected
+        .filter((assignment) => assigneeOf(assignment) === to)
         .map(({ id, sequence }) => ({ id, round: sequence + 1 }));
       if (to === undefined || to === by || members.length <= SINGLE_ASKS) continue;
       const id = ids.next('bdl');
       await create({ id, kind: 'assigned', to, members });
-      await queue.push('relay', { id }, WRITTEN_SECONDS);
-      for (const member of members) bundleOf.set(member.id, id);
+      await queue.push('relay', { id }, RELAY_DELAY_SECONDS);
+      for (const member of members) bundleIds.set(member.id, id);
     }
-    return bundleOf;
+    return bundleIds;
   }
 
   /** Stores the click with each member, so that the member can't time out before the click is checked. */
   async function submitAll(
     inBundle: string,
-    { members = [], ...given }: QueuedCommand,
+    { members = [], ...command }: QueuedCommand,
     received: Omit<Submission<unknown>, 'by' | 'command'>,
   ): Promise<ClickOutcome> {
     const rounds = new Map(members.map(({ id, round }) => [id, round]));
     // If the colleague can't be looked up now, each member's check does that, and waits as long as it takes.
-    const named = await resolveChosenAccount(given, people.trust).catch((error: unknown) => {
+    const resolved = await resolveChosenAccount(command, people.trust).catch((error: unknown) => {
       log.warn('clicks-postponed', { record: inBundle, ...describeError(error) });
-      return ok(given);
+      return ok(command);
     });
     const stored = await createAssignmentQueries(store).loadMany([...rounds.keys()]);
-    if (!named.ok) return err(toRefusedClick(named.error, stored[0]?.state, given));
-    const bundleOf = await createAssigneeBundles(named.value, stored);
+    if (!resolved.ok) return err(toRefusedClick(resolved.error, stored[0]?.state, command));
+    const bundleIds = await createAssigneeBundles(resolved.value, stored);
     const commandFor = (id: string) => ({
-      ...named.value,
-      round: rounds.get(id) ?? given.round,
+      ...resolved.value,
+      round: rounds.get(id) ?? command.round,
       inBundle,
-      bundle: bundleOf.get(id),
+      bundle: bundleIds.get(id),
     });
-    const leftOut =
-      stored.filter(({ id, state }) => refusalOfClick(state, commandFor(id)) !== undefined).length || undefined;
+    // Each copy carries the number of members that refuse at once, so that the final answer can mention them.
+    const refusing = stored.filter(({ id, state }) => refusalOfClick(state, commandFor(id)) !== undefined);
+    const leftOut = refusing.length === 0 ? undefined : refusing.length;
     const outcomes = await inParallel(MAX_AT_ONCE, stored, (current) =>
-      submit(current.id, { ...received, by: given.by, command: { ...commandFor(current.id), leftOut } }, { current }),
+      submit(current.id, { ...received, by: command.by, command: { ...commandFor(current.id), leftOut } }, { current }),
     );
 
-    const refusals = outcomes.flatMap((each) => (each.ok ? [] : [each.error]));
-    const saved = outcomes.find((each) => each.ok);
+    const refusals = outcomes.flatMap((outcome) => (outcome.ok ? [] : [outcome.error]));
+    const saved = outcomes.find((outcome) => outcome.ok);
     if (saved === undefined) {
-      return err({ ...(refusals.find(({ forEveryone }) => !forEveryone) ?? TOO_LATE), written: given.reason });
+      const personalRefusal = refusals.find(({ forEveryone }) => !forEveryone);
+      return err({ ...(personalRefusal ?? TOO_LATE), written: command.reason });
     }
-    const waiting = stored.filter((_, index) => outcomes[index]?.ok).map(({ id }) => id);
-    return ok({ ...saved.value, queueCheck: (clicked) => assignments.queueCheck(waiting, clicked) });
+    const idsToCheck = stored.filter((_, index) => outcomes[index]?.ok).map(({ id }) => id);
+    return ok({ ...saved.value, queueCheck: (clicked) => assignments.queueCheck(idsToCheck, clicked) });
   }
 
   /** Passes on the clicks that are stored with the bundle. Running it twice changes nothing. */
   async function forwardClicks(bundle: StoredBundle): Promise<void> {
     for (const { command, ...click } of bundle.submitted ?? []) {
       const outcome = await submitAll(bundle.id, command, click);
-      if (outcome.ok) await outcome.value.queueCheck?.(clickedIn(click.answerTo));
-      else await answers.refuse(click, outcome.error);
-      if (outcome.ok && outcome.value.replaced) await answers.refuse(outcome.value.replaced, { text: () => REPLACED });
+      if (outcome.ok) {
+        await outcome.value.queueCheck?.(clickedIn(click.answerTo));
+        if (outcome.value.replaced) await answers.refuse(outcome.value.replaced, { text: () => REPLACED });
+      } else {
+        await answers.refuse(click, outcome.error);
+      }
       await records.retryUntilSaved(bundle, (current) => {
         const submitted = current.submitted?.filter(({ id }) => id !== click.id);
         return records.save({ ...current, submitted }, [], clock.now());
@@ -112,7 +122,10 @@ export function createMemberClicks(deps: MemberClickDeps) {
     }
   }
 
-  /** Call this before asks time out. Returns whether any of their bundles had a click. */
+  /**
+   * Passes on the clicks that wait in these assignments' bundles, and returns whether there were any. Call this before
+   * asks time out, so that a click that came in time counts.
+   */
   async function forwardClicksToMembers(members: readonly StoredAssignment[]): Promise<boolean> {
     const keys = new Set(members.flatMap(({ state }) => state.asks.flatMap(({ bundle }) => bundle ?? [])));
     if (keys.size === 0) return false;

@@ -37,28 +37,31 @@ export function createBundleNotifier(deps: Deps): BundleNotifier {
   function snapshotOf(stored: StoredBundle): Snapshot {
     const { id, sequence, state } = stored;
     const isOpen = membersAt(state, 'open').length > 0;
-    const isNews = isOpen || (isAboutHeldWork(state) && membersAt(state, 'held').length > 0);
-    const isOver = !isOpen && state.hasLapsed === true;
+    const isWorthSending = isOpen || (isAboutHeldWork(state) && membersAt(state, 'held').length > 0);
+    const hasEndedUnanswered = !isOpen && state.hasLapsed === true;
     return {
       record: id,
       sequence,
       groupOf: () => undefined,
-      obsoleteReason: ({ topic }) => ((topic === CLOSING_EMAIL ? isOver : isNews) ? undefined : 'settled-before-sent'),
-      isOverFor: () => isOver,
+      obsoleteReason({ topic }) {
+        const isNeeded = topic === CLOSING_EMAIL ? hasEndedUnanswered : isWorthSending;
+        return isNeeded ? undefined : 'settled-before-sent';
+      },
+      isOverFor: () => hasEndedUnanswered,
       isAwaited: ({ kind }) => isOpen && kind !== 'notice',
       async planFailureNotices(failed) {
-        const members = await loadMany(currentMembers(state).map((each) => each.id));
+        const members = await loadMany(currentMembers(state).map((member) => member.id));
         return planFailureNotices(
-          members.map((each) => each.state.routing),
+          members.map((member) => member.state.routing),
           failed,
         );
       },
       isUrgent: () => state.isUrgent === true,
       respondBy: () => state.respondBy,
-      accountsIn: (all) => [
+      accountsIn: (rows) => [
         ...new Set([
           state.to,
-          ...all.flatMap(({ recipient }) => (recipient === undefined || isExternal(recipient) ? [] : [recipient])),
+          ...rows.flatMap(({ recipient }) => (recipient === undefined || isExternal(recipient) ? [] : [recipient])),
         ]),
       ],
       texts: textsOf(directory, BUNDLE_BUTTONS, (row) => buildContent(stored, row)),
@@ -69,8 +72,10 @@ export function createBundleNotifier(deps: Deps): BundleNotifier {
     const { state } = stored;
     if (row.topic === CLOSING_EMAIL)
       return bundleClosing(state, await loadMemberViews(deps, stored, 'new', membersAt(state, 'ended')));
+    // The only other notice tells a lead that the bundle didn't reach its reader.
     if (row.kind === 'notice') return { ...notReached(row), about: workItems(currentMembers(state).length) };
-    return bundleContent(state, await loadMemberViews(deps, stored, row.claim?.doing === 'update' ? 'update' : 'new'));
+    const use = row.claim?.doing === 'update' ? 'update' : 'new';
+    return bundleContent(state, await loadMemberViews(deps, stored, use));
   }
 
   async function updateNewMembers(stored: StoredBundle): Promise<StoredBundle> {
@@ -78,28 +83,30 @@ export function createBundleNotifier(deps: Deps): BundleNotifier {
   }
 
   /**
-   * In a bulk change, the router is far ahead of the members' relays. Without this, each update would list work that
-   * has already moved on, and check the reader's access to all of it.
+   * Updates the stages of the members that the message is about to list. In a bulk change, their own relays lag far
+   * behind the router, so each update would otherwise list work that has moved on, and check access to all of it.
    */
   async function updateListedMembers(stored: StoredBundle): Promise<StoredBundle> {
     return updateStages(stored, await loadUntilListIsFull(store, stored.state));
   }
 
-  async function show(stored: StoredBundle): Promise<void> {
+  /** Posts or updates the message, and empties the outbox. Members in the stage `new` aren't shown yet. */
+  async function announceChanges(stored: StoredBundle): Promise<void> {
     const { state, outbox } = stored;
     if (outbox.length === 0) return;
-    const hasMembers = membersAt(state, 'new').length < state.members.length;
-    if (hasMembers)
+    const hasMembersToShow = membersAt(state, 'new').length < state.members.length;
+    if (hasMembersToShow)
       await notify(withCause(outbox, snapshotOf(stored)), { created: [bundleMessageKey(state)], updated: [] });
     await records.markRelayed(stored, new Set(outbox.map(({ sequence }) => sequence)), []);
   }
 
+  /** Passes on stored clicks first, then takes in new members, and ends by bringing the message up to date. */
   async function relay(id: string): Promise<void> {
     const stored = await records.load(id);
     if (stored === undefined) return;
     if (hasSubmissions(stored)) await deps.memberClicks.forwardClicks(stored);
-    else if (hasUnrelayedMembers(stored)) await show(await updateNewMembers(stored));
-    else return show(stored);
+    else if (hasUnrelayedMembers(stored)) await announceChanges(await updateNewMembers(stored));
+    else return announceChanges(stored);
     // Members that changed in the meantime rely on this relay to update the message.
     await relay(id);
   }
@@ -116,10 +123,10 @@ export function createBundleNotifier(deps: Deps): BundleNotifier {
     async syncMembers(id, assignments) {
       const stored = await records.load(id);
       if (stored === undefined) return;
-      const noted = await updateStages(stored, assignments);
-      const hasLostMembers = membersAt(noted.state, 'ended').length > membersAt(stored.state, 'ended').length;
-      const current = hasLostMembers ? await updateListedMembers(noted) : noted;
-      if (!hasUnrelayedMembers(current)) await show(current);
+      const updated = await updateStages(stored, assignments);
+      const hasLostMembers = membersAt(updated.state, 'ended').length > membersAt(stored.state, 'ended').length;
+      const current = hasLostMembers ? await updateListedMembers(updated) : updated;
+      if (!hasUnrelayedMembers(current)) await announceChanges(current);
     },
   };
 }
