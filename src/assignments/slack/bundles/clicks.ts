@@ -105,7 +105,7 @@ function chosenMembers(bundle: Bundle, { action, entries, message }: UserAction)
   // A button, such as "Accept all", applies to the members that its message counted.
   if (chosen === undefined) return membersFor(bundle, action, message?.shown ?? 0);
 
-  // The option "All" applies to the members that its form counted. A lead has to select each work item.
+  // The option "All" applies to the members that its form counted. A lead's form has no such option.
   const allOption = chosen.find((value) => value.startsWith(ALL_ITEMS));
   if (allOption !== undefined && !isForLead(bundle)) {
     const seen = Number(allOption.slice(ALL_ITEMS.length));
