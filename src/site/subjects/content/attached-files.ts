@@ -6,15 +6,18 @@ import { type Tree, walk } from './tree';
 const entriesOf = (value: unknown): readonly Readonly<Record<string, unknown>>[] => [value ?? []].flat().map(asRecord);
 
 /** A name must not break its line, reverse its own ending, or pass for a person token. */
-const asText = (name: string): string => name.replace(/[\p{Cc}\p{Bidi_Control}]/gu, ' ').replaceAll('[~', '[ ~');
+const sanitizeName = (name: string): string => name.replace(/[\p{Cc}\p{Bidi_Control}]/gu, ' ').replaceAll('[~', '[ ~');
 
-/** The files in the field `attachment`, oldest first. One that a transition is about to add may have no ID yet. */
+/**
+ * The files in the field `attachment`, oldest first. A file that a transition is about to add may have no ID yet, and
+ * gets the highest possible one.
+ */
 export function attachedFiles(value: unknown): readonly AttachedFile[] {
   const uploads = entriesOf(value)
     .map(({ id, filename, size }) => ({
       size: Number(size),
       id: Number(id) > 0 ? Number(id) : Number.MAX_SAFE_INTEGER,
-      name: asText(String(filename ?? id)),
+      name: sanitizeName(String(filename ?? id)),
     }))
     .sort((one, other) => one.id - other.id);
   return foldRepeatedPictures(uploads);
@@ -23,12 +26,17 @@ export function attachedFiles(value: unknown): readonly AttachedFile[] {
 /** Only compressed formats, because a BMP, TIFF, or SVG can easily keep its size through an edit. */
 const PICTURE = /\.(?:png|jpe?g|gif|webp)$/;
 
-/** Every emailed reply attaches the pictures in its signature again. */
+/**
+ * Lists pictures with the same name and size as one file, whose `repeats` are the later uploads. Every emailed reply
+ * attaches the pictures in its signature again, and those must not count as replacements.
+ */
 function foldRepeatedPictures(uploads: readonly (AttachedFile & { readonly size: number })[]): readonly AttachedFile[] {
   const files = new Map<string | number, AttachedFile>();
   for (const [index, { size, ...file }] of uploads.entries()) {
     const name = uploadedName(file);
-    const key = PICTURE.test(name) && size > 0 ? `${size} ${name}` : index;
+    const mayBeRepeated = PICTURE.test(name) && size > 0;
+    // Any other file gets a unique key.
+    const key = mayBeRepeated ? `${size} ${name}` : index;
     const original = files.get(key);
     files.set(key, original ? { ...original, repeats: [...(original.repeats ?? []), file.id] } : file);
   }

@@ -13,14 +13,14 @@ type Draft = string | { name: string; attributes: Attributes; label?: string; ch
 export function fieldTree(value: unknown): Tree {
   const builder = createTreeBuilder();
   // `null` marks the end of an element.
-  const ahead: (Draft | null)[] = fromValue(value).toReversed();
-  for (let next = ahead.pop(); next !== undefined; next = ahead.pop()) {
+  const stack: (Draft | null)[] = fromValue(value).toReversed();
+  for (let next = stack.pop(); next !== undefined; next = stack.pop()) {
     if (next === null) builder.close();
     else if (typeof next === 'string') builder.text(next);
     else {
       builder.open(next.name, next.attributes, next.label);
-      ahead.push(null);
-      for (const child of next.children().toReversed()) ahead.push(child);
+      stack.push(null);
+      for (const child of next.children().toReversed()) stack.push(child);
     }
   }
   return builder.tree();
@@ -31,13 +31,15 @@ function fromValue(value: unknown): readonly Draft[] {
   if (typeof value !== 'object') return [inUtc(String(value))];
   if (isAdf(value)) return [fromAdf(value)];
   if (Array.isArray(value)) {
-    return inOrder(value).map((each) => ({ name: 'entry', attributes: {}, children: () => fromValue(each) }));
+    return inStableOrder(value).map((entry) => ({ name: 'entry', attributes: {}, children: () => fromValue(entry) }));
   }
   const members = asRecord(value);
   // Jira Service Management wraps the request type in an object that also holds the customer-facing status.
   const reference = referenceOf(members) ?? referenceOf(asRecord(members.requestType));
+  // Any other object, such as the data of an app, becomes an element named `@`.
   if (reference === undefined) return Object.keys(members).length === 0 ? [] : [fromMembers('@', members)];
   const { id, label } = reference;
+  // `child` is the second option of a cascading select list.
   return [{ name: 'reference', attributes: { id }, label, children: () => fromValue(members.child) }];
 }
 
@@ -48,12 +50,13 @@ const inUtc = (text: string) =>
   JIRA_TIME.test(text) && Number.isFinite(Date.parse(text)) ? new Date(text).toISOString() : text;
 
 /** Sorts labels, people and options, which Jira returns in no fixed order. Other lists keep their order. */
-function inOrder(values: readonly unknown[]): readonly unknown[] {
+function inStableOrder(values: readonly unknown[]): readonly unknown[] {
   const keyed = values.flatMap((value) => {
     const key = typeof value === 'string' ? value : referenceOf(asRecord(value))?.id;
     return key === undefined ? [] : [{ key, value }];
   });
-  if (keyed.length < values.length) return values;
+  const isSortable = keyed.length === values.length;
+  if (!isSortable) return values;
   return keyed.sort((one, other) => (one.key < other.key ? -1 : 1)).map(({ value }) => value);
 }
 
@@ -75,11 +78,12 @@ function referenceOf(members: Json): { id: string; label: string } | undefined {
   if (typeof id !== 'string' && typeof id !== 'number') return undefined;
   const names = Object.keys(members);
   const isReference =
-    names.some((each) => REFERENCE_MARKERS.includes(each)) || names.every((each) => BARE_REFERENCE.includes(each));
+    names.some((member) => REFERENCE_MARKERS.includes(member)) ||
+    names.every((member) => BARE_REFERENCE.includes(member));
   if (!isReference) return undefined;
   if (typeof accountId === 'string') return { id: accountId, label: personToken(accountId) };
   const label = [value, name, key, filename, asRecord(inwardIssue ?? outwardIssue).key].find(
-    (each) => typeof each === 'string',
+    (member) => typeof member === 'string',
   );
   return { id: String(id), label: label ?? String(id) };
 }
@@ -88,13 +92,13 @@ function referenceOf(members: Json): { id: string; label: string } | undefined {
 function fromAdf(node: unknown): Draft {
   const { type, attrs, content, marks, text, ...unknown } = asRecord(node);
   if (typeof type !== 'string') return fromMembers('@', { node });
-  const { text: shown } = asRecord(attrs);
-  const inner = () => [...(typeof text === 'string' ? [text] : []), ...listOf(content).map(fromAdf)];
-  const label = type === 'mention' && typeof shown === 'string' && shown !== '' ? shown : undefined;
+  const { text: mentionName } = asRecord(attrs);
+  const children = () => [...(typeof text === 'string' ? [text] : []), ...listOf(content).map(fromAdf)];
+  const label = type === 'mention' && typeof mentionName === 'string' && mentionName !== '' ? mentionName : undefined;
   return listOf(marks)
     .map(asRecord)
     .sort((one, other) => (String(one.type) < String(other.type) ? -1 : 1))
-    .reduceRight(withMark, { ...fromMembers(type, { ...unknown, ...asRecord(attrs) }, inner), label });
+    .reduceRight(withMark, { ...fromMembers(type, { ...unknown, ...asRecord(attrs) }, children), label });
 }
 
 const withMark = (inner: Draft, { type, attrs, ...unknown }: Json): Draft =>

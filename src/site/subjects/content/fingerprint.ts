@@ -22,6 +22,14 @@ import { toTree2 } from './ignored-2';
 import { type Element, serialize, type Tree, tagOf, withSingleSpaces } from './tree';
 
 /**
+ * A fingerprint is what an approval stores of the content: a hash and an excerpt of each watched part (a field, or a
+ * page's title or body), and one digest of all those hashes. The content has changed if the digest has.
+ *
+ * A scheme is a way of hashing. `text` and `formatted-text` hash a part's text. `tree-1` hashes its markup, apart from
+ * what `ignored.ts` lists, and `tree-2` also leaves out what `ignored-2.ts` lists.
+ */
+
+/**
  * Creates the fingerprint for a new approval. It covers the parts that the policy names; an empty part counts as
  * missing.
  */
@@ -41,88 +49,96 @@ export const fingerprintWithSameScheme = (
 const schemeOf = ({ scheme, formatted }: Fingerprint): Scheme => scheme ?? (formatted ? 'formatted-text' : 'text');
 
 const withWatchedFiles = (
-  text: Fingerprint,
+  fingerprint: Fingerprint,
   { attachments }: SubjectContent,
   policy: ContentPolicy,
   basis?: Fingerprint,
-): Fingerprint => (attachments && watchesFiles(policy) ? withFiles(text, attachments, basis) : text);
+): Fingerprint => (attachments && watchesFiles(policy) ? withFiles(fingerprint, attachments, basis) : fingerprint);
 
 function fingerprintBy(scheme: Scheme, content: SubjectContent, policy: ContentPolicy): Fingerprint {
   const watched = [...new Set(watchedParts(policy.parts))].sort();
-  const readings = watched
-    .map((part) => ({ part, ...read(scheme, content, part, policy) }))
+  const hashedParts = watched
+    .map((part) => hashPartByScheme(scheme, content, part, policy))
     .filter(({ hash }) => hash !== EMPTY_HASH);
-  const digest = digestOf(readings.map(({ part, hash }) => [part, hash]));
-  const formerHashOf = (part: string) => hashOfPart(partOf(content, part), policy.ignoreWhitespace);
-  const formerDigest = scheme === 'tree-2' ? digestOf(watched.map((part) => [part, formerHashOf(part)])) : digest;
-  const parts = readings.map(({ part, hash, text }): [string, PartFingerprint] => [
-    part,
-    {
-      hash,
-      name: memberOf(content.names, part) || undefined,
-      textHash: shortHashOf(text),
-      excerpt:
-        excerptOfRichText(partOf(content, part).tree) ??
-        excerptOf(part === 'title' ? text.replaceAll('[~', '[ ~') : text),
-      included: part === 'body' ? content.included : undefined,
-      passages: part === 'labels' ? passagesOf(text) : undefined,
-    },
-  ]);
-  const body = readings.find(({ part }) => part === 'body');
+  const digest = digestOf(hashedParts.map(({ part, hash }) => [part, hash]));
+  const formerDigest = scheme === 'tree-2' ? tree1DigestOf(watched, content, policy) : digest;
+  const parts = Object.fromEntries(hashedParts.map((hashed) => [hashed.part, toPartFingerprint(hashed, content)]));
+  const body = hashedParts.find(({ part }) => part === 'body');
   return {
     scheme,
     digest,
     formerDigest: formerDigest === digest ? undefined : formerDigest,
-    parts: withoutMentioned(
-      withoutErased(Object.fromEntries(parts), content.erased),
-      namesToErase(content.mentions, content.erased),
-    ),
+    // The excerpts must hold neither the ID nor the name of an erased person.
+    parts: withoutMentioned(withoutErased(parts, content.erased), namesToErase(content.mentions, content.erased)),
     version: content.version,
-    bodyHash: scheme === 'tree-2' && body ? bodyHashOf(body, content, policy) : undefined,
-    files: isTreeScheme(scheme) && watched.includes('body') ? filesOf(content) : undefined,
+    bodyHash: scheme === 'tree-2' && body ? hashWithoutFileVersions(body, content, policy) : undefined,
+    files: isTreeScheme(scheme) && watched.includes('body') ? hashEmbeddedFiles(content) : undefined,
   };
 }
+
+type HashedPart = { readonly part: string; readonly hash: string; readonly text: string; readonly hashedTree?: Tree };
+
+function toPartFingerprint({ part, hash, text }: HashedPart, content: SubjectContent): PartFingerprint {
+  // A title must not read as a `personToken`.
+  const quotable = part === 'title' ? text.replaceAll('[~', '[ ~') : text;
+  return {
+    hash,
+    name: memberOf(content.names, part) || undefined,
+    textHash: shortHashOf(text),
+    excerpt: excerptOfRichText(partOf(content, part).tree) ?? excerptOf(quotable),
+    included: part === 'body' ? content.included : undefined,
+    passages: part === 'labels' ? passagesOf(text) : undefined,
+  };
+}
+
+/** Makes a `tree-2` fingerprint comparable with the subject's approvals that use `tree-1`. */
+const tree1DigestOf = (parts: readonly string[], content: SubjectContent, policy: ContentPolicy): string =>
+  digestOf(parts.map((part) => [part, hashOfPart(partOf(content, part), policy.ignoreWhitespace)]));
 
 const digestOf = (hashes: readonly (readonly [part: string, hash: string])[]) =>
   hashOf(JSON.stringify(hashes.filter(([, hash]) => hash !== EMPTY_HASH)));
 
 /** The input that a scheme hashes must never change once the scheme is released. `text` is used only for quotes. */
-function read(
+function hashPartByScheme(
   scheme: Scheme,
   content: SubjectContent,
   part: string,
   { ignoreWhitespace }: ContentPolicy,
-): { hash: string; text: string; kept?: Tree } {
-  const { shown, tree } = partOf(content, part);
-  // An encoded value also has data that changes by itself, such as the age of a cache.
-  const decoded = memberOf(content.encoded, part) === undefined ? tree : [shown];
+): HashedPart {
+  const { plainText, tree } = partOf(content, part);
+  // `tree-2` hashes only the text of a value that Jira encodes. The rest, such as a cache's age, changes by itself.
+  const decoded = memberOf(content.encoded, part) === undefined ? tree : [plainText];
   switch (scheme) {
     case 'text':
     case 'formatted-text': {
-      const frozen = frozenText(part, memberOf(content.sources, part) ?? shown, scheme === 'formatted-text');
+      const frozen = frozenText(part, memberOf(content.sources, part) ?? plainText, scheme === 'formatted-text');
       const text = ignoreWhitespace ? collapse(frozen) : frozen;
-      return { hash: hashOf(text), text };
+      return { part, hash: hashOf(text), text };
     }
     case 'tree-1':
     case 'tree-2': {
-      const kept = scheme === 'tree-2' ? toTree2(decoded, content) : tree;
-      const text = ignoreWhitespace ? shown.split('\n').map(collapse).filter(Boolean).join('\n') : shown;
-      const hash = hashOfPart({ shown, tree: kept }, ignoreWhitespace);
-      return { hash, text, kept };
+      const hashedTree = scheme === 'tree-2' ? toTree2(decoded, content) : tree;
+      const text = ignoreWhitespace ? plainText.split('\n').map(collapse).filter(Boolean).join('\n') : plainText;
+      const hash = hashOfPart({ plainText, tree: hashedTree }, ignoreWhitespace);
+      return { part, hash, text, hashedTree };
     }
   }
 }
 
-type Part = { readonly shown: string; readonly tree: Tree };
+type Part = { readonly plainText: string; readonly tree: Tree };
 
 function partOf({ parts, trees }: SubjectContent, part: string): Part {
-  const shown = memberOf(parts, part) ?? '';
-  return { shown, tree: memberOf(trees, part) ?? [shown] };
+  const plainText = memberOf(parts, part) ?? '';
+  return { plainText, tree: memberOf(trees, part) ?? [plainText] };
 }
 
-/** An editor saves an empty document as an empty paragraph. */
-const hashOfPart = ({ shown, tree }: Part, ignoreWhitespace: boolean): string =>
-  shown === '' && hashOfTree(tree, true) === EMPTY_HASH ? EMPTY_HASH : hashOfTree(tree, ignoreWhitespace);
+/** A part with only blank paragraphs counts as empty, because that is how an editor saves an empty document. */
+function hashOfPart({ plainText, tree }: Part, ignoreWhitespace: boolean): string {
+  const isEmpty = plainText === '' && hashOfTree(tree, IGNORE_WHITESPACE) === EMPTY_HASH;
+  return isEmpty ? EMPTY_HASH : hashOfTree(tree, ignoreWhitespace);
+}
+
+const IGNORE_WHITESPACE = true;
 
 /** Reads own properties only, because a part could be named like an inherited one, such as `constructor`. */
 const memberOf = <T>(record: Readonly<Record<string, T>> | undefined, name: string): T | undefined =>
@@ -140,11 +156,12 @@ function hashOfTree(tree: Tree, ignoreWhitespace: boolean, tag = tagOf): string 
   return hash.digest('base64url');
 }
 
-const bodyHashOf = (
-  { hash, kept = [] }: ReturnType<typeof read>,
+/** Verifies a later read of this page version, by when its files may have been replaced. */
+const hashWithoutFileVersions = (
+  { hash, hashedTree = [] }: HashedPart,
   { files = {} }: SubjectContent,
   { ignoreWhitespace }: ContentPolicy,
-): string => (Object.keys(files).length === 0 ? hash : hashOfTree(kept, ignoreWhitespace, tagWithoutVersion));
+): string => (Object.keys(files).length === 0 ? hash : hashOfTree(hashedTree, ignoreWhitespace, tagWithoutVersion));
 
 function tagWithoutVersion(element: Omit<Element, 'children'>): string {
   const { name, attributes, label = '' } = element;
@@ -155,10 +172,10 @@ export const shortHashOf = (text: string): string => hashOf(text).slice(0, PASSA
 
 const MAX_FILES = 500;
 
-function filesOf({ files = {} }: SubjectContent): Fingerprint['files'] {
+function hashEmbeddedFiles({ files = {} }: SubjectContent): Fingerprint['files'] {
   const hashed = Object.entries(files)
     .slice(0, MAX_FILES)
-    .map((file) => file.map(shortHashOf));
+    .map(([name, version]) => [shortHashOf(name), shortHashOf(version)]);
   return hashed.length === 0 ? undefined : Object.fromEntries(hashed);
 }
 
@@ -166,10 +183,11 @@ export const fileVersionOf = (file?: Attachment): string => (file === undefined 
 
 /** Whether a file that the page embedded has been replaced, removed, or uploaded since. */
 export function hasOtherFiles({ files = {} }: Fingerprint, attachments: readonly Attachment[]): boolean {
-  const present = new Map(attachments.map((each) => [shortHashOf(normalizeUnicode(each.name)), each]));
-  return Object.entries(files).some(([name, hash]) => hash !== shortHashOf(fileVersionOf(present.get(name))));
+  const byNameHash = new Map(attachments.map((file) => [shortHashOf(normalizeUnicode(file.name)), file]));
+  return Object.entries(files).some(([name, hash]) => hash !== shortHashOf(fileVersionOf(byNameHash.get(name))));
 }
 
+/** Slices first, to avoid splitting a long text into characters. One character takes at most two code units. */
 const excerptOf = (text: string) => truncate(text.slice(0, 2 * EXCERPT_CHARS + 1), EXCERPT_CHARS);
 
 const MAX_PASSAGES = 1_000;
@@ -181,7 +199,7 @@ const MAX_TOTAL_CHARS = 8_000;
 function passagesOf(text: string): readonly string[] {
   const labels = (text.match(PIECE) ?? []).slice(0, MAX_PASSAGES);
   const maxChars = Math.floor(MAX_TOTAL_CHARS / Math.max(1, labels.length));
-  return labels.map((each) => `${shortHashOf(each)}${truncate(each, maxChars)}`);
+  return labels.map((label) => `${shortHashOf(label)}${truncate(label, maxChars)}`);
 }
 
 const PIECE = new RegExp(`.{1,${MAX_PASSAGE_CHARS}}`, 'gu');

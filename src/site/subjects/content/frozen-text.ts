@@ -3,8 +3,8 @@ import { adfText, isAdf } from '../../../clients/atlassian/adf-text';
 import { storageText } from '../../../clients/atlassian/confluence/storage-text';
 
 /**
- * Returns the text that the text schemes hash for a part. The output must never change, or approvals that use these
- * schemes would become outdated.
+ * Returns the text that the schemes `text` and `formatted-text` hash for a part (see `fingerprint.ts`). The output must
+ * never change, or approvals that use these schemes would become outdated.
  */
 export function frozenText(part: string, value: unknown, formatted: boolean): string {
   if (part === 'body' && typeof value === 'string') return storageText(value, { formatted });
@@ -22,7 +22,7 @@ function linesOf(value: unknown): readonly string[] {
   if (members.requestType !== undefined) return linesOf(members.requestType);
   if (typeof members.groupId === 'string') return [...linesOf(members.name), members.groupId];
   const name = ['accountId', 'value', 'name', 'key', 'filename', 'rating', 'id']
-    .map((each) => members[each])
-    .find((each) => typeof each === 'string' || typeof each === 'number');
+    .map((key) => members[key])
+    .find((member) => typeof member === 'string' || typeof member === 'number');
   return [...linesOf(name), ...linesOf(members.child)];
 }

@@ -1,8 +1,3 @@
-/**
- * What the scheme `tree-2` ignores on top of ignored.ts: mostly the same things, as the other format spells them. To
- * change this list, add a scheme.
- */
-
 import { parseJson } from '../../../base/shared/http-answer';
 import { normalizeUnicode } from '../../../base/shared/names';
 import { isAdf } from '../../../clients/atlassian/adf-text';
@@ -11,6 +6,12 @@ import { fieldTree } from './field-tree';
 import { byName, isIgnored, isUnwrapped, PARAMETERS, withoutIgnored } from './ignored';
 import { type Attributes, type Element, elementsIn, ownText, type Tree, walk } from './tree';
 import { createTreeBuilder } from './tree-builder';
+
+/**
+ * The markup that the hashing scheme `tree-2` ignores on top of `ignored.ts`. Much of it is what that file ignores in
+ * only one of the two formats, ADF and Confluence's storage format. The storage format also embeds ADF, in elements
+ * named `ac:adf-…`. Running approvals rely on this list, so to change it, add a scheme (see `fingerprint.ts`).
+ */
 
 const ATTRIBUTES = byName({
   'ac:image': 'ac:border ac:hspace ac:vspace',
@@ -21,13 +22,14 @@ const ATTRIBUTES = byName({
 
 const TABLE_PARTS = ['table', 'td', 'th'];
 const TABLE_CLASS = /^(?:wrapped|(?:relative|fixed)-table|fixed-width|highlight-\S+)$/;
-const STYLE = /^(?:border-(?:color|width)|line-height|letter-spacing):/i;
+const IGNORED_CSS = /^(?:border-(?:color|width)|line-height|letter-spacing):/i;
 const MORE_PARAMETERS = byName({ code: 'theme wrap=false hideLineNumbers=false', viewxls: 'width height' });
 
 const MACROS = ['extension', 'inlineExtension', 'bodiedExtension'];
 /** What the editor notes about a macro's app, such as its version and license, and about who saved the page. */
 const MACRO_CONTEXT = ['@embeddedMacroContext', '@extensionProperties'];
 
+/** Copies a tree without the markup that this file ignores. */
 export function toTree2(tree: Tree, content: SubjectContent): Tree {
   const builder = createTreeBuilder();
   const path: Element[] = [];
@@ -45,9 +47,9 @@ export function toTree2(tree: Tree, content: SubjectContent): Tree {
   return builder.tree();
 }
 
-/** An attachment of another page contains a reference to that page. */
+/** Whether the element refers to an attachment of this page. That of another page has a child that names its page. */
 export const isOwnFile = (element: Element, page: PageIdentity): boolean =>
-  element.name === 'ri:attachment' && elementsIn(element).every((each) => namesPage(each, page));
+  element.name === 'ri:attachment' && elementsIn(element).every((child) => namesPage(child, page));
 
 const namesPage = ({ name, attributes }: Element, { id, title, spaceKey }: PageIdentity): boolean =>
   name === 'ri:page'
@@ -56,33 +58,34 @@ const namesPage = ({ name, attributes }: Element, { id, title, spaceKey }: PageI
 
 /** `path` leads from the root to `parent`, and includes it. */
 function keptChildren(parent: Element, path: readonly Element[], { page, files }: SubjectContent): Tree {
-  const without = (isDropped: (child: Element) => boolean) =>
-    parent.children.filter((each) => typeof each === 'string' || !isDropped(each));
-  const changed = (change: (child: Element) => Element) =>
-    parent.children.map((each) => (typeof each === 'string' ? each : change(each)));
+  const childrenWithout = (isDropped: (child: Element) => boolean) =>
+    parent.children.filter((child) => typeof child === 'string' || !isDropped(child));
+  const mapChildren = (change: (child: Element) => Element) =>
+    parent.children.map((child) => (typeof child === 'string' ? child : change(child)));
   switch (parent.name) {
     case 'ac:image':
-      return changed((each) => (page && isOwnFile(each, page) ? withoutFileName(each, files) : each));
+      return mapChildren((child) => (page && isOwnFile(child, page) ? withoutFileName(child, files) : child));
     case 'extension':
-      return parent.attributes.extensionKey === 'nested-table' ? changed(withParsedTable) : parent.children;
+      return parent.attributes.extensionKey === 'nested-table' ? mapChildren(withParsedTable) : parent.children;
     case 'ri:attachment':
     case 'ac:link':
       // Confluence adds and removes a page's references to itself, even without an edit.
-      return without((each) => page !== undefined && namesPage(each, page) && each.children.length === 0);
+      return childrenWithout((child) => page !== undefined && namesPage(child, page) && child.children.length === 0);
     case 'ac:adf-extension': {
       // The fallback is Confluence's rendering of the node beside it.
-      const hasNode = elementsIn(parent).some((each) => each.name === 'ac:adf-node' && each.children.length > 0);
-      return without(({ name }) => hasNode && name === 'ac:adf-fallback');
+      const hasNode = elementsIn(parent).some((child) => child.name === 'ac:adf-node' && child.children.length > 0);
+      return childrenWithout(({ name }) => hasNode && name === 'ac:adf-fallback');
     }
     case 'ac:structured-macro':
-      return without(
-        (each) =>
-          each.name === 'ac:parameter' &&
-          isIgnoredParameter(parent.attributes['ac:name'], each.attributes['ac:name'], ownText(each)),
+      return childrenWithout(
+        (child) =>
+          child.name === 'ac:parameter' &&
+          isIgnoredParameter(parent.attributes['ac:name'], child.attributes['ac:name'], ownText(child)),
       );
   }
-  if (!/^(?:@|ac:adf-)/.test(parent.name)) return parent.children;
-  return without((each) => isIgnoredMember(each, parent, path));
+  const mayHaveAdfMembers = /^(?:@|ac:adf-)/.test(parent.name);
+  if (!mayHaveAdfMembers) return parent.children;
+  return childrenWithout((child) => isIgnoredMember(child, parent, path));
 }
 
 /** Renaming a file rewrites the page. A picture doesn't show its name, so the file's ID and version identify it. */
@@ -103,18 +106,25 @@ function withParsedTable(parameters: Element): Element {
 const isIgnoredParameter = (macro = '', name = '', value = ''): boolean =>
   PARAMETERS.has(macro, name) || MORE_PARAMETERS.has(macro, name) || MORE_PARAMETERS.has(macro, `${name}=${value}`);
 
-/** Judges an attribute of an ADF node, or a value inside one, in either format. */
+/** Whether a member is ignored: an attribute of an ADF node, or a value inside one. Its ADF name starts with `@`. */
 function isIgnoredMember(member: Element, parent: Element, path: readonly Element[]): boolean {
-  const [name, owner] = [adfNameOf(member), adfNameOf(parent)];
+  const name = adfNameOf(member);
+  const parentName = adfNameOf(parent);
   if (!name.startsWith('@')) return false;
-  if (owner === '@parameters') return isMacro(path.at(-2)) && MACRO_CONTEXT.includes(name);
-  if (owner === '@macroParams') {
+  const key = name.slice(1);
+
+  // ADF nests a macro's settings like this: extension › @parameters › @macroParams › @width.
+  if (parentName === '@parameters') return isMacro(path.at(-2)) && MACRO_CONTEXT.includes(name);
+  if (parentName === '@macroParams') {
     const macro = path.at(-3);
-    return isMacro(macro) && isIgnoredParameter(macro?.attributes.extensionKey, name.slice(1), member.attributes.value);
+    return isMacro(macro) && isIgnoredParameter(macro?.attributes.extensionKey, key, member.attributes.value);
   }
-  if (isIgnored(emptyElement(name), emptyElement(owner))) return true;
-  if (parent.name !== 'ac:adf-node' || elementsIn(member).length > 0) return false;
-  return Object.keys(withoutIgnored(owner, { [name.slice(1)]: ownText(member) })).length === 0;
+
+  // Anything else is ignored if `ignored.ts` lists its ADF name, as a child or as an attribute.
+  if (isIgnored(emptyElement(name), emptyElement(parentName))) return true;
+  const isEmbeddedAttribute = parent.name === 'ac:adf-node' && elementsIn(member).length === 0;
+  if (!isEmbeddedAttribute) return false;
+  return Object.keys(withoutIgnored(parentName, { [key]: ownText(member) })).length === 0;
 }
 
 const isMacro = (element: Element | undefined) => element !== undefined && MACROS.includes(adfNameOf(element));
@@ -127,10 +137,11 @@ function adfNameOf({ name, attributes: { type = '', key = '' } }: Element): stri
   return name === 'ac:adf-attribute' || name === 'ac:adf-parameter' ? `@${camelCase(key)}` : name;
 }
 
-/** Respells an embedded mark that ADF's list ignores, so that the builder replaces it with its content. */
+/** Gives an embedded mark its ADF name if `ignored.ts` ignores it. The builder then keeps only its content. */
 function asIgnoredMark(element: Element): Element | undefined {
   const name = adfNameOf(element);
-  if (name === element.name || !name.startsWith('mark:')) return undefined;
+  const isEmbeddedMark = name !== element.name && name.startsWith('mark:');
+  if (!isEmbeddedMark) return undefined;
   const { key: _, ...rest } = element.attributes;
   const attributes = Object.fromEntries(Object.entries(rest).map(([key, value]) => [camelCase(key), value]));
   const mark = emptyElement(name, withoutIgnored(name, attributes));
@@ -139,12 +150,12 @@ function asIgnoredMark(element: Element): Element | undefined {
 
 function keptAttributes(element: string, attributes: Attributes): Attributes {
   const kept = Object.entries(attributes).flatMap(([name, value]) => {
-    const without = (ignored: RegExp, separator: string) => {
-      const rest = value.split(separator).filter((each) => !ignored.test(each));
+    const withoutEntries = (ignored: RegExp, separator: string) => {
+      const rest = value.split(separator).filter((entry) => !ignored.test(entry));
       return rest.length === 0 ? [] : [[name, rest.join(separator)]];
     };
-    if (name === 'style' && !element.startsWith('@')) return without(STYLE, ';');
-    if (name === 'class' && TABLE_PARTS.includes(element)) return without(TABLE_CLASS, ' ');
+    if (name === 'style' && !element.startsWith('@')) return withoutEntries(IGNORED_CSS, ';');
+    if (name === 'class' && TABLE_PARTS.includes(element)) return withoutEntries(TABLE_CLASS, ' ');
     return ATTRIBUTES.has(element, name) ? [] : [[name, value]];
   });
   return Object.fromEntries(kept);

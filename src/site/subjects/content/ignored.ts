@@ -1,8 +1,12 @@
-/**
- * The ignore list, which ignored-2.ts extends. Anything else counts as content, even if Baton doesn't recognize it.
- * Running approvals rely on this list to compare content, so to change it, add a scheme (see fingerprint.ts).
- */
 import { type Attributes, type Element, elementsIn, ownText } from './tree';
+
+/**
+ * The markup whose changes don't outdate an approval. `ignored-2.ts` adds to it, and anything else counts as content.
+ * Running approvals rely on this list to compare content, so to change it, add a scheme (see `fingerprint.ts`).
+ *
+ * The names are those of Jira's ADF and of Confluence's storage format. In the tables, `'td th': 'width height'` means
+ * both attributes of both elements. `mark:x` is an ADF mark, and `@x` a member of a JSON object.
+ */
 
 /** Generated IDs and schema versions, on any element. */
 const EVERYWHERE = [
@@ -58,7 +62,7 @@ const DEFAULTS = byName({
   span: 'class=placeholder-inline-tasks',
 });
 
-const STYLE = /^(?:color|background-color|font-(?:size|style|weight)|(?:text|vertical)-align|width|height):/i;
+const IGNORED_CSS = /^(?:color|background-color|font-(?:size|style|weight)|(?:text|vertical)-align|width|height):/i;
 
 /** These elements are replaced by their content, unless they have an attribute that is not ignored. */
 const WRAPPERS = new Set([
@@ -89,19 +93,26 @@ const OWN_MACRO = /^(?:.*\/static\/)?sign-offs$/;
 
 export function withoutIgnored(element: string, attributes: Attributes): Attributes {
   const kept = Object.entries(attributes).flatMap(([name, value]) => {
-    if (EVERYWHERE.includes(name) || ATTRIBUTES.has(element, name) || DEFAULTS.has(element, `${name}=${value}`))
-      return [];
-    if (name !== 'style' || !value.includes(':') || element.startsWith('@')) return [[name, value]];
-    const declarations = value.split(';').map((each) =>
-      each
-        .split(':')
-        .map((side) => side.trim())
-        .join(':'),
-    );
-    const style = declarations.filter((each) => each !== '' && !STYLE.test(each)).join(';');
+    if (isIgnoredAttribute(element, name, value)) return [];
+    const isCss = name === 'style' && value.includes(':') && !element.startsWith('@');
+    if (!isCss) return [[name, value]];
+    const style = withoutIgnoredCss(value);
     return style === '' ? [] : [[name, style]];
   });
   return Object.fromEntries(kept);
+}
+
+const isIgnoredAttribute = (element: string, name: string, value: string): boolean =>
+  EVERYWHERE.includes(name) || ATTRIBUTES.has(element, name) || DEFAULTS.has(element, `${name}=${value}`);
+
+function withoutIgnoredCss(style: string): string {
+  const declarations = style.split(';').map((declaration) =>
+    declaration
+      .split(':')
+      .map((side) => side.trim())
+      .join(':'),
+  );
+  return declarations.filter((declaration) => declaration !== '' && !IGNORED_CSS.test(declaration)).join(';');
 }
 
 export const isUnwrapped = ({ name, attributes }: Element): boolean =>
@@ -127,13 +138,13 @@ function isOwnMacro(element: Element): boolean {
   if (name === 'ac:structured-macro')
     return OWN_MACRO.test(attributes['ac:name'] ?? '') && hasOnly(element, 'ac:parameter');
   if (name !== 'ac:adf-extension') return false;
-  const [node, ...others] = elementsIn(element).filter((each) => each.name !== 'ac:adf-fallback');
+  const [node, ...others] = elementsIn(element).filter((child) => child.name !== 'ac:adf-fallback');
   if (node === undefined || others.length > 0 || !hasOnly(node, 'ac:adf-attribute')) return false;
-  return elementsIn(node).some((each) => each.attributes.key === 'extension-key' && OWN_MACRO.test(ownText(each)));
+  return elementsIn(node).some((child) => child.attributes.key === 'extension-key' && OWN_MACRO.test(ownText(child)));
 }
 
 const hasOnly = ({ children }: Element, name: string) =>
-  children.every((each) => (typeof each === 'string' ? each.trim() === '' : each.name === name));
+  children.every((child) => (typeof child === 'string' ? child.trim() === '' : child.name === name));
 
 /** Parses a table whose keys and values are space-separated lists of names. */
 export function byName(table: Readonly<Record<string, string>>) {

@@ -10,16 +10,23 @@ import { storageTree } from './storage-tree';
 import { type Attributes, type Element, walk } from './tree';
 import { createTreeBuilder } from './tree-builder';
 
+/**
+ * Turns a Confluence page into the content that approvers decide on: its title, its body, and the version of each of
+ * its attachments that the body embeds. All markup counts, even if Baton doesn't recognize it, unless `ignored.ts` or
+ * `ignored-2.ts` lists it. A page that is too large to parse gets a checksum as its body, so an edit is still noticed.
+ */
+
 type FindFile = (name: string) => Attachment | undefined;
 
-/** `findFile` stands in for the page's attachments. */
+/** `findFile` is asked before the page's attachments. It gives an earlier page version the files that it had then. */
 export function pageContent(page: ConfluencePage, findFile?: FindFile): SubjectContent {
   const { title, body, version } = page;
-  // A minor edit must not excuse an upload, and the checksum can't tell them apart.
-  if (page.attachments.length > MAX_ATTACHMENTS)
+  if (page.attachments.length > MAX_ATTACHMENTS) {
+    // A definition may ignore minor edits, but an upload is never minor, and the checksum can't tell the two apart.
     return { ...oversizedContent(page, `${MAX_ATTACHMENTS} attachments`), minor: false };
+  }
   if (Buffer.byteLength(body) > MAX_PAGE_MB * 1_000_000) return oversizedContent(page, `${MAX_PAGE_MB} MB`);
-  const { tree, files } = withCurrentFiles(page, findFile);
+  const { tree, files } = parseWithFileVersions(page, findFile);
   return {
     version: version.number,
     versionAt: Date.parse(version.createdAt),
@@ -46,33 +53,38 @@ function oversizedContent({ title, body, version, attachments }: ConfluencePage,
   };
 }
 
-const EXTENSION = /<ac:adf-extension\b[^>]*>(?:(?!<\/?ac:adf-extension\b).)*<\/ac:adf-extension>/gs;
+const INNERMOST_EXTENSION = /<ac:adf-extension\b[^>]*>(?:(?!<\/?ac:adf-extension\b).)*<\/ac:adf-extension>/gs;
 
-/** The text schemes are older than Baton's macro and would count it as text, so it is removed from what they read. */
+/**
+ * Removes Baton's own macro from the raw body. The text schemes (see `fingerprint.ts`) hash that instead of the tree,
+ * and would count the macro as text.
+ */
 const withoutOwnMacro = (body: string): string =>
-  body.replace(EXTENSION, (extension) => (storageTree(extension).length === 0 ? '<p />' : extension));
+  body.replace(INNERMOST_EXTENSION, (extension) => (isIgnoredMarkup(extension) ? '<p />' : extension));
+
+const isIgnoredMarkup = (markup: string): boolean => storageTree(markup).length === 0;
 
 /**
  * Adds each embedded file's current version to the tree, because an upload changes what a page shows without changing
  * the page's body or version.
  */
-function withCurrentFiles(page: ConfluencePage, findFile?: FindFile) {
-  const attachments = new Map(page.attachments.map((each) => [normalizeUnicode(each.name), each]));
+function parseWithFileVersions(page: ConfluencePage, findFile?: FindFile) {
+  const attachments = new Map(page.attachments.map((file) => [normalizeUnicode(file.name), file]));
   const files = new Map<string, string>();
 
-  function attributesOf(element: Element): Attributes {
+  function recordFileVersion(element: Element): Attributes {
     if (!isOwnFile(element, page)) return element.attributes;
     const name = normalizeUnicode(element.attributes['ri:filename'] ?? '');
-    const found = findFile?.(name) ?? attachments.get(name);
-    files.set(name, fileVersionOf(found));
-    return found === undefined ? element.attributes : withVersion(element.attributes, found);
+    const attachment = findFile?.(name) ?? attachments.get(name);
+    files.set(name, fileVersionOf(attachment));
+    return attachment === undefined ? element.attributes : withVersion(element.attributes, attachment);
   }
 
   const builder = createTreeBuilder();
   for (const visit of walk(storageTree(page.body))) {
     if (typeof visit === 'string') builder.text(visit);
     else if (visit.isEnd) builder.close();
-    else builder.open(visit.element.name, attributesOf(visit.element));
+    else builder.open(visit.element.name, recordFileVersion(visit.element));
   }
   return { tree: builder.tree(), files: Object.fromEntries(files) };
 }

@@ -11,15 +11,15 @@ type Token =
 /** Parses a page in Confluence's storage format into a tree. No text is lost, even if the markup is broken. */
 export function storageTree(storage: string): Tree {
   const builder = createTreeBuilder();
-  const open: string[] = [];
+  const openTags: string[] = [];
   function add(token: Token, before: Token | undefined, after: Token | undefined): void {
     if (token.type === 'start') {
-      open.push(token.name);
+      openTags.push(token.name);
       builder.open(token.name, token.attributes);
-    } else if (token.type !== 'end') {
+    } else if ('text' in token) {
       if (!isIndentation(token, before, after)) builder.text(token.text);
-    } else if (open.at(-1) === token.name) {
-      open.pop();
+    } else if (openTags.at(-1) === token.name) {
+      openTags.pop();
       builder.close();
     } else {
       // Keep a stray end tag as an empty element, because it has no matching start tag.
@@ -28,12 +28,13 @@ export function storageTree(storage: string): Tree {
     }
   }
 
-  // Each token waits only for the next one, because a list of them all would take more memory than the tree.
+  // Only a token's two neighbors are kept, because a list of all tokens would take more memory than the tree.
   let previous: Token | undefined;
   let waiting: Token | undefined;
   function advance(next?: Token): void {
     if (waiting !== undefined) add(waiting, previous, next);
-    [previous, waiting] = [waiting, next];
+    previous = waiting;
+    waiting = next;
   }
   tokenize(storage, advance);
   advance();
@@ -53,7 +54,9 @@ const isResource = (token: Token | undefined) => token !== undefined && 'name' i
 
 /** Uses the package's tokenizer directly, because its `Parser` takes quadratic time on deeply nested documents. */
 function tokenize(storage: string, emit: (token: Token) => void): void {
-  let [name, attribute, value] = ['', '', ''];
+  let name = '';
+  let attribute = '';
+  let value = '';
   let attributes: (readonly [string, string])[] = [];
   const addStart = () => emit({ type: 'start', name, attributes: Object.fromEntries(attributes) });
   const addText = (start: number, end: number) =>
@@ -66,10 +69,12 @@ function tokenize(storage: string, emit: (token: Token) => void): void {
     { xmlMode: true, decodeEntities: false },
     {
       onopentagname(start, end) {
-        [name, attributes] = [storage.slice(start, end), []];
+        name = storage.slice(start, end);
+        attributes = [];
       },
       onattribname(start, end) {
-        [attribute, value] = [storage.slice(start, end), ''];
+        attribute = storage.slice(start, end);
+        value = '';
       },
       onattribdata(start, end) {
         value += storage.slice(start, end);

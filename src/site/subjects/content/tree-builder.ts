@@ -2,9 +2,9 @@ import { isIgnored, isUnwrapped, withoutIgnored } from './ignored';
 import { type MutableElement, PackedElement } from './packed-element';
 import { type Attributes, isMark, type Tree, tagOf } from './tree';
 
-/** The blocks that make up the bulk of a large page. */
+/** The blocks that make up the bulk of a large page. They are packed into strings, to save memory. */
 const PACKED = ['tr', 'li', 'p', 'ac:task'];
-/** Packing is recursive, and repeats for each block around a block, so it is only for small ones. */
+/** Only small blocks are packed, because packing is recursive, and a nested block is packed again with its parent. */
 const MAX_PACKED_ELEMENTS = 300;
 
 /**
@@ -14,22 +14,24 @@ const MAX_PACKED_ELEMENTS = 300;
 export function createTreeBuilder() {
   const root: MutableElement = { name: '', attributes: {}, children: [] };
   const parents: { readonly parent: MutableElement; readonly openedBefore: number }[] = [];
-  let opened = 0;
+  let openedCount = 0;
   let current = root;
 
-  function place(element: MutableElement): MutableElement {
+  /** Adds an element to the current one, and returns the element that its content goes into. */
+  function attach(element: MutableElement): MutableElement {
     if (isUnwrapped(element)) return current;
     const last = current.children.at(-1);
-    if (typeof last === 'object' && isMark(element.name) && tagOf(last) === tagOf(element)) return last;
+    const continuesMark = typeof last === 'object' && isMark(element.name) && tagOf(last) === tagOf(element);
+    if (continuesMark) return last;
     current.children.push(element);
     return element;
   }
 
   return {
     open(name: string, attributes: Attributes, label?: string): void {
-      parents.push({ parent: current, openedBefore: opened });
-      opened += 1;
-      current = place({ name, attributes: withoutIgnored(name, attributes), children: [], label });
+      parents.push({ parent: current, openedBefore: openedCount });
+      openedCount += 1;
+      current = attach({ name, attributes: withoutIgnored(name, attributes), children: [], label });
     },
 
     text(text: string): void {
@@ -41,11 +43,14 @@ export function createTreeBuilder() {
 
     close(): void {
       const { parent = root, openedBefore = 0 } = parents.pop() ?? {};
-      if (parent !== current && isIgnored(current, parent)) parent.children.pop();
-      else if (parent !== current && PACKED.includes(current.name) && opened - openedBefore <= MAX_PACKED_ELEMENTS) {
-        parent.children[parent.children.length - 1] = new PackedElement(current);
-      }
+      const closed = current;
       current = parent;
+      const wasUnwrapped = closed === parent;
+      if (wasUnwrapped) return;
+
+      const isPackable = PACKED.includes(closed.name) && openedCount - openedBefore <= MAX_PACKED_ELEMENTS;
+      if (isIgnored(closed, parent)) parent.children.pop();
+      else if (isPackable) parent.children[parent.children.length - 1] = new PackedElement(closed);
     },
 
     tree: (): Tree => root.children,

@@ -22,26 +22,27 @@ type Visit = string | { readonly element: Element; readonly isEnd: boolean };
  * arbitrarily deep.
  */
 export function* walk(tree: Tree, childrenOf = (element: Element): Tree => element.children): Generator<Visit> {
-  const open: { readonly element?: Element; readonly rest: Iterator<Element | string, undefined> }[] = [
+  const stack: { readonly element?: Element; readonly rest: Iterator<Element | string, undefined> }[] = [
     { rest: tree.values() },
   ];
-  for (let level = open.at(-1); level !== undefined; level = open.at(-1)) {
+  for (let level = stack.at(-1); level !== undefined; level = stack.at(-1)) {
     const node = level.rest.next().value;
     if (typeof node === 'string') yield node;
     else if (node !== undefined) {
       yield { element: node, isEnd: false };
-      open.push({ element: node, rest: childrenOf(node).values() });
+      stack.push({ element: node, rest: childrenOf(node).values() });
     } else {
-      open.pop();
+      stack.pop();
       if (level.element !== undefined) yield { element: level.element, isEnd: true };
     }
   }
 }
 
 export const elementsIn = ({ children }: Element): readonly Element[] =>
-  children.filter((each) => typeof each !== 'string');
+  children.filter((child) => typeof child !== 'string');
 
-export const ownText = ({ children }: Element): string => children.filter((each) => typeof each === 'string').join('');
+export const ownText = ({ children }: Element): string =>
+  children.filter((child) => typeof child === 'string').join('');
 
 const MARK = /^(?:mark:.*|a|abbr|b|cite|code|del|em|font|i|ins|kbd|mark|q|s|small|span|strike|strong|sub|sup|u)$/;
 const INLINE = new Set([
@@ -72,21 +73,24 @@ export function serialize(
   write: (piece: string) => void,
   tag: (element: Element) => string = tagOf,
 ): void {
-  let [text, startsBlock] = ['', true];
-  const endText = (endsBlock: boolean) => {
+  // Text is collected up to the next tag, so that its whitespace can be collapsed, and trimmed at a block's edges.
+  let text = '';
+  let startsBlock = true;
+  const flushText = (endsBlock: boolean) => {
     const kept = ignoreWhitespace ? collapse(text, startsBlock, endsBlock) : text;
     if (kept !== '') write(JSON.stringify(kept));
-    [text, startsBlock] = ['', endsBlock];
+    text = '';
+    startsBlock = endsBlock;
   };
   for (const visit of walk(tree)) {
     if (typeof visit === 'string') text += visit;
     else if (ignoreWhitespace && isLineBreak(visit.element)) text += ' ';
     else {
-      endText(!isInline(visit.element.name));
+      flushText(!isInline(visit.element.name));
       write(visit.isEnd ? '/' : tag(visit.element));
     }
   }
-  endText(true);
+  flushText(true);
 }
 
 /** Doesn't match single spaces, because replacing each one takes a lot of memory on a large page. */

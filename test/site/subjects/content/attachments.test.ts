@@ -45,7 +45,7 @@ describe('a fingerprint that watches files', () => {
     expect(differs(alsoWatching(seen, seen.digest, markOf(filesOf(now)), filesOf(now)), fieldOf(now))).toBe(false);
   });
 
-  it('can be compared with one that does not', () => {
+  it('can be compared with a fingerprint that watches no files', () => {
     const { digest } = fingerprintOf(contentOf(fieldOf('1:a')), { ...POLICY, files: undefined });
     expect([withoutFiles(basisOf('1:a').digest), basisOf('').digest]).toEqual([digest, digest]);
   });
