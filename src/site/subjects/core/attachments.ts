@@ -3,8 +3,15 @@ import { checksum } from './checksum';
 import { type AttachedFile, type ContentPolicy, EXCERPT_CHARS, type Fingerprint } from './model';
 
 /**
- * Watches the files of a work item that were there to be approved. Jira numbers uploads in ascending order, so a *mark*
- * of the last ID and a checksum stands for any number of files. An upload that breaks the order counts as a change.
+ * An approval can watch the files of a work item that were there to be approved. Removing one of them, or uploading
+ * another under its name, is a change. Adding a file with a new name isn't.
+ *
+ * - A *mark* stands for a set of files, as `<highest ID>-<checksum of all IDs>`. Jira numbers uploads in ascending
+ *   order, so the set can be found again: it is the files up to that ID. An upload out of order counts as a change.
+ * - A fingerprint keeps its mark as the hash of the part `attachment`, and its digest is `<other parts>~<suffix>`. The
+ *   *suffix* changes when a watched file does, but not when more files come to be watched.
+ * - If someone approves after a watched file has changed, the basis keeps its own mark, and gets the new mark and
+ *   suffix as `laterFiles`. Those are watched from then on.
  */
 
 type Files = readonly AttachedFile[];
@@ -12,7 +19,7 @@ type Files = readonly AttachedFile[];
 export const ATTACHMENT = 'attachment';
 export const ATTACHMENTS = 'Attachments';
 
-/** A policy that lists the field counts every addition instead. */
+/** False if the policy lists `attachment` as a part. It is then an ordinary field, and every upload is a change. */
 export const watchesFiles = ({ files, parts }: ContentPolicy): boolean => files === true && !parts.includes(ATTACHMENT);
 
 /** Empty for no files. */
@@ -21,13 +28,13 @@ export const markOf = (files: Files): string =>
 
 export const lastIdIn = (mark: string): number => Number.parseInt(mark, 10) || 0;
 
-/** If a name is taken, Jira's pages add a UUID to it. */
+/** The name by which files are matched. It leaves out the UUID that Jira's pages add if a name is taken. */
 export const uploadedName = ({ name }: AttachedFile): string =>
   normalizeUnicode(name)
     .replace(/ \([\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}\)/g, '')
     .toLowerCase();
 
-/** What is left of the mark's files, and later uploads under their names. */
+/** The mark's files that are still attached, and later uploads under their names. */
 export function coveredBy(mark: string, files: Files): Files {
   const names = new Set(files.filter(({ id }) => id <= lastIdIn(mark)).map(uploadedName));
   const covered = files.filter((file) => names.has(uploadedName(file)));
@@ -48,56 +55,67 @@ const markIn = ({ parts }: Fingerprint): string => parts[ATTACHMENT]?.hash ?? ''
 
 export const watchedMark = (basis: Fingerprint): string => basis.laterFiles?.mark ?? markIn(basis);
 
-/** A digest ends in a suffix that changes with the watched files, but not when more files come to be watched. */
 const suffixOf = (digest: string): string => digest.split('~')[1] ?? '';
 
 export const withoutFiles = (digest: string): string => digest.replace(/~.*/, '');
 
 /** Adds the files that `basis` watches to a fingerprint, or all files for a new approval. */
-export function withFiles(text: Fingerprint, files: Files, basis?: Fingerprint): Fingerprint {
+export function withFiles(fingerprint: Fingerprint, files: Files, basis?: Fingerprint): Fingerprint {
   const watched = basis ? coveredBy(watchedMark(basis), files) : files;
   const mark = markOf(watched);
-  const suffix = basis ? suffixFor(mark, basis) : mark && checksum([mark]);
-  const digest = withoutFiles(text.digest) + (suffix && `~${suffix}`);
-  return { ...withPart(text, mark, watched), digest };
+  const suffix = suffixFor(mark, basis);
+  const digest = withoutFiles(fingerprint.digest) + (suffix === '' ? '' : `~${suffix}`);
+  return { ...withAttachmentPart(fingerprint, mark, watched), digest };
 }
 
-function suffixFor(mark: string, basis: Fingerprint): string {
+/** A mark that the basis has keeps its suffix. Any other mark gets a new one, which changes the digest. */
+function suffixFor(mark: string, basis: Fingerprint | undefined): string {
+  if (!basis) return mark === '' ? '' : checksum([mark]);
   if (mark === markIn(basis)) return suffixOf(basis.digest);
   if (mark === basis.laterFiles?.mark) return basis.laterFiles.suffix;
   return checksum([`${suffixOf(basis.digest)} ${watchedMark(basis)} ${mark}`]);
 }
 
-function withPart(fingerprint: Fingerprint, hash: string, files: Files): Fingerprint {
+function withAttachmentPart(fingerprint: Fingerprint, hash: string, files: Files): Fingerprint {
   const { [ATTACHMENT]: _, ...parts } = fingerprint.parts;
-  const names = [...files.map(({ name }) => name).join('\n')];
-  const excerpt = (names.length > EXCERPT_CHARS ? [...names.slice(0, EXCERPT_CHARS - 1), '…'] : names).join('');
+  const chars = [...files.map(({ name }) => name).join('\n')];
+  const excerpt = (chars.length > EXCERPT_CHARS ? [...chars.slice(0, EXCERPT_CHARS - 1), '…'] : chars).join('');
   return {
     ...fingerprint,
     parts: hash === '' ? parts : { ...parts, [ATTACHMENT]: { hash, name: ATTACHMENTS, excerpt } },
   };
 }
 
-/** Makes `basis` watch the files of a later mark, in such a way that the current content keeps its `digest`. */
+/**
+ * Makes `basis` watch the files of a later mark, such as those that an approver has just approved. The mark takes the
+ * suffix of the current content's `digest`, so that watching more files is no change.
+ */
 export function alsoWatching(basis: Fingerprint, digest: string, mark: string, files: Files): Fingerprint {
-  if (mark === watchedMark(basis) || lastIdIn(mark) < lastIdIn(markIn(basis))) return basis;
+  if (mark === watchedMark(basis) || endsBefore(mark, markIn(basis))) return basis;
   const suffix = suffixOf(digest);
-  if (suffix === suffixOf(basis.digest)) return { ...withPart(basis, mark, files), laterFiles: undefined };
-  return lastIdIn(mark) >= lastIdIn(watchedMark(basis)) ? { ...basis, laterFiles: { mark, suffix } } : basis;
+  const areBasisFilesIntact = suffix === suffixOf(basis.digest);
+  if (areBasisFilesIntact) return { ...withAttachmentPart(basis, mark, files), laterFiles: undefined };
+  if (endsBefore(mark, watchedMark(basis))) return basis;
+  return { ...basis, laterFiles: { mark, suffix } };
 }
 
-/** For comparisons, which also show the files that came too late to be a change. */
+const endsBefore = (mark: string, otherMark: string): boolean => lastIdIn(mark) < lastIdIn(otherMark);
+
+/** Adds the unwatched files but keeps the digest, so that a list of what changed also shows new uploads. */
 export function withAllFiles(fingerprint: Fingerprint, policy: ContentPolicy, files: Files | undefined): Fingerprint {
   if (files === undefined || !watchesFiles(policy)) return fingerprint;
   const mark = markIn(fingerprint);
   const hasAllFiles = markOf(withRepeats(files, lastIdIn(mark))) === mark;
-  return withPart(fingerprint, hasAllFiles ? mark : markOf(files), files);
+  return withAttachmentPart(fingerprint, hasAllFiles ? mark : markOf(files), files);
 }
 
-/** Brings changed content up to date with the files that someone has since approved along with it. */
+/**
+ * Gives the fingerprint of edited content the mark that `basis` now has for the same suffix. That mark includes the
+ * files that someone has since approved along with this content.
+ */
 export function withApprovedFiles(content: Fingerprint, basis: Fingerprint, policy: ContentPolicy): Fingerprint {
   if (!watchesFiles(policy)) return content;
   const suffix = suffixOf(content.digest);
-  if (suffix === basis.laterFiles?.suffix) return withPart(content, basis.laterFiles.mark, []);
-  return suffix === suffixOf(basis.digest) ? withPart(content, markIn(basis), []) : content;
+  if (suffix === basis.laterFiles?.suffix) return withAttachmentPart(content, basis.laterFiles.mark, []);
+  return suffix === suffixOf(basis.digest) ? withAttachmentPart(content, markIn(basis), []) : content;
 }

@@ -25,22 +25,33 @@ export const partName = ({ part, name }: Pick<ContentChange, 'part' | 'name'>): 
 export const changeText = (change: ContentChange): string =>
   change.extent === 'unquoted' ? `${shortened(unquotedChangeText(change))}.` : quotingText(change);
 
+/**
+ * Without an `extent`, `before` and `after` stand for the whole part. With one, they are a passage or an entry of it.
+ */
 function quotingText(change: ContentChange): string {
   const { part, extent } = change;
-  // The watched files don't include a replacement that was uploaded after a removal.
-  if (part === ATTACHMENT && change.name === ATTACHMENTS && extent === undefined) return FILE_CHANGED;
+  // The lists of watched files aren't quoted. A file that was removed and uploaded again would read as only removed.
+  const isListOfWatchedFiles = part === ATTACHMENT && change.name === ATTACHMENTS && extent === undefined;
+  if (isListOfWatchedFiles) return FILE_CHANGED;
   const changed = unquotedChangeText(change);
   if (extent === 'structure') return `${changed}, but reads the same. Check its layout, links, and embedded items.`;
 
-  const isQuoted = isProse(part) || extent !== undefined || !isShortValue(change.before) || !isShortValue(change.after);
-  const [before, after] = [shown(change.before, isQuoted), shown(change.after, isQuoted)];
-  if (before === after && part === ATTACHMENT && extent && before !== '') return `${changed}: ${after} was replaced.`;
-  if (before === after) return `${changed}. Its history shows the difference.`;
-  if (!isQuoted) return `${changed} from ${before || 'empty'} to ${after || 'empty'}.`;
+  const needsQuoteMarks =
+    isProse(part) || extent !== undefined || !isShortValue(change.before) || !isShortValue(change.after);
+  const before = toOneLine(change.before, needsQuoteMarks);
+  const after = toOneLine(change.after, needsQuoteMarks);
+  if (before === after) {
+    const namesOneFile = part === ATTACHMENT && extent !== undefined && before !== '';
+    return namesOneFile ? `${changed}: ${after} was replaced.` : `${changed}. Its history shows the difference.`;
+  }
+  if (!needsQuoteMarks) return `${changed} from ${before || 'empty'} to ${after || 'empty'}.`;
 
-  const said = `${changed}${replacement(before, after)}${extent === 'passages' ? ', among other changes' : ''}`;
-  return /[.!?]”$/.test(said) ? said : `${said}.`;
+  const ending = extent === 'passages' ? ', among other changes' : '';
+  return withPeriod(`${changed}${differenceClause(before, after)}${ending}`);
 }
+
+/** A sentence that ends with a quoted sentence needs no period of its own. */
+const withPeriod = (sentence: string): string => (/[.!?]”$/.test(sentence) ? sentence : `${sentence}.`);
 
 /** A shorter text for requests, where the title already names the page. */
 export const briefChangeText = (change: ContentChange): string => shortened(changeText(change));
@@ -57,7 +68,7 @@ export function plainChangeText(change: ContentChange): string {
 export const unquotedChangeText = (change: ContentChange): string =>
   `${PROSE.has(change.part) || change.name === undefined ? 'The ' : ''}${partName(change)} changed`;
 
-function replacement(before: string, after: string): string {
+function differenceClause(before: string, after: string): string {
   if (before === '') return `: ${after} was added`;
   return after === '' ? `: ${before} was removed` : ` from ${before} to ${after}`;
 }
@@ -67,10 +78,10 @@ const MAX_VALUE_WORDS = 6;
 const isShortValue = (text: string): boolean =>
   text.split('\n').every((line) => line.split(/\s+/).length <= MAX_VALUE_WORDS && !/[.!?]$/.test(line));
 
-function shown(text: string, isQuoted: boolean): string {
+function toOneLine(text: string, needsQuoteMarks: boolean): string {
   const line = text
     .trim()
-    .replaceAll('\n', isQuoted ? ' ' : ', ')
+    .replaceAll('\n', needsQuoteMarks ? ' ' : ', ')
     .replace(/\s+/g, ' ');
-  return isQuoted && line !== '' ? `“${line}”` : line;
+  return needsQuoteMarks && line !== '' ? `“${line}”` : line;
 }

@@ -3,13 +3,13 @@ import type { ContentChange, Fingerprint, PartFingerprint } from './model';
 import { PASSAGE_HASH_CHARS } from './model';
 
 /** Lists the parts that differ, each with its excerpts, or with the first changed entry of a list. */
-export function changesBetween(basis: Fingerprint, seen: Fingerprint): readonly ContentChange[] {
-  const parts = new Set([...Object.keys(basis.parts), ...Object.keys(seen.parts)]);
+export function changesBetween(basis: Fingerprint, current: Fingerprint): readonly ContentChange[] {
+  const parts = new Set([...Object.keys(basis.parts), ...Object.keys(current.parts)]);
   return [...parts].flatMap((part) => {
-    const [before, after] = [basis.parts[part], seen.parts[part]];
-    return before?.hash === after?.hash
-      ? []
-      : [{ part, name: after?.name ?? before?.name, ...difference(part, before, after) }];
+    const before = basis.parts[part];
+    const after = current.parts[part];
+    if (before?.hash === after?.hash) return [];
+    return [{ part, name: after?.name ?? before?.name, ...difference(part, before, after) }];
   });
 }
 
@@ -17,28 +17,40 @@ export function changesBetween(basis: Fingerprint, seen: Fingerprint): readonly 
  * Whether a file that both versions embed was replaced. A replacement is not a page edit, so it never counts as a minor
  * edit.
  */
-export const isFileReplaced = ({ files = {} }: Fingerprint, seen: Fingerprint): boolean =>
-  Object.entries(files).some(([name, version]) => (seen.files?.[name] ?? version) !== version);
+export const isFileReplaced = ({ files = {} }: Fingerprint, current: Fingerprint): boolean =>
+  Object.entries(files).some(([name, version]) => (current.files?.[name] ?? version) !== version);
 
 type Difference = Omit<ContentChange, 'part' | 'name'>;
 
+/** A change whose earlier text must not be shown, because its page version may have been deleted. */
 export const UNQUOTED: Difference = { before: '', after: '', extent: 'unquoted' };
 
 function difference(part: string, before: PartFingerprint | undefined, after: PartFingerprint | undefined): Difference {
   if (before?.isUnquoted) return UNQUOTED;
   const whole = { before: before?.excerpt ?? '', after: after?.excerpt ?? '' };
-  if (before?.textHash !== undefined && before.textHash === after?.textHash) return { ...whole, extent: 'structure' };
-  const [old, now] = [entriesOf(before), entriesOf(after)];
-  if (isProse(part) || part === 'attachment' || old.length * now.length <= 1) return whole;
-  const [removed, added] = [old.filter((each) => !now.includes(each)), now.filter((each) => !old.includes(each))];
-  if (removed.length + added.length === 0) return whole;
+  const readsTheSame = before?.textHash !== undefined && before.textHash === after?.textHash;
+  if (readsTheSame) return { ...whole, extent: 'structure' };
+  if (isProse(part) || part === 'attachment') return whole;
+
+  return firstChangedEntry(entriesOf(before), entriesOf(after)) ?? whole;
+}
+
+/** Undefined if the whole value should be quoted instead. */
+function firstChangedEntry(oldEntries: readonly string[], newEntries: readonly string[]): Difference | undefined {
+  if (oldEntries.length === 0 || newEntries.length === 0) return undefined;
+  const isSingleValue = oldEntries.length === 1 && newEntries.length === 1;
+  if (isSingleValue) return undefined;
+
+  const removed = oldEntries.filter((entry) => !newEntries.includes(entry));
+  const added = newEntries.filter((entry) => !oldEntries.includes(entry));
+  if (removed.length + added.length === 0) return undefined;
   const extent = Math.max(removed.length, added.length) > 1 ? 'passages' : 'passage';
   return { before: removed[0] ?? '', after: added[0] ?? '', extent };
 }
 
-/** The entries of a list, if the fingerprint has them all. */
+/** The entries of a list are the lines of its excerpt. If that is cut, only labels still have them, in `passages`. */
 function entriesOf(part: PartFingerprint | undefined): readonly string[] {
   if (part === undefined) return [];
   const { excerpt, passages = [] } = part;
-  return excerpt.endsWith('…') ? passages.map((each) => each.slice(PASSAGE_HASH_CHARS)) : excerpt.split('\n');
+  return excerpt.endsWith('…') ? passages.map((passage) => passage.slice(PASSAGE_HASH_CHARS)) : excerpt.split('\n');
 }

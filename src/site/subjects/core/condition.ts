@@ -5,6 +5,12 @@ import { fieldOf, missingFact, unknownFact } from './fact-fields';
 import type { SubjectFacts } from './model';
 import { idOfKey, kindOfSpaceFact, type NamedSpaces, namesSpace, SPACE_FACT, type SpaceIds } from './spaces';
 
+/**
+ * Tests the conditions of definitions and routing rules against a subject's *facts*, which are lists of values under
+ * names such as `status` or `field:customfield_10010`. A condition joins *comparisons* of single facts with all, any,
+ * and not. Its result is true, false, or unknown, as when Baton can't read a field's value.
+ */
+
 export type Condition =
   | { readonly op: 'all' | 'any'; readonly of: readonly Condition[] }
   | { readonly op: 'not'; readonly of: Condition }
@@ -50,8 +56,8 @@ export function mentions(condition: Condition, value: string): boolean {
 export function createFactReader(facts: SubjectFacts): FactReader {
   const prepared = new Map<string, readonly string[]>();
   return (fact) => {
-    const known = prepared.get(fact);
-    if (known !== undefined) return known;
+    const cached = prepared.get(fact);
+    if (cached !== undefined) return cached;
     const values = Object.hasOwn(facts, fact) ? (facts[fact] ?? []).map(nameKey).filter((value) => value !== '') : [];
     prepared.set(fact, values);
     return values;
@@ -59,19 +65,26 @@ export function createFactReader(facts: SubjectFacts): FactReader {
 }
 
 /** Compiles a condition once, so that it can be tested on many subjects. */
-export const compile = (condition: Condition): ((read: FactReader) => Outcome) =>
-  combine(condition, (question) => {
-    const matches = compileQuestion(question);
-    const doubtOf = compileDoubt(question);
-    // The number in a doubtful value may be only its ID, so there even a match proves nothing.
-    if ('value' in question) return (read: FactReader) => (doubtOf(read) === undefined ? matches(read) : undefined);
-    return (read: FactReader) => matches(read) || (doubtOf(read) === undefined ? false : undefined);
-  });
+export const compile = (condition: Condition): ((read: FactReader) => Outcome) => combine(condition, compileWithDoubt);
 
-/** Joins the tests of a condition's questions. An unknown part matters only if the others don't decide. */
+/** If a value is in doubt, a match still counts, but a mismatch is unknown. */
+function compileWithDoubt(comparison: FactCondition): (read: FactReader) => Outcome {
+  const matches = compileComparison(comparison);
+  const doubtOf = compileDoubt(comparison);
+  // A doubtful value's number may be only its ID, so there even a match proves nothing.
+  if (isNumeric(comparison)) return (read) => (doubtOf(read) === undefined ? matches(read) : undefined);
+  return (read) => {
+    if (matches(read)) return true;
+    return doubtOf(read) === undefined ? false : undefined;
+  };
+}
+
+const isNumeric = (comparison: FactCondition): boolean => 'value' in comparison;
+
+/** Joins the tests of a condition's comparisons. An unknown part matters only if the others don't decide. */
 export function combine<Input>(
   condition: Condition,
-  testOf: (question: FactCondition) => (input: Input) => Outcome,
+  testOf: (comparison: FactCondition) => (input: Input) => Outcome,
 ): (input: Input) => Outcome {
   if (!('of' in condition)) return testOf(condition);
   if (condition.op === 'not') {
@@ -81,7 +94,8 @@ export function combine<Input>(
       return outcome === undefined ? undefined : !outcome;
     };
   }
-  const parts = condition.of.map((each) => combine(each, testOf));
+  const parts = condition.of.map((part) => combine(part, testOf));
+  // One true part decides `any`, and one false part decides `all`.
   const decisive = condition.op === 'any';
   return (input) => {
     let result: Outcome = !decisive;
@@ -94,32 +108,40 @@ export function combine<Input>(
   };
 }
 
-/** Why a comparison that fails proves nothing. */
+/**
+ * Why a comparison's result is unknown: the work item can't have the field, Baton can't understand its value, or the
+ * comparison needs a number and the value isn't one.
+ */
 export type Doubt = 'missing' | 'unreadable' | 'not-a-number';
 
-export function compileDoubt(question: FactCondition): (read: FactReader) => Doubt | undefined {
-  const { fact } = question;
+export function compileDoubt(comparison: FactCondition): (read: FactReader) => Doubt | undefined {
+  const { fact } = comparison;
   if (!fact.startsWith('field:')) return () => undefined;
-  const [missing, unknown] = [missingFact(fact), unknownFact(fact)];
-  // Comments and work logs aren't read, so no value says that they are unknown.
-  const isUnread = fieldTypeOf(fieldOf(fact) ?? '')?.tested === false;
+  // Reading a work item notes its problems with a field in these extra facts.
+  const missing = missingFact(fact);
+  const unknown = unknownFact(fact);
+  // Comments and work logs get no such note, because they are never read.
+  const isNeverRead = fieldTypeOf(fieldOf(fact) ?? '')?.tested === false;
   return (read) => {
-    const [extent] = read(unknown);
-    if (extent === 'value' || (isUnread && read(SPACE_FACT['work-item']).length > 0)) return 'unreadable';
+    const [unknownPart] = read(unknown);
+    if (unknownPart === 'value' || (isNeverRead && isWorkItem(read))) return 'unreadable';
     if (read(missing).length > 0) return 'missing';
-    if (!('value' in question) || read(fact).length === 0) return undefined;
-    return extent === 'number' || Number.isNaN(numberIn(read(fact))) ? 'not-a-number' : undefined;
+    if (!isNumeric(comparison) || read(fact).length === 0) return undefined;
+    return unknownPart === 'number' || Number.isNaN(numberIn(read(fact))) ? 'not-a-number' : undefined;
   };
 }
 
-function compileQuestion(condition: FactCondition): (read: FactReader) => boolean {
+const isWorkItem = (read: FactReader): boolean => read(SPACE_FACT['work-item']).length > 0;
+
+function compileComparison(condition: FactCondition): (read: FactReader) => boolean {
   switch (condition.op) {
     case 'is': {
       const spaces = spacesNamedBy(condition);
       if (spaces !== undefined) return inSpaces(spaces);
       const wanted = new Set(condition.values.map(nameKey));
-      const [ids, idFact] = [new Set(condition.ids), `id:${condition.fact}`];
-      // An erased person appears as a code in the condition, but as a number in the facts.
+      const ids = new Set(condition.ids);
+      const idFact = `id:${condition.fact}`;
+      // Any erased person matches any other, because conditions and facts have different placeholders for them.
       const namesErased = condition.values.some(isErased);
       return (read) =>
         read(condition.fact).some((value) => wanted.has(value) || (namesErased && isErased(value))) ||
@@ -174,6 +196,7 @@ function factNames(condition: Condition): readonly string[] {
 /** Returns NaN, which fails every comparison, if there is no number. */
 const numberIn = (values: readonly string[]): number => values.map(Number).find(Number.isFinite) ?? Number.NaN;
 
+/** Whether the comparison has a space key that Baton looked up and didn't find. */
 export function namesUnknownSpace(condition: FactCondition): boolean {
   const named = spacesNamedBy(condition);
   return named?.keys.some((key) => idOfKey(named, key) === null) ?? false;

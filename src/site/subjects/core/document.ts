@@ -1,8 +1,11 @@
 /** Content as a person reads it, and its changes. A fingerprint decides whether content changed; these only show it. */
 
-/** A file, page, or space in Confluence. What is missing is the page's own. Only a blog post has a `day`. */
+/** A file, page, or space in Confluence. Without a page or space, it is in the current one. `day` dates a blog post. */
 export type LinkTarget = Partial<Readonly<Record<'file' | 'title' | 'space' | 'id' | 'day' | 'anchor', string>>>;
 
+/**
+ * A stretch of text with the same link, or one special item, such as a person or the placeholder "[Picture: a.png]".
+ */
 export type Run = {
   /** A person is a `personToken`. */
   readonly text: string;
@@ -25,7 +28,7 @@ export type Cell = {
   readonly rowspan?: number;
 };
 
-/** Only a row has several cells. Code has a block for each line. */
+/** A heading, paragraph, list item, line of code, or table row. A row can have several cells, and any other has one. */
 export type Block = {
   readonly kind: 'heading' | 'text' | 'item' | 'code' | 'row';
   readonly cells: readonly Cell[];
@@ -37,7 +40,7 @@ export type Block = {
   readonly box?: string;
   /** The nearest heading above. */
   readonly under?: string;
-  /** The text that has each kind of formatting that isn't drawn, such as underlining or a column of the layout. */
+  /** The text that has formatting that Baton doesn't draw, by format. For example, `{ underline: 'by Friday' }`. */
   readonly formats?: Readonly<Record<string, string>>;
   /** Set if a comparison has cut it from a longer paragraph. */
   readonly isPart?: boolean;
@@ -45,6 +48,7 @@ export type Block = {
 
 export type Document = readonly Block[];
 
+/** A run in a comparison. Without a mark, it is in both versions. */
 export type Piece = Run & { readonly mark?: 'removed' | 'added' };
 
 /** A changed block or cell, or neighbors that were added, removed, or moved together. Its pieces are ready to draw. */

@@ -17,6 +17,11 @@ import { fieldOf } from './fact-fields';
 import type { Edit, SubjectFacts } from './model';
 import { isTranslated } from './naming';
 
+/**
+ * Tests conditions when not all facts are known. Above all, it tells from an event's `Edit` alone whether the event can
+ * be dropped without reading the subject. When in doubt, the `may…` functions return true.
+ */
+
 /** Returns undefined for a fact whose values aren't known. */
 export type KnownFacts = (fact: string) => readonly string[] | undefined;
 
@@ -28,8 +33,9 @@ export const PAGE_BODY = 'body';
 
 /** The filter for product events. It returns false only if the event proves that none of the fields has changed. */
 export function mayChange({ fields: changed }: Edit, fields: readonly string[]): boolean {
-  const isRuledOut = (field: string) => (isLogged(field) || field === PAGE_BODY) && changed?.includes(field) === false;
-  return changed === undefined || !fields.every(isRuledOut);
+  if (changed === undefined) return true;
+  const isReportedByEvents = (field: string): boolean => isLogged(field) || field === PAGE_BODY;
+  return fields.some((field) => !isReportedByEvents(field) || changed.includes(field));
 }
 
 export const fieldsReadBy = (condition: Condition): readonly string[] => [
@@ -41,10 +47,11 @@ export function mayAffect(edit: Edit, condition: Condition): boolean {
   switch (condition.op) {
     case 'all':
     case 'any':
-      return edit.fields === undefined || condition.of.some((each) => mayAffect(edit, each));
+      return edit.fields === undefined || condition.of.some((part) => mayAffect(edit, part));
     case 'not':
       return mayAffect(edit, condition.of);
     case 'is':
+      // Only the added and removed values matter: adding the label "draft" can't affect "label is legal".
       return mayChange(edit, fieldsReadBy(condition)) && mayHold(condition, (fact) => edit.toggled?.[fact]);
     case 'contains':
     case 'exists':
@@ -55,41 +62,43 @@ export function mayAffect(edit: Edit, condition: Condition): boolean {
 }
 
 /** False only if the known facts make the condition false, whatever the other facts are. */
-export const mayHold = (condition: Condition, known: KnownFacts): boolean =>
-  resultOf(condition, (each) => resultOfFact(each, known)) !== false;
+export const mayHold = (condition: Condition, valuesOf: KnownFacts): boolean =>
+  evaluate(condition, (comparison) => evaluateWithKnownFacts(comparison, valuesOf)) !== false;
 
-/**
- * Whether a step with this condition is needed. An unmatched key could refer to the subject's space, and a value that
- * Baton can't understand could be any value, so neither causes a step to be skipped.
- */
+/** Whether an approval step with this condition is needed. It is skipped only if the condition is certainly false. */
 export const isNeeded = (condition: Condition, facts: SubjectFacts): boolean =>
-  resultOf(condition, (each) => {
-    const outcome = outcomeOf(each, facts);
-    return outcome || (namesUnknownSpace(each) && Object.hasOwn(facts, each.fact) ? undefined : outcome);
+  evaluate(condition, (comparison) => {
+    const outcome = outcomeOf(comparison, facts);
+    if (outcome !== false) return outcome;
+    // A space key that Baton couldn't find may still refer to the subject's space.
+    const mayMeanThisSpace = namesUnknownSpace(comparison) && Object.hasOwn(facts, comparison.fact);
+    return mayMeanThisSpace ? undefined : false;
   }) !== false;
 
 /** The facts that leave a condition's result unknown. Empty if the result is known. */
 export function doubtsAbout(condition: Condition, facts: SubjectFacts): readonly { fact: string; because: Doubt }[] {
   if (outcomeOf(condition, facts) !== undefined) return [];
-  if ('of' in condition) return [condition.of].flat().flatMap((each) => doubtsAbout(each, facts));
+  if ('of' in condition) return [condition.of].flat().flatMap((part) => doubtsAbout(part, facts));
   const because = compileDoubt(condition)(createFactReader(facts));
   return because === undefined ? [] : [{ fact: condition.fact, because }];
 }
 
-const resultOf = (condition: Condition, test: (condition: FactCondition) => Outcome): Outcome =>
-  combine<void>(condition, (each) => () => test(each))();
+const evaluate = (condition: Condition, test: (condition: FactCondition) => Outcome): Outcome =>
+  combine<void>(condition, (comparison) => () => test(comparison))();
 
-function resultOfFact(condition: FactCondition, known: KnownFacts): boolean | undefined {
+function evaluateWithKnownFacts(condition: FactCondition, valuesOf: KnownFacts): boolean | undefined {
   const { fact } = condition;
-  const values = known(fact);
+  const values = valuesOf(fact);
   if (values === undefined) return undefined;
-  const ids = known(`id:${fact}`) ?? [];
+  const ids = valuesOf(`id:${fact}`) ?? [];
   if (spacesNamedBy(condition) !== undefined) return holds(condition, { [fact]: values, [`id:${fact}`]: ids });
-  const isMatch = holds(condition, { [fact]: values });
-  if (condition.op !== 'is' || !isTranslated(fieldOf(fact)) || values.length === 0) return isMatch;
+  const matchesByName = holds(condition, { [fact]: values });
+  if (condition.op !== 'is' || !isTranslated(fieldOf(fact)) || values.length === 0) return matchesByName;
 
-  // Events give these values in the author's language, so a name alone is inconclusive.
-  const { ids: wanted = [] } = condition;
-  if (ids.some((id) => wanted.includes(id))) return true;
-  return isMatch || wanted.length === 0 || ids.length === 0 ? undefined : false;
+  // Events name a status or priority in the author's language. So only an ID proves a match, and a mismatch needs both
+  // other names and other IDs.
+  const { ids: wantedIds = [] } = condition;
+  if (ids.some((id) => wantedIds.includes(id))) return true;
+  const canCompareIds = wantedIds.length > 0 && ids.length > 0;
+  return canCompareIds && !matchesByName ? false : undefined;
 }

@@ -1,5 +1,10 @@
 import type { SubjectFacts } from './model';
 
+/**
+ * Conditions test *facts*, which are named lists of values. A Jira field is the fact `field:<id>`. What else Baton
+ * knows about a fact is in extra facts with a prefix, such as `id:status` for the ID of the status.
+ */
+
 /** The fields that conditions can also refer to by a short name. */
 export const FACT_OF = new Map([
   ['issuetype', 'type'],
@@ -19,7 +24,7 @@ const factNamesOf = (field: string): readonly string[] => [`field:${field}`, FAC
 export const fieldFacts = (field: string, values: readonly string[], ids?: readonly string[]): SubjectFacts =>
   Object.fromEntries(factNamesOf(field).flatMap((fact) => [[fact, values], ...(ids ? [[`id:${fact}`, ids]] : [])]));
 
-/** Is `value` if Baton can't understand all of the fact's value, and `number` if a number in it may mean something else. */
+/** Holds "value" if Baton can't understand all of the value, and "number" if a number in it may mean something else. */
 export const unknownFact = (fact: string): string => `unknown:${fact}`;
 
 /** Has a value if the work item can't have the fact's field. Only the steps of open approvals ask for this. */

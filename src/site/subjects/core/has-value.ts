@@ -6,12 +6,14 @@ type SetFieldEffect = Extract<Effect, { type: 'set-field' }>;
 
 /** Whether a work item's field has the value that this action writes, in whatever form Jira returns it. */
 export function hasValue({ sources = {}, parts }: SubjectContent, effect: SetFieldEffect): boolean {
-  const [first, ...others] = [sources[effect.field] ?? parts[effect.field] ?? []].flat();
+  const [current, ...others] = [sources[effect.field] ?? parts[effect.field] ?? []].flat();
   const value = effect.value.trim();
-  if (first === undefined || others.length > 0) return first === undefined && value === '';
-  if (typeof first === 'number') return value !== '' && first === Number(value);
-  if (typeof first === 'string') return first === value || isSameTime(first, value);
-  return isDocument(first) ? collapse(parts[effect.field] ?? '') === collapse(value) : isChoice(first, effect);
+  if (current === undefined) return value === '';
+  // The action writes a single value.
+  if (others.length > 0) return false;
+  if (typeof current === 'number') return value !== '' && current === Number(value);
+  if (typeof current === 'string') return current === value || isSameTime(current, value);
+  return isDocument(current) ? collapse(parts[effect.field] ?? '') === collapse(value) : isSameChoice(current, effect);
 }
 
 export const isDocument = (value: unknown): boolean =>
@@ -23,11 +25,15 @@ const collapse = (text: string): string => withoutTokenGuards(text.replace(/\s+/
 const isSameTime = (one: string, other: string): boolean =>
   /^\d{4}-\d\d-\d\dT/.test(one) && Date.parse(one) === Date.parse(other);
 
-function isChoice(choice: object, { value, ids = [] }: SetFieldEffect): boolean {
-  const isNamed = ([member, text]: [string, unknown]) =>
-    typeof text === 'string' &&
-    (member === 'id' ? ids.includes(text) : NAMING_MEMBERS.includes(member) && isSameName(text, value));
-  return !('child' in choice) && Object.entries(choice).some(isNamed);
+/** Whether an option, person, or group is the one that the action names, by ID or by name. */
+function isSameChoice(choice: object, { value, ids = [] }: SetFieldEffect): boolean {
+  const hasCascadingChild = 'child' in choice;
+  if (hasCascadingChild) return false;
+  return Object.entries(choice).some(([member, text]) => {
+    if (typeof text !== 'string') return false;
+    if (member === 'id') return ids.includes(text);
+    return NAMING_MEMBERS.includes(member) && isSameName(text, value);
+  });
 }
 
 const NAMING_MEMBERS = ['value', 'name', 'accountId', 'groupId'];

@@ -117,7 +117,7 @@ export type SubjectContent = {
   readonly files?: Readonly<Record<string, string>>;
   /** A work item's files, oldest first. */
   readonly attachments?: readonly AttachedFile[];
-  /** The parts as the product returned them, for the text schemes. */
+  /** The parts as the product returned them, which the schemes `text` and `formatted-text` hash. */
   readonly sources?: Readonly<Record<string, unknown>>;
   /**
    * The erased accounts that appear in the subject. They stay in the content so that its hash doesn't change, but any
@@ -174,14 +174,14 @@ export const isTreeScheme = (scheme: Scheme | undefined): boolean => scheme === 
 export type Fingerprint = {
   readonly digest: string;
   readonly version?: number;
-  /** The highest version number that is certainly no later than this content, once versions have been deleted. */
+  /** Deleting a page version renumbers later ones. This is the highest number that surely isn't after this content. */
   readonly renumbered?: number;
   readonly parts: Readonly<Record<string, PartFingerprint>>;
-  /** Short hashes of `Content.files`. */
+  /** Short hashes of `SubjectContent.files`. */
   readonly files?: Readonly<Record<string, string>>;
   /** The hash of a page's body without the versions of its files, which verifies a read of an earlier version. */
   readonly bodyHash?: string;
-  /** The files that are watched in place of the part `attachment`, because someone approved after it had changed. */
+  /** The files that someone approved after a watched file had changed. `attachments.ts` explains the members. */
   readonly laterFiles?: { readonly mark: string; readonly suffix: string };
   readonly scheme?: Scheme;
   /** The digest in the scheme `tree-1`, if it differs, for comparing with the subject's older approvals. */
@@ -248,10 +248,10 @@ export type KnownSubjectEvent =
       readonly copyOf?: string | undefined;
       /** The work item's property values, keyed by the paths that the manifest lists for the trigger. */
       readonly properties?: Readonly<Record<string, unknown>> | undefined;
-      /** Set only for pages. For work items, Baton reads the history instead. */
+      /** The change as the event reports it, only for pages. For work items, Baton reads the history instead. */
       readonly told?: ReportedChange;
       readonly edit?: Edit | undefined;
-      /** Jira also reports a file as an update, with the facts that rule out most automatic starts. */
+      /** Set for an attachment's event. Jira also sends an update, whose facts can rule out most automatic starts. */
       readonly startsNothing?: boolean;
       /** Set if a search stands in for an event that may have been lost. It covers the changes since this time. */
       readonly missedSince?: Instant | undefined;

@@ -4,6 +4,12 @@ import { fieldOf } from './fact-fields';
 import type { Effect } from './model';
 import type { NamedSpaces, SPACE_FACT } from './spaces';
 
+/**
+ * Admins refer to statuses, priorities, and the like by name, but Jira translates those names. So conditions and
+ * actions store the matching IDs next to them. Each stored shape has one `MapIds` function that visits all such places,
+ * and the functions here use it to list the names, and to fill in or remove the IDs.
+ */
+
 /** Jira translates the values of these fields, so they can be identified only by ID. */
 export const TRANSLATED_FIELDS = ['issuetype', 'status', 'priority', 'resolution'] as const;
 export type TranslatedField = (typeof TRANSLATED_FIELDS)[number];
@@ -11,7 +17,7 @@ export type TranslatedField = (typeof TRANSLATED_FIELDS)[number];
 export const isTranslated = (field: string | undefined): field is TranslatedField =>
   TRANSLATED_FIELDS.some((each) => each === field);
 
-/** A parent's text is its key, which changes when its space's key does. */
+/** A space and a parent go by ID too, because their text is a key, which changes when the space's key does. */
 export const isComparedById = (field: string): boolean =>
   isTranslated(field) || field === 'project' || field === 'parent';
 
@@ -33,16 +39,14 @@ export const mapConditionIds: MapIds<Condition> = (condition, toIds, toSpaces) =
   switch (condition.op) {
     case 'all':
     case 'any':
-      return { ...condition, of: condition.of.map((each) => mapConditionIds(each, toIds, toSpaces)) };
+      return { ...condition, of: condition.of.map((part) => mapConditionIds(part, toIds, toSpaces)) };
     case 'not':
       return { ...condition, of: mapConditionIds(condition.of, toIds, toSpaces) };
     case 'is': {
       const named = spacesNamedBy(condition);
       const spaces = named && toSpaces?.(named);
-      const next =
-        spaces && (spaces.ids ?? condition.spaceIds)
-          ? { ...condition, values: spaces.keys, spaceIds: spaces.ids }
-          : condition;
+      const setsOrClearsSpaceIds = spaces !== undefined && Boolean(spaces.ids ?? condition.spaceIds);
+      const next = setsOrClearsSpaceIds ? { ...condition, values: spaces.keys, spaceIds: spaces.ids } : condition;
       return withIds(next, fieldOf(condition.fact), condition.values, toIds);
     }
     case 'contains':
@@ -67,14 +71,14 @@ export const mapEffectIds: MapIds<Effect> = (effect, toIds) => {
 };
 
 function withIds<T extends { readonly ids?: readonly string[] }>(
-  place: T,
+  conditionOrAction: T,
   field: string | undefined,
   names: readonly string[],
   toIds: IdResolver,
 ): T {
-  const ids = isTranslated(field) ? [...new Set(toIds({ field, names, ids: place.ids ?? [] }))] : [];
-  if (ids.length > 0) return { ...place, ids };
-  return place.ids === undefined ? place : { ...place, ids: undefined };
+  const ids = isTranslated(field) ? [...new Set(toIds({ field, names, ids: conditionOrAction.ids ?? [] }))] : [];
+  if (ids.length > 0) return { ...conditionOrAction, ids };
+  return conditionOrAction.ids === undefined ? conditionOrAction : { ...conditionOrAction, ids: undefined };
 }
 
 export function namedValuesIn<T>(value: T, mapIds: MapIds<T>): readonly NamedValues[] {
@@ -117,7 +121,7 @@ export type Dictionary = readonly { readonly field: TranslatedField; readonly id
 /** One name can match several IDs: for example, each team-managed project has its own "Task". */
 export function idsNamed(dictionary: Dictionary, { field, names }: Omit<NamedValues, 'ids'>): readonly string[] {
   const wanted = new Set(names.map(nameKey));
-  return dictionary.filter((each) => each.field === field && wanted.has(each.name)).map(({ id }) => id);
+  return dictionary.filter((entry) => entry.field === field && wanted.has(entry.name)).map(({ id }) => id);
 }
 
 const unlistedNames = (dictionary: Dictionary, { field, names }: NamedValues): readonly string[] =>
@@ -139,9 +143,10 @@ export type UnmatchedName = {
 
 /** Returns the names that match neither Jira's list nor a saved ID. Returns none if Jira withholds the list. */
 export function unmatchedNames(dictionary: Dictionary, naming: NamedValues): readonly string[] {
-  const existing = new Set(dictionary.filter(({ field }) => field === naming.field).map(({ id }) => id));
-  const named = idsNamed(dictionary, naming);
-  const spareIds = naming.ids.filter((id) => existing.has(id) && !named.includes(id));
+  const existingIds = new Set(dictionary.filter(({ field }) => field === naming.field).map(({ id }) => id));
+  const matchedIds = idsNamed(dictionary, naming);
+  // A saved ID that still exists but matches no name accounts for one unlisted name, such as that of a renamed status.
+  const spareIds = naming.ids.filter((id) => existingIds.has(id) && !matchedIds.includes(id));
   const unlisted = unlistedNames(dictionary, naming);
-  return existing.size > 0 && unlisted.length > spareIds.length ? unlisted : [];
+  return existingIds.size > 0 && unlisted.length > spareIds.length ? unlisted : [];
 }

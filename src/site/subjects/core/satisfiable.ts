@@ -1,6 +1,11 @@
 import { nameKey } from '../../../base/shared/names';
 import type { Condition } from './condition';
 
+/**
+ * Finds out whether any work item could meet a set of conditions, so that the editor can warn of a routing rule that
+ * never runs. For example, none meets both "type is Bug" and "type is Task".
+ */
+
 type Comparison = Exclude<Condition, { of: unknown }>;
 /** A comparison and its required result. `names` are the comparison's values, normalized with `nameKey`. */
 type Literal = Comparison & { readonly isTrue: boolean; readonly names: ReadonlySet<string> };
@@ -18,35 +23,46 @@ export function toFormula(condition: Condition, isTrue = true): Formula {
     return { ...condition, isTrue, names: new Set(condition.op === 'is' ? condition.values.map(nameKey) : []) };
   }
   if (condition.op === 'not') return toFormula(condition.of, !isTrue);
+  // De Morgan's laws: a negation turns `all` into `any`, and `any` into `all`.
   const op = (condition.op === 'all') === isTrue ? 'all' : 'any';
-  return { op, of: condition.of.map((each) => toFormula(each, isTrue)) };
+  return { op, of: condition.of.map((part) => toFormula(part, isTrue)) };
 }
 
 /** Returns false only if no set of facts satisfies all formulas. Returns true if the budget runs out. */
 export function isSatisfiable(formulas: readonly Formula[], budget: Budget): boolean {
   if (budget.steps <= 0) return true;
   const parts = formulas.flatMap(conjunctsOf);
-  const literals = parts.filter((each) => 'fact' in each);
-  budget.steps -= literals.reduce((sum, each) => sum + ('values' in each ? each.values.length : 0), parts.length);
-  const byFact = new Map<string, Literal[]>(literals.map(({ fact }) => [fact, []]));
-  for (const each of literals) byFact.get(each.fact)?.push(each);
-  if (
-    ![...byFact].every(
-      ([fact, about]) => areNamesSatisfiable(fact, about) && areTextsSatisfiable(about) && areNumbersSatisfiable(about),
-    )
-  )
-    return false;
+  const literals = parts.filter((part) => 'fact' in part);
+  const valueCount = literals.reduce((sum, literal) => sum + ('values' in literal ? literal.values.length : 0), 0);
+  budget.steps -= parts.length + valueCount;
+  if (!areLiteralsSatisfiable(literals)) return false;
 
-  const [choice, ...later] = parts.filter((each) => 'of' in each);
-  return choice?.of.some((each) => isSatisfiable([...literals, each, ...later], budget)) ?? true;
+  // Every other part is an `any`. Try each option of the first one.
+  const [choice, ...laterChoices] = parts.filter((part) => 'of' in part);
+  if (choice === undefined) return true;
+  return choice.of.some((option) => isSatisfiable([...literals, option, ...laterChoices], budget));
+}
+
+/** Checks each fact on its own. */
+function areLiteralsSatisfiable(literals: readonly Literal[]): boolean {
+  const byFact = new Map<string, Literal[]>(literals.map(({ fact }) => [fact, []]));
+  for (const literal of literals) byFact.get(literal.fact)?.push(literal);
+  return [...byFact].every(
+    ([fact, group]) => areNamesSatisfiable(fact, group) && areTextsSatisfiable(group) && areNumbersSatisfiable(group),
+  );
 }
 
 const conjunctsOf = (formula: Formula): readonly Formula[] =>
   formula.op === 'all' ? formula.of.flatMap(conjunctsOf) : [formula];
 
+/**
+ * Each required "is" needs a name that isn't refused. A fact with a single value needs one name that is in them all.
+ */
 function areNamesSatisfiable(fact: string, literals: readonly Literal[]): boolean {
-  const [wanted, refused] = [literals.filter(({ isTrue }) => isTrue), literals.filter(({ isTrue }) => !isTrue)];
-  if (refused.some(({ op }) => op === 'exists')) return wanted.length === 0;
+  const wanted = literals.filter(({ isTrue }) => isTrue);
+  const refused = literals.filter(({ isTrue }) => !isTrue);
+  const mustBeEmpty = refused.some(({ op }) => op === 'exists');
+  if (mustBeEmpty) return wanted.length === 0;
   const lists = wanted.filter(({ op }) => op === 'is');
   const fits = (name: string): boolean =>
     !refused.some(({ names }) => names.has(name)) &&
@@ -56,16 +72,17 @@ function areNamesSatisfiable(fact: string, literals: readonly Literal[]): boolea
 
 /** A text that contains "VPN is down" also contains "VPN". */
 function areTextsSatisfiable(literals: readonly Literal[]): boolean {
-  const searches = literals.filter((each) => each.op === 'contains');
+  const searches = literals.filter((literal) => literal.op === 'contains');
   const refused = searches.flatMap(({ isTrue, values }) => (isTrue ? [] : values.map(nameKey)));
-  const fits = (value: string): boolean => !refused.some((each) => nameKey(value).includes(each));
+  const fits = (value: string): boolean => !refused.some((text) => nameKey(value).includes(text));
   return searches.every(({ isTrue, values }) => !isTrue || values.some(fits));
 }
 
 function areNumbersSatisfiable(literals: readonly Literal[]): boolean {
-  const bounds = literals.filter((each) => 'value' in each);
+  const bounds = literals.filter((literal) => 'value' in literal);
   // A fact without a number fails every comparison.
   if (!bounds.some(({ isTrue }) => isTrue)) return true;
+  // "Not below 5" is a lower bound too, and "not at least 5" an upper one.
   const lower = bounds.filter(({ op, isTrue }) => (op === 'at-least') === isTrue);
   const upper = bounds.filter(({ op, isTrue }) => (op === 'below') === isTrue);
   return Math.max(...lower.map(({ value }) => value)) < Math.min(...upper.map(({ value }) => value));

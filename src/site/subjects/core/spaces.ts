@@ -55,13 +55,17 @@ export const namesSpace = (named: NamedSpaces, space: Space): boolean =>
 /** A space's current ID and key. */
 export type FoundSpace = { readonly id: string; readonly key: string };
 
-/** `found` has the result for each key. A space that wasn't found keeps its ID, because it may only be hidden. */
+/**
+ * Updates the keys and IDs after a lookup. `found` has the result for each key, in the same order. A space that wasn't
+ * found keeps its ID, because it may only be hidden.
+ */
 export function withFoundSpaces(named: NamedSpaces, found: readonly (FoundSpace | undefined)[]): NamedSpaces {
   const pairs = named.keys.map(
-    (key, n) => [found[n]?.key ?? key, found[n]?.id ?? idOfKey(named, key) ?? null] as const,
+    (key, index) => [found[index]?.key ?? key, found[index]?.id ?? idOfKey(named, key) ?? null] as const,
   );
-  // If a space has reused the key of a space that is gone, the key now refers to the existing space.
-  const ids = Object.fromEntries([...pairs, ...pairs.filter((_, n) => found[n] !== undefined)]);
+  const foundPairs = pairs.filter((_, index) => found[index] !== undefined);
+  // The found spaces come last, so that they win if one has reused the key of a space that is gone.
+  const ids = Object.fromEntries([...pairs, ...foundPairs]);
   const keys = [...new Set(pairs.map(([key]) => key))];
   return { kind: named.kind, keys, ids: keys.length === 0 ? undefined : ids };
 }

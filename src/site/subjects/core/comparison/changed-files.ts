@@ -10,21 +10,25 @@ function onlyIn(files: Files, others: Files): Files {
   return files.filter(({ id }) => !ids.has(id));
 }
 
-/** An upload replaces a file with its name, even if that one is still attached. `change` quotes the first line. */
+/**
+ * Lists the replaced, removed, and added files, in that order. An upload replaces a file with the same name, even if
+ * that one is still attached. `lines` has every change, and `change` only the first.
+ */
 export function changedFiles(before: Files, after: Files): { change: ContentChange; lines: readonly ChangedLine[] } {
   const uploads = onlyIn(after, before);
-  const [oldNames, newNames] = [new Set(before.map(uploadedName)), new Set(uploads.map(uploadedName))];
+  const oldNames = new Set(before.map(uploadedName));
+  const newNames = new Set(uploads.map(uploadedName));
   const replaced = uploads.filter((file) => oldNames.has(uploadedName(file)));
   const removed = onlyIn(before, withRepeats(after)).filter((file) => !newNames.has(uploadedName(file)));
-  const all = [
+  const changes = [
     ...replaced.map(({ name }) => ({ before: name, after: name })),
     ...removed.map(({ name }) => ({ before: name, after: '' })),
     ...onlyIn(uploads, replaced).map(({ name }) => ({ before: '', after: name })),
   ];
-  const extent = all.length > 1 ? 'passages' : 'passage';
+  const extent = changes.length > 1 ? 'passages' : 'passage';
   return {
-    change: { part: ATTACHMENT, name: ATTACHMENTS, before: '', after: '', ...all[0], extent },
-    lines: all.map(toLine),
+    change: { part: ATTACHMENT, name: ATTACHMENTS, before: '', after: '', ...changes[0], extent },
+    lines: changes.map(toLine),
   };
 }
 

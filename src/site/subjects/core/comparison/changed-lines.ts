@@ -2,8 +2,9 @@ import { checksum } from '../checksum';
 import { type ChangedLine, captionOf, type Passage, type Piece } from '../document';
 
 /**
- * The kinds of change. Records store these values, so a new kind goes between them. A rank only orders: nothing is called
- * a typo, because one letter can turn a rule around.
+ * The kinds of change, the most important first. A `reversal` changes a word such as "not" or "must". Records store
+ * these values, so a new kind takes a fraction between them. Ranks only sort changes: no text calls one a typo, because
+ * one letter can turn a rule around.
  */
 export const RANKS = {
   number: 0,
@@ -20,14 +21,18 @@ export const MAX_EDITS_PER_LINE = 3;
 
 export const ARROW = ' → ';
 
-/** Joins neighbors that look the same. A replacement gets an arrow, because a line through one digit is easy to miss. */
+/**
+ * Joins neighboring pieces with the same mark and link. Puts an arrow between removed and added words, because a line
+ * through one digit is easy to miss.
+ */
 export function joinPieces(pieces: readonly Piece[]): readonly Piece[] {
   const joined: Piece[] = [];
   for (const { text, mark, href, target } of pieces) {
     const last = joined.at(-1);
     if (last?.mark === 'removed' && mark === 'added') joined.push({ text: ARROW });
-    const start = last && last.mark === mark && last.href === href && last.target === target ? joined.pop()?.text : '';
-    joined.push({ text: start + text, mark, href, target });
+    const continuesLast = last !== undefined && last.mark === mark && last.href === href && last.target === target;
+    if (continuesLast) joined[joined.length - 1] = { text: last.text + text, mark, href, target };
+    else joined.push({ text, mark, href, target });
   }
   // An array that grew keeps spare room, which adds up over thousands of changes.
   return joined.slice();
@@ -38,13 +43,14 @@ export const withoutLinks = (pieces: readonly Piece[]): readonly Piece[] =>
 
 /** For places without styles: "Hotels: …up to [removed: 150] → [added: 450] euros". */
 export function plainPassage(passage: Passage): string {
+  // Under the label "Added" or "Removed", that mark needs no brackets.
   const texts = withoutLinks(passage.pieces).map(({ text, mark }) =>
     mark === undefined || mark === passage.label?.toLowerCase() ? text : bracketed(text, mark),
   );
   return [captionOf(passage), texts.join('')].filter(Boolean).join(': ');
 }
 
-/** Identifies a change, however much of it a baseline had room for. */
+/** Identifies a change by its full text. A stored line may be shortened, so it brings that checksum along. */
 export const checksumOfLine = (line: ChangedLine): string => line.sum ?? checksum([plainPassage(line)]);
 
 const bracketed = (text: string, mark: string): string => text.replace(/\S(?:.*\S)?/s, `[${mark}: $&]`);

@@ -3,11 +3,17 @@ import { type ChangedLine, type Piece, textOfRuns, WORD } from '../document';
 import { PERSON_TOKEN } from '../person-token';
 import { RANKS } from './changed-lines';
 
+/**
+ * Chooses the few changed lines that a message shows. A line weighs as much as it has changed words. A *decisive* edit,
+ * which changes an amount, a date, or a word such as "not" (a reversal), gets a bonus. An edit that an earlier line
+ * already has, as after a find and replace, weighs less than one word.
+ */
+
 const MAX_LINES = 5;
 
-/** Weights count changed words. These are for the edits that can't be counted. */
+/** The weights, in words, of edits whose words aren't simply counted. */
 const WEIGHTS = { unseen: 8, least: 1, repeatedDecisive: 0.75, spelling: 0.5, repeated: 0.25, noWord: 0 };
-/** The first decisive edits outweigh any text. The later ones don't, so that a table of prices can't hide a new rule. */
+/** The first three decisive edits outweigh any text. Later ones don't, so a table of prices can't hide a new rule. */
 const DECISIVE_BONUSES = [30_000, 20_000, 10_000];
 const LATER_DECISIVE_BONUS = 5;
 /** A longer text is among the heaviest anyway. */
@@ -17,10 +23,10 @@ type Weighed = { readonly line: ChangedLine; readonly isRepeat: boolean; weight:
 
 /** The most important lines first. Lines of the same weight keep their order. */
 export function topLines(lines: readonly ChangedLine[]): readonly ChangedLine[] {
-  const all = weigh(lines);
-  for (const [place, each] of decisiveAmong(all).entries())
-    each.weight += DECISIVE_BONUSES[place] ?? LATER_DECISIVE_BONUS;
-  const sorted = all.sort((one, other) => other.weight - one.weight).map(({ line }) => line);
+  const weighed = weigh(lines);
+  for (const [index, decisive] of decisiveAmong(weighed).entries())
+    decisive.weight += DECISIVE_BONUSES[index] ?? LATER_DECISIVE_BONUS;
+  const sorted = weighed.sort((one, other) => other.weight - one.weight).map(({ line }) => line);
   return withReplacements(sorted.slice(0, MAX_LINES), lines);
 }
 
@@ -31,21 +37,24 @@ function weigh(lines: readonly ChangedLine[]): Weighed[] {
     const isRepeat = weight > WEIGHTS.noWord && seen.has(key);
     seen.add(key);
     if (!isRepeat) return { line, isRepeat, weight };
-    return { line, isRepeat, weight: line.rank < RANKS.date ? WEIGHTS.repeatedDecisive : WEIGHTS.repeated };
+    const isAmountOrReversal = line.rank < RANKS.date;
+    return { line, isRepeat, weight: isAmountOrReversal ? WEIGHTS.repeatedDecisive : WEIGHTS.repeated };
   });
 }
 
-/** Marks that stand for more than their own words. */
-const UNSEEN = /^(?:\((?:replaced|changed)\)|\s*\[struck out: )$/;
+/** The notes that Baton adds where no word changed: for a replaced file, a macro's settings, or struck-out text. */
+const UNSEEN_CHANGE_NOTE = /^(?:\((?:replaced|changed)\)|\s*\[struck out: )$/;
 
 /** `key` is the same wherever the edit is repeated. */
 function editOf({ where, rank, pieces }: ChangedLine): { readonly key: string; readonly weight: number } {
   if (rank === RANKS.move || rank === RANKS.formatting) return { key: '', weight: WEIGHTS.noWord };
-  if (where === ATTACHMENTS || pieces.some(({ text, mark }) => mark && UNSEEN.test(text)))
-    return { key: textOfRuns(pieces), weight: Math.max(WEIGHTS.unseen, wordsIn(pieces).length) };
+  const isUnseen = where === ATTACHMENTS || pieces.some(({ text, mark }) => mark && UNSEEN_CHANGE_NOTE.test(text));
+  if (isUnseen) return { key: textOfRuns(pieces), weight: Math.max(WEIGHTS.unseen, wordsIn(pieces).length) };
 
-  const [old = [], now = []] = ['removed', 'added'].map((side) => wordsIn(pieces.filter(({ mark }) => mark === side)));
-  const [removed, added] = [onlyIn(old, now), onlyIn(now, old)];
+  const oldWords = wordsIn(pieces.filter(({ mark }) => mark === 'removed'));
+  const newWords = wordsIn(pieces.filter(({ mark }) => mark === 'added'));
+  const removed = onlyIn(oldWords, newWords);
+  const added = onlyIn(newWords, oldWords);
   const count = removed.length + added.length;
   const key = count === 0 ? textOfRuns(pieces) : `${[...new Set(removed)]} ${[...new Set(added)]}`;
   if (rank === RANKS.spelling) return { key, weight: count === 0 ? WEIGHTS.noWord : WEIGHTS.spelling };
@@ -65,28 +74,34 @@ const wordsIn = (pieces: readonly Piece[]): readonly string[] =>
     .match(WEIGHED_WORD) ?? [];
 
 function onlyIn(words: readonly string[], others: readonly string[]): readonly string[] {
-  const known = new Set(others);
-  return words.filter((word) => !known.has(word));
+  const otherWords = new Set(others);
+  return words.filter((word) => !otherWords.has(word));
 }
 
-/** Amounts and reversals take turns. Only one date follows them, because many pages note the day of each edit. */
+/**
+ * The decisive lines in the order of their bonuses: the first amount, the first reversal, the second amount, and so on.
+ * Only one date follows them, because many pages note the day of each edit.
+ */
 function decisiveAmong(all: readonly Weighed[]): readonly Weighed[] {
   const withRank = (rank: number) => all.filter(({ line, isRepeat }) => line.rank === rank && !isRepeat);
   const inTurns = [...withRank(RANKS.number).entries(), ...withRank(RANKS.reversal).entries()]
-    .sort(([one], [other]) => one - other)
-    .map(([, each]) => each);
+    .sort(([index], [otherIndex]) => index - otherIndex)
+    .map(([, weighed]) => weighed);
   return [...inTurns, ...withRank(RANKS.date).slice(0, 1)];
 }
 
-/** A removal alone would read as if nothing had taken its place. If only one of the two fits, it is the new text. */
+/**
+ * Follows each removed passage with the one that replaced it, or it would read as if nothing had taken its place. If
+ * only one of the two fits, it is the new one.
+ */
 function withReplacements(top: readonly ChangedLine[], all: readonly ChangedLine[]): readonly ChangedLine[] {
   const shown = new Set<ChangedLine>();
   for (const line of top) {
     const next = all[all.indexOf(line) + 1];
-    const missing = (line.label === 'Removed' && next?.isReplacement ? [line, next] : [line]).filter(
-      (each) => !shown.has(each),
-    );
-    for (const each of missing.slice(shown.size - MAX_LINES)) shown.add(each);
+    const group = line.label === 'Removed' && next?.isReplacement ? [line, next] : [line];
+    const missing = group.filter((member) => !shown.has(member));
+    const freeLines = MAX_LINES - shown.size;
+    for (const member of missing.slice(-freeLines)) shown.add(member);
     if (shown.size === MAX_LINES) break;
   }
   return [...shown];
