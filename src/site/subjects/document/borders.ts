@@ -1,10 +1,15 @@
-/** Cuts a paragraph where the other version has a border, so that splitting or merging paragraphs marks no word. */
-
 import { diffArrays } from 'diff';
 import { type Block, type Document, type Run, textOfBlock, WORD } from '../core/document';
 import type { Work } from './words';
 
-/** Has its own budget, so that a large edit still has all the work that matching needs. */
+/**
+ * Keeps a split or merged paragraph from showing as removed and added words. If "A. B." became the paragraphs "A." and
+ * "B.", this cuts the old one at the same *border*, so that `match.ts` finds both parts unchanged. It compares the
+ * words regardless of paragraphs, groups the shared ones into overlaps, and cuts a paragraph that overlaps several
+ * others.
+ */
+
+/** In compared words. This budget is separate, so that it takes nothing from the one for matching blocks. */
 const MAX_BORDER_WORK = 1_000_000;
 const WORK_PER_CHAR = 4;
 const MAX_WORD_EDITS = 600;
@@ -33,30 +38,38 @@ type Stretch = { readonly removed: Document; readonly added: Document; readonly 
 /** The parts of each block that has to be cut. */
 export function partsAtBorders(gaps: readonly Stretch[]): ReadonlyMap<Block, Document> {
   const work: Work = { done: 0 };
-  return new Map(
-    withoutFalseEnds(gaps).flatMap(({ removed, added }) => {
-      const [old, now] = [removed.filter(isProse), added.filter(isProse)];
-      if (old.length * now.length < 2 || !affords(work, [...old, ...now])) return [];
-      const overlaps = overlapsIn(keptWords(old.flatMap(wordsOf), now.flatMap(wordsOf), work)).filter(isSameText);
-      return [...cutsOf(overlaps, 'old'), ...cutsOf(overlaps, 'now')]
-        .filter(mayCut)
-        .map(([paragraph, cuts]) => [paragraph.block, partsOf(paragraph, cuts)] as const);
-    }),
-  );
+  return new Map(joinAcrossTwins(gaps).flatMap((stretch) => cutParagraphs(stretch, work)));
 }
 
-/** A sentence that occurs twice may only seem unchanged, because a split has made a paragraph of its twin. */
-function withoutFalseEnds(gaps: readonly Stretch[]): readonly Stretch[] {
+function cutParagraphs({ removed, added }: Stretch, work: Work): readonly (readonly [Block, Document])[] {
+  const old = removed.filter(isProse);
+  const now = added.filter(isProse);
+  const mayBeSplitOrMerged = old.length > 0 && now.length > 0 && (old.length > 1 || now.length > 1);
+  if (!mayBeSplitOrMerged || !tryToSpend(work, [...old, ...now])) return [];
+
+  const sharedWords = keptWords(old.flatMap(wordsOf), now.flatMap(wordsOf), work);
+  const overlaps = overlapsIn(sharedWords).filter(isSameText);
+  return [...cutsOf(overlaps, 'old'), ...cutsOf(overlaps, 'now')]
+    .filter(mayCut)
+    .map(([paragraph, cuts]) => [paragraph.block, partsOf(paragraph, cuts)] as const);
+}
+
+/**
+ * An unchanged paragraph ends a stretch of changes, unless its text also occurs inside that stretch. It may then only
+ * seem unchanged, because a split has made a paragraph of this twin, so the stretch takes it in and goes on.
+ */
+function joinAcrossTwins(gaps: readonly Stretch[]): readonly Stretch[] {
   const stretches: Stretch[] = [];
-  let [removed, added]: [Document, Document] = [[], []];
+  let carried: Stretch = { removed: [], added: [] };
   for (const { kept, ...gap } of gaps) {
-    [removed, added] = [removed.concat(gap.removed), added.concat(gap.added)];
+    const removed = carried.removed.concat(gap.removed);
+    const added = carried.added.concat(gap.added);
     if (removed.length + added.length === 0) continue;
     if (kept && hasTwin(kept.now, [...removed, ...added])) {
-      [removed, added] = [removed.concat(kept.old), added.concat(kept.now)];
+      carried = { removed: removed.concat(kept.old), added: added.concat(kept.now) };
     } else {
       stretches.push({ removed, added });
-      [removed, added] = [[], []];
+      carried = { removed: [], added: [] };
     }
   }
   return stretches;
@@ -71,10 +84,11 @@ const isProse = ({ kind }: Block): boolean => kind === 'text' || kind === 'item'
 const mayCut = ([{ block }, cuts]: readonly [Paragraph, readonly number[]]): boolean =>
   cuts.length <= MAX_CUTS_PER_PARAGRAPH && !cuts.some((cut) => isStruckAt(block, cut));
 
+/** Struck-out text lies between two `strike` runs, so an odd number of them comes before it. */
 const isStruckAt = (block: Block, offset: number): boolean =>
   runsBetween(block, 0, offset).filter(({ is }) => is === 'strike').length % 2 === 1;
 
-function affords(work: Work, blocks: Document): boolean {
+function tryToSpend(work: Work, blocks: Document): boolean {
   const total = blocks.reduce((sum, block) => sum + textOfBlock(block).length * WORK_PER_CHAR, work.done);
   if (total > MAX_BORDER_WORK) return false;
   work.done = total;
@@ -86,6 +100,7 @@ function wordsOf(block: Block): readonly Word[] {
   const { words } = paragraph;
   let offset = 0;
   for (const run of block.cells[0]?.runs ?? []) {
+    // A special run, such as a person or a file, is one word.
     for (const { 0: text, index } of run.text.matchAll(run.is ? /.+/gs : WORD)) {
       const start = offset + index;
       words.push({ text: text.toLowerCase(), paragraph, index: words.length, start, end: start + text.length });
@@ -95,43 +110,47 @@ function wordsOf(block: Block): readonly Word[] {
   return words;
 }
 
-/** Compares the words as if there were no borders. Words that only one side has use up no edits. */
+/** Pairs the unchanged words. Those that only one version has are left out first, to stay within `MAX_WORD_EDITS`. */
 function keptWords(before: readonly Word[], after: readonly Word[], work: Work): readonly KeptWord[] {
-  const [left, right] = [alsoIn(before, after), alsoIn(after, before)];
+  const oldWords = alsoIn(before, after);
+  const newWords = alsoIn(after, before);
   const comparator = (one: Word, other: Word) => ++work.done < MAX_BORDER_WORK && one.text === other.text;
-  const parts = diffArrays(left, right, { comparator, maxEditLength: MAX_WORD_EDITS });
+  const parts = diffArrays(oldWords, newWords, { comparator, maxEditLength: MAX_WORD_EDITS });
   if (parts === undefined) return [];
   const edited = new Set(parts.flatMap(({ added, removed, value }) => (added || removed ? value : [])));
-  const kept = right.filter((word) => !edited.has(word));
-  return left
+  const kept = newWords.filter((word) => !edited.has(word));
+  return oldWords
     .filter((word) => !edited.has(word))
     .flatMap((old, index) => (kept[index] ? { old, now: kept[index] } : []));
 }
 
 function alsoIn(words: readonly Word[], others: readonly Word[]): Word[] {
-  const known = new Set(others.map(({ text }) => text));
-  return words.filter(({ text }) => known.has(text));
+  const otherTexts = new Set(others.map(({ text }) => text));
+  return words.filter(({ text }) => otherTexts.has(text));
 }
 
 function overlapsIn(kept: readonly KeptWord[]): readonly Overlap[] {
   const overlaps: Overlap[] = [];
   for (const word of kept) {
     const { old, now } = word;
-    const open = overlaps.at(-1);
-    if (open?.last.old.paragraph !== old.paragraph || open.last.now.paragraph !== now.paragraph) {
+    const overlap = overlaps.at(-1);
+    if (overlap?.last.old.paragraph !== old.paragraph || overlap.last.now.paragraph !== now.paragraph) {
       overlaps.push({ first: word, last: word, count: 1, inARow: 1, isSure: false });
       continue;
     }
-    const isNext = old.index === open.last.old.index + 1 && now.index === open.last.now.index + 1;
-    open.inARow = isNext ? open.inARow + 1 : 1;
-    open.isSure ||= open.inARow >= SURE_WORDS;
-    open.count += 1;
-    open.last = word;
+    const isNext = old.index === overlap.last.old.index + 1 && now.index === overlap.last.now.index + 1;
+    overlap.inARow = isNext ? overlap.inARow + 1 : 1;
+    overlap.isSure ||= overlap.inARow >= SURE_WORDS;
+    overlap.count += 1;
+    overlap.last = word;
   }
   return overlaps;
 }
 
-/** Whether at least half of the words are the same where the two paragraphs lie side by side. */
+/**
+ * An overlap is no coincidence if it has `SURE_WORDS` in a row, or at least half of the words that the two paragraphs
+ * could share when they are aligned on it.
+ */
 function isSameText({ first, last, count, isSure }: Overlap): boolean {
   const wordsAfter = ({ paragraph, index }: Word) => paragraph.words.length - index - 1;
   const before = Math.min(first.old.index, first.now.index);
@@ -144,26 +163,32 @@ function isSameText({ first, last, count, isSure }: Overlap): boolean {
 function cutsOf(overlaps: readonly Overlap[], side: Side): ReadonlyMap<Paragraph, readonly number[]> {
   const cuts = new Map<Paragraph, number[]>();
   for (const [index, { first }] of overlaps.entries()) {
-    const [from, to] = [overlaps[index - 1]?.last[side], first[side]];
+    const from = overlaps[index - 1]?.last[side];
+    const to = first[side];
     if (from?.paragraph !== to.paragraph) continue;
-    const own = cuts.get(to.paragraph) ?? [];
-    own.push(cutBetween(from, to, to.index - first[side === 'old' ? 'now' : 'old'].index));
-    cuts.set(to.paragraph, own);
+    // If `to` is the third word of its paragraph in the other version, the border is probably two words before it.
+    const counterpart = side === 'old' ? first.now : first.old;
+    const offsets = cuts.get(to.paragraph) ?? [];
+    offsets.push(cutBetween(from, to, to.index - counterpart.index));
+    cuts.set(to.paragraph, offsets);
   }
   return cuts;
 }
 
-/** Prefers the start of a sentence, and then the word that is nearest to where the other paragraph starts. */
-function cutBetween(from: Word, to: Word, likeliest: number): number {
+/** The character offset to cut at. Prefers the start of a sentence, and then the word nearest to `likeliestIndex`. */
+function cutBetween(from: Word, to: Word, likeliestIndex: number): number {
   const { text, words } = to.paragraph;
   const places = words.slice(from.index + 1, to.index + 1).map(({ index, start }) => {
     const between = text.slice(words[index - 1]?.end, start);
     // A quotation mark or a currency sign stays with the word after it.
     const opening = /(?:(?<=\s)\S*|[\p{Ps}\p{Pi}]*)$/u.exec(between.slice(-10))?.[0] ?? '';
     const startsSentence = /[.!?:;]\S?\s|[。！？]/.test(between);
-    return { at: start - opening.length, distance: Math.abs(index - likeliest) + (startsSentence ? 0 : words.length) };
+    return {
+      at: start - opening.length,
+      distance: Math.abs(index - likeliestIndex) + (startsSentence ? 0 : words.length),
+    };
   });
-  return places.reduce((best, each) => (each.distance < best.distance ? each : best)).at;
+  return places.reduce((best, place) => (place.distance < best.distance ? place : best)).at;
 }
 
 const partsOf = ({ block, text }: Paragraph, cuts: readonly number[]): Document =>

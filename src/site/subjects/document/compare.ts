@@ -18,6 +18,12 @@ import { numberedIn, numberLengthOf } from './numbering';
 import { type ChangeQuote, quoteOf } from './quote';
 import { compareWords, MAX_WORK, marked, type Work } from './words';
 
+/**
+ * Says what changed between two versions of a text. `match.ts` pairs their blocks (paragraphs, rows, and so on), and
+ * `words.ts` marks the words that differ in each pair. This file makes a *passage* of each change: its pieces of text,
+ * marked as removed or added, and where it is, such as "Daily rates › Japan › Meals". `work` limits the effort.
+ */
+
 export type TextComparison = {
   /** Every change in its whole paragraph or cell, in the order of the page, even if `isTooMuch`. */
   readonly passages: readonly Passage[];
@@ -30,18 +36,21 @@ export type TextComparison = {
 
 /** A passage whose pieces aren't joined yet. */
 type Draft = Passage & {
+  /** Set if the passage is a cell of this row. */
   readonly row?: Pair;
+  /** Set if the passage was added in place of the one before it. */
   readonly isReplacement?: boolean;
-  /** Set if the passage starts where its edited block does. */
+  /** Set if the passage starts where its edited block does, and so may begin with a number such as "2.3". */
   readonly startOf?: Pair;
 };
 
 /** Call this only if the hashes differ, because it always reports a change. `field` starts every `where`. */
 export function compare(before: Document, after: Document, field?: string): TextComparison {
   const work: Work = { done: 0 };
-  const [wasNumbered, isNumbered] = [numberedIn(before), numberedIn(after)];
-  const matches = matchBlocks(before.filter(hasText), after.filter(hasText), [wasNumbered, isNumbered], work);
-  const numberLength = ({ old, now }: Pair) => (wasNumbered.has(old) && isNumbered.has(now) ? numberLengthOf(now) : 0);
+  const oldNumbered = numberedIn(before);
+  const newNumbered = numberedIn(after);
+  const matches = matchBlocks(before.filter(hasText), after.filter(hasText), [oldNumbered, newNumbered], work);
+  const numberLength = ({ old, now }: Pair) => (oldNumbered.has(old) && newNumbered.has(now) ? numberLengthOf(now) : 0);
   const changes = withFormattingNote(draftsOf(matches, work), matches).map((draft) => ({
     ...draft,
     where: [placeOf(field), draft.where].filter(Boolean).join(PLACE_GAP),
@@ -61,7 +70,11 @@ const hasText = ({ cells }: Block): boolean => cells.some(({ runs }) => runs.len
 
 const sizeOf = (blocks: Document): number => blocks.reduce((sum, block) => sum + textOfBlock(block).length, 0);
 
-const isMostOf = (part: Document, all: Document): boolean => part.length > 5 && sizeOf(part) > 0.7 * sizeOf(all);
+/** A text counts as rewritten if more blocks than this, and more than this share of it, were replaced. */
+const REWRITE = { blocks: 5, share: 0.7 };
+
+const isMostOf = (part: Document, all: Document): boolean =>
+  part.length > REWRITE.blocks && sizeOf(part) > REWRITE.share * sizeOf(all);
 
 const PLACE_GAP = ' › ';
 const MAX_NAME_CHARS = 40;
@@ -75,10 +88,11 @@ function runsOf(block: Block): readonly Run[] {
   return all.some(({ is, href }) => is || href) ? all : [{ text: textOfBlock(block) }];
 }
 
+/** What a block looks like, apart from its words. A row's `level` is only the number of its table. */
 const shapeOf = ({ kind, level, box, marker }: Block): string =>
   [kind, kind !== 'row' && level, box, marker === '•'].join();
 
-const hasNewBorders = ({ old, now }: Pair): boolean => Boolean(old.isPart || now.isPart);
+const isSplitOrMerged = ({ old, now }: Pair): boolean => Boolean(old.isPart || now.isPart);
 
 type WholeChange = { readonly block: Block; readonly label: string; readonly mark?: Piece['mark'] };
 
@@ -88,32 +102,33 @@ function wholeChangeOf(match: BlockMatch): WholeChange | undefined {
   if (match.old === undefined) return { block: match.now, label: 'Added', mark: 'added' };
   if (match.isMoved) return { block: match.now, label: 'Moved here' };
   const isSame =
-    (hasNewBorders(match) || shapeOf(match.old) === shapeOf(match.now)) && blockKey(match.old) === blockKey(match.now);
+    (isSplitOrMerged(match) || shapeOf(match.old) === shapeOf(match.now)) &&
+    blockKey(match.old) === blockKey(match.now);
   return isSame ? undefined : { block: match.now, label: 'Formatting changed' };
 }
 
 function draftsOf(matches: readonly BlockMatch[], work: Work): readonly Draft[] {
-  /** Takes in the following blocks with the same label, up to the next heading. */
-  let open: (Draft & { readonly pieces: Piece[] }) | undefined;
+  /** Neighboring blocks with the same label, such as "Added", share this passage, up to the next heading. */
+  let openPassage: (Draft & { readonly pieces: Piece[] }) | undefined;
   function addWhole({ block, label, mark }: WholeChange): readonly Draft[] {
     const pieces = [...marked(runsOf(block), mark)];
-    if (open?.label === label && block.kind !== 'heading') {
-      for (const piece of [{ text: '\n', mark }, ...pieces]) append(open.pieces, piece);
+    if (openPassage?.label === label && block.kind !== 'heading') {
+      for (const piece of [{ text: '\n', mark }, ...pieces]) append(openPassage.pieces, piece);
       return [];
     }
-    open = {
+    openPassage = {
       where: placeOf(block.under),
       label,
       pieces,
-      isReplacement: label === 'Added' && open?.label === 'Removed',
+      isReplacement: label === 'Added' && openPassage?.label === 'Removed',
     };
-    return [open];
+    return [openPassage];
   }
   return matches.flatMap((match) => {
-    const edited = match.old && match.now ? editsOf(match, work) : [];
+    const edited = match.old && match.now ? compareBlocks(match, work) : [];
     const whole = edited.length === 0 ? wholeChangeOf(match) : undefined;
     if (whole) return addWhole(whole);
-    open = undefined;
+    openPassage = undefined;
     return edited;
   });
 }
@@ -125,39 +140,48 @@ function append(pieces: Piece[], piece: Piece): void {
   else pieces[pieces.length - 1] = { text: last.text + piece.text, mark: last.mark };
 }
 
-function editsOf(pair: Pair, work: Work): readonly Draft[] {
+/** A passage for each edited cell of a row, or else one for the whole block. */
+function compareBlocks(pair: Pair, work: Work): readonly Draft[] {
   const { old, now, isMoved } = pair;
   if (blockKey(old) === blockKey(now)) return [];
   const label = isMoved ? 'Moved here' : undefined;
-  const matched = work.done < MAX_WORK ? matchCells(pair) : undefined;
-  const cells = matched?.flatMap(([was, is], index): readonly Draft[] => {
-    if (cellKey(was) === cellKey(is)) return [];
-    const pieces = compareWords(was?.runs ?? [], is?.runs ?? [], work);
-    return [
-      { where: placeOfCell(now, is ?? was, index), label, pieces, row: pair, startOf: index === 0 ? pair : undefined },
-    ];
+  const cellPairs = work.done < MAX_WORK ? matchCells(pair) : undefined;
+  if (cellPairs === undefined) {
+    const pieces = compareWords(runsOf(old), runsOf(now), work);
+    return hasMarks(pieces) ? [{ where: placeOf(now.under), label, pieces, startOf: pair }] : [];
+  }
+  return cellPairs.flatMap(([oldCell, newCell], index): readonly Draft[] => {
+    if (cellKey(oldCell) === cellKey(newCell)) return [];
+    const pieces = compareWords(oldCell?.runs ?? [], newCell?.runs ?? [], work);
+    if (!hasMarks(pieces)) return [];
+    const where = placeOfCell(now, newCell ?? oldCell, index);
+    return [{ where, label, pieces, row: pair, startOf: index === 0 ? pair : undefined }];
   });
-  const drafts = cells ?? [
-    { where: placeOf(now.under), label, pieces: compareWords(runsOf(old), runsOf(now), work), startOf: pair },
-  ];
-  return drafts.filter(({ pieces }) => pieces.some(({ mark }) => mark));
 }
 
-function placeOfCell({ under, cells }: Block, cell: Cell | undefined, index: number): string {
-  // A first column of numbers or quantities doesn't say what a row is about.
-  const name = cells.slice(0, 2).find(({ runs }) => /\p{L}/u.test(textOfRuns(runs))) ?? cells[0];
-  const row = textOfRuns([name, cells[0]].find((each) => each !== cell)?.runs ?? []);
-  return placeOf(under, row, cell?.column ?? (cells.length > 2 ? `column ${index + 1}` : undefined));
+const hasMarks = (pieces: readonly Piece[]): boolean => pieces.some(({ mark }) => mark);
+
+/** "Heading › row › column". A row is named by its first cell, or by its second if only that one has letters. */
+function placeOfCell({ under: heading, cells }: Block, editedCell: Cell | undefined, index: number): string {
+  const preferredCell = cells.slice(0, 2).find(({ runs }) => /\p{L}/u.test(textOfRuns(runs))) ?? cells[0];
+  const namingCell = [preferredCell, cells[0]].find((cell) => cell !== editedCell);
+  const columnNumber = cells.length > 2 ? `column ${index + 1}` : undefined;
+  return placeOf(heading, textOfRuns(namingCell?.runs ?? []), editedCell?.column ?? columnNumber);
 }
 
-/** If a column was added or removed, cells are matched by its name. Undefined if they can't be matched. */
+/** Pairs a row's cells by position or, if their number changed, by column name. Undefined if they can't be paired. */
 function matchCells({ old, now }: Pair): readonly (readonly [Cell?, Cell?])[] | undefined {
   if (now.kind !== 'row') return undefined;
   if (old.cells.length === now.cells.length) return now.cells.map((cell, index) => [old.cells[index], cell]);
   const byColumn = ({ cells }: Block) => new Map(cells.map((cell) => [cell.column, cell]));
-  const [was, is] = [byColumn(old), byColumn(now)];
-  if (was.size < old.cells.length || is.size < now.cells.length) return undefined;
-  return [...new Set([...is.keys(), ...was.keys()])].map((column) => [was.get(column), is.get(column)]);
+  const oldCells = byColumn(old);
+  const newCells = byColumn(now);
+  const hasAmbiguousColumns = oldCells.size < old.cells.length || newCells.size < now.cells.length;
+  if (hasAmbiguousColumns) return undefined;
+  return [...new Set([...newCells.keys(), ...oldCells.keys()])].map((column) => [
+    oldCells.get(column),
+    newCells.get(column),
+  ]);
 }
 
 function withFormattingNote(drafts: readonly Draft[], matches: readonly BlockMatch[]): readonly Draft[] {
@@ -169,12 +193,12 @@ function withFormattingNote(drafts: readonly Draft[], matches: readonly BlockMat
 
 /** Whether a block's formatting changed in a way that its passage, if it has one, doesn't show. */
 function isReformatted({ old, now }: Pair): boolean {
-  if (blockKey(old) === blockKey(now) && !hasNewBorders({ old, now }))
+  if (blockKey(old) === blockKey(now) && !isSplitOrMerged({ old, now }))
     return JSON.stringify(old.formats) !== JSON.stringify(now.formats);
-  // Formatting that came or went together with its words is part of that edit.
-  const hasMore = (one: Block, other: Block) =>
-    Object.entries(one.formats ?? {}).some(
+  // A format counts only if the other version has the same words without it. Otherwise it is part of their edit.
+  const hasExtraFormat = (block: Block, other: Block) =>
+    Object.entries(block.formats ?? {}).some(
       ([name, text]) => !other.formats?.[name] && textOfBlock(other).includes(text),
     );
-  return shapeOf(old) !== shapeOf(now) || hasMore(old, now) || hasMore(now, old);
+  return shapeOf(old) !== shapeOf(now) || hasExtraFormat(old, now) || hasExtraFormat(now, old);
 }

@@ -4,6 +4,12 @@ import { isBlock, type ShownElement, shownIn } from './markup';
 import { createRuns } from './runs';
 import { createTable } from './table';
 
+/**
+ * Flattens a tree of markup into blocks: headings, paragraphs, list items, lines of code, and table rows. `markup.ts`
+ * rewrites every format into a few HTML elements on the way, so this file knows only those. A block's text is a list of
+ * *runs*, each a stretch of words or a special item such as a person.
+ */
+
 /** Turns a page, a rich text, or any other field value into a flat list of blocks. */
 export const documentOf = (tree: Tree): Document => [...blocksOf(tree)];
 
@@ -26,7 +32,7 @@ export function* blocksOf(tree: Tree, childrenOf = shownIn): Generator<Block> {
 type Scope = Pick<ShownElement, 'href' | 'target' | 'box' | 'format' | 'isStruck'> & {
   readonly heading?: number;
   readonly isCode?: boolean;
-  /** Only a numbered list has `next`. */
+  /** `next` is the number of the next item, if the list is numbered. */
   readonly list?: { readonly level: number; next?: number };
   /** The outermost cell. Lists and tables inside it become its lines. */
   readonly cell?: Element;
@@ -44,7 +50,7 @@ function scopeIn(element: ShownElement, outer: Scope): Scope {
   if (format) return { ...outer, format };
   if (isStruck) return { ...outer, isStruck };
   if (name === 'pre') return { ...outer, isCode: true };
-  if (isCell(element)) return { cell: element, ...outer };
+  if (isCell(element)) return { ...outer, cell: outer.cell ?? element };
   if (/^h[1-6]$/.test(name)) return { ...outer, heading: Number(name[1]) };
   return name === 'ul' || name === 'ol' ? { ...outer, list: listOf(element, outer) } : outer;
 }
@@ -56,6 +62,10 @@ function listOf({ name, attributes }: Element, outer: Scope): Scope['list'] {
 
 type Shape = Pick<Block, 'kind' | 'level' | 'marker'>;
 
+/**
+ * Gathers text until a block element starts or ends, and then adds a block to `done`. Inside a table cell, such an
+ * element only starts a new line, because the whole row is one block.
+ */
 function createCollector(keepsSpaces: boolean) {
   const done: Block[] = [];
   const runs = createRuns();
@@ -63,16 +73,18 @@ function createCollector(keepsSpaces: boolean) {
   let scope: Scope = {};
   let table = createTable(0);
   /** The list item whose marker waits for its first words. */
-  let item: Required<Shape> | undefined;
+  let pendingItem: Required<Shape> | undefined;
+  /** The text of the latest heading. */
   let under: string | undefined;
   let formats: Block['formats'];
 
-  function add(run: Run): void {
+  function addRun(run: Run): void {
     const { href, target, format, cell, isStruck = false } = scope;
-    if (cell && item) {
-      runs.add({ text: '\u2003'.repeat(item.level - 1) + item.marker, is: 'status' }, isStruck);
+    if (cell && pendingItem) {
+      // In a cell, a list item's indentation and marker become text. As a `status` run, they count as one word.
+      runs.add({ text: '\u2003'.repeat(pendingItem.level - 1) + pendingItem.marker, is: 'status' }, isStruck);
       runs.separate(' ');
-      item = undefined;
+      pendingItem = undefined;
     }
     runs.add(href ? { ...run, href, target: target ?? run.target } : run, isStruck);
     if (format) formats = { ...formats, [format]: (formats?.[format] ?? '') + run.text };
@@ -82,70 +94,76 @@ function createCollector(keepsSpaces: boolean) {
     const isExact = keepsSpaces || scope.isCode;
     const words = scope.isCode && !scope.cell ? text : text.trim();
     const start = text.indexOf(words);
-    const separate = (space: string) => space && runs.separate(isExact ? space : ' ');
+    const separate = (space: string): void => {
+      if (space !== '') runs.separate(isExact ? space : ' ');
+    };
     separate(text.slice(0, start));
-    if (words !== '') add({ text: isExact ? words : withSingleSpaces(words) });
+    if (words !== '') addRun({ text: isExact ? words : withSingleSpaces(words) });
     separate(text.slice(start + words.length));
   }
 
-  function push({ kind, level, marker }: Shape, cells: readonly Cell[]): void {
+  function pushBlock({ kind, level, marker }: Shape, cells: readonly Cell[]): void {
     done.push({ kind, level, marker, cells, box: scope.box, under: kind === 'heading' ? undefined : under, formats });
-    [item, formats] = [undefined, undefined];
+    pendingItem = undefined;
+    formats = undefined;
   }
 
-  function endBlock(): void {
+  function flushText(): void {
     const taken = runs.take();
     if (taken.length === 0) return;
     if (scope.isCode) {
       const lines = textOfRuns(taken).split(/\r?\n/);
-      for (const text of lines.filter((line) => line.trim() !== '')) push({ kind: 'code' }, [{ runs: [{ text }] }]);
+      for (const text of lines.filter((line) => line.trim() !== ''))
+        pushBlock({ kind: 'code' }, [{ runs: [{ text }] }]);
     } else if (scope.heading) {
-      push({ kind: 'heading', level: scope.heading }, [{ runs: taken }]);
+      pushBlock({ kind: 'heading', level: scope.heading }, [{ runs: taken }]);
       under = textOfRuns(taken);
-    } else push(item ?? { kind: 'text' }, [{ runs: taken }]);
+    } else pushBlock(pendingItem ?? { kind: 'text' }, [{ runs: taken }]);
   }
 
-  function endRow(): void {
+  function flushRow(): void {
     const cells = table.takeRow();
-    if (cells.length > 0) push({ kind: 'row', level: table.number }, cells);
+    if (cells.length > 0) pushBlock({ kind: 'row', level: table.number }, cells);
   }
 
-  function startBlock({ name }: Element): void {
+  function enterBlock({ name }: Element): void {
     const { cell, list } = scope;
     if (cell) runs.separate('\n');
-    else endBlock();
+    else flushText();
     if (name === 'table' && !cell) {
-      endRow();
+      flushRow();
       table = createTable(table.number + 1);
     }
     if (name !== 'li') return;
-    item = { kind: 'item', level: list?.level ?? 1, marker: list?.next === undefined ? '•' : `${list.next++}.` };
+    pendingItem = { kind: 'item', level: list?.level ?? 1, marker: list?.next === undefined ? '•' : `${list.next++}.` };
   }
 
-  function finishBlock(element: Element): void {
+  function leaveBlock(element: Element): void {
     const { name } = element;
     if (element === scope.cell) table.addCell(element, runs.take());
-    else if (isCell(element)) runs.separate(CELL_GAP, true);
-    else if (scope.cell) runs.separate('\n', name === 'tr');
+    // The cells of a nested table are joined into one line for each row.
+    else if (isCell(element)) runs.separate(CELL_GAP, { isForced: true });
+    else if (scope.cell) runs.separate('\n', { isForced: name === 'tr' });
     else {
-      endBlock();
-      // Broken markup can have cells outside a row.
-      if (name === 'tr' || name === 'table' || outerScopes.length === 1) endRow();
+      flushText();
+      const isRoot = outerScopes.length === 1;
+      // Broken markup can have cells outside a row, so the end of the table or document ends a row too.
+      if (name === 'tr' || name === 'table' || isRoot) flushRow();
     }
-    if (name === 'li') item = undefined;
+    if (name === 'li') pendingItem = undefined;
   }
 
   return {
     done,
     write,
     enter(element: ShownElement): void {
-      if (element.run) add(element.run);
-      if (isBlock(element)) startBlock(element);
+      if (element.run) addRun(element.run);
+      if (isBlock(element)) enterBlock(element);
       outerScopes.push(scope);
       scope = scopeIn(element, scope);
     },
     leave(element: Element): void {
-      if (isBlock(element)) finishBlock(element);
+      if (isBlock(element)) leaveBlock(element);
       scope = outerScopes.pop() ?? {};
     },
   };

@@ -29,7 +29,7 @@ export function includedPagesIn(tree: Tree, page: PageIdentity): IncludedPages |
 export function pageIncludedBy(element: Element): LinkTarget | undefined {
   if (!element.name.endsWith('macro') || !INCLUDING_MACRO.test(element.attributes['ac:name'] ?? '')) return undefined;
   const settings = elementsIn(element).filter(({ name }) => name.endsWith('parameter'));
-  // Older pages have the title as text, in a setting without a name.
+  // Older pages have the text "Title" or "SPACE:Title", in a setting without a name.
   const typed = settings.find(({ attributes }) => !attributes['ac:name']);
   const [, space, title] = /^(?:([A-Z\d]+):(?! ))?(.+)$/.exec(typed ? ownText(typed).trim() : '') ?? [];
   return linkTargetIn(settings) ?? { space, title };

@@ -2,9 +2,15 @@ import { joinPieces, MAX_EDITS_PER_LINE, RANKS } from '../core/comparison/change
 import { type ChangedLine, type Passage, type Piece, textOfRuns } from '../core/document';
 import { rankOf } from './rank';
 import { STRIKE_END } from './runs';
-import { isWord } from './words';
+import { isWord } from './split-words';
 
-/** A range of a passage's pieces. */
+/**
+ * Cuts a changed passage into short lines for a message, such as "…up to 150 → 450 euros a night…". The passage comes
+ * as *pieces*, usually one for each word, space, or punctuation mark. An *edit* is a stretch of pieces that are marked
+ * as removed or added, and the unmarked ones around it are its *context*.
+ */
+
+/** An edit, as indexes into its passage's pieces. `end` is exclusive. The lower the rank, the more it matters. */
 export type PieceRange = { readonly start: number; readonly end: number; readonly rank: number };
 
 /** Words and the spaces between them. */
@@ -12,7 +18,10 @@ const CONTEXT_PIECES = 10;
 /** Enough for the rest of a date. */
 const SURROUNDING_CHARS = 24;
 
-/** Each stretch of marked pieces. A passage without any is one edit. `numberLength` is set for a numbered block. */
+/**
+ * Finds and ranks the edits. A passage without marks was moved or reformatted, and is one edit. `numberLength` is the
+ * length of the running number that starts the block, such as "2.3". A change of that number only ranks as a move.
+ */
 export function editsIn({ pieces, label }: Passage, numberLength = 0): readonly PieceRange[] {
   const edits = pieces.flatMap(({ mark }, start) => {
     if (!mark || pieces[start - 1]?.mark) return [];
@@ -36,47 +45,66 @@ function isRenumbering(pieces: readonly Piece[], end: number, numberLength: numb
   return newTextOf(start).length <= numberLength && start.every(({ text, mark }) => !mark || /^[\d.]+$/.test(text));
 }
 
-/** Edits that are close share a line, which takes the best of their ranks. */
+/** Edits that are close share a line, which takes the most important of their ranks. */
 export function linesOf(
   { where, label, pieces, isReplacement }: Omit<ChangedLine, 'rank'>,
   edits: readonly PieceRange[],
 ): readonly ChangedLine[] {
+  const groups = groupCloseEdits(pieces, edits);
+  return groups.map(({ start, end, rank }, index) => {
+    const before = contextBefore(pieces, start, groups[index - 1]?.end ?? 0);
+    const after = contextAfter(pieces, end, groups[index + 1]?.start ?? pieces.length);
+    return {
+      where,
+      label,
+      rank,
+      pieces: joinPieces([...before, ...pieces.slice(start, end), ...after]),
+      isReplacement,
+    };
+  });
+}
+
+function groupCloseEdits(pieces: readonly Piece[], edits: readonly PieceRange[]): readonly PieceRange[] {
   const groups: (PieceRange & { readonly count: number })[] = [];
   for (const { start, end, rank } of edits) {
     const last = groups.at(-1);
+    // Striking out text makes two edits, "[struck out: " and "]". They belong together, however far apart they are.
     const endsStrike = pieces[start]?.is === 'strike' && pieces[start].text === STRIKE_END.text;
     if (last && last.count < MAX_EDITS_PER_LINE && (start - last.end <= CONTEXT_PIECES || endsStrike)) {
       groups[groups.length - 1] = { start: last.start, end, rank: Math.min(rank, last.rank), count: last.count + 1 };
     } else groups.push({ start, end, rank, count: 1 });
   }
-  const isWordAt = (index: number) => isWord(pieces[index]?.text ?? '');
-  const dots = (isCut: boolean) => (isCut ? [{ text: '…' }] : []);
-  return groups.map(({ start, end, rank }, index) => {
-    let from = Math.max(start - CONTEXT_PIECES, groups[index - 1]?.end ?? 0);
-    let to = Math.min(end + CONTEXT_PIECES, groups[index + 1]?.start ?? pieces.length);
-    while (from > 0 && from < start && !isWordAt(from)) from += 1;
-    while (to < pieces.length && to > end && !isWordAt(to - 1)) to -= 1;
-    const [first, last] = ownSentence(pieces, { from, start, end, to });
-    const words = pieces.slice(first ?? from, last ?? to);
-    const shown = [
-      ...dots(from > 0 && first === undefined),
-      ...words,
-      ...dots(to < pieces.length && last === undefined),
-    ];
-    return { where, label, rank, pieces: joinPieces(shown), isReplacement };
-  });
+  return groups;
 }
 
-/** Where the edit's sentence starts and ends, if that is within its context and leaves it some words. */
-function ownSentence(
-  pieces: readonly Piece[],
-  { from, start, end, to }: Record<'from' | 'start' | 'end' | 'to', number>,
-): readonly [number | undefined, number | undefined] {
-  // A short word before a period may be an abbreviation.
-  const gapsIn = (first: number, last: number) =>
-    Array.from({ length: last - first }, (_, n) => first + n).filter((at) =>
-      /^\p{Ll}{4,}[.!?] \p{Lu}/u.test(textOfRuns(pieces.slice(Math.max(0, at - 2), at + 2))),
-    );
-  const before = gapsIn(from, start - 1).at(-1);
-  return [before && before + 1, gapsIn(end + 1, to)[0]];
+const ELLIPSIS: Piece = { text: '…' };
+
+/** Starts with the edit's sentence if that is near and leaves some context, and otherwise with "…" and a word. */
+function contextBefore(pieces: readonly Piece[], editStart: number, previousEditEnd: number): readonly Piece[] {
+  let from = Math.max(editStart - CONTEXT_PIECES, previousEditEnd);
+  while (from > 0 && from < editStart && !isWord(pieces[from]?.text ?? '')) from += 1;
+  const gap = sentenceGapsIn(pieces, from, editStart - 1).at(-1);
+  if (gap === 0) return pieces.slice(0, editStart);
+  if (gap !== undefined) return pieces.slice(gap + 1, editStart);
+  const context = pieces.slice(from, editStart);
+  return from > 0 ? [ELLIPSIS, ...context] : context;
+}
+
+/** Ends with the edit's sentence if that is near and leaves some context, and otherwise with a word and "…". */
+function contextAfter(pieces: readonly Piece[], editEnd: number, nextEditStart: number): readonly Piece[] {
+  let to = Math.min(editEnd + CONTEXT_PIECES, nextEditStart);
+  while (to < pieces.length && to > editEnd && !isWord(pieces[to - 1]?.text ?? '')) to -= 1;
+  const [gap] = sentenceGapsIn(pieces, editEnd + 1, to);
+  if (gap !== undefined) return pieces.slice(editEnd, gap);
+  const context = pieces.slice(editEnd, to);
+  return to < pieces.length ? [...context, ELLIPSIS] : context;
+}
+
+/** Four pieces, such as "night", ".", " ", and "The". A shorter word before the period may be an abbreviation. */
+const SENTENCE_BREAK = /^\p{Ll}{4,}[.!?] \p{Lu}/u;
+
+/** The indexes of the spaces between sentences. */
+function sentenceGapsIn(pieces: readonly Piece[], from: number, to: number): readonly number[] {
+  const indexes = Array.from({ length: to - from }, (_, offset) => from + offset);
+  return indexes.filter((index) => SENTENCE_BREAK.test(textOfRuns(pieces.slice(Math.max(0, index - 2), index + 2))));
 }

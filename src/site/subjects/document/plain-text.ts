@@ -11,8 +11,11 @@ import { withoutTypedTokens } from './runs';
 const withNames = (element: Element): Tree =>
   element.name === 'mention' && element.label ? [element.label] : shownIn(element);
 
-const withTarget = (run: Run, index: number, all: readonly Run[]): readonly Run[] =>
-  [undefined, run.text, all[index + 1]?.href].includes(run.href) ? [run] : [run, { text: ` [${run.href}]` }];
+/** Adds a link's address after its last run, unless the text is that address. */
+function withTarget(run: Run, index: number, runs: readonly Run[]): readonly Run[] {
+  const endsLink = run.href !== undefined && run.href !== runs[index + 1]?.href;
+  return endsLink && run.href !== run.text ? [run, { text: ` [${run.href}]` }] : [run];
+}
 
 const markerOf = ({ marker, level = 1 }: Block): string =>
   marker ? `${'– '.repeat(level - 1)}${marker.replace('•', '–')} ` : '';
@@ -31,7 +34,7 @@ export function plainTextOfBlocks(blocks: Iterable<Block>, hasMarkers = true): s
 /** The text from the first sentence on, for a caller that cuts it to length. */
 export const openingOf = (tree: Tree): string => textOfBlocks(fromFirstSentence(blocksOf(tree, withNames)));
 
-/** Undefined for any other value. */
+/** Undefined if the tree isn't rich text, such as that of a number or a list of labels. */
 export const excerptOfRichText = (tree: Tree): string | undefined =>
   isRichText(tree) ? excerptOfBlocks(blocksOf(tree, withNames)) : undefined;
 
@@ -47,12 +50,18 @@ const textOfBlocks = (blocks: Document): string =>
 
 const MAX_OPENING_BLOCKS = 200;
 
-/** Without a sentence, this starts at the first words. Pictures and macros are named only if there is nothing else. */
+/**
+ * Skips what comes before the first sentence, if there is one. Blocks with only pictures and macros are left out,
+ * unless there is nothing else.
+ */
 function fromFirstSentence(blocks: Iterable<Block>): Document {
-  const all: Block[] = [];
-  for (const block of blocks) if (all.push(block) === MAX_OPENING_BLOCKS) break;
-  const worded = all.filter((block) => wordsOf(block) !== '');
-  return worded.length === 0 ? all : worded.slice(Math.max(0, worded.findIndex(isSentence)));
+  const firstBlocks: Block[] = [];
+  for (const block of blocks) {
+    firstBlocks.push(block);
+    if (firstBlocks.length === MAX_OPENING_BLOCKS) break;
+  }
+  const withWords = firstBlocks.filter((block) => wordsOf(block) !== '');
+  return withWords.length === 0 ? firstBlocks : withWords.slice(Math.max(0, withWords.findIndex(isSentence)));
 }
 
 const wordsOf = ({ cells }: Block): string =>

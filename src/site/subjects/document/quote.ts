@@ -16,49 +16,63 @@ export type Change = Passage & {
   readonly isReplacement?: boolean;
 };
 
-/** Quotes the sentence or row of the most important edit, as it was and as it is. */
-export function quoteOf(all: readonly Change[], old: Document, now: Document): ChangeQuote {
-  const changes = withReplacements(all).filter(({ edits }) => edits.some(({ rank }) => rank < RANKS.formatting));
-  const edits = changes.flatMap((change) => change.edits.map((edit) => ({ change, edit })));
+/**
+ * Quotes the sentence or table row of the most important edit (the lowest rank), as it was and as it is. `extent` says
+ * what the quote covers: the whole text (undefined), every edit (`passage`), only some edits (`passages`), or none,
+ * because only the formatting changed (`structure`).
+ */
+export function quoteOf(changes: readonly Change[], old: Document, now: Document): ChangeQuote {
+  const edits = joinReplacements(changes)
+    .filter(isMoreThanFormatting)
+    .flatMap((change) => change.edits.map((edit) => ({ change, edit })));
   const [top] = edits.sort((one, other) => one.edit.rank - other.edit.rank);
   if (top === undefined) return { before: excerptOfBlocks(old), after: excerptOfBlocks(now), extent: 'structure' };
 
   const { row, pieces } = top.change;
-  const isRow = row !== undefined && textOfBlock(row.old) !== textOfBlock(row.now);
+  const quotesRow = row !== undefined && textOfBlock(row.old) !== textOfBlock(row.now);
   const [start, end] = sentenceAround(pieces, top.edit);
   const sentence = pieces.slice(start, end);
-  const [was, is] = isRow
-    ? [textOfBlock(row.old), textOfBlock(row.now)]
-    : [without('added', sentence), without('removed', sentence)];
-  const before = cutText(was, EXCERPT_CHARS, firstDifference(was, is));
-  const after = cutText(is, EXCERPT_CHARS, firstDifference(is, was));
+  const oldText = quotesRow ? textOfBlock(row.old) : textWithout('added', sentence);
+  const newText = quotesRow ? textOfBlock(row.now) : textWithout('removed', sentence);
+  const before = cutText(oldText, EXCERPT_CHARS, firstDifference(oldText, newText));
+  const after = cutText(newText, EXCERPT_CHARS, firstDifference(newText, oldText));
   if (isWhole(before, old) && isWhole(after, now)) return { before, after };
 
-  const holdsAll = edits.every(({ change, edit }) => {
-    const isInside = isRow ? change.row === row : change === top.change && edit.start >= start && edit.end <= end;
+  const quotesEveryEdit = edits.every(({ change, edit }) => {
+    const isInSentence = change === top.change && edit.start >= start && edit.end <= end;
+    const isInQuote = quotesRow ? change.row === row : isInSentence;
+    if (!isInQuote) return false;
+    // Shortening the quote may have cut the edit off.
     const words = change.pieces.slice(edit.start, edit.end);
-    return isInside && before.includes(without('added', words)) && after.includes(without('removed', words));
+    return before.includes(textWithout('added', words)) && after.includes(textWithout('removed', words));
   });
-  return { before, after, extent: holdsAll ? 'passage' : 'passages' };
+  return { before, after, extent: quotesEveryEdit ? 'passage' : 'passages' };
 }
 
-const withReplacements = (all: readonly Change[]): readonly Change[] =>
-  all.flatMap((change, index) => {
-    const next = all[index + 1];
+const isMoreThanFormatting = ({ edits }: Change): boolean => edits.some(({ rank }) => rank < RANKS.formatting);
+
+/** Makes one change of a removed passage and the passage that was added in its place. */
+const joinReplacements = (changes: readonly Change[]): readonly Change[] =>
+  changes.flatMap((change, index) => {
+    const next = changes[index + 1];
     if (!next?.isReplacement) return change.isReplacement ? [] : change;
     const pieces = [...change.pieces, ...next.pieces];
     return { ...change, pieces, edits: [{ start: 0, end: pieces.length, rank: RANKS.removal }] };
   });
 
+/** Whether the text is the whole document. Counting the blocks first avoids joining those of a large one. */
 const isWhole = (text: string, document: Document): boolean =>
   document.length <= text.length && document.map(textOfBlock).join('\n') === text;
 
-const without = (mark: Piece['mark'], pieces: readonly Piece[]): string =>
+const textWithout = (mark: Piece['mark'], pieces: readonly Piece[]): string =>
   textOfRuns(pieces.filter((piece) => piece.mark !== mark))
     .replaceAll(VISIBLE_SPACE, ' ')
     .trim();
 
-/** A sentence starts on either side of the space after a period, because an added one can include either space. */
+/**
+ * Widens an edit to the pieces of its sentence, without splitting another edit. Both sides of the space after a period
+ * are a boundary, because an added sentence can include the space before it or the one after it.
+ */
 function sentenceAround(pieces: readonly Piece[], edit: PieceRange): readonly [number, number] {
   const isBoundary = (index: number) => {
     const behind = textOfRuns(pieces.slice(Math.max(0, index - 2), index));

@@ -2,6 +2,12 @@ import { diffArrays } from 'diff';
 import { RANKS } from '../core/comparison/changed-lines';
 import { type Piece, textOfRuns } from '../core/document';
 
+/**
+ * Guesses how much an edit matters, so that a message can show the important ones first. The *decisive* edits rank
+ * highest: those of an amount, of a word that reverses a rule, or of a date. Removals, other words, and spelling
+ * follow.
+ */
+
 /** An edit that shortens the text by more than this ranks as a removal. */
 const REMOVAL_CHARS = 20;
 const MAX_SPELLING_CHARS = 400;
@@ -11,21 +17,32 @@ const MAX_DECISIVE_CHARS = { replaced: 60, addedOrRemoved: 20 };
 /** The unchanged words on either side of an edit. */
 type Surroundings = { readonly before: string; readonly after: string };
 
+/** `edit` is a stretch of removed and added pieces of text. Returns one of `RANKS`. */
 export function rankOf(edit: readonly Piece[], surroundings: Surroundings): number {
-  const [old, now] = [edit.filter(({ mark }) => mark === 'removed'), edit.filter(({ mark }) => mark === 'added')];
-  const [was, is] = [lettersIn(old), lettersIn(now)];
-  const isShort = was.length + is.length <= MAX_DECISIVE_CHARS[was && is ? 'replaced' : 'addedOrRemoved'];
-  const decisive = isShort ? decisiveRankOf(old, now, surroundings) : undefined;
-  if (decisive !== undefined) return decisive;
-  const isShortened = was.length - is.length > (is === '' ? 0 : REMOVAL_CHARS);
-  if (isShortened || edit.some((piece) => piece.is === 'strike')) return RANKS.removal;
-  if (edit.some((piece) => piece.is) || digitsIn(old) !== digitsIn(now)) return RANKS.words;
-  return was === is || isRespelled(textOfRuns(old), textOfRuns(now)) ? RANKS.spelling : RANKS.words;
+  const old = edit.filter(({ mark }) => mark === 'removed');
+  const now = edit.filter(({ mark }) => mark === 'added');
+  const oldText = bareTextOf(old);
+  const newText = bareTextOf(now);
+
+  const kind = oldText !== '' && newText !== '' ? 'replaced' : 'addedOrRemoved';
+  const isShort = oldText.length + newText.length <= MAX_DECISIVE_CHARS[kind];
+  const decisiveRank = isShort ? decisiveRankOf(old, now, surroundings) : undefined;
+  if (decisiveRank !== undefined) return decisiveRank;
+
+  const isOnlyRemoved = oldText !== '' && newText === '';
+  const isMuchShorter = oldText.length - newText.length > REMOVAL_CHARS;
+  if (isOnlyRemoved || isMuchShorter || edit.some((piece) => piece.is === 'strike')) return RANKS.removal;
+
+  // Another person, file, status, or digit is never a matter of spelling.
+  const hasSpecialItem = edit.some((piece) => piece.is);
+  if (hasSpecialItem || digitsIn(old) !== digitsIn(now)) return RANKS.words;
+  return oldText === newText || isRespelled(textOfRuns(old), textOfRuns(now)) ? RANKS.spelling : RANKS.words;
 }
 
 const digitsIn = (pieces: readonly Piece[]): string => textOfRuns(pieces).replace(/\P{N}+/gu, '');
 
-const lettersIn = (pieces: readonly Piece[]): string =>
+/** In lowercase, and without spaces and punctuation. */
+const bareTextOf = (pieces: readonly Piece[]): string =>
   textOfRuns(pieces)
     .toLowerCase()
     .replace(/[\s␣.,;:!?'"‘’“”„«»。、，\-–—]+/g, '');
@@ -77,10 +94,13 @@ const REVERSAL = anyOf(
 );
 
 function decisiveRankOf(old: readonly Piece[], now: readonly Piece[], surroundings: Surroundings): number | undefined {
-  const [was, is] = [decisiveIn(old, surroundings), decisiveIn(now, surroundings)];
-  if (was.amounts !== is.amounts) return RANKS.number;
-  if (was.reversals !== is.reversals) return RANKS.reversal;
-  return was.dates !== is.dates || [...old, ...now].some((piece) => piece.is === 'date') ? RANKS.date : undefined;
+  const oldTerms = decisiveIn(old, surroundings);
+  const newTerms = decisiveIn(now, surroundings);
+  if (oldTerms.amounts !== newTerms.amounts) return RANKS.number;
+  if (oldTerms.reversals !== newTerms.reversals) return RANKS.reversal;
+  return oldTerms.dates !== newTerms.dates || [...old, ...now].some((piece) => piece.is === 'date')
+    ? RANKS.date
+    : undefined;
 }
 
 /** Reads one side of an edit within its surroundings, because only they tell a day of the month from an amount. */
@@ -99,12 +119,20 @@ function decisiveIn(side: readonly Piece[], { before, after }: Surroundings) {
 
 function isRespelled(before: string, after: string): boolean {
   if (before.length + after.length > MAX_SPELLING_CHARS) return false;
-  const [old, now] = [before.split(/\s+/), after.split(/\s+/)];
-  return old.length === now.length && old.every((word, index) => isNear(word, now[index] ?? ''));
+  const oldWords = before.split(/\s+/);
+  const newWords = after.split(/\s+/);
+  return oldWords.length === newWords.length && oldWords.every((word, index) => isNear(word, newWords[index] ?? ''));
 }
 
-/** Short English words that differ at all, such as "not" and "now", are different words. */
-function isNear(one: string, other: string): boolean {
-  const maxEditLength = one.length > 3 ? 2 : Number(/[^ -~]/.test(one));
-  return one[0] === other[0] && diffArrays([...one], [...other], { maxEditLength }) !== undefined;
+/** Whether the words start with the same letter, and differ by only a few inserted or deleted ones. */
+function isNear(oldWord: string, newWord: string): boolean {
+  if (oldWord[0] !== newWord[0]) return false;
+  return diffArrays([...oldWord], [...newWord], { maxEditLength: maxLetterEdits(oldWord) }) !== undefined;
+}
+
+function maxLetterEdits(word: string): number {
+  if (word.length > 3) return 2;
+  // Short English words that differ at all, such as "not" and "now", are different words.
+  const isAscii = !/[^ -~]/.test(word);
+  return isAscii ? 0 : 1;
 }

@@ -87,7 +87,7 @@ describe('a message', () => {
 it.each([
   ['rewritten', many(9, (n) => `old${n}`), many(9, (n) => `some other words ${n}`)],
   ['reversed', many(900, (n) => `rule${n}`), many(900, (n) => `rule${899 - n}`)],
-])('finds too much in a %s page, but has all its passages', (_, before, after) => {
+])('reports too many changes for a %s page, but lists all passages', (_, before, after) => {
   const { isTooMuch, passages } = compared(p(...before), p(...after));
 
   expect(isTooMuch).toBe(true);
