@@ -9,7 +9,10 @@ import { type Tree, walk } from '../content/tree';
 import { createTreeBuilder } from '../content/tree-builder';
 import { EXCERPT_CHARS, type Fingerprint, type SubjectContent } from '../core/model';
 
-/** Copies of a work item's texts, because Jira's history has no earlier text that Baton could verify. */
+/**
+ * Keeps copies of a work item's long texts for a year, so that Baton can later show which words changed. Jira's history
+ * has no earlier text that Baton could verify. A copy's key has the hash of its field, so a fingerprint leads to it.
+ */
 
 const MAX_COPY_KB = 200;
 /** The store's limit for a value, which also counts the escapes in a string. */
@@ -21,11 +24,11 @@ const keyOf = (workItem: string, hash = ''): string => `text:${workItem}:${hash}
 export const isRichTextPart = ({ sources }: SubjectContent, part: string): boolean =>
   ['body', 'description', 'attachment'].includes(part) || isAdf(sources?.[part]);
 
-/** A fingerprint has the whole text of any other part. */
+/** Short plain texts and labels need no copy, because the fingerprint itself has their text. */
 const needsCopy = (content: SubjectContent, part: string): boolean =>
   isRichTextPart(content, part) || (part !== 'labels' && (content.parts[part]?.length ?? 0) > EXCERPT_CHARS);
 
-/** A part without the markup that the newest scheme ignores. */
+/** A part as comparisons read it, without the markup that `ignored-2.ts` lists. */
 export const shownTreeOf = (content: SubjectContent, part: string): Tree =>
   toTree2(content.trees?.[part] ?? [content.parts[part] ?? ''], content);
 
@@ -59,20 +62,27 @@ export async function loadCopies(
   return new Map(
     wanted.flatMap(({ part, key }) => {
       const copy = found.get(key);
-      const tree = typeof copy === 'string' && fromCopy(copy, peopleIn(flatten(shownTreeOf(content, part))));
+      if (typeof copy !== 'string') return [];
+      const currentPeople = peopleIn(flatten(shownTreeOf(content, part)));
+      const tree = fromCopy(copy, currentPeople);
       return tree ? [[part, tree] as const] : [];
     }),
   );
 }
 
-/** The list of keys lags, so `known` supplies the newest. */
+/**
+ * Deletes the work item's copies that `matches` accepts, and all those of `fingerprints`. The store's list of keys
+ * lags, so only a fingerprint leads to a copy that was just written.
+ */
 export async function deleteCopies(
   store: Pick<Store, 'listPlain' | 'deletePlain'>,
   workItem: string,
-  known: readonly Fingerprint[],
+  fingerprints: readonly Fingerprint[],
   matches: (copy: unknown) => boolean = () => true,
 ): Promise<void> {
-  const keys = new Set(known.flatMap(({ parts }) => Object.values(parts).map(({ hash }) => keyOf(workItem, hash))));
+  const keys = new Set(
+    fingerprints.flatMap(({ parts }) => Object.values(parts).map(({ hash }) => keyOf(workItem, hash))),
+  );
   let cursor: string | undefined;
   do {
     const page = await store.listPlain(keyOf(workItem), cursor);
@@ -82,9 +92,11 @@ export async function deleteCopies(
   if (keys.size > 0) await store.deletePlain([...keys]);
 }
 
+const ELEMENT_END = 0;
+
 /** A text, the start of an element with its attributes and label, or an element's end. A flat list needs no recursion. */
 const flatTree = z.array(
-  z.union([z.string(), z.tuple([z.string(), z.record(z.string(), z.string()), z.string()]), z.literal(0)]),
+  z.union([z.string(), z.tuple([z.string(), z.record(z.string(), z.string()), z.string()]), z.literal(ELEMENT_END)]),
 );
 
 type FlatTree = z.output<typeof flatTree>;
@@ -92,14 +104,19 @@ type FlatTree = z.output<typeof flatTree>;
 const flatten = (tree: Tree): FlatTree =>
   Array.from(walk(tree), (visit) => {
     if (typeof visit === 'string') return visit;
+    if (visit.isEnd) return ELEMENT_END;
     const { name, attributes, label = '' } = visit.element;
-    return visit.isEnd ? 0 : [name, attributes, name === 'mention' ? '' : label];
+    // A mention's label is the person's name, which must not be stored.
+    return [name, attributes, name === 'mention' ? '' : label];
   });
 
-const peopleIn = (tree: FlatTree): readonly string[] => [
-  ...accountsIn(tree),
-  ...tree.flatMap((each) => (Array.isArray(each) && each[0] === 'mention' && each[1].id ? [each[1].id] : [])),
-];
+const peopleIn = (tree: FlatTree): readonly string[] => [...accountsIn(tree), ...tree.flatMap(mentionedBy)];
+
+function mentionedBy(entry: FlatTree[number]): readonly string[] {
+  if (!Array.isArray(entry)) return [];
+  const [name, { id }] = entry;
+  return name === 'mention' && id ? [id] : [];
+}
 
 const checksumOf = (account: string): string => `#${createHash('sha256').update(account).digest('hex').slice(0, 12)}`;
 
@@ -113,16 +130,20 @@ function toCopy(tree: Tree): string {
   return JSON.stringify(flat).replace(ID, (id) => (people.has(id) ? checksumOf(id) : id));
 }
 
+/** Turns the checksums of `people` back into their IDs. Anyone else reads as "@someone". */
 function fromCopy(copy: string, people: readonly string[]): Tree | undefined {
   const byChecksum = new Map(people.map((id) => [checksumOf(id), id]));
   const named = copy.replace(ID, (id) => byChecksum.get(id) ?? id).replace(/\[~accountid:#\w{12}\]/g, '@someone');
   const flat = flatTree.safeParse(parseJson(named)).data;
   if (flat === undefined) return undefined;
   const builder = createTreeBuilder();
-  for (const each of flat) {
-    if (typeof each === 'string') builder.text(each);
-    else if (each === 0) builder.close();
-    else builder.open(each[0], each[1], each[2] || undefined);
+  for (const entry of flat) {
+    if (typeof entry === 'string') builder.text(entry);
+    else if (entry === ELEMENT_END) builder.close();
+    else {
+      const [name, attributes, label] = entry;
+      builder.open(name, attributes, label || undefined);
+    }
   }
   return builder.tree();
 }

@@ -14,13 +14,18 @@ import { compare } from '../document/compare';
 import { documentOf } from '../document/document';
 import { isRichTextPart, loadCopies, shownTreeOf } from './copies';
 
+/**
+ * Fingerprints say which parts of a subject changed. To show which words did, this file gets the earlier text back: a
+ * page's from Confluence's versions, and a work item's from Baton's copies. Without it, a change is still reported.
+ */
+
 export type EarlierDeps = {
   store: Pick<Store, 'getMany'>;
   log: Log;
   confluence: Pick<Confluence, 'fetchPageAtVersion' | 'fetchPageAttachments'>;
 };
 
-/** `policy` is the one that `from` was taken with. */
+/** The fingerprint of the earlier content, and the policy that it was taken with. */
 type Earlier = { readonly from: Fingerprint; readonly policy: ContentPolicy };
 
 /** The words that changed in one long text. */
@@ -29,11 +34,14 @@ export type ChangedText = {
   readonly change: ContentChange;
   readonly passages: readonly Passage[];
   readonly lines: readonly ChangedLine[];
-  /** Why a message can't list the changes. */
+  /** Why a message can't list the changes: the earlier text isn't available, or too much of it changed. */
   readonly gap?: 'unknown' | 'too-much';
 };
 
-/** Compares those of the changed parts that are long texts. `isVerified` says that a page's version may be linked. */
+/**
+ * Compares those of the changed parts that are long texts or lists of files. `isVerified` says that the page's earlier
+ * version still has the content of `from`, and so may be linked.
+ */
 export async function compareWithEarlier(
   deps: EarlierDeps,
   state: SubjectState,
@@ -44,11 +52,12 @@ export async function compareWithEarlier(
   const trees = await unlessFailed(deps, () => findEarlierTrees(deps, state, earlier, parts));
   const texts = changes.flatMap((change): ChangedText[] => {
     const { part } = change;
-    if (!trees?.has(part) && !isRichTextPart(content, part)) return [];
+    const isLongText = trees?.has(part) || isRichTextPart(content, part);
+    if (!isLongText) return [];
     const wasEmpty = subject.kind === 'work-item' && earlier.from.parts[part] === undefined;
     const before = wasEmpty ? [] : trees?.get(part);
     if (before === undefined)
-      return [{ change: withoutPartialQuote(change, earlier.from, state), passages: [], lines: [], gap: 'unknown' }];
+      return [{ change: quoteFromExcerpts(change, earlier.from, state), passages: [], lines: [], gap: 'unknown' }];
     if (part === ATTACHMENT) {
       const files = changedFiles(filesInTree(before), comparedFiles(state, earlier.policy));
       return [{ ...files, passages: files.lines }];
@@ -58,7 +67,7 @@ export async function compareWithEarlier(
   return { texts: await maskErased(deps, texts), isVerified: subject.kind === 'page' && trees !== undefined };
 }
 
-/** A policy that lists the field counts every upload, even of a repeated picture. */
+/** A picture that was uploaded again counts only if the policy compares `attachment` as an ordinary field. */
 const comparedFiles = ({ content: { attachments = [] } }: SubjectState, policy: ContentPolicy) =>
   watchesFiles(policy) ? attachments : withRepeats(attachments);
 
@@ -96,7 +105,7 @@ async function findEarlierTrees(
   return version && new Map([['body', shownTreeOf(version, 'body')]]);
 }
 
-/** No decision depends on earlier content, so nothing waits for it. */
+/** Returns undefined if the read fails. Earlier content is only shown, so no decision should wait for a retry. */
 async function unlessFailed<T>({ log }: EarlierDeps, read: () => Promise<T>): Promise<T | undefined> {
   try {
     return await read();
@@ -107,16 +116,22 @@ async function unlessFailed<T>({ log }: EarlierDeps, read: () => Promise<T>): Pr
   }
 }
 
-/** Without a comparison, only the excerpts can be quoted. Those that come with passages were taken in another way. */
-function withoutPartialQuote(change: ContentChange, from: Fingerprint, { content }: SubjectState): ContentChange {
+/**
+ * Without the earlier text, only the fingerprints' excerpts can be quoted. Unless they are the whole texts, the change
+ * gets the extent `passages` ("among other changes"), and keeps them only if they show a real difference.
+ */
+function quoteFromExcerpts(change: ContentChange, from: Fingerprint, { content }: SubjectState): ContentChange {
   if (change.extent === 'unquoted') return change;
   const { part, before, after } = change;
   const { textHash, passages } = from.parts[part] ?? {};
   const wasWhole = textHash === undefined ? !before.endsWith('…') : textHash === shortHashOf(before);
   const isWhole = wasWhole && after === (content.parts[part] ?? '');
   if (isWhole) return change;
-  const isComparable = textHash !== undefined && passages === undefined && before !== after;
-  return { ...change, ...(isComparable ? {} : { before: '', after: '' }), extent: 'passages' };
+
+  // A fingerprint without `textHash`, or with `passages`, took its excerpt in another way, so it may differ anyway.
+  const areExcerptsComparable = textHash !== undefined && passages === undefined;
+  if (areExcerptsComparable && before !== after) return { ...change, extent: 'passages' };
+  return { ...change, before: '', after: '', extent: 'passages' };
 }
 
 /** An earlier version can mention an erased person whom the current one doesn't. */

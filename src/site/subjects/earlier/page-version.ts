@@ -11,8 +11,8 @@ const isTooLarge = (body: unknown): boolean =>
   typeof body !== 'string' || Buffer.byteLength(body) > MAX_COMPARED_KB * 1_000;
 
 /**
- * Reads the version that `from` was taken of. Undefined if that number now stands for other content: deleting a version
- * renumbers the later ones, and a live doc changes within a version.
+ * Reads the version that the fingerprint `from` was taken of. Undefined if that number now stands for other content:
+ * deleting a version renumbers the later ones, and a live doc changes within a version.
  */
 export async function fetchPageVersion(
   confluence: Pick<Confluence, 'fetchPageAtVersion' | 'fetchPageAttachments'>,
@@ -33,16 +33,25 @@ export async function fetchPageVersion(
     ? pageContent({ ...page, attachments: await confluence.fetchPageAttachments('app', id) })
     : pageContent(page, earlierFiles(from, current));
   const { digest, bodyHash } = fingerprintWithSameScheme(from, content, policy);
-  return digest === from.digest || (bodyHash !== undefined && bodyHash === from.bodyHash) ? content : undefined;
+  const isSameContent = digest === from.digest || (bodyHash !== undefined && bodyHash === from.bodyHash);
+  return isSameContent ? content : undefined;
 }
 
-/** Finds a file as it was then: with today's ID and version if it hasn't been replaced, even under another name. */
+/** A file's version is written as `<attachment ID>:<version>`. This one differs from every real one. */
+const UNKNOWN_VERSION = 'earlier:0';
+const NOT_ATTACHED = '';
+
+/**
+ * Finds an embedded file as it was when `from` was taken. `from` has only a hash of each file's version. If one of
+ * today's files has that hash, even under another name, it is the same file. Otherwise the file counts as replaced.
+ */
 function earlierFiles(from: Fingerprint, { files = {} }: SubjectContent): (name: string) => Attachment | undefined {
-  const current = new Map(Object.entries(files));
-  const byHash = new Map(['', ...current.values()].map((file) => [shortHashOf(file), file]));
+  const versionsByName = new Map(Object.entries(files));
+  const versionsByHash = new Map([NOT_ATTACHED, ...versionsByName.values()].map((file) => [shortHashOf(file), file]));
   return (name) => {
-    const hash = from.files?.[shortHashOf(name)];
-    const [id, version] = ((hash === undefined ? current.get(name) : byHash.get(hash)) ?? 'earlier:0').split(':');
+    const earlierHash = from.files?.[shortHashOf(name)];
+    const fileVersion = earlierHash === undefined ? versionsByName.get(name) : versionsByHash.get(earlierHash);
+    const [id, version] = (fileVersion ?? UNKNOWN_VERSION).split(':');
     return id ? { id, name, version: Number(version) } : undefined;
   };
 }

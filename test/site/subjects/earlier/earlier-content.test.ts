@@ -96,7 +96,7 @@ describe('a copy of a work item', () => {
     expect(lines).toEqual([`Notes: [~accountid:${account(1)}] pays the bill with [removed: @someone] → [added: cash]`]);
   });
 
-  it('holds no person of a long list', async () => {
+  it('stores no account ID of a long list of people', async () => {
     const people = [1, 2, 3, 4, 5, 6, 7, 8].map((n) => ({ accountId: account(n) }));
     const { stored, lines } = await compareField(people, people.slice(0, -1));
 
