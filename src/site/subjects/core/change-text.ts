@@ -25,9 +25,7 @@ export const partName = ({ part, name }: Pick<ContentChange, 'part' | 'name'>): 
 export const changeText = (change: ContentChange): string =>
   change.extent === 'unquoted' ? `${shortened(unquotedChangeText(change))}.` : quotingText(change);
 
-/**
- * Without an `extent`, `before` and `after` stand for the whole part. With one, they are a passage or an entry of it.
- */
+/** `before` and `after` stand for the whole part, unless `extent` says that they are a passage or an entry of it. */
 function quotingText(change: ContentChange): string {
   const { part, extent } = change;
   // The lists of watched files aren't quoted. A file that was removed and uploaded again would read as only removed.

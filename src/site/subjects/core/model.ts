@@ -251,7 +251,7 @@ export type KnownSubjectEvent =
       /** The change as the event reports it, only for pages. For work items, Baton reads the history instead. */
       readonly told?: ReportedChange;
       readonly edit?: Edit | undefined;
-      /** Set for an attachment's event. Jira also sends an update, whose facts can rule out most automatic starts. */
+      /** Set if the event must start no approval, as for a Jira attachment, which an update reports with more facts. */
       readonly startsNothing?: boolean;
       /** Set if a search stands in for an event that may have been lost. It covers the changes since this time. */
       readonly missedSince?: Instant | undefined;

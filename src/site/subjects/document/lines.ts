@@ -84,6 +84,7 @@ function contextBefore(pieces: readonly Piece[], editStart: number, previousEdit
   let from = Math.max(editStart - CONTEXT_PIECES, previousEditEnd);
   while (from > 0 && from < editStart && !isWord(pieces[from]?.text ?? '')) from += 1;
   const gap = sentenceGapsIn(pieces, from, editStart - 1).at(-1);
+  // The first piece is never the space between two sentences, so it is kept.
   if (gap === 0) return pieces.slice(0, editStart);
   if (gap !== undefined) return pieces.slice(gap + 1, editStart);
   const context = pieces.slice(from, editStart);

@@ -100,7 +100,7 @@ describe('the choice of five changes', () => {
     expect(among(repriced, p('You may fly.'), p('You may not fly.'))[1]).toContain('not');
   });
 
-  it('shows a repeated edit once if other edits need the room, and puts punctuation last', () => {
+  it('puts the repeats of an edit after other edits, and punctuation last', () => {
     const lines = among(renamed, p('Yes, go', 'End', 'Book very early'), p('Yes; go', 'End', 'Book early'));
 
     expect(lines.map((line) => /Finance|very|Yes/.exec(line)?.[0]).join()).toBe('Finance,very,Finance,Finance,Finance');
