@@ -1,11 +1,16 @@
 import type { Instant } from '../../../base/shared/brand';
 import { type DelegationRule, MAX_RULES, overlaps } from './delegation';
 
+/**
+ * An absence is stored as a delegation rule that covers all approval definitions, with or without delegates in `to`.
+ * One that the lead of a pool entered has `pools`, and applies only to the work that is routed in those pools.
+ */
+
 /** Lasts from `from` until just before `until`. */
 export type Absence = { readonly from: Instant; readonly until: Instant };
 
 /** Ended absences are kept this long, because routing needs to know who has recently returned. */
-const ENDED_MS = 30 * 86_400_000;
+const KEEP_ENDED_MS = 30 * 86_400_000;
 
 /** A person who delegates only some definitions is still at work. */
 const isAbsence = ({ definitions }: DelegationRule): boolean => definitions === 'all';
@@ -15,7 +20,7 @@ export const isActiveAbsence = (rule: DelegationRule, at: Instant): boolean =>
 
 /** Without a pool, only absences that apply everywhere count. */
 export const appliesToPool = ({ pools }: DelegationRule, pool: string | undefined): boolean =>
-  pools === undefined || pools.some((each) => each === pool);
+  pools === undefined || pools.some((id) => id === pool);
 
 export const isPlanned = (rule: DelegationRule, at: Instant): boolean => isAbsence(rule) && rule.from > at;
 
@@ -25,7 +30,7 @@ export const isPlanned = (rule: DelegationRule, at: Instant): boolean => isAbsen
  */
 export function absencesIn(rules: readonly DelegationRule[]): readonly Absence[] {
   const absences: { from: Instant; until: Instant }[] = [];
-  for (const { from, until } of rules.filter(isAbsence).sort((one, other) => one.from - other.from)) {
+  for (const { from, until } of rules.filter(isAbsence).sort((a, b) => a.from - b.from)) {
     const last = absences.at(-1);
     if (last !== undefined && from <= last.until) last.until = Math.max(last.until, until);
     else absences.push({ from, until });
@@ -58,8 +63,8 @@ const cutOffAt = (rule: DelegationRule, end: Instant): DelegationRule => ({
 
 /** Drops rules that were canceled before they began. Keeps ended rules for 30 days, up to the latest `MAX_RULES`. */
 export function rulesToKeep(rules: readonly DelegationRule[], at: Instant): readonly DelegationRule[] {
-  const recent = rules.filter(({ from, until }) => from < until && until > at - ENDED_MS);
-  const ended = recent.filter(({ until }) => until <= at).sort((one, other) => one.until - other.until);
+  const recent = rules.filter(({ from, until }) => from < until && until > at - KEEP_ENDED_MS);
+  const ended = recent.filter(({ until }) => until <= at).sort((a, b) => a.until - b.until);
   return [...ended.slice(-MAX_RULES), ...recent.filter(({ until }) => until > at)];
 }
 
@@ -69,25 +74,44 @@ export function withAbsence(
   away: DelegationRule,
   at: Instant,
 ): readonly DelegationRule[] {
-  if (away.pools !== undefined) {
-    const isReplaced = (rule: DelegationRule) => rule.pools?.some((pool) => appliesToPool(away, pool));
-    return [...rules.map((rule) => (isReplaced(rule) ? cutOffAt(rule, at) : rule)), away];
-  }
+  if (away.pools !== undefined) return withPoolAbsence(rules, away, at);
   if (away.from <= at) return withCurrentAbsence(rules, away);
-  return [...rules.filter((rule) => !(isPlanned(rule, at) && rule.to.length === 0 && overlaps(rule, away))), away];
+  return withPlannedAbsence(rules, away, at);
+}
+
+/** A lead's entry ends the earlier entries of leads for any of the same pools. */
+function withPoolAbsence(
+  rules: readonly DelegationRule[],
+  away: DelegationRule,
+  at: Instant,
+): readonly DelegationRule[] {
+  const sharesPool = (rule: DelegationRule) => rule.pools?.some((pool) => appliesToPool(away, pool));
+  return [...rules.map((rule) => (sharesPool(rule) ? cutOffAt(rule, at) : rule)), away];
+}
+
+/** A planned absence replaces the planned ones that it overlaps, unless they name a delegate. */
+function withPlannedAbsence(
+  rules: readonly DelegationRule[],
+  away: DelegationRule,
+  at: Instant,
+): readonly DelegationRule[] {
+  const isReplaced = (rule: DelegationRule) => isPlanned(rule, at) && rule.to.length === 0 && overlaps(rule, away);
+  return [...rules.filter((rule) => !isReplaced(rule)), away];
 }
 
 /**
- * An active delegation ends no later than the absence and is never extended, because only the person may choose how
- * long a delegate decides for them.
+ * A current absence replaces an active one without delegates. One with delegates is shortened to the new end, but never
+ * extended, because only the person may choose how long a delegate decides for them.
  */
 function withCurrentAbsence(rules: readonly DelegationRule[], away: DelegationRule): readonly DelegationRule[] {
-  const at = away.from;
-  const others = rules.map((rule) =>
-    isActiveAbsence(rule, at) ? cutOffAt(rule, rule.to.length === 0 ? at : away.until) : rule,
-  );
-  const isCovering = (rule: DelegationRule) => isActiveAbsence(rule, at) && rule.until === away.until;
-  return others.some(isCovering)
-    ? others.map((rule) => (isCovering(rule) ? { ...rule, endsMidDay: away.endsMidDay } : rule))
-    : [...others, away];
+  const start = away.from;
+  const shortened = rules.map((rule) => {
+    if (!isActiveAbsence(rule, start)) return rule;
+    return cutOffAt(rule, rule.to.length === 0 ? start : away.until);
+  });
+
+  const coversAbsence = (rule: DelegationRule) => isActiveAbsence(rule, start) && rule.until === away.until;
+  if (!shortened.some(coversAbsence)) return [...shortened, away];
+  // A delegation already marks the person as away for the whole time, so no second rule is needed.
+  return shortened.map((rule) => (coversAbsence(rule) ? { ...rule, endsMidDay: away.endsMidDay } : rule));
 }

@@ -1,7 +1,7 @@
 import { normalizeText, normalizeUnicode } from '../../../base/shared/names';
 import { checkEmail } from '../../../base/shared/shapes';
 
-/** Email travels with `müller.example` as `xn--mller-kva.example`. */
+/** Converts a domain to the form that mail servers use: `müller.example` becomes `xn--mller-kva.example`. */
 export function asciiDomain(domain: string): string {
   const isInternational = /[^ -~]/.test(domain) && /^[\p{L}\p{M}\d.-]{1,253}$/u.test(domain);
   return isInternational && URL.canParse(`http://${domain}`) ? new URL(`http://${domain}`).hostname : domain;
@@ -17,13 +17,14 @@ export const withoutPlusTag = (address: string): string => asciiAddress(address)
 
 export const isDomain = (domain: string): boolean => checkEmail('', `a@${asciiDomain(domain)}`).length === 0;
 
-/** Two addresses with their names are far shorter. */
+/** Longer texts aren't searched. Even two addresses with their owners' names are far shorter. */
 const MAX_TYPED_CHARS = 1_000;
 
 /**
- * The address in a text that a person typed or pasted, if all that it holds are the same. A word with an @ that isn't an
- * address may be a second, mistyped one, so the text then has none. Parsers of RFC 5322 refuse such texts, and those that
- * find links cut a shorter address out of a longer one.
+ * Extracts the email address from a typed or pasted text, such as `Pat Doe <pat@example.com>`. Returns undefined if the
+ * text has no address, two different ones, or one that looks mistyped, because a guess could reach a stranger.
+ *
+ * Libraries don't fit: RFC 5322 parsers refuse free text, and link finders cut a shorter address out of a longer one.
  */
 export function oneAddressIn(text: string): string | undefined {
   if (text.length > MAX_TYPED_CHARS) return undefined;
@@ -31,9 +32,10 @@ export function oneAddressIn(text: string): string | undefined {
     .split(/[<>()[\]]/)
     .map((phrase) => phrase.split(' '));
   if (phrases.some(hasSplitAddress)) return undefined;
-  const found = phrases.flat().filter(hasAt).flatMap(listedIn).map(unwrapped);
-  const [address, ...others] = new Set(found.map((each) => asciiAddress(each).toLowerCase()));
-  return address !== undefined && others.length === 0 && checkEmail('', address).length === 0 ? address : undefined;
+  const candidates = phrases.flat().filter(hasAt).flatMap(splitAddressList).map(stripPunctuation);
+  const [address, ...others] = new Set(candidates.map((candidate) => asciiAddress(candidate).toLowerCase()));
+  if (address === undefined || others.length > 0) return undefined;
+  return checkEmail('', address).length === 0 ? address : undefined;
 }
 
 const hasAt = (word: string): boolean => word.includes('@');
@@ -45,37 +47,43 @@ const CAPITALIZED = /^\p{Lu}/u;
 
 /** In `pat doe@example.com` the space is a typo, and the rest is someone else's address. */
 const hasSplitAddress = (words: readonly string[]): boolean =>
-  words.some((word, index) => hasAt(word) && mayContinue(words.slice(0, index), word));
+  words.some((word, index) => hasAt(word) && endsWithHalfOfAddress(words.slice(0, index), word));
 
 /** Whether the last of the words before an address looks like its first half. */
-function mayContinue(before: readonly string[], address: string): boolean {
+function endsWithHalfOfAddress(before: readonly string[], address: string): boolean {
   const [mailbox = ''] = address.split('@');
   const [last = '', secondLast = ''] = before.toReversed();
   const isQuoted = /^['’]/.test(mailbox);
+  // Drops a label or an opening quotation mark, as in `cc:pat`.
   const half = last.replace(/^.*[:,;"“„«]/, '');
-  if (isQuoted || !ADDRESS_CHARS.test(mailbox) || !ADDRESS_CHARS.test(half) || LEAD_IN.test(half)) return false;
-  if (/[._+-]$/.test(half)) return true;
+  const couldBeJoined = !isQuoted && ADDRESS_CHARS.test(mailbox) && ADDRESS_CHARS.test(half);
+  if (!couldBeJoined || LEAD_IN.test(half)) return false;
+  const endsWithSeparator = /[._+-]$/.test(half);
+  if (endsWithSeparator) return true;
+  if (repeatsName(mailbox, half)) return false;
+
+  // `Pat Doe sales@` is a name and an address. In `Pat Van Doe@`, the name runs on into the address.
   const followsFullName = CAPITALIZED.test(last) && CAPITALIZED.test(secondLast) && isName(secondLast);
-  return !repeatsName(mailbox, half) && !(followsFullName && !CAPITALIZED.test(mailbox));
+  return followsFullName ? CAPITALIZED.test(mailbox) : true;
 }
 
 const isName = (word: string): boolean => !word.endsWith(':') && !LEAD_IN.test(word);
 
-/** As in `Doe pat.doe` or `Doe pdoe`. */
+/** Whether the mailbox repeats the name before it, as in `Doe pat.doe@` or `Doe pdoe@`. */
 const repeatsName = (mailbox: string, name: string): boolean =>
   mailbox
     .toLowerCase()
     .split(/[._+-]/)
     .some((part) => [part, part.slice(1)].includes(name.toLowerCase()));
 
-/** A comma separates only addresses. In `pat,doe@example.com` it is a typo, and the rest is someone else's address. */
-function listedIn(word: string): readonly string[] {
-  const parts = word.split(/[,;|]/).filter((each) => each !== '');
+/** Splits `a@x.com,b@x.com` into its addresses. `pat,doe@x.com` is a typo, so it stays whole and is refused later. */
+function splitAddressList(word: string): readonly string[] {
+  const parts = word.split(/[,;|]/).filter((part) => part !== '');
   return parts.length > 1 && parts.every(hasAt) ? parts : [word];
 }
 
 /** Removes the punctuation of a sentence, quotation marks, and a prefix such as `mailto:`. */
-const unwrapped = (word: string): string =>
+const stripPunctuation = (word: string): string =>
   word
     .replace(/^[,;]|[.,;:!?。、]{1,3}$/g, '')
     .replace(/^["'‘“„«](.*?)\.?["'’”“»]$/, '$1')

@@ -24,8 +24,8 @@ export type DelegationRule = {
   /** The account that marked the person as back. */
   readonly endedBy?: AccountId;
   /**
-   * Where the person was told that an admin entered this rule, or that an email address in `to` can decide only where an
-   * admin has named that address.
+   * Identifies the approval in which the person was sent the one notice about this rule. The notice says that an admin
+   * entered the rule, or that an email address in `to` can decide only where an admin has named that address.
    */
   readonly toldIn?: string;
 };
@@ -47,12 +47,15 @@ export function activeDelegates(
   rules: readonly DelegationRule[],
   { definition, at }: { definition: DefinitionId; at: Instant },
 ): readonly Delegate[] {
-  const found = new Map<PersonId, Delegate>();
+  const delegates = new Map<PersonId, Delegate>();
   for (const { person, to, until, createdBy } of rules.filter((rule) => isActive(rule, definition, at))) {
     const origin = createdBy === person ? {} : { enteredBy: createdBy };
-    for (const id of to) found.set(id, { id, until: Math.max(until, found.get(id)?.until ?? until), ...origin });
+    for (const id of to) {
+      const latestEnd = Math.max(until, delegates.get(id)?.until ?? until);
+      delegates.set(id, { id, until: latestEnd, ...origin });
+    }
   }
-  return [...found.values()];
+  return [...delegates.values()];
 }
 
 /** Returns the time at which the next of these rules takes effect. */
@@ -60,8 +63,8 @@ export function nextDelegation(
   rules: readonly DelegationRule[],
   { definition, at }: { definition: DefinitionId; at: Instant },
 ): Instant | undefined {
-  const ahead = rules.filter((rule) => rule.from > at && isFor(rule, definition));
-  return ahead.length === 0 ? undefined : Math.min(...ahead.map(({ from }) => from));
+  const upcoming = rules.filter((rule) => rule.from > at && isFor(rule, definition));
+  return upcoming.length === 0 ? undefined : Math.min(...upcoming.map(({ from }) => from));
 }
 
 const hasDelegate = ({ to }: DelegationTerms): boolean => to.length > 0;
@@ -84,12 +87,13 @@ export function checkDelegation(
     readonly at: Instant;
   },
 ): Result<true, readonly InputIssue[]> {
+  // Ended rules, and absences that a lead entered for some pools, neither conflict nor count toward the limit.
   const others = context.existing.filter((rule) => rule.id !== draft.id && rule.until > context.at && !rule.pools);
   const faults = [
     ...checkPeople(draft),
     ...checkTimes(draft, context.at),
     ...checkDefinitions(draft.definitions),
-    ...checkOthers(draft, others),
+    ...checkAgainstOtherRules(draft, others),
     ...(formsLoop(draft, context.rulesOf)
       ? [{ field: 'to', problem: 'must not be someone who delegates back to this person' }]
       : []),
@@ -131,7 +135,7 @@ function checkDefinitions(definitions: DelegationDraft['definitions']): InputIss
     : [];
 }
 
-function checkOthers(draft: DelegationDraft, others: readonly DelegationRule[]): InputIssue[] {
+function checkAgainstOtherRules(draft: DelegationDraft, others: readonly DelegationRule[]): InputIssue[] {
   const faults: InputIssue[] = [];
   if (others.length >= MAX_RULES) faults.push({ field: 'rules', problem: `must be at most ${MAX_RULES} for a person` });
   // An absence without a delegate may overlap with a delegation, whichever is created first.
@@ -141,7 +145,7 @@ function checkOthers(draft: DelegationDraft, others: readonly DelegationRule[]):
   return faults;
 }
 
-/** Longer chains are not checked for loops. */
+/** How many people are visited when following delegations from one to the next. Longer loops go unnoticed. */
 export const MAX_FOLLOWED = 100;
 
 /** Whether both rules apply to the same definition at the same time. */
@@ -150,15 +154,17 @@ export const overlaps = (one: DelegationTerms, other: DelegationTerms): boolean 
   other.from < one.until &&
   (one.definitions === 'all' ||
     other.definitions === 'all' ||
-    one.definitions.some((each) => other.definitions.includes(each)));
+    one.definitions.some((definition) => other.definitions.includes(definition)));
 
 export const delegatesDuring = (terms: DelegationTerms, rules: readonly DelegationTerms[]): readonly PersonId[] =>
   rules.flatMap((rule) => (overlaps(terms, rule) ? rule.to : []));
 
+/** Stands for the definitions that no rule names, which all behave the same. */
+const ANY_OTHER_DEFINITION = undefined;
+
 /**
- * Whether delegations lead from `draft` back to the person for any definition at any time. The set of active rules
- * changes only when a rule starts or ends, so it is enough to check each start time. Definitions that no rule names all
- * behave the same.
+ * Whether delegations lead from `draft` back to the person, for one definition at one time. "Ada to Ben in May" and
+ * "Ben to Ada in June" are no loop. A loop can only arise when a rule starts, so only the start times are checked.
  */
 export function formsLoop(
   draft: DelegationTerms & { readonly person: PersonId },
@@ -170,7 +176,7 @@ export function formsLoop(
 
   const starts = new Set(rules.map(({ from }) => Math.max(from, draft.from)));
   const definitions = new Set(
-    draft.definitions === 'all' ? [undefined, ...rules.flatMap(definitionsOf)] : draft.definitions,
+    draft.definitions === 'all' ? [ANY_OTHER_DEFINITION, ...rules.flatMap(definitionsOf)] : draft.definitions,
   );
   return [...starts].some((at) =>
     [...definitions].some((definition) => reachesPerson(draft, reachable, { at, definition })),
@@ -191,7 +197,7 @@ function reachableRules(
     if (person === draft.person || rulesByPerson.size >= MAX_FOLLOWED) continue;
     const rules = rulesOf(person).filter((rule) => overlaps(rule, draft));
     rulesByPerson.set(person, rules);
-    for (const each of delegatesDuring(draft, rules)) reached.add(each);
+    for (const delegate of delegatesDuring(draft, rules)) reached.add(delegate);
   }
   return rulesByPerson;
 }
@@ -201,16 +207,18 @@ function reachesPerson(
   reachable: ReachableRules,
   { at, definition }: { at: Instant; definition: DefinitionId | undefined },
 ): boolean {
-  const reached = new Set<PersonId>(draft.to.filter((each) => each !== draft.person));
+  const reached = new Set<PersonId>(draft.to.filter((delegate) => delegate !== draft.person));
   for (const person of reached) {
-    const holding = (reachable.get(person) ?? []).filter((rule) => isInForce(rule, at, definition));
-    for (const each of holding.flatMap(({ to }) => to)) reached.add(each);
+    const rulesInForce = (reachable.get(person) ?? []).filter((rule) => isInForce(rule, at, definition));
+    for (const delegate of rulesInForce.flatMap(({ to }) => to)) reached.add(delegate);
   }
   return reached.has(draft.person);
 }
 
 const isInForce = ({ from, until, definitions }: DelegationTerms, at: Instant, definition: DefinitionId | undefined) =>
-  from <= at && at < until && (definitions === 'all' || (definition !== undefined && definitions.includes(definition)));
+  from <= at &&
+  at < until &&
+  (definitions === 'all' || (definition !== ANY_OTHER_DEFINITION && definitions.includes(definition)));
 
 const definitionsOf = ({ definitions }: DelegationTerms): readonly DefinitionId[] =>
   definitions === 'all' ? [] : definitions;

@@ -1,6 +1,11 @@
 import { type AccountId, toAccountId, toFormerId } from '../../../base/shared/brand';
 
 /**
+ * Erasing a closed account replaces its ID in Baton's records with `former:` and a random code. Jira and Confluence
+ * keep returning the real ID, so whatever Baton reads from them afterward has to be masked too.
+ */
+
+/**
  * Matches an account ID in a JSON string or a mention, in any of Atlassian's formats: 24 hex digits, a number and a
  * UUID, or `qm` and two UUIDs.
  */
@@ -15,7 +20,10 @@ export function accountsIn(stored: unknown): readonly AccountId[] {
   return [...new Set(ids)];
 }
 
-/** Returns a copy with each of these accounts replaced by a number, because their codes can no longer be looked up. */
+/**
+ * Returns a copy in which these accounts are `former:0`, `former:1`, and so on. They are numbered because the code that
+ * an account has in the records can no longer be looked up.
+ */
 export function withoutErased<T extends object | string>(value: T, erased: readonly AccountId[] = []): T {
   if (erased.length === 0) return value;
   const json = JSON.stringify(value);

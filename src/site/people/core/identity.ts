@@ -3,6 +3,11 @@ import { nameKey, normalizeUnicode } from '../../../base/shared/names';
 import { err, ok, type Result } from '../../../base/shared/result';
 import type { Link, SlackLookup, SlackMember, SlackPair, Trust } from './model';
 
+/**
+ * The rules for whether an Atlassian account and a Slack user are the same person. They are matched by email, unless a
+ * link, which an admin or the person created, says otherwise.
+ */
+
 /** Why a Slack user is rejected even though their email matches. */
 export type Mismatch =
   | 'slack-deactivated'
@@ -36,14 +41,17 @@ export function linkMismatchOf(member: SlackMember, team: SlackTeamId): Mismatch
 export function unlessLinkedElsewhere(
   account: AccountId,
   found: SlackLookup | undefined,
-  ofUsers: ReadonlyMap<string, Link>,
+  linksBySlackUser: ReadonlyMap<string, Link>,
 ): SlackLookup | undefined {
-  const link = found?.type === 'user' ? ofUsers.get(slackUserKey(found)) : undefined;
-  return link === undefined || link.account === account ? found : { type: 'none', reason: 'slack-user-taken' };
+  if (found?.type !== 'user') return found;
+  const link = linksBySlackUser.get(slackUserKey(found));
+  const isTaken = link !== undefined && link.account !== account;
+  return isTaken ? { type: 'none', reason: 'slack-user-taken' } : found;
 }
 
-const belongsTo = ({ team: own, stranger, enterprise }: SlackMember, team: SlackTeamId): boolean =>
-  !stranger && (own === undefined || own === team || enterprise?.teams.includes(team) === true);
+/** A stranger is from another company. In Enterprise Grid, a member can belong to several workspaces. */
+const belongsTo = ({ team: homeTeam, stranger, enterprise }: SlackMember, team: SlackTeamId): boolean =>
+  !stranger && (homeTeam === undefined || homeTeam === team || enterprise?.teams.includes(team) === true);
 
 /** Slack user ids are only unique within a workspace. */
 export const slackUserKey = ({ team, user }: SlackPair): string => `${team}:${user}`;
@@ -79,7 +87,8 @@ export function decideLink(
   if (ofUser !== undefined && ofUser.account !== wanted.account) return err('slack-user-taken');
   if (ofAccount === undefined) return ok('link');
   if (!isSamePair(ofAccount, wanted)) return wanted.trust === 'verified' ? ok('link') : err('account-linked');
-  return ok(ofAccount.trust === 'verified' || ofAccount.trust === wanted.trust ? 'unchanged' : 'link');
+  const raisesTrust = ofAccount.trust === 'admin' && wanted.trust === 'verified';
+  return ok(raisesTrust ? 'link' : 'unchanged');
 }
 
 export type CodeRefusal = 'no-such-code' | 'too-many-tries' | LinkRefusal;
@@ -92,8 +101,8 @@ export type LinkFacts = ExistingLinks & { readonly wasUnlinked: boolean };
 
 /**
  * Returns how Baton knows that this account belongs to the Slack user who received a message, or undefined if a link
- * contradicts the match. If the Slack user was unlinked, the message may have been sent because of the old link, so
- * only their current email can confirm the match.
+ * contradicts the match. `address-only` means that the caller must still compare their current emails: the Slack user
+ * was unlinked, so the message may have been sent because of the old link.
  */
 export function trustBetween(
   account: AccountId,
@@ -101,7 +110,7 @@ export function trustBetween(
   { ofAccount, ofUser, wasUnlinked }: LinkFacts,
 ): Trust | 'address-only' | undefined {
   if (ofUser !== undefined) return ofUser.account === account ? ofUser.trust : undefined;
-  const linkedHere = ofAccount !== undefined && ofAccount.team === pair.team;
-  if (linkedHere) return undefined;
+  const isLinkedToOtherUserHere = ofAccount !== undefined && ofAccount.team === pair.team;
+  if (isLinkedToOtherUserHere) return undefined;
   return wasUnlinked ? 'address-only' : 'email-match';
 }

@@ -3,6 +3,8 @@ import type { Result } from '../../../base/shared/result';
 import { decideLink, linkMismatchOf, type Mismatch } from './identity';
 import type { Link, SlackMember, SlackPair } from './model';
 
+/** Decides what each line of an admin's CSV import does. A line links one Atlassian account to one Slack user. */
+
 /** One line of an imported file. */
 export type MappingRow = {
   /** Starts at 1. */
@@ -72,9 +74,9 @@ export type LinkLookup = {
 };
 
 /** Decides what to do with each row. Of two conflicting rows, the first wins. */
-export function checkRows(found: readonly ResolvedRow[], known: LinkLookup): ReadonlyMap<MappingRow, MappingVerdict> {
-  const accounts = new Set<AccountId>();
-  const users = new Set<string>();
+export function checkRows(rows: readonly ResolvedRow[], links: LinkLookup): ReadonlyMap<MappingRow, MappingVerdict> {
+  const seenAccounts = new Set<AccountId>();
+  const seenUsers = new Set<string>();
   const check = ({ row, account, slack }: ResolvedRow): MappingVerdict => {
     if (!isComplete(row)) return refused('incomplete');
     if (!account.ok) return refused(account.error);
@@ -84,16 +86,16 @@ export function checkRows(found: readonly ResolvedRow[], known: LinkLookup): Rea
     const mismatch = linkMismatchOf(member, team);
     if (mismatch !== undefined) return refused(mismatch);
     const user = `${team}:${member.id}`;
-    if (accounts.has(account.value) || users.has(user)) return refused('duplicate');
-    accounts.add(account.value);
-    users.add(user);
-    return checkPair(account.value, { team, user: member.id }, known);
+    if (seenAccounts.has(account.value) || seenUsers.has(user)) return refused('duplicate');
+    seenAccounts.add(account.value);
+    seenUsers.add(user);
+    return checkPair(account.value, { team, user: member.id }, links);
   };
-  return new Map(found.map((each) => [each.row, check(each)]));
+  return new Map(rows.map((resolved) => [resolved.row, check(resolved)]));
 }
 
-function checkPair(account: AccountId, pair: SlackPair, known: LinkLookup): MappingVerdict {
-  const existing = { ofAccount: known.ofAccount(account), ofUser: known.ofUser(pair) };
+function checkPair(account: AccountId, pair: SlackPair, links: LinkLookup): MappingVerdict {
+  const existing = { ofAccount: links.ofAccount(account), ofUser: links.ofUser(pair) };
   const decided = decideLink(existing, { account, ...pair, trust: 'admin', by: account });
   if (!decided.ok) return refused(decided.error);
   return decided.value === 'link' ? { type: 'link', account, pair } : { type: 'unchanged' };

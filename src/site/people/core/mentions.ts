@@ -1,12 +1,17 @@
-/** Jira sends a name with each mention, and quotes show it. Erasure needs the account to find that name again. */
+/**
+ * Records quote text from work items, and a quote shows a mention as a name, such as "@Jos". When that person's account
+ * is erased, these functions find the name in the quotes and replace it.
+ */
+
+/** A mention as Jira sends it. It tells erasure which name belongs to an account. */
 export type NamedMention = { readonly account: string; readonly displayName?: string };
 
 export const FORMER_USER = 'Former user';
 
 /** The members that hold text copied from a subject. */
-const QUOTES = ['excerpt', 'before', 'after', 'text'];
-/** Conditions and actions are compared with Jira's values, so another text could change an outcome. */
-const RULES = ['terms', 'when', 'kept'];
+const QUOTE_MEMBERS = ['excerpt', 'before', 'after', 'text'];
+/** The members that hold conditions and actions. They are never edited, because that could change an outcome. */
+const RULE_MEMBERS = ['terms', 'when', 'kept'];
 
 /** `longerNames` start with `name`, as "@Jos Lee" starts with "@Jos", and must not be taken for it. */
 export type NameToErase = { readonly name: string; readonly longerNames: readonly string[] };
@@ -15,12 +20,12 @@ export function namesToErase(
   mentions: readonly NamedMention[] = [],
   accounts: readonly string[] = [],
 ): readonly NameToErase[] {
-  const all = mentions.flatMap(({ displayName }) => displayName ?? []);
-  return mentions.flatMap(({ account, displayName: name }) =>
-    name && accounts.includes(account)
-      ? [{ name, longerNames: all.filter((each) => each !== name && each.startsWith(name)) }]
-      : [],
-  );
+  const allNames = mentions.flatMap(({ displayName }) => displayName ?? []);
+  return mentions.flatMap(({ account, displayName: name }) => {
+    if (!name || !accounts.includes(account)) return [];
+    const longerNames = allNames.filter((otherName) => otherName !== name && otherName.startsWith(name));
+    return [{ name, longerNames }];
+  });
 }
 
 /** Returns a copy in whose quotes these names read "Former user". */
@@ -40,22 +45,33 @@ export function quotedTextOf(stored: unknown): string {
 export const hasName = (text: string, name: NameToErase): boolean =>
   text.replace(patternOf([name]), FORMER_USER) !== text;
 
+/** Copies a value, and applies `change` to every quote in it. `member` is the key under which the value is stored. */
 function mapQuotes(value: unknown, change: (quote: string) => unknown, member = ''): unknown {
-  if (typeof value === 'string') return QUOTES.includes(member) ? change(value) : value;
-  if (typeof value !== 'object' || value === null || RULES.includes(member)) return value;
-  if (Array.isArray(value)) return value.map((each) => mapQuotes(each, change, member));
-  return Object.fromEntries(Object.entries(value).map(([key, each]) => [key, mapQuotes(each, change, key)]));
+  if (typeof value === 'string') return QUOTE_MEMBERS.includes(member) ? change(value) : value;
+  if (typeof value !== 'object' || value === null || RULE_MEMBERS.includes(member)) return value;
+  if (Array.isArray(value)) return value.map((child) => mapQuotes(child, change, member));
+  return Object.fromEntries(Object.entries(value).map(([key, child]) => [key, mapQuotes(child, change, key)]));
 }
 
-const escaped = (text: string): string => text.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');
+const escapeRegExp = (text: string): string => text.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');
 
-/** Matches a whole name, or its start where a quote was cut. "Former user" matches too, so that no name is found in it. */
+/** "Former user" is matched first and replaced by itself, so that a second erasure finds no name inside it. */
 function patternOf(names: readonly NameToErase[]): RegExp {
-  const patterns = names.flatMap(({ name, longerNames }) => {
-    const letters = [...name].map(escaped);
-    const starts = letters.slice(2).map((_, index) => `${letters.slice(0, index + 2).join('')}(?=…)`);
-    const unlessLonger = longerNames.map((each) => `(?!${escaped(each)})`).join('');
-    return [`${unlessLonger}${escaped(name)}(?!\\p{Ll})`, ...starts];
-  });
+  const patterns = names.flatMap((name) => [wholeNamePattern(name), ...cutOffNamePatterns(name)]);
   return new RegExp([FORMER_USER, ...patterns].join('|'), 'gu');
+}
+
+/** Matches "@Jos", but not within one of the longer names, or before a lowercase letter as in "@Joseph". */
+function wholeNamePattern({ name, longerNames }: NameToErase): string {
+  const unlessLonger = longerNames.map((longerName) => `(?!${escapeRegExp(longerName)})`).join('');
+  return `${unlessLonger}${escapeRegExp(name)}(?!\\p{Ll})`;
+}
+
+const MIN_CUT_OFF_CHARS = 2;
+
+/** Matches the start of a name where a quote was shortened, as in "@J…" and "@Jo…". */
+function cutOffNamePatterns({ name }: NameToErase): readonly string[] {
+  const letters = [...name].map(escapeRegExp);
+  const starts = letters.map((_, length) => letters.slice(0, length).join(''));
+  return starts.slice(MIN_CUT_OFF_CHARS).map((start) => `${start}(?=…)`);
 }
