@@ -12,23 +12,26 @@ export type AccountSearch = Pick<Jira, 'fetchEmails'> & {
 };
 
 /**
- * Jira cannot search by a hidden email, but it does return the email of an account found by name. `realName` fetches
- * the person's Slack name, and is called only if searching for the name in the email address finds no one.
+ * Finds the accounts that have this address. Jira cannot search by a hidden email, but it does return the email of an
+ * account found by name. So this tries three searches, until one finds the address: the address itself, the name in it
+ * ("ada lee" for `ada.lee@`), and the person's name in Slack.
  */
 export async function findAccountsByEmail(
   jira: AccountSearch,
   address: string,
-  realName: () => Promise<string | undefined>,
+  fetchSlackName: () => Promise<string | undefined>,
   kinds?: AccountKinds,
 ): Promise<readonly AccountId[]> {
-  const [local = ''] = address.split('@');
-  const name = local
+  const [mailbox = ''] = address.split('@');
+  const nameInAddress = mailbox
     .split(/[^\p{L}]+/u)
     .filter(Boolean)
     .join(' ');
-  for (const textOf of [async () => address, async () => name, realName]) {
-    const text = await textOf();
-    const candidates = text === undefined || text === '' ? [] : await jira.searchAccounts(text, kinds);
+  const searches = [async () => address, async () => nameInAddress, fetchSlackName];
+  for (const getSearchText of searches) {
+    const text = await getSearchText();
+    if (text === undefined || text === '') continue;
+    const candidates = await jira.searchAccounts(text, kinds);
     if (candidates.length === 0) continue;
     const addresses = await jira.fetchEmails(candidates);
     const found = candidates.filter((id) => normalizeEmail(addresses?.get(id) ?? '') === address);
@@ -58,23 +61,32 @@ export function createPersonResolver(deps: {
     return found;
   }
 
+  /**
+   * Jira's search doesn't find deactivated accounts, so this falls back to the stored owner of the address. An owner
+   * who has left also keeps its variants, such as `ada+x@`, so that their mailbox can't pass for an external
+   * approver's. An active owner keeps only the exact address.
+   */
   async function findEarlierOwner(email: string, kinds?: AccountKinds): Promise<AccountId | undefined> {
     const exactOwner = await loadAddressOwner(deps.store, addressKeyOf(email));
     const mailbox = withoutPlusTag(email);
     const owner =
       exactOwner ?? (mailbox === email ? undefined : await loadAddressOwner(deps.store, addressKeyOf(mailbox)));
     if (owner === undefined) return undefined;
-    const hasLeft = !(await deps.profiles.fetchActiveStatus([owner], SKIP_CACHE, { withCustomers: true })).get(owner);
+    const activeStatus = await deps.profiles.fetchActiveStatus([owner], SKIP_CACHE, { withCustomers: true });
+    const hasLeft = !activeStatus.get(owner);
     if (hasLeft) return owner;
-    // Where customers' accounts don't count, an active customer is asked by address.
+    // Unless `kinds` includes portal customers, a customer's address is treated as having no account.
     return (await isActive(owner, kinds)) ? exactOwner : undefined;
   }
 
   const isActive = async (account: AccountId, kinds?: AccountKinds): Promise<boolean> =>
     (await deps.profiles.fetchActiveStatus([account], undefined, kinds)).get(account) ?? false;
 
-  return async (who: PersonId, kinds?: AccountKinds): Promise<{ readonly id: PersonId; readonly active: boolean }> => {
-    const id: PersonId = isExternal(who) ? ((await findAndSaveOwner(emailOf(who), kinds)) ?? who) : who;
+  return async (
+    person: PersonId,
+    kinds?: AccountKinds,
+  ): Promise<{ readonly id: PersonId; readonly active: boolean }> => {
+    const id: PersonId = isExternal(person) ? ((await findAndSaveOwner(emailOf(person), kinds)) ?? person) : person;
     if (isExternal(id)) return { id, active: true };
     return { id, active: await isActive(id, kinds) };
   };

@@ -33,15 +33,15 @@ import {
   MAX_RULES,
 } from './core/delegation';
 
-const person = z.pipe(z.string(), z.transform(toPersonId));
+const personId = z.pipe(z.string(), z.transform(toPersonId));
 const account = z.pipe(z.string(), z.transform(toAccountId));
-const rule = z.object({
+const storedRule = z.object({
   id: z.string(),
-  person,
+  person: personId,
   from: z.number(),
   until: z.number(),
   definitions: z.union([z.literal('all'), z.array(z.pipe(z.string(), z.transform(toDefinitionId)))]),
-  to: z.array(person),
+  to: z.array(personId),
   createdAt: z.number(),
   createdBy: account,
   pools: z.optional(z.array(z.string())),
@@ -49,18 +49,17 @@ const rule = z.object({
   endedBy: z.optional(account),
   toldIn: z.optional(z.string()),
 });
-const record = z.object({
+const storedRow = z.object({
   version: z.number(),
-  data: z.object({ v: z.literal(1), person, rules: z.array(rule) }),
+  data: z.object({ v: z.literal(1), person: personId, rules: z.array(storedRule) }),
 });
 
 type Rules = ReadonlyMap<PersonId, readonly DelegationRule[]>;
 type StoredRules = { readonly version: number; readonly rules: readonly DelegationRule[] };
-/** A person's rules after a change, and the rule that changed. */
 type Change = {
-  readonly next: readonly DelegationRule[];
-  readonly about: DelegationRule;
-  readonly along?: readonly EntityWrite[];
+  readonly nextRules: readonly DelegationRule[];
+  readonly changedRule: DelegationRule;
+  readonly auditWrites?: readonly EntityWrite[];
 };
 
 /** A new rule has no `before`, and a removed one no `after`. */
@@ -75,22 +74,27 @@ export type DelegationRefusal =
   | { readonly type: 'faults'; readonly faults: readonly InputIssue[] }
   | { readonly type: 'gone' };
 
-/** Stores one record per person. Every write drops the rules that ended more than 30 days ago. */
+/**
+ * Stores who is away, and who may decide for whom. Both are `DelegationRule`s: an absence is a rule for all
+ * definitions, which needs no delegate. Each person has one row, and every write drops the rules that ended over 30
+ * days ago.
+ */
 export function createDelegations({ store, ids, clock }: { store: Store; ids: Ids; clock: Clock }) {
   const refs = (people: readonly PersonId[]): readonly StoreRef[] =>
-    [...new Set(people)].map((each) => ({ entity: 'delegation', key: keyPart(each) }));
+    [...new Set(people)].map((person) => ({ entity: 'delegation', key: keyPart(person) }));
 
   /** Extracts the rules from values that were loaded with `refs`. People without rules are omitted. */
   const rulesIn = (people: readonly PersonId[], values: ReadonlyMap<string, unknown>): Rules =>
     new Map(
-      people.flatMap((each) => {
-        const value = values.get(keyPart(each));
-        return value === undefined ? [] : [[each, parseRules(value).rules] as const];
+      people.flatMap((person) => {
+        const value = values.get(keyPart(person));
+        return value === undefined ? [] : [[person, parseRules(value).rules] as const];
       }),
     );
 
   async function loadRules(people: readonly PersonId[]): Promise<Rules> {
-    return people.length === 0 ? new Map() : rulesIn(people, await store.getMany(refs(people)));
+    if (people.length === 0) return new Map();
+    return rulesIn(people, await store.getMany(refs(people)));
   }
 
   /**
@@ -103,7 +107,7 @@ export function createDelegations({ store, ids, clock }: { store: Store; ids: Id
   ): Promise<ReadonlyMap<AccountId, readonly Absence[]>> {
     const found = await loadRules(accounts);
     return new Map(
-      [...found].map(([id, rules]) => [toAccountId(id), absencesIn(rules.filter((each) => appliesToPool(each, pool)))]),
+      [...found].map(([id, rules]) => [toAccountId(id), absencesIn(rules.filter((rule) => appliesToPool(rule, pool)))]),
     );
   }
 
@@ -112,22 +116,22 @@ export function createDelegations({ store, ids, clock }: { store: Store; ids: Id
     person: PersonId,
     draft: DelegationDraft,
     by: AccountId,
-    audited?: AuditWriteBuilder,
+    buildAuditWrites?: AuditWriteBuilder,
   ): Promise<Result<DelegationRule, DelegationRefusal>> {
     const at = clock.now();
     const reachable = await loadReachableRules(draft);
-    return change(person, at, ({ rules }) => {
+    return updateRules(person, at, ({ rules }) => {
       const replaced = rules.find(({ id, until }) => id === draft.id && until > at);
       if (draft.id !== undefined && replaced === undefined) return err({ type: 'gone' });
 
-      const context = { existing: rules, at, rulesOf: (each: PersonId) => reachable.get(each) ?? [] };
+      const context = { existing: rules, at, rulesOf: (delegate: PersonId) => reachable.get(delegate) ?? [] };
       const checked = checkDelegation({ ...draft, person }, context);
       if (!checked.ok) return err({ type: 'faults', faults: checked.error });
       const { from, until, definitions, to } = draft;
       const id = replaced?.id ?? ids.next('dlg');
-      const about = { id, person, from, until, definitions, to, createdAt: at, createdBy: by };
-      const along = audited?.({ before: replaced, after: about });
-      return ok({ next: [...rules.filter((each) => each !== replaced), about], about, along });
+      const changedRule = { id, person, from, until, definitions, to, createdAt: at, createdBy: by };
+      const auditWrites = buildAuditWrites?.({ before: replaced, after: changedRule });
+      return ok({ nextRules: [...rules.filter((rule) => rule !== replaced), changedRule], changedRule, auditWrites });
     });
   }
 
@@ -135,9 +139,9 @@ export function createDelegations({ store, ids, clock }: { store: Store; ids: Id
   const remove = (
     person: PersonId,
     ruleId: string,
-    audited?: AuditWriteBuilder,
+    buildAuditWrites?: AuditWriteBuilder,
   ): Promise<Result<DelegationRule, DelegationRefusal>> =>
-    end(person, ({ id, until }, at) => id === ruleId && until > at, { audited });
+    endRules(person, ({ id, until }, at) => id === ruleId && until > at, { buildAuditWrites });
 
   /** Marks the person as away. `until` is `NEVER` if there is no end date. The caller checks that `by` may do so. */
   function setAway(
@@ -148,12 +152,12 @@ export function createDelegations({ store, ids, clock }: { store: Store; ids: Id
   ): Promise<Result<DelegationRule, DelegationRefusal>> {
     const at = clock.now();
     const terms = { from: from ?? at, until, definitions: 'all', to: [] } as const;
-    const about = { ...terms, ...options, id: ids.next('dlg'), person, createdAt: at, createdBy: by };
-    return change(person, at, ({ rules }) => {
-      const next = withAbsence(rules, about, at);
-      const isFull = isPlanned(about, at) && next.filter((each) => each.until > at).length > MAX_RULES;
+    const changedRule = { ...terms, ...options, id: ids.next('dlg'), person, createdAt: at, createdBy: by };
+    return updateRules(person, at, ({ rules }) => {
+      const nextRules = withAbsence(rules, changedRule, at);
+      const isFull = isPlanned(changedRule, at) && nextRules.filter((rule) => rule.until > at).length > MAX_RULES;
       const faults = isFull ? [{ field: 'rules', problem: `must be at most ${MAX_RULES}` }] : checkTimes(terms, at);
-      return faults.length > 0 ? err({ type: 'faults', faults }) : ok({ next, about });
+      return faults.length > 0 ? err({ type: 'faults', faults }) : ok({ nextRules, changedRule });
     });
   }
 
@@ -166,24 +170,26 @@ export function createDelegations({ store, ids, clock }: { store: Store; ids: Id
     by: AccountId,
     mayEnd: (rule: DelegationRule) => boolean = () => true,
   ): Promise<Result<DelegationRule, DelegationRefusal>> =>
-    end(person, (each, at) => isActiveAbsence(each, at) && mayEnd(each), { endedBy: by });
+    endRules(person, (rule, at) => isActiveAbsence(rule, at) && mayEnd(rule), { endedBy: by });
 
   /** Removes the next absence that hasn't begun, with its delegation. */
   function cancelPlanned(person: AccountId): Promise<Result<DelegationRule, DelegationRefusal>> {
     const at = clock.now();
-    return change(person, at, ({ rules }) => {
-      const { until = at } = plannedAbsence(rules, at) ?? {};
-      const canceled = rules.filter((each) => isPlanned(each, at) && each.until <= until);
-      const [about] = canceled;
-      const next = rules.filter((each) => !canceled.includes(each));
-      return about === undefined ? err({ type: 'gone' }) : ok({ next, about });
+    return updateRules(person, at, ({ rules }) => {
+      // One absence can consist of several rules that overlap or touch.
+      const absenceEnd = plannedAbsence(rules, at)?.until ?? at;
+      const canceled = rules.filter((rule) => isPlanned(rule, at) && rule.until <= absenceEnd);
+      const [changedRule] = canceled;
+      const nextRules = rules.filter((rule) => !canceled.includes(rule));
+      return changedRule === undefined ? err({ type: 'gone' }) : ok({ nextRules, changedRule });
     });
   }
 
+  /** Claims the notice that one of the person's delegates is only an email address. See `claimNotice`. */
   const claimAddressNotice = (person: PersonId, toldIn: string): Promise<boolean> =>
     claimNotice(person, toldIn, ({ to }) => to.some(isExternal));
 
-  /** Applies to rules that have started, if an admin named one of these delegates in them. */
+  /** Claims the notice that an admin has named one of these delegates for the person, in a rule that has started. */
   const claimDelegateNotice = (person: PersonId, toldIn: string, delegates: readonly PersonId[]): Promise<boolean> =>
     claimNotice(
       person,
@@ -193,56 +199,70 @@ export function createDelegations({ store, ids, clock }: { store: Store; ids: Id
     );
 
   /**
-   * A person is notified only once about a rule. This claims that notice for `toldIn`, and returns whether `toldIn` holds
-   * the claim. Safe to repeat.
+   * A person is notified only once about a rule, however many approvals it affects. The first approval to ask stores
+   * its identifier, `toldIn`, in the rule. Returns whether the caller is that approval, also on a retry.
    */
   async function claimNotice(
     person: PersonId,
     toldIn: string,
-    isAbout: (rule: DelegationRule) => boolean,
+    needsNotice: (rule: DelegationRule) => boolean,
   ): Promise<boolean> {
-    const isUntold = (each: DelegationRule) => each.toldIn === undefined && isAbout(each);
-    const claimed = await change(person, clock.now(), ({ rules }) => {
-      const about = rules.find(isUntold);
-      const next = rules.map((each) => (isUntold(each) ? { ...each, toldIn } : each));
-      return about === undefined ? err({ type: 'gone' }) : ok({ next, about });
+    const isUnclaimed = (rule: DelegationRule) => rule.toldIn === undefined && needsNotice(rule);
+    const claimed = await updateRules(person, clock.now(), ({ rules }) => {
+      const changedRule = rules.find(isUnclaimed);
+      const nextRules = rules.map((rule) => (isUnclaimed(rule) ? { ...rule, toldIn } : rule));
+      return changedRule === undefined ? err({ type: 'gone' }) : ok({ nextRules, changedRule });
     });
-    return claimed.ok || ((await loadRules([person])).get(person) ?? []).some((each) => each.toldIn === toldIn);
+    if (claimed.ok) return true;
+    const storedRules = (await loadRules([person])).get(person) ?? [];
+    return storedRules.some((rule) => rule.toldIn === toldIn);
   }
 
-  function end(
+  function endRules(
     person: PersonId,
-    isToEnd: (rule: DelegationRule, at: Instant) => boolean,
-    { endedBy, audited }: { endedBy?: AccountId; audited?: AuditWriteBuilder },
+    shouldEnd: (rule: DelegationRule, at: Instant) => boolean,
+    { endedBy, buildAuditWrites }: { endedBy?: AccountId; buildAuditWrites?: AuditWriteBuilder },
   ): Promise<Result<DelegationRule, DelegationRefusal>> {
     const at = clock.now();
-    return change(person, at, ({ rules }) => {
-      const about = rules.find((each) => isToEnd(each, at));
-      const next = rules.map((each) => (isToEnd(each, at) ? { ...each, until: at, endedBy } : each));
-      return about === undefined ? err({ type: 'gone' }) : ok({ next, about, along: audited?.({ before: about }) });
+    return updateRules(person, at, ({ rules }) => {
+      const changedRule = rules.find((rule) => shouldEnd(rule, at));
+      const nextRules = rules.map((rule) => (shouldEnd(rule, at) ? { ...rule, until: at, endedBy } : rule));
+      return changedRule === undefined
+        ? err({ type: 'gone' })
+        : ok({ nextRules, changedRule, auditWrites: buildAuditWrites?.({ before: changedRule }) });
     });
   }
 
-  const change = (
+  /** Stores what `decide` makes of the person's rules, and returns the changed rule. Starts over after a conflict. */
+  const updateRules = (
     person: PersonId,
     at: Instant,
-    decide: (kept: StoredRules) => Result<Change, DelegationRefusal>,
+    decide: (stored: StoredRules) => Result<Change, DelegationRefusal>,
   ): Promise<Result<DelegationRule, DelegationRefusal>> =>
     retryOnConflict('delegations', async () => {
       const value = await store.getEntity('delegation', keyPart(person));
-      const kept = value === undefined ? { version: 0, rules: [] } : parseRules(value);
-      const decided = decide(kept);
+      const stored = value === undefined ? { version: 0, rules: [] } : parseRules(value);
+      const decided = decide(stored);
       if (!decided.ok) return decided;
-      const { next, about, along } = decided.value;
-      const isWritten = await write(person, { version: kept.version, rules: rulesToKeep(next, at) }, along);
-      return isWritten ? ok(about) : undefined;
+      const { nextRules, changedRule, auditWrites } = decided.value;
+      const isWritten = await tryToWrite(
+        person,
+        { version: stored.version, rules: rulesToKeep(nextRules, at) },
+        auditWrites,
+      );
+      return isWritten ? ok(changedRule) : undefined;
     });
 
   /** Returns false if the change has to be tried again. */
-  async function write(person: PersonId, { version, rules }: StoredRules, along: readonly EntityWrite[] = []) {
+  async function tryToWrite(
+    person: PersonId,
+    { version, rules }: StoredRules,
+    auditWrites: readonly EntityWrite[] = [],
+  ) {
     const row = { entity: 'delegation', key: keyPart(person), version } as const;
-    if (version > 0 || along.length === 0) return writeNext(store, row, { data: { v: 1, person, rules } }, along);
-    // The first version can't be written together with other rows, so it is left empty.
+    const fitsOneWrite = version > 0 || auditWrites.length === 0;
+    if (fitsOneWrite) return writeNext(store, row, { data: { v: 1, person, rules } }, auditWrites);
+    // A new row can't be created together with audit entries. Create it empty, and let the retry write both.
     await writeNext(store, row, { data: { v: 1, person, rules: [] } });
     return false;
   }
@@ -250,13 +270,13 @@ export function createDelegations({ store, ids, clock }: { store: Store; ids: Id
   /** Loads the rules of everyone who can be reached from the draft, with one read per level of delegation. */
   async function loadReachableRules(draft: DelegationDraft): Promise<Rules> {
     const followed = new Map<PersonId, readonly DelegationRule[]>();
-    let next: readonly PersonId[] = draft.to;
-    while (next.length > 0 && followed.size < MAX_FOLLOWED) {
-      const batch = next.slice(0, MAX_FOLLOWED - followed.size);
-      const found = await loadRules(batch);
-      for (const each of batch) followed.set(each, found.get(each) ?? []);
-      const named = new Set(batch.flatMap((each) => delegatesDuring(draft, found.get(each) ?? [])));
-      next = [...named].filter((each) => !followed.has(each));
+    let unvisited: readonly PersonId[] = draft.to;
+    while (unvisited.length > 0 && followed.size < MAX_FOLLOWED) {
+      const batch = unvisited.slice(0, MAX_FOLLOWED - followed.size);
+      const rulesByPerson = await loadRules(batch);
+      for (const person of batch) followed.set(person, rulesByPerson.get(person) ?? []);
+      const delegates = new Set(batch.flatMap((person) => delegatesDuring(draft, rulesByPerson.get(person) ?? [])));
+      unvisited = [...delegates].filter((person) => !followed.has(person));
     }
     return followed;
   }
@@ -279,6 +299,6 @@ export function createDelegations({ store, ids, clock }: { store: Store; ids: Id
 export type Delegations = ReturnType<typeof createDelegations>;
 
 function parseRules(value: unknown): StoredRules {
-  const { version, data } = readOrThrow(record, value, 'stored delegations');
+  const { version, data } = readOrThrow(storedRow, value, 'stored delegations');
   return { version, rules: data.rules };
 }

@@ -53,34 +53,39 @@ const NO_PEOPLE: People = new Map();
  * preferred one by email, and the link remains the fallback.
  */
 export function createDirectory(deps: Deps) {
-  const { store, clock, log, jira, profiles, links, workspaces } = deps;
+  const { store, clock, log, jira, profiles, links, workspaces: loadWorkspaces } = deps;
   const cache = createPersonCache(deps);
   const { findByEmail, loadWaitMs, fetchZones, zoneOf } = createSlackUserSearch(deps);
-  const hold = createLease({ store, clock, log });
+  const withLease = createLease({ store, clock, log });
   /** Kept for this invocation only. */
   const emails = new Map<AccountId, string>();
 
-  /** People are missing from the result if Jira or Slack did not answer. */
+  /**
+   * Like `find`, for a caller that has already read the cache entries that `refs` names into `values`. People are
+   * missing from the result if Jira or Slack did not answer.
+   */
   async function complete(
     ids: readonly AccountId[],
     values: ReadonlyMap<string, unknown>,
     prefer?: SlackTeamId,
   ): Promise<People> {
-    const present = toSearchOrder(await workspaces(), prefer);
-    const known = cache.read(ids, values, teamsOf(present.workspaces), present.prefer);
-    const unknown = [...new Set(ids)].filter((id) => !known.has(id));
-    if (unknown.length === 0) return known;
+    const order = toSearchOrder(await loadWorkspaces(), prefer);
+    const cached = cache.read(ids, values, teamsOf(order.workspaces), order.prefer);
+    const uncached = [...new Set(ids)].filter((id) => !cached.has(id));
+    if (uncached.length === 0) return cached;
 
-    const found = await lookUp(unknown, present);
-    return new Map([...known, ...found].filter(([id]) => ids.includes(id)));
+    const found = await lookUpUncached(uncached, order);
+    return new Map([...cached, ...found].filter(([id]) => ids.includes(id)));
   }
 
-  async function lookUp(ids: readonly AccountId[], present: SearchOrder): Promise<People> {
+  async function lookUpUncached(ids: readonly AccountId[], order: SearchOrder): Promise<People> {
     try {
-      const found = await resolve(ids, present);
-      const limited = [...found.values()].filter(({ slack }) => slack.type === 'unresolved');
-      if (limited.length === 0 || found.size > MAX_LOOKUPS) return found;
-      return new Map([...found, ...(await resolveTogether(limited, present))]);
+      const found = await searchAndCache(ids, order);
+      const rateLimited = [...found.values()].filter(({ slack }) => slack.type === 'unresolved');
+      // A search for this many people has already used the member list, if it could.
+      const wasBulkSearch = found.size > MAX_LOOKUPS;
+      if (rateLimited.length === 0 || wasBulkSearch) return found;
+      return new Map([...found, ...(await retryWithMemberList(rateLimited, order))]);
     } catch (error) {
       log.warn('people-lookup-failed', { people: ids.length, ...describeError(error) });
       return error instanceof TransientError ? toUnresolved(ids, error.retryAfterMs) : NO_PEOPLE;
@@ -91,50 +96,55 @@ export function createDirectory(deps: Deps) {
    * Retries rate-limited lookups through the member list when many people are waiting. Only one invocation reads the
    * list; the others retry later and use the cached result.
    */
-  async function resolveTogether(limited: readonly Person[], present: SearchOrder): Promise<People> {
+  async function retryWithMemberList(rateLimited: readonly Person[], order: SearchOrder): Promise<People> {
     const { pendingRecipients } = deps;
-    const [first] = present.workspaces;
+    const [first] = order.workspaces;
     if (first === undefined || pendingRecipients === undefined) return NO_PEOPLE;
     try {
-      return await hold(`people-${first.team}`, async () => {
-        const ids = limited.map(({ accountId }) => accountId);
-        const all = [...new Set([...ids, ...(await pendingRecipients())])];
-        const known = await loadCached(all, present);
-        const uncached = all.filter((id) => !known.has(id));
-        const found = uncached.length > MAX_LOOKUPS ? await resolve(uncached, present, { insist: true }) : NO_PEOPLE;
-        return new Map([...known, ...found]);
+      return await withLease(`people-${first.team}`, async () => {
+        const ids = rateLimited.map(({ accountId }) => accountId);
+        const waiting = [...new Set([...ids, ...(await pendingRecipients())])];
+        const cached = await loadCached(waiting, order);
+        const uncached = waiting.filter((id) => !cached.has(id));
+        const found =
+          uncached.length > MAX_LOOKUPS ? await searchAndCache(uncached, order, { skipsWait: true }) : NO_PEOPLE;
+        return new Map([...cached, ...found]);
       });
     } catch (error) {
       if (!(error instanceof ConflictError)) throw error;
-      return new Map(limited.map((each) => [each.accountId, { ...each, slack: LIST_BEING_READ }]));
+      return new Map(rateLimited.map((person) => [person.accountId, { ...person, slack: LIST_BEING_READ }]));
     }
   }
 
-  const loadCached = async (ids: readonly AccountId[], { workspaces: all, prefer }: SearchOrder): Promise<People> =>
-    cache.read(ids, await store.getMany(cache.refs(ids, prefer)), teamsOf(all), prefer);
+  const loadCached = async (ids: readonly AccountId[], { workspaces, prefer }: SearchOrder): Promise<People> =>
+    cache.read(ids, await store.getMany(cache.refs(ids, prefer)), teamsOf(workspaces), prefer);
 
-  async function resolve(
+  /** With `skipsWait`, this searches even while Slack limits lookups by email, as the member list has its own limit. */
+  async function searchAndCache(
     ids: readonly AccountId[],
-    { workspaces: all, prefer, isDefault }: SearchOrder,
-    { insist = false }: { insist?: boolean } = {},
+    { workspaces, prefer, isDefault }: SearchOrder,
+    { skipsWait = false }: { skipsWait?: boolean } = {},
   ): Promise<People> {
-    const [profile, linked] = await Promise.all([profiles.fetchByIds(ids), loadLinkedUsers(ids, all)]);
+    const [profilesById, linked] = await Promise.all([profiles.fetchByIds(ids), loadLinkedUsers(ids, workspaces)]);
     const unlinked = ids.filter((id) => !linked.has(id));
-    const elsewhere = [...linked].flatMap(([id, { team }]) => (prefer === undefined || team === prefer ? [] : [id]));
-    const matched = await matchByEmail(unlinked, all, insist);
+    const linkedElsewhere = [...linked].flatMap(([id, { team }]) =>
+      prefer === undefined || team === prefer ? [] : [id],
+    );
+    const matched = await matchByEmail(unlinked, workspaces, skipsWait);
+    const preferredOnly = workspaces.slice(0, 1);
     const preferredMatches =
-      elsewhere.length === 0 ? NO_LOOKUPS : await matchByEmail(elsewhere, all.slice(0, 1), insist);
-    await fetchZones(all, [...linked.values()]);
+      linkedElsewhere.length === 0 ? NO_LOOKUPS : await matchByEmail(linkedElsewhere, preferredOnly, skipsWait);
+    await fetchZones(workspaces, [...linked.values()]);
     // People may have linked themselves in the meantime.
-    const newLinks = await loadLinkedUsers(unlinked, all);
+    const newLinks = await loadLinkedUsers(unlinked, workspaces);
     const people = ids.flatMap((accountId): Person[] => {
       const link = linked.get(accountId) ?? newLinks.get(accountId);
       const slack = chooseLookup(link, matched.get(accountId) ?? preferredMatches.get(accountId), prefer);
       if (slack === undefined) return [];
-      const { name, timeZone } = profile.get(accountId) ?? {};
+      const { name, timeZone } = profilesById.get(accountId) ?? {};
       return [{ accountId, slack, name: name || undefined, timeZone: firstKnownZone(zoneOf(slack), timeZone) }];
     });
-    await remember(people, { workspaces: all, prefer, isDefault }, preferredMatches);
+    await cacheResults(people, { workspaces, prefer, isDefault }, preferredMatches);
     return new Map(people.map((person) => [person.accountId, person]));
   }
 
@@ -142,12 +152,12 @@ export function createDirectory(deps: Deps) {
    * `preferredMatches` are the results for people who are linked in another workspace. These results are valid only for
    * this preferred workspace.
    */
-  async function remember(
+  async function cacheResults(
     people: readonly Person[],
-    { workspaces: all, prefer, isDefault }: SearchOrder,
+    { workspaces, prefer, isDefault }: SearchOrder,
     preferredMatches: SlackLookups,
   ) {
-    const teams = teamsOf(all);
+    const teams = teamsOf(workspaces);
     const others = people.filter(({ accountId }) => !preferredMatches.has(accountId));
     const withPreference = people.filter(({ accountId }) => isCacheable(preferredMatches.get(accountId)));
     await cache.remember(others, teams, isDefault ? undefined : prefer);
@@ -157,10 +167,10 @@ export function createDirectory(deps: Deps) {
   /** Ignores links to workspaces that are not connected. */
   async function loadLinkedUsers(
     ids: readonly AccountId[],
-    present: readonly SearchedWorkspace[],
+    workspaces: readonly SearchedWorkspace[],
   ): Promise<ReadonlyMap<AccountId, LinkedUser>> {
     if (ids.length === 0) return new Map();
-    const teams = teamsOf(present);
+    const teams = teamsOf(workspaces);
     return new Map(
       [...(await links.loadByAccounts(ids))].flatMap(([id, { team, user }]): [AccountId, LinkedUser][] =>
         teams.includes(team) ? [[id, { type: 'user', team, user }]] : [],
@@ -170,38 +180,39 @@ export function createDirectory(deps: Deps) {
 
   async function matchByEmail(
     ids: readonly AccountId[],
-    present: readonly SearchedWorkspace[],
-    insist: boolean,
+    workspaces: readonly SearchedWorkspace[],
+    skipsWait: boolean,
   ): Promise<SlackLookups> {
-    const [first] = present;
+    const [first] = workspaces;
     if (first === undefined) return new Map(ids.map((id) => [id, NOT_CONNECTED]));
-    const retryAfterMs = insist ? undefined : await loadWaitMs(first);
+    const retryAfterMs = skipsWait ? undefined : await loadWaitMs(first);
     // Jira limits email lookups, so skip them while Baton has to wait for Slack anyway.
     if (retryAfterMs !== undefined) return new Map(ids.map((id) => [id, { type: 'unresolved', retryAfterMs }]));
 
-    const known = await fetchEmails(ids);
-    if (known === undefined) return new Map(ids.map((id) => [id, EMAILS_REFUSED]));
-    return new Map([...ids.map((id) => [id, NO_EMAIL] as const), ...(await searchInSlack(known, present))]);
+    const accounts = await fetchEmails(ids);
+    if (accounts === undefined) return new Map(ids.map((id) => [id, EMAILS_REFUSED]));
+    return new Map([...ids.map((id) => [id, NO_EMAIL] as const), ...(await searchInSlack(accounts, workspaces))]);
   }
 
+  /** Searches one workspace after the other, each for the people who have no user in the earlier ones. */
   async function searchInSlack(
-    known: readonly AccountWithEmail[],
-    present: readonly SearchedWorkspace[],
+    accounts: readonly AccountWithEmail[],
+    workspaces: readonly SearchedWorkspace[],
   ): Promise<SlackLookups> {
-    const reaches = new Map<AccountId, SlackLookup | undefined>(known.map(({ accountId }) => [accountId, NO_EMAIL]));
-    let left = known;
-    for (const workspace of present) {
-      const found = await findByEmail(workspace, left);
-      for (const [id, reach] of found) reaches.set(id, moreSpecific(reaches.get(id), reach));
-      left = left.filter(({ accountId }) => reaches.get(accountId)?.type === 'none');
+    const lookups = new Map<AccountId, SlackLookup | undefined>(accounts.map(({ accountId }) => [accountId, NO_EMAIL]));
+    let remaining = accounts;
+    for (const workspace of workspaces) {
+      const found = await findByEmail(workspace, remaining);
+      for (const [id, lookup] of found) lookups.set(id, moreSpecific(lookups.get(id), lookup));
+      remaining = remaining.filter(({ accountId }) => lookups.get(accountId)?.type === 'none');
     }
-    return reaches;
+    return lookups;
   }
 
   /** Returns undefined if Jira refuses to provide any emails. */
   async function fetchEmails(ids: readonly AccountId[]): Promise<readonly AccountWithEmail[] | undefined> {
-    const unknown = ids.filter((id) => !emails.has(id));
-    for (const chunk of inChunks(BATCH_SIZE, unknown)) {
+    const unfetched = ids.filter((id) => !emails.has(id));
+    for (const chunk of inChunks(BATCH_SIZE, unfetched)) {
       const fetched = await jira.fetchEmails(chunk);
       if (fetched === undefined) return undefined;
       for (const id of chunk) {
@@ -230,27 +241,29 @@ const toUnresolved = (ids: readonly AccountId[], retryAfterMs: number | undefine
     ? NO_PEOPLE
     : new Map(ids.map((accountId) => [accountId, { accountId, slack: { type: 'unresolved', retryAfterMs } }]));
 
-const teamsOf = (present: readonly SearchedWorkspace[]) => present.map(({ team }) => team);
+const teamsOf = (workspaces: readonly SearchedWorkspace[]) => workspaces.map(({ team }) => team);
 
-function toSearchOrder(present: readonly SearchedWorkspace[], prefer: SlackTeamId | undefined): SearchOrder {
-  const first = present.find(({ team }) => team === prefer);
-  if (first === undefined) return { workspaces: present, isDefault: true };
-  const others = present.filter((each) => each !== first);
-  return { workspaces: [first, ...others], prefer: first.team, isDefault: first === present[0] };
+function toSearchOrder(workspaces: readonly SearchedWorkspace[], prefer: SlackTeamId | undefined): SearchOrder {
+  const preferred = workspaces.find(({ team }) => team === prefer);
+  if (preferred === undefined) return { workspaces, isDefault: true };
+  const others = workspaces.filter((workspace) => workspace !== preferred);
+  return { workspaces: [preferred, ...others], prefer: preferred.team, isDefault: preferred === workspaces[0] };
 }
 
+/** A link wins over an email match, unless only the match is in the preferred workspace. */
 function chooseLookup(
   link: LinkedUser | undefined,
   match: SlackLookup | undefined,
   prefer: SlackTeamId | undefined,
 ): SlackLookup | undefined {
-  if (link === undefined || prefer === undefined || link.team === prefer) return link ?? match;
+  if (link === undefined) return match;
+  if (prefer === undefined || link.team === prefer) return link;
   return match?.type === 'user' && match.team === prefer ? match : link;
 }
 
 /** Whether Slack gave a definite answer that may be cached. */
-const isCacheable = (reach: SlackLookup | undefined): boolean =>
-  reach?.type === 'user' || (reach?.type === 'none' && MISSES.some((each) => each === reach.reason));
+const isCacheable = (lookup: SlackLookup | undefined): boolean =>
+  lookup?.type === 'user' || (lookup?.type === 'none' && MISSES.some((miss) => miss === lookup.reason));
 
 /**
  * Keeps the more specific of two reasons. A Slack error takes precedence over any other reason, because it says nothing
@@ -262,7 +275,9 @@ function moreSpecific(before: SlackLookup | undefined, next: SlackLookup | undef
 }
 
 function specificityOf(reason: string): number {
-  if (!MISSES.some((each) => each === reason)) return 3;
+  const isCacheableMiss = MISSES.some((miss) => miss === reason);
+  if (!isCacheableMiss) return 3;
   if (reason === 'no-email') return 0;
+  // A user who was found but rejected, such as a guest, says more than no user at all.
   return reason === 'no-slack-user' ? 1 : 2;
 }

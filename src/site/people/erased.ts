@@ -7,7 +7,8 @@ import { accountsIn } from './core/erasure';
 
 /**
  * Jira and Confluence keep returning an account after Baton has erased it. These checksums let reads recognize it. They
- * are sorted and stored without the codes, so that a code can't be traced back to its account.
+ * are sorted, and stored without the placeholders that replaced the accounts in records, so that a placeholder can't be
+ * traced back to its account.
  */
 export const ERASED = defineDocument({
   entity: 'lease',
@@ -32,5 +33,5 @@ export async function noteErased(store: DocumentStore, accounts: readonly string
 /** The erased accounts that appear in a value. `stored` must have been loaded with `ERASED.ref`. */
 export function erasedIn(value: unknown, stored: ReadonlyMap<string, unknown>): readonly AccountId[] {
   const checksums = new Set(ERASED.from(stored).data.checksums);
-  return checksums.size === 0 ? [] : accountsIn(value).filter((each) => checksums.has(checksumOf(each)));
+  return checksums.size === 0 ? [] : accountsIn(value).filter((account) => checksums.has(checksumOf(account)));
 }

@@ -17,39 +17,45 @@ const MAX_CONCURRENT = 4;
 
 export type OwnerCheck = ReturnType<typeof createOwnerCheck>;
 
+/** Stops the grants of people who are no longer Jira admins. Each of the `sources` lists one kind of grant. */
 export function createOwnerCheck(deps: Deps, sources: readonly (() => Promise<readonly Grant[]>)[]) {
   const { log, jira } = deps;
   /** A failure here must not keep an admin from opening the settings or revoking tokens. */
-  const skip = (error: unknown): undefined => void log.warn('owner-not-checked', describeError(error));
+  const logFailure = (error: unknown): undefined => void log.warn('owner-not-checked', describeError(error));
 
   const isStillAdmin = (owner: AccountId): Promise<boolean | undefined> =>
     jira.isOtherAdmin(owner).catch(async (error: unknown) => {
       await observeRefusal(deps, 'owner-check', error);
-      return skip(error);
+      return logFailure(error);
     });
 
-  const listAll = async (): Promise<readonly Grant[]> =>
-    (await Promise.all(sources.map((list) => list().catch(skip)))).flatMap((each) => each ?? []);
+  const listGrants = async (): Promise<readonly Grant[]> =>
+    (await Promise.all(sources.map((list) => list().catch(logFailure)))).flatMap((grants) => grants ?? []);
 
   /**
    * Suspends grants owned by former admins, resumes grants owned by current admins, and returns the former admins. Jira
    * lets only an admin check other people. A web trigger or a queued task can't check anyone.
    */
   async function checkOwners(): Promise<readonly AccountId[]> {
-    const grants = await listAll();
+    const grants = await listGrants();
     const owners = [...new Set(grants.map(({ owner }) => owner))];
     const isAdmin = new Map(
       await inParallel(MAX_CONCURRENT, owners, async (owner) => [owner, await isStillAdmin(owner)] as const),
     );
-    const toSwitch = grants.filter(({ owner, isStopped }) => isAdmin.get(owner) === isStopped);
-    for (const grant of toSwitch) await grant.setStopped(!grant.isStopped).catch(skip);
+    const toSwitch = grants.filter(({ owner, isStopped }) => {
+      const isOwnerAdmin = isAdmin.get(owner);
+      if (isOwnerAdmin === undefined) return false;
+      const shouldBeStopped = !isOwnerAdmin;
+      return isStopped !== shouldBeStopped;
+    });
+    for (const grant of toSwitch) await grant.setStopped(!grant.isStopped).catch(logFailure);
     return owners.filter((owner) => isAdmin.get(owner) === false);
   }
 
-  /** For a person of whom Jira has just said that they are no admin. */
+  /** Stops a person's grants without a check. Call it when Jira has just said that they aren't an admin. */
   async function stopGrantsOf(person: AccountId): Promise<void> {
-    const running = (await listAll()).filter(({ owner, isStopped }) => owner === person && !isStopped);
-    for (const grant of running) await grant.setStopped(true).catch(skip);
+    const running = (await listGrants()).filter(({ owner, isStopped }) => owner === person && !isStopped);
+    for (const grant of running) await grant.setStopped(true).catch(logFailure);
   }
 
   return { checkOwners, stopGrantsOf };

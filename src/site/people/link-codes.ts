@@ -139,7 +139,7 @@ function createCodeAttempts({ store, clock }: Pick<Deps, 'store' | 'clock'>) {
     const attempt = async () => {
       const { version, tries } = await loadTries(account);
       const at = clock.now();
-      const recent = tries.filter((each) => at - each < WINDOW_MS);
+      const recent = tries.filter((triedAt) => at - triedAt < WINDOW_MS);
       if (recent.length >= MAX_ATTEMPTS) return false;
       return (await putTries(account, version, [...recent, at])) || undefined;
     };

@@ -10,6 +10,11 @@ import { decideLink, isSamePair, type LinkRefusal, slackUserKey } from './core/i
 import type { Link, SlackPair } from './core/model';
 import { relinkedTask } from './tasks';
 
+/**
+ * A link says that an Atlassian account and a Slack user are the same person, whatever their emails are. It is stored
+ * in two rows, its "ends", so that it can be found by either.
+ */
+
 const link = z.lazy(() =>
   z.object({
     account: z.pipe(z.string(), z.transform(toAccountId)),
@@ -27,7 +32,7 @@ const record = z.lazy(() =>
 /** One side of a link: the account or the Slack user. Version 0 means that it is not stored yet. */
 export type LinkEnd = { readonly key: string; readonly version: number; readonly link: Link | undefined };
 
-/** Only the account side of an existing link is listed. */
+/** The index partition that `list` reads. Only the account's end is in it, so that each link appears once. */
 export const LISTED = 'accounts';
 const UNLISTED = 'none';
 
@@ -67,13 +72,13 @@ const PAGE_SIZE = 100;
  * links.
  */
 export function createLinks({ store, clock, correlation, forget, scheduleRelink }: Deps) {
-  async function read(keys: readonly string[]): Promise<readonly LinkEnd[]> {
+  async function loadEnds(keys: readonly string[]): Promise<readonly LinkEnd[]> {
     const values = await store.getMany(keys.map(linkRef));
     return keys.map((key) => parseEnd(key, values.get(key)));
   }
 
   async function loadByAccounts(ids: readonly AccountId[]): Promise<ReadonlyMap<AccountId, Link>> {
-    const ends = await read([...new Set(ids)].map(accountKey));
+    const ends = await loadEnds([...new Set(ids)].map(accountKey));
     return new Map(ends.flatMap(({ link }) => (link === undefined ? [] : [[link.account, link] as const])));
   }
 
@@ -83,7 +88,7 @@ export function createLinks({ store, clock, correlation, forget, scheduleRelink 
 
   /** Keyed by `workspace:user`. */
   async function loadByUsers(pairs: readonly SlackPair[]): Promise<ReadonlyMap<string, Link>> {
-    const ends = await read([...new Set(pairs.map(userKey))]);
+    const ends = await loadEnds([...new Set(pairs.map(userKey))]);
     return new Map(ends.flatMap(({ link }) => (link === undefined ? [] : [[slackUserKey(link), link] as const])));
   }
 
@@ -96,33 +101,47 @@ export function createLinks({ store, clock, correlation, forget, scheduleRelink 
   async function tryToLink(
     wanted: Omit<Link, 'since'>,
   ): Promise<Result<{ readonly link: Link; readonly changed: boolean }, LinkRefusal> | undefined> {
-    const [mine, theirs] = bothEnds(await read([accountKey(wanted.account), userKey(wanted)]));
-    const decided = decideLink({ ofAccount: mine.link, ofUser: theirs.link }, wanted);
+    const [accountEnd, userEnd] = bothEnds(await loadEnds([accountKey(wanted.account), userKey(wanted)]));
+    const decided = decideLink({ ofAccount: accountEnd.link, ofUser: userEnd.link }, wanted);
     if (!decided.ok) return decided;
-    if (decided.value === 'unchanged' && mine.link !== undefined) return ok({ link: mine.link, changed: false });
+    if (decided.value === 'unchanged' && accountEnd.link !== undefined)
+      return ok({ link: accountEnd.link, changed: false });
 
     const next = { ...wanted, since: clock.now() };
-    const hasMoved = mine.link !== undefined && !isSamePair(mine.link, wanted);
-    const previous = hasMoved && mine.link !== undefined ? await read([userKey(mine.link)]) : [];
-    const ends = [{ end: mine, next }, { end: theirs, next }, ...previous.map((end) => ({ end, next: undefined }))];
-    const written = await write(ends, { type: 'person.linked', by: wanted.by, ...auditedChange(mine.link, next) });
+    const oldLink = accountEnd.link;
+    const hasMoved = oldLink !== undefined && !isSamePair(oldLink, wanted);
+    const oldUserEnds = hasMoved ? await loadEnds([userKey(oldLink)]) : [];
+    const ends = [
+      { end: accountEnd, next },
+      { end: userEnd, next },
+      ...oldUserEnds.map((end) => ({ end, next: undefined })),
+    ];
+    const written = await commitEnds(ends, {
+      type: 'person.linked',
+      by: wanted.by,
+      ...auditedChange(accountEnd.link, next),
+    });
     return written ? ok({ link: next, changed: true }) : undefined;
   }
 
   async function unlink(account: AccountId, by: AccountId): Promise<Result<Link, 'not-linked'>> {
     await scheduleRelink([account]);
     return retryOnConflict('link', async () => {
-      const [mine] = await read([accountKey(account)]);
-      if (mine?.link === undefined) return err('not-linked');
-      const theirs = await read([userKey(mine.link)]);
-      const ends = [mine, ...theirs].map((end) => ({ end, next: undefined }));
-      const written = await write(ends, { type: 'person.unlinked', by, ...auditedChange(mine.link, undefined) });
-      return written ? ok(mine.link) : undefined;
+      const [accountEnd] = await loadEnds([accountKey(account)]);
+      if (accountEnd?.link === undefined) return err('not-linked');
+      const userEnds = await loadEnds([userKey(accountEnd.link)]);
+      const ends = [accountEnd, ...userEnds].map((end) => ({ end, next: undefined }));
+      const written = await commitEnds(ends, {
+        type: 'person.unlinked',
+        by,
+        ...auditedChange(accountEnd.link, undefined),
+      });
+      return written ? ok(accountEnd.link) : undefined;
     });
   }
 
   /** Returns false if another write came first. The account's side must be the first entry in `ends`. */
-  async function write(
+  async function commitEnds(
     ends: readonly { end: LinkEnd; next: Link | undefined }[],
     { by, ...event }: { type: string; by: AccountId } & Readonly<Record<string, unknown>>,
   ): Promise<boolean> {
@@ -133,15 +152,20 @@ export function createLinks({ store, clock, correlation, forget, scheduleRelink 
       if (!(await writeNext(store, { entity: 'link', key: end.key, version: 0 }, blank))) return false;
     }
     const writes = ends.map(({ end, next }) => toEndWrite({ ...end, version: Math.max(end.version, 1) }, next));
-    const [account] = writes;
-    if (account === undefined) throw new TypeError('a link has two ends');
-    const about = { record: account.key, sequence: account.ifVersion, at: clock.now(), actor: by } as const;
-    const entry = { ...about, list: 'settings', correlation, event } as const;
+    const [accountWrite] = writes;
+    if (accountWrite === undefined) throw new TypeError('a link has two ends');
+    const auditFields = {
+      record: accountWrite.key,
+      sequence: accountWrite.ifVersion,
+      at: clock.now(),
+      actor: by,
+    } as const;
+    const entry = { ...auditFields, list: 'settings', correlation, event } as const;
     if ((await store.commit([...writes, toAuditWrite(entry)])) === 'conflict') return false;
 
     const links = ends.flatMap(({ end, next }) => [end.link ?? [], next ?? []].flat());
-    const pairs = [...new Map(links.map((each) => [userKey(each), each])).values()];
-    await forget([...new Set(links.map((each) => each.account))], pairs);
+    const pairs = [...new Map(links.map((link) => [userKey(link), link])).values()];
+    await forget([...new Set(links.map((link) => link.account))], pairs);
     return true;
   }
 
@@ -185,15 +209,15 @@ export function createRelinkScheduler({ queue }: { queue: TaskQueue }) {
   const scheduled = new Set<AccountId>();
 
   return async function scheduleRelink(accounts: readonly AccountId[]): Promise<void> {
-    const others = [...new Set(accounts)].filter((each) => !scheduled.has(each));
+    const unscheduled = [...new Set(accounts)].filter((account) => !scheduled.has(account));
     await queue.pushAll(
       'commands',
-      inChunks(ACCOUNTS_PER_TASK, others).map((relinked) => ({
+      inChunks(ACCOUNTS_PER_TASK, unscheduled).map((relinked) => ({
         task: relinkedTask.of({ type: 'relinked', relinked }),
         delaySeconds: RELINK_DELAY_SECONDS,
       })),
     );
-    for (const each of others) scheduled.add(each);
+    for (const account of unscheduled) scheduled.add(account);
   };
 }
 

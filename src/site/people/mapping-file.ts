@@ -37,7 +37,8 @@ const SEPARATORS = [',', ';', '\t'] as const;
 const MAX_HEADING_LINES = 20;
 
 /**
- * Parses the CSV. The separator is detected from the header row, because other cells can contain any of the separators.
+ * Parses an admin's file of links between accounts and Slack users. The separator is detected from the header row,
+ * because other cells can contain any of the separators.
  */
 export async function parseMappingCsv(csv: string): Promise<Result<readonly MappingRow[], FileRefusal>> {
   const lines = csv.replace(/^\uFEFF/, '').split(/\r\n?|\n/);
@@ -45,43 +46,50 @@ export async function parseMappingCsv(csv: string): Promise<Result<readonly Mapp
   if (table === undefined) return err({ type: 'no-columns' });
 
   const { CsvError, parse } = await import('csv-parse/sync');
-  const { above, separator } = table;
+  const { linesAbove, separator } = table;
   try {
-    const read: { cells: readonly string[]; line: number }[] = [];
-    parse(lines.slice(above).join('\n'), {
+    const records: CsvRecord[] = [];
+    parse(lines.slice(linesAbove).join('\n'), {
       delimiter: separator,
       record_delimiter: '\n',
       trim: true,
       skip_empty_lines: true,
       skip_records_with_empty_values: true,
       relax_column_count: true,
+      // The header, the allowed lines, and one more to notice a file that is too long.
       to: MAX_LINES + 2,
       on_record(cells: readonly string[], info) {
-        read.push({ cells, line: above + info.lines });
+        records.push({ cells, line: linesAbove + info.lines });
         return null;
       },
     });
-    const [head, ...rows] = read;
-    const titles = head?.cells ?? [];
-    const columns = titles.map(toColumn);
-    if (!hasAccountAndSlackColumns(columns)) return err({ type: 'no-columns' });
-    const repeated = columns.find((column, index) => column !== undefined && columns.indexOf(column) < index);
-    if (repeated !== undefined) {
-      return err({ type: 'repeated-column', titles: titles.filter((_, index) => columns[index] === repeated) });
-    }
-    if (rows.length === 0) return err({ type: 'no-rows' });
-    if (rows.length > MAX_LINES) return err({ type: 'too-long' });
-    return ok(rows.map(({ cells, line }) => toRow(cells, columns, line)));
+    return toMappingRows(records);
   } catch (error) {
     if (!(error instanceof CsvError)) throw error;
-    return err({ type: 'unreadable', line: above + (typeof error.lines === 'number' ? error.lines : 1) });
+    return err({ type: 'unreadable', line: linesAbove + (typeof error.lines === 'number' ? error.lines : 1) });
   }
 }
 
-function findTable(lines: readonly string[]): { above: number; separator: string } | undefined {
-  for (const [above, line] of lines.slice(0, MAX_HEADING_LINES).entries()) {
-    const separator = SEPARATORS.find((each) => hasAccountAndSlackColumns(line.split(each).map(toColumn)));
-    if (separator !== undefined) return { above, separator };
+type CsvRecord = { readonly cells: readonly string[]; readonly line: number };
+
+function toMappingRows([head, ...rows]: readonly CsvRecord[]): Result<readonly MappingRow[], FileRefusal> {
+  const titles = head?.cells ?? [];
+  const columns = titles.map(toColumn);
+  if (!hasAccountAndSlackColumns(columns)) return err({ type: 'no-columns' });
+  const repeated = columns.find((column, index) => column !== undefined && columns.indexOf(column) < index);
+  if (repeated !== undefined) {
+    return err({ type: 'repeated-column', titles: titles.filter((_, index) => columns[index] === repeated) });
+  }
+  if (rows.length === 0) return err({ type: 'no-rows' });
+  if (rows.length > MAX_LINES) return err({ type: 'too-long' });
+  return ok(rows.map(({ cells, line }) => toRow(cells, columns, line)));
+}
+
+/** Finds the header row: the first line with a title for the account and one for the Slack user. */
+function findTable(lines: readonly string[]): { linesAbove: number; separator: string } | undefined {
+  for (const [linesAbove, line] of lines.slice(0, MAX_HEADING_LINES).entries()) {
+    const separator = SEPARATORS.find((candidate) => hasAccountAndSlackColumns(line.split(candidate).map(toColumn)));
+    if (separator !== undefined) return { linesAbove, separator };
   }
   return undefined;
 }
@@ -91,27 +99,33 @@ const hasAccountAndSlackColumns = (columns: readonly (Column | undefined)[]): bo
   (columns.includes('slackUserId') || columns.includes('slackEmail'));
 
 function toRow(cells: readonly string[], columns: readonly (Column | undefined)[], line: number): MappingRow {
-  const named: Partial<Record<Column, string>> = Object.fromEntries(
+  const values: Partial<Record<Column, string>> = Object.fromEntries(
     columns.flatMap((column, index) => {
       const value = normalizeText(cells[index] ?? '');
       return column === undefined || value === '' ? [] : [[column, value]];
     }),
   );
-  return { line, ...named, fault: cells.length > columns.length ? 'too-many-cells' : faultIn(named) };
+  return { line, ...values, fault: cells.length > columns.length ? 'too-many-cells' : faultIn(values) };
 }
 
+const REPLACEMENT_CHARACTER = '\uFFFD';
 const SLACK_USER = /^[UW][A-Z0-9]+$/i;
 const EMAIL = /^[^\s@]+@[^\s@]+$/;
 
-function faultIn({ accountId, email, slackUserId, slackEmail, team }: Partial<Record<Column, string>>) {
-  const isOtherThan = (shape: RegExp, value: string | undefined) => value !== undefined && !shape.test(value);
-  const found: readonly (readonly [boolean, RowFault])[] = [
-    [[accountId, email, slackUserId, slackEmail, team].some((each) => each?.includes('\uFFFD')), 'unreadable-text'],
-    [isOtherThan(ACCOUNT_ID, accountId), 'not-an-account-id'],
-    [isOtherThan(SLACK_USER, slackUserId), 'not-a-slack-id'],
-    [isOtherThan(EMAIL, email) || isOtherThan(EMAIL, slackEmail), 'not-an-email'],
-  ];
-  return found.find(([isFound]) => isFound)?.[1];
+function faultIn({
+  accountId,
+  email,
+  slackUserId,
+  slackEmail,
+  team,
+}: Partial<Record<Column, string>>): RowFault | undefined {
+  const isMalformed = (shape: RegExp, value: string | undefined) => value !== undefined && !shape.test(value);
+  const cells = [accountId, email, slackUserId, slackEmail, team];
+  if (cells.some((cell) => cell?.includes(REPLACEMENT_CHARACTER))) return 'unreadable-text';
+  if (isMalformed(ACCOUNT_ID, accountId)) return 'not-an-account-id';
+  if (isMalformed(SLACK_USER, slackUserId)) return 'not-a-slack-id';
+  if (isMalformed(EMAIL, email) || isMalformed(EMAIL, slackEmail)) return 'not-an-email';
+  return undefined;
 }
 
 /** Identifies people by id only, because the file may be shared with others. */

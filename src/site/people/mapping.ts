@@ -37,13 +37,13 @@ const MAX_ADDRESSES = 100;
 const MAX_LOOKUPS = 20;
 const MAX_PAGES = 50;
 
-/** Imports and exports links as a CSV file. */
+/** Imports and exports the links between Atlassian accounts and Slack users as a CSV file. */
 export function createMapping({ jira, profiles, links, scheduleRelink, workspaces }: Deps) {
   /** Previews an import. Throws if Jira or Slack does not answer. */
   async function check(csv: string): Promise<Result<readonly CheckedMappingRow[], FileRefusal>> {
-    const read = await parseMappingCsv(csv);
-    if (!read.ok) return read;
-    const rows = read.value;
+    const parsed = await parseMappingCsv(csv);
+    if (!parsed.ok) return parsed;
+    const rows = parsed.value;
     const verdicts = await resolveAndCheckRows(rows.filter(({ fault }) => fault === undefined));
     return ok(
       rows.flatMap((row): CheckedMappingRow[] => {
@@ -57,18 +57,21 @@ export function createMapping({ jira, profiles, links, scheduleRelink, workspace
   async function resolveAndCheckRows(rows: readonly MappingRow[]): Promise<ReadonlyMap<MappingRow, MappingVerdict>> {
     const members = await resolveMembers(rows);
     const accounts = await resolveAccounts(rows, members);
-    const found = rows.flatMap((row, index): ResolvedRow[] => {
-      const [account, slack] = [accounts[index], members[index]];
+    const resolvedRows = rows.flatMap((row, index): ResolvedRow[] => {
+      const account = accounts[index];
+      const slack = members[index];
       return account === undefined || slack === undefined ? [] : [{ row, account, slack }];
     });
 
     const [ofAccounts, ofUsers] = await Promise.all([
-      links.loadByAccounts(found.flatMap(({ account }) => (account.ok ? [account.value] : []))),
+      links.loadByAccounts(resolvedRows.flatMap(({ account }) => (account.ok ? [account.value] : []))),
       links.loadByUsers(
-        found.flatMap(({ slack }) => (slack.ok ? [{ team: slack.value.team, user: slack.value.member.id }] : [])),
+        resolvedRows.flatMap(({ slack }) =>
+          slack.ok ? [{ team: slack.value.team, user: slack.value.member.id }] : [],
+        ),
       ),
     ]);
-    return checkRows(found, {
+    return checkRows(resolvedRows, {
       ofAccount: (account) => ofAccounts.get(account),
       ofUser: ({ team, user }) => ofUsers.get(`${team}:${user}`),
     });
@@ -88,58 +91,60 @@ export function createMapping({ jira, profiles, links, scheduleRelink, workspace
     );
   }
 
+  /** Returns one result per row. `members` has each row's Slack user, whose name helps Jira find a hidden email. */
   async function resolveAccounts(
     rows: readonly MappingRow[],
     members: readonly ResolvedRow['slack'][],
   ): Promise<readonly ResolvedRow['account'][]> {
     const ids = rows.flatMap(({ accountId }) => (accountId === undefined ? [] : [toAccountId(accountId)]));
-    const names = new Map<string, string | undefined>();
+    const slackNamesByAddress = new Map<string, string | undefined>();
     for (const [index, { accountId, email }] of rows.entries()) {
       const slack = members[index];
       if (accountId !== undefined || email === undefined) continue;
-      names.set(normalizeEmail(email), slack?.ok === true ? slack.value.member.fullName : undefined);
+      slackNamesByAddress.set(normalizeEmail(email), slack?.ok === true ? slack.value.member.fullName : undefined);
     }
-    const [known, withAddress] = await Promise.all([
+    const [profilesById, searchResults] = await Promise.all([
       profiles.fetchByIds(ids),
       inParallel(
         MAX_CONCURRENT,
-        [...names].slice(0, MAX_ADDRESSES),
+        [...slackNamesByAddress].slice(0, MAX_ADDRESSES),
         async ([address, name]) => [address, await findAccountByEmail(jira, address, async () => name)] as const,
       ),
     ]);
-    const found = new Map(withAddress);
-    const byEmail = (address: string) => (found.has(address) ? orErr(found.get(address), 'unknown-email') : TOO_MANY);
-    return rows.map(({ accountId, email = '' }) =>
-      accountId === undefined
-        ? byEmail(normalizeEmail(email))
-        : orErr(known.get(toAccountId(accountId))?.accountId, 'unknown-account'),
-    );
+    const accountsByAddress = new Map(searchResults);
+    return rows.map(({ accountId, email = '' }) => {
+      if (accountId !== undefined) return orErr(profilesById.get(toAccountId(accountId))?.accountId, 'unknown-account');
+      const address = normalizeEmail(email);
+      const wasSearched = accountsByAddress.has(address);
+      return wasSearched ? orErr(accountsByAddress.get(address), 'unknown-email') : TOO_MANY;
+    });
   }
 
+  /** Returns one result per row. Each starts as an error, until the first workspace that has the user replaces it. */
   async function resolveMembers(rows: readonly MappingRow[]): Promise<readonly ResolvedRow['slack'][]> {
-    const present = await workspaces();
-    const found = rows.map(({ team }): ResolvedRow['slack'] =>
-      team === undefined || present.some((each) => isNamed(each, team))
+    const connected = await workspaces();
+    const results = rows.map(({ team }): ResolvedRow['slack'] =>
+      team === undefined || connected.some((workspace) => isNamed(workspace, team))
         ? err('unknown-slack-user')
         : err('unknown-workspace'),
     );
-    for (const workspace of present) {
-      const left = rows.flatMap((row, index) =>
-        found[index]?.ok === false && mayContain(workspace, row.team) ? [{ row, index }] : [],
+    for (const workspace of connected) {
+      const unresolved = rows.flatMap((row, index) =>
+        results[index]?.ok === false && mayContain(workspace, row.team) ? [{ row, index }] : [],
       );
-      for (const { index, member } of await findMembers(workspace, left)) {
-        if (member !== undefined) found[index] = ok({ team: workspace.team, member });
+      for (const { index, member } of await findMembers(workspace, unresolved)) {
+        if (member !== undefined) results[index] = ok({ team: workspace.team, member });
       }
     }
-    return found;
+    return results;
   }
 
   async function findMembers(workspace: NamedWorkspace, wanted: readonly { row: MappingRow; index: number }[]) {
-    const list = wanted.length > MAX_LOOKUPS ? await fetchMemberList(workspace, () => false) : undefined;
+    const list = wanted.length > MAX_LOOKUPS ? await fetchMemberList(workspace, neverStopEarly) : undefined;
     return inParallel(MAX_CONCURRENT, wanted, async ({ row, index }) => {
       const listed = list === undefined ? undefined : memberIn(row, list.byId, list.byEmail);
-      const isSure = listed !== undefined || list?.complete === true;
-      return { index, member: isSure ? listed : await lookUpMember(workspace, row) };
+      const isListConclusive = listed !== undefined || list?.complete === true;
+      return { index, member: isListConclusive ? listed : await lookUpMember(workspace, row) };
     });
   }
 
@@ -168,6 +173,8 @@ export function createMapping({ jira, profiles, links, scheduleRelink, workspace
 }
 
 export type Mapping = ReturnType<typeof createMapping>;
+
+const neverStopEarly = (): boolean => false;
 
 const TOO_MANY = err('too-many-addresses' as const);
 

@@ -12,10 +12,16 @@ import {
 import { isSamePair } from './core/identity';
 import type { Person, SlackPair } from './core/model';
 
+/**
+ * Caches who is who, in both directions, and stores no email addresses.
+ * - `person:<account>` has an account's name and Slack user, or why it has none (a "miss"). Messages are sent by it.
+ * - `slack-user:<workspace and user>` has the account that a Slack user was matched to. It identifies who is acting.
+ */
+
 const FOUND_SECONDS = 24 * 3_600;
 const NOT_FOUND_SECONDS = 3_600;
 /** How long the account matched to a Slack user is trusted. */
-const ACCOUNT_SECONDS = 7 * 24 * 3_600;
+const TRUSTED_MATCH_SECONDS = 7 * 24 * 3_600;
 /** How long an expired match is kept, so that its account can be looked up again. */
 const LAST_MATCH_SECONDS = 90 * 24 * 3_600;
 
@@ -59,22 +65,23 @@ const cachedAccount = z.lazy(() =>
   }),
 );
 const cachedMiss = z.lazy(() => z.object({ v: z.literal(1), nobody: z.literal(true), expiresAt: z.number() }));
+/** Overwrites an entry in place of deleting it. No schema accepts this value, so it reads as not cached. */
 const FORGOTTEN = { v: 0 };
 
 /** Results that depend on a preferred workspace have their own key. */
-const keyOf = (id: AccountId, prefer?: SlackTeamId) =>
+const personKey = (id: AccountId, prefer?: SlackTeamId) =>
   prefer === undefined ? `person:${keyPart(id)}` : `person:${keyPart(id)}#${prefer}`;
-const MATCH = 'slack-user:';
-const matchKey = ({ team, user }: SlackPair) => `${MATCH}${keyPart(`${team}:${user}`)}`;
+const MATCH_PREFIX = 'slack-user:';
+const matchKey = ({ team, user }: SlackPair) => `${MATCH_PREFIX}${keyPart(`${team}:${user}`)}`;
 
-/** Caches the Slack user of each account: matches for a day, misses for an hour. Stores no email addresses. */
+/** In every method, `prefer` is the workspace to reach people in if possible, and `teams` are workspace IDs. */
 export function createPersonCache({ store, clock }: { store: Pick<Store, 'getMany' | 'setMany'>; clock: Clock }) {
   /**
    * If a workspace is preferred, this also includes the general entry, which may already name a user in that workspace.
    */
   const refs = (ids: readonly AccountId[], prefer?: SlackTeamId): readonly StoreRef[] => [
-    ...ids.map((id) => ({ key: keyOf(id) })),
-    ...(prefer === undefined ? [] : ids.map((id) => ({ key: keyOf(id, prefer) }))),
+    ...ids.map((id) => ({ key: personKey(id) })),
+    ...(prefer === undefined ? [] : ids.map((id) => ({ key: personKey(id, prefer) }))),
   ];
 
   /**
@@ -89,13 +96,12 @@ export function createPersonCache({ store, clock }: { store: Pick<Store, 'getMan
   ) {
     const at = clock.now();
     const people = ids.flatMap((id) => {
-      const plain = fromCache(values.get(keyOf(id)), teams, at);
-      if (prefer === undefined) return plain;
-      const preferred = fromCache(values.get(keyOf(id, prefer)), teams, at);
+      const general = fromCache(values.get(personKey(id)), teams, at);
+      if (prefer === undefined) return general;
+      const preferred = fromCache(values.get(personKey(id, prefer)), teams, at);
+      if (preferred.length > 0) return preferred;
       // A miss comes from a search in every workspace, so it holds for any preference.
-      return preferred.length > 0
-        ? preferred
-        : plain.filter(({ slack }) => slack.type !== 'user' || slack.team === prefer);
+      return general.filter(({ slack }) => slack.type !== 'user' || slack.team === prefer);
     });
     return new Map(people.map((person) => [person.accountId, person]));
   }
@@ -104,9 +110,12 @@ export function createPersonCache({ store, clock }: { store: Pick<Store, 'getMan
     const at = clock.now();
     const hits = people.filter(({ slack }) => slack.type === 'user');
     const misses = people.filter(({ slack }) => slack.type === 'none' && isMiss(slack.reason));
-    const toEntries = (some: readonly Person[], seconds: number) =>
-      some.map((each) => ({ key: keyOf(each.accountId, prefer), value: toCached(each, teams, at + seconds * 1_000) }));
-    const expiresAt = at + ACCOUNT_SECONDS * 1_000;
+    const toEntries = (group: readonly Person[], seconds: number) =>
+      group.map((person) => ({
+        key: personKey(person.accountId, prefer),
+        value: toCached(person, teams, at + seconds * 1_000),
+      }));
+    const expiresAt = at + TRUSTED_MATCH_SECONDS * 1_000;
     const matches = people.flatMap(({ accountId, slack }) =>
       slack.type === 'user' ? [{ key: matchKey(slack), value: { v: 1, account: accountId, expiresAt } }] : [],
     );
@@ -130,12 +139,12 @@ export function createPersonCache({ store, clock }: { store: Pick<Store, 'getMan
     const found = cachedAccount.safeParse(values.get(matchKey(pair)));
     if (!found.success || found.data.expiresAt <= clock.now()) return undefined;
     const { account } = found.data;
-    const present = cachedPerson.safeParse((await store.getMany(refs([account]))).get(keyOf(account)));
-    if (!present.success || present.data.expiresAt <= clock.now()) return account;
-    const known = present.data.pair;
-    if (known === undefined) return undefined;
+    const personEntry = cachedPerson.safeParse((await store.getMany(refs([account]))).get(personKey(account)));
+    if (!personEntry.success || personEntry.data.expiresAt <= clock.now()) return account;
+    const currentUser = personEntry.data.pair;
+    if (currentUser === undefined) return undefined;
     // A person can have users in several workspaces.
-    return known.team !== pair.team || isSamePair(known, pair) ? account : undefined;
+    return currentUser.team !== pair.team || isSamePair(currentUser, pair) ? account : undefined;
   }
 
   /** The last account matched to a Slack user, even if expired. Look it up again before trusting it. */
@@ -171,7 +180,7 @@ export function createPersonCache({ store, clock }: { store: Pick<Store, 'getMan
     const values = await store.getMany(pairs.map(refOfUser));
     const matched = pairs.flatMap((pair) => lastMatch(pair, values) ?? []);
     const people = [...new Set([...ids, ...matched])];
-    const personKeys = people.flatMap((id) => [keyOf(id), ...teams.map((team) => keyOf(id, team))]);
+    const personKeys = people.flatMap((id) => [personKey(id), ...teams.map((team) => personKey(id, team))]);
     const entries = [...personKeys, ...pairs.map(matchKey)].map((key) => ({ key, value: FORGOTTEN }));
     await write(NOT_FOUND_SECONDS, entries);
   }
@@ -203,30 +212,31 @@ export async function forgetMatches(
   store: Pick<Store, 'listPlain' | 'setMany'>,
   accounts: readonly string[],
 ): Promise<void> {
-  for (let cursor: string | undefined, more = true; more; more = cursor !== undefined) {
-    const page = await store.listPlain(MATCH, cursor);
-    const theirs = page.rows.filter(({ value }) =>
+  let cursor: string | undefined;
+  do {
+    const page = await store.listPlain(MATCH_PREFIX, cursor);
+    const matches = page.rows.filter(({ value }) =>
       accounts.includes(cachedAccount.safeParse(value).data?.account ?? ''),
     );
     await store.setMany(
-      theirs.map(({ key }) => ({ key, value: FORGOTTEN })),
+      matches.map(({ key }) => ({ key, value: FORGOTTEN })),
       NOT_FOUND_SECONDS,
     );
     cursor = page.cursor;
-  }
+  } while (cursor !== undefined);
 }
 
-const isMiss = (reason: string) => MISSES.some((each) => each === reason);
-const listOf = (teams: readonly string[]) => [...teams].sort().join(' ');
+const isMiss = (reason: string) => MISSES.some((miss) => miss === reason);
+const workspaceSetKey = (teams: readonly string[]) => [...teams].sort().join(' ');
 
-/** Entries written by an older version are treated as cache misses. */
+/** Returns the cached person as a list of one, or an empty list if the entry is unreadable or no longer valid. */
 function fromCache(value: unknown, teams: readonly string[], at: Instant): readonly Person[] {
   const parsed = cachedPerson.safeParse(value);
   if (!parsed.success || parsed.data.expiresAt <= at) return [];
   const { accountId, name, timeZone, pair, missing } = parsed.data;
   const person = { accountId, name, timeZone };
   if (pair !== undefined) return teams.includes(pair.team) ? [{ ...person, slack: { type: 'user', ...pair } }] : [];
-  if (missing === undefined || missing.workspaces !== listOf(teams)) return [];
+  if (missing === undefined || missing.workspaces !== workspaceSetKey(teams)) return [];
   return [{ ...person, slack: { type: 'none', reason: missing.reason } }];
 }
 
@@ -237,5 +247,5 @@ const toCached = ({ accountId, name, timeZone, slack }: Person, teams: readonly 
   name,
   timeZone,
   ...(slack.type === 'user' ? { pair: { team: slack.team, user: slack.user } } : {}),
-  ...(slack.type === 'none' ? { missing: { reason: slack.reason, workspaces: listOf(teams) } } : {}),
+  ...(slack.type === 'none' ? { missing: { reason: slack.reason, workspaces: workspaceSetKey(teams) } } : {}),
 });

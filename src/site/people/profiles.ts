@@ -16,7 +16,7 @@ export type Profile = {
   readonly timeZone?: string;
 };
 
-const profile = z.object({
+const storedProfile = z.object({
   accountId: z.pipe(z.string(), z.transform(toAccountId)),
   name: z.string(),
   active: z.boolean(),
@@ -39,26 +39,26 @@ export function createProfiles({
   clock: Clock;
   jira: Pick<Jira, 'fetchProfiles'>;
 }) {
-  const cache = createCache<Profile>({ store, clock }, profile, DAY_MS);
+  const cache = createCache<Profile>({ store, clock }, storedProfile, DAY_MS);
 
   /** Omits unknown accounts. Throws if Jira does not respond. `maxAgeMs` limits the age of cached profiles. */
   async function fetchByIds(ids: readonly AccountId[], maxAgeMs?: number): Promise<ReadonlyMap<AccountId, Profile>> {
     const wanted = [...new Set(ids)];
-    const known = await loadCached(wanted, maxAgeMs);
-    const knownIds = new Set(known.map(({ accountId }) => accountId));
-    const asked = await fetchAndCache(wanted.filter((id) => !knownIds.has(id)));
-    return new Map([...known, ...asked].map((each) => [each.accountId, each]));
+    const cached = await loadCached(wanted, maxAgeMs);
+    const cachedIds = new Set(cached.map(({ accountId }) => accountId));
+    const fetched = await fetchAndCache(wanted.filter((id) => !cachedIds.has(id)));
+    return new Map([...cached, ...fetched].map((profile) => [profile.accountId, profile]));
   }
 
   /** Returns only the cached profiles, and never calls Jira. */
   async function loadCached(ids: readonly AccountId[], maxAgeMs?: number): Promise<readonly Profile[]> {
-    return (await cache.get(ids.map(keyOf), maxAgeMs)).filter((each) => each !== undefined);
+    return (await cache.get(ids.map(keyOf), maxAgeMs)).filter((profile) => profile !== undefined);
   }
 
   async function fetchAndCache(ids: readonly AccountId[]): Promise<readonly Profile[]> {
     if (ids.length === 0) return [];
     const profiles = (await inParallel(MAX_CONCURRENT, inChunks(BATCH_SIZE, ids), jira.fetchProfiles)).flat();
-    await cache.put(profiles.map((each) => [keyOf(each.accountId), each]));
+    await cache.put(profiles.map((profile) => [keyOf(profile.accountId), profile]));
     return profiles;
   }
 
@@ -67,8 +67,9 @@ export function createProfiles({
     maxAgeMs?: number,
     { withCustomers = false }: AccountKinds = {},
   ): Promise<ReadonlyMap<AccountId, boolean>> {
-    const counts = ({ active, isCustomer = false }: Profile): boolean => active || (withCustomers && isCustomer);
-    return new Map([...(await fetchByIds(ids, maxAgeMs))].map(([id, each]) => [id, counts(each)]));
+    const countsAsActive = ({ active, isCustomer = false }: Profile): boolean =>
+      active || (withCustomers && isCustomer);
+    return new Map([...(await fetchByIds(ids, maxAgeMs))].map(([id, profile]) => [id, countsAsActive(profile)]));
   }
 
   async function findCustomers(ids: readonly AccountId[]): Promise<readonly AccountId[]> {

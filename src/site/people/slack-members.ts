@@ -42,11 +42,11 @@ export async function fetchMemberList(
 
 /** Deactivated members may share an email with an active one, so active members are added last and win. */
 function toMemberList(members: readonly SlackMember[], team: SlackTeamId, complete: boolean): MemberList {
-  const bestLast = [...members].sort((one, other) => rankOf(one, team) - rankOf(other, team));
+  const bestLast = [...members].sort((a, b) => rankOf(a, team) - rankOf(b, team));
   const byEmail = new Map(
-    bestLast.flatMap((each) => (each.email === undefined ? [] : [[normalizeEmail(each.email), each] as const])),
+    bestLast.flatMap((member) => (member.email === undefined ? [] : [[normalizeEmail(member.email), member] as const])),
   );
-  const ids = new Map(members.map((each) => [each.id, each]));
+  const ids = new Map(members.map((member) => [member.id, member]));
   return { complete, byEmail: (email) => byEmail.get(normalizeEmail(email)), byId: (user) => ids.get(user) };
 }
 

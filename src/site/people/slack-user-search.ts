@@ -29,6 +29,7 @@ export function createSlackUserSearch({ store, clock, log, links }: Deps) {
   /** The time zones of the users that this invocation has found. */
   const zones = new Map<string, string | undefined>();
 
+  /** Accepts or rejects a member whose email matches, and notes their time zone for `zoneOf`. */
   function toLookup(member: SlackMember | undefined, { team }: SearchedWorkspace): SlackLookup {
     if (member === undefined) return { type: 'none', reason: 'no-slack-user' };
     zones.set(slackUserKey({ team, user: member.id }), member.timeZone);
@@ -36,12 +37,15 @@ export function createSlackUserSearch({ store, clock, log, links }: Deps) {
     return reason === undefined ? { type: 'user', team, user: member.id } : { type: 'none', reason };
   }
 
-  /** For linked users, whom no search finds. A crowd is skipped, because clicks depend on the same limit in Slack. */
-  async function fetchZones(all: readonly SearchedWorkspace[], users: readonly SlackPair[]): Promise<void> {
+  /**
+   * Fetches the time zones of linked users, who aren't searched by email. Does nothing for a large group, because those
+   * calls would use up a rate limit in Slack that clicks depend on.
+   */
+  async function fetchZones(workspaces: readonly SearchedWorkspace[], users: readonly SlackPair[]): Promise<void> {
     if (users.length > LOOKUPS_AT_ONCE) return;
     await inParallel(LOOKUPS_AT_ONCE, users, async (pair) => {
       try {
-        const member = await all.find(({ team }) => team === pair.team)?.fetchUser(pair.user, TIMEOUT_MS.modal);
+        const member = await workspaces.find(({ team }) => team === pair.team)?.fetchUser(pair.user, TIMEOUT_MS.modal);
         zones.set(slackUserKey(pair), member?.timeZone);
       } catch (error) {
         log.info('slack-time-zone-unknown', describeError(error));
@@ -60,11 +64,11 @@ export function createSlackUserSearch({ store, clock, log, links }: Deps) {
   }
 
   async function findByEmail(workspace: SearchedWorkspace, wanted: readonly Lookup[]): Promise<SlackLookups> {
-    const reaches = await search(workspace, wanted);
-    const found = [...reaches.values()].flatMap((reach) => (reach?.type === 'user' ? [reach] : []));
-    if (found.length === 0) return reaches;
+    const results = await search(workspace, wanted);
+    const found = [...results.values()].flatMap((result) => (result?.type === 'user' ? [result] : []));
+    if (found.length === 0) return results;
     const linked = await links.loadByUsers(found);
-    return new Map([...reaches].map(([id, reach]) => [id, unlessLinkedElsewhere(id, reach, linked)]));
+    return new Map([...results].map(([id, result]) => [id, unlessLinkedElsewhere(id, result, linked)]));
   }
 
   async function search(workspace: SearchedWorkspace, wanted: readonly Lookup[]): Promise<SlackLookups> {
@@ -76,29 +80,29 @@ export function createSlackUserSearch({ store, clock, log, links }: Deps) {
   async function searchMemberList(workspace: SearchedWorkspace, wanted: readonly Lookup[]): Promise<SlackLookups> {
     await listState.markReading(workspace.team);
     const list = await fetchMembers(workspace, wanted);
-    if ('reach' in list) return new Map(wanted.map(({ accountId }) => [accountId, list.reach]));
+    if ('failure' in list) return new Map(wanted.map(({ accountId }) => [accountId, list.failure]));
 
     const { team } = workspace;
-    const found = new Map(wanted.map((each) => [each.accountId, list.byEmail(each.email)]));
+    const found = new Map(wanted.map((person) => [person.accountId, list.byEmail(person.email)]));
     const missing = wanted.filter(({ accountId }) => found.get(accountId) === undefined);
     const isIncomplete = !list.complete && missing.length > 0;
     if (isIncomplete) await listState.markTooLarge(team);
-    const others = isIncomplete ? await lookUpEach(workspace, missing) : [];
+    const lookedUp = isIncomplete ? await lookUpEach(workspace, missing) : [];
     const listed = wanted.map(({ accountId }) => [accountId, toLookup(found.get(accountId), workspace)] as const);
-    return new Map([...listed, ...others]);
+    return new Map([...listed, ...lookedUp]);
   }
 
   async function fetchMembers(
     workspace: SearchedWorkspace,
     wanted: readonly Lookup[],
-  ): Promise<MemberList | { reach: SlackLookup | undefined }> {
+  ): Promise<MemberList | { failure: SlackLookup | undefined }> {
     const isFound = (roster: MemberList, { email }: Lookup) =>
       toLookup(roster.byEmail(email), workspace).type === 'user';
     try {
-      return await fetchMemberList(workspace, (roster) => wanted.every((each) => isFound(roster, each)));
+      return await fetchMemberList(workspace, (roster) => wanted.every((person) => isFound(roster, person)));
     } catch (error) {
       log.warn('slack-member-list-failed', { people: wanted.length, ...describeError(error) });
-      return { reach: toFailedLookup(error) };
+      return { failure: toFailedLookup(error) };
     }
   }
 
@@ -132,7 +136,7 @@ const storedListState = z.object({
 
 /** How long other invocations wait while the list is being read. */
 const READING_MS = 5_000;
-const LARGE_MS = 24 * 3_600_000;
+const TOO_LARGE_FOR_MS = 24 * 3_600_000;
 const DAY_SECONDS = 24 * 3_600;
 
 const listStateKey = (team: SlackTeamId) => `people-pause:${keyPart(team)}`;
@@ -159,6 +163,6 @@ export function createMemberListState({ store, clock }: { store: Pick<Store, 'ge
 
     /** Also clears `largeUntil`. That is safe, because the list is read only after that time has passed. */
     markReading: (team: SlackTeamId): Promise<void> => put(team, { readingUntil: clock.now() + READING_MS }),
-    markTooLarge: (team: SlackTeamId): Promise<void> => put(team, { largeUntil: clock.now() + LARGE_MS }),
+    markTooLarge: (team: SlackTeamId): Promise<void> => put(team, { largeUntil: clock.now() + TOO_LARGE_FOR_MS }),
   };
 }

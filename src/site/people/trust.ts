@@ -14,6 +14,12 @@ import { accountKey, linkRef, parseEnd, userKey, wasUnlinked } from './links';
 import type { PersonCache } from './person-cache';
 import type { SearchedWorkspace } from './slack-members';
 
+/**
+ * Before a person acts from Slack, Baton finds their Atlassian account, and how sure it is of that: its "trust". From
+ * strongest to weakest, the person linked the two (`verified`), an `admin` did, or there is an `email-match`.
+ * `createSlackIdentity` works this out with the two parts below it: the site's minimum trust, and the email matcher.
+ */
+
 /** Kept low, because a person is waiting for the response to their click. */
 const MAX_LOOKUPS = 10;
 
@@ -39,39 +45,49 @@ type Deps = {
 
 /** Identifies the person behind an action in Slack. */
 export function createSlackIdentity({ store, cache, find, emailMatcher, setting }: Deps) {
+  /** The latest wait that Slack or Jira has asked for in this invocation. */
   let retryAfterMs: number | undefined;
 
+  /** Tries the Slack user's link, then their cached match, and then a search. */
   async function findAccount(pair: SlackPair, among: readonly AccountId[] = []): Promise<FoundAccount> {
     const key = userKey(pair);
     const values = await store.getMany([linkRef(key), cache.refOfUser(pair)]);
-    const end = parseEnd(key, values.get(key));
-    if (end.link !== undefined) return ok({ account: end.link.account, link: end.link });
-    const known = wasUnlinked(end) ? undefined : await cache.loadMatchedAccount(pair, values);
-    return known === undefined ? searchAccount(pair, values, among) : ok({ account: known });
+    const userEnd = parseEnd(key, values.get(key));
+    if (userEnd.link !== undefined) return ok({ account: userEnd.link.account, link: userEnd.link });
+    const cachedAccount = wasUnlinked(userEnd) ? undefined : await cache.loadMatchedAccount(pair, values);
+    return cachedAccount === undefined ? searchAccount(pair, values, among) : ok({ account: cachedAccount });
   }
 
-  /** Looks up people whose cached match has expired or is missing, before treating them as unknown. */
+  /**
+   * Checks the likely accounts first: the expired match if there is one, or else the caller's candidates. Then searches
+   * Jira by email, unless that has recently found no one.
+   */
   async function searchAccount(
     pair: SlackPair,
     values: ReadonlyMap<string, unknown>,
     among: readonly AccountId[],
   ): Promise<FoundAccount> {
     const lastMatch = cache.lastMatch(pair, values);
-    const asked = await searchAmong(pair, lastMatch === undefined ? among : [lastMatch]);
-    if (asked.ok || cache.isKnownMiss(pair, values)) return asked;
-    if (lastMatch !== undefined && asked.error === 'still-looking') return asked;
-    const found = await searchByEmail(pair);
-    return found.ok || found.error === 'still-looking' ? found : asked;
+    const amongLikely = await searchAmong(pair, lastMatch === undefined ? among : [lastMatch]);
+    if (amongLikely.ok || cache.isKnownMiss(pair, values)) return amongLikely;
+    const mayStillConfirmLastMatch = lastMatch !== undefined && amongLikely.error === 'still-looking';
+    if (mayStillConfirmLastMatch) return amongLikely;
+
+    const byEmail = await searchByEmail(pair);
+    if (byEmail.ok || byEmail.error === 'still-looking') return byEmail;
+    // The first search may be unfinished, so its error counts.
+    return amongLikely;
   }
 
-  async function searchAmong(pair: SlackPair, sought: readonly AccountId[]): Promise<FoundAccount> {
-    if (sought.length === 0 || sought.length > MAX_LOOKUPS) return err('not-linked');
-    const people = await find(sought, pair.team);
+  /** Looks up the Slack user of each candidate, and returns the candidate whose user is `pair`. */
+  async function searchAmong(pair: SlackPair, candidates: readonly AccountId[]): Promise<FoundAccount> {
+    if (candidates.length === 0 || candidates.length > MAX_LOOKUPS) return err('not-linked');
+    const people = await find(candidates, pair.team);
     const found = [...people.values()].find(({ slack }) => slack.type === 'user' && isSamePair(slack, pair));
     if (found !== undefined) return ok({ account: found.accountId });
     for (const { slack } of people.values()) if (slack.type === 'unresolved') retryAfterMs = slack.retryAfterMs;
-    const isSure = sought.every((id) => (people.get(id)?.slack.type ?? 'unresolved') !== 'unresolved');
-    return err(isSure ? 'not-linked' : 'still-looking');
+    const areAllAnswered = candidates.every((id) => (people.get(id)?.slack.type ?? 'unresolved') !== 'unresolved');
+    return err(areAllAnswered ? 'not-linked' : 'still-looking');
   }
 
   /** Finds the account by the Slack user's email, then confirms that the account maps back to the same Slack user. */
@@ -120,16 +136,18 @@ export function createSlackIdentity({ store, cache, find, emailMatcher, setting 
         mayAct: setting.mayAct(stored),
       };
     }
-    const [mine, theirs] = [accountKey(account), userKey(pair)];
-    const values = await store.getMany([setting.ref, linkRef(mine), linkRef(theirs)]);
-    const end = parseEnd(theirs, values.get(theirs));
+    const accountRowKey = accountKey(account);
+    const userRowKey = userKey(pair);
+    const values = await store.getMany([setting.ref, linkRef(accountRowKey), linkRef(userRowKey)]);
+    const userEnd = parseEnd(userRowKey, values.get(userRowKey));
     const trust = trustBetween(account, pair, {
-      ofAccount: parseEnd(mine, values.get(mine)).link,
-      ofUser: end.link,
-      wasUnlinked: wasUnlinked(end),
+      ofAccount: parseEnd(accountRowKey, values.get(accountRowKey)).link,
+      ofUser: userEnd.link,
+      wasUnlinked: wasUnlinked(userEnd),
     });
     const mayAct = setting.mayAct(values);
     if (trust !== 'address-only') return { trust, mayAct };
+    // The Slack user's link was removed, so only their current email can confirm the account.
     return { trust: (await emailMatcher.matches(account, pair)) ? 'email-match' : undefined, mayAct };
   }
 
@@ -156,7 +174,7 @@ const actTrustSetting = defineDocument({
   attributes: { list: 'none', since: 0 },
 });
 
-const RECORD = 'link-settings';
+const AUDIT_RECORD = 'link-settings';
 
 type ActTrustDeps = {
   store: Pick<Store, 'getEntity' | 'createEntity' | 'commit'>;
@@ -167,12 +185,12 @@ type ActTrustDeps = {
 /** The setting for how well people must be identified before they may act from Slack. */
 export function createActTrustStore({ store, clock, correlation }: ActTrustDeps) {
   async function trySaving(actTrust: Trust, actor: AccountId): Promise<boolean> {
-    const present = await actTrustSetting.load(store);
-    if (present.data.actTrust === actTrust) return true;
-    const event = { type: 'act-trust.changed', before: present.data.actTrust, after: actTrust };
-    const about = { record: RECORD, sequence: sequenceOf(present), at: clock.now(), actor, correlation };
-    const entry = toAuditWrite({ ...about, list: 'settings', event });
-    return actTrustSetting.save(store, { ...present, data: { v: 1, actTrust } }, [entry]);
+    const stored = await actTrustSetting.load(store);
+    if (stored.data.actTrust === actTrust) return true;
+    const event = { type: 'act-trust.changed', before: stored.data.actTrust, after: actTrust };
+    const auditFields = { record: AUDIT_RECORD, sequence: sequenceOf(stored), at: clock.now(), actor, correlation };
+    const entry = toAuditWrite({ ...auditFields, list: 'settings', event });
+    return actTrustSetting.save(store, { ...stored, data: { v: 1, actTrust } }, [entry]);
   }
 
   return {
@@ -181,7 +199,7 @@ export function createActTrustStore({ store, clock, correlation }: ActTrustDeps)
       await retryOnConflict('setting of who may act', async () => (await trySaving(actTrust, by)) || undefined);
     },
     ref: actTrustSetting.ref,
-    /** Reads the setting from values that were loaded with `ref`. */
+    /** The minimum trust and all stronger levels. `values` must have been loaded with `ref`. */
     mayAct: (values: ReadonlyMap<string, unknown>): readonly Trust[] =>
       TRUSTS.slice(0, TRUSTS.indexOf(actTrustSetting.from(values).data.actTrust) + 1),
   };
@@ -202,7 +220,7 @@ export function createEmailMatcher({ jira, workspaces }: EmailMatcherDeps) {
     team,
     user,
   }: SlackPair): Promise<{ email: string; name: string | undefined } | undefined> {
-    const workspace = (await workspaces()).find((each) => each.team === team);
+    const workspace = (await workspaces()).find((candidate) => candidate.team === team);
     const member = await workspace?.fetchUser(user);
     const isPerson = member !== undefined && mismatchOf(member, team) === undefined;
     if (!isPerson || member.email === undefined) return undefined;
@@ -217,9 +235,9 @@ export function createEmailMatcher({ jira, workspaces }: EmailMatcherDeps) {
 
   async function fetchAccount(pair: SlackPair): Promise<AccountId | undefined> {
     const found = await fetchIdentity(pair);
-    return found === undefined
-      ? undefined
-      : (await import('./account-search')).findAccountByEmail(jira, found.email, async () => found.name);
+    if (found === undefined) return undefined;
+    const { findAccountByEmail } = await import('./account-search');
+    return findAccountByEmail(jira, found.email, async () => found.name);
   }
 
   return { matches, fetchIdentity, fetchAccount };
