@@ -7,6 +7,12 @@ import type { Access, AccessFinding, UnknownAccessReason } from '../core/access'
 import type { Subject } from '../core/model';
 import { checkAccessByLists, type PageReaderDeps } from './page-readers';
 
+/**
+ * Finds out whether a person can open a subject when Baton can't read it as them, as after a click in Slack. The answer
+ * is `yes` only for an active account that the product's permissions admit. If Baton isn't allowed to find out, it is
+ * `unknown`, which callers treat as no access.
+ */
+
 type Deps = PageReaderDeps & {
   jira: Pick<Jira, 'mayView' | 'mayBrowseUsers' | 'fetchProfiles' | 'fetchWorkItemAsApp'>;
   confluence: Pick<Confluence, 'mayRead'>;
@@ -23,7 +29,6 @@ export type SubjectAccess = {
 /** Like `fetchAccess`, but returns the reason instead of `unknown`. */
 export type AccessDiagnosis = { diagnose(subject: Subject, account: AccountId): Promise<AccessFinding> };
 
-/** Finds out who may see a subject when Baton can't read it as that person. */
 export function createSubjectAccess(deps: Deps): SubjectAccess & AccessDiagnosis {
   const { jira, confluence } = deps;
 
@@ -31,46 +36,56 @@ export function createSubjectAccess(deps: Deps): SubjectAccess & AccessDiagnosis
     (await jira.fetchProfiles([account])).some(({ accountId, active }) => accountId === account && active);
 
   /**
-   * Jira's search takes a key, not an ID. An old key normally still finds the work item; if it doesn't, this retries
-   * with the current key.
+   * Asks Jira's search for the people who can view a work item. Undefined if Baton can't see the work item itself. The
+   * search takes a key, not an ID, so if an old key finds nothing, this retries with the current one.
    */
-  async function isListed({ id, key }: Subject, account: AccountId): Promise<boolean | undefined> {
+  async function isListedAsViewer({ id, key }: Subject, account: AccountId): Promise<boolean | undefined> {
     const answer = await jira.mayView(key, account);
     if (answer !== undefined) return answer;
-    const present = await jira.fetchWorkItemAsApp(id, ['security']);
-    return present && jira.mayView(present.key, account);
+    const workItem = await jira.fetchWorkItemAsApp(id, ['security']);
+    if (workItem === undefined) return undefined;
+    return jira.mayView(workItem.key, account);
   }
 
   async function checkWorkItemAccess(subject: Subject, account: AccountId): Promise<AccessFinding> {
-    const listed = await isListed(subject, account);
+    const listed = await isListedAsViewer(subject, account);
     if (listed === undefined) return 'subject-hidden';
     if (listed) return 'yes';
-    return (await jira.mayBrowseUsers()) || !(await isActive(account)) ? 'no' : 'users-hidden';
+    if (await jira.mayBrowseUsers()) return 'no';
+    // Without "Browse users and groups", the search lists no one. Only a deactivated account is then a sure "no".
+    return (await isActive(account)) ? 'users-hidden' : 'no';
   }
 
   /** Checks that the account is active too, because deactivated people keep their permissions in Confluence. */
   async function checkPageAccess({ id }: Subject, account: AccountId): Promise<AccessFinding> {
-    const asking = confluence.mayRead(id, account);
-    if (!(await alongside(isActive(account), asking))) return 'no';
-    const mayRead = await asking;
-    if (mayRead === undefined) return checkAccessByLists(deps, id, account);
+    const permissionCheck = confluence.mayRead(id, account);
+    // Both requests go out together. A failed permission check matters only if the account is active.
+    const isAccountActive = await alongside(isActive(account), permissionCheck);
+    if (!isAccountActive) return 'no';
+    const mayRead = await permissionCheck;
+    const isCheckRefused = mayRead === undefined;
+    if (isCheckRefused) return checkAccessByLists(deps, id, account);
     return mayRead ? 'yes' : 'no';
   }
 
   async function isUnrestricted({ kind, id }: Subject): Promise<boolean> {
     if (kind === 'page') return (await confluence.fetchViewRestrictions(id)).length === 0;
-    const found = await jira.fetchWorkItemAsApp(id, ['security']);
-    return found !== undefined && (found.fields.security ?? null) === null;
+    const workItem = await jira.fetchWorkItemAsApp(id, ['security']);
+    if (workItem === undefined) return false;
+    const securityLevel = workItem.fields.security;
+    return securityLevel === undefined || securityLevel === null;
   }
 
-  const diagnose: AccessDiagnosis['diagnose'] = (subject, account) =>
-    (subject.kind === 'page' ? checkPageAccess : checkWorkItemAccess)(subject, account).catch(toUnknownReason);
+  function diagnose(subject: Subject, account: AccountId): Promise<AccessFinding> {
+    const checkAccess = subject.kind === 'page' ? checkPageAccess : checkWorkItemAccess;
+    return checkAccess(subject, account).catch(toUnknownReason);
+  }
 
   return {
     diagnose,
     async fetchAccess(subject, account) {
-      const found = await diagnose(subject, account);
-      return found === 'yes' || found === 'no' ? found : 'unknown';
+      const finding = await diagnose(subject, account);
+      return finding === 'yes' || finding === 'no' ? finding : 'unknown';
     },
     isOpen: async (subject) => (await isUnrestricted(subject).catch(toUnknownReason)) === true,
   };

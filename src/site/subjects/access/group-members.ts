@@ -13,11 +13,11 @@ export async function expandGroups<Person>(
   fetchMembers: (group: string) => Promise<readonly Person[] | undefined>,
 ): Promise<readonly Person[] | undefined> {
   const people = new Set(users);
-  for (const some of inChunks(GROUPS_AT_ONCE, [...new Set(groups)])) {
+  for (const chunk of inChunks(GROUPS_AT_ONCE, [...new Set(groups)])) {
     if (people.size > limit) break;
-    for (const members of await inParallel(GROUPS_AT_ONCE, some, fetchMembers)) {
+    for (const members of await inParallel(GROUPS_AT_ONCE, chunk, fetchMembers)) {
       if (members === undefined) return undefined;
-      for (const each of members) people.add(each);
+      for (const member of members) people.add(member);
     }
   }
   return people.size > limit ? undefined : [...people];

@@ -40,7 +40,7 @@ export function createViewerReads(
     fetchWorkItemAsUser: async (id) => ifVisible(await jira.fetchWorkItemAsApp(id)),
     async fetchWorkItemsAsUser(ids, fields) {
       const checked = await inParallel(MAX_CONCURRENT, await jira.fetchWorkItems(ids, fields), ifVisible);
-      return checked.filter((each) => each !== undefined);
+      return checked.filter((item) => item !== undefined);
     },
   };
 }
@@ -53,5 +53,6 @@ export const createMissingSubjectAccessCheck =
   ({ fetchAccess }: Pick<SubjectAccess, 'fetchAccess'>): MissingSubjectAccessCheck =>
   async ({ accountId, product }, subject) => {
     const wasReadAsApp = product === 'confluence' && subject.kind === 'work-item';
-    return wasReadAsApp && (await fetchAccess(subject, accountId)) !== 'no' ? 'unknown' : 'no';
+    if (!wasReadAsApp) return 'no';
+    return (await fetchAccess(subject, accountId)) === 'no' ? 'no' : 'unknown';
   };

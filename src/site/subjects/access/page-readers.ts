@@ -10,11 +10,16 @@ export type PageReaderDeps = {
   lists: Pick<PeopleLists, 'fetchSpaceHolders' | 'fetchGroups'>;
 };
 
-/** Whether a license puts a person in a class. Confluence doesn't reliably tell the app which members are admins. */
+/**
+ * A space can admit a whole class of people. This says whether a license puts a person in a class, and has no entry
+ * where that is unknown: Confluence doesn't reliably tell the app which members are admins.
+ */
 const ACCESS_CLASSES = new Map<string, Partial<Record<License, boolean>>>([
   ['ALL_LICENSED_USERS', { member: true, guest: false }],
   ['ALL_PRODUCT_ADMINS', { guest: false }],
 ]);
+
+const SKIP_CACHE = 0;
 
 /**
  * Works out access to a page from its restrictions and its current space. Used when Confluence refuses to check access.
@@ -31,18 +36,31 @@ export async function checkAccessByLists(
   ]);
   if (license === 'none') return 'no';
 
-  async function find(maxAgeMs?: number): Promise<AccessFinding> {
-    const ownGroups = lazily(() => lists.fetchGroups(account, maxAgeMs));
-    const isIn = async ({ users, groups }: ViewRestriction): Promise<boolean> =>
-      users.includes(account) || (groups.length > 0 && (await ownGroups()).some((id) => groups.includes(id)));
+  async function checkLists(maxGroupAgeMs?: number): Promise<AccessFinding> {
+    const fetchPersonGroups = lazily(() => lists.fetchGroups(account, maxGroupAgeMs));
+    const includesPerson = async ({ users, groups }: ViewRestriction): Promise<boolean> =>
+      users.includes(account) || (groups.length > 0 && (await fetchPersonGroups()).some((id) => groups.includes(id)));
 
-    if ((await Promise.all(restrictions.map(isIn))).includes(false)) return 'no';
-    const { others = [], isCut, ...named } = await lists.fetchSpaceHolders(spaceId, 'read-space');
-    const memberships = others.map((id) => license && ACCESS_CLASSES.get(id)?.[license]);
-    if (memberships.includes(true) || (await isIn(named))) return 'yes';
-    return isCut || memberships.includes(undefined) ? 'members-unlisted' : 'no';
+    const passesRestrictions = await Promise.all(restrictions.map(includesPerson));
+    if (passesRestrictions.includes(false)) return 'no';
+
+    // `others` are the access classes, roles, and teams that may read the space. Confluence doesn't list their members.
+    const {
+      others = [],
+      isCut: isListIncomplete,
+      ...usersAndGroups
+    } = await lists.fetchSpaceHolders(spaceId, 'read-space');
+    const memberships = others.map((id) => isInAccessClass(id, license));
+    if (memberships.includes(true) || (await includesPerson(usersAndGroups))) return 'yes';
+    const mayBeUnlistedReader = isListIncomplete || memberships.includes(undefined);
+    return mayBeUnlistedReader ? 'members-unlisted' : 'no';
   }
 
   // A person's cached groups can grant access, but they are read again before a denial.
-  return (await find()) === 'yes' ? 'yes' : find(0);
+  if ((await checkLists()) === 'yes') return 'yes';
+  return checkLists(SKIP_CACHE);
 }
+
+/** Undefined if Baton can't tell, as for any role or team. */
+const isInAccessClass = (id: string, license: License | undefined): boolean | undefined =>
+  license === undefined ? undefined : ACCESS_CLASSES.get(id)?.[license];

@@ -18,7 +18,8 @@ type Deps = {
   confluence: Pick<Confluence, 'fetchPermissionHolders'>;
 };
 
-const cached = z.object({
+/** Every kind of list is cached in this shape. `isCut` marks one that was too long to read. */
+const cacheEntry = z.object({
   list: z.object({
     users: z.array(z.pipe(z.string(), z.transform(toAccountId))),
     groups: z.array(z.string()),
@@ -30,44 +31,52 @@ const cached = z.object({
 /** Kept short, because a person's groups determine whether a message to them may name the subject. */
 const GROUPS_OF_PERSON_MS = 600_000;
 
-/** Each member costs two REST points. Beyond this number, a person's own groups are usually the shorter list. */
-const LARGE_GROUP = 10;
+/**
+ * Each entry of a list costs REST points. A group with more members than this is usually longer than the list of one
+ * person's groups.
+ */
+const TYPICAL_GROUPS_PER_PERSON = 10;
+const ONE_AT_A_TIME = 1;
 
-/** As the age of a space's permissions: takes whatever is cached, and never asks Confluence. */
+/** Pass this as `maxAgeMs` to `fetchSpaceHolders` to take whatever is cached, and never ask Confluence. */
 export const CACHED_ONLY = Number.POSITIVE_INFINITY;
 
 /** Hashed, because personal space keys contain characters that aren't allowed in store keys. */
-const keyOf = (about: readonly string[]): string =>
-  `people-list:${createHash('sha256').update(JSON.stringify(about)).digest('hex')}`;
+const keyOf = (keyParts: readonly string[]): string =>
+  `people-list:${createHash('sha256').update(JSON.stringify(keyParts)).digest('hex')}`;
 
 /**
  * Caches groups, group members, roles and space permissions. The lists are shared by all callers and are at most an
  * hour old, unless the caller sets a different limit.
  */
 export function createPeopleLists({ store, clock, jira, confluence }: Deps) {
-  const cache = createCache<{ list: Principals }>({ store, clock }, cached, DAY_MS);
+  const cache = createCache<{ list: Principals }>({ store, clock }, cacheEntry, DAY_MS);
 
+  /**
+   * Returns the cached list if it is within `maxAgeMs`, and otherwise reads it again. A list that is older than that,
+   * but under an hour old, is still used if `isStillValid` confirms it.
+   */
   async function fetchThroughCache(
-    about: readonly string[],
+    keyParts: readonly string[],
     read: () => Promise<Principals>,
     maxAgeMs = HOUR_MS,
     isStillValid?: (list: Principals) => Promise<boolean>,
   ): Promise<Principals> {
-    const key = keyOf(about);
+    const key = keyOf(keyParts);
     const stored = await store.getMany([{ key }, ERASED.ref]);
-    const masked = (list: Principals) => withoutErased(list, erasedIn(list, stored));
-    const known = cache.valueIn(stored.get(key), maxAgeMs);
-    if (known !== undefined) return masked(known.list);
+    const maskErased = (list: Principals) => withoutErased(list, erasedIn(list, stored));
+    const fresh = cache.valueIn(stored.get(key), maxAgeMs);
+    if (fresh !== undefined) return maskErased(fresh.list);
     const older = cache.valueIn(stored.get(key), HOUR_MS)?.list;
-    if (older !== undefined && (await isStillValid?.(older))) return masked(older);
+    if (older !== undefined && (await isStillValid?.(older))) return maskErased(older);
 
-    const list = masked(await read());
+    const list = maskErased(await read());
     await cache.put([[key, { list }]]);
     return list;
   }
 
   /** Lookups that run side by side share one read of a space. */
-  const reading = new Map<string, Promise<SpaceHolders>>();
+  const pendingSpaceReads = new Map<string, Promise<SpaceHolders>>();
 
   async function fetchAndCacheSpace(
     spaceId: string,
@@ -90,13 +99,14 @@ export function createPeopleLists({ store, clock, jira, confluence }: Deps) {
   ): Promise<Principals> {
     const key = keyOf(['holders', spaceId, permission]);
     const stored = await store.getMany([{ key }, ERASED.ref]);
-    const known = cache.valueIn(stored.get(key), Math.max(maxAgeMs, HOUR_MS))?.list;
-    if (known !== undefined) return withoutErased(known, erasedIn(known, stored));
+    const fresh = cache.valueIn(stored.get(key), Math.max(maxAgeMs, HOUR_MS))?.list;
+    if (fresh !== undefined) return withoutErased(fresh, erasedIn(fresh, stored));
     if (maxAgeMs === CACHED_ONLY) return { users: [], groups: [] };
 
     const read =
-      reading.get(spaceId) ?? fetchAndCacheSpace(spaceId, permission, stored).finally(() => reading.delete(spaceId));
-    reading.set(spaceId, read);
+      pendingSpaceReads.get(spaceId) ??
+      fetchAndCacheSpace(spaceId, permission, stored).finally(() => pendingSpaceReads.delete(spaceId));
+    pendingSpaceReads.set(spaceId, read);
     // A shared read that was made for another permission can lack this one.
     return (await read)[permission] ?? fetchSpaceHolders(spaceId, permission, maxAgeMs);
   }
@@ -107,8 +117,9 @@ export function createPeopleLists({ store, clock, jira, confluence }: Deps) {
   }
 
   /**
-   * Undefined if the group has more than `limit` members. If `only` is given, the list can be an hour old, but each of
-   * those people whom it names was a member within `maxAgeMs`.
+   * Returns a group's members, or undefined if they are more than `limit`. With `only`, `maxAgeMs` applies just to the
+   * membership of those people, and the rest of the list can be an hour old. For example, to confirm one approver in a
+   * group of 200, Baton reads that person's groups instead of the 200 members.
    */
   async function fetchMembers(
     group: string,
@@ -121,15 +132,17 @@ export function createPeopleLists({ store, clock, jira, confluence }: Deps) {
       return { users: users ?? [], groups: [], isCut: users === undefined };
     }
     async function areStillMembers({ users }: Principals): Promise<boolean> {
-      const named = users.filter((id) => only?.includes(id));
-      if (users.length <= LARGE_GROUP * named.length) return false;
-      return (await inParallel(1, named, (id) => fetchGroups(id, maxAgeMs))).every((groups) => groups.includes(group));
+      const membersToConfirm = users.filter((id) => only?.includes(id));
+      const isGroupCheaperToRead = users.length <= TYPICAL_GROUPS_PER_PERSON * membersToConfirm.length;
+      if (isGroupCheaperToRead) return false;
+      const groupsOfMembers = await inParallel(ONE_AT_A_TIME, membersToConfirm, (id) => fetchGroups(id, maxAgeMs));
+      return groupsOfMembers.every((groups) => groups.includes(group));
     }
     const { users, isCut } = await fetchThroughCache(
       ['group', group, String(limit)],
       read,
       maxAgeMs,
-      only && areStillMembers,
+      only === undefined ? undefined : areStillMembers,
     );
     return isCut ? undefined : users;
   }

@@ -28,20 +28,20 @@ export const createPolledAccess =
   ({ store, clock }: Pick<Ports, 'store' | 'clock'>): PolledAccess =>
   async (reader, items, ask) => {
     if (items.length === 0) return [];
-    const byKey = new Map(items.map((each) => [keyOf(reader, each), each.subject]));
+    const subjectsByKey = new Map(items.map((item) => [keyOf(reader, item), item.subject]));
     const cache = createCache({ store, clock }, granted, CACHE_MS);
-    const kept = await cache.get([...byKey.keys()]);
-    const known = [...byKey.keys()].filter((_, index) => kept[index] !== undefined);
-    const unknown = [...byKey].filter(([key]) => !known.includes(key));
-    const answers = await ask(unknown.map(([, subject]) => subject));
-    const seen = unknown.filter((_, index) => answers[index]).map(([key]) => key);
-    await cache.put(seen.map((key) => [key, {}]));
-    const visible = new Set([...known, ...seen]);
-    return items.map((each) => visible.has(keyOf(reader, each)));
+    const cacheEntries = await cache.get([...subjectsByKey.keys()]);
+    const cachedKeys = [...subjectsByKey.keys()].filter((_, index) => cacheEntries[index] !== undefined);
+    const unchecked = [...subjectsByKey].filter(([key]) => !cachedKeys.includes(key));
+    const answers = await ask(unchecked.map(([, subject]) => subject));
+    const grantedKeys = unchecked.filter((_, index) => answers[index]).map(([key]) => key);
+    await cache.put(grantedKeys.map((key) => [key, {}]));
+    const visibleKeys = new Set([...cachedKeys, ...grantedKeys]);
+    return items.map((item) => visibleKeys.has(keyOf(reader, item)));
   };
 
 /** The key includes the title, space and text, so that new content is never shown based on an earlier check. */
 function keyOf(reader: AccountId, { subject: { kind, id, container, title }, text }: DisplayedItem): string {
-  const about = JSON.stringify([reader, kind, id, container, title, text]);
-  return `visible:${createHash('sha256').update(about).digest('hex')}`;
+  const keyParts = JSON.stringify([reader, kind, id, container, title, text]);
+  return `visible:${createHash('sha256').update(keyParts).digest('hex')}`;
 }

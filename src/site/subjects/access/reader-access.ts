@@ -10,7 +10,11 @@ export async function fetchReaderAccess(
   reader: PersonId,
   principals: readonly PersonId[] = [],
 ): Promise<Access> {
-  const ask = async (id: PersonId): Promise<Access> => (isExternal(id) ? 'yes' : access.fetchAccess(subject, id));
-  const [own, theirs] = await Promise.all([ask(reader), Promise.all(principals.map(ask))]);
-  return own !== 'yes' || theirs.includes('yes') ? own : (theirs[0] ?? own);
+  // An external approver has no account to check, and was named in order to see the subject.
+  const check = async (id: PersonId): Promise<Access> => (isExternal(id) ? 'yes' : access.fetchAccess(subject, id));
+  const [readerAccess, principalsAccess] = await Promise.all([check(reader), Promise.all(principals.map(check))]);
+  if (readerAccess !== 'yes') return readerAccess;
+  if (principalsAccess.includes('yes')) return 'yes';
+  // A reader who acts for no one needs only their own access.
+  return principalsAccess[0] ?? 'yes';
 }

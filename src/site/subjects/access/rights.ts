@@ -18,6 +18,8 @@ export type AccessProof =
 
 type Deps = { access: Pick<SubjectAccess, 'fetchAccess'>; profiles: Pick<Profiles, 'fetchActiveStatus'> };
 
+const SKIP_CACHE = 0;
+
 const verified = <Id extends PersonId>(id: Id): ActorRights<Id> => ok({ id } as VerifiedActor<Id>);
 
 /** Checks a person's rights before each command, in both engines. Throws if the product doesn't respond. */
@@ -49,14 +51,14 @@ export function createRights({ access, profiles }: Deps) {
   /** Returns undefined if Jira refuses to answer. */
   async function isActive(id: AccountId, kinds?: AccountKinds): Promise<boolean | undefined> {
     try {
-      return (await profiles.fetchActiveStatus([id], 0, kinds)).get(id) === true;
+      return (await profiles.fetchActiveStatus([id], SKIP_CACHE, kinds)).get(id) === true;
     } catch (error) {
       if (error instanceof PermanentError) return undefined;
       throw error;
     }
   }
 
-  /** An outsider needs no access, and can be a portal customer. */
+  /** An outsider is an approver who may decide without access to the subject, and can be a portal customer. */
   const checkOutsiderRights = async (id: PersonId): Promise<ActorRights> =>
     isExternal(id) ? verified(id) : checkAccountRights(id, { withCustomers: true });
 

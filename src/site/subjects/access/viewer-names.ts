@@ -29,11 +29,13 @@ export const HIDDEN_SUBJECT = { 'work-item': 'A work item you can’t open', pag
 
 const MAX_CONCURRENT = 8;
 const PER_FETCH = 100;
+const PAGE_ID_OR_LINK = /(?:^|\/pages\/)(\d{1,18})(?:$|[/?#])/;
+const WORK_ITEM_KEY_OR_LINK = /(?:^|\/browse\/|selectedIssue=)([a-z]\w*-\d+)\b/i;
 
 export function createViewerNames({ jira, confluence }: Deps): ViewerNames {
   async function fetchWorkItems(ids: readonly string[]): Promise<readonly NamedSubject[]> {
-    const found = await inParallel(MAX_CONCURRENT, inChunks(PER_FETCH, ids), (some) =>
-      jira.fetchWorkItemsAsUser(some, ['summary']),
+    const found = await inParallel(MAX_CONCURRENT, inChunks(PER_FETCH, ids), (chunk) =>
+      jira.fetchWorkItemsAsUser(chunk, ['summary']),
     );
     return found.flat().map(({ id, key, fields }) => ({ kind: 'work-item', id, key, title: String(fields.summary) }));
   }
@@ -46,26 +48,26 @@ export function createViewerNames({ jira, confluence }: Deps): ViewerNames {
   return {
     async fetchVisible(subjects) {
       const idsOf = (kind: SubjectKey['kind']): string[] => [
-        ...new Set(subjects.flatMap((each) => (each.kind === kind ? [each.id] : []))),
+        ...new Set(subjects.flatMap((subject) => (subject.kind === kind ? [subject.id] : []))),
       ];
       const [items, pages] = await Promise.all([
         fetchWorkItems(idsOf('work-item')),
         inParallel(MAX_CONCURRENT, idsOf('page'), fetchPage),
       ]);
       return new Map([
-        ...[...items, ...pages].flatMap((each) => (each ? [[subjectRef(each), each] as const] : [])),
-        ...items.map((each) => [subjectRef({ ...each, id: each.key }), each] as const),
+        ...[...items, ...pages].flatMap((subject) => (subject ? [[subjectRef(subject), subject] as const] : [])),
+        ...items.map((subject) => [subjectRef({ ...subject, id: subject.key }), subject] as const),
       ]);
     },
 
     async find(text) {
-      const pageId = /(?:^|\/pages\/)(\d{1,18})(?:$|[/?#])/.exec(text)?.[1];
+      const pageId = PAGE_ID_OR_LINK.exec(text)?.[1];
       if (pageId !== undefined) {
         const found = await fetchPage(pageId);
         if (found === undefined && !(await confluence.isConnected())) throw new NotConnectedError();
         return found;
       }
-      const key = /(?:^|\/browse\/|selectedIssue=)([a-z]\w*-\d+)\b/i.exec(text)?.[1];
+      const key = WORK_ITEM_KEY_OR_LINK.exec(text)?.[1];
       return key === undefined ? undefined : (await fetchWorkItems([key.toUpperCase()]))[0];
     },
 
