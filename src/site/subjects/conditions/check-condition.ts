@@ -7,6 +7,7 @@ import { fieldOf } from '../core/fact-fields';
 import { isTranslated } from '../core/naming';
 import { MAX_DEPTH } from './condition-schema';
 
+/** A condition is a tree of `all`, `any`, and `not`. Its leaves are questions about one fact, such as the status. */
 type Question = Extract<Condition, { readonly fact: string }>;
 
 const MAX_LEAVES = 50;
@@ -14,7 +15,10 @@ const MAX_VALUES = 50;
 const MAX_VALUE_CHARS = 255;
 const FACTS = new Set(['project', 'type', 'status', 'label', 'priority', 'space']);
 
-/** Only routing rules can test approvals. */
+/**
+ * Validates a condition that an admin wrote. `field` is its path in the input, which each fault names. Only routing
+ * rules set `allowsApprovals`, which lets a question ask whether the work item is approved.
+ */
 export function checkCondition(
   field: string,
   condition: Condition,
@@ -68,7 +72,7 @@ function checkComparison(field: string, question: Question): DefinitionFaults {
         // A value with only invisible characters would match any text, so it counts as empty.
         ...checkValues(
           `${field}.values`,
-          question.values.map((value) => normalizeText(value) && value),
+          question.values.map((value) => (normalizeText(value) === '' ? '' : value)),
         ),
       ];
     case 'exists':
@@ -79,19 +83,24 @@ function checkComparison(field: string, question: Question): DefinitionFaults {
   }
 }
 
-const checkApproval = (field: string, question: Question): DefinitionFaults =>
-  faultIf(
-    question.op !== 'is' || question.values.join() !== APPROVED,
-    `${field}.${question.op === 'is' ? 'values' : 'op'}`,
+function checkApproval(field: string, question: Question): DefinitionFaults {
+  const asksIfApproved = question.op === 'is' && question.values.join() === APPROVED;
+  const wrongMember = question.op === 'is' ? 'values' : 'op';
+  return faultIf(
+    !asksIfApproved,
+    `${field}.${wrongMember}`,
     `must ask whether the approval is “${APPROVED}”. All other states count as not approved`,
   );
+}
 
-export const checkFact = (field: string, fact: string): DefinitionFaults =>
-  faultIf(
-    !FACTS.has(fact) && !(fact.startsWith('field:') && isFieldId(fact.slice('field:'.length))),
+export function checkFact(field: string, fact: string): DefinitionFaults {
+  const namesJiraField = fact.startsWith('field:') && isFieldId(fact.slice('field:'.length));
+  return faultIf(
+    !FACTS.has(fact) && !namesJiraField,
     field,
     `must be one of ${[...FACTS].join(', ')}, or field: and the id of a field`,
   );
+}
 
 const checkValues = (field: string, values: readonly string[]): DefinitionFaults => [
   ...checkCount(field, values, { min: 1, max: MAX_VALUES, one: 'value', many: 'values' }),
@@ -104,7 +113,7 @@ function depthOf(condition: Condition): number {
 
 function countLeaves(condition: Condition): number {
   const parts = partsOf(condition);
-  return 'of' in condition ? parts.reduce((sum, each) => sum + countLeaves(each), 0) : 1;
+  return 'of' in condition ? parts.reduce((sum, part) => sum + countLeaves(part), 0) : 1;
 }
 
 function partsOf(condition: Condition): readonly Condition[] {

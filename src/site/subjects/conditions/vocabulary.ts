@@ -23,6 +23,12 @@ import { createDailyCache } from '../daily-cache';
 import { findSpace, type SpaceClients } from '../reading/find-space';
 import type { PinnedJira } from '../reading/language';
 
+/**
+ * Admins write names in definitions and routing rules, such as the status "Done" or the space key SHOP. Jira translates
+ * types, statuses, priorities, and resolutions, and names and keys can change, so Baton keeps IDs next to them. This
+ * file finds those IDs, by searching Jira's lists in every language that the author may have used.
+ */
+
 type Deps = SpaceClients & {
   store: Pick<Store, 'getMany' | 'setMany'>;
   clock: Clock;
@@ -33,7 +39,8 @@ type Deps = SpaceClients & {
 };
 
 /**
- * Finds the IDs for names of types, statuses, priorities and resolutions, and for keys of spaces. `owner` is the account that saved the names.
+ * `T` is anything that contains names, such as a definition, and `mapIds` visits the names in it. `owner` is the
+ * account that saved the names.
  */
 export type Vocabulary = {
   /** Looks up the names in lists that are at most a day old, and adds the IDs it finds to the saved IDs. */
@@ -60,12 +67,12 @@ type ValueListReader = (field: TranslatedField, language: string) => Promise<Rea
 
 const foundSpace = z.nullable(z.object({ id: z.string(), key: z.string() }));
 type SpaceReader = (kind: NamedSpaces['kind'], by: 'id' | 'key', value: string) => Promise<FoundSpace | undefined>;
-type NamedSpaceFinder = (named: NamedSpaces, key: string) => Promise<FoundSpace | undefined>;
+type NamedSpaceFinder = (spaces: NamedSpaces, key: string) => Promise<FoundSpace | undefined>;
 
 export function createVocabulary({ store, clock, jira, confluence }: Deps): Vocabulary {
   const cached = createDailyCache({ store, clock });
-  const cachedForADay: typeof cached = (about, schema, read) =>
-    cached(`vocabulary:${createHash('sha256').update(about).digest('hex')}`, schema, read);
+  const cachedForADay: typeof cached = (cacheKey, schema, read) =>
+    cached(`vocabulary:${createHash('sha256').update(cacheKey).digest('hex')}`, schema, read);
 
   const siteLanguages = lazily(() =>
     Promise.all([jira.pinnedLanguage(), jira.fetchOwnLanguage('asApp'), jira.fetchSiteLanguage()]),
@@ -78,10 +85,10 @@ export function createVocabulary({ store, clock, jira, confluence }: Deps): Voca
     (await jira.fetchFieldValues(field, language)).map(({ id, name }): [string, string] => [id, nameKey(name)]),
   );
 
-  const cachedLanguages = lazilyFor((owner: AccountId) =>
+  const fetchCachedLanguages = lazilyFor((owner: AccountId) =>
     cachedForADay(owner, languageList, () => fetchLanguages(owner)),
   );
-  const cachedList: ValueListReader = lazilyFor((field, language) =>
+  const fetchCachedList: ValueListReader = lazilyFor((field, language) =>
     cachedForADay(`${field} ${language}`, valueList, () => fetchCurrentList(field, language)),
   );
 
@@ -90,74 +97,93 @@ export function createVocabulary({ store, clock, jira, confluence }: Deps): Voca
       distinct([...(await fetchLanguages(owner)), await editorLanguage()]),
     );
 
-  const fetchCurrentSpace: SpaceReader = lazilyFor((...about) => findSpace({ jira, confluence }, ...about));
-  const cachedSpace: SpaceReader = lazilyFor(async (...about) => {
-    const read = async () => foundSpace.parse((await fetchCurrentSpace(...about)) ?? null);
-    return (await cachedForADay(`space ${about.join(' ')}`, foundSpace, read)) ?? undefined;
+  const fetchCurrentSpace: SpaceReader = lazilyFor((kind, by, value) =>
+    findSpace({ jira, confluence }, kind, by, value),
+  );
+  const fetchCachedSpace: SpaceReader = lazilyFor(async (kind, by, value) => {
+    // A missing space is cached too, as null.
+    const read = async () => foundSpace.parse((await fetchCurrentSpace(kind, by, value)) ?? null);
+    return (await cachedForADay(`space ${kind} ${by} ${value}`, foundSpace, read)) ?? undefined;
   });
 
   const resolveSpaces: Vocabulary['resolveSpaces'] = (saved, mapIds) =>
-    withSpaces(saved, mapIds, async (named, key) => {
-      const id = idOfKey(named, key) ?? (await cachedSpace(named.kind, 'key', key))?.id;
+    updateSpaces(saved, mapIds, async (spaces, key) => {
+      const id = idOfKey(spaces, key) ?? (await fetchCachedSpace(spaces.kind, 'key', key))?.id;
       return id === undefined ? undefined : { id, key };
     });
 
   /** If a space is gone and another has taken its key, the key switches to the new space only when a person saves. */
   const resolveDraftSpaces: Vocabulary['resolveDraftSpaces'] = (draft, mapIds) =>
-    withSpaces(
+    updateSpaces(
       draft,
       mapIds,
-      async (named, key) =>
-        (await byIdOrKey(fetchCurrentSpace)(named, key)) ?? fetchCurrentSpace(named.kind, 'key', key),
+      async (spaces, key) =>
+        (await byIdOrKey(fetchCurrentSpace)(spaces, key)) ?? fetchCurrentSpace(spaces.kind, 'key', key),
     );
 
   async function findUnmatchedSpaces<T>(saved: T, mapIds: MapIds<T>): Promise<readonly UnmatchedName[]> {
-    const all = keysIn(saved, mapIds);
-    const found = await inParallel(MAX_CONCURRENT, all, ({ named, key }) => byIdOrKey(cachedSpace)(named, key));
-    return all.flatMap(({ named, key }, n) => (found[n] ? [] : [{ field: SPACE_FACT[named.kind], name: key }]));
+    const spaceKeys = spaceKeysIn(saved, mapIds);
+    const found = await inParallel(MAX_CONCURRENT, spaceKeys, ({ spaces, key }) =>
+      byIdOrKey(fetchCachedSpace)(spaces, key),
+    );
+    return spaceKeys.flatMap(({ spaces, key }, index) =>
+      found[index] ? [] : [{ field: SPACE_FACT[spaces.kind], name: key }],
+    );
   }
 
   return {
     fetchDraftDictionary,
     resolveSpaces,
     resolveDraftSpaces,
-    refreshSpaces: (saved, mapIds) => withSpaces(saved, mapIds, byIdOrKey(fetchCurrentSpace)),
+    refreshSpaces: (saved, mapIds) => updateSpaces(saved, mapIds, byIdOrKey(fetchCurrentSpace)),
     async resolve(saved, mapIds, owner) {
-      const dictionary = await buildDictionary(fieldsIn(saved, mapIds), cachedList, () => cachedLanguages(owner));
-      return mapIds(await resolveSpaces(saved, mapIds), (naming) => [...naming.ids, ...idsNamed(dictionary, naming)]);
+      const dictionary = await buildDictionary(fieldsIn(saved, mapIds), fetchCachedList, () =>
+        fetchCachedLanguages(owner),
+      );
+      return mapIds(await resolveSpaces(saved, mapIds), (namedValues) => [
+        ...namedValues.ids,
+        ...idsNamed(dictionary, namedValues),
+      ]);
     },
     async resolveDraft(draft, mapIds, owner) {
       // Pins the language now, because other translated values, such as status categories, are matched only by their
       // current names.
       await jira.pinnedLanguage();
       const dictionary = await fetchDraftDictionary(fieldsIn(draft, mapIds), owner);
-      return mapIds(await resolveDraftSpaces(draft, mapIds), (naming) => idsToSave(dictionary, naming));
+      return mapIds(await resolveDraftSpaces(draft, mapIds), (namedValues) => idsToSave(dictionary, namedValues));
     },
     async findUnmatched(saved, mapIds, owner) {
-      const dictionary = await buildDictionary(fieldsIn(saved, mapIds), fetchCurrentList, () => cachedLanguages(owner));
-      const values = namedValuesIn(saved, mapIds).flatMap((naming) =>
-        unmatchedNames(dictionary, naming).map((name) => ({ field: naming.field, name })),
+      const dictionary = await buildDictionary(fieldsIn(saved, mapIds), fetchCurrentList, () =>
+        fetchCachedLanguages(owner),
       );
-      const all = [...values, ...(await findUnmatchedSpaces(saved, mapIds))];
-      return [...new Map(all.map((each) => [`${each.field} ${nameKey(each.name)}`, each])).values()];
+      const values = namedValuesIn(saved, mapIds).flatMap((namedValues) =>
+        unmatchedNames(dictionary, namedValues).map((name) => ({ field: namedValues.field, name })),
+      );
+      const unmatched = [...values, ...(await findUnmatchedSpaces(saved, mapIds))];
+      const withoutDuplicates = new Map(unmatched.map((entry) => [`${entry.field} ${nameKey(entry.name)}`, entry]));
+      return [...withoutDuplicates.values()];
     },
   };
 }
 
-const keysIn = <T>(value: T, mapIds: MapIds<T>) =>
-  namedSpacesIn(value, mapIds).flatMap((named) => named.keys.map((key) => ({ named, key })));
+const spaceKeysIn = <T>(value: T, mapIds: MapIds<T>) =>
+  namedSpacesIn(value, mapIds).flatMap((spaces) => spaces.keys.map((key) => ({ spaces, key })));
 
+/** Finds a space by the ID that is saved for its key, or by the key if there is none. */
 const byIdOrKey =
   (read: SpaceReader): NamedSpaceFinder =>
-  (named, key) => {
-    const id = idOfKey(named, key);
-    return id ? read(named.kind, 'id', id) : read(named.kind, 'key', key);
+  (spaces, key) => {
+    const id = idOfKey(spaces, key);
+    return id ? read(spaces.kind, 'id', id) : read(spaces.kind, 'key', key);
   };
 
-async function withSpaces<T>(value: T, mapIds: MapIds<T>, find: NamedSpaceFinder): Promise<T> {
-  // `mapIds` visits the keys in the same order each time.
-  const found = [...(await inParallel(MAX_CONCURRENT, keysIn(value, mapIds), ({ named, key }) => find(named, key)))];
-  return mapSpaces(value, mapIds, (named) => withFoundSpaces(named, found.splice(0, named.keys.length)));
+/** Looks up every space key in the value, and returns a copy with the IDs and keys that were found. */
+async function updateSpaces<T>(value: T, mapIds: MapIds<T>, find: NamedSpaceFinder): Promise<T> {
+  // `mapIds` visits the keys in the same order each time, so each list of keys takes its results off the front.
+  const found = [
+    ...(await inParallel(MAX_CONCURRENT, spaceKeysIn(value, mapIds), ({ spaces, key }) => find(spaces, key))),
+  ];
+  return mapSpaces(value, mapIds, (spaces) => withFoundSpaces(spaces, found.splice(0, spaces.keys.length)));
 }
 
 /** Makes no requests if `fields` is empty. */
@@ -174,5 +200,5 @@ async function buildDictionary(
   return lists.flat();
 }
 
-const distinct = <T>(all: readonly (T | undefined)[]): readonly T[] =>
-  [...new Set(all)].filter((each) => each !== undefined);
+const distinct = <T>(values: readonly (T | undefined)[]): readonly T[] =>
+  [...new Set(values)].filter((value) => value !== undefined);
