@@ -5,7 +5,16 @@ import type { Instant } from '../../../base/shared/brand';
 import { DAY_MS, MINUTE_MS } from '../../../base/shared/durations';
 import { PermanentError } from '../../../base/shared/errors';
 
-/** Something to search for. Its mark, which is stored under `key`, is the time up to which all its changes were read. */
+/**
+ * Product events can be lost, so Baton regularly searches Jira and Confluence for what has changed. This file keeps the
+ * position of such a search, and the caller runs the query. A mark moves only after the last page has been read, so a
+ * failure delays a search, but makes it skip nothing.
+ */
+
+/**
+ * Something to search for, such as a routed space or a definition. Its mark, which is stored under `key`, is the time
+ * up to which all its changes were read.
+ */
 export type SearchPart = {
   readonly key: string;
   /** Earlier changes don't matter. */
@@ -36,8 +45,9 @@ export type SearchPage = {
 
 type NextPage = {
   readonly parts: readonly SearchPart[];
+  /** What `searchNextPage` returned for the previous page, if this task continues from there. */
   readonly readAt?: Instant;
-  /** The search has no window, and its pages are read an hour apart. */
+  /** The query doesn't filter by the time of the change, and its pages are read an hour apart. */
   readonly isSlow?: boolean;
 };
 
@@ -48,36 +58,34 @@ const FIRST_GAP_MS = 7 * DAY_MS;
 const SLOW_CURSOR_MS = 60 * DAY_MS;
 const KEPT_SECONDS = (300 * DAY_MS) / 1_000;
 
-/** A cursor fits only the same query. Its relative times move with the clock, so they are early by `slackMs`. */
-const query = z.object({
+/**
+ * A cursor is valid only for the same query text, which has relative times such as "-70m". These move with the clock,
+ * so a query that has to last reaches further back, by `slackMs`.
+ */
+const storedQuery = z.object({
   askedAt: z.number(),
   slackMs: z.number(),
   from: z.number(),
   createdFrom: z.optional(z.number()),
   cursor: z.optional(z.string()),
 });
-/** When the search began, when it read its last page, and when the newest subject so far was created. */
-const unfinished = z.object({ at: z.number(), readAt: z.number(), createdAt: z.number(), query: z.optional(query) });
+type Query = z.output<typeof storedQuery>;
 
-function nextQuery(
-  now: Instant,
-  from: Instant,
-  left?: z.output<typeof unfinished>,
-  isSlow = false,
-): z.output<typeof query> {
-  const last = left?.query;
-  if (last !== undefined && now < last.askedAt + last.slackMs + OVERLAP_MS / 2) return last;
-  // An import can create more subjects at one time than a site's share covers. Only a cursor that lasts gets past them.
-  const isStuck = last !== undefined && last.createdFrom === left?.createdAt;
-  const hasNoTimes = isSlow && left === undefined;
-  const lastingMs = isSlow ? SLOW_CURSOR_MS : DAY_MS;
-  return { askedAt: now, slackMs: isStuck || hasNoTimes ? lastingMs : 0, from, createdFrom: left?.createdAt };
-}
+/** Where an unfinished search has stopped. */
+const storedProgress = z.object({
+  /** When the search began. The marks move here once it ends. */
+  at: z.number(),
+  /** When it last read a page. */
+  readAt: z.number(),
+  /** When the newest subject so far was created. Without a usable cursor, the search continues from here. */
+  createdAt: z.number(),
+  query: z.optional(storedQuery),
+});
+type Progress = z.output<typeof storedProgress>;
 
 /**
- * Reads one page of a search for lost events. The marks move only once the last page has been read, and until then any
- * task continues where the search stopped. If more pages follow, this returns a time that the next task passes as
- * `readAt`. `read` returns undefined if the product couldn't be searched.
+ * Reads one page of a search, from where the last task stopped. If more pages follow, this returns a time that the next
+ * task passes as `readAt`. `read` returns undefined if the product couldn't be searched.
  */
 export async function searchNextPage(
   { store, clock }: Pick<Ports, 'store' | 'clock'>,
@@ -85,43 +93,75 @@ export async function searchNextPage(
   read: (window: SearchWindow) => Promise<SearchPage | undefined>,
 ): Promise<Instant | undefined> {
   const now = clock.now();
-  const unfinishedKey = `${keyPart(parts.map(({ key }) => key).join())}:unfinished`;
-  const rows = await store.getMany([...parts.map(({ key }) => ({ key })), { key: unfinishedKey }]);
+  const progressKey = `${keyPart(parts.map(({ key }) => key).join())}:unfinished`;
+  const rows = await store.getMany([...parts.map(({ key }) => ({ key })), { key: progressKey }]);
   const marks = parts.map(({ key, since = 0, firstFrom = now - FIRST_GAP_MS, until }) => ({
     key,
     until,
     at: Math.max(Number(rows.get(key) ?? firstFrom), since),
   }));
-  if (marks.every(({ at, until }) => until !== undefined && at >= until)) return undefined;
-  // Stored before the first read, or a product that keeps refusing it would make the default begin later each time.
-  const unstored = marks.filter(({ key }) => !rows.has(key)).map(({ key, at }) => ({ key, value: at }));
-  if (unstored.length > 0) await store.setMany(unstored, KEPT_SECONDS);
+  const haveAllPartsEnded = marks.every(({ at, until }) => until !== undefined && at >= until);
+  if (haveAllPartsEnded) return undefined;
+  // New marks are stored right away. Otherwise "a week ago" would move on while the product keeps refusing the search.
+  const newMarks = marks.filter(({ key }) => !rows.has(key)).map(({ key, at }) => ({ key, value: at }));
+  if (newMarks.length > 0) await store.setMany(newMarks, KEPT_SECONDS);
 
-  const from = Math.min(...marks.map(({ at }) => at));
-  const stored = unfinished.safeParse(rows.get(unfinishedKey)).data;
-  const left = stored !== undefined && stored.at > from ? stored : undefined;
-  const isOtherTaskAtWork = left !== undefined && readAt < left.readAt && now - left.readAt < MINUTE_MS;
+  const oldestMark = Math.min(...marks.map(({ at }) => at));
+  const progress = parseProgress(rows.get(progressKey), oldestMark);
+  const isOtherTaskAtWork = progress !== undefined && readAt < progress.readAt && now - progress.readAt < MINUTE_MS;
   if (isOtherTaskAtWork) return undefined;
 
-  const asked = nextQuery(now, from, left, isSlow);
-  const ago = (at: Instant) => `"-${Math.ceil((asked.askedAt - at + asked.slackMs + OVERLAP_MS) / MINUTE_MS)}m"`;
-  const page = await read({ ...asked, ago }).catch(async (error: unknown) => {
+  const query = chooseQuery(now, oldestMark, progress, isSlow);
+  const page = await read({ ...query, ago: (at) => toRelativeTime(query, at) }).catch(async (error: unknown) => {
     // The cursor may have expired, so the next attempt continues from the last subject's creation time.
-    if (error instanceof PermanentError && asked.cursor !== undefined)
-      await store.setMany([{ key: unfinishedKey, value: { ...left, query: undefined } }], KEPT_SECONDS);
+    if (error instanceof PermanentError && query.cursor !== undefined)
+      await store.setMany([{ key: progressKey, value: { ...progress, query: undefined } }], KEPT_SECONDS);
     throw error;
   });
   if (page === undefined) return undefined;
 
   const { cursor, hasShrunk } = page;
-  const at = left?.at ?? now;
-  if (cursor === undefined)
-    return void (await store.setMany(
-      parts.map(({ key }) => ({ key, value: at })),
-      KEPT_SECONDS,
-    ));
-  const createdAt = Math.max(page.createdAt ?? 0, left?.createdAt ?? 0);
-  const next = { at, readAt: clock.now(), createdAt, query: hasShrunk ? undefined : { ...asked, cursor } };
-  await store.setMany([{ key: unfinishedKey, value: next }], KEPT_SECONDS);
-  return next.readAt;
+  const beganAt = progress?.at ?? now;
+  const isLastPage = cursor === undefined;
+  if (isLastPage) {
+    const movedMarks = parts.map(({ key }) => ({ key, value: beganAt }));
+    await store.setMany(movedMarks, KEPT_SECONDS);
+    return undefined;
+  }
+
+  const nextProgress: Progress = {
+    at: beganAt,
+    readAt: clock.now(),
+    createdAt: Math.max(page.createdAt ?? 0, progress?.createdAt ?? 0),
+    query: hasShrunk ? undefined : { ...query, cursor },
+  };
+  await store.setMany([{ key: progressKey, value: nextProgress }], KEPT_SECONDS);
+  return nextProgress.readAt;
 }
+
+/** A finished search leaves its progress in the store. That is ignored, because the marks have reached its start. */
+function parseProgress(value: unknown, oldestMark: Instant): Progress | undefined {
+  const progress = storedProgress.safeParse(value).data;
+  return progress !== undefined && progress.at > oldestMark ? progress : undefined;
+}
+
+/** Keeps the last query and its cursor while possible. A new one begins at the last subject's creation time. */
+function chooseQuery(now: Instant, from: Instant, progress: Progress | undefined, isSlow = false): Query {
+  const lastQuery = progress?.query;
+  if (lastQuery !== undefined && stillReachesBack(lastQuery, now)) return lastQuery;
+
+  // An import can give many pages of subjects the same creation time. Each new query would read them from the start,
+  // so only one that lasts gets past them.
+  const isStuck = lastQuery !== undefined && lastQuery.createdFrom === progress?.createdAt;
+  // The first query of a slow search contains no times, so it can last without finding more.
+  const hasNoTimes = isSlow && progress === undefined;
+  const lastingMs = isSlow ? SLOW_CURSOR_MS : DAY_MS;
+  return { askedAt: now, slackMs: isStuck || hasNoTimes ? lastingMs : 0, from, createdFrom: progress?.createdAt };
+}
+
+/** A query's relative times may drift by its slack and half of the overlap. */
+const stillReachesBack = ({ askedAt, slackMs }: Query, now: Instant): boolean =>
+  now < askedAt + slackMs + OVERLAP_MS / 2;
+
+const toRelativeTime = ({ askedAt, slackMs }: Query, at: Instant): string =>
+  `"-${Math.ceil((askedAt - at + slackMs + OVERLAP_MS) / MINUTE_MS)}m"`;

@@ -4,19 +4,19 @@ import { fieldFacts } from '../core/fact-fields';
 import type { Edit, SubjectFacts } from '../core/model';
 import { isTranslated } from '../core/naming';
 import { spaceFacts } from '../core/spaces';
+import { idAsString } from './event-schemas';
 
-const id = z.pipe(z.union([z.string(), z.number()]), z.transform(String));
 const text = z.nullish(z.string());
-const named = z.catch(z.optional(z.object({ id, name: z.string() })), undefined);
+const named = z.catch(z.optional(z.object({ id: idAsString, name: z.string() })), undefined);
 
-const project = z.catch(z.optional(z.object({ id })), undefined);
+const project = z.catch(z.optional(z.object({ id: idAsString })), undefined);
 
 const entry = z.object({
   field: z.string(),
   fieldId: text,
   fieldtype: text,
-  from: z.nullish(id),
-  to: z.nullish(id),
+  from: z.nullish(idAsString),
+  to: z.nullish(idAsString),
   fromString: text,
   // Every object inherits a `toString`, which shows through if Jira omits the member.
   toString: z.catch(text, undefined),
@@ -35,8 +35,9 @@ type Payload = z.output<typeof payload>;
 type Entry = z.output<typeof entry>;
 
 /**
- * Reads what an event proves about a work item. An edit proves nothing if its changelog is missing, truncated or
- * unrecognized.
+ * Reads what an event proves about a work item: the `fields` that changed, the values afterward (`facts`), and the
+ * values that were added or removed (`toggled`). If the changelog is missing, truncated, or unrecognized, the result is
+ * empty, which means that anything may have changed.
  */
 export function toWorkItemEdit(event: unknown): Edit {
   const { data } = payload.safeParse(event);
@@ -44,10 +45,14 @@ export function toWorkItemEdit(event: unknown): Edit {
   if (data.eventType === 'avi:jira:created:issue') return { facts: carriedFacts(data) };
 
   const { items = [], total = 0 } = data.changelog ?? {};
-  const fields = total > items.length ? undefined : changedFields(items);
+  const isTruncated = total > items.length;
+  if (isTruncated) return {};
+  const fields = changedFields(items);
   if (fields === undefined) return {};
-  const described = items.filter((one) => items.every((other) => other === one || other.field !== one.field));
-  const changes = described.map(valuesOf);
+
+  // If a field has several entries, none of them alone gives its values.
+  const isOnlyEntryOfField = ({ field }: Entry): boolean => items.filter((item) => item.field === field).length === 1;
+  const changes = items.filter(isOnlyEntryOfField).map(valuesOf);
   return {
     fields,
     facts: Object.assign(carriedFacts(data), ...changes.map(({ facts }) => facts)),
@@ -55,6 +60,7 @@ export function toWorkItemEdit(event: unknown): Edit {
   };
 }
 
+/** The space, type, and status, which an event carries whether or not they changed. */
 function carriedFacts({ issue: { key, fields } }: Payload): SubjectFacts {
   const { issueType, issuetype = issueType, status } = fields;
   return {
@@ -64,11 +70,15 @@ function carriedFacts({ issue: { key, fields } }: Payload): SubjectFacts {
   };
 }
 
-/** Jira logs the values of other fields as display text, which conditions can't be tested on. */
+/**
+ * Reads the values of labels and of the translated fields: type, status, priority, and resolution. Jira logs other
+ * fields as display text, which conditions can't be tested on.
+ */
 function valuesOf({ field, fieldId, from, to, fromString, toString: toText }: Entry): Edit {
   const changed = fieldId || field;
   if (changed === 'labels' && fromString !== undefined && toText !== undefined) {
-    const [before, after] = [labelsIn(fromString), labelsIn(toText)];
+    const before = labelsIn(fromString);
+    const after = labelsIn(toText);
     const toggled = [...before, ...after].filter((label) => before.includes(label) !== after.includes(label));
     return { facts: fieldFacts(changed, after), toggled: fieldFacts(changed, toggled) };
   }
