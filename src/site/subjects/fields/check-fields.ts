@@ -9,6 +9,7 @@ export type UsedField = {
   readonly use: FieldUse | 'other';
   /** The name of the step, rule, or definition whose condition names the field. */
   readonly conditionOf?: string;
+  /** The comparison that tests the field, such as "is one of A, B". */
   readonly question?: FactCondition;
   /** The whole condition, if it belongs to a step. */
   readonly stepCondition?: Condition;
@@ -24,7 +25,8 @@ export type FieldProblem = Pick<UsedField, 'path' | 'id' | 'conditionOf'> & {
 export function fieldsInCondition(path: string, condition: Condition | undefined, use: FieldUse): readonly UsedField[] {
   if (condition === undefined) return [];
   if (condition.op === 'not') return fieldsInCondition(`${path}.of`, condition.of, use);
-  if ('of' in condition) return condition.of.flatMap((each, n) => fieldsInCondition(`${path}.of[${n}]`, each, use));
+  if ('of' in condition)
+    return condition.of.flatMap((part, index) => fieldsInCondition(`${path}.of[${index}]`, part, use));
   const id = fieldOf(condition.fact);
   return id === undefined ? [] : [{ path: `${path}.fact`, id, use, question: condition }];
 }
@@ -32,9 +34,14 @@ export function fieldsInCondition(path: string, condition: Condition | undefined
 export const problemText = ({ conditionOf, name, problem }: FieldProblem): string =>
   `${conditionOf ? `A condition of “${conditionOf}” doesn’t work. Its` : 'The'} field “${name}” ${problem}.`;
 
-/** The editor watches the fields that conditions test, so one mistake would otherwise be reported twice. */
-export const withoutRepeats = (problems: readonly FieldProblem[]): readonly FieldProblem[] =>
-  problems.filter((one) => one.conditionOf !== undefined || problems.find(({ id }) => id === one.id) === one);
+/**
+ * Keeps every problem in a condition, and any other only if it is the first for its field. The editor adds the fields
+ * that conditions test to those watched for edits, so one mistake would otherwise be reported twice.
+ */
+export function withoutRepeats(problems: readonly FieldProblem[]): readonly FieldProblem[] {
+  const isFirstForField = (problem: FieldProblem): boolean => problems.find(({ id }) => id === problem.id) === problem;
+  return problems.filter((problem) => problem.conditionOf !== undefined || isFirstForField(problem));
+}
 
 const HOLDS_PEOPLE =
   'holds people, and Baton can’t match their names or email addresses. Use “is one of” with their account IDs';
@@ -46,7 +53,7 @@ const ONLY_PRESENCE = 'holds only a summary, so a condition can only ask whether
 const UNREADABLE =
   'has a type that Baton can’t read. Choose another field, or copy its value to a text field with an automation rule';
 
-/** Parts count too: the IDs of portal customers contain `qm:`. */
+/** Also accepts a part of an ID, because "contains `qm:`" is a way to test for portal customers. */
 const mayBeAccountId = (value: string): boolean => /^[\w:-]+$/.test(value.trim()) && /[\d:]/.test(value);
 
 /** Why a field of this type can't be used in this way. */
@@ -58,7 +65,8 @@ export function problemWithType({ use, question }: UsedField, type: FieldType): 
 
 function problemWithComparison(question: FactCondition, type: FieldType): string | undefined {
   if (type.tested === 'presence') return type.format === 'assets' ? IS_ASSETS : ONLY_PRESENCE;
-  if (type.tested === 'date') return 'value' in question ? HOLDS_DATE : undefined;
+  const comparesWithNumber = 'value' in question;
+  if (type.tested === 'date') return comparesWithNumber ? HOLDS_DATE : undefined;
   const namesAccounts = 'values' in question && question.values.every(mayBeAccountId);
   return type.tested === 'accounts' && !namesAccounts ? HOLDS_PEOPLE : undefined;
 }

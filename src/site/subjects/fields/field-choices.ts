@@ -8,47 +8,66 @@ export type FieldChoice = Field & { readonly uses: readonly FieldUse[] };
 
 const typeOf = ({ id, schema }: Field) => fieldTypeOf(id, schema) ?? UNKNOWN_TYPE;
 
-/** Lists every field, and offers those that Baton understands and that one of the spaces can have. */
+/**
+ * Lists every field for an editor's pickers, and offers those that Baton understands and that one of the spaces can
+ * have. A field with a `space` exists only in that team-managed space. Empty `spaces` means all spaces.
+ */
 export async function listFieldChoices(
   list: FieldList,
   spaces: readonly string[] = [],
 ): Promise<readonly FieldChoice[]> {
-  const all = [...(await list.fetchAll()).values()];
-  const owners = all.flatMap(({ space }) => space ?? []);
-  const [keys, chosen] = await Promise.all([
-    list.fetchSpaceKeys(owners),
-    list.findSpaces(owners.length === 0 ? [] : spaces.map((key) => ({ key }))),
+  const fields = [...(await list.fetchAll()).values()];
+  const owningSpaceIds = fields.flatMap(({ space }) => space ?? []);
+  const spacesToLookUp = owningSpaceIds.length === 0 ? [] : spaces.map((key) => ({ key }));
+  const [spaceKeys, chosenSpaces] = await Promise.all([
+    list.fetchSpaceKeys(owningSpaceIds),
+    list.findSpaces(spacesToLookUp),
   ]);
-  const isHere = ({ space }: Field) => !space || spaces.length === 0 || chosen.some((each) => each?.id === space);
-  const spaceOf = ({ space }: Field) => keys.get(space ?? '');
-  const choices = all.map((each) => ({
-    ...each,
-    uses: FIELD_USES.filter((use) => isHere(each) && allows(typeOf(each), use)),
+
+  const isAvailable = ({ space }: Field) =>
+    !space || spaces.length === 0 || chosenSpaces.some((chosen) => chosen?.id === space);
+  const choices = fields.map((field) => ({
+    ...field,
+    uses: FIELD_USES.filter((use) => isAvailable(field) && allows(typeOf(field), use)),
   }));
   const offered = choices.filter(({ uses }) => uses.length > 0);
-  const others = choices.filter(({ uses }) => uses.length === 0);
+  const notOffered = choices.filter(({ uses }) => uses.length === 0);
+
+  const spaceKeyOf = ({ space }: Field): Detail => spaceKeys.get(space ?? '');
   return [
-    ...withDistinctNames(offered, [spaceOf, (each) => typeOf(each).label, ({ id }) => id.replace('customfield_', '')]),
-    ...others.map((each) => ({ ...each, name: nameWith(each, [spaceOf(each)]) })),
+    ...withDistinctNames(offered, [spaceKeyOf, typeLabelOf, fieldNumberOf]),
+    ...notOffered.map((field) => ({ ...field, name: nameWith(field, [spaceKeyOf(field)]) })),
   ];
 }
 
+/** Something that is shown in parentheses after a field's name. */
 type Detail = string | undefined;
+type DetailReader = (field: Field) => Detail;
+type LabeledField = { readonly field: FieldChoice; readonly details: readonly Detail[] };
+
+const typeLabelOf: DetailReader = (field) => typeOf(field).label;
+const fieldNumberOf: DetailReader = ({ id }) => id.replace('customfield_', '');
 
 const nameWith = ({ name }: Field, details: readonly Detail[]): string =>
   details.some(Boolean) ? `${name} (${details.filter(Boolean).join(', ')})` : name;
 
-/** Adds one detail after the other, wherever it tells namesakes apart. */
+/** Tries one detail after the other. Three fields "Cost" may become "Cost (HR)", "(IT, number)", and "(IT, text)". */
 function withDistinctNames(
   fields: readonly FieldChoice[],
-  detailsOf: readonly ((field: Field) => Detail)[],
+  detailReaders: readonly DetailReader[],
 ): readonly FieldChoice[] {
-  const named = fields.map((field) => ({ field, details: [] as Detail[] }));
-  for (const detailOf of detailsOf) {
-    const keyOf = ({ field, details }: (typeof named)[number]) => nameKey(nameWith(field, details));
-    const byName = new Map(named.map((each) => [keyOf(each), new Set<Detail>()]));
-    for (const each of named) byName.get(keyOf(each))?.add(detailOf(each.field));
-    for (const each of named) if (byName.get(keyOf(each))?.size !== 1) each.details.push(detailOf(each.field));
-  }
-  return named.map(({ field, details }) => ({ ...field, name: nameWith(field, details) }));
+  let labeled: readonly LabeledField[] = fields.map((field) => ({ field, details: [] }));
+  for (const detailOf of detailReaders) labeled = addDetailWhereItDiffers(labeled, detailOf);
+  return labeled.map(({ field, details }) => ({ ...field, name: nameWith(field, details) }));
+}
+
+/** Adds the detail to fields that still share a label, unless it is the same for all of them. */
+function addDetailWhereItDiffers(labeled: readonly LabeledField[], detailOf: DetailReader): readonly LabeledField[] {
+  const labelOf = ({ field, details }: LabeledField): string => nameKey(nameWith(field, details));
+  const detailsByLabel = new Map(labeled.map((entry) => [labelOf(entry), new Set<Detail>()]));
+  for (const entry of labeled) detailsByLabel.get(labelOf(entry))?.add(detailOf(entry.field));
+  return labeled.map((entry) => {
+    const isSameForAll = detailsByLabel.get(labelOf(entry))?.size === 1;
+    return isSameForAll ? entry : { ...entry, details: [...entry.details, detailOf(entry.field)] };
+  });
 }

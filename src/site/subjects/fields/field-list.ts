@@ -15,7 +15,10 @@ type Deps = Parameters<typeof createCache>[0] & {
 /** A draft or an imported file has only the key. */
 export type SpaceName = { readonly key: string; readonly id?: string };
 
-/** `ownIn` has the IDs of all spaces that own a field of this name. */
+/**
+ * A field belongs either to the whole site, or to the team-managed space in `space`, so several can share a name.
+ * `ownIn` has the IDs of all spaces that have their own field of this name.
+ */
 export type ListedField = Field & { readonly ownIn: readonly string[] };
 
 /** The fields that the current person can see, and the spaces that own some of them. */
@@ -28,8 +31,9 @@ export type FieldList = {
 };
 
 const MAX_CONCURRENT = 4;
-const KEYS = 'field-spaces';
-/** An empty key means that Baton can't see the space. */
+const CACHE_KEY = 'field-spaces';
+/** Cached as the key of a space that Baton can't see, so that it isn't requested again. */
+const HIDDEN = '';
 const spaceKeys = z.object({ keys: z.record(z.string(), z.string()) });
 
 export function createFieldList({ jira, ...ports }: Deps): FieldList {
@@ -38,21 +42,25 @@ export function createFieldList({ jira, ...ports }: Deps): FieldList {
   return {
     fetchAll: lazily(async () => {
       const fields = await jira.fetchFields();
-      const owners = new Map(fields.map(({ name }): [string, string[]] => [nameKey(name), []]));
-      for (const { name, space } of fields) if (space !== undefined) owners.get(nameKey(name))?.push(space);
-      return new Map(fields.map((each) => [each.id, { ...each, ownIn: owners.get(nameKey(each.name)) ?? [] }]));
+      const spaceIdsByFieldName = new Map(fields.map(({ name }): [string, string[]] => [nameKey(name), []]));
+      for (const { name, space } of fields)
+        if (space !== undefined) spaceIdsByFieldName.get(nameKey(name))?.push(space);
+      return new Map(
+        fields.map((field) => [field.id, { ...field, ownIn: spaceIdsByFieldName.get(nameKey(field.name)) ?? [] }]),
+      );
     }),
     findSpaces: (spaces) =>
       inParallel(MAX_CONCURRENT, spaces, async ({ id, key }) => (id ? { id, key } : findSpace(key))),
     async fetchSpaceKeys(ids) {
       if (ids.length === 0) return new Map();
       // Each space costs a REST point, and a site can have hundreds with their own fields.
-      const keys = { ...(await cache.get([KEYS]))[0]?.keys };
+      const [cached] = await cache.get([CACHE_KEY]);
+      const keys = { ...cached?.keys };
       const missing = [...new Set(ids)].filter((id) => keys[id] === undefined);
-      for (const id of missing) keys[id] = '';
+      for (const id of missing) keys[id] = HIDDEN;
       for (const { id, key } of await jira.fetchProjectsById(missing)) keys[id] = key;
-      if (missing.length > 0) await cache.put([[KEYS, { keys }]]);
-      return new Map(Object.entries(keys).filter(([, key]) => key !== ''));
+      if (missing.length > 0) await cache.put([[CACHE_KEY, { keys }]]);
+      return new Map(Object.entries(keys).filter(([, key]) => key !== HIDDEN));
     },
   };
 }

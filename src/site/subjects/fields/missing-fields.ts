@@ -11,6 +11,12 @@ import { fieldsReadBy } from '../core/edit';
 import { missingFact } from '../core/fact-fields';
 import type { SubjectState } from '../core/model';
 
+/**
+ * A step with the condition "Cost is over 100" is skipped if Cost is empty. It must not be skipped just because the
+ * work item can't have that field, such as one that belongs to another team-managed space. This file tells the two
+ * apart. The site and each such space can have a field named Cost. These are called namesakes here.
+ */
+
 type Deps = Parameters<typeof createCache>[0] & { jira: Pick<Jira, 'fetchFieldsAsApp'> };
 
 /** Marks the fields that the steps test and that the work item can't have, so that they don't count as empty. */
@@ -19,64 +25,77 @@ export type MarkMissing = (
   definition: { readonly steps: readonly { readonly when?: Condition }[]; readonly space?: object },
 ) => Promise<SubjectState>;
 
-/** Both are undefined for a field that Jira doesn't list. */
+/** `space` is the ID of the space that owns the field, if any. A field that Jira doesn't list has no `name` either. */
 const listed = z.object({ name: z.optional(z.string()), space: z.optional(z.string()) });
 type Listed = z.output<typeof listed> & { readonly id: string };
 
 export function createMarkMissing({ jira, ...ports }: Deps): MarkMissing {
   // One entry for each field, because a site's whole list can exceed the size of a stored value.
   const cache = createCache(ports, listed, DAY_MS);
-  const readAll = lazily(async () => new Map((await jira.fetchFieldsAsApp()).map((each) => [each.id, each])));
+  const fetchSiteFields = lazily(
+    async () => new Map((await jira.fetchFieldsAsApp()).map((field) => [field.id, field])),
+  );
 
   async function lookUp(ids: readonly string[]): Promise<readonly Listed[]> {
     const cached = await cache.get(ids.map((id) => `field:${id}`));
-    const all = cached.includes(undefined) ? await readAll().catch(unlessRefused) : undefined;
-    if (all === undefined) return ids.map((id, n) => ({ id, ...cached[n] }));
-    const found = ids.map((id) => ({ id, name: all.get(id)?.name, space: all.get(id)?.space }));
+    const siteFields = cached.includes(undefined) ? await fetchSiteFields().catch(unlessRefused) : undefined;
+    if (siteFields === undefined) return ids.map((id, index) => ({ id, ...cached[index] }));
+    const found = ids.map((id) => ({ id, name: siteFields.get(id)?.name, space: siteFields.get(id)?.space }));
     await cache.put(found.map(({ id, ...field }) => [`field:${id}`, field]));
     return found;
   }
 
-  return async (state, { steps, space: owningSpace }) => {
-    const { subject, facts, content } = state;
+  return async (state, definition) => {
+    const { facts, content } = state;
     const { names } = content;
     if (names === undefined) return state;
-    const hasValue = (id: string) => Object.hasOwn(facts, `field:${id}`);
-    const tested = steps.flatMap(({ when }) => (when ? fieldsReadBy(when) : [])).filter(isCustomField);
-    const empty = tested.filter((id) => !hasValue(id));
-    if (empty.length === 0) return state;
+    const testedIds = definition.steps.flatMap(({ when }) => (when ? fieldsReadBy(when) : [])).filter(isCustomField);
+    const emptyIds = testedIds.filter((id) => !hasValue(state, id));
+    if (emptyIds.length === 0) return state;
 
-    const filledNamesakes = Object.keys(names).filter(
-      (id) => hasValue(id) && empty.some((each) => isSameName(names[each] ?? '', names[id] ?? '')),
+    const filledNamesakeIds = Object.keys(names).filter(
+      (id) => hasValue(state, id) && emptyIds.some((emptyId) => isSameName(names[emptyId] ?? '', names[id] ?? '')),
     );
-    const fields = await lookUp([...new Set([...tested, ...filledNamesakes])]);
-    const nameOf = ({ id, name }: Listed) => names[id] ?? name ?? id;
-    const namesakesOf = (field: Listed) => fields.filter((each) => isSameName(nameOf(each), nameOf(field)));
-    const isOwn = ({ space }: Listed) => space !== undefined && space === subject.containerId;
-    // Jira leaves out a site's field where it doesn't apply. It can also return it empty beside the space's own.
-    const canHave = (field: Listed) =>
-      hasValue(field.id) ||
-      isOwn(field) ||
-      (field.space === undefined && Object.hasOwn(names, field.id) && !namesakesOf(field).some(isOwn));
-    const missing = fields.filter(
-      (field) =>
-        empty.includes(field.id) && !namesakesOf(field).some((each) => tested.includes(each.id) && canHave(each)),
-    );
-    // A space's admin could otherwise learn the names of hidden spaces' fields by trying out IDs.
-    const named = fields.filter(({ name }) => name && (!owningSpace || Object.values(names).includes(name)));
+    const fields = await lookUp([...new Set([...testedIds, ...filledNamesakeIds])]);
+
+    // An empty field is missing unless the work item can have it, or a namesake that the steps test too.
+    const isUsable = (field: Listed): boolean => testedIds.includes(field.id) && canHave(state, field, fields);
+    const missingFacts = fields
+      .filter((field) => emptyIds.includes(field.id) && !namesakesOf(state, field, fields).some(isUsable))
+      .map(({ id }) => [missingFact(`field:${id}`), ['true']]);
+
+    // A site's definition gets the names of all these fields. A space's gets only names that the work item has, or its
+    // admin could learn the names of hidden spaces' fields by trying out IDs.
+    const mayReveal = (name: string): boolean => !definition.space || Object.values(names).includes(name);
+    const addedNames = fields
+      .filter(({ name }) => name && mayReveal(name))
+      .map((field) => [field.id, nameOf(state, field)]);
+
     return {
       ...state,
-      facts: { ...facts, ...Object.fromEntries(missing.map(({ id }) => [missingFact(`field:${id}`), ['true']])) },
-      content: {
-        ...content,
-        names: {
-          ...names,
-          ...Object.fromEntries(named.map((each) => [each.id, nameOf(each)])),
-        },
-      },
+      facts: { ...facts, ...Object.fromEntries(missingFacts) },
+      content: { ...content, names: { ...names, ...Object.fromEntries(addedNames) } },
     };
   };
 }
+
+function canHave(state: SubjectState, field: Listed, fields: readonly Listed[]): boolean {
+  const isOfThisSpace = ({ space }: Listed): boolean => space !== undefined && space === state.subject.containerId;
+  if (hasValue(state, field.id) || isOfThisSpace(field)) return true;
+  const isOfAnotherSpace = field.space !== undefined;
+  if (isOfAnotherSpace) return false;
+  // Jira leaves out a site's field where it doesn't apply. It can also return it empty beside the space's own namesake.
+  const isReturnedByJira = Object.hasOwn(state.content.names ?? {}, field.id);
+  return isReturnedByJira && !namesakesOf(state, field, fields).some(isOfThisSpace);
+}
+
+const hasValue = ({ facts }: SubjectState, id: string): boolean => Object.hasOwn(facts, `field:${id}`);
+
+const nameOf = ({ content }: SubjectState, { id, name }: Listed): string => content.names?.[id] ?? name ?? id;
+
+/** Includes the field itself. */
+const namesakesOf = (state: SubjectState, field: Listed, fields: readonly Listed[]): readonly Listed[] =>
+  fields.filter((candidate) => isSameName(nameOf(state, candidate), nameOf(state, field)));
 
 /** Without the list, the work item alone says which fields it can have. */
 function unlessRefused(error: unknown): undefined {
