@@ -21,7 +21,7 @@ export function createPageAdapter(confluence: Confluence): SubjectAdapter {
       const page = await confluence.fetchPageAsApp(id);
       if (page === undefined) return undefined;
       const state = await toPageState(page);
-      const owners = [page.owner, page.author].flatMap((each) => each ?? []);
+      const owners = [page.owner, page.author].flatMap((account) => account ?? []);
       return {
         state,
         past: pageHistory(page, state.facts, reported),
@@ -68,6 +68,7 @@ export async function toPageState(page: ConfluencePage): Promise<SubjectState> {
   };
 }
 
+/** Facts are the values that conditions can test. A page has its space and its labels. */
 export const pageFacts = ({
   spaceKey,
   spaceId,
@@ -104,16 +105,19 @@ export function factsBefore(
 
 function undoChange(facts: SubjectFacts, added: SubjectFacts, removed: SubjectFacts): SubjectFacts {
   const changed = new Set([...Object.keys(added), ...Object.keys(removed)]);
-  const before = [...changed].map((fact) => {
-    const gone = added[fact] ?? [];
-    return [fact, [...(facts[fact] ?? []).filter((each) => !gone.includes(each)), ...(removed[fact] ?? [])]] as const;
+  const undone = [...changed].map((fact) => {
+    const addedValues = added[fact] ?? [];
+    const untouchedValues = (facts[fact] ?? []).filter((value) => !addedValues.includes(value));
+    return [fact, [...untouchedValues, ...(removed[fact] ?? [])]] as const;
   });
+  const before = { ...facts, ...Object.fromEntries(undone) };
+  const isMove = removed.space !== undefined;
+  if (!isMove || facts['id:space'] === undefined) return before;
   // If a move gives only the previous space's key, don't keep the current space's ID.
-  const moved = removed.space && facts['id:space'] && { 'id:space': removed['id:space'] ?? [] };
-  return { ...facts, ...Object.fromEntries(before), ...moved };
+  return { ...before, 'id:space': removed['id:space'] ?? [] };
 }
 
-/** Loads everything else needed to fingerprint a page, as this reader sees it. */
+/** Like `toPageState`, but first fetches the attachments as `reader`, because embedded files count as content. */
 export async function fetchShownState(
   confluence: Pick<Confluence, 'fetchPageAttachments'>,
   page: ConfluencePage,

@@ -4,6 +4,11 @@ import { asRecord } from '../../../base/shared/parse';
 import { formatSeconds } from '../core/format-value';
 import { idOf, isUnderstood, peopleOf, textsOf } from './field-value';
 
+/**
+ * Turns the value of a Jira field into texts that conditions compare and people read. Most values are plain. Those that
+ * Jira encodes, such as a duration in seconds, have an entry in `FORMATS`.
+ */
+
 export type FieldReading = {
   /** What conditions compare. */
   readonly texts: readonly string[];
@@ -22,6 +27,7 @@ type Format = {
   readonly read: (value: unknown) => FieldReading | undefined;
 };
 
+/** Tests whether a value, or the first entry of a list, has this member. */
 const has = (member: string) => (value: unknown) => member in asRecord([value].flat()[0]);
 
 const FORMATS: Readonly<Record<NonNullable<FieldType['format']>, Format>> = {
@@ -45,10 +51,10 @@ const FORMATS: Readonly<Record<NonNullable<FieldType['format']>, Format>> = {
   assets: {
     fits: has('objectId'),
     read(value) {
-      const objects = [value].flat().map((each) => textsOf(asRecord(each).objectId)[0]);
-      if (objects.includes(undefined)) return undefined;
-      const shown = objects.map((id) => `Object ${id}`).sort();
-      return { texts: textsOf(value), shown: shown.join('\n'), isUnknown: objects.length > 0 };
+      const objectIds = [value].flat().map((object) => textsOf(asRecord(object).objectId)[0]);
+      if (objectIds.includes(undefined)) return undefined;
+      const shown = objectIds.map((id) => `Object ${id}`).sort();
+      return { texts: textsOf(value), shown: shown.join('\n'), isUnknown: objectIds.length > 0 };
     },
   },
   // Even without a parent, the value is an object that says whether the field can be edited.
@@ -64,12 +70,13 @@ const FORMATS: Readonly<Record<NonNullable<FieldType['format']>, Format>> = {
 /** `type` is undefined for the custom fields of work items that were read in bulk, which come without a schema. */
 export function readField(value: unknown, type: FieldType | undefined): FieldReading {
   if (value === null || value === undefined) return { texts: [] };
-  const format = type ? type.format && FORMATS[type.format] : Object.values(FORMATS).find(({ fits }) => fits(value));
+  const format = findFormat(value, type);
   if (format) return format.read(value) ?? { texts: [], isUnknown: true };
+
   const texts = textsOf(value);
+  // Of a type that conditions don't support, Baton understands only a number or an empty value.
   const isOpaque = type?.tested === false && typeof value !== 'number' && texts.length > 0;
-  // Saved conditions name an object with a title, such as a team, by its ID.
-  const ids = [value].flat().flatMap((each) => (has('title')(each) && !has('name')(each) ? textsOf(idOf(each)) : []));
+  const ids = [value].flat().flatMap(idOfTitledObject);
   return {
     texts: [...texts, ...ids],
     aliases: peopleOf(value)?.groups ?? ids,
@@ -77,7 +84,17 @@ export function readField(value: unknown, type: FieldType | undefined): FieldRea
   };
 }
 
-const DEVELOPMENT = new Map([
+function findFormat(value: unknown, type: FieldType | undefined): Format | undefined {
+  if (type === undefined) return Object.values(FORMATS).find(({ fits }) => fits(value));
+  return type.format === undefined ? undefined : FORMATS[type.format];
+}
+
+/** Saved conditions refer to an object with a title but no name, such as a team, by its ID. */
+const idOfTitledObject = (value: unknown): readonly string[] =>
+  has('title')(value) && !has('name')(value) ? textsOf(idOf(value)) : [];
+
+/** The singular and plural for each thing that Jira's Development field counts. */
+const DEVELOPMENT_NOUNS = new Map([
   ['branch', ['branch', 'branches']],
   ['repository', ['commit', 'commits']],
   ['pullrequest', ['pull request', 'pull requests']],
@@ -86,17 +103,19 @@ const DEVELOPMENT = new Map([
   ['deployment-environment', ['deployment', 'deployments']],
 ]);
 
-/** The value is a printed Java map, whose last entry is JSON. */
+/** Returns texts such as "2 pull requests (open)". The value is a printed Java map, whose last entry is JSON. */
 function readDevelopment(value: unknown): FieldReading | undefined {
   if (value === '{}') return { texts: [], shown: '' };
   const [, json = ''] = /\bjson=(\{.*)\}$/s.exec(String(value)) ?? [];
   const { summary, errors } = asRecord(asRecord(parseJson(json)).cachedValue);
   if (summary === undefined) return undefined;
-  const counts = Object.entries(asRecord(summary)).sort(([one], [other]) => (one < other ? -1 : 1));
-  const texts = counts.flatMap(([kind, about]) => {
-    const { count, state } = asRecord(asRecord(about).overall);
-    const counted = `${count} ${DEVELOPMENT.get(kind)?.[count === 1 ? 0 : 1] ?? kind}`;
-    return count ? [typeof state === 'string' ? `${counted} (${state.toLowerCase()})` : counted] : [];
+  const counts = Object.entries(asRecord(summary)).sort(([kindA], [kindB]) => (kindA < kindB ? -1 : 1));
+  const texts = counts.flatMap(([kind, details]) => {
+    const { count, state } = asRecord(asRecord(details).overall);
+    if (!count) return [];
+    const [singular, plural] = DEVELOPMENT_NOUNS.get(kind) ?? [kind, kind];
+    const counted = `${count} ${count === 1 ? singular : plural}`;
+    return [typeof state === 'string' ? `${counted} (${state.toLowerCase()})` : counted];
   });
   // Only the counts are read, and they are incomplete if a connected tool didn't answer.
   const isUnknown = texts.length > 0 || (Array.isArray(errors) && errors.length > 0);

@@ -7,10 +7,16 @@ import type { Field } from '../../../clients/atlassian/jira/pickers';
 /** Field names by field ID. */
 export type FieldNames = Readonly<Record<string, string>>;
 
-/** The text schemes store people and groups by ID, and encoded values as they come, which mean nothing to a reader. */
+/**
+ * Whether a field's stored text means something to a reader. Approvals that hash their content as plain text store
+ * people and groups by ID, and encoded values as they come, such as 14400 for four hours.
+ */
 function isReadable({ id, schema }: Field): boolean {
   const { isShown, format, tested, logged } = fieldTypeOf(id, schema) ?? UNKNOWN_TYPE;
-  return isShown && format === undefined && tested !== 'accounts' && logged !== 'names-and-ids';
+  const isEncoded = format !== undefined;
+  const holdsPeople = tested === 'accounts';
+  const holdsGroups = logged === 'names-and-ids';
+  return isShown && !isEncoded && !holdsPeople && !holdsGroups;
 }
 
 /**

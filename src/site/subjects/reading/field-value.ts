@@ -24,6 +24,7 @@ export function textsOf(value: unknown): readonly string[] {
   // Return both, because conditions use a group's name and lookups use its id.
   if (typeof members.groupId === 'string') return [...textsOf(members.name), members.groupId];
   const label = labelMemberOf(members);
+  // `child` is the second level of a cascading select.
   return [...textsOf(label && members[label]), ...textsOf(members.child)];
 }
 
@@ -32,7 +33,9 @@ export function isUnderstood(value: unknown): boolean {
   if (Array.isArray(value)) return value.every(isUnderstood);
   if (typeof value !== 'object' || value === null || isAdf(value)) return true;
   const members = unwrapped(value);
-  return Object.keys(members).length === 0 || (labelMemberOf(members) ?? 'id') !== 'id';
+  if (Object.keys(members).length === 0) return true;
+  const label = labelMemberOf(members);
+  return label !== undefined && label !== 'id';
 }
 
 /** A request type comes inside an object with the customer-facing status, and a linked work item inside its link. */
@@ -42,7 +45,7 @@ function unwrapped(value: object): Members {
 }
 
 const labelMemberOf = (members: Members) =>
-  LABEL_MEMBERS.find((each) => typeof members[each] === 'string' || typeof members[each] === 'number');
+  LABEL_MEMBERS.find((member) => typeof members[member] === 'string' || typeof members[member] === 'number');
 
 /** Returns undefined if the field contains neither people nor groups. */
 export function peopleOf(value: unknown): PeopleField | undefined {

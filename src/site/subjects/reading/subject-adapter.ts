@@ -21,6 +21,7 @@ export type SubjectAdapter = {
    * undefined if the subject is gone.
    */
   readWithHistory(id: string, reported: ReportedChange | undefined): Promise<SubjectWithHistory | undefined>;
+  /** `marker` is an ID that Baton stores with each of its comments, so that a retry can find it. */
   hasComment(subject: Subject, marker: string): Promise<boolean>;
   /** Only public comments reach the customers of a service project. */
   addComment(subject: Subject, document: AdfDocument, marker: string, isPublic: boolean): Promise<void>;

@@ -7,81 +7,102 @@ import type { PastState, SubjectFacts } from '../core/model';
 import { isComparedById } from '../core/naming';
 import { isAmbiguousNumber, personOf, textsOf } from './field-value';
 
-type Fields = Pick<WorkItem, 'fields' | 'names' | 'schema'> & { readonly history: WorkItemHistory };
+/**
+ * Works out a work item's facts, the values that conditions test, as they were before each change in its changelog.
+ * That tells Baton which change made a condition true. Jira logs each type of field in its own way: a type's `logged`
+ * names the format, and `VALUE_BEFORE` reads it.
+ */
+
+type ItemWithHistory = Pick<WorkItem, 'fields' | 'names' | 'schema'> & { readonly history: WorkItemHistory };
 
 /**
  * Reconstructs earlier states by undoing the changes one by one, starting from the current state. Includes the work
  * item's creation if the history is complete.
  */
-export function workItemHistory(item: Fields, facts: SubjectFacts): readonly PastState[] {
+export function workItemHistory(item: ItemWithHistory, facts: SubjectFacts): readonly PastState[] {
   const { history } = item;
   const past: PastState[] = [];
-  let present = facts;
+  let earlierFacts = facts;
   for (const { items, ...change } of history.changes) {
-    for (const entry of items.toReversed()) present = { ...present, ...undoEntry(entry, present, item) };
-    past.push({ ...change, facts: present });
+    for (const entry of items.toReversed()) earlierFacts = { ...earlierFacts, ...undoEntry(entry, earlierFacts, item) };
+    past.push({ ...change, facts: earlierFacts });
   }
   const creator = personOf(item.fields.creator);
   const at = Date.parse(String(item.fields.created));
   return history.isComplete && Number.isFinite(at) ? [...past, { id: 'created', at, by: creator }] : past;
 }
 
-function undoEntry(entry: ChangedField, after: SubjectFacts, item: Fields): SubjectFacts {
+function undoEntry(entry: ChangedField, after: SubjectFacts, item: ItemWithHistory): SubjectFacts {
   const { field, logged, from, fromText } = entry;
-  if (field === 'Key' && logged.fieldtype !== 'custom')
-    return { project: [fromText.slice(0, fromText.lastIndexOf('-'))] };
+  // The old key of a moved work item, such as SHOP-12, names its old project.
+  const isKeyChange = field === 'Key' && logged.fieldtype !== 'custom';
+  if (isKeyChange) return { project: [fromText.slice(0, fromText.lastIndexOf('-'))] };
   const changes = fieldsChangedBy(entry, item).map((id) => undoField(id, entry, after, item));
-  return Object.assign(field === 'project' ? { 'id:project': textsOf(from) } : {}, ...changes);
+  const projectIdFact = field === 'project' ? { 'id:project': textsOf(from) } : {};
+  return Object.assign(projectIdFact, ...changes);
 }
 
 function fieldsChangedBy(
   { field, logged }: ChangedField,
-  { fields, names = {}, schema = {} }: Fields,
+  { fields, names = {}, schema = {} }: ItemWithHistory,
 ): readonly string[] {
-  const known = fieldsOf(logged);
+  const loggedIds = fieldsOf(logged);
   // Jira keeps Epic Link and Parent Link equal to the parent, but may log only the parent.
-  const mirrors = (id: string) => id !== 'parent' && fieldTypeOf(id, schema[id])?.logged === 'key';
-  if (known.includes('parent')) return [...known, ...Object.keys(schema).filter(mirrors)];
-  if (known.length > 0) return known;
+  const mirrorsParent = (id: string) => id !== 'parent' && fieldTypeOf(id, schema[id])?.logged === 'key';
+  if (loggedIds.includes('parent')) return [...loggedIds, ...Object.keys(schema).filter(mirrorsParent)];
+  if (loggedIds.length > 0) return loggedIds;
   if (logged.fieldtype !== 'custom' && Object.hasOwn(fields, field)) return [field];
   // Some entries have only the name of their custom field.
-  const named = Object.keys(names).filter((id) => isCustomField(id) && names[id] === logged.field);
-  return named.length === 1 ? named : [];
+  const idsWithName = Object.keys(names).filter((id) => isCustomField(id) && names[id] === logged.field);
+  return idsWithName.length === 1 ? idsWithName : [];
 }
 
 function undoField(
   field: string,
   entry: ChangedField,
   after: SubjectFacts,
-  { fields, schema, history }: Fields,
+  { fields, schema, history }: ItemWithHistory,
 ): SubjectFacts {
   const type = fieldTypeOf(field, schema?.[field]);
-  // The entry of a status doesn't say what the values were that Jira derives from it.
-  if (type?.logged === false && !isCustomField(field)) return {};
+  // Jira derives some system fields from others, such as the status, and doesn't log their old values.
+  const isUnloggedSystemField = type?.logged === false && !isCustomField(field);
+  if (isUnloggedSystemField) return {};
   const fact = `field:${field}`;
   const formats = type?.logged ? [type.logged] : likelyFormats(fields[field]);
   const texts = formats
-    .flatMap((format) => BEFORE[format](entry, after[fact] ?? [], history))
+    .flatMap((format) => VALUE_BEFORE[format](entry, after[fact] ?? [], history))
     .filter((text) => text !== '');
   const ids = isComparedById(field) ? textsOf(entry.from) : undefined;
+  const before = fieldFacts(field, [...new Set(texts)], ids);
+
   const isText = type?.logged !== 'number' && typeof fields[field] !== 'number';
-  const unread = texts.length === 0 ? [] : (after[unknownFact(fact)] ?? []).filter((each) => each === 'value');
-  const unknown = [...unread, ...(isText && texts.some(isAmbiguousNumber) ? ['number'] : [])];
-  const isMarked = unknown.length > 0 || unknownFact(fact) in after;
-  return { ...fieldFacts(field, [...new Set(texts)], ids), ...(isMarked && { [unknownFact(fact)]: unknown }) };
+  const doubtFact = unknownFact(fact);
+  const doubts = doubtsBefore(texts, after[doubtFact] ?? [], isText);
+  // The result is merged into `after`, so it takes an empty list to clear a doubt there.
+  return doubts.length > 0 || doubtFact in after ? { ...before, [doubtFact]: doubts } : before;
 }
 
-/** For a field without a known type, goes by its present value. */
+/**
+ * Why a comparison with the earlier value may prove nothing. `value`: Baton doesn't fully understand the later value,
+ * so it assumes the same of this one. `number`: a text such as "50.000" can be read as two different numbers.
+ */
+function doubtsBefore(texts: readonly string[], doubtsAfter: readonly string[], isText: boolean): readonly string[] {
+  if (texts.length === 0) return [];
+  const inherited = doubtsAfter.filter((doubt) => doubt === 'value');
+  return isText && texts.some(isAmbiguousNumber) ? [...inherited, 'number'] : inherited;
+}
+
+/** Guesses how a field without a known type is logged, from its current value. */
 function likelyFormats(value: unknown): readonly LogFormat[] {
   if (!Array.isArray(value)) return ['cascade', 'names-and-ids'];
-  if (value.every((each) => typeof each === 'string')) return ['words'];
+  if (value.every((item) => typeof item === 'string')) return ['words'];
   return 'objectId' in asRecord(value[0]) ? ['each-id'] : ['names-and-ids'];
 }
 
 /** Returns the value before a change. `after` is the value after it. */
 type Undo = (entry: ChangedField, after: readonly string[], history: WorkItemHistory) => readonly string[];
 
-const BEFORE: Readonly<Record<LogFormat, Undo>> = {
+const VALUE_BEFORE: Readonly<Record<LogFormat, Undo>> = {
   text: ({ fromText }) => [fromText],
   markup: ({ fromText }) => [fromText, fromText.replace(WIKI_MARKUP, '')],
   number: ({ from, fromText }) => [(fromText || from).replace(/\.0+$/, '')],
@@ -97,19 +118,25 @@ const BEFORE: Readonly<Record<LogFormat, Undo>> = {
   ],
   cascade: ({ fromText }) => CASCADE.exec(fromText)?.slice(1).filter(Boolean) ?? [fromText],
   // For these two, each added or removed value has an entry of its own.
-  'each-name': ({ fromText, toText }, after) => [fromText, ...after.filter((_, n) => n !== after.indexOf(toText))],
+  'each-name': ({ fromText, toText }, after) => [
+    fromText,
+    ...after.filter((_, index) => index !== after.indexOf(toText)),
+  ],
   'each-id': ({ from, to }, after, history) => [
     ...listIn(from),
-    ...listIn(to).reduce((left, id) => withoutAdded(left, id, history), after),
+    ...listIn(to).reduce((remaining, id) => withoutAdded(remaining, id, history), after),
   ],
 };
 
-/** A linked work item may be hidden from Baton, or have a new key. In that case, it is one that no entry has added. */
+/**
+ * Removes the value that an entry added. A linked work item may have a new key by now, so if `id` isn't there, this
+ * removes the last value that no entry has added. If there is none, as for a hidden work item, it removes nothing.
+ */
 function withoutAdded(values: readonly string[], id: string, { changes }: WorkItemHistory): readonly string[] {
   if (values.includes(id)) return values.toSpliced(values.indexOf(id), 1);
   const added = new Set(changes.flatMap(({ items }) => items.map(({ to }) => to)));
-  const renamed = values.findLastIndex((each) => !added.has(each));
-  return values.filter((_, n) => n !== renamed);
+  const renamedIndex = values.findLastIndex((value) => !added.has(value));
+  return values.filter((_, index) => index !== renamedIndex);
 }
 
 /** Rich text is logged as wiki markup, whose emphasis can split the words that a condition looks for. */

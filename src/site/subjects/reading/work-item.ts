@@ -21,19 +21,14 @@ export function createWorkItemAdapter(jira: Jira): SubjectAdapter {
   return {
     async readAsViewer(id, siteUrl) {
       const item = await jira.fetchWorkItemAsUser(id);
-      return item && toWorkItemState(item, workItemUrl(item.key, siteUrl ?? (await jira.fetchSiteUrl())));
+      if (item === undefined) return undefined;
+      return toWorkItemState(item, workItemUrl(item.key, siteUrl ?? (await jira.fetchSiteUrl())));
     },
 
     async read({ id, url, edits = {} }) {
       const stored = await jira.fetchWorkItemAsApp(id);
       if (stored === undefined) return undefined;
-      // Compare translated fields by ID: edits use their author's language, so an unchanged value can arrive under a
-      // different name.
-      const changed = Object.entries(edits).filter(
-        ([field, value]) => !isTranslated(field) || idOf(value) !== idOf(stored.fields[field]),
-      );
-      const uploads = 'attachment' in edits && { attachment: withUploads(stored.fields.attachment, edits.attachment) };
-      const item = { ...stored, fields: { ...stored.fields, ...Object.fromEntries(changed), ...uploads } };
+      const item = withEdits(stored, edits);
       return toWorkItemState(item, workItemUrl(item.key, url ?? (await jira.fetchSiteUrl())));
     },
 
@@ -65,11 +60,11 @@ export function createWorkItemAdapter(jira: Jira): SubjectAdapter {
 
     async setField({ id }, field, value, ids = []) {
       const editable = await jira.fetchEditableFields(id);
-      const found = Object.hasOwn(editable, field) ? editable[field] : undefined;
-      if (found === undefined) throw new PermanentError('field-not-editable');
+      const editableField = Object.hasOwn(editable, field) ? editable[field] : undefined;
+      if (editableField === undefined) throw new PermanentError('field-not-editable');
 
-      const chosen = found.choices?.find((each) => ids.includes(each.id ?? ''));
-      const converted = toFieldValue(found, chosen?.name ?? value);
+      const chosen = editableField.choices?.find((choice) => ids.includes(choice.id ?? ''));
+      const converted = toFieldValue(editableField, chosen?.name ?? value);
       if (!converted.ok) throw new PermanentError(converted.error);
       await jira.setField(id, field, converted.value);
     },
@@ -77,6 +72,17 @@ export function createWorkItemAdapter(jira: Jira): SubjectAdapter {
     addLabel: ({ id }, label) => jira.addLabel(id, label),
     removeLabel: ({ id }, label) => jira.removeLabel(id, label),
   };
+}
+
+/** The work item as it will be once these field values are saved. */
+function withEdits(stored: WorkItem, edits: Readonly<Record<string, unknown>>): WorkItem {
+  // Compare translated fields by ID: edits use their author's language, so an unchanged value can arrive under a
+  // different name.
+  const changed = Object.entries(edits).filter(
+    ([field, value]) => !isTranslated(field) || idOf(value) !== idOf(stored.fields[field]),
+  );
+  const uploads = 'attachment' in edits ? { attachment: withUploads(stored.fields.attachment, edits.attachment) } : {};
+  return { ...stored, fields: { ...stored.fields, ...Object.fromEntries(changed), ...uploads } };
 }
 
 export const workItemUrl = (key: string, siteUrl: string): string =>
@@ -87,31 +93,36 @@ export function toWorkItemState({ id, key, fields, names, schema }: WorkItem, ur
   const readings = Object.entries(fields).flatMap(([field, value]) =>
     value === null ? [] : [{ field, ...readField(value, fieldTypeOf(field, schema?.[field])) }],
   );
-  const encoded = readings.flatMap(({ field, shown }) => (shown === undefined ? [] : [[field, shown] as const]));
+  const decodedTexts = readings.flatMap(({ field, shown }) => (shown === undefined ? [] : [[field, shown] as const]));
   const container = key.slice(0, key.lastIndexOf('-'));
   const space = { kind: 'work-item', container, containerId: idOf(fields.project) } as const;
   return {
     subject: { ...space, id, key, title: textsOf(fields.summary)[0] ?? key, url },
-    facts: Object.assign({}, ...readings.map((each) => factsOf(each, fields[each.field])), spaceFacts(space)),
+    facts: Object.assign({}, ...readings.map((reading) => factsOf(reading, fields[reading.field])), spaceFacts(space)),
     involved: { assignee: personOf(fields.assignee), reporter: personOf(fields.reporter) },
     ...closureOf(fields),
     peopleFields: peopleFieldsOf(fields),
-    content: workItemContent({ fields, names }, new Map(encoded)),
+    content: workItemContent({ fields, names }, new Map(decodedTexts)),
   };
 }
 
+/** What conditions can test about one field: its texts and ID, and which comparisons would prove nothing. */
 function factsOf(
   { field, texts, aliases = [], isUnknown }: FieldReading & { readonly field: string },
   value: unknown,
 ): SubjectFacts {
   const id = isComparedById(field) ? idOf(value) : undefined;
-  return {
-    ...(texts.length > 0 && fieldFacts(field, texts, id === undefined ? undefined : [id])),
-    ...(aliases.length > 0 && { [aliasFact(`field:${field}`)]: aliases }),
-    ...(typeof value !== 'number' &&
-      (aliases.length > 0 || texts.some(isAmbiguousNumber)) && { [unknownFact(`field:${field}`)]: ['number'] }),
-    ...(isUnknown && id === undefined && { [unknownFact(`field:${field}`)]: ['value'] }),
-  };
+  const ids = id === undefined ? undefined : [id];
+  const facts: Record<string, readonly string[]> = texts.length > 0 ? fieldFacts(field, texts, ids) : {};
+  const fact = `field:${field}`;
+  if (aliases.length > 0) facts[aliasFact(fact)] = aliases;
+
+  const isValueUnknown = isUnknown && id === undefined;
+  // An alias can be an ID that looks like a number, and the text "50.000" can be read as two different numbers.
+  const isNumberUnknown = typeof value !== 'number' && (aliases.length > 0 || texts.some(isAmbiguousNumber));
+  if (isValueUnknown) facts[unknownFact(fact)] = ['value'];
+  else if (isNumberUnknown) facts[unknownFact(fact)] = ['number'];
+  return facts;
 }
 
 function closureOf({ status, statuscategorychangedate }: WorkItem['fields']): Closure {
