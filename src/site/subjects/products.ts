@@ -10,13 +10,17 @@ import { createPinnedJira, JIRA_REFS } from './reading/language';
 /** The rows that are read before an invocation's first call to Jira or Confluence. */
 export const SITE_ROWS = [quotaDocument.ref, ...JIRA_REFS];
 
-/** Every call to Jira or Confluence goes through these. The quota and the site's facts are read together, on first use. */
+/**
+ * Builds the clients for every call to Jira or Confluence, which count the calls and respect the quota of REST points.
+ * `onNoAdmin` runs whenever Jira says that the current person isn't an admin.
+ */
 export function createProducts(ports: Ports, { countsApiUse, sitePoints }: Config, onNoAdmin: () => Promise<void>) {
   const { store, viewerInConfluence: viewer } = ports;
   const readRows = lazily(() => store.getMany(SITE_ROWS));
   const { quota, guard } = createQuota(ports, readRows, { sitePoints });
   const count = createCounter(ports, { countsApiUse });
   const jiraApi = reportingNoAdmin(guard(count(ports.jira)), onNoAdmin);
+  // A viewer in Confluence may have no access to Jira. Baton then reads Jira as the app, and checks what they may see.
   const jira = createPinnedJira({ ...ports, jira: viewer === undefined ? jiraApi : withoutUser(jiraApi) }, readRows);
   return {
     quota,

@@ -13,12 +13,12 @@ export async function writeProperties(
   subject: SubjectKey,
   read: () => Promise<Readonly<Record<string, unknown>>>,
 ): Promise<void> {
-  let shown = await read();
+  let properties = await read();
   for (let round = 0; round < MAX_ROUNDS; round += 1) {
-    for (const [key, value] of Object.entries(shown)) await subjects.putProperty(subject, key, value);
-    const present = await read();
-    if (JSON.stringify(present) === JSON.stringify(shown)) return;
-    shown = present;
+    for (const [key, value] of Object.entries(properties)) await subjects.putProperty(subject, key, value);
+    const latest = await read();
+    if (JSON.stringify(latest) === JSON.stringify(properties)) return;
+    properties = latest;
   }
   throw new TransientError('the state of the subject kept changing');
 }

@@ -5,7 +5,10 @@ import type { Confluence } from '../../clients/atlassian/confluence/confluence';
 import { markerLink, type PageComment } from '../../clients/atlassian/confluence/pages';
 import type { Subject } from './core/model';
 
-/** `marker` identifies one notification, and `record` identifies all notifications that share a comment. */
+/**
+ * IDs that Baton puts into a comment's links, to find the comment again. `marker` identifies one notification, so that
+ * a retry doesn't post it twice. `record` identifies the comment that all notifications of one record share.
+ */
 type Markers = { readonly marker: string; readonly record: string };
 
 type SharedComments = {
@@ -19,12 +22,12 @@ type SharedComments = {
  * notification to the same person needs a separate comment.
  */
 export function createSharedComments(confluence: Confluence): SharedComments {
-  let last: Promise<unknown> = Promise.resolve();
+  let lastWrite: Promise<unknown> = Promise.resolve();
 
   /** Runs writes one at a time. Notifications are sent in parallel, and each would otherwise create its own comment. */
   function serialized(write: () => Promise<void>): Promise<void> {
-    const next = last.then(write, write);
-    last = next;
+    const next = lastWrite.then(write, write);
+    lastWrite = next;
     return next;
   }
 
@@ -46,7 +49,8 @@ export function createSharedComments(confluence: Confluence): SharedComments {
         const marked = paragraph(...line, markerLink('Open page', page, marker));
         const shared = await confluence.findPageComment(page.id, record);
         if (shared === undefined) return confluence.addPageComment(page, document(marked), record);
-        if (!shared.mentioned.includes(account) && (await tryToEdit(shared, [marked, ...shared.blocks]))) return;
+        const isNewlyMentioned = !shared.mentioned.includes(account);
+        if (isNewlyMentioned && (await tryToEdit(shared, [marked, ...shared.blocks]))) return;
         await confluence.addPageComment(page, document(paragraph(...line)), marker);
       }),
 
@@ -56,13 +60,13 @@ export function createSharedComments(confluence: Confluence): SharedComments {
         if (shared === undefined) return confluence.addPageComment(page, outcome, marker);
         // Keep the mentions, because Confluence may not have emailed those people yet.
         const notified = shared.mentioned.flatMap((account) => [...text(' '), mention(account)]);
-        const foot = paragraph(
+        const footer = paragraph(
           markerLink('Recorded by Baton', page, marker),
           ...text(' '),
           markerLink('for', page, record),
           ...notified,
         );
-        if (!(await tryToEdit(shared, [...outcome.content, foot])))
+        if (!(await tryToEdit(shared, [...outcome.content, footer])))
           await confluence.addPageComment(page, outcome, marker);
       }),
   };

@@ -32,6 +32,7 @@ import type { Viewer } from './viewer';
 
 /** Set `mayExist` if an earlier attempt may have posted the comment. Baton then looks for the marker before posting. */
 export type CommentOptions = {
+  /** An ID that is stored with the comment. */
   readonly marker: string;
   readonly mayExist: boolean;
   /** On a page, the mentions and the outcome of one record share a comment. */
@@ -43,17 +44,26 @@ type Deps = { store: Pick<Store, 'getMany'>; jira: Jira; confluence: Confluence 
 /** Set `skipsPeople` if the caller doesn't need a page's owner and last editor. */
 type ReadOptions = { readonly skipsPeople?: boolean };
 
-/** Lets most reads skip a store call. Only Jira fields show whether a person is inactive. */
-const mayNameErased = ({ subject, content }: SubjectState, { skipsPeople }: ReadOptions): boolean =>
-  (subject.kind === 'page' && !skipsPeople) || /"active":false|"mention"|ri:user/.test(JSON.stringify(content.sources));
+/** Matches an inactive person in a Jira field, a mention in Jira, or a mention in Confluence. */
+const INACTIVE_OR_MENTIONED = /"active":false|"mention"|ri:user/;
 
+/**
+ * Whether a subject may name a closed account that Baton has erased from its records. If not, a store call is saved.
+ * Jira's fields show that a person is inactive, but mentions don't, and neither do a page's owner and last editor.
+ */
+function mayNameErased({ subject, content }: SubjectState, { skipsPeople }: ReadOptions): boolean {
+  if (subject.kind === 'page' && !skipsPeople) return true;
+  return INACTIVE_OR_MENTIONED.test(JSON.stringify(content.sources));
+}
+
+/** Reads and changes work items and pages through one interface. An adapter for each kind calls the product. */
 export function createSubjects({ store, jira, confluence }: Deps) {
   const adapters: Record<Subject['kind'], SubjectAdapter> = {
     'work-item': createWorkItemAdapter(jira),
     page: createPageAdapter(confluence),
   };
 
-  const shared = createSharedComments(confluence);
+  const sharedComments = createSharedComments(confluence);
 
   /**
    * Reads as the current person; undefined if they can't see the subject. Don't use the result for fingerprints. If a
@@ -65,19 +75,18 @@ export function createSubjects({ store, jira, confluence }: Deps) {
     space?: Viewer['space'],
   ): Promise<ShownSubject | undefined> {
     const shown = await adapters[kind].readAsViewer(id, siteUrl, space);
-    const { parts = {}, trees = {} } = shown?.content ?? {};
-    const part = kind === 'page' ? 'body' : 'description';
-    return (
-      shown && {
-        subject: shown.subject,
-        text: withoutNames(openingOf(trees[part] ?? [parts[part] ?? ''])),
-        version: shown.content.version,
-        versionAt: shown.content.versionAt,
-      }
-    );
+    if (shown === undefined) return undefined;
+    const { parts, trees = {}, version, versionAt } = shown.content;
+    const mainPart = kind === 'page' ? 'body' : 'description';
+    // Only rich text has a tree.
+    const mainText = trees[mainPart] ?? [parts[mainPart] ?? ''];
+    return { subject: shown.subject, text: withoutNames(openingOf(mainText)), version, versionAt };
   }
 
-  /** Removes erased accounts from the result, so that they aren't stored again. */
+  /**
+   * Replaces erased accounts in the result, so that they aren't stored again. The content keeps them, because its hash
+   * must not change, and lists them in `erased` for the code that quotes it.
+   */
   async function maskErased<T extends Pick<SubjectWithHistory, 'state'> & Partial<SubjectWithHistory>>(
     found: T,
     options: ReadOptions = {},
@@ -89,14 +98,15 @@ export function createSubjects({ store, jira, confluence }: Deps) {
     const authors = found.past?.map(({ by }) => by);
     const erased = erasedIn([state, content.parts, fields, authors], await store.getMany([ERASED.ref]));
     if (erased.length === 0) return found;
-    const rest = withoutErased({ ...found, state }, erased);
-    return { ...rest, state: { ...rest.state, content: { ...content, erased } } };
+    const masked = withoutErased({ ...found, state }, erased);
+    return { ...masked, state: { ...masked.state, content: { ...content, erased } } };
   }
 
   /** Reads as the app; undefined if the subject is gone. */
   async function read(subject: SubjectLocation, options?: ReadOptions): Promise<SubjectState | undefined> {
     const state = await adapters[subject.kind].read(subject);
-    return state && (await maskErased({ state }, options)).state;
+    if (state === undefined) return undefined;
+    return (await maskErased({ state }, options)).state;
   }
 
   /**
@@ -106,7 +116,9 @@ export function createSubjects({ store, jira, confluence }: Deps) {
    */
   async function readIfVisible({ kind, id }: SubjectKey, siteUrl?: string): Promise<SubjectState | undefined> {
     const shown = await adapters[kind].readAsViewer(id, siteUrl);
-    return shown && ((await read(shown.subject)) ?? (await maskErased({ state: shown })).state);
+    if (shown === undefined) return undefined;
+    const readAsApp = await read(shown.subject);
+    return readAsApp ?? (await maskErased({ state: shown })).state;
   }
 
   /** Reads as the app; undefined if the subject is gone. */
@@ -115,7 +127,7 @@ export function createSubjects({ store, jira, confluence }: Deps) {
     reported?: ReportedChange,
   ): Promise<SubjectWithHistory | undefined> {
     const found = await adapters[kind].readWithHistory(id, reported);
-    return found && maskErased(found);
+    return found === undefined ? undefined : maskErased(found);
   }
 
   /** Whether a page has versions after `sinceVersion`, and every one of them is a minor edit. */
@@ -127,7 +139,8 @@ export function createSubjects({ store, jira, confluence }: Deps) {
     // A version missing from the list may have been a major edit, so all of them must be found. Request one extra in
     // case the page was edited after it was read.
     const latest = await confluence.fetchPageVersions(subject.id, count + 1);
-    return latest.filter((each) => each.minor && each.number > sinceVersion && each.number <= version).length === count;
+    const minorEdits = latest.filter((edit) => edit.minor && edit.number > sinceVersion && edit.number <= version);
+    return minorEdits.length === count;
   }
 
   async function comment(
@@ -138,7 +151,8 @@ export function createSubjects({ store, jira, confluence }: Deps) {
   ): Promise<void> {
     const adapter = adapters[subject.kind];
     if (mayExist && (await adapter.hasComment(subject, marker))) return;
-    if (subject.kind === 'page' && record !== undefined) return shared.conclude(subject, text, { marker, record });
+    if (subject.kind === 'page' && record !== undefined)
+      return sharedComments.conclude(subject, text, { marker, record });
     await adapter.addComment(subject, text, marker, isPublic);
   }
 
@@ -173,7 +187,7 @@ export function createSubjects({ store, jira, confluence }: Deps) {
       return comment(subject, document(paragraph(mentionOf(accountId), ...textOf(` ${text}`))), options);
     }
     if (mayExist && (await adapters.page.hasComment(subject, marker))) return;
-    await shared.mention(subject, accountId, text, { marker, record });
+    await sharedComments.mention(subject, accountId, text, { marker, record });
   }
 
   return {
