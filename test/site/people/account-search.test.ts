@@ -38,7 +38,7 @@ it.each([gone, toAccountId('unknown')])('reports a deactivated or unknown accoun
   expect(await resolvePerson(id)).toEqual({ id, active: false });
 });
 
-it('gives an address to the account that Jira now finds, and keeps it there', async () => {
+it('remembers the new owner when Jira finds another account for an address', async () => {
   let found = [gone];
   const resolve = createPersonResolver({
     store: createMemoryStore({ clock: { now: () => 0 } }),

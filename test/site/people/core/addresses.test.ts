@@ -54,7 +54,7 @@ it.each([
   'pat@sam@example.com',
   'Pat Doe',
   `pat@example.com${' '.repeat(1_000)}`,
-])('finds no one address in %s', (text) => {
+])('finds no unambiguous address in %s', (text) => {
   expect(oneAddressIn(text)).toBeUndefined();
 });
 

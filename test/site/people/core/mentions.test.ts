@@ -10,6 +10,6 @@ it.each([
   expect(withoutMentioned({ text }, namesToErase(mentions, ['closed']))).toEqual({ text: expected });
 });
 
-it('takes no typed name for a quote, because erasure leaves it', () => {
+it('excludes typed names from the quoted text, because erasure leaves them', () => {
   expect(quotedTextOf({ title: 'For @Priya', terms: { text: '@Priya' }, basis: { excerpt: 'Hello' } })).toBe('Hello');
 });

@@ -92,7 +92,7 @@ it('goes back to the oldest mark of its parts', async () => {
   expect([seen, await mark(), await mark('behind')]).toEqual([[0], START, START]);
 });
 
-it('leaves a search to the task that is at work on it', async () => {
+it('skips a search while another task is reading it', async () => {
   const { clock, seen, readPage } = givenSearch(changed(9, START));
   const readAt = await readPage();
   clock.advance(10_000);
@@ -101,7 +101,7 @@ it('leaves a search to the task that is at work on it', async () => {
   expect([await readPage(), await readPage(readAt), seen]).toEqual([undefined, undefined, [0, 1, 2, 3]]);
 });
 
-it('searches a part with an end only once', async () => {
+it('stops searching a part once its mark reaches its end', async () => {
   const { store, clock, seen, readPage } = givenSearch(changed(1, START - 30 * DAY_MS));
   const parts = [{ key: KEY, firstFrom: START - 30 * DAY_MS, until: START }];
 
