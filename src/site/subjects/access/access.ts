@@ -10,7 +10,7 @@ import { checkAccessByLists, type PageReaderDeps } from './page-readers';
 /**
  * Finds out whether a person can open a subject when Baton can't read it as them, as after a click in Slack. The answer
  * is `yes` only for an active account that the product's permissions admit. If Baton isn't allowed to find out, it is
- * `unknown`, which callers treat as no access.
+ * `unknown`. A message then hides the subject, but the person can still be assigned to it or named as an approver.
  */
 
 type Deps = PageReaderDeps & {

@@ -10,7 +10,7 @@ export async function fetchReaderAccess(
   reader: PersonId,
   principals: readonly PersonId[] = [],
 ): Promise<Access> {
-  // An external approver has no account to check, and was named in order to see the subject.
+  // An external approver has no account to check.
   const check = async (id: PersonId): Promise<Access> => (isExternal(id) ? 'yes' : access.fetchAccess(subject, id));
   const [readerAccess, principalsAccess] = await Promise.all([check(reader), Promise.all(principals.map(check))]);
   if (readerAccess !== 'yes') return readerAccess;

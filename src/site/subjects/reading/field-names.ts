@@ -15,8 +15,8 @@ function isReadable({ id, schema }: Field): boolean {
   const { isShown, format, tested, logged } = fieldTypeOf(id, schema) ?? UNKNOWN_TYPE;
   const isEncoded = format !== undefined;
   const holdsPeople = tested === 'accounts';
-  const holdsGroups = logged === 'names-and-ids';
-  return isShown && !isEncoded && !holdsPeople && !holdsGroups;
+  const holdsGroupsOrLanguage = logged === 'names-and-ids';
+  return isShown && !isEncoded && !holdsPeople && !holdsGroupsOrLanguage;
 }
 
 /**

@@ -129,8 +129,8 @@ const VALUE_BEFORE: Readonly<Record<LogFormat, Undo>> = {
 };
 
 /**
- * Removes the value that an entry added. A linked work item may have a new key by now, so if `id` isn't there, this
- * removes the last value that no entry has added. If there is none, as for a hidden work item, it removes nothing.
+ * Removes the value that an entry added. A linked work item may be hidden from Baton, or have a new key by now. If
+ * `id` isn't there, this assumes a new key, and removes the last value that no entry has added, if there is one.
  */
 function withoutAdded(values: readonly string[], id: string, { changes }: WorkItemHistory): readonly string[] {
   if (values.includes(id)) return values.toSpliced(values.indexOf(id), 1);
