@@ -10,6 +10,7 @@ export type ExistingPreview = {
   cursor?: string;
 };
 
+/** How far Baton is with starting approvals on a space's existing pages, one portion of them each weekday. */
 export type ExistingProgress = {
   state: 'running' | 'done' | 'stopped';
   definitionId: string;

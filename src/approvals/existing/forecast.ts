@@ -16,6 +16,11 @@ import type { ApprovalServices } from '../services';
 import { dryRunProblemText } from '../views/dry-run-view';
 import type { ExistingForecast } from './contract';
 
+/**
+ * Before an admin starts approvals on a space's existing pages, the preview says who would be asked on each page, and
+ * what would keep it from being approved.
+ */
+
 type Forecast = Omit<ExistingForecast, 'ids'>;
 
 const MAX_CONCURRENT = 4;
@@ -31,52 +36,56 @@ export async function forecastStarts(
   if (definition.steps.some(({ asks }) => asks.type === 'page-owner'))
     await unlessRefused(profiles.fetchByIds(pages.flatMap(({ owner }) => owner ?? [])));
 
-  const forecastStep = lazilyFor(
-    async (approval: Approval, step: Step, state: SubjectState): Promise<Forecast> => {
-      const index = approval.steps.indexOf(step);
-      const found = await approverLookup.lookUp(approval, index, state);
-      if (found === undefined) return { approvers: [] };
-      const staffing = eligibleStaffing(approval, index, found.staffing);
-      // A manager's access to this page says nothing about the others, and checking each would cost too many points.
-      if (staffing.problem === 'named-without-access' && staffing.named) return { approvers: [staffing.named.id] };
-      return { approvers: staffing.people.map(({ id }) => id), problem: problemText(step, staffing) };
-    },
-    // Pages share a lookup unless they differ in something that the step reads.
-    ({ steps }, step, { owner, involved }) =>
-      JSON.stringify([
-        steps.indexOf(step),
-        step.asks.type === 'page-owner' && owner,
-        step.exclude.includes('last-editor') && involved,
-      ]),
-  );
+  const forecastStep = lazilyFor(async (approval: Approval, step: Step, state: SubjectState): Promise<Forecast> => {
+    const index = approval.steps.indexOf(step);
+    const found = await approverLookup.lookUp(approval, index, state);
+    if (found === undefined) return { approvers: [] };
+    const staffing = eligibleStaffing(approval, index, found.staffing);
+    // A manager who can't open this page still counts as the approver. Other pages share this result, and checking
+    // the access to each would cost too many REST points.
+    if (staffing.problem === 'named-without-access' && staffing.named) return { approvers: [staffing.named.id] };
+    return { approvers: staffing.people.map(({ id }) => id), problem: problemText(step, staffing) };
+  }, lookupKeyOf);
 
   async function forecastPage(page: FoundPage): Promise<Forecast> {
-    const state = stateOf(page);
+    const state = toSubjectState(page);
     const basis = fingerprintOf(state.content, definition.terms.changes);
-    const about = { ...state, id: toApprovalId('preview'), basis, requester, automatic: true };
-    const begun = start(definition, about, clock.now());
+    const request = { ...state, id: toApprovalId('preview'), basis, requester, automatic: true };
+    const begun = start(definition, request, clock.now());
     if (!begun.ok) return { approvers: [], problem: NO_STEP };
     const approval = begun.value.next;
-    const applying = approval.steps.filter(({ status }) => status !== 'left-out');
-    const steps = await inParallel(1, applying, (step) => forecastStep(approval, step, state));
-    const first = steps.filter((_, index) => applying[index]?.status !== 'waiting');
+    const applyingSteps = approval.steps.filter(({ status }) => status !== 'left-out');
+    const forecasts = await inParallel(1, applyingSteps, (step) => forecastStep(approval, step, state));
+    // The preview names only the people who are asked at once, but reports a problem in any step.
+    const openingForecasts = forecasts.filter((_, index) => applyingSteps[index]?.status !== 'waiting');
     return {
-      approvers: [...new Set(first.flatMap(({ approvers }) => approvers))],
-      problem: steps.find(({ problem }) => problem !== undefined)?.problem,
+      approvers: [...new Set(openingForecasts.flatMap(({ approvers }) => approvers))],
+      problem: forecasts.find(({ problem }) => problem !== undefined)?.problem,
     };
   }
 
-  const alike = new Map<string, ExistingForecast>();
-  const found = await inParallel(MAX_CONCURRENT, pages, async (page) => [page.id, await forecastPage(page)] as const);
-  for (const [id, forecast] of found) {
+  const byPage = await inParallel(MAX_CONCURRENT, pages, async (page) => [page.id, await forecastPage(page)] as const);
+  return mergeEqualForecasts(byPage);
+}
+
+/** Pages share a step's lookup unless they differ in something that the step reads: the owner or the last editor. */
+function lookupKeyOf({ steps }: Approval, step: Step, { owner, involved }: SubjectState): string {
+  const readsOwner = step.asks.type === 'page-owner';
+  const readsLastEditor = step.exclude.includes('last-editor');
+  return JSON.stringify([steps.indexOf(step), readsOwner && owner, readsLastEditor && involved]);
+}
+
+function mergeEqualForecasts(byPage: readonly (readonly [string, Forecast])[]): readonly ExistingForecast[] {
+  const merged = new Map<string, ExistingForecast>();
+  for (const [pageId, forecast] of byPage) {
     const key = JSON.stringify(forecast);
-    alike.set(key, { ...forecast, ids: [...(alike.get(key)?.ids ?? []), id] });
+    merged.set(key, { ...forecast, ids: [...(merged.get(key)?.ids ?? []), pageId] });
   }
-  return [...alike.values()];
+  return [...merged.values()];
 }
 
 /** A search returns no content, and the approvers don't depend on it. */
-function stateOf(page: FoundPage): SubjectState {
+function toSubjectState(page: FoundPage): SubjectState {
   const { id, title, url, spaceKey, spaceId, owner, lastEditor } = page;
   return {
     subject: { kind: 'page', id, key: '', title, url, container: spaceKey, containerId: spaceId },
@@ -96,19 +105,19 @@ function problemText(step: Step, staffing: Staffing): string | undefined {
   if (problem === undefined) return undefined;
   const asksOwner = step.asks.type === 'page-owner';
   if (problem === 'nobody-to-ask' && asksOwner) return 'The page has no owner. Give it one in Confluence.';
-  const isShort = problem === 'nobody-active' || problem === 'quorum-out-of-reach';
-  const reasons = isShort ? new Set(staffing.excluded.map(({ because }) => because)) : [];
+  const hasTooFewApprovers = problem === 'nobody-active' || problem === 'quorum-out-of-reach';
+  const reasons = hasTooFewApprovers ? new Set(staffing.excluded.map(({ because }) => because)) : [];
   const texts = [...reasons].flatMap((because) => exclusionText(because, step) ?? []);
   return texts[0] ?? `${dryRunProblemText(problem, step)} Check “${step.name}” in the definition.`;
 }
 
 function exclusionText(because: ExcludedPerson['because'], { name, asks }: Step): string | undefined {
   const asksOwner = asks.type === 'page-owner';
-  const allow = (who: string): string => `or clear “${who}” under “Who can’t approve” in the definition.`;
+  const orAllow = (who: string): string => `or clear “${who}” under “Who can’t approve” in the definition.`;
   if (because === 'requester')
-    return `${asksOwner ? 'You’re the owner' : `“${name}” needs you`}, and the requester can’t approve. Ask another admin of the space to start, ${allow('Requester')}`;
+    return `${asksOwner ? 'You’re the owner' : `“${name}” needs you`}, and the requester can’t approve. Ask another admin of the space to start, ${orAllow('Requester')}`;
   if (because === 'last-editor')
-    return `${asksOwner ? 'The owner' : `An approver of “${name}”`} made the last edit, and so can’t approve. Ask someone else in the definition, ${allow('Last editor of the page')}`;
+    return `${asksOwner ? 'The owner' : `An approver of “${name}”`} made the last edit, and so can’t approve. Ask someone else in the definition, ${orAllow('Last editor of the page')}`;
   if (because !== 'inactive') return undefined;
   return asksOwner
     ? 'The owner is deactivated. Choose a new owner in Confluence.'

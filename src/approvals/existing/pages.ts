@@ -17,13 +17,19 @@ import type { ExistingPreview } from './contract';
 import { forecastStarts } from './forecast';
 import type { ExistingRun } from './stored-run';
 
+/**
+ * Decides which of a space's existing pages get an approval: first for the admin's preview, and again when the run (see
+ * `stored-run.ts`) reaches each page. A page qualifies if it meets the definition's start condition, and has no open
+ * approval or standing decision by that definition.
+ */
+
 const PREVIEW_SIZE = 250;
 
 const meetsCondition = ({ startWhen }: Definition, facts: SubjectFacts): boolean =>
   startWhen === undefined || holds(startWhen, facts);
 
 function needsApproval({ id }: Definition, onPage: readonly StoredApproval[], at: Instant): boolean {
-  const series = onPage.map(({ state }) => state).filter((each) => seriesIdOf(each) === id);
+  const series = onPage.map(({ state }) => state).filter((approval) => seriesIdOf(approval) === id);
   const { state, open } = verdictOf(series, at);
   return open === undefined && state !== 'approved' && state !== 'provisional' && state !== 'rejected';
 }
@@ -38,6 +44,7 @@ export async function previewPages(
 ): Promise<ExistingPreview> {
   const { store, clock, confluence, queries } = services;
   const { startWhen } = definition;
+  // In a query, `true` stands for every page, and `false` for none.
   const condition = startWhen === undefined || startCql({ scope: { type: 'global' }, startWhen });
   const cql = join('AND', [`space = ${JSON.stringify(space.key)}`, condition]);
   if (cql === false) return { pages: [], forecasts: [] };
@@ -48,7 +55,7 @@ export async function previewPages(
   });
   const matching = found.pages.filter((page) => meetsCondition(definition, pageFacts(page)));
   const entries = await store.getMany(matching.map(({ id }) => entryRef({ kind: 'page', id })));
-  const approvals = await queries.loadMany([...entries.values()].flatMap((each) => parseEntry(each).approvals));
+  const approvals = await queries.loadMany([...entries.values()].flatMap((entry) => parseEntry(entry).approvals));
   const pages = matching.filter(({ id }) => {
     const onPage = approvals.filter(({ state }) => state.subject.id === id);
     return needsApproval(definition, onPage, clock.now());
@@ -65,6 +72,7 @@ export async function previewPages(
   };
 }
 
+/** What the pages of one day have in common. With `isBulk`, an approver's requests are sent as one list. */
 type Portion = { spaceId: string; run: ExistingRun; definition: Definition; isBulk: boolean };
 
 /** Starts a page's approval if the page still qualifies. Returns true if this run has started it, now or earlier. */
@@ -76,35 +84,41 @@ async function startPage(
   const page = { kind: 'page', id } as const;
   const requestId = `existing:${startedAt}`;
   const state = await unlessRefused(subjects.read(page));
-  // A space's definition starts only on a page that its owner can open.
-  const isCheckedAtStart = definition.space !== undefined && definition.owner === by;
+  // The run's admin must be able to open the page. For the owner of a space's definition, `begin` checks that anyway.
+  const beginChecksAccess = definition.space !== undefined && definition.owner === by;
   const qualifies =
     state?.subject.containerId === spaceId &&
     !state.isClosed &&
     meetsCondition(definition, state.facts) &&
-    (isCheckedAtStart || (await access.fetchAccess(state.subject, by)) === 'yes');
+    (beginChecksAccess || (await access.fetchAccess(state.subject, by)) === 'yes');
   // Read last, so that a request that was made during the checks counts.
   const onPage = await loadApprovals(page);
-  if (onPage.some((each) => each.id === approvalId(page, definition, requestId))) return true;
+  const isAlreadyStarted = onPage.some((stored) => stored.id === approvalId(page, definition, requestId));
+  if (isAlreadyStarted) return true;
   if (!qualifies || !needsApproval(definition, onPage, clock.now())) return false;
   const request = { state, requester: by, runBy: by, requestId, automatic: true, isBulk };
   return (await approvals.begin(definition, request, correlation)).ok;
 }
 
-const isPageFault = (error: unknown): boolean =>
+const mayBeCausedByPage = (error: unknown): boolean =>
   error instanceof UnreadableError ||
   (error instanceof TransientError && error.message.startsWith('confluence ') && error.retryAfterMs === undefined);
 
-/** Skips a page that is an hour late and fails twice in a row. In an outage, reading the space fails first. */
+/**
+ * Returns whether the page's approval was started. A failure is normally thrown, so that the task is tried again. Once
+ * the portion is an hour late, a page that fails twice in a row is skipped, so that it can't block the run. An outage
+ * skips no pages, because the caller fails earlier, when it reads the space.
+ */
 export async function startOrSkip(services: ApprovalServices, portion: Portion, id: string): Promise<boolean> {
   const isLate = services.clock.now() >= (portion.run.nextAt ?? 0) + HOUR_MS;
   const start = (): Promise<boolean> => startPage(services, portion, id);
   if (!isLate) return start();
-  return start()
-    .catch((error: unknown) => (isPageFault(error) ? start() : Promise.reject(error)))
-    .catch((error: unknown) => {
-      if (!isPageFault(error)) throw error;
-      services.log.warn('run-page-skipped', describeError(error));
-      return false;
-    });
+  const retryOnce = (error: unknown): Promise<boolean> => (mayBeCausedByPage(error) ? start() : Promise.reject(error));
+  try {
+    return await start().catch(retryOnce);
+  } catch (error) {
+    if (!mayBeCausedByPage(error)) throw error;
+    services.log.warn('run-page-skipped', describeError(error));
+    return false;
+  }
 }

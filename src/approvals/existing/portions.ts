@@ -15,11 +15,16 @@ import { notifyOfEnd } from './report';
 import { createSpaceRun } from './runs';
 import { type ExistingRun, isUnderWay, lastTurn, runDocumentOf, runIn } from './stored-run';
 
+/**
+ * The background work of a run, which starts approvals on a space's existing pages. A portion is the `perDay` pages of
+ * one weekday. The hourly job queues a portion that is due, and each task queues the next until the portion is done.
+ */
+
 /** A portion takes several tasks, so that each stays well within its time limit. */
-const PER_TASK = 10;
+const PAGES_PER_TASK = 10;
 const MAX_CONCURRENT = 4;
 /** The REST points of one start: in all, and those that later tasks spend on its message and properties. */
-const POINTS = { all: 30, later: 20 };
+const POINTS_PER_START = { all: 30, later: 20 };
 const WEEKDAYS = [1, 2, 3, 4, 5];
 
 const isDue = (run: ExistingRun | undefined, at: Instant): run is ExistingRun =>
@@ -28,38 +33,45 @@ const isDue = (run: ExistingRun | undefined, at: Instant): run is ExistingRun =>
 /** Does the next piece of a space's run. Safe to repeat, because the run gives each page's approval a fixed ID. */
 export async function continueRun(services: ApprovalServices, spaceId: string): Promise<void> {
   const run = await createSpaceRun(services, spaceId).load();
-  if (isDue(run, services.clock.now())) await (isUnderWay(run) ? startNextPages : reportEnd)(services, spaceId, run);
+  if (!isDue(run, services.clock.now())) return;
+  if (isUnderWay(run)) await startNextPages(services, spaceId, run);
+  else await reportEnd(services, spaceId, run);
 }
 
 async function startNextPages(services: ApprovalServices, spaceId: string, run: ExistingRun): Promise<void> {
   const { clock, quota, spaces } = services;
   const { checkOrStop, changeAndContinue } = createSpaceRun(services, spaceId);
-  const handled = (run.started + run.skipped) % run.perDay;
-  const portion = run.left.slice(0, run.perDay - handled);
-  // Waiting for room for the whole portion keeps its requests in one list.
-  const wait = await quota.admitBulk({ needed: portion.length * POINTS.all });
-  if (wait !== undefined) throw wait;
+  const doneInPortion = (run.started + run.skipped) % run.perDay;
+  const restOfPortion = run.left.slice(0, run.perDay - doneInPortion);
+  // Wait until the REST points cover the whole portion, so that an approver gets its requests in one message.
+  const quotaError = await quota.admitBulk({ needed: restOfPortion.length * POINTS_PER_START.all });
+  if (quotaError !== undefined) throw quotaError;
   const definition = await checkOrStop(run, await spaces.fetchById({ product: 'confluence', id: spaceId }));
   if (definition === undefined) return;
 
-  const ids = portion.slice(0, PER_TASK);
-  const about = { spaceId, run, definition, isBulk: handled + portion.length > MAX_SINGLE_MESSAGES };
-  const started = (await inParallel(MAX_CONCURRENT, ids, (id) => startOrSkip(services, about, id))).filter(
-    Boolean,
-  ).length;
-  await quota.spend({ points: started * POINTS.later });
+  const ids = restOfPortion.slice(0, PAGES_PER_TASK);
+  const portion = { spaceId, run, definition, isBulk: doneInPortion + restOfPortion.length > MAX_SINGLE_MESSAGES };
+  const outcomes = await inParallel(MAX_CONCURRENT, ids, (id) => startOrSkip(services, portion, id));
+  const started = outcomes.filter((isStarted) => isStarted).length;
+  await quota.spend({ points: started * POINTS_PER_START.later });
 
   const left = run.left.slice(ids.length);
   const counts = { left, started: run.started + started, skipped: run.skipped + ids.length - started };
-  const nextAt =
-    ids.length === portion.length && left.length > 0 ? await findNextPortionTime(run, clock.now()) : clock.now();
-  await changeAndContinue('system', (present) => {
-    if (present?.startedAt !== run.startedAt || present.left.length !== run.left.length) return undefined;
-    return present.isStopped ? { ...present, ...counts } : { ...present, ...counts, nextAt };
+  const waitsForNextPortion = ids.length === restOfPortion.length && left.length > 0;
+  const nextAt = waitsForNextPortion ? await findNextPortionTime(run, clock.now()) : clock.now();
+  await changeAndContinue('system', (current) => {
+    const isSameRun = current?.startedAt === run.startedAt;
+    if (!isSameRun) return undefined;
+    const isCountedByOtherTask = current.left.length !== run.left.length;
+    if (isCountedByOtherTask) return undefined;
+    // A run that was stopped in the meantime keeps its `nextAt`, which now belongs to the message about its end.
+    return current.isStopped ? { ...current, ...counts } : { ...current, ...counts, nextAt };
   });
 }
 
-/** On the hour, because the hourly job can run at any minute. */
+/**
+ * The next weekday at the hour when the run began. Minutes are dropped, because the hourly job can run at any minute.
+ */
 async function findNextPortionTime({ startedAt, timeZone }: ExistingRun, after: Instant): Promise<Instant> {
   const hour = new Intl.DateTimeFormat('en-US', { timeZone, hour: '2-digit', hourCycle: 'h23' }).format(startedAt);
   return (await loadWallClock()).nextAfter({ at: `${hour}:00`, days: WEEKDAYS }, timeZone, after);
@@ -67,8 +79,8 @@ async function findNextPortionTime({ startedAt, timeZone }: ExistingRun, after: 
 
 async function reportEnd(services: ApprovalServices, spaceId: string, run: ExistingRun): Promise<void> {
   await notifyOfEnd(services, spaceId, run);
-  await createSpaceRun(services, spaceId).change('system', (present) =>
-    present?.startedAt === run.startedAt ? { ...present, nextAt: undefined } : undefined,
+  await createSpaceRun(services, spaceId).change('system', (current) =>
+    current?.startedAt === run.startedAt ? { ...current, nextAt: undefined } : undefined,
   );
 }
 
@@ -79,12 +91,15 @@ export async function queueDueRuns(
 ): Promise<void> {
   const hour = hourOf(clock.now());
   if (last.hour === hour) return;
-  const due = await loadDueRuns(store, clock.now());
-  const running = due.flatMap(({ spaceId, run }) => (isUnderWay(run) ? [spaceId] : []));
-  const next = running.find((each) => each > last.spaceId) ?? running[0];
-  for (const { spaceId } of due.filter((each) => each.spaceId === next || !isUnderWay(each.run)))
-    await queue.push('commands', existingTask.of({ type: 'existing-pages', spaceId }));
-  if (next !== undefined) await lastTurn.save(store, { version, data: { v: 1, hour, spaceId: next } });
+  const dueRuns = await loadDueRuns(store, clock.now());
+  const runningSpaceIds = dueRuns.flatMap(({ spaceId, run }) => (isUnderWay(run) ? [spaceId] : []));
+  const nextSpaceId = runningSpaceIds.find((spaceId) => spaceId > last.spaceId) ?? runningSpaceIds[0];
+  for (const { spaceId, run } of dueRuns) {
+    const needsEndMessage = !isUnderWay(run);
+    if (spaceId === nextSpaceId || needsEndMessage)
+      await queue.push('commands', existingTask.of({ type: 'existing-pages', spaceId }));
+  }
+  if (nextSpaceId !== undefined) await lastTurn.save(store, { version, data: { v: 1, hour, spaceId: nextSpaceId } });
 }
 
 /** Sorted by space ID. */

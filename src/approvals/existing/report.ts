@@ -8,6 +8,11 @@ import { type StartNote, startNoticeHistory, startNoticeSnapshot, startNoticeTop
 import type { ApprovalServices } from '../services';
 import { type ExistingRun, isUnderWay, progressOf, runDocumentOf, runIn } from './stored-run';
 
+/**
+ * What people read about a run, which starts approvals on a space's existing pages: its lines in the audit log, the
+ * notice to its admin when it ends, and that notice's row in History.
+ */
+
 type Names = { readonly space: string; readonly definition: string };
 
 export const fetchRunNames = async (
@@ -27,12 +32,12 @@ function resultOf(run: ExistingRun, { definition }: Names): string {
   return `Baton started “${definition}” on ${withSeparators(run.started)} of ${totalOf(run)}${skipped}`;
 }
 
-export const auditLineOf = (run: ExistingRun, names: Names): ChangeLine => ({
-  what: `Approvals for existing pages in ${names.space}`,
-  after: isUnderWay(run)
-    ? `Started: “${names.definition}” on ${totalOf(run)}, ${run.perDay} each weekday`
-    : `${run.isStopped ? 'Stopped' : 'Finished'}: ${resultOf(run, names)}`,
-});
+export function auditLineOf(run: ExistingRun, names: Names): ChangeLine {
+  const what = `Approvals for existing pages in ${names.space}`;
+  if (isUnderWay(run))
+    return { what, after: `Started: “${names.definition}” on ${totalOf(run)}, ${run.perDay} each weekday` };
+  return { what, after: `${run.isStopped ? 'Stopped' : 'Finished'}: ${resultOf(run, names)}` };
+}
 
 const headingOf = (isStopped: boolean): string => `${isStopped ? 'Stopped' : 'Finished'} starting approvals`;
 
@@ -69,6 +74,7 @@ export const createRunNotifier = (services: ApprovalServices): Notifier => ({
     const run = runIn((await runDocumentOf(spaceId).load(services.store)).data);
     return run && snapshotOf(services, spaceId, run);
   },
+  // A run has no outbox, so there is nothing to relay.
   prepareRelay: async () => async () => {},
 });
 

@@ -14,6 +14,9 @@ import { type ExistingRun, isUnderWay, lastTurn, runDocumentOf, runIn } from './
 type Actor = AccountId | 'system';
 type NewRun = Pick<ExistingRun, 'definitionId' | 'by' | 'perDay' | 'timeZone' | 'left'>;
 
+/** A maximum cache age that forces a new lookup. */
+const SKIP_CACHE = 0;
+
 /** Fails with the reason why a run can't use the definition. */
 export async function loadUsableDefinition(
   { definitions }: ApprovalServices,
@@ -33,27 +36,31 @@ export function createSpaceRun(services: ApprovalServices, spaceId: string) {
   const { store, clock, queue, log, profiles, isLicensed } = services;
   const document = runDocumentOf(spaceId);
 
-  /** Stores a start or an end together with its audit entry. Returns undefined if `to` does, and then writes nothing. */
+  /**
+   * Stores the run that `update` returns, with an audit entry if it starts or ends. If `update` returns undefined,
+   * nothing is written, and the result is undefined too.
+   */
   async function change(
     by: Actor,
-    to: (present: ExistingRun | undefined) => ExistingRun | undefined,
+    update: (current: ExistingRun | undefined) => ExistingRun | undefined,
   ): Promise<ExistingRun | undefined> {
     const { saved } = await retryOnConflict<{ saved?: ExistingRun }>(document.ref.key, async () => {
       const { version, data } = await document.load(store);
-      const present = runIn(data);
-      const next = to(present);
+      const current = runIn(data);
+      const next = update(current);
       if (next === undefined) return {};
-      const isAudited = present === undefined || isUnderWay(present) !== isUnderWay(next);
-      const lines = isAudited ? [auditLineOf(next, await fetchRunNames(services, spaceId, next))] : [];
+      const startsOrEnds = current === undefined || isUnderWay(current) !== isUnderWay(next);
+      const lines = startsOrEnds ? [auditLineOf(next, await fetchRunNames(services, spaceId, next))] : [];
       const isSaved = await document.save(store, { version, data: next }, changeWrites(services, by, lines));
+      // Undefined makes `retryOnConflict` try again.
       return isSaved ? { saved: next } : undefined;
     });
     return saved;
   }
 
   /** Like `change`, and queues the work that is due. If that fails, the hourly job finds it. */
-  const changeAndContinue: typeof change = async (by, to) => {
-    const saved = await change(by, to);
+  const changeAndContinue: typeof change = async (by, update) => {
+    const saved = await change(by, update);
     if (saved?.nextAt !== undefined && saved.nextAt <= clock.now()) {
       await queue
         .push('commands', existingTask.of({ type: 'existing-pages', spaceId }))
@@ -69,6 +76,9 @@ export function createSpaceRun(services: ApprovalServices, spaceId: string) {
       run?.startedAt === startedAt && isUnderWay(run) ? { ...run, isStopped: true, nextAt: clock.now() } : undefined,
     );
 
+  const isActive = async (account: AccountId): Promise<boolean> =>
+    (await profiles.fetchActiveStatus([account], SKIP_CACHE)).get(account) === true;
+
   return {
     change,
     changeAndContinue,
@@ -77,11 +87,12 @@ export function createSpaceRun(services: ApprovalServices, spaceId: string) {
 
     /** Returns undefined if the previous run is still under way. */
     async start(run: NewRun): Promise<ExistingRun | undefined> {
+      // The hourly job looks for runs only if `lastTurn` exists, so the site's first run creates it.
       const turn = await lastTurn.load(store);
-      if (turn.version === 0) await lastTurn.update(services, 'system', (present) => present);
+      if (turn.version === 0) await lastTurn.update(services, 'system', (current) => current);
       return changeAndContinue(run.by, (previous) => {
         if (previous && isUnderWay(previous)) return undefined;
-        // The time identifies the run.
+        // `startedAt` identifies the run, so it must differ from that of the previous one.
         const startedAt = Math.max(clock.now(), (previous?.startedAt ?? 0) + 1);
         return { ...run, v: 1, startedAt, started: 0, skipped: 0, nextAt: clock.now(), isStopped: false };
       });
@@ -90,8 +101,7 @@ export function createSpaceRun(services: ApprovalServices, spaceId: string) {
     /** Returns the run's definition, or stops a run that can't go on. `space` is undefined if Baton can't open it. */
     async checkOrStop(run: ExistingRun, space: OwningSpace | undefined): Promise<Definition | undefined> {
       const definition = space && (await loadUsableDefinition(services, run.definitionId, space));
-      if (definition?.ok && (await isLicensed()) && (await profiles.fetchActiveStatus([run.by], 0)).get(run.by))
-        return definition.value;
+      if (definition?.ok && (await isLicensed()) && (await isActive(run.by))) return definition.value;
       await stop(run, 'system');
       return undefined;
     },

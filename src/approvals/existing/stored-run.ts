@@ -5,6 +5,11 @@ import type { DeepReadonly } from '../../base/shared/parse';
 import { RUN_STATE } from '../definition/definition-codec';
 import type { ExistingProgress } from './contract';
 
+/**
+ * A run starts one definition's approvals on the existing pages that an admin of a Confluence space has chosen. It
+ * handles a portion of `perDay` pages each weekday, until none are left or it is stopped.
+ */
+
 const schema = z.object({
   v: z.literal(1),
   definitionId: z.pipe(z.string(), z.transform(toDefinitionId)),
@@ -22,9 +27,10 @@ const schema = z.object({
 });
 
 export type ExistingRun = DeepReadonly<z.output<typeof schema>>;
+/** A space that has had no run reads as `{ v: 1 }`. */
 type StoredRun = ExistingRun | { readonly v: 1 };
 
-/** A space's latest run. */
+/** A space's latest run. Runs share the entity of definitions, whose index lists them under `RUN_STATE`. */
 export const runDocumentOf = (spaceId: string) =>
   defineDocument<StoredRun>({
     entity: 'definition',
@@ -49,7 +55,6 @@ export const isUnderWay = ({ left, isStopped }: ExistingRun): boolean => left.le
 export function progressOf(run: ExistingRun): ExistingProgress {
   const { definitionId, left, started, skipped, nextAt, isStopped } = run;
   const counts = { definitionId, total: started + skipped + left.length, started, skipped };
-  return isUnderWay(run)
-    ? { ...counts, state: 'running', nextAt }
-    : { ...counts, state: isStopped ? 'stopped' : 'done' };
+  if (isUnderWay(run)) return { ...counts, state: 'running', nextAt };
+  return { ...counts, state: isStopped ? 'stopped' : 'done' };
 }
