@@ -37,13 +37,15 @@ export type BulkDeps = ReaderZoneDeps & {
   roles: Pick<Roles, 'fetchRole'>;
 };
 
+/** What to do to one approval. It becomes one command for each open step. */
 type Action = {
   readonly approvalId: ApprovalId;
   readonly type: 'remind' | 'reassign';
-  /** Stays the same when a call is repeated, and differs between actions. */
+  /** Part of the commands' IDs. It stays the same when a call is repeated, and differs between actions. */
   readonly name: string;
   /** The person who gets a seat. */
   readonly to?: AccountId;
+  /** Set if there are so many actions that a person's messages are sent as one list. */
   readonly isBulk?: boolean;
   commandsOn(approval: Approval): readonly StepCommand[];
 };
@@ -65,48 +67,53 @@ export function createBulkActions(deps: BulkDeps, viewer: Viewer, requestId: str
     const shown = isListed ? await subjects.readAsViewer(loaded.state.subject, viewer.siteUrl) : undefined;
     if (loaded === undefined || shown === undefined) return { approvalId, outcome: 'skipped', ...NOT_FOUND };
 
-    const attempts = await attemptAll(action, loaded, shown);
+    const attempts = await attemptOpenSteps(action, loaded, shown);
     const { state, commands } = attempts.at(-1)?.stored ?? loaded;
     const row = toApprovalRow(state, {
       subject: { ...shown.subject, version: shown.version },
       viewer: id,
       at: clock.now(),
     });
-    const isDone = commands.some((each) => each.startsWith(prefixOf(action)));
-    const skip = skipOf(action, state, attempts, id === state.requester);
-    if (!isDone) return { approvalId, outcome: 'skipped', ...skip, row };
+    // The record keeps the IDs of its commands, so a repeated call also sees what an earlier one did.
+    const isDoneInAnyStep = commands.some((commandId) => commandId.startsWith(commandIdPrefixOf(action)));
+    const isOwnRequest = id === state.requester;
+    const skip = skipOf(action, state, attempts, isOwnRequest);
+    if (!isDoneInAnyStep) return { approvalId, outcome: 'skipped', ...skip, row };
     // The new approver can be accepted in one step and refused in another.
-    return { approvalId, outcome: 'done', ...(skip.because === 'other-person' && skip), row };
+    if (skip.because === 'other-person') return { approvalId, outcome: 'done', ...skip, row };
+    return { approvalId, outcome: 'done', row };
   }
 
-  const prefixOf = ({ name }: Action): string => `list:${id}:${requestId}:${name}:`;
+  const commandIdPrefixOf = ({ name }: Action): string => `list:${id}:${requestId}:${name}:`;
 
   /** Steps that run at the same time each get a command of their own. */
-  async function attemptAll(action: Action, loaded: StoredApproval, { subject }: ShownSubject) {
+  async function attemptOpenSteps(action: Action, loaded: StoredApproval, { subject }: ShownSubject) {
     const lacksAccess = lazily(
       async () => action.to !== undefined && (await access.fetchAccess(subject, action.to)) === 'no',
     );
 
     /** Avoids reading the facts for a command that is sure to be refused. Checks the new approver last. */
-    async function check(approval: Approval, command: StepCommand): Promise<ApprovalRefusal | undefined> {
+    async function predictRefusal(approval: Approval, command: StepCommand): Promise<ApprovalRefusal | undefined> {
       const role = await resolveCommandRole(roles, approval, { command: { ...command, by: { id } }, present: subject });
       const refusal = refusalOf(approval, { ...command, by: { id, role } }, clock.now());
-      // If the person may not fill an empty seat, the rules report that there is no such approver.
+      // A viewer who may not fill a deactivated approver's seat gets `not-an-approver`, which would mislead them here.
       if (refusal === 'not-an-approver' && isEmptySeat(approval, command)) return 'not-allowed';
-      return refusal ?? ((await lacksAccess()) ? 'person-without-access' : undefined);
+      if (refusal !== undefined) return refusal;
+      return (await lacksAccess()) ? 'person-without-access' : undefined;
     }
 
     async function attempt(stored: StoredApproval, command: StepCommand): Promise<Attempt> {
       const { step } = command;
       const cause = {
-        id: `${prefixOf(action)}${step}`,
+        id: `${commandIdPrefixOf(action)}${step}`,
         correlation,
         isBulk: action.isBulk,
+        // The subject was just read as the viewer, which proves that they can open it.
         proof: 'read-as-person',
         present: subject,
       } as const;
       if (stored.commands.includes(cause.id)) return { stored, step };
-      const refusal = await check(stored.state, command);
+      const refusal = await predictRefusal(stored.state, command);
       if (refusal !== undefined) return { stored, step, refusal };
       const result = await upkeep.handle(stored, { ...command, by: { id } }, cause);
       if (result.ok) return { stored: result.value, step };
@@ -135,10 +142,11 @@ export function createBulkActions(deps: BulkDeps, viewer: Viewer, requestId: str
   }
 
   /** An approval that is listed twice gets only one result. */
-  const runAll = (actions: readonly Action[]): Promise<readonly BulkResult[]> =>
-    inParallel(MAX_CONCURRENT, [...new Map(actions.map((each) => [each.approvalId, each])).values()], (each) =>
-      runOrReport({ ...each, isBulk: actions.length > MAX_SINGLE_MESSAGES }),
-    );
+  function runAll(actions: readonly Action[]): Promise<readonly BulkResult[]> {
+    const byApproval = new Map(actions.map((action) => [action.approvalId, action]));
+    const isBulk = actions.length > MAX_SINGLE_MESSAGES;
+    return inParallel(MAX_CONCURRENT, [...byApproval.values()], (action) => runOrReport({ ...action, isBulk }));
+  }
 
   return {
     remind: (ids: readonly ApprovalId[]) =>
@@ -166,7 +174,7 @@ const isEmptySeat = ({ steps }: Approval, command: StepCommand): boolean =>
 const hashOf = (text: string): string => createHash('sha256').update(text).digest('hex').slice(0, 12);
 
 /** The most informative refusal among an approval's steps. */
-function skipOf({ type, to }: Action, approval: Approval, attempts: readonly Attempt[], isOwn: boolean): Skip {
+function skipOf({ type, to }: Action, approval: Approval, attempts: readonly Attempt[], isOwnRequest: boolean): Skip {
   const skips = attempts.flatMap(({ step: index, refusal }) => {
     const step = approval.steps[index];
     if (refusal === undefined || step === undefined) return [];
@@ -174,7 +182,7 @@ function skipOf({ type, to }: Action, approval: Approval, attempts: readonly Att
     return skipFor(type, approval, {
       refusal,
       remindedAt,
-      isOwn,
+      isOwnRequest,
       exclusion: to && exclusionReason(approval, step, to),
     });
   });

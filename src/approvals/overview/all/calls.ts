@@ -38,8 +38,10 @@ const PAGE_SIZE = 25;
 /** Leaves room for a few hidden subjects in one read of 100. */
 const EXPORT_SIZE = 95;
 /** Each call checks the viewer's spaces anew, so a long export makes few calls. */
-const COUNTED_SIZE = 475;
+const LONG_EXPORT_SIZE = 475;
 const MAX_CONCURRENT = 4;
+/** A maximum cache age that forces a new lookup. */
+const SKIP_CACHE = 0;
 
 const LONG_REASON = `Shorten the reason to ${MAX_REASON_CHARS} characters.`;
 
@@ -52,12 +54,16 @@ const emptyList = ({ withCounts }: ListInput, unchecked: ApprovalList['unchecked
   unchecked,
 });
 
-/** A short export has current titles, like the list. A long one continues by counts, unless its filter needs the titles. */
+/**
+ * How many rows a call returns, and how it checks the viewer's access. `read` fetches each subject, with its current
+ * title. `confirm` proves access with a few searches, which is far cheaper, but keeps the stored titles. An export uses
+ * it from its second call on, unless its filter needs the current titles.
+ */
 function pagingOf({ isExport, cursor, search, isThorough }: ListInput): { size: number; check: 'read' | 'confirm' } {
   if (!isExport) return { size: PAGE_SIZE, check: 'read' };
-  return cursor === undefined || search || isThorough
-    ? { size: EXPORT_SIZE, check: 'read' }
-    : { size: COUNTED_SIZE, check: 'confirm' };
+  const readsSubjects = cursor === undefined || search || isThorough;
+  if (readsSubjects) return { size: EXPORT_SIZE, check: 'read' };
+  return { size: LONG_EXPORT_SIZE, check: 'confirm' };
 }
 
 /** The calls for All approvals, in Jira and in Confluence. */
@@ -67,15 +73,15 @@ export function createListCalls(deps: Deps) {
 
   async function list(input: ListInput, viewer: Viewer, after?: string): Promise<ApprovalList> {
     // Read this first, so that the results don't look complete if the backfill ends during the search.
-    const incomplete = await loadBackfillView(backfill);
+    const backfillView = await loadBackfillView(backfill);
     const spaces = createViewerSpaces(deps, viewer);
     const space = input.space && (await spaces.find(input.space));
     // Even a truncated search would reveal that a hidden space has approvals.
     if (input.space !== undefined && space === undefined) return emptyList(input, spaces.unchecked());
 
-    const located = space && locationOf(space);
+    const location = space && locationOf(space);
     const visibility = createVisibility(deps, viewer, { spaces, space });
-    const filter = toListFilter({ ...input, space: located }, clock.now());
+    const filter = toListFilter({ ...input, space: location }, clock.now());
     const { size, check } = pagingOf(input);
     const search = createSiteRowSearch({
       ...deps,
@@ -87,10 +93,11 @@ export function createListCalls(deps: Deps) {
     const rows = page.found.flatMap(
       ({ approval, subject }) => toApprovalRow(approval, { subject, viewer: viewer.accountId, at: clock.now() }) ?? [],
     );
+    const hasDeactivatedPeople = rows.some(({ stuck }) => stuck?.deactivated.length);
     const [counts, names, mayReplace] = await Promise.all([
-      input.withCounts ? countListed({ store, visibility }, located, search.exact()) : undefined,
+      input.withCounts ? countListed({ store, visibility }, location, search.freshApprovals()) : undefined,
       loadCachedNames(rows),
-      rows.some(({ stuck }) => stuck?.deactivated.length) && jira.isAdmin(),
+      hasDeactivatedPeople && jira.isAdmin(),
     ]);
     return {
       rows,
@@ -101,11 +108,17 @@ export function createListCalls(deps: Deps) {
       names,
       mayReplace,
       unchecked: spaces.unchecked(),
-      backfill: incomplete,
+      backfill: backfillView,
     };
   }
 
-  /** Each lookup would cost REST points, whereas the page's own lookups cost none. */
+  /** An export waits while REST points are low. A full pause is left to `list`, as for any other call. */
+  async function mustExportWait(): Promise<boolean> {
+    const reasonToWait = await quota.admitBulk({ isWatched: true });
+    return reasonToWait !== undefined && (await quota.pausedUntil()) === undefined;
+  }
+
+  /** Returns only cached names. The browser looks up the others, which costs Baton no REST points. */
   async function loadCachedNames(rows: readonly ApprovalRow[]): Promise<ApprovalList['names']> {
     const people = rows.flatMap(({ requester, open, closed }) => [
       requester,
@@ -131,8 +144,7 @@ export function createListCalls(deps: Deps) {
       async run(input, viewer): Promise<Answer<ApprovalList>> {
         const after = input.cursor === undefined ? undefined : await cursors.open(input.cursor);
         if (input.cursor !== undefined && after === undefined) return refused(STALE_CURSOR);
-        if (input.isExport && (await quota.admitBulk({ isWatched: true })) && (await quota.pausedUntil()) === undefined)
-          return refused(EXPORT_WAITS);
+        if (input.isExport && (await mustExportWait())) return refused(EXPORT_WAITS);
         return answered(await list(input, viewer, after));
       },
     }),
@@ -141,11 +153,11 @@ export function createListCalls(deps: Deps) {
     'all/options': call({
       access: 'user',
       async run(_input, viewer): Promise<Answer<ListOptions>> {
-        const [{ spaces, isCut }, named] = await Promise.all([
+        const [{ spaces, isCut }, definitionOptions] = await Promise.all([
           createViewerSpaces(deps, viewer).list(),
           listDefinitionOptions(),
         ]);
-        return answered({ spaces: spaces.map(toListedSpace), areSpacesCut: isCut, definitions: named });
+        return answered({ spaces: spaces.map(toListedSpace), areSpacesCut: isCut, definitions: definitionOptions });
       },
     }),
 
@@ -163,7 +175,7 @@ export function createListCalls(deps: Deps) {
       access: 'user',
       input: rightsInput,
       async run({ spaces }): Promise<Answer<readonly string[]>> {
-        const distinct = [...new Map(spaces.map((each) => [spaceRef(each), each]))];
+        const distinct = [...new Map(spaces.map((space) => [spaceRef(space), space]))];
         const refs = await inParallel(MAX_CONCURRENT, distinct, async ([ref, space]) =>
           (await deps.roles.administers(space)) ? [ref] : [],
         );
@@ -184,7 +196,8 @@ export function createListCalls(deps: Deps) {
       async run({ approvals, to, reason, asksFirst, requestId }, viewer): Promise<Answer<readonly BulkResult[]>> {
         if (reason === '') return refused(refusedText('reason-required'), 'reason');
         if (reason.length > MAX_REASON_CHARS) return refused(LONG_REASON, 'reason');
-        if (!(await profiles.fetchActiveStatus([to], 0)).get(to)) return refused(refusedText('person-inactive'), 'to');
+        if (!(await profiles.fetchActiveStatus([to], SKIP_CACHE)).get(to))
+          return refused(refusedText('person-inactive'), 'to');
         return answered(
           await createBulkActions(deps, viewer, requestId).reassign(approvals, { to, reason, asksFirst }),
         );

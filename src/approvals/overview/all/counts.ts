@@ -8,15 +8,23 @@ import type { ViewerVisibility } from '../search/visibility';
 import { MAX_COUNTED, toCount } from '../search/visibility';
 import type { ListCounts } from './contract';
 
+/**
+ * The counts in All approvals, such as "12 overdue". They include only subjects that the viewer can open, and stop at
+ * `MAX_COUNTED`. Each pass reads some approvals from the index, which files each under one stage, and asks the products
+ * how many are visible. If hidden subjects leave a count below the cap, another pass reads more.
+ */
+
 type Deps = { store: Pick<Store, 'query'>; visibility: Pick<ViewerVisibility, 'countShown'> };
 
-/** Stages that belong to the same counts. `shown` grows with each round. */
+/** Stages that belong to the same counts. `shown` is the number of visible approvals found in them so far. */
 type Part = ReturnType<typeof createPartReader> & {
   readonly stages: readonly IndexedStage[];
   shown: number;
 };
 
-/** The counts overlap, so each is a sum of these. */
+/**
+ * The counts overlap: `stuck-overdue` is open, stuck, and overdue. These parts don't, and each count is a sum of some.
+ */
 const PARTS: readonly (readonly IndexedStage[])[] = [
   ['overdue'],
   ['stuck-overdue'],
@@ -28,83 +36,53 @@ const PARTS: readonly (readonly IndexedStage[])[] = [
   STATE_STAGES.closed.filter((stage) => stage !== 'outdated'),
 ];
 
-/** Leaves room for some hidden subjects, which would otherwise take another round. */
-const SPARE = 30;
-const MAX_ROUNDS = 3;
-
-/** Reads enough approvals for a count. The first round makes the same queries however many there are. */
-function createPartReader(store: Deps['store'], stages: readonly IndexedStage[], space: Space | undefined) {
-  let readers = stages.map((stage) => createStageReader(store, stage, { space, descending: true }));
-  const [largest] = readers;
-
-  /** A query returns 100 rows at most, so the spare ones come from the other end of the first stage. */
-  async function readFirst(): Promise<readonly Approval[]> {
-    const fromOldest = stages.slice(0, 1).map((stage) => createStageReader(store, stage, { space }).read(SPARE));
-    const [newest = [], oldest = []] = await Promise.all([largest?.read(MAX_COUNTED), ...fromOldest]);
-    const haveMet = oldest.some(({ id }) => newest.some((each) => each.id === id));
-    if (haveMet) readers = readers.slice(1);
-    return [...newest, ...oldest];
-  }
-
-  async function read(): Promise<readonly Approval[]> {
-    const isFirst = largest?.isStarted() === false;
-    const approvals = isFirst ? [...(await readFirst())] : [];
-    for (const reader of readers) {
-      const room = MAX_COUNTED + SPARE - approvals.length;
-      const isWanted = isFirst ? !reader.isStarted() : room > 0 && reader.hasMore();
-      if (isWanted) approvals.push(...(await reader.read(Math.min(Math.max(room, 1), MAX_COUNTED))));
-    }
-    return approvals;
-  }
-
-  return { read, hasMore: (): boolean => readers.some((reader) => reader.hasMore()) };
-}
+/** Leaves room for some hidden subjects, which would otherwise take another pass. */
+const SPARE_ROWS = 30;
+const MAX_PASSES = 3;
 
 /**
- * Counts the approvals whose subjects the viewer can open. The approvals in `exact` were just read by key, so they are
+ * Counts the approvals whose subjects the viewer can open. `freshApprovals` were just read by key, so they are
  * newer than the index.
  */
 export async function countListed(
   { store, visibility }: Deps,
   space: Space | undefined,
-  exact: readonly Approval[],
+  freshApprovals: readonly Approval[],
 ): Promise<ListCounts> {
   const parts = PARTS.map((stages): Part => ({ ...createPartReader(store, stages, space), stages, shown: 0 }));
-  const seen = new Set<ApprovalId>(exact.map(({ id }) => id));
+  const seen = new Set<ApprovalId>(freshApprovals.map(({ id }) => id));
   // One flag covers all counts, so that no count reveals a hidden approval's state.
   let isComplete = true;
   const partsOf = (state: ListState) =>
     parts.filter(({ stages }) => stages.every((stage) => STATE_STAGES[state].includes(stage)));
-  const shownIn = (state: ListState) => partsOf(state).reduce((all, { shown }) => all + shown, 0);
+  const shownIn = (state: ListState) => partsOf(state).reduce((sum, { shown }) => sum + shown, 0);
 
-  /** An approval that has just changed can be in two stages. */
-  function isNew({ id }: Approval): boolean {
+  /** True only the first time, because the index can have an approval that has just changed in two stages. */
+  function markIfUnseen({ id }: Approval): boolean {
     const wasSeen = seen.has(id);
     seen.add(id);
     return !wasSeen;
   }
 
-  async function countRound(some: readonly Part[], known: readonly Approval[]): Promise<void> {
+  async function countNextBatch(partsToRead: readonly Part[], alreadyRead: readonly Approval[]): Promise<void> {
     const groups = await Promise.all(
-      some.map(async (part) => [
-        ...known.filter((each) => matchesRecord({ stages: part.stages, space, order: 'newest' }, each)),
-        ...(await part.read()).filter(isNew),
+      partsToRead.map(async (part) => [
+        ...alreadyRead.filter((approval) => matchesRecord({ stages: part.stages, space, order: 'newest' }, approval)),
+        ...(await part.read()).filter(markIfUnseen),
       ]),
     );
     const tallies = await visibility.countShown(groups.map((approvals) => approvals.map(listedSubject)));
-    for (const [index, part] of some.entries()) {
+    for (const [index, part] of partsToRead.entries()) {
       part.shown += tallies[index]?.count ?? 0;
       isComplete &&= tallies[index]?.isComplete === true;
     }
   }
 
-  await countRound(parts, exact);
-  for (let round = 1; round < MAX_ROUNDS; round += 1) {
-    const short = LIST_STATES.filter((state) => shownIn(state) < MAX_COUNTED).flatMap(partsOf);
-    await countRound(
-      [...new Set(short)].filter((part) => part.hasMore()),
-      [],
-    );
+  await countNextBatch(parts, freshApprovals);
+  for (let pass = 1; pass < MAX_PASSES; pass += 1) {
+    const statesBelowCap = LIST_STATES.filter((state) => shownIn(state) < MAX_COUNTED);
+    const unfinishedParts = [...new Set(statesBelowCap.flatMap(partsOf))].filter((part) => part.hasMore());
+    await countNextBatch(unfinishedParts, []);
   }
 
   return countsOf((state) => toCount(shownIn(state), !isComplete || partsOf(state).some((part) => part.hasMore())));
@@ -117,3 +95,33 @@ export const countsOf = (count: (state: ListState) => ListCounts[ListState]): Li
   outdated: count('outdated'),
   closed: count('closed'),
 });
+
+/** Reads enough approvals for a count. The first pass makes the same queries however many there are. */
+function createPartReader(store: Deps['store'], stages: readonly IndexedStage[], space: Space | undefined) {
+  let readers = stages.map((stage) => createStageReader(store, stage, { space, descending: true }));
+  const [firstStageReader] = readers;
+
+  /** A query returns 100 rows at most, so the spare ones come from the other end of the first stage. */
+  async function readFirstStage(): Promise<readonly Approval[]> {
+    const fromOldest = stages.slice(0, 1).map((stage) => createStageReader(store, stage, { space }).read(SPARE_ROWS));
+    const [newest = [], oldest = []] = await Promise.all([firstStageReader?.read(MAX_COUNTED), ...fromOldest]);
+    // If the two ends overlap, there is nothing between them.
+    const isStageExhausted = oldest.some(({ id }) => newest.some((approval) => approval.id === id));
+    if (isStageExhausted) readers = readers.slice(1);
+    return [...newest, ...oldest];
+  }
+
+  async function read(): Promise<readonly Approval[]> {
+    const isFirstPass = firstStageReader?.isStarted() === false;
+    const approvals = isFirstPass ? [...(await readFirstStage())] : [];
+    for (const reader of readers) {
+      const room = MAX_COUNTED + SPARE_ROWS - approvals.length;
+      // The first pass asks every stage, for at least one row. Later passes stop when they have enough.
+      const isWanted = isFirstPass ? !reader.isStarted() : room > 0 && reader.hasMore();
+      if (isWanted) approvals.push(...(await reader.read(Math.min(Math.max(room, 1), MAX_COUNTED))));
+    }
+    return approvals;
+  }
+
+  return { read, hasMore: (): boolean => readers.some((reader) => reader.hasMore()) };
+}

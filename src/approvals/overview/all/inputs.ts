@@ -47,15 +47,15 @@ export type ListInput = z.output<typeof listInput>;
 
 export function toListFilter(input: ListInput, at: Instant): ListFilter {
   const { state = 'open', space, definitionId, step, stepName, approver, requester, age = '', search = '' } = input;
-  const [, side, days] = AGE.exec(age) ?? [];
-  const edge = Math.max(0, at - Number(days) * DAY_MS);
+  const [, comparison, days] = AGE.exec(age) ?? [];
+  const cutoff = Math.max(0, at - Number(days) * DAY_MS);
   return {
     stages: STATE_STAGES[state],
     // In a thorough search, the subject reader filters by space instead.
     space: input.isThorough ? undefined : space,
     trustsNamesOf: input.isThorough ? 'none' : undefined,
-    from: side === 'under' ? edge : undefined,
-    to: side === 'over' ? edge : undefined,
+    from: comparison === 'under' ? cutoff : undefined,
+    to: comparison === 'over' ? cutoff : undefined,
     order: input.order ?? (state === 'closed' ? 'newest' : 'oldest'),
     definitionId,
     step,
@@ -66,19 +66,19 @@ export function toListFilter(input: ListInput, at: Instant): ListFilter {
   };
 }
 
-const some = <Item extends z.ZodMiniType>(item: Item, what: string) =>
+const bulkList = <Item extends z.ZodMiniType>(item: Item, what: string) =>
   z
     .array(item)
     .check(z.minLength(1, 'must not be empty'), z.maxLength(MAX_BULK, `must be at most ${MAX_BULK} ${what} at a time`));
 
 export const spacesInput = z.object({ search: searchText });
 
-export const rightsInput = z.object({ spaces: some(spaceInput, 'spaces') });
+export const rightsInput = z.object({ spaces: bulkList(spaceInput, 'spaces') });
 
-export const remindInput = z.object({ approvalIds: some(approvalId, 'approvals'), requestId });
+export const remindInput = z.object({ approvalIds: bulkList(approvalId, 'approvals'), requestId });
 
 export const reassignInput = z.object({
-  approvals: some(z.object({ approvalId, from: shownPerson }), 'approvals'),
+  approvals: bulkList(z.object({ approvalId, from: shownPerson }), 'approvals'),
   to: account,
   reason: z.string().check(z.trim()),
   /** Skips each approval in which the new approver would have a say in a second step. */

@@ -26,15 +26,20 @@ export const reassignCommands = (approval: Approval, from: PersonId, successor: 
 
 /** What a row offers the viewer. It needs no call to Jira or Confluence. */
 export function offersOf(approval: Approval, viewer: AccountId, at: Instant): Pick<ApprovalRow, 'remind' | 'reassign'> {
-  /** Still offer the action after a recent reminder, because the response says when that reminder was sent. */
-  function offer(commands: readonly StepCommand[]): { needsAdmin: boolean } | undefined {
-    const isPossible = (role?: AdminRole) =>
-      commands.some((each) =>
-        [undefined, 'reminded-recently'].includes(refusalOf(approval, { ...each, by: { id: viewer, role } }, at)),
-      );
-    return isPossible(JIRA_ADMIN) ? { needsAdmin: !isPossible() } : undefined;
+  /** A recent reminder doesn't hide the action, because the response says when that reminder was sent. */
+  function isPossible(command: StepCommand, role?: AdminRole): boolean {
+    const refusal = refusalOf(approval, { ...command, by: { id: viewer, role } }, at);
+    return refusal === undefined || refusal === 'reminded-recently';
   }
 
+  /** The viewer's role is unknown here, so the commands are tested with the highest role, and then with none. */
+  function offer(commands: readonly StepCommand[]): { needsAdmin: boolean } | undefined {
+    const isPossibleAsAdmin = commands.some((command) => isPossible(command, JIRA_ADMIN));
+    if (!isPossibleAsAdmin) return undefined;
+    return { needsAdmin: !commands.some((command) => isPossible(command)) };
+  }
+
+  // Deactivated approvers are among the excluded people, and their empty seats can be reassigned.
   const people = approval.steps
     .filter(({ status }) => status === 'open')
     .flatMap(({ approvers, excluded }) => [...approvers, ...excluded].map(({ id }) => id));

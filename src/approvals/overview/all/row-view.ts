@@ -37,19 +37,27 @@ export function toApprovalRow(approval: Approval, { subject, viewer, at }: Facts
   return {
     approvalId: approval.id,
     subject: { kind, id, key, title, url },
+    // Reading a page returns only its space's ID, so the key comes from the record.
     space: spaceRef(kind === 'page' ? listedSubject(approval) : subject),
     definition: { id: approval.definition.id, name: approval.definition.name },
     requester: approval.requester,
     startedAt: approval.startedAt,
     state,
-    ...(approval.status === 'pending'
-      ? { open: openProgressOf(approval), stuck: stuckReasonOf(approval) }
-      : { closed: closedSummaryOf(approval), finalAt: state === 'provisional' ? approval.finalAt : undefined }),
+    ...statusDetailsOf(approval, state),
     change: changeOf(approval, subject.version),
     ...offersOf(approval, viewer, at),
   };
 }
 
+function statusDetailsOf(
+  approval: Approval,
+  state: ApprovalRow['state'],
+): Pick<ApprovalRow, 'open' | 'stuck' | 'closed' | 'finalAt'> {
+  if (approval.status === 'pending') return { open: openProgressOf(approval), stuck: stuckReasonOf(approval) };
+  return { closed: closedSummaryOf(approval), finalAt: state === 'provisional' ? approval.finalAt : undefined };
+}
+
+/** The stage that the index files the approval under, refined by what the index doesn't tell apart. */
 function stateOf(approval: Approval, at: Instant): ApprovalRow['state'] | undefined {
   // Archiving hides an approval, but doesn't change its outcome.
   const isArchived = approval.status !== 'pending' && approval.shelved?.as === 'archived';
@@ -59,7 +67,7 @@ function stateOf(approval: Approval, at: Instant): ApprovalRow['state'] | undefi
     return stage === 'waiting' && approval.steps.some(({ status }) => status === 'returned') ? 'returned' : stage;
   if (approval.listing?.setAside === 'overruled') return 'overruled';
   if (stage !== 'approved') return stage;
-  // Only the approval that decides its series has this stage.
+  // No newer approval has replaced this one, so its verdict needs no other approval of the series.
   const { state } = verdictOf([approval], at);
   return state === 'lapsed' || state === 'provisional' ? state : stage;
 }
@@ -86,16 +94,22 @@ function closedSummaryOf(approval: ClosedApproval): ApprovalRow['closed'] {
   return { outcome, at, by, validUntil, isArchived: shelved?.as === 'archived' };
 }
 
-/** An approval that isn't outdated can still be about earlier content, if its definition only reports changes. */
+/** Says why the approval may not cover the subject as it is now. `version` is a page's current version. */
 function changeOf(approval: Approval, version = 0): string | undefined {
   const { status, outdatedAt, changed, missingSteps } = approval;
-  if (missingSteps !== undefined && approvedForOther(approval, missingSteps) === 'reporter')
-    return 'The reporter changed';
-  if (missingSteps !== undefined) return 'Another step applies now';
-  if (outdatedAt === undefined && !(status === 'approved' && hasChangedSinceDecision(approval))) {
-    const isUncompared = rankedStageOf(approval) !== undefined && isBehind(approval, { version });
-    return isUncompared ? 'The page was edited since' : undefined;
+  if (missingSteps !== undefined) {
+    const isForOtherReporter = approvedForOther(approval, missingSteps) === 'reporter';
+    return isForOtherReporter ? 'The reporter changed' : 'Another step applies now';
   }
-  const [first, ...others] = changed?.changes ?? [];
-  return first === undefined || others.length > 0 ? 'The content changed' : unquotedChangeText(first);
+
+  // If a definition only reports changes, its approval can be about earlier content without being outdated.
+  const hasKnownChange = outdatedAt !== undefined || (status === 'approved' && hasChangedSinceDecision(approval));
+  if (hasKnownChange) {
+    const [first, ...others] = changed?.changes ?? [];
+    return first === undefined || others.length > 0 ? 'The content changed' : unquotedChangeText(first);
+  }
+
+  const representsSeries = rankedStageOf(approval) !== undefined;
+  const hasUncomparedEdit = representsSeries && isBehind(approval, { version });
+  return hasUncomparedEdit ? 'The page was edited since' : undefined;
 }

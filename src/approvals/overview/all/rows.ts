@@ -17,7 +17,7 @@ export type ListRowDeps = {
   queries: Pick<ApprovalQueries, 'loadMany'>;
   loadApprovals: (subject: SubjectKey) => Promise<readonly StoredApproval[]>;
   names: Pick<ViewerNames, 'find'>;
-  spaces: Pick<ViewerSpaces, 'ask'>;
+  spaces: Pick<ViewerSpaces, 'unlessDenied'>;
   visibility: Pick<ViewerVisibility, 'read'>;
   catchUp: CatchUp;
 };
@@ -26,7 +26,7 @@ export type ListRowDeps = {
 const MAX_CHECKED = 500;
 /** A search also reads subjects that the viewer can open, only to find that their names don't match. */
 const MAX_SEARCHED = 100;
-/** The position prefix for a search that reads every title. */
+/** Marks a position, so that the next page of a search by current titles is searched in the same way. */
 const BY_CURRENT_NAME = 'current:';
 const WORK_ITEM_KEY = /^[a-z]\w*-\d+$/i;
 
@@ -40,34 +40,60 @@ export function createSiteRowSearch({
   visibility,
   catchUp,
 }: ListRowDeps) {
-  const exact = new Map<ApprovalId, Approval>();
+  const freshById = new Map<ApprovalId, Approval>();
 
   async function loadMany(ids: readonly ApprovalId[]): Promise<readonly StoredApproval[]> {
     const stored = await queries.loadMany(ids);
-    for (const { state } of stored) exact.set(state.id, state);
+    for (const { state } of stored) freshById.set(state.id, state);
     return stored;
   }
   const deps = { store, queries: { loadMany } };
 
-  const openFor =
-    (filter: ListFilter) =>
-    async (approvals: readonly Approval[]): Promise<readonly (ViewedSubject | undefined)[]> => {
-      const subjects = await visibility.read(approvals.map(listedSubject));
-      for (const [index, approval] of approvals.entries()) {
-        const subject = subjects[index];
-        if (subject !== undefined && hasMissedEvent(approval, subject, filter)) await catchUp(subject);
-      }
-      return subjects.map((each) => (each?.isElsewhere ? undefined : each));
-    };
+  /** Returns one page of rows, after the position `after`. */
+  async function find(filter: ListFilter, limit: number, after?: string): Promise<FoundRows<Hit<ViewedSubject>>> {
+    const { text } = filter;
+    if (after?.startsWith(BY_CURRENT_NAME))
+      return findByCurrentName(filter, limit, after.slice(BY_CURRENT_NAME.length));
+    const isNewTextSearch = text !== undefined && after === undefined;
+    return isNewTextSearch ? findByText(filter, limit, text) : scan(filter, limit, after);
+  }
+
+  /** Tries the cheapest way first: the text as a work item's key, then the stored titles, then the current titles. */
+  async function findByText(filter: ListFilter, limit: number, text: string): Promise<FoundRows<Hit<ViewedSubject>>> {
+    const foundByKey = WORK_ITEM_KEY.test(text) ? await findByKey(filter, text) : [];
+    if (foundByKey.length > 0) return { found: foundByKey, isCut: false };
+
+    const page = await scan(filter, limit);
+    const hasNoMatch = page.found.length === 0 && !page.isCut;
+    const usedStoredNames = filter.trustsNamesOf === undefined;
+    return hasNoMatch && usedStoredNames ? findByCurrentName(filter, limit) : page;
+  }
+
+  /**
+   * Reads each approval's subject as the viewer, and applies any edit or move that Baton has missed. A subject is
+   * undefined if it is hidden, or has left the list's space.
+   */
+  async function readSubjects(
+    filter: ListFilter,
+    approvals: readonly Approval[],
+  ): Promise<readonly (ViewedSubject | undefined)[]> {
+    const subjects = await visibility.read(approvals.map(listedSubject));
+    for (const [index, approval] of approvals.entries()) {
+      const subject = subjects[index];
+      if (subject !== undefined && hasMissedEvent(approval, subject, filter)) await catchUp(subject);
+    }
+    return subjects.map((subject) => (subject?.isElsewhere ? undefined : subject));
+  }
 
   /** A complete key finds its work item directly, however far down the list its approvals are. */
   async function findByKey(filter: ListFilter, key: string): Promise<readonly Hit<ViewedSubject>[]> {
-    const subject = await spaces.ask('jira', names.find(key));
+    const subject = await spaces.unlessDenied('jira', names.find(key));
+    const direction = filter.order === 'oldest' ? 1 : -1;
     const approvals = (subject === undefined ? [] : await loadApprovals(subject))
       .map(({ state }) => state)
-      .filter((each) => matchesRecord(filter, each))
-      .sort((one, other) => (positionOf(one) < positionOf(other) === (filter.order === 'oldest') ? -1 : 1));
-    return confirmListed(deps, { ...filter, text: undefined }, approvals, openFor(filter));
+      .filter((approval) => matchesRecord(filter, approval))
+      .sort((left, right) => (positionOf(left) < positionOf(right) ? -direction : direction));
+    return confirmListed(deps, { ...filter, text: undefined }, approvals, (batch) => readSubjects(filter, batch));
   }
 
   function scan(filter: ListFilter, limit: number, after?: string): Promise<FoundRows<Hit<ViewedSubject>>> {
@@ -75,7 +101,7 @@ export function createSiteRowSearch({
     return findListed(deps, filter, {
       limit,
       after,
-      open: openFor(filter),
+      open: (batch) => readSubjects(filter, batch),
       maxChecked: isSearch ? MAX_SEARCHED : MAX_CHECKED,
     });
   }
@@ -90,24 +116,14 @@ export function createSiteRowSearch({
     return { ...page, after: page.after && BY_CURRENT_NAME + page.after };
   }
 
-  async function find(filter: ListFilter, limit: number, after?: string): Promise<FoundRows<Hit<ViewedSubject>>> {
-    const { text } = filter;
-    if (after?.startsWith(BY_CURRENT_NAME))
-      return findByCurrentName(filter, limit, after.slice(BY_CURRENT_NAME.length));
-    if (text === undefined || after !== undefined) return scan(filter, limit, after);
-    const found = WORK_ITEM_KEY.test(text) ? await findByKey(filter, text) : [];
-    if (found.length > 0) return { found, isCut: false };
-    const page = await scan(filter, limit);
-    const isNoMatch = page.found.length === 0 && !page.isCut && filter.trustsNamesOf === undefined;
-    return isNoMatch ? findByCurrentName(filter, limit) : page;
-  }
-
-  /** `exact` returns the approvals that were read by key, which are newer than any index. */
-  return { find, exact: (): readonly Approval[] => [...exact.values()] };
+  /** `freshApprovals` returns the approvals that were read by key, which are newer than any index. */
+  return { find, freshApprovals: (): readonly Approval[] => [...freshById.values()] };
 }
 
 function hasMissedEvent(approval: Approval, subject: ViewedSubject, { space }: ListFilter): boolean {
   const { isElsewhere, version = 0 } = subject;
   const hasMoved = hasOtherSpace(listedSubject(approval), subject) || (isElsewhere && space !== undefined);
-  return hasMoved || (rankedStageOf(approval) !== undefined && isBehind(approval, { version }));
+  if (hasMoved) return true;
+  const representsSeries = rankedStageOf(approval) !== undefined;
+  return representsSeries && isBehind(approval, { version });
 }

@@ -13,7 +13,7 @@ type Cause = {
   readonly refusal?: ApprovalRefusal;
   readonly remindedAt?: Instant;
   readonly exclusion?: ExcludedPerson['because'];
-  readonly isOwn?: boolean;
+  readonly isOwnRequest?: boolean;
 };
 
 export const NOT_FOUND: Skip = { because: 'not-found', text: 'This approval no longer exists, or you can’t open it.' };
@@ -31,7 +31,7 @@ const NO_ACCESS: Record<Subject['kind'], string> = {
   page: 'This person can’t open the page. Choose someone else.',
 };
 
-const ABOUT_THE_PERSON: ReadonlySet<ApprovalRefusal> = new Set([
+const UNFIT_SUCCESSOR_REFUSALS: ReadonlySet<ApprovalRefusal> = new Set([
   'already-asked',
   'person-excluded',
   'person-inactive',
@@ -39,7 +39,7 @@ const ABOUT_THE_PERSON: ReadonlySet<ApprovalRefusal> = new Set([
   'too-many-people',
   'needs-jira-admin',
 ]);
-const ABOUT_THE_STEP: ReadonlySet<ApprovalRefusal> = new Set([
+const NOT_WAITING_REFUSALS: ReadonlySet<ApprovalRefusal> = new Set([
   'not-an-approver',
   'already-decided',
   'nobody-to-remind',
@@ -55,21 +55,22 @@ export function skipFor(type: 'remind' | 'reassign', approval: Approval, cause: 
   const { refusal } = cause;
   const { kind } = approval.subject;
   if (approval.status !== 'pending') return { because: 'closed', text: 'This approval is closed.' };
-  if (refusal === undefined || ABOUT_THE_STEP.has(refusal)) {
+  if (refusal === undefined || NOT_WAITING_REFUSALS.has(refusal)) {
     const { task } = awaitedPeopleOf(approval);
     return {
       because: 'not-waiting',
       text: task === 'restart' || task === 'resubmit' ? WAITS_FOR_REQUESTER : NOT_WAITING[type],
     };
   }
-  if (refusal !== 'not-allowed') return skipAbout(kind, refusal, cause);
-  return { because: refusal, text: cause.isOwn ? OWN_REQUEST : NOT_ALLOWED[type] };
+  if (refusal === 'not-allowed')
+    return { because: refusal, text: cause.isOwnRequest ? OWN_REQUEST : NOT_ALLOWED[type] };
+  return skipForOtherRefusal(kind, refusal, cause);
 }
 
-function skipAbout(kind: Subject['kind'], refusal: ApprovalRefusal, { remindedAt, exclusion }: Cause): Skip {
+function skipForOtherRefusal(kind: Subject['kind'], refusal: ApprovalRefusal, { remindedAt, exclusion }: Cause): Skip {
   if (refusal === 'second-step') return { because: refusal, text: SECOND_STEP };
   if (refusal === 'reminded-recently') return { because: refusal, text: refusedText(refusal, kind), remindedAt };
   if (refusal === 'person-without-access') return { because: 'other-person', text: NO_ACCESS[kind] };
   const text = refusal === 'person-excluded' && exclusion ? excludedRefusal(exclusion) : refusedText(refusal, kind);
-  return { because: ABOUT_THE_PERSON.has(refusal) ? 'other-person' : 'not-allowed', text };
+  return { because: UNFIT_SUCCESSOR_REFUSALS.has(refusal) ? 'other-person' : 'not-allowed', text };
 }

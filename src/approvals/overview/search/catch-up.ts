@@ -42,16 +42,18 @@ export function createCatchUp({ log, quota, subjects, loadApprovals, upkeep, mar
   async function catchUp(subject: SubjectKey, version = 0): Promise<readonly Approval[]> {
     const stored = await loadApprovals(subject);
     const state = await subjects.read(subject);
-    const hasMoved = (each: Approval): boolean => state === undefined || hasOtherSpace(each.subject, state.subject);
-    const live = stored.filter(
-      ({ state: each }) => tracksSubject(each) && (rankedStageOf(each) !== undefined || hasMoved(each)),
-    );
-    if (state !== undefined) await inParallel(1, live, (each) => upkeep.refresh(each, state));
+    if (state !== undefined) {
+      const affected = stored.filter((record) => needsRefresh(record.state, state));
+      await inParallel(1, affected, (record) => upkeep.refresh(record, state));
+    }
+    // Notes go into an approval's `listing`, where the lists read them.
     return marks.update(subject, {
-      note: (approval) => ({
-        ...(state && moveNote(approval, state.subject)),
-        ...(rankedStageOf(approval) && hasNewerPageVersion(approval, version) && editNote(approval, version, state)),
-      }),
+      note(approval) {
+        const move = state === undefined ? undefined : moveNote(approval, state.subject);
+        const isEdited = representsSeries(approval) && hasNewerPageVersion(approval, version);
+        const edit = isEdited ? editNote(approval, version, state) : undefined;
+        return { ...move, ...edit };
+      },
     });
   }
 
@@ -60,7 +62,8 @@ export function createCatchUp({ log, quota, subjects, loadApprovals, upkeep, mar
     if (handled.has(ref) || handled.size >= SUBJECTS_PER_CALL) return [];
     handled.add(ref);
     try {
-      return (await quota.lowUntil()) === undefined ? await catchUp({ kind, id }, version) : [];
+      const isQuotaLow = (await quota.lowUntil()) !== undefined;
+      return isQuotaLow ? [] : await catchUp({ kind, id }, version);
     } catch (error) {
       log.warn('upkeep-failed', { subject: ref, ...describeError(error) });
       return [];
@@ -68,8 +71,23 @@ export function createCatchUp({ log, quota, subjects, loadApprovals, upkeep, mar
   };
 }
 
-/** Without this note, an edit that doesn't make anything outdated would be reread on every visit. */
+/** Whether this is the approval that stands for its series on a space's Approvals page. */
+const representsSeries = (approval: Approval): boolean => rankedStageOf(approval) !== undefined;
+
+/** Only pending and approved approvals track their subject. A replaced or archived one is refreshed only for a move. */
+function needsRefresh(approval: Approval, { subject }: SubjectState): boolean {
+  if (!tracksSubject(approval)) return false;
+  return representsSeries(approval) || hasOtherSpace(approval.subject, subject);
+}
+
+/**
+ * Notes that this page version was compared, and whether it still has the approved text. Otherwise an edit that
+ * outdates nothing would be read again on every visit.
+ */
 function editNote(approval: Approval, version: number, state: SubjectState | undefined) {
-  const found = state && fingerprintWithSameScheme(approval.basis, state.content, approval.terms.changes);
-  return { comparedVersion: version, sameTextIn: found && isClosingText(approval, found) ? found.version : undefined };
+  const fingerprint = state && fingerprintWithSameScheme(approval.basis, state.content, approval.terms.changes);
+  return {
+    comparedVersion: version,
+    sameTextIn: fingerprint && isClosingText(approval, fingerprint) ? fingerprint.version : undefined,
+  };
 }

@@ -18,8 +18,8 @@ export const LIST_STATES = ['open', 'overdue', 'stuck', 'outdated', 'closed'] as
 export type ListState = (typeof LIST_STATES)[number];
 
 /**
- * Overdue and stuck approvals also count as open, and outdated approvals as open or closed. Stuck and outdated
- * approvals can be overdue too.
+ * The index files each approval under one stage, and a state that people filter by covers several. States overlap:
+ * overdue and stuck approvals are also open, and outdated ones are also open or closed.
  */
 export const STATE_STAGES: Readonly<Record<ListState, readonly IndexedStage[]>> = {
   open: OPEN_STAGES,
@@ -50,7 +50,8 @@ export type ListFilter = {
   /** Words that must all occur in the subject's key or title. */
   readonly text?: string;
   /**
-   * Which approvals can be ruled out by their stored key and title. Defaults to those that still follow their subject.
+   * Which approvals `text` can rule out by their stored key and title, without a read of the subject. By default these
+   * are the pending and approved ones, whose stored names are kept current.
    */
   readonly trustsNamesOf?: 'all' | 'none';
 };
@@ -83,23 +84,27 @@ export function matchesRecord(filter: ListFilter, approval: Approval): boolean {
     listedAt(approval) <= to &&
     (definitionId === undefined || approval.definition.id === definitionId) &&
     (requester === undefined || approval.requester === requester) &&
-    (step === undefined || isAt(approval, approval.steps[step])) &&
+    (step === undefined || isRunningOrRan(approval, approval.steps[step])) &&
     (step === undefined || filter.stepName === undefined || approval.steps[step]?.name === filter.stepName) &&
     (approver === undefined || approversOf(approval).includes(approver))
   );
 }
 
-function isAt({ status }: Approval, step: Step | undefined): boolean {
+function isRunningOrRan({ status }: Approval, step: Step | undefined): boolean {
   if (step === undefined) return false;
   return status === 'pending' ? isRunning(step) : 'openedAt' in step && step.openedAt !== undefined;
 }
 
+/**
+ * The people by whom the `approver` filter finds an approval. For a closed one, that includes a delegate who decided.
+ */
 function approversOf(approval: Approval): readonly PersonId[] {
   if (approval.status !== 'pending') {
     const asked = approval.steps.flatMap(({ approvers }) => approvers).filter(({ left }) => left === undefined);
-    return asked.flatMap((each) => [each.id, deciderOf(each) ?? each.id]);
+    return asked.flatMap((approver) => [approver.id, deciderOf(approver) ?? approver.id]);
   }
   const { people, task } = awaitedPeopleOf(approval);
   const undecided = approval.steps.filter(isRunning).flatMap(({ approvers }) => approvers.filter(isUndecided));
-  return [...(task === 'decide' || task === 'close-vote' ? people : []), ...undecided.map(({ id }) => id)];
+  const waitsForDecision = task === 'decide' || task === 'close-vote';
+  return [...(waitsForDecision ? people : []), ...undecided.map(({ id }) => id)];
 }

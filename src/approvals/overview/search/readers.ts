@@ -12,6 +12,12 @@ import { workItemUrl } from '../../../site/subjects/reading/work-item';
 import type { Viewer } from '../../../site/subjects/viewer';
 import type { KnownSpace, SpaceDeps, ViewerSpaces } from './spaces';
 
+/**
+ * How `visibility.ts` asks Jira and Confluence what a viewer can open. Pages are read as the viewer, and so are work
+ * items if the viewer is in Jira. Baton never calls Jira as a viewer who is in Confluence, so that case has a reader of
+ * its own.
+ */
+
 export type ReaderDeps = SpaceDeps &
   Parameters<typeof createPolledAccess>[0] & {
     jira: Pick<Jira, 'fetchWorkItemsAsUser' | 'fetchWorkItems' | 'mayView' | 'countWorkItems' | 'isBrowsedAsWhole'>;
@@ -40,6 +46,12 @@ export type SubjectReader = {
   readonly maxPerCount: number;
 };
 
+type ReaderContext = {
+  readonly viewer: Viewer;
+  readonly spaces: Pick<ViewerSpaces, 'unlessDenied' | 'mayBrowse'>;
+  readonly space?: KnownSpace;
+};
+
 const MAX_CONCURRENT = 8;
 const FIELDS = ['summary', 'project', 'security'];
 /** The maximum number of values in a JQL list. */
@@ -53,89 +65,79 @@ const idsOf = (subjects: readonly Subject[]): readonly string[] => subjects.map(
 export function createReaders(
   deps: ReaderDeps,
   viewer: Viewer,
-  { ask, mayBrowse }: Pick<ViewerSpaces, 'ask' | 'mayBrowse'>,
+  spaces: ReaderContext['spaces'],
   space?: KnownSpace,
 ): Readonly<Record<Subject['kind'], SubjectReader>> {
-  const { jira, confluence } = deps;
+  const context = { viewer, spaces, space };
+  const createWorkItemReader = viewer.product === 'confluence' ? createJiraReaderAsApp : createJiraReaderAsViewer;
+  return { 'work-item': createWorkItemReader(deps, context), page: createPageReader(deps, context) };
+}
 
-  /** Pairs each result with its stored subject, whose link has the site's address. */
-  const withLive = <Live extends { readonly id: string }>(subjects: readonly Subject[], found: readonly Live[] = []) =>
-    subjects.flatMap((stored) => found.filter(({ id }) => id === stored.id).map((live) => ({ stored, live })));
-
-  function toWorkItem({ stored, live }: { stored: Subject; live: WorkItem }): ViewedSubject {
-    const { key, fields } = live;
-    const container = String(asRecord(fields.project).key);
-    const containerId = idOf(fields.project);
-    const isElsewhere = space !== undefined && (space.product !== 'jira' || space.id !== containerId);
-    return {
-      ...stored,
-      key,
-      title: String(fields.summary),
-      url: workItemUrl(key, stored.url),
-      container,
-      containerId,
-      isElsewhere,
-    };
-  }
-
-  const workItems: SubjectReader = {
+function createJiraReaderAsViewer(
+  { jira }: ReaderDeps,
+  { spaces: { unlessDenied }, space }: ReaderContext,
+): SubjectReader {
+  return {
     maxPerCount: MAX_IN_JQL,
     maxPointsPerRead: 1,
-    read: async (subjects) =>
-      withLive(subjects, await ask('jira', jira.fetchWorkItemsAsUser(idsOf(subjects), FIELDS))).map(toWorkItem),
+    async read(subjects) {
+      const found = await unlessDenied('jira', jira.fetchWorkItemsAsUser(idsOf(subjects), FIELDS));
+      return pairWithLive(subjects, found).map((pair) => toWorkItem(pair, space));
+    },
     count: (subjects) =>
-      ask('jira', jira.countWorkItems({ as: 'asUser', ids: idsOf(subjects), projectKeys: space && [space.key] })),
+      unlessDenied(
+        'jira',
+        jira.countWorkItems({ as: 'asUser', ids: idsOf(subjects), projectKeys: space && [space.key] }),
+      ),
   };
+}
 
+/**
+ * Reads work items as the app, and works out the viewer's access. A work item without a security level is visible if
+ * the viewer can browse its whole space. Jira is asked about each of the others.
+ */
+function createJiraReaderAsApp(deps: ReaderDeps, { viewer, spaces, space }: ReaderContext): SubjectReader {
+  const { jira } = deps;
+  const { unlessDenied, mayBrowse } = spaces;
+
+  /** False if the viewer may be limited to some of the space's work items, such as those that they reported. */
   const mayBrowseWhole = lazilyFor(
     async (key: string) =>
       (await mayBrowse(key)) &&
       jira.isBrowsedAsWhole(key, key === space?.key ? space : undefined, { withCustomers: true }),
   );
 
-  async function filterBySpace(
-    test: (key: string) => Promise<boolean>,
-    subjects: readonly Subject[],
-  ): Promise<readonly Subject[]> {
-    const passes = await inParallel(MAX_CONCURRENT, subjects, ({ container }) => test(container));
-    return subjects.filter((_, index) => passes[index]);
-  }
-
   /**
    * A check costs three points, so it is cached for a few minutes, unless the title, space, or security level changes.
    */
-  async function checkEach(
+  async function keepVisible(
     items: readonly { subject: ViewedSubject; level: unknown }[],
   ): Promise<readonly ViewedSubject[]> {
     const isShown = await createPolledAccess(deps)(
       viewer.accountId,
       items.map(({ subject, level }) => ({ subject, text: `level ${asRecord(level).id}` })),
-      (unknown) =>
+      (uncached) =>
         inParallel(
           MAX_CONCURRENT,
-          unknown,
-          async ({ key }) => (await ask('jira', jira.mayView(key, viewer.accountId))) === true,
+          uncached,
+          async ({ key }) => (await unlessDenied('jira', jira.mayView(key, viewer.accountId))) === true,
         ),
     );
     return items.filter((_, index) => isShown[index]).map(({ subject }) => subject);
   }
 
-  /**
-   * For a viewer in Confluence, Baton reads work items as the app, and checks with Jira on any that may have their own
-   * access restrictions.
-   */
-  const workItemsFromConfluence: SubjectReader = {
+  return {
     maxPerCount: MAX_IN_JQL,
     maxPointsPerRead: 4,
     async read(subjects) {
       const ids = idsOf(await filterBySpace(mayBrowse, subjects));
-      const found = withLive(subjects, await ask('jira', jira.fetchWorkItems(ids, FIELDS)));
-      const items = found.map((each) => ({ subject: toWorkItem(each), level: each.live.fields.security }));
+      const found = pairWithLive(subjects, await unlessDenied('jira', jira.fetchWorkItems(ids, FIELDS)));
+      const items = found.map((pair) => ({ subject: toWorkItem(pair, space), level: pair.live.fields.security }));
       // Only null means that there is no level. Jira leaves out a field that is hidden.
       const unsecured = items.filter(({ level }) => level === null).map(({ subject }) => subject);
-      const open = new Set(await filterBySpace(mayBrowseWhole, unsecured));
-      const checked = await checkEach(items.filter(({ subject }) => !open.has(subject)));
-      return [...unsecured.filter((each) => open.has(each)), ...checked];
+      const surelyVisible = new Set(await filterBySpace(mayBrowseWhole, unsecured));
+      const checked = await keepVisible(items.filter(({ subject }) => !surelyVisible.has(subject)));
+      return [...unsecured.filter((subject) => surelyVisible.has(subject)), ...checked];
     },
 
     findUncountable: (subjects) =>
@@ -146,33 +148,71 @@ export function createReaders(
       const browsable = await filterBySpace(mayBrowseWhole, subjects);
       const projectKeys = [...new Set(browsable.map(({ container }) => container))];
       const request = { as: 'asApp', ids: idsOf(browsable), projectKeys, isUnrestricted: true } as const;
-      const counted = await ask('jira', jira.countWorkItems(request));
-      const others = idsOf(subjects.filter((each) => !browsable.includes(each)));
-      return counted && { count: counted.count, missing: [...counted.missing, ...others] };
+      const counted = await unlessDenied('jira', jira.countWorkItems(request));
+      const uncountedIds = idsOf(subjects.filter((subject) => !browsable.includes(subject)));
+      return counted && { count: counted.count, missing: [...counted.missing, ...uncountedIds] };
     },
   };
+}
 
-  const pages: SubjectReader = {
+function createPageReader(
+  { confluence }: ReaderDeps,
+  { spaces: { unlessDenied }, space }: ReaderContext,
+): SubjectReader {
+  return {
     maxPerCount: MAX_IN_CQL,
     maxPointsPerRead: 1,
-    read: async (subjects) =>
-      withLive(subjects, await ask('confluence', confluence.fetchPagesAsUser(idsOf(subjects)))).map(
-        ({ stored, live }) => ({
-          ...stored,
-          title: live.title,
-          url: new URL(live.url, stored.url).href,
-          version: live.version,
-          page: live,
-          container: space?.product === 'confluence' && space.id === live.spaceId ? space.key : stored.container,
-          containerId: live.spaceId,
-          isElsewhere: space !== undefined && (space.product !== 'confluence' || space.id !== live.spaceId),
-        }),
-      ),
+    async read(subjects) {
+      const found = await unlessDenied('confluence', confluence.fetchPagesAsUser(idsOf(subjects)));
+      return pairWithLive(subjects, found).map((pair) => toPage(pair, space));
+    },
     async count(subjects) {
-      const count = await ask('confluence', confluence.countPagesAsUser(space?.key, idsOf(subjects)));
+      const count = await unlessDenied('confluence', confluence.countPagesAsUser(space?.key, idsOf(subjects)));
       return { count: count ?? 0, missing: [] };
     },
   };
+}
 
-  return { 'work-item': viewer.product === 'confluence' ? workItemsFromConfluence : workItems, page: pages };
+async function filterBySpace(
+  test: (key: string) => Promise<boolean>,
+  subjects: readonly Subject[],
+): Promise<readonly Subject[]> {
+  const passes = await inParallel(MAX_CONCURRENT, subjects, ({ container }) => test(container));
+  return subjects.filter((_, index) => passes[index]);
+}
+
+/** Pairs each result with its stored subject, whose link has the site's address. */
+const pairWithLive = <Live extends { readonly id: string }>(
+  subjects: readonly Subject[],
+  found: readonly Live[] = [],
+) => subjects.flatMap((stored) => found.filter(({ id }) => id === stored.id).map((live) => ({ stored, live })));
+
+function toWorkItem({ stored, live }: { stored: Subject; live: WorkItem }, space?: KnownSpace): ViewedSubject {
+  const { key, fields } = live;
+  const container = String(asRecord(fields.project).key);
+  const containerId = idOf(fields.project);
+  const isElsewhere = space !== undefined && (space.product !== 'jira' || space.id !== containerId);
+  return {
+    ...stored,
+    key,
+    title: String(fields.summary),
+    url: workItemUrl(key, stored.url),
+    container,
+    containerId,
+    isElsewhere,
+  };
+}
+
+function toPage({ stored, live }: { stored: Subject; live: ListedPage }, space?: KnownSpace): ViewedSubject {
+  const isInListedSpace = space?.product === 'confluence' && space.id === live.spaceId;
+  return {
+    ...stored,
+    title: live.title,
+    url: new URL(live.url, stored.url).href,
+    version: live.version,
+    page: live,
+    container: isInListedSpace ? space.key : stored.container,
+    containerId: live.spaceId,
+    isElsewhere: space !== undefined && !isInListedSpace,
+  };
 }

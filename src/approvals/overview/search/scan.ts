@@ -5,6 +5,11 @@ import { positionOf, positionsBetween, tracksSubject } from '../../core/verdict/
 import { type ListFilter, matchesName, matchesRecord } from './filter';
 import { createStageReader, type StageReader } from './stage-reader';
 
+/**
+ * The index files each approval under one stage, such as `overdue`, sorted by its position: its time and ID. A list
+ * covers several stages, so a scan merges them as a merge sort does.
+ */
+
 type Limits = {
   /** The position after which to continue. */
   readonly after?: string;
@@ -60,8 +65,9 @@ export function createScan(store: Pick<Store, 'query'>, filter: ListFilter, limi
   }
 
   /** The next row is known only once every partition has loaded its first row. Returns false at the limit. */
-  async function loadMissing(): Promise<boolean> {
-    for (let empty = partitions.filter(needsQuery); empty.length > 0; empty = partitions.filter(needsQuery)) {
+  async function refillPartitions(): Promise<boolean> {
+    while (partitions.some(needsQuery)) {
+      const empty = partitions.filter(needsQuery);
       queriesLeft -= empty.filter(({ reader }) => reader.isStarted()).length;
       if (queriesLeft < 0) return false;
       await Promise.all(empty.map(loadMore));
@@ -71,7 +77,7 @@ export function createScan(store: Pick<Store, 'query'>, filter: ListFilter, limi
 
   function takeFirst(): Approval | undefined {
     const heads = partitions.flatMap(({ unread }) => (unread[0] ? [{ unread, position: positionOf(unread[0]) }] : []));
-    const sorted = heads.toSorted((one, other) => (one.position < other.position ? -1 : 1));
+    const sorted = heads.toSorted((left, right) => (left.position < right.position ? -1 : 1));
     return sorted.at(descending ? -1 : 0)?.unread.shift();
   }
 
@@ -79,7 +85,7 @@ export function createScan(store: Pick<Store, 'query'>, filter: ListFilter, limi
     const approvals: Approval[] = [];
     let isCut = false;
     while (approvals.length < wanted) {
-      isCut = !(await loadMissing());
+      isCut = !(await refillPartitions());
       const approval = isCut ? undefined : takeFirst();
       if (approval === undefined) break;
       reached = positionOf(approval);
@@ -87,7 +93,7 @@ export function createScan(store: Pick<Store, 'query'>, filter: ListFilter, limi
       seen.add(approval.id);
       approvals.push(approval);
     }
-    const isEnd = partitions.every((each) => each.unread.length === 0 && !needsQuery(each));
+    const isEnd = partitions.every((partition) => partition.unread.length === 0 && !needsQuery(partition));
     return { approvals, reached, isEnd, isCut };
   }
 
@@ -95,7 +101,7 @@ export function createScan(store: Pick<Store, 'query'>, filter: ListFilter, limi
 }
 
 function mayMatch(filter: ListFilter, approval: Approval): boolean {
-  // The subject may have been renamed since an approval stopped following it.
+  // By default, only pending and approved approvals are ruled out by their stored name. The others miss renames.
   const isNameTrusted = filter.trustsNamesOf === undefined ? tracksSubject(approval) : filter.trustsNamesOf === 'all';
   return matchesRecord(filter, approval) && (!isNameTrusted || matchesName(filter, approval.subject));
 }

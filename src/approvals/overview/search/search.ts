@@ -6,6 +6,11 @@ import type { ApprovalQueries } from '../../store/store';
 import { type ListFilter, matchesName, matchesRecord } from './filter';
 import { createScan, type Scan } from './scan';
 
+/**
+ * Fills one page of a list. The index supplies candidates, but it lags behind and knows nothing of access. So they are
+ * confirmed in batches until the page is full, the list ends, or a limit is reached.
+ */
+
 type Deps = { store: Pick<Store, 'query'>; queries: Pick<ApprovalQueries, 'loadMany'> };
 
 /** Checks the reader's access. Returns each approval's subject in the same order, or undefined if it is hidden. */
@@ -51,7 +56,8 @@ export async function findPage<Row extends { readonly position: string }>(
   { limit, maxChecked = MAX_CHECKED }: Limits,
 ): Promise<FoundRows<Row>> {
   const found: Row[] = [];
-  for (let checked = 0; ; ) {
+  let checked = 0;
+  while (true) {
     const wanted = batchSize(limit + 1 - found.length, checked, found.length);
     const { approvals, reached, isEnd, isCut } = await scan.next(Math.min(wanted, maxChecked - checked));
     found.push(...(await confirm(approvals)));
@@ -62,10 +68,15 @@ export async function findPage<Row extends { readonly position: string }>(
   }
 }
 
-/** A visible subject costs REST points even if the page has no room for it, so batches grow only as rows drop out. */
+/**
+ * How many candidates to check next: at least one for each missing row, and more if earlier ones dropped out. If 10 of
+ * 20 were visible and 5 rows are missing, that is 10. A visible subject costs REST points even if the page has no room
+ * for it, so the estimate is capped at the number checked so far.
+ */
 function batchSize(missing: number, checked: number, found: number): number {
-  const expected = Math.ceil((missing * checked) / Math.max(found, 1));
-  return Math.min(Math.max(missing, Math.min(expected, checked)), MAX_BATCH_SIZE);
+  const estimate = Math.ceil((missing * checked) / Math.max(found, 1));
+  const cappedEstimate = Math.min(estimate, checked);
+  return Math.min(Math.max(missing, cappedEstimate), MAX_BATCH_SIZE);
 }
 
 /** Keeps the approvals that the reader can see, and that still match when they are read by key. */

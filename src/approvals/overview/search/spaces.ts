@@ -20,7 +20,7 @@ export type SpaceDeps = {
   confluence: Pick<Confluence, 'fetchSpacesAsUser' | 'findSpacesAsUser' | 'findSpace'>;
 };
 
-const space = z.object({
+const spaceSchema = z.object({
   product: z.enum(['jira', 'confluence']),
   id: z.string(),
   key: z.string(),
@@ -28,9 +28,10 @@ const space = z.object({
   /** Whether a Jira space is team-managed. */
   simplified: z.optional(z.boolean()),
 });
-const cacheEntry = z.object({ spaces: z.array(space), isCut: z.boolean() });
+const cacheEntry = z.object({ spaces: z.array(spaceSchema), isCut: z.boolean() });
 
-export type KnownSpace = z.output<typeof space>;
+export type KnownSpace = z.output<typeof spaceSchema>;
+/** `isCut` means that the list stopped at a limit. */
 type Spaces = { readonly spaces: readonly KnownSpace[]; readonly isCut: boolean };
 
 const NONE: Spaces = { spaces: [], isCut: false };
@@ -42,96 +43,108 @@ const SPACE_TYPES = ['global', 'collaboration', 'knowledge_base'] as const;
 const MAX_FOUND = 6;
 const MAX_CONCURRENT = 8;
 
-export const toListedSpace = (known: KnownSpace): ListedSpace => ({
-  ref: spaceRef(locationOf(known)),
-  product: known.product,
-  key: known.key,
-  name: known.name,
+export const toListedSpace = (space: KnownSpace): ListedSpace => ({
+  ref: spaceRef(locationOf(space)),
+  product: space.product,
+  key: space.key,
+  name: space.name,
 });
 
-const withKey = (kind: Space['kind'], key: string, found: Spaces | undefined) =>
-  found?.spaces.find((each) => locationOf(each).kind === kind && each.key === key);
+const pickByKey = (kind: Space['kind'], key: string, found: Spaces | undefined) =>
+  found?.spaces.find((space) => locationOf(space).kind === kind && space.key === key);
 
-/** The products and spaces that the viewer can open. No row relies on the cached list. Create one instance per call. */
+/**
+ * The spaces that the viewer can open, for the filters of a list. They may come from a cache, so the access to each row
+ * is checked separately. Create one instance per call.
+ */
 export function createViewerSpaces({ store, clock, jira, confluence }: SpaceDeps, viewer: Viewer) {
-  const { accountId, product: shownIn = 'jira' } = viewer;
-  const key = `viewer-spaces:${shownIn}:${accountId}`;
+  const { accountId, product: viewerProduct = 'jira' } = viewer;
+  const cacheKey = `viewer-spaces:${viewerProduct}:${accountId}`;
   const cache = createCache<Spaces>({ store, clock }, cacheEntry, HOUR_MS);
   const unchecked = new Set<Product>();
 
-  /** Returns undefined if the viewer or Baton has no access to the product. Still throws on an outage. */
-  async function ask<T>(product: Product, request: Promise<T>): Promise<T | undefined> {
+  /**
+   * Awaits a request, and returns undefined if the product refuses it. An outage still throws. A 401, 403, or 404 for
+   * the viewer means that they have no access. Any other refusal leaves that open, so the product counts as unchecked.
+   */
+  async function unlessDenied<T>(product: Product, request: Promise<T>): Promise<T | undefined> {
     try {
       return await request;
     } catch (error) {
       if (!(error instanceof PermanentError)) throw error;
-      const isAboutViewer = /-40[134]$/.test(error.code) && (product === 'confluence' || shownIn === 'jira');
-      if (error instanceof NotConnectedError || !isAboutViewer) unchecked.add(product);
+      const isAskedAsViewer = product === 'confluence' || viewerProduct === 'jira';
+      const isViewerDenied = /-40[134]$/.test(error.code) && isAskedAsViewer;
+      if (error instanceof NotConnectedError || !isViewerDenied) unchecked.add(product);
       return undefined;
     }
   }
 
   /** If Baton lacks the permission to browse users, Jira responds as if the person had no access. */
-  const checkOwnRights = lazily(async () => {
-    if ((await ask('jira', jira.mayBrowseUsers())) === false) unchecked.add('jira');
+  const checkBatonsRights = lazily(async () => {
+    if ((await unlessDenied('jira', jira.mayBrowseUsers())) === false) unchecked.add('jira');
   });
 
   /** For viewers in Confluence. Baton never calls Jira on their behalf. */
   const mayBrowse = lazilyFor(async (projectKey: string): Promise<boolean> => {
-    const answer = await ask('jira', jira.mayBrowse(projectKey, accountId));
-    if (answer === false) await checkOwnRights();
+    const answer = await unlessDenied('jira', jira.mayBrowse(projectKey, accountId));
+    if (answer === false) await checkBatonsRights();
     return answer === true;
   });
 
   async function fetchJiraSpaces(wanted?: Partial<Parameters<Jira['listProjects']>[1]>): Promise<Spaces> {
-    const as = shownIn === 'jira' ? 'asUser' : 'asApp';
-    const found = await ask('jira', jira.listProjects(as, { limit: MAX_PROJECTS[shownIn], ...wanted }));
+    const as = viewerProduct === 'jira' ? 'asUser' : 'asApp';
+    const found = await unlessDenied('jira', jira.listProjects(as, { limit: MAX_PROJECTS[viewerProduct], ...wanted }));
     if (found === undefined) return NONE;
-    const spaces = await inParallel(MAX_CONCURRENT, found.projects, async (each) =>
-      as === 'asUser' || (await mayBrowse(each.key)) ? [{ ...each, product: 'jira' as const }] : [],
+    const spaces = await inParallel(MAX_CONCURRENT, found.projects, async (project) =>
+      as === 'asUser' || (await mayBrowse(project.key)) ? [{ ...project, product: 'jira' as const }] : [],
     );
     return { spaces: spaces.flat(), isCut: found.isCut && spaces.flat().length > 0 };
   }
 
   async function fetchConfluenceSpaces(wanted: Parameters<Confluence['fetchSpacesAsUser']>[0]): Promise<Spaces> {
-    const { spaces = [], isCut = false } = (await ask('confluence', confluence.fetchSpacesAsUser(wanted))) ?? {};
-    return { spaces: spaces.map((each) => ({ ...each, product: 'confluence' })), isCut };
+    const { spaces = [], isCut = false } =
+      (await unlessDenied('confluence', confluence.fetchSpacesAsUser(wanted))) ?? {};
+    return { spaces: spaces.map((space) => ({ ...space, product: 'confluence' })), isCut };
   }
 
-  async function readAll(): Promise<Spaces> {
+  async function fetchAll(): Promise<Spaces> {
     const lists = await Promise.all([
       fetchJiraSpaces(),
       ...SPACE_TYPES.map((type) => fetchConfluenceSpaces({ type, status: 'current' })),
     ]);
-    const spaces = lists.flatMap((each) => each.spaces).sort((one, other) => one.name.localeCompare(other.name, 'en'));
+    const spaces = lists
+      .flatMap((list) => list.spaces)
+      .sort((left, right) => left.name.localeCompare(right.name, 'en'));
     return { spaces, isCut: lists.some(({ isCut }) => isCut) };
   }
 
-  const lookUp = async (kind: Space['kind'], keys: string) =>
-    withKey(kind, keys, await (kind === 'page' ? fetchConfluenceSpaces({ keys }) : fetchJiraSpaces({ keys })));
+  async function fetchByKey(kind: Space['kind'], key: string): Promise<KnownSpace | undefined> {
+    const found = kind === 'page' ? await fetchConfluenceSpaces({ keys: key }) : await fetchJiraSpaces({ keys: key });
+    return pickByKey(kind, key, found);
+  }
 
   return {
-    ask,
+    unlessDenied,
     mayBrowse,
     /** The products where Baton has so far been unable to check the viewer's access. */
     unchecked: (): readonly Product[] => [...unchecked].sort(),
 
     /** Sorted by name. Each space costs a REST point, so the list is cached for an hour. */
-    list: (): Promise<Spaces> => cache.getOrLoad(key, readAll),
+    list: (): Promise<Spaces> => cache.getOrLoad(cacheKey, fetchAll),
 
     /** The first few spaces of each product that match the text. */
     async search(text: string): Promise<readonly ListedSpace[]> {
       const [projects, spaces = []] = await Promise.all([
         fetchJiraSpaces({ text: text || undefined, limit: MAX_FOUND }),
-        ask('confluence', confluence.findSpacesAsUser(text, MAX_FOUND)),
+        unlessDenied('confluence', confluence.findSpacesAsUser(text, MAX_FOUND)),
       ]);
       return [
         ...projects.spaces.map(toListedSpace),
         ...spaces.map(
-          (each): ListedSpace => ({
-            ...each,
+          (space): ListedSpace => ({
+            ...space,
             product: 'confluence',
-            ref: spaceRef({ kind: 'page', container: each.key }),
+            ref: spaceRef({ kind: 'page', container: space.key }),
           }),
         ),
       ];
@@ -139,11 +152,12 @@ export function createViewerSpaces({ store, clock, jira, confluence }: SpaceDeps
 
     /** Also finds a space by a former key. Undefined if it doesn't exist, or the viewer can't open it. */
     async find({ kind, container }: Space): Promise<KnownSpace | undefined> {
-      const [cached] = await cache.get([key]);
-      const found = withKey(kind, container, cached) ?? (await lookUp(kind, container));
+      const [cached] = await cache.get([cacheKey]);
+      const found = pickByKey(kind, container, cached) ?? (await fetchByKey(kind, container));
       if (found !== undefined) return found;
-      const present = await findSpace({ jira, confluence }, kind, 'key', container);
-      return present === undefined || present.key === container ? undefined : lookUp(kind, present.key);
+      const current = await findSpace({ jira, confluence }, kind, 'key', container);
+      const hasNewKey = current !== undefined && current.key !== container;
+      return hasNewKey ? fetchByKey(kind, current.key) : undefined;
     },
   };
 }

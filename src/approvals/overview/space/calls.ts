@@ -38,14 +38,20 @@ const othersInput = z.object({ search: searchText, cursor });
 const NO_SPACE = 'Open Approvals from the sidebar of a Confluence space.';
 const HIDDEN_SPACE = 'You can’t open this space. Ask one of its admins for access.';
 
-/** This page shows one space, so a refusal by Confluence fails the call instead of leaving out rows. */
-const STRICT = { ask: <T>(_product: Product, request: Promise<T>) => request, mayBrowse: async () => false };
+/**
+ * Stands in for `createViewerSpaces`. This page shows one Confluence space, so a refusal by Confluence fails the call
+ * instead of leaving out rows, and no Jira space matters.
+ */
+const FAIL_IF_DENIED = {
+  unlessDenied: <T>(_product: Product, request: Promise<T>) => request,
+  mayBrowse: async () => false,
+};
 
 const locationOf = ({ id, key }: ConfluenceSpace) => ({ kind: 'page', container: key, containerId: id }) as const;
 
 function firstStepOf(steps: readonly StepDefinition[]): FirstStepView | undefined {
   const [first] = steps;
-  if (first === undefined || steps.some((each) => each.asks.type === 'chosen')) return undefined;
+  if (first === undefined || steps.some((step) => step.asks.type === 'chosen')) return undefined;
   const asks = asksText(first.asks);
   return {
     asks,
@@ -55,7 +61,9 @@ function firstStepOf(steps: readonly StepDefinition[]): FirstStepView | undefine
   };
 }
 
-/** Undefined once older approvals are in the lists. */
+/**
+ * The progress of the backfill, which adds older approvals to the lists after an upgrade. Undefined once it is done.
+ */
 export async function loadBackfillView(backfill: ApprovalServices['backfill']): Promise<BackfillView | undefined> {
   const percent = await backfill.resumeAndGetPercent(LISTS_PASS);
   return percent === undefined ? undefined : { percent };
@@ -75,16 +83,19 @@ export function createSpaceCalls(services: ApprovalServices) {
 
   async function buildSummary(space: ConfluenceSpace, counting: ReturnType<typeof countRows>): Promise<SpaceOverview> {
     const [counts, offer] = await Promise.all([counting, definitions.listOffered(locationOf(space))]);
-    const named = offer.definitions.map(({ id, name, steps }) => ({ id, name, firstStep: firstStepOf(steps) }));
+    const offered = offer.definitions.map(({ id, name, steps }) => ({ id, name, firstStep: firstStepOf(steps) }));
     return {
       space,
       counts,
-      definitions: [...(offer.allowsDirect ? [{ id: DIRECT, name: DIRECT_NAME }] : []), ...named],
+      definitions: [...(offer.allowsDirect ? [{ id: DIRECT, name: DIRECT_NAME }] : []), ...offered],
     };
   }
 
-  const fetchSpaceToList = async (viewer: Viewer, isExport = false): ReturnType<typeof fetchSpace> =>
-    isExport && (await quota.admitBulk({ isWatched: true })) ? err(refused(EXPORT_WAITS)) : fetchSpace(viewer);
+  /** An export is refused while REST points are low. */
+  async function fetchSpaceToList(viewer: Viewer, isExport = false): ReturnType<typeof fetchSpace> {
+    const reasonToWait = isExport ? await quota.admitBulk({ isWatched: true }) : undefined;
+    return reasonToWait === undefined ? fetchSpace(viewer) : err(refused(EXPORT_WAITS));
+  }
 
   return {
     'space/approvals': call({
@@ -97,21 +108,23 @@ export function createSpaceCalls(services: ApprovalServices) {
         if (input.cursor !== undefined && after === undefined) return refused(STALE_CURSOR);
 
         // Read this first, so that the results don't look complete if the backfill ends during the search.
-        const incomplete = await loadBackfillView(backfill);
-        const known = { ...space.value, product: 'confluence' } as const;
+        const backfillView = await loadBackfillView(backfill);
+        const knownSpace = { ...space.value, product: 'confluence' } as const;
         const deps = {
           ...depsOfCall(),
-          visibility: createVisibility(services, viewer, { spaces: STRICT, space: known }),
+          visibility: createVisibility(services, viewer, { spaces: FAIL_IF_DENIED, space: knownSpace }),
         };
-        const located = locationOf(space.value);
-        const { find, exact } = createSpaceRowSearch(deps, located);
-        const found = await find(toRowFilter(input, clock.now()), input.isExport ? EXPORT_SIZE : PAGE_SIZE, after);
+        const location = locationOf(space.value);
+        const { find, freshApprovals } = createSpaceRowSearch(deps, location);
+        const page = await find(toRowFilter(input, clock.now()), input.isExport ? EXPORT_SIZE : PAGE_SIZE, after);
         return answered({
-          rows: found.found,
-          cursor: found.after && (await cursors.seal(found.after)),
-          isCut: found.isCut,
-          summary: input.withSummary ? await buildSummary(space.value, countRows(deps, located, exact())) : undefined,
-          backfill: incomplete,
+          rows: page.found,
+          cursor: page.after && (await cursors.seal(page.after)),
+          isCut: page.isCut,
+          summary: input.withSummary
+            ? await buildSummary(space.value, countRows(deps, location, freshApprovals()))
+            : undefined,
+          backfill: backfillView,
         });
       },
     }),

@@ -14,32 +14,38 @@ const MAX_QUERIES = 3;
 const MAX_SEARCHES = 5;
 
 /**
- * Counts the rows and pages that the viewer can open. The approvals in `exact` were just read by key, so they are newer
- * than the index.
+ * The counts on a space's Approvals page, each of which is one range of the index. They include only pages that the
+ * viewer can open. `freshApprovals` were just read by key, so they replace their copies in the index, which lags
+ * behind.
  */
 export async function countRows(
   { listed, visibility }: Deps,
   space: Space,
-  exact: readonly Approval[],
+  freshApprovals: readonly Approval[],
 ): Promise<Record<SpaceCount, Count>> {
   const pages = new Map<string, Subject>();
-  const isExact = new Set(exact.map(({ id }) => id));
+  const freshIds = new Set(freshApprovals.map(({ id }) => id));
   const countShown = async (subjects: readonly Subject[]) => (await visibility.countShown([subjects]))[0]?.count ?? 0;
 
-  async function countIn(range: RankRange): Promise<Count> {
-    let known = exact.filter((each) => isInRankRange(range, each));
-    let [value, asked] = [0, 0];
+  async function countRange(range: RankRange): Promise<Count> {
+    const freshInRange = freshApprovals.filter((approval) => isInRankRange(range, approval));
+    let value = 0;
+    let queryCount = 0;
     let cursor: string | undefined;
     do {
       const page = await listed.listByRank(space, range, { limit: MAX_COUNTED, cursor });
-      const subjects = [...known, ...page.approvals.filter(({ id }) => !isExact.has(id))].map(listedSubject);
+      const indexed = page.approvals.filter(({ id }) => !freshIds.has(id));
+      const approvals = queryCount === 0 ? [...freshInRange, ...indexed] : indexed;
+      const subjects = approvals.map(listedSubject);
       for (const subject of subjects) pages.set(subject.id, subject);
       value += await countShown(subjects);
-      [known, cursor, asked] = [[], page.cursor, asked + 1];
-    } while (cursor !== undefined && value < MAX_COUNTED && asked < MAX_QUERIES);
+      cursor = page.cursor;
+      queryCount += 1;
+    } while (cursor !== undefined && value < MAX_COUNTED && queryCount < MAX_QUERIES);
     return toCount(value, cursor !== undefined);
   }
 
+  /** A page can have several rows, so the total counts the distinct pages that `countRange` has collected. */
   async function countPages(isAnyCut: boolean): Promise<Count> {
     const chunks = inChunks(MAX_COUNTED, [...pages.values()]);
     let value = 0;
@@ -47,13 +53,14 @@ export async function countRows(
     return toCount(value, isAnyCut || chunks.length > MAX_SEARCHES);
   }
 
-  const all = await Promise.all([
-    countIn(RANGES.approved),
-    countIn(RANGES.open),
-    countIn(RANGES.outdated),
-    countIn(RANGES.lapsed),
-    countIn(RANGES.ended),
+  const rangeCounts = await Promise.all([
+    countRange(RANGES.approved),
+    countRange(RANGES.open),
+    countRange(RANGES.outdated),
+    countRange(RANGES.lapsed),
+    // Rejected and expired approvals have no count of their own, but their pages belong to the total.
+    countRange(RANGES.ended),
   ]);
-  const [approved, open, outdated, lapsed] = all;
-  return { pages: await countPages(all.some(({ isCut }) => isCut)), approved, open, outdated, lapsed };
+  const [approved, open, outdated, lapsed] = rangeCounts;
+  return { pages: await countPages(rangeCounts.some(({ isCut }) => isCut)), approved, open, outdated, lapsed };
 }

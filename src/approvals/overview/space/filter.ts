@@ -7,6 +7,12 @@ import { definitionId } from '../../views/inputs';
 import { hasWords } from '../search/filter';
 import type { SpaceCount, SpaceRow } from './contract';
 
+/**
+ * The filters of a space's Approvals page. Its index is sorted by rank, a text of the form `stage:valid
+ * until:position`, with problems first and approved rows last (see `rankOf`). A filter becomes a range of ranks, and
+ * tests for what a range can't express.
+ */
+
 const MAX_SEARCH_CHARS = 255;
 
 export const searchText = z.optional(
@@ -46,7 +52,7 @@ export const isInRankRange = ({ from, to }: RankRange, approval: Approval): bool
 export type RowFilter = {
   readonly range: RankRange;
   /** Whether some rows within the range may have to be skipped. */
-  readonly scans: boolean;
+  readonly maySkipRows: boolean;
   /** Judges by the record alone, which saves checking the viewer's access. */
   mayMatch(approval: Approval): boolean;
   matches(row: SpaceRow): boolean;
@@ -54,31 +60,39 @@ export type RowFilter = {
 
 const DAYS = { '30-days': 30, '90-days': 90 };
 
+/** Asks for approvals that lapse by this time, or that never lapse. Undefined accepts any. */
+type LapseLimit = Instant | 'never' | undefined;
+
 export function toRowFilter(
   { show = 'pages', search = '', definitionId, validUntil }: Choices,
   at: Instant,
 ): RowFilter {
-  const latest = validUntil === undefined || validUntil === 'never' ? validUntil : at + DAYS[validUntil] * DAY_MS;
-  const hasDate = (date: SpaceRow['validUntil']) =>
-    typeof latest === 'number' ? typeof date === 'number' && date > at && date <= latest : !latest || date === latest;
-  const range = narrow(RANGES[show], latest);
+  const lapseLimit = validUntil === undefined || validUntil === 'never' ? validUntil : at + DAYS[validUntil] * DAY_MS;
+  const range = narrow(RANGES[show], lapseLimit);
 
   return {
     range,
-    scans: search.trim() !== '' || definitionId !== undefined || typeof latest === 'number',
+    maySkipRows: search.trim() !== '' || definitionId !== undefined || typeof lapseLimit === 'number',
     mayMatch: (approval) =>
       isInRankRange(range, approval) &&
       (definitionId === undefined || approval.definition.id === definitionId) &&
-      hasDate(listedValidUntil(approval) ?? 'never') &&
-      // The page may have been renamed since an approval stopped following it.
+      lapsesWithin(lapseLimit, listedValidUntil(approval) ?? 'never', at) &&
+      // Only pending and approved approvals keep their stored title current, so only they can be ruled out by it.
       (hasWords(approval.subject.title, search) || !tracksSubject(approval)),
-    matches: (row) => hasWords(row.page.title, search) && hasDate(row.validUntil),
+    matches: (row) => hasWords(row.page.title, search) && lapsesWithin(lapseLimit, row.validUntil, at),
   };
 }
 
+function lapsesWithin(limit: LapseLimit, validUntil: SpaceRow['validUntil'], now: Instant): boolean {
+  if (limit === undefined) return true;
+  if (limit === 'never') return validUntil === 'never';
+  return typeof validUntil === 'number' && validUntil > now && validUntil <= limit;
+}
+
 /** Approved rows come last and are ordered by their date, so a date moves one end of the range. */
-function narrow({ from, to }: RankRange, latest: Instant | 'never' | undefined): RankRange {
-  if (latest === undefined) return { from, to };
-  const edge = rankPrefix('approved', latest);
-  return latest === 'never' ? { from: edge, to } : { from, to: to < edge ? to : `${edge}~` };
+function narrow({ from, to }: RankRange, lapseLimit: LapseLimit): RankRange {
+  if (lapseLimit === undefined) return { from, to };
+  const limitRank = rankPrefix('approved', lapseLimit);
+  if (lapseLimit === 'never') return { from: limitRank, to };
+  return { from, to: to < limitRank ? to : `${limitRank}~` };
 }

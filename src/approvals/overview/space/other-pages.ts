@@ -21,46 +21,50 @@ type Request = { readonly search?: string; readonly cursor?: string };
 /** Each page costs a REST point, whether or not it has an approval. */
 const PER_REQUEST = 25;
 const MAX_REQUESTS = 4;
-const ENOUGH = 15;
+const ENOUGH_PAGES = 15;
 
 /** Lists a space's pages that the viewer can open and that aren't in the list of pages with approvals. */
 export function createOtherPages({ store, queries, confluence, catchUp }: OtherPageDeps, space: ConfluenceSpace) {
+  /** Loads the approvals, and keeps those that have a row on a space's Approvals page. */
   const loadListed = async (ids: readonly ApprovalId[]): Promise<readonly Approval[]> =>
-    (await queries.loadMany(ids)).map(({ state }) => state).filter((each) => rankedStageOf(each) !== undefined);
+    (await queries.loadMany(ids)).map(({ state }) => state).filter((approval) => rankedStageOf(approval) !== undefined);
 
   /** The newest approval of a page nearly always has a row, so older ones are read only if it doesn't. */
   async function loadListedOnPages(pages: readonly PageLink[]): Promise<readonly Approval[]> {
     const refs = pages.map(({ id }) => entryRef({ kind: 'page', id }));
     const values = await store.getMany(refs);
-    const lists = refs.map(({ key }) => parseEntry(values.get(key)).approvals);
-    const newest = await loadListed(lists.flatMap((ids) => ids.slice(-1)));
-    const undecided = lists.filter((ids) => !newest.some(({ id }) => id === ids.at(-1)));
-    return [...newest, ...(await loadListed(undecided.flatMap((ids) => ids.slice(0, -1))))];
+    const idsByPage = refs.map(({ key }) => parseEntry(values.get(key)).approvals);
+    const newest = await loadListed(idsByPage.flatMap((ids) => ids.slice(-1)));
+    const idsOfRemainingPages = idsByPage.filter((ids) => !newest.some(({ id }) => id === ids.at(-1)));
+    return [...newest, ...(await loadListed(idsOfRemainingPages.flatMap((ids) => ids.slice(0, -1))))];
   }
 
   async function findUnlistedPages(pages: readonly PageLink[]): Promise<readonly PageLink[]> {
     const rows = await loadListedOnPages(pages);
-    const others: PageLink[] = [];
+    const unlisted: PageLink[] = [];
     for (const { id, title, url } of pages) {
-      const own = rows.filter(({ subject }) => subject.id === id);
-      if (own.length === 0) others.push({ id, title, url });
-      // The page was moved here, and its event was lost.
-      else if (own.some((each) => listedSubject(each).containerId !== space.id)) await catchUp({ kind: 'page', id });
+      const rowsOfPage = rows.filter(({ subject }) => subject.id === id);
+      if (rowsOfPage.length === 0) unlisted.push({ id, title, url });
+      // A page whose row is in another space's list was moved here, and Baton missed the event.
+      const isListedElsewhere = rowsOfPage.some((approval) => listedSubject(approval).containerId !== space.id);
+      if (isListedElsewhere) await catchUp({ kind: 'page', id });
     }
-    return others;
+    return unlisted;
   }
 
-  return async function find({ search = '', cursor: first }: Request): Promise<OtherPages> {
+  return async function find({ search = '', cursor: startCursor }: Request): Promise<OtherPages> {
     const pages: PageLink[] = [];
-    let [cursor, asked] = [first, 0];
+    let cursor = startCursor;
+    let requestCount = 0;
     do {
       const paging = { limit: PER_REQUEST, cursor };
       const found = await (search.trim() === ''
         ? confluence.fetchSpacePagesAsUser(space.id, paging)
         : confluence.findPagesAsUser(space.key, search, paging));
       pages.push(...(await findUnlistedPages(found.pages)));
-      [cursor, asked] = [found.cursor, asked + 1];
-    } while (cursor !== undefined && pages.length < ENOUGH && asked < MAX_REQUESTS);
-    return { pages, cursor, isCut: cursor !== undefined && pages.length < ENOUGH };
+      cursor = found.cursor;
+      requestCount += 1;
+    } while (cursor !== undefined && pages.length < ENOUGH_PAGES && requestCount < MAX_REQUESTS);
+    return { pages, cursor, isCut: cursor !== undefined && pages.length < ENOUGH_PAGES };
   };
 }

@@ -11,17 +11,19 @@ import { dueDateOf } from '../../notify/words/due';
 import { stuckReasonOf } from '../../views/stuck';
 import type { SpaceRow } from './contract';
 
-/** `page` must have been read as the viewer. `earlier` is the approval that `listing.earlier` names. */
+/** `page` must have been read as the viewer. `earlier` is the newest approved approval that this one has replaced. */
 type Facts = { readonly page: ListedPage; readonly earlier?: Approval; readonly at: Instant };
 
-/** Undefined if the approval has no row. */
+/**
+ * A row of a space's Approvals page. Undefined if the approval has none, for example because a newer one replaced it.
+ */
 export function toSpaceRow(approval: Approval, facts: Facts): SpaceRow | undefined {
   const stage = rankedStageOf(approval);
   if (stage === undefined) return undefined;
   const { page, earlier } = facts;
   const { id, definition, status } = approval;
-  const { version = page.version } = status === 'pending' ? approval.basis : closingContent(approval);
-  const isEdited = page.version > version && !hasApprovedText(approval, page.version);
+  const { version: coveredVersion = page.version } = status === 'pending' ? approval.basis : closingContent(approval);
+  const isEdited = page.version > coveredVersion && !hasApprovedText(approval, page.version);
   const state = stateOf(approval, stage, isEdited, facts.at);
   return {
     approvalId: id,
@@ -42,15 +44,19 @@ function hasApprovedText(approval: Approval, version: number): boolean {
   const { status, listing, unchangedIn } = approval;
   if (status !== 'approved') return false;
   const { digest } = currentContent(approval);
-  return listing?.sameTextIn === version || (unchangedIn === version && isClosingText(approval, { digest, version }));
+  const isConfirmedByList = listing?.sameTextIn === version;
+  if (isConfirmedByList) return true;
+  // An edit that left the watched content unchanged counts only if that content was still the approved one.
+  return unchangedIn === version && isClosingText(approval, { digest, version });
 }
 
 function stateOf(approval: Approval, stage: RankedStage, isEdited: boolean, at: Instant): SpaceRow['state'] {
   if (stage === 'waiting' && approval.steps.some(({ status }) => status === 'returned')) return 'returned';
   if (stage !== 'approved' || approval.status === 'pending') return stage;
-  // Only the approval that decides its series has this stage.
+  // No newer approval has replaced this one, so its verdict needs no other approval of the series.
   const { state } = verdictOf([approval], at);
   if (state === 'lapsed' || state === 'provisional') return state;
+  // A row also reads as edited if some of its approvers decided on an earlier text.
   return isEdited || hasEarlierDecisions(approval) ? 'edited' : 'approved';
 }
 
@@ -73,14 +79,13 @@ const endOf = (approval: Approval): SpaceRow['ended'] =>
 function approvedSummaryOf(approval: Approval | undefined, page: ListedPage): SpaceRow['approved'] {
   if (approval?.status !== 'approved' || isDeleted(approval)) return undefined;
   const approved = approvedVersionOf(approval);
-  return (
-    approved && {
-      ...approved,
-      changesUrl: changesUrl(approval.subject, approved.version, page.version),
-      by: decidersOf(approval, ['approve', 'vote']),
-      at: approval.closedAt,
-    }
-  );
+  if (approved === undefined) return undefined;
+  return {
+    ...approved,
+    changesUrl: changesUrl(approval.subject, approved.version, page.version),
+    by: decidersOf(approval, ['approve', 'vote']),
+    at: approval.closedAt,
+  };
 }
 
 /** While a renewal is pending, the approval that it renews stays valid. */

@@ -13,6 +13,11 @@ import type { SpaceRow } from './contract';
 import type { RankRange, RowFilter } from './filter';
 import { toSpaceRow } from './row-view';
 
+/**
+ * The rows of a space's Approvals page. Candidates come from an index that is sorted by rank, a text that puts problems
+ * first (see `rankOf`). The index lags behind, so each candidate is read again by key, and its page as the viewer.
+ */
+
 type Deps = {
   clock: Clock;
   listed: Pick<ListQueries, 'listByRank'>;
@@ -21,7 +26,7 @@ type Deps = {
   catchUp: CatchUp;
 };
 
-/** `position` is the rank in the index, and `rank` is the current rank. */
+/** `position` is the rank in the index, after which the next page continues. `rank` is the current one, to sort by. */
 type RankedRow = { readonly row: SpaceRow; readonly position: string; readonly rank: string };
 
 const MAX_QUERIES = 5;
@@ -31,22 +36,36 @@ const MAX_CHECKED = 100;
 
 /** Finds the rows that the viewer may see in one space. Create one instance per call. */
 export function createSpaceRowSearch({ clock, listed, queries, visibility, catchUp }: Deps, space: Space) {
-  const exact = new Map<ApprovalId, Approval>();
+  const freshById = new Map<ApprovalId, Approval>();
   const remember = (found: readonly Approval[]) => {
-    for (const each of found) exact.set(each.id, each);
+    for (const approval of found) freshById.set(approval.id, approval);
   };
+
+  async function find(filter: RowFilter, limit: number, after = ''): Promise<FoundRows<SpaceRow>> {
+    // `!` sorts before every character of a rank, so the range continues right after the previous page.
+    const range = { ...filter.range, from: after < filter.range.from ? filter.range.from : `${after}!` };
+    if (range.from > range.to) return { found: [], isCut: false };
+    // `findPage` looks one row ahead. Twice as many candidates leave room for hidden pages.
+    const rowsPerQuery = filter.maySkipRows ? MAX_PER_QUERY : Math.min(MAX_PER_QUERY, 2 * (limit + 1));
+    const scan = scanRanks(range, filter, rowsPerQuery);
+    const page = await findPage(scan, (batch) => confirm(batch, filter), { limit, maxChecked: MAX_CHECKED });
+    const sorted = page.found.toSorted((left, right) => (left.rank < right.rank ? -1 : 1));
+    return { ...page, found: sorted.map(({ row }) => row) };
+  }
 
   function scanRanks(range: RankRange, { mayMatch }: RowFilter, limit: number): Scan {
     const unread: Approval[] = [];
-    let [reached, asked] = [range.from, 0];
+    let reached = range.from;
+    let queryCount = 0;
     let cursor: string | undefined;
-    const hasMore = () => asked === 0 || cursor !== undefined;
+    const hasMore = () => queryCount === 0 || cursor !== undefined;
 
     async function takeFirst(): Promise<Approval | undefined> {
-      while (unread.length === 0 && hasMore() && asked < MAX_QUERIES) {
+      while (unread.length === 0 && hasMore() && queryCount < MAX_QUERIES) {
         const page = await listed.listByRank(space, range, { limit, cursor });
         unread.push(...page.approvals);
-        [cursor, asked] = [page.cursor, asked + 1];
+        cursor = page.cursor;
+        queryCount += 1;
       }
       return unread.shift();
     }
@@ -67,6 +86,7 @@ export function createSpaceRowSearch({ clock, listed, queries, visibility, catch
 
   /** Reads the approvals by key, and their pages as the viewer. */
   async function confirm(batch: readonly Approval[], filter: RowFilter): Promise<readonly RankedRow[]> {
+    // A row also shows the last approved version, which can belong to an earlier approval.
     const ids = batch.flatMap(({ id, listing }) => [id, ...(listing?.earlier ? [listing.earlier.id] : [])]);
     const [stored, subjects] = await Promise.all([
       queries.loadMany([...new Set(ids)]),
@@ -75,41 +95,30 @@ export function createSpaceRowSearch({ clock, listed, queries, visibility, catch
     remember(stored.map(({ state }) => state));
 
     const rows: RankedRow[] = [];
-    for (const [index, each] of batch.entries()) {
+    for (const [index, approval] of batch.entries()) {
       const page = subjects[index]?.page;
-      const row = page && (await refreshRankedRow(each, page, filter));
+      const row = page && (await refreshRankedRow(approval, page, filter));
       if (row) rows.push(row);
     }
     return rows;
   }
 
+  /** Applies any move or edit that Baton has missed. Undefined if the row no longer belongs in the list. */
   async function refreshRankedRow(
     indexed: Approval,
     page: ListedPage,
     filter: RowFilter,
   ): Promise<RankedRow | undefined> {
-    const current = () => exact.get(indexed.id) ?? indexed;
+    const current = () => freshById.get(indexed.id) ?? indexed;
     const isMoved = page.spaceId !== space.containerId;
     if (isMoved || isBehind(current(), page)) remember(await catchUp({ ...page, kind: 'page' }));
     const approval = current();
     if (isMoved || !filter.mayMatch(approval)) return undefined;
-    const earlier = approval.listing?.earlier && exact.get(approval.listing.earlier.id);
+    const earlier = approval.listing?.earlier && freshById.get(approval.listing.earlier.id);
     const row = toSpaceRow(approval, { page, earlier, at: clock.now() });
     return row && filter.matches(row) ? { row, position: rankOf(indexed), rank: rankOf(approval) } : undefined;
   }
 
-  async function find(filter: RowFilter, limit: number, after = ''): Promise<FoundRows<SpaceRow>> {
-    // `!` sorts before every character of a rank.
-    const range = { ...filter.range, from: after < filter.range.from ? filter.range.from : `${after}!` };
-    if (range.from > range.to) return { found: [], isCut: false };
-    const scan = scanRanks(range, filter, filter.scans ? MAX_PER_QUERY : Math.min(MAX_PER_QUERY, 2 * (limit + 1)));
-    const page = await findPage(scan, (batch) => confirm(batch, filter), { limit, maxChecked: MAX_CHECKED });
-    return {
-      ...page,
-      found: page.found.toSorted((one, other) => (one.rank < other.rank ? -1 : 1)).map(({ row }) => row),
-    };
-  }
-
-  /** `exact` returns the approvals that were read by key, which are newer than any index. */
-  return { find, exact: (): readonly Approval[] => [...exact.values()] };
+  /** `freshApprovals` returns the approvals that were read by key, which are newer than any index. */
+  return { find, freshApprovals: (): readonly Approval[] => [...freshById.values()] };
 }

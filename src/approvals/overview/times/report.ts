@@ -19,28 +19,30 @@ const LIMITS: Limits = { approvals: 1_000, maxQueries: 15 };
 /** Times the steps of the approvals that the viewer can open. Open approvals count too, with their earlier steps. */
 export async function reportTimes(
   { store, visibility }: Deps,
-  { since: wanted, ...scope }: Scope,
+  { since: requestedSince, ...scope }: Scope,
   limits = LIMITS,
 ): Promise<Pick<StepTimesView, 'definitions' | 'since' | 'cut'>> {
   const scan = (filter: Pick<ListFilter, 'stages' | 'from'>) =>
     createScan(store, { ...scope, ...filter, order: 'newest' }, limits).next(limits.approvals);
   const [open, closed] = await Promise.all([
     scan({ stages: STATE_STAGES.open }),
-    scan({ stages: STATE_STAGES.closed, from: wanted }),
+    scan({ stages: STATE_STAGES.closed, from: requestedSince }),
   ]);
   // The index can list an approval that has just closed as open too.
-  const found = [...new Map([...open.approvals, ...closed.approvals].map((each) => [each.id, each])).values()];
+  const found = [
+    ...new Map([...open.approvals, ...closed.approvals].map((approval) => [approval.id, approval])).values(),
+  ];
   const { shown, isComplete } = await visibility.findVisibleRefs(found.map(listedSubject));
   const isShown = ({ subject }: Approval) => shown.has(subjectRef(subject));
 
-  // No step is decided after its approval closes, so the data is complete back to the last closing time that was read.
-  // That time must come from an approval that the viewer can see.
-  const oldest = closed.isEnd ? undefined : closed.approvals.findLast(isShown);
-  const since = oldest === undefined ? wanted : listedAt(oldest);
-  const lacksSome = !isComplete || !open.isEnd || (!closed.isEnd && oldest === undefined);
-  return {
-    definitions: stepTimesOf(found.filter(isShown), since),
-    since,
-    cut: lacksSome ? 'some' : oldest && 'period',
-  };
+  // If there are too many closed approvals, the period is shortened to begin when the oldest visible one closed.
+  // Its figures are then complete, because no step is decided after its approval closes.
+  const oldestShown = closed.isEnd ? undefined : closed.approvals.findLast(isShown);
+  const isShortened = oldestShown !== undefined;
+  const since = isShortened ? listedAt(oldestShown) : requestedSince;
+  const report = { definitions: stepTimesOf(found.filter(isShown), since), since };
+
+  const coversPeriod = isComplete && open.isEnd && (closed.isEnd || isShortened);
+  if (!coversPeriod) return { ...report, cut: 'some' };
+  return { ...report, cut: isShortened ? 'period' : undefined };
 }
