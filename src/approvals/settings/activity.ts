@@ -16,6 +16,8 @@ import type { OpenApprovals } from '../store/list-queries';
 import type { ApprovalQueries } from '../store/store';
 import type { DefinitionActivity } from '../views/editor-contract';
 
+/** What the list of definitions shows beside each one: its open approvals, its last change, and its warnings. */
+
 export type WarningDeps = Pick<Ports, 'store' | 'clock'> & {
   profiles: Pick<Profiles, 'fetchByIds' | 'fetchActiveStatus'>;
 };
@@ -40,13 +42,14 @@ const peopleNamedIn = ({ steps }: Definition): readonly AccountId[] => [
 /** The warnings that a list shows beside these definitions. */
 export async function findDefinitionWarnings(deps: WarningDeps, definitions: readonly Definition[]): Promise<Warnings> {
   const profiles = await unlessRefused(deps.profiles.fetchByIds(definitions.flatMap(peopleNamedIn)));
-  const deactivated = definitions.flatMap((each) => {
-    const names = peopleNamedIn(each).flatMap((id) => {
+  const deactivated = definitions.flatMap((definition) => {
+    const names = peopleNamedIn(definition).flatMap((id) => {
       const profile = profiles?.get(id);
-      const mayBeOutsider = profile?.isCustomer && each.steps.some(({ outsiders }) => outsiders);
+      // A portal customer never counts as active, but can approve in a step that allows outsiders.
+      const mayBeOutsider = profile?.isCustomer && definition.steps.some(({ outsiders }) => outsiders);
       return profile?.active === false && !mayBeOutsider ? [profile.name] : [];
     });
-    return names.length === 0 ? [] : [[each.id, names] as const];
+    return names.length === 0 ? [] : [[definition.id, names] as const];
   });
   return { deactivated: Object.fromEntries(deactivated), problems: await findStartProblems(deps, definitions) };
 }
@@ -73,7 +76,7 @@ export function createActivityCalls(deps: Deps) {
     const open = new Map<string, Approval>();
     for await (const page of queries.scanPending()) {
       // The index lags behind, so it may list an approval twice or after it has closed.
-      for (const each of page.filter(({ status }) => status === 'pending')) open.set(each.id, each);
+      for (const approval of page.filter(({ status }) => status === 'pending')) open.set(approval.id, approval);
       if (open.size >= MAX_COUNTED) return { approvals: [...open.values()], isCut: true };
     }
     return { approvals: [...open.values()], isCut: false };

@@ -1,24 +1,34 @@
 import type * as z from 'zod/mini';
 import { runChainStep } from '../../base/ledger/paging';
 import { inParallel } from '../../base/shared/parallel';
+import type { Approval } from '../core/model';
 import { type IndexedStage, positionOf, positionsBetween } from '../core/verdict/listing';
 import type { ApprovalServices } from '../services';
 import { archivedTask } from '../store/tasks';
 
+/**
+ * When an approved subject is edited, or Baton can't read it any more, it becomes someone's turn to act, such as to
+ * request approval again. No one can request an archived definition, so archiving makes such approvals dormant: they
+ * are no one's turn. Restoring the definition has them checked again.
+ */
+
 type Progress = z.output<typeof archivedTask.schema>;
 type Position = Pick<Progress, 'stage' | 'from'>;
 
-/** Where an approved approval can be listed. The turns of a failed request end with those of the approval before it. */
+/**
+ * The stages of the index that can hold an approved approval. A later request that failed needs no visit, because its
+ * turns end with those of the approved one.
+ */
 const STAGES: readonly IndexedStage[] = ['outdated', 'replaced', 'lapsed', 'approved'];
 const PAGE_SIZE = 50;
-/** No index lists a definition's approvals, so the search goes slowly enough to leave the store to people. */
+/**
+ * No index lists a definition's approvals, so all are read. The pause leaves the store's capacity to people's calls.
+ */
 const PAUSE_SECONDS = 10;
 /** After this many changes in one stage, the next stage gets a task of its own. */
 const MAX_WITHOUT_PAUSE = 10;
 
-/**
- * No one can request an archived definition again, so no notice may ask for that until it is restored.
- */
+/** Runs one task of the chain that begins when a definition is archived or restored. */
 export function syncArchiving(services: ApprovalServices, progress: Progress): Promise<void> {
   const { definition, changedAt = 0, queuedAt } = progress;
   return runChainStep(services, { kind: 'archived', id: `${definition}:${changedAt}`, queuedAt }, async () => {
@@ -32,27 +42,35 @@ export function syncArchiving(services: ApprovalServices, progress: Progress): P
 async function syncBatch(services: ApprovalServices, progress: Progress): Promise<Position | undefined> {
   const { definitions, listed, queries, approvals } = services;
   const { definition, stage, from } = progress;
-  const name = STAGES[stage];
-  if (name === undefined) return undefined;
+  const stageName = STAGES[stage];
+  if (stageName === undefined) return undefined;
   const isArchived = (await definitions.load(definition)) === undefined;
-  const all = positionsBetween();
-  const page = await listed.listByStage(name, undefined, {
-    range: { ...all, from: from ?? all.from },
+  const wholeRange = positionsBetween();
+  const page = await listed.listByStage(stageName, undefined, {
+    range: { ...wholeRange, from: from ?? wholeRange.from },
     limit: PAGE_SIZE,
   });
-  const own = page.approvals.filter((each) => each.definition.id === definition && !each.listing?.isRetired);
-  const affected = own.filter((each) =>
-    isArchived ? (each.outdatedAt ?? each.edited ?? each.unreadable) : each.isDormant,
+  const affected = page.approvals.filter(
+    (approval) => approval.definition.id === definition && needsSync(approval, isArchived),
   );
   await inParallel(1, await queries.loadMany(affected.map(({ id }) => id)), async (stored) => {
-    // The page may be archived too, which only a read shows.
+    // A restored definition's approval stays dormant if its page is archived, which only a read of the page shows.
     if (!isArchived) return approvals.queueRead([stored.state.id]);
     await approvals.note(stored, { type: 'make-dormant' });
     await approvals.queueRelay(stored.state.id);
   });
 
   const last = page.cursor === undefined ? undefined : page.approvals.at(-1);
+  // `~` sorts after every character of a position, so the next task begins after this approval.
   if (last !== undefined) return { stage, from: `${positionOf(last)}~` };
   const next = { stage: stage + 1, from: undefined };
   return affected.length > MAX_WITHOUT_PAUSE ? next : syncBatch(services, { ...progress, ...next });
+}
+
+function needsSync(approval: Approval, isDefinitionArchived: boolean): boolean {
+  // A retired approval has a successor that is approved and final.
+  if (approval.listing?.isRetired) return false;
+  if (!isDefinitionArchived) return approval.isDormant === true;
+  const reasonForTurn = approval.outdatedAt ?? approval.edited ?? approval.unreadable;
+  return Boolean(reasonForTurn);
 }

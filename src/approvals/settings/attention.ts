@@ -33,6 +33,10 @@ const STILL_THERE = refused('The work item or page still exists. Open it, and ca
 
 /** Calls for approvals that need an administrator, and for the history of any approval. */
 export function createAttentionCalls({ approvals, upkeep, queries, audit, messagesOf, names }: AttentionDeps) {
+  /**
+   * With `withoutTitles`, no access is checked. Every subject reads as hidden, and `lookUp` tells the browser what to
+   * fetch as the viewer.
+   */
   async function listStuck(
     cursor?: string,
     withoutTitles = false,
@@ -70,7 +74,10 @@ export function createAttentionCalls({ approvals, upkeep, queries, audit, messag
         if (loaded === undefined) return NO_APPROVAL;
         if (loaded.state.status !== 'pending') return answered(undefined);
         const { stored, state } = await upkeep.readAndRefresh(loaded);
-        if (state !== undefined || (await names.fetchVisible([stored.state.subject])).size > 0) return STILL_THERE;
+        const canBatonOpen = state !== undefined;
+        if (canBatonOpen) return STILL_THERE;
+        const canAdminOpen = (await names.fetchVisible([stored.state.subject])).size > 0;
+        if (canAdminOpen) return STILL_THERE;
         await approvals.note(stored, {
           type: 'cancel',
           by: { id: accountId, role: JIRA_ADMIN },
@@ -90,7 +97,8 @@ export function createAttentionCalls({ approvals, upkeep, queries, audit, messag
         if (stored === undefined) return NO_APPROVAL;
         const page = await readHistory(stored, audit.read, input.from);
         const isVisible = (await names.fetchVisible([stored.state.subject])).size > 0;
-        const messages = page.next === undefined ? await messagesOf(stored.id, 'all') : undefined;
+        const isLastPage = page.next === undefined;
+        const messages = isLastPage ? await messagesOf(stored.id, 'all') : undefined;
         return answered({ ...toHistoryView(stored.state, page, { admin: true, isVisible }), ...messages });
       },
     }),
@@ -108,6 +116,7 @@ export function attentionHeadingOf(
   return { approvalId: id, definitionName: definition.name, subject: { key, title, url } };
 }
 
+/** Why an approval is stuck: Baton can't read its subject, its requester is gone, or else one entry per stuck step. */
 function toEntries(approval: Approval, isVisible: boolean): readonly AttentionEntry[] {
   const { kind } = approval.subject;
   const entry = attentionHeadingOf(approval, isVisible);

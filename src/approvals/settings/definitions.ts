@@ -14,8 +14,8 @@ import {
   idInput,
   listInput,
   saveInput,
-  toFile,
 } from './editing';
+import { toFile } from './export-file';
 import { limits } from './read-draft';
 
 export type DefinitionCallDeps = EditingDeps & { templates: Pick<TemplateStore, 'load'> };

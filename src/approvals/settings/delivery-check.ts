@@ -21,43 +21,46 @@ const MAX_CONCURRENT = 4;
 export function createDeliveryCheck({ deliveryTargets }: DeliveryCheckDeps) {
   /** Changes nothing in Slack. Returns the draft with each channel's current name and its workspace. */
   const inspect = (draft: UnsavedDraft) => resolveDeliveries(draft, deliveryTargets.inspect);
+  /** Like `inspect`, but also refuses a channel that no admin has confirmed. */
   const inspectConfirmed: typeof inspect = (draft) => resolveDeliveries(draft, deliveryTargets.inspectConfirmed);
   /** Like `inspect`, but also joins each public channel. */
-  const enter = (draft: UnsavedDraft) => resolveDeliveries(draft, deliveryTargets.inspectAndJoin);
+  const inspectAndJoin = (draft: UnsavedDraft) => resolveDeliveries(draft, deliveryTargets.inspectAndJoin);
 
   async function resolveDeliveries(
     draft: UnsavedDraft,
-    ask: DeliveryTargets['inspect'],
+    inspectDelivery: DeliveryTargets['inspect'],
   ): Promise<Result<UnsavedDraft, readonly InputIssue[]>> {
+    // Slack is asked only about valid settings. The definition's own validation reports the others.
     const deliveries = deliveriesIn(draft).filter(({ path, delivery }) => checkDelivery(path, delivery).length === 0);
-    const wanted = new Map(deliveries.map(({ delivery }) => [keyOf(delivery), delivery]));
+    const distinctDeliveries = new Map(deliveries.map(({ delivery }) => [keyOf(delivery), delivery]));
     const results = await inParallel(
       MAX_CONCURRENT,
-      [...wanted],
-      async ([key, delivery]) => [key, await ask(delivery)] as const,
+      [...distinctDeliveries],
+      async ([key, delivery]) => [key, await inspectDelivery(delivery)] as const,
     );
-    const found = new Map(results);
+    const targetsByKey = new Map(results);
 
     const faults = deliveries.flatMap(({ path, delivery }) => {
-      const place = found.get(keyOf(delivery));
-      return place === undefined || place.ok
+      const target = targetsByKey.get(keyOf(delivery));
+      return target === undefined || target.ok
         ? []
-        : [{ field: `${path}.${place.error.at}`, problem: place.error.problem }];
+        : [{ field: `${path}.${target.error.at}`, problem: target.error.problem }];
     });
     if (faults.length > 0) return err(faults);
 
-    const settled = (delivery: Delivery): Delivery => {
-      const place = found.get(keyOf(delivery));
-      return place?.ok === true ? withCurrentNames(delivery, place.value) : delivery;
+    const resolve = (delivery: Delivery): Delivery => {
+      const target = targetsByKey.get(keyOf(delivery));
+      return target?.ok === true ? withCurrentNames(delivery, target.value) : delivery;
     };
-    return ok(withDeliveries(draft, settled));
+    return ok(withDeliveries(draft, resolve));
   }
 
+  /** Records an admin's consent that everyone in the draft's channels can read the titles of subjects there. */
   async function confirm(draft: UnsavedDraft, by: AccountId): Promise<void> {
     for (const { delivery } of deliveriesIn(draft)) await deliveryTargets.confirm(delivery, by);
   }
 
-  return { inspect, inspectConfirmed, enter, confirm };
+  return { inspect, inspectConfirmed, inspectAndJoin, confirm };
 }
 
 const deliveriesIn = ({ steps, terms }: UnsavedDraft): readonly DeliveryWithPath[] => [
@@ -75,8 +78,8 @@ function withCurrentNames(delivery: Delivery, { workspace, channel }: DeliveryTa
   return { ...delivery, workspace: workspace.team, channel: { id: channel.id, name: channel.name } };
 }
 
-function withDeliveries(draft: UnsavedDraft, settled: (delivery: Delivery) => Delivery): UnsavedDraft {
+function withDeliveries(draft: UnsavedDraft, resolve: (delivery: Delivery) => Delivery): UnsavedDraft {
   const inPart = <T extends { readonly delivery?: Delivery }>(part: T): T =>
-    part.delivery === undefined ? part : { ...part, delivery: settled(part.delivery) };
+    part.delivery === undefined ? part : { ...part, delivery: resolve(part.delivery) };
   return { ...draft, steps: draft.steps.map(inPart), terms: inPart(draft.terms) };
 }

@@ -35,12 +35,17 @@ export function createExistingPageCalls(services: ApprovalServices) {
   const forAdmins: typeof guard = (run) => async (input, viewer: Viewer) =>
     viewer.product === 'confluence' ? guard(run)(input, viewer) : ONLY_PAGES;
 
-  /** A run that can't go on ends here, so that no one has to wait for its next portion to find out. */
+  /**
+   * The progress of the space's latest run, which starts some approvals each weekday. A run that can't go on, for
+   * example because its definition was archived, is stopped here, so that the admin sees that at once.
+   */
   async function refreshProgress(space: OwningSpace): Promise<ExistingProgress | null> {
     const { load, checkOrStop } = createSpaceRun(services, space.id);
-    const found = await load();
-    const run = found && isUnderWay(found) && !(await checkOrStop(found, space)) ? await load() : found;
-    return run === undefined ? null : progressOf(run);
+    const run = await load();
+    if (run === undefined) return null;
+    const isJustStopped = isUnderWay(run) && (await checkOrStop(run, space)) === undefined;
+    const current = isJustStopped ? await load() : run;
+    return current === undefined ? null : progressOf(current);
   }
 
   return {

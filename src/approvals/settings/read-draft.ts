@@ -20,18 +20,20 @@ export type CheckedDraft = Result<Omit<DefinitionDraft, 'id'>, readonly InputIss
  * other systems. A space's definition is always scoped to that space, regardless of the input.
  */
 export async function readDraft(
-  written: unknown,
+  formOrFile: unknown,
   space: OwningSpace | undefined,
   inspect: (draft: Omit<DefinitionDraft, 'id'>) => Promise<CheckedDraft> = async (draft) => ok(draft),
 ): Promise<CheckedDraft> {
-  const json = typeof written === 'string' ? parseBoundedJson(written, { limits }) : ok(written);
+  const json = typeof formOrFile === 'string' ? parseBoundedJson(formOrFile, { limits }) : ok(formOrFile);
   if (!json.ok) return err([{ field: 'definition', problem: json.error }]);
   const value = space === undefined ? json.value : { ...asRecord(json.value), scope: scopeOf(space) };
   const zones = await loadWorkingTime();
   const parsed = parseDraft(value);
   if (!parsed.ok) return err(cutIssues([...parsed.error, ...checkParts(readableParts(value), zones)]));
 
-  const { id: _, ...draft } = typeof written === 'string' ? withoutIds(parsed.value, mapDefinitionIds) : parsed.value;
+  // A text is an exported file, which may come from another site, so its IDs are dropped.
+  const { id: _, ...draft } =
+    typeof formOrFile === 'string' ? withoutIds(parsed.value, mapDefinitionIds) : parsed.value;
   const checked = checkDefinition(draft, zones);
   if (checked.ok) return inspect(draft);
   const inspected = await inspect(draft).catch((error: unknown) => {

@@ -19,6 +19,12 @@ import type { DefinitionCalls } from './definitions';
 import { type DirectCalls, directInput } from './direct';
 import { policyInput, type SpaceDefinitionCalls } from './space-definitions';
 
+/**
+ * The site file exports a site's settings, so that another site can import them. These are its sections for approvals.
+ * In each, `items` lists what to export, and `plan` checks one item of a file without saving it: it returns the
+ * `present` and the `wanted` value for the preview, and a `save` for the import itself.
+ */
+
 /** A space's ID means nothing on another site, so the file has its key. */
 type SpaceInFile = Pick<OwningSpace, 'product' | 'key'>;
 
@@ -46,32 +52,32 @@ const SPACE_POLICY = 'space-definitions';
  */
 export const definitionSection = (definitions: Pick<Definitions, 'list'>, calls: DefinitionCalls): Section => ({
   kind: 'definition',
-  items: async () => (await definitions.list()).map((each) => ({ name: each.name, value: contentOf(each) })),
+  items: async () => (await definitions.list()).map((stored) => ({ name: stored.name, value: contentOf(stored) })),
 
-  async plan({ name, value: { space: written, ...value } }, { caller, references, earlier }) {
-    const space = parseOrThrow(spaceInFile, written, 'space');
+  async plan({ name, value: { space: rawSpace, ...value } }, { caller, references, earlier }) {
+    const space = parseOrThrow(spaceInFile, rawSpace, 'space');
     const draft = parseDraft({ ...FILE_MARK, ...value, name });
     if (!draft.ok) return refusedFor(draft.error);
-    const local = await references.resolvePeopleAndFields(draft.value, fieldUsageOf(draft.value).spaces);
-    const definition = await adapt(local, references, space);
-    const present = (await definitions.list()).find((each) => isSameName(each.name, name));
-    if (present !== undefined && placeText(present.space) !== placeText(space))
-      return refused(`A definition of ${placeText(present.space)} has this name. Rename one of the two.`);
-    const checked = await calls['definitions/check'](caller, { id: present?.id, space, definition, isImport: true });
+    const withLocalPeople = await references.resolvePeopleAndFields(draft.value, fieldUsageOf(draft.value).spaces);
+    const definition = await adaptToSite(withLocalPeople, references, space);
+    const existing = (await definitions.list()).find((stored) => isSameName(stored.name, name));
+    if (existing !== undefined && placeText(existing.space) !== placeText(space))
+      return refused(`A definition of ${placeText(existing.space)} has this name. Rename one of the two.`);
+    const checked = await calls['definitions/check'](caller, { id: existing?.id, space, definition, isImport: true });
     if (!checked.ok) return checked;
 
     const { warnings = [] } = checked.value;
     // The same file may be about to allow external approvers. The import itself checks again.
     const isPolicyPlanned = earlier.some(({ kind }) => kind === SPACE_POLICY);
+    const mayBeLiftedByFile = (problem: string): boolean =>
+      isPolicyPlanned && [EXTERNAL_NOT_ALLOWED, OUTSIDERS_NOT_ALLOWED].includes(problem);
     const faults = [
-      ...checked.value.faults.filter(
-        ({ problem }) => !isPolicyPlanned || ![EXTERNAL_NOT_ALLOWED, OUTSIDERS_NOT_ALLOWED].includes(problem),
-      ),
-      ...checkReservedName(name, present?.name),
+      ...checked.value.faults.filter(({ problem }) => !mayBeLiftedByFile(problem)),
+      ...checkReservedName(name, existing?.name),
     ];
     if (faults.length > 0) return refusedFor(faults);
     return answered({
-      present: present && contentOf(present),
+      present: existing && contentOf(existing),
       wanted: contentOf({ ...definition, space }),
       notes: [
         ...(space ? [`The admins of ${placeText(space)} can change it.`] : []),
@@ -83,8 +89,8 @@ export const definitionSection = (definitions: Pick<Definitions, 'list'>, calls:
       ),
       save: () =>
         calls['definitions/save'](caller, {
-          id: present?.id,
-          version: present?.version,
+          id: existing?.id,
+          version: existing?.version,
           space,
           definition,
           isImport: true,
@@ -133,30 +139,32 @@ const notesOn = ({ startWhen, terms, steps }: DefinitionDraft): readonly string[
   ),
 ];
 
-async function adapt(
+/** Replaces the groups, roles, and channels that the file names with those of this site. */
+async function adaptToSite(
   draft: DefinitionDraft,
   references: References,
   space: SpaceInFile | undefined,
 ): Promise<DefinitionDraft> {
   const { scope, terms } = draft;
   const { projects, spaces } = scope.type === 'chosen' ? scope : { projects: [], spaces: [] };
-  const absent = await references.findAbsentSpaces(projects, spaces);
-  // If the definition's own space doesn't exist, the definition is refused instead.
-  references.notes.push(
-    ...(space ? [] : absent).map((key) => `This site has no space ${key}. The approval applies there once it exists.`),
-  );
-  const project = projects.find((key) => !absent.includes(key));
+  const absentKeys = await references.findAbsentSpaces(projects, spaces);
+  // A missing space is worth only a note for a site definition. A space's own definition is refused later.
+  if (space === undefined)
+    references.notes.push(
+      ...absentKeys.map((key) => `This site has no space ${key}. The approval applies there once it exists.`),
+    );
+  const projectForRoles = projects.find((key) => !absentKeys.includes(key));
 
-  async function adaptAsked(asks: ApproverSource): Promise<ApproverSource> {
+  async function adaptApprovers(asks: ApproverSource): Promise<ApproverSource> {
     if (asks.type === 'group') return { ...asks, groups: await references.groups(asks.groups) };
-    return asks.type === 'role' ? { ...asks, role: await references.role(asks.role, project) } : asks;
+    return asks.type === 'role' ? { ...asks, role: await references.role(asks.role, projectForRoles) } : asks;
   }
 
   const steps: StepDefinition[] = [];
   for (const step of draft.steps) {
     steps.push({
       ...step,
-      asks: await adaptAsked(step.asks),
+      asks: await adaptApprovers(step.asks),
       delivery: step.delivery && (await references.delivery(step.delivery)),
     });
   }

@@ -27,7 +27,10 @@ export function createSpaceAdminGuard({ jira, confluence, spaces }: SpaceAdminDe
     const id = product === 'jira' ? projectId : space?.id;
     if (id === undefined) return err(NOT_ADMIN);
     const permissions = product === 'jira' ? await jira.fetchProjectPermissions(id) : undefined;
-    const isAdmin = permissions?.some((each) => each.startsWith('ADMINISTER')) ?? (await confluence.administers(id));
+    const isAdmin =
+      permissions === undefined
+        ? await confluence.administers(id)
+        : permissions.some((permission) => permission.startsWith('ADMINISTER'));
     if (!isAdmin) return err(NOT_ADMIN);
     const found = await spaces.fetchById({ product, id });
     return found === undefined ? err(HIDDEN) : ok({ space: found, permissions });

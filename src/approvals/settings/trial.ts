@@ -30,6 +30,8 @@ type Deps = Pick<Ports, 'store' | 'clock' | 'ids' | 'correlation' | 'log'> & {
   words: ReasonTexts;
 };
 
+const ONLY_STEP = 0;
+
 const startInput = z.object({
   key: z.string().check(z.trim(), z.toUpperCase(), z.regex(/^\w{1,80}-\d{1,12}$/, 'must look like SHOP-1')),
   requestId,
@@ -59,10 +61,11 @@ export function createTrialCalls(deps: Deps) {
   async function loadView(approval: Approval | undefined, viewer: AccountId): Promise<Answer<TrialView>> {
     if (approval === undefined) return answered({ state: 'none' });
     const { id, steps, subject, requester, status } = approval;
-    const groups = steps.map((step) => ({ readers: readersOf(step) }));
-    const row = (await notifications.loadRequests(id, groups))(0, requester);
+    const readersByStep = steps.map((step) => ({ readers: readersOf(step) }));
+    const findRequest = await notifications.loadRequests(id, readersByStep);
+    const row = findRequest(ONLY_STEP, requester);
     const notice = row && toNoticeView(row, words);
-    const via = steps[0]?.approvers.find((each) => each.decision)?.decision?.via;
+    const via = steps[ONLY_STEP]?.approvers.find((approver) => approver.decision)?.decision?.via;
     // An email that was sent as a fallback for Slack has the status `fallen-back`, not `sent`.
     const isEmailChosen = notice?.surface === 'email' && notice.status === 'sent';
     if (via !== undefined) return answered({ state: 'decided', via, isEmailChosen });
@@ -93,6 +96,7 @@ export function createTrialCalls(deps: Deps) {
       async run(input, { accountId, siteUrl }): Promise<Answer<TrialView>> {
         const state = await subjects.readIfVisible({ kind: 'work-item', id: input.key }, siteUrl);
         if (state === undefined) return refused(NO_SUCH_SUBJECT['work-item'], 'key');
+        // The admin's click also tests whether Slack's requests reach Baton, so an earlier refusal is cleared.
         await createInboundCheck(deps).begin();
         const request = { state, requester: accountId, requestId: input.requestId };
         const begun = await approvals.begin(definitionFor(accountId), request, correlation);

@@ -30,7 +30,7 @@ type Problem = Pick<AttentionEntry, 'problem' | 'withoutAccess' | 'unconfirmed'>
 const MAX_CONCURRENT = 4;
 const MAX_NAMED = 5;
 
-const CAUSE: Record<UnknownAccessReason, string> = {
+const REMEDIES: Record<UnknownAccessReason, string> = {
   'users-hidden': 'Give Baton the “Browse users and groups” permission.',
   'subject-hidden': 'Baton can’t open it itself. Give Baton access.',
   'members-unlisted':
@@ -44,17 +44,17 @@ export function createWithoutAccessCalls({ store, queries, access, profiles, nam
   async function diagnoseAccess(subject: Subject, people: readonly AccountId[]): Promise<Problem | undefined> {
     const answers = await inParallel(MAX_CONCURRENT, people, (id) => access.diagnose(subject, id));
     const item = subject.kind === 'page' ? 'page' : 'work item';
-    const findings = [...new Set(answers)].filter((each) => each !== 'yes');
+    const findings = [...new Set(answers)].filter((answer) => answer !== 'yes');
     if (findings.length === 0) return undefined;
     const peopleWith = (finding: (typeof findings)[number]) => people.filter((_, index) => answers[index] === finding);
     const problems = await inParallel(MAX_CONCURRENT, findings, async (finding) => {
       const who = await describePeople(peopleWith(finding));
       return finding === 'no'
         ? `${who} can’t open this ${item}. Give them access, or choose another approver.`
-        : `Baton can’t confirm that ${who} can open this ${item}, so they can’t decide in Slack. ${CAUSE[finding]}`;
+        : `Baton can’t confirm that ${who} can open this ${item}, so they can’t decide in Slack. ${REMEDIES[finding]}`;
     });
     const unconfirmed = findings.flatMap((cause) =>
-      cause === 'no' ? [] : [{ people: peopleWith(cause), cause, remedy: CAUSE[cause] }],
+      cause === 'no' ? [] : [{ people: peopleWith(cause), cause, remedy: REMEDIES[cause] }],
     );
     return { problem: problems.join(' '), withoutAccess: peopleWith('no'), unconfirmed };
   }
@@ -87,6 +87,7 @@ export function createWithoutAccessCalls({ store, queries, access, profiles, nam
   };
 }
 
+/** For each open step, the undecided approvers who have one of `rows`: the requests in which the subject was hidden. */
 const accessChecksFor = (approval: Approval, rows: readonly Notification[]): readonly AccessCheck[] =>
   approval.steps.flatMap((step, index) => {
     if (step.status !== 'open') return [];
