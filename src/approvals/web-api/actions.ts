@@ -30,19 +30,19 @@ type Deps = {
 };
 
 /** An empty field arrives as an empty string or not at all. */
-const optional = z.pipe(
+const optionalText = z.pipe(
   z.nullish(textOrNumber()),
   z.transform((text) => (text === null || text === undefined || text.trim() === '' ? undefined : text.trim())),
 );
 const inputs = z.object({
-  definition: optional,
-  workItemKey: optional,
-  pageId: optional,
-  approvalId: optional,
-  requester: optional,
-  requestId: optional,
-  note: optional,
-  reason: optional,
+  definition: optionalText,
+  workItemKey: optionalText,
+  pageId: optionalText,
+  approvalId: optionalText,
+  requester: optionalText,
+  requestId: optionalText,
+  note: optionalText,
+  reason: optionalText,
 });
 type Inputs = z.infer<typeof inputs>;
 
@@ -52,12 +52,12 @@ type Inputs = z.infer<typeof inputs>;
  */
 export function createActions({ operations, read, isAdmin, correlation }: Deps) {
   const action =
-    (work: (given: Inputs, caller: ScriptCaller) => Promise<ActionAnswer>) =>
+    (work: (fields: Inputs, caller: ScriptCaller) => Promise<ActionAnswer>) =>
     async (payload: unknown, accountId: string | undefined): Promise<ActionAnswer> => {
       if (accountId === undefined) return errors('Choose a connection for this action: it acts as a person.');
-      const given = inputs.safeParse(payload);
-      if (!given.success) return errors('The inputs of this action cannot be read. Open its form and save it again.');
-      return work(given.data, callerOf(toAccountId(accountId)));
+      const parsed = inputs.safeParse(payload);
+      if (!parsed.success) return errors('The inputs of this action cannot be read. Open its form and save it again.');
+      return work(parsed.data, callerOf(toAccountId(accountId)));
     };
 
   const maySee: ScriptCaller['maySee'] = async (subject) => (await read(subject)) !== undefined;
@@ -69,11 +69,11 @@ export function createActions({ operations, read, isAdmin, correlation }: Deps) 
     proof: 'read-as-person',
   });
 
-  async function start(given: Inputs, caller: ScriptCaller): Promise<ActionAnswer> {
-    const { definition, requester, note, requestId = correlation } = given;
+  async function start(fields: Inputs, caller: ScriptCaller): Promise<ActionAnswer> {
+    const { definition, requester, note, requestId = correlation } = fields;
     const input = {
       definition,
-      subject: subjectOf(given),
+      subject: subjectOf(fields),
       requestId,
       requester,
       note,
@@ -86,12 +86,12 @@ export function createActions({ operations, read, isAdmin, correlation }: Deps) 
     toAnswer(await operations.cancelFrom({ approval: approvalId, reason }, caller));
 
   /** Returns the newest running approval or, if none is running, the newest one overall. */
-  async function readNewest(given: Inputs, caller: ScriptCaller): Promise<ActionAnswer> {
-    const { approvalId, definition } = given;
-    const input = approvalId === undefined ? { subject: subjectOf(given) } : { approval: approvalId };
+  async function readNewest(fields: Inputs, caller: ScriptCaller): Promise<ActionAnswer> {
+    const { approvalId, definition } = fields;
+    const input = approvalId === undefined ? { subject: subjectOf(fields) } : { approval: approvalId };
     const found = await operations.readFrom(input, caller);
     if (!found.ok) return errors(found.error.message);
-    const matching = found.value.filter((each) => definition === undefined || isOf(each, definition));
+    const matching = found.value.filter((approval) => definition === undefined || hasDefinition(approval, definition));
     const chosen = matching.find(({ state }) => state === 'pending') ?? matching[0];
     return chosen === undefined ? errors('There is no such approval here.') : toOutput(chosen);
   }
@@ -102,7 +102,7 @@ export function createActions({ operations, read, isAdmin, correlation }: Deps) 
 const NEEDS_PEOPLE = 'This definition asks people chosen by the requester, so a rule can’t start it. Use another one.';
 
 /** A direct request matches only by ID, so that it can't pass for a definition that has the same name. */
-const isOf = ({ definition: { id, name } }: ApprovalAnswer, wanted: string) =>
+const hasDefinition = ({ definition: { id, name } }: ApprovalAnswer, wanted: string) =>
   id === wanted || (!isDirect({ id: toDefinitionId(id) }) && isSameName(name, wanted));
 
 const subjectOf = ({ workItemKey, pageId }: Inputs) =>

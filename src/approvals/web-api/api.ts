@@ -49,75 +49,85 @@ export function createApprovalsApi(deps: Deps): { routes: readonly ApiRoute[]; u
       },
     };
   }
-  const writer = (token: ApiToken): ScriptCaller => callerOf(token, (subject) => visibility.checkNow(token, subject));
+  /** A write checks the access of the token's creator anew, whereas a read accepts a cached answer. */
+  const callerForWrite = (token: ApiToken): ScriptCaller =>
+    callerOf(token, (subject) => visibility.checkNow(token, subject));
   /** Only reads return comments, because a write's response is stored for repeated calls. */
-  const reader = (token: ApiToken): ScriptCaller => ({
+  const callerForRead = (token: ApiToken): ScriptCaller => ({
     ...callerOf(token, async (subject) => (await visibility.checkCached(token, [subject])).includes(true)),
     loadComments: token.scopes.includes('approvals:comments') ? loadComments : undefined,
   });
 
   async function listAll(filter: FilterInput, token: ApiToken): ReturnType<ApprovalLister> {
     const refusal = refusalIfMissingScope('approvals:list', token);
-    if (refusal === undefined) return listAcross(filter, token, reader(token));
+    if (refusal === undefined) return listAcross(filter, token, callerForRead(token));
+    // A call without any parameter has more likely forgotten its subject than the scope.
     return Object.keys(filter).length === 0 ? NO_SUBJECT : refusal;
   }
 
-  async function listOn(subject: SubjectInput, filter: FilterInput, token: ApiToken): ReturnType<ApprovalLister> {
+  async function listOnSubject(
+    subject: SubjectInput,
+    filter: FilterInput,
+    token: ApiToken,
+  ): ReturnType<ApprovalLister> {
     const field = subject.kind === 'page' ? 'page' : 'workItem';
-    const [extra] = Object.keys(filter);
-    if (extra !== undefined) return fail(400, 'invalid', `${extra} must not be sent with ${field}`, extra);
-    const found = await operations.readFrom({ subject }, reader(token));
+    const [extraParameter] = Object.keys(filter);
+    if (extraParameter !== undefined)
+      return fail(400, 'invalid', `${extraParameter} must not be sent with ${field}`, extraParameter);
+    const found = await operations.readFrom({ subject }, callerForRead(token));
     return found.ok ? ok({ approvals: found.value }) : err({ ...found.error, field });
   }
 
   const routes = [
     route(endpoints.startApproval, async (input, { token, commandId }) =>
-      toWriteOutcome(await operations.startFrom({ ...input, requestId: commandId }, writer(token))),
+      toWriteOutcome(await operations.startFrom({ ...input, requestId: commandId }, callerForWrite(token))),
     ),
     route(endpoints.listApprovals, async ({ workItem, page, ...filter }, { token }) => {
       if (page !== undefined && workItem !== undefined)
         return fail(400, 'invalid', 'Send either workItem or page.', 'page');
-      if (page !== undefined) return listOn({ kind: 'page', id: page }, filter, token);
+      if (page !== undefined) return listOnSubject({ kind: 'page', id: page }, filter, token);
       return workItem === undefined
         ? listAll(filter, token)
-        : listOn({ kind: 'work-item', key: workItem }, filter, token);
+        : listOnSubject({ kind: 'work-item', key: workItem }, filter, token);
     }),
     route(endpoints.readApproval, async ({ approval }, { token }) =>
-      one(await operations.readOne(approval, reader(token))),
+      toApprovalBody(await operations.readOne(approval, callerForRead(token))),
     ),
     route(endpoints.cancelApproval, async (input, { token }) =>
-      toWriteOutcome(await operations.cancelFrom(input, writer(token))),
+      toWriteOutcome(await operations.cancelFrom(input, callerForWrite(token))),
     ),
     route(endpoints.requestApproval, async (input, { token, commandId }) =>
-      toWriteOutcome(await operations.requestDirectly(input, writer(token), commandId)),
+      toWriteOutcome(await operations.requestDirectly(input, callerForWrite(token), commandId)),
     ),
     route(endpoints.remindApprovers, async (input, { token, commandId }) => {
-      const result = await management.remind(input, { caller: writer(token), commandId });
+      const result = await management.remind(input, { caller: callerForWrite(token), commandId });
       return result.ok ? ok({ status: 'completed' as const, ...result.value }) : result;
     }),
     route(endpoints.reassignApproval, async (input, { token, commandId }) =>
-      toWriteOutcome(await management.reassign(input, { caller: writer(token), commandId })),
+      toWriteOutcome(await management.reassign(input, { caller: callerForWrite(token), commandId })),
     ),
     route(endpoints.restartApproval, async (input, { token, commandId }) =>
-      toWriteOutcome(await management.restart(input, { caller: writer(token), commandId })),
+      toWriteOutcome(await management.restart(input, { caller: callerForWrite(token), commandId })),
     ),
     route(endpoints.listDefinitions, async ({ cursor }) => ok(pageOfDefinitions(await definitions.list(), cursor))),
   ];
 
+  /** Handles requests outside /v1, which name their operation in `action`. */
   const unversioned: UnversionedHandler = async ({ action, ...input }, token) => {
     switch (action) {
       case 'start':
         return (
           refusalIfMissingScope('approvals:write', token) ??
-          one(await operations.startFrom(input, writer(token), countRepeat))
+          toApprovalBody(await operations.startFrom(input, callerForWrite(token), countRepeat))
         );
       case 'cancel':
         return (
-          refusalIfMissingScope('approvals:write', token) ?? one(await operations.cancelFrom(input, writer(token)))
+          refusalIfMissingScope('approvals:write', token) ??
+          toApprovalBody(await operations.cancelFrom(input, callerForWrite(token)))
         );
       case 'read': {
         const found =
-          refusalIfMissingScope('approvals:read', token) ?? (await operations.readFrom(input, reader(token)));
+          refusalIfMissingScope('approvals:read', token) ?? (await operations.readFrom(input, callerForRead(token)));
         return found.ok ? ok({ approvals: found.value }) : found;
       }
       default:
@@ -135,9 +145,10 @@ const NO_SUBJECT = fail(
   'workItem',
 );
 
-const one = (outcome: ApiOutcome<ApprovalAnswer>): ApiOutcome<{ approval: ApprovalAnswer }> =>
+const toApprovalBody = (outcome: ApiOutcome<ApprovalAnswer>): ApiOutcome<{ approval: ApprovalAnswer }> =>
   outcome.ok ? ok({ approval: outcome.value }) : outcome;
 
+/** A write is only `accepted` while Baton still looks up the approvers of a step. */
 function toWriteOutcome(
   outcome: ApiOutcome<ApprovalAnswer>,
 ): ApiOutcome<{ status: 'accepted' | 'completed'; approval: ApprovalAnswer }> {

@@ -72,11 +72,18 @@ export function createApprovalLister(deps: Deps): ApprovalLister {
     return found.ok ? ok(found.value.id) : found;
   }
 
-  const findAccount = async (given: string | undefined, field: string): Promise<ApiOutcome<AccountId | undefined>> =>
-    given === undefined ? ok(undefined) : findPerson(given, { field, described: 'active account', includes: isActive });
+  const findAccount = async (
+    identifier: string | undefined,
+    field: string,
+  ): Promise<ApiOutcome<AccountId | undefined>> =>
+    identifier === undefined
+      ? ok(undefined)
+      : findPerson(identifier, { field, described: 'active account', includes: isActive });
 
-  const findApprover = async (given: string | undefined): Promise<ApiOutcome<PersonId | undefined>> =>
-    given?.startsWith('mailto:') ? ok(toExternalId(given.slice('mailto:'.length))) : findAccount(given, 'approver');
+  const findApprover = async (identifier: string | undefined): Promise<ApiOutcome<PersonId | undefined>> =>
+    identifier?.startsWith('mailto:')
+      ? ok(toExternalId(identifier.slice('mailto:'.length)))
+      : findAccount(identifier, 'approver');
 
   /** A former key still finds its space, until another space takes that key. */
   async function resolveSpaceId(space: Space | undefined): Promise<Space | undefined> {
@@ -108,20 +115,23 @@ export function createApprovalLister(deps: Deps): ApprovalLister {
     });
   }
 
-  /** Most subjects have only one approval. A single read of their index entries confirms that for the whole page. */
+  /**
+   * An answer's verdict depends on all approvals of its subject. Most subjects have only one, which a single read of
+   * their index entries shows for the whole page.
+   */
   async function buildAnswers(
     approvals: readonly Approval[],
     { loadComments }: ScriptCaller,
   ): Promise<readonly ApprovalAnswer[]> {
     const entries = await deps.store.getMany(approvals.map(({ subject }) => entryRef(subject)));
-    // A new comment is still in the record's outbox.
+    // Comments need the whole record, because a new one is still in its outbox.
     const records = loadComments === undefined ? [] : await queries.loadMany(approvals.map(({ id }) => id));
     return inParallel(MAX_CONCURRENT, approvals, async (listed) => {
       const stored = records.find(({ id }) => id === listed.id);
       const approval = stored?.state ?? listed;
       const ids = parseEntry(entries.get(entryRef(approval.subject).key)).approvals;
-      const isAlone = ids.length === 1 && ids[0] === approval.id;
-      const onSubject = isAlone ? [approval] : (await queries.loadMany(ids)).map(({ state }) => state);
+      const isOnlyApproval = ids.length === 1 && ids[0] === approval.id;
+      const onSubject = isOnlyApproval ? [approval] : (await queries.loadMany(ids)).map(({ state }) => state);
       return operations.storedAnswerOf(approval, onSubject, stored && (await loadComments?.(stored)));
     });
   }
@@ -129,18 +139,18 @@ export function createApprovalLister(deps: Deps): ApprovalLister {
   return async (input, token, caller) => {
     const filter = await resolveFilter(input);
     if (!filter.ok) return filter;
-    // A position means nothing in another list, where it would silently skip rows.
-    const mark = createHash('sha256').update(JSON.stringify(filter.value)).digest('hex').slice(0, 12);
-    const opened = input.cursor === undefined ? undefined : await cursors.open(input.cursor);
-    if (input.cursor !== undefined && !opened?.startsWith(mark)) return BAD_CURSOR;
+    // A cursor holds a hash of its filter and a position. With another filter, the position would silently skip rows.
+    const filterHash = createHash('sha256').update(JSON.stringify(filter.value)).digest('hex').slice(0, 12);
+    const cursorText = input.cursor === undefined ? undefined : await cursors.open(input.cursor);
+    if (input.cursor !== undefined && !cursorText?.startsWith(filterHash)) return BAD_CURSOR;
 
-    const percent = await backfill.resumeAndGetPercent(LISTS_PASS);
+    const backfillPercent = await backfill.resumeAndGetPercent(LISTS_PASS);
     const { visibility, hasUnchecked } = createListVisibility(deps);
     // Responses use the stored keys and titles, so a subject needs no check if those don't match.
-    const asAnswered: ListFilter = { ...filter.value, trustsNamesOf: 'all' };
-    const { found, after } = await findListed(deps, asAnswered, {
+    const byStoredNames: ListFilter = { ...filter.value, trustsNamesOf: 'all' };
+    const { found, after } = await findListed(deps, byStoredNames, {
       limit: input.limit ?? PAGE_SIZE,
-      after: opened?.slice(mark.length),
+      after: cursorText?.slice(filterHash.length),
       maxChecked: MAX_CHECKED,
       async open(approvals) {
         const subjects = approvals.map(({ subject }) => subject);
@@ -149,10 +159,11 @@ export function createApprovalLister(deps: Deps): ApprovalLister {
       },
     });
     const approvals = found.map(({ approval }) => approval);
+    const isBackfillRunning = backfillPercent !== undefined;
     return ok({
       approvals: await buildAnswers(approvals, caller),
-      cursor: after === undefined ? undefined : await cursors.seal(mark + after),
-      incomplete: percent !== undefined || hasUnchecked() || undefined,
+      cursor: after === undefined ? undefined : await cursors.seal(filterHash + after),
+      incomplete: isBackfillRunning || hasUnchecked() || undefined,
     });
   };
 }

@@ -48,8 +48,9 @@ export function createManagement(deps: Deps) {
   const { operations, upkeep, access, loadApprovals, isActive, findPerson, jira, people, outsiders, correlation } =
     deps;
 
-  const causeOf = ({ caller: { token, proof }, commandId }: Write, part = ''): RestartCause => ({
-    id: `api:${commandId}${part}`,
+  /** A record keeps the IDs of its commands, so a retry with the same ID applies nothing twice. */
+  const causeOf = ({ caller: { token, proof }, commandId }: Write, idSuffix = ''): RestartCause => ({
+    id: `api:${commandId}${idSuffix}`,
     correlation,
     token,
     proof,
@@ -107,27 +108,27 @@ export function createManagement(deps: Deps) {
       : refuse(endpoints.reassignApproval, result.error.code);
   }
 
-  async function findSeat(approval: Approval, { from: given, step }: Reassignment): Promise<ApiOutcome<SeatRef>> {
+  async function findSeat(approval: Approval, { from: identifier, step }: Reassignment): Promise<ApiOutcome<SeatRef>> {
     if (step !== undefined && step >= approval.steps.length) return NO_STEP;
     if (!approval.steps.some(({ status }) => status === 'open'))
       return refuse(endpoints.reassignApproval, whyNoStepIsOpen(approval));
-    const from = await findApprover(approval, given);
+    const from = await findApprover(approval, identifier);
     if (!from.ok) return from;
     return step === undefined ? onlySeatOf(from.value, approval) : ok({ from: from.value, step });
   }
 
-  async function findApprover({ steps }: Approval, given: string): Promise<ApiOutcome<PersonId>> {
+  async function findApprover({ steps }: Approval, identifier: string): Promise<ApiOutcome<PersonId>> {
     const approvers = steps.flatMap((step) => [...currentApprovers(step).map(({ id }) => id), ...vacatedIn(step)]);
-    const external = toExternalId(given.replace(/^mailto:/, ''));
+    const external = toExternalId(identifier.replace(/^mailto:/, ''));
     if (approvers.includes(external)) return ok(external);
     const members = approvers.flatMap((id) => (isExternal(id) ? [] : [id]));
-    return findPerson(given, { field: 'from', described: 'approver', members });
+    return findPerson(identifier, { field: 'from', described: 'approver', members });
   }
 
   /** Scripts run unattended, so they must not reassign a request to a person who can't decide on it. */
-  async function findSuccessor(approval: Approval, seat: SeatRef, given: string): Promise<ApiOutcome<PersonId>> {
-    const found = await findPerson(given, { field: 'to', described: 'active account', includes: isActive });
-    const outsider = await resolveOutsider(approval, seat, personOrAddress(found, given));
+  async function findSuccessor(approval: Approval, seat: SeatRef, identifier: string): Promise<ApiOutcome<PersonId>> {
+    const found = await findPerson(identifier, { field: 'to', described: 'active account', includes: isActive });
+    const outsider = await resolveOutsider(approval, seat, personOrAddress(found, identifier));
     if (outsider !== undefined) return ok(outsider);
     if (!found.ok) return found;
     if ((await access.fetchAccess(approval.subject, found.value)) !== 'no') return found;
@@ -135,6 +136,7 @@ export function createManagement(deps: Deps) {
     return refuse(endpoints.reassignApproval, code);
   }
 
+  /** An outsider can't open the subject, but may decide in a step that allows it. Undefined if the person isn't one. */
   async function resolveOutsider(approval: Approval, seat: SeatRef, person?: PersonId): Promise<PersonId | undefined> {
     const step = approval.steps[seat.step];
     if (person === undefined || !step?.outsiders) return undefined;
@@ -143,29 +145,34 @@ export function createManagement(deps: Deps) {
     return isAllowed && (await outsiders.fetchAccess(approval, id)) === 'outside' ? id : undefined;
   }
 
+  /** A token must not give a seat to its own creator, not even as an address such as ann+test@example.com. */
   async function isCreatorsAddress(person: PersonId, { caller: { accountId } }: Write): Promise<boolean> {
-    const own = isExternal(person) ? (await jira.fetchEmails([accountId]))?.get(accountId) : undefined;
-    return own !== undefined && withoutPlusTag(toExternalId(own)) === withoutPlusTag(person);
+    const creatorEmail = isExternal(person) ? (await jira.fetchEmails([accountId]))?.get(accountId) : undefined;
+    return creatorEmail !== undefined && withoutPlusTag(toExternalId(creatorEmail)) === withoutPlusTag(person);
   }
 
   /** The requester of a portal request needs no access. */
-  const lacksAccess = async (approval: Approval, subject: Approval['subject'], { caller }: Write): Promise<boolean> =>
-    !isPortalRequest(approval) && operations.isShutOut(approval.requester, subject, caller);
+  const requesterLacksAccess = async (
+    approval: Approval,
+    subject: Approval['subject'],
+    { caller }: Write,
+  ): Promise<boolean> => !isPortalRequest(approval) && operations.isShutOut(approval.requester, subject, caller);
 
   async function restartOne({ approval: id, reason }: EndInput, write: Write): Promise<ApiOutcome<ApprovalAnswer>> {
     const stored = await operations.findVisible(id, write.caller);
     const state = stored && (await write.caller.read(stored.state.subject));
     if (stored === undefined || state === undefined) return NO_APPROVAL;
 
-    const onSubject = (await loadApprovals(state.subject)).map((each) => each.state);
-    const ids = successorIds(stored.state, write.commandId);
-    const own = onSubject.find((each) => ids.includes(each.id) && each.status === 'pending');
-    if (own !== undefined) return ok(await operations.refreshAndAnswer(own));
+    const onSubject = (await loadApprovals(state.subject)).map((record) => record.state);
+    const idsOfThisRequest = successorIds(stored.state, write.commandId);
+    const earlierAttempt = onSubject.find(
+      (approval) => idsOfThisRequest.includes(approval.id) && approval.status === 'pending',
+    );
+    if (earlierAttempt !== undefined) return ok(await operations.refreshAndAnswer(earlierAttempt));
     // A script that restarts from an old ID would otherwise ask everyone twice.
-    const newer = onSubject.filter(({ follows, status }) => follows === id && status === 'pending');
-    if ([...newer, ...successorsOf(stored.state, onSubject)].some(({ status }) => status === 'pending'))
+    if (hasOpenSuccessor(stored.state, onSubject))
       return fail(409, ALREADY_RESTARTED.code, 'A newer approval of this kind is open. Restart that one instead.');
-    if (await lacksAccess(stored.state, state.subject, write)) return REQUESTER_SHUT_OUT;
+    if (await requesterLacksAccess(stored.state, state.subject, write)) return REQUESTER_SHUT_OUT;
 
     const result = await restart(
       deps,
@@ -179,9 +186,17 @@ export function createManagement(deps: Deps) {
   return { remind, reassign, restart: restartOne };
 }
 
-function personOrAddress(found: ApiOutcome<AccountId>, given: string): PersonId | undefined {
+function hasOpenSuccessor(approval: Approval, onSubject: readonly Approval[]): boolean {
+  const followUps = onSubject.filter(({ follows }) => follows === approval.id);
+  return [...followUps, ...successorsOf(approval, onSubject)].some(({ status }) => status === 'pending');
+}
+
+/** The account that was found, or else the email address of a person who has none. */
+function personOrAddress(found: ApiOutcome<AccountId>, identifier: string): PersonId | undefined {
   if (found.ok) return found.value;
-  return found.error.code === 'person-unknown' && checkEmail('', given).length === 0 ? toExternalId(given) : undefined;
+  return found.error.code === 'person-unknown' && checkEmail('', identifier).length === 0
+    ? toExternalId(identifier)
+    : undefined;
 }
 
 const creatorOf = ({ caller }: Write) => ({ id: caller.accountId });
@@ -192,11 +207,11 @@ const isAwaitedIn = (step: Step, person: PersonId): boolean =>
   currentApprovers(step).some(({ id, decision }) => id === person && decision === undefined);
 
 function onlySeatOf(from: PersonId, { steps }: Approval): ApiOutcome<SeatRef> {
-  const open = [...steps.entries()].filter(([, { status }]) => status === 'open');
-  const [step, another] = open.flatMap(([index, each]) => (isAwaitedIn(each, from) ? [index] : []));
-  if (another !== undefined) return SEVERAL_STEPS;
-  if (step !== undefined) return ok({ from, step });
-  const hasDecided = open.some(([, each]) => currentApprovers(each).some(({ id }) => id === from));
+  const openSteps = [...steps.entries()].filter(([, { status }]) => status === 'open');
+  const [firstIndex, secondIndex] = openSteps.flatMap(([index, step]) => (isAwaitedIn(step, from) ? [index] : []));
+  if (secondIndex !== undefined) return SEVERAL_STEPS;
+  if (firstIndex !== undefined) return ok({ from, step: firstIndex });
+  const hasDecided = openSteps.some(([, step]) => currentApprovers(step).some(({ id }) => id === from));
   return refuse(endpoints.reassignApproval, hasDecided ? 'already-decided' : 'not-an-approver');
 }
 

@@ -31,18 +31,19 @@ import { type ApprovalAnswer, type Comments, toApprovalAnswer } from './answers'
 import { approvalInput, type DirectInput, endInput, type SubjectInput, startInput, subjectInput } from './inputs';
 
 /**
- * Parses a request for one approval or for all approvals of a subject. It picks the schema first, so that errors refer
- * only to the variant that the caller intended.
+ * Starts, cancels, and reads approvals for automation rules and for scripts, which have a token. The operations named
+ * `…From` parse their own input. What the caller may not see is reported as missing, and an approval is compared with
+ * its subject before a read says that it holds.
  */
-function parseRead(given: unknown) {
-  const namesOne = typeof given === 'object' && given !== null && 'approval' in given;
-  return namesOne ? approvalInput.safeParse(given) : subjectInput.safeParse(given);
-}
 
 /** The account that a call runs as, and its permissions. */
 export type ScriptCaller = {
   readonly accountId: AccountId;
   readonly token?: TokenUse;
+  /**
+   * Why the caller's access needs no further check: a rule reads as its person, and an unnamed token may see
+   * everything.
+   */
   readonly proof?: AccessProof;
   readonly maySee: (subject: Subject) => Promise<boolean>;
   /** Jira admins can start approvals on behalf of others. */
@@ -70,7 +71,6 @@ type Deps = RequestDeps & {
 
 export type Operations = ReturnType<typeof createOperations>;
 
-/** The operations available to automation rules and scripts. Each one parses its own input. */
 export function createOperations(deps: Deps) {
   const { definitions, approvals, upkeep, loadApprovals, isActive, findPerson, hasConfluence, correlation } = deps;
 
@@ -80,19 +80,19 @@ export function createOperations(deps: Deps) {
   }
 
   async function startFrom(
-    given: unknown,
+    rawInput: unknown,
     caller: ScriptCaller,
     onRepeat?: () => Promise<void>,
   ): Promise<ApiOutcome<ApprovalAnswer>> {
-    const input = startInput.safeParse(given);
+    const input = startInput.safeParse(rawInput);
     if (!input.success) return invalid(input.error);
 
-    const { definition: wanted, subject, requester: named = caller.accountId, requestId, note } = input.data;
-    const [found, state] = await Promise.all([findDefinition(wanted), caller.read(toKey(subject))]);
+    const { definition: idOrName, subject, requester: requesterRef = caller.accountId, requestId, note } = input.data;
+    const [found, state] = await Promise.all([findDefinition(idOrName), caller.read(toSubjectKey(subject))]);
     if (!found.ok) return found;
     if (state === undefined) return explainMissingSubject(subject);
     if (!inScope(found.value.scope, state.subject)) return OUT_OF_SCOPE;
-    const people = await findPeople(named, input.data.chosen, caller, state.subject);
+    const people = await findPeople(requesterRef, input.data.chosen, caller, state.subject);
     if (!people.ok) return people;
     const { requester, chosen } = people.value;
 
@@ -109,14 +109,19 @@ export function createOperations(deps: Deps) {
   }
 
   async function requestDirectly(
-    { subject, approvers, requester: named, ...rest }: DirectInput,
+    { subject, approvers, requester: requesterRef, ...rest }: DirectInput,
     caller: ScriptCaller,
     requestId: string,
   ): Promise<ApiOutcome<ApprovalAnswer>> {
     if (rest.timeZone !== undefined && !(await loadWallClock()).isTimeZone(rest.timeZone)) return NO_TIME_ZONE;
-    const state = await caller.read(toKey(subject));
+    const state = await caller.read(toSubjectKey(subject));
     if (state === undefined) return explainMissingSubject(subject);
-    const people = await findPeople(named ?? caller.accountId, [{ step: 0, people: approvers }], caller, state.subject);
+    const people = await findPeople(
+      requesterRef ?? caller.accountId,
+      [{ step: 0, people: approvers }],
+      caller,
+      state.subject,
+    );
     if (!people.ok) return withApproversField(people.error);
 
     const begun = await requestApproval(deps, {
@@ -130,15 +135,15 @@ export function createOperations(deps: Deps) {
   }
 
   async function findPeople(
-    named: string,
-    given: EnteredChoices | undefined,
+    requesterRef: string,
+    choices: EnteredChoices | undefined,
     caller: ScriptCaller,
     subject: Subject,
   ): Promise<ApiOutcome<{ requester: AccountId; chosen: EnteredChoices }>> {
-    const requester = await findRequester(named, caller);
+    const requester = await findRequester(requesterRef, caller);
     if (!requester.ok) return requester;
     if (await isShutOut(requester.value, subject, caller)) return REQUESTER_SHUT_OUT;
-    const chosen = await findChosen(given ?? []);
+    const chosen = await findChosen(choices ?? []);
     return chosen.ok ? ok({ requester: requester.value, chosen: chosen.value }) : chosen;
   }
 
@@ -148,27 +153,29 @@ export function createOperations(deps: Deps) {
     subject: Subject,
     { accountId, proof }: ScriptCaller,
   ): Promise<boolean> {
-    const hasRead = requester === accountId && proof !== 'unnamed-token';
-    return !hasRead && (await deps.access.fetchAccess(subject, requester)) === 'no';
+    // The caller's own access was checked when the subject was read, unless their token sees everything.
+    const isAccessProven = requester === accountId && proof !== 'unnamed-token';
+    if (isAccessProven) return false;
+    return (await deps.access.fetchAccess(subject, requester)) === 'no';
   }
 
   /** Turns email addresses and Slack IDs into accounts. An address without an account is refused. */
-  async function findChosen(given: EnteredChoices): Promise<ApiOutcome<EnteredChoices>> {
+  async function findChosen(choices: EnteredChoices): Promise<ApiOutcome<EnteredChoices>> {
     // Skip the lookups if the list is too long. Starting the approval refuses it anyway.
-    if (given.flatMap(({ people }) => people).length > MAX_PEOPLE) return ok(given);
+    if (choices.flatMap(({ people }) => people).length > MAX_PEOPLE) return ok(choices);
     const found: EnteredChoices[number][] = [];
-    for (const { step, people } of given) {
-      const circle = { field: `chosen.${step}`, described: 'active account', includes: isActive };
-      const accounts = await inParallel(MAX_CONCURRENT, people, (each) => findPerson(each, circle));
-      const failed = accounts.find((each) => !each.ok);
+    for (const { step, people } of choices) {
+      const lookupRules = { field: `chosen.${step}`, described: 'active account', includes: isActive };
+      const accounts = await inParallel(MAX_CONCURRENT, people, (person) => findPerson(person, lookupRules));
+      const failed = accounts.find((account) => !account.ok);
       if (failed !== undefined) return failed;
-      found.push({ step, people: accounts.flatMap((each) => (each.ok ? [each.value] : [])) });
+      found.push({ step, people: accounts.flatMap((account) => (account.ok ? [account.value] : [])) });
     }
     return ok(found);
   }
 
-  async function cancelFrom(given: unknown, caller: ScriptCaller): Promise<ApiOutcome<ApprovalAnswer>> {
-    const input = endInput.safeParse(given);
+  async function cancelFrom(rawInput: unknown, caller: ScriptCaller): Promise<ApiOutcome<ApprovalAnswer>> {
+    const input = endInput.safeParse(rawInput);
     if (!input.success) return invalid(input.error);
 
     const { approval: id, reason } = input.data;
@@ -178,12 +185,12 @@ export function createOperations(deps: Deps) {
     const present = await fetchSubjectIfNeeded(caller, stored.state);
     const cause = { id: `api:cancel:${id}`, correlation, token, proof, present };
     const result = await upkeep.handle(stored, { type: 'cancel', by: { id: accountId }, comment: reason }, cause);
-    if (result.ok) return { ok: true, value: await refreshAndAnswer(result.value.state) };
+    if (result.ok) return ok(await refreshAndAnswer(result.value.state));
     const { code, approval } = result.error;
     if (code === 'not-the-requester') return NOT_YOURS;
     if (code !== 'approval-closed') return NO_APPROVAL;
     // Canceling is idempotent: it succeeds for an approval that is already canceled.
-    if (approval.status === 'cancelled') return { ok: true, value: await refreshAndAnswer(approval) };
+    if (approval.status === 'cancelled') return ok(await refreshAndAnswer(approval));
     return fail(409, code, 'The approval is already over, so nothing was cancelled.');
   }
 
@@ -204,24 +211,25 @@ export function createOperations(deps: Deps) {
   }
 
   /** Newest first. */
-  async function readFrom(given: unknown, caller: ScriptCaller): Promise<ApiOutcome<readonly ApprovalAnswer[]>> {
-    const input = parseRead(given);
+  async function readFrom(rawInput: unknown, caller: ScriptCaller): Promise<ApiOutcome<readonly ApprovalAnswer[]>> {
+    const input = parseRead(rawInput);
     if (!input.success) return invalid(input.error);
     if ('approval' in input.data) {
-      const one = await readOne(input.data.approval, caller);
-      return one.ok ? { ok: true, value: [one.value] } : one;
+      const answer = await readOne(input.data.approval, caller);
+      return answer.ok ? ok([answer.value]) : answer;
     }
     const { subject } = input.data;
-    const state = await caller.read(toKey(subject));
+    const state = await caller.read(toSubjectKey(subject));
     if (state === undefined) return explainMissingSubject(subject);
     const stored = await loadApprovals(state.subject);
-    const isShown = (each: Approval) => !isDeleted(each) && !isTrial(each);
-    // A rule's read falls back to what its person sees if the subject is hidden from Baton.
-    const all = await refreshIfHolding(stored, isShown, caller.token && state);
+    const isShown = (approval: Approval) => !isDeleted(approval) && !isTrial(approval);
+    // A script has just read the subject as the app. A rule read it as its person, who may see more than Baton does.
+    const stateAsApp = caller.token === undefined ? undefined : state;
+    const onSubject = await refreshIfHolding(stored, isShown, stateAsApp);
     return ok(
-      await inParallel(MAX_CONCURRENT, all.filter(isShown).reverse(), async (each) => {
-        const record = stored.find(({ id }) => id === each.id);
-        return storedAnswerOf(each, all, record && (await caller.loadComments?.(record)));
+      await inParallel(MAX_CONCURRENT, onSubject.filter(isShown).reverse(), async (approval) => {
+        const record = stored.find(({ id }) => id === approval.id);
+        return storedAnswerOf(approval, onSubject, record && (await caller.loadComments?.(record)));
       }),
     );
   }
@@ -231,30 +239,34 @@ export function createOperations(deps: Deps) {
     toApprovalAnswer(approvalView(approval, 'yes'), scriptVerdictOf(approval, onSubject, deps.clock.now()), comments);
 
   async function refreshAndAnswer(approval: Approval, comments?: Comments): Promise<ApprovalAnswer> {
-    const all = await refreshIfHolding(await loadApprovals(approval.subject), ({ id }) => id === approval.id);
-    const isOver = approval.status !== 'pending';
-    return storedAnswerOf((isOver && all.find(({ id }) => id === approval.id)) || approval, all, comments);
+    const onSubject = await refreshIfHolding(await loadApprovals(approval.subject), ({ id }) => id === approval.id);
+    if (approval.status === 'pending') return storedAnswerOf(approval, onSubject, comments);
+    const refreshed = onSubject.find(({ id }) => id === approval.id) ?? approval;
+    return storedAnswerOf(refreshed, onSubject, comments);
   }
 
   /**
-   * Checks a subject's approvals as the workflow rule does, if an answer would say that something holds. What Baton can't
-   * read counts as outdated. `known` saves a read if the caller has just read the subject as the app.
+   * Returns all approvals of a subject. If an answer would say that one holds, they are first compared with the
+   * subject, as in the workflow rule, in case Baton missed an edit. If Baton can't read the subject, the approved ones
+   * are reported as outdated. `stateAsApp` saves that read.
    */
   async function refreshIfHolding(
     stored: readonly StoredApproval[],
-    isAsked: (approval: Approval) => boolean,
-    known?: SubjectState,
+    isInAnswer: (approval: Approval) => boolean,
+    stateAsApp?: SubjectState,
   ): Promise<readonly Approval[]> {
-    const all = stored.map(({ state }) => state);
+    const onSubject = stored.map(({ state }) => state);
     const at = deps.clock.now();
-    const holding = all.filter(isAsked).find((each) => {
-      const { holds, verdict } = scriptVerdictOf(each, all, at);
+    const holding = onSubject.filter(isInAnswer).find((approval) => {
+      const { holds, verdict } = scriptVerdictOf(approval, onSubject, at);
       return holds || verdict.holds;
     });
-    if (holding === undefined) return all;
-    const state = known ?? (await deps.subjects.read(holding.subject));
+    if (holding === undefined) return onSubject;
+    const state = stateAsApp ?? (await deps.subjects.read(holding.subject));
     if (state !== undefined) return deps.refreshApprovals(state, stored);
-    return all.map((each) => (each.status === 'approved' ? { ...each, outdatedAt: each.outdatedAt ?? at } : each));
+    return onSubject.map((approval) =>
+      approval.status === 'approved' ? { ...approval, outdatedAt: approval.outdatedAt ?? at } : approval,
+    );
   }
 
   /** Undefined for an approval that the caller may not see. */
@@ -264,23 +276,32 @@ export function createOperations(deps: Deps) {
     return (await caller.maySee(stored.state.subject)) ? stored : undefined;
   }
 
-  async function findDefinition(wanted: string): Promise<ApiOutcome<Definition>> {
-    if (isDirect({ id: toDefinitionId(wanted) })) return NO_DIRECT;
-    const byId = looksLikeId(wanted) ? await definitions.load(toDefinitionId(wanted)) : undefined;
-    if (byId !== undefined) return { ok: true, value: byId };
-    const [listed, another] = (await definitions.list()).filter(({ name }) => isSameName(name, wanted));
+  async function findDefinition(idOrName: string): Promise<ApiOutcome<Definition>> {
+    if (isDirect({ id: toDefinitionId(idOrName) })) return NO_DIRECT;
+    const byId = looksLikeId(idOrName) ? await definitions.load(toDefinitionId(idOrName)) : undefined;
+    if (byId !== undefined) return ok(byId);
+    const [listed, another] = (await definitions.list()).filter(({ name }) => isSameName(name, idOrName));
     if (another !== undefined) {
       return fail(400, 'ambiguous', 'Several definitions have this name. Use the id instead.', 'definition');
     }
-    if (listed !== undefined) return { ok: true, value: await definitions.resolve(listed) };
-    return fail(404, 'no-definition', `There is no approval definition with the ID or name “${wanted}”.`, 'definition');
+    if (listed !== undefined) return ok(await definitions.resolve(listed));
+    return fail(
+      404,
+      'no-definition',
+      `There is no approval definition with the ID or name “${idOrName}”.`,
+      'definition',
+    );
   }
 
-  async function findRequester(named: string, caller: ScriptCaller): Promise<ApiOutcome<AccountId>> {
-    if (named !== caller.accountId && !(await caller.isAdmin())) {
+  async function findRequester(requesterRef: string, caller: ScriptCaller): Promise<ApiOutcome<AccountId>> {
+    if (requesterRef !== caller.accountId && !(await caller.isAdmin())) {
       return fail(403, 'not-allowed', 'Only an admin can start an approval for someone else.', 'requester');
     }
-    const found = await findPerson(named, { field: 'requester', described: 'active account', includes: isActive });
+    const found = await findPerson(requesterRef, {
+      field: 'requester',
+      described: 'active account',
+      includes: isActive,
+    });
     if (!found.ok) return found;
     return (await isActive(found.value))
       ? ok(found.value)
@@ -326,7 +347,7 @@ const withApproversField = (failure: ApiFailure): ApiOutcome<never> =>
 
 const MAX_CONCURRENT = 4;
 
-const toKey = (subject: SubjectInput): SubjectKey => ({
+const toSubjectKey = (subject: SubjectInput): SubjectKey => ({
   kind: subject.kind,
   id: subject.kind === 'page' ? subject.id : subject.key.toUpperCase(),
 });
@@ -356,3 +377,12 @@ const OUT_OF_SCOPE = fail(
 const NO_WORK_ITEM = fail(404, 'no-subject', 'There is no such work item, or it may not be read.', 'subject.key');
 const NO_PAGE = fail(404, 'no-subject', 'There is no such page, or it may not be read.', 'subject.id');
 const NO_CONFLUENCE = fail(404, 'no-subject', CONNECT_CONFLUENCE, 'subject.id');
+
+/**
+ * Parses a request for one approval or for all approvals of a subject. It picks the schema first, so that errors refer
+ * only to the variant that the caller intended.
+ */
+function parseRead(rawInput: unknown) {
+  const namesApproval = typeof rawInput === 'object' && rawInput !== null && 'approval' in rawInput;
+  return namesApproval ? approvalInput.safeParse(rawInput) : subjectInput.safeParse(rawInput);
+}

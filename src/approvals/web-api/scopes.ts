@@ -1,4 +1,7 @@
-/** The unnamed token has these scopes, so this list must never grow. */
+/**
+ * The scopes of a site's one token without a name, whose scopes no admin chose. It would gain any scope that is added
+ * here, so this list must never grow.
+ */
 export const UNNAMED_SCOPES = ['approvals:read', 'approvals:write'] as const;
 
 /** `list` and `comments` widen what `read` returns, and do nothing without it. */
