@@ -1,6 +1,6 @@
 /**
- * The scopes of a site's one token without a name, whose scopes no admin chose. It would gain any scope that is added
- * here, so this list must never grow.
+ * The fixed scopes of a site's unnamed token. This list must never grow, because the token would gain the new scope
+ * without an admin's consent.
  */
 export const UNNAMED_SCOPES = ['approvals:read', 'approvals:write'] as const;
 

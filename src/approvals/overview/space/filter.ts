@@ -8,9 +8,9 @@ import { hasWords } from '../search/filter';
 import type { SpaceCount, SpaceRow } from './contract';
 
 /**
- * The filters of a space's Approvals page. Its index is sorted by rank, a text of the form `stage:valid
- * until:position`, with problems first and approved rows last (see `rankOf`). A filter becomes a range of ranks, and
- * tests for what a range can't express.
+ * The filters of a space's Approvals page. Its index is sorted by rank, a text of the form
+ * `stage:validUntil:position`, with problems first and approved rows last (see `rankOf`). A filter becomes a range of
+ * ranks. What a range can't express, such as a search text, is tested on each row.
  */
 
 const MAX_SEARCH_CHARS = 255;
