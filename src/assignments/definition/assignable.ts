@@ -5,6 +5,7 @@ import type { AccountId } from '../../base/shared/brand';
 import { inParallel } from '../../base/shared/parallel';
 import type { Jira } from '../../clients/atlassian/jira/jira';
 
+/** Whether Jira said yes, and when. */
 const answer = z.tuple([z.boolean(), z.number()]);
 const byAccount = z.record(z.string(), answer);
 /** `answers` says who can be assigned, and `readers` who can browse the space. */
@@ -12,6 +13,7 @@ const row = z.object({ v: z.literal(1), answers: byAccount, readers: z.optional(
 
 /** For each account, Jira's answer and when it was given. */
 type Answers = Map<string, z.output<typeof answer>>;
+/** Named after the part of the row that caches it: `answers` for assigning, and `readers` for browsing. */
 type Question = 'answers' | 'readers';
 type Ask = (account: AccountId) => Promise<boolean>;
 
@@ -33,8 +35,8 @@ export type AssignabilityCheck = {
 
 type Deps = Pick<Ports, 'store' | 'clock'> & { jira: Pick<Jira, 'isAssignable'> };
 
-const YES_MS = 7 * 86_400_000;
-const NO_MS = 86_400_000;
+const YES_TTL_MS = 7 * 86_400_000;
+const NO_TTL_MS = 86_400_000;
 const MAX_CONCURRENT = 8;
 /** The maximum number of answers that fit in one row. */
 const MAX_CACHED: Readonly<Record<Question, number>> = { answers: 2_500, readers: 500 };
@@ -46,24 +48,26 @@ const keyOf = (spaceKey: string): string => `assignable:${keyPart(spaceKey)}`;
  * each.
  */
 export function createAssignabilityCheck({ store, clock, jira }: Deps): AssignabilityCheck {
-  async function load(spaceKey: string): Promise<Record<Question, Answers>> {
+  async function loadCache(spaceKey: string): Promise<Record<Question, Answers>> {
     const key = keyOf(spaceKey);
     const { data } = row.safeParse((await store.getMany([{ key }])).get(key));
     const unexpired = (all: z.output<typeof byAccount> = {}): Answers =>
-      new Map(Object.entries(all).filter(([, [isYes, at]]) => clock.now() - at < (isYes ? YES_MS : NO_MS)));
+      new Map(Object.entries(all).filter(([, [isYes, at]]) => clock.now() - at < (isYes ? YES_TTL_MS : NO_TTL_MS)));
     return { answers: unexpired(data?.answers), readers: unexpired(data?.readers) };
   }
 
-  async function add(spaceKey: string, question: Question, added: Answers): Promise<void> {
+  async function addToCache(spaceKey: string, question: Question, added: Answers): Promise<void> {
     if (added.size === 0) return;
-    const known = await load(spaceKey);
-    const kept = (each: Question) =>
-      Object.fromEntries([...known[each], ...(each === question ? added : [])].slice(-MAX_CACHED[each]));
-    const value = { v: 1, answers: kept('answers'), readers: kept('readers') };
-    await store.setMany([{ key: keyOf(spaceKey), value }], YES_MS / 1_000);
+    const cached = await loadCache(spaceKey);
+    const entriesToKeep = (part: Question): z.output<typeof byAccount> => {
+      const entries = part === question ? [...cached[part], ...added] : [...cached[part]];
+      return Object.fromEntries(entries.slice(-MAX_CACHED[part]));
+    };
+    const value = { v: 1, answers: entriesToKeep('answers'), readers: entriesToKeep('readers') };
+    await store.setMany([{ key: keyOf(spaceKey), value }], YES_TTL_MS / 1_000);
   }
 
-  async function lookUp(
+  async function filterByAnswer(
     spaceKey: string,
     question: Question,
     accounts: readonly AccountId[],
@@ -71,21 +75,27 @@ export function createAssignabilityCheck({ store, clock, jira }: Deps): Assignab
     ask: Ask,
   ): Promise<ReadonlySet<AccountId>> {
     const oldest = clock.now() - maxAgeMs;
-    const known = new Map([...(await load(spaceKey))[question]].filter(([, [, at]]) => at > oldest));
-    const missing = [...new Set(accounts)].filter((id) => !known.has(id));
-    const asked: Answers = new Map();
+    const cache = await loadCache(spaceKey);
+    const cached = new Map([...cache[question]].filter(([, [, answeredAt]]) => answeredAt > oldest));
+    const missing = [...new Set(accounts)].filter((id) => !cached.has(id));
+    const fetched: Answers = new Map();
     try {
-      await inParallel(MAX_CONCURRENT, missing, async (id) => asked.set(id, [await ask(id), clock.now()]));
+      await inParallel(MAX_CONCURRENT, missing, async (id) => fetched.set(id, [await ask(id), clock.now()]));
     } finally {
       // Save progress, so that the next attempt can resume here if Jira throttles the remaining calls.
-      await add(spaceKey, question, asked);
+      await addToCache(spaceKey, question, fetched);
     }
-    return new Set(accounts.filter((id) => (asked.get(id) ?? known.get(id))?.[0]));
+    return new Set(
+      accounts.filter((id) => {
+        const [isYes] = fetched.get(id) ?? cached.get(id) ?? [];
+        return isYes;
+      }),
+    );
   }
 
   return {
-    filterAssignable: (spaceKey, accounts, maxAgeMs = YES_MS) =>
-      lookUp(spaceKey, 'answers', accounts, maxAgeMs, (id) => jira.isAssignable(spaceKey, id)),
-    filterReaders: (spaceKey, accounts, maxAgeMs, ask) => lookUp(spaceKey, 'readers', accounts, maxAgeMs, ask),
+    filterAssignable: (spaceKey, accounts, maxAgeMs = YES_TTL_MS) =>
+      filterByAnswer(spaceKey, 'answers', accounts, maxAgeMs, (id) => jira.isAssignable(spaceKey, id)),
+    filterReaders: (spaceKey, accounts, maxAgeMs, ask) => filterByAnswer(spaceKey, 'readers', accounts, maxAgeMs, ask),
   };
 }

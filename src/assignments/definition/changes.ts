@@ -36,13 +36,14 @@ const DAYS = ['Mon', 'Tue', 'Wed', 'Thu', 'Fri', 'Sat', 'Sun'];
 
 /** Lists the changes to a pool for the audit log. `more` counts the changes that are not listed. */
 export function changesBetween(before: Pool, after: Pool): { changes: readonly PoolChange[]; more: number } {
-  const [former, present] = [idsOf(before), idsOf(after)];
+  const membersBefore = idsOf(before);
+  const membersAfter = idsOf(after);
   const all: readonly PoolChange[] = [
     ...differences(aspectsOf(before), aspectsOf(after)),
     ...(before.lead === after.lead ? [] : [{ what: 'lead', person: after.lead } as const]),
-    ...former.filter((id) => !present.includes(id)).map((person) => ({ what: 'left', person }) as const),
-    ...present.flatMap((person) =>
-      former.includes(person)
+    ...membersBefore.filter((id) => !membersAfter.includes(id)).map((person) => ({ what: 'left', person }) as const),
+    ...membersAfter.flatMap((person) =>
+      membersBefore.includes(person)
         ? differences(aspectsOfMember(before, person), aspectsOfMember(after, person), person)
         : [{ what: 'joined', person } as const],
     ),
@@ -103,8 +104,8 @@ const ASPECTS: Record<Aspect, string> = {
 };
 
 /** Describes a pool or table event for the settings audit log. */
-export const routingChangeWords: ChangeDescriber = (given) => {
-  const { data } = event.safeParse(given);
+export const routingChangeWords: ChangeDescriber = (loggedEvent) => {
+  const { data } = event.safeParse(loggedEvent);
   switch (data?.type) {
     case undefined:
       return [];

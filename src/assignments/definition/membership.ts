@@ -10,6 +10,9 @@ import { routingTask } from '../store/tasks';
 
 type Deps = Pick<Ports, 'queue'> & { lists: Pick<PeopleLists, 'fetchMembers'> };
 
+/** A maximum cache age that forces a new lookup. */
+const SKIP_CACHE = 0;
+
 /** Checks whether a person is in a pool now. The pool's stored list of members can be a day old. */
 export function createMembership({ lists, queue }: Deps) {
   /** Undefined if Jira doesn't return the whole group. */
@@ -23,14 +26,17 @@ export function createMembership({ lists, queue }: Deps) {
   }
 
   async function isMember({ id: pool, people, groups, members }: Pool, person: AccountId): Promise<boolean> {
-    if (people.some(({ id, viaGroup }) => id === person && !viaGroup)) return true;
-    const isListed = members.some(({ id }) => id === person);
+    const isAddedByName = people.some(({ id, viaGroup }) => id === person && !viaGroup);
+    if (isAddedByName) return true;
+    const isInStoredList = members.some(({ id }) => id === person);
     // A cached list is enough to admit a person, but refusing them requires a fresh list.
-    for (const maxAgeMs of [HOUR_MS, 0]) {
-      const found = await Promise.all(groups.map(({ id }) => fetchGroupMembers(id, maxAgeMs)));
-      if (found.some((each) => each?.includes(person) ?? isListed)) return true;
+    for (const maxAgeMs of [HOUR_MS, SKIP_CACHE]) {
+      const groupLists = await Promise.all(groups.map(({ id }) => fetchGroupMembers(id, maxAgeMs)));
+      // If a group can't be read, the stored list decides.
+      if (groupLists.some((groupMembers) => groupMembers?.includes(person) ?? isInStoredList)) return true;
     }
-    if (isListed) await queue.push('commands', routingTask.of({ type: 'refresh-routing', scope: { pool } }));
+    // The person is in none of the groups, so a stored list that has them is out of date.
+    if (isInStoredList) await queue.push('commands', routingTask.of({ type: 'refresh-routing', scope: { pool } }));
     return false;
   }
 

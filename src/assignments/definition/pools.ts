@@ -15,6 +15,12 @@ import { type Pool, type PoolDraft, pool as poolSchema } from '../schema/pool-sc
 import { commitCatalog, loadCatalog, type RoutingCatalog } from './catalog';
 import { changesBetween } from './changes';
 
+/**
+ * Stores pools, the groups of people that rules route work to. Each pool has a row, and an entry in the site's catalog
+ * (`catalog.ts`). A save commits both with an audit entry. Inside `retryOnConflict`, returning undefined means that
+ * another write came first, and starts another attempt.
+ */
+
 const data = z.object({
   pool: poolSchema,
   /** Incremented only when a person saves, so that a refresh does not conflict with an open editor. */
@@ -27,6 +33,7 @@ const row = z.object({
   data: z.object({ v: z.literal(1), ...data.shape }),
 });
 
+/** `version` counts every write of the row, and `revision` only the saves by people. */
 export type StoredPool = DeepReadonly<z.output<typeof data>> & { readonly version: number };
 
 export type PoolRefusal =
@@ -41,7 +48,7 @@ type SaveRequest = {
   readonly by: AccountId;
   /** The ID of the space that owns a new pool. */
   readonly space?: string;
-  /** Omitted for a new pool. */
+  /** The pool and revision that the editor opened. Omitted for a new pool. */
   readonly opened?: { readonly id: string; readonly revision: number };
 };
 
@@ -101,62 +108,58 @@ export function createPools({ store, clock, ids, correlation, jira }: Deps): Poo
 
   async function stage(id: string, save: SaveRequest, catalog: RoutingCatalog): ReturnType<Pools['stage']> {
     const { draft, by, opened } = save;
-    const present = opened && (await find(id));
-    const others = catalog.pools.filter((each) => each.id !== id);
-    const refusal = refusalOf(save, present, others);
+    const existing = opened && (await find(id));
+    const others = catalog.pools.filter((listed) => listed.id !== id);
+    const refusal = refusalOf(save, existing, others);
     if (refusal !== undefined) return err(refusal);
 
-    const pool = toPool(id, save, present?.pool, clock.now());
-    const { version, revision } = present ?? { version: 0, revision: 0 };
+    const pool = toPool(id, save, existing?.pool, clock.now());
+    const { version, revision } = existing ?? { version: 0, revision: 0 };
     const next = { pool, version: version + 1, revision: revision + 1, savedBy: by };
     const entry = {
       spaces: [],
-      ...catalog.pools.find((each) => each.id === id),
+      ...catalog.pools.find((listed) => listed.id === id),
       id,
       name: draft.name,
       space: pool.space,
     };
-    const writes = toWrites(present ? 'pool.changed' : 'pool.created', present, next, by);
+    const writes = toWrites(existing ? 'pool.changed' : 'pool.created', existing, next, by);
     return ok({ stored: next, catalog: { ...catalog, pools: [...others, entry] }, writes });
   }
 
   const archive: Pools['archive'] = (id, by) =>
     retryOnConflict<Result<null, readonly string[]>>(`pool ${id}`, async () => {
       const catalog = await loadCatalog(store);
-      const present = await find(id);
-      if (present === undefined) return ok(null);
-      const spaces = catalog.pools.find((each) => each.id === id)?.spaces ?? [];
+      const existing = await find(id);
+      if (existing === undefined) return ok(null);
+      const spaces = catalog.pools.find((listed) => listed.id === id)?.spaces ?? [];
       if (spaces.length > 0) return err(spaces);
-      const pools = catalog.pools.filter((each) => each.id !== id);
-      const writes = toWrites('pool.archived', present, present, by);
+      const pools = catalog.pools.filter((listed) => listed.id !== id);
+      const writes = toWrites('pool.archived', existing, existing, by);
       return (await commitCatalog(store, { ...catalog, pools }, writes)) ? ok(null) : undefined;
     });
 
   const setSwitch: Pools['setSwitch'] = (id, position, by) =>
     retryOnConflict(`pool ${id}`, async () => {
       const catalog = await loadCatalog(store);
-      const present = catalog.pools.find((each) => each.id === id);
-      if (present === undefined) return false;
-      const pools = catalog.pools.map((each) => (each === present ? { ...each, position } : each));
-      const line = { what: `Pool ${present.name}: routing`, before: present.position ?? 'on', after: position };
+      const existing = catalog.pools.find((listed) => listed.id === id);
+      if (existing === undefined) return false;
+      const pools = catalog.pools.map((listed) => (listed === existing ? { ...listed, position } : listed));
+      const line = { what: `Pool ${existing.name}: routing`, before: existing.position ?? 'on', after: position };
       const writes = changeWrites({ store, clock, ids, correlation }, by, [line]);
       return (await commitCatalog(store, { ...catalog, pools }, writes)) || undefined;
     });
 
   const refresh: Pools['refresh'] = (id) =>
     retryOnConflict(`pool ${id}`, async () => {
-      const present = await find(id);
-      if (present === undefined) return false;
-      const found = await fetchMembers(present.pool);
+      const existing = await find(id);
+      if (existing === undefined) return false;
+      const found = await fetchMembers(existing.pool);
       if (found === undefined) return false;
-      // The new members may come from a group that the lead added.
-      const isByLead =
-        present.pool.space !== undefined ||
-        present.pool.members.some(({ isAddedByLead }) => isAddedByLead) ||
-        undefined;
-      const pool = { ...present.pool, members: withJoinTimes(found, present.pool, clock.now(), isByLead) };
-      if (changesBetween(present.pool, pool).changes.length === 0) return false;
-      const writes = toWrites('pool.changed', present, { ...present, pool }, 'system');
+      const isAddedByLead = mayHaveGroupsFromLead(existing.pool) || undefined;
+      const pool = { ...existing.pool, members: withJoinTimes(found, existing.pool, clock.now(), isAddedByLead) };
+      if (changesBetween(existing.pool, pool).changes.length === 0) return false;
+      const writes = toWrites('pool.changed', existing, { ...existing, pool }, 'system');
       return (await store.commit(writes)) === 'committed' || undefined;
     });
 
@@ -206,29 +209,43 @@ function parseActive(value: unknown): StoredPool | undefined {
 
 function refusalOf(
   { draft, opened }: SaveRequest,
-  present: StoredPool | undefined,
+  existing: StoredPool | undefined,
   others: RoutingCatalog['pools'],
 ): PoolRefusal | undefined {
-  if (present?.revision !== opened?.revision)
-    return present ? { type: 'changed', by: present.savedBy, version: present.revision } : { type: 'gone' };
+  if (existing?.revision !== opened?.revision)
+    return existing ? { type: 'changed', by: existing.savedBy, version: existing.revision } : { type: 'gone' };
   if (others.some(({ name }) => isSameName(name, draft.name))) return { type: 'name-taken' };
   return others.length >= MAX_POOLS ? { type: 'too-many' } : undefined;
 }
 
 function toPool(id: string, save: SaveRequest, before: Pool | undefined, now: Instant): Pool {
-  const { draft, members, by } = save;
-  const { space } = before ?? save;
-  if (space === undefined) return { ...draft, id, members: withJoinTimes(members, before, now, save.isByLead) };
-  const isLeadSelfNamed = before?.lead === draft.lead ? before.isLeadSelfNamed : draft.lead === by || undefined;
-  return { ...draft, id, space, isLeadSelfNamed, members: withJoinTimes(members, before, now, true) };
+  const { draft, by } = save;
+  // The space that owns a pool never changes. A pool without one belongs to the site.
+  const space = before === undefined ? save.space : before.space;
+  const isAddedByLead = space === undefined ? save.isByLead : true;
+  const members = withJoinTimes(save.members, before, now, isAddedByLead);
+  if (space === undefined) return { ...draft, id, members };
+
+  // An admin who makes themselves the lead may edit the pool only while they are an admin. See `rights.ts`.
+  const hasSameLead = before?.lead === draft.lead;
+  const isLeadSelfNamed = hasSameLead ? before.isLeadSelfNamed : draft.lead === by || undefined;
+  return { ...draft, id, space, isLeadSelfNamed, members };
 }
 
+/** A pool doesn't record who added a group, so it may have been the lead wherever the lead has added members. */
+const mayHaveGroupsFromLead = ({ space, members }: Pool): boolean =>
+  space !== undefined || members.some(({ isAddedByLead }) => isAddedByLead);
+
+/**
+ * Existing members keep their entries, and the first members of a new pool get the join time 0. A lead can add anyone,
+ * so `isAddedByLead` hides a new member's personal absences from the lead.
+ */
 function withJoinTimes(
   members: readonly AccountId[],
   before: Pool | undefined,
   now: Instant,
   isAddedByLead: true | undefined,
 ): Pool['members'] {
-  const known = new Map(before?.members.map((member) => [member.id, member]));
-  return members.map((id) => known.get(id) ?? { id, joinedAt: before === undefined ? 0 : now, isAddedByLead });
+  const formerMembers = new Map(before?.members.map((member) => [member.id, member]));
+  return members.map((id) => formerMembers.get(id) ?? { id, joinedAt: before === undefined ? 0 : now, isAddedByLead });
 }

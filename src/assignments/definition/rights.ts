@@ -6,6 +6,11 @@ import type { Jira } from '../../clients/atlassian/jira/jira';
 import type { Pool } from '../schema/pool-schema';
 import type { Pools } from './pools';
 
+/**
+ * Who may see and edit pools and routing rules. A pool belongs to the site or, if it has a `space`, to that space. It
+ * can be edited by Jira admins, its lead, and the admins of the space that owns it. Its members may see it.
+ */
+
 export type RoutingRights = {
   isAdmin(): Promise<boolean>;
   /** Also covers the pool's schedule and, in a pool of the site, the absences of its members. */
@@ -33,22 +38,26 @@ export function createRights(
 ): RoutingRights {
   const isAdmin = lazily(jira.isAdmin);
   const mayEditTable = lazilyFor(async (space: string) => (await isAdmin()) || jira.isProjectAdmin(space));
-  const usedByOwnSpaces = lazily(async (): Promise<ReadonlySet<string>> => {
+  const findPoolsUsedByOwnSpaces = lazily(async (): Promise<ReadonlySet<string>> => {
     // Most people don't administer any space, and a single call confirms that.
     if (!(await jira.isProjectAdmin())) return new Set();
     const listed = await pools.list();
-    const routed = [...new Set(listed.flatMap(({ spaces }) => spaces))];
-    const isOwn = await inParallel(MAX_CONCURRENT, routed, mayEditTable);
-    const own = routed.filter((_, index) => isOwn[index]);
-    return new Set(listed.filter(({ spaces }) => spaces.some((id) => own.includes(id))).map(({ id }) => id));
+    const routedSpaces = [...new Set(listed.flatMap(({ spaces }) => spaces))];
+    const isAdministered = await inParallel(MAX_CONCURRENT, routedSpaces, mayEditTable);
+    const administeredSpaces = routedSpaces.filter((_, index) => isAdministered[index]);
+    return new Set(
+      listed.filter(({ spaces }) => spaces.some((id) => administeredSpaces.includes(id))).map(({ id }) => id),
+    );
   });
-  const ownSpacesWithPools = lazily(async () =>
+  const fetchOwnSpacesWithPools = lazily(async () =>
     jira.fetchAdministeredProjects([...new Set((await pools.list()).flatMap(({ space }) => space ?? []))]),
   );
 
   async function mayEditPool(caller: AccountId, { lead, isLeadSelfNamed, space }: Pool): Promise<boolean> {
-    if ((lead === caller && !isLeadSelfNamed) || (await isAdmin())) return true;
-    return space !== undefined && (await ownSpacesWithPools()).includes(space);
+    // An admin who made themselves the lead must not keep the pool after losing their admin rights.
+    const isAppointedLead = lead === caller && !isLeadSelfNamed;
+    if (isAppointedLead || (await isAdmin())) return true;
+    return space !== undefined && (await fetchOwnSpacesWithPools()).includes(space);
   }
 
   return {
@@ -57,12 +66,14 @@ export function createRights(
     maySeePool: async (caller, pool) =>
       pool.lead === caller || pool.members.some(({ id }) => id === caller) || mayEditPool(caller, pool),
     async listMembersWithVisibleAbsences(caller, pool) {
-      const all = (await mayEditPool(caller, pool)) ? pool.members : [];
-      const chosen = all.filter(({ isAddedByLead }) => !isAddedByLead);
-      const known = chosen.length === all.length || (await isAdmin()) ? all : chosen;
-      return new Set([caller, ...known.map(({ id }) => id)]);
+      if (!(await mayEditPool(caller, pool))) return new Set([caller]);
+      // A lead can add anyone to a pool, which must not reveal that person's absences.
+      const addedByAdmin = pool.members.filter(({ isAddedByLead }) => !isAddedByLead);
+      const seesAll = addedByAdmin.length === pool.members.length || (await isAdmin());
+      const visible = seesAll ? pool.members : addedByAdmin;
+      return new Set([caller, ...visible.map(({ id }) => id)]);
     },
     mayEditTable,
-    isUsedByOwnSpace: async (poolId) => (await usedByOwnSpaces()).has(poolId),
+    isUsedByOwnSpace: async (poolId) => (await findPoolsUsedByOwnSpaces()).has(poolId),
   };
 }

@@ -25,39 +25,50 @@ export async function findStandIns(
   at: Instant,
   { skipsDelegates = false } = {},
 ): Promise<Pick<Team, 'standIns' | 'standInsChangeAt' | 'hasDelegates'>> {
-  const changes: Instant[] = [];
+  // The starts and ends of every absence and delegation that was looked at. The result holds until the next of these.
+  const changeTimes: Instant[] = [];
 
-  /** Also records the times when the result will change. */
-  async function lookUp(people: readonly AccountId[]) {
-    const [active, found] = await Promise.all([profiles.fetchActiveStatus(people), delegations.loadRules(people)]);
-    const rulesOf = (id: AccountId) => (found.get(id) ?? []).filter((rule) => appliesToPool(rule, pool));
-    changes.push(...people.flatMap(rulesOf).flatMap(({ from, until }) => [from, until]));
+  /** A person is available if their account is active and they aren't away. Also adds to `changeTimes`. */
+  async function fetchAvailability(people: readonly AccountId[]) {
+    const [active, rulesByPerson] = await Promise.all([
+      profiles.fetchActiveStatus(people),
+      delegations.loadRules(people),
+    ]);
+    const rulesOf = (id: AccountId) => (rulesByPerson.get(id) ?? []).filter((rule) => appliesToPool(rule, pool));
+    changeTimes.push(...people.flatMap(rulesOf).flatMap(({ from, until }) => [from, until]));
     const isAway = (id: AccountId) => absencesIn(rulesOf(id)).some(({ from, until }) => from <= at && at < until);
-    return { rulesOf, present: people.filter((id) => active.get(id) === true && !isAway(id)) };
+    return { rulesOf, available: people.filter((id) => active.get(id) === true && !isAway(id)) };
   }
 
-  /** Follows delegates until it reaches people who are present. `seen` ends a loop. */
-  async function findPresent(people: readonly AccountId[], seen: readonly AccountId[]): Promise<readonly AccountId[]> {
-    const { rulesOf, present } = await lookUp(people);
+  /**
+   * Returns those of `people` who are available. If none is, tries their delegates, and so on. `visited` ends a loop.
+   */
+  async function findAvailable(
+    people: readonly AccountId[],
+    visited: readonly AccountId[],
+  ): Promise<readonly AccountId[]> {
+    const { rulesOf, available } = await fetchAvailability(people);
     const delegates = people.flatMap((id) => runningDelegation(rulesOf(id), at)?.to.filter(isAccount) ?? []);
-    const next = [...new Set(delegates)].filter((id) => !seen.includes(id));
-    return present.length > 0 || next.length === 0 || seen.length > MAX_FOLLOWED
-      ? present
-      : findPresent(next, [...seen, ...next]);
+    const unvisited = [...new Set(delegates)].filter((id) => !visited.includes(id));
+    if (available.length > 0) return available;
+    const isEndOfChain = unvisited.length === 0 || visited.length > MAX_FOLLOWED;
+    return isEndOfChain ? [] : findAvailable(unvisited, [...visited, ...unvisited]);
   }
 
   async function findSubstitutes(): Promise<{ people: readonly AccountId[]; hasDelegates?: true }> {
-    const present = await findPresent([lead], [lead]);
-    if (present.includes(lead)) return { people: [] };
-    if (present.length > 0 && !skipsDelegates) return { people: present, hasDelegates: true };
-    return { people: (await lookUp((await workspaceMaintenance.contacts()).accounts)).present };
+    const available = await findAvailable([lead], [lead]);
+    if (available.includes(lead)) return { people: [] };
+    if (available.length > 0 && !skipsDelegates) return { people: available, hasDelegates: true };
+    const contacts = await workspaceMaintenance.contacts();
+    const { available: availableContacts } = await fetchAvailability(contacts.accounts);
+    return { people: availableContacts };
   }
 
   const { people, hasDelegates } = await findSubstitutes();
-  const next = Math.min(NEVER, ...changes.filter((each) => each > at));
+  const nextChangeAt = Math.min(NEVER, ...changeTimes.filter((time) => time > at));
   return {
     standIns: people.length === 0 ? undefined : people,
     hasDelegates,
-    standInsChangeAt: next < NEVER ? next : undefined,
+    standInsChangeAt: nextChangeAt < NEVER ? nextChangeAt : undefined,
   };
 }

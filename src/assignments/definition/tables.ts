@@ -27,6 +27,12 @@ import type { StagedPool } from './pools';
 import { parseStoredSpace, type StoredSpace, spaceRef } from './space-row';
 import { isServiceSpace } from './status-proposal';
 
+/**
+ * Stores the routing rules of each space. Every save adds a row with that version of the rules. The space's own row has
+ * the current `tableVersion`, the switch (on, off, or shadow mode, which only records choices), and facts copied from
+ * Jira. A save commits both rows with the catalog, so no rule can refer to an archived pool.
+ */
+
 const tableVersion = z.object({
   version: z.number(),
   savedAt: z.number(),
@@ -53,6 +59,7 @@ type SaveRequest = {
   readonly by: AccountId;
   /** Applies only to the first version. */
   readonly isShadow?: boolean;
+  /** The ID of the request from "Set up routing", by which a repeat of that request is recognized. */
   readonly setupId?: string;
   /** Adds a new pool to the same commit. Returns undefined if the catalog can't take it. */
   readonly addPool?: (catalog: RoutingCatalog) => Promise<Omit<StagedPool, 'stored'> | undefined>;
@@ -69,7 +76,7 @@ export type Tables = {
   /** Returns the rules ready for matching, with the IDs of all names in them. */
   loadRules(space: Pick<RoutedSpace, 'id' | 'tableVersion'>): Promise<readonly RoutingRule[]>;
   /** Throws for a version that was never saved. */
-  loadVersion(projectId: string, loadVersion: number): Promise<TableVersion>;
+  loadVersion(projectId: string, version: number): Promise<TableVersion>;
   fetchSpaceFacts(project: Project): Promise<SpaceFacts>;
   save(save: SaveRequest): Promise<Result<StoredSpace, TableRefusal>>;
   /** Undefined for a space without rules. */
@@ -82,6 +89,9 @@ type Deps = Pick<Ports, 'store' | 'clock' | 'correlation'> & {
   jira: Pick<Jira, 'fetchProject' | 'fetchStatuses' | 'fetchPriorities' | 'fetchRoutingFields' | 'fetchSiteUrl'>;
   vocabulary: Pick<Vocabulary, 'resolve' | 'refreshSpaces'>;
 };
+
+/** Each version of the rules has a row of its own, so the version of that row never goes up. */
+const RULES_ROW_VERSION = 1;
 
 export function createTables({ store, clock, correlation, jira, vocabulary }: Deps): Tables {
   const read = ({ entity, key }: Required<StoreRef>): Promise<unknown> => store.getEntity(entity, key);
@@ -124,6 +134,7 @@ export function createTables({ store, clock, correlation, jira, vocabulary }: De
     };
   }
 
+  /** Returns undefined if another write came first. */
   async function saveOnce(
     save: SaveRequest,
     facts: SpaceFacts,
@@ -131,15 +142,15 @@ export function createTables({ store, clock, correlation, jira, vocabulary }: De
     const { project, table, opened, by } = save;
     // The catalog is read first, because its version also guards the creation of the space's row.
     const loaded = await loadCatalog(store);
-    const present = await find(project.id);
-    const latest = present?.space.tableVersion ?? 0;
-    if (latest !== opened) return err({ type: 'changed', by: present?.space.savedBy, version: latest });
-    const { catalog, writes: along } = (await save.addPool?.(loaded)) ?? { catalog: loaded, writes: [] };
-    const used = poolsOf(table.rules);
-    if (!used.every((id) => catalog.pools.some((each) => each.id === id))) return err({ type: 'pool-gone' });
+    const existing = await find(project.id);
+    const latest = existing?.space.tableVersion ?? 0;
+    if (latest !== opened) return err({ type: 'changed', by: existing?.space.savedBy, version: latest });
+    const { catalog, writes: poolWrites } = (await save.addPool?.(loaded)) ?? { catalog: loaded, writes: [] };
+    const usedPools = poolsOf(table.rules);
+    if (!usedPools.every((id) => catalog.pools.some((each) => each.id === id))) return err({ type: 'pool-gone' });
 
     const saved = { version: opened + 1, savedAt: clock.now(), savedBy: by, table };
-    const { isOn, isShadow, since } = present?.space ?? { isOn: true, isShadow: save.isShadow, since: saved.savedAt };
+    const { isOn, isShadow, since } = existing?.space ?? { isOn: true, isShadow: save.isShadow, since: saved.savedAt };
     const approvals = approvalsTestedBy(table.rules);
     const space = {
       ...facts,
@@ -153,25 +164,29 @@ export function createTables({ store, clock, correlation, jira, vocabulary }: De
       testsApprovals: approvals.length > 0 || undefined,
       testedFields: fieldsTestedBy(table.rules),
     };
-    const next = { version: (present?.version ?? 0) + 1, name: project.name, space };
+    const next = { version: (existing?.version ?? 0) + 1, name: project.name, space };
     const event = { type: 'routing-table.saved', space: space.key, version: saved.version, rules: table.rules.length };
-    const writes = [...along, toWrite(next), toVersionWrite(space.id, saved), toAudit(next, by, event)];
-    return (await commitCatalog(store, withApprovals(withUses(catalog, space.id, used), space.id, approvals), writes))
-      ? ok(next)
-      : undefined;
+    const writes = [...poolWrites, toSpaceWrite(next), toVersionWrite(space.id, saved), toAudit(next, by, event)];
+    const nextCatalog = withTestedApprovals(withPoolUses(catalog, space.id, usedPools), space.id, approvals);
+    const isCommitted = await commitCatalog(store, nextCatalog, writes);
+    return isCommitted ? ok(next) : undefined;
   }
 
   async function setSwitch(projectId: string, to: Switch, by: AccountId): Promise<StoredSpace | undefined> {
+    // The result is wrapped in an object, because undefined would ask for another attempt.
     const { stored } = await retryOnConflict(`space ${projectId}`, async () => {
-      const present = await find(projectId);
-      if (present === undefined) return { stored: present };
-      const { isOn, isShadow = present.space.isShadow } = to;
-      const space = { ...present.space, isOn, isShadow, since: present.space.isOn ? present.space.since : clock.now() };
-      const [before, after] = [present.space, space].map(positionOf);
-      if (before === after) return { stored: present };
-      const next = { ...present, version: present.version + 1, space };
+      const existing = await find(projectId);
+      if (existing === undefined) return { stored: existing };
+      const { isOn, isShadow = existing.space.isShadow } = to;
+      // `since` is when routing was last turned on. Older work items are routed only on request.
+      const since = existing.space.isOn ? existing.space.since : clock.now();
+      const space = { ...existing.space, isOn, isShadow, since };
+      const before = positionOf(existing.space);
+      const after = positionOf(space);
+      if (before === after) return { stored: existing };
+      const next = { ...existing, version: existing.version + 1, space };
       const audit = toAudit(next, by, { type: 'routing.switched', space: space.key, before, after });
-      return (await store.commit([toWrite(next), audit])) === 'committed' ? { stored: next } : undefined;
+      return (await store.commit([toSpaceWrite(next), audit])) === 'committed' ? { stored: next } : undefined;
     });
     return stored;
   }
@@ -181,28 +196,32 @@ export function createTables({ store, clock, correlation, jira, vocabulary }: De
     if (project === undefined) return;
     const facts = await fetchSpaceFacts(project);
     await retryOnConflict(`space ${projectId}`, async () => {
-      const present = await find(projectId);
-      if (present === undefined) return true;
-      const { tableVersion: current, testedFields: known } = present.space;
-      const testedFields = known ?? fieldsTestedBy((await loadVersion(projectId, current)).table.rules);
-      const next = { ...present, name: project.name, space: { ...present.space, ...facts, testedFields } };
-      if (JSON.stringify(next) === JSON.stringify(present)) return true;
-      return (await store.commit([toWrite({ ...next, version: next.version + 1 })])) === 'committed' || undefined;
+      const existing = await find(projectId);
+      if (existing === undefined) return true;
+      // A row that lacks `testedFields` gets them here.
+      const testedFields =
+        existing.space.testedFields ??
+        fieldsTestedBy((await loadVersion(projectId, existing.space.tableVersion)).table.rules);
+      const next = { ...existing, name: project.name, space: { ...existing.space, ...facts, testedFields } };
+      if (JSON.stringify(next) === JSON.stringify(existing)) return true;
+      return (await store.commit([toSpaceWrite({ ...next, version: next.version + 1 })])) === 'committed' || undefined;
     });
     await refreshNamedSpaces(projectId);
   }
 
   /** Adds IDs and up-to-date keys to the spaces named in the current rules. */
   async function refreshNamedSpaces(projectId: string): Promise<void> {
-    const present = await find(projectId);
-    if (present === undefined) return;
-    const { table, ...saved } = await loadVersion(projectId, present.space.tableVersion);
+    const existing = await find(projectId);
+    if (existing === undefined) return;
+    const { table, ...saved } = await loadVersion(projectId, existing.space.tableVersion);
     const rules = await vocabulary.refreshSpaces(table.rules, mapRuleIds);
     if (isDeepStrictEqual(namedSpacesIn(rules, mapRuleIds), namedSpacesIn(table.rules, mapRuleIds))) return;
-    await store.commit([{ ...toVersionWrite(projectId, { ...saved, table: { ...table, rules } }), ifVersion: 1 }]);
+    await store.commit([
+      { ...toVersionWrite(projectId, { ...saved, table: { ...table, rules } }), ifVersion: RULES_ROW_VERSION },
+    ]);
   }
 
-  function toWrite({ version: next, name, space }: StoredSpace): EntityWrite {
+  function toSpaceWrite({ version: next, name, space }: StoredSpace): EntityWrite {
     const attributes = { version: next, state: space.isOn ? 'on' : 'off', space: space.id, savedAt: clock.now() };
     const value = { ...attributes, data: { v: 1, name, space } };
     return { ...spaceRef(space.id), value, ifVersion: next === 1 ? undefined : next - 1 };
@@ -243,19 +262,19 @@ const versionRef = (projectId: string, version: number): Required<StoreRef> => (
 
 const toVersionWrite = (space: string, saved: TableVersion): EntityWrite => ({
   ...versionRef(space, saved.version),
-  value: { version: 1, state: 'version', space, savedAt: saved.savedAt, data: { v: 1, ...saved } },
+  value: { version: RULES_ROW_VERSION, state: 'version', space, savedAt: saved.savedAt, data: { v: 1, ...saved } },
 });
 
-const withUses = (catalog: RoutingCatalog, space: string, used: readonly string[]): RoutingCatalog => ({
+const withPoolUses = (catalog: RoutingCatalog, space: string, usedPools: readonly string[]): RoutingCatalog => ({
   ...catalog,
   spaces: [...new Set([...catalog.spaces, space])],
   pools: catalog.pools.map((pool) => {
     const others = pool.spaces.filter((each) => each !== space);
-    return { ...pool, spaces: used.includes(pool.id) ? [...others, space] : others };
+    return { ...pool, spaces: usedPools.includes(pool.id) ? [...others, space] : others };
   }),
 });
 
-function withApprovals(catalog: RoutingCatalog, space: string, tested: readonly string[]): RoutingCatalog {
+function withTestedApprovals(catalog: RoutingCatalog, space: string, tested: readonly string[]): RoutingCatalog {
   const entries = Object.entries({ ...catalog.approvals, [space]: tested }).filter(([, ids]) => ids.length > 0);
   return { ...catalog, approvals: entries.length === 0 ? undefined : Object.fromEntries(entries) };
 }

@@ -13,6 +13,12 @@ import type { Schedules } from '../store/schedules';
 import type { AssignabilityCheck } from './assignable';
 import type { Pools } from './pools';
 
+/**
+ * A pool is a stored setting. A team is that pool at one instant, as the router needs it: who is working, away, on
+ * call, and assignable. `core/choose/team.ts` describes its properties. The facts are loaded once, so a team can be
+ * computed for any instant without further reads.
+ */
+
 type Deps = {
   pools: Pick<Pools, 'load'>;
   schedules: Pick<Schedules, 'loadRota'>;
@@ -71,15 +77,17 @@ const absenceAt = (absences: readonly Absence[] | undefined, at: Instant): Absen
 export function teamAt(facts: Facts, at: Instant): Team {
   const { pool, rota, active, assignable, absences, time } = facts;
   const people = new Map(pool.people.map((each) => [each.id, each]));
-  const add = workingTimeFrom(time, at);
+  const addWorkingMinutes = createWorkingTimeAdder(time, at);
   const hoursOf = (id: AccountId): Calendar | undefined => people.get(id)?.hours ?? pool.hours;
-  const after: Team['after'] = (id, minutes) => add(hoursOf(id), minutes);
+  const after: Team['after'] = (id, minutes) => addWorkingMinutes(hoursOf(id), minutes);
+  const nextAtWork = (id: AccountId): Instant => after(id, 0);
   const onCall = rota?.at(at);
   const leavesAt = (id: AccountId): Instant | undefined => absences.get(id)?.find(({ from }) => from > at)?.from;
 
   const members = pool.members.map(({ id, joinedAt, isAddedByLead }): Team['members'][number] => {
     const { skills = [], sharePercent = 100 } = people.get(id) ?? {};
-    const returns = (absences.get(id) ?? []).map(({ until }) => until).filter((until) => until <= at);
+    const pastReturns = (absences.get(id) ?? []).map(({ until }) => until).filter((until) => until <= at);
+    // 0 for the person on call, and higher for their backups.
     const layer = onCall?.people.indexOf(id);
     return {
       id,
@@ -89,17 +97,18 @@ export function teamAt(facts: Facts, at: Instant): Team {
       leave: longAbsencesIn(absences.get(id), at)[0],
       isAddedByLead,
       leavesAt: leavesAt(id),
-      isWorking: after(id, 0) <= at,
+      isWorking: nextAtWork(id) <= at,
       isOnlyOnCall: rota !== undefined && !hoursOf(id)?.hours.length,
       layer: layer === -1 ? undefined : layer,
       skills: new Set(skills.map(nameKey)),
       capacity: capacityOf(pool, people.get(id)),
       share: sharePercent / 100,
-      backAt: Math.max(joinedAt <= at ? joinedAt : 0, ...returns),
+      // When the member joined or last came back from an absence, whichever is later.
+      backAt: Math.max(joinedAt <= at ? joinedAt : 0, ...pastReturns),
     };
   });
-  const returnsAt = members.map(({ id }) => absenceAt(absences.get(id), at)?.until ?? after(id, 0));
-  const changesAt = Math.min(onCall?.until ?? NEVER, ...returnsAt.filter((each) => each > at));
+  const nextAvailableTimes = members.map(({ id }) => absenceAt(absences.get(id), at)?.until ?? nextAtWork(id));
+  const changesAt = Math.min(onCall?.until ?? NEVER, ...nextAvailableTimes.filter((each) => each > at));
   const rotationFrom = memoize((from: Instant) => [
     ...new Set(rota?.duties({ from, until: from + ROTATION_MS }).flatMap((duty) => duty.people)),
   ]);
@@ -117,7 +126,7 @@ export function teamAt(facts: Facts, at: Instant): Team {
     minutesUntil: (id, then) => time.between(hoursOf(id), at, then) / 60_000,
     dutyEndsAt: (id, isOnCall) => (isOnCall ? (onCall?.until ?? NEVER) : stopsAt(hoursOf(id))),
     nextDay: (id, from) => time.nextDay(hoursOf(id), from),
-    dutyAt: dutiesIn(facts, hoursOf),
+    dutyAt: createDutyLookup(facts, hoursOf),
     rotation: () => rotationFrom(at),
     later: memoize((then: Instant) => teamAt(facts, then)),
   };
@@ -126,18 +135,23 @@ export function teamAt(facts: Facts, at: Instant): Team {
 /** Long enough for 26 people with weekly turns. */
 const ROTATION_MS = 182 * DAY_MS;
 
-function dutiesIn({ rota, absences, time }: Facts, hoursOf: (id: AccountId) => Calendar | undefined): Team['dutyAt'] {
+/** Returns a function that says whether a person is working, on call, or away at an instant, and until when. */
+function createDutyLookup(
+  { rota, absences, time }: Facts,
+  hoursOf: (id: AccountId) => Calendar | undefined,
+): Team['dutyAt'] {
   const onCallAt = memoize((at: Instant) => rota?.at(at));
-  const workIn = memoize((hours: Calendar | undefined) =>
+  const workStatusFor = memoize((hours: Calendar | undefined) =>
     memoize((at: Instant) => {
-      const startsAt = workingTimeFrom(time, at)(hours, 0);
+      const startsAt = createWorkingTimeAdder(time, at)(hours, 0);
       return startsAt <= at
         ? { isWorking: true, until: time.stopsAt(hours, at) }
         : { isWorking: false, until: startsAt };
     }),
   );
   return (id, at) => {
-    const [work, onCall] = [workIn(hoursOf(id))(at), onCallAt(at)];
+    const work = workStatusFor(hoursOf(id))(at);
+    const onCall = onCallAt(at);
     const absence = absences.get(id)?.find(({ until }) => until > at);
     const changes = [work.until, onCall?.until, absence?.from, absence?.until].map((each) => each ?? NEVER);
     return {
@@ -151,21 +165,32 @@ function dutiesIn({ rota, absences, time }: Facts, hoursOf: (id: AccountId) => C
 
 /** A run asks the same questions for hundreds of work items, and calendar arithmetic is slow. */
 function memoize<K, V>(compute: (key: K) => V): (key: K) => V {
-  const known = new Map<K, V>();
+  const cache = new Map<K, V>();
   return (key) => {
-    const value = known.get(key) ?? compute(key);
-    known.set(key, value);
+    const value = cache.get(key) ?? compute(key);
+    cache.set(key, value);
     return value;
   };
 }
 
-/** Results are cached, because most members have the same hours. */
-function workingTimeFrom(time: WorkingTime, at: Instant): (hours: Calendar | undefined, minutes: number) => Instant {
+/**
+ * Returns a function that adds working minutes to `at`. It caches results, because most members have the same hours.
+ */
+function createWorkingTimeAdder(
+  time: WorkingTime,
+  at: Instant,
+): (hours: Calendar | undefined, minutes: number) => Instant {
   const answersFor = memoize((hours: Calendar | undefined) =>
-    // Add one millisecond, because adding zero would treat the end of a working day as working time.
     memoize((minutes: number) =>
-      minutes === 0 ? Math.round(time.after(hours, at, 1 / 60_000)) - 1 : time.after(hours, at, minutes),
+      minutes === 0 ? nextWorkingInstant(time, hours, at) : time.after(hours, at, minutes),
     ),
   );
   return (hours, minutes) => answersFor(hours)(minutes);
+}
+
+/** Returns `at` during working hours, and otherwise the time when they next begin. */
+function nextWorkingInstant(time: WorkingTime, hours: Calendar | undefined, at: Instant): Instant {
+  // Add a millisecond and subtract it again, because adding zero would treat the end of a working day as working time.
+  const oneMsInMinutes = 1 / 60_000;
+  return Math.round(time.after(hours, at, oneMsInMinutes)) - 1;
 }

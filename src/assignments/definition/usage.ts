@@ -30,6 +30,7 @@ export const listChannels = async ({ pools }: Deps, { team }: Connection): Promi
     channel?.workspace === team ? [{ id: channel.id, name: channel.name, usedBy: name, isByLead: true }] : [],
   );
 
+/** For each routed space, finds the values, fields, and approvals that its rules name but can no longer use. */
 export async function findUnmatchedNames({
   tables,
   vocabulary,
@@ -51,6 +52,7 @@ export async function findUnmatchedNames({
   });
 }
 
+/** Finds the approvals that rules test, but whose definition is missing, archived, or doesn't apply in the space. */
 async function findLostApprovals(
   approvalFacts: Deps['approvalFacts'],
   space: FoundSpace,

@@ -9,18 +9,21 @@ import type { FieldUsage } from '../../../site/subjects/fields/field-problems';
 import { approvalsTestedBy } from '../../core/choose/match';
 import type { RoutingRule } from '../../schema/table-schema';
 
+/** Checks what routing rules refer to outside themselves: approval definitions and Jira fields. */
+
 type Deps = { approvalFacts: Pick<ApprovalFacts, 'find'> };
 
 /** Whether this definition can start an approval on a work item in the space. */
 export const canStartIn = ({ id, key }: FoundSpace, { isArchived, spaces }: ListedDefinition): boolean =>
   !isArchived && (spaces === undefined || namesSpace(spaces, { kind: 'work-item', container: key, containerId: id }));
 
+/** Lists the Jira fields that the rules test or take skills from, each with its path in the editor's form. */
 export const fieldUsageOf = (space: FoundSpace, rules: readonly RoutingRule[]): FieldUsage => ({
   spaces: [space],
-  used: rules.flatMap(({ name, when, skillsFrom = '' }, n) => {
+  used: rules.flatMap(({ name, when, skillsFrom = '' }, index) => {
     const id = fieldOf(skillsFrom);
-    const skills = id === undefined ? [] : [{ path: `rules[${n}].skillsFrom`, id, use: 'test' } as const];
-    const tested = fieldsInCondition(`rules[${n}].when`, when, 'test');
+    const skills = id === undefined ? [] : [{ path: `rules[${index}].skillsFrom`, id, use: 'test' } as const];
+    const tested = fieldsInCondition(`rules[${index}].when`, when, 'test');
     return [...tested.map((each) => ({ ...each, conditionOf: name })), ...skills];
   }),
 });
@@ -32,16 +35,13 @@ export async function checkReferences(
   rules: readonly RoutingRule[],
 ): Promise<DefinitionFaults> {
   const tested = approvalsTestedBy(rules);
-  const found = tested.length === 0 ? [] : await deps.approvalFacts.find(tested);
+  const definitions = tested.length === 0 ? [] : await deps.approvalFacts.find(tested);
   const checkApprovals = (field: string, { mode, when }: RoutingRule): DefinitionFaults =>
     checkQuestions(`${field}.when`, mode === 'off' ? undefined : when, (path, { fact }) => {
+      // Undefined if this part of the condition tests something other than an approval.
       const id = definitionOf(fact);
-      const problem =
-        id &&
-        problemWith(
-          space,
-          found.find((each) => each.id === id),
-        );
+      const definition = definitions.find((listed) => listed.id === id);
+      const problem = id && problemWith(space, definition);
       return faultIf(problem !== undefined, `${path}.fact`, problem ?? '');
     });
   return checkEach('rules', rules, checkApprovals);

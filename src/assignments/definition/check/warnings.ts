@@ -61,6 +61,8 @@ const PERMISSIONS: Record<RoutingPermission, string> = {
 const GAPS_WITHIN_MS = 28 * 86_400_000;
 /** The time limit for the checks. A resolver has 25 seconds, and the save still has to run afterward. */
 const CHECKS_MS = 10_000;
+/** A maximum cache age that forces a new lookup. */
+const SKIP_CACHE = 0;
 const MAX_NAMED = 3;
 const INCOMPLETE = 'Baton couldn’t finish its checks in Jira and Slack. Check again in a few minutes.';
 
@@ -88,7 +90,7 @@ export function createWarnings(deps: Deps): RoutingWarnings {
     const allowed = await assignable.filterAssignable(
       key,
       active.map(({ accountId }) => accountId),
-      occasion === 'save' ? 0 : undefined,
+      occasion === 'save' ? SKIP_CACHE : undefined,
     );
     const others = active.filter(({ accountId }) => !allowed.has(accountId));
     return textIf(
@@ -107,20 +109,23 @@ export function createWarnings(deps: Deps): RoutingWarnings {
   }
 
   async function* poolWarnings(
-    ...[draft, members, occasion]: Parameters<RoutingWarnings['findForPool']>
+    draft: PoolDraft & { readonly id?: string },
+    members: readonly AccountId[],
+    occasion: WarningOccasion,
   ): AsyncGenerator<WarningList> {
     const pool = { ...draft, active: await fetchActiveProfiles(members) };
     yield await checkDeactivated(pool);
     const unlinked = await findUnlinked(pool);
-    yield at('people', textIf(unlinked.length > 0, slackText(namesOf(unlinked))));
-    for (const id of (await pools.list()).find((each) => each.id === draft.id)?.spaces ?? []) {
+    yield warningsOn('people', textIf(unlinked.length > 0, slackText(namesOf(unlinked))));
+    const spacesUsingPool = (await pools.list()).find(({ id }) => id === draft.id)?.spaces ?? [];
+    for (const id of spacesUsingPool) {
       const space = await tables.loadSpace(id);
       if (space === undefined) continue;
       const rules = (await tables.loadRules(space)).filter((rule) =>
-        usesOf(rule).some(([, used]) => used === draft.id),
+        usesOf(rule).some(({ poolId }) => poolId === draft.id),
       );
       const skills = new Set(rules.flatMap((rule) => missingSkills(rule, pool, `the rule in ${space.key}`)));
-      yield at('people', [...skills, ...(await checkAssignable(space, pool, occasion))]);
+      yield warningsOn('people', [...skills, ...(await checkAssignable(space, pool, occasion))]);
     }
   }
 
@@ -133,25 +138,16 @@ export function createWarnings(deps: Deps): RoutingWarnings {
     ]);
     const permissions = `${plural(missing.length, 'permission', 'permissions')} ${list(missing.map((each) => PERMISSIONS[each]))}`;
     const hasLostStatus = Object.keys(statusMap).some((id) => !statuses.some((each) => each.id === id));
+    // Only a rule with `takesBack` replaces an assignee that Jira has set.
+    const isPreemptedByJira =
+      space.assigneeType === 'PROJECT_LEAD' && rules.some(({ mode, takesBack }) => mode !== 'off' && !takesBack);
+    const permissionsText = `Baton needs the ${permissions} in ${space.key}. In the permission scheme, add the role “atlassian-addons-project-access”.`;
+    const defaultAssigneeText = `Jira assigns new work items in ${space.key} to the space’s lead, so Baton doesn’t route them. In the space’s settings, under Details, set the default assignee to Unassigned.`;
+    const lostStatusText = `A mapped status no longer exists in ${space.key}. Map the status that replaced it.`;
     return [
-      ...at(
-        'space',
-        textIf(
-          missing.length > 0,
-          `Baton needs the ${permissions} in ${space.key}. In the permission scheme, add the role “atlassian-addons-project-access”.`,
-        ),
-      ),
-      ...at(
-        'space',
-        textIf(
-          space.assigneeType === 'PROJECT_LEAD' && rules.some(({ mode, takesBack }) => mode !== 'off' && !takesBack),
-          `Jira assigns new work items in ${space.key} to the space’s lead, so Baton doesn’t route them. In the space’s settings, under Details, set the default assignee to Unassigned.`,
-        ),
-      ),
-      ...at(
-        'statusMap',
-        textIf(hasLostStatus, `A mapped status no longer exists in ${space.key}. Map the status that replaced it.`),
-      ),
+      ...warningsOn('space', textIf(missing.length > 0, permissionsText)),
+      ...warningsOn('space', textIf(isPreemptedByJira, defaultAssigneeText)),
+      ...warningsOn('statusMap', textIf(hasLostStatus, lostStatusText)),
       ...unknownNames(rules, {
         dictionary: dictionary.filter(({ field, id }) => field !== 'status' || statuses.some((each) => each.id === id)),
         fields: fields.map(({ id }) => id),
@@ -201,7 +197,7 @@ export function createWarnings(deps: Deps): RoutingWarnings {
   ): AsyncGenerator<WarningList> {
     const { rules } = table;
     yield [...unreachableRules(rules, space.key), ...endlessWaits(rules)];
-    yield at(
+    yield warningsOn(
       `rules[${rules.length - 1}].mode`,
       textIf(
         rules.at(-1)?.mode === 'off',
@@ -210,27 +206,34 @@ export function createWarnings(deps: Deps): RoutingWarnings {
     );
     yield await checkSpace(space, table);
     const uses = rules.flatMap((rule, index) =>
-      usesOf(rule).map(([member, id]) => ({ rule, field: `rules[${index}]`, member, id })),
+      usesOf(rule).map((use) => ({ ...use, rule, field: `rules[${index}]` })),
     );
     for (const use of uses) {
-      const pool = await loadPoolWithMembers(use.id);
+      const pool = await loadPoolWithMembers(use.poolId);
       if (pool === undefined) continue;
-      const ofPool = uses.filter(({ id }) => id === use.id);
-      yield at(`${use.field}.skills`, missingSkills(use.rule, pool, 'the rule'));
-      if (use === ofPool[0]) yield at(`${use.field}.${use.member}`, await checkMembers(space, pool, occasion));
-      if (use === ofPool.find(({ rule, member }) => rule.strategy === 'on-call' && member === 'pool')) {
-        yield at(`${use.field}.strategy`, await checkGaps(pool, reader));
+      const usesOfPool = uses.filter(({ poolId }) => poolId === use.poolId);
+      const [firstUse] = usesOfPool;
+      const firstOnCallUse = usesOfPool.find(
+        ({ rule, property }) => rule.strategy === 'on-call' && property === 'pool',
+      );
+      yield warningsOn(`${use.field}.skills`, missingSkills(use.rule, pool, 'the rule'));
+      if (use === firstUse) yield warningsOn(`${use.field}.${use.property}`, await checkMembers(space, pool, occasion));
+      if (use === firstOnCallUse) {
+        yield warningsOn(`${use.field}.strategy`, await checkGaps(pool, reader));
       }
     }
   }
 
-  /** If a product is slow or fails, stops checking and reports that in a warning on `field`. */
+  /**
+   * The checks yield their warnings in portions. If Jira or Slack is slow or fails, this keeps the warnings found so
+   * far, and adds one on `field` that says the checks are incomplete.
+   */
   async function collect(field: string, checks: AsyncGenerator<WarningList>): Promise<WarningList> {
     const until = clock.now() + CHECKS_MS;
     const found: RoutingWarning[] = [];
     try {
-      for await (const some of checks) {
-        found.push(...some);
+      for await (const warnings of checks) {
+        found.push(...warnings);
         if (clock.now() > until) throw new TransientError('checks timed out');
       }
       return found;
@@ -242,29 +245,31 @@ export function createWarnings(deps: Deps): RoutingWarnings {
   }
 
   return {
-    findForPool: (...about) => collect('people', poolWarnings(...about)),
-    findForTable: (...about) => collect('space', tableWarnings(...about)),
+    findForPool: (...args) => collect('people', poolWarnings(...args)),
+    findForTable: (...args) => collect('space', tableWarnings(...args)),
   };
 }
 
-/** The pools that a rule gives work to, as pairs of property name and pool id. */
-const usesOf = ({ mode, pool, fallbackPool }: RoutingRule): readonly (readonly [string, string])[] =>
-  Object.entries({ pool, fallbackPool }).flatMap(([member, id]) =>
-    mode === 'off' || id === undefined ? [] : [[member, id] as const],
+/** The pools that a rule gives work to. `property` is `pool` or `fallbackPool`. */
+function usesOf({ mode, pool, fallbackPool }: RoutingRule): readonly { property: string; poolId: string }[] {
+  if (mode === 'off') return [];
+  return Object.entries({ pool, fallbackPool }).flatMap(([property, poolId]) =>
+    poolId === undefined ? [] : [{ property, poolId }],
   );
+}
 
 function missingSkills({ skills }: RoutingRule, { name, people, active }: PoolWithMembers, rule: string): Texts {
   if (skills.length === 0) return [];
-  const held = people
+  const skillSets = people
     .filter(({ id }) => active.some(({ accountId }) => accountId === id))
     .map((person) => new Set(person.skills.map(nameKey)));
-  const isHeld = (wanted: Texts): boolean => {
+  const someoneHasAll = (wanted: Texts): boolean => {
     const keys = wanted.map(nameKey);
-    return held.some((own) => keys.every((key) => own.has(key)));
+    return skillSets.some((skillSet) => keys.every((key) => skillSet.has(key)));
   };
-  const unknown = skills.find((skill) => !isHeld([skill]));
+  const unknown = skills.find((skill) => !someoneHasAll([skill]));
   const lack = unknown === undefined ? `all of ${list(skills.map((skill) => `“${skill}”`))}` : `the skill “${unknown}”`;
-  return textIf(!isHeld(skills), `Nobody in ${name} has ${lack}. Update a member’s skills, or change ${rule}.`);
+  return textIf(!someoneHasAll(skills), `Nobody in ${name} has ${lack}. Update a member’s skills, or change ${rule}.`);
 }
 
 const slackText = (whom: string): string =>
@@ -276,5 +281,5 @@ function namesOf(people: readonly Profile[]): string {
   return list(more > 1 ? [...names.slice(0, MAX_NAMED), `${more} others`] : names);
 }
 
-const textIf = (isSo: boolean, text: string): Texts => (isSo ? [text] : []);
-const at = (field: string, texts: Texts): WarningList => texts.map((text) => ({ field, text }));
+const textIf = (condition: boolean, text: string): Texts => (condition ? [text] : []);
+const warningsOn = (field: string, texts: Texts): WarningList => texts.map((text) => ({ field, text }));
