@@ -13,7 +13,10 @@ import type { Explanation, Phrase } from './contract';
 
 export type AssignmentResolvedEvent = Extract<AssignmentEvent, { type: 'assignment.resolved' }>;
 
-/** Loads the event that recorded the latest choice of assignee. */
+/**
+ * Loads the event that recorded the latest choice of assignee. `explainedAt` is its sequence number. The event is in
+ * the outbox until it is relayed, and then in the audit log.
+ */
 export async function loadLatestChoice(
   audit: Pick<Audit, 'read'>,
   { id, state: { explainedAt }, outbox }: StoredAssignment,
@@ -35,14 +38,13 @@ export function toExplanation(resolved: AssignmentResolvedEvent, reader: Reader)
     summary: [
       ...waitedText(resolved.waited),
       ...changeIn(resolved),
-      ...(resolved.occasions ?? []).flatMap((each) => occasionText(each, resolved)),
+      ...(resolved.occasions ?? []).flatMap((occasion) => occasionText(occasion, resolved)),
       ...summaryOf(resolved),
     ],
-    candidates: resolved.candidates.map((each) => ({
-      person: each[0],
-      note: noteOn(each, resolved, reader),
-      isEligible: each[3] === undefined,
-    })),
+    candidates: resolved.candidates.map((candidate) => {
+      const [person, , , exclusion] = candidate;
+      return { person, note: noteOn(candidate, resolved, reader), isEligible: exclusion === undefined };
+    }),
     source: sourceOf(resolved),
   };
 }

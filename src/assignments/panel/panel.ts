@@ -70,7 +70,7 @@ const actInput = z.object({
 
 const LISTED_OFFERS = 50;
 const NOT_ROUTED = 'Baton doesn’t route this work item, or you can’t open it.';
-const FIELDS: Partial<Record<AssignmentRefusal, string>> = {
+const FORM_FIELD_BY_REFUSAL: Partial<Record<AssignmentRefusal, string>> = {
   'reason-required': 'reason',
   'reason-too-long': 'reason',
   'same-person': 'to',
@@ -82,26 +82,23 @@ export function createPanelCalls(deps: Deps) {
   const audit = createAudit(deps);
 
   /** Undefined unless the viewer may see the work item and its space is routed. */
-  async function find(
+  async function findVisible(
     { accountId: by, place, product: via = 'jira' }: Viewer,
-    named?: string,
+    requestedId?: string,
   ): Promise<VisibleAssignment | undefined> {
-    const id = place.kind === 'work-item' ? place.id : named;
+    const id = place.kind === 'work-item' ? place.id : requestedId;
     // Sites without pools pay no REST points for the panel.
     if (id === undefined || (await pools.list()).length === 0) return undefined;
     const [workItem, stored] = await Promise.all([jira.fetchWorkItemAsUser(id), assignments.load(assignmentId(id))]);
-    const untracked = workItem && (await assignmentFromJira(workItem));
-    return (
-      untracked && {
-        state: stored?.state ?? untracked,
-        stored,
-        via,
-        actor: { by, ...(await jira.fetchWorkItemRights(id)) },
-      }
-    );
+    if (workItem === undefined) return undefined;
+    const stateFromJira = await buildUntracked(workItem);
+    if (stateFromJira === undefined) return undefined;
+    const actor = { by, ...(await jira.fetchWorkItemRights(id)) };
+    return { state: stored?.state ?? stateFromJira, stored, via, actor };
   }
 
-  async function assignmentFromJira(workItem: WorkItem): Promise<Assignment | undefined> {
+  /** Builds an assignment from the work item's fields alone. Undefined if its space isn't routed. */
+  async function buildUntracked(workItem: WorkItem): Promise<Assignment | undefined> {
     const space = await tables.loadSpace(idOf(workItem.fields.project) ?? 'none');
     return space?.isOn ? untrackedAssignment(workItem, space, clock.now()) : undefined;
   }
@@ -109,14 +106,18 @@ export function createPanelCalls(deps: Deps) {
   const buildView = async ({ state, stored, actor }: VisibleAssignment): Promise<AssignmentView> =>
     toView(state, { actor, at: clock.now(), resolved: stored && (await loadLatestChoice(audit, stored)) });
 
-  async function explain(refusal: AssignmentRefusal, state: Assignment, reader: AccountId): Promise<Answer<never>> {
+  async function explainRefusal(
+    refusal: AssignmentRefusal,
+    state: Assignment,
+    reader: AccountId,
+  ): Promise<Answer<never>> {
     const phrase = refusalText(refusal, state, reader);
     const names = await profiles.fetchByIds(accountsNamed(phrase));
     const person = (id: AccountId) => names.get(id)?.name ?? 'someone else';
     const hasTime = phrase.some((part) => typeof part === 'object' && 'at' in part);
     const zone = hasTime ? ((await resolveReaderZone(deps, reader, 'find')) ?? 'UTC') : 'UTC';
     const time = (at: number) => dayAndTime(at, zone);
-    return refused(formatPhrase(phrase, { text: (text) => text, person, time }), FIELDS[refusal]);
+    return refused(formatPhrase(phrase, { text: (text) => text, person, time }), FORM_FIELD_BY_REFUSAL[refusal]);
   }
 
   /** Checks the chosen person or pool up front, because the router checks them only after the call has returned. */
@@ -144,13 +145,13 @@ export function createPanelCalls(deps: Deps) {
   ): Promise<Answer<AssignmentView>> {
     const id = assignmentId(state.item.id);
     const caller = await rights.checkRights(subjectOf(state), actor.by, 'read-as-person');
-    if (!caller.ok) return explain(caller.error, state, actor.by);
+    if (!caller.ok) return explainRefusal(caller.error, state, actor.by);
     if (stored === undefined) await assignments.records.create(id, { correlation }, { next: state, events: [] });
     const cause = { id: `${actor.by}:${requestId}`, correlation, via };
     const handled = await commands.handle(id, { caller: caller.value, command, cause });
     if (handled.ok) return answered(await buildView({ state: handled.value.state, stored: handled.value, actor, via }));
     if (handled.error === 'not-found') return refused(NOT_ROUTED);
-    return explain(handled.error, (await assignments.load(id))?.state ?? state, actor.by);
+    return explainRefusal(handled.error, (await assignments.load(id))?.state ?? state, actor.by);
   }
 
   async function filterVisible<T extends { workItemId: string }>(items: readonly T[]): Promise<readonly T[]> {
@@ -166,7 +167,7 @@ export function createPanelCalls(deps: Deps) {
     'assignments/view': call({
       access: 'user',
       async run(_input, viewer): Promise<Answer<AssignmentView | null>> {
-        const found = await find(viewer);
+        const found = await findVisible(viewer);
         return answered(found === undefined ? null : await buildView(found));
       },
     }),
@@ -176,13 +177,13 @@ export function createPanelCalls(deps: Deps) {
       access: 'user',
       input: actInput,
       async run({ action, requestId, round, workItemId }, viewer): Promise<Answer<AssignmentView>> {
-        const found = await find(viewer, workItemId);
+        const found = await findVisible(viewer, workItemId);
         if (found === undefined) return refused(NOT_ROUTED);
         const command = { ...action, ...found.actor, round };
         const refusal = refusalOf(found.state, command);
         if (refusal === undefined) return (await checkTarget(found.state, command)) ?? act(found, command, requestId);
         // This may be a retry of a request that succeeded. Only the stored record shows that, so go ahead anyway.
-        return found.stored ? act(found, command, requestId) : explain(refusal, found.state, viewer.accountId);
+        return found.stored ? act(found, command, requestId) : explainRefusal(refusal, found.state, viewer.accountId);
       },
     }),
 
@@ -190,7 +191,7 @@ export function createPanelCalls(deps: Deps) {
     'assignments/retry-write': call({
       access: 'user',
       async run(_input, viewer): Promise<Answer<{ queued: number }>> {
-        const { stored } = (await find(viewer)) ?? {};
+        const { stored } = (await findVisible(viewer)) ?? {};
         if (stored === undefined) return refused(NOT_ROUTED);
         if (!canRetryWrite(stored.state)) return answered({ queued: 0 });
         const task = routingTask.of({ type: 'review-assignments', ids: [stored.id], reads: true, tries: 0 });
@@ -205,7 +206,9 @@ export function createPanelCalls(deps: Deps) {
       input: z._default(z.object({ workItemId }), {}),
       async run(input, viewer) {
         const listed = await pools.list();
-        const found = listed.some(({ space }) => space) ? await find(viewer, input.workItemId) : undefined;
+        // The work item's space matters only if some pool belongs to a space.
+        const hasSpacePools = listed.some(({ space }) => space);
+        const found = hasSpacePools ? await findVisible(viewer, input.workItemId) : undefined;
         return answered(
           listed
             .filter((pool) => isUsableIn(pool, found?.state.item.space))

@@ -38,6 +38,12 @@ import type { StoredAssignment } from '../store/store';
 import type { AssignmentAction, AssignmentView, OfferView, Phrase } from './contract';
 import { type AssignmentResolvedEvent, toExplanation } from './explanation';
 
+/**
+ * Turns an assignment into what one viewer sees in the work item's panel: a headline, details, a problem, and buttons.
+ * An assignment has a `search` while Baton looks for an assignee, a `write` for setting the assignee in Jira, and an
+ * `escalation` once the lead is asked. A page is an on-call offer that stays open after its time to accept.
+ */
+
 type ViewContext = {
   readonly actor: AssignmentActor;
   readonly at: Instant;
@@ -56,7 +62,9 @@ const SHADOW: Summary = {
 export function toView(state: Assignment, { actor, at, resolved }: ViewContext): AssignmentView {
   const { holder, search, write, postponed, item, explainedAt } = state;
   const phase = search?.phase;
-  const isNew = (explainedAt ?? holder ?? search) === undefined && at - item.createdAt < EVENT_DELAY_MS;
+  const isUntouched = explainedAt === undefined && holder === undefined && search === undefined;
+  const awaitsCreationEvent = isUntouched && at - item.createdAt < EVENT_DELAY_MS;
+  const phaseRound = phase !== undefined && 'round' in phase ? phase.round : undefined;
   const isShadow = resolved?.outcome === 'shadow' && search === undefined && stateOf(state) === 'unassigned';
   const reader = { id: actor.by, isInCharge: isInCharge(state, actor) };
   return {
@@ -64,11 +72,11 @@ export function toView(state: Assignment, { actor, at, resolved }: ViewContext):
     holder: holder?.id,
     offeredTo: offerOf(state)?.to,
     suggested: phase?.type === 'suggested' ? phase.to : undefined,
-    round: pageFor(state, actor.by)?.round ?? (phase !== undefined && 'round' in phase ? phase.round : undefined),
+    round: pageFor(state, actor.by)?.round ?? phaseRound,
     ...(isShadow ? SHADOW : summaryOf(state, actor)),
     problem: problemOf(state),
     canRetry: canRetryWrite(state),
-    isBusy: postponed === undefined && (isNew || phase?.type === 'due' || write?.status === 'owed'),
+    isBusy: postponed === undefined && (awaitsCreationEvent || phase?.type === 'due' || write?.status === 'owed'),
     isSearching: search !== undefined,
     actions: actionsOf(state, actor),
     explanation: resolved !== undefined && isCurrent(resolved, state) ? toExplanation(resolved, reader) : undefined,
@@ -83,7 +91,7 @@ function isCurrent({ outcome, to }: AssignmentResolvedEvent, state: Assignment):
 }
 
 function summaryOf(state: Assignment, actor: AssignmentActor): Summary {
-  const { closed, search, holder, withdrawn, write } = state;
+  const { closed, search, holder } = state;
   if (closed !== undefined) {
     const details = holder ? [phrase`${{ person: holder.id }} was the assignee.`] : [];
     return { headline: ['Closed'], details, repeatsJira: true };
@@ -95,9 +103,7 @@ function summaryOf(state: Assignment, actor: AssignmentActor): Summary {
       details: [...details, ...pagedLines(state, actor), ...reassignmentLines(assignmentCardOf(state, actor.by))],
     };
   }
-  const notes = [withdrawn && WITHDRAWN[withdrawn], write?.status === 'owed' ? 'Updating Jira…' : undefined].flatMap(
-    (note) => (note ? [[note]] : []),
-  );
+  const notes = statusNotes(state);
   if (holder !== undefined) {
     const headline =
       holder.id === actor.by ? ['You’re the assignee'] : phrase`${{ person: holder.id }} is the assignee`;
@@ -108,6 +114,14 @@ function summaryOf(state: Assignment, actor: AssignmentActor): Summary {
   return { headline: ['No assignee'], details, repeatsJira: details.length === 0 };
 }
 
+function statusNotes({ withdrawn, write }: Assignment): readonly Phrase[] {
+  const notes: Phrase[] = [];
+  const withdrawalText = withdrawn && WITHDRAWAL_TEXTS[withdrawn];
+  if (withdrawalText) notes.push([withdrawalText]);
+  if (write?.status === 'owed') notes.push(['Updating Jira…']);
+  return notes;
+}
+
 function releaseLines(state: Assignment): readonly Phrase[] {
   const { released } = state;
   if (released === undefined) return [];
@@ -116,9 +130,9 @@ function releaseLines(state: Assignment): readonly Phrase[] {
 
 function pagedLines(state: Assignment, { by }: AssignmentActor): readonly Phrase[] {
   const people = pagesIn(state).map(({ to }): Phrase => [to === by ? 'you' : { person: to }]);
-  return people.length === 0
-    ? []
-    : [phrase`Still offered to ${joinPhrases(people, people.length === 2 ? ' and ' : ', ')}.`];
+  if (people.length === 0) return [];
+  const separator = people.length === 2 ? ' and ' : ', ';
+  return [phrase`Still offered to ${joinPhrases(people, separator)}.`];
 }
 
 function progressNotes(state: Assignment): readonly Phrase[] {
@@ -172,7 +186,7 @@ const youOr = (person: AssignmentActor['by'], reader: AssignmentActor['by']) =>
   person === reader ? 'you' : { person };
 
 function offerSummary(offer: Offer, reader: AssignmentActor['by'], pool: string | undefined): Summary {
-  const { to, until, isResting } = offer;
+  const { to, until, isResting: isOffDuty } = offer;
   const notes = shiftEndNotes(offer, reader);
   if (to === reader)
     return {
@@ -183,8 +197,8 @@ function offerSummary(offer: Offer, reader: AssignmentActor['by'], pool: string 
     headline: phrase`Waiting for ${{ person: to }} to accept`,
     details: [
       ...(pool === undefined ? [] : [[pool]]),
-      phrase`Until ${{ at: until }}${isResting ? ', or until a colleague can take it' : ''}`,
-      ...(isResting ? [] : notes),
+      phrase`Until ${{ at: until }}${isOffDuty ? ', or until a colleague can take it' : ''}`,
+      ...(isOffDuty ? [] : notes),
     ],
   };
 }
@@ -207,7 +221,7 @@ function originOf({ id, how, by, since }: Holder): Phrase {
   }
 }
 
-const WITHDRAWN: Partial<Record<Withdrawal, string>> = {
+const WITHDRAWAL_TEXTS: Partial<Record<Withdrawal, string>> = {
   'no-rule': 'No routing rule is turned on for this work item.',
   'not-licensed': 'Baton’s license has ended, so it routes no new work. A Jira admin can renew it.',
   'not-accepted': 'The hand-over wasn’t accepted.',
@@ -231,13 +245,16 @@ function problemOf(state: Assignment): Phrase | undefined {
 /** A placeholder for the person whom the lead has yet to choose. */
 const PLACEHOLDER = toAccountId('anyone');
 
+/** Tries each likely action as a command, and offers those that would be accepted, or that only lack a reason. */
 function actionsOf(state: Assignment, actor: AssignmentActor): AssignmentView['actions'] {
   return likelyActions(state, actor).flatMap((type) => {
     const refusal = refusalOf(state, type === 'assign' ? { ...actor, type, to: PLACEHOLDER } : { ...actor, type });
-    return refusal === undefined || refusal === 'reason-required' ? [{ type, needsReason: refusal !== undefined }] : [];
+    const needsReason = refusal === 'reason-required';
+    return refusal === undefined || needsReason ? [{ type, needsReason }] : [];
   });
 }
 
+/** The actions that suit the situation, the most likely first, whether or not the viewer may take them. */
 function likelyActions(state: Assignment, { by }: AssignmentActor): readonly AssignmentAction['type'][] {
   const { holder, search, escalation } = state;
   if (isOfferedTo(state, by)) return escalation ? ['accept', 'reassign', 'assign'] : ['accept', 'reassign'];
@@ -249,7 +266,10 @@ function likelyActions(state: Assignment, { by }: AssignmentActor): readonly Ass
   return ['hand-over', 'take-over', 'assign', 'reassign', 'route-again'];
 }
 
-/** Offers only what the viewer may do without any rights in Jira, because checking those costs 7 REST points. */
+/**
+ * Offers only what the viewer may do without any rights in Jira, because checking those costs 7 REST points.
+ * `isUnchecked` marks the parts in which an admin would get more.
+ */
 export function uncheckedView(
   state: Assignment,
   by: AccountId,
@@ -270,9 +290,11 @@ export function untrackedAssignment(workItem: WorkItem, space: RoutedSpace, at: 
   return { ...next, closed: next.item.progress === 'closed' ? { at } : undefined };
 }
 
-/** A page has no deadline of its own: the work has been due since paging began. */
+/** The open offer, if there is one, as My work lists it. */
 export function toOffer({ state }: StoredAssignment, reader: AccountId): readonly OfferView[] {
-  const [page, paging] = [pageFor(state, reader), state.search?.paging];
+  const page = pageFor(state, reader);
+  const paging = state.search?.paging;
+  // A page has no deadline of its own: the work has been due since paging began.
   const offer = page && paging ? { ...page, until: paging.since } : offerOf(state);
   const { id: workItemId, key, title, url } = subjectOf(state);
   if (offer === undefined) return [];

@@ -20,7 +20,10 @@ type Deps = Pick<Ports, 'store' | 'clock'> & {
   tables: Pick<Tables, 'loadSpace'>;
 };
 
-/** `loadSpace` is set if the work item's space is routed, and `view` if Baton also has a record of the work item. */
+/**
+ * `content` is what a poll compares to notice a change. `space` is set if the work item's space is routed, and `view`
+ * if Baton also has a record of the work item.
+ */
 type PanelSnapshot = ViewSnapshot & { readonly space?: RoutedSpace; readonly view?: AssignmentView };
 
 const NOT_ROUTED: PanelSnapshot = { content: null };
@@ -35,12 +38,12 @@ export function createWatch(
   const { clock, assignments, queries, pools, tables } = deps;
   const audit = createAudit(deps);
 
-  async function read(viewer: AccountId, { id, containerId: spaceId }: LocatedSubject): Promise<PanelSnapshot> {
+  async function loadSnapshot(viewer: AccountId, { id, containerId: spaceId }: LocatedSubject): Promise<PanelSnapshot> {
     if (spaceId === undefined) return NOT_ROUTED;
     const space = await tables.loadSpace(spaceId);
     if (!space?.isOn) return NOT_ROUTED;
-    const [listed, stored] = await Promise.all([pools.list(), assignments.load(assignmentId(id))]);
-    if (listed.length === 0) return NOT_ROUTED;
+    const [listedPools, stored] = await Promise.all([pools.list(), assignments.load(assignmentId(id))]);
+    if (listedPools.length === 0) return NOT_ROUTED;
     const [{ uncheckedView }, { loadLatestChoice }] = await Promise.all([import('./view'), import('./explanation')]);
     const view = stored && uncheckedView(stored.state, viewer, clock.now(), await loadLatestChoice(audit, stored));
     return { content: view ?? 'untracked', expiresAt: view?.isBusy ? clock.now() + BUSY_MS : undefined, space, view };
@@ -49,13 +52,14 @@ export function createWatch(
   return {
     panelRefs: ({ projectId }, { kind }) =>
       kind === 'work-item' && projectId !== undefined ? [spaceRef(projectId)] : [],
-    loadPanelSnapshot: ({ accountId }, subject) => read(accountId, subject),
+    loadPanelSnapshot: ({ accountId }, subject) => loadSnapshot(accountId, subject),
 
     async openPanel({ accountId }, opened) {
       if (opened?.workItem === undefined) return { ...NOT_ROUTED, part: { assignment: answered(null) } };
-      const { space, view, ...snapshot } = await read(accountId, opened.subject);
-      if (space === undefined || view !== undefined)
-        return { ...snapshot, part: { assignment: answered(view ?? null) } };
+      const { space, view, ...snapshot } = await loadSnapshot(accountId, opened.subject);
+      if (view !== undefined) return { ...snapshot, part: { assignment: answered(view) } };
+      if (space === undefined) return { ...snapshot, part: { assignment: answered(null) } };
+      // The space is routed, but Baton has no record of the work item, so the view is built from Jira's fields.
       const { uncheckedView, untrackedAssignment } = await import('./view');
       const untracked = uncheckedView(untrackedAssignment(opened.workItem, space, clock.now()), accountId, clock.now());
       return { ...snapshot, part: { assignment: answered({ ...untracked, isUntracked: true }) } };
