@@ -36,23 +36,24 @@ export function createPersonPage(services: AssignmentServices): PersonReferences
     ]);
     const all = [...offered, ...held].map(({ state }) => state);
     const listed = all.slice(0, MAX_LISTED);
-    const shown = await fetchVisibleSubjects(createViewerNames(services), listed.map(subjectOf));
-    const items = listed.map((each) => ({
-      id: each.item.id,
-      subject: shown(subjectOf(each)),
-      pool: each.routing?.poolName,
-      isOffer: isOfferedTo(each, person),
+    const toVisibleSubject = await fetchVisibleSubjects(createViewerNames(services), listed.map(subjectOf));
+    const items = listed.map((assignment) => ({
+      id: assignment.item.id,
+      subject: toVisibleSubject(subjectOf(assignment)),
+      pool: assignment.routing?.poolName,
+      isOffer: isOfferedTo(assignment, person),
     }));
     return { items, more: all.length - listed.length, moved };
   }
 
+  /** Counts the work items that were recently taken from the person because their account was deactivated. */
   async function countMovedWork(person: AccountId): Promise<AssignedWorkView['moved']> {
     const latest = { index: 'by-person', partition: [person], descending: true, limit: LATEST_ENTRIES } as const;
-    const taken = (await createAudit(services).loadPage(latest)).entries.filter(
+    const removals = (await createAudit(services).loadPage(latest)).entries.filter(
       ({ event }) => event.type === 'assignment.rejected' && event.because === 'inactive',
     );
-    const [last] = taken;
-    return last && { count: new Set(taken.map(({ record }) => record)).size, at: last.at };
+    const [last] = removals;
+    return last && { count: new Set(removals.map(({ record }) => record)).size, at: last.at };
   }
 
   return {

@@ -12,16 +12,32 @@ import { MAX_MEMBERS } from '../schema/limits';
 import type { Pool, PoolDraft } from '../schema/pool-schema';
 import type { AssignmentServices } from '../services';
 
+/** A maximum cache age that forces a new lookup. */
+const SKIP_CACHE = 0;
 const MAX_CONCURRENT = 4;
 
+/** Whether the person is the lead, or a member who was added by name rather than through a group. */
 const namesPerson = (pool: Pool, person: AccountId): boolean =>
   pool.lead === person || namedEntryOf(pool, person) !== undefined;
 
-/** Replaces a person in pools and in their rotations. Assigned work follows the routing rules, and isn't a place. */
+/**
+ * The assignments' part of "Replace everywhere", which gives the places of one person (`from`) to another (`to`). A
+ * place is a pool or its rotation; assigned work follows the routing rules instead. The result 'gone' means that `from`
+ * no longer has the place. Undefined means that another write came first, so `retryOnConflict` tries again.
+ */
 export function createAssignmentReplacers(services: AssignmentServices): readonly Replacer[] {
-  const { clock, correlation, pools, personReferences, tables, assignable, assignments, changes } = services;
+  const {
+    clock,
+    correlation,
+    pools,
+    personReferences,
+    tables,
+    assignable,
+    assignments,
+    changes: scheduleChanges,
+  } = services;
 
-  const findAs =
+  const finderForRoles =
     (...wanted: readonly PoolRole[]): Replacer['find'] =>
     async (person) => ({
       places: (await personReferences.findPools(person))
@@ -38,11 +54,14 @@ export function createAssignmentReplacers(services: AssignmentServices): readonl
     draft: PoolDraft,
     person: AccountId,
   ): Promise<ReplacementObstacle | undefined> {
+    // Members from groups always stay. Those added by name stay if the draft still names them.
     const staying = pool.members.filter(({ id }) => !namedEntryOf(pool, id) || namedEntryOf(draft, id));
     if (!isMember(pool, person) && staying.length >= MAX_MEMBERS) return 'full';
-    const used = (await pools.list()).find(({ id }) => id === pool.id)?.spaces ?? [];
-    const spaces = used.length === 0 ? [] : (await tables.loadSpaces()).filter(({ id }) => used.includes(id));
-    const found = await inParallel(MAX_CONCURRENT, spaces, ({ key }) => assignable.filterAssignable(key, [person], 0));
+    const spaceIds = (await pools.list()).find(({ id }) => id === pool.id)?.spaces ?? [];
+    const spaces = spaceIds.length === 0 ? [] : (await tables.loadSpaces()).filter(({ id }) => spaceIds.includes(id));
+    const found = await inParallel(MAX_CONCURRENT, spaces, ({ key }) =>
+      assignable.filterAssignable(key, [person], SKIP_CACHE),
+    );
     return spaces.length === 0 || found.some((each) => each.has(person)) ? undefined : 'no-access';
   }
 
@@ -50,19 +69,23 @@ export function createAssignmentReplacers(services: AssignmentServices): readonl
   async function save({ pool, revision }: StoredPool, draft: PoolDraft, by: AccountId): Promise<boolean> {
     const found = await pools.fetchMembers(draft);
     // Groups over the size limit are only partly read, so the pool keeps its existing members from those groups.
-    const kept = pool.members.flatMap(({ id }) => (namedEntryOf(pool, id) ? [] : [id]));
+    const groupMembers = pool.members.flatMap(({ id }) => (namedEntryOf(pool, id) ? [] : [id]));
     const named = draft.people.flatMap(({ id, viaGroup }) => (viaGroup ? [] : [id]));
-    const members = found ?? [...new Set([...named, ...kept])];
+    const members = found ?? [...new Set([...named, ...groupMembers])];
     return (await pools.save({ draft, members, by, opened: { id: pool.id, revision } })).ok;
   }
 
-  /** Also called when a step is repeated, because the first attempt may have died after its save. */
-  async function wake(pool: string): Promise<'replaced'> {
+  /**
+   * Has the pool's work and schedule reviewed. A retry does this too, because the first attempt may have died after its
+   * save.
+   */
+  async function finishReplacement(pool: string): Promise<'replaced'> {
     await assignments.queueReview({ pool });
-    await changes.refresh(pool);
+    await scheduleChanges.refresh(pool);
     return 'replaced';
   }
 
+  /** The new person must be able to take work only if they replace a member, and not if they just become the lead. */
   const findObstacleInPool = (pool: Pool, { from, to }: Pick<Replacement, 'from' | 'to'>) =>
     namedEntryOf(pool, from) && findObstacleToWork(pool, withReplacedMember(pool, { from, to }), to);
 
@@ -70,14 +93,19 @@ export function createAssignmentReplacers(services: AssignmentServices): readonl
     const stored = await pools.find(id);
     if (stored === undefined) return 'gone';
     const { pool } = stored;
-    if (!namesPerson(pool, replacement.from)) return namesPerson(pool, replacement.to) ? wake(id) : 'gone';
+    if (!namesPerson(pool, replacement.from)) {
+      const isAlreadyReplaced = namesPerson(pool, replacement.to);
+      return isAlreadyReplaced ? finishReplacement(id) : 'gone';
+    }
     const obstacle = await findObstacleInPool(pool, replacement);
     if (obstacle !== undefined) return obstacle;
-    return (await save(stored, withReplacedMember(pool, replacement), replacement.by)) ? wake(id) : undefined;
+    return (await save(stored, withReplacedMember(pool, replacement), replacement.by))
+      ? finishReplacement(id)
+      : undefined;
   }
 
   async function findObstacleInRotation(pool: Pool, swap: Pick<Replacement, 'from' | 'to'>) {
-    const schedule = await changes.load(pool.id);
+    const schedule = await scheduleChanges.load(pool.id);
     if (!isScheduled(schedule, swap.from, clock.now())) return 'gone';
     if (wouldServeTwice(schedule, swap, clock.now())) return 'has-place';
     return findObstacleToWork(pool, withMember(pool, swap.to), swap.to);
@@ -87,24 +115,29 @@ export function createAssignmentReplacers(services: AssignmentServices): readonl
     const stored = await pools.find(id);
     if (stored === undefined) return 'gone';
     const obstacle = await findObstacleInRotation(stored.pool, replacement);
-    if (obstacle !== 'gone') return obstacle ?? passShiftsOn(stored, replacement);
-    return isScheduled(await changes.load(id), replacement.to, clock.now()) ? wake(id) : 'gone';
+    if (obstacle === undefined) return passShiftsOn(stored, replacement);
+    if (obstacle !== 'gone') return obstacle;
+    const isAlreadyReplaced = isScheduled(await scheduleChanges.load(id), replacement.to, clock.now());
+    return isAlreadyReplaced ? finishReplacement(id) : 'gone';
   }
 
   /** Only a member can be on call, so the new person joins the pool first. */
-  async function passShiftsOn(stored: StoredPool, { id, ...about }: Replacement): Promise<PlaceResult | undefined> {
+  async function passShiftsOn(stored: StoredPool, { id, ...handover }: Replacement): Promise<PlaceResult | undefined> {
     const { pool } = stored;
-    const { to, by } = about;
-    if (!isMember(pool, to) && !(await save(stored, withMember(pool, to), by))) return undefined;
-    const applied = await changes.handle(pool.id, { type: 'replace-person', ...about }, { id, correlation });
-    if (applied.ok) return wake(pool.id);
+    const { to, by } = handover;
+    if (!isMember(pool, to)) {
+      const hasJoined = await save(stored, withMember(pool, to), by);
+      if (!hasJoined) return undefined;
+    }
+    const applied = await scheduleChanges.handle(pool.id, { type: 'replace-person', ...handover }, { id, correlation });
+    if (applied.ok) return finishReplacement(pool.id);
     // Anything else means that the pool or its schedule has just changed.
     return applied.error === 'inactive' || applied.error === 'account-unknown' ? 'failed' : undefined;
   }
 
   const pool: Replacer = {
     kind: 'pool',
-    find: findAs('lead', 'member'),
+    find: finderForRoles('lead', 'member'),
     findNames,
     async check(id, handover) {
       const { from, to } = handover;
@@ -124,7 +157,7 @@ export function createAssignmentReplacers(services: AssignmentServices): readonl
 
   const rotation: Replacer = {
     kind: 'rotation',
-    find: findAs('rotation', 'shifts'),
+    find: finderForRoles('rotation', 'shifts'),
     findNames,
     async check(id, handover) {
       const place = (await personReferences.findPools(handover.from)).find((each) => each.pool.id === id);
