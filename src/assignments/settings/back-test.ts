@@ -35,7 +35,9 @@ const OBSTACLES: Partial<Record<RoutingObstacle, string>> = {
 type Space = Pick<RoutedSpace, 'id' | 'key' | 'siteUrl' | 'statusMap'>;
 type Table = {
   readonly rules: readonly RoutingRule[];
+  /** Returns the indexes of the rules that match, in order. */
   readonly matches: ReturnType<typeof compileMatcher>;
+  /** Returns the match that the router would act on, if there is one. */
   readonly matchOf: ReturnType<typeof compileTable>;
 };
 /** `isHeld` means that a rule says "not yet" to the work item, so that no one would get it. */
@@ -61,27 +63,32 @@ export async function runBackTest(
     const approvals = tested.length === 0 || isLate() ? [] : await deps.approvalFacts.on(item.id, tested);
     return matchAtRoutingTime(item, approvals, { ...space, statusMap }, table);
   });
-  const used = [...new Set(items.flatMap(({ match }) => (match ? poolsIn(match) : [])))];
+  const usedPools = [...new Set(items.flatMap(({ match }) => (match ? poolsIn(match) : [])))];
   const teams = new Map(
-    await inParallel(MAX_CONCURRENT, used, async (id) => [id, await loadTeam(deps, id, space.key)] as const),
+    await inParallel(MAX_CONCURRENT, usedPools, async (id) => [id, await loadTeam(deps, id, space.key)] as const),
   );
 
+  // Once the time is up, the replay gets no more teams, so that it ends quickly.
   const outcomes = replay(inWeekBefore(items, deps.clock.now()), (pool, at) =>
     isLate() ? undefined : teams.get(pool)?.(at),
   );
   if (isLate()) return refused('The test took too long. Try again, or turn off some rules in the draft.');
   const results = items.map(({ id, match, isHeld, shown }): BackTestItem => {
     const { to, obstacle } = outcomes.get(id) ?? {};
+    const keepsAssignee = !match && !isHeld;
     return {
       ...shown,
-      after: match || isHeld ? to : shown.before,
+      after: keepsAssignee ? shown.before : to,
       obstacle: obstacle && (OBSTACLES[obstacle] ?? 'Nobody can take it'),
     };
   });
   return answered(summarize(results, rules));
 }
 
-/** Today's schedules say little about the past, so a replay starts in the week before `end`, on the same weekday. */
+/**
+ * Today's schedules say little about the past, so this moves all work items forward by whole weeks, until the oldest
+ * falls in the week before `end`. Returns them oldest first.
+ */
 export function inWeekBefore(newestFirst: readonly PastItem[], end: Instant): readonly PastItem[] {
   const ageMs = end - Math.min(...newestFirst.map(({ createdAt }) => createdAt));
   const shiftMs = Math.floor(ageMs / WEEK_MS) * WEEK_MS;
@@ -118,23 +125,30 @@ function matchAtRoutingTime(
   const { id, key, fields, history = { isComplete: true, changes: [] } } = item;
   const url = new URL(`/browse/${key}`, space.siteUrl).href;
   const today = toItemFacts(item);
-  const past = workItemHistory({ fields, history }, today.facts).flatMap((each) =>
-    each.facts ? [{ facts: each.facts, until: each.at }] : [],
+  // The work item's earlier states, the newest first. Each lasted `until` the change that ended it.
+  const pastStates = workItemHistory({ fields, history }, today.facts).flatMap((change) =>
+    change.facts ? [{ facts: change.facts, until: change.at }] : [],
   );
   const { title, assignee, progress, createdAt, updatedAt } = toReportedItem(item, space);
-  const toTested = (state: ItemFacts['facts']) =>
+  const withSpaceAndApprovals = (state: ItemFacts['facts']) =>
     withApprovals({ ...state, project: [space.key], 'id:project': [space.id] }, approvals);
-  function isReady(state: (typeof past)[number]): boolean {
-    const { notYet, waitSeconds = 0 } = rules[matches(toTested(state.facts))[0] ?? -1] ?? {};
+  const ruleAt = (index: number | undefined): RoutingRule | undefined =>
+    index === undefined ? undefined : rules[index];
+  function isRoutable(state: (typeof pastStates)[number]): boolean {
+    const [firstMatch] = matches(withSpaceAndApprovals(state.facts));
+    const { notYet, waitSeconds = 0 } = ruleAt(firstMatch) ?? {};
     return !notYet && state.until >= createdAt + waitSeconds * 1_000;
   }
-  const facts = toTested(past.findLast(isReady)?.facts ?? today.facts);
+
+  const earliestRoutable = pastStates.findLast(isRoutable);
+  const facts = withSpaceAndApprovals(earliestRoutable?.facts ?? today.facts);
   const [reporter] = (facts['field:reporter'] ?? []).map(toAccountId);
   const match = matchOf({ facts, reporter });
-  const atCreation = past.at(-1)?.facts ?? today.facts;
+  const atCreation = pastStates.at(-1)?.facts ?? today.facts;
+  // Work that was created with an assignee isn't routed, unless its rule replaces assignees (`takesBack`).
   const isChosenByHand = Boolean(atCreation['field:assignee']?.length) && !match?.rule.takesBack;
   const [rule] = matches(facts);
-  const isHeld = !isChosenByHand && rules[rule ?? -1]?.notYet === true;
+  const isHeld = !isChosenByHand && ruleAt(rule)?.notYet === true;
   const closedAt = Date.parse(String(fields.resolutiondate)) || updatedAt;
   return {
     id,
@@ -183,8 +197,8 @@ export async function buildTestTeam(
 }
 
 function summarize(results: readonly BackTestItem[], rules: readonly RoutingRule[]): BackTestView {
-  const count = (member: keyof BackTestItem, value: string | number): number =>
-    results.filter((each) => each[member] === value).length;
+  const count = (property: keyof BackTestItem, value: string | number): number =>
+    results.filter((each) => each[property] === value).length;
   const ids = new Set(results.flatMap(({ before, after }) => [before ?? [], after ?? []].flat()));
   const people = [...ids].map((id) => ({ id, before: count('before', id), after: count('after', id) }));
   return {

@@ -22,6 +22,7 @@ import type { RuleCounts } from './contract';
 
 export type SettingsCaller = { readonly accountId: AccountId };
 
+/** The services that the editors of pools and routing rules share. */
 export type SettingsDeps = Pick<Ports, 'store' | 'clock' | 'ids'> & {
   jira: Pick<
     Jira,
@@ -48,6 +49,7 @@ export type SettingsDeps = Pick<Ports, 'store' | 'clock' | 'ids'> & {
   tables: Tables;
   assignable: AssignabilityCheck;
   schedules: Schedules;
+  /** Changes on-call schedules. */
   changes: Pick<ScheduleChanges, 'stage' | 'handle' | 'refresh'>;
   metrics: { loadRuleCounts(space: string): Promise<RuleCounts> };
   warnings: RoutingWarnings;

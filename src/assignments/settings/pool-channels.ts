@@ -15,11 +15,12 @@ const NOT_ADMIN = refused(
  * channel.
  */
 export function createPoolChannelCalls({ routingRights, pools, connections, slack }: SettingsDeps) {
-  const mayChoose = async ({ accountId }: SettingsCaller): Promise<boolean> =>
-    (await routingRights.isAdmin()) ||
-    (await Promise.all((await pools.loadAll()).map((pool) => routingRights.mayEditPool(accountId, pool)))).includes(
-      true,
-    );
+  async function mayChoose({ accountId }: SettingsCaller): Promise<boolean> {
+    if (await routingRights.isAdmin()) return true;
+    const allPools = await pools.loadAll();
+    const mayEdit = await Promise.all(allPools.map((pool) => routingRights.mayEditPool(accountId, pool)));
+    return mayEdit.includes(true);
+  }
 
   return {
     /** Lists the default workspace first. */
@@ -48,6 +49,9 @@ export function createPoolChannelCalls({ routingRights, pools, connections, slac
       },
     }),
 
+    /**
+     * Everyone in a channel can read the titles of offered work, so members get direct messages until it is confirmed.
+     */
     'pools/confirm-channel': call({
       access: 'shared',
       input: parsedLater<{ teamId: string; channel: string }>(),

@@ -12,7 +12,8 @@ import type { SettingsCaller, SettingsDeps } from './deps';
 
 type Check = {
   readonly caller: SettingsCaller;
-  readonly present?: Pool;
+  /** The stored pool. Omitted for a new one. */
+  readonly existing?: Pool;
   /** The space that owns the pool. */
   readonly space?: Project;
   readonly occasion: WarningOccasion;
@@ -26,6 +27,9 @@ type CheckedPool = {
 export const NAME_TAKEN: DefinitionFaults = [{ field: 'name', problem: 'must differ from the names of other pools' }];
 const NOT_ACTIVE = 'must be an active user of this site. Choose someone from the list';
 
+/** A save looks everything up again. A draft is checked often, so it accepts cached answers. */
+const maxCacheAgeMs = (occasion: WarningOccasion): number | undefined => (occasion === 'save' ? 0 : undefined);
+
 /** Checks a draft against Jira and Slack. When the draft is being saved, Baton also joins its channel. */
 export async function checkPool(
   deps: SettingsDeps,
@@ -38,7 +42,7 @@ export async function checkPool(
   const channel = await checkChannel(deps, checked.value.draft, check);
   if (!channel.ok) return err([{ field: 'channel', problem: channel.error }]);
   const draft = { ...checked.value.draft, channel: channel.value };
-  const found = await deps.warnings.findForPool({ ...draft, id: check.present?.id }, members, check.occasion);
+  const found = await deps.warnings.findForPool({ ...draft, id: check.existing?.id }, members, check.occasion);
   return ok({ draft, members, warnings: [...found, ...(await unconfirmedChannelWarnings(deps, draft))] });
 }
 
@@ -49,44 +53,45 @@ export async function checkPoolInJira(
   check: Check,
 ): Promise<Result<Omit<CheckedPool, 'warnings'>, DefinitionFaults>> {
   const { pools, profiles } = deps;
-  const { present, occasion } = check;
-  const read = parsePoolDraft(input, await loadWorkingTime());
-  if (!read.ok) return read;
-  const inSpace = await checkAdditions(deps, read.value, check);
-  if (inSpace.length > 0) return err(inSpace);
-  const { name, lead, people } = read.value;
+  const { existing, occasion } = check;
+  const parsed = parsePoolDraft(input, await loadWorkingTime());
+  if (!parsed.ok) return parsed;
+  const additionFaults = await checkAdditions(deps, parsed.value, check);
+  if (additionFaults.length > 0) return err(additionFaults);
+  const { name, lead, people } = parsed.value;
   const [members, listed, active] = await Promise.all([
-    pools.fetchMembers(read.value),
+    pools.fetchMembers(parsed.value),
     pools.list(),
-    profiles.fetchActiveStatus([lead, ...people.map(({ id }) => id)], occasion === 'save' ? 0 : undefined),
+    profiles.fetchActiveStatus([lead, ...people.map(({ id }) => id)], maxCacheAgeMs(occasion)),
   ]);
   // A member who was deactivated after joining must not block other changes to the pool.
-  const isMember = (id: AccountId): boolean => present?.members.some((each) => each.id === id) === true;
+  const isMember = (id: AccountId): boolean => existing?.members.some((each) => each.id === id) === true;
   const faults = [
-    ...(listed.some((each) => each.id !== present?.id && isSameName(each.name, name)) ? NAME_TAKEN : []),
+    ...(listed.some((each) => each.id !== existing?.id && isSameName(each.name, name)) ? NAME_TAKEN : []),
     ...faultIf(!active.get(lead), 'lead', NOT_ACTIVE),
     ...checkEach('people', people, (field, { id, viaGroup }) =>
       faultIf(!(viaGroup || active.get(id) || isMember(id)), field, NOT_ACTIVE),
     ),
     ...faultIf(members?.length === 0, 'people', 'must not be empty. Add a person, or a group that has members'),
+    // `members` is undefined if there are too many to list.
     ...checkPoolSize('groups', members?.length ?? Number.POSITIVE_INFINITY),
   ];
   if (members === undefined || faults.length > 0) return err(faults);
-  return ok({ draft: { ...read.value, name: normalizeText(name) }, members });
+  return ok({ draft: { ...parsed.value, name: normalizeText(name) }, members });
 }
 
 /** A space's pool takes only people who can be assigned there, and groups whose members the editor may list. */
 async function checkAdditions(
   { jira, assignable }: SettingsDeps,
   { people, groups }: PoolDraft,
-  { space, present, occasion }: Check,
+  { space, existing, occasion }: Check,
 ): Promise<DefinitionFaults> {
   if (space === undefined) return [];
   const added = people.flatMap(({ id, viaGroup }) =>
-    viaGroup || present?.members.some((each) => each.id === id) ? [] : [id],
+    viaGroup || existing?.members.some((each) => each.id === id) ? [] : [id],
   );
-  const allowed = await assignable.filterAssignable(space.key, added, occasion === 'save' ? 0 : undefined);
-  const addsGroup = groups.some(({ id }) => !present?.groups.some((each) => each.id === id));
+  const allowed = await assignable.filterAssignable(space.key, added, maxCacheAgeMs(occasion));
+  const addsGroup = groups.some(({ id }) => !existing?.groups.some((each) => each.id === id));
   return [
     ...checkEach('people', people, (field, { id }) =>
       faultIf(added.includes(id) && !allowed.has(id), field, `must be someone who can be assigned in ${space.key}`),
@@ -113,11 +118,11 @@ async function unconfirmedChannelWarnings(
 async function checkChannel(
   { routingRights, slack, deliveryTargets }: SettingsDeps,
   { channel }: PoolDraft,
-  { caller, present, occasion }: Check,
+  { caller, existing, occasion }: Check,
 ): Promise<Result<PoolDraft['channel'], string>> {
   if (channel === undefined) return ok(undefined);
   const { id, workspace } = channel;
-  if (present?.channel?.id === id && present.channel.workspace === workspace) return ok(present.channel);
+  if (existing?.channel?.id === id && existing.channel.workspace === workspace) return ok(existing.channel);
   if (!(await routingRights.isAdmin())) {
     const found = await slack['slack/channels'](caller, { teamId: workspace, query: id });
     if (!found.ok) return err('couldn’t be checked in Slack. Try again, or ask a Jira admin');
@@ -125,10 +130,9 @@ async function checkChannel(
       return err('must be a public channel. Ask a Jira admin to choose a private one');
     }
   }
-  const target = await deliveryTargets[occasion === 'save' ? 'inspectAndJoin' : 'inspect']({
-    mode: 'channel',
-    workspace,
-    channel,
-  });
+  const delivery = { mode: 'channel', workspace, channel } as const;
+  const target = await (occasion === 'save'
+    ? deliveryTargets.inspectAndJoin(delivery)
+    : deliveryTargets.inspect(delivery));
   return target.ok ? ok({ ...channel, ...target.value.channel }) : err(target.error.problem);
 }

@@ -40,7 +40,7 @@ export async function buildPoolView(
   { pool, revision }: StoredPool,
 ): Promise<PoolView> {
   const ids = pool.members.map(({ id }) => id);
-  const [summary, rota, active, absences, time, workers, known, rules] = await Promise.all([
+  const [summary, rota, active, absences, time, workers, visibleAbsences, delegationRules] = await Promise.all([
     buildPoolSummary(deps.routingRights, caller, pool),
     deps.schedules.loadRota(pool.id),
     deps.profiles.fetchActiveStatus(ids),
@@ -53,16 +53,27 @@ export async function buildPoolView(
   const now = deps.clock.now();
   const team = teamAt({ pool, rota, active, absences, time, assignable: new Set(ids) }, now);
   const crew = { members: new Set(ids.filter((id) => active.get(id))), absences };
-  const [onCall] = availableAmong(rota?.at(now).people ?? [], crew, { from: now, until: now + 1 });
-  const isAdmin = summary.mayEdit && team.members.some(({ isAway }) => isAway) && (await deps.routingRights.isAdmin());
+  const [personOnCall] = availableAmong(rota?.at(now).people ?? [], crew, { from: now, until: now + 1 });
+  // Jira is asked for admin rights only if there is an absence to end.
+  const mayEndAnyAbsence =
+    summary.mayEdit && team.members.some(({ isAway }) => isAway) && (await deps.routingRights.isAdmin());
 
+  /**
+   * The viewer learns why a member isn't available if they may see that member's absences. An editor of the pool also
+   * sees an absence that its lead entered.
+   */
   function availabilityOf(member: Team['members'][number]): Pick<MemberView, 'status' | 'backAt' | 'mayEndAbsence'> {
     const { id } = member;
-    const entered = absenceAt(rules.get(id)?.filter((rule) => summary.mayEdit && isLeadsEntry(rule, pool)) ?? [], now);
-    const status = statusOf(member, id === onCall, known.has(id) || entered !== undefined);
+    const seesAllAbsences = visibleAbsences.has(id);
+    const leadsEntries = delegationRules.get(id)?.filter((rule) => summary.mayEdit && isLeadsEntry(rule, pool)) ?? [];
+    const absenceByLead = absenceAt(leadsEntries, now);
+    const mayKnowWhy = seesAllAbsences || absenceByLead !== undefined;
+    const status = statusOf(member, id === personOnCall, mayKnowWhy);
     if (status !== 'away') return { status };
-    const until = (known.has(id) ? absences.get(id)?.find((each) => each.until > now) : entered)?.until;
-    const mayEnd = isAdmin || entered !== undefined || id === caller.accountId;
+
+    const shownAbsence = seesAllAbsences ? absences.get(id)?.find((absence) => absence.until > now) : absenceByLead;
+    const until = shownAbsence?.until;
+    const mayEnd = mayEndAnyAbsence || absenceByLead !== undefined || id === caller.accountId;
     return { status, backAt: until === NEVER ? undefined : until, mayEndAbsence: mayEnd || undefined };
   }
 
@@ -70,7 +81,7 @@ export async function buildPoolView(
     const { id, capacity } = member;
     const { skills = [], sharePercent = 100 } = pool.people.find((each) => each.id === id) ?? {};
     const open = workers.get(id)?.open.length ?? 0;
-    return { id, skills, sharePercent, open, capacity, isOnCall: id === onCall, ...availabilityOf(member) };
+    return { id, skills, sharePercent, open, capacity, isOnCall: id === personOnCall, ...availabilityOf(member) };
   });
   // Only editors get the draft: it contains each person's working hours, which would reveal who is away.
   return { ...summary, maySee: true, version: revision, draft: summary.mayEdit ? toDraft(pool) : undefined, members };

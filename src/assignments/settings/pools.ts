@@ -32,6 +32,11 @@ const awayInput = z.object({
   until: z.nullable(z.number()),
 });
 
+/** A new pool has no `existing`, and a pool of the site has no `space` that owns it. */
+type EditTarget = { existing?: Pool; space?: Project };
+
+/** A maximum cache age that forces a new lookup. */
+const SKIP_CACHE = 0;
 const LISTED_MEMBERS = 6;
 
 const GONE = refused('This pool doesn’t exist, or it was archived.');
@@ -59,26 +64,34 @@ export function createPoolCalls(deps: SettingsDeps) {
   async function loadEditableOrNew(
     caller: SettingsCaller,
     input: z.output<typeof draftInput>,
-  ): Promise<Result<{ present?: Pool; space?: Project }, RefusedAnswer>> {
-    const stored = input.id === undefined ? undefined : await loadEditable(caller, input.id);
-    if (stored?.ok === false) return stored;
-    if (stored === undefined && !(await routingRights.isAdmin())) return err(NOT_ADMIN);
-    const present = stored?.value.pool;
-    const owner = (present ?? input).space;
-    if (owner === undefined) return ok({ present });
-    const space = await jira.fetchProject(owner);
-    return space === undefined ? err(HIDDEN) : ok({ present, space });
+  ): Promise<Result<EditTarget, RefusedAnswer>> {
+    if (input.id === undefined) {
+      return (await routingRights.isAdmin()) ? fetchOwningSpace(input.space) : err(NOT_ADMIN);
+    }
+    const stored = await loadEditable(caller, input.id);
+    if (!stored.ok) return stored;
+    const { pool } = stored.value;
+    return fetchOwningSpace(pool.space, pool);
+  }
+
+  async function fetchOwningSpace(
+    idOrKey: string | undefined,
+    existing?: Pool,
+  ): Promise<Result<EditTarget, RefusedAnswer>> {
+    if (idOrKey === undefined) return ok({ existing });
+    const space = await jira.fetchProject(idOrKey);
+    return space === undefined ? err(HIDDEN) : ok({ existing, space });
   }
 
   /** Undefined unless the caller administers the space. */
   async function findOwnSpaceId(space: string | undefined): Promise<string | undefined> {
     if (space === undefined || !(await routingRights.mayEditTable(space))) return undefined;
-    return (
-      ((await jira.fetchProject(space)) ?? (await tables.loadSpaces()).find(({ key }) => key === space))?.id ?? space
-    );
+    // If Baton can't open the space any more, its stored row still has the ID.
+    const found = (await jira.fetchProject(space)) ?? (await tables.loadSpaces()).find(({ key }) => key === space);
+    return found?.id ?? space;
   }
 
-  async function view(caller: SettingsCaller, id: string): Promise<Answer<PoolView>> {
+  async function loadView(caller: SettingsCaller, id: string): Promise<Answer<PoolView>> {
     const stored = await pools.find(id);
     if (stored === undefined) return GONE;
     const maySee =
@@ -87,7 +100,8 @@ export function createPoolCalls(deps: SettingsDeps) {
   }
 
   async function reviewAfterSave({ pool: { id, space }, revision }: StoredPool): Promise<void> {
-    if (revision > 1) await poolChanged(id);
+    const isNew = revision <= 1;
+    if (!isNew) await poolChanged(id);
     // The first review creates the schedule, which tells each new lead.
     else if (space !== undefined) await deps.changes.handle(id, { type: 'review' });
   }
@@ -117,25 +131,29 @@ export function createPoolCalls(deps: SettingsDeps) {
         { space, includesUsed = false },
         caller,
       ): Promise<Answer<{ pools: readonly PoolSummary[]; mayCreate: boolean; isSiteEmpty?: true }>> {
-        const [own, listed, stored] = await Promise.all([findOwnSpaceId(space), pools.list(), pools.loadAll()]);
-        const all = await Promise.all(
+        const [ownSpaceId, listed, stored] = await Promise.all([findOwnSpaceId(space), pools.list(), pools.loadAll()]);
+        const summaries = await Promise.all(
           stored.map(async (pool): Promise<PoolSummary> => {
             const summary = await buildPoolSummary(routingRights, caller, pool);
             const spaces = listed.find(({ id }) => id === pool.id)?.spaces ?? [];
             const maySee =
               summary.maySee ||
-              spaces.some((id) => id === own) ||
+              spaces.some((id) => id === ownSpaceId) ||
               (includesUsed && (await routingRights.isUsedByOwnSpace(pool.id)));
             const firstMembers =
-              maySee && own !== undefined ? pool.members.slice(0, LISTED_MEMBERS).map(({ id }) => id) : undefined;
+              maySee && ownSpaceId !== undefined
+                ? pool.members.slice(0, LISTED_MEMBERS).map(({ id }) => id)
+                : undefined;
             return { ...summary, maySee, firstMembers, isUnused: spaces.length === 0 || undefined };
           }),
         );
-        const shown = all.filter((pool) => (own === undefined ? pool.maySee : isUsableIn(pool, own)));
+        const shown = summaries.filter((pool) =>
+          ownSpaceId === undefined ? pool.maySee : isUsableIn(pool, ownSpaceId),
+        );
         return answered({
           pools: shown,
           mayCreate: await routingRights.isAdmin(),
-          isSiteEmpty: all.length === 0 || undefined,
+          isSiteEmpty: summaries.length === 0 || undefined,
         });
       },
     }),
@@ -144,7 +162,7 @@ export function createPoolCalls(deps: SettingsDeps) {
     'pools/get': call({
       access: 'shared',
       input: poolInput,
-      run: ({ id }, caller): Promise<Answer<PoolView>> => view(caller, id),
+      run: ({ id }, caller): Promise<Answer<PoolView>> => loadView(caller, id),
     }),
 
     'pools/check': call({
@@ -187,15 +205,15 @@ export function createPoolCalls(deps: SettingsDeps) {
       access: 'shared',
       input: poolInput,
       async run({ id }, caller) {
-        const present = await loadEditable(caller, id);
-        if (!present.ok) return present.error;
+        const editable = await loadEditable(caller, id);
+        if (!editable.ok) return editable.error;
         const archived = await pools.archive(id, caller.accountId);
         if (!archived.ok) {
           const keys = (await tables.loadSpaces())
             .filter((each) => archived.error.includes(each.id))
             .map(({ key }) => key);
           return refused(
-            `Rules in ${keys.join(', ')} use ${present.value.pool.name}. Choose another pool there first.`,
+            `Rules in ${keys.join(', ')} use ${editable.value.pool.name}. Choose another pool there first.`,
           );
         }
         await poolChanged(id);
@@ -208,17 +226,19 @@ export function createPoolCalls(deps: SettingsDeps) {
       access: 'shared',
       input: poolInput,
       async run({ id }, caller): Promise<Answer<PoolView>> {
-        const present = await loadEditable(caller, id);
-        if (!present.ok) return present.error;
-        const { pool } = present.value;
-        if (!(await pools.refresh(id)) && (await pools.fetchMembers(pool)) === undefined) return TOO_LARGE;
+        const editable = await loadEditable(caller, id);
+        if (!editable.ok) return editable.error;
+        const { pool } = editable.value;
+        const hasChanged = await pools.refresh(id);
+        // A refresh also changes nothing if the groups have too many members to list.
+        if (!hasChanged && (await pools.fetchMembers(pool)) === undefined) return TOO_LARGE;
         // Refreshes the cached profiles, which may not show a recent deactivation yet.
         await profiles.fetchByIds(
           pool.members.map((each) => each.id),
-          0,
+          SKIP_CACHE,
         );
         await poolChanged(id);
-        return view(caller, id);
+        return loadView(caller, id);
       },
     }),
 
@@ -227,12 +247,12 @@ export function createPoolCalls(deps: SettingsDeps) {
       access: 'shared',
       input: awayInput,
       async run({ id, person: who, until }, caller): Promise<Answer<PoolView>> {
-        const present = await loadEditable(caller, id);
-        if (!present.ok) return present.error;
-        const { members, name } = present.value.pool;
+        const editable = await loadEditable(caller, id);
+        if (!editable.ok) return editable.error;
+        const { members, name } = editable.value.pool;
         if (!members.some((each) => each.id === who)) return refused(`Choose a member of ${name}.`, 'person');
         const change = { who, by: caller.accountId, until: until ?? undefined };
-        return (await changeAbsence(deps, present.value.pool, change)) ?? view(caller, id);
+        return (await changeAbsence(deps, editable.value.pool, change)) ?? loadView(caller, id);
       },
     }),
   };

@@ -20,10 +20,17 @@ import type { Pools } from '../definition/pools';
 import { type PoolDraft, poolDraft } from '../schema/pool-schema';
 import { type TableDraft, tableDraft } from '../schema/table-schema';
 import type { Schedules } from '../store/schedules';
-import type { SettingsDeps } from './deps';
+import type { SettingsCaller, SettingsDeps } from './deps';
 import type { PoolCalls } from './pools';
 import type { SwitchCalls } from './switches';
 import { HIDDEN, spaceName, type TableCalls } from './tables';
+
+/**
+ * Exports and imports pools and routing rules in the site file, which holds a site's settings. `items` exports. `plan`
+ * checks one item of the file, and returns what the site has (`present`), what it would get (`wanted`), and a function
+ * that saves it. Anything added to `references.missing` blocks the item. A position is that of a routing switch: on,
+ * off, or shadow mode.
+ */
 
 type Deps = { pools: Pools; schedules: Schedules; approvalFacts: ApprovalFacts };
 
@@ -35,7 +42,7 @@ const MAX_CONCURRENT = 4;
 const OWNED_ELSEWHERE = refused(
   'A pool with this name belongs to another space, or to the site. Rename one of the two.',
 );
-const SWITCHED: Record<SwitchPosition, string> = { on: 'turned on', shadow: 'in shadow mode', off: 'turned off' };
+const POSITION_TEXTS: Record<SwitchPosition, string> = { on: 'turned on', shadow: 'in shadow mode', off: 'turned off' };
 
 const contentOf = ({
   lead,
@@ -85,12 +92,12 @@ export const poolSection = (
   },
 
   async plan({ name, value }, { caller, references }) {
-    const { position: given, space, ...draft } = parseOrThrow(exportedPool, { ...value, name }, 'pool');
+    const { position: positionInFile, space, ...draft } = parseOrThrow(exportedPool, { ...value, name }, 'pool');
     const pool = await adaptPool(draft, references);
     const listed = await findInSpace({ pools, jira }, { name, space }, references);
     if (!listed.ok) return listed;
     const { id, position: before = 'on' } = listed.value;
-    const position = given ?? before;
+    const position = positionInFile ?? before;
     const checked = await calls['pools/check'](caller, { id, pool, space });
     if (!checked.ok) return checked;
     if (checked.value.faults.length > 0) return refusedFor(checked.value.faults);
@@ -128,9 +135,10 @@ async function findInSpace(
 
 const poolNotes = (space: string | undefined, before: SwitchPosition, after: SwitchPosition): readonly string[] => [
   ...(space === undefined ? [] : [`Only ${space} can use the pool, and its admins can change it.`]),
-  ...(after === before ? [] : [`The pool is ${SWITCHED[after]}.`]),
+  ...(after === before ? [] : [`The pool is ${POSITION_TEXTS[after]}.`]),
 ];
 
+/** Matches the file's people, groups, and channel to those of this site. */
 async function adaptPool(draft: PoolDraft, references: References): Promise<PoolDraft> {
   const wanted = draft.channel && {
     mode: 'channel' as const,
@@ -162,16 +170,16 @@ export const tableSection = (
     return inParallel(MAX_CONCURRENT, unwrapAnswer(await calls['routing/spaces'](caller, {})), async ({ id }) => {
       const { space, table, statuses } = unwrapAnswer(await calls['routing/get'](caller, { space: id }));
       const definitions = await approvalFacts.find(table.rules.flatMap(({ when }) => definitionsIn(when)));
-      const known = { pool: listed, status: statuses, definition: definitions };
-      const named = translate(table, (kind, key) =>
-        known[kind].filter((each) => each.id === key).map(({ name }) => name),
+      const referable = { pool: listed, status: statuses, definition: definitions };
+      const tableWithNames = translate(table, (kind, key) =>
+        referable[kind].filter((each) => each.id === key).map(({ name }) => name),
       );
-      return { name: space.key, value: { ...named, position: positionOf(space) } };
+      return { name: space.key, value: { ...tableWithNames, position: positionOf(space) } };
     });
   },
 
   async plan({ name: space, value }, { caller, references, earlier }) {
-    const { position: given, ...named } = await references.resolvePeopleAndFields(
+    const { position: positionInFile, ...tableWithNames } = await references.resolvePeopleAndFields(
       parseOrThrow(exportedTable, value, 'routing'),
       [{ key: space }],
     );
@@ -180,57 +188,70 @@ export const tableSection = (
       references.missing.push({ kind: 'space', name: space });
       return view;
     }
-    const planned = (wanted: string) =>
+    // Items that are imported before this one may not exist yet, so their names stand in for their IDs.
+    const importedEarlier = (wanted: string) =>
       earlier.filter(({ kind }) => kind === wanted).map(({ name }) => ({ id: name, name }));
-    const known = {
-      pool: [...(await pools.list()).filter((each) => isUsableIn(each, view.value.space.id)), ...planned(POOL)],
+    const referable = {
+      pool: [...(await pools.list()).filter((each) => isUsableIn(each, view.value.space.id)), ...importedEarlier(POOL)],
       status: view.value.statuses,
-      definition: [...(await approvalFacts.list()), ...planned(DEFINITION)],
+      definition: [...(await approvalFacts.list()), ...importedEarlier(DEFINITION)],
     };
-    const dictionary = await vocabulary.fetchDraftDictionary(Object.keys(named.statusMap).length > 0 ? ['status'] : []);
-    const translated = translate(named, (kind, name) => {
+    const dictionary = await vocabulary.fetchDraftDictionary(
+      Object.keys(tableWithNames.statusMap).length > 0 ? ['status'] : [],
+    );
+    const tableWithIds = translate(tableWithNames, (kind, name) => {
       const ids = kind === 'status' ? idsNamed(dictionary, { field: kind, names: [name] }) : [];
-      const found = known[kind].filter((each) => isSameName(each.name, name) || ids.includes(each.id));
+      const found = referable[kind].filter((each) => isSameName(each.name, name) || ids.includes(each.id));
       if (found.length === 0) references.missing.push({ kind, name });
       return found.map(({ id }) => id);
     });
     const table = parseTableDraft(
-      translated,
-      known.pool.map(({ id }) => id),
+      tableWithIds,
+      referable.pool.map(({ id }) => id),
     );
     if (!table.ok) return refusedFor(table.error);
     await references.noteFieldWarnings(fieldUsageOf(view.value.space, table.value.rules));
 
     const { version } = view.value.space;
     const before = version === 0 ? undefined : positionOf(view.value.space);
-    const position = given ?? before ?? 'on';
-    const flip = (): Promise<Answer<unknown>> =>
-      calls['routing/switch'](caller, { space, isOn: position !== 'off', isShadow: position === 'shadow' });
-    const save = async (): Promise<Answer<unknown>> => {
-      // Flip the switch first, so that new rules are never live in a space that should be off or in shadow mode.
-      const stopped = version > 0 && position !== 'on' ? await flip() : undefined;
-      if (stopped?.ok === false) return stopped;
-      // The first save turns routing on, so a space that should be off starts in shadow mode.
-      const saved = await calls['routing/save'](caller, {
-        space,
-        version,
-        table: table.value,
-        isShadow: position !== 'on',
-        isImport: true,
-      });
-      return saved.ok && stopped === undefined ? flip() : saved;
-    };
+    const position = positionInFile ?? before ?? 'on';
+    const save = (): Promise<Answer<unknown>> =>
+      saveTable(calls, caller, { space, version, table: table.value, position });
     const rules = withoutIds(view.value.table.rules, mapRuleIds);
     const present = before && { ...view.value.table, rules, position: before };
-    const unscheduled = await findPoolsWithoutSchedule({ pools, schedules }, named, earlier);
+    const unscheduled = await findPoolsWithoutSchedule({ pools, schedules }, tableWithNames, earlier);
     const notes = [
-      `Routing in ${space} is ${SWITCHED[position]}.`,
+      `Routing in ${space} is ${POSITION_TEXTS[position]}.`,
       ...unscheduled.map((pool) => `${pool} needs an on-call schedule. Add one under Pools.`),
     ];
     const turnsOn = ifTurnedOn(`routing in ${space}`, before, position);
     return answered({ present, wanted: { ...table.value, position }, notes, turnsOn, save });
   },
 });
+
+/** `version` is that of the space's current rules, or 0 if it has none. */
+type TableImport = { space: string; version: number; table: TableDraft; position: SwitchPosition };
+
+/** Saves the rules and sets the switch, so that new rules are never live in a space that shouldn't be on. */
+async function saveTable(
+  calls: TableCalls,
+  caller: SettingsCaller,
+  { space, version, table, position }: TableImport,
+): Promise<Answer<unknown>> {
+  const setSwitch = (): Promise<Answer<unknown>> =>
+    calls['routing/switch'](caller, { space, isOn: position !== 'off', isShadow: position === 'shadow' });
+  // The first save turns routing on, so a space that should be off starts in shadow mode.
+  const saveRules = (): Promise<Answer<unknown>> =>
+    calls['routing/save'](caller, { space, version, table, isShadow: position !== 'on', isImport: true });
+
+  const hasRules = version > 0;
+  if (hasRules && position !== 'on') {
+    const switched = await setSwitch();
+    return switched.ok ? saveRules() : switched;
+  }
+  const saved = await saveRules();
+  return saved.ok ? setSwitch() : saved;
+}
 
 /** The names of the pools that an on-call rule uses, but that will have no schedule. */
 async function findPoolsWithoutSchedule(
@@ -239,8 +260,8 @@ async function findPoolsWithoutSchedule(
   earlier: readonly ItemName[],
 ): Promise<readonly string[]> {
   const listed = await pools.list();
-  const asked = new Set(rules.filter(({ strategy }) => strategy === 'on-call').flatMap(({ pool }) => pool ?? []));
-  const lacking = await inParallel(MAX_CONCURRENT, [...asked], async (name) => {
+  const onCallPools = new Set(rules.filter(({ strategy }) => strategy === 'on-call').flatMap(({ pool }) => pool ?? []));
+  const lacking = await inParallel(MAX_CONCURRENT, [...onCallPools], async (name) => {
     const pool = listed.find((each) => isSameName(each.name, name));
     const isComing = [SCHEDULE, SHIFTS].some((kind) => isImportedEarlier(earlier, kind, name));
     return isComing || (pool && (await schedules.loadRota(pool.id))) ? [] : [name];
@@ -251,15 +272,15 @@ async function findPoolsWithoutSchedule(
 /** Replaces IDs with names, or names with IDs. Unknown statuses are left out. */
 const translate = (
   { rules, statusMap }: TableDraft,
-  to: (kind: 'pool' | 'status' | 'definition', key: string) => readonly string[],
+  lookUp: (kind: 'pool' | 'status' | 'definition', key: string) => readonly string[],
 ): TableDraft => ({
   rules: withoutIds(rules, mapRuleIds).map((rule) => ({
     ...rule,
-    when: rule.when && mapDefinitions(rule.when, (key) => to('definition', key)[0] ?? key),
-    pool: rule.pool && (to('pool', rule.pool)[0] ?? rule.pool),
-    fallbackPool: rule.fallbackPool && to('pool', rule.fallbackPool)[0],
+    when: rule.when && mapDefinitions(rule.when, (key) => lookUp('definition', key)[0] ?? key),
+    pool: rule.pool && (lookUp('pool', rule.pool)[0] ?? rule.pool),
+    fallbackPool: rule.fallbackPool && lookUp('pool', rule.fallbackPool)[0],
   })),
   statusMap: Object.fromEntries(
-    Object.entries(statusMap).flatMap(([status, progress]) => to('status', status).map((key) => [key, progress])),
+    Object.entries(statusMap).flatMap(([status, progress]) => lookUp('status', status).map((key) => [key, progress])),
   ),
 });

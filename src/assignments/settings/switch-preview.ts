@@ -26,11 +26,14 @@ const MAX_SPACES = 5;
 const MAX_COUNTED = 500;
 const MAX_CONCURRENT = 8;
 
-/** Matches the latest work items against the rules as the router would, in each position of a switch. */
+/**
+ * Shows what the routing switch of a space or a pool would do in each position: on, off, or shadow mode, in which Baton
+ * only records whom it would choose. It matches the latest work items against the rules as the router would.
+ */
 export async function previewSwitch(deps: SwitchDeps, target: SwitchTarget): Promise<SwitchPreview> {
   const [pools, all] = await Promise.all([deps.pools.list(), deps.tables.loadSpaces()]);
-  const ids = target.kind === 'space' ? [target.id] : pools.find(({ id }) => id === target.id)?.spaces;
-  const spaces = all.filter(({ id }) => ids?.includes(id)).slice(0, MAX_SPACES);
+  const affectedSpaceIds = target.kind === 'space' ? [target.id] : pools.find(({ id }) => id === target.id)?.spaces;
+  const spaces = all.filter(({ id }) => affectedSpaceIds?.includes(id)).slice(0, MAX_SPACES);
   const samples = await inParallel(MAX_CONCURRENT, spaces, async (space): Promise<Sample> => {
     const rules = await deps.tables.loadRules(space);
     return {
@@ -59,35 +62,41 @@ export async function previewSwitch(deps: SwitchDeps, target: SwitchTarget): Pro
   };
 }
 
+/** Counts how many of the sampled work items would go to each pool, for each position of the target's switch. */
 function destinationsOf(
   samples: readonly Sample[],
   pools: Switches['pools'],
   { kind, id }: SwitchTarget,
 ): readonly RuleDestination[] {
-  const matchedIn = (position: SwitchPosition): readonly (RoutingRule | undefined)[] =>
+  function switchesWith(position: SwitchPosition, space: RoutedSpace): Switches {
+    if (kind === 'space') return { space: position, pools };
+    return { space: positionOf(space), pools: pools.map((pool) => (pool.id === id ? { ...pool, position } : pool)) };
+  }
+
+  const rulesMatchedIn = (position: SwitchPosition): readonly (RoutingRule | undefined)[] =>
     samples.flatMap(({ space, rules, items }) => {
-      const switches: Switches =
-        kind === 'space'
-          ? { space: position, pools }
-          : { space: positionOf(space), pools: pools.map((each) => (each.id === id ? { ...each, position } : each)) };
+      const switches = switchesWith(position, space);
       const match = compileTable(applySwitches(rules, switches), space.priorities);
       // Work that is waiting for an approval is counted toward its destination after approval.
       const approvals = approvalsTestedBy(rules).map((definition) => ({ definition, state: 'approved' as const }));
       return items.map((item) => match(toItemFacts({ ...item, approvals }))?.rule);
     });
 
-  const found = new Map<string, RuleDestination>();
+  const destinations = new Map<string, RuleDestination>();
   for (const position of POSITIONS.toReversed()) {
-    for (const rule of matchedIn(position)) {
-      const place = { pool: pools.find((each) => each.id === rule?.pool)?.name, isShadow: rule?.mode === 'shadow' };
-      const destination = found.get(JSON.stringify(place)) ?? { ...place, counts: { off: 0, shadow: 0, on: 0 } };
+    for (const rule of rulesMatchedIn(position)) {
+      const place = { pool: pools.find((pool) => pool.id === rule?.pool)?.name, isShadow: rule?.mode === 'shadow' };
+      const destination = destinations.get(JSON.stringify(place)) ?? { ...place, counts: { off: 0, shadow: 0, on: 0 } };
       destination.counts[position] += 1;
-      found.set(JSON.stringify(place), destination);
+      destinations.set(JSON.stringify(place), destination);
     }
   }
-  return [...found.values()];
+  return [...destinations.values()];
 }
 
+/**
+ * Loads whom shadow mode chose for the work items. `explainedAt` is the sequence of the latest choice's audit entry.
+ */
 async function loadShadowChoices(
   { store }: SwitchDeps,
   items: readonly FoundWorkItem[],

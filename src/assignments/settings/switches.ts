@@ -11,6 +11,7 @@ const id = z.string().check(z.regex(/^[\w-]{1,64}$/, 'must be an ID'));
 const target = z.object({ kind: z.enum(['space', 'pool']), id });
 const switchInput = z.object({ id, position: z.enum(POSITIONS) });
 
+/** The calls for Switches, where a Jira admin sets routing to on, off, or shadow mode for each space and pool. */
 export function createSwitchCalls(deps: SwitchDeps) {
   const { pools, tables, assignments } = deps;
   return {
@@ -19,7 +20,7 @@ export function createSwitchCalls(deps: SwitchDeps) {
       async run(): Promise<Answer<readonly SwitchView[]>> {
         const [stored, listed] = await Promise.all([tables.list(), pools.list()]);
         const spaces = stored.map(({ name, space }) => ({ id: space.id, name, position: positionOf(space) }));
-        const named = listed
+        const sortedPools = listed
           .map((each) => ({ ...each, position: each.position ?? 'on' }))
           .sort((a, b) => a.name.localeCompare(b.name, 'en'));
         return answered([
@@ -27,14 +28,14 @@ export function createSwitchCalls(deps: SwitchDeps) {
             (space): SwitchView => ({
               ...space,
               kind: 'space',
-              related: named.filter((pool) => pool.spaces.includes(space.id)),
+              related: sortedPools.filter((pool) => pool.spaces.includes(space.id)),
             }),
           ),
-          ...named.map(
-            ({ spaces: used, ...pool }): SwitchView => ({
+          ...sortedPools.map(
+            ({ spaces: spaceIds, ...pool }): SwitchView => ({
               ...pool,
               kind: 'pool',
-              related: spaces.filter((space) => used.includes(space.id)),
+              related: spaces.filter((space) => spaceIds.includes(space.id)),
             }),
           ),
         ]);
@@ -65,10 +66,13 @@ export function createSwitchCalls(deps: SwitchDeps) {
 
 export type SwitchCalls = ReturnType<typeof createSwitchCalls>;
 
-/** Deferred work belongs to no pool, so reviewing the pool would miss it. */
+/**
+ * Finds the spaces that use the pool and have a "not yet" rule. The work that such a rule holds back belongs to no
+ * pool, so reviewing the pool would miss it.
+ */
 async function findSpacesThatDefer({ pools, tables }: SwitchDeps, pool: string): Promise<readonly string[]> {
-  const using = (await pools.list()).find((each) => each.id === pool)?.spaces ?? [];
-  const found = await inParallel(1, using, async (spaceId) => {
+  const spaceIds = (await pools.list()).find((each) => each.id === pool)?.spaces ?? [];
+  const found = await inParallel(1, spaceIds, async (spaceId) => {
     const space = await tables.loadSpace(spaceId);
     const saved = space && (await tables.loadVersion(spaceId, space.tableVersion));
     return saved?.table.rules.some(({ notYet }) => notYet) ? [spaceId] : [];

@@ -58,8 +58,8 @@ type Space = Project & { readonly isHidden?: true };
 export function createTableAccess(deps: SettingsDeps) {
   const { jira, routingRights, pools, tables, vocabulary } = deps;
 
-  /** Refuses callers who don't administer the space. `loadSpace` is the ID or key of a Jira project. */
-  const inSpace =
+  /** Refuses callers who don't administer the space. `input.space` is the ID or key of a Jira project. */
+  const asSpaceAdmin =
     <Input extends { space: string }, T>(
       run: (space: Space, input: Input, caller: SettingsCaller) => Promise<Answer<T>>,
     ) =>
@@ -79,7 +79,11 @@ export function createTableAccess(deps: SettingsDeps) {
     return space && fieldUsageOf(space, (await tables.loadVersion(id, space.tableVersion)).table.rules);
   }
 
-  async function read(
+  /**
+   * Parses and checks draft rules, and adds the IDs of the names in their conditions. `newPool` is a pool that will be
+   * saved with them. An import isn't refused for problems with Jira fields, because its plan warns about them.
+   */
+  async function checkTable(
     { id, key }: Space,
     input: unknown,
     { newPool, isImport }: { newPool?: string; isImport?: boolean } = {},
@@ -88,14 +92,11 @@ export function createTableAccess(deps: SettingsDeps) {
     const poolIds = usable.map((pool) => pool.id).concat(newPool ?? []);
     const table = parseTableDraft(input, poolIds);
     if (!table.ok) return table;
-    const faults = [
-      ...(await checkReferences(deps, { id, key }, table.value.rules)),
-      ...(isImport
-        ? []
-        : await findNewFieldFaults(deps.fieldList, fieldUsageOf({ id, key }, table.value.rules), () =>
-            loadSavedUsage(id),
-          )),
-    ];
+    const faults = [...(await checkReferences(deps, { id, key }, table.value.rules))];
+    if (!isImport) {
+      const usage = fieldUsageOf({ id, key }, table.value.rules);
+      faults.push(...(await findNewFieldFaults(deps.fieldList, usage, () => loadSavedUsage(id))));
+    }
     if (faults.length > 0) return err(cutIssues(faults));
     const rules = await vocabulary.resolveDraft(table.value.rules, mapRuleIds, (await tables.loadSpace(id))?.savedBy);
     const resolved = parseTableDraft({ ...table.value, rules }, poolIds);
@@ -103,7 +104,7 @@ export function createTableAccess(deps: SettingsDeps) {
     return resolved.ok ? resolved : table;
   }
 
-  async function view(project: Space, wanted?: number): Promise<Answer<TableView>> {
+  async function loadView(project: Space, wantedVersion?: number): Promise<Answer<TableView>> {
     const { id, key, name } = project;
     const [stored, statuses] = await Promise.all([tables.loadSpace(id), jira.fetchStatuses(id)]);
     const space = {
@@ -114,7 +115,7 @@ export function createTableAccess(deps: SettingsDeps) {
       isShadow: stored?.isShadow,
       version: stored?.tableVersion ?? 0,
     };
-    const shown = wanted ?? space.version;
+    const shown = wantedVersion ?? space.version;
     if (shown > space.version) return refused(`The rules of ${key} have no version ${shown}.`, 'version');
     const proposedStatusMap = proposeStatusMap(project, statuses);
     if (shown === 0) return answered({ space, statuses, proposedStatusMap, table: { rules: [], statusMap: {} } });
@@ -122,12 +123,13 @@ export function createTableAccess(deps: SettingsDeps) {
     return answered({ space, statuses, proposedStatusMap, table: saved.table, saved: toVersionView(saved) });
   }
 
-  return { inSpace, read, view };
+  return { asSpaceAdmin, checkTable, loadView };
 }
 
+/** The calls for the editor of a space's routing rules. */
 export function createTableCalls(deps: SettingsDeps) {
   const { jira, routingRights, tables, warnings, profiles, assignments, metrics } = deps;
-  const { inSpace, read, view } = createTableAccess(deps);
+  const { asSpaceAdmin, checkTable, loadView } = createTableAccess(deps);
 
   return {
     /** Spaces that have rules. Only for Jira admins. */
@@ -142,14 +144,14 @@ export function createTableCalls(deps: SettingsDeps) {
     'routing/get': call({
       access: 'shared',
       input: getInput,
-      run: inSpace((space, input) => view(space, input.version)),
+      run: asSpaceAdmin((space, input) => loadView(space, input.version)),
     }),
 
     /** Up to 20 versions below `before`, the newest first. */
     'routing/versions': call({
       access: 'shared',
       input: versionsInput,
-      run: inSpace(
+      run: asSpaceAdmin(
         async ({ id }, { before = Number.POSITIVE_INFINITY }): Promise<Answer<readonly TableVersionView[]>> => {
           const newest = Math.min((await tables.loadSpace(id))?.tableVersion ?? 0, before - 1);
           const numbers = Array.from({ length: Math.min(PAGE_SIZE, newest) }, (_, index) => newest - index);
@@ -164,7 +166,7 @@ export function createTableCalls(deps: SettingsDeps) {
     'routing/counts': call({
       access: 'shared',
       input: spaceInput,
-      run: inSpace(async ({ id, key }, _input, { accountId }): Promise<Answer<RuleCounts>> => {
+      run: asSpaceAdmin(async ({ id, key }, _input, { accountId }): Promise<Answer<RuleCounts>> => {
         const seesAll = (await jira.mayBrowse(key, accountId)) === true && (await jira.isBrowsedAsWhole(key));
         return answered(seesAll ? await metrics.loadRuleCounts(id) : { rules: [] });
       }),
@@ -174,26 +176,25 @@ export function createTableCalls(deps: SettingsDeps) {
       access: 'shared',
       input: draftInput,
       limits,
-      run: inSpace(async (space, input, { accountId }): Promise<Answer<RoutingCheck>> => {
+      run: asSpaceAdmin(async (space, input, { accountId }): Promise<Answer<RoutingCheck>> => {
         if (space.isHidden) return answered({ faults: [], warnings: [{ field: 'space', text: HIDDEN.error }] });
-        const table = await read(space, input.table);
+        const table = await checkTable(space, input.table);
         if (!table.ok) return answered({ faults: table.error, warnings: [] });
         return answered({ faults: [], warnings: await warnings.findForTable(space, table.value, 'draft', accountId) });
       }),
     }),
 
     /**
-     * `loadVersion` is the space's version when the editor opened. The first save turns routing on, or starts shadow
-     * mode.
+     * `version` is the space's version when the editor opened. The first save turns routing on, or starts shadow mode.
      */
     'routing/save': call({
       access: 'shared',
       input: saveInput,
       limits,
-      run: inSpace(
+      run: asSpaceAdmin(
         async (project, input, { accountId: by }): Promise<Answer<TableView & Pick<RoutingCheck, 'warnings'>>> => {
           if (project.isHidden) return HIDDEN;
-          const table = await read(project, input.table, { isImport: input.isImport });
+          const table = await checkTable(project, input.table, { isImport: input.isImport });
           if (!table.ok) return refusedFor(table.error);
           // Call Jira before saving, so that a Jira failure cannot make a successful save look like a failed one.
           const [found, statuses] = await Promise.all([
@@ -212,7 +213,8 @@ export function createTableCalls(deps: SettingsDeps) {
             if (stored.error.type === 'pool-gone') return POOL_GONE;
             return refuseOlderVersion(profiles, { ...stored.error, field: 'version', viewer: by });
           }
-          // Records store the progress derived from their status, which depends on the status map.
+          // Assignments store a progress that comes from the status map. If the map has changed, `reads` has the
+          // review read their work items from Jira again.
           const isRemapped = former !== undefined && !isDeepStrictEqual(former.statusMap, table.value.statusMap);
           await assignments.queueReview({ space: project.id }, { reads: isRemapped || undefined });
           const space = toSummary(stored.value);
@@ -227,7 +229,7 @@ export function createTableCalls(deps: SettingsDeps) {
     'routing/switch': call({
       access: 'shared',
       input: switchInput,
-      run: inSpace(async ({ id, key, isHidden }, to, { accountId }): Promise<Answer<SpaceSummary>> => {
+      run: asSpaceAdmin(async ({ id, key, isHidden }, to, { accountId }): Promise<Answer<SpaceSummary>> => {
         if (isHidden && to.isOn) return HIDDEN;
         const stored = await tables.setSwitch(id, to, accountId);
         if (stored === undefined) return refused(`${key} has no rules yet. Publish rules to start routing.`);
@@ -240,16 +242,16 @@ export function createTableCalls(deps: SettingsDeps) {
     'routing/preview-switch': call({
       access: 'shared',
       input: spaceInput,
-      run: inSpace(async ({ id }) => answered(await previewSwitch(deps, { kind: 'space', id }))),
+      run: asSpaceAdmin(async ({ id }) => answered(await previewSwitch(deps, { kind: 'space', id }))),
     }),
 
     'routing/test': call({
       access: 'shared',
       input: draftInput,
       limits,
-      run: inSpace(async (space, input): Promise<Answer<BackTestView>> => {
+      run: asSpaceAdmin(async (space, input): Promise<Answer<BackTestView>> => {
         if (space.isHidden) return HIDDEN;
-        const table = await read(space, input.table);
+        const table = await checkTable(space, input.table);
         return table.ok ? runBackTest(deps, space, table.value) : refusedFor(table.error);
       }),
     }),

@@ -39,25 +39,31 @@ type Request<Input> = {
   input: Input;
   viewer: AccountId;
   mayEdit: boolean;
-  known: ReadonlySet<AccountId>;
+  /** The members whose absences the viewer may see. */
+  visibleAbsences: ReadonlySet<AccountId>;
   pool: Pool;
   schedule: Schedule;
+  /** The pool's active members and their absences. */
   crew: Crew;
   zone: Zone;
   at: Instant;
 };
 
-/** `given` is the input before it is parsed. */
-type PoolRequest<Input> = { poolId: string; given: Readonly<Record<string, unknown>>; parse: () => Input };
+/** `rawInput` is unparsed, and serves only to choose the required role. `parse` throws if it is invalid. */
+type PoolRequest<Input> = { poolId: string; rawInput: Readonly<Record<string, unknown>>; parse: () => Input };
 
 const poolInput = z.looseObject({ poolId: z.string().check(z.regex(/^[a-zA-Z0-9-]{1,60}$/)) });
 
 /** Parses a `poolId` right away, but the fields of `shape` only after the caller's role has been checked. */
-function inPool<Shape extends z.core.$ZodShape>(shape: Shape) {
+function poolRequestSchema<Shape extends z.core.$ZodShape>(shape: Shape) {
   const rest = z.object(shape);
   const schema: z.ZodMiniType = z.pipe(
     poolInput,
-    z.transform((given) => ({ poolId: given.poolId, given, parse: () => parseOrThrow(rest, given, 'schedule') })),
+    z.transform((rawInput) => ({
+      poolId: rawInput.poolId,
+      rawInput,
+      parse: () => parseOrThrow(rest, rawInput, 'schedule'),
+    })),
   );
   return schema as z.ZodMiniType<
     PoolRequest<z.output<typeof rest>>,
@@ -92,11 +98,11 @@ export function createScheduleCalls(deps: Deps) {
 
   async function hasRole(role: Role, viewer: AccountId, pool: Pool): Promise<boolean> {
     if (role === 'lead') return routingRights.mayEditPool(viewer, pool);
-    return (
-      (await routingRights.maySeePool(viewer, pool)) || (role === 'reader' && routingRights.isUsedByOwnSpace(pool.id))
-    );
+    if (await routingRights.maySeePool(viewer, pool)) return true;
+    return role === 'reader' && routingRights.isUsedByOwnSpace(pool.id);
   }
 
+  /** Builds a handler that checks the caller's role, loads the schedule, parses the input, and then calls `answer`. */
   function withRole<Input, T>(role: Role, answer: (request: Request<Input>) => Promise<Answer<T>>) {
     return async ({ poolId, parse }: PoolRequest<Input>, { accountId: viewer }: Caller): Promise<Answer<T>> => {
       const pool = await pools.load(poolId);
@@ -107,9 +113,9 @@ export function createScheduleCalls(deps: Deps) {
 
       const [schedule, crew, zones] = await Promise.all([changes.load(pool.id), changes.loadCrew(pool), loadZones()]);
       const zone = zones(schedule.timeZone);
-      const known = await routingRights.listMembersWithVisibleAbsences(viewer, pool);
+      const visibleAbsences = await routingRights.listMembersWithVisibleAbsences(viewer, pool);
       const parseAndAnswer = async () =>
-        answer({ input: parse(), viewer, mayEdit, known, pool, schedule, crew, zone, at: clock.now() });
+        answer({ input: parse(), viewer, mayEdit, visibleAbsences, pool, schedule, crew, zone, at: clock.now() });
       return parseAndAnswer().catch(toRefusal);
     };
   }
@@ -120,14 +126,15 @@ export function createScheduleCalls(deps: Deps) {
     return refuseOlderVersion(deps.profiles, { field: 'revision', version: revision, by, viewer });
   }
 
-  const change = <Input extends { requestId?: string }>(
+  /** Like `withRole`, for a call that changes the schedule: applies the command, and answers with the new view. */
+  const withCommand = <Input extends { requestId?: string }>(
     role: Role,
     commandOf: (request: Request<Input>) => ScheduleCommand | Promise<ScheduleCommand>,
   ) =>
     withRole(role, async (request: Request<Input>): Promise<Answer<ScheduleView>> => {
       const { requestId } = request.input;
-      const id = requestId === undefined ? undefined : { id: requestId, correlation };
-      const applied = await changes.handle(request.pool.id, await commandOf(request), id);
+      const cause = requestId === undefined ? undefined : { id: requestId, correlation };
+      const applied = await changes.handle(request.pool.id, await commandOf(request), cause);
       if (!applied.ok)
         return applied.error === 'changed-meanwhile' ? describeConflict(request) : refused(REFUSALS[applied.error]);
       const { state } = applied.value;
@@ -136,28 +143,35 @@ export function createScheduleCalls(deps: Deps) {
       );
     });
 
-  /** A swap is an agreement with a colleague, so it isn't the member's own. */
-  async function isOwnOverride({ poolId, given }: PoolRequest<unknown>, { accountId }: Caller): Promise<boolean> {
-    if (typeof given.id !== 'number') return false;
+  /**
+   * Whether the override puts the caller on call. One with `replaces` doesn't count, because it is part of a swap that
+   * a colleague agreed to.
+   */
+  async function isOwnOverride({ poolId, rawInput }: PoolRequest<unknown>, { accountId }: Caller): Promise<boolean> {
+    if (typeof rawInput.id !== 'number') return false;
     const { overrides } = await changes.load(poolId);
     // This also holds for an override that is gone, so that a repeated call gets its usual answer.
     return overrides
-      .filter(({ id }) => id === given.id)
+      .filter(({ id }) => id === rawInput.id)
       .every(({ person, replaces }) => person === accountId && replaces === undefined);
   }
 
   return {
     'schedule/get': call({
       access: 'shared',
-      input: inPool({}),
+      input: poolRequestSchema({}),
       run: withRole('reader', async (request) => answered(toScheduleView(request.schedule, request))),
     }),
 
     /** If `revision` is given, the save is refused when the rotation has been saved since that revision. */
     'schedule/save': call({
       access: 'shared',
-      input: inPool({ ...repeatable, rotation: parsedLater<RotationInput>(), revision: z.optional(z.number()) }),
-      run: change('lead', async ({ input, viewer: by, crew }) => {
+      input: poolRequestSchema({
+        ...repeatable,
+        rotation: parsedLater<RotationInput>(),
+        revision: z.optional(z.number()),
+      }),
+      run: withCommand('lead', async ({ input, viewer: by, crew }) => {
         // Parsed separately, so that the paths of its faults match the form's fields.
         const rotation = parseOrThrow(rotationDraft, input.rotation, 'rotation');
         throwIfAny(checkRotation(rotation, crew.members, (await loadWallClock()).isTimeZone));
@@ -167,26 +181,26 @@ export function createScheduleCalls(deps: Deps) {
 
     'schedule/override': call({
       access: 'shared',
-      input: inPool({ ...repeatable, ...span, person: account }),
+      input: poolRequestSchema({ ...repeatable, ...span, person: account }),
       run(request, caller) {
-        const role = request.given.person === caller.accountId ? 'member' : 'lead';
-        return change(role, toOverrideCommand)(request, caller);
+        const role = request.rawInput.person === caller.accountId ? 'member' : 'lead';
+        return withCommand(role, toOverrideCommand)(request, caller);
       },
     }),
 
     'schedule/remove-override': call({
       access: 'shared',
-      input: inPool({ ...repeatable, id: z.number() }),
+      input: poolRequestSchema({ ...repeatable, id: z.number() }),
       async run(request, caller) {
         const role = (await isOwnOverride(request, caller)) ? 'member' : 'lead';
-        return change(role, toRemoveCommand)(request, caller);
+        return withCommand(role, toRemoveCommand)(request, caller);
       },
     }),
 
     'schedule/request-swap': call({
       access: 'shared',
-      input: inPool({ ...repeatable, ...span, person: account, inReturn: z.optional(z.object(span)) }),
-      run: change('member', ({ input, viewer: by, crew, zone, at }) => {
+      input: poolRequestSchema({ ...repeatable, ...span, person: account, inReturn: z.optional(z.object(span)) }),
+      run: withCommand('member', ({ input, viewer: by, crew, zone, at }) => {
         const { person: to, inReturn: offered, from, until } = input;
         throwIfAny(checkMember('person', to, crew.members));
         const inReturn = offered && readSpan(offered, zone, at, 'inReturn.');
@@ -196,13 +210,13 @@ export function createScheduleCalls(deps: Deps) {
 
     'schedule/answer-swap': call({
       access: 'shared',
-      input: inPool({ ...repeatable, id: z.number(), answer: z.enum(SWAP_ANSWERS) }),
-      run: change('member', ({ input: { id, answer }, viewer: by }) => ({ type: 'answer-swap', by, id, answer })),
+      input: poolRequestSchema({ ...repeatable, id: z.number(), answer: z.enum(SWAP_ANSWERS) }),
+      run: withCommand('member', ({ input: { id, answer }, viewer: by }) => ({ type: 'answer-swap', by, id, answer })),
     }),
 
     'schedule/preview-import': call({
       access: 'shared',
-      input: inPool(calendarFile),
+      input: poolRequestSchema(calendarFile),
       run: withRole('lead', async (request) => {
         const { previewImport } = await import('./import');
         return answered(await previewImport(deps, request));
@@ -214,12 +228,12 @@ export function createScheduleCalls(deps: Deps) {
      */
     'schedule/import': call({
       access: 'shared',
-      input: inPool({
+      input: poolRequestSchema({
         ...repeatable,
         names: z.array(z.object({ name: z.string(), person: z.optional(account) })),
         ...calendarFile,
       }),
-      run: change('lead', async (request) => {
+      run: withCommand('lead', async (request) => {
         const { readImport } = await import('./import');
         return { type: 'import', by: request.viewer, ...(await readImport(deps, request)) };
       }),
@@ -227,15 +241,15 @@ export function createScheduleCalls(deps: Deps) {
 
     'schedule/remove-import': call({
       access: 'shared',
-      input: inPool(repeatable),
-      run: change('lead', ({ viewer: by }) => ({ type: 'import', by, shifts: [] })),
+      input: poolRequestSchema(repeatable),
+      run: withCommand('lead', ({ viewer: by }) => ({ type: 'import', by, shifts: [] })),
     }),
 
     /** An empty handle turns the user group off. */
     'schedule/set-user-group': call({
       access: 'shared',
-      input: inPool({ ...repeatable, handle: groupHandle }),
-      run: change('lead', async ({ input: { handle }, viewer: by, pool }) => ({
+      input: poolRequestSchema({ ...repeatable, handle: groupHandle }),
+      run: withCommand('lead', async ({ input: { handle }, viewer: by, pool }) => ({
         type: 'set-user-group',
         by,
         group: handle === '' ? undefined : await deps.userGroups.ensureGroup(pool, handle),

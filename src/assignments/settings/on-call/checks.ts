@@ -85,7 +85,9 @@ export function readSpan(span: LocalSpan, zone: Zone, at: Instant, prefix = ''):
     throwIfAny(faultIf(!isDate(date) || !TIME.test(time), prefix + edge, 'must be a date with a time'));
     return zone.instantOf(toDay(date), time);
   }
-  const [from, until, field] = [read('from'), read('until'), `${prefix}until`];
+  const from = read('from');
+  const until = read('until');
+  const field = `${prefix}until`;
   throwIfAny(faultIf(until <= from, field, 'must be later than the start'));
   throwIfAny(faultIf(until <= at, field, 'must be in the future'));
   throwIfAny(faultIf(until > daysFrom(at, LIMITS.daysAhead).until, field, 'must be within the next 12 months'));

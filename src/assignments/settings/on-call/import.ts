@@ -12,24 +12,29 @@ import type { Schedule, Shift, TimeSpan } from '../../schema/schedule-schema';
 import { checkMember, checkTimeZone, throwIfAny } from './checks';
 import type { CalendarPreview } from './contract';
 
+/**
+ * Imports on-call shifts from a calendar file. The preview lists the names in the file, the lead maps each to a member,
+ * and the import reads the file again with that mapping.
+ */
+
 type Request<Input> = { input: Input; schedule: Schedule; crew: Crew; at: Instant };
 export type ImportDeps = { jira: Pick<Jira, 'fetchEmails'>; profiles: Pick<Profiles, 'fetchByIds'> };
 
 type CalendarFile = { text: string; timeZone?: string };
 type MappedFile = CalendarFile & { names: readonly { name: string; person?: AccountId }[] };
 
-const LISTED = 20;
+const MAX_LISTED = 20;
 
 /** The preview and the import read a file in the same way, so that they find the same names. */
 async function readFile(
   { profiles }: ImportDeps,
-  { input: given, schedule, crew, at }: Request<CalendarFile>,
+  { input: file, schedule, crew, at }: Request<CalendarFile>,
 ): Promise<CalendarShifts & { timeZone: string; members: readonly KnownMember[] }> {
-  const timeZone = (schedule.layers.length === 0 ? given.timeZone : undefined) ?? schedule.timeZone;
+  const timeZone = (schedule.layers.length === 0 ? file.timeZone : undefined) ?? schedule.timeZone;
   throwIfAny(checkTimeZone(timeZone, (await loadWallClock()).isTimeZone));
   const members = [...(await profiles.fetchByIds([...crew.members]))].map(([id, { name }]) => ({ id, name }));
   const namesMember = (title: string): boolean => memberNamed(title, members) !== undefined;
-  return { ...readCalendar(given.text, { timeZone, at, namesMember }), timeZone, members };
+  return { ...readCalendar(file.text, { timeZone, at, namesMember }), timeZone, members };
 }
 
 export async function previewImport(deps: ImportDeps, request: Request<CalendarFile>): Promise<CalendarPreview> {
@@ -37,17 +42,17 @@ export async function previewImport(deps: ImportDeps, request: Request<CalendarF
   const hasAddresses = shifts.some(({ name }) => name.includes('@'));
   const emails = hasAddresses ? await deps.jira.fetchEmails([...request.crew.members]) : undefined;
   const members = named.map((member) => ({ ...member, email: emails?.get(member.id) }));
-  const firsts = shifts.filter((shift) => shifts.find(({ name }) => name === shift.name) === shift);
+  const firstShiftPerName = shifts.filter((shift) => shifts.find(({ name }) => name === shift.name) === shift);
   const overlaps = overlapsIn(shifts);
   return {
-    names: firsts.map(({ name, ...first }) => ({
+    names: firstShiftPerName.map(({ name, ...first }) => ({
       name,
       first,
       shifts: shifts.filter((each) => each.name === name).length,
       person: memberNamed(name, members),
     })),
-    skipped: { first: skipped.slice(0, LISTED), count: skipped.length },
-    overlaps: { first: overlaps.slice(0, LISTED), count: overlaps.length },
+    skipped: { first: skipped.slice(0, MAX_LISTED), count: skipped.length },
+    overlaps: { first: overlaps.slice(0, MAX_LISTED), count: overlaps.length },
     past,
     months,
   };

@@ -23,6 +23,12 @@ import { SHIFTS } from '../site-file';
 import { checkTimeZone, throwIfAny } from './checks';
 import { findCrew } from './site-file';
 
+/**
+ * Exports and imports the dated parts of on-call schedules in the site file, which holds a site's settings. `items`
+ * exports. `plan` checks one item of the file, and returns what the site has (`present`), what it would get (`wanted`),
+ * and a function that saves it.
+ */
+
 type Deps = { clock: Clock; pools: Pools; changes: Pick<ScheduleChanges, 'load' | 'handle'> };
 
 const MAX_CONCURRENT = 4;
@@ -43,10 +49,10 @@ const overridesFile = z.strictObject({
 type FileShift = z.output<typeof shiftsFile>['shifts'][number];
 type FileOverride = Omit<Override, 'id'>;
 
-const toFile = <T extends TimeSpan>(each: T) => ({
-  ...each,
-  from: new Date(each.from).toISOString(),
-  until: new Date(each.until).toISOString(),
+const withIsoTimes = <T extends TimeSpan>(entry: T) => ({
+  ...entry,
+  from: new Date(entry.from).toISOString(),
+  until: new Date(entry.until).toISOString(),
 });
 
 const upcoming = <T extends TimeSpan>(all: readonly T[], at: Instant): readonly T[] =>
@@ -56,13 +62,17 @@ const isAmong = (people: readonly { id: AccountId }[], person: AccountId | undef
   people.some(({ id }) => id === person);
 
 /** Empties the shifts of everyone but `kept`. Sorts as the schedule does, so that equal calendars compare as equal. */
-function shiftsFor(kept: readonly { id: AccountId }[], all: readonly FileShift[]): readonly FileShift[] {
-  const shifts = all.map((each) => ({ ...spanOf(each), person: isAmong(kept, each.person) ? each.person : undefined }));
-  return shifts.toSorted((one, other) => one.from - other.from || Number(!one.person) - Number(!other.person));
+function vacateOthers(kept: readonly { id: AccountId }[], all: readonly FileShift[]): readonly FileShift[] {
+  const shifts = all.map((entry) => ({
+    ...spanOf(entry),
+    person: isAmong(kept, entry.person) ? entry.person : undefined,
+  }));
+  const vacantLast = (a: FileShift, b: FileShift): number => Number(!a.person) - Number(!b.person);
+  return shifts.toSorted((a, b) => a.from - b.from || vacantLast(a, b));
 }
 
 const shiftsIn = ({ imported, vacant = [] }: Schedule, { members }: Pool, at: Instant): readonly FileShift[] =>
-  shiftsFor(members, upcoming([...imported, ...vacant], at));
+  vacateOthers(members, upcoming([...imported, ...vacant], at));
 
 const overridesIn = ({ overrides }: Schedule, at: Instant): readonly FileOverride[] =>
   upcoming(overrides, at).map(({ from, until, person, replaces }) => ({ from, until, person, replaces }));
@@ -73,13 +83,16 @@ const checkSpans = (field: string, spans: readonly TimeSpan[], at: Instant): Def
     ...faultIf(from > daysFrom(at, LIMITS.daysAhead).until, `${path}.from`, 'must be within the next 12 months'),
   ]);
 
-/** A member's own override can lie on top of a colleague's. The later one applies. */
+/**
+ * Two overrides of the same person must not overlap, unless one is part of a swap. Those of different people may: the
+ * later one applies.
+ */
 const checkOverlaps = (overrides: readonly FileOverride[]): DefinitionFaults =>
   checkEach('overrides', overrides, (path, override, index) => {
     const earlier = overrides
       .slice(0, index)
-      .filter((each) => each.replaces === undefined && each.person === override.person);
-    const overlaps = override.replaces === undefined && earlier.some((each) => overlap(each, override));
+      .filter((entry) => entry.replaces === undefined && entry.person === override.person);
+    const overlaps = override.replaces === undefined && earlier.some((entry) => overlap(entry, override));
     return faultIf(overlaps, path, 'must not overlap another override of the same person');
   });
 
@@ -87,14 +100,14 @@ const pastNotes = (count: number): readonly string[] =>
   count === 0 ? [] : [plural(count, '# is over, and is left out.', '# are over, and are left out.')];
 
 /** A plan that changes nothing, so that an old file can't empty a schedule that has moved on. */
-function nothingLeft({ references }: PlanContext): Answer<ImportPlan> {
+function emptyPlan({ references }: PlanContext): Answer<ImportPlan> {
   references.notes.push('Nothing in it is still to come.');
   return answered({ present: null, wanted: null, save: async () => answered(null) });
 }
 
 /**
- * The dated parts of a schedule: calendar shifts and overrides. Each is a separate item, named after its pool, so that
- * it can be left out. Neither includes past entries.
+ * Calendar shifts and overrides are separate items, each named after its pool, so that either can be left out. Neither
+ * includes past entries.
  */
 export function shiftSections({ clock, pools, changes }: Deps): readonly Section[] {
   async function loadItems(toValue: (schedule: Schedule, pool: Pool) => SiteItem['value'] | undefined) {
@@ -111,14 +124,15 @@ export function shiftSections({ clock, pools, changes }: Deps): readonly Section
   }
 
   async function planShifts(item: SiteItem, context: PlanContext): Promise<Answer<ImportPlan>> {
-    const [{ timeZone, shifts: given }, at] = [parseOrThrow(shiftsFile, item.value, 'imported shifts'), clock.now()];
+    const { timeZone, shifts: inFile } = parseOrThrow(shiftsFile, item.value, 'imported shifts');
+    const at = clock.now();
     throwIfAny([
-      ...checkCount('shifts', given, { max: LIMITS.importedShifts, one: 'shift', many: 'shifts' }),
+      ...checkCount('shifts', inFile, { max: LIMITS.importedShifts, one: 'shift', many: 'shifts' }),
       ...checkTimeZone(timeZone, (await loadWallClock()).isTimeZone),
-      ...checkSpans('shifts', given, at),
+      ...checkSpans('shifts', inFile, at),
     ]);
-    const coming = upcoming(given, at);
-    if (coming.length === 0) return nothingLeft(context);
+    const coming = upcoming(inFile, at);
+    if (coming.length === 0) return emptyPlan(context);
     const crew = await findCrew(
       pools,
       item,
@@ -128,8 +142,8 @@ export function shiftSections({ clock, pools, changes }: Deps): readonly Section
     if (!crew.ok) return crew;
 
     const { pool, active } = crew.value;
-    const wanted = shiftsFor(active, coming);
-    const shifts = wanted.flatMap(({ person, ...each }) => (person === undefined ? [] : [{ ...each, person }]));
+    const wanted = vacateOthers(active, coming);
+    const shifts = wanted.flatMap(({ person, ...entry }) => (person === undefined ? [] : [{ ...entry, person }]));
     if (shifts.length === 0) return refused('The shifts need at least one person with an active account.');
     const vacant = wanted.filter(({ person }) => person === undefined).map(spanOf);
     const present = pool === undefined ? [] : shiftsIn(await changes.load(pool.id), pool, at);
@@ -141,18 +155,19 @@ export function shiftSections({ clock, pools, changes }: Deps): readonly Section
         ...(vacant.length === 0
           ? []
           : [plural(vacant.length, '# more shift has nobody.', '# more shifts have nobody.')]),
-        ...pastNotes(given.length - coming.length),
+        ...pastNotes(inFile.length - coming.length),
       ],
       save: () => save(pool, { type: 'import', by: context.caller.accountId, shifts, vacant, timeZone }),
     });
   }
 
   async function planOverrides(item: SiteItem, context: PlanContext): Promise<Answer<ImportPlan>> {
-    const [{ overrides: given }, at] = [parseOrThrow(overridesFile, item.value, 'overrides'), clock.now()];
-    throwIfAny(checkCount('overrides', given, { max: LIMITS.overrides, one: 'override', many: 'overrides' }));
-    throwIfAny([...checkSpans('overrides', given, at), ...checkOverlaps(given)]);
-    const coming = upcoming(given, at);
-    if (coming.length === 0) return nothingLeft(context);
+    const { overrides: inFile } = parseOrThrow(overridesFile, item.value, 'overrides');
+    const at = clock.now();
+    throwIfAny(checkCount('overrides', inFile, { max: LIMITS.overrides, one: 'override', many: 'overrides' }));
+    throwIfAny([...checkSpans('overrides', inFile, at), ...checkOverlaps(inFile)]);
+    const coming = upcoming(inFile, at);
+    if (coming.length === 0) return emptyPlan(context);
     const crew = await findCrew(
       pools,
       item,
@@ -165,15 +180,18 @@ export function shiftSections({ clock, pools, changes }: Deps): readonly Section
     const overrides = coming.filter(({ person }) => isAmong(active, person));
     if (overrides.length === 0) return refused('The overrides need at least one person with an active account.');
     const present = pool === undefined ? [] : overridesIn(await changes.load(pool.id), at);
-    const removed = present.filter((known) => !overrides.some((each) => isSameOverride(known, each, at))).length;
-    const fromNow = (all: readonly FileOverride[]) => all.map((each) => ({ ...each, from: Math.max(each.from, at) }));
+    const removed = present.filter(
+      (existing) => !overrides.some((entry) => isSameOverride(existing, entry, at)),
+    ).length;
+    const fromNow = (all: readonly FileOverride[]) =>
+      all.map((entry) => ({ ...entry, from: Math.max(entry.from, at) }));
     return answered({
       present: present.length === 0 ? undefined : fromNow(present),
       wanted: fromNow(overrides),
       notes: [
         `${plural(overrides.length, '# override or swapped shift', '# overrides and swapped shifts')}. People are told if their shifts change.`,
         ...(removed === 0 ? [] : [`Removes ${removed} of yours that the file doesn’t have.`]),
-        ...pastNotes(given.length - coming.length),
+        ...pastNotes(inFile.length - coming.length),
       ],
       save: () => save(pool, { type: 'import-overrides', by: context.caller.accountId, overrides }),
     });
@@ -186,7 +204,7 @@ export function shiftSections({ clock, pools, changes }: Deps): readonly Section
         loadItems((schedule, pool) => {
           const shifts = shiftsIn(schedule, pool, clock.now());
           return shifts.some(({ person }) => person)
-            ? { timeZone: schedule.timeZone, shifts: shifts.map(toFile) }
+            ? { timeZone: schedule.timeZone, shifts: shifts.map(withIsoTimes) }
             : undefined;
         }),
       plan: planShifts,
@@ -196,7 +214,7 @@ export function shiftSections({ clock, pools, changes }: Deps): readonly Section
       items: () =>
         loadItems((schedule, { members }) => {
           const overrides = overridesIn(schedule, clock.now()).filter(({ person }) => isAmong(members, person));
-          return overrides.length === 0 ? undefined : { overrides: overrides.map(toFile) };
+          return overrides.length === 0 ? undefined : { overrides: overrides.map(withIsoTimes) };
         }),
       plan: planOverrides,
     },

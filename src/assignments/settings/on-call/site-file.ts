@@ -23,19 +23,22 @@ const MAX_CONCURRENT = 4;
 const NOTE = 'People are told about their shifts.';
 
 /**
- * Each item is named after its pool. Turns are counted from each layer's start, so even an old file puts the right
- * person on call.
+ * Exports (`items`) and imports (`plan`) on-call rotations in the site file, which holds a site's settings. Each item
+ * is named after its pool. Turns are counted from each layer's start, so even an old file puts the right person on
+ * call.
  */
 export function scheduleSection({ clock, pools, changes }: Deps, calls: ScheduleCalls): Section {
   /** Removes everyone but `kept` without changing who is on call. Undefined if no layer is left. */
   async function restrictTo(kept: readonly { id: AccountId }[], draft: RotationDraft): Promise<Rotation | undefined> {
-    const [zones, at] = [await loadZones(), clock.now()];
+    const zones = await loadZones();
+    const at = clock.now();
     const empty = { timeZone: draft.timeZone, holidays: draft.holidays, layers: [] };
-    const whole = continueRotation(empty, draft, zones, at);
-    const layers = whole.layers
+    // First build the rotation with everyone, so that the smaller one can continue from its current turn.
+    const fullRotation = continueRotation(empty, draft, zones, at);
+    const layers = fullRotation.layers
       .map((layer) => ({ ...layer, people: layer.people.filter((person) => kept.some(({ id }) => id === person)) }))
       .filter(({ people }) => people.length > 0);
-    return layers.length === 0 ? undefined : continueRotation(whole, { ...empty, layers }, zones, at);
+    return layers.length === 0 ? undefined : continueRotation(fullRotation, { ...empty, layers }, zones, at);
   }
 
   /** A stored rotation can still name people who have left the pool. */
@@ -45,9 +48,9 @@ export function scheduleSection({ clock, pools, changes }: Deps, calls: Schedule
   /** Sets `current`, because saving would otherwise leave the turn with the person who has it on this site. */
   async function toDraft(rotation: Rotation): Promise<RotationDraft> {
     const zone = (await loadZones())(rotation.timeZone);
-    const layers = rotation.layers.map((each) => ({
-      ...each,
-      current: lineUpOf(each, rotation, zone, clock.now())[0],
+    const layers = rotation.layers.map((layer) => ({
+      ...layer,
+      current: lineUpOf(layer, rotation, zone, clock.now())[0],
     }));
     return { ...rotation, layers };
   }
@@ -66,6 +69,7 @@ export function scheduleSection({ clock, pools, changes }: Deps, calls: Schedule
     async plan(item, context) {
       const draft = parseOrThrow(rotationDraft, item.value, 'schedule');
       const named = new Set(draft.layers.flatMap(({ people }) => people));
+      // Everyone in the file passes as a member here. `findCrew` checks the real membership.
       throwIfAny(checkRotation(draft, named, (await loadWallClock()).isTimeZone));
 
       const crew = await findCrew(pools, item, [...named], context);
@@ -98,8 +102,9 @@ export async function findCrew(
   const pool = listed && (await pools.load(listed.id));
   const active = await references.keepActiveMembers([...new Set(people)].map((id) => ({ id })));
   if (isImportedEarlier(earlier, POOL, name)) return answered({ pool, active });
+  // A missing reference blocks the item's import, so it needs no refusal.
   if (pool === undefined) references.missing.push({ kind: 'pool', name });
-  const outside = active.filter(({ id }) => pool?.members.every((each) => each.id !== id));
-  if (outside.length === 0) return answered({ pool, active });
-  return refused(`Add ${outside.map(({ id }) => names[id] ?? id).join(', ')} to the pool first.`);
+  const nonMembers = active.filter(({ id }) => pool?.members.every((each) => each.id !== id));
+  if (nonMembers.length === 0) return answered({ pool, active });
+  return refused(`Add ${nonMembers.map(({ id }) => names[id] ?? id).join(', ')} to the pool first.`);
 }

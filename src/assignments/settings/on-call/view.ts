@@ -9,11 +9,11 @@ import { userGroupProblem } from '../../on-call/notify/refusals';
 import type { Schedule, TimeSpan } from '../../schema/schedule-schema';
 import type { ScheduleView, ShiftView } from './contract';
 
-/** `known` lists the members whose absences the viewer may see. */
+/** `visibleAbsences` lists the members whose absences the viewer may see. */
 type ViewContext = {
   viewer: AccountId;
   mayEdit: boolean;
-  known: ReadonlySet<AccountId>;
+  visibleAbsences: ReadonlySet<AccountId>;
   crew: Crew;
   zone: Zone;
   at: Instant;
@@ -23,13 +23,8 @@ export function toScheduleView(schedule: Schedule, context: ViewContext): Schedu
   const { viewer, mayEdit, crew, zone, at } = context;
   const { timeZone, holidays, layers, imported, userGroup } = schedule;
   const days = daysOf(schedule, context);
-  const shifts = joinBy(
-    joinBy(days)
-      .flatMap((span) => coverageOf(schedule, zone, crew, span))
-      .map((cover) => toShiftView(cover, context)),
-    ({ person, missing, override, isGap }) => JSON.stringify([person, missing, override, isGap]),
-  ).filter(({ until }) => until > at);
-  const [present] = coverageOf(schedule, zone, crew, { from: at, until: at + 1 });
+  const shifts = upcomingShifts(schedule, days, context);
+  const [currentCoverage] = coverageOf(schedule, zone, crew, { from: at, until: at + 1 });
 
   return {
     poolId: schedule.pool,
@@ -45,7 +40,7 @@ export function toScheduleView(schedule: Schedule, context: ViewContext): Schedu
     isEmpty: !hasShifts(schedule),
     now: {
       at,
-      backups: present?.backups ?? [],
+      backups: currentCoverage?.backups ?? [],
       ...firstShiftIn(coverageOf(schedule, zone, crew, daysFrom(at, LOOKAHEAD_DAYS))),
     },
     days,
@@ -61,34 +56,44 @@ export function toScheduleView(schedule: Schedule, context: ViewContext): Schedu
   };
 }
 
+/** The shifts in `days` that aren't over. Adjacent spans that would look the same become one shift. */
+function upcomingShifts(schedule: Schedule, days: readonly TimeSpan[], context: ViewContext): readonly ShiftView[] {
+  const { crew, zone, at } = context;
+  const wholePeriod = joinBy(days);
+  const coverage = wholePeriod.flatMap((span) => coverageOf(schedule, zone, crew, span));
+  const spans = coverage.map((span) => toShiftView(span, context));
+  const shifts = joinBy(spans, ({ person, missing, override, isGap }) =>
+    JSON.stringify([person, missing, override, isGap]),
+  );
+  return shifts.filter(({ until }) => until > at);
+}
+
 function overridesOf(schedule: Schedule, { zone, at }: ViewContext): ScheduleView['overrides'] {
   const rota = toRota(schedule, zone);
   return schedule.overrides
     .filter(({ until }) => until > at)
-    .sort((one, other) => one.from - other.from)
+    .sort((a, b) => a.from - b.from)
     .map((each) => ({ ...each, isVoid: !rota.duties(each).some(({ people }) => people.includes(each.person)) }));
 }
 
+/** The days to show, from this week's Monday. Each begins at the first layer's hand-over time. */
 function daysOf({ layers }: Schedule, { zone, at }: ViewContext): readonly TimeSpan[] {
   const time = layers[0]?.handOver ?? '00:00';
   const today = dutyDayOf(zone, time, at);
-  const startOf = (index: number): Instant => zone.instantOf(today - weekdayOf(today) + 1 + index, time);
+  const monday = today - weekdayOf(today) + 1;
+  const startOf = (index: number): Instant => zone.instantOf(monday + index, time);
   return Array.from({ length: SHOWN_DAYS }, (_, index) => ({ from: startOf(index), until: startOf(index + 1) }));
 }
 
+/** `missing` is a person who is scheduled, but is away or has left the pool. */
 function toShiftView(
   { from, until, person, isGap, missing, override }: CoverageSpan,
-  { mayEdit, known, crew }: ViewContext,
+  { mayEdit, visibleAbsences, crew }: ViewContext,
 ): ShiftView {
   if (missing === undefined) {
     return { from, until, person, isGap, override: override && { id: override.id, replaces: override.replaces } };
   }
   const why = crew.members.has(missing) ? 'away' : 'left';
-  return {
-    from,
-    until,
-    person,
-    isGap,
-    missing: { person: missing, why: known.has(missing) || (mayEdit && why === 'left') ? why : undefined },
-  };
+  const mayKnowWhy = visibleAbsences.has(missing) || (mayEdit && why === 'left');
+  return { from, until, person, isGap, missing: { person: missing, why: mayKnowWhy ? why : undefined } };
 }

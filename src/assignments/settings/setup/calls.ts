@@ -23,25 +23,31 @@ const publishInput = z.object({
 });
 const limits = { people: MAX_MEMBERS, rules: MAX_RULES };
 
+const NO_VERSION_YET = 0;
+
 const HAS_RULES = refused('Routing is already set up in this space. Reload the page to see its rules.');
 const POOLS_CHANGED = refused('Someone has just changed the site’s pools. Select Publish again.');
 
 /** Undefined if all went well. */
-type Saved = Promise<RefusedAnswer | undefined>;
+type RefusalIfAny = Promise<RefusedAnswer | undefined>;
 type Publication = { project: Project; by: AccountId; setupId: string; isShadow?: boolean };
 
 /** The calls with which an admin of a space that has no rules sets up its routing. */
 export function createSetupCalls(deps: SettingsDeps) {
   const { pools, tables, changes, assignments } = deps;
-  const { inSpace, view } = createTableAccess(deps);
+  const { asSpaceAdmin, loadView } = createTableAccess(deps);
 
-  const saveRules = async (first: Omit<Parameters<Tables['save']>[0], 'opened'>): Saved =>
-    (await tables.save({ ...first, opened: 0 })).ok ? undefined : POOLS_CHANGED;
+  const saveRules = async (request: Omit<Parameters<Tables['save']>[0], 'opened'>): RefusalIfAny =>
+    (await tables.save({ ...request, opened: NO_VERSION_YET })).ok ? undefined : POOLS_CHANGED;
 
-  /** Stores the pool, its schedule and the rules in one commit. The schedule holds the messages to send. */
-  async function save({ pool, draft, rotation, table }: CheckedSetup, publication: Publication): Saved {
+  /**
+   * Stores a new pool, its schedule, and the rules in one commit; `stage` only prepares the writes. Even a pool without
+   * a rotation gets a schedule, because that record holds the messages to send.
+   */
+  async function save({ pool, draft, rotation, table }: CheckedSetup, publication: Publication): RefusalIfAny {
     const { project, by } = publication;
-    if (draft === undefined) return saveRules({ ...publication, table });
+    const usesExistingPool = draft === undefined;
+    if (usesExistingPool) return saveRules({ ...publication, table });
     if ((await pools.list()).length >= MAX_POOLS) return TOO_MANY;
     const schedule = await changes.stage(pool, rotation ? { type: 'save', by, rotation } : { type: 'review' });
     if (!schedule.ok) return refused(REFUSALS[schedule.error]);
@@ -58,8 +64,11 @@ export function createSetupCalls(deps: SettingsDeps) {
     return refusal;
   }
 
-  /** Drops the refusal if another attempt of the same request has published the setup. */
-  async function unlessRepeated(refusal: RefusedAnswer, { project, setupId }: Publication): Saved {
+  /**
+   * A setup also fails if the space already has rules. That counts as a success if another attempt of the same request
+   * published them.
+   */
+  async function reconsiderRefusal(refusal: RefusedAnswer, { project, setupId }: Publication): RefusalIfAny {
     const stored = await tables.loadSpace(project.id);
     if (stored === undefined) return refusal;
     return stored.setupId === setupId ? undefined : HAS_RULES;
@@ -70,7 +79,7 @@ export function createSetupCalls(deps: SettingsDeps) {
       access: 'shared',
       input: testInput,
       limits,
-      run: inSpace(async (space, { setup, sample }, caller): Promise<Answer<SetupTestView>> => {
+      run: asSpaceAdmin(async (space, { setup, sample }, caller): Promise<Answer<SetupTestView>> => {
         if (space.isHidden) return HIDDEN;
         const checked = await checkSetup(deps, setup, { space, caller, occasion: 'draft' });
         return checked.ok ? testSetup(deps, space, checked.value, sample) : refusedFor(checked.error);
@@ -82,15 +91,15 @@ export function createSetupCalls(deps: SettingsDeps) {
       access: 'shared',
       input: publishInput,
       limits,
-      run: inSpace(async (space, { setup, isShadow, requestId }, caller): Promise<Answer<TableView>> => {
+      run: asSpaceAdmin(async (space, { setup, isShadow, requestId }, caller): Promise<Answer<TableView>> => {
         if (space.isHidden) return HIDDEN;
         const checked = await checkSetup(deps, setup, { space, caller, occasion: 'save' });
         const publication = { project: space, by: caller.accountId, setupId: requestId, isShadow };
         const failure = checked.ok ? await save(checked.value, publication) : refusedFor(checked.error);
-        const refusal = failure && (await unlessRepeated(failure, publication));
+        const refusal = failure && (await reconsiderRefusal(failure, publication));
         if (refusal !== undefined) return refusal;
         await assignments.queueReview({ space: space.id });
-        return view(space);
+        return loadView(space);
       }),
     }),
   };

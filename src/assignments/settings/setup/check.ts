@@ -23,8 +23,8 @@ import { type RoutingSetup, setupDraft } from './contract';
 type Check = { readonly space: Project; readonly caller: SettingsCaller; readonly occasion: WarningOccasion };
 type Checked<T> = Promise<Result<T, DefinitionFaults>>;
 /** Only a new pool has a `draft` or a `rotation`. */
-type Staff = { readonly pool: Pool; readonly draft?: PoolDraft; readonly rotation?: Rotation };
-export type CheckedSetup = Staff & { readonly table: TableDraft };
+type SetupPool = { readonly pool: Pool; readonly draft?: PoolDraft; readonly rotation?: Rotation };
+export type CheckedSetup = SetupPool & { readonly table: TableDraft };
 
 /** Leaves room for a number within the limit for a pool's name. */
 const MAX_NAME_CHARS = 75;
@@ -33,29 +33,29 @@ const MAX_NAME_CHARS = 75;
 export async function checkSetup(deps: SettingsDeps, input: unknown, check: Check): Checked<CheckedSetup> {
   const { data: setup, error } = setupDraft.safeParse(input);
   if (error) return err(toIssues(error.issues));
-  const staff = await (setup.pool === undefined
+  const setupPool = await (setup.pool === undefined
     ? checkNewPool(deps, setup, check)
     : checkExistingPool(deps, setup.pool, check));
-  if (!staff.ok) return staff;
-  const { pool, rotation } = staff.value;
-  const onCall = setup.rules.findIndex(({ strategy }) => strategy === 'on-call');
-  if (onCall >= 0 && (rotation ?? (await deps.schedules.loadRota(pool.id))) === undefined) {
+  if (!setupPool.ok) return setupPool;
+  const { pool, rotation } = setupPool.value;
+  const onCallRule = setup.rules.findIndex(({ strategy }) => strategy === 'on-call');
+  if (onCallRule >= 0 && (rotation ?? (await deps.schedules.loadRota(pool.id))) === undefined) {
     const problem = `can’t be the person on call, because ${pool.name} has no on-call schedule`;
-    return err([{ field: `rules[${onCall}].strategy`, problem }]);
+    return err([{ field: `rules[${onCallRule}].strategy`, problem }]);
   }
   const rules = setup.rules.map((rule) => ({ ...rule, pool: pool.id }));
-  const table = await createTableAccess(deps).read(check.space, { rules }, { newPool: pool.id });
-  return table.ok ? ok({ ...staff.value, table: table.value }) : table;
+  const table = await createTableAccess(deps).checkTable(check.space, { rules }, { newPool: pool.id });
+  return table.ok ? ok({ ...setupPool.value, table: table.value }) : table;
 }
 
-async function checkExistingPool({ pools }: SettingsDeps, id: string, { space }: Check): Checked<Staff> {
+async function checkExistingPool({ pools }: SettingsDeps, id: string, { space }: Check): Checked<SetupPool> {
   const pool = await pools.load(id);
   return pool !== undefined && isUsableIn(pool, space.id)
     ? ok({ pool })
     : err([{ field: 'pool', problem: 'must be an active pool. Choose one from the list' }]);
 }
 
-async function checkNewPool(deps: SettingsDeps, setup: RoutingSetup, check: Check): Checked<Staff> {
+async function checkNewPool(deps: SettingsDeps, setup: RoutingSetup, check: Check): Checked<SetupPool> {
   const { space, caller } = check;
   const { people, groups, capacity, hours, lead = caller.accountId, onCall } = setup;
   const name = freeName(space.name.slice(0, MAX_NAME_CHARS), await deps.pools.list());
@@ -76,6 +76,7 @@ async function checkNewPool(deps: SettingsDeps, setup: RoutingSetup, check: Chec
   return ok({ pool, draft, rotation: rotation?.value });
 }
 
+/** Numbers a name that is taken: "Support", "Support 2", and so on. */
 function freeName(wanted: string, pools: readonly { readonly name: string }[], count = 1): string {
   const name = count === 1 ? wanted : `${wanted} ${count}`;
   return pools.some((each) => isSameName(each.name, name)) ? freeName(wanted, pools, count + 1) : name;
@@ -94,14 +95,17 @@ async function toRotation(
     days: [1, 2, 3, 4, 5, 6, 7],
     skipsHolidays: false,
   };
-  const startingOn = (first: number): Rotation => ({
+  const startingOn = (epochDay: number): Rotation => ({
     timeZone,
     holidays: [],
-    layers: [{ ...layer, start: new Date(first * DAY_MS).toISOString().slice(0, 10) }],
+    layers: [{ ...layer, start: new Date(epochDay * DAY_MS).toISOString().slice(0, 10) }],
   });
+  // The real start needs a valid time zone and hand-over time, so the check uses today's date in its place.
   const faults = checkRotation(startingOn(now / DAY_MS), members, (await loadWallClock()).isTimeZone);
   if (faults.length > 0)
     return err(faults.map((fault) => ({ ...fault, field: `onCall.${fault.field.replace('layers[0].', '')}` })));
   const today = dutyDayOf((await loadZones())(timeZone), turns.handOver, now);
-  return ok(startingOn(turns.unit === 'day' ? today : today - ((weekdayOf(today) - day + 7) % 7)));
+  if (turns.unit === 'day') return ok(startingOn(today));
+  const daysSinceHandOver = (weekdayOf(today) - day + 7) % 7;
+  return ok(startingOn(today - daysSinceHandOver));
 }

@@ -17,19 +17,24 @@ import { MAX_SAMPLED, type SetupTestView, type WorkSample } from './contract';
 
 const SHOWN_SHIFTS = 4;
 
-/** Routes the latest work items as if they had arrived unassigned. Reads them only if `known` lacks a tested field. */
+/**
+ * Simulates a setup on the latest work items, as if they had arrived unassigned. The page sends back the sample of its
+ * previous test, so Jira is read again only if the rules test a field that the sample lacks.
+ */
 export async function testSetup(
   deps: SettingsDeps,
   space: Project,
   { pool, rotation, table: { rules } }: CheckedSetup,
-  known: WorkSample | undefined,
+  earlierSample: WorkSample | undefined,
 ): Promise<Answer<SetupTestView>> {
   const now = deps.clock.now();
   const isLate = (): boolean => deps.clock.now() > now + TIME_LIMIT_MS;
-  const isEnough = known && fieldsFor(undefined, rules).every((field) => known.fields.includes(field));
-  const sample = isEnough ? known : await readSample(deps, space, rules);
-  const rota = rotation && toRota({ ...emptySchedule(pool.id), ...rotation }, (await loadZones())(rotation.timeZone));
-  const teamAt = await buildTestTeam(deps, pool, rota ?? (await deps.schedules.loadRota(pool.id)), space.key);
+  const hasTestedFields =
+    earlierSample && fieldsFor(undefined, rules).every((field) => earlierSample.fields.includes(field));
+  const sample = hasTestedFields ? earlierSample : await fetchSample(deps, space, rules);
+  const newRota =
+    rotation && toRota({ ...emptySchedule(pool.id), ...rotation }, (await loadZones())(rotation.timeZone));
+  const teamAt = await buildTestTeam(deps, pool, newRota ?? (await deps.schedules.loadRota(pool.id)), space.key);
   const matchOf = compileTable(rules, sample.priorities);
   const items = sample.items.map(({ key, createdAt, closedAt = Number.POSITIVE_INFINITY, facts }) => ({
     id: key,
@@ -48,7 +53,7 @@ export async function testSetup(
       .members.filter(({ isAssignable }) => isAssignable)
       .map(({ id }) => ({ id, count: [...outcomes.values()].filter(({ to }) => to === id).length })),
     waiting: sample.items.flatMap(({ key, title }) => (outcomes.get(key)?.to === undefined ? [{ key, title }] : [])),
-    shifts: rota === undefined ? [] : firstShifts(rota, now),
+    shifts: newRota === undefined ? [] : firstShifts(newRota, now),
   });
 }
 
@@ -57,7 +62,7 @@ const firstShifts = (rota: Rota, now: Instant): SetupTestView['shifts'] =>
     .slice(0, SHOWN_SHIFTS)
     .flatMap(({ people, from }) => people.map((person) => ({ person, from })));
 
-async function readSample(deps: SettingsDeps, space: Project, rules: readonly RoutingRule[]): Promise<WorkSample> {
+async function fetchSample(deps: SettingsDeps, space: Project, rules: readonly RoutingRule[]): Promise<WorkSample> {
   const [found = [], priorities] = await Promise.all([
     fetchLatestItems(deps, space, rules, MAX_SAMPLED),
     deps.jira.fetchPriorities(),
@@ -69,9 +74,9 @@ function asCreated(item: FoundWorkItem, space: Project): WorkSample['items'][num
   const { fields, history = { isComplete: true, changes: [] } } = item;
   const { key, title, progress, createdAt, updatedAt } = toReportedItem(item, undefined);
   const today = toItemFacts(item).facts;
-  const first = workItemHistory({ fields, history }, today).findLast(({ facts }) => facts)?.facts ?? today;
+  const factsAtCreation = workItemHistory({ fields, history }, today).findLast(({ facts }) => facts)?.facts ?? today;
   // The history also has fields that no rule tests, such as long descriptions.
-  const read = Object.entries(first).filter(
+  const requestedFacts = Object.entries(factsAtCreation).filter(
     ([fact]) => !fact.startsWith('field:') || fact.replace('field:', '') in fields,
   );
   return {
@@ -79,6 +84,6 @@ function asCreated(item: FoundWorkItem, space: Project): WorkSample['items'][num
     title,
     createdAt,
     closedAt: progress === 'closed' ? Date.parse(String(fields.resolutiondate)) || updatedAt : undefined,
-    facts: { ...Object.fromEntries(read), project: [space.key], 'id:project': [space.id] },
+    facts: { ...Object.fromEntries(requestedFacts), project: [space.key], 'id:project': [space.id] },
   };
 }
