@@ -31,7 +31,7 @@ export type Metrics = {
 /** The contribution of one sample to its day. */
 type Addition = Omit<Day, 'until'> & { readonly at: Instant };
 
-const ENTRIES = { perRun: 300, perView: 100 };
+const MAX_LOG_ENTRIES = { perRun: 300, perView: 100 };
 const PAUSE_SECONDS = 20;
 const MAX_CONCURRENT = 4;
 const RULE_DAYS = 30;
@@ -48,7 +48,7 @@ export function createMetrics(deps: Deps): Metrics {
 
   const loadUncountedSamples = lazily(async () => {
     const span = { from: (await loadProgress(store)).until, until: clock.now() + 1 };
-    const batch = await readSamples(store, span, ENTRIES.perView);
+    const batch = await readSamples(store, span, MAX_LOG_ENTRIES.perView);
     return { ...batch, isCut: batch.until < span.until };
   });
 
@@ -58,6 +58,7 @@ export function createMetrics(deps: Deps): Metrics {
     await addToDays(id, await buildAdditions(pool, await loadTimeZone(pool), batch), batch);
   }
 
+  /** `owner` says whose days these are: a pool's, or those of a space's rules. */
   async function addToDays(owner: string, additions: readonly Addition[], { until }: Batch): Promise<void> {
     for (const date of new Set(additions.map((each) => each.date))) {
       await changeDay(store, owner, date, (day) => extendDay(day, additions, until));
@@ -72,7 +73,7 @@ export function createMetrics(deps: Deps): Metrics {
         loadProgress(store),
         findCompleteUntil(store, clock.now()),
       ]);
-      const batch = await readSamples(store, { from, until }, ENTRIES.perRun);
+      const batch = await readSamples(store, { from, until }, MAX_LOG_ENTRIES.perRun);
       if (batch.isEmpty) return;
       await inParallel(MAX_CONCURRENT, [...new Set(batch.samples.map(({ pool }) => pool))], (id) =>
         addToPool(id, batch),
@@ -81,8 +82,8 @@ export function createMetrics(deps: Deps): Metrics {
         addToDays(rulesOwner(space), ruleAdditionsOf(space, batch), batch),
       );
       const isSaved = await saveProgress(store, { version, until: batch.until });
-      if (isSaved && batch.until < until)
-        await queue.push('commands', metricsTask.of({ type: 'metrics' }), PAUSE_SECONDS);
+      const hasMore = batch.until < until;
+      if (isSaved && hasMore) await queue.push('commands', metricsTask.of({ type: 'metrics' }), PAUSE_SECONDS);
     },
 
     async loadFigures(pool, dates) {
@@ -117,6 +118,10 @@ export function createMetrics(deps: Deps): Metrics {
   };
 }
 
+/** Every figure is a histogram of durations. Something that is only counted has the duration 0. */
+const histogramOfOne = (durationMs: number): Record<string, number> => ({ [bucketOf(durationMs)]: 1 });
+
+/** Durations are in working time, except for on-call work, which is measured around the clock. */
 async function buildAdditions(pool: Pool, timeZone: string, { samples }: Batch): Promise<readonly Addition[]> {
   const { between } = await loadWorkingTime();
   const dateOf = dateFormatterFor(timeZone);
@@ -124,7 +129,9 @@ async function buildAdditions(pool: Pool, timeZone: string, { samples }: Batch):
     .filter((sample) => sample.pool === pool.id)
     .map(({ measure, at, since = at, offer, isOnCall }) => {
       const hours = pool.people.find(({ id }) => id === offer?.to)?.hours ?? pool.hours;
-      const total = { [measure]: { [bucketOf(between(isOnCall ? undefined : hours, since, at))]: 1 } };
+      const durationMs = between(isOnCall ? undefined : hours, since, at);
+      const total = { [measure]: histogramOfOne(durationMs) };
+      // An offer's outcome counts on the day the offer was made.
       return { at, date: dateOf(offer?.at ?? at), total, people: offer ? { [offer.to]: total } : {} };
     });
 }
@@ -136,7 +143,7 @@ function ruleAdditionsOf(space: string, { matches }: Batch): readonly Addition[]
     .map(({ rule, at }) => ({
       at,
       date: dateOf(at),
-      total: { [RULE_PREFIX + rule]: { [bucketOf(0)]: 1 } },
+      total: { [RULE_PREFIX + rule]: histogramOfOne(0) },
       people: {},
     }));
 }
@@ -146,9 +153,10 @@ const everyDay = (dates: Dates, stored: readonly Day[], additions: readonly Addi
     extendDay(stored.find((each) => each.date === date) ?? emptyDay(date), additions, batch.until),
   );
 
+/** A day has counted everything before its own `until` and skips it, so a repeated run counts nothing twice. */
 function extendDay(day: Day, additions: readonly Addition[], until: Instant): Day {
-  const missing = additions.filter(({ date, at }) => date === day.date && at >= day.until);
-  return { date: day.date, until: Math.max(day.until, until), ...mergeTallies([day, ...missing]) };
+  const uncounted = additions.filter(({ date, at }) => date === day.date && at >= day.until);
+  return { date: day.date, until: Math.max(day.until, until), ...mergeTallies([day, ...uncounted]) };
 }
 
 const mergeTallies = (parts: readonly (Day | Addition)[]): Pick<Day, 'total' | 'people'> => ({

@@ -8,6 +8,11 @@ import { assignmentRecord } from '../schema/record-schema';
 import { matchesOf, type RuleMatch } from './core/matches';
 import { type Sample, samplesOf, type TimedEvent } from './core/samples';
 
+/**
+ * Reads a span of the audit log for Team load. It yields samples, which are measurements such as an offer's time to
+ * accept, and matches, which say that a rule applied to a work item.
+ */
+
 /** Includes `from`, but not `until`. */
 type Span = { readonly from: Instant; readonly until: Instant };
 type Findings = { readonly samples: readonly Sample[]; readonly matches: readonly RuleMatch[] };
@@ -21,7 +26,10 @@ const SETTLING_MS = 2 * 60_000;
 /** A record that can't be relayed delays the metrics by at most this long. */
 const LONGEST_WAIT_MS = 86_400_000;
 
-/** Returns the instant up to which the audit log is complete. An event is logged only when it is relayed. */
+/**
+ * Returns the instant up to which the audit log is complete. An event is logged only when it leaves its outbox, so that
+ * is the time of the oldest waiting outbox (`owedSince`), if there is one.
+ */
 export async function findCompleteUntil(store: Store, now: Instant): Promise<Instant> {
   const range = { from: now - LONGEST_WAIT_MS, to: now - SETTLING_MS };
   for await (const [oldest] of queryPages(store, { entity: 'assignment', index: 'by-owed', range })) {
@@ -32,6 +40,7 @@ export async function findCompleteUntil(store: Store, now: Instant): Promise<Ins
 
 /** Reads about `maxEntries` entries of the audit log and returns their samples. */
 export async function readSamples(store: Store, span: Span, maxEntries: number): Promise<Batch> {
+  // Repairs have an audit list of their own. If either list is cut short, the batch ends there for both.
   const repairs = await readEntries(store, 'repair', span, maxEntries);
   const { entries, until } = await readEntries(store, 'assignment', { ...span, until: repairs.until }, maxEntries);
   const { samples, matches } = await loadFindings(store, entries);
@@ -47,18 +56,24 @@ export async function readSamples(store: Store, span: Span, maxEntries: number):
 const toRepair = ({ at, event: { pool } }: AuditEntry): readonly Sample[] =>
   typeof pool === 'string' ? [{ measure: 'repaired', pool, at }] : [];
 
-/** Includes the findings in each work item's earlier events. */
+/**
+ * An event can be measured only with the earlier events of its work item, so this loads those too. The result includes
+ * their findings, which the caller filters out.
+ */
 async function loadFindings(store: Store, entries: readonly AuditEntry[]): Promise<Findings> {
   const records = [...new Set(entries.map(({ record }) => record))].map((key) => {
-    const own = entries.filter(({ record }) => record === key);
-    return { key, own, earlier: keysBefore(key, Math.min(...own.map(({ sequence }) => sequence))) };
+    const newEntries = entries.filter(({ record }) => record === key);
+    return { key, newEntries, earlierKeys: keysBefore(key, Math.min(...newEntries.map(({ sequence }) => sequence))) };
   });
   const rows = await store.getMany([
     ...records.map(({ key }) => ({ entity: 'assignment', key }) as const),
-    ...records.flatMap(({ earlier }) => earlier.map((key) => ({ entity: 'audit', key }) as const)),
+    ...records.flatMap(({ earlierKeys }) => earlierKeys.map((key) => ({ entity: 'audit', key }) as const)),
   ]);
-  const items = records.flatMap(({ key, own, earlier }) => {
-    const all = [...earlier.filter((each) => rows.has(each)).map((each) => parseEntry(rows.get(each))), ...own];
+  const items = records.flatMap(({ key, newEntries, earlierKeys }) => {
+    const all = [
+      ...earlierKeys.filter((entryKey) => rows.has(entryKey)).map((entryKey) => parseEntry(rows.get(entryKey))),
+      ...newEntries,
+    ];
     const item = assignmentRecord.safeParse(rows.get(key)).data?.data.assignment.item;
     return item ? [{ item, events: all.sort((a, b) => a.sequence - b.sequence).flatMap(toEvent) }] : [];
   });
@@ -80,9 +95,9 @@ async function readEntries(
   const range = { from, to: until - 1 };
   for await (const rows of queryPages(store, { entity: 'audit', index: 'by-list', partition: [list], range })) {
     entries.push(...rows.map(({ value }) => parseEntry(value)));
-    const reached = entries.at(-1)?.at ?? from;
-    if (entries.length >= maxEntries && reached !== entries[0]?.at)
-      return { entries: entries.filter(({ at }) => at < reached), until: reached };
+    const lastAt = entries.at(-1)?.at ?? from;
+    if (entries.length >= maxEntries && lastAt !== entries[0]?.at)
+      return { entries: entries.filter(({ at }) => at < lastAt), until: lastAt };
   }
   return { entries, until };
 }

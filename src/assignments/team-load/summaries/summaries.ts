@@ -1,9 +1,7 @@
 import type { Ports } from '../../../base/ports';
 import type { AccountId, Instant } from '../../../base/shared/brand';
-import { countedOffers } from '../../../base/shared/counted-offers';
 import { DAY_MS, MAX_DELAY_SECONDS } from '../../../base/shared/durations';
 import { PermanentError } from '../../../base/shared/errors';
-import { formatDuration, plural } from '../../../base/shared/format';
 import { lazilyFor } from '../../../base/shared/lazily';
 import { inChunks, inParallel } from '../../../base/shared/parallel';
 import { type Calendar, loadWorkingTime } from '../../../base/time/calendar';
@@ -24,9 +22,9 @@ import { capacityOf, type Pool } from '../../schema/pool-schema';
 import type { AssignmentQueries } from '../../store/store';
 import { loadWorkers } from '../../store/workers';
 import { type FindDeps, findUnrouted } from '../../unrouted/find';
-import type { RoutingFigures, Timing } from '../contract';
 import type { Metrics } from '../metrics';
 import type { Dates } from '../store';
+import { acceptedOffersText, exceptionsText, timingText } from './figure-words';
 import { SUMMARY_PREFIX, summaryId } from './id';
 
 type Deps = Pick<Ports, 'store' | 'clock' | 'queue'> &
@@ -55,13 +53,13 @@ const readersOf = (period: PeriodWithStandIns | undefined): readonly AccountId[]
   period === undefined ? [] : (period.standIns ?? [period.pool.lead]);
 
 /** Covers two hourly runs, in case one is lost. Both runs produce the same notification key. */
-const DUE_MS = 2 * 3_600_000;
+const DUE_WINDOW_MS = 2 * 3_600_000;
 const LOOK_BACK_MS = 8 * DAY_MS;
 const POOLS_AT_ONCE = 10;
 /** A summary reads its pool's open work, and most pools begin their day together, so the summaries are spread out. */
 const PAUSE_SECONDS = 20;
 const MAX_TASKS = MAX_DELAY_SECONDS / PAUSE_SECONDS;
-const NAMED = 10;
+const MAX_NAMED_MEMBERS = 10;
 /** The default for a pool without working hours. It applies in the lead's time zone. */
 const EVERY_MORNING = [1, 2, 3, 4, 5, 6, 7].map((day) => ({ day, from: '09:00', to: '17:00' }));
 
@@ -80,23 +78,26 @@ export function createSummaries(deps: Deps): Summaries {
   const loadFigures = lazilyFor((period: Period) => metrics.loadFigures(period.pool, period));
   const countUnroutedOnce = lazilyFor((pool: string) => countUnrouted(deps, pool));
   const describeStalledOnce = lazilyFor((pool: string) => describeStalledWork(queries, pool, clock.now()));
-  const mornings = lazilyFor((hours: Calendar) => recentWorkdayStarts(hours, clock.now()));
+  const findMornings = lazilyFor((hours: Calendar) => recentWorkdayStarts(hours, clock.now()));
 
+  /** The period of the pool's latest summary. Undefined if the pool gets none on that working day. */
   async function resolvePeriod(pool: Pool | undefined): Promise<Period | undefined> {
     if (pool === undefined || pool.summaries === 'off') return undefined;
     const hours = pool.hours ?? { timeZone: await metrics.loadTimeZone(pool), holidays: [], hours: EVERY_MORNING };
-    const [morning, before] = await mornings(hours);
+    const [morning, previousMorning] = await findMornings(hours);
     if (morning === undefined) return undefined;
     const dateOf = dateFormatterFor(hours.timeZone);
-    const [first, last] = [dateOf(before ?? morning - LOOK_BACK_MS), dateOf(morning)];
+    const first = dateOf(previousMorning ?? morning - LOOK_BACK_MS);
+    const last = dateOf(morning);
     const monday = mondayOf(last);
-    if (first < monday && pool.summaries !== 'daily') {
+    const isFirstWorkdayOfWeek = first < monday;
+    if (isFirstWorkdayOfWeek && pool.summaries !== 'daily') {
       return { pool, morning, isWeek: true, first: addDays(monday, -7), last: addDays(monday, -1) };
     }
     return pool.summaries === 'weekly' ? undefined : { pool, morning, isWeek: false, first, last };
   }
 
-  async function load(id: string): Promise<PeriodWithStandIns | undefined> {
+  async function loadPeriod(id: string): Promise<PeriodWithStandIns | undefined> {
     const period = await resolvePeriod(await pools.load(id.slice(SUMMARY_PREFIX.length)));
     return period && { ...period, standIns: (await findStandIns(deps, period.pool, clock.now())).standIns };
   }
@@ -104,7 +105,7 @@ export function createSummaries(deps: Deps): Summaries {
   async function buildContent(period: PeriodWithStandIns): Promise<WorkContent<never>> {
     const { pool, first, last, isWeek } = period;
     const { total: figures, countedUntil } = await loadFigures(period);
-    const both = {
+    const commonValues = {
       pool: pool.name,
       waiting: await describeWaitingWork(
         queries,
@@ -112,19 +113,19 @@ export function createSummaries(deps: Deps): Summaries {
         await countUnroutedOnce(pool.id),
         await describeStalledOnce(pool.id),
       ),
-      accepted: acceptedText(figures),
+      accepted: acceptedOffersText(figures),
       load: await describeWorkloads(store, pool),
     };
     const hasTimes = isWeek || figures.toAnswer !== undefined;
     const statement = isWeek
       ? workCatalog.say('weekly-summary', {
-          ...both,
+          ...commonValues,
           toRoute: timingText(figures.toRoute),
           toAccept: timingText(figures.toAccept),
           toStart: timingText(figures.toStart),
           exceptions: exceptionsText(figures),
         })
-      : workCatalog.say('summary', { ...both, since: dayText(first) });
+      : workCatalog.say('summary', { ...commonValues, since: dayText(first) });
     return {
       ...statement,
       about: `${pool.name}, ${isWeek ? `week of ${dayText(first)}` : dayText(last)}`,
@@ -145,12 +146,11 @@ export function createSummaries(deps: Deps): Summaries {
     record,
     sequence: 1,
     groupOf: () => undefined,
-    obsoleteReason: (row) =>
-      period !== undefined &&
-      summaryMorning(row) === period.morning &&
-      readersOf(period).some((id) => id === row.recipient)
-        ? undefined
-        : 'outdated-before-sent',
+    obsoleteReason(row) {
+      const isCurrent = period !== undefined && summaryMorning(row) === period.morning;
+      const isStillReader = readersOf(period).some((id) => id === row.recipient);
+      return isCurrent && isStillReader ? undefined : 'outdated-before-sent';
+    },
     isAwaited: () => false,
     accountsIn: () => readersOf(period),
     texts: textsOf(directory, {}, async () => {
@@ -159,8 +159,9 @@ export function createSummaries(deps: Deps): Summaries {
     }),
   });
 
+  /** Sends the summary, if there is anything to report. A summary isn't stored, so its ID only names the pool. */
   async function relay(id: string): Promise<void> {
-    const period = await load(id);
+    const period = await loadPeriod(id);
     if (period === undefined) return;
     const { pool, morning, isWeek } = period;
     const { offers, toRoute } = (await loadFigures(period)).total;
@@ -170,7 +171,8 @@ export function createSummaries(deps: Deps): Summaries {
     try {
       await notify(snapshotOf(id, period), { created: planned, updated: [] });
     } catch (error) {
-      // A retry may find nothing to report, which would leave the summary posted in Slack but never emailed.
+      // Have delivery finish what was planned. A retry of this task may find nothing to report, which would leave
+      // the summary posted in Slack but never emailed.
       await queue.pushAll('delivery', [{ task: { record: id, planned } }]);
       throw error;
     }
@@ -178,16 +180,17 @@ export function createSummaries(deps: Deps): Summaries {
 
   return {
     prepareRelay: async () => relay,
-    snapshot: async (id) => snapshotOf(id, await load(id)),
+    snapshot: async (id) => snapshotOf(id, await loadPeriod(id)),
     async queueDue() {
       const periods = await inParallel(POOLS_AT_ONCE, await pools.loadAll(), resolvePeriod);
-      const due = periods.flatMap((each) =>
-        each && clock.now() - each.morning < DUE_MS ? [summaryId(each.pool.id)] : [],
-      );
+      const due = periods
+        .filter((period) => period !== undefined)
+        .filter(({ morning }) => clock.now() - morning < DUE_WINDOW_MS)
+        .map(({ pool }) => summaryId(pool.id));
       const poolsPerTask = Math.max(1, Math.ceil(due.length / MAX_TASKS));
       await queue.pushAll(
         'relay',
-        inChunks(poolsPerTask, due).map((id, n) => ({ task: { id }, delaySeconds: n * PAUSE_SECONDS })),
+        inChunks(poolsPerTask, due).map((ids, index) => ({ task: { id: ids }, delaySeconds: index * PAUSE_SECONDS })),
       );
     },
   };
@@ -223,9 +226,12 @@ async function describeWorkloads(store: Deps['store'], pool: Pool): Promise<Phra
   if (loads.length === 0) return ['The pool has no members.'];
   if (loads.every(({ open }) => open === 0)) return ['Nobody has open work.'];
   const lines = loads
-    .slice(0, NAMED)
+    .slice(0, MAX_NAMED_MEMBERS)
     .map(({ person, open, capacity }) => [{ person }, `: ${open} of ${capacity} open`]);
-  return joinPhrases(loads.length > NAMED ? [...lines, [`And ${loads.length - NAMED} more`]] : lines, '\n');
+  return joinPhrases(
+    loads.length > MAX_NAMED_MEMBERS ? [...lines, [`And ${loads.length - MAX_NAMED_MEMBERS} more`]] : lines,
+    '\n',
+  );
 }
 
 const UNKNOWN: UnroutedTally = { count: 0, isCut: true };
@@ -247,30 +253,4 @@ async function countUnrouted(deps: UnroutedDeps, pool: string): Promise<Unrouted
     if (error instanceof PermanentError) return UNKNOWN;
     throw error;
   }
-}
-
-const withinText = (seconds: number): string =>
-  `within ${formatDuration(Math.max(1, seconds) * 1_000, { units: ['hour', 'minute'] })}`;
-
-function acceptedText(figures: RoutingFigures): string | undefined {
-  const { accepted, toAnswer } = figures;
-  const offers = countedOffers(figures);
-  if (offers === 0) return undefined;
-  const counts = `${accepted} of ${plural(offers, '# offer', '# offers')}`;
-  return toAnswer ? `${counts}, ${accepted > 1 ? 'half of them ' : ''}${withinText(toAnswer.medianSeconds)}` : counts;
-}
-
-function timingText(timing: Timing | undefined): string | undefined {
-  if (timing === undefined) return undefined;
-  const [median, p90] = [withinText(timing.medianSeconds), withinText(timing.p90Seconds)];
-  if (timing.count === 1) return median;
-  return median === p90 ? `9 in 10 ${p90}` : `half ${median}, 9 in 10 ${p90}`;
-}
-
-function exceptionsText({ overrides, repairs }: RoutingFigures): string | undefined {
-  const parts = [
-    overrides > 0 && `${plural(overrides, '# assignee', '# assignees')} changed in Jira`,
-    repairs > 0 && plural(repairs, '# repair', '# repairs'),
-  ];
-  return parts.filter(Boolean).join(', ') || undefined;
 }
