@@ -40,7 +40,8 @@ export type AssignmentAnswer = DeepReadonly<z.output<typeof assignmentAnswer>>;
 export function toAssignmentAnswer(assignment: View<Assignment>): AssignmentAnswer {
   const { routing, holder, search, write, withdrawn, released, closed } = assignment;
   const { id, key, title, url } = subjectIn(assignment);
-  const [offer, deferral] = [offerOf(assignment), deferralOf(assignment)];
+  const offer = offerOf(assignment);
+  const deferral = deferralOf(assignment);
   return {
     assignment: assignmentId(id),
     state: stateOf(assignment),

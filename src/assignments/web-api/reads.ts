@@ -65,10 +65,10 @@ export function createReadRoutes(deps: Deps): readonly ApiRoute[] {
   return [
     route(endpoints.listAssignments, async ({ list, person, cursor, pool }, { token }) => {
       const scope = await resolveScope(pool, person);
-      const page = scope.ok ? await loadPage(list, scope.value, cursor) : scope;
-      return page.ok
-        ? ok({ assignments: await listVisible(token, page.value.found), cursor: page.value.cursor })
-        : page;
+      if (!scope.ok) return scope;
+      const page = await loadPage(list, scope.value, cursor);
+      if (!page.ok) return page;
+      return ok({ assignments: await listVisible(token, page.value.found), cursor: page.value.cursor });
     }),
     route(endpoints.readAssignment, async (input, { token }) => {
       const stored = await findAssignment(deps, input.assignment);

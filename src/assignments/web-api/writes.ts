@@ -44,7 +44,7 @@ type WriteOutcome = ApiOutcome<{ status: 'accepted' | 'completed'; assignment: A
 export function createWriteRoutes(deps: Deps): readonly ApiRoute[] {
   const { jira, assignments, commands, rights, tables, clock, correlation } = deps;
 
-  async function apply(
+  async function applyCommand(
     id: string,
     caller: VerifiedActor<AccountId>,
     command: AssignmentCommand,
@@ -55,19 +55,20 @@ export function createWriteRoutes(deps: Deps): readonly ApiRoute[] {
     return handled.ok ? toWriteOutcome(handled.value) : FAILURES[handled.error];
   }
 
-  async function change(
-    name: string,
+  /** Applies a command to an existing assignment. One that the token's creator can't open counts as not found. */
+  async function changeAssignment(
+    idOrKey: string,
     call: ApiCall,
     commandFor: (state: Assignment) => Promise<ApiOutcome<AssignmentCommand>>,
   ): Promise<WriteOutcome> {
-    const stored = await findAssignment(deps, name);
+    const stored = await findAssignment(deps, idOrKey);
     const creator = stored && (await rights.checkRights(subjectOf(stored.state), call.token.createdBy));
     if (stored === undefined || !creator?.ok) return FAILURES['not-found'];
     // If an interrupted request already took effect, its retry must succeed even if the state has changed since.
     if (stored.commands.includes(call.commandId)) return toWriteOutcome(stored);
     if (stored.state.withdrawn === 'turned-off') return FAILURES['not-routed'];
     const command = await commandFor(stored.state);
-    return command.ok ? apply(stored.id, creator.value, command.value, call) : command;
+    return command.ok ? applyCommand(stored.id, creator.value, command.value, call) : command;
   }
 
   async function findOrCreate(workItem: WorkItem, { commandId }: ApiCall): Promise<ApiOutcome<StoredAssignment>> {
@@ -87,6 +88,7 @@ export function createWriteRoutes(deps: Deps): readonly ApiRoute[] {
   async function create(item: AssignedItem, space: RoutedSpace): Promise<ApiOutcome<StoredAssignment>> {
     if (item.progress === 'closed') return FAILURES.closed;
     const now = { at: clock.now(), sequence: 1 };
+    // Treat the work item as its event would. If that creates no assignment, only copy its state from Jira.
     const first = createFromReport({ item }, space, now) ?? mirrorItem(item, space, now);
     return ok((await assignments.records.create(assignmentId(item.id), { correlation }, first)).stored);
   }
@@ -96,14 +98,21 @@ export function createWriteRoutes(deps: Deps): readonly ApiRoute[] {
     (await jira.isAssignable(spaceKeyOf(state.item), person)) &&
     (await deps.access.fetchAccess(subjectOf(state), person)) !== 'no';
 
-  async function findTaker(state: Assignment, to: string | undefined): Promise<ApiOutcome<AccountId | undefined>> {
+  async function findNewAssignee(
+    state: Assignment,
+    to: string | undefined,
+  ): Promise<ApiOutcome<AccountId | undefined>> {
     if (to === undefined) return ok(undefined);
-    const includes = lazilyFor((person: AccountId) => canTake(state, person));
-    const found = await deps.findPerson(to, { field: 'to', described: 'possible assignee', includes });
-    return !found.ok || (await includes(found.value)) ? found : FAILURES['not-assignable'];
+    const isEligible = lazilyFor((person: AccountId) => canTake(state, person));
+    const found = await deps.findPerson(to, { field: 'to', described: 'possible assignee', includes: isEligible });
+    if (!found.ok) return found;
+    return (await isEligible(found.value)) ? found : FAILURES['not-assignable'];
   }
 
-  /** The assignee counts too, so that repeating an answer has the same result as with an account ID. */
+  /**
+   * Resolves an account ID, email address, or Slack ID to the person who was asked. The assignee is a candidate too, so
+   * that repeating an acceptance by email address has the same result as by account ID.
+   */
   function findAsked(state: Assignment, person: string): Promise<ApiOutcome<AccountId>> {
     const members = [nomineeOf(state), state.holder?.id].filter((id) => id !== undefined);
     return deps.findPerson(person, { field: 'person', described: 'current offer for anyone', members });
@@ -116,32 +125,34 @@ export function createWriteRoutes(deps: Deps): readonly ApiRoute[] {
         workItem && (await rights.checkRights(toWorkItemState(workItem, '').subject, call.token.createdBy));
       if (workItem === undefined || !creator?.ok) return FAILURES['no-subject'];
       const stored = await findOrCreate(workItem, call);
-      return stored.ok
-        ? apply(stored.value.id, creator.value, { type: again ? 'route-again' : 'request', ...asAdmin(call) }, call)
-        : stored;
+      if (!stored.ok) return stored;
+      const type = again ? 'route-again' : 'request';
+      return applyCommand(stored.value.id, creator.value, { type, ...asAdmin(call) }, call);
     }),
     route(endpoints.acceptAssignment, ({ assignment, person, round }, call) =>
-      change(assignment, call, async (state) => {
+      changeAssignment(assignment, call, async (state) => {
         const by = await findAsked(state, person);
         return by.ok ? ok({ type: 'accept', by: by.value, round }) : by;
       }),
     ),
     route(endpoints.declineAssignment, ({ assignment, person, round, reason }, call) =>
-      change(assignment, call, async (state) => {
+      changeAssignment(assignment, call, async (state) => {
         const by = await findAsked(state, person);
         return by.ok ? ok({ type: 'decline', by: by.value, round, reason }) : by;
       }),
     ),
-    route(endpoints.reassignAssignment, ({ assignment, to, reason, pool: named }, call) =>
-      change(assignment, call, async (state) => {
-        const taker = await findTaker(state, to);
-        if (!taker.ok) return taker;
-        const pool = await findPool(deps, named, state.item.space);
-        return pool.ok ? ok({ type: 'reassign', to: taker.value, pool: pool.value, reason, ...asAdmin(call) }) : pool;
+    route(endpoints.reassignAssignment, ({ assignment, to, reason, pool: poolIdOrName }, call) =>
+      changeAssignment(assignment, call, async (state) => {
+        const assignee = await findNewAssignee(state, to);
+        if (!assignee.ok) return assignee;
+        const pool = await findPool(deps, poolIdOrName, state.item.space);
+        return pool.ok
+          ? ok({ type: 'reassign', to: assignee.value, pool: pool.value, reason, ...asAdmin(call) })
+          : pool;
       }),
     ),
     route(endpoints.releaseAssignment, ({ assignment, reason }, call) =>
-      change(assignment, call, async () => ok({ type: 'release', reason, ...asAdmin(call) })),
+      changeAssignment(assignment, call, async () => ok({ type: 'release', reason, ...asAdmin(call) })),
     ),
   ];
 }
