@@ -66,10 +66,10 @@ export function createDigestCalls({
     'quiet-hours/turn-off': call({
       access: 'user',
       async run(_input, { accountId }): Promise<Answer<DigestView>> {
-        const own = await ownSettings.load(accountId);
-        const saved =
-          own && (await ownSettings.setQuietHours(accountId, { timeZone: own.timeZone, quietHours: undefined }));
-        return answered(toView(saved));
+        const preferences = await ownSettings.load(accountId);
+        if (preferences === undefined) return answered({});
+        const { timeZone } = preferences;
+        return answered(toView(await ownSettings.setQuietHours(accountId, { timeZone, quietHours: undefined })));
       },
     }),
   };

@@ -2,10 +2,11 @@ import { DIGEST_RECORD, LIST_PREFIX } from '../../messaging/core/model';
 import type { Module } from '../module';
 import { inboxesOf } from '../module';
 
-const lists = () => import('../../messaging/digest/list-notifier');
+const importListNotifier = () => import('../../messaging/digest/list-notifier');
 
 /** The daily digest of a person's open requests, and the list that replaces many messages at once. */
 export const digest = {
+  // Digests and lists are stored only as notifications, so neither has an entity of its own.
   records: [
     {
       prefix: DIGEST_RECORD,
@@ -16,6 +17,7 @@ export const digest = {
         const { describeDigestRows } = await import('../../messaging/digest/history');
         return { describe: async (rows) => describeDigestRows(rows) };
       },
+      // 0 means that each digest's retention period starts when it is written.
       closedAt: async () => 0,
       onStaleMessage: null,
     },
@@ -25,10 +27,10 @@ export const digest = {
       slack: null,
       async notifier(services) {
         const { loadSnapshot } = services.delivery;
-        return (await lists()).createListNotifier({ ...services, loadSnapshot });
+        return (await importListNotifier()).createListNotifier({ ...services, loadSnapshot });
       },
-      history: async () => ({ describe: async (rows) => (await lists()).describeLists(rows) }),
-      closedAt: async (services, record) => (await lists()).loadListClosedAt(services, record),
+      history: async () => ({ describe: async (rows) => (await importListNotifier()).describeLists(rows) }),
+      closedAt: async (services, record) => (await importListNotifier()).loadListClosedAt(services, record),
       onStaleMessage: null,
     },
   ],
