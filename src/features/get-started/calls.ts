@@ -37,9 +37,11 @@ const toChoices = ({ isDeliveryChosen, isEmailOnly }: SetupChoices): Answer<Setu
 export function createSetupCalls(deps: Deps) {
   const { store, connections, slack, checkClient, people } = deps;
 
+  /** Returns the Slack user who approved the installation of the Slack app that this account began. */
   async function findInstaller(account: AccountId): Promise<SlackPair | undefined> {
-    const own = (await connections.all()).connections.find((each) => isUsable(each) && each.installedBy === account);
-    return own?.authorizedBy && { team: own.team, user: own.authorizedBy };
+    const { connections: workspaces } = await connections.all();
+    const installed = workspaces.find((workspace) => isUsable(workspace) && workspace.installedBy === account);
+    return installed?.authorizedBy && { team: installed.team, user: installed.authorizedBy };
   }
 
   async function fetchSlackName(pair: SlackPair): Promise<string | undefined> {
@@ -52,13 +54,14 @@ export function createSetupCalls(deps: Deps) {
     }
   }
 
+  /** Says whether Baton can find the admin in Slack. If it can't, names the installer, who may be the same person. */
   async function buildOwnSlackView({ accountId }: Administrator): Promise<Answer<OwnSlackView>> {
-    const reach = (await people.directory.find([accountId])).get(accountId)?.slack;
-    if (reach?.type === 'none') {
+    const slackMatch = (await people.directory.find([accountId])).get(accountId)?.slack;
+    if (slackMatch?.type === 'none') {
       const installer = await findInstaller(accountId);
       return answered({ state: 'missing', installer: installer && (await fetchSlackName(installer)) });
     }
-    const name = reach?.type === 'user' ? await fetchSlackName(reach) : undefined;
+    const name = slackMatch?.type === 'user' ? await fetchSlackName(slackMatch) : undefined;
     return answered(name === undefined ? { state: 'unknown' } : { state: 'found', name });
   }
 
@@ -81,7 +84,7 @@ export function createSetupCalls(deps: Deps) {
       run: async (input): Promise<Answer<ClientVerdict>> => answered(await checkClient(input)),
     }),
 
-    /** Lists the accounts of Baton's contacts. Available to anyone who is signed in. */
+    /** Lists the accounts of Baton's contacts. With `help` access, anyone who is signed in can call it. */
     'setup/contacts': call({
       access: 'help',
       run: (_input, caller) => slack['slack/contacts'](caller, {}),

@@ -8,14 +8,15 @@ const schema = z.object({
   v: z.literal(1),
   isDeliveryChosen: z._default(z.boolean(), false),
   isEmailOnly: z._default(z.boolean(), false),
-  /** The record ID of the latest test. */
+  /** The ID of the latest test approval, which `approvals/settings/trial.ts` starts. */
   trial: z.optional(z.string()),
 });
 type Progress = z.output<typeof schema>;
 
+/** What admins have done on the "Get started" page. The `lease` entity also holds small documents such as this. */
 const progress = defineDocument({ entity: 'lease', key: 'setup', schema, initial: schema.parse({ v: 1 }) });
 
 export const loadProgress = async (store: Store): Promise<Progress> => (await progress.load(store)).data;
 
 export const saveProgress = (ports: ChangeLogPorts, by: AccountId, change: Partial<Progress>): Promise<Progress> =>
-  progress.update(ports, by, (present) => ({ ...present, ...change }));
+  progress.update(ports, by, (current) => ({ ...current, ...change }));
