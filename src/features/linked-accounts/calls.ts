@@ -18,6 +18,12 @@ import type { MappingLine, PeopleSettings, PersonView } from './contract';
 import { createOwnLinkCalls } from './own-link';
 import { createSlackViews, type SlackViewDeps } from './slack-views';
 
+/**
+ * Baton finds a person's Slack user by email address, unless a stored link names one. Admins manage those links here,
+ * one at a time or with a CSV file (a "mapping"). They also set `actTrust`: the weakest kind of match, such as one by
+ * email, with which a person may act from Slack.
+ */
+
 type Page<T> = { readonly items: readonly T[]; readonly cursor: string | undefined };
 
 type Deps = SlackViewDeps & {
@@ -32,9 +38,9 @@ type Deps = SlackViewDeps & {
 /** Keeps the payload under the 500 KB limit. */
 const MAX_CHARS = 300_000;
 /** Cursor prefixes. Linked people are paged through first, then recent recipients of notifications. */
-const LINKS = 'links ';
-const RECIPIENTS = 'told ';
-const RECIPIENTS_PAGE = 100;
+const LINKS_CURSOR = 'links ';
+const RECIPIENTS_CURSOR = 'told ';
+const RECIPIENTS_PER_PAGE = 100;
 
 const listInput = z.object({
   cursor: z.optional(z.string().check(z.maxLength(4_000, 'must be the cursor of a page'))),
@@ -65,32 +71,31 @@ export const createLinkedAccountCalls = ({ people, notifications }: Services) =>
   ownLink: createOwnLinkCalls({ people }),
 });
 
-/**
- * Creates the calls that manage links between accounts and Slack users, and the trust level required to act from Slack.
- */
 export function createPeopleCalls({ people, notifications, words }: Deps) {
   const { links, actTrust, mapping } = people;
   const fetchSlackViews = createSlackViews({ people, words });
 
+  /** The last page of linked people also includes the first page of recipients. */
   async function loadLinkedPage(cursor: string | undefined): Promise<Page<AccountId>> {
-    const page = await links.list(cursor?.slice(LINKS.length));
+    const page = await links.list(cursor?.slice(LINKS_CURSOR.length));
     const items = page.links.map(({ account }) => account);
-    if (page.cursor !== undefined) return { items, cursor: `${LINKS}${page.cursor}` };
+    if (page.cursor !== undefined) return { items, cursor: `${LINKS_CURSOR}${page.cursor}` };
     const recipients = await loadRecipientPage(undefined);
     return { items: [...items, ...recipients.items], cursor: recipients.cursor };
   }
 
   async function loadRecipientPage(cursor: string | undefined): Promise<Page<AccountId>> {
-    const page = await notifications.list({ limit: RECIPIENTS_PAGE, cursor });
+    const page = await notifications.list({ limit: RECIPIENTS_PER_PAGE, cursor });
     const items = page.rows.flatMap(({ recipient }) =>
       recipient === undefined || isExternal(recipient) ? [] : [recipient],
     );
-    return { items, cursor: page.cursor === undefined ? undefined : `${RECIPIENTS}${page.cursor}` };
+    return { items, cursor: page.cursor === undefined ? undefined : `${RECIPIENTS_CURSOR}${page.cursor}` };
   }
 
   async function buildViews(ids: readonly AccountId[]): Promise<readonly PersonView[]> {
-    const wanted = [...new Set(ids)];
-    return wanted.map(await fetchSlackViews(wanted));
+    const uniqueIds = [...new Set(ids)];
+    const viewOf = await fetchSlackViews(uniqueIds);
+    return uniqueIds.map(viewOf);
   }
 
   return {
@@ -99,8 +104,8 @@ export function createPeopleCalls({ people, notifications, words }: Deps) {
       access: 'admin',
       input: listInput,
       async run({ cursor }): Promise<Answer<{ people: readonly PersonView[]; cursor?: string }>> {
-        const page = cursor?.startsWith(RECIPIENTS)
-          ? await loadRecipientPage(cursor.slice(RECIPIENTS.length))
+        const page = cursor?.startsWith(RECIPIENTS_CURSOR)
+          ? await loadRecipientPage(cursor.slice(RECIPIENTS_CURSOR.length))
           : await loadLinkedPage(cursor);
         return answered({
           people: await buildViews(page.items),
@@ -128,8 +133,8 @@ export function createPeopleCalls({ people, notifications, words }: Deps) {
       access: 'admin',
       input: importInput,
       async run({ csv, apply }, { accountId }): Promise<Answer<{ lines: readonly MappingLine[] }>> {
-        const judged = await answerUnlessRateLimited(apply ? mapping.apply(csv, accountId) : mapping.check(csv), 'csv');
-        return judged.ok ? answered({ lines: judged.value.map(toLine) }) : judged;
+        const checked = await answerWithRows(apply ? mapping.apply(csv, accountId) : mapping.check(csv), 'csv');
+        return checked.ok ? answered({ lines: checked.value.map(toLine) }) : checked;
       },
     }),
 
@@ -143,12 +148,12 @@ export function createPeopleCalls({ people, notifications, words }: Deps) {
           ['accountId', column],
           [accountId, slackUser],
         ]);
-        const judged = await answerUnlessRateLimited(mapping.apply(csv, by), 'slackUser');
-        if (!judged.ok) return judged;
-        const [problem] = judged.value.flatMap((row) => toLine(row).problem ?? []);
-        return problem === undefined
-          ? answered((await fetchSlackViews([accountId]))(accountId))
-          : refused(problem, 'slackUser');
+        const checked = await answerWithRows(mapping.apply(csv, by), 'slackUser');
+        if (!checked.ok) return checked;
+        const [problem] = checked.value.flatMap((row) => toLine(row).problem ?? []);
+        if (problem !== undefined) return refused(problem, 'slackUser');
+        const viewOf = await fetchSlackViews([accountId]);
+        return answered(viewOf(accountId));
       },
     }),
 
@@ -173,13 +178,14 @@ export function createPeopleCalls({ people, notifications, words }: Deps) {
 
 export type PeopleCalls = ReturnType<typeof createPeopleCalls>;
 
-async function answerUnlessRateLimited(
-  judging: ReturnType<Mapping['check']>,
+/** Returns a file's checked rows. An invalid file or Slack's rate limit becomes a refusal on the form's `field`. */
+async function answerWithRows(
+  checking: ReturnType<Mapping['check']>,
   field: string,
 ): Promise<Answer<readonly CheckedMappingRow[]>> {
   try {
-    const judged = await judging;
-    return judged.ok ? answered(judged.value) : refused(fileProblem(judged.error), field);
+    const checked = await checking;
+    return checked.ok ? answered(checked.value) : refused(fileProblem(checked.error), field);
   } catch (error) {
     const waitMs = error instanceof TransientError ? error.retryAfterMs : undefined;
     if (waitMs === undefined) throw error;

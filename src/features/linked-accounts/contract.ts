@@ -4,11 +4,15 @@ export type { Trust as LinkTrust };
 
 export type PersonView = {
   accountId: string;
-  /** `not-known` means that Jira or Slack did not respond. */
+  /**
+   * `linked`: a stored link names the Slack user. `matched`: Baton found one by email address. `not-known`: Jira or
+   * Slack did not respond.
+   */
   state: 'linked' | 'matched' | 'unreachable' | 'not-known';
   /** `user` is the Slack name if it is known, and otherwise the Slack ID. */
   slack?: { user: string; workspace: string };
   trust?: Trust;
+  /** When the link was made. `by` is the account that made it. */
   since?: number;
   by?: string;
   /** The reason why this person can't be reached in Slack. */
@@ -18,6 +22,7 @@ export type PersonView = {
 /** The minimum trust level required to act from Slack. */
 export type PeopleSettings = { actTrust: Trust };
 
+/** The result for one line of an imported CSV file of links. */
 export type MappingLine = {
   line: number;
   /** The account as it is written in the file. */

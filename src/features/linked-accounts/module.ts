@@ -4,12 +4,15 @@ import type { ExportedModule } from '../site-file/section';
 
 const openCalls = async (services: Services) => (await import('./calls')).createLinkedAccountCalls(services);
 
-async function redirect(services: Services, accounts: readonly AccountId[]): Promise<void> {
+/** Moves these people's open requests to the right Slack user after their links have changed. */
+async function redirectOpenRequests(services: Services, accounts: readonly AccountId[]): Promise<void> {
   const { createRedirect } = await import('../../messaging/delivery/sending/redirect');
   const { checkTrust } = services.people.trust;
-  await createRedirect({ ...services, isTheirs: async (...pair) => (await checkTrust(...pair)).trust !== undefined })(
-    accounts,
-  );
+  const redirect = createRedirect({
+    ...services,
+    isTheirs: async (...accountAndSlackUser) => (await checkTrust(...accountAndSlackUser)).trust !== undefined,
+  });
+  await redirect(accounts);
 }
 
 /** Links between Atlassian accounts and Slack users. */
@@ -23,6 +26,6 @@ export const linkedAccounts = {
   },
   async tasks(services) {
     const { relinkedTask } = await import('../../site/people/tasks');
-    return [relinkedTask.handledBy(({ relinked }) => redirect(services, relinked))];
+    return [relinkedTask.handledBy(({ relinked }) => redirectOpenRequests(services, relinked))];
   },
 } satisfies Module & ExportedModule;

@@ -28,12 +28,12 @@ const enterInput = z.object({
 
 /** Creates the calls for the viewer's own link. The account always comes from the platform's context. */
 export function createOwnLinkCalls({ people }: Deps) {
-  async function view(link: Link | undefined): Promise<Answer<LinkView>> {
-    const names = await people.workspaceNames();
-    const slackConnected = names.size > 0;
+  async function buildView(link: Link | undefined): Promise<Answer<LinkView>> {
+    const workspaceNames = await people.workspaceNames();
+    const slackConnected = workspaceNames.size > 0;
     if (link === undefined) return answered({ slackConnected });
     const { team, user, trust, since } = link;
-    return answered({ slackConnected, link: { user, workspace: names.get(team) ?? team, trust, since } });
+    return answered({ slackConnected, link: { user, workspace: workspaceNames.get(team) ?? team, trust, since } });
   }
 
   async function tryFetchMember(pair: SlackPair): Promise<SlackMember | undefined> {
@@ -49,7 +49,7 @@ export function createOwnLinkCalls({ people }: Deps) {
     'link/get': call({
       access: 'user',
       run: async (_input, { accountId }): Promise<Answer<LinkView>> =>
-        view((await people.links.loadByAccounts([accountId])).get(accountId)),
+        buildView((await people.links.loadByAccounts([accountId])).get(accountId)),
     }),
 
     /**
@@ -62,13 +62,13 @@ export function createOwnLinkCalls({ people }: Deps) {
       async run({ code }, { accountId }): Promise<Answer<CodeOwnerView>> {
         const found = await people.codes.peek(accountId, code);
         if (!found.ok) return refused(codeProblem(found.error), 'code');
-        const [member, names, profiles] = await Promise.all([
+        const [member, workspaceNames, profiles] = await Promise.all([
           tryFetchMember(found.value),
           people.workspaceNames(),
           people.profiles.fetchByIds([accountId]),
         ]);
-        const workspace = names.get(found.value.team) ?? found.value.team;
-        const owner = member && toOwner(member, { workspace, own: profiles.get(accountId)?.name });
+        const workspace = workspaceNames.get(found.value.team) ?? found.value.team;
+        const owner = member && toOwner(member, { workspace, viewerName: profiles.get(accountId)?.name });
         return owner === undefined ? refused(OWNER_UNKNOWN, 'code') : answered(owner);
       },
     }),
@@ -78,7 +78,7 @@ export function createOwnLinkCalls({ people }: Deps) {
       input: enterInput,
       async run({ code }, { accountId }): Promise<Answer<LinkView>> {
         const redeemed = await people.codes.redeem(accountId, code);
-        return redeemed.ok ? view(redeemed.value) : refused(codeProblem(redeemed.error), 'code');
+        return redeemed.ok ? buildView(redeemed.value) : refused(codeProblem(redeemed.error), 'code');
       },
     }),
 
@@ -86,16 +86,15 @@ export function createOwnLinkCalls({ people }: Deps) {
       access: 'user',
       async run(_input, { accountId }): Promise<Answer<LinkView>> {
         const removed = await people.links.unlink(accountId, accountId);
-        return removed.ok ? view(undefined) : refused(NOT_LINKED);
+        return removed.ok ? buildView(undefined) : refused(NOT_LINKED);
       },
     }),
   };
 }
 
-/** `own` is the viewer's name in Jira. */
 function toOwner(
   { fullName, name: handle, picture }: SlackMember,
-  { workspace, own }: { workspace: string; own: string | undefined },
+  { workspace, viewerName }: { workspace: string; viewerName: string | undefined },
 ): CodeOwnerView | undefined {
   const name = fullName ?? handle;
   if (name === undefined) return undefined;
@@ -104,6 +103,6 @@ function toOwner(
     workspace,
     handle: handle === name ? undefined : handle,
     picture,
-    calledHere: own === undefined || namesMatch(own, name) ? undefined : own,
+    calledHere: viewerName === undefined || namesMatch(viewerName, name) ? undefined : viewerName,
   };
 }

@@ -13,7 +13,7 @@ export type SlackViewDeps = {
     directory: Pick<Directory, 'find'>;
     /** Returns the names that admins gave to the workspaces, by ID. */
     workspaceNames: () => Promise<ReadonlyMap<string, string>>;
-    /** Known Slack names by `nameKey`. */
+    /** Known Slack names by `slackUserKey`. */
     slackNames: SlackNames;
   };
   words: ReasonTexts;
@@ -25,24 +25,29 @@ export type SlackViews = (ids: readonly AccountId[]) => Promise<(id: AccountId) 
 export const createSlackViews =
   ({ people: { links, directory, workspaceNames, slackNames }, words }: SlackViewDeps): SlackViews =>
   async (ids) => {
-    const [linked, found, workspaces] = await Promise.all([
+    const [storedLinks, directoryEntries, workspaces] = await Promise.all([
       links.loadByAccounts(ids),
       directory.find(ids),
       workspaceNames(),
     ]);
-    const matched = [...found.values()].flatMap(({ slack }) => (slack.type === 'user' ? [slack.team] : []));
-    const names = await slackNames(new Set([...[...linked.values()].map(({ team }) => team), ...matched]));
+    const linkedTeams = [...storedLinks.values()].map(({ team }) => team);
+    const matchedTeams = [...directoryEntries.values()].flatMap(({ slack }) =>
+      slack.type === 'user' ? [slack.team] : [],
+    );
+    const names = await slackNames(new Set([...linkedTeams, ...matchedTeams]));
     const slackOf = (pair: SlackPair) => ({
       user: names.get(slackUserKey(pair)) ?? pair.user,
       workspace: workspaces.get(pair.team) ?? pair.team,
     });
 
     return (accountId) => {
-      const [link, slack] = [linked.get(accountId), found.get(accountId)?.slack];
+      // A stored link takes precedence over a match by email address.
+      const link = storedLinks.get(accountId);
       if (link !== undefined) {
         const { trust, since, by } = link;
         return { accountId, state: 'linked', slack: slackOf(link), trust, since, by };
       }
+      const slack = directoryEntries.get(accountId)?.slack;
       switch (slack?.type) {
         case 'user':
           return { accountId, state: 'matched', slack: slackOf(slack), trust: 'email-match' };
