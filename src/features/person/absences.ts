@@ -14,6 +14,8 @@ import { accountId } from './inputs';
 type Deps = Pick<Services, 'clock' | 'ids' | 'correlation' | 'profiles' | 'delegations' | 'delegationsChanged'>;
 type Absences = Promise<Answer<readonly DelegationView[]>>;
 
+/** A maximum cache age that forces a new lookup. */
+const SKIP_CACHE = 0;
 const MAX_DEFINITIONS = 200;
 /** The latest time that can be displayed as a date. */
 const LAST_INSTANT = Date.UTC(9999, 11, 31);
@@ -43,29 +45,33 @@ export async function loadAbsenceViews(
   return toDelegationViews((await delegations.loadRules([person])).get(person) ?? [], clock.now());
 }
 
-const termsOf = (rule: DelegationRule | undefined) =>
+const auditedFieldsOf = (rule: DelegationRule | undefined) =>
   rule && { from: rule.from, until: rule.until, definitions: rule.definitions, delegates: rule.to };
 
-/** The calls that let an admin change someone's absences. Delegates can make decisions, so each change is audited. */
+/**
+ * The calls that let an admin change someone's absences. An absence is stored as a delegation rule: for a period, the
+ * people in `to` decide for the absent person. That hands over authority, so each change is audited.
+ */
 export function createAbsenceCalls(deps: Deps) {
   const { clock, ids, correlation, profiles, delegations, delegationsChanged } = deps;
 
-  const auditedAs =
+  const auditWritesFor =
     (actor: AccountId, account: AccountId) =>
     ({ before, after }: RuleChange): readonly EntityWrite[] => [
       toAuditWrite({
+        // A change of settings belongs to no record, so its entry gets a record ID of its own.
         record: ids.next('set'),
         sequence: 1,
         at: clock.now(),
         actor,
         list: 'settings',
         correlation,
-        event: { type: 'absence.changed', account, before: termsOf(before), after: termsOf(after) },
+        event: { type: 'absence.changed', account, before: auditedFieldsOf(before), after: auditedFieldsOf(after) },
       }),
     ];
 
-  async function finish(person: AccountId, done: Result<unknown, DelegationRefusal>): Absences {
-    if (!done.ok) return done.error.type === 'gone' ? GONE : refusedFor(done.error.faults);
+  async function announceAndAnswer(person: AccountId, result: Result<unknown, DelegationRefusal>): Absences {
+    if (!result.ok) return result.error.type === 'gone' ? GONE : refusedFor(result.error.faults);
     await delegationsChanged(person);
     return answered(await loadAbsenceViews(deps, person));
   }
@@ -75,10 +81,10 @@ export function createAbsenceCalls(deps: Deps) {
       access: 'admin',
       input: saveInput,
       async run({ accountId: person, ...draft }, { accountId: by }): Absences {
-        const active = await profiles.fetchActiveStatus([person, ...draft.to], 0);
+        const active = await profiles.fetchActiveStatus([person, ...draft.to], SKIP_CACHE);
         if (!active.get(person)) return INACTIVE;
-        if (draft.to.some((each) => !active.get(each))) return INACTIVE_DELEGATE;
-        return finish(person, await delegations.save(person, draft, by, auditedAs(by, person)));
+        if (draft.to.some((delegate) => !active.get(delegate))) return INACTIVE_DELEGATE;
+        return announceAndAnswer(person, await delegations.save(person, draft, by, auditWritesFor(by, person)));
       },
     }),
 
@@ -86,7 +92,7 @@ export function createAbsenceCalls(deps: Deps) {
       access: 'admin',
       input: z.object({ accountId, id }),
       run: async ({ accountId: person, id: rule }, { accountId: by }): Absences =>
-        finish(person, await delegations.remove(person, rule, auditedAs(by, person))),
+        announceAndAnswer(person, await delegations.remove(person, rule, auditWritesFor(by, person))),
     }),
   };
 }

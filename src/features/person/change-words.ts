@@ -23,15 +23,19 @@ function periodOf({ from, until, definitions }: z.output<typeof terms>): string 
     : `${period}, for ${plural(definitions.length, '# definition', '# definitions')}`;
 }
 
+/** Describes a changed absence in the audit log: one line for the period, and one per removed or added delegate. */
 export const absenceChangeWords: ChangeDescriber = (event) => {
   const { data } = absenceChanged.safeParse(event);
   if (data === undefined) return [];
   const { account: person, before, after } = data;
-  const [former, present] = [before?.delegates ?? [], after?.delegates ?? []];
+  const oldDelegates = before?.delegates ?? [];
+  const newDelegates = after?.delegates ?? [];
+  const removed = oldDelegates.filter((id) => !newDelegates.includes(id));
+  const added = newDelegates.filter((id) => !oldDelegates.includes(id));
   const delegate = { what: 'Delegate', person, arePeople: true };
   return [
     { what: 'Absence', person, before: before && periodOf(before), after: after && periodOf(after) },
-    ...former.flatMap((id) => (present.includes(id) ? [] : [{ ...delegate, before: id }])),
-    ...present.flatMap((id) => (former.includes(id) ? [] : [{ ...delegate, after: id }])),
+    ...removed.map((id) => ({ ...delegate, before: id })),
+    ...added.map((id) => ({ ...delegate, after: id })),
   ];
 };

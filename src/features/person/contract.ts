@@ -2,6 +2,11 @@ import type { DelegationView } from '../../site/people/core/delegation-view';
 import type { PersonView } from '../linked-accounts/contract';
 
 /**
+ * What the People page and a person's page show to admins. A "place" is anything that depends on a person, such as an
+ * open approval, a definition, or a pool.
+ */
+
+/**
  * A `customer` uses only the portal. `unknown` means that the account doesn't exist in Jira, or is hidden from Baton.
  */
 export type AccountStatus = 'active' | 'deactivated' | 'customer' | 'unknown';
@@ -21,17 +26,20 @@ export type PeopleFilter = 'deactivated' | 'no-slack';
 /** An empty page may still have a cursor. `isCut` means that there are more people or places than Baton has read. */
 export type PeoplePage = { rows: readonly PeopleRow[]; cursor?: string; isCut: boolean };
 
-/** `addresses` stand for external approvers. One that was typed in full is left out if Baton knows only its account. */
+/**
+ * The people whom a search text can mean. `addresses` are the email addresses of external approvers. An address that
+ * belongs to an account is listed only if it also has a history as an external approver.
+ */
 export type PeopleMatches = { accounts: readonly AccountView[]; addresses: readonly string[]; isCut: boolean };
 
 /** `stopped` has the IDs of the approvals that are stuck and the definitions that can't start because of the person. */
 export type InactivePerson = AccountView & PlaceCounts & { stopped: readonly string[] };
 
-/** With `isCut`, the counts may be too low. */
+/** The people whom Health warns about. With `isCut`, Baton read only some records, so the counts may be too low. */
 export type PeopleAttention = {
   inactive: readonly InactivePerson[];
   withoutSlack: readonly AccountView[];
-  /** The people who were taken to be active because of `only`. The page checks them itself. */
+  /** The people whom Baton didn't look up, because the call's `only` list left them out. The page checks them. */
   unchecked?: readonly string[];
   isCut: boolean;
 };
@@ -47,8 +55,8 @@ export type ApprovalPlaceView = {
   step: number;
   stepName: string;
   /**
-   * `again` means that the person is needed only if the step starts over. A space's definition uses its `owner`'s
-   * access.
+   * `again`: the person is needed only if the step starts over. `owner`: the approval comes from a space's definition,
+   * which works with this person's access.
    */
   role: 'approver' | 'delegate' | 'later' | 'escalation' | 'moderator' | 'again' | 'owner' | 'requester';
   /** `returned`: waiting for the requester; `ahead`: not reached yet; `left-out`: the step's condition isn't met. */

@@ -14,6 +14,8 @@ import type { PeopleRoster } from './roster';
 type Deps = Pick<Services, 'store' | 'jira' | 'people' | 'profiles'> & { roster: Pick<PeopleRoster, 'search'> };
 
 const WITH_CUSTOMERS = { withCustomers: true };
+/** Captures the name in `Dev Ellis <dev@example.com>`. */
+const NAME_BEFORE_ADDRESS = /^([^<@]*)</;
 const MAX_MATCHES = 20;
 const MAX_NAME_CHARS = 255;
 /** Each address costs two REST points. */
@@ -25,22 +27,25 @@ export async function identify(deps: Deps, text: string): Promise<PeopleMatches>
   const address = oneAddressIn(text);
   if (address === undefined) return findPeopleByName(deps, text);
 
-  const [owners, isKnown] = await Promise.all([
+  const [owners, wasExternalApprover] = await Promise.all([
     findAccountsByAddress(deps, address),
     hasHistory(deps, toExternalId(address)),
   ]);
-  if (owners.length > 0) return { accounts: owners, addresses: isKnown ? [address] : [], isCut: false };
-  // An external approver has no history until their step opens.
-  return { ...(await findPeopleByName(deps, /^([^<@]*)</.exec(text)?.[1] ?? '')), addresses: [address] };
+  if (owners.length > 0) return { accounts: owners, addresses: wasExternalApprover ? [address] : [], isCut: false };
+  // An address without an account is offered even without a history, which begins only when its step opens.
+  const pastedName = NAME_BEFORE_ADDRESS.exec(text)?.[1] ?? '';
+  return { ...(await findPeopleByName(deps, pastedName)), addresses: [address] };
 }
 
 /** Accepts a name as Slack and email programs write it: @Dev Ellis, or "Ellis, Dev". */
 async function findPeopleByName({ roster }: Deps, text: string): Promise<PeopleMatches> {
   const name = normalizeText(text.replace(/^@|[,"“”]/g, ' ')).slice(0, MAX_NAME_CHARS);
   if (name === '') return { accounts: [], addresses: [], isCut: false };
-  const { accounts, recent } = await roster.search(name, false, WITH_CUSTOMERS);
-  const externals = recent.flatMap(({ recipient }) => (recipient && isExternal(recipient) ? [emailOf(recipient)] : []));
-  const addresses = [...new Set(externals)].filter((each) => matches({ accountId: each, name: each }, name));
+  const { accounts, recentMessages } = await roster.search(name, { kinds: WITH_CUSTOMERS });
+  const externals = recentMessages.flatMap(({ recipient }) =>
+    recipient && isExternal(recipient) ? [emailOf(recipient)] : [],
+  );
+  const addresses = [...new Set(externals)].filter((address) => matches({ accountId: address, name: address }, name));
   return {
     accounts: accounts.slice(0, MAX_MATCHES),
     addresses: addresses.slice(0, MAX_MATCHES),
@@ -60,13 +65,17 @@ async function findAccountsByAddress(deps: Deps, address: string): Promise<reado
   return ids.map((id) => toAccount(id, found.get(id)));
 }
 
-/** Jira's search misses deactivated accounts, and hidden addresses of people who aren't in Slack, so those come first. */
+/**
+ * Compares the address with those of the people whom Baton knows. It starts with the ones that Jira's search misses:
+ * deactivated accounts, and people who hide their address and aren't in Slack.
+ */
 async function searchKnownAccounts({ jira, roster }: Deps, address: string): Promise<readonly Account[]> {
-  const { accounts, missed } = await roster.search('', false);
-  const likely = accounts.filter((each) => isInactive(each) || missed.includes(each.accountId));
-  for (const some of inChunks(ADDRESSES_AT_ONCE, [...new Set([...likely, ...accounts])].slice(0, MAX_COMPARED))) {
-    const addresses = await jira.fetchEmails(some.map(({ accountId }) => accountId));
-    const owners = some.filter(({ accountId }) => normalizeEmail(addresses?.get(accountId) ?? '') === address);
+  const { accounts, notFoundInSlack } = await roster.search('');
+  const likelyOwners = accounts.filter((account) => isInactive(account) || notFoundInSlack.includes(account.accountId));
+  const candidates = [...new Set([...likelyOwners, ...accounts])].slice(0, MAX_COMPARED);
+  for (const batch of inChunks(ADDRESSES_AT_ONCE, candidates)) {
+    const addresses = await jira.fetchEmails(batch.map(({ accountId }) => accountId));
+    const owners = batch.filter(({ accountId }) => normalizeEmail(addresses?.get(accountId) ?? '') === address);
     if (owners.length > 0 || addresses === undefined) return owners;
   }
   return [];

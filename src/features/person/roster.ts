@@ -7,20 +7,26 @@ import { MISSES } from '../../site/people/person-cache';
 import type { Profile } from '../../site/people/profiles';
 import type { SlackViews } from '../linked-accounts/slack-views';
 import type { Services } from '../module';
-import type { PeopleAttention, PeopleFilter, PeoplePage, PeopleRow } from './contract';
+import type { InactivePerson, PeopleAttention, PeopleFilter, PeoplePage, PeopleRow } from './contract';
 import {
   type Account,
   alphabetically,
   byPerson,
   countPlaces,
   cursorAt,
+  isAdmittedCustomer,
   isAfter,
   isInactive,
-  isServedBy,
   matches,
   toAccount,
 } from './core/roster';
-import type { Mentions } from './engine';
+import type { Mention, Mentions } from './engine';
+
+/**
+ * The roster is everyone Baton knows: people on whom an approval, definition, or pool depends (their `mentions`),
+ * people with a link to Slack, and recent recipients. It starts from Baton's records, because Jira's search leaves out
+ * deactivated accounts. `isCut` always means that a limit was reached, so the result may be incomplete.
+ */
 
 type Deps = Pick<Services, 'clock' | 'profiles' | 'notifications' | 'people' | 'jira'> & {
   listMentions: () => Promise<Mentions>;
@@ -28,8 +34,12 @@ type Deps = Pick<Services, 'clock' | 'profiles' | 'notifications' | 'people' | '
 };
 
 type Search = { readonly text?: string; readonly filter?: PeopleFilter; readonly cursor?: string };
+/** With `recheck`, Jira is asked again about the people who have mentions, even if they are cached. */
+type SearchOptions = { readonly recheck?: boolean; readonly kinds?: AccountKinds };
 type Accounts = { readonly accounts: readonly Account[]; readonly isCut: boolean };
 
+/** A maximum cache age that forces a new lookup. */
+const SKIP_CACHE = 0;
 const PAGE_SIZE = 50;
 /** Each account that isn't cached costs two REST points, and two more to find it in Slack. */
 const MAX_LOOKUPS = 200;
@@ -42,9 +52,11 @@ const RECENT_MS = 7 * DAY_MS;
 const recipientsOf = (rows: readonly Notification[]): readonly AccountId[] =>
   rows.flatMap(({ recipient }) => (recipient === undefined || isExternal(recipient) ? [] : [recipient]));
 
-/** Lists the people whom Baton knows. Jira's search leaves out deactivated accounts, so this starts from the records. */
 export function createRoster({ clock, profiles, notifications, people, jira, listMentions, fetchSlackViews }: Deps) {
-  async function lookUp(ids: readonly AccountId[], maxAgeMs?: number): Promise<ReadonlyMap<AccountId, Profile>> {
+  async function tryFetchProfiles(
+    ids: readonly AccountId[],
+    maxAgeMs?: number,
+  ): Promise<ReadonlyMap<AccountId, Profile>> {
     try {
       return await profiles.fetchByIds(ids, maxAgeMs);
     } catch (error) {
@@ -53,16 +65,16 @@ export function createRoster({ clock, profiles, notifications, people, jira, lis
     }
   }
 
-  /** If too many accounts need a lookup, only the first `MAX_LOOKUPS` are looked up. */
+  /** Returns the cached accounts and up to `MAX_LOOKUPS` others. First refreshes the cache for `rechecked`. */
   async function fetchAccounts(wanted: readonly AccountId[], rechecked: readonly AccountId[] = []): Promise<Accounts> {
-    if (rechecked.length <= MAX_RECHECKED) await lookUp(rechecked, 0);
+    if (rechecked.length <= MAX_RECHECKED) await tryFetchProfiles(rechecked, SKIP_CACHE);
     const ids = [...new Set(wanted)];
-    const cached = new Map((await profiles.loadCached(ids)).map((each) => [each.accountId, each]));
+    const cached = new Map((await profiles.loadCached(ids)).map((profile) => [profile.accountId, profile]));
     const missing = ids.filter((id) => !cached.has(id));
-    const asked = missing.slice(0, MAX_LOOKUPS);
-    const found = await lookUp(asked);
-    const accounts = [...cached.keys(), ...asked].map((id) => toAccount(id, cached.get(id) ?? found.get(id)));
-    return { accounts: accounts.sort(alphabetically), isCut: missing.length > asked.length };
+    const idsToFetch = missing.slice(0, MAX_LOOKUPS);
+    const found = await tryFetchProfiles(idsToFetch);
+    const accounts = [...cached.keys(), ...idsToFetch].map((id) => toAccount(id, cached.get(id) ?? found.get(id)));
+    return { accounts: accounts.sort(alphabetically), isCut: missing.length > idsToFetch.length };
   }
 
   async function loadLinkedAccounts(): Promise<{ readonly ids: readonly AccountId[]; readonly isCut: boolean }> {
@@ -79,81 +91,82 @@ export function createRoster({ clock, profiles, notifications, people, jira, lis
   /** People who were recently emailed because Baton couldn't find their Slack user. */
   async function loadEmailedAccounts(): Promise<readonly AccountId[]> {
     const page = await notifications.list({ status: 'fallen-back', limit: RECENT_MESSAGES });
-    const isMiss = ({ progress }: Notification): boolean =>
-      progress.status === 'fallen-back' && MISSES.some((each) => each === progress.reason && each !== 'not-connected');
-    return recipientsOf(page.rows.filter((row) => isMiss(row) && clock.now() - row.createdAt < RECENT_MS));
+    return recipientsOf(
+      page.rows.filter((row) => wasEmailedForLackOfSlackUser(row) && clock.now() - row.createdAt < RECENT_MS),
+    );
   }
 
   /** Combines the people known to Baton with Jira's search results for the text. */
-  async function search(text: string, isRechecked: boolean, kinds?: AccountKinds) {
+  async function search(text: string, { recheck = false, kinds }: SearchOptions = {}) {
     const inJira = text === '' ? [] : await jira.searchAccounts(text, 'asUser', kinds);
-    const [known, links, recent, missed] = await Promise.all([
+    const [dependencies, links, recentMessages, notFoundInSlack] = await Promise.all([
       listMentions(),
       loadLinkedAccounts(),
       notifications.list({ limit: RECENT_MESSAGES }),
       loadEmailedAccounts(),
     ]);
-    const mentions = byPerson(known.mentions);
+    const mentions = byPerson(dependencies.mentions);
     const { accounts, isCut } = await fetchAccounts(
-      [...inJira, ...mentions.keys(), ...missed, ...recipientsOf(recent.rows), ...links.ids],
-      isRechecked ? [...mentions.keys()] : [],
+      [...inJira, ...mentions.keys(), ...notFoundInSlack, ...recipientsOf(recentMessages.rows), ...links.ids],
+      recheck ? [...mentions.keys()] : [],
     );
     return {
-      accounts: accounts.filter((each) => matches(each, text) || inJira.includes(each.accountId)),
+      accounts: accounts.filter((account) => matches(account, text) || inJira.includes(account.accountId)),
       mentions,
-      missed,
-      recent: recent.rows,
-      isCut: isCut || known.isCut || links.isCut,
+      notFoundInSlack,
+      recentMessages: recentMessages.rows,
+      isCut: isCut || dependencies.isCut || links.isCut,
     };
   }
 
   async function list({ text = '', filter, cursor }: Search): Promise<PeoplePage> {
-    const { accounts, mentions, isCut } = await search(text, text === '' && cursor === undefined);
-    const left = accounts.filter(
-      (each) =>
-        (cursor === undefined || isAfter(cursor, each)) &&
-        (filter === undefined || isInactive(each) === (filter === 'deactivated')),
-    );
-    const page = left.slice(0, filter === 'no-slack' ? MAX_LOOKUPS : PAGE_SIZE);
+    const isInitialPage = text === '' && cursor === undefined;
+    const { accounts, mentions, isCut } = await search(text, { recheck: isInitialPage });
+    const remaining = accounts
+      .filter((account) => cursor === undefined || isAfter(cursor, account))
+      .filter((account) => hasStatusFor(filter, account));
+    // The `no-slack` filter can only be applied after the lookup in Slack, so it starts from a larger page.
+    const page = remaining.slice(0, filter === 'no-slack' ? MAX_LOOKUPS : PAGE_SIZE);
     const slackOf = await fetchSlackViews(page.map(({ accountId }) => accountId));
-    const found = page.map(
-      (each): PeopleRow => ({
-        ...each,
-        ...countPlaces(each, mentions.get(each.accountId)),
-        slack: slackOf(each.accountId),
+    const rows = page.map(
+      (account): PeopleRow => ({
+        ...account,
+        ...countPlaces(account, mentions.get(account.accountId)),
+        slack: slackOf(account.accountId),
       }),
     );
-    const last = left.length > page.length ? page.at(-1) : undefined;
+    const last = remaining.length > page.length ? page.at(-1) : undefined;
     return {
-      rows: filter === 'no-slack' ? found.filter(({ slack }) => slack.slack === undefined) : found,
+      rows: filter === 'no-slack' ? rows.filter(hasNoSlackUser) : rows,
       cursor: last && cursorAt(last),
       isCut,
     };
   }
 
   /**
-   * A deactivated member of a pool's group needs no attention: routing skips them, and they can only be removed in
-   * Jira. With `only`, Baton looks up just those people, and the ones who were inactive before.
+   * Finds the inactive people on whom something depends, and the recent recipients whom Baton can't find in Slack.
+   * `only` saves REST points: of the people with mentions, it checks just those listed and those cached as inactive.
    */
   async function findNeedingAttention(only?: readonly string[]): Promise<PeopleAttention> {
-    const [known, missed] = await Promise.all([listMentions(), loadEmailedAccounts()]);
-    const mentions = byPerson(known.mentions.filter(({ kind }) => kind !== 'pool-group'));
-    const named = [...mentions.keys()];
-    const gone = (await profiles.loadCached(only ? named : [])).flatMap(({ accountId, active }) =>
-      active ? [] : [accountId],
+    const [dependencies, notFoundInSlack] = await Promise.all([listMentions(), loadEmailedAccounts()]);
+    // A deactivated member of a pool's group needs no attention: routing skips them, and the group is Jira's.
+    const mentions = byPerson(dependencies.mentions.filter(({ kind }) => kind !== 'pool-group'));
+    const mentioned = [...mentions.keys()];
+    const cached = await profiles.loadCached(only ? mentioned : []);
+    const cachedAsInactive = cached.filter(({ active }) => !active).map(({ accountId }) => accountId);
+    const checked = mentioned.filter((id) => only === undefined || only.includes(id) || cachedAsInactive.includes(id));
+    const unchecked = only && mentioned.filter((id) => !checked.includes(id));
+    const { accounts, isCut } = await fetchAccounts([...checked, ...notFoundInSlack], checked);
+    const inactive = accounts
+      .filter(isInactive)
+      .flatMap((account) => toInactivePerson(account, mentions.get(account.accountId)) ?? []);
+
+    const emailed = accounts.filter(
+      ({ accountId, status }) => status === 'active' && notFoundInSlack.includes(accountId),
     );
-    const checked = named.filter((id) => only === undefined || only.includes(id) || gone.includes(id));
-    const unchecked = only && named.filter((id) => !checked.includes(id));
-    const { accounts, isCut } = await fetchAccounts([...checked, ...missed], checked);
-    const inactive = accounts.filter(isInactive).flatMap((each) => {
-      const own = mentions.get(each.accountId)?.filter((mention) => !isServedBy(each, mention)) ?? [];
-      const stopped = own.flatMap(({ id, isEssential }) => (isEssential ? [id] : []));
-      return own.length === 0 ? [] : [{ ...each, ...countPlaces(each, own), stopped }];
-    });
-    const active = accounts.filter(({ accountId, status }) => status === 'active' && missed.includes(accountId));
-    const inSlack = await people.directory.find(active.map(({ accountId }) => accountId));
-    const withoutSlack = active.filter(({ accountId }) => inSlack.get(accountId)?.slack.type === 'none');
-    return { inactive, withoutSlack, unchecked, isCut: isCut || known.isCut };
+    const inSlack = await people.directory.find(emailed.map(({ accountId }) => accountId));
+    const withoutSlack = emailed.filter(({ accountId }) => inSlack.get(accountId)?.slack.type === 'none');
+    return { inactive, withoutSlack, unchecked, isCut: isCut || dependencies.isCut };
   }
 
   return {
@@ -161,8 +174,29 @@ export function createRoster({ clock, profiles, notifications, people, jira, lis
     list,
     findNeedingAttention,
     /** Always asks Jira. */
-    fetchAccount: async (id: AccountId): Promise<Account> => toAccount(id, (await lookUp([id], 0)).get(id)),
+    fetchAccount: async (id: AccountId): Promise<Account> =>
+      toAccount(id, (await tryFetchProfiles([id], SKIP_CACHE)).get(id)),
   };
 }
 
 export type PeopleRoster = ReturnType<typeof createRoster>;
+
+function wasEmailedForLackOfSlackUser({ progress }: Notification): boolean {
+  if (progress.status !== 'fallen-back' || progress.reason === 'not-connected') return false;
+  return MISSES.some((reason) => reason === progress.reason);
+}
+
+function hasStatusFor(filter: PeopleFilter | undefined, account: Account): boolean {
+  if (filter === undefined) return true;
+  return filter === 'deactivated' ? isInactive(account) : !isInactive(account);
+}
+
+const hasNoSlackUser = ({ slack: view }: PeopleRow): boolean => view.slack === undefined;
+
+/** Returns undefined if nothing needs the account to be active. */
+function toInactivePerson(account: Account, mentions: readonly Mention[] = []): InactivePerson | undefined {
+  const affected = mentions.filter((mention) => !isAdmittedCustomer(account, mention));
+  if (affected.length === 0) return undefined;
+  const stopped = affected.filter(({ isEssential }) => isEssential).map(({ id }) => id);
+  return { ...account, ...countPlaces(account, affected), stopped };
+}

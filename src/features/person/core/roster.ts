@@ -4,6 +4,11 @@ import type { Profile } from '../../../site/people/profiles';
 import type { AccountStatus, AccountView, PlaceCounts } from '../contract';
 import type { Mention } from '../engine';
 
+/**
+ * Counts, sorts, and searches for the People page. A `Mention` is one approval, definition, or pool (a "place") that
+ * depends on a person.
+ */
+
 export type Account = AccountView & { readonly accountId: AccountId };
 
 function statusOf(profile: Profile | undefined): AccountStatus {
@@ -24,23 +29,24 @@ export const isInactive = ({ status }: AccountView): boolean => status === 'deac
 export function byPerson(mentions: readonly Mention[]): ReadonlyMap<AccountId, readonly Mention[]> {
   const grouped = new Map<AccountId, Mention[]>();
   for (const mention of mentions) {
-    const known = grouped.get(mention.person);
-    if (known === undefined) grouped.set(mention.person, [mention]);
-    else known.push(mention);
+    const group = grouped.get(mention.person);
+    if (group === undefined) grouped.set(mention.person, [mention]);
+    else group.push(mention);
   }
   return grouped;
 }
 
-export const isServedBy = ({ status }: AccountView, { admitsCustomer = false }: Mention): boolean =>
+/** A portal customer normally counts as inactive, but not in a place that needs no license. */
+export const isAdmittedCustomer = ({ status }: AccountView, { admitsCustomer = false }: Mention): boolean =>
   status === 'customer' && admitsCustomer;
 
 export function countPlaces(account: AccountView, mentions: readonly Mention[] = []): PlaceCounts {
-  const count = (which: (mention: Mention) => boolean | undefined): number => mentions.filter(which).length;
+  const count = (test: (mention: Mention) => boolean | undefined): number => mentions.filter(test).length;
+  const needsActiveAccount = (mention: Mention): boolean | undefined =>
+    mention.kind === 'approval' && mention.isEssential && !isAdmittedCustomer(account, mention);
   return {
     approvals: count(({ kind }) => kind === 'approval'),
-    stuck: isInactive(account)
-      ? count((each) => each.kind === 'approval' && each.isEssential && !isServedBy(account, each))
-      : 0,
+    stuck: isInactive(account) ? count(needsActiveAccount) : 0,
     definitions: count(({ kind }) => kind === 'definition'),
     pools: count(({ kind }) => kind === 'pool' || kind === 'pool-group'),
   };
@@ -49,10 +55,10 @@ export function countPlaces(account: AccountView, mentions: readonly Mention[] =
 type NamedAccount = Pick<AccountView, 'accountId' | 'name'>;
 
 /** Accounts without a name come last. The ID breaks ties, so that a list can continue after any person. */
-export function alphabetically(one: NamedAccount, other: NamedAccount): number {
-  const unnamedLast = Number(one.name === undefined) - Number(other.name === undefined);
-  const byName = (one.name ?? '').localeCompare(other.name ?? '', 'en', { sensitivity: 'base' });
-  return unnamedLast || byName || one.accountId.localeCompare(other.accountId, 'en');
+export function alphabetically(first: NamedAccount, second: NamedAccount): number {
+  const unnamedLast = Number(first.name === undefined) - Number(second.name === undefined);
+  const byName = (first.name ?? '').localeCompare(second.name ?? '', 'en', { sensitivity: 'base' });
+  return unnamedLast || byName || first.accountId.localeCompare(second.accountId, 'en');
 }
 
 export const cursorAt = ({ accountId, name = '' }: NamedAccount): string => `${accountId} ${name}`;
@@ -66,7 +72,7 @@ const withoutAccents = (text: string): string => normalizeUnicode(nameKey(text),
 
 /** Every word must be in the name, in any order and with or without accents. A whole account ID matches too. */
 export function matches({ accountId, name = '' }: NamedAccount, text: string): boolean {
-  const searched = withoutAccents(name);
+  const plainName = withoutAccents(name);
   const words = withoutAccents(text).split(' ');
-  return accountId === text || words.every((word) => searched.includes(word));
+  return accountId === text || words.every((word) => plainName.includes(word));
 }
