@@ -8,11 +8,17 @@ import type { Connections, SlackSecrets } from '../../messaging/workspaces/conne
 import { call } from '../call';
 import type { MechanismView, OwnMechanismView } from './contract';
 
+/**
+ * A mechanism is how messages reach a person: in Slack, by email, or both. The site's policy has a default (`usual`)
+ * and the `allowed` choices. It is stored with the Slack connections, in `SlackSecrets`.
+ */
+
 type Deps = {
   connections: Pick<Connections, 'all' | 'change'>;
   ownSettings: Pick<OwnSettings, 'load' | 'setMechanism'>;
 };
 
+/** How long the page says that connecting the first workspace has switched the site from email to Slack. */
 const ANNOUNCE_SWITCH_MS = 7 * 86_400_000;
 
 const policyInput = z.object({ usual: z.enum(MECHANISMS), allowed: z.array(z.enum(MECHANISMS)) });
@@ -44,8 +50,11 @@ export function createMechanismCalls(clock: Clock, { connections }: Deps) {
       access: 'admin',
       input: policyInput,
       async run({ usual, allowed }, { accountId }): Promise<Answer<MechanismView>> {
-        const mechanism = { usual, allowed: MECHANISMS.filter((each) => each === usual || allowed.includes(each)) };
-        await connections.change((present) => ok({ ...present, mechanism }), accountId);
+        const mechanism = {
+          usual,
+          allowed: MECHANISMS.filter((option) => option === usual || allowed.includes(option)),
+        };
+        await connections.change((secrets) => ok({ ...secrets, mechanism }), accountId);
         return view();
       },
     }),
