@@ -6,42 +6,57 @@ import type { AddressUses } from './contract';
 import { type Codes, mentionsErasedPerson, withCodes } from './core/accounts';
 import { erasedRow } from './erase';
 
+/**
+ * Previews the erasure of an external approver's email address, by trying it on copies of the stored rows. The admin
+ * learns where the approver would be removed, and where the address would stay, such as in a condition.
+ */
+
 /** No index has the approvers of closed approvals, so all are read, this many in a call. */
 const ROWS_PER_CALL = 500;
 
 const definition = z.object({ name: z.string() });
 const routedSpace = z.object({ name: z.string(), space: z.object({ id: z.string(), tableVersion: z.number() }) });
-const rules = z.object({ space: z.string(), data: z.object({ version: z.number() }) });
+const routingTable = z.object({ space: z.string(), data: z.object({ version: z.number() }) });
 
-/** Counts what names this approver, in the approvals after the key `after`. The first call also lists the setup. */
+/** Counts the uses in the next approvals after the key `after`. The first call also lists definitions and spaces. */
 export async function findAddressUses(store: Store, person: ExternalId, after?: string): Promise<AddressUses> {
+  // Nothing is saved, so the code that replaces the address doesn't matter.
   const codes = { [person]: '' };
   const definitions = after === undefined ? await loadAllValues(store, 'definition') : [];
   const spaces = after === undefined ? await findSpacesWithAddress(store, codes) : [];
 
-  const stays = { definitions: namesOf(definitions.filter(keeps('definition', codes))), spaces, approvals: 0 };
-  const uses = { definitions: namesOf(definitions.filter(asks(codes))), open: 0, closed: 0, stays };
-  let read = 0;
-  let chars = 0;
+  const stays = {
+    definitions: namesOf(definitions.filter(keepsAddressAfterErasure('definition', codes))),
+    spaces,
+    approvals: 0,
+  };
+  const uses = { definitions: namesOf(definitions.filter(namesApprover(codes))), open: 0, closed: 0, stays };
+  let rowsRead = 0;
+  let charsRead = 0;
   for await (const rows of queryPages(store, { entity: 'approval', index: 'by-key', after })) {
-    const found = rows.map(({ value }) => value).filter((value) => mentionsErasedPerson(value, codes));
-    uses.open += found.filter(isOpen).filter(asks(codes)).length;
-    uses.closed += found.filter((row) => !isOpen(row) && differs(erasedRow('approval', row, codes), row)).length;
-    stays.approvals += found.filter(keeps('approval', codes)).length;
-    read += rows.length;
-    chars += JSON.stringify(rows).length;
-    if (read >= ROWS_PER_CALL) return { ...uses, cursor: rows.at(-1)?.key, pauseMs: pauseMsAfter(chars) };
+    const approvals = rows.map(({ value }) => value).filter((value) => mentionsErasedPerson(value, codes));
+    uses.open += approvals.filter(isOpen).filter(namesApprover(codes)).length;
+    uses.closed += approvals.filter((row) => !isOpen(row) && isChangedByErasure(row, codes)).length;
+    stays.approvals += approvals.filter(keepsAddressAfterErasure('approval', codes)).length;
+    rowsRead += rows.length;
+    charsRead += JSON.stringify(rows).length;
+    if (rowsRead >= ROWS_PER_CALL) return { ...uses, cursor: rows.at(-1)?.key, pauseMs: pauseMsAfter(charsRead) };
   }
   return uses;
 }
 
 /** The spaces whose current routing rules hold the address. */
 async function findSpacesWithAddress(store: Store, codes: Codes): Promise<readonly string[]> {
+  // This entity holds two kinds of rows: the routed spaces, and the versions of their tables.
   const rows = await loadAllValues(store, 'routing-table');
-  const found = rows.filter(keeps('routing-table', codes)).flatMap((row) => rules.safeParse(row).data ?? []);
+  const tablesWithAddress = rows
+    .filter(keepsAddressAfterErasure('routing-table', codes))
+    .flatMap((row) => routingTable.safeParse(row).data ?? []);
+  const usesSuchTable = ({ space }: z.output<typeof routedSpace>): boolean =>
+    tablesWithAddress.some((table) => table.space === space.id && table.data.version === space.tableVersion);
   return rows
     .flatMap((row) => routedSpace.safeParse(Object(row).data).data ?? [])
-    .filter(({ space }) => found.some((each) => each.space === space.id && each.data.version === space.tableVersion))
+    .filter(usesSuchTable)
     .map(({ name }) => name);
 }
 
@@ -54,12 +69,16 @@ async function loadAllValues(store: Store, entity: EntityName): Promise<readonly
 
 const namesOf = (rows: readonly unknown[]) => rows.flatMap((row) => definition.safeParse(row).data?.name ?? []);
 
-const differs = (one: unknown, other: unknown): boolean => JSON.stringify(one) !== JSON.stringify(other);
+const differs = (after: unknown, before: unknown): boolean => JSON.stringify(after) !== JSON.stringify(before);
 
-const asks = (codes: Codes) => (row: unknown) =>
+const isChangedByErasure = (approval: unknown, codes: Codes): boolean =>
+  differs(erasedRow('approval', approval, codes), approval);
+
+/** Whether the row has the address as a person's ID, and not merely in a text. */
+const namesApprover = (codes: Codes) => (row: unknown) =>
   mentionsErasedPerson(row, codes) && differs(withCodes(row, codes), row);
 
-const keeps = (entity: EntityName, codes: Codes) => (row: unknown) =>
+const keepsAddressAfterErasure = (entity: EntityName, codes: Codes) => (row: unknown) =>
   mentionsErasedPerson(row, codes) && mentionsErasedPerson(erasedRow(entity, row, codes), codes);
 
 const isOpen = (row: unknown): boolean => ['open', 'stuck'].includes(Object(row).state);

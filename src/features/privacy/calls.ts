@@ -11,9 +11,11 @@ import type { PersonalData } from './personal-data';
 
 const NO_ADDRESS = refused('Enter one email address, such as pat@example.com.', 'address');
 
-export const createPrivacyCalls = (ports: ChangeLogPorts, open: () => Promise<PersonalData>) => ({
-  'privacy/report': call({ access: 'admin', run: async () => answered(await (await open()).view()) }),
+export const createPrivacyCalls = (ports: ChangeLogPorts, openPersonalData: () => Promise<PersonalData>) => ({
+  /** The state of the weekly report of stored accounts to Atlassian. */
+  'privacy/report': call({ access: 'admin', run: async () => answered(await (await openPersonalData()).view()) }),
 
+  /** Previews an erasure. `isMatched` means that Baton remembers an Atlassian account as the address's owner. */
   'privacy/find-address': call({
     access: 'admin',
     input: z.object({ address: z.string(), cursor: z.optional(z.string().check(z.maxLength(100))) }),
@@ -31,8 +33,9 @@ export const createPrivacyCalls = (ports: ChangeLogPorts, open: () => Promise<Pe
     async run({ address: typed }, { accountId }): Promise<Answer<{ address: string }>> {
       const address = oneAddressIn(typed);
       if (address === undefined) return NO_ADDRESS;
-      if (await (await open()).eraseAddress(toExternalId(address)))
-        await logChange(ports, accountId, [{ what: 'An approver without an account', after: 'erased' }]);
+      const personalData = await openPersonalData();
+      const hasStarted = await personalData.eraseAddress(toExternalId(address));
+      if (hasStarted) await logChange(ports, accountId, [{ what: 'An approver without an account', after: 'erased' }]);
       return answered({ address });
     },
   }),

@@ -4,7 +4,10 @@ export type FinishedReport = { finishedAt: number; reported?: number; refused?: 
 /** `isOverdue` is true if the current report has been running for so long that it is probably stuck. */
 export type PersonalDataView = { last?: FinishedReport; isOverdue: boolean };
 
-/** What names an approver without an account. The counts of further calls, with `cursor`, add to these. */
+/**
+ * Where an external approver's address is used. `open` and `closed` count approvals. If there is a `cursor`, the page
+ * calls again with it, and adds up the counts.
+ */
 export type AddressUses = {
   definitions: readonly string[];
   open: number;

@@ -15,6 +15,11 @@ import { withoutTypedAddresses } from './core/addresses';
 import { withoutCopies } from './core/texts';
 import type { WalkedRow } from './walk';
 
+/**
+ * Applies an erasure to the store, one row at a time. `codes` maps each person to erase to the random code that
+ * replaces their ID. An attempt inside `retryOnConflict` returns true when it is done, and undefined to be retried.
+ */
+
 const anyRow = z.looseObject({ version: z.optional(z.number()), data: z.unknown() });
 
 /**
@@ -27,13 +32,16 @@ export async function eraseRow(store: Store, entity: EntityName, key: string, co
     const value = await store.getEntity(entity, key);
     if (value === undefined) return true;
     const row = readOrThrow(anyRow, value, `stored ${entity}`);
-    if (mentionsErasedPerson(ownerOf(entity, key, row.data), codes))
-      return deleteRow(store, { entity, key, value }, codes);
-    // Erase the copies first, because only this entry says who wrote the text.
-    for (const text of textsByClosedAccounts(Object(row.data).event, codes))
-      await eraseCopies(store, String(row.record), key, text);
-    const names = namesToErase(Object(row.data).approval?.mentions, Object.keys(codes));
+    const belongsToErasedPerson = mentionsErasedPerson(ownerOf(entity, key, row.data), codes);
+    if (belongsToErasedPerson) return deleteRow(store, { entity, key, value }, codes);
+
+    // Copies in other rows go first, because only this row says whose they are: an audit event says who wrote a
+    // comment, and an approval says whose names its content mentions.
+    const { event, approval } = Object(row.data);
+    for (const text of textsByClosedAccounts(event, codes)) await eraseCopies(store, String(row.record), key, text);
+    const names = namesToErase(approval?.mentions, Object.keys(codes));
     await eraseMentions(store, key, names);
+
     const write = {
       entity,
       key: withCodes(key, codes),
@@ -46,12 +54,16 @@ export async function eraseRow(store: Store, entity: EntityName, key: string, co
   });
 }
 
-/** Other rows keep their texts, because an admin wrote them and can edit them. */
+/**
+ * Returns the row with codes in place of IDs. Approvals, assignments, and their history also lose the erased addresses
+ * in their texts. Other rows, such as definitions, keep their texts, because an admin can edit them.
+ */
 export function erasedRow<T>(entity: EntityName, row: T, codes: Codes): T {
   const coded = withCodes(row, codes);
-  const isLive = entity === 'approval' || entity === 'assignment';
-  const hasCopies = isLive || entity === 'audit' || entity === 'notification';
-  return hasCopies ? (withoutTypedAddresses(coded, codes, isLive) as T) : coded;
+  const isComparedWithJira = entity === 'approval' || entity === 'assignment';
+  const isHistory = entity === 'audit' || entity === 'notification';
+  if (!isComparedWithJira && !isHistory) return coded;
+  return withoutTypedAddresses(coded, codes, isComparedWithJira) as T;
 }
 
 /** Deletes the cached texts of an approval's work item that hold an address. Only the display of changes needs them. */
@@ -61,7 +73,7 @@ export async function eraseCachedTexts(store: Store, { entity, value }: WalkedRo
     await deleteCopies(store, subject.id, [], (copy) => mentionsErasedPerson(parseJson(String(copy)), codes));
 }
 
-/** A message leaves its evidence in the audit log, under the person's code. Returns undefined after a conflict. */
+/** Before a notification is deleted, an audit entry (its evidence) records it under the person's code. */
 async function deleteRow(store: Store, { entity, key, value }: WalkedRow, codes: Codes): Promise<true | undefined> {
   const evidence = entity === 'notification' ? evidenceOf(store, key, value) : undefined;
   if (evidence && (await store.commit([withCodes(evidence, codes)])) === 'conflict') return undefined;
@@ -85,17 +97,17 @@ function evidenceOf(store: Store, key: string, value: unknown): EntityWrite | un
  */
 async function eraseCopies(store: Store, record: string, origin: string, text: string): Promise<void> {
   const erase: Eraser = (row) => withoutCopies(row, text);
-  await eraseIn(store, 'assignment', record, erase);
-  await eraseInAll(store, { entity: 'audit', prefix: `${record}#`, after: origin }, erase);
-  await eraseInAll(store, { entity: 'notification', prefix: `${record}:` }, erase);
+  await rewriteRow(store, 'assignment', record, erase);
+  await rewriteRows(store, { entity: 'audit', prefix: `${record}#`, after: origin }, erase);
+  await rewriteRows(store, { entity: 'notification', prefix: `${record}:` }, erase);
 }
 
 /** Erases the names of mentioned people from a record's audit entries and messages. */
 export async function eraseMentions(store: ErasingStore, record: string, names: readonly NameToErase[]): Promise<void> {
   if (names.length === 0) return;
   const erase: Eraser = (row) => withoutMentioned(row, names);
-  await eraseInAll(store, { entity: 'audit', prefix: `${record}#` }, erase);
-  await eraseInAll(store, { entity: 'notification', prefix: `${record}:` }, erase);
+  await rewriteRows(store, { entity: 'audit', prefix: `${record}#` }, erase);
+  await rewriteRows(store, { entity: 'notification', prefix: `${record}:` }, erase);
 }
 
 export type ErasingStore = Pick<Store, 'query' | 'getEntity' | 'commit'>;
@@ -103,7 +115,7 @@ type Eraser = <T>(row: T) => T;
 
 const isChangedBy = (erase: Eraser, row: unknown): boolean => JSON.stringify(erase(row)) !== JSON.stringify(row);
 
-const eraseIn = (store: ErasingStore, entity: EntityName, key: string, erase: Eraser) =>
+const rewriteRow = (store: ErasingStore, entity: EntityName, key: string, erase: Eraser) =>
   retryOnConflict(`${entity} to erase`, async () => {
     const row = anyRow.safeParse(await store.getEntity(entity, key)).data;
     if (row === undefined || !isChangedBy(erase, row)) return true;
@@ -111,18 +123,21 @@ const eraseIn = (store: ErasingStore, entity: EntityName, key: string, erase: Er
     return (await store.commit([write])) === 'committed' || undefined;
   });
 
-async function eraseInAll(
+async function rewriteRows(
   store: ErasingStore,
   { entity, prefix, after = '' }: { entity: EntityName; prefix: string; after?: string },
   erase: Eraser,
 ): Promise<void> {
   for await (const rows of queryPages(store, { entity, index: 'by-key', prefix })) {
     for (const { key, value } of rows)
-      if (key > after && isChangedBy(erase, value)) await eraseIn(store, entity, key, erase);
+      if (key > after && isChangedBy(erase, value)) await rewriteRow(store, entity, key, erase);
   }
 }
 
-/** Returns the account whose erasure deletes this row. Audit entries have no owner, because they are always kept. */
+/**
+ * Returns the part of a row that can name its owner, which is usually the key. Erasing the owner deletes the row. Audit
+ * entries have no owner, because they are always kept.
+ */
 function ownerOf(entity: EntityName, key: string, data: unknown): unknown {
   const { recipient, link } = Object(data);
   if (entity === 'notification') return recipient;

@@ -7,7 +7,6 @@ import type { Ports } from '../../base/ports';
 import { type AccountId, type ExternalId, emailOf, toFormerId } from '../../base/shared/brand';
 import { DAY_MS, MAX_DELAY_SECONDS } from '../../base/shared/durations';
 import { describeError, PermanentError, TransientError } from '../../base/shared/errors';
-import { inChunks } from '../../base/shared/parallel';
 import { forgetAddressOwner } from '../../site/people/address-owners';
 import { accountsIn } from '../../site/people/core/erasure';
 import { noteErased } from '../../site/people/erased';
@@ -17,8 +16,17 @@ import type { PersonalDataView } from './contract';
 import { mentionsErasedPerson } from './core/accounts';
 import { addressOf } from './core/addresses';
 import { eraseCachedTexts, eraseFromSecrets, eraseRow } from './erase';
+import { ACCOUNTS_PER_REPORT, reportInBatches } from './report-accounts';
 import { personalDataTask } from './tasks';
 import { position, type WalkedRow, type WalkPosition, walkRowsAfter } from './walk';
+
+/**
+ * Once a week, Baton reports all stored accounts to Atlassian, and erases those that were closed.
+ * https://developer.atlassian.com/platform/forge/user-privacy-guidelines/
+ *
+ * Such a cycle walks through the whole store in each phase: `report`, and then `erase` and `erase-again` if there is
+ * anyone to erase. Each queued step handles some rows, stores where it stopped, and queues the next step.
+ */
 
 const counts = z.object({ reported: z.number(), refused: z.number(), closed: z.number() });
 const NO_COUNTS = { reported: 0, refused: 0, closed: 0 };
@@ -28,10 +36,14 @@ const cycle = z.object({
   startedAt: z.number(),
   /** The second erasure pass catches rows that were written during the first. */
   phase: z.enum(['report', 'erase', 'erase-again', 'done']),
+  /** The last row that this phase has handled. Undefined at the start of a phase. */
   after: z.optional(position),
   /** Set if an admin began this cycle to erase an address. It reports nothing, and keeps the last report's `startedAt`. */
   erasingSince: z.optional(z.number()),
-  /** Emptied at the end of the cycle, so that a code can no longer be traced to its account. */
+  /**
+   * Maps each person to erase to the random code that replaces their ID. Emptied at the end of the cycle, so that a
+   * code can no longer be traced to its account.
+   */
   codes: z.record(z.string(), z.string()),
   counts: z.optional(counts),
   /** The last cycle that finished. */
@@ -67,21 +79,11 @@ const CYCLE_MS = 6.5 * DAY_MS;
 const OVERDUE_MS = 2 * DAY_MS;
 /** The maximum number of closed accounts that fit in the stored cycle. The rest are erased a week later. */
 const MAX_CLOSED = 1_500;
-/**
- * A step ends when it reaches any of these limits. With the pause, this leaves most of the store's capacity for users.
- */
-/** Atlassian's limit on accounts per report. */
-const PER_REPORT = 90;
-const STEP = { ms: 15_000, chars: 1_000_000, accounts: 5 * PER_REPORT, erasures: 100 };
+/** A step ends at any of these limits. With the pause, this leaves most of the store's capacity for users. */
+const STEP_LIMITS = { ms: 15_000, chars: 1_000_000, accounts: 5 * ACCOUNTS_PER_REPORT, erasures: 100 };
 const PAUSE_SECONDS = 30;
+const MARK_TTL_SECONDS = DAY_MS / 1_000;
 
-/** If Atlassian refuses every account, splitting must still end within the task's time limit. */
-const SPLIT_MS = 20_000;
-
-/**
- * Reports all stored accounts to Atlassian once a week, and erases those that were closed.
- * https://developer.atlassian.com/platform/forge/user-privacy-guidelines/
- */
 export function createPersonalData(deps: Deps): PersonalData {
   const { store, clock, ids, log, queue, secrets } = deps;
 
@@ -93,11 +95,9 @@ export function createPersonalData(deps: Deps): PersonalData {
     );
 
   /** Saves the cycle and queues its next step. Returns false if another invocation completed this step first. */
-  async function advance(version: number, data: Cycle): Promise<boolean> {
-    const last =
-      data.phase === 'done' && data.erasingSince === undefined
-        ? { finishedAt: clock.now(), ...data.counts }
-        : data.last;
+  async function saveAndContinue(version: number, data: Cycle): Promise<boolean> {
+    const endsWeeklyCycle = data.phase === 'done' && data.erasingSince === undefined;
+    const last = endsWeeklyCycle ? { finishedAt: clock.now(), ...data.counts } : data.last;
     if (!(await storedCycle.save(store, { version, data: { ...data, last } }))) return false;
     if (data.phase !== 'done') await queueStep(version + 1);
     return true;
@@ -106,14 +106,21 @@ export function createPersonalData(deps: Deps): PersonalData {
   async function startOrResume(): Promise<void> {
     const { version, data } = await storedCycle.load(store);
     if (data.phase !== 'done') return queueStep(version);
-    if (version > 0 && clock.now() - data.startedAt < CYCLE_MS) return;
-    await advance(version, { v: 1, startedAt: clock.now(), phase: 'report', codes: {}, last: lastOf(data) });
+    const hasRunBefore = version > 0;
+    if (hasRunBefore && clock.now() - data.startedAt < CYCLE_MS) return;
+    await saveAndContinue(version, {
+      v: 1,
+      startedAt: clock.now(),
+      phase: 'report',
+      codes: {},
+      last: lastReportOf(data),
+    });
   }
 
   async function runStep(version: number): Promise<void> {
     const current = await storedCycle.load(store);
     if (current.version !== version) return;
-    const step = current.data.phase === 'report' ? report : erase;
+    const step = current.data.phase === 'report' ? runReportStep : runEraseStep;
     await step(version, current.data).catch((error: unknown) => postpone(version, error));
   }
 
@@ -133,80 +140,95 @@ export function createPersonalData(deps: Deps): PersonalData {
     from: WalkPosition | undefined,
     visit: (row: WalkedRow) => Promise<boolean>,
   ): Promise<WalkPosition | undefined> {
-    const until = clock.now() + STEP.ms;
+    const until = clock.now() + STEP_LIMITS.ms;
     let chars = 0;
     for await (const row of walkRowsAfter(store, from)) {
       const { entity, key } = row;
+      // Skip the cycle's own row, which lists the very accounts that are being erased.
       if (entity === storedCycle.ref.entity && key === storedCycle.ref.key) continue;
       chars += JSON.stringify(row).length;
-      if ((await visit(row)) || chars >= STEP.chars || clock.now() >= until) return { entity, key };
+      if ((await visit(row)) || chars >= STEP_LIMITS.chars || clock.now() >= until) return { entity, key };
     }
     return undefined;
   }
 
-  async function report(version: number, current: Cycle): Promise<void> {
-    const found = new Set(accountsIn(await Promise.all(secrets.map(({ key }) => store.getSecret(key)))));
-    const after = await walk(current.after, async (row) => {
-      for (const account of accountsIn(row)) found.add(account);
-      return found.size >= STEP.accounts;
-    });
-
-    const marks = await store.getMany([...found].map((account) => ({ key: reportedKeyOf(account) })));
-    const unreported = [...found].filter((account) => marks.get(reportedKeyOf(account)) !== current.startedAt);
+  async function runReportStep(version: number, current: Cycle): Promise<void> {
+    const { unreported, after } = await findUnreportedAccounts(current);
     const { closed, refused } = await reportInBatches(deps, unreported);
-    const before = current.counts ?? NO_COUNTS;
-    const counted = {
-      reported: before.reported + unreported.length - refused,
-      refused: before.refused + refused,
-      closed: before.closed + closed.length,
+    const earlier = current.counts ?? NO_COUNTS;
+    const totals = {
+      reported: earlier.reported + unreported.length - refused,
+      refused: earlier.refused + refused,
+      closed: earlier.closed + closed.length,
     };
 
-    const added = closed.map((account) => [account, toFormerId(ids.next('user'))] as const);
-    const codes = [...Object.entries(current.codes), ...added].slice(0, MAX_CLOSED);
-    const next = codes.length === 0 ? 'done' : 'erase';
-    const phase = after === undefined ? next : 'report';
-    if (!(await advance(version, { ...current, phase, after, codes: Object.fromEntries(codes), counts: counted })))
-      return;
+    const newCodes = closed.map((account) => [account, toFormerId(ids.next('user'))] as const);
+    const codes = [...Object.entries(current.codes), ...newCodes].slice(0, MAX_CLOSED);
+    const isLastStep = after === undefined;
+    const nextPhase = codes.length === 0 ? 'done' : 'erase';
+    const phase = isLastStep ? nextPhase : 'report';
+    const next: Cycle = { ...current, phase, after, codes: Object.fromEntries(codes), counts: totals };
+    if (!(await saveAndContinue(version, next))) return;
+
     if (refused > 0) log.warn('personal-data-refused', { accounts: refused });
     log.info('personal-data-reported', { accounts: unreported.length, closed: closed.length });
-    if (after === undefined) return;
-    // Mark the accounts as reported last: reporting an account twice is better than missing its closure.
-    await store.setMany(
-      unreported.map((account) => ({ key: reportedKeyOf(account), value: current.startedAt })),
-      DAY_MS / 1_000,
-    );
+    // This comes last, because reporting an account twice is better than missing its closure.
+    if (!isLastStep) await markAsReported(unreported, current);
   }
 
-  async function erase(version: number, current: Cycle): Promise<void> {
+  /** Collects the accounts in the secrets and in the next rows, except those that this cycle has already reported. */
+  async function findUnreportedAccounts(
+    current: Cycle,
+  ): Promise<{ unreported: readonly AccountId[]; after: WalkPosition | undefined }> {
+    const accounts = new Set(accountsIn(await Promise.all(secrets.map(({ key }) => store.getSecret(key)))));
+    const after = await walk(current.after, async (row) => {
+      for (const account of accountsIn(row)) accounts.add(account);
+      return accounts.size >= STEP_LIMITS.accounts;
+    });
+    const marks = await store.getMany([...accounts].map((account) => ({ key: reportedKeyOf(account) })));
+    const unreported = [...accounts].filter((account) => marks.get(reportedKeyOf(account)) !== current.startedAt);
+    return { unreported, after };
+  }
+
+  /** Keeps later steps from reporting the accounts again. A mark identifies its cycle by `startedAt`. */
+  function markAsReported(accounts: readonly AccountId[], { startedAt }: Cycle): Promise<void> {
+    const marks = accounts.map((account) => ({ key: reportedKeyOf(account), value: startedAt }));
+    return store.setMany(marks, MARK_TTL_SECONDS);
+  }
+
+  async function runEraseStep(version: number, current: Cycle): Promise<void> {
     const { codes, phase } = current;
-    if (current.after === undefined) {
-      // Someone can type an address again, which then asks its owner anew.
-      await noteErased(
-        store,
-        Object.keys(codes).filter((each) => addressOf(each) === undefined),
-      );
-      await eraseFromSecrets(store, secrets, codes);
-      await forgetMatches(store, Object.keys(codes));
-    }
-    const hasAddresses = Object.keys(codes).some((each) => addressOf(each) !== undefined);
-    let rows = 0;
+    if (current.after === undefined) await beginErasePhase(codes);
+    const hasAddresses = Object.keys(codes).some((person) => addressOf(person) !== undefined);
+    let erasedRows = 0;
     const after = await walk(current.after, async (row) => {
       if (hasAddresses && phase === 'erase') await eraseCachedTexts(store, row, codes);
       if (!mentionsErasedPerson(row, codes)) return false;
       await eraseRow(store, row.entity, row.key, codes);
-      rows += 1;
-      return rows >= STEP.erasures;
+      erasedRows += 1;
+      return erasedRows >= STEP_LIMITS.erasures;
     });
-    log.info('personal-data-erased', { rows });
+    log.info('personal-data-erased', { rows: erasedRows });
 
-    const next: Partial<Cycle> = phase === 'erase' ? { phase: 'erase-again' } : { phase: 'done', codes: {} };
-    await advance(version, { ...current, after, ...(after === undefined && next) });
+    const isLastStep = after === undefined;
+    const nextPhase: Partial<Cycle> = phase === 'erase' ? { phase: 'erase-again' } : { phase: 'done', codes: {} };
+    await saveAndContinue(version, { ...current, after, ...(isLastStep && nextPhase) });
+  }
+
+  async function beginErasePhase(codes: Cycle['codes']): Promise<void> {
+    const people = Object.keys(codes);
+    // Jira keeps returning closed accounts, so later reads must recognize them. Addresses aren't noted, because
+    // someone may enter one again to ask its owner for a new approval.
+    const accounts = people.filter((person) => addressOf(person) === undefined);
+    await noteErased(store, accounts);
+    await eraseFromSecrets(store, secrets, codes);
+    await forgetMatches(store, people);
   }
 
   async function view(): Promise<PersonalDataView> {
     const { data } = await storedCycle.load(store);
     const since = data.erasingSince ?? data.startedAt;
-    return { last: lastOf(data), isOverdue: data.phase !== 'done' && clock.now() - since > OVERDUE_MS };
+    return { last: lastReportOf(data), isOverdue: data.phase !== 'done' && clock.now() - since > OVERDUE_MS };
   }
 
   async function eraseAddress(person: ExternalId): Promise<boolean> {
@@ -214,49 +236,27 @@ export function createPersonalData(deps: Deps): PersonalData {
     const { isNew } = await retryOnConflict('personal data', async () => {
       const { version, data } = await storedCycle.load(store);
       if (Object.hasOwn(data.codes, person)) return queueStep(version).then(() => ({ isNew: false }));
-      // It comes first, because a report cuts the codes off at their limit.
+      // The address goes first, because a report step keeps only the first `MAX_CLOSED` codes.
       const codes = { [person]: toFormerId(ids.next('user')), ...data.codes };
-      const begun = data.phase === 'done' ? { erasingSince: clock.now(), last: lastOf(data) } : {};
-      const restart = data.phase === 'report' ? {} : ({ phase: 'erase', after: undefined } as const);
-      return (await advance(version, { ...data, ...begun, ...restart, codes })) ? { isNew: true } : undefined;
+      const isSaved = await saveAndContinue(version, { ...withErasureAhead(data), codes });
+      return isSaved ? { isNew: true } : undefined;
     });
     return isNew;
+  }
+
+  /** Makes sure that a whole erasure is still to come. One follows a report anyway, and a running one starts over. */
+  function withErasureAhead(current: Cycle): Cycle {
+    if (current.phase === 'report') return current;
+    const fromFirstRow = { phase: 'erase', after: undefined } as const;
+    if (current.phase !== 'done') return { ...current, ...fromFirstRow };
+    return { ...current, erasingSince: clock.now(), last: lastReportOf(current), ...fromFirstRow };
   }
 
   return { startOrResume, runStep, view, eraseAddress };
 }
 
 /** Earlier versions stored only when a cycle started. */
-const lastOf = ({ last, phase, startedAt }: Cycle): Cycle['last'] =>
+const lastReportOf = ({ last, phase, startedAt }: Cycle): Cycle['last'] =>
   last ?? (phase === 'done' && startedAt > 0 ? { finishedAt: startedAt } : undefined);
 
 const reportedKeyOf = (account: AccountId): string => `reported:${createHash('sha256').update(account).digest('hex')}`;
-
-/**
- * Atlassian refuses a whole batch if one ID is unreadable, so a refused batch is bisected to isolate that ID. Returns
- * the closed accounts, and how many accounts weren't accepted.
- */
-async function reportInBatches(
-  { clock, reportAccounts }: Pick<Ports, 'clock' | 'reportAccounts'>,
-  accounts: readonly AccountId[],
-): Promise<{ readonly closed: readonly AccountId[]; readonly refused: number }> {
-  const splitUntil = clock.now() + SPLIT_MS;
-  const batches = [...inChunks(PER_REPORT, accounts)];
-  const wholeBatches = batches.length;
-  const closed: AccountId[] = [];
-  let accepted = 0;
-  for (const [index, batch] of batches.entries()) {
-    if (index >= wholeBatches && clock.now() >= splitUntil) break;
-    // Names are cached for a day, so report that Baton's data about these accounts is at most a day old.
-    const answer = await reportAccounts(batch, clock.now() - DAY_MS).catch(ignoreBadRequest);
-    if (answer !== undefined) {
-      closed.push(...answer);
-      accepted += batch.length;
-    } else if (batch.length > 1) batches.push(...inChunks(Math.ceil(batch.length / 2), batch));
-  }
-  return { closed, refused: accounts.length - accepted };
-}
-
-function ignoreBadRequest(error: unknown): undefined {
-  if (!(error instanceof PermanentError && error.code === 'report-accounts-400')) throw error;
-}

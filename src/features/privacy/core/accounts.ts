@@ -2,15 +2,21 @@ import { toFormerId } from '../../../base/shared/brand';
 import { addressOf, hasAddress, withAddressCodes } from './addresses';
 import { authorOf, textsIn, withoutTexts } from './texts';
 
-/** The random code that replaces each closed account, and each approver without an account whom an admin erases. */
+/**
+ * Erases people from stored values of any shape. Their ID becomes a random code, so that records stay consistent, and
+ * whatever else identifies them is removed. Shapes are recognized by the names of their members.
+ */
+
+/** Maps each person to erase to their code. A key is a closed account's ID, or `mailto:` and an approver's address. */
 export type Codes = Readonly<Record<string, string>>;
 
 export function mentionsErasedPerson(stored: unknown, codes: Codes): boolean {
   const json = JSON.stringify(stored ?? null);
   return Object.keys(codes).some((person) => {
     const address = addressOf(person);
-    // In JSON, a line break ends in a letter.
-    return address === undefined ? json.includes(person) : hasAddress(json.replace(/\\[nrt]/g, ' '), address);
+    if (address === undefined) return json.includes(person);
+    // JSON writes a line break as `\n`, whose `n` would look like the first letter of an address that follows it.
+    return hasAddress(json.replace(/\\[nrt]/g, ' '), address);
   });
 }
 
@@ -24,16 +30,17 @@ export function withCodes<T>(stored: T, codes: Codes): T {
   return withAddressCodes(coded, codes) as T;
 }
 
-/**
- * Removes the Slack user or name stored next to a closed account's code, because it would identify the person. Slack
- * users are stored in connections and in audit entries about links, and a reporter's name in assignments.
- */
+/** Removes what is stored next to a closed account and would reveal who is behind its code. */
 function withoutIdentity(value: unknown, codes: Codes): unknown {
   const { type, account, installedBy, displayName, addressOwner } = Object(value);
-  // The address stays closed to whoever reads its mailbox, but its hash must not lead to the person's code.
+  // The owner of an email address, stored under the address's hash. Without an owner, anyone who reads that mailbox
+  // could decide as an external approver. A fixed placeholder keeps the hash from leading to the person's code.
   if (Object.hasOwn(codes, addressOwner)) return { ...Object(value), addressOwner: toFormerId('owner') };
+  // A Slack connection, with the Slack user who authorized it.
   if (Object.hasOwn(codes, installedBy)) return { ...Object(value), authorizedBy: undefined };
+  // An assignment's reporter, with their name.
   if (displayName !== undefined && Object.hasOwn(codes, account)) return { account };
+  // An audit event about a link, with the Slack user.
   const isLinkChange = type === 'person.linked' || type === 'person.unlinked';
   return isLinkChange && Object.hasOwn(codes, account) ? { type, account } : value;
 }

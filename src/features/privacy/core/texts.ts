@@ -1,5 +1,7 @@
 import { asRecord } from '../../../base/shared/parse';
 
+/** Finds and erases the comments and reasons that a closed account wrote, in stored values of any shape. */
+
 /**
  * Text that people write is stored as `comment` or `reason`, next to its author. The author is in `writtenBy` if
  * another person can pass the text on, and otherwise in `by`.
@@ -29,30 +31,39 @@ export function withoutTexts(value: unknown): unknown {
   return written.length === 0 ? value : { ...members, ...Object.fromEntries(written.map((name) => [name, ERASED])) };
 }
 
-/** Erases the copies of a text that are stored without an author, in the message history and in older assignments. */
+/** Erases the copies of a text that name no author: in the stored wording of messages, and in assignments. */
 export const withoutCopies = <T>(stored: T, text: string): T =>
   JSON.parse(JSON.stringify(stored), (name, value: unknown) => {
-    if (name === 'text' && Array.isArray(value)) return quotes(value, text) ? [ERASED] : value;
-    return isPassedOn(value) && textsIn(value).includes(text) ? withoutTexts(value) : value;
+    const isMessageText = name === 'text' && Array.isArray(value);
+    if (isMessageText) return quotes(value, text) ? [ERASED] : value;
+    return isUnattributedCopy(value) && textsIn(value).includes(text) ? withoutTexts(value) : value;
   });
 
 /**
  * Whether the value is an unattributed copy of a reason. Records that predate `writtenBy` copied the reason, but not
  * its author, to the next search and to the accepted hand-over.
  */
-function isPassedOn(value: unknown): boolean {
+function isUnattributedCopy(value: unknown): boolean {
   const { writtenBy, by, cause, how } = asRecord(value);
-  return writtenBy === undefined && (cause !== undefined || (how !== undefined && by === undefined));
+  if (writtenBy !== undefined) return false;
+  const isSearchForAssignee = cause !== undefined;
+  const isHandOverWithoutAuthor = how !== undefined && by === undefined;
+  return isSearchForAssignee || isHandOverWithoutAuthor;
 }
 
 const wordsOf = (text: string): readonly string[] => text.match(/[\p{L}\p{N}]{1,20}/gu) ?? [];
 
 /** Whether a message quotes `text`. `parts` is a mix of text fragments and mentions of people. */
 function quotes(parts: readonly unknown[], text: string): boolean {
-  const shown = ` ${wordsOf(parts.filter((part) => typeof part === 'string').join(' ')).join(' ')} `;
+  const fragments = parts.filter((part) => typeof part === 'string');
+  const message = toPhrase(wordsOf(fragments.join(' ')));
   const words = wordsOf(text);
-  const length = Math.min(QUOTE_WORDS, words.length);
-  return words.some(
-    (_, at) => at + length <= words.length && shown.includes(` ${words.slice(at, at + length).join(' ')} `),
-  );
+  const quoteLength = Math.min(QUOTE_WORDS, words.length);
+  return words.some((_, start) => {
+    const quote = words.slice(start, start + quoteLength);
+    return quote.length === quoteLength && message.includes(toPhrase(quote));
+  });
 }
+
+/** The surrounding spaces make a phrase match only whole words. */
+const toPhrase = (words: readonly string[]): string => ` ${words.join(' ')} `;
