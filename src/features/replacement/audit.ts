@@ -6,7 +6,10 @@ import type { AccountId, Instant } from '../../base/shared/brand';
 import { plural } from '../../base/shared/format';
 import type { ReplacementRun } from './store';
 
-/** Audit entries for the start and end of a replacement. Each place also records its own change. */
+/**
+ * The two audit entries of Replace everywhere: its start (sequence 1) and its end (sequence 2). Each place in which the
+ * person is replaced, such as an approval or a pool, also records its own change.
+ */
 
 type AuditContext = { readonly at: Instant; readonly correlation: string };
 
@@ -45,14 +48,14 @@ export const toEndAuditWrite = (
       type: results.length < places.length ? 'replacement.stopped' : 'replacement.finished',
       account: from,
       places: places.length,
-      replaced: results.filter((each) => each === 'replaced').length,
+      replaced: results.filter((result) => result === 'replaced').length,
     },
   });
 
 const WHAT = 'Replace everywhere';
 
-export const replacementWords: ChangeDescriber = (given) => {
-  const { data } = event.safeParse(given);
+export const replacementWords: ChangeDescriber = (storedEvent) => {
+  const { data } = event.safeParse(storedEvent);
   if (data === undefined) return [];
   const person = data.account;
   if (data.type === 'replacement.started') {

@@ -12,6 +12,12 @@ import { PLACE_KINDS } from './kinds';
 import type { Runs } from './runs';
 import type { ReplacementRun } from './store';
 
+/**
+ * The calls behind Replace everywhere, which hands a person's "places" (definitions, rotations, pools, and open
+ * approvals) to a successor. The dialog finds the places, checks the successor, and starts a run in the background,
+ * which the person's page then polls. Each kind of place has its own `Replacer`.
+ */
+
 const account = z.pipe(
   z.string().check(z.regex(ACCOUNT_ID, 'must be the ID of an Atlassian account')),
   z.transform(toAccountId),
@@ -38,9 +44,11 @@ const startInput = z.object({
 });
 const runInput = z.object({ person: account, id });
 
+/** A maximum cache age that forces a new lookup. */
+const SKIP_CACHE = 0;
 const MAX_CONCURRENT = 5;
 const MAX_LISTED = 20;
-/** Longer than the normal pause between two steps. */
+/** The page mentions only waits longer than this, which leaves out the normal pause between two steps. */
 const NOTICEABLE_MS = 20_000;
 
 const SAME_PERSON = refused('Choose someone other than the person you’re replacing.', 'to');
@@ -52,42 +60,37 @@ const NOT_STARTED = {
 
 const keyOf = ({ kind, id }: PlaceRef): string => `${kind}:${id}`;
 
-/** The calls behind the Replace everywhere dialog and its progress display on a person's page. */
 export function createReplacementCalls(
   { clock, profiles, quota }: Pick<Services, 'clock' | 'profiles' | 'quota'>,
-  replacers: () => Promise<readonly Replacer[]>,
+  loadReplacers: () => Promise<readonly Replacer[]>,
   runs: Runs,
 ) {
   /** The places that the admin can open, by `keyOf`. */
   async function fetchVisibleNames(places: readonly PlaceRef[]): Promise<ReadonlyMap<string, PlaceName>> {
     if (places.length === 0) return new Map();
-    const found = await inParallel(MAX_CONCURRENT, await replacers(), async ({ kind, findNames }) => {
+    const found = await inParallel(MAX_CONCURRENT, await loadReplacers(), async ({ kind, findNames }) => {
       const ids = places.filter((place) => place.kind === kind).map((place) => place.id);
-      return ids.length === 0
-        ? []
-        : [...(await findNames(ids))].map(([id, name]) => [keyOf({ kind, id }), name] as const);
+      if (ids.length === 0) return [];
+      const names = await findNames(ids);
+      return [...names].map(([id, name]) => [keyOf({ kind, id }), name] as const);
     });
     return new Map(found.flat());
   }
 
-  async function checkSuccessors(person: AccountId, people: readonly AccountId[]) {
-    if (people.includes(person)) return SAME_PERSON;
-    const active = await profiles.fetchActiveStatus(people, 0);
-    return people.every((each) => active.get(each)) ? undefined : INACTIVE;
+  async function checkSuccessors(person: AccountId, successors: readonly AccountId[]) {
+    if (successors.includes(person)) return SAME_PERSON;
+    const active = await profiles.fetchActiveStatus(successors, SKIP_CACHE);
+    return successors.every((successor) => active.get(successor)) ? undefined : INACTIVE;
   }
 
   async function buildView(run: ReplacementRun): Promise<ReplacementView> {
     const { id, by, to, places, results, nextAt, endedAt } = run;
-    const left = places.flatMap((place, index) => {
-      const because = results[index];
-      if (because === undefined || because === 'replaced' || because === 'gone') return [];
-      return [{ kind: place.kind, id: place.id, to: place.to ?? to, because }];
-    });
-    // A running replacement is polled, so its view makes no call to Jira.
-    const listed = endedAt === undefined ? [] : left.slice(0, MAX_LISTED);
+    const skipped = skippedPlacesOf(run);
+    // Places are listed only at the end. Their names cost calls to Jira, and a running replacement is polled.
+    const listed = endedAt === undefined ? [] : skipped.slice(0, MAX_LISTED);
     const names = await fetchVisibleNames(listed);
     const state = stateOf(run);
-    const isHeld = state === 'running' && (await quota.bulkWaitsUntil({ isWatched: true })) === nextAt;
+    const waitsForQuota = state === 'running' && (await quota.bulkWaitsUntil({ isWatched: true })) === nextAt;
     return {
       id,
       by,
@@ -95,14 +98,16 @@ export function createReplacementCalls(
       state,
       total: places.length,
       handled: results.length,
-      replaced: results.filter((each) => each === 'replaced').length,
+      replaced: results.filter((result) => result === 'replaced').length,
       waitsUntil: state === 'running' && nextAt > clock.now() + NOTICEABLE_MS ? nextAt : undefined,
-      // Replacing an approver costs about as much as a start.
-      doneBy: isHeld ? await quota.estimateDoneAt({ starts: places.length - results.length, routing: 0 }) : undefined,
+      // Replacing an approver costs about as many REST points as starting an approval.
+      doneBy: waitsForQuota
+        ? await quota.estimateDoneAt({ starts: places.length - results.length, routing: 0 })
+        : undefined,
       endedAt,
-      // The real reason would reveal the requester or an approver of a hidden approval.
+      // A place that the admin can't open gets the reason `hidden`. The real one could reveal who takes part in it.
       left: listed.map((place) => ({ ...place, ...(names.get(keyOf(place)) ?? { because: 'hidden' }) })),
-      leftCount: left.length,
+      leftCount: skipped.length,
     };
   }
 
@@ -117,16 +122,20 @@ export function createReplacementCalls(
       access: 'admin',
       input: findInput,
       async run({ person, cursors }): Promise<Answer<FoundPlaces>> {
-        const wanted = (await replacers()).filter(({ kind }) => cursors === undefined || cursors[kind] !== undefined);
-        const found = await inParallel(MAX_CONCURRENT, wanted, async ({ kind, find }) => ({
+        const unfinished = (await loadReplacers()).filter(
+          ({ kind }) => cursors === undefined || cursors[kind] !== undefined,
+        );
+        const found = await inParallel(MAX_CONCURRENT, unfinished, async ({ kind, find }) => ({
           kind,
           ...(await find(person, cursors?.[kind])),
         }));
-        const next = found.flatMap(({ kind, cursor }) => (cursor === undefined ? [] : [[kind, cursor] as const]));
+        const nextCursors = found.flatMap(({ kind, cursor }) =>
+          cursor === undefined ? [] : [[kind, cursor] as const],
+        );
         return answered({
           places: found.flatMap(({ kind, places }) => places.map((place) => ({ kind, ...place }))),
           hidden: found.reduce((sum, { hidden = 0 }) => sum + hidden, 0),
-          cursors: next.length === 0 ? undefined : Object.fromEntries(next),
+          cursors: nextCursors.length === 0 ? undefined : Object.fromEntries(nextCursors),
         });
       },
     }),
@@ -138,10 +147,11 @@ export function createReplacementCalls(
       async run({ person, to, places }): Promise<Answer<readonly PlaceCheck[]>> {
         const refusal = await checkSuccessors(person, [to]);
         if (refusal !== undefined) return refusal;
-        const [visible, all] = await Promise.all([fetchVisibleNames(places), replacers()]);
+        const [visible, allReplacers] = await Promise.all([fetchVisibleNames(places), loadReplacers()]);
         return answered(
           await inParallel(MAX_CONCURRENT, places, async (place): Promise<PlaceCheck> => {
-            const replacer = visible.has(keyOf(place)) ? all.find(({ kind }) => kind === place.kind) : undefined;
+            if (!visible.has(keyOf(place))) return { obstacle: 'gone' };
+            const replacer = allReplacers.find(({ kind }) => kind === place.kind);
             return replacer?.check(place.id, { from: person, to }) ?? { obstacle: 'gone' };
           }),
         );
@@ -160,7 +170,7 @@ export function createReplacementCalls(
         if (reason === '') return refused('Enter a reason.', 'reason');
         if (reason.length > LIMITS.reasonChars)
           return refused(`Shorten the reason to ${LIMITS.reasonChars} characters.`, 'reason');
-        const places = [...new Map(input.places.map((place) => [keyOf(place), place])).values()];
+        const places = withoutDuplicates(input.places);
         if (places.length === 0) return refused('Choose at least one place.', 'places');
         const refusal = await checkSuccessors(from, [to, ...places.flatMap((place) => place.to ?? [])]);
         if (refusal !== undefined) return refusal;
@@ -206,3 +216,16 @@ function stateOf({ endedAt, stoppedBy, places, results }: ReplacementRun): Repla
   if (endedAt === undefined) return stoppedBy === undefined ? 'running' : 'stopping';
   return results.length < places.length ? 'stopped' : 'done';
 }
+
+/** The places that were handled but still name the person, each with the reason. */
+function skippedPlacesOf({ to, places, results }: ReplacementRun): ReplacementView['left'] {
+  return places.flatMap((place, index) => {
+    const because = results[index];
+    if (because === undefined || because === 'replaced' || because === 'gone') return [];
+    return [{ kind: place.kind, id: place.id, to: place.to ?? to, because }];
+  });
+}
+
+const withoutDuplicates = <Place extends PlaceRef>(places: readonly Place[]): readonly Place[] => [
+  ...new Map(places.map((place) => [keyOf(place), place])).values(),
+];

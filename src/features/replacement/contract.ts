@@ -1,5 +1,10 @@
 import type { PlaceKind, Remainder, ReplacementObstacle } from './kinds';
 
+/**
+ * What the pages show of Replace everywhere. A "place" is a definition, rotation, pool, or open approval that names the
+ * person who is being replaced.
+ */
+
 export type { PlaceKind, Remainder, ReplacementObstacle };
 
 export type PlaceRef = { kind: PlaceKind; id: string };

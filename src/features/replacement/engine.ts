@@ -3,6 +3,8 @@ import type { Lazy } from '../module';
 import type { PlaceCheck, PlaceName, ReplaceablePlace } from './contract';
 import type { PlaceKind, PlaceResult } from './kinds';
 
+/** What Replace everywhere needs from an engine. A "place" is a definition, rotation, pool, or open approval. */
+
 export type Handover = { readonly from: AccountId; readonly to: AccountId };
 
 /** `id` stays the same when a step is retried. `by` was a Jira admin when the replacement began. */

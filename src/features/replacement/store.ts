@@ -9,6 +9,7 @@ import { PLACE_KINDS, RESULTS } from './kinds';
 
 const account = z.pipe(z.string(), z.transform(toAccountId));
 
+/** One run of Replace everywhere: the admin `by` replaces `from` with `to` in `places`, such as approvals and pools. */
 const run = z.object({
   id: z.string(),
   from: account,
@@ -32,7 +33,7 @@ const run = z.object({
   attempts: z.number(),
   /** When the queued step should run. */
   nextAt: z.number(),
-  /** The time spent waiting for the site's share, including all of the current wait. */
+  /** The time spent waiting for the site's share of REST points, including all of the current wait. */
   waitedMs: z.optional(z.number()),
   /** The admin who has asked to stop. */
   stoppedBy: z.optional(account),
