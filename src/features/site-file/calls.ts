@@ -10,6 +10,11 @@ import { FILE_MARK, itemName, item as itemSchema, MAX_FILE_BYTES, MAX_ITEMS, typ
 import { addReferenceNames, createReferences, type ReferenceDeps } from './references';
 import type { ImportPlan, Section } from './section';
 
+/**
+ * Exports and imports a site's setup as one file of items, such as definitions, pools, and webhooks. Each kind of item
+ * has a `Section`, which reads and saves it. The page parses the file, and previews or imports one item per call.
+ */
+
 const itemInput = z.object({
   item: itemSchema,
   earlier: z._default(z.array(itemName).check(z.maxLength(MAX_ITEMS)), []),
@@ -20,11 +25,11 @@ const TOO_LARGE = refused(
   `A file can have ${MAX_ITEMS} items and 4 MB, and this site has more. Export definitions and templates on their own pages.`,
 );
 
-/** Creates the calls that export and import a site's setup as one file. */
 export function createSiteFileCalls(
   deps: ChangeLogPorts & ReferenceDeps,
   loadSections: () => Promise<readonly Section[]>,
 ) {
+  /** Works out what importing the item would do. The result has `save` only if the item is new or changed. */
   async function planImport(
     caller: Administrator,
     { item, earlier }: z.output<typeof itemInput>,
@@ -32,12 +37,14 @@ export function createSiteFileCalls(
     const references = createReferences(deps, item);
     const section = (await loadSections()).find(({ kind }) => kind === item.kind);
     const plan = (await section?.plan(item, { caller, references, earlier }).catch(toRefusal)) ?? UNKNOWN_KIND;
-    const [missing, notes] = [unique(references.missing), unique(references.notes)];
+    // While planning, the section has collected in `references` what this site lacks, such as a group or a field.
+    const missing = unique(references.missing);
+    const notes = unique(references.notes);
     if (missing.length > 0) return { outcome: 'blocked', missing, notes };
     if (!plan.ok) return blocked(plan.error, notes);
-    const { present, wanted, notes: effects = [], ...change } = plan.value;
-    if (isSame(present, wanted)) return { outcome: 'same', missing, notes };
-    const outcome = present === undefined ? 'new' : 'changed';
+    const { present: onSite, wanted: inFile, notes: effects = [], ...change } = plan.value;
+    if (isSame(onSite, inFile)) return { outcome: 'same', missing, notes };
+    const outcome = onSite === undefined ? 'new' : 'changed';
     return { outcome, missing, notes: unique([...notes, ...effects]), ...change };
   }
 
@@ -46,8 +53,8 @@ export function createSiteFileCalls(
       access: 'admin',
       async run(_input, caller) {
         const items: SiteItem[] = [];
-        for (const { kind, items: read } of await loadSections())
-          items.push(...(await read(caller)).map((each) => ({ kind, ...each })));
+        for (const { kind, items: loadItems } of await loadSections())
+          items.push(...(await loadItems(caller)).map((item) => ({ kind, ...item })));
         const json = `${JSON.stringify({ ...FILE_MARK, items: await addReferenceNames(deps, items) }, null, 2)}\n`;
         if (items.length > MAX_ITEMS || Buffer.byteLength(json) > MAX_FILE_BYTES) return TOO_LARGE;
         await logChange(deps, caller.accountId, [{ what: 'Setup exported', after: `${items.length} items` }]);
@@ -96,10 +103,10 @@ function toRefusal(error: unknown): Answer<never> {
   throw error;
 }
 
-const unique = <T>(all: readonly T[]): readonly T[] => [
-  ...new Map(all.map((each) => [JSON.stringify(each), each])).values(),
+const unique = <T>(items: readonly T[]): readonly T[] => [
+  ...new Map(items.map((item) => [JSON.stringify(item), item])).values(),
 ];
 
 /** Compares as JSON, so that an undefined member equals a missing one. */
-const isSame = (one: unknown, other: unknown): boolean =>
-  isDeepStrictEqual(JSON.parse(JSON.stringify([one])), JSON.parse(JSON.stringify([other])));
+const isSame = (onSite: unknown, inFile: unknown): boolean =>
+  isDeepStrictEqual(JSON.parse(JSON.stringify([onSite])), JSON.parse(JSON.stringify([inFile])));

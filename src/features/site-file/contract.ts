@@ -16,7 +16,8 @@ export type ItemView = {
   notes: readonly string[];
   /** What importing the item would newly turn on, such as “routing in SHOP”. */
   turnsOn?: string;
-  /** What gets turned on because the item uses it, unless another imported item names it in `keepsOff`. */
+  /** What gets turned on because the item uses it, such as “posting in #legal” for a definition with that channel. */
   alsoTurnsOn?: readonly string[];
+  /** What the item leaves off, such as “posting in #legal”. It cancels that entry in other items' `alsoTurnsOn`. */
   keepsOff?: string;
 };

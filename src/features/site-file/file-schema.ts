@@ -28,31 +28,31 @@ export const item = z.strictObject({
 export type SiteItem = z.output<typeof item>;
 export type ItemName = z.output<typeof itemName>;
 
-const marked = z.object({ baton: z.literal(FILE_MARK.baton), format: z.unknown(), items: z.array(z.unknown()) });
-const complete = z.object({ items: z.array(item) });
+const envelope = z.object({ baton: z.literal(FILE_MARK.baton), format: z.unknown(), items: z.array(z.unknown()) });
+const validItems = z.object({ items: z.array(item) });
 
 /** Parses a site file. On failure, the error is a message to show to the admin. */
 export function parseSiteFile(text: string): Result<readonly SiteItem[], string> {
   // Each item's size is checked again when it is sent.
   const json = parseBoundedJson(text, { limits: { items: MAX_ITEMS }, maxValues: MAX_FILE_BYTES });
   if (!json.ok) return err(`The file ${json.error}.`);
-  const { data: file } = marked.safeParse(json.value);
+  const { data: file } = envelope.safeParse(json.value);
   if (file === undefined)
     return err('Choose a file from Export setup. Single definitions and templates are imported on their own pages.');
   if (file.format !== FILE_MARK.format)
     return err('The file’s “format” must be the number 1. If it is from a newer version of Baton, update this site.');
   if (file.items.length > MAX_ITEMS) return err(`A file can have at most ${MAX_ITEMS} items. Split it.`);
-  const parsed = complete.safeParse(file);
+  const parsed = validItems.safeParse(file);
   return parsed.success ? checkItems(parsed.data.items) : err(toSentences(toIssues(parsed.error.issues).slice(0, 3)));
 }
 
 function checkItems(items: readonly SiteItem[]): Result<readonly SiteItem[], string> {
   const seen = new Set<string>();
-  for (const each of items) {
-    const key = `${each.kind} ${nameKey(each.name)}`;
-    if (seen.has(key)) return err(`The file has “${each.name}” twice. Remove or rename one.`);
-    if (new Blob([JSON.stringify(each)]).size > MAX_ITEM_BYTES)
-      return err(`“${each.name}” is larger than 400 KB. Remove it from the file.`);
+  for (const siteItem of items) {
+    const key = `${siteItem.kind} ${nameKey(siteItem.name)}`;
+    if (seen.has(key)) return err(`The file has “${siteItem.name}” twice. Remove or rename one.`);
+    if (new Blob([JSON.stringify(siteItem)]).size > MAX_ITEM_BYTES)
+      return err(`“${siteItem.name}” is larger than 400 KB. Remove it from the file.`);
     seen.add(key);
   }
   return ok(items);

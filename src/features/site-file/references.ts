@@ -19,6 +19,11 @@ import { type FieldUsage, listFieldWarnings } from '../../site/subjects/fields/f
 import type { MissingReference } from './contract';
 import type { SiteItem } from './file-schema';
 
+/**
+ * An exported item refers to fields, groups, roles, and channels by IDs that differ between sites. The export adds
+ * their names, and the import finds this site's IDs by those names. People keep their IDs, and are only checked.
+ */
+
 export type ReferenceDeps = Pick<Ports, 'store' | 'clock'> & {
   jira: Pick<Jira, 'fetchFields' | 'findGroups' | 'findProjects' | 'fetchProjectRoles' | 'fetchProject'>;
   fieldList: FieldList;
@@ -38,7 +43,7 @@ export type References = {
   readonly notes: string[];
   /**
    * Checks every person in the value, and replaces custom field IDs with this site's, preferring the fields of
-   * `listSpaces`.
+   * `spaces`.
    */
   resolvePeopleAndFields<T>(value: T, spaces?: readonly SpaceName[]): Promise<T>;
   /** Leaves out people who have no account on this site, and adds a note about them. */
@@ -46,6 +51,7 @@ export type References = {
   /** Adds a note for each field that doesn't work where it is used. */
   noteFieldWarnings(usage: FieldUsage): Promise<void>;
   groups(groups: readonly NamedRef[]): Promise<readonly NamedRef[]>;
+  /** Looks for the role in `project`, or else in the first project that Jira lists. */
   role(role: NamedRef, project?: string): Promise<NamedRef>;
   /** Returns the project and space keys that don't exist on this site. */
   findAbsentSpaces(projects: readonly string[], spaces: readonly string[]): Promise<readonly string[]>;
@@ -55,6 +61,8 @@ export type References = {
   listChannelsTurnedOn(deliveries: readonly (Delivery | undefined)[]): Promise<readonly string[]>;
 };
 
+/** A maximum cache age that forces a new lookup. */
+const SKIP_CACHE = 0;
 const MAX_CONCURRENT = 4;
 /** Matches a custom field ID that is a whole JSON string, with or without `field:`. These IDs differ between sites. */
 const CUSTOM_FIELD = /(?<="(?:field:)?)customfield_\d+(?=")/g;
@@ -75,10 +83,13 @@ export async function addReferenceNames(
   items: readonly SiteItem[],
 ): Promise<readonly SiteItem[]> {
   const [people, fields] = await Promise.all([profiles.fetchByIds(peopleIn(items)), jira.fetchFields()]);
-  const known = new Map<string, { name: string }>([...people, ...fields.map((each) => [each.id, each] as const)]);
+  const peopleAndFields = new Map<string, { name: string }>([
+    ...people,
+    ...fields.map((field) => [field.id, field] as const),
+  ]);
   return items.map((item) => {
     const ids = [...peopleIn(item.value), ...matchesIn(item.value, CUSTOM_FIELD)];
-    return { ...item, names: Object.fromEntries(ids.map((id) => [id, known.get(id)?.name ?? id])) };
+    return { ...item, names: Object.fromEntries(ids.map((id) => [id, peopleAndFields.get(id)?.name ?? id])) };
   });
 }
 
@@ -89,28 +100,37 @@ export function createReferences(deps: ReferenceDeps, { names = {} }: SiteItem):
   const nameOf = (id: string): string => names[id] ?? id;
 
   /** Finds a match by name. If several candidates share the name, the ID must match too. */
-  function match(kind: MissingReference['kind'], wanted: NamedRef, all: readonly NamedRef[]): NamedRef {
-    const named = all.filter(({ name }) => isSameName(name, wanted.name));
-    const found = named.length === 1 ? named[0] : named.find(({ id }) => id === wanted.id);
+  function matchByName(kind: MissingReference['kind'], wanted: NamedRef, candidates: readonly NamedRef[]): NamedRef {
+    const sameNamed = candidates.filter(({ name }) => isSameName(name, wanted.name));
+    const found = sameNamed.length === 1 ? sameNamed[0] : sameNamed.find(({ id }) => id === wanted.id);
     if (found !== undefined) return { id: found.id, name: found.name };
     missing.push({ kind, name: wanted.name });
-    if (named.length > 1) notes.push(`This site has more than one ${kind} named “${wanted.name}”. Rename the others.`);
+    if (sameNamed.length > 1)
+      notes.push(`This site has more than one ${kind} named “${wanted.name}”. Rename the others.`);
     return wanted;
   }
 
-  /** The fields with this one's name: itself, or else the spaces' own, or else the site's, or else any. */
+  /**
+   * Returns this site's candidates for an exported field. If several fields have its name and none has its ID, those
+   * that work in the item's spaces are preferred. For a single space, its own fields beat the site-wide ones.
+   */
   async function findSameNamedFields(id: string, spaces: readonly SpaceName[]): Promise<readonly NamedRef[]> {
-    const named = [...(await deps.fieldList.fetchAll()).values()].filter(({ name }) => isSameName(name, nameOf(id)));
-    if (named.length < 2 || named.some((each) => each.id === id)) return named;
-    const chosen = await deps.fieldList.findSpaces(spaces);
-    const own = named.filter(({ space }) => chosen.some((each) => each !== undefined && each.id === space));
-    const shared = named.filter(({ space }) => space === undefined);
-    const usable = chosen.length === 1 && own.length > 0 ? own : [...own, ...shared];
-    return usable.length > 0 ? usable : named;
+    const sameNamed = [...(await deps.fieldList.fetchAll()).values()].filter(({ name }) =>
+      isSameName(name, nameOf(id)),
+    );
+    if (sameNamed.length < 2 || sameNamed.some((field) => field.id === id)) return sameNamed;
+    const itemSpaces = await deps.fieldList.findSpaces(spaces);
+    const spaceFields = sameNamed.filter((field) =>
+      itemSpaces.some((space) => space !== undefined && space.id === field.space),
+    );
+    if (itemSpaces.length === 1 && spaceFields.length > 0) return spaceFields;
+    const siteWideFields = sameNamed.filter(({ space }) => space === undefined);
+    const usableFields = [...spaceFields, ...siteWideFields];
+    return usableFields.length > 0 ? usableFields : sameNamed;
   }
 
   async function findAbsentPeople(ids: readonly AccountId[]): Promise<readonly AccountId[]> {
-    const active = await profiles.fetchActiveStatus(ids, 0);
+    const active = await profiles.fetchActiveStatus(ids, SKIP_CACHE);
     return ids.filter((id) => !active.get(id));
   }
 
@@ -122,7 +142,7 @@ export function createReferences(deps: ReferenceDeps, { names = {} }: SiteItem):
   }
 
   /** Returns no spaces if Confluence refuses to list them. */
-  const localSpaces = (keys: readonly string[]): ReturnType<Confluence['listSpaces']> =>
+  const fetchConfluenceSpaces = (keys: readonly string[]): ReturnType<Confluence['listSpaces']> =>
     confluence
       .listSpaces({ keys: [...new Set(keys.flatMap((key) => [key, key.toUpperCase()]))].join(',') })
       .catch((error: unknown) => {
@@ -136,10 +156,12 @@ export function createReferences(deps: ReferenceDeps, { names = {} }: SiteItem):
     notes,
     async resolvePeopleAndFields(value, spaces = []) {
       for (const id of await findAbsentPeople(peopleIn(value))) missing.push({ kind: 'person', id, name: nameOf(id) });
-      const ids = new Map<string, string>();
-      for (const id of matchesIn(value, CUSTOM_FIELD))
-        ids.set(id, match('field', { id, name: nameOf(id) }, await findSameNamedFields(id, spaces)).id);
-      return JSON.parse(JSON.stringify(value).replace(CUSTOM_FIELD, (id) => ids.get(id) ?? id));
+      const localFieldIds = new Map<string, string>();
+      for (const id of matchesIn(value, CUSTOM_FIELD)) {
+        const candidates = await findSameNamedFields(id, spaces);
+        localFieldIds.set(id, matchByName('field', { id, name: nameOf(id) }, candidates).id);
+      }
+      return JSON.parse(JSON.stringify(value).replace(CUSTOM_FIELD, (id) => localFieldIds.get(id) ?? id));
     },
     async keepActiveMembers(people) {
       const absent = await findAbsentPeople(people.map(({ id }) => id));
@@ -147,39 +169,43 @@ export function createReferences(deps: ReferenceDeps, { names = {} }: SiteItem):
       return people.filter(({ id }) => !absent.includes(id));
     },
     async noteFieldWarnings(usage) {
-      // A field that wasn't found still has the other site's ID.
-      if (missing.every(({ kind }) => kind !== 'field'))
-        notes.push(...((await listFieldWarnings(deps.fieldList, usage)) ?? []));
+      // A field that wasn't found still has the other site's ID, so it can't be checked here.
+      if (missing.some(({ kind }) => kind === 'field')) return;
+      const warnings = await listFieldWarnings(deps.fieldList, usage);
+      notes.push(...(warnings ?? []));
     },
     groups: (groups) =>
-      inParallel(MAX_CONCURRENT, groups, async (each) => match('group', each, await jira.findGroups(each.name))),
+      inParallel(MAX_CONCURRENT, groups, async (group) =>
+        matchByName('group', group, await jira.findGroups(group.name)),
+      ),
     async role(role, project) {
       const key = project ?? (await jira.findProjects(''))[0]?.key;
-      return match('role', role, key === undefined ? [] : await jira.fetchProjectRoles(key));
+      return matchByName('role', role, key === undefined ? [] : await jira.fetchProjectRoles(key));
     },
     async findAbsentSpaces(projects, spaces) {
       const inJira = await inParallel(MAX_CONCURRENT, projects, (key) => jira.fetchProject(key));
-      const inConfluence = spaces.length === 0 ? [] : await localSpaces(spaces);
+      const inConfluence = spaces.length === 0 ? [] : await fetchConfluenceSpaces(spaces);
       return [
         ...projects.filter((_, index) => inJira[index] === undefined),
-        ...spaces.filter((key) => !inConfluence.some((each) => isSameName(each.key, key))),
+        ...spaces.filter((key) => !inConfluence.some((space) => isSameName(space.key, key))),
       ];
     },
     async delivery({ mode, workspace, channel }) {
       const usable = (await connections.all()).connections.filter(isUsable);
-      const same = usable.find(({ team }) => team === workspace);
-      if (mode === 'direct') return { mode, workspace: same?.team };
-      const connection = same ?? defaultConnectionOf(usable);
-      if (channel === undefined && connection?.defaultChannel !== undefined) return { mode, workspace: same?.team };
+      const sameWorkspace = usable.find(({ team }) => team === workspace);
+      if (mode === 'direct') return { mode, workspace: sameWorkspace?.team };
+      const connection = sameWorkspace ?? defaultConnectionOf(usable);
+      const usesDefaultChannel = channel === undefined && connection?.defaultChannel !== undefined;
+      if (usesDefaultChannel) return { mode, workspace: sameWorkspace?.team };
       const found = connection && channel && (await findChannel(connection, channel));
       if (found !== undefined) return { mode, workspace: connection?.team, channel: found };
-      notes.push(noChannel(channel, connection?.name));
+      notes.push(missingChannelNote(channel, connection?.name));
       return { mode: 'direct' };
     },
     async listChannelsTurnedOn(deliveries) {
-      const { connections: all } = await connections.all();
+      const { connections: workspaces } = await connections.all();
       return deliveries.flatMap((delivery) => {
-        const connection = all.find(({ team }) => team === delivery?.workspace);
+        const connection = workspaces.find(({ team }) => team === delivery?.workspace);
         const channel = delivery?.channel;
         return connection && channel && isOff(connection, channel.id) ? postingIn(channel) : [];
       });
@@ -187,7 +213,7 @@ export function createReferences(deps: ReferenceDeps, { names = {} }: SiteItem):
   };
 }
 
-function noChannel(channel: NamedRef | undefined, workspace: string | undefined): string {
+function missingChannelNote(channel: NamedRef | undefined, workspace: string | undefined): string {
   const name = channel === undefined ? 'a default channel' : `#${channel.name}`;
   return workspace === undefined
     ? `People are asked directly instead of in ${name}. Connect Slack, then import again.`

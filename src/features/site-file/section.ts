@@ -6,8 +6,8 @@ import type { ItemName, SiteItem } from './file-schema';
 import type { References } from './references';
 
 /**
- * One kind of item in the file. A section saves through its settings page's calls, so the same checks and audit entries
- * apply.
+ * Exports and imports one kind of item in the file of a site's setup, such as pools. A section saves through its
+ * settings page's calls, so the same checks and audit entries apply.
  */
 export type Section = {
   readonly kind: string;
@@ -24,19 +24,22 @@ export type ModuleWithLastSections = { readonly lastSections?: Lazy<readonly Sec
 export type PlanContext = {
   readonly caller: Administrator;
   readonly references: References;
+  /** In a preview, the items that would be imported before this one. */
   readonly earlier: readonly ItemName[];
 };
 
 export type ImportPlan = {
-  /** Undefined if the site has nothing by this name. */
+  /** The item as the site has it now. Undefined if the site has nothing by this name. */
   readonly present: unknown;
+  /** The item as it would be after the import. If it equals `present`, nothing is saved. */
   readonly wanted: unknown;
   /** Notes on the consequences of the change. */
   readonly notes?: readonly string[];
   /** What the import would newly turn on, such as “routing in SHOP”. */
   readonly turnsOn?: string;
-  /** Dependencies that are turned on along with this item, unless another imported item lists them in `keepsOff`. */
+  /** What gets turned on because the item uses it, such as “posting in #legal” for a definition with that channel. */
   readonly alsoTurnsOn?: readonly string[];
+  /** What the item leaves off, such as “posting in #legal”. It cancels that entry in other items' `alsoTurnsOn`. */
   readonly keepsOff?: string;
   save(): Promise<Answer<unknown>>;
 };
