@@ -19,31 +19,36 @@ const REFUSED: Record<TokenRefusal, RefusedAnswer> = {
   'too-many': refused(`A site can have ${MAX_TOKENS} tokens. Revoke one first.`),
 };
 
-/** Creates the calls that manage API tokens. `known` lists the scopes of all engines. */
+/**
+ * Creates the calls that manage API tokens. An admin gives each token a name, scopes, and a lifetime. A site can also
+ * have one unnamed token, which has fixed scopes and never expires.
+ */
 export function createTokenCalls<Scope extends string>(
   ports: ChangeLogPorts & Pick<Ports, 'webTriggerUrl'> & { ownerCheck: Pick<OwnerCheck, 'checkOwners'> },
   tokens: ApiTokens,
-  known: readonly Scope[],
+  supportedScopes: readonly Scope[],
 ) {
   const draft = z.object({
     name: z.string().check(z.overwrite(normalizeText), z.maxLength(MAX_NAME_CHARS)),
-    scopes: z.array(z.enum(known)),
+    scopes: z.array(z.enum(supportedScopes)),
     days: z.int().check(z.gte(1), z.lte(MAX_DAYS)),
   });
-  const knownOf = (scopes: readonly string[]): readonly Scope[] => known.filter((each) => scopes.includes(each));
+  const onlySupported = (scopes: readonly string[]): readonly Scope[] =>
+    supportedScopes.filter((scope) => scopes.includes(scope));
 
-  async function view(): Promise<ApiView<Scope>> {
+  async function buildView(): Promise<ApiView<Scope>> {
+    // This check also stops the tokens of former admins, so it must come before the tokens are listed.
     const formerAdmins = await ports.ownerCheck.checkOwners();
-    const [url, all] = await Promise.all([ports.webTriggerUrl('approvals-api'), tokens.list()]);
-    const unnamed = all.find(({ id }) => id === UNNAMED);
+    const [url, allTokens] = await Promise.all([ports.webTriggerUrl('approvals-api'), tokens.list()]);
+    const unnamed = allTokens.find(({ id }) => id === UNNAMED);
     return {
       url,
       now: ports.clock.now(),
-      tokens: all.map((each) => ({
-        ...each,
-        scopes: knownOf(each.scopes),
-        isOrphaned: isStopped(each) || formerAdmins.includes(each.createdBy),
-        isStopped: isStopped(each),
+      tokens: allTokens.map((token) => ({
+        ...token,
+        scopes: onlySupported(token.scopes),
+        isOrphaned: isStopped(token) || formerAdmins.includes(token.createdBy),
+        isStopped: isStopped(token),
       })),
       token: unnamed && { createdAt: unnamed.createdAt, createdBy: unnamed.createdBy },
     };
@@ -55,13 +60,13 @@ export function createTokenCalls<Scope extends string>(
       const what = labelOf(id === UNNAMED ? undefined : token.name);
       await logChange(ports, by, [{ what, before: 'active', after: 'revoked' }]);
     }
-    return answered(await view());
+    return answered(await buildView());
   }
 
   return {
     'api/get': call({
       access: 'admin',
-      run: async (): Promise<Answer<ApiView<Scope>>> => answered(await view()),
+      run: async (): Promise<Answer<ApiView<Scope>>> => answered(await buildView()),
     }),
 
     'api/add-token': call({
@@ -70,7 +75,8 @@ export function createTokenCalls<Scope extends string>(
       async run({ name, days, scopes: chosen }, { accountId }) {
         if (name === '') return refused('Enter a name.', 'name');
         if (chosen.length === 0) return refused('Select what the token can do.', 'scopes');
-        const [scopes, expiresAt] = [knownOf(chosen), ports.clock.now() + days * DAY_MS];
+        const scopes = onlySupported(chosen);
+        const expiresAt = ports.clock.now() + days * DAY_MS;
         const added = await tokens.add({ name, scopes, expiresAt, createdBy: accountId });
         if (!added.ok) return REFUSED[added.error];
         const after = `created with ${scopes.join(', ')}; expires on ${formatUtc(expiresAt)}`;
@@ -93,7 +99,7 @@ export function createTokenCalls<Scope extends string>(
         const secret = await tokens.replaceUnnamed(accountId);
         const change = exists ? { before: 'active', after: 'replaced' } : { after: 'created' };
         await logChange(ports, accountId, [{ what: labelOf(), ...change }]);
-        return answered({ ...(await view()), secret });
+        return answered({ ...(await buildView()), secret });
       },
     }),
 

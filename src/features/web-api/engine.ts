@@ -8,8 +8,8 @@ export type EngineWithApi = {
     readonly scopes: readonly string[];
     readonly routes: Lazy<readonly ApiRoute[]>;
     /**
-     * Handles requests to the base URL. Only the approvals engine provides this. The unnamed token has these `scopes`,
-     * and never gains others.
+     * Handles requests to the base URL, without a path such as `/v1`. Only the approvals engine provides this. The
+     * site's one unnamed token (see `tokens.ts`) has exactly these `scopes`.
      */
     readonly unversioned: { readonly scopes: readonly string[]; readonly handler: Lazy<UnversionedHandler> } | null;
   };

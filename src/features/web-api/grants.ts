@@ -4,15 +4,19 @@ import { type ApiTokens, isStopped, labelOf } from './tokens';
 
 const STOPPED = 'stopped: its creator is no longer an admin';
 
-/** A token with `seesAll` is never stopped. It is still listed, so that Health can name its creator. */
+/**
+ * Lists the tokens for the check in `former-admins.ts`, which stops or resumes each one depending on whether its
+ * creator is still an admin.
+ */
 export const loadTokenGrants = async (ports: ChangeLogPorts, tokens: ApiTokens): Promise<readonly Grant[]> =>
   (await tokens.list()).map((token) => ({
     owner: token.createdBy,
     isStopped: isStopped(token),
-    async setStopped(stops) {
+    async setStopped(shouldStop) {
+      // Such a token belongs to the site, and never stops. It is listed only so that Health can name its creator.
       if (token.seesAll) return;
-      const change = stops ? { before: 'active', after: STOPPED } : { before: STOPPED, after: 'active' };
-      const changed = await tokens.setOrphaned(token.createdBy, stops);
+      const change = shouldStop ? { before: 'active', after: STOPPED } : { before: STOPPED, after: 'active' };
+      const changed = await tokens.setOrphaned(token.createdBy, shouldStop);
       const lines = changed.map(({ name }) => ({ what: labelOf(name), ...change }));
       await logChange(ports, 'system', lines);
     },

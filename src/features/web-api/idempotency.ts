@@ -11,10 +11,12 @@ const row = z.object({
   version: z.number(),
   data: z.object({
     v: z.literal(1),
+    /** A hash of the request's content, which tells a repeat from another request with the same key. */
     fingerprint: z.string(),
     commandId: z.string(),
     /** Checked on every read, because the store may keep expired values for two days. */
     expiresAt: z.number(),
+    /** Until then, one invocation is running the write, and repeats wait for it. 0 once it has finished. */
     leasedUntil: z.number(),
     reply: z.optional(z.object({ status: z.number(), body: z.record(z.string(), z.unknown()) })),
   }),
@@ -32,6 +34,8 @@ const entity = 'request';
 /** Outlasts an invocation, because Forge ends a web trigger after 55 seconds. */
 const LEASE_MS = 60_000;
 const PAUSE_MS = 800;
+/** The version of a row that doesn't exist yet. */
+const NO_VERSION = 0;
 
 const REUSED = toReply(fail(422, 'key-reused', 'This key was used for another request. Send a new key.', KEY_HEADER));
 const RUNNING = toReply(
@@ -49,29 +53,31 @@ export function createIdempotentRunner(
 ): IdempotentRunner {
   const { store, clock, ids, wait, log } = ports;
 
-  async function lease(key: string, version: number, given: Row['data']): Promise<Result<Row, never> | undefined> {
-    const data = { ...given, leasedUntil: clock.now() + LEASE_MS };
-    return (await writeNext(store, { entity, key, version }, { data }))
-      ? ok({ version: version + 1, data })
-      : undefined;
+  /** Reserves the key for this invocation. Returns undefined if another one wrote the row first. */
+  async function tryLease(key: string, version: number, request: Row['data']): Promise<Result<Row, never> | undefined> {
+    const data = { ...request, leasedUntil: clock.now() + LEASE_MS };
+    const isSaved = await writeNext(store, { entity, key, version }, { data });
+    return isSaved ? ok({ version: version + 1, data }) : undefined;
   }
 
-  /** Returns undefined while another invocation holds the lease. */
-  async function takeOver(key: string, fresh: Row['data']): Promise<Result<Row, ApiReply> | undefined> {
+  /** Handles a key that was used before. Returns undefined while another invocation holds the lease. */
+  async function leaseUsedKey(key: string, newRequest: Row['data']): Promise<Result<Row, ApiReply> | undefined> {
     const value = await store.getEntity(entity, key);
-    if (value === undefined) return lease(key, 0, fresh);
+    if (value === undefined) return tryLease(key, NO_VERSION, newRequest);
     const { version, data } = readOrThrow(row, value, 'stored request');
-    if (data.expiresAt <= clock.now()) return lease(key, version, fresh);
-    if (data.fingerprint !== fresh.fingerprint) return err(REUSED);
+    if (data.expiresAt <= clock.now()) return tryLease(key, version, newRequest);
+    if (data.fingerprint !== newRequest.fingerprint) return err(REUSED);
     if (data.reply !== undefined) return err(asRepeat(data.reply));
-    return data.leasedUntil <= clock.now() ? lease(key, version, data) : undefined;
+    return data.leasedUntil <= clock.now() ? tryLease(key, version, data) : undefined;
   }
 
   /** Returns the leased row, or the reply if there is nothing to run. A new key needs no store read. */
-  async function begin(key: string, fresh: Row['data']): Promise<Result<Row, ApiReply>> {
+  async function begin(key: string, newRequest: Row['data']): Promise<Result<Row, ApiReply>> {
     const pause = (): Promise<void> => wait(PAUSE_MS);
     try {
-      return (await lease(key, 0, fresh)) ?? (await retryOnConflict(entity, () => takeOver(key, fresh), { pause }));
+      const leased = await tryLease(key, NO_VERSION, newRequest);
+      if (leased !== undefined) return leased;
+      return await retryOnConflict(entity, () => leaseUsedKey(key, newRequest), { pause });
     } catch (error) {
       if (error instanceof ConflictError) return err(RUNNING);
       throw error;
@@ -79,9 +85,9 @@ export function createIdempotentRunner(
   }
 
   /** If storing the reply fails, the caller still gets it, and the lease expires by itself. */
-  async function finish(key: string, { version, data }: Row, result: Partial<Row['data']>): Promise<void> {
+  async function releaseLease(key: string, { version, data }: Row, changes: Partial<Row['data']>): Promise<void> {
     try {
-      await writeNext(store, { entity, key, version }, { data: { ...data, leasedUntil: 0, ...result } });
+      await writeNext(store, { entity, key, version }, { data: { ...data, leasedUntil: 0, ...changes } });
     } catch (error) {
       log.warn('api-reply-not-stored', describeError(error));
     }
@@ -89,7 +95,8 @@ export function createIdempotentRunner(
 
   return async (write, work) => {
     const key = sha256Of([write.tokenId, write.key]);
-    const [commandId, expiresAt] = [ids.next('req'), clock.now() + ENTITY_TTL_SECONDS.request * 1_000];
+    const commandId = ids.next('req');
+    const expiresAt = clock.now() + ENTITY_TTL_SECONDS.request * 1_000;
     const begun = await begin(key, {
       v: 1,
       fingerprint: sha256Of(write.content),
@@ -99,19 +106,21 @@ export function createIdempotentRunner(
     });
     if (!begun.ok) return begun.error;
 
-    const first = begun.value.data.commandId;
-    let result: Partial<Row['data']> = {};
+    const originalCommandId = begun.value.data.commandId;
+    const isFirstRun = originalCommandId === commandId;
+    let changes: Partial<Row['data']> = {};
     try {
-      const reply = await work(first);
+      const reply = await work(originalCommandId);
       if (reply.status >= 400) {
-        // An earlier run that died may have changed something, so its command ID has to stay.
-        if (first === commandId) result = { expiresAt: 0 };
+        // A refusal frees the key by expiring its row. But if an earlier run died, that run may have changed something,
+        // so the row has to stay for its command ID.
+        if (isFirstRun) changes = { expiresAt: 0 };
         return reply;
       }
-      result = { reply };
-      return first === commandId ? reply : asRepeat(reply);
+      changes = { reply };
+      return isFirstRun ? reply : asRepeat(reply);
     } finally {
-      await finish(key, begun.value, result);
+      await releaseLease(key, begun.value, changes);
     }
   };
 }

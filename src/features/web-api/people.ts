@@ -13,27 +13,32 @@ import { type ApiOutcome, fail } from './outcome';
  * probe which addresses have an account.
  */
 type AllowedPeople = {
+  /** The input field that a refusal names. */
   readonly field: string;
   /** Completes the sentence "Baton found no …". */
   readonly described: string;
 } & ({ readonly members: readonly AccountId[] } | { readonly includes: (id: AccountId) => Promise<boolean> });
 
 /** Turns an email address or a Slack ID into an account ID. An account ID is returned without a check. */
-export type FindPerson = (given: string, allowed: AllowedPeople) => Promise<ApiOutcome<AccountId>>;
+export type FindPerson = (identifier: string, allowed: AllowedPeople) => Promise<ApiOutcome<AccountId>>;
 
 type Deps = {
   jira: Pick<Jira, 'fetchEmails' | 'searchAccounts'>;
   people: Pick<PeopleServices, 'trust' | 'workspaceNames' | 'fetchNameInSlack'>;
 };
 
-/** Atlassian's account IDs never consist of capital letters and digits alone. */
+/** Matches `U0123456789` or `T0123456789:U0123456789`. No Atlassian account ID has only capitals and digits. */
 const SLACK_ID = /^(?:(?<team>T[A-Z0-9]{8,30}):)?(?<user>[UW][A-Z0-9]{8,30})$/;
 
 export function createPersonFinder({ jira, people }: Deps): FindPerson {
-  async function findByEmail(address: string, known: readonly AccountId[] | undefined): Promise<readonly AccountId[]> {
-    if (known !== undefined) {
-      const addresses = await jira.fetchEmails(known);
-      return known.filter((id) => normalizeEmail(addresses?.get(id) ?? '') === address);
+  /** Compares the addresses of the `candidates`, or searches the whole site if there is no such list. */
+  async function findByEmail(
+    address: string,
+    candidates: readonly AccountId[] | undefined,
+  ): Promise<readonly AccountId[]> {
+    if (candidates !== undefined) {
+      const addresses = await jira.fetchEmails(candidates);
+      return candidates.filter((id) => normalizeEmail(addresses?.get(id) ?? '') === address);
     }
     const search = {
       fetchEmails: jira.fetchEmails,
@@ -45,31 +50,38 @@ export function createPersonFinder({ jira, people }: Deps): FindPerson {
   /** A Slack user counts only if their match is trusted enough to act from Slack. */
   async function findTrustedAccounts(
     { team, user }: SlackPair,
-    known: readonly AccountId[] | undefined,
+    candidates: readonly AccountId[] | undefined,
   ): Promise<AccountId[]> {
-    const found = await people.trust.resolveAccount(team, user, known);
+    const found = await people.trust.resolveAccount(team, user, candidates);
     if (!found.ok && found.error === 'still-looking') throw new TransientError('slack-user-unresolved');
     if (!found.ok) return [];
     const { trust, mayAct } = await people.trust.checkTrust(found.value, team, user);
     return trust !== undefined && mayAct.includes(trust) ? [found.value] : [];
   }
 
-  async function findBySlackId(given: string, known: readonly AccountId[] | undefined): Promise<readonly AccountId[]> {
-    const { team: wanted, user = '' } = SLACK_ID.exec(given)?.groups ?? {};
-    const teams = [...(await people.workspaceNames()).keys()].filter((team) => (wanted ?? team) === team);
+  async function findBySlackId(
+    identifier: string,
+    candidates: readonly AccountId[] | undefined,
+  ): Promise<readonly AccountId[]> {
+    const { team: namedTeam, user = '' } = SLACK_ID.exec(identifier)?.groups ?? {};
+    const teams = [...(await people.workspaceNames()).keys()].filter(
+      (team) => namedTeam === undefined || team === namedTeam,
+    );
     const pairs = teams.map((team) => ({ team: toSlackTeamId(team), user: toSlackUserId(user) }));
-    return (await Promise.all(pairs.map((pair) => findTrustedAccounts(pair, known)))).flat();
+    return (await Promise.all(pairs.map((pair) => findTrustedAccounts(pair, candidates)))).flat();
   }
 
-  return async (given, allowed) => {
-    const isSlackId = SLACK_ID.test(given);
-    if (!isSlackId && ACCOUNT_ID.test(given)) return ok(toAccountId(given));
+  return async (identifier, allowed) => {
+    const isSlackId = SLACK_ID.test(identifier);
+    if (!isSlackId && ACCOUNT_ID.test(identifier)) return ok(toAccountId(identifier));
 
-    const known = 'members' in allowed ? allowed.members : undefined;
-    const found = await (isSlackId ? findBySlackId(given, known) : findByEmail(normalizeEmail(given), known));
+    const candidates = 'members' in allowed ? allowed.members : undefined;
+    const found = await (isSlackId
+      ? findBySlackId(identifier, candidates)
+      : findByEmail(normalizeEmail(identifier), candidates));
     const [person, another] = await filterAllowed(allowed, [...new Set(found)]);
-    if (person === undefined) return unknown(allowed, isSlackId);
-    return another === undefined ? ok(person) : ambiguous(allowed, isSlackId);
+    if (person === undefined) return refuseAsUnknown(allowed, isSlackId);
+    return another === undefined ? ok(person) : refuseAsAmbiguous(allowed, isSlackId);
   };
 }
 
@@ -79,14 +91,14 @@ async function filterAllowed(allowed: AllowedPeople, found: readonly AccountId[]
   return found.filter((_, index) => isIncluded[index]);
 }
 
-/** Refusals are stored for repeated requests, so they never quote the address. */
-function unknown({ field, described }: AllowedPeople, isSlackId: boolean): ApiOutcome<never> {
+/** The refusal never quotes the address. */
+function refuseAsUnknown({ field, described }: AllowedPeople, isSlackId: boolean): ApiOutcome<never> {
   const kind = isSlackId ? 'Slack ID' : 'email address';
   const message = `Baton found no ${described} with this ${kind}. Check it, or send the account ID.`;
   return fail(400, 'person-unknown', message, field);
 }
 
-function ambiguous({ field }: AllowedPeople, isSlackId: boolean): ApiOutcome<never> {
+function refuseAsAmbiguous({ field }: AllowedPeople, isSlackId: boolean): ApiOutcome<never> {
   const message = isSlackId
     ? 'This Slack ID belongs to different people in different workspaces. Add the workspace, as in T0123456789:U0123456789.'
     : 'Several accounts have this email address. Send the account ID.';

@@ -27,12 +27,17 @@ export function readBody(body: string): ApiOutcome<Json> {
  * dropped.
  */
 export function readInput({ method, query, body }: ApiRequest, parameters: Json): ApiOutcome<Json> {
-  const [stray] = method === 'GET' ? [] : Object.keys(query);
-  if (stray !== undefined) return invalidField(stray, 'must not be in the query of a POST');
-  const given = method === 'GET' ? readQuery(query) : readBody(body === '' ? '{}' : body);
-  if (!given.ok) return given;
-  const twice = Object.keys(parameters).find((name) => name in given.value);
-  return twice === undefined ? ok({ ...given.value, ...parameters }) : invalidField(twice, 'must be in the path only');
+  const input = method === 'GET' ? readQuery(query) : readPost(query, body);
+  if (!input.ok) return input;
+  const duplicateField = Object.keys(parameters).find((name) => name in input.value);
+  if (duplicateField !== undefined) return invalidField(duplicateField, 'must be in the path only');
+  return ok({ ...input.value, ...parameters });
+}
+
+function readPost(query: ApiRequest['query'], body: string): ApiOutcome<Json> {
+  const [queryField] = Object.keys(query);
+  if (queryField !== undefined) return invalidField(queryField, 'must not be in the query of a POST');
+  return readBody(body === '' ? '{}' : body);
 }
 
 function readQuery(query: ApiRequest['query']): ApiOutcome<Json> {

@@ -8,8 +8,14 @@ import { isSameName } from '../../base/shared/names';
 import { type DeepReadonly, readOrThrow } from '../../base/shared/parse';
 import { err, ok, type Result } from '../../base/shared/result';
 
+/**
+ * Stores all tokens of the web API in one secret. A secret can't be written conditionally, so every change holds a
+ * lease. Ordinary tokens are in `named`. A site can also have one unnamed token, in `token`, which has the fixed
+ * `unnamedScopes` and never expires.
+ */
+
 export const MAX_TOKENS = 50;
-/** The ID of the single token that has no name, scopes or expiry. */
+/** The ID under which the unnamed token is listed. */
 export const UNNAMED = 'unnamed';
 
 const KEY = 'api';
@@ -28,7 +34,7 @@ const named = z.extend(issued, {
   scopes: z.array(z.string()),
   expiresAt: z.optional(z.number()),
 });
-/** An unnamed token without `isLimited` was issued by an earlier version. */
+/** `isLimited` means limited to what its creator can see. Only tokens issued by an earlier version lack it. */
 const unnamed = z.extend(issued, { isLimited: z.optional(z.literal(true)) });
 const stored = z.object({ v: z.literal(1), token: z.optional(unnamed), named: z._default(z.array(named), []) });
 type StoredTokens = DeepReadonly<z.output<typeof stored>>;
@@ -46,6 +52,7 @@ export type TokenRefusal = 'name-taken' | 'too-many';
 type AddResult = Result<{ id: string; secret: string }, TokenRefusal>;
 
 export type ApiTokens = {
+  /** The key of the secret, for the erasure of closed accounts. */
   readonly key: string;
   /**
    * Runs `work` while blocking other changes to tokens. Erasure uses this when it rewrites the stored tokens, so that
@@ -69,12 +76,12 @@ export function createApiTokens(
   { store, clock, ids, log }: Pick<Ports, 'store' | 'clock' | 'ids' | 'log'>,
   unnamedScopes: readonly string[],
 ): ApiTokens {
-  const hold = createLease({ store, clock, log });
+  const withLease = createLease({ store, clock, log });
 
-  const read = async (): Promise<StoredTokens> =>
+  const load = async (): Promise<StoredTokens> =>
     readOrThrow(stored, (await store.getSecret(KEY)) ?? { v: 1 }, 'stored API tokens');
 
-  function allIn({ token, named }: StoredTokens): readonly StoredToken[] {
+  function tokensIn({ token, named }: StoredTokens): readonly StoredToken[] {
     if (token === undefined) return named;
     const { isLimited, ...rest } = token;
     return [
@@ -83,9 +90,9 @@ export function createApiTokens(
     ];
   }
 
-  const change = <T>(decide: (present: StoredTokens) => { next?: StoredTokens; result: T }): Promise<T> =>
-    hold(KEY, async ({ assertHeld }) => {
-      const { next, result } = decide(await read());
+  const change = <T>(decide: (current: StoredTokens) => { next?: StoredTokens; result: T }): Promise<T> =>
+    withLease(KEY, async ({ assertHeld }) => {
+      const { next, result } = decide(await load());
       assertHeld();
       if (next !== undefined) await store.setSecret(KEY, next);
       return result;
@@ -98,49 +105,52 @@ export function createApiTokens(
 
   return {
     key: KEY,
-    exclusively: (work) => hold(KEY, work),
-    list: async () => allIn(await read()).map(withoutHash),
+    exclusively: (work) => withLease(KEY, work),
+    list: async () => tokensIn(await load()).map(withoutHash),
 
     add: (draft) =>
-      change<AddResult>((present) => {
-        const all = allIn(present);
-        if (all.length >= MAX_TOKENS) return { result: err('too-many') };
-        if (all.some(({ name }) => isSameName(name, draft.name))) return { result: err('name-taken') };
+      change<AddResult>((current) => {
+        const tokens = tokensIn(current);
+        if (tokens.length >= MAX_TOKENS) return { result: err('too-many') };
+        if (tokens.some(({ name }) => isSameName(name, draft.name))) return { result: err('name-taken') };
         const { secret, ...token } = { ...draft, ...issue(draft.createdBy), id: ids.next('tok') };
-        return { next: { ...present, named: [...present.named, token] }, result: ok({ id: token.id, secret }) };
+        return { next: { ...current, named: [...current.named, token] }, result: ok({ id: token.id, secret }) };
       }),
 
     replaceUnnamed(createdBy) {
       const { secret, ...token } = issue(createdBy);
-      return change((present) => ({ next: { ...present, token: { ...token, isLimited: true } }, result: secret }));
+      return change((current) => ({ next: { ...current, token: { ...token, isLimited: true } }, result: secret }));
     },
 
     revoke: (id) =>
-      change((present) => {
-        const found = allIn(present).find((each) => each.id === id);
-        const token = id === UNNAMED ? undefined : present.token;
-        const next = { ...present, token, named: present.named.filter((each) => each.id !== id) };
-        return { next, result: found && withoutHash(found) };
+      change((current) => {
+        const revoked = tokensIn(current).find((token) => token.id === id);
+        const next = {
+          ...current,
+          token: id === UNNAMED ? undefined : current.token,
+          named: current.named.filter((token) => token.id !== id),
+        };
+        return { next, result: revoked && withoutHash(revoked) };
       }),
 
     setOrphaned: (creator, isOrphaned) =>
-      change((present) => {
-        const changed = allIn(present).filter(
-          (each) => each.createdBy === creator && !each.seesAll && isStopped(each) !== isOrphaned,
+      change((current) => {
+        const changed = tokensIn(current).filter(
+          (token) => token.createdBy === creator && !token.seesAll && isStopped(token) !== isOrphaned,
         );
-        const named = present.named.map((each) => (changed.includes(each) ? { ...each, isOrphaned } : each));
-        const token =
-          present.token && changed.some(({ id }) => id === UNNAMED) ? { ...present.token, isOrphaned } : present.token;
-        return { next: { ...present, token, named }, result: changed.map(withoutHash) };
+        const named = current.named.map((token) => (changed.includes(token) ? { ...token, isOrphaned } : token));
+        const isUnnamedChanged = changed.some(({ id }) => id === UNNAMED);
+        const unnamedToken = current.token && isUnnamedChanged ? { ...current.token, isOrphaned } : current.token;
+        return { next: { ...current, token: unnamedToken, named }, result: changed.map(withoutHash) };
       }),
 
     async identify(authorization) {
       const [, secret] = BEARER.exec(authorization[0] ?? '') ?? [];
       if (secret === undefined || authorization.length > 1) return undefined;
-      const given = sha256Of(secret);
-      const found = allIn(await read()).find(({ sha256 }) => {
-        const expected = Buffer.from(sha256, 'base64url');
-        return expected.length === given.length && timingSafeEqual(expected, given);
+      const sentHash = sha256Of(secret);
+      const found = tokensIn(await load()).find(({ sha256 }) => {
+        const storedHash = Buffer.from(sha256, 'base64url');
+        return storedHash.length === sentHash.length && timingSafeEqual(storedHash, sentHash);
       });
       return found && withoutHash(found);
     },

@@ -21,12 +21,12 @@ export function createVisibility({ store, clock, access }: Deps): TokenVisibilit
   const checkNow: TokenVisibility['checkNow'] = async ({ createdBy }, subject) =>
     (await access.fetchAccess(subject, createdBy)) === 'yes';
 
-  const polled = createPolledAccess({ store, clock });
+  const checkWithCache = createPolledAccess({ store, clock });
   const checkCached: TokenVisibility['checkCached'] = (token, subjects) =>
-    polled(
+    checkWithCache(
       token.createdBy,
       subjects.map((subject) => ({ subject })),
-      (unknown) => inParallel(MAX_CONCURRENT, unknown, (each) => checkNow(token, each)),
+      (uncached) => inParallel(MAX_CONCURRENT, uncached, (subject) => checkNow(token, subject)),
     );
 
   return { checkNow, checkCached };

@@ -12,6 +12,12 @@ import { type ApiOutcome, type ApiReply, fail, type Json, refusalIfMissingScope,
 import { type ApiRequest, readBody, readInput } from './request';
 import { type ApiToken, type ApiTokens, isStopped } from './tokens';
 
+/**
+ * Takes a request to the web API through its checks: the site, the token, the route, its scope, and the input. The
+ * engines provide the routes, under paths such as `/v1/…`. The unversioned base URL instead takes a POST whose body
+ * names an `action`.
+ */
+
 type ApiAnswer = { readonly status: number; readonly headers: Readonly<Record<string, string>>; readonly body: string };
 export type WebApi = (request: ApiRequest) => Promise<ApiAnswer>;
 
@@ -33,6 +39,7 @@ const NO_KEY = fail(
   KEY_HEADER,
 );
 
+const ERROR_WAIT_MS = 1_000;
 const OUTAGE_WAIT_MS = 30_000;
 
 function retryAfter(error: unknown, otherwiseMs: number): Record<string, string> {
@@ -40,24 +47,26 @@ function retryAfter(error: unknown, otherwiseMs: number): Record<string, string>
   return { 'retry-after': String(Math.ceil((waitMs ?? otherwiseMs) / 1_000)) };
 }
 
-/** Creates the JSON API. Requests need a token that an admin created, and the engines provide the routes. */
 export function createWebApi(
   ports: Pick<Ports, 'store' | 'clock' | 'ids' | 'wait' | 'log' | 'correlation' | 'tenant'>,
   { tokens, routes, unversioned }: Parts,
 ): WebApi {
   const { clock, log, correlation } = ports;
-  const once = createIdempotentRunner(ports);
+  const runOncePerKey = createIdempotentRunner(ports);
 
   async function respond(request: ApiRequest): Promise<ApiReply> {
     const isVersioned = VERSIONED.test(request.path);
     if (!isVersioned && request.method !== 'POST') return wrongMethod(['POST']);
     const token = await authenticate(request);
     if (!token.ok) return toReply(token, { 'www-authenticate': 'Bearer' });
-    if (isVersioned) return dispatch(request, token.value);
+    return isVersioned ? dispatch(request, token.value) : serveUnversioned(request, token.value);
+  }
+
+  async function serveUnversioned(request: ApiRequest, token: ApiToken): Promise<ApiReply> {
     const body = readBody(request.body);
     if (!body.ok) return toReply(body);
-    const reply = unversioned(body.value, token.value).then((outcome) => toReply(outcome));
-    return body.value.action === 'read' ? reply.catch(unanswered) : reply;
+    const reply = unversioned(body.value, token).then((outcome) => toReply(outcome));
+    return body.value.action === 'read' ? reply.catch(replyToFailedRead) : reply;
   }
 
   function logRefusal(reason: string, { body }: ApiRequest): void {
@@ -86,42 +95,43 @@ export function createWebApi(
   }
 
   async function dispatch(request: ApiRequest, token: ApiToken): Promise<ApiReply> {
-    const atPath = routes.filter((each) => parametersIn(request.path, each) !== undefined);
-    const route = atPath.find(({ method }) => method === request.method);
+    const routesAtPath = routes.filter((candidate) => parametersIn(request.path, candidate) !== undefined);
+    const route = routesAtPath.find(({ method }) => method === request.method);
     if (route !== undefined) return serve(route, request, token);
-    if (atPath.length > 0) return wrongMethod(atPath.map(({ method }) => method));
+    if (routesAtPath.length > 0) return wrongMethod(routesAtPath.map(({ method }) => method));
     const paths = [...new Set(routes.map(({ path }) => path))];
     return toReply(fail(404, 'no-path', `There is no such path. Use one of ${paths.join(', ')}.`));
   }
 
   async function serve(route: ApiRoute, request: ApiRequest, token: ApiToken): Promise<ApiReply> {
-    const given =
-      refusalIfMissingScope(route.scope, token) ?? readInput(request, parametersIn(request.path, route) ?? {});
-    const prepared = given.ok ? route.prepare(given.value) : given;
+    const prepared = checkScopeAndInput(route, request, token);
     if (!prepared.ok) return toReply(prepared);
+
     const work = async (commandId: string): Promise<ApiReply> =>
       toReply(await prepared.value.run({ token, commandId }));
-    if (route.method === 'GET') return work(correlation).catch(unanswered);
+    // A read needs no idempotency key, so the invocation's correlation ID stands in for the command ID.
+    if (route.method === 'GET') return work(correlation).catch(replyToFailedRead);
 
-    const [key = '', another] = request.headers[KEY_HEADER.toLowerCase()] ?? [];
-    if (!KEY_FORMAT.test(key) || another !== undefined) return toReply(NO_KEY);
+    const [key = '', secondKey] = request.headers[KEY_HEADER.toLowerCase()] ?? [];
+    if (!KEY_FORMAT.test(key) || secondKey !== undefined) return toReply(NO_KEY);
+    // The receipt is the log entry about this request.
     noteOnReceipt({ id: key });
-    return once({ tokenId: token.id, key, content: [route.path, prepared.value.input] }, work);
+    return runOncePerKey({ tokenId: token.id, key, content: [route.path, prepared.value.input] }, work);
   }
 
-  /** A question changes nothing, so in an outage the script only has to ask again. */
-  function unanswered(error: unknown): ApiReply {
-    const known = knownStateOf(error);
-    if (error instanceof PausedError || !known?.isTemporary) throw error;
+  /** A read that fails in a temporary outage gets a 503. Any other error is passed on to `replyToError`. */
+  function replyToFailedRead(error: unknown): ApiReply {
+    const cause = knownStateOf(error);
+    if (error instanceof PausedError || !cause?.isTemporary) throw error;
     log.error('api-failed', describeError(error));
     return toReply(
-      fail(503, 'unavailable', `${known.text} Send the same request again.`),
+      fail(503, 'unavailable', `${cause.text} Send the same request again.`),
       retryAfter(error, OUTAGE_WAIT_MS),
     );
   }
 
-  function failed(error: unknown): ApiReply {
-    const headers = retryAfter(error, 1_000);
+  function replyToError(error: unknown): ApiReply {
+    const headers = retryAfter(error, ERROR_WAIT_MS);
     if (error instanceof PausedError) {
       const message = `${pausedUntilText(clockTimeInUtc(error.until))} Send the same request again then.`;
       return toReply(fail(503, 'paused', message), headers);
@@ -133,8 +143,9 @@ export function createWebApi(
   }
 
   return async (request) => {
-    const marker = tenantHeaders(await ports.tenant());
-    const { status, headers, body } = refuseOtherTenant(request, marker) ?? (await respond(request).catch(failed));
+    const siteHeaders = tenantHeaders(await ports.tenant());
+    const { status, headers, body } =
+      refuseOtherTenant(request, siteHeaders) ?? (await respond(request).catch(replyToError));
     if (status === 403) logRefusal('forbidden', request);
     if (body.repeated === true) {
       noteOnReceipt({ outcome: 'duplicate' });
@@ -142,16 +153,24 @@ export function createWebApi(
     }
     return {
       status,
-      headers: { ...HEADERS, ...marker, 'correlation-id': correlation, ...headers },
+      headers: { ...HEADERS, ...siteHeaders, 'correlation-id': correlation, ...headers },
       body: JSON.stringify(body),
     };
   };
 }
 
-function refuseOtherTenant({ headers }: ApiRequest, marker: Record<string, string>): ApiReply | undefined {
-  for (const [name, own] of Object.entries(marker)) {
-    if (headers[name.toLowerCase()]?.some((sent) => sent.toLowerCase() !== own.toLowerCase()))
-      return toReply(fail(400, 'wrong-tenant', `${name} is ${own} at this address. Check the address.`, name));
+function checkScopeAndInput(route: ApiRoute, request: ApiRequest, token: ApiToken): ReturnType<ApiRoute['prepare']> {
+  const scopeRefusal = refusalIfMissingScope(route.scope, token);
+  if (scopeRefusal !== undefined) return scopeRefusal;
+  const input = readInput(request, parametersIn(request.path, route) ?? {});
+  return input.ok ? route.prepare(input.value) : input;
+}
+
+/** A script can name the site and environment that it expects in headers. If they differ, it has the wrong URL. */
+function refuseOtherTenant({ headers }: ApiRequest, siteHeaders: Record<string, string>): ApiReply | undefined {
+  for (const [name, actual] of Object.entries(siteHeaders)) {
+    if (headers[name.toLowerCase()]?.some((sent) => sent.toLowerCase() !== actual.toLowerCase()))
+      return toReply(fail(400, 'wrong-tenant', `${name} is ${actual} at this address. Check the address.`, name));
   }
   return undefined;
 }
