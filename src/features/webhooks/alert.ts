@@ -23,8 +23,10 @@ export async function buildWebhookAlert({
     const { failure } = await loadReceiver(store, id);
     if (isPaused || failure === undefined) return [];
     const { since, lastAt = since, reason } = failure;
-    if (lastAt - since < LASTING_MS || clock.now() - lastAt >= DAY_MS) return [];
-    return [{ name, since, reason }];
+    const isLasting = lastAt - since >= LASTING_MS;
+    if (!isLasting) return [];
+    const isRecent = clock.now() - lastAt < DAY_MS;
+    return isRecent ? [{ name, since, reason }] : [];
   }
 
   const troubles = (await Promise.all((await loadWebhooks(store)).map(loadTrouble))).flat();
@@ -32,6 +34,6 @@ export async function buildWebhookAlert({
   return (timeZone) => ({
     key: 'outage-webhooks',
     subject: 'Baton: Webhook events aren’t arriving',
-    text: [...troubles.map((each) => troubleText(each, timeZone)), REMEDY].join('\n'),
+    text: [...troubles.map((trouble) => troubleText(trouble, timeZone)), REMEDY].join('\n'),
   });
 }

@@ -10,6 +10,9 @@ import type { SubjectAccess } from '../../site/subjects/access/access';
 import type { Subject } from '../../site/subjects/core/model';
 import { eventSequence } from './keys';
 
+/** A maximum cache age that forces a new lookup. */
+const SKIP_CACHE = 0;
+
 export type Parts = { access: Pick<SubjectAccess, 'fetchAccess'>; profiles: Pick<Profiles, 'fetchActiveStatus'> };
 
 /**
@@ -21,22 +24,26 @@ export type AccessProblem = 'no' | 'unknown' | 'owner-gone';
 export type BodyBuilder = (row: Notification, owner: AccountId) => Promise<Result<object, AccessProblem>>;
 
 /**
- * Builds event bodies that contain only what the webhook's owner can see now. A deleted subject is visible to no one,
- * so the receiver learns only that something happened. If the owner is known to have lacked access, nothing is sent.
+ * Builds the JSON body of an event. An event is sent only if the webhook's owner, the admin who last saved it, can see
+ * the subject now. No one can see a deleted subject, so its events are sent without details, unless one of them was
+ * already withheld because the owner lacked access.
  */
 export function createBodyBuilder(store: Store, { access, profiles }: Parts): BodyBuilder {
   const fetchAccess = lazilyFor(access.fetchAccess);
-  const isActive = lazilyFor(async (owner: AccountId) => (await profiles.fetchActiveStatus([owner], 0)).get(owner));
+  const isActive = lazilyFor(async (owner: AccountId) =>
+    (await profiles.fetchActiveStatus([owner], SKIP_CACHE)).get(owner),
+  );
 
   async function checkAccess(subject: Subject, owner: AccountId): Promise<'yes' | AccessProblem> {
     if (isFormer(owner)) return 'owner-gone';
     const answer = await fetchAccess(subject, owner);
-    return answer === 'yes' || (await isActive(owner)) ? answer : 'owner-gone';
+    if (answer === 'yes') return answer;
+    return (await isActive(owner)) ? answer : 'owner-gone';
   }
 
   /** Returns the events with the same record and webhook as the given event. */
-  async function loadRelatedEvents({ record, topic }: Notification): Promise<readonly Notification[]> {
-    const search: NotificationSearch = { records: [record], narrow: (each) => each.topic === topic };
+  async function loadRelatedEvents({ record, topic: webhookId }: Notification): Promise<readonly Notification[]> {
+    const search: NotificationSearch = { records: [record], narrow: (event) => event.topic === webhookId };
     return (await searchRows({ store, notifications: createNotificationStore(store) }, search)).rows;
   }
 
@@ -54,9 +61,12 @@ export function createBodyBuilder(store: Store, { access, profiles }: Parts): Bo
     const ownerAccess = await checkAccess({ ...webhook.subject, key, title: '', url: '' }, owner);
     if (ownerAccess === 'yes') return ok(bodyWith({ subject, ...webhook.data, correlation: cause.correlation }));
     if (ownerAccess === 'owner-gone') return err(ownerAccess);
-    const all = [row, ...(await loadRelatedEvents(row))];
-    if (!all.some((each) => each.webhook?.isDeleted)) return err(ownerAccess);
-    return all.some(isWithheld) ? err('no') : ok(bodyWith({ hidden: true }));
+
+    const recordEvents = [row, ...(await loadRelatedEvents(row))];
+    const isSubjectDeleted = recordEvents.some((event) => event.webhook?.isDeleted);
+    if (!isSubjectDeleted) return err(ownerAccess);
+    if (recordEvents.some(isWithheld)) return err('no');
+    return ok(bodyWith({ hidden: true }));
   };
 }
 

@@ -9,19 +9,24 @@ import { err, ok } from '../../base/shared/result';
 import type { OwnerCheck } from '../../site/people/former-admins';
 import { call } from '../call';
 import type { EventGroup, WebhookDraft, WebhooksView, WebhookView } from './contract';
-import { afterAttempt } from './core/outcome';
+import { receiverAfterAttempt } from './core/outcome';
 import { checkDraft, draftInput, webhookIdInput } from './draft';
 import { loadWebhookOutbox } from './outbox';
-import { loadReceiver, saveReceiver } from './receivers';
+import { loadReceiver, type Receiver, saveReceiver } from './receivers';
 import { eraseSigningSecrets, loadSigningSecrets, replaceSecret } from './secrets';
 import { changeWebhook, loadWebhooks, type Webhook, type WebhookChange } from './store';
 import { webhooksTask } from './tasks';
 import { eraseUrl, loadFullUrl, loadWithFullUrls, storeUrl } from './urls';
 import { webhookReason } from './words';
 
+/**
+ * The calls with which admins manage webhooks. A webhook is stored in four parts: its settings (`store.ts`), its full
+ * URL and its signing secrets (`urls.ts`, `secrets.ts`), and the outcome of its latest attempts (`receivers.ts`).
+ */
+
 /** Forge lets admins allow at most ten groups of hosts. */
 const MAX_WEBHOOKS = 10;
-const RECENT_MS = 7 * DAY_MS;
+const SHOW_WITHHELD_MS = 7 * DAY_MS;
 const TOO_MANY = `A site can have ${MAX_WEBHOOKS} webhooks. Delete one first.`;
 const GONE = 'This webhook was deleted. Reload the page.';
 const EXISTS = 'This webhook was already added. If you didn’t get its secret, replace the secret.';
@@ -43,45 +48,51 @@ export function createWebhookCalls(
 ) {
   const { store, clock, ids } = ports;
   const alarm = createAlarm(ports, webhooksTask, 'webhooks');
-  const known = groups.flatMap(({ events }) => Object.keys(events));
+  /** Queues the task that sends waiting events, and discards those of deleted webhooks. */
+  const wakeSender = (deletedIds: readonly string[] = []): Promise<void> => alarm.now(deletedIds);
+  const eventTypes = groups.flatMap(({ events }) => Object.keys(events));
 
   async function buildView({ lacksPath: _, stoppedAt, ...webhook }: Webhook): Promise<WebhookView> {
-    const [{ sentAt, withheldAt = 0, failure: last }, { rows, isCut }] = await Promise.all([
+    const [{ sentAt, withheldAt = 0, failure: lastFailure }, { rows, isCut }] = await Promise.all([
       loadReceiver(store, webhook.id),
       loadWebhookOutbox(store, webhook.id),
     ]);
-    const isExplained = stoppedAt === undefined || last?.reason === 'webhook-owner-gone';
-    const failure = isExplained ? last : { since: stoppedAt, reason: 'webhook-owner-not-admin' };
+    const failure = failureToShow(lastFailure, stoppedAt);
     return {
       ...webhook,
       sentAt,
-      withheldAt: clock.now() - withheldAt < RECENT_MS ? withheldAt : undefined,
+      withheldAt: clock.now() - withheldAt < SHOW_WITHHELD_MS ? withheldAt : undefined,
       failure: failure && { since: failure.since, reason: reasonText(failure.reason) },
       waiting: { count: rows.length, isCut },
     };
   }
 
   async function ifValid<T>(draft: WebhookDraft, use: () => Promise<Answer<T>>): Promise<Answer<T>> {
-    const faults = checkDraft(draft, known);
+    const faults = checkDraft(draft, eventTypes);
     return faults.length > 0 ? refusedFor(faults) : use();
   }
 
   async function withWebhook<T>(id: string, use: (webhook: Webhook) => Promise<Answer<T>>): Promise<Answer<T>> {
-    const webhook = (await loadWebhooks(store)).find((each) => each.id === id);
+    const webhook = (await loadWebhooks(store)).find((candidate) => candidate.id === id);
     return webhook === undefined ? refused(GONE) : use(webhook);
   }
 
-  /** Applies a change, with a new `url` if one is given. Then erases the URL that is no longer in use. */
+  /**
+   * Applies a change, with a new `url` if one is given. Then erases the URL that isn't in use: the previous one if it
+   * was replaced or deleted, or the new one if the change was refused.
+   */
   async function save(id: string, by: AccountId, url: string | undefined, change: WebhookChange) {
-    const stored = url === undefined ? undefined : await storeUrl(ports, url);
-    let former: Webhook | undefined;
+    const newUrl = url === undefined ? undefined : await storeUrl(ports, url);
+    let previous: Webhook | undefined;
     const saved = await changeWebhook(ports, id, by, (before, others) => {
-      former = before;
+      previous = before;
       const after = change(before, others);
-      return after.ok ? ok(after.value && { ...after.value, ...stored }) : after;
+      if (!after.ok || after.value === undefined) return after;
+      return ok({ ...after.value, ...newUrl });
     });
-    const inUse = saved.ok ? saved.value : former;
-    for (const each of [former, stored]) if (each?.urlKey !== inUse?.urlKey) await eraseUrl(ports, each);
+    const inUse = saved.ok ? saved.value : previous;
+    const unusedUrls = [previous, newUrl].filter((candidate) => candidate?.urlKey !== inUse?.urlKey);
+    for (const unused of unusedUrls) await eraseUrl(ports, unused);
     return saved;
   }
 
@@ -92,8 +103,9 @@ export function createWebhookCalls(
       return after.lacksPath && !after.isPaused ? err(LACKS_PATH) : ok(after);
     });
     if (!changed.ok) return refused(changed.error);
+    // The change may have fixed a failure, so end the backoff and try the waiting events now.
     await saveReceiver(store, id, { ...(await loadReceiver(store, id)), pausedUntil: 0 });
-    await alarm.now([]);
+    await wakeSender();
     return answered(null);
   }
 
@@ -101,10 +113,11 @@ export function createWebhookCalls(
     'webhooks/list': call({
       access: 'admin',
       async run(): Promise<Answer<WebhooksView>> {
+        // Stops the webhooks of former admins first, so that the list shows them as stopped.
         await ownerCheck.checkOwners();
         const webhooks = await Promise.all((await loadWithFullUrls(ports)).map(buildView));
         return answered({
-          webhooks: webhooks.sort((one, other) => one.name.localeCompare(other.name)),
+          webhooks: webhooks.sort((first, second) => first.name.localeCompare(second.name)),
           groups,
           max: MAX_WEBHOOKS,
         });
@@ -117,7 +130,7 @@ export function createWebhookCalls(
       input: draftInput,
       run: (draft) =>
         ifValid(draft, async () => {
-          const others = (await loadWebhooks(store)).filter((each) => each.id !== draft.id);
+          const others = (await loadWebhooks(store)).filter((candidate) => candidate.id !== draft.id);
           return others.length < MAX_WEBHOOKS ? answered(null) : refused(TOO_MANY);
         }),
     }),
@@ -142,8 +155,8 @@ export function createWebhookCalls(
       input: saveInput,
       run: (draft, { accountId }) =>
         ifValid(draft, () =>
-          withWebhook(draft.id, async (present) => {
-            const url = draft.url === (await loadFullUrl(ports, present)) ? undefined : draft.url;
+          withWebhook(draft.id, async (current) => {
+            const url = draft.url === (await loadFullUrl(ports, current)) ? undefined : draft.url;
             return update(draft.id, accountId, { ...draft, url, owner: accountId, stoppedAt: undefined });
           }),
         ),
@@ -181,9 +194,9 @@ export function createWebhookCalls(
             id: ids.next('test'),
             body,
           });
-          await saveReceiver(store, id, afterAttempt(await loadReceiver(store, id), failure, clock.now()));
+          await saveReceiver(store, id, receiverAfterAttempt(await loadReceiver(store, id), failure, clock.now()));
           if (failure !== undefined) return refused(reasonText(failure.reason));
-          await alarm.now([]);
+          await wakeSender();
           return answered(null);
         }),
     }),
@@ -192,9 +205,9 @@ export function createWebhookCalls(
       access: 'admin',
       input: webhookIdInput,
       async run({ id }, { accountId }) {
-        await save(id, accountId, undefined, () => ok(undefined));
+        await save(id, accountId, undefined, deleteWebhook);
         await eraseSigningSecrets(ports, id);
-        await alarm.now([id]);
+        await wakeSender([id]);
         return answered(null);
       },
     }),
@@ -203,9 +216,19 @@ export function createWebhookCalls(
 
 export type WebhookCalls = ReturnType<typeof createWebhookCalls>;
 
+const deleteWebhook: WebhookChange = () => ok(undefined);
+
 const addWebhook =
   (webhook: Webhook): WebhookChange =>
   (before, others) => {
     if (before !== undefined) return err(EXISTS);
     return others.length < MAX_WEBHOOKS ? ok(webhook) : err(TOO_MANY);
   };
+
+/** A webhook is stopped when its owner is no longer an admin. That reason then replaces the last attempt's failure. */
+function failureToShow(lastFailure: Receiver['failure'], stoppedAt: number | undefined): Receiver['failure'] {
+  if (stoppedAt === undefined) return lastFailure;
+  // That the owner was deactivated is the more precise reason.
+  if (lastFailure?.reason === 'webhook-owner-gone') return lastFailure;
+  return { since: stoppedAt, reason: 'webhook-owner-not-admin' };
+}

@@ -25,12 +25,14 @@ export const draftInput = z.extend(webhookIdInput, {
   events: z.array(z.string()).check(z.maxLength(100)),
 });
 
-export const checkDraft = ({ name, url, events }: WebhookDraft, known: readonly string[]): DefinitionFaults => [
+export const checkDraft = ({ name, url, events }: WebhookDraft, eventTypes: readonly string[]): DefinitionFaults => [
   ...checkText('name', name, MAX_NAME_CHARS),
   ...[...checkText('url', url, MAX_URL_CHARS), ...checkUrl(url)].slice(0, 1),
-  ...checkCount('events', events, { min: 1, max: known.length, one: 'event', many: 'events' }),
+  ...checkCount('events', events, { min: 1, max: eventTypes.length, one: 'event', many: 'events' }),
   ...checkUnique('events', events),
-  ...checkEach('events', events, (field, type) => faultIf(!known.includes(type), field, 'must be an event of Baton')),
+  ...checkEach('events', events, (field, type) =>
+    faultIf(!eventTypes.includes(type), field, 'must be an event of Baton'),
+  ),
 ];
 
 function checkUrl(text: string): DefinitionFaults {

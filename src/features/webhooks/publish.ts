@@ -42,6 +42,7 @@ export function createPublisher(ports: Pick<Ports, 'store' | 'clock' | 'queue' |
     );
     if (rows.length === 0) return;
     await inParallel(MAX_CONCURRENT, rows, createNotificationStore(store).ensure);
+    // Queue the task that sends the events. They are already stored, so if this fails, the sweep finds them.
     try {
       await createAlarm(ports, webhooksTask, 'webhooks').soon([]);
     } catch (error) {
@@ -50,6 +51,7 @@ export function createPublisher(ports: Pick<Ports, 'store' | 'clock' | 'queue' |
   };
 }
 
+/** A webhook event is stored as a notification, so that History can show and resend it like a message. */
 function toRow(
   { id, name }: Webhook,
   { record, subject, isDeleted }: Publication,
@@ -70,6 +72,7 @@ function toRow(
     progress: { status: 'pending' },
     attempts: 0,
     retryAt: now,
+    // These are sequence numbers of the record: the receiver has seen nothing yet, and should see this event.
     shown: 0,
     wanted: sequence,
     webhook: {

@@ -6,7 +6,9 @@ const receiver = z._default(
   z.object({
     sentAt: z.optional(z.number()),
     failure: z.optional(z.object({ since: z.number(), lastAt: z.optional(z.number()), reason: z.string() })),
+    /** When an event was last withheld because the webhook's owner couldn't open its subject. */
     withheldAt: z.optional(z.number()),
+    /** The end of the backoff after a failure. It is separate from an admin's pause of the webhook. */
     pausedUntil: z.number(),
   }),
   { pausedUntil: 0 },

@@ -22,7 +22,9 @@ const stored = z._default(
 /** Returns the secrets currently used to sign a webhook's events, newest first. */
 export async function loadSigningSecrets({ store, clock }: Deps, id: string): Promise<readonly string[]> {
   const { current, former } = readOrThrow(stored, await store.getSecret(id), 'secret of a webhook');
-  return [current ?? [], former && clock.now() < former.until ? former.secret : []].flat();
+  const secrets = current === undefined ? [] : [current];
+  if (former && clock.now() < former.until) secrets.push(former.secret);
+  return secrets;
 }
 
 export async function replaceSecret(deps: Deps, id: string): Promise<string> {
@@ -43,6 +45,7 @@ export const eraseSigningSecrets = ({ store }: Deps, id: string): Promise<void> 
  */
 export async function eraseAllSecrets(deps: Deps): Promise<void> {
   for (const { id } of await loadWebhooks(deps.store)) await eraseSigningSecrets(deps, id);
+  // Only a URL in the secret store can be erased, so first move those that are still in the webhooks' row.
   await movePlainUrls(deps);
-  for (const each of await loadWebhooks(deps.store)) await eraseUrl(deps, each);
+  for (const webhook of await loadWebhooks(deps.store)) await eraseUrl(deps, webhook);
 }

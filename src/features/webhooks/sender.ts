@@ -32,6 +32,7 @@ export type WebhookSender = { run(ids?: readonly string[]): Promise<void> };
 const POSTS_PER_RUN = 50;
 /** No new delivery starts after this long, so that the last one finishes before the lease expires. */
 const START_WINDOW_MS = 12_000;
+const DISCARD_PAUSE_SECONDS = 10;
 const MAX_CONCURRENT = 4;
 
 /**
@@ -41,28 +42,35 @@ const MAX_CONCURRENT = 4;
 export function createSender(ports: Host, parts: Parts): WebhookSender {
   const { store, clock, log } = ports;
   const notifications = createNotificationStore(store);
-  const hold = createLease(ports);
+  const withLease = createLease(ports);
   const buildBody = createBodyBuilder(store, parts);
 
   async function run(ids: readonly string[] = []): Promise<void> {
     const webhooks = await loadWebhooks(store);
-    const share = Math.floor(POSTS_PER_RUN / webhooks.length);
-    const dueAts = await inParallel(webhooks.length, webhooks, (webhook) => serveOrLeaveToSweep(webhook, share));
+    const postsPerWebhook = Math.floor(POSTS_PER_RUN / webhooks.length);
+    const dueAts = await inParallel(webhooks.length, webhooks, (webhook) =>
+      sendOrLeaveToSweep(webhook, postsPerWebhook),
+    );
+    // Queue the next run for the webhook that is due first.
     await createAlarm(ports, webhooksTask, 'webhooks').at(Math.min(NEVER, ...dueAts));
-    for (const id of ids.filter((each) => !webhooks.some((webhook) => webhook.id === each))) await discard(id);
+    const deletedIds = ids.filter((id) => !webhooks.some((webhook) => webhook.id === id));
+    for (const id of deletedIds) await discardEvents(id);
   }
 
-  async function discard(id: string): Promise<void> {
+  /** Drops one page of a deleted webhook's events, and queues another task if there are more. */
+  async function discardEvents(id: string): Promise<void> {
     const outbox = await loadWebhookOutbox(store, id);
     await inParallel(MAX_CONCURRENT, outbox.rows, (row) => notifications.replace(suppress(row, 'webhook-deleted')));
-    if (outbox.isCut) await ports.queue.push('commands', webhooksTask.of({ type: 'webhooks', ids: [id] }), 10);
+    if (outbox.isCut)
+      await ports.queue.push('commands', webhooksTask.of({ type: 'webhooks', ids: [id] }), DISCARD_PAUSE_SECONDS);
   }
 
   /** If sending to one webhook throws, leaves that webhook for the sweep to retry, so that the others can continue. */
-  async function serveOrLeaveToSweep(webhook: Webhook, share: number): Promise<Instant> {
+  async function sendOrLeaveToSweep(webhook: Webhook, postsPerWebhook: number): Promise<Instant> {
     try {
-      return await serve(webhook, share);
+      return await sendDueEvents(webhook, postsPerWebhook);
     } catch (error) {
+      // Another run is sending this webhook's events, so check again later.
       if (error instanceof ConflictError) return clock.now() + START_WINDOW_MS;
       log.error('left-to-sweep', { what: 'webhook', id: webhook.id, ...describeError(error) });
       return NEVER;
@@ -70,39 +78,45 @@ export function createSender(ports: Host, parts: Parts): WebhookSender {
   }
 
   /** Sends a webhook's due events, and returns when to check it again. */
-  async function serve(webhook: Webhook, share: number): Promise<Instant> {
+  async function sendDueEvents(webhook: Webhook, postsPerWebhook: number): Promise<Instant> {
+    // The receiver is the outcome of the webhook's latest attempts, including the backoff after a failure.
     const { pausedUntil } = await loadReceiver(store, webhook.id);
     if (clock.now() < pausedUntil) return pausedUntil;
     const outbox = await loadWebhookOutbox(store, webhook.id);
     const overdue = outbox.rows.filter((row) => isOverdue(row, clock.now()));
     await inParallel(MAX_CONCURRENT, overdue, (row) => notifications.replace(markFailed(row, 'webhook-gave-up')));
 
+    // Events stay in the outbox while an admin has paused the webhook, or its owner is no longer an admin.
     const isHeld = webhook.isPaused || webhook.stoppedAt !== undefined;
     const waiting = isHeld ? [] : outbox.rows.filter((row) => !overdue.includes(row));
-    const due = waiting.filter(({ retryAt }) => retryAt <= clock.now()).slice(0, share);
-    const nextAt = Math.min(NEVER, ...waiting.filter((row) => !due.includes(row)).map(({ retryAt }) => retryAt));
-    return due.length === 0 ? nextAt : hold(webhook.id, () => sendAll(webhook, due, nextAt));
+    const due = waiting.filter(({ retryAt }) => retryAt <= clock.now()).slice(0, postsPerWebhook);
+    const later = waiting.filter((row) => !due.includes(row));
+    const nextAt = Math.min(NEVER, ...later.map(({ retryAt }) => retryAt));
+    if (due.length === 0) return nextAt;
+    return withLease(webhook.id, () => sendAll(webhook, due, nextAt));
   }
 
   async function sendAll(webhook: Webhook, listed: readonly Notification[], nextAt: Instant): Promise<Instant> {
     const startDeadline = clock.now() + START_WINDOW_MS;
     const [url, secrets] = await Promise.all([loadFullUrl(ports, webhook), loadSigningSecrets(ports, webhook.id)]);
-    const exact = await notifications.loadAll(listed.map(({ key }) => key));
-    const due = exact.filter(({ progress, retryAt }) => progress.status === 'pending' && retryAt <= clock.now());
+    // The outbox comes from an index that lags, so read the rows again to skip those that were just sent.
+    const currentRows = await notifications.loadAll(listed.map(({ key }) => key));
+    const due = currentRows.filter(({ progress, retryAt }) => progress.status === 'pending' && retryAt <= clock.now());
     let receiver = await loadReceiver(store, webhook.id);
     const mustStop = (): boolean => clock.now() > startDeadline || clock.now() < receiver.pausedUntil;
 
     for (const row of due) {
       if (mustStop()) break;
-      const after = await attempt(webhook, { url, secrets }, { row, receiver });
+      const after = await trySend(webhook, { url, secrets }, { row, receiver });
       await notifications.replace(after.row);
       receiver = after.receiver;
     }
     await saveReceiver(store, webhook.id, receiver);
+    // If only the time ran out, `pausedUntil` is in the past, so the next run comes as soon as possible.
     return mustStop() ? receiver.pausedUntil : nextAt;
   }
 
-  async function attempt(
+  async function trySend(
     { owner }: Webhook,
     { url, secrets }: Pick<Post, 'url' | 'secrets'>,
     before: WebhookAttempt,
@@ -114,6 +128,7 @@ export function createSender(ports: Host, parts: Parts): WebhookSender {
       return failure ? afterFailure(before, failure, clock.now()) : afterSuccess(before, body.value, clock.now());
     } catch (error) {
       if (!(error instanceof TransientError)) throw error;
+      // `post` returns its failures, so this error comes from checking the owner's access.
       return afterFailure(before, { reason: 'webhook-access-unknown', waitMs: error.retryAfterMs }, clock.now());
     }
   }

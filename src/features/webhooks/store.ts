@@ -7,26 +7,28 @@ import { type AccountId, toAccountId } from '../../base/shared/brand';
 import type { DeepReadonly } from '../../base/shared/parse';
 import { ok, type Result } from '../../base/shared/result';
 
-const webhook = z.object({
+const webhookSchema = z.object({
   id: z.string(),
   name: z.string(),
-  /** Only the origin, if `urlKey` names the secret that holds the full URL. Older rows have the full URL here. */
+  /** The URL's origin. The full URL is in the secret that `urlKey` names. Older rows have no key, and the full URL. */
   url: z.string(),
   urlKey: z.optional(z.string()),
   events: z.array(z.string()),
   isPaused: z.boolean(),
+  /** Set if an import brought only the origin. An admin must save the full URL before resuming the webhook. */
   lacksPath: z.optional(z.boolean()),
   /** When Baton learned that the webhook's owner is no longer an admin. */
   stoppedAt: z.optional(z.number()),
+  /** The admin who last saved the webhook. Its events include only what this person can see. */
   owner: z.pipe(z.string(), z.transform(toAccountId)),
 });
-export type Webhook = DeepReadonly<z.output<typeof webhook>>;
+export type Webhook = DeepReadonly<z.output<typeof webhookSchema>>;
 
 /** All webhooks of a site, in one row. */
 const webhooks = defineDocument<{ v: 1; all: readonly Webhook[] }>({
   entity: 'lease',
   key: 'webhooks',
-  schema: z.object({ v: z.literal(1), all: z.array(webhook) }),
+  schema: z.object({ v: z.literal(1), all: z.array(webhookSchema) }),
   initial: { v: 1, all: [] },
   auditLines(before, after) {
     const ids = new Set([...before.all, ...after.all].map(({ id }) => id));
@@ -36,7 +38,7 @@ const webhooks = defineDocument<{ v: 1; all: readonly Webhook[] }>({
 
 export const WEBHOOKS = webhooks.ref;
 
-const findIn = (all: readonly Webhook[], id: string) => all.find((each) => each.id === id);
+const findIn = (all: readonly Webhook[], id: string) => all.find((webhook) => webhook.id === id);
 
 export const loadWebhooks = async (store: Pick<Store, 'getMany'>): Promise<readonly Webhook[]> =>
   webhooks.from(await store.getMany([WEBHOOKS])).data.all;
@@ -55,40 +57,45 @@ export async function changeWebhook(
   change: WebhookChange,
 ): Promise<ReturnType<WebhookChange>> {
   const saved = await webhooks.updateOrRefuse(ports, by, ({ v, all }) => {
-    const others = all.filter((each) => each.id !== id);
+    const others = all.filter((webhook) => webhook.id !== id);
     const after = change(findIn(all, id), others);
-    return after.ok ? ok({ v, all: after.value ? [...others, after.value] : others }) : after;
+    if (!after.ok) return after;
+    return ok({ v, all: after.value ? [...others, after.value] : others });
   });
   return saved.ok ? ok(findIn(saved.value.all, id)) : saved;
 }
 
 export type StoredUrl = Pick<Webhook, 'url' | 'urlKey'>;
 
-/** Writes no audit entry, because the URL stays the same. Returns false if the webhook has no plain URL any more. */
+/**
+ * Replaces the full URL in an older row with the key of its secret. The URL stays the same, so this writes no audit
+ * entry. Returns false if the webhook was deleted or already has a key.
+ */
 export const replacePlainUrl = (store: DocumentStore, id: string, stored: StoredUrl): Promise<boolean> =>
   retryOnConflict(WEBHOOKS.key, async () => {
     const { version, data } = await webhooks.load(store);
-    const present = findIn(data.all, id);
-    if (present === undefined || present.urlKey !== undefined) return false;
-    const all = data.all.map((each) => (each === present ? { ...each, ...stored } : each));
+    const current = findIn(data.all, id);
+    if (current === undefined || current.urlKey !== undefined) return false;
+    const all = data.all.map((webhook) => (webhook === current ? { ...webhook, ...stored } : webhook));
     return (await webhooks.save(store, { version, data: { ...data, all } })) || undefined;
   });
 
 /** The path of a URL can be a secret, so the audit log names only its host. */
 function changeLines(before: Webhook | undefined, after: Webhook | undefined): readonly ChangeLine[] {
   const title = `Webhook “${(after ?? before)?.name}”`;
-  const line = (what: string, of: (each: Webhook) => string): ChangeLine => ({
+  const line = (what: string, describe: (webhook: Webhook) => string): ChangeLine => ({
     what: `${title}: ${what}`,
-    before: before && of(before),
-    after: after && of(after),
+    before: before && describe(before),
+    after: after && describe(after),
   });
   const host = line('host', ({ url }) => new URL(url).host);
-  const events = line('events', (each) => [...each.events].sort().join(', '));
+  const events = line('events', (webhook) => [...webhook.events].sort().join(', '));
   if (after === undefined) return before ? [{ what: title, before: host.before, after: 'deleted' }] : [];
   if (before === undefined) return [host, events];
+  const isOnlyPathChanged = host.before === host.after && before.urlKey !== after.urlKey;
   return [
     line('name', ({ name }) => name),
-    host.before === host.after && before.urlKey !== after.urlKey ? { what: `${title}: path`, after: 'changed' } : host,
+    isOnlyPathChanged ? { what: `${title}: path`, after: 'changed' } : host,
     events,
     line('sending', ({ isPaused }) => (isPaused ? 'paused' : 'on')),
     line('state', ({ stoppedAt }) => (stoppedAt === undefined ? 'active' : 'stopped: its owner is no longer an admin')),

@@ -25,12 +25,12 @@ export async function eraseUrl({ store }: Deps, stored: StoredUrl | undefined): 
   if (stored?.urlKey !== undefined) await store.setSecret(stored.urlKey, { v: 1 });
 }
 
-/** The webhooks as admins edit them. Of an erased URL, only the origin is left. */
+/** The webhooks as admins edit them. If a full URL was erased, its origin takes its place. */
 export const loadWithFullUrls = async (deps: Deps): Promise<readonly Webhook[]> =>
   Promise.all(
-    (await loadWebhooks(deps.store)).map(async (each) => ({
-      ...each,
-      url: (await loadFullUrl(deps, each)) ?? each.url,
+    (await loadWebhooks(deps.store)).map(async (webhook) => ({
+      ...webhook,
+      url: (await loadFullUrl(deps, webhook)) ?? webhook.url,
       urlKey: undefined,
     })),
   );

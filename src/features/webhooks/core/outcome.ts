@@ -5,6 +5,11 @@ import { suppress } from '../../../messaging/core/progress';
 import type { AccessProblem } from '../body';
 import type { Receiver } from '../receivers';
 
+/**
+ * Decides what an attempt to send a webhook event changes. `row` is that one event, stored as a notification.
+ * `receiver` is the state that all events of the webhook share, such as the backoff after a failure.
+ */
+
 /** `isFinal` is true if another attempt would fail too. `waitMs` is the delay that the receiver asked for. */
 export type WebhookFailure = { readonly reason: Reason; readonly isFinal?: boolean; readonly waitMs?: number };
 
@@ -17,6 +22,7 @@ const MAX_RETRY_MS = 72 * 3_600_000;
 const MAX_ACCESS_RETRY_MS = 3_600_000;
 const LONGEST_PAUSE_MS = 5 * 60_000;
 
+/** When an admin resends an event, its time limits start over. */
 const waitingSince = (row: Notification): Instant => row.replayed?.at ?? row.createdAt;
 
 export const isOverdue = (row: Notification, at: Instant): boolean => at - waitingSince(row) > MAX_RETRY_MS;
@@ -29,7 +35,7 @@ export const afterSuccess = ({ row, receiver }: WebhookAttempt, body: object, at
     waitsFor: undefined,
     sent: { at, attempts: row.attempts + 1, text: [JSON.stringify(body, null, 2)] },
   },
-  receiver: afterAttempt(receiver, undefined, at),
+  receiver: receiverAfterAttempt(receiver, undefined, at),
 });
 
 export const afterFailure = (
@@ -38,10 +44,13 @@ export const afterFailure = (
   at: Instant,
 ): WebhookAttempt => ({
   row: recordFailedAttempt(row, failure, at),
-  receiver: afterAttempt(receiver, failure, at),
+  receiver: receiverAfterAttempt(receiver, failure, at),
 });
 
-/** An access problem with one subject doesn't pause the events of other subjects. */
+/**
+ * Handles an event that wasn't sent because the webhook's owner may not be able to see its subject. Only an owner who
+ * has left pauses the whole webhook. The other problems concern one subject, so other events go on.
+ */
 export function afterAccessProblem(attempt: WebhookAttempt, problem: AccessProblem, at: Instant): WebhookAttempt {
   const { row, receiver } = attempt;
   switch (problem) {
@@ -51,9 +60,9 @@ export function afterAccessProblem(attempt: WebhookAttempt, problem: AccessProbl
       return { row: suppress(row, WITHHELD), receiver: { ...receiver, withheldAt: at } };
     case 'unknown': {
       const failure = { reason: 'webhook-access-refused', isFinal: at - waitingSince(row) > MAX_ACCESS_RETRY_MS };
-      return failure.isFinal
-        ? afterFailure(attempt, failure, at)
-        : { row: recordFailedAttempt(row, failure, at), receiver };
+      // The webhook is shown as failing only once Baton gives up on the event.
+      if (failure.isFinal) return afterFailure(attempt, failure, at);
+      return { row: recordFailedAttempt(row, failure, at), receiver };
     }
   }
 }
@@ -72,10 +81,11 @@ function recordFailedAttempt(row: Notification, { reason, isFinal }: WebhookFail
 }
 
 /** A failure pauses all of the webhook's events, so an outage costs few calls no matter how many events are waiting. */
-export function afterAttempt(receiver: Receiver, failure: WebhookFailure | undefined, at: Instant): Receiver {
+export function receiverAfterAttempt(receiver: Receiver, failure: WebhookFailure | undefined, at: Instant): Receiver {
   if (failure === undefined) return { ...receiver, sentAt: at, failure: undefined, pausedUntil: 0 };
   const { reason, isFinal, waitMs = 0 } = failure;
   const since = receiver.failure?.since ?? at;
-  const backoff = isFinal ? 0 : retryAt(since, at, { longestMs: LONGEST_PAUSE_MS });
-  return { ...receiver, failure: { since, lastAt: at, reason }, pausedUntil: Math.max(backoff, at + waitMs) };
+  // An event with a final failure isn't retried, so it causes no backoff.
+  const backoffUntil = isFinal ? 0 : retryAt(since, at, { longestMs: LONGEST_PAUSE_MS });
+  return { ...receiver, failure: { since, lastAt: at, reason }, pausedUntil: Math.max(backoffUntil, at + waitMs) };
 }
