@@ -34,7 +34,7 @@ type Deps = Pick<Services, 'clock' | 'profiles' | 'notifications' | 'people' | '
 };
 
 type Search = { readonly text?: string; readonly filter?: PeopleFilter; readonly cursor?: string };
-/** With `recheck`, Jira is asked again about the people who have mentions, even if they are cached. */
+/** With `recheck`, the people who have mentions bypass the cache, unless there are more than `MAX_RECHECKED`. */
 type SearchOptions = { readonly recheck?: boolean; readonly kinds?: AccountKinds };
 type Accounts = { readonly accounts: readonly Account[]; readonly isCut: boolean };
 
@@ -65,7 +65,7 @@ export function createRoster({ clock, profiles, notifications, people, jira, lis
     }
   }
 
-  /** Returns the cached accounts and up to `MAX_LOOKUPS` others. First refreshes the cache for `rechecked`. */
+  /** Returns the cached accounts and up to `MAX_LOOKUPS` others. First refreshes `rechecked`, if they are few. */
   async function fetchAccounts(wanted: readonly AccountId[], rechecked: readonly AccountId[] = []): Promise<Accounts> {
     if (rechecked.length <= MAX_RECHECKED) await tryFetchProfiles(rechecked, SKIP_CACHE);
     const ids = [...new Set(wanted)];

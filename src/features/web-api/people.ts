@@ -91,7 +91,6 @@ async function filterAllowed(allowed: AllowedPeople, found: readonly AccountId[]
   return found.filter((_, index) => isIncluded[index]);
 }
 
-/** The refusal never quotes the address. */
 function refuseAsUnknown({ field, described }: AllowedPeople, isSlackId: boolean): ApiOutcome<never> {
   const kind = isSlackId ? 'Slack ID' : 'email address';
   const message = `Baton found no ${described} with this ${kind}. Check it, or send the account ID.`;
