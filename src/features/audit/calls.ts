@@ -8,12 +8,12 @@ import type { SubjectKey } from '../../site/subjects/core/model';
 import { call } from '../call';
 import type { HistoryCalls } from '../history/calls';
 import type { EngineWithTrail } from '../history/engine';
-import { type ReplayEvent, replayEvent } from '../history/replay-log';
 import { openEngineHistory } from '../history/services';
 import { gather, type Services } from '../module';
+import { createSettingsDescriber, describeReplay } from './admin-words';
 import { toChangeViews } from './changes';
-import type { AuditText, SettingChangeView } from './contract';
-import type { AuditedEngine, EntryDescriber, PoolAudit } from './engine';
+import type { SettingChangeView } from './contract';
+import type { AuditedEngine, PoolAudit } from './engine';
 import { continueExport, exportInput, startExport, ticketInput } from './export/export';
 import { describeReceipt, listReceipts, receiptsInput } from './export/receipts';
 import { findInput, findSubjects } from './find';
@@ -35,10 +35,11 @@ export async function createAuditCalls(
 ) {
   const engines = await Promise.all(audited.map((engine) => engine.audit(services)));
   const recordTypes = audited.flatMap(({ records }) => records);
+  // "Words" are the functions with which a module turns its audit entries into sentences.
   const recordWords = await Promise.all(recordTypes.flatMap(({ auditWords }) => auditWords?.(services) ?? []));
-  const changeWords = await gather(services.modules, (each) => each.changeWords?.(services));
-  const [audit, names] = [createAudit(services), createViewerNames(services)];
-  const others = [describeReceipt, describeReplay, describeSettings(changeWords)];
+  const changeWords = await gather(services.modules, (module) => module.changeWords?.(services));
+  const audit = createAudit(services);
+  const names = createViewerNames(services);
   const messageHistory = await openEngineHistory(services, audited);
   const deps = {
     ...services,
@@ -49,10 +50,10 @@ export async function createAuditCalls(
       names,
       engines,
       recordWords: [messageWords(messageHistory), ...recordWords],
-      others,
+      others: [describeReceipt, describeReplay, createSettingsDescriber(changeWords)],
     }),
     listMessageRecords: async (subject: SubjectKey) => (await messageHistory.loadTrail(subject, undefined)).records,
-    relayed: [...new Set(services.recordTypes.flatMap(({ entity }) => entity ?? []))],
+    entitiesWithOutbox: [...new Set(services.recordTypes.flatMap(({ entity }) => entity ?? []))],
     pools: joinPools(engines.flatMap(({ pools }) => pools ?? [])),
   };
 
@@ -71,13 +72,14 @@ export async function createAuditCalls(
         trace({ ...deps, messages: (filter) => history['notifications/search'](caller, filter) }, input),
     }),
 
+    /** Returns the first part of a file, with a ticket for `audit/export-more` if other parts follow. */
     'audit/export': call({
       access: 'admin',
       input: exportInput,
-      run: async (input, caller) =>
-        (await services.quota.admitBulk({ isWatched: true }))
-          ? refused(EXPORT_WAITS)
-          : startExport(deps, caller, input),
+      async run(input, caller) {
+        const quotaWait = await services.quota.admitBulk({ isWatched: true });
+        return quotaWait ? refused(EXPORT_WAITS) : startExport(deps, caller, input);
+      },
     }),
 
     'audit/export-more': call({
@@ -100,7 +102,7 @@ export async function createAuditCalls(
 export function createChangeCalls({ audit, changeWords }: ChangeDeps) {
   async function loadChangesPage(cursor?: string): Promise<{ rows: readonly SettingChangeView[]; cursor?: string }> {
     const page = await audit.loadLatest('settings', CHANGES_PER_PAGE, cursor);
-    return { rows: page.entries.flatMap((each) => toChangeViews(each, changeWords)), cursor: page.cursor };
+    return { rows: page.entries.flatMap((entry) => toChangeViews(entry, changeWords)), cursor: page.cursor };
   }
 
   return {
@@ -119,37 +121,8 @@ export function createChangeCalls({ audit, changeWords }: ChangeDeps) {
   };
 }
 
-const joinPools = (all: readonly PoolAudit[]): PoolAudit => ({
-  findPool: async (id) => (await Promise.all(all.map((each) => each.findPool(id)))).find(Boolean),
-  isOfPool: (entry, id) => all.some((each) => each.isOfPool(entry, id)),
-  findPoolMessages: (messages, id) => gather(all, (each) => each.findPoolMessages(messages, id)),
+const joinPools = (audits: readonly PoolAudit[]): PoolAudit => ({
+  findPool: async (id) => (await Promise.all(audits.map((audit) => audit.findPool(id)))).find(Boolean),
+  isOfPool: (entry, id) => audits.some((audit) => audit.isOfPool(entry, id)),
+  findPoolMessages: (messages, id) => gather(audits, (audit) => audit.findPoolMessages(messages, id)),
 });
-
-const describeReplay: EntryDescriber = ({ actor, event }) => {
-  const { data } = replayEvent.safeParse(event);
-  if (data?.isAction) return { kind: 'replay', on: data.on, text: [{ person: actor }, ' tried a failed action again'] };
-  return data && { kind: 'replay', on: data.on, text: [{ person: actor }, ' resent ', ...describeTarget(data)] };
-};
-
-function describeTarget({ to, channel, webhook, toSlack }: ReplayEvent): AuditText {
-  if (webhook !== undefined) return [`the event ${webhook.type} to the webhook “${webhook.name}”`];
-  if (to !== undefined) return [toSlack ? 'an emailed request in Slack to ' : 'a message to ', { person: to }];
-  return [channel === undefined ? 'a comment' : `a reply to #${channel}`];
-}
-
-/** Describes changes to settings with the same wording as the list of changes. */
-const describeSettings =
-  (changeWords: readonly ChangeDescriber[]): EntryDescriber =>
-  (entry) => {
-    const changes = toChangeViews(entry, changeWords);
-    if (changes.length === 0) return undefined;
-    return { kind: 'setting', text: changes.flatMap((change) => ['; ', ...textOf(change)]).slice(1) };
-  };
-
-function textOf({ what, person, before, after, arePeople }: SettingChangeView): AuditText {
-  const shown = (value: string | undefined): AuditText[number] =>
-    arePeople && value ? { person: value } : (value ?? '–');
-  const about = person === undefined ? [what] : [`${what} (`, { person }, ')'];
-  if (before !== undefined) return [...about, ': ', shown(before), ' → ', shown(after)];
-  return after === undefined ? about : [...about, ': ', shown(after)];
-}

@@ -22,21 +22,24 @@ const NOTHING: SubjectMatches = { matches: [], isCut: false };
 
 /** Finds work items and pages by key, ID, link or title. Returns only matches that the viewer can open. */
 export async function findSubjects(deps: Deps, text: string): Promise<SubjectMatches> {
-  const found = findReference(text);
-  const reference = found.ok ? found.value : undefined;
+  const parsed = findReference(text);
+  const reference = parsed.ok ? parsed.value : undefined;
   const subject = await (reference ? deps.names.find(reference.id) : findPageById(deps, text));
-  const named = subject === undefined ? [] : [toMatch(subject)];
+  const exactMatches = subject === undefined ? [] : [toMatch(subject)];
   const isLink = reference?.host !== undefined || /^https?:\/\//i.test(text);
-  // A title can look like a key or an ID, as in "ISO-27001", or begin with one.
-  if (isLink || (subject !== undefined && !/\s/.test(text))) return { matches: named, isCut: false };
+  const isOnlyKeyOrId = subject !== undefined && !/\s/.test(text);
+  // Any other text is also searched as a title, which can look like a key, as "ISO-27001" does, or begin with one.
+  if (isLink || isOnlyKeyOrId) return { matches: exactMatches, isCut: false };
 
   const words = nameKey(text).slice(0, MAX_TITLE_CHARS);
-  const titled = await Promise.all([findWorkItemsByTitle(deps, words), findPagesByTitle(deps, words)]);
-  const others = titled.flatMap(({ matches }) => matches).filter(({ query }) => query !== named[0]?.query);
-  return { matches: [...named, ...others], isCut: titled.some(({ isCut }) => isCut) };
+  const titleSearches = await Promise.all([findWorkItemsByTitle(deps, words), findPagesByTitle(deps, words)]);
+  const titleMatches = titleSearches
+    .flatMap(({ matches }) => matches)
+    .filter(({ query }) => query !== exactMatches[0]?.query);
+  return { matches: [...exactMatches, ...titleMatches], isCut: titleSearches.some(({ isCut }) => isCut) };
 }
 
-/** A number can also be part of a summary, so the search goes on without Confluence. */
+/** Tries a number as a page ID. If Confluence isn't connected, the search goes on, because it may be in a summary. */
 async function findPageById({ names }: Deps, text: string): Promise<NamedSubject | undefined> {
   try {
     return /^\d+$/.test(text) ? await names.find(text) : undefined;

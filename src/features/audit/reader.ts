@@ -39,12 +39,12 @@ export const createReader = ({ audit, names, engines, recordWords, others }: Dep
     (await Promise.all(engines.map((engine) => engine.loadAuditedRecords(subject)))).flat(),
 
   async read(refs) {
-    const found = await inParallel(MAX_CONCURRENT, [...new Set(refs.map(({ record }) => record))], async (record) => {
-      const sequences = refs.flatMap((ref) => (ref.record === record ? [ref.sequence] : []));
-      const written = await audit.read(record.id, sequences);
-      return sequences.flatMap((n) => written.get(n) ?? record.outbox.find(({ sequence }) => sequence === n) ?? []);
+    const records = [...new Set(refs.map(({ record }) => record))];
+    const entries = await inParallel(MAX_CONCURRENT, records, (record) => {
+      const sequences = refs.filter((ref) => ref.record === record).map(({ sequence }) => sequence);
+      return loadEntries(audit, record, sequences);
     });
-    return found.flat().sort(inTimeOrder);
+    return entries.flat().sort(inTimeOrder);
   },
 
   async describeEntries(entries) {
@@ -54,8 +54,8 @@ export const createReader = ({ audit, names, engines, recordWords, others }: Dep
     return described.map(({ entry, on, quote = [], ...description }) => {
       const line = toLine(entry, description);
       if (on === undefined) return line;
-      const named = visible.get(subjectRef(on));
-      if (named !== undefined) return { ...line, text: [...line.text, ...quote], subject: toAuditSubject(named) };
+      const subject = visible.get(subjectRef(on));
+      if (subject !== undefined) return { ...line, text: [...line.text, ...quote], subject: toAuditSubject(subject) };
       return {
         ...line,
         subject: { name: HIDDEN_SUBJECT[on.kind] },
@@ -68,6 +68,19 @@ export const createReader = ({ audit, names, engines, recordWords, others }: Dep
   },
 });
 
+/** An entry that the relay hasn't logged yet comes from the record's outbox. */
+async function loadEntries(
+  audit: Deps['audit'],
+  record: AuditedRecord,
+  sequences: readonly number[],
+): Promise<readonly AuditEntry[]> {
+  const logged = await audit.read(record.id, sequences);
+  return sequences.flatMap(
+    (sequence) => logged.get(sequence) ?? record.outbox.find((entry) => entry.sequence === sequence) ?? [],
+  );
+}
+
+/** Refers to every entry of these records. A record's entries are numbered from 1 to its `sequence`. */
 export const refsOf = (records: readonly AuditedRecord[]): readonly EntryRef[] =>
   records.flatMap((record) => Array.from({ length: record.sequence }, (_, n) => ({ record, sequence: n + 1 })));
 
@@ -80,11 +93,13 @@ export const toAuditSubject = ({ id, key, title }: NamedSubject): AuditSubject =
 });
 
 /** An entry without a description is listed by its type, so that an export leaves nothing out. */
-const descriptionOf = (entry: AuditEntry, describers: readonly EntryDescriber[]): Description =>
-  describers.reduce<Description | undefined>((found, describe) => found ?? describe(entry), undefined) ?? {
-    kind: 'event',
-    text: [entry.event.type],
-  };
+function descriptionOf(entry: AuditEntry, describers: readonly EntryDescriber[]): Description {
+  for (const describe of describers) {
+    const description = describe(entry);
+    if (description !== undefined) return description;
+  }
+  return { kind: 'event', text: [entry.event.type] };
+}
 
 function toLine({ record, sequence, at, actor, correlation, event }: AuditEntry, description: Description): AuditLine {
   const token = tokenUse.safeParse(event.token).data;

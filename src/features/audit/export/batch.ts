@@ -31,32 +31,34 @@ const ENTRIES_PER_BATCH = 300;
 export async function loadNextBatch(deps: BatchDeps, job: ExportJob): Promise<Batch> {
   const { subject, pool, person, from = 0, to } = job.scope;
   const batch = await (subject === undefined ? readPeriod(deps, job) : readSubject(deps, subject, job));
-  const wanted = batch.read.filter(
+  const inScope = batch.read.filter(
     (entry) => entry.at >= from && entry.at <= to && (person === undefined || mentionsPerson(entry, person)),
   );
-  return { ...batch, entries: pool === undefined ? wanted : await filterByPool(deps.pools, wanted, pool.id) };
+  return { ...batch, entries: pool === undefined ? inScope : await filterByPool(deps.pools, inScope, pool.id) };
 }
 
 /** Each event type stores people in different fields, so this searches all values for the ID. */
 const mentionsPerson = ({ actor, event }: AuditEntry, person: string): boolean =>
   actor === person || JSON.stringify(event).includes(JSON.stringify(person));
 
+/** Keeps the pool's events and messages. A message's entry (its evidence) names no pool, so the engine looks it up. */
 async function filterByPool(
   pools: PoolAudit,
   entries: readonly AuditEntry[],
   id: string,
 ): Promise<readonly AuditEntry[]> {
   const messages = entries.flatMap((entry) => {
-    const found = evidenceIn(entry);
-    return found === undefined ? [] : [{ key: entry.record, record: found.of, round: found.round }];
+    const message = evidenceIn(entry);
+    return message === undefined ? [] : [{ key: entry.record, record: message.of, round: message.round }];
   });
-  const keys = new Set(await pools.findPoolMessages(messages, id));
-  return entries.filter((entry) => keys.has(entry.record) || pools.isOfPool(entry, id));
+  const poolMessageKeys = new Set(await pools.findPoolMessages(messages, id));
+  return entries.filter((entry) => poolMessageKeys.has(entry.record) || pools.isOfPool(entry, id));
 }
 
 /** Reads a subject's events, and then its messages. The batch with the last events also has the first messages. */
 async function readSubject(deps: BatchDeps, subject: SubjectKey, job: ExportJob): Promise<Omit<Batch, 'entries'>> {
-  const { events, cursor } = job.messages === undefined ? await readEvents(deps, subject, job.cursor) : NO_EVENTS;
+  const hasEventsLeft = job.messages === undefined;
+  const { events, cursor } = hasEventsLeft ? await readEvents(deps, subject, job.cursor) : NO_EVENTS;
   const chars = JSON.stringify(events).length;
   if (cursor !== undefined) return { read: events, chars, next: { cursor } };
   const messages = await readMessages(deps, await deps.listMessageRecords(subject), { from: job.messages });
@@ -77,12 +79,12 @@ const NO_EVENTS: Events = { events: [] };
 async function readEvents({ reader, store }: BatchDeps, subject: SubjectKey, cursor?: string): Promise<Events> {
   const keyOf = ({ record, sequence }: EntryRef): string => auditKey(record.id, sequence);
   const refs = refsOf(await reader.loadAuditedRecords(subject));
-  const start = Math.max(
-    0,
-    refs.findIndex((ref) => keyOf(ref) === cursor),
-  );
+  const cursorIndex = refs.findIndex((ref) => keyOf(ref) === cursor);
+  const start = Math.max(0, cursorIndex);
   const end = start + ENTRIES_PER_BATCH;
-  const replays = end < refs.length ? [] : await loadReplays(store, subject);
+  const nextRef = refs[end];
+  // The entries about resent messages belong to no record, and go with the last events.
+  const replays = nextRef === undefined ? await loadReplays(store, subject) : [];
   const events = [...(await reader.read(refs.slice(start, end))), ...replays].sort(inTimeOrder);
-  return { events, cursor: refs.slice(end, end + 1).map(keyOf)[0] };
+  return { events, cursor: nextRef && keyOf(nextRef) };
 }

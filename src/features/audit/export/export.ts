@@ -19,6 +19,12 @@ import { type ExportJob, FORMATS, loadJob, saveJob } from './job';
 import { writeReceipt } from './receipts';
 import { fetchNames, peopleIn, toRow } from './rows';
 
+/**
+ * Exports the audit log as a file. One call can't return a whole file, so the browser fetches it in parts, each with a
+ * ticket for the next. Baton hashes the parts as it writes them, and logs the file's hash in a receipt, with which an
+ * admin can later show that the file is unchanged.
+ */
+
 type Deps = BatchDeps &
   UnloggedDeps &
   Pick<Ports, 'store' | 'clock' | 'ids' | 'correlation'> & {
@@ -31,6 +37,8 @@ type Deps = BatchDeps &
 const MAX_ENTRIES = { csv: 30_000, json: 30_000, html: 3_000 };
 /** Limits the entries read, because a pool's export has to filter all entries of the period. */
 const MAX_READ = 150_000;
+
+const MAX_QUOTA_PAUSE_MS = 10 * MINUTE_MS;
 
 const instant = z.optional(z.number().check(z.minimum(0), z.maximum(NEVER)));
 const id = z.string().check(z.regex(/^[\w-]{1,80}$/));
@@ -52,19 +60,19 @@ export async function startExport(
   caller: Administrator,
   input: z.output<typeof exportInput>,
 ): Promise<Answer<ExportPart>> {
-  const { format, separator, from, person, ...asked } = input;
+  const { format, separator, from, person } = input;
   const startedAt = deps.clock.now();
-  const to = Math.min(asked.to ?? NEVER, startedAt);
+  const to = Math.min(input.to ?? NEVER, startedAt);
   if ((from ?? 0) > to) return refused('Choose a start that is in the past and before the end.', 'from');
 
-  const named = await deps.names.find(asked.subject ?? '');
-  if (asked.subject !== undefined && named === undefined) return refused(NO_SUBJECT, 'subject');
-  const pool = asked.pool === undefined ? undefined : await deps.pools.findPool(asked.pool);
-  if (asked.pool !== undefined && pool === undefined) return refused('This pool no longer exists.', 'pool');
+  const subject = await deps.names.find(input.subject ?? '');
+  if (input.subject !== undefined && subject === undefined) return refused(NO_SUBJECT, 'subject');
+  const pool = input.pool === undefined ? undefined : await deps.pools.findPool(input.pool);
+  if (input.pool !== undefined && pool === undefined) return refused('This pool no longer exists.', 'pool');
 
   const { Temporal } = await import('temporal-polyfill');
-  const timeZone = isTimeZone(Temporal, asked.timeZone) ? asked.timeZone : 'UTC';
-  const scope = { subject: named && { kind: named.kind, id: named.id }, pool, person, from, to };
+  const timeZone = isTimeZone(Temporal, input.timeZone) ? input.timeZone : 'UTC';
+  const scope = { subject: subject && { kind: subject.kind, id: subject.id }, pool, person, from, to };
   const { accountId: by, siteUrl: site } = caller;
   const job: ExportJob = {
     v: 1,
@@ -79,7 +87,7 @@ export async function startExport(
     entries: 0,
     missingFrom: await findGapStart(deps, scope),
   };
-  const heading = await buildHeading(deps, job, named === undefined ? pool?.name : toAuditSubject(named).name);
+  const heading = await buildHeading(deps, job, subject === undefined ? pool?.name : toAuditSubject(subject).name);
   return answered(await writePart(deps, job, WRITERS[format](job).head({ ...heading, site })));
 }
 
@@ -90,8 +98,8 @@ async function buildHeading(
 ): Promise<ExportHeading> {
   if (person === undefined) return { about, exportedBy: (await fetchNames(profiles, [by]))(by) };
   const nameOf = await fetchNames(profiles, [by, person]);
-  const narrowed = `${about === undefined ? '' : `${about}, `}only entries that name ${nameOf(person)}`;
-  return { about: narrowed, exportedBy: nameOf(by) };
+  const narrowedAbout = `${about === undefined ? '' : `${about}, `}only entries that name ${nameOf(person)}`;
+  return { about: narrowedAbout, exportedBy: nameOf(by) };
 }
 
 export async function continueExport(deps: Deps, caller: Administrator, ticket: string): Promise<Answer<ExportPart>> {
@@ -100,42 +108,46 @@ export async function continueExport(deps: Deps, caller: Administrator, ticket: 
   const waitsUntil = (await deps.quota.admitBulk({ isWatched: true }))?.until;
   if (waitsUntil === undefined) return answered(await writePart(deps, job));
   // A new ticket keeps the export from expiring while it waits.
-  const next = await saveJob(deps, { ...job, waitedAt: deps.clock.now() });
+  const newTicket = await saveJob(deps, { ...job, waitedAt: deps.clock.now() });
   return answered({
     text: '',
-    ticket: next,
+    ticket: newTicket,
     entries: job.entries,
     share: 0,
-    pauseMs: Math.min(waitsUntil - deps.clock.now(), 10 * MINUTE_MS),
+    pauseMs: Math.min(waitsUntil - deps.clock.now(), MAX_QUOTA_PAUSE_MS),
     waitsUntil,
   });
 }
 
 /** Returns the last part only after the export has been recorded in the audit log. */
-async function writePart(deps: Deps, before: ExportJob, head = ''): Promise<ExportPart> {
-  const { format, scope } = before;
-  const { read, entries, chars, next } = await loadNextBatch(deps, before);
+async function writePart(deps: Deps, previous: ExportJob, head = ''): Promise<ExportPart> {
+  const { read, entries, chars, next } = await loadNextBatch(deps, previous);
   const lines = await deps.reader.describeEntries(entries);
   const nameOf = await fetchNames(deps.profiles, lines.flatMap(peopleIn));
-  const writer = WRITERS[format](before);
-  const text = head + lines.map((line, n) => writer.row(toRow(line, nameOf), before.entries + n)).join('');
+  const writer = WRITERS[previous.format](previous);
+  const rows = lines.map((line, index) => writer.row(toRow(line, nameOf), previous.entries + index));
+  const text = head + rows.join('');
 
+  // Unlike Node's own hashes, this one can save its state and resume in the next call.
   const hash = await (await import('hash-wasm')).createSHA256();
-  if (before.hash !== undefined) hash.load(Buffer.from(before.hash, 'base64'));
+  if (previous.hash !== undefined) hash.load(Buffer.from(previous.hash, 'base64'));
   hash.update(Buffer.from(text));
 
-  const firstAt = before.firstAt ?? read[0]?.at;
-  const reached = read.at(-1)?.at ?? firstAt ?? 0;
-  const job = { ...before, ...next, firstAt, read: before.read + read.length, entries: before.entries + lines.length };
-  // A subject's export is never truncated: it is read record by record, so no single timestamp could mark the cutoff.
-  const isFull = scope.subject === undefined && (job.entries >= MAX_ENTRIES[format] || job.read >= MAX_READ);
-  if (next !== undefined && !isFull) {
+  const firstAt = previous.firstAt ?? read[0]?.at;
+  const lastReadAt = read.at(-1)?.at ?? firstAt ?? 0;
+  const job = {
+    ...previous,
+    ...next,
+    firstAt,
+    read: previous.read + read.length,
+    entries: previous.entries + lines.length,
+  };
+  if (next !== undefined && !isFileFull(job)) {
     const ticket = await saveJob(deps, { ...job, hash: Buffer.from(hash.save()).toString('base64') });
-    const share = firstAt === undefined ? 0 : (reached - firstAt) / Math.max(1, scope.to - firstAt);
-    return { text, ticket, entries: job.entries, share, pauseMs: pauseMsAfter(chars) };
+    return { text, ticket, entries: job.entries, share: fractionDone(job, lastReadAt), pauseMs: pauseMsAfter(chars) };
   }
 
-  const cutAt = next === undefined ? undefined : reached;
+  const cutAt = next === undefined ? undefined : lastReadAt;
   const foot = writer.foot(job.entries, cutAt);
   const done = await writeReceipt(deps, job, {
     sha256: hash.update(Buffer.from(foot)).digest('hex'),
@@ -145,17 +157,27 @@ async function writePart(deps: Deps, before: ExportJob, head = ''): Promise<Expo
   return { text: text + foot, done };
 }
 
-/** `relayed` lists the entities whose records keep an event until the relay has written its audit entry. */
-type UnloggedDeps = { store: Pick<Store, 'query'>; relayed: readonly EntityName[] };
+function isFileFull({ scope, format, entries, read }: ExportJob): boolean {
+  // A subject's export is never truncated: it is read record by record, so no single timestamp could mark the cutoff.
+  if (scope.subject !== undefined) return false;
+  return entries >= MAX_ENTRIES[format] || read >= MAX_READ;
+}
 
-const indexed = z.object({ owedSince: z.number() });
+const fractionDone = ({ firstAt, scope }: ExportJob, lastReadAt: Instant): number =>
+  firstAt === undefined ? 0 : (lastReadAt - firstAt) / Math.max(1, scope.to - firstAt);
+
+/** The records of these entities keep an event in their outbox until the relay has written its audit entry. */
+type UnloggedDeps = { store: Pick<Store, 'query'>; entitiesWithOutbox: readonly EntityName[] };
+
+/** The index `by-owed` sorts records by `owedSince`, the time since which their outbox has held an event. */
+const outboxRow = z.object({ owedSince: z.number() });
 
 /**
  * Returns the time from which the audit log may lack events of this scope. A subject's export has no such gap, because
  * it reads unlogged events from the subject's records.
  */
 async function findGapStart(
-  { store, relayed }: UnloggedDeps,
+  { store, entitiesWithOutbox }: UnloggedDeps,
   { subject, from = 0, to }: ExportScope,
 ): Promise<Instant | undefined> {
   async function loadOldestTime(entity: EntityName): Promise<readonly Instant[]> {
@@ -164,12 +186,12 @@ async function findGapStart(
       index: 'by-owed',
       range: { from: 1, to: Math.max(1, to) },
     })) {
-      if (oldest !== undefined) return [readOrThrow(indexed, oldest.value, `stored ${entity}`).owedSince];
+      if (oldest !== undefined) return [readOrThrow(outboxRow, oldest.value, `stored ${entity}`).owedSince];
     }
     return [];
   }
 
   if (subject !== undefined) return undefined;
-  const times = (await Promise.all(relayed.map(loadOldestTime))).flat();
+  const times = (await Promise.all(entitiesWithOutbox.map(loadOldestTime))).flat();
   return times.length === 0 ? undefined : Math.max(from, Math.min(...times));
 }

@@ -42,16 +42,20 @@ function csv({ separator, missingFrom }: ExportJob): Writer {
   };
 }
 
+/** The members of an object as JSON, without the braces, so that the entries can be written between two sets. */
+const jsonMembers = (value: object): string => JSON.stringify(value, undefined, 2).slice('{\n'.length, -'\n}'.length);
+
 function json({ scope, startedAt, missingFrom }: ExportJob): Writer {
-  const members = (value: object): string => JSON.stringify(value, undefined, 2).slice(2, -2);
   return {
     head(heading) {
       const times = { exportedAt: iso(startedAt), from: iso(scope.from), to: iso(scope.to) };
-      return `{\n${members({ version: 1, ...heading, ...times })},\n  "entries": [`;
+      return `{\n${jsonMembers({ version: 1, ...heading, ...times })},\n  "entries": [`;
     },
     row: (row, index) => `${index === 0 ? '' : ','}\n    ${JSON.stringify(row)}`,
-    foot: (_entries, cutAt) =>
-      `\n  ],\n${members({ complete: (cutAt ?? missingFrom) === undefined, cutAt: iso(cutAt), missingFrom: iso(missingFrom) })}\n}\n`,
+    foot(_entries, cutAt) {
+      const complete = cutAt === undefined && missingFrom === undefined;
+      return `\n  ],\n${jsonMembers({ complete, cutAt: iso(cutAt), missingFrom: iso(missingFrom) })}\n}\n`;
+    },
   };
 }
 
@@ -79,12 +83,16 @@ function printable({ scope, startedAt, timeZone, missingFrom }: ExportJob): Writ
 <table><thead><tr><th>Time</th><th>What happened</th><th>Who</th><th>Basis</th></tr></thead><tbody>
 `.markup;
     },
-    row: (row) =>
-      html`<tr><td>${format(new Date(row.time))}</td>
-<td>${scope.subject === undefined ? html`<small>${row.subject ?? ''}</small>` : ''}${row.kind === 'repair' ? html`<b>Repair:</b> ` : ''}${row.text ?? ''}${facts(row, 'comment', 'happenedAt', 'before', 'after', 'approvedValues', 'sentAt')}</td>
+    row(row) {
+      const subject = scope.subject === undefined ? html`<small>${row.subject ?? ''}</small>` : '';
+      const repairLabel = row.kind === 'repair' ? html`<b>Repair:</b> ` : '';
+      const details = facts(row, 'comment', 'happenedAt', 'before', 'after', 'approvedValues', 'sentAt');
+      return html`<tr><td>${format(new Date(row.time))}</td>
+<td>${subject}${repairLabel}${row.text ?? ''}${details}</td>
 <td>${row.actor ?? ''}${facts(row, 'source', 'from', 'to')}</td>
 <td>${facts(row, 'pool', 'rule', 'ruleVersion', 'contentVersion', 'contentFingerprint', 'correlationId')}</td></tr>
-`.markup,
+`.markup;
+    },
     foot: (entries, cutAt) =>
       html`</tbody></table>
 <p>Entries: ${entries}. <strong>${gapNote(cutAt, missingFrom, format) || 'End of the export.'}</strong></p></body></html>

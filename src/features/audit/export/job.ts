@@ -36,7 +36,9 @@ const job = z.object({
   /** How many entries were read, and how many of them are in the file. */
   read: z.number(),
   entries: z.number(),
+  /** Events from this time on may be missing, because some were still in an outbox when the export began. */
   missingFrom: z.optional(z.number()),
+  /** The time of the first entry that was read, from which progress is measured. */
   firstAt: z.optional(z.number()),
   /** A subject's export continues at `cursor` in its events, and then at `messages`. A period continues at `lists`. */
   cursor: z.optional(z.string()),
@@ -63,5 +65,7 @@ export async function saveJob({ store, ids }: Deps, value: ExportJob): Promise<s
 export async function loadJob({ store, clock }: Deps, ticket: string): Promise<ExportJob | undefined> {
   const key = `export:${ticket}`;
   const { data } = job.safeParse((await store.getMany([{ key }])).get(key));
-  return data !== undefined && clock.now() < (data.waitedAt ?? data.startedAt) + TTL_SECONDS * 1_000 ? data : undefined;
+  if (data === undefined) return undefined;
+  const expiresAt = (data.waitedAt ?? data.startedAt) + TTL_SECONDS * 1_000;
+  return clock.now() < expiresAt ? data : undefined;
 }

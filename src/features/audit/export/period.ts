@@ -5,6 +5,7 @@ import { inTimeOrder } from '../reader';
 import type { ExportJob, ListPosition } from './job';
 
 type Entity = 'notification' | 'audit';
+/** `entry` is missing for a notification that isn't a message, such as a webhook event. */
 type Item = { readonly at: Instant; readonly entry?: AuditEntry };
 /** The next rows of one list. `cursor` is missing at the end of the period. */
 type ListChunk = { readonly items: readonly Item[]; readonly chars: number; readonly cursor?: string };
@@ -18,29 +19,33 @@ const PAGES_PER_LIST = 3;
  */
 export async function readPeriod(deps: MessageDeps, job: ExportJob) {
   const { from = 0, to } = job.scope;
-  const before = job.lists ?? { notification: { from }, audit: { from, cursor: job.cursor } };
-  // Rows come first, for the reason given at `readMessages`.
-  const rows = await readAhead(deps, 'notification', before.notification, to);
-  const entries = await readAhead(deps, 'audit', before.audit, to);
-  const until = Math.min(reachOf(rows), reachOf(entries));
-  const used = [...rows.items, ...entries.items].flatMap(({ at, entry }) => (entry && at <= until ? [entry] : []));
+  const start = job.lists ?? { notification: { from }, audit: { from, cursor: job.cursor } };
+  // Retention moves messages from the notifications to the audit log. In this order, a move can't hide one.
+  const notifications = await readAhead(deps, 'notification', start.notification, to);
+  const auditLog = await readAhead(deps, 'audit', start.audit, to);
+  const until = Math.min(reachedTimeOf(notifications), reachedTimeOf(auditLog));
+  const items = [...notifications.items, ...auditLog.items];
+  const entries = items.flatMap(({ at, entry }) => (entry && at <= until ? [entry] : []));
   // Forge's cursors aren't stable enough to store, so a part ends with a whole instant, and the next begins after it.
   const lists = { notification: { from: until + 1 }, audit: { from: until + 1 } };
   return {
-    read: withoutRepeats(used).toSorted(inTimeOrder),
-    chars: rows.chars + entries.chars,
+    read: withoutRepeats(entries).toSorted(inTimeOrder),
+    chars: notifications.chars + auditLog.chars,
     next: Number.isFinite(until) ? { lists } : undefined,
   };
 }
 
-/** Ends with all rows of its last instant, because more of them may follow the last page. */
+/**
+ * Reads a few pages. They can end among rows with the same timestamp, so it then reads all rows with the last
+ * timestamp. The caller drops the repeats.
+ */
 async function readAhead(deps: MessageDeps, entity: Entity, position: ListPosition, to: Instant): Promise<ListChunk> {
   if (position.from > to) return { items: [], chars: 0 };
   const chunk = await readPages(deps, { entity, ...position, to }, PAGES_PER_LIST);
   if (chunk.cursor === undefined) return chunk;
-  const end = reachOf(chunk);
-  const last = await readPages(deps, { entity, from: end, to: end }, Number.POSITIVE_INFINITY);
-  return { ...chunk, items: [...chunk.items, ...last.items], chars: chunk.chars + last.chars };
+  const end = reachedTimeOf(chunk);
+  const lastInstant = await readPages(deps, { entity, from: end, to: end }, Number.POSITIVE_INFINITY);
+  return { ...chunk, items: [...chunk.items, ...lastInstant.items], chars: chunk.chars + lastInstant.chars };
 }
 
 /** A page can be empty even though more follow, so this exceeds `maxPages` until it has a row. */
@@ -57,5 +62,6 @@ async function readPages(
   }
 }
 
-const reachOf = ({ items, cursor }: ListChunk): Instant =>
+/** The time up to which a list has been read, or infinity if no rows are left. */
+const reachedTimeOf = ({ items, cursor }: ListChunk): Instant =>
   cursor === undefined ? Number.POSITIVE_INFINITY : (items.at(-1)?.at ?? 0);

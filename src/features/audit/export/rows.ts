@@ -46,13 +46,13 @@ export const peopleIn = ({ actor, from, to, text, approved = [] }: AuditLine): r
   ].filter((id) => id !== undefined);
 
 export async function fetchNames(profiles: Pick<Profiles, 'fetchByIds'>, ids: readonly string[]): Promise<NameOf> {
-  const known = await profiles.fetchByIds(
+  const profilesById = await profiles.fetchByIds(
     ids.map(toPersonId).filter((id): id is AccountId => !isExternal(id) && !isFormer(id)),
   );
-  return (given) => {
-    const id = toPersonId(given);
+  return (rawId) => {
+    const id = toPersonId(rawId);
     if (isExternal(id)) return emailOf(id);
-    return isFormer(id) ? 'Former user' : (known.get(id)?.name ?? id);
+    return isFormer(id) ? 'Former user' : (profilesById.get(id)?.name ?? id);
   };
 }
 
@@ -83,7 +83,7 @@ export const toRow = (line: AuditLine, nameOf: NameOf): ExportRow => ({
   toId: line.to,
   correlationId: line.correlation,
   id: line.id,
-  approvedValues: line.approved?.map((each) => toText(each, nameOf)).join('\n'),
+  approvedValues: line.approved?.map((value) => toText(value, nameOf)).join('\n'),
   recipient: line.delivery?.to && nameOf(line.delivery.to),
   delivery: line.delivery?.result,
   sentAt: line.delivery?.sentAt && new Date(line.delivery.sentAt).toISOString(),

@@ -50,18 +50,25 @@ export async function readMessages(
   records: readonly string[],
   { from, entities = ENTITIES }: { from?: Position; entities?: readonly Entity[] } = {},
 ): Promise<Messages> {
-  const all = records.flatMap((record) => entities.map((entity): Position => ({ record, entity })));
-  const start = all.findIndex(({ record, entity }) => record === from?.record && entity === from.entity);
-  let [next, ...later] = start === -1 ? all : [from, ...all.slice(start + 1)];
+  const positions = remainingPositions(records, entities, from);
+  let next = positions.shift();
   const entries: AuditEntry[] = [];
   let chars = 0;
   for (let pages = 0; next !== undefined && pages < MAX_PAGES && entries.length < MAX_ENTRIES; pages += 1) {
     const page = await readFrom(deps, next);
     entries.push(...page.entries);
     chars += page.chars;
-    next = page.next ?? later.shift();
+    next = page.next ?? positions.shift();
   }
   return { entries: withoutRepeats(entries), chars, next };
+}
+
+/** One position for each record and entity, beginning with `from`. If its record isn't listed, all of them remain. */
+function remainingPositions(records: readonly string[], entities: readonly Entity[], from?: Position): Position[] {
+  const all = records.flatMap((record) => entities.map((entity): Position => ({ record, entity })));
+  if (from === undefined) return all;
+  const start = all.findIndex(({ record, entity }) => record === from.record && entity === from.entity);
+  return start === -1 ? all : [from, ...all.slice(start + 1)];
 }
 
 /** Reads the next page that has any rows. */
@@ -73,16 +80,19 @@ async function readFrom(deps: MessageDeps, { record, entity, after, cursor }: Po
     cursor,
     ...(after === undefined ? { prefix } : { after }),
   });
-  const last = page.items.at(-1)?.key;
-  if (last === undefined && page.cursor !== undefined)
+  const lastKey = page.items.at(-1)?.key;
+  if (lastKey === undefined && page.cursor !== undefined)
     return readFrom(deps, { record, entity, after, cursor: page.cursor });
+
+  // A query with `after` has no prefix, so it can run on into the keys of the next record.
+  const hasMore = page.cursor !== undefined && lastKey?.startsWith(prefix);
   return {
     entries: page.items.flatMap(({ key, entry }) => (entry && key.startsWith(prefix) ? [entry] : [])),
     chars: page.chars,
-    next: page.cursor !== undefined && last?.startsWith(prefix) ? { record, entity, after: last } : undefined,
+    next: hasMore ? { record, entity, after: lastKey } : undefined,
   };
 }
 
-/** A message is in both entities if its deletion was interrupted. */
+/** Keeps the first version of each entry. A message is in both entities if its deletion was interrupted. */
 export const withoutRepeats = (entries: readonly AuditEntry[]): readonly AuditEntry[] =>
   [...new Map(entries.toReversed().map((entry) => [`${entry.record}#${entry.sequence}`, entry])).values()].reverse();

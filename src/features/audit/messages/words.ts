@@ -26,31 +26,38 @@ const RESULTS: Record<Evidence['type'], string> = {
   'message.unconfirmed': 'Not confirmed',
   'message.pending': 'Not sent yet',
 };
-const HIDDEN = 'The message didn’t show the work item or page, because their access wasn’t confirmed.';
+const SUBJECT_HIDDEN_NOTE = 'The message didn’t show the work item or page, because their access wasn’t confirmed.';
 
-/** Describes messages using the same labels as the notification history. */
+/**
+ * Describes the audit entries of messages, with the same labels as the notification history. Such an entry holds
+ * `Evidence`: whether and how the message was sent, without its content.
+ */
 export const messageWords =
   (history: Pick<RecordHistory, 'describe'>): DescriberFor =>
   async (entries) => {
     const rows = entries.flatMap((entry) => {
-      const found = evidenceIn(entry);
-      return found ? [{ ...found, key: entry.record, record: found.of, recipient: found.to, subjectKey: '' }] : [];
+      const evidence = evidenceIn(entry);
+      if (evidence === undefined) return [];
+      return [{ ...evidence, key: entry.record, record: evidence.of, recipient: evidence.to, subjectKey: '' }];
     });
     const details = await history.describe(rows);
     const described = new Map(rows.map((row) => [row.key, describe(row, details.get(row.key))]));
     return ({ record }) => described.get(record);
   };
 
-function describe(evidence: Evidence, about: NotificationDetails = {}): Description {
+function describe(evidence: Evidence, details: NotificationDetails = {}): Description {
   const { type, kind, to, ways, reasons, sentAt, hidden } = evidence;
-  const { on, label = KINDS[kind], topic } = about;
-  // If there is a subject, `about.subject` may be its title, which the reader may not be allowed to see.
-  const context = on === undefined ? about.subject : about.definitionName;
-  const what = `Message “${topic ? `${label}: ${topic}` : label}”${context ? ` (${context})` : ''}`;
+  const { on, label = KINDS[kind], topic } = details;
+  // If there is a subject, `details.subject` may be its title, which the reader may not be allowed to see.
+  const context = on === undefined ? details.subject : details.definitionName;
+  const title = topic ? `${label}: ${topic}` : label;
+  const what = `Message “${title}”${context ? ` (${context})` : ''}`;
   const result = `${RESULTS[type]} ${list(ways.map((way) => WAYS[way]))}`.trim();
-  // If a direct message arrived, the reasons are about the channel that it replaced.
-  const codes = to === undefined || ways.includes('direct') ? reasons : reasons.map(asDirect);
-  const notes = [...codes.map(REASONS.reason), ...(hidden && ways.length > 0 ? [HIDDEN] : [])];
+  // Slack's error codes need other words for a direct message than for a channel. If a direct message arrived, the
+  // reasons are about the channel that it replaced.
+  const isAboutChannel = to === undefined || ways.includes('direct');
+  const codes = isAboutChannel ? reasons : reasons.map(asDirect);
+  const notes = [...codes.map(REASONS.reason), ...(hidden && ways.length > 0 ? [SUBJECT_HIDDEN_NOTE] : [])];
   return {
     kind: 'message',
     on,

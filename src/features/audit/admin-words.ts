@@ -1,0 +1,38 @@
+import type { ChangeDescriber } from '../../base/ledger/change-log';
+import { type ReplayEvent, replayEvent } from '../history/replay-log';
+import { toChangeViews } from './changes';
+import type { AuditText, SettingChangeView } from './contract';
+import type { EntryDescriber } from './engine';
+
+/** Describes the entry that an admin leaves by resending a message or retrying an action. */
+export const describeReplay: EntryDescriber = ({ actor, event }) => {
+  const { data } = replayEvent.safeParse(event);
+  if (data === undefined) return undefined;
+  if (data.isAction) return { kind: 'replay', on: data.on, text: [{ person: actor }, ' tried a failed action again'] };
+  return { kind: 'replay', on: data.on, text: [{ person: actor }, ' resent ', ...describeTarget(data)] };
+};
+
+function describeTarget({ to, channel, webhook, toSlack }: ReplayEvent): AuditText {
+  if (webhook !== undefined) return [`the event ${webhook.type} to the webhook “${webhook.name}”`];
+  if (to !== undefined) return [toSlack ? 'an emailed request in Slack to ' : 'a message to ', { person: to }];
+  return [channel === undefined ? 'a comment' : `a reply to #${channel}`];
+}
+
+/** Describes changes to settings with the same wording as the list of changes. */
+export const createSettingsDescriber =
+  (changeWords: readonly ChangeDescriber[]): EntryDescriber =>
+  (entry) => {
+    const changes = toChangeViews(entry, changeWords);
+    if (changes.length === 0) return undefined;
+    const text = changes.flatMap((change, index) => (index === 0 ? textOf(change) : ['; ', ...textOf(change)]));
+    return { kind: 'setting', text };
+  };
+
+/** For example, "Retention of notifications: 30 days → 90 days". */
+function textOf({ what, person, before, after, arePeople }: SettingChangeView): AuditText {
+  const toTextPart = (value: string | undefined): AuditText[number] =>
+    arePeople && value ? { person: value } : (value ?? '–');
+  const label = person === undefined ? [what] : [`${what} (`, { person }, ')'];
+  if (before !== undefined) return [...label, ': ', toTextPart(before), ' → ', toTextPart(after)];
+  return after === undefined ? label : [...label, ': ', toTextPart(after)];
+}
