@@ -18,6 +18,7 @@ type ViewWithNames<View> = View & { names: Readonly<Record<string, string>> };
 type SubjectSource<View> = {
   /** Checks the viewer's access. The result has no subject if they can't open it. */
   open(): Promise<{ readonly view: View; readonly subject?: LocatedSubject; readonly snapshots?: Snapshots }>;
+  /** Reads the stored data behind the view, without a call to Jira or Confluence. */
   snapshots(subject: LocatedSubject): Promise<Snapshots>;
 };
 
@@ -35,20 +36,20 @@ export function createWatch(deps: WatchDeps) {
 
   /** Adds only cached names, because each lookup costs REST points. The page looks up the others. */
   async function addCachedNames<View extends object>(view: View): Promise<ViewWithNames<View>> {
-    const found = await ifAvailable(profiles.loadCached(accountsIn(view)));
-    return { ...view, names: Object.fromEntries((found ?? []).map(({ accountId, name }) => [accountId, name])) };
+    const cached = await ifAvailable(profiles.loadCached(accountsIn(view)));
+    return { ...view, names: Object.fromEntries((cached ?? []).map(({ accountId, name }) => [accountId, name])) };
   }
 
   const hashSnapshots = (snapshots: Snapshots): Promise<string> =>
-    versions.computeHash(snapshots.map((each) => each?.content));
+    versions.computeHash(snapshots.map((snapshot) => snapshot?.content));
 
   /** A page without a token polls more often. */
   const fetchListenToken = async (channel: string, { listens }: WatchInput): Promise<WatchResponse<never>['listen']> =>
     listens ? ifAvailable(realtime.allowListening(channel)) : undefined;
 
-  async function respondWith(viewer: Viewer, version: Version, snapshots: Snapshots): Promise<WatchResponse<never>> {
-    const ends = snapshots.flatMap((each) => each?.expiresAt ?? []);
-    const expiresInMs = ends.length === 0 ? undefined : Math.max(0, Math.min(...ends) - clock.now());
+  async function issueVersion(viewer: Viewer, version: Version, snapshots: Snapshots): Promise<WatchResponse<never>> {
+    const expiryTimes = snapshots.flatMap((snapshot) => snapshot?.expiresAt ?? []);
+    const expiresInMs = expiryTimes.length === 0 ? undefined : Math.max(0, Math.min(...expiryTimes) - clock.now());
     return { version: await versions.issue(viewer, version), expiresInMs };
   }
 
@@ -65,11 +66,12 @@ export function createWatch(deps: WatchDeps) {
       hashSnapshots(snapshots),
       fetchListenToken(subjectChannel(subject), input),
     ]);
-    return { ...(await respondWith(viewer, { openedAt, hash, panel: { subject } }, snapshots)), view, listen };
+    return { ...(await issueVersion(viewer, { openedAt, hash, panel: { subject } }, snapshots)), view, listen };
   }
 
   /**
-   * When the quota is low, a poll doesn't load the new view. During a pause, the load goes ahead and reports the pause.
+   * While REST points are low, returns a response that tells a polling page to keep its old view. A first load (no
+   * version) is never held. Neither is a poll once the points are used up: it goes ahead and reports the pause.
    */
   async function holdIfQuotaLow(version: string | undefined): Promise<WatchResponse<never> | undefined> {
     if (version === undefined || (await quota.pausedUntil()) !== undefined) return undefined;
@@ -83,19 +85,29 @@ export function createWatch(deps: WatchDeps) {
     input: WatchInput,
     source: SubjectSource<View>,
   ): Promise<WatchResponse<ViewWithNames<View>>> {
-    const shown = await versions.verify(viewer, input.version);
-    if (shown?.panel === undefined) return (await holdIfQuotaLow(input.version)) ?? open(viewer, input, source);
-    const snapshots = await source.snapshots(shown.panel.subject);
-    if ((await hashSnapshots(snapshots)) !== shown.hash)
-      return (await holdIfQuotaLow(input.version)) ?? { ...(await open(viewer, input, source)), hasChanged: true };
-    const listen = await fetchListenToken(subjectChannel(shown.panel.subject), input);
-    return { ...(await respondWith(viewer, shown, snapshots)), listen };
+    const shownVersion = await versions.verify(viewer, input.version);
+    if (shownVersion?.panel === undefined) {
+      // This is a first load, or the version is no longer valid.
+      const held = await holdIfQuotaLow(input.version);
+      return held ?? open(viewer, input, source);
+    }
+
+    const { subject } = shownVersion.panel;
+    const snapshots = await source.snapshots(subject);
+    const hasChanged = (await hashSnapshots(snapshots)) !== shownVersion.hash;
+    if (hasChanged) {
+      const held = await holdIfQuotaLow(input.version);
+      return held ?? { ...(await open(viewer, input, source)), hasChanged };
+    }
+
+    const listen = await fetchListenToken(subjectChannel(subject), input);
+    return { ...(await issueVersion(viewer, shownVersion, snapshots)), listen };
   }
 
   return {
     loadOrPoll,
     verifyVersion: versions.verify,
-    respondWith,
+    issueVersion,
     fetchListenToken,
     addCachedNames,
     hashSnapshots,

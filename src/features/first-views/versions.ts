@@ -13,6 +13,7 @@ const contents = z.object({
   openedAt: z.number(),
   /** A keyed hash of the snapshots behind the view. */
   hash: z.string(),
+  /** The subject that the view shows. Omitted for My work. */
   panel: z.optional(
     z.object({
       subject: z.object({
@@ -55,8 +56,9 @@ export function createVersions(ports: Pick<Ports, 'store' | 'ids' | 'clock'>) {
   async function verify(viewer: Viewer, text: string | undefined): Promise<Version | undefined> {
     const [body, signature] = text?.split('.') ?? [];
     if (body === undefined || signature === undefined) return undefined;
-    const [given, expected] = [Buffer.from(signature), Buffer.from(await sign(viewer, body))];
-    if (given.length !== expected.length || !timingSafeEqual(given, expected)) return undefined;
+    const received = Buffer.from(signature);
+    const expected = Buffer.from(await sign(viewer, body));
+    if (received.length !== expected.length || !timingSafeEqual(received, expected)) return undefined;
     const { data } = contents.safeParse(parseJson(Buffer.from(body, 'base64url').toString()));
     return data !== undefined && ports.clock.now() - data.openedAt < LIFE_MS ? data : undefined;
   }

@@ -16,17 +16,17 @@ type Deps = WatchDeps & Pick<Services, 'jira' | 'confluence' | 'reads'>;
 export function createWatchCalls(engines: readonly FirstViews[], deps: Deps) {
   const { clock, reads } = deps;
   const watch = createWatch(deps);
-  const { verifyVersion, respondWith, fetchListenToken, addCachedNames, hashSnapshots, holdIfQuotaLow } = watch;
+  const { verifyVersion, issueVersion, fetchListenToken, addCachedNames, hashSnapshots, holdIfQuotaLow } = watch;
 
   async function openPanel(viewer: Viewer, isBrief: boolean | undefined) {
     const { place } = viewer;
     if ('id' in place) reads.expect(engines.flatMap((engine) => engine.panelRefs(viewer, place)));
     const opened = await openSubject(deps, viewer);
-    const parts = await Promise.all(
+    const snapshots = await Promise.all(
       engines.map((engine) => ifAvailable(engine.openPanel(viewer, opened, { isBrief }))),
     );
-    const view: object = Object.assign({}, ...parts.map((each) => each?.part));
-    return { view, subject: opened?.subject, snapshots: parts };
+    const view: object = Object.assign({}, ...snapshots.map((snapshot) => snapshot?.part));
+    return { view, subject: opened?.subject, snapshots };
   }
 
   return {
@@ -51,23 +51,25 @@ export function createWatchCalls(engines: readonly FirstViews[], deps: Deps) {
         reads.beginView();
         const openedAt = clock.now();
         // The view is built from the rows that the snapshots read, so the next poll finds any later change.
-        const [shown, snapshots, listen] = await Promise.all([
+        const [shownVersion, snapshots, listen] = await Promise.all([
           verifyVersion(viewer, input.version),
           Promise.all(engines.map((engine) => engine.loadInboxSnapshot(viewer))),
           fetchListenToken(inboxChannel(viewer.accountId), input),
         ]);
         const hash = await hashSnapshots(snapshots);
-        const always = { size: snapshots.reduce((sum, each) => sum + each.size, 0), listen };
-        if (shown?.hash === hash) return answered({ ...(await respondWith(viewer, shown, snapshots)), ...always });
+        const size = snapshots.reduce((sum, snapshot) => sum + snapshot.size, 0);
+        if (shownVersion?.hash === hash)
+          return answered({ ...(await issueVersion(viewer, shownVersion, snapshots)), size, listen });
+
         const held = await holdIfQuotaLow(input.version);
-        if (held !== undefined) return answered({ ...held, ...always });
-        const joined = await joinInboxes(engines, viewer);
-        if (!joined.ok) return joined;
-        const [view, current] = [
-          await addCachedNames(joined.value),
-          await respondWith(viewer, { openedAt, hash }, snapshots),
-        ];
-        return answered({ ...current, ...always, view, hasChanged: shown && true });
+        if (held !== undefined) return answered({ ...held, size, listen });
+
+        const inbox = await joinInboxes(engines, viewer);
+        if (!inbox.ok) return inbox;
+        const view = await addCachedNames(inbox.value);
+        const newVersion = await issueVersion(viewer, { openedAt, hash }, snapshots);
+        const hasChanged = shownVersion === undefined ? undefined : true;
+        return answered({ ...newVersion, size, listen, view, hasChanged });
       },
     }),
   };
