@@ -8,7 +8,7 @@ import type { Services } from '../module';
 const MAX_CALLS = 30;
 const MAX_CONCURRENT = 8;
 
-const part = z.object({
+const batchedCall = z.object({
   name: z.string().check(
     z.maxLength(100),
     z.refine((name) => name !== 'health/batch', 'must be another call'),
@@ -23,18 +23,18 @@ export const createBatchCall = (services: Services) => ({
    */
   'health/batch': call({
     access: 'admin',
-    input: z.object({ calls: z.array(part).check(z.maxLength(MAX_CALLS)) }),
+    input: z.object({ calls: z.array(batchedCall).check(z.maxLength(MAX_CALLS)) }),
     async run({ calls }, admin): Promise<Answer<readonly unknown[]>> {
       const groups: readonly CallTable[] = (
-        await Promise.all(services.modules.map((each) => each.calls?.(services) ?? []))
+        await Promise.all(services.modules.map((module) => module.calls?.(services) ?? []))
       ).flat();
 
-      async function answerTo({ name, input = {} }: z.output<typeof part>): Promise<unknown> {
-        const found = groups
+      async function runCall({ name, input = {} }: z.output<typeof batchedCall>): Promise<unknown> {
+        const adminCall = groups
           .map((group) => group[name])
-          .find((each) => each?.access === 'admin' || each?.access === 'shared');
+          .find((declared) => declared?.access === 'admin' || declared?.access === 'shared');
         try {
-          const answer = await found?.(admin, input);
+          const answer = await adminCall?.(admin, input);
           return answer?.ok ? answer : null;
         } catch (error) {
           services.log.info('batched-call-failed', { call: name, ...describeError(error) });
@@ -42,7 +42,7 @@ export const createBatchCall = (services: Services) => ({
         }
       }
 
-      return answered(await inParallel(MAX_CONCURRENT, calls, answerTo));
+      return answered(await inParallel(MAX_CONCURRENT, calls, runCall));
     },
   }),
 });

@@ -71,14 +71,13 @@ export const createHealthCalls = ({
       answered({ ...(await readUsage({ clock, store })), quota: SHARED_QUOTA }),
   }),
 
+  /** The definitions and routing rules that can't work, for example because they name a status that Jira lacks. */
   'health/names': call({
     access: 'admin',
     run: async (): Promise<Answer<readonly UnmatchedNamesView[]>> =>
-      answered(
-        (await unmatchedNames()).filter(
-          ({ unmatched, lostApprovals, problem, fields }) =>
-            unmatched.length > 0 || (lostApprovals ?? problem ?? fields) !== undefined,
-        ),
-      ),
+      answered((await unmatchedNames()).filter(hasFindings)),
   }),
 });
+
+const hasFindings = ({ unmatched, lostApprovals, problem, fields }: UnmatchedNamesView): boolean =>
+  unmatched.length > 0 || (lostApprovals ?? problem ?? fields) !== undefined;

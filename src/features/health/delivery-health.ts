@@ -1,5 +1,5 @@
 import { createAlerts } from '../../messaging/delivery/failures/alerts';
-import { createOutages } from '../../messaging/delivery/failures/outages';
+import { createOutages, type Outage } from '../../messaging/delivery/failures/outages';
 import { resolveReaderZone } from '../../messaging/delivery/reader-zone';
 import type { Connection } from '../../messaging/workspaces/connections';
 import { isUsable } from '../../messaging/workspaces/model';
@@ -16,11 +16,16 @@ export type DeliveryHealth = ServiceChecks & HealthFigures & { dismissRefusal: S
 export function createDeliveryHealth(services: Services): DeliveryHealth {
   const { connections, clientOf, mail, workspaceMaintenance } = services;
   const slackOutages = createOutages(services, 'slack');
-  const usable = async (): Promise<readonly Connection[]> => (await connections.all()).connections.filter(isUsable);
-  const slackOutage = async () =>
-    (await slackOutages.loadStallOutage((await usable()).map(({ team }) => team))) ?? slackOutages.loadCurrent();
+  const loadUsableConnections = async (): Promise<readonly Connection[]> =>
+    (await connections.all()).connections.filter(isUsable);
 
-  const refusals = createSlackRefusals({ ...services, outages: slackOutages, usable });
+  /** A stall, in which Slack keeps asking Baton to wait, takes precedence over an ordinary outage. */
+  async function loadSlackOutage(): Promise<Outage | undefined> {
+    const teams = (await loadUsableConnections()).map(({ team }) => team);
+    return (await slackOutages.loadStallOutage(teams)) ?? slackOutages.loadCurrent();
+  }
+
+  const refusals = createSlackRefusals({ ...services, outages: slackOutages, loadUsableConnections });
   const checks = createServiceChecks({
     ...services,
     refusals,
@@ -34,9 +39,10 @@ export function createDeliveryHealth(services: Services): DeliveryHealth {
     }),
     services: {
       slack: {
-        outages: { ...slackOutages, loadCurrent: slackOutage },
-        isSetUp: async () => (await usable()).length > 0,
-        probe: async () => Promise.all((await usable()).map((each) => clientOf(each).whoAmI())),
+        outages: { ...slackOutages, loadCurrent: loadSlackOutage },
+        isSetUp: async () => (await loadUsableConnections()).length > 0,
+        probe: async () =>
+          Promise.all((await loadUsableConnections()).map((connection) => clientOf(connection).whoAmI())),
       },
       mail: { outages: createOutages(services, 'mail'), isSetUp: mail.isConfigured },
     },

@@ -5,34 +5,24 @@ import type { Ports } from '../../base/ports';
 import type { AccountId, Instant } from '../../base/shared/brand';
 import { DAY_MS, MINUTE_MS } from '../../base/shared/durations';
 import { describeError } from '../../base/shared/errors';
-import { list, plural } from '../../base/shared/format';
-import type { Jira } from '../../clients/atlassian/jira/jira';
 import { shortNameOf } from '../../messaging/blocks/elements';
-import { detailsOf, isMissed } from '../../messaging/core/failure';
+import { isMissed } from '../../messaging/core/failure';
 import type { Notification } from '../../messaging/core/model';
-import type { Notifier } from '../../messaging/core/notifier';
-import { type Alert, alertMail } from '../../messaging/delivery/failures/alerts';
-import { causeText } from '../../messaging/delivery/failures/failure-text';
+import type { Alert } from '../../messaging/delivery/failures/alerts';
 import { loadRefusedWrites } from '../../messaging/delivery/failures/refused-writes';
 import type { NotificationStore } from '../../messaging/delivery/store';
-import type { SubjectAccess } from '../../site/subjects/access/access';
-import type { Subject } from '../../site/subjects/core/model';
-import { toWorkItemState } from '../../site/subjects/reading/work-item';
+import { type AlertFallbackDeps, createAlertFallback, type SendAlert } from './alert-fallback';
+import { failureBundleAlert, failureSummaryAlert } from './failure-words';
 
-type Deps = Pick<Ports, 'store' | 'clock' | 'log'> & {
-  notifications: Pick<NotificationStore, 'parse' | 'loadAll' | 'replace'>;
-  access: Pick<SubjectAccess, 'fetchAccess'>;
-  jira: Pick<Jira, 'notify' | 'searchWorkItems'>;
-  loadSnapshot: Notifier['snapshot'];
-};
+/**
+ * Reports failed notifications in bulk. Requesters, owners, and leads whose individual notice was held back (a row
+ * lists them in `reported.held`) get one hourly bundle. The site's contacts get a daily summary.
+ */
 
-/** Returns false if neither Slack nor the email service reaches the person. */
-export type SendAlert = (to: AccountId, alert: Alert) => Promise<boolean>;
-
-type AffectedRecord = Pick<Notification, 'record' | 'subjectKey'>;
-
-/** An alert, plus the work item that Jira's email is sent through. */
-type AlertWithCarrier = { readonly carrier: Subject; readonly alert: Alert };
+type Deps = AlertFallbackDeps &
+  Pick<Ports, 'store' | 'clock'> & {
+    notifications: Pick<NotificationStore, 'parse' | 'loadAll' | 'replace'>;
+  };
 
 export type Failures = {
   /** The first page of the rows that failed recently, newest first. */
@@ -54,17 +44,11 @@ export type Failures = {
 const RECENT_MS = 7 * DAY_MS;
 /** An approval's property reuses one row throughout, so a write can fail long after the row was created. */
 const PROPERTY_AGE_MS = 90 * DAY_MS;
+const FIRST_PAGE_ONLY = 1;
 const MAX_PAGES = 20;
 const MAX_NAMED = 10;
-/** Each access check costs REST points, and an unsent message is retried every hour. */
-const MAX_CARRIERS = 3;
-const MAX_CAUSES = 3;
 /** Newer failures are left for the next summary, because the index may not list them all yet. */
 const LAG_MS = MINUTE_MS;
-
-const WHY_BUNDLED =
-  'Baton sent this email because you requested these approvals, own their definition, or lead the pool.';
-const UNRELATED = 'Jira sends email only about a work item. This one may have nothing to do with the failures.';
 
 /** `until` is the end of the period that the last summary covered. */
 const lastSummary = defineDocument({
@@ -75,27 +59,32 @@ const lastSummary = defineDocument({
 });
 
 /** Finds failures in the stored notifications, so that an outage doesn't make every delivery write to one row. */
-export function createFailures({ store, clock, log, notifications, access, jira, loadSnapshot }: Deps): Failures {
+export function createFailures(deps: Deps): Failures {
+  const { store, clock, log, notifications, access, loadSnapshot } = deps;
+  const { sendWithFallback, findAffectedCarrier, findAnyCarrier } = createAlertFallback(deps);
+
   async function loadByStatus(status: 'dead' | 'pending', from: Instant, maxPages: number) {
     const range = { from, to: clock.now() };
     const query = { entity: 'notification', index: 'by-status', partition: [status], range, descending: true } as const;
-    const found: Notification[][] = [];
+    const pages: Notification[][] = [];
     for await (const page of queryPages(store, query)) {
-      if (found.push(page.map(({ key, value }) => notifications.parse(key, value))) >= maxPages) break;
+      pages.push(page.map(({ key, value }) => notifications.parse(key, value)));
+      if (pages.length >= maxPages) break;
     }
-    return found.flat();
+    return pages.flat();
   }
 
   /** Lists rows created or reported since `from`, searching only rows created since `oldest`. */
-  const loadFailedSince = async (from: Instant, maxPages: number, oldest = from): Promise<readonly Notification[]> =>
-    (
-      await Promise.all([
-        loadByStatus('dead', Math.min(from, oldest), maxPages),
-        loadByStatus('pending', from, maxPages),
-      ])
-    )
-      .flat()
-      .filter((row) => isMissed(row) && !row.isDismissed && (row.reported?.at ?? row.createdAt) >= from);
+  async function loadFailedSince(from: Instant, maxPages: number, oldest = from): Promise<readonly Notification[]> {
+    const [dead, pending] = await Promise.all([
+      loadByStatus('dead', Math.min(from, oldest), maxPages),
+      // A pending email counts as failed while the plan of the email service is used up.
+      loadByStatus('pending', from, maxPages),
+    ]);
+    return [...dead, ...pending].filter(
+      (row) => isMissed(row) && !row.isDismissed && (row.reported?.at ?? row.createdAt) >= from,
+    );
+  }
 
   async function listVisibleNames(reader: AccountId, records: readonly string[]): Promise<readonly string[]> {
     const names = new Set<string>();
@@ -107,57 +96,6 @@ export function createFailures({ store, clock, log, notifications, access, jira,
     return [...names];
   }
 
-  /**
-   * Finds an affected work item that the reader can open, because Jira only emails people about work items they can
-   * open.
-   */
-  async function findAffectedCarrier(
-    reader: AccountId,
-    alert: Alert,
-    failed: readonly AffectedRecord[],
-  ): Promise<AlertWithCarrier | undefined> {
-    // Rows about a page have no key.
-    const byKey = new Map(failed.flatMap(({ subjectKey, record }) => (subjectKey ? [[subjectKey, record]] : [])));
-    let checks = 0;
-    for (const record of [...byKey.values()].slice(0, MAX_NAMED)) {
-      const subject = (await loadSnapshot(record))?.subject;
-      if (subject?.kind !== 'work-item') continue;
-      if ((await access.fetchAccess(subject, reader)) === 'yes') return { carrier: subject, alert };
-      checks += 1;
-      if (checks === MAX_CARRIERS) break;
-    }
-    return undefined;
-  }
-
-  /** Confluence doesn't send email for apps, and the contacts are the last resort, so any work item will do. */
-  async function findAnyCarrier(reader: AccountId, alert: Alert): Promise<AlertWithCarrier | undefined> {
-    const jql = 'updated >= -365d ORDER BY updated DESC';
-    for (const item of (await jira.searchWorkItems({ jql, fields: ['summary'], limit: MAX_CARRIERS })).items) {
-      const carrier = toWorkItemState(item, '').subject;
-      if ((await access.fetchAccess(carrier, reader)) === 'yes')
-        return { carrier, alert: { ...alert, text: `${alert.text}\n${UNRELATED}` } };
-    }
-    return undefined;
-  }
-
-  /** Tries the routes in `send` first, then falls back to Jira. Returns false if none reaches the reader. */
-  async function sendWithFallback(
-    reader: AccountId,
-    alert: Alert,
-    send: SendAlert,
-    carry: () => Promise<AlertWithCarrier | undefined>,
-  ): Promise<boolean> {
-    if (await send(reader, alert)) return true;
-    try {
-      const carried = await carry();
-      if (carried !== undefined) await jira.notify(carried.carrier.id, reader, alertMail(carried.alert));
-      return carried !== undefined;
-    } catch (error) {
-      log.warn('alert-not-sent', describeError(error));
-      return false;
-    }
-  }
-
   async function sendBundle(reader: AccountId, listed: readonly Notification[], send: SendAlert): Promise<void> {
     // The index can lag, so load the rows to check whether the reader is still waiting.
     const loaded = await notifications.loadAll(listed.map(({ key }) => key));
@@ -165,21 +103,20 @@ export function createFailures({ store, clock, log, notifications, access, jira,
     if (held.length === 0) return;
     const records = [...new Set(held.map(({ record }) => record))];
     const names = await listVisibleNames(reader, records);
-    const about =
-      names.length === 0 ? '' : ` This affects ${list(records.length > names.length ? [...names, 'more'] : names)}.`;
-    const text = `More has failed since Baton’s last notice: ${countsOf(held)}.${about} ${causesOf(held)} Contact the people or make the changes yourself, and ask an admin to check Health in Baton’s settings.`;
-    const alert = { key: 'failure-bundle', subject: 'Baton: more didn’t go through', text, why: WHY_BUNDLED };
-    if (!(await sendWithFallback(reader, alert, send, () => findAffectedCarrier(reader, alert, held)))) return;
+    const alert = failureBundleAlert(held, names, records.length);
+    const hasArrived = await sendWithFallback(reader, alert, send, () => findAffectedCarrier(reader, alert, held));
+    if (!hasArrived) return;
+
     for (const { reported, ...row } of held) {
       await notifications.replace({
         ...row,
-        reported: reported && { ...reported, held: reported.held?.filter((each) => each !== reader) },
+        reported: reported && { ...reported, held: reported.held?.filter((person) => person !== reader) },
       });
     }
   }
 
   return {
-    loadRecent: () => loadFailedSince(clock.now() - RECENT_MS, 1),
+    loadRecent: () => loadFailedSince(clock.now() - RECENT_MS, FIRST_PAGE_ONLY),
     async loadReportable() {
       const from = Math.min(clock.now() - RECENT_MS, (await lastSummary.load(store)).data.until);
       return loadFailedSince(from, MAX_PAGES, clock.now() - PROPERTY_AGE_MS);
@@ -193,16 +130,19 @@ export function createFailures({ store, clock, log, notifications, access, jira,
     },
 
     async sendSummary(failed, contacts, send) {
+      // The changes of assignee that Jira refused are stored apart from the notifications.
       const refused = await loadRefusedWrites(store);
       if (failed.length + refused.length === 0) return;
       const until = clock.now() - LAG_MS;
       const { version, data } = await lastSummary.load(store);
       const isNew = (at: Instant): boolean => data.until < at && at <= until;
-      const news = failed.filter(({ reported }) => reported && isNew(reported.at));
-      const writes = refused.filter(({ at }) => isNew(at));
-      const affected = [...news, ...writes];
-      if (affected.length === 0 || until - data.until < DAY_MS) return;
-      const summary = summaryOf(news, writes.length);
+      const newFailures = failed.filter(({ reported }) => reported && isNew(reported.at));
+      const newRefusals = refused.filter(({ at }) => isNew(at));
+      const affected = [...newFailures, ...newRefusals];
+      const isTooSoon = until - data.until < DAY_MS;
+      if (affected.length === 0 || isTooSoon) return;
+
+      const summary = failureSummaryAlert(newFailures, newRefusals.length);
       const alertContact = (to: AccountId) =>
         sendWithFallback(
           to,
@@ -217,49 +157,11 @@ export function createFailures({ store, clock, log, notifications, access, jira,
 
     async sendBundles(failed, send) {
       for (const reader of new Set(failed.flatMap(({ reported }) => reported?.held ?? []))) {
-        const theirs = failed.filter(({ reported }) => reported?.held?.includes(reader));
-        await sendBundle(reader, theirs, send).catch((error: unknown) =>
+        const heldForReader = failed.filter(({ reported }) => reported?.held?.includes(reader));
+        await sendBundle(reader, heldForReader, send).catch((error: unknown) =>
           log.warn('alert-not-sent', describeError(error)),
         );
       }
     },
   };
 }
-
-/** The contacts' daily summary. It names no subject, because a contact may not be allowed to open it. */
-function summaryOf(failed: readonly Notification[], refusedWrites: number): Alert {
-  const unaware = failed.some(({ failure }) => failure !== undefined)
-    ? ' Baton couldn’t warn every requester or lead either.'
-    : '';
-  const aboutRows = `${countsOf(failed)}.${unaware} ${causesOf(failed)} To see each one, open History in Baton’s settings and choose FAILED.`;
-  const aboutWrites = `Jira refused to change the assignee of ${plural(refusedWrites, '# work item', '# work items')}. The work item’s timeline under History in Baton’s settings shows each refusal. Check the space’s “Assign issues” and “Assignable user” permissions.`;
-  const parts = [...(failed.length > 0 ? [aboutRows] : []), ...(refusedWrites > 0 ? [aboutWrites] : [])];
-  return {
-    key: 'failure-summary',
-    subject: 'Baton: daily summary of failures',
-    text: `Baton’s daily summary of failures: ${parts.join(' ')}`,
-  };
-}
-
-function countsOf(failed: readonly Notification[]): string {
-  const messages = failed.filter(({ recipient }) => recipient !== undefined);
-  // `state-property` rows that have a topic are label writes.
-  const properties = failed.filter(({ kind, topic }) => kind === 'state-property' && topic === undefined);
-  const counts: readonly (readonly [number, string, string])[] = [
-    [messages.length, '# message didn’t arrive', '# messages didn’t arrive'],
-    [
-      failed.length - messages.length - properties.length,
-      '# change to a work item or page wasn’t made',
-      '# changes to work items or pages weren’t made',
-    ],
-    [
-      new Set(properties.map(({ record }) => record)).size,
-      '# approval or assignment is out of date in searches',
-      '# approvals or assignments are out of date in searches',
-    ],
-  ];
-  return list(counts.flatMap(([count, one, other]) => (count === 0 ? [] : [plural(count, one, other)])));
-}
-
-const causesOf = (failed: readonly Notification[]): string =>
-  `Why: ${[...new Set(failed.map((row) => causeText(detailsOf(row))))].slice(0, MAX_CAUSES).join(' ')}`;

@@ -11,6 +11,11 @@ import type { FiguresView } from './contract';
 import { addUpHours, type CallHour, type Hour, toCallHour, toHours, toPeriod } from './core/hours';
 import { figuresTask, hourSchema } from './tasks';
 
+/**
+ * Health's charts show a week of figures, stored by the hour. An hourly chain of tasks recounts the latest hours from
+ * the notifications, newest first. The view does a short recount of its own, so that it is current.
+ */
+
 const WEEK_MS = 7 * 24 * HOUR_MS;
 /** An hour's figures are recomputed for this long, because its messages may still be retried. */
 const SETTLING_MS = 2 * HOUR_MS;
@@ -18,6 +23,7 @@ const MAX_ROWS = { view: 1_000, step: 400 };
 const MAX_STEPS = 25;
 const PAUSE_SECONDS = 20;
 
+/** A chain began at `until`, has counted `hours` so far, and goes on with the messages created up to `to`. */
 type Progress = z.output<typeof figuresTask.schema>;
 /** `next` is when the newest message that wasn't counted was created. */
 type Counted = { readonly hours: readonly Hour[]; readonly next?: Instant };
@@ -27,6 +33,7 @@ const callHour = z.extend(z.pick(hourSchema, { at: true, retries: true, rateLimi
   storeLimitMinutes: z.optional(z.number()),
 });
 type Week = { hours: readonly Hour[]; calls: readonly CallHour[] };
+/** `until` is when the stored count began. */
 const figures = defineDocument<Week & { v: 1; until: Instant }>({
   entity: 'lease',
   key: 'delivery-figures',
@@ -52,8 +59,9 @@ export function createFigures(ports: Pick<Ports, 'store' | 'clock' | 'queue'>): 
   const oldestHour = (): Instant => hourOf(clock.now() - WEEK_MS);
 
   /** Counts backward from `to`. Messages of one instant stay together, so that the next step counts none twice. */
-  async function count(storedUntil: Instant, to: Instant, maxRows: number): Promise<Counted> {
-    const range = { from: Math.min(to, Math.max(oldestHour(), hourOf(storedUntil) - SETTLING_MS)), to };
+  async function countMessages(storedUntil: Instant, to: Instant, maxRows: number): Promise<Counted> {
+    const firstUnsettledHour = Math.max(oldestHour(), hourOf(storedUntil) - SETTLING_MS);
+    const range = { from: Math.min(to, firstUnsettledHour), to };
     const rows: Notification[] = [];
     for await (const page of queryPages(store, { entity: 'notification', index: 'by-time', range, descending: true })) {
       for (const row of page.map(({ key, value }) => parse(key, value))) {
@@ -72,39 +80,49 @@ export function createFigures(ports: Pick<Ports, 'store' | 'clock' | 'queue'>): 
     return found.flatMap(({ at, samples }) => (samples.length === 0 ? [] : [toCallHour(at, samples)]));
   }
 
+  /** Lays the recounted hours over the stored week. */
   async function buildWeek(data: Week & { until: Instant }, { hours: counted, next }: Counted) {
     const oldest = oldestHour();
-    const reached = next === undefined ? undefined : counted.at(-1)?.at;
-    const hours = counted.map((each) => (each.at === reached ? { ...each, isCut: true } : each));
+    // If the count stopped early, its oldest hour is incomplete.
+    const incompleteHour = next === undefined ? undefined : counted.at(-1)?.at;
+    const hours = counted.map((hour) => (hour.at === incompleteHour ? { ...hour, isCut: true } : hour));
     // Prefer the stored figures of a finished hour to an incomplete recount.
     const fresh = hours.filter(({ at, isCut }) => !isCut || at >= hourOf(data.until));
     const calls = await loadRecentCalls();
-    const week = { hours: merged(data.hours, fresh, oldest), calls: merged(data.calls, calls, oldest) };
+    const week = { hours: replaceHours(data.hours, fresh, oldest), calls: replaceHours(data.calls, calls, oldest) };
     return { week, hasChanges: fresh.length + calls.length > 0 };
   }
 
   async function runStep(progress: Progress) {
     const { until, to, step } = progress;
     const { version, data } = await figures.load(store);
-    const { hours: added, next } = await count(data.until, to, MAX_ROWS.step);
+    const { hours: added, next } = await countMessages(data.until, to, MAX_ROWS.step);
     const hours = addUpHours([...progress.hours, ...added]);
     if (next !== undefined && step < MAX_STEPS) {
       const task = (queuedAt: Instant) => figuresTask.of({ ...progress, to: next, hours, step: step + 1, queuedAt });
       return { task, pauseSeconds: PAUSE_SECONDS };
     }
     const { week, hasChanges } = await buildWeek(data, { hours, next });
-    // Once these figures are stored, a duplicate of this step would count a shorter period.
-    const isStored = step > 1 && data.until >= until;
-    if (hasChanges && !isStored) await figures.save(store, { version, data: { v: 1, until, ...week } });
+    // A duplicate of a chain's last step must not save: the first one moved `data.until`, so it counted fewer hours.
+    const isDuplicate = step > 1 && data.until >= until;
+    if (hasChanges && !isDuplicate) await figures.save(store, { version, data: { v: 1, until, ...week } });
     return undefined;
   }
 
+  const firstStep = (): Progress => ({
+    type: 'count-messages',
+    until: clock.now(),
+    to: clock.now(),
+    hours: [],
+    step: 1,
+  });
+
   return {
-    update: (progress = { type: 'count-messages', until: clock.now(), to: clock.now(), hours: [], step: 1 }) =>
+    update: (progress = firstStep()) =>
       runChainStep(ports, { kind: 'delivery-figures', queuedAt: progress.queuedAt }, () => runStep(progress)),
     async view() {
       const { data } = await figures.load(store);
-      const { week } = await buildWeek(data, await count(data.until, clock.now(), MAX_ROWS.view));
+      const { week } = await buildWeek(data, await countMessages(data.until, clock.now(), MAX_ROWS.view));
       return {
         day: toPeriod(week, clock.now(), { bars: 24, hoursEach: 1 }),
         week: toPeriod(week, clock.now(), { bars: 28, hoursEach: 6 }),
@@ -113,8 +131,8 @@ export function createFigures(ports: Pick<Ports, 'store' | 'clock' | 'queue'>): 
   };
 }
 
-const merged = <T extends { at: Instant }>(
+const replaceHours = <T extends { at: Instant }>(
   stored: readonly T[],
   fresh: readonly T[],
   oldest: Instant,
-): readonly T[] => [...stored.filter(({ at }) => at >= oldest && !fresh.some((each) => each.at === at)), ...fresh];
+): readonly T[] => [...stored.filter(({ at }) => at >= oldest && !fresh.some((hour) => hour.at === at)), ...fresh];

@@ -12,7 +12,7 @@ import type { SlackRefusalView } from './contract';
 type Deps = {
   clock: Clock;
   outages: Pick<Outages, 'loadRefusals' | 'changeRefusals'>;
-  usable: () => Promise<readonly Connection[]>;
+  loadUsableConnections: () => Promise<readonly Connection[]>;
 };
 
 export type SlackRefusals = {
@@ -25,11 +25,14 @@ export type SlackRefusals = {
 const ASK_SUPPORT = 'Run the site check under Health. If this stays, send Slack’s code to Baton’s support.';
 const NEXT_STEP = 'Afterward, open Health in Baton’s settings to send open requests to Slack.';
 
-/** Reports the refusals that have a shared cause. A workspace that is no longer connected has its own warning. */
-export function createSlackRefusals({ clock, outages, usable }: Deps): SlackRefusals {
+/**
+ * Reports the errors with which Slack refuses Baton in a workspace, where the cause lies with no single recipient. A
+ * workspace that is no longer connected is left out, because it has its own warning.
+ */
+export function createSlackRefusals({ clock, outages, loadUsableConnections }: Deps): SlackRefusals {
   async function buildViews(refusals: readonly SharedRefusal[]): Promise<readonly SlackRefusalView[]> {
-    return (await usable()).flatMap(({ team, name }) =>
-      refusals.filter((each) => each.team === team).map((each) => toView(each, name)),
+    return (await loadUsableConnections()).flatMap(({ team, name }) =>
+      refusals.filter((refusal) => refusal.team === team).map((refusal) => toView(refusal, name)),
     );
   }
 
@@ -42,11 +45,11 @@ export function createSlackRefusals({ clock, outages, usable }: Deps): SlackRefu
         // Stored after sending, because a repeated alert is better than none.
         if (await send(toAlert(view)))
           await outages.changeRefusals((all) =>
-            all.map((each) => (isSameRefusal(each, view) ? { ...each, toldAt: at } : each)),
+            all.map((refusal) => (isSameRefusal(refusal, view) ? { ...refusal, toldAt: at } : refusal)),
           );
       }
     },
-    dismiss: (id) => outages.changeRefusals((all) => all.filter((each) => !isSameRefusal(each, id))),
+    dismiss: (id) => outages.changeRefusals((all) => all.filter((refusal) => !isSameRefusal(refusal, id))),
   };
 }
 

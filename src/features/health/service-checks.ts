@@ -13,8 +13,9 @@ import {
   SERVICES,
   type Service,
 } from '../../messaging/delivery/failures/outages';
+import type { SendAlert } from './alert-fallback';
 import type { OutageView, ServiceView } from './contract';
-import type { Failures, SendAlert } from './failures';
+import type { Failures } from './failures';
 import type { SlackRefusals } from './refusals';
 
 type MonitoredService = {
@@ -27,9 +28,11 @@ type MonitoredService = {
 type Deps = Pick<Ports, 'clock' | 'log'> & {
   services: Record<Service, MonitoredService>;
   webhooks: { outages: Pick<Outages, 'claimAlert'>; alert: () => Promise<TimedAlert | undefined> };
+  /** Returns a function that sends the alert, or undefined if no working service reaches the person. */
   prepareAlert: PrepareAlert;
   failures: Failures;
   refusals: SlackRefusals;
+  /** The people who are alerted to the site's problems. */
   contacts: () => Promise<readonly AccountId[]>;
   zoneOf: (reader: AccountId) => Promise<string | undefined>;
 };
@@ -87,38 +90,44 @@ export function createServiceChecks({
   contacts,
   zoneOf,
 }: Deps): ServiceChecks {
+  /** Returns the current outage. If no call has failed lately, it first probes whether the outage has ended. */
   async function recheckOutage({ outages, probe }: MonitoredService): Promise<Outage | undefined> {
-    const known = await outages.loadCurrent();
-    if (known === undefined || probe === undefined || clock.now() - known.lastAt < PROBE_AFTER_MS) return known;
+    const stored = await outages.loadCurrent();
+    if (stored === undefined || probe === undefined || clock.now() - stored.lastAt < PROBE_AFTER_MS) return stored;
     await outages.watch(probe).catch((error: unknown) => log.warn('probe-failed', describeError(error)));
     return outages.loadCurrent();
   }
 
   async function checkService(service: Service, failed: readonly Notification[]): Promise<ServiceView> {
     if (!(await services[service].isSetUp())) return { service, state: 'not-set-up' };
-    const found = await recheckOutage(services[service]);
-    if (found === undefined) {
+    const outage = await recheckOutage(services[service]);
+    if (outage === undefined) {
       const unreached = countUnreached(service, failed);
       return unreached === 0 ? { service, state: 'working' } : { service, state: 'unsure', unreached };
     }
-    const { since, lastAt, reason } = found;
-    const words = REFUSED[reason] ?? (lastAt - since >= MIN_OUTAGE_MS ? UNREACHABLE[service] : undefined);
-    return words === undefined ? { service, state: 'unsure' } : { service, state: 'down', outage: { ...words, since } };
+    const text = describeOutage(service, outage);
+    if (text === undefined) return { service, state: 'unsure' };
+    return { service, state: 'down', outage: { ...text, since: outage.since } };
   }
 
   async function addRefusals(view: ServiceView): Promise<ServiceView> {
-    const found = view.service === 'slack' ? await refusals.list() : [];
-    return found.length === 0 ? view : { ...view, state: view.state === 'down' ? 'down' : 'unsure', refusals: found };
+    if (view.service !== 'slack') return view;
+    const slackRefusals = await refusals.list();
+    if (slackRefusals.length === 0) return view;
+    return { ...view, state: view.state === 'down' ? 'down' : 'unsure', refusals: slackRefusals };
   }
 
-  /** If no contact can be reached, the daily alert stays unclaimed, so that a later run can send it. */
+  /**
+   * Alerts the contacts at most once a day, which `claimAlert` ensures. It claims only if a contact can be reached, so
+   * that a later run can try again.
+   */
   async function sendAlert(
-    alertIn: TimedAlert,
+    alertForZone: TimedAlert,
     outages: Pick<Outages, 'claimAlert'>,
     views: readonly ServiceView[],
   ): Promise<void> {
     const prepared = await Promise.all(
-      (await contacts()).map(async (to) => prepareAlert(to, alertIn(await zoneOf(to)), downIn(views))),
+      (await contacts()).map(async (to) => prepareAlert(to, alertForZone(await zoneOf(to)), servicesDown(views))),
     );
     const sends = prepared.filter((send) => send !== undefined);
     if (sends.length === 0 || !(await outages.claimAlert())) return;
@@ -126,7 +135,10 @@ export function createServiceChecks({
   }
 
   async function reportFailures(failed: readonly Notification[], views: readonly ServiceView[]): Promise<void> {
-    const send: SendAlert = async (to, alert) => (await prepareAlert(to, alert, downIn(views)))?.() ?? false;
+    const send: SendAlert = async (to, alert) => {
+      const sendPrepared = await prepareAlert(to, alert, servicesDown(views));
+      return sendPrepared === undefined ? false : sendPrepared();
+    };
     await refusals.alert(async (alert) => failures.alertContacts(await contacts(), alert, send));
     await failures.sendBundles(failed, send);
     await failures.sendSummary(failed, contacts, send);
@@ -144,16 +156,24 @@ export function createServiceChecks({
         if (outage !== undefined && clock.now() - outage.since >= LASTING_MS)
           await sendAlert(toAlert(service, outage), services[service].outages, views);
       }
-      const failing = await webhooks.alert();
-      if (failing !== undefined) await sendAlert(failing, webhooks.outages, views);
+      const webhookAlert = await webhooks.alert();
+      if (webhookAlert !== undefined) await sendAlert(webhookAlert, webhooks.outages, views);
       await reportFailures(failed, views);
     },
   };
 }
 
-const downIn = (views: readonly ServiceView[]): readonly Service[] =>
+/** Returns undefined if the failures don't count as an outage yet. */
+function describeOutage(service: Service, { since, lastAt, reason }: Outage): OutageText | undefined {
+  const refusalText = REFUSED[reason];
+  if (refusalText !== undefined) return refusalText;
+  return lastAt - since >= MIN_OUTAGE_MS ? UNREACHABLE[service] : undefined;
+}
+
+const servicesDown = (views: readonly ServiceView[]): readonly Service[] =>
   views.flatMap(({ service, state }) => (state === 'down' ? [service] : []));
 
+/** Counts the people whose open request failed on every route. One that began as an email isn't held against Slack. */
 function countUnreached(service: Service, failed: readonly Notification[]): number {
   const missed = failed.filter((row) => isMissedRequest(row) && (service === 'mail' || !startsWithEmail(row)));
   return new Set(missed.map(({ recipient }) => recipient)).size;

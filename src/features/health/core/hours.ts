@@ -28,11 +28,12 @@ const NOT_MESSAGES: readonly Notification['kind'][] = [
   'list',
 ];
 
+/** A post for a channel in shadow mode doesn't count, because it is recorded but never sent. */
 const isMessage = ({ kind, progress }: CountedRow): boolean =>
   !NOT_MESSAGES.includes(kind) && !('reason' in progress && progress.reason === IN_SHADOW);
 
 const bucketOf = (ms: number): number => Math.round(Math.log(Math.max(1, ms)) / Math.log(GROWTH));
-const sum = <T>(all: readonly T[], of: (each: T) => number): number => all.reduce((total, each) => total + of(each), 0);
+const sum = <T>(all: readonly T[], of: (item: T) => number): number => all.reduce((total, item) => total + of(item), 0);
 
 /** Groups rows by hour. Hours without messages are left out. */
 export function toHours(rows: readonly CountedRow[]): readonly Hour[] {
@@ -49,8 +50,8 @@ export function toHours(rows: readonly CountedRow[]): readonly Hour[] {
 /** Adds up the figures that belong to the same hour. */
 export const addUpHours = (parts: readonly Hour[]): Hour[] =>
   [...new Set(parts.map(({ at }) => at))].map((at) => {
-    const own = parts.filter((each) => each.at === at);
-    return { at, ...totalOf(own), latencies: mergeHistograms(own.map(({ latencies }) => latencies)) };
+    const sameHour = parts.filter((part) => part.at === at);
+    return { at, ...totalOf(sameHour), latencies: mergeHistograms(sameHour.map(({ latencies }) => latencies)) };
   });
 
 function toHour(at: Instant, rows: readonly CountedRow[]): Hour {
@@ -81,6 +82,7 @@ export function toCallHour(at: Instant, samples: readonly HealthSample[]): CallH
     at,
     retries: writes.filter(({ setback }) => setback !== undefined).length,
     rateLimits: writes.filter(({ setback }) => setback === 'rate-limit').length,
+    // Writes are sampled, so each counts as `weight` writes.
     latencies: mergeHistograms(writes.map(({ ms, weight }) => ({ [bucketOf(ms)]: weight }))),
     apiRepeats: sum(samples, ({ apiRepeats = 0 }) => apiRepeats),
     storeLimitMinutes: new Set(refusalTimes.map((time) => Math.floor(time / MINUTE_MS))).size,

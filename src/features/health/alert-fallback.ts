@@ -1,0 +1,89 @@
+import type { Ports } from '../../base/ports';
+import type { AccountId } from '../../base/shared/brand';
+import { describeError } from '../../base/shared/errors';
+import type { Jira } from '../../clients/atlassian/jira/jira';
+import type { Notification } from '../../messaging/core/model';
+import type { Notifier } from '../../messaging/core/notifier';
+import { type Alert, alertMail } from '../../messaging/delivery/failures/alerts';
+import type { SubjectAccess } from '../../site/subjects/access/access';
+import type { Subject } from '../../site/subjects/core/model';
+import { toWorkItemState } from '../../site/subjects/reading/work-item';
+
+/**
+ * If neither Slack nor the email service reaches a person, Jira can still email them an alert. Jira only sends email
+ * about a work item that the reader can open, so the alert needs such a work item as its carrier.
+ */
+
+export type AlertFallbackDeps = Pick<Ports, 'log'> & {
+  access: Pick<SubjectAccess, 'fetchAccess'>;
+  jira: Pick<Jira, 'notify' | 'searchWorkItems'>;
+  loadSnapshot: Notifier['snapshot'];
+};
+
+/** Returns false if neither Slack nor the email service reaches the person. */
+export type SendAlert = (to: AccountId, alert: Alert) => Promise<boolean>;
+
+type AffectedRecord = Pick<Notification, 'record' | 'subjectKey'>;
+
+/** An alert, plus the work item that Jira's email is sent through. */
+type AlertWithCarrier = { readonly carrier: Subject; readonly alert: Alert };
+
+const MAX_RECORDS = 10;
+/** Each access check costs REST points, and an unsent message is retried every hour. */
+const MAX_CARRIERS = 3;
+const UNRELATED = 'Jira sends email only about a work item. This one may have nothing to do with the failures.';
+
+export function createAlertFallback({ log, access, jira, loadSnapshot }: AlertFallbackDeps) {
+  /** Tries the routes in `send` first, then falls back to Jira. Returns false if none reaches the reader. */
+  async function sendWithFallback(
+    reader: AccountId,
+    alert: Alert,
+    send: SendAlert,
+    findCarrier: () => Promise<AlertWithCarrier | undefined>,
+  ): Promise<boolean> {
+    if (await send(reader, alert)) return true;
+    try {
+      const carried = await findCarrier();
+      if (carried === undefined) return false;
+      await jira.notify(carried.carrier.id, reader, alertMail(carried.alert));
+      return true;
+    } catch (error) {
+      log.warn('alert-not-sent', describeError(error));
+      return false;
+    }
+  }
+
+  /** Finds a carrier among the work items that the failures concern. */
+  async function findAffectedCarrier(
+    reader: AccountId,
+    alert: Alert,
+    failed: readonly AffectedRecord[],
+  ): Promise<AlertWithCarrier | undefined> {
+    // Rows about a page have no key.
+    const recordsByKey = new Map(
+      failed.flatMap(({ subjectKey, record }) => (subjectKey ? [[subjectKey, record]] : [])),
+    );
+    let checks = 0;
+    for (const record of [...recordsByKey.values()].slice(0, MAX_RECORDS)) {
+      const subject = (await loadSnapshot(record))?.subject;
+      if (subject?.kind !== 'work-item') continue;
+      if ((await access.fetchAccess(subject, reader)) === 'yes') return { carrier: subject, alert };
+      checks += 1;
+      if (checks === MAX_CARRIERS) break;
+    }
+    return undefined;
+  }
+
+  /** Confluence doesn't send email for apps, and the contacts are the last resort, so any work item will do. */
+  async function findAnyCarrier(reader: AccountId, alert: Alert): Promise<AlertWithCarrier | undefined> {
+    const jql = 'updated >= -365d ORDER BY updated DESC';
+    for (const item of (await jira.searchWorkItems({ jql, fields: ['summary'], limit: MAX_CARRIERS })).items) {
+      const carrier = toWorkItemState(item, '').subject;
+      if ((await access.fetchAccess(carrier, reader)) === 'yes')
+        return { carrier, alert: { ...alert, text: `${alert.text}\n${UNRELATED}` } };
+    }
+    return undefined;
+  }
+
+  return { sendWithFallback, findAffectedCarrier, findAnyCarrier };
+}
