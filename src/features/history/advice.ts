@@ -37,20 +37,30 @@ const ROUTE_EXPLANATIONS: Record<DeliveryRoute, string> = {
   both: 'This person gets both Slack and email.',
 };
 
-const isFoundSince = (row: Notification, missingPost?: MissingPost): boolean =>
+/**
+ * Whether a request was emailed because its reader wasn't found in Slack, and they are found now. `missingPost` is set
+ * only for an emailed request that can be sent to Slack.
+ */
+const isNowFoundInSlack = (row: Notification, missingPost?: MissingPost): boolean =>
   missingPost !== undefined && !isAfterSlackFailure(row);
 
 /** Takes the place of a reason that is no longer true. */
 export const pastReasonOf = (row: Notification, missingPost?: MissingPost): { reason: string } | undefined =>
-  isFoundSince(row, missingPost)
+  isNowFoundInSlack(row, missingPost)
     ? { reason: 'Baton couldn’t find this person in Slack then, but it can now.' }
     : undefined;
 
 /** Returns advice for an admin about a notification that wasn't delivered the usual way. */
 export function adviceFor(row: Notification, missingPost?: MissingPost): string | undefined {
   const { progress, route, isCopy } = row;
-  if (!('reason' in progress)) return isCopy ? ROUTE_EXPLANATIONS.both : route && ROUTE_EXPLANATIONS[route];
-  if (isFoundSince(row, missingPost)) return FOUND_ADVICE;
+  if (!('reason' in progress)) {
+    // Nothing went wrong, so only the choice of email may need explaining.
+    if (isCopy) return ROUTE_EXPLANATIONS.both;
+    return route === undefined ? undefined : ROUTE_EXPLANATIONS[route];
+  }
+  if (isNowFoundInSlack(row, missingPost)) return FOUND_ADVICE;
+
+  // An emailed message needs no advice if its post to Slack is unconfirmed, on its way, or there.
   const mayBeInSlack = progress.reason === NOT_SEEN || row.isOwedInSlack || isShownInSlack(row);
   if (progress.status === 'fallen-back' && mayBeInSlack) return undefined;
   return ADVICE[progress.reason] ?? (progress.reason.startsWith('excluded-') ? EXCLUSION_ADVICE : undefined);

@@ -45,15 +45,33 @@ const TYPES: Record<Kind, NotificationFilter['type']> = {
   'state-property': 'change',
 };
 
-export const statusesOf = ({ result }: HistoryFilter): readonly Status[] | undefined =>
-  result && [result === 'failed' ? 'dead' : 'suppressed', 'fallen-back'];
+/** The stored statuses to search for a result. Either result covers some rows that fell back: see `matchesResult`. */
+export function statusesOf({ result }: HistoryFilter): readonly Status[] | undefined {
+  if (result === undefined) return undefined;
+  return [result === 'failed' ? 'dead' : 'suppressed', 'fallen-back'];
+}
 
 /** Returns a predicate for the parts of a filter that no index covers. */
 export const toRowFilter =
   ({ type, product, workspace, result, technical = false }: HistoryFilter, productOf: EngineHistory['productOf']) =>
   (row: Notification): boolean =>
-    (technical || (row.kind !== 'state-property' && row.kind !== 'list') || row.progress.status === 'dead') &&
-    (type === undefined || type === (row.topic === NOT_ASKED ? 'request' : TYPES[row.kind])) &&
-    (result === undefined || row.progress.status !== 'fallen-back' || isBypassed(row) === (result === 'suppressed')) &&
+    (technical || !isTechnical(row) || row.progress.status === 'dead') &&
+    (type === undefined || type === typeOf(row)) &&
+    (result === undefined || matchesResult(row, result)) &&
     (product === undefined || product === productOf(row)) &&
     (workspace === undefined || workspace === row.slack?.team);
+
+const isTechnical = ({ kind }: Notification): boolean => kind === 'state-property' || kind === 'list';
+
+/** A row that records why a person wasn't asked counts as their request. */
+const typeOf = ({ topic, kind }: Notification): NotificationFilter['type'] =>
+  topic === NOT_ASKED ? 'request' : TYPES[kind];
+
+/**
+ * A row that fell back to another route counts as failed, unless a rule kept it out of its channel. All other rows have
+ * been selected by their status already.
+ */
+function matchesResult(row: Notification, result: HistoryFilter['result']): boolean {
+  if (row.progress.status !== 'fallen-back') return true;
+  return result === (isBypassed(row) ? 'suppressed' : 'failed');
+}

@@ -6,7 +6,10 @@ import type { LaterRequests } from './engine';
 /** Each title costs REST points, and a person's page has the whole list. */
 const MAX_FOR_PERSON = 2;
 
-/** Leaves out what the viewer can't open. With `isOneSubject`, the search has already checked that. */
+/**
+ * Lists who will be asked in steps that haven't opened yet. Leaves out the subjects that the viewer can't open. With
+ * `isOneSubject`, the search has already checked that.
+ */
 export async function buildLaterView(
   found: readonly LaterRequests[],
   names: Pick<ViewerNames, 'fetchVisible'>,

@@ -32,7 +32,9 @@ type Deps = Pick<Ports, 'clock' | 'queue' | 'log' | 'correlation'> & {
 
 export type ReplayCheck = {
   readonly row: Notification;
+  /** Why the row can't be resent. Undefined if it can. */
   readonly obstacle: ReplayObstacle | undefined;
+  /** Set for an open request that was emailed and can now be sent to Slack. An `unconfirmed` post may have arrived. */
   readonly missingPost: MissingPost | undefined;
   readonly on?: SubjectKey;
 };
@@ -44,7 +46,7 @@ export type Replay = {
   send(keys: readonly string[], by: AccountId): Promise<number>;
   /** Like `send`, but for open requests and offers that were emailed because they couldn't be posted. */
   sendToSlack(keys: readonly string[], by: AccountId, withUnconfirmed?: boolean): Promise<number>;
-  /** Like `send`, but for a value for searches or a label. It shows the present state, so it is never too late. */
+  /** Like `send`, but for a failed label or search property. It writes the present state, so it is never outdated. */
   rewrite(key: string, by: AccountId): Promise<number>;
 };
 
@@ -58,15 +60,18 @@ const MAX_CONCURRENT = 8;
  */
 export function createReplay({ clock, queue, log, correlation, notifications, loadSnapshot, people }: Deps): Replay {
   async function check(keys: readonly string[]): Promise<readonly ReplayCheck[]> {
-    const snapshotOf = lazilyFor(loadSnapshot);
+    const loadSnapshotOnce = lazilyFor(loadSnapshot);
     return inParallel(MAX_CONCURRENT, await notifications.loadAll([...new Set(keys)]), async (row) => {
-      const snapshot =
-        row.progress.status === 'dead' || isMissingInSlack(row) ? await snapshotOf(row.record) : undefined;
+      const mayBeResent = row.progress.status === 'dead' || isMissingInSlack(row);
+      const snapshot = mayBeResent ? await loadSnapshotOnce(row.record) : undefined;
       const missingPost = missingPostOf(row, snapshot);
+      const obstacle = findReplayObstacle(row, snapshot);
+      // If Slack itself didn't fail, Baton couldn't find the reader there, and a new post helps only if it now can.
+      const canPostNow = missingPost !== undefined && (isAfterSlackFailure(row) || (await isFoundInSlack(row)));
       return {
         row,
-        obstacle: findReplayObstacle(row, snapshot),
-        missingPost: missingPost && (isAfterSlackFailure(row) || (await isFoundInSlack(row))) ? missingPost : undefined,
+        obstacle,
+        missingPost: canPostNow ? missingPost : undefined,
         on: row.webhook?.subject ?? snapshot?.subject,
       };
     });
@@ -83,11 +88,12 @@ export function createReplay({ clock, queue, log, correlation, notifications, lo
   }
 
   async function sendToSlack(keys: readonly string[], by: AccountId, withUnconfirmed?: boolean): Promise<number> {
-    const emailed = (await check(keys)).filter((each) => canSendToSlack(each, withUnconfirmed));
+    const emailed = (await check(keys)).filter((checked) => canSendToSlack(checked, withUnconfirmed));
     return requeue(emailed, markForSlackReplay, by);
   }
 
   async function rewrite(key: string, by: AccountId): Promise<number> {
+    // A row with a claim is being written right now.
     const failed = (await check([key])).filter(({ row }) => isPropertyLate(row) && row.claim === undefined);
     return requeue(failed, markReplayed, by);
   }
@@ -95,15 +101,17 @@ export function createReplay({ clock, queue, log, correlation, notifications, lo
   async function requeue(missed: readonly ReplayCheck[], mark: typeof markReplayed, by: AccountId): Promise<number> {
     const written = await inParallel(MAX_CONCURRENT, missed, ({ row, on }) => {
       const at = clock.now();
-      const isOneOfMany = missed.filter((each) => each.row.recipient === row.recipient).length > MAX_SINGLE_MESSAGES;
+      // A reader who would get many messages at once gets one list instead.
+      const toSameReader = missed.filter((checked) => checked.row.recipient === row.recipient);
+      const isOneOfMany = toSameReader.length > MAX_SINGLE_MESSAGES;
       const marked = { ...mark(row, by, at), isOneOfMany: isOneOfMany || undefined };
       return notifications.replace(marked, [toReplayWrite(marked, on, { at, actor: by, correlation })]);
     });
     const replayed = written.filter((row) => row !== undefined);
     log.info('notifications-replayed', { notifications: replayed.map(({ key }) => key) });
     const messages = replayed.filter(({ kind }) => kind !== 'webhook');
-    if (messages.length < replayed.length)
-      await queue.push('commands', webhooksTask.of({ type: 'webhooks' }), INDEX_LAG_SECONDS);
+    const hasWebhookEvents = messages.length < replayed.length;
+    if (hasWebhookEvents) await queue.push('commands', webhooksTask.of({ type: 'webhooks' }), INDEX_LAG_SECONDS);
     await queue.pushAll(
       'delivery',
       toDeliveryTasks(messages).map((task) => ({ task })),

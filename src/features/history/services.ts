@@ -15,7 +15,10 @@ import { REASONS } from './reasons';
 import { createReplay } from './replay';
 import { createUnconfirmedResolver } from './unconfirmed';
 
-/** Joins the descriptions and trails of all record types. */
+/**
+ * Joins what all record types and engines know about their notifications. A subject's trail lists its records, with
+ * notes on why a person got no message.
+ */
 export async function openEngineHistory(
   services: Services,
   engines: readonly EngineWithTrail[],
@@ -27,13 +30,13 @@ export async function openEngineHistory(
   return {
     async describe(rows) {
       const described = types.flatMap(({ prefix, describe }) => {
-        const own = rows.filter(({ record }) => record.startsWith(prefix));
-        return own.length === 0 ? [] : [describe(own)];
+        const rowsOfType = rows.filter(({ record }) => record.startsWith(prefix));
+        return rowsOfType.length === 0 ? [] : [describe(rowsOfType)];
       });
-      return new Map((await Promise.all(described)).flatMap((each) => [...each]));
+      return new Map((await Promise.all(described)).flatMap((details) => [...details]));
     },
     async loadTrail(subject, person) {
-      const trails = await Promise.all(engines.map((each) => each.loadTrail(services, subject, person)));
+      const trails = await Promise.all(engines.map((engine) => engine.loadTrail(services, subject, person)));
       return { records: trails.flatMap(({ records }) => records), notes: trails.flatMap(({ notes }) => notes) };
     },
     productOf: (row) => byPrefix(types, row.record)?.productOf?.(row) ?? 'jira',
@@ -43,7 +46,7 @@ export async function openEngineHistory(
 /** Creates the calls for the notification history, which covers all record types. */
 export async function openHistoryCalls(services: Services, engines: readonly EngineWithTrail[]) {
   const names = createViewerNames(services);
-  const engine = await openEngineHistory(services, engines);
+  const engineHistory = await openEngineHistory(services, engines);
   const { loadSnapshot } = services.delivery;
   const replay = createReplay({ ...services, loadSnapshot });
   return createHistoryCalls({
@@ -53,15 +56,19 @@ export async function openHistoryCalls(services: Services, engines: readonly Eng
     resolve: createUnconfirmedResolver({ ...services, loadSnapshot, replay }),
     async retryAction(key, by) {
       const row = await services.notifications.load(key);
-      if (row?.kind === 'state-property') return ok((await replay.rewrite(key, by)) > 0 ? 'queued' : 'running');
+      if (row?.kind === 'state-property') {
+        const queued = await replay.rewrite(key, by);
+        return ok(queued > 0 ? 'queued' : 'running');
+      }
       if (row?.kind !== 'effect') return undefined;
-      return (await byPrefix(services.recordTypes, row.record)?.history(services))?.retryAction?.(row, by);
+      const recordHistory = await byPrefix(services.recordTypes, row.record)?.history(services);
+      return recordHistory?.retryAction?.(row, by);
     },
     loadDigestNote: async (account) => digestNote(await createPreferences(services).load(account)),
     fetchSlackTarget: (message) => fetchSlackTarget(services, message),
     listLaterRequests: (search) =>
-      Promise.all(engines.flatMap((each) => each.listLaterRequests?.(services, search) ?? [])),
-    engine,
+      Promise.all(engines.flatMap((engine) => engine.listLaterRequests?.(services, search) ?? [])),
+    engine: engineHistory,
     names,
     words: REASONS,
   });

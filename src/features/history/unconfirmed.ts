@@ -42,15 +42,23 @@ export function createUnconfirmedResolver({
   loadSnapshot,
   replay,
 }: Deps): UnconfirmedResolver {
-  async function send(row: Notification, by: AccountId): Promise<string | undefined> {
-    if (!mayHaveArrived(row)) return (await replay.sendToSlack([row.key], by, true)) > 0 ? undefined : CHANGED;
+  /** For a request that was emailed after Slack didn't confirm its post. */
+  async function repeatPost(row: Notification, by: AccountId): Promise<string | undefined> {
+    const withUnconfirmed = true;
+    const queued = await replay.sendToSlack([row.key], by, withUnconfirmed);
+    return queued > 0 ? undefined : CHANGED;
+  }
+
+  /** For a message that Baton has given up on, although an unconfirmed attempt may have arrived. */
+  async function resend(row: Notification, by: AccountId): Promise<string | undefined> {
     const snapshot = await loadSnapshot(row.record);
     if (snapshot === undefined || snapshot.obsoleteReason(row) !== undefined || snapshot.isStale?.(row)) {
       return 'The message is no longer needed. Select Dismiss instead.';
     }
     const at = clock.now();
     const entry = toReplayWrite(row, snapshot.subject, { at, actor: by, correlation });
-    if ((await notifications.replace(markReplayed(row, by, at), [entry])) === undefined) return CHANGED;
+    const saved = await notifications.replace(markReplayed(row, by, at), [entry]);
+    if (saved === undefined) return CHANGED;
     await queue.push('delivery', { record: row.record, rows: [row.key] });
     return undefined;
   }
@@ -58,8 +66,9 @@ export function createUnconfirmedResolver({
   return async function resolve(key, choice, by) {
     const row = await notifications.load(key);
     if (row === undefined) return CHANGED;
-    if (choice === 'send') return send(row, by);
+    if (choice === 'send') return mayHaveArrived(row) ? resend(row, by) : repeatPost(row, by);
     if (!mayHaveArrived(row) && !isFailedChange(row)) return CHANGED;
-    return (await notifications.replace({ ...row, isDismissed: true })) === undefined ? CHANGED : undefined;
+    const saved = await notifications.replace({ ...row, isDismissed: true });
+    return saved === undefined ? CHANGED : undefined;
   };
 }

@@ -8,34 +8,38 @@ import { isSlackFailure } from '../../messaging/core/replay';
 import type { NotificationDetails } from '../../messaging/delivery/describe';
 import type { NoticeView, NotificationView } from './contract';
 
+/**
+ * Puts a stored notification into words: where it went, its status, and why it didn't go the usual way. A row has
+ * "fallen back" if another route replaced its first, such as an email instead of a Slack message.
+ */
+
 export type ReasonTexts = { reason(code: string): string };
 
 /** The delivery state of a request to one person. */
 export function toNoticeView(row: Notification, words: ReasonTexts): NoticeView {
   const surface = isNotifiedInChannel(row) ? 'slack-channel' : personalSurface(row);
-  const why = row.isAccessUnknown
-    ? 'Baton couldn’t confirm their access.'
-    : 'They had no access when Baton last checked.';
-  const hidden = row.hidden && row.asks ? why : undefined;
-  return {
-    surface,
-    status: statusOf(row),
-    reason:
-      [isEmailedInOutage(row) ? 'Slack was down.' : reasonOf(row, words), listNote(row), hidden]
-        .filter(Boolean)
-        .join(' ') || undefined,
-  };
+  const reason = isEmailedInOutage(row) ? 'Slack was down.' : reasonOf(row, words);
+  return { surface, status: statusOf(row), reason: joinSentences([reason, listNote(row), accessNote(row)]) };
 }
+
+/** Says why an open request hides its subject from its reader. */
+function accessNote({ hidden, asks, isAccessUnknown }: Notification): string | undefined {
+  if (!hidden || !asks) return undefined;
+  return isAccessUnknown ? 'Baton couldn’t confirm their access.' : 'They had no access when Baton last checked.';
+}
+
+const joinSentences = (sentences: readonly (string | undefined)[]): string | undefined =>
+  sentences.filter(Boolean).join(' ') || undefined;
 
 /** A row of the notification history. */
 export function toNotificationView(
   row: Notification,
   words: ReasonTexts,
-  about: NotificationDetails = {},
+  details: NotificationDetails = {},
 ): NotificationView {
-  const { subject = row.subjectKey, definitionName, topic, label } = about;
+  const { subject = row.subjectKey, definitionName, topic, label } = details;
   const way = isMention(row) ? 'as a mention' : 'by email';
-  const ownReason = isEmailedInOutage(row) ? `Sent ${way} because Slack was down.` : reasonOf(row, words);
+  const deliveryReason = isEmailedInOutage(row) ? `Sent ${way} because Slack was down.` : reasonOf(row, words);
   return {
     key: row.key,
     createdAt: row.createdAt,
@@ -46,9 +50,9 @@ export function toNotificationView(
     surface: surfaceOf(row),
     status: statusOf(row),
     reason:
-      about.reason === undefined
-        ? [withSlackNote(row, ownReason), listNote(row)].filter(Boolean).join(' ') || undefined
-        : words.reason(about.reason),
+      details.reason === undefined
+        ? joinSentences([withSlackNote(row, deliveryReason), listNote(row)])
+        : words.reason(details.reason),
     isBypassed: isBypassed(row) || undefined,
     isMention: isMention(row) || undefined,
     isDismissed: row.isDismissed,
@@ -67,21 +71,32 @@ export function withExplanation(
   { progress, explanation, slackExplanation }: Notification,
   text: string | undefined,
 ): string | undefined {
-  const fallback = progress.status === 'fallen-back' ? progress.reason : 'fallback' in progress && progress.fallback;
-  const quotes = [
-    progress.status === 'dead' && quoteRefusal({ reason: progress.reason, explanation }),
-    fallback && isSlackCode(fallback) && quoteRefusal({ reason: fallback, explanation: slackExplanation }),
-  ];
-  return text && [text, ...quotes].filter(Boolean).join(' ');
+  if (!text) return text;
+  const lastError = progress.status === 'dead' ? quoteRefusal({ reason: progress.reason, explanation }) : undefined;
+  const firstReason = firstRouteFailureOf(progress);
+  const slackError =
+    firstReason && isSlackCode(firstReason)
+      ? quoteRefusal({ reason: firstReason, explanation: slackExplanation })
+      : undefined;
+  return joinSentences([text, lastError, slackError]);
 }
 
+function firstRouteFailureOf(progress: Notification['progress']): string | undefined {
+  if (progress.status === 'fallen-back') return progress.reason;
+  return 'fallback' in progress ? progress.fallback : undefined;
+}
+
+/** Whether a rule, and not a failure of Slack, kept a request out of its channel. */
 export const isBypassed = ({ kind, progress }: Notification): boolean =>
   kind === 'channel-request' &&
   progress.status === 'fallen-back' &&
   !isSlackFailure(progress.reason) &&
   !OUTAGE_REASONS.includes(progress.reason);
 
-/** Confluence sends no email for apps, so a message that it refused was a mention. */
+/**
+ * Whether a mention in a page comment took the place of an email. A failed message doesn't record that, but Confluence
+ * sends no email for apps, so one that it refused was a mention.
+ */
 const isMention = ({ sent, recipient, progress }: Notification): boolean =>
   sent?.isMention ??
   (recipient !== undefined && progress.status === 'dead' && progress.reason.startsWith('confluence-'));
@@ -145,15 +160,21 @@ const isEmailedInOutage = ({ progress, slack }: Notification): boolean =>
 
 function reasonOf(row: Notification, words: ReasonTexts): string | undefined {
   const { progress, directly, waitsFor, mailRefused, unanswered, recipient } = row;
+  // Slack's error codes need other words for a direct message than for a channel.
   const explain = (code: string): string => words.reason(recipient === undefined ? code : asDirect(code));
   if (progress.status === 'dead' && isShownInSlack(row)) {
     return `The message was sent, but couldn’t be updated. ${explain(progress.reason)}`;
   }
-  const ending = 'reason' in progress ? explain(progress.reason) : '';
-  if (mailRefused !== undefined && unanswered) return `${UNCONFIRMED_EMAIL} ${ending}`.trim();
-  if (ending !== '') return ending;
+  const finalReason = 'reason' in progress ? explain(progress.reason) : '';
+  const isEmailUnconfirmed = mailRefused !== undefined && unanswered;
+  if (isEmailUnconfirmed) return `${UNCONFIRMED_EMAIL} ${finalReason}`.trim();
+  if (finalReason !== '') return finalReason;
+
+  // A pending row says why its first route failed, and what it waits for.
   const delays = progress.status === 'pending' ? [progress.fallback ?? [], waitsFor ?? []].flat() : [];
   if (delays.length > 0) return delays.map(explain).join(' ');
+
+  // What remains are messages that took another route than usual.
   if (mailRefused !== undefined)
     return `This person usually gets email, which didn’t work. ${words.reason(mailRefused)}`;
   return directly === undefined ? undefined : `Told directly instead of in the channel. ${words.reason(directly)}`;
