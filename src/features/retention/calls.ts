@@ -12,23 +12,27 @@ const { min, max } = RETENTION_DAYS;
 const retentionInput = z.object({ days: z.int().check(z.gte(min), z.lte(max)) });
 
 export function createRetentionCalls(host: Host) {
-  const toView = async ({ days, startsAt }: { days: number; startsAt: number }): Promise<Answer<RetentionView>> =>
-    answered(startsAt > host.clock.now() ? { days, startsAt, hasBacklog: await hasBacklog(host, startsAt) } : { days });
+  async function buildView({ days, startsAt }: { days: number; startsAt: number }): Promise<Answer<RetentionView>> {
+    const isInGracePeriod = startsAt > host.clock.now();
+    if (!isInGracePeriod) return answered({ days });
+    return answered({ days, startsAt, hasBacklog: await hasBacklog(host, startsAt) });
+  }
 
   return {
     'retention/get': call({
       access: 'admin',
-      run: async () => toView((await loadPolicy(host)).data),
+      run: async () => buildView((await loadPolicy(host)).data),
     }),
     'retention/save': call({
       access: 'admin',
       input: retentionInput,
       ifInvalid: refused(`Enter a whole number from ${min} to ${max}.`, 'days'),
-      run: async ({ days }, { accountId }) => toView(await savePolicy(host, days, accountId)),
+      run: async ({ days }, { accountId }) => buildView(await savePolicy(host, days, accountId)),
     }),
   };
 }
 
+/** The retention period's part in the file that exports and imports a site's settings. */
 export const retentionSection = (calls: ReturnType<typeof createRetentionCalls>): Section =>
   settingSection({
     kind: 'retention',

@@ -32,10 +32,11 @@ export const loadPolicy = policy.load;
  * sends messages before its first daily job.
  */
 export async function hasBacklog({ store }: Pick<ChangeLogPorts, 'store'>, startsAt: Instant): Promise<boolean> {
-  const range = { from: 0, to: startsAt - GRACE_MS - 2 * DAY_MS };
+  const policyCreatedAt = startsAt - GRACE_MS;
+  const range = { from: 0, to: policyCreatedAt - 2 * DAY_MS };
   const { rows, cursor } = await store.query({ entity: 'notification', index: 'by-time', range, limit: 1 });
   return rows.length > 0 || cursor !== undefined;
 }
 
 export const savePolicy = (ports: ChangeLogPorts, days: number, by: AccountId) =>
-  policy.update(ports, by, (present) => ({ ...present, days }));
+  policy.update(ports, by, (current) => ({ ...current, days }));

@@ -8,7 +8,7 @@ import { lazilyFor } from '../../base/shared/lazily';
 import { readOrThrow } from '../../base/shared/parse';
 import { NEVER } from '../../base/time/instant';
 import { byPrefix } from '../../messaging/bridge/engine';
-import { isInOutbox } from '../../messaging/core/model';
+import { isInOutbox, type Notification } from '../../messaging/core/model';
 import { nextDueAt } from '../../messaging/core/next-action';
 import { WHEN_CONNECTED } from '../../messaging/core/progress';
 import { toEvidenceWrite } from '../../messaging/delivery/history/evidence';
@@ -45,17 +45,11 @@ export function createRetention(
       yield* page;
   }
 
-  /**
-   * Returns the start of a row's retention period. A pending update for a disconnected workspace doesn't prevent the
-   * row from being deleted.
-   */
+  /** A row's retention period starts when its record closes. Returns `NEVER` for a row that must be kept. */
   async function loadRetentionStart(key: string, value: unknown, loadClosedAt: CloseTimeLookup): Promise<Instant> {
     try {
       const row = notifications.parse(key, value);
-      // Some lines of a list never close, so its rows decide how long it is kept.
-      const asks = row.asks && row.kind !== 'list';
-      const isInUse = asks || isInOutbox(row) || (nextDueAt(row) ?? NEVER) < WHEN_CONNECTED;
-      return isInUse ? NEVER : await loadClosedAt(row.record);
+      return isInUse(row) ? NEVER : await loadClosedAt(row.record);
     } catch (error) {
       if (!(error instanceof UnreadableError)) throw error;
       log.error('notification-kept', { notification: key, ...describeError(error) });
@@ -68,7 +62,7 @@ export function createRetention(
     const cutoff = clock.now() - days * DAY_MS;
     if (clock.now() < startsAt || from > cutoff) return;
     await runChainStep(ports, { kind: 'retention', queuedAt }, async () => {
-      const next = await step(from, cutoff);
+      const next = await deleteBatch(from, cutoff);
       if (next === undefined) return undefined;
       return {
         task: (at) => retentionTask.of({ type: 'retention', from: next, queuedAt: at }),
@@ -78,17 +72,17 @@ export function createRetention(
   }
 
   /** Returns where the next step begins, if any rows are left. */
-  async function step(from: Instant, cutoff: Instant): Promise<Instant | undefined> {
-    const until = clock.now() + STEP.ms;
+  async function deleteBatch(from: Instant, cutoff: Instant): Promise<Instant | undefined> {
+    const deadline = clock.now() + STEP.ms;
     const loadClosedAt = lazilyFor(closedAt);
-    let seen = 0;
+    let rowsRead = 0;
     for await (const { key, value } of listCreatedBetween(from, cutoff)) {
       const { createdAt } = readOrThrow(indexed, value, 'stored notification');
-      const isLimitReached = seen >= STEP.rows || clock.now() >= until;
+      const isLimitReached = rowsRead >= STEP.rows || clock.now() >= deadline;
       // Forge's cursors must not be stored, so the next step resumes from a timestamp. That timestamp must be later
       // than `from`, or the step would make no progress.
       if (isLimitReached && createdAt > from) return createdAt;
-      seen += 1;
+      rowsRead += 1;
       if ((await loadRetentionStart(key, value, loadClosedAt)) <= cutoff) await remove(key, value);
     }
     return undefined;
@@ -105,6 +99,14 @@ export function createRetention(
   }
 
   return { run };
+}
+
+function isInUse(row: Notification): boolean {
+  // An open request is kept. A list doesn't count as one, because some of its lines never close.
+  if (row.asks && row.kind !== 'list') return true;
+  if (isInOutbox(row)) return true;
+  // So is a row with a delivery or update ahead, unless that waits for Slack to be connected again.
+  return (nextDueAt(row) ?? NEVER) < WHEN_CONNECTED;
 }
 
 /** Returns `NEVER` for a record of an unknown type, so that its notifications are kept. */
