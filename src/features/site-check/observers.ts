@@ -12,8 +12,11 @@ import { asRecord } from '../../base/shared/parse';
 import type { ProductListener } from '../module';
 import { hasEdits, hasRun } from './core/results';
 
+/** Notes how the platform behaves during real work, as evidence for the site check. */
+
 type Deps = ObservationDeps & { clock: Clock };
 
+/** After one event, no others are recorded for this long, so that a burst causes one write. */
 const QUIET_MS = 15 * MINUTE_MS;
 const MAX_MEMBERS = 30;
 
@@ -32,24 +35,30 @@ export const observeEvents =
     };
   };
 
-const namesIn = (value: unknown): string[] =>
+/** The names of the members that have a value. Only plain words pass, because they go into the report for support. */
+const memberNamesOf = (value: unknown): string[] =>
   Object.entries(asRecord(value)).flatMap(([name, member]) => (/^[a-z]{1,40}$/i.test(name) && member ? [name] : []));
 
-/** Records which payload fields the workflow rule receives. */
+/**
+ * Records which payload fields the workflow rule receives: once an hour, or as soon as `modifiedFields` comes or goes.
+ */
 export function observeTransition(deps: Deps, payload: unknown): Promise<void> {
-  const inner = namesIn(asRecord(payload).transition).map((name) => `transition.${name}`);
-  const seen = { at: deps.clock.now(), members: [...namesIn(payload), ...inner].slice(0, MAX_MEMBERS).sort() };
+  const transitionMembers = memberNamesOf(asRecord(payload).transition).map((name) => `transition.${name}`);
+  const observation = {
+    at: deps.clock.now(),
+    members: [...memberNamesOf(payload), ...transitionMembers].slice(0, MAX_MEMBERS).sort(),
+  };
   return observeIf(
     deps,
     'transition',
-    seen,
-    (last) => seen.at - last.at >= HOUR_MS || hasEdits(last) !== hasEdits(seen),
+    observation,
+    (last) => observation.at - last.at >= HOUR_MS || hasEdits(last) !== hasEdits(observation),
   );
 }
 
 /** A duplicate or late task doesn't replace the result of a newer one. */
 export function observeTask(deps: Deps, queuedAt: Instant): Promise<void> {
   const at = deps.clock.now();
-  const seen = { at, ms: at - queuedAt };
-  return observeIf(deps, 'task', seen, (last) => !hasRun(queuedAt, last));
+  const observation = { at, ms: at - queuedAt };
+  return observeIf(deps, 'task', observation, (last) => !hasRun(queuedAt, last));
 }

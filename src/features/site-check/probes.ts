@@ -11,37 +11,46 @@ import type { CheckResult, SiteFault } from './state';
 
 export type ProbeDeps = Pick<Services, 'jira' | 'confluence' | 'store' | 'clock'>;
 
-/** Without an admin, checks Baton's own account, which can detect a refusal but not a withheld email address. */
+/**
+ * Tests that Baton can look up users, groups, roles, and email addresses. Without an admin, it looks up its own
+ * account, which can detect a refusal but not a withheld address.
+ */
 export async function probePeople({ jira, clock }: ProbeDeps, admin: AccountId | undefined): Promise<CheckResult> {
   const fail = (fault: SiteFault): CheckResult => failed(fault, clock.now());
   if (!(await jira.mayBrowseUsers())) return fail('users-hidden');
   const account = admin ?? (await jira.fetchOwnAccount());
-  const [profiles, groups, roles, emails] = await Promise.all([
+  const [profiles, mayReadGroups, mayReadRoles, emails] = await Promise.all([
     jira.fetchProfiles([account]),
     jira.mayReadGroups(),
     jira.mayReadRoles(),
     jira.fetchEmails([account]),
   ]);
   if (profiles.length === 0) return fail('users-hidden');
-  if (groups === false) return fail('groups-hidden');
-  if (roles === false) return fail('roles-hidden');
+  if (mayReadGroups === false) return fail('groups-hidden');
+  if (mayReadRoles === false) return fail('roles-hidden');
   if (emails === undefined) return fail('addresses-refused');
   if (admin !== undefined && !emails.has(admin)) return fail('address-missing');
-  return groups && roles ? works(clock.now()) : notChecked('no-space');
+  // Undefined means that the site has no group or space to test with.
+  return mayReadGroups && mayReadRoles ? works(clock.now()) : notChecked('no-space');
 }
 
 const NAMED_FIELDS = ['issuetype', 'status', 'priority'];
 const named = z.object({ id: z.string(), name: z.string() });
 
-/** Reads one work item as the app and as the current person. Baton asks for the same language both times. */
+/**
+ * Tests that Jira, which translates names, gives Baton the same ones as a person. It reads one work item as the app and
+ * as the current person, and asks for the same language both times.
+ */
 export async function probeNames({ jira, clock }: ProbeDeps): Promise<CheckResult> {
   // Jira refuses a search without a condition.
   const search = { jql: 'created >= -10000d ORDER BY updated DESC', fields: NAMED_FIELDS, limit: 1 };
-  const [own] = (await jira.searchWorkItems(search)).items;
-  const [theirs] = own === undefined ? [] : await jira.fetchWorkItemsAsUser([own.id], NAMED_FIELDS);
+  const [appItem] = (await jira.searchWorkItems(search)).items;
+  const [userItem] = appItem === undefined ? [] : await jira.fetchWorkItemsAsUser([appItem.id], NAMED_FIELDS);
   const matches = NAMED_FIELDS.flatMap((field) => {
-    const [a, b] = [own, theirs].map((item) => named.safeParse(item?.fields[field]).data);
-    return a !== undefined && a.id === b?.id ? [a.name === b.name] : [];
+    const forApp = named.safeParse(appItem?.fields[field]).data;
+    const forUser = named.safeParse(userItem?.fields[field]).data;
+    const isSameValue = forApp !== undefined && forApp.id === forUser?.id;
+    return isSameValue ? [forApp.name === forUser.name] : [];
   });
   if (matches.length === 0) return notChecked('no-work-item');
   return matches.includes(false) ? failed('names-differ', clock.now()) : works(clock.now());
@@ -62,20 +71,22 @@ export async function probePageAccess(
     return undefined;
   }
 
-  const plain = await findOpenablePage(pages.filter(({ isInFolder }) => !isInFolder));
+  const outsideFolder = await findOpenablePage(pages.filter(({ isInFolder }) => !isInFolder));
   const inFolder = await findOpenablePage(pages.filter(({ isInFolder }) => isInFolder));
-  const ids = [plain, inFolder].filter((id) => id !== undefined);
+  const ids = [outsideFolder, inFolder].filter((id) => id !== undefined);
   if (ids.length === 0) return notChecked('no-page');
 
+  // The admin can open these pages, so each answer should be true. Undefined means that Confluence refused to say.
   const answers = await Promise.all(ids.map((id) => confluence.mayRead(id, admin)));
   if (answers[0] === undefined) return failed('checks-refused', clock.now());
   if (answers.includes(false)) return failed('checks-wrong', clock.now());
-  const restrictions = inFolder === undefined ? [] : await confluence.fetchViewRestrictions(inFolder).catch(ifRefused);
+  const restrictions =
+    inFolder === undefined ? [] : await confluence.fetchViewRestrictions(inFolder).catch(ignoreRefusal);
   if (answers.includes(undefined) || restrictions === undefined) return failed('folders-hidden', clock.now());
   return { status: 'works', at: clock.now(), isBelowFolder: inFolder !== undefined };
 }
 
-function ifRefused(error: unknown): undefined {
+function ignoreRefusal(error: unknown): undefined {
   if (error instanceof PermanentError) return undefined;
   throw error;
 }

@@ -36,6 +36,7 @@ export async function validateExamples(services: Services, from: number): Promis
   });
 }
 
+/** Starts with the batch at index `from`. Returns `continued` if it has queued a task for the remaining batches. */
 async function validateFrom(services: Services, from: number): Promise<CheckResult | 'continued'> {
   const { clock, log, queue } = services;
   const startedAt = clock.now();
@@ -44,9 +45,9 @@ async function validateFrom(services: Services, from: number): Promise<CheckResu
   const client = services.plainClientOf(usable[0]);
   const batches = await buildBatches(services);
 
-  let next = from;
+  let nextBatch = from;
   async function queueContinuation(seconds: number): Promise<'continued'> {
-    await queue.push('commands', validationTask.of({ type: 'validate-blocks', from: next }), seconds);
+    await queue.push('commands', validationTask.of({ type: 'validate-blocks', from: nextBatch }), seconds);
     return 'continued';
   }
 
@@ -55,21 +56,21 @@ async function validateFrom(services: Services, from: number): Promise<CheckResu
       if (clock.now() - startedAt > START_WINDOW_MS) return queueContinuation(0);
       const detail = await findFirstFault(client, batch);
       if (detail !== undefined) return { status: 'failed', fault: 'blocks-refused', at: clock.now(), detail };
-      next += 1;
+      nextBatch += 1;
     }
   } catch (error) {
     if (isRateLimit(error)) return queueContinuation(taskDelaySeconds(error, 1));
     log.warn('site-check-unfinished', { probe: 'slack-messages', ...describeError(error) });
     return notChecked('no-slack-answer');
   }
-  // A click that opens a form has no time to record that Slack accepts forms again.
+  // Clears any refusal of forms from Health. A click that opens a form has no time to do that itself.
   for (const { team } of usable) await createOutages(services, 'slack').noteAccepted({ team, surface: 'form' });
   return works(clock.now());
 }
 
 async function buildBatches(services: Services): Promise<readonly (readonly SlackExample[])[]> {
   const all: readonly SlackExample[] = [
-    ...(await gather(services.modules, (each) => each.slackExamples?.(services))),
+    ...(await gather(services.modules, (module) => module.slackExamples?.(services))),
     { name: 'Welcome to Baton', view: renderHome({ linked: false }) },
     ...[
       awayForm(),
@@ -80,13 +81,14 @@ async function buildBatches(services: Services): Promise<readonly (readonly Slac
       textView('Notice', 'Example'),
     ].map((view) => ({ name: view.title.text, view })),
   ];
-  const messages = all.filter((each) => 'blocks' in each);
-  return [...inChunks(MESSAGES_PER_CALL, messages), ...all.filter((each) => 'view' in each).map((each) => [each])];
+  const messages = all.filter((example) => 'blocks' in example);
+  const views = all.filter((example) => 'view' in example);
+  return [...inChunks(MESSAGES_PER_CALL, messages), ...views.map((view) => [view])];
 }
 
 /** If Slack refuses several messages together, asks about each one. */
 async function findFirstFault(client: SlackClient, batch: readonly SlackExample[]): Promise<string | undefined> {
-  const blocks = batch.flatMap((each) => ('blocks' in each ? each.blocks : []));
+  const blocks = batch.flatMap((example) => ('blocks' in example ? example.blocks : []));
   if (batch.length > 1 && (await validateContent(client, { blocks })) === undefined) return undefined;
   for (const { name, ...content } of batch) {
     const fault = await validateContent(client, content);

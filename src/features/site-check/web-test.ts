@@ -6,7 +6,7 @@ import { createPages, type PageAnswer } from '../../base/shared/html-page';
 import type { Services } from '../module';
 import type { WebTestView } from './contract';
 import { failed, works } from './core/results';
-import { type CheckResult, checkState } from './state';
+import { type CheckResult, checkState, type SiteFault } from './state';
 import { WEB_TEST_PARAMETER } from './web-test-address';
 
 export type WebTestDeps = Pick<Services, 'store' | 'clock' | 'ids' | 'correlation' | 'webTriggerUrl'>;
@@ -87,10 +87,14 @@ export function createWebTest(deps: WebTestDeps) {
       const token = await verifyToken(request);
       if (token === undefined) return plainTextAnswer(404, `This test call has expired. ${BACK} for a new one.`);
       if (request.method !== 'POST') return plainTextAnswer(405, 'Run the whole command in a terminal.');
-      const hasToken = request.headers.authorization?.[0] === `Bearer ${token}`;
-      const fault = hasToken ? request.body !== RAW_BODY && 'body-changed' : 'authorization-dropped';
+      const fault = findCallFault(request, token);
       await save('api', fault ? failed(fault, clock.now()) : works(clock.now()));
       return plainTextAnswer(200, `${fault ? 'The call didn’t arrive as it was sent.' : 'The API works.'} ${BACK}.`);
     },
   };
+}
+
+function findCallFault({ headers, body }: TestRequest, token: string): SiteFault | undefined {
+  if (headers.authorization?.[0] !== `Bearer ${token}`) return 'authorization-dropped';
+  return body === RAW_BODY ? undefined : 'body-changed';
 }

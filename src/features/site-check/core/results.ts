@@ -4,6 +4,11 @@ import { HOUR_MS, MINUTE_MS } from '../../../base/shared/durations';
 import type { SiteCheckId } from '../contract';
 import type { CheckedProduct, CheckResult, Gap, SiteFault, StoredSiteCheck } from '../state';
 
+/**
+ * Works out the result of each site check. Some were stored by a test. The others follow from observations, which Baton
+ * notes during real work, such as when the last event came from Jira.
+ */
+
 export type SiteFacts = {
   readonly now: Instant;
   readonly state: StoredSiteCheck;
@@ -20,6 +25,37 @@ const MAX_TASK_DELAY_MS = 2 * MINUTE_MS;
 /** Long enough for two missed daily runs. The daily run is itself a task, so it can't report lost tasks. */
 const OVERDUE_MS = 49 * HOUR_MS;
 
+export function resultsOf(facts: SiteFacts): Record<SiteCheckId, CheckResult> {
+  const { state, observed, routerRun, hasSlack } = facts;
+  const { results } = state;
+  const ifConfluenceConnected = (result: CheckResult) =>
+    state.hasConfluence === false ? notChecked('no-confluence') : result;
+  const ifSlackConnected = (result: CheckResult) => (hasSlack ? result : notChecked('no-slack'));
+  const slackEvent = observed['slack-event'];
+  const needsAdmin = notChecked(state.checkedAt === undefined ? 'not-run' : 'needs-admin');
+  return {
+    people: results.people ?? notChecked('not-run'),
+    names: results.names ?? needsAdmin,
+    'page-access': ifConfluenceConnected(results['page-access'] ?? needsAdmin),
+    'transition-edits': transitionResult(observed.transition),
+    'jira-events': eventsResult('jira', facts),
+    'confluence-events': ifConfluenceConnected(eventsResult('confluence', facts)),
+    index: results.index ?? notChecked('not-run'),
+    tasks: tasksResult(facts),
+    'optional-calls': optionalCallsResult(facts),
+    router: timingResult(routerRun, observed['late-router'], 'router-slow', 'no-routing'),
+    slack: ifSlackConnected(
+      timingResult(observed['slack-click'], observed['late-slack-answer'], 'slack-slow', 'no-click'),
+    ),
+    'slack-messages': ifSlackConnected(
+      results['slack-messages'] ?? notChecked(state.validatingSince ? 'task-waiting' : 'not-run'),
+    ),
+    'slack-events': ifSlackConnected(slackEvent ? works(slackEvent.at) : notChecked('no-slack-event')),
+    links: results.links ?? notChecked('no-test-link'),
+    api: results.api ?? notChecked('no-test-call'),
+  };
+}
+
 export const works = (at: Instant, ms?: number): CheckResult => ({ status: 'works', at, ms });
 export const failed = (fault: SiteFault, at: Instant, ms?: number): CheckResult => ({
   status: 'failed',
@@ -29,26 +65,30 @@ export const failed = (fault: SiteFault, at: Instant, ms?: number): CheckResult 
 });
 export const notChecked = (gap: Gap): CheckResult => ({ status: 'not-checked', gap });
 
-/** True if no observed event could have reported a change made at this time. */
+/**
+ * Whether no event can have reported a change made at this time. After it observes an event, Baton records no others
+ * until `quietUntil`, so a change up to then counts as reported.
+ */
 export const isUnreported = (changedAt: Instant, last: Observation | undefined): boolean =>
   last === undefined || changedAt > (last.quietUntil ?? last.at);
 
-/** Whether the task that was queued at this time, or a later one, has run. */
+/** Whether the test task that was queued at this time, or a later one, has run. `ms` is its time in the queue. */
 export const hasRun = (queuedAt: Instant, task: Observation | undefined): boolean =>
   task !== undefined && task.at - (task.ms ?? 0) >= queuedAt;
 
-const waitingSince = ({ state: { taskQueuedAt }, observed }: SiteFacts): Instant | undefined =>
+const taskWaitingSince = ({ state: { taskQueuedAt }, observed }: SiteFacts): Instant | undefined =>
   taskQueuedAt === undefined || hasRun(taskQueuedAt, observed.task) ? undefined : taskQueuedAt;
 
 const mayStillReport = (since: Instant | undefined, now: Instant): boolean =>
   since !== undefined && now - since <= MAX_TASK_DELAY_MS;
 
 export const isRunning = (facts: SiteFacts): boolean =>
-  [waitingSince(facts), facts.state.validatingSince].some((since) => mayStillReport(since, facts.now));
+  [taskWaitingSince(facts), facts.state.validatingSince].some((since) => mayStillReport(since, facts.now));
 
 function tasksResult(facts: SiteFacts): CheckResult {
   const { now, state, observed } = facts;
-  const [since, { task }] = [waitingSince(facts), observed];
+  const { task } = observed;
+  const since = taskWaitingSince(facts);
   if (since !== undefined) return mayStillReport(since, now) ? notChecked('task-waiting') : failed('tasks-lost', since);
   if (state.checkedAt !== undefined && now - state.checkedAt > OVERDUE_MS)
     return failed('daily-check-missing', state.checkedAt);
@@ -57,12 +97,14 @@ function tasksResult(facts: SiteFacts): CheckResult {
 }
 
 function eventsResult(product: CheckedProduct, { now, state, observed }: SiteFacts): CheckResult {
-  const [last, changedAt] = [observed[`${product}-event`], state.unreportedAt[product]];
+  const last = observed[`${product}-event`];
+  const changedAt = state.unreportedAt[product];
   if (changedAt !== undefined && isUnreported(changedAt, last) && now - changedAt > MAX_EVENT_DELAY_MS)
     return failed(`${product}-events-missing`, changedAt);
   return last === undefined ? notChecked(`no-${product}-event`) : works(last.at);
 }
 
+/** Whether Jira passed the edits on a transition's screen to Baton's workflow rule. */
 export const hasEdits = ({ members = [] }: Observation): boolean =>
   members.some((name) => name.endsWith('modifiedFields'));
 
@@ -84,32 +126,4 @@ function optionalCallsResult(facts: SiteFacts): CheckResult {
   const starts = lastingRefusals(facts).map(({ since }) => since);
   if (starts.length > 0) return failed('calls-refused', Math.min(...starts));
   return facts.state.checkedAt === undefined ? notChecked('not-run') : works(facts.state.checkedAt);
-}
-
-export function resultsOf(facts: SiteFacts): Record<SiteCheckId, CheckResult> {
-  const { state, observed, routerRun, hasSlack } = facts;
-  const { results } = state;
-  const inConfluence = (result: CheckResult) => (state.hasConfluence === false ? notChecked('no-confluence') : result);
-  const inSlack = (result: CheckResult) => (hasSlack ? result : notChecked('no-slack'));
-  const slackEvent = observed['slack-event'];
-  const needsAdmin = notChecked(state.checkedAt === undefined ? 'not-run' : 'needs-admin');
-  return {
-    people: results.people ?? notChecked('not-run'),
-    names: results.names ?? needsAdmin,
-    'page-access': inConfluence(results['page-access'] ?? needsAdmin),
-    'transition-edits': transitionResult(observed.transition),
-    'jira-events': eventsResult('jira', facts),
-    'confluence-events': inConfluence(eventsResult('confluence', facts)),
-    index: results.index ?? notChecked('not-run'),
-    tasks: tasksResult(facts),
-    'optional-calls': optionalCallsResult(facts),
-    router: timingResult(routerRun, observed['late-router'], 'router-slow', 'no-routing'),
-    slack: inSlack(timingResult(observed['slack-click'], observed['late-slack-answer'], 'slack-slow', 'no-click')),
-    'slack-messages': inSlack(
-      results['slack-messages'] ?? notChecked(state.validatingSince ? 'task-waiting' : 'not-run'),
-    ),
-    'slack-events': inSlack(slackEvent ? works(slackEvent.at) : notChecked('no-slack-event')),
-    links: results.links ?? notChecked('no-test-link'),
-    api: results.api ?? notChecked('no-test-call'),
-  };
 }

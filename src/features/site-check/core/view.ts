@@ -5,6 +5,7 @@ import { isRunning, lastingRefusals, resultsOf, type SiteFacts } from './results
 import { FAULTS, GAPS, TITLES } from './words';
 
 const ORDER: readonly CheckResult['status'][] = ['failed', 'not-checked', 'works'];
+/** These checks watch real traffic instead of running a test, so they show when it was last seen. */
 const PASSIVE: readonly SiteCheckId[] = [
   'transition-edits',
   'jira-events',
@@ -49,15 +50,15 @@ export const toView = (facts: SiteFacts): SiteCheckView => ({
 });
 
 const timeOf = (at: number): string => new Date(at).toISOString();
-const measured = ({ at, ms }: { at: number; ms?: number }): string =>
+const formatMeasurement = ({ at, ms }: { at: number; ms?: number }): string =>
   ms === undefined ? timeOf(at) : `${timeOf(at)}, ${ms} ms`;
 
 function describe(result: CheckResult): string {
   switch (result.status) {
     case 'works':
-      return `works (${measured(result)}${result.isBelowFolder ? ', also in a folder' : ''})`;
+      return `works (${formatMeasurement(result)}${result.isBelowFolder ? ', also in a folder' : ''})`;
     case 'failed':
-      return `FAILED (${result.fault}, ${measured(result)})`;
+      return `FAILED (${result.fault}, ${formatMeasurement(result)})`;
     case 'not-checked':
       return `not checked (${result.gap})`;
   }
@@ -72,8 +73,8 @@ export function toReport(facts: SiteFacts): string {
     `Last run: ${state.checkedAt === undefined ? 'never' : timeOf(state.checkedAt)}`,
     ...sortedResults(facts).map(([id, result]) => `${TITLES[id]}: ${describe(result)}`),
     ...(transition ? [`Members of the last transition: ${transition.members?.join(', ')}`] : []),
-    ...(lateAnswer ? [`Last late answer to Slack: ${measured(lateAnswer)}`] : []),
-    ...(lateRouter ? [`Last late routing run: ${measured(lateRouter)}`] : []),
+    ...(lateAnswer ? [`Last late answer to Slack: ${formatMeasurement(lateAnswer)}`] : []),
+    ...(lateRouter ? [`Last late routing run: ${formatMeasurement(lateRouter)}`] : []),
     ...facts.refused.map(
       ({ call, code, since, at }) => `Refused: ${call} (${code}, ${timeOf(since)} to ${timeOf(at)})`,
     ),
