@@ -6,6 +6,11 @@ import type { ListLimits } from '../base/shared/size';
 import { throwIfOversized } from '../base/shared/size';
 import type { Viewer } from '../site/subjects/viewer';
 
+/**
+ * A call is a function that Baton's pages invoke through a Forge resolver. Its declaration says who may make it and
+ * what it takes, so that both are checked before it runs.
+ */
+
 /** The caller's identity, as the platform reports it, for each access level. */
 type Callers = {
   /** Anyone who is signed in, on the user resolver: the panel, the byline, "My work" and a space's settings. */
@@ -75,10 +80,10 @@ export function toResolvers(groups: readonly CallTable[], isAdmin: () => Promise
     async (caller, payload) =>
       (await isAdmin()) ? handler(caller, payload) : NOT_ADMIN;
 
-  for (const [name, each] of groups.flatMap((group) => Object.entries(group))) {
-    if (each.access === 'user' || each.access === 'shared') add(user, name, each);
-    if (each.access === 'admin' || each.access === 'shared') add(admin, name, forAdmins(each));
-    if (each.access === 'help') add(admin, name, each);
+  for (const [name, declared] of groups.flatMap((group) => Object.entries(group))) {
+    if (declared.access === 'user' || declared.access === 'shared') add(user, name, declared);
+    if (declared.access === 'admin' || declared.access === 'shared') add(admin, name, forAdmins(declared));
+    if (declared.access === 'help') add(admin, name, declared);
   }
   return { user, admin };
 }
@@ -88,10 +93,12 @@ function add<Caller>(resolver: Record<string, Handler<Caller>>, name: string, ha
   resolver[name] = handler;
 }
 
+/** A union with one `{ name, call }` for each call. `extends unknown` applies it to each table separately. */
 type Entries<Groups> = Groups extends unknown
   ? { [Name in keyof Groups]: { name: Name; call: Groups[Name] } }[keyof Groups]
   : never;
 
+/** A call as the front end sees it: without the caller, and without an argument if it has no schema. */
 type Signature<Declared> = Declared extends {
   (caller: never, payload: never): Promise<Answer<infer Value>>;
   input: infer Schema;

@@ -161,7 +161,7 @@ export async function gather<M, T>(
   modules: readonly M[],
   pick: (module: M) => Promise<readonly T[]> | undefined,
 ): Promise<readonly T[]> {
-  return (await Promise.all(modules.map((each) => pick(each) ?? []))).flat();
+  return (await Promise.all(modules.map((module) => pick(module) ?? []))).flat();
 }
 
 /** The inbox of each module that has one. */
