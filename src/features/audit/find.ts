@@ -39,7 +39,7 @@ export async function findSubjects(deps: Deps, text: string): Promise<SubjectMat
   return { matches: [...exactMatches, ...titleMatches], isCut: titleSearches.some(({ isCut }) => isCut) };
 }
 
-/** Tries a number as a page ID. If Confluence isn't connected, the search goes on, because it may be in a summary. */
+/** Tries a number as a page ID. Without Confluence the search goes on, because a summary may hold the number. */
 async function findPageById({ names }: Deps, text: string): Promise<NamedSubject | undefined> {
   try {
     return /^\d+$/.test(text) ? await names.find(text) : undefined;

@@ -86,7 +86,7 @@ export function createAdminViews(deps: AdminViewDeps) {
     return views.map((view, index) => ({ ...view, isUnconfirmed: offered[index]?.missingPost === 'unconfirmed' }));
   }
 
-  /** The text of a message. If it is about several work items (`listed`), the admin must be able to open them all. */
+  /** The text of a message. The admin must be able to open its subject or, without one, all `listed` work items. */
   async function buildTranscriptView(
     { text, isCut, listed }: Transcript,
     view: NotificationRow,
@@ -147,7 +147,7 @@ const hiddenSubject = ({ kind, id }: SubjectKey, isChecked: boolean): Pick<Notif
   lookUp: isChecked ? undefined : { kind, id },
 });
 
-/** Whether the row is a failed write to the subject: an action (`effect`), a label, or a property for searches. */
+/** Only a failed write to the subject can be retried: an action (`effect`), a label, or a property for searches. */
 const canRetry = ({ kind, progress }: Notification, view: NotificationRow): boolean =>
   canOpenSubject(view) &&
   (kind === 'effect' || kind === 'state-property') &&

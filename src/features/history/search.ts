@@ -89,7 +89,7 @@ export function createHistorySearch(deps: HistorySearchDeps) {
 
 /**
  * Narrows a filter to what could be resent: failed rows or, if it asks for suppressed webhook events, those. Such an
- * event is withheld while the webhook's owner can't open its subject.
+ * event can be resent if it was withheld because the webhook's owner couldn't open its subject.
  */
 export function toReplayFilter(filter: HistoryFilter): HistoryFilter {
   const isWithheld = (filter.result ?? filter.status) === 'suppressed' && filter.type === 'webhook';

@@ -104,8 +104,9 @@ export function createRetention(
 function isInUse(row: Notification): boolean {
   // An open request is kept. A list doesn't count as one, because some of its lines never close.
   if (row.asks && row.kind !== 'list') return true;
+  // So is a webhook event that hasn't been sent yet.
   if (isInOutbox(row)) return true;
-  // So is a row with a delivery or update ahead, unless that waits for Slack to be connected again.
+  // A row with a delivery or update ahead is kept, unless that waits for Slack to be connected again.
   return (nextDueAt(row) ?? NEVER) < WHEN_CONNECTED;
 }
 

@@ -169,7 +169,7 @@ const fractionDone = ({ firstAt, scope }: ExportJob, lastReadAt: Instant): numbe
 /** The records of these entities keep an event in their outbox until the relay has written its audit entry. */
 type UnloggedDeps = { store: Pick<Store, 'query'>; entitiesWithOutbox: readonly EntityName[] };
 
-/** The index `by-owed` sorts records by `owedSince`, the time since which their outbox has held an event. */
+/** The index `by-owed` sorts records by `owedSince`, the time of their oldest unlogged event or waiting command. */
 const outboxRow = z.object({ owedSince: z.number() });
 
 /**
