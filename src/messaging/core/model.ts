@@ -109,7 +109,7 @@ export type Transcript = {
   readonly isMention?: true;
   /** Only if the record has no single subject: the keys of the work items that the message links to. */
   readonly listed?: readonly string[];
-  /** The people mentioned in a channel request. Not set for other kinds or in older rows. */
+  /** The people mentioned in a channel request. See `peopleMentionedIn` for a row without them. */
   readonly mentioned?: readonly AccountId[];
 };
 

@@ -65,7 +65,7 @@ export function applyVersionDeletion(
   deletion: VersionDeletion,
   sequence: number,
 ): ApprovalTransition {
-  // An older record may have started after a deletion that no one noticed at the time.
+  // An approval without `checkedVersion` may have started after a deletion that no one noticed at the time.
   const isInOldNumbering = checkedVersionOf(approval).at <= deletion.known.at || approval.checkedVersion !== undefined;
   const renumbered = isInOldNumbering ? renumber(approval, deletion) : approval;
   const { basis, changed, askedAgain, edits, baselines } = renumbered;

@@ -5,7 +5,7 @@ import { checksum } from '../../../site/subjects/core/checksum';
 import type { ContentChange } from '../../../site/subjects/core/model';
 import { withoutTokenGuards } from '../../../site/subjects/core/person-token';
 import type { FieldValue } from '../model';
-import { isSameInEitherSpelling, isStartOf } from './former-text';
+import { isSameInEitherSpelling, isStartOf } from './legacy-values';
 
 /** Lists the fields that changed. A value that was renamed but kept its ID is not a change. */
 export function fieldChanges(before: readonly FieldValue[], after: readonly FieldValue[]): readonly ContentChange[] {

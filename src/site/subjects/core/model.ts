@@ -14,9 +14,9 @@ export type Subject = {
   readonly url: string;
   /** The key of its project or space. */
   readonly container: string;
-  /** The project or space ID, which survives a key change. Not set in older records. */
+  /** The project or space ID, which survives a key change. Older records have neither this nor `containerName`. */
   readonly containerId?: string;
-  /** The name of a page's space. Not set in older records. */
+  /** The name of a page's space. */
   readonly containerName?: string;
 };
 
@@ -102,7 +102,7 @@ export type SubjectContent = {
   readonly minor?: boolean;
   /** The readable text of each part, with one line per list entry. People appear as `personToken`s. */
   readonly parts: Readonly<Record<string, string>>;
-  /** The undecoded text of the parts that Jira encodes, such as "14,400" for "4h". Older records have this text. */
+  /** The undecoded text of the parts that Jira encodes, such as "14,400" for "4h". */
   readonly encoded?: Readonly<Record<string, string>>;
   /** The trees that `parts` were rendered from. A part without a tree is plain text. */
   readonly trees?: Readonly<Record<string, Tree>>;

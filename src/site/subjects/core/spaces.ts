@@ -1,7 +1,7 @@
 import { isSameName } from '../../../base/shared/names';
 import { SUBJECT_KINDS, type Subject, type SubjectFacts } from './model';
 
-/** A project or space. IDs are unique only within a product. An event or an older record may have no ID. */
+/** A project or space. IDs are unique only within a product. An event may have no ID. */
 export type Space = Pick<Subject, 'kind' | 'container' | 'containerId'>;
 
 /**
