@@ -1,6 +1,7 @@
 import { changeWrites } from '../../base/ledger/change-log';
 import { retryOnConflict } from '../../base/ledger/document';
 import type { AccountId, DefinitionId } from '../../base/shared/brand';
+import { SKIP_CACHE } from '../../base/shared/durations';
 import { describeError } from '../../base/shared/errors';
 import { err, ok, type Result } from '../../base/shared/result';
 import type { Definition } from '../core/definition';
@@ -13,9 +14,6 @@ import { type ExistingRun, isUnderWay, lastTurn, runDocumentOf, runIn } from './
 
 type Actor = AccountId | 'system';
 type NewRun = Pick<ExistingRun, 'definitionId' | 'by' | 'perDay' | 'timeZone' | 'left'>;
-
-/** A maximum cache age that forces a new lookup. */
-const SKIP_CACHE = 0;
 
 /** Fails with the reason why a run can't use the definition. */
 export async function loadUsableDefinition(

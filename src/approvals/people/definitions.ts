@@ -1,5 +1,6 @@
 import { retryOnConflict } from '../../base/ledger/document';
 import { type AccountId, toDefinitionId } from '../../base/shared/brand';
+import { SKIP_CACHE } from '../../base/shared/durations';
 import { lazilyFor } from '../../base/shared/lazily';
 import { inParallel } from '../../base/shared/parallel';
 import type { PlaceName, ReplacementObstacle } from '../../features/replacement/contract';
@@ -13,8 +14,6 @@ import { unlessRefused } from '../definition/space/spaces';
 import type { ApprovalServices } from '../services';
 
 const MAX_CONCURRENT = 4;
-/** A maximum cache age that forces a new lookup. */
-const SKIP_CACHE = 0;
 
 /** Two spaces can each have a definition with the same name. */
 const nameOf = ({ name, space }: Definition): PlaceName => ({ name: space ? `${name} (${space.name})` : name });

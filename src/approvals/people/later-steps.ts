@@ -1,4 +1,5 @@
 import type { AccountId } from '../../base/shared/brand';
+import { SKIP_CACHE } from '../../base/shared/durations';
 import { lazilyFor } from '../../base/shared/lazily';
 import { inParallel } from '../../base/shared/parallel';
 import type { SubjectState } from '../../site/subjects/core/model';
@@ -12,9 +13,6 @@ type Deps = Pick<ApprovalServices, 'approverLookup' | 'lists' | 'subjects'>;
 
 /** `maybe` includes `surely`, plus the steps that Jira or Confluence gave no answer for. */
 type Finding = { readonly surely: readonly Step[]; readonly maybe: readonly Step[] };
-
-/** A maximum cache age that forces a new lookup. */
-const SKIP_CACHE = 0;
 
 /** Determines who an approval's later steps would ask now. Reads are cached for the invocation. */
 export function createLaterSteps({ approverLookup, lists, subjects }: Deps) {

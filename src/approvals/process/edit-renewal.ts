@@ -1,4 +1,5 @@
 import type { AccountId } from '../../base/shared/brand';
+import { SKIP_CACHE } from '../../base/shared/durations';
 import { PermanentError } from '../../base/shared/errors';
 import type { Quota } from '../../clients/atlassian/quota';
 import { NEW_WORK_POINTS, nextHour } from '../../clients/atlassian/share';
@@ -25,7 +26,6 @@ export type EditRenewalDeps = RenewalDeps & EditorDeps & MarkDeps & { quota: Pic
 
 /** What an edited page costs in REST points until its approvers have been asked. */
 const POINTS_PER_PAGE = 45;
-const SKIP_CACHE = 0;
 
 /** Does nothing unless the renewal is due. The caller queues the relay. */
 export async function renewAfterEdit(

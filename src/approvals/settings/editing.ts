@@ -3,6 +3,7 @@ import type { Clock, TaskQueue } from '../../base/ports';
 import { type Answer, answered, type Fault, refused, refusedFor } from '../../base/shared/answer';
 import type { Administrator } from '../../base/shared/brand';
 import { type AccountId, type DefinitionId, toDefinitionId } from '../../base/shared/brand';
+import { SKIP_CACHE } from '../../base/shared/durations';
 import { CONNECT_CONFLUENCE } from '../../base/shared/known-states';
 import { err, ok, type Result } from '../../base/shared/result';
 import type { Confluence } from '../../clients/atlassian/confluence/confluence';
@@ -103,8 +104,6 @@ type Target = { readonly space?: OwningSpace; readonly stored?: Definition; read
 
 /** All active definitions of a site are listed in one row, which a single space must not be able to fill. */
 const MAX_IN_SPACE = 30;
-/** A maximum cache age that forces a new lookup. */
-const SKIP_CACHE = 0;
 
 export function createEditing(deps: EditingDeps) {
   const { definitions, deliveryTargets, spaces, profiles, subjects, vocabulary, dryRun, previewDelivery } = deps;

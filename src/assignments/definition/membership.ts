@@ -1,6 +1,6 @@
 import type { Ports } from '../../base/ports';
 import type { AccountId } from '../../base/shared/brand';
-import { HOUR_MS } from '../../base/shared/durations';
+import { HOUR_MS, SKIP_CACHE } from '../../base/shared/durations';
 import { PermanentError } from '../../base/shared/errors';
 import { lazilyFor } from '../../base/shared/lazily';
 import type { PeopleLists } from '../../site/subjects/access/people-lists';
@@ -9,9 +9,6 @@ import type { Pool } from '../schema/pool-schema';
 import { routingTask } from '../store/tasks';
 
 type Deps = Pick<Ports, 'queue'> & { lists: Pick<PeopleLists, 'fetchMembers'> };
-
-/** A maximum cache age that forces a new lookup. */
-const SKIP_CACHE = 0;
 
 /** Checks whether a person is in a pool now. The pool's stored list of members can be a day old. */
 export function createMembership({ lists, queue }: Deps) {

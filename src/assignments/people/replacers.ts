@@ -1,5 +1,6 @@
 import { retryOnConflict } from '../../base/ledger/document';
 import type { AccountId } from '../../base/shared/brand';
+import { SKIP_CACHE } from '../../base/shared/durations';
 import { inParallel } from '../../base/shared/parallel';
 import type { PlaceName, ReplacementObstacle } from '../../features/replacement/contract';
 import type { Replacement, Replacer } from '../../features/replacement/engine';
@@ -12,8 +13,6 @@ import { MAX_MEMBERS } from '../schema/limits';
 import type { Pool, PoolDraft } from '../schema/pool-schema';
 import type { AssignmentServices } from '../services';
 
-/** A maximum cache age that forces a new lookup. */
-const SKIP_CACHE = 0;
 const MAX_CONCURRENT = 4;
 
 /** Whether the person is the lead, or a member who was added by name rather than through a group. */

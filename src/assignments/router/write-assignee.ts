@@ -1,6 +1,6 @@
 import { retryAt } from '../../base/ledger/judge';
 import type { Instant } from '../../base/shared/brand';
-import { DAY_MS } from '../../base/shared/durations';
+import { DAY_MS, SKIP_CACHE } from '../../base/shared/durations';
 import { explanationOf } from '../../messaging/core/explanation';
 import { JIRA_FORBIDS } from '../../messaging/core/next-action';
 import { hasPendingWrite, isWriteRefused, spaceKeyOf } from '../core/assignment';
@@ -12,8 +12,6 @@ import type { RouterRun } from './run';
 
 /** Jira's refusal quotes the person's name. The name isn't stored, because erasure wouldn't be able to find it. */
 const QUOTED_NAME = /(?<=^|\s)['"“„«].*['"“”»](?=$|[\s.,])/;
-/** A maximum cache age that forces a new lookup. */
-const SKIP_CACHE = 0;
 
 /**
  * A pending write is tried until it succeeds. After a 403, only a comparison with Jira, such as the daily one, tries.

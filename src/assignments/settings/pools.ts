@@ -1,6 +1,7 @@
 import * as z from 'zod/mini';
 import { type Answer, answered, type RefusedAnswer, refused, refusedFor } from '../../base/shared/answer';
 import { toAccountId } from '../../base/shared/brand';
+import { SKIP_CACHE } from '../../base/shared/durations';
 import { err, ok, type Result } from '../../base/shared/result';
 import type { Project } from '../../clients/atlassian/jira/routing';
 import { call, parsedLater } from '../../features/call';
@@ -35,8 +36,6 @@ const awayInput = z.object({
 /** A new pool has no `existing`, and a pool of the site has no `space` that owns it. */
 type EditTarget = { existing?: Pool; space?: Project };
 
-/** A maximum cache age that forces a new lookup. */
-const SKIP_CACHE = 0;
 const LISTED_MEMBERS = 6;
 
 const GONE = refused('This pool doesn’t exist, or it was archived.');

@@ -3,6 +3,7 @@ import { toAuditWrite } from '../../base/ledger/audit';
 import type { EntityWrite } from '../../base/ports';
 import { type Answer, answered, refused, refusedFor } from '../../base/shared/answer';
 import { type AccountId, toDefinitionId } from '../../base/shared/brand';
+import { SKIP_CACHE } from '../../base/shared/durations';
 import type { Result } from '../../base/shared/result';
 import { type DelegationRule, MAX_DELEGATES } from '../../site/people/core/delegation';
 import { type DelegationView, toDelegationViews } from '../../site/people/core/delegation-view';
@@ -14,8 +15,6 @@ import { accountId } from './inputs';
 type Deps = Pick<Services, 'clock' | 'ids' | 'correlation' | 'profiles' | 'delegations' | 'delegationsChanged'>;
 type Absences = Promise<Answer<readonly DelegationView[]>>;
 
-/** A maximum cache age that forces a new lookup. */
-const SKIP_CACHE = 0;
 const MAX_DEFINITIONS = 200;
 /** The latest time that can be displayed as a date. */
 const LAST_INSTANT = Date.UTC(9999, 11, 31);

@@ -1,5 +1,5 @@
 import { type AccountId, isExternal } from '../../base/shared/brand';
-import { DAY_MS } from '../../base/shared/durations';
+import { DAY_MS, SKIP_CACHE } from '../../base/shared/durations';
 import { PermanentError } from '../../base/shared/errors';
 import type { AccountKinds } from '../../clients/atlassian/jira/people';
 import type { Notification } from '../../messaging/core/model';
@@ -38,8 +38,6 @@ type Search = { readonly text?: string; readonly filter?: PeopleFilter; readonly
 type SearchOptions = { readonly recheck?: boolean; readonly kinds?: AccountKinds };
 type Accounts = { readonly accounts: readonly Account[]; readonly isCut: boolean };
 
-/** A maximum cache age that forces a new lookup. */
-const SKIP_CACHE = 0;
 const PAGE_SIZE = 50;
 /** Each account that isn't cached costs two REST points, and two more to find it in Slack. */
 const MAX_LOOKUPS = 200;

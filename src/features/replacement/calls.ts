@@ -2,6 +2,7 @@ import { createHash } from 'node:crypto';
 import * as z from 'zod/mini';
 import { type Answer, answered, refused } from '../../base/shared/answer';
 import { ACCOUNT_ID, type AccountId, toAccountId } from '../../base/shared/brand';
+import { SKIP_CACHE } from '../../base/shared/durations';
 import { inParallel } from '../../base/shared/parallel';
 import { REPLACEMENT_LIMITS as LIMITS } from '../../base/shared/replacement-limits';
 import { call } from '../call';
@@ -44,8 +45,6 @@ const startInput = z.object({
 });
 const runInput = z.object({ person: account, id });
 
-/** A maximum cache age that forces a new lookup. */
-const SKIP_CACHE = 0;
 const MAX_CONCURRENT = 5;
 const MAX_LISTED = 20;
 /** The page mentions only waits longer than this, which leaves out the normal pause between two steps. */

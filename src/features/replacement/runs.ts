@@ -4,7 +4,7 @@ import { retryOnConflict } from '../../base/ledger/document';
 import { judge } from '../../base/ledger/judge';
 import type { EntityWrite } from '../../base/ports';
 import type { AccountId, Instant } from '../../base/shared/brand';
-import { DAY_MS, MAX_DELAY_SECONDS, MINUTE_MS } from '../../base/shared/durations';
+import { DAY_MS, MAX_DELAY_SECONDS, MINUTE_MS, SKIP_CACHE } from '../../base/shared/durations';
 import { describeError } from '../../base/shared/errors';
 import { lazilyFor } from '../../base/shared/lazily';
 import { err, ok, type Result } from '../../base/shared/result';
@@ -44,8 +44,6 @@ const LONGEST_RUN_MS = DAY_MS;
 const KEEP_ENDED_RUN_MS = 7 * DAY_MS;
 const EARLY_TOLERANCE_MS = 1_000;
 const START_ENTRY_SEQUENCE = 1;
-/** A maximum cache age that forces a new lookup. */
-const SKIP_CACHE = 0;
 
 const nextPlaceOf = (run: ReplacementRun): ReplacementRun['places'][number] | undefined =>
   run.places[run.results.length];

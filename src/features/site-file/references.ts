@@ -1,5 +1,6 @@
 import type { Ports } from '../../base/ports';
 import { type AccountId, toAccountId } from '../../base/shared/brand';
+import { SKIP_CACHE } from '../../base/shared/durations';
 import { NotConnectedError, PermanentError } from '../../base/shared/errors';
 import { CONNECT_CONFLUENCE } from '../../base/shared/known-states';
 import { isSameName } from '../../base/shared/names';
@@ -61,8 +62,6 @@ export type References = {
   listChannelsTurnedOn(deliveries: readonly (Delivery | undefined)[]): Promise<readonly string[]>;
 };
 
-/** A maximum cache age that forces a new lookup. */
-const SKIP_CACHE = 0;
 const MAX_CONCURRENT = 4;
 /** Matches a custom field ID that is a whole JSON string, with or without `field:`. These IDs differ between sites. */
 const CUSTOM_FIELD = /(?<="(?:field:)?)customfield_\d+(?=")/g;

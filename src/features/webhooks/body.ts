@@ -1,5 +1,6 @@
 import type { Store } from '../../base/ports';
 import { type AccountId, isFormer } from '../../base/shared/brand';
+import { SKIP_CACHE } from '../../base/shared/durations';
 import { lazilyFor } from '../../base/shared/lazily';
 import { err, ok, type Result } from '../../base/shared/result';
 import { type Notification, WITHHELD } from '../../messaging/core/model';
@@ -9,9 +10,6 @@ import type { Profiles } from '../../site/people/profiles';
 import type { SubjectAccess } from '../../site/subjects/access/access';
 import type { Subject } from '../../site/subjects/core/model';
 import { eventSequence } from './keys';
-
-/** A maximum cache age that forces a new lookup. */
-const SKIP_CACHE = 0;
 
 export type Parts = { access: Pick<SubjectAccess, 'fetchAccess'>; profiles: Pick<Profiles, 'fetchActiveStatus'> };
 

@@ -1,4 +1,5 @@
 import { type AccountId, emailOf, isExternal, type PersonId } from '../../base/shared/brand';
+import { SKIP_CACHE } from '../../base/shared/durations';
 import type { Jira } from '../../clients/atlassian/jira/jira';
 import type { AccountKinds } from '../../clients/atlassian/jira/people';
 import { addressKeyOf, loadAddressOwner, type OwnerStore, saveAddressOwner } from './address-owners';
@@ -43,8 +44,6 @@ export async function findAccountsByEmail(
 export const findAccountByEmail = async (
   ...search: Parameters<typeof findAccountsByEmail>
 ): Promise<AccountId | undefined> => (await findAccountsByEmail(...search))[0];
-
-const SKIP_CACHE = 0;
 
 /** Resolves an email address to its account, if it has one, so that the same person is never asked twice. */
 export function createPersonResolver(deps: {

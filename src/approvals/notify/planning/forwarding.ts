@@ -1,4 +1,5 @@
 import { type AccountId, isExternal, type PersonId } from '../../../base/shared/brand';
+import { SKIP_CACHE } from '../../../base/shared/durations';
 import { PermanentError } from '../../../base/shared/errors';
 import { DEACTIVATED } from '../../../messaging/core/digest/digest';
 import type { PlannedNotification } from '../../../messaging/core/model';
@@ -12,9 +13,6 @@ import { noticeTypeOf } from '../notices';
 import { accessNoticeFor } from './access-notices';
 
 type Deps = { profiles: Pick<Profiles, 'fetchActiveStatus'>; contacts: () => Promise<readonly AccountId[]> };
-
-/** A maximum cache age that forces a new lookup. */
-const SKIP_CACHE = 0;
 
 /**
  * Delivery calls these for a reader who isn't known to have access. They drop notices to deactivated people, and all

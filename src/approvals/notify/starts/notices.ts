@@ -1,4 +1,5 @@
 import { type AccountId, isExternal, toDefinitionId } from '../../../base/shared/brand';
+import { SKIP_CACHE } from '../../../base/shared/durations';
 import { lazilyFor } from '../../../base/shared/lazily';
 import type { Services } from '../../../features/module';
 import { context, escapeUrl, mrkdwn } from '../../../messaging/blocks/elements';
@@ -30,9 +31,6 @@ export type StartNote = { readonly title: string; readonly text: string; readonl
 
 /** `what` is a code for what happened, such as 'page-too-large'. */
 type Topic = { readonly what: string; readonly definition: Definition | undefined };
-
-/** A maximum cache age that forces a new lookup. */
-const SKIP_CACHE = 0;
 
 /** A new version makes a new topic, so that an owner who has edited the definition is told if it fails again. */
 export const startNoticeTopic = (

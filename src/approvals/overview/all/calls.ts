@@ -1,5 +1,6 @@
 import { type Answer, answered, refused } from '../../../base/shared/answer';
 import { isExternal, toAccountId, toPersonId } from '../../../base/shared/brand';
+import { SKIP_CACHE } from '../../../base/shared/durations';
 import { STALE_CURSOR } from '../../../base/shared/known-states';
 import { inParallel } from '../../../base/shared/parallel';
 import { EXPORT_WAITS } from '../../../base/shared/pause';
@@ -40,8 +41,6 @@ const EXPORT_SIZE = 95;
 /** Each call checks the viewer's spaces anew, so a long export makes few calls. */
 const LONG_EXPORT_SIZE = 475;
 const MAX_CONCURRENT = 4;
-/** A maximum cache age that forces a new lookup. */
-const SKIP_CACHE = 0;
 
 const LONG_REASON = `Shorten the reason to ${MAX_REASON_CHARS} characters.`;
 

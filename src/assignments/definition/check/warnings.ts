@@ -1,5 +1,6 @@
 import type { Ports } from '../../../base/ports';
 import type { AccountId } from '../../../base/shared/brand';
+import { SKIP_CACHE } from '../../../base/shared/durations';
 import { describeError, PermanentError, TransientError, UnknownOutcomeError } from '../../../base/shared/errors';
 import { list, plural } from '../../../base/shared/format';
 import { lazilyFor } from '../../../base/shared/lazily';
@@ -61,8 +62,6 @@ const PERMISSIONS: Record<RoutingPermission, string> = {
 const GAPS_WITHIN_MS = 28 * 86_400_000;
 /** The time limit for the checks. A resolver has 25 seconds, and the save still has to run afterward. */
 const CHECKS_MS = 10_000;
-/** A maximum cache age that forces a new lookup. */
-const SKIP_CACHE = 0;
 const MAX_NAMED = 3;
 const INCOMPLETE = 'Baton couldn’t finish its checks in Jira and Slack. Check again in a few minutes.';
 

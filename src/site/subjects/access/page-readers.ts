@@ -1,4 +1,5 @@
 import type { AccountId } from '../../../base/shared/brand';
+import { SKIP_CACHE } from '../../../base/shared/durations';
 import { lazily } from '../../../base/shared/lazily';
 import type { Confluence } from '../../../clients/atlassian/confluence/confluence';
 import type { License, ViewRestriction } from '../../../clients/atlassian/confluence/restrictions';
@@ -18,8 +19,6 @@ const ACCESS_CLASSES = new Map<string, Partial<Record<License, boolean>>>([
   ['ALL_LICENSED_USERS', { member: true, guest: false }],
   ['ALL_PRODUCT_ADMINS', { guest: false }],
 ]);
-
-const SKIP_CACHE = 0;
 
 /**
  * Works out access to a page from its restrictions and its current space. Used when Confluence refuses to check access.

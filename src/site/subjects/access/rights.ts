@@ -1,4 +1,5 @@
 import { type AccountId, isExternal, type PersonId } from '../../../base/shared/brand';
+import { SKIP_CACHE } from '../../../base/shared/durations';
 import { PermanentError } from '../../../base/shared/errors';
 import { err, ok } from '../../../base/shared/result';
 import type { AccountKinds } from '../../../clients/atlassian/jira/people';
@@ -17,8 +18,6 @@ export type AccessProof =
   | 'unnamed-token';
 
 type Deps = { access: Pick<SubjectAccess, 'fetchAccess'>; profiles: Pick<Profiles, 'fetchActiveStatus'> };
-
-const SKIP_CACHE = 0;
 
 const verified = <Id extends PersonId>(id: Id): ActorRights<Id> => ok({ id } as VerifiedActor<Id>);
 
