@@ -35,7 +35,6 @@ const MAX_CONCURRENT = 5;
 const MAX_ADDRESSES = 100;
 /** If more lookups than this are needed, Baton reads the member list instead. */
 const MAX_LOOKUPS = 20;
-const MAX_PAGES = 50;
 
 /** Imports and exports the links between Atlassian accounts and Slack users as a CSV file. */
 export function createMapping({ jira, profiles, links, scheduleRelink, workspaces }: Deps) {
@@ -160,12 +159,11 @@ export function createMapping({ jira, profiles, links, scheduleRelink, workspace
   async function exportAll(): Promise<string> {
     const all: Link[] = [];
     let cursor: string | undefined;
-    for (let page = 0; page < MAX_PAGES; page += 1) {
+    do {
       const read = await links.list(cursor);
       all.push(...read.links);
       cursor = read.cursor;
-      if (cursor === undefined) break;
-    }
+    } while (cursor !== undefined);
     return toMappingCsv(all);
   }
 

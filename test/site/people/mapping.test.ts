@@ -267,3 +267,12 @@ describe('an imported file', () => {
     expect(await raw(await mapping.exportAll())).toEqual(['unchanged', 'unchanged']);
   });
 });
+
+it('exports every link of a site with more than 5,000', async () => {
+  const { map, mapping } = given();
+  for (let n = 0; n < 5_001; n += 1) await map(toAccountId(`person-${n}`), pairOf(`U${n}`), OLGA);
+
+  const csv = await mapping.exportAll();
+
+  expect(new Set(csv.match(/^person-\d+/gm)).size).toBe(5_001);
+});
