@@ -1,6 +1,6 @@
 /** The rules of the product that the explorer drives. A test plants a fault by wrapping one of them. */
 import { may } from '../../../src/approvals/core/authority';
-import { changedSinceAsked } from '../../../src/approvals/core/content/seen';
+import { changedSinceAsked } from '../../../src/approvals/core/content/edit-log';
 import { triggerOf } from '../../../src/approvals/core/content/trigger';
 import { extendDeadlines } from '../../../src/approvals/core/deadlines/extend';
 import { doHousekeeping, processApproval } from '../../../src/approvals/core/process';

@@ -5,8 +5,8 @@ import { currentContent, hasConsentToOtherContent } from '../approval';
 import { may } from '../authority';
 import type { ApprovalCommand, ApprovalRefusal } from '../command';
 import { withQuotes } from '../content/baselines';
+import { withEdit } from '../content/edit-log';
 import { editsIn } from '../content/own-writes';
-import { withEdit } from '../content/seen';
 import type { ApprovalEvent } from '../event';
 import {
   type Approval,

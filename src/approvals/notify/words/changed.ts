@@ -4,9 +4,9 @@ import { briefChangeText, partName } from '../../../site/subjects/core/change-te
 import type { ContentChange } from '../../../site/subjects/core/model';
 import { currentContent } from '../../core/approval';
 import { digestIn } from '../../core/content/baselines';
+import { type ChangesSinceRequest, changedSinceAsked } from '../../core/content/edit-log';
 import { currentFields } from '../../core/content/fields';
 import { changesUrl } from '../../core/content/page-versions';
-import { type ChangesSinceRequest, changedSinceAsked } from '../../core/content/seen';
 import type { Approval, Approver, FieldValue } from '../../core/model';
 import { changesSinceLastRound } from '../../core/steps/last-round';
 import type { Seat } from '../../core/steps/seat';

@@ -3,7 +3,8 @@ import { FILE_CHANGED, plainChangeText } from '../../../site/subjects/core/chang
 import { OVER_PAGE_LIMITS } from '../../../site/subjects/core/model';
 import type { ApprovalRefusal } from '../../core/command';
 import type { StartRefusal } from '../../core/commands/start';
-import { changesSince, seenOf } from '../../core/content/seen';
+import { changesSince } from '../../core/content/edit-log';
+import { seenOf } from '../../core/content/seen';
 import type { Approval } from '../../core/model';
 
 /** Why a person's action was refused. */

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { changedSinceAsked } from '../../../../src/approvals/core/content/seen';
+import { changedSinceAsked } from '../../../../src/approvals/core/content/edit-log';
 import { nextTickAt } from '../../../../src/approvals/core/deadlines/clock';
 import { isExpired } from '../../../../src/approvals/core/deadlines/due';
 import { noteObjection } from '../../../../src/approvals/core/deadlines/silence';
