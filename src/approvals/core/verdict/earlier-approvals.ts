@@ -10,19 +10,13 @@ import { ownLabels } from '../content/own-writes';
 import { closingContent } from '../content/page-versions';
 import { isDirect } from '../direct';
 import type { Approval, ClosedApproval } from '../model';
-import { currentDecisionsOf } from '../steps/decisions';
-import { rejectionsIn } from '../steps/remarks';
-import { isObjection } from '../steps/steps';
-import { overrulerOf, seriesOf } from './verdict';
+import { seriesOf } from './verdict';
 
-/**
- * Finds what a request tells its approvers about the subject's past: the content that was last approved, to show the
- * changes since, and who rejected the last attempt.
- */
+/** Finds the content that was last approved, so that a request can show its approvers the changes since. */
 
 type EarlierApproval = { readonly approval: Approval; readonly approved: NonNullable<Baseline['approved']> };
 
-const MAX_NAMED = 3;
+export const MAX_NAMED = 3;
 
 /**
  * The approvals that a new one is compared with: the last one, and for a direct request also the last one that each of
@@ -55,11 +49,11 @@ export function earlierApprovals(started: Approval, onSubject: readonly Approval
     .slice(0, MAX_BASELINES);
 }
 
-const lastClosedFirst = (one: ClosedApproval, other: ClosedApproval): number =>
+export const lastClosedFirst = (one: ClosedApproval, other: ClosedApproval): number =>
   other.closedAt - one.closedAt || other.startedAt - one.startedAt;
 
 /** Each direct request begins a series of its own, so it looks back on all approvals of its subject. */
-const comparableWith = (approval: Approval, onSubject: readonly Approval[]): readonly Approval[] =>
+export const comparableWith = (approval: Approval, onSubject: readonly Approval[]): readonly Approval[] =>
   isDirect(approval.definition) ? onSubject : seriesOf(onSubject, approval);
 
 /** Whether the approval stands for one content that everyone in it approved. A later rejection doesn't change that. */
@@ -99,54 +93,6 @@ export function voidBaselinesOf(approval: Approval, onSubject: readonly Approval
   });
   return ids.length === 0 ? undefined : ids;
 }
-
-type EarlierRejection = NonNullable<Approval['listing']>['rejected'];
-
-/**
- * The rejections that an open approval's requests name: those in the latest request that has failed since the last
- * approval. That includes a request that was restarted, or expired, after one of its approvers had rejected it.
- */
-export function earlierRejectionOf(approval: Approval, onSubject: readonly Approval[]): EarlierRejection {
-  if (approval.status !== 'pending') return undefined;
-  const failed =
-    lastFailedAmong(seriesOf(onSubject, approval), onSubject) ??
-    lastFailedAmong(comparableWith(approval, onSubject), onSubject);
-  if (failed === undefined) return undefined;
-  const all = rejectionsOfFailed(failed).map(({ by, kind, at, sequence, version }) => ({
-    by,
-    kind,
-    at,
-    sequence,
-    version,
-  }));
-  // A deleted approval's rejection stands, but no surface shows its details.
-  const decisions = isDeleted(failed) ? [] : all.slice(-MAX_NAMED);
-  return { id: failed.id, decisions, others: all.length - decisions.length };
-}
-
-/** The last of these approvals that someone rejected, unless another was approved after it. */
-function lastFailedAmong(candidates: readonly Approval[], onSubject: readonly Approval[]): Approval | undefined {
-  const isApprovedOrRejected = (approval: Approval) =>
-    approval.status === 'approved'
-      ? !isDeleted(approval) && overrulerOf(approval, onSubject) === undefined
-      : rejectionsOfFailed(approval).length > 0;
-  const [last] = candidates
-    .filter(
-      (approval): approval is ClosedApproval =>
-        approval.status !== 'pending' && !isTrial(approval) && isApprovedOrRejected(approval),
-    )
-    .sort(lastClosedFirst);
-  return last?.status === 'approved' ? undefined : last;
-}
-
-/** A vote counts as a rejection only if it rejected its step. */
-const rejectionsOfFailed = (approval: Approval): NonNullable<EarlierRejection>['decisions'] => [
-  ...rejectionsIn(approval).map((rejection) => ({ ...rejection, kind: 'reject' as const })),
-  ...currentDecisionsOf(
-    approval,
-    (step, decision) => decision.kind === 'vote' && step.status === 'rejected' && isObjection(step, decision),
-  ),
-];
 
 /** Changes whenever requests have to say something else about earlier approvals. */
 export const earlierApprovalsKey = ({ voidBaselines, rejected }: NonNullable<Approval['listing']> = {}): string =>

@@ -4,7 +4,8 @@ import { closingContent } from '../content/page-versions';
 import { isDirect } from '../direct';
 import type { Approval, ClosedApproval } from '../model';
 import { failedRequestAfter, isFollowedUp, isRetired } from './after-edit';
-import { earlierApprovalsKey, earlierRejectionOf, voidBaselinesOf } from './earlier-approvals';
+import { earlierApprovalsKey, voidBaselinesOf } from './earlier-approvals';
+import { earlierRejectionOf } from './earlier-rejections';
 import { newestFirst } from './order';
 import { AS_RECORDED, endedByRejecting, holdsIn, overrulerOf, seriesOf, successorsOf, verdictOf } from './verdict';
 

@@ -1,0 +1,57 @@
+import { isDeleted, isTrial } from '../approval';
+import type { Approval, ClosedApproval } from '../model';
+import { currentDecisionsOf } from '../steps/decisions';
+import { rejectionsIn } from '../steps/remarks';
+import { isObjection } from '../steps/steps';
+import { comparableWith, lastClosedFirst, MAX_NAMED } from './earlier-approvals';
+import { overrulerOf, seriesOf } from './verdict';
+
+/** Finds who rejected the last attempt, so that a request can tell its approvers. */
+
+type EarlierRejection = NonNullable<Approval['listing']>['rejected'];
+
+/**
+ * The rejections that an open approval's requests name: those in the latest request that has failed since the last
+ * approval. That includes a request that was restarted, or expired, after one of its approvers had rejected it.
+ */
+export function earlierRejectionOf(approval: Approval, onSubject: readonly Approval[]): EarlierRejection {
+  if (approval.status !== 'pending') return undefined;
+  const failed =
+    lastFailedAmong(seriesOf(onSubject, approval), onSubject) ??
+    lastFailedAmong(comparableWith(approval, onSubject), onSubject);
+  if (failed === undefined) return undefined;
+  const all = rejectionsOfFailed(failed).map(({ by, kind, at, sequence, version }) => ({
+    by,
+    kind,
+    at,
+    sequence,
+    version,
+  }));
+  // A deleted approval's rejection stands, but no surface shows its details.
+  const decisions = isDeleted(failed) ? [] : all.slice(-MAX_NAMED);
+  return { id: failed.id, decisions, others: all.length - decisions.length };
+}
+
+/** The last of these approvals that someone rejected, unless another was approved after it. */
+function lastFailedAmong(candidates: readonly Approval[], onSubject: readonly Approval[]): Approval | undefined {
+  const isApprovedOrRejected = (approval: Approval) =>
+    approval.status === 'approved'
+      ? !isDeleted(approval) && overrulerOf(approval, onSubject) === undefined
+      : rejectionsOfFailed(approval).length > 0;
+  const [last] = candidates
+    .filter(
+      (approval): approval is ClosedApproval =>
+        approval.status !== 'pending' && !isTrial(approval) && isApprovedOrRejected(approval),
+    )
+    .sort(lastClosedFirst);
+  return last?.status === 'approved' ? undefined : last;
+}
+
+/** A vote counts as a rejection only if it rejected its step. */
+const rejectionsOfFailed = (approval: Approval): NonNullable<EarlierRejection>['decisions'] => [
+  ...rejectionsIn(approval).map((rejection) => ({ ...rejection, kind: 'reject' as const })),
+  ...currentDecisionsOf(
+    approval,
+    (step, decision) => decision.kind === 'vote' && step.status === 'rejected' && isObjection(step, decision),
+  ),
+];
