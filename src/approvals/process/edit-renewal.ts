@@ -11,10 +11,10 @@ import { renewalOf } from '../core/verdict/follow-up';
 import { hasStaleListings } from '../core/verdict/series';
 import { seriesOf } from '../core/verdict/verdict';
 import type { StoredApproval } from '../store/store';
-import { type MarkDeps, markSeries } from './overruling';
 import { type EditorDeps, isMember } from './page-editors';
 import type { Process } from './process';
 import type { RenewalDeps } from './renewal';
+import { type MarkDeps, markSeries } from './series-marks';
 
 /**
  * A definition can send an approved page back to its approvers after an edit. The old approval holds the time of that

@@ -1,0 +1,75 @@
+import type { TaskQueue } from '../../base/ports';
+import type { ApprovalId } from '../../base/shared/brand';
+import { inParallel } from '../../base/shared/parallel';
+import { ok } from '../../base/shared/result';
+import type { Approval } from '../core/model';
+import { earlierApprovalsKey } from '../core/verdict/earlier-approvals';
+import type { Approvals } from '../store/approvals';
+import type { Marks } from '../store/marks';
+
+/**
+ * Updates the "marks", the notes in `listing` that each approval of a subject has about the others, and the messages
+ * that depend on them.
+ */
+
+export type MarkDeps = {
+  correlation: string;
+  queue: TaskQueue;
+  approvals: Pick<Approvals, 'load' | 'records' | 'queueRelay'>;
+  marks: Pick<Marks, 'update'>;
+};
+
+/**
+ * Updates a subject's marks. An open approval's requests warn if a rejection would end another approval, and name an
+ * earlier one, so they are rerendered when that changes. `starting` hasn't sent any requests yet.
+ */
+export async function markSeries(deps: MarkDeps, before: readonly Approval[], starting?: ApprovalId): Promise<void> {
+  const [first] = before;
+  if (first === undefined) return;
+  const after = await deps.marks.update(first.subject);
+  const changes = after.flatMap((approval): SeriesChange[] => {
+    const { id, listing } = approval;
+    const previous = before.find((candidate) => candidate.id === id);
+    if (previous === undefined || id === starting) return [];
+    if (endsOthers(previous) !== endsOthers(approval)) return [{ id }];
+    if (earlierApprovalsKey(previous.listing) !== earlierApprovalsKey(listing)) return [{ id, isBaseline: true }];
+    return [];
+  });
+  await inParallel(1, changes, (change) => redrawRequests(deps, change));
+  await inParallel(1, after.filter(hasTurnChange), ({ id }) => announceTurnChange(deps, id));
+}
+
+/** `isBaseline` is set if only the earlier approvals that the requests refer to have changed. */
+type SeriesChange = { readonly id: ApprovalId; readonly isBaseline?: boolean };
+
+const endsOthers = ({ listing }: Approval): boolean => listing?.ends !== undefined;
+
+/** Adds an event that makes the relay redraw a pending approval's requests. `line` is the stored word for a series. */
+async function redrawRequests({ approvals, correlation }: MarkDeps, { id, isBaseline }: SeriesChange): Promise<void> {
+  const current = await approvals.load(id);
+  if (current?.state.status !== 'pending') return;
+  const events = [{ type: 'line.changed', endsOthers: endsOthers(current.state), isBaseline }] as const;
+  const cause = { id: `line:${current.version}`, correlation };
+  await approvals.records.change(id, cause, (next) => ok({ next, events }), { current });
+  await approvals.queueRelay(id);
+}
+
+export const hasTurnChange = ({ listing }: Approval): boolean => listing?.turnChange !== undefined;
+
+/**
+ * New marks can end a person's turn or bring it back, but they add no event. So this has delivery update the notices
+ * that were sent, and, if a turn is back, adds the event from which the relay plans new ones.
+ */
+async function announceTurnChange({ approvals, queue, correlation }: MarkDeps, id: ApprovalId): Promise<void> {
+  await queue.push('delivery', { record: id, rows: [] });
+  const current = await approvals.load(id);
+  const clear = (state: Approval) =>
+    ok({
+      next: { ...state, listing: { ...state.listing, turnChange: undefined } },
+      events: state.listing?.turnChange === 'back' ? [{ type: 'turns.changed', isBack: true } as const] : [],
+    });
+  const cleared = await approvals.records.change(id, { id: `turns:${current?.version}`, correlation }, clear, {
+    current,
+  });
+  if (cleared?.ok && cleared.value.stored.outbox.length > 0) await approvals.queueRelay(id);
+}
