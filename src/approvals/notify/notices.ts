@@ -12,6 +12,7 @@ import { isUndecided } from '../core/steps/steps';
 import { requesterAndPortalOwner } from '../core/turns/requester-turns';
 import type { TurnTask } from '../core/turns/turn';
 import { approverIndex, eventSequence, type Topic } from './keys';
+import { withoutOwnDecision } from './messages/closed-request';
 import {
   askedAgain,
   cannotCheck,
@@ -44,7 +45,6 @@ import {
   withStandInNote,
 } from './messages/notice';
 import { outcomeMessage } from './messages/outcome';
-import { withoutOwnDecision } from './messages/request';
 import {
   type AskedPeopleSelector,
   faultNoticeRules,

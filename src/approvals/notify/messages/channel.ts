@@ -12,9 +12,10 @@ import { changeForAll } from '../words/changed';
 import { includedNotes } from '../words/included';
 import { sectionsFor } from '../words/sections';
 import { decisionCounts, itemOf } from '../words/status';
+import { closureNotes, decisionsSoFar, messageForAllReaders } from './closed-request';
 import { type ApprovalMessage, decisionsIn, listPhrase, type MessageSource, namesFor, say, stepFacts } from './message';
 import { briefStepResult, stepResult } from './outcome';
-import { closureNotes, decisionsSoFar, messageForAllReaders, overdueNotes } from './request';
+import { overdueNotes } from './request';
 import { cardIn } from './review';
 
 /**

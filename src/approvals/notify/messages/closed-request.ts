@@ -1,0 +1,155 @@
+import type { PersonId } from '../../../base/shared/brand';
+import { requestRoundOf } from '../../../messaging/core/replaced';
+import { readsFromOutside } from '../../../messaging/core/stored-access';
+import { type Phrase, phrase } from '../../../messaging/templates/phrase';
+import { undoableUntil } from '../../core/approval';
+import { withdraw } from '../../core/commands/withdraw';
+import { customerOf } from '../../core/customer';
+import type { Approval, Decision, Step } from '../../core/model';
+import { decisionOf } from '../../core/steps/seat';
+import { actingRequester } from '../../core/steps/stand-in';
+import { changeRequestIn, isUndecided, readersOf } from '../../core/steps/steps';
+import { awaitedIn, awaitsModerator } from '../../core/steps/vote';
+import { DECIDED, SUBJECT_CLOSED } from '../../core/words';
+import { cardOf } from '../card';
+import {
+  type ApprovalMessage,
+  decisionLines,
+  decisionsIn,
+  type MessageSource,
+  nameFor,
+  namesFor,
+  say,
+  sayChanged,
+  stepFacts,
+} from './message';
+import { briefStepResult, changedSinceNotes, outcomeInRequest } from './outcome';
+import { toReview } from './review';
+
+/** What a request says when its reader has nothing to decide in it. */
+
+export const isFromReadersLatestRound = ({ row }: MessageSource, step: Step, reader: PersonId): boolean =>
+  (readersOf(step).get(reader) ?? 0) === requestRoundOf(row);
+
+/** The request for a reader who can't decide in it. Only their latest round lists decisions and offers Undo. */
+export function closedRequest(source: MessageSource, step: Step, reader: PersonId): ApprovalMessage {
+  const { approval } = source;
+  const isLatest = isFromReadersLatestRound(source, step, reader);
+  const undoable = isLatest ? undoableDecision(source, step, reader) : undefined;
+  const undoDeadline = undoable && 'closedAt' in step ? undoableUntil(approval, undoable) : undefined;
+  const card = cardOf(approval, { id: reader });
+  const isResultObvious = approval.status === 'pending' && isPassedBy(step, reader);
+  const result = isResultObvious ? [] : resultNotes(step, reader);
+  return {
+    details: isLatest ? decisionsSoFar(source, step) : [],
+    notes: isLatest && approval.status === 'pending' ? [...result, ...pendingNotes(approval)] : [],
+    // Its own details and notes, such as those of an outcome, replace the two above.
+    ...noDecisionMessage(source, step, reader),
+    review: isLatest ? { ...toReview(card), fields: [] } : undefined,
+    page: card,
+    facts: [
+      ...stepFacts(source),
+      ...(undoDeadline === undefined ? [] : [phrase`You can undo your decision until ${{ at: undoDeadline }}`]),
+    ],
+    offers: { undo: undoable !== undefined },
+  };
+}
+
+/** Whether the step passed with the reader's approval, so that its result would only repeat the list of decisions. */
+const isPassedBy = (step: Step, reader: PersonId): boolean =>
+  step.status === 'approved' && step.because === 'quorum' && decisionOf(step, reader)?.kind === 'approve';
+
+function resultNotes(step: Step, reader: PersonId): readonly Phrase[] {
+  const result = briefStepResult(step, reader);
+  return result.length === 0 ? [] : [phrase`${step.name}: ${result}`];
+}
+
+/**
+ * Omits the note about changed content for an outdated approval, because the message itself already reports the change.
+ */
+const pendingNotes = (approval: Approval): readonly Phrase[] => [
+  ...(approval.outdatedAt === undefined ? changedSinceNotes(approval) : []),
+  ...closureNotes(approval),
+];
+
+export const closureNotes = ({ subject, subjectClosedAt }: Approval): readonly Phrase[] =>
+  subjectClosedAt === undefined ? [] : [[SUBJECT_CLOSED[subject.kind]]];
+
+export const decisionsSoFar = (source: MessageSource, step: Step): ApprovalMessage['details'] =>
+  source.isEmail ? [] : decisionLines(source, decisionsIn([step]));
+
+/** Returns the message if the current state looks the same to every reader, and undefined otherwise. */
+export function messageForAllReaders(source: MessageSource, step: Step): ApprovalMessage | undefined {
+  const { approval, row } = source;
+  if (approval.status !== 'pending') return outcomeInRequest(source, approval);
+  if (approval.outdatedAt !== undefined) {
+    return sayChanged(source, 'request-outdated');
+  }
+  if (step.status === 'waiting' || step.status === 'resolving') {
+    return say(source, 'not-yet');
+  }
+  if (step.status !== 'returned') return undefined;
+  const changeRequest = changeRequestIn(step);
+  const person = changeRequest?.decision.by ?? changeRequest?.id ?? ['An approver'];
+  const requester = changeRequest?.decision.isPublic
+    ? (customerOf(approval) ?? ['the customer'])
+    : actingRequester(approval);
+  const type = person === row.recipient ? 'returned-by-reader' : 'returned';
+  return { ...say(source, type, { person, requester }), details: [] };
+}
+
+/** Explains why the reader has nothing to decide. */
+export function noDecisionMessage(source: MessageSource, step: Step, reader: PersonId): ApprovalMessage {
+  const shared = messageForAllReaders(source, step);
+  if (shared !== undefined) return shared;
+  const ownDecision = decisionOf(step, reader);
+  const departure = step.approvers.find(({ id }) => id === reader)?.left;
+  const latestRound = readersOf(step).get(reader) ?? 0;
+  const hasNewerRequest = latestRound > (requestRoundOf(source.row) ?? latestRound);
+  if (step.status === 'open' && departure === undefined && hasNewerRequest) return say(source, 'replaced');
+  if (ownDecision !== undefined)
+    return say(source, 'decided', { decided: DECIDED[ownDecision.kind], next: nextActionText(source, step) });
+  if (departure?.to !== undefined) return say(source, 'reassigned', { to: departure.to });
+  return withoutOwnDecision(source, step, reader);
+}
+
+/** For a reader who didn't decide: another person decided in their seat, they were removed, or the step closed. */
+export function withoutOwnDecision(source: MessageSource, step: Step, reader: PersonId): ApprovalMessage {
+  const seatDecision = decisionsIn([step]).find(
+    ({ id, delegates }) => id === reader || delegates.some((delegate) => delegate.id === reader),
+  );
+  if (seatDecision === undefined) return say(source, step.status === 'open' ? 'removed' : 'step-closed');
+  const approver = seatDecision.decider === seatDecision.id ? undefined : nameFor(reader, seatDecision.id);
+  return say(source, 'decided-by-other', { person: seatDecision.decider, approver });
+}
+
+/** Outsiders and readers without access don't learn who is asked in other steps. */
+function otherStepsText({ approval, row }: MessageSource): Phrase {
+  const open = row.hidden || readsFromOutside(row) ? [] : approval.steps.filter(({ status }) => status === 'open');
+  const waiting = open.flatMap((step) => awaitedIn(approval, step));
+  return waiting.length === 0
+    ? ['The approval continues with its other steps.']
+    : phrase`Waiting for ${namesFor(row.recipient, waiting)}.`;
+}
+
+function nextActionText(source: MessageSource, step: Step): Phrase {
+  if (step.status !== 'open') return otherStepsText(source);
+  const { approval, row } = source;
+  const moderator = awaitsModerator(approval, step) ? step.vote?.moderator : undefined;
+  if (moderator !== undefined) return phrase`Waiting for ${nameFor(row.recipient, moderator)} to close the vote.`;
+  const waiting = step.approvers.filter(isUndecided).map(({ id }) => id);
+  return waiting.length === 0
+    ? ['The approval is still open.']
+    : phrase`Waiting for ${namesFor(row.recipient, waiting)}.`;
+}
+
+/**
+ * The reader's decision, if a trial run of the undo command succeeds. Rendering has no clock, so the trial runs at the
+ * time of the decision, or at the last undo limit that the record knows to have passed (`undoEndedAt`).
+ */
+function undoableDecision({ approval, row }: MessageSource, step: Step, reader: PersonId): Decision | undefined {
+  const decision = decisionOf(step, reader);
+  const at = Math.max(decision?.at ?? 0, approval.undoEndedAt ?? 0);
+  const undone = decision && withdraw(approval, { type: 'withdraw', by: reader, step: row.step }, { ...decision, at });
+  return undone?.ok ? decision : undefined;
+}
