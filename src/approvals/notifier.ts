@@ -7,7 +7,7 @@ import { isEmailSite } from '../messaging/core/mechanism';
 import type { Notification } from '../messaging/core/model';
 import type { Snapshot } from '../messaging/core/notifier';
 import { withSlackCopies } from '../messaging/delivery/sending/slack-copies';
-import { createSubjectSurface } from '../messaging/delivery/sending/surfaces';
+import { createSubjectSurface } from '../messaging/delivery/sending/subject-surface';
 import type { RecordNotifier } from '../messaging/delivery/services';
 import { SITE_ROWS } from '../site/subjects/products';
 import { fetchReadableFields } from '../site/subjects/reading/field-names';

@@ -12,7 +12,7 @@ import type { LateAnswers } from '../messaging/bridge/clicks/late-answers';
 import type { Notifier, Notify, Snapshot } from '../messaging/core/notifier';
 import { withCause } from '../messaging/core/trace';
 import { endPropertyFailures, saveRefusedWrite } from '../messaging/delivery/failures/refused-writes';
-import { writeProperty } from '../messaging/delivery/sending/surfaces';
+import { writeProperty } from '../messaging/delivery/sending/subject-surface';
 import type { Directory } from '../site/people/directory';
 import { SITE_ROWS } from '../site/subjects/products';
 import type { Subjects } from '../site/subjects/subjects';

@@ -20,14 +20,10 @@ import { createPreferences } from './preferences';
 import { createCopyContent } from './sending/clicked-copies';
 import { createDelivery } from './sending/deliver';
 import type { Pauses } from './sending/deliver-batch';
-import {
-  createEmailSurface,
-  createLinkTo,
-  createSlackSurface,
-  createSubjectSurface,
-  type DeliveryContext,
-  type Surfaces,
-} from './sending/surfaces';
+import { createEmailSurface } from './sending/email-surface';
+import { createLinkTo, createSlackSurface } from './sending/slack-surface';
+import { createSubjectSurface } from './sending/subject-surface';
+import type { DeliveryContext, Surfaces } from './sending/surfaces';
 import type { NotificationStore } from './store';
 
 /** A record type that tracks its writes to the subject can use `surfaces` to override how they are made. */

@@ -4,11 +4,9 @@ import type { NotificationPlan, Snapshot } from '../../../src/messaging/core/not
 import { UNTRACKED } from '../../../src/messaging/delivery/failures/outages';
 import { createPreferences } from '../../../src/messaging/delivery/preferences';
 import { createDelivery } from '../../../src/messaging/delivery/sending/deliver';
-import {
-  createEmailSurface,
-  createSlackSurface,
-  createSubjectSurface,
-} from '../../../src/messaging/delivery/sending/surfaces';
+import { createEmailSurface } from '../../../src/messaging/delivery/sending/email-surface';
+import { createSlackSurface } from '../../../src/messaging/delivery/sending/slack-surface';
+import { createSubjectSurface } from '../../../src/messaging/delivery/sending/subject-surface';
 import { createNotificationStore } from '../../../src/messaging/delivery/store';
 import { DEFAULT_BEHAVIOR } from '../../../src/messaging/workspaces/model';
 import { BEN, personInSlack, personOutsideSlack } from '../../support/builders';

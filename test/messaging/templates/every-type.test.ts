@@ -11,11 +11,9 @@ import type { CustomText } from '../../../src/messaging/core/wording';
 import { UNTRACKED } from '../../../src/messaging/delivery/failures/outages';
 import { createPreferences } from '../../../src/messaging/delivery/preferences';
 import { createDelivery } from '../../../src/messaging/delivery/sending/deliver';
-import {
-  createEmailSurface,
-  createSlackSurface,
-  createSubjectSurface,
-} from '../../../src/messaging/delivery/sending/surfaces';
+import { createEmailSurface } from '../../../src/messaging/delivery/sending/email-surface';
+import { createSlackSurface } from '../../../src/messaging/delivery/sending/slack-surface';
+import { createSubjectSurface } from '../../../src/messaging/delivery/sending/subject-surface';
 import { createNotificationStore } from '../../../src/messaging/delivery/store';
 import { hasLabel, hasSubject, type Template, variablesOf } from '../../../src/messaging/templates/catalog';
 import { renderComment } from '../../../src/messaging/templates/comment';

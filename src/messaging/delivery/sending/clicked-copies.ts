@@ -10,7 +10,7 @@ import { toStoredAccess } from '../../core/stored-access';
 import { WORDING, wordingIn } from '../../templates/store';
 import { checkReadersAccess } from '../hiding/hide-subject';
 import type { BatchDeliveryDeps } from './deliver-batch';
-import type { SlackSurface } from './surfaces';
+import type { SlackSurface } from './slack-surface';
 
 /**
  * A click puts "Saving your decision…" into its message, and delivery's next update normally removes that. But delivery

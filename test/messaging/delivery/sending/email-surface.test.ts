@@ -4,7 +4,8 @@ import { PermanentError, TransientError, UnknownOutcomeError } from '../../../..
 import { createJira } from '../../../../src/clients/atlassian/jira/jira';
 import type { MailToSend } from '../../../../src/clients/mail/mail-api';
 import type { Notification } from '../../../../src/messaging/core/model';
-import { createEmailSurface, type DeliveryContext } from '../../../../src/messaging/delivery/sending/surfaces';
+import { createEmailSurface } from '../../../../src/messaging/delivery/sending/email-surface';
+import type { DeliveryContext } from '../../../../src/messaging/delivery/sending/surfaces';
 import type { Subject } from '../../../../src/site/subjects/core/model';
 import { BEN, EVE, externalStep, notification, page, RITA, userStep, workItem } from '../../../support/builders';
 import { jiraAnswering } from '../../../support/jira-twin';

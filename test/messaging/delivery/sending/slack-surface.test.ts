@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { toSlackTeamId } from '../../../../src/base/shared/brand';
 import { PermanentError, TransientError } from '../../../../src/base/shared/errors';
 import { UNTRACKED } from '../../../../src/messaging/delivery/failures/outages';
-import { createSlackSurface } from '../../../../src/messaging/delivery/sending/surfaces';
+import { createSlackSurface } from '../../../../src/messaging/delivery/sending/slack-surface';
 import { DEFAULT_BEHAVIOR } from '../../../../src/messaging/workspaces/model';
 import { workspace } from '../../../sandbox/slack/given-slack';
 import { BEN, CLEO, notification } from '../../../support/builders';

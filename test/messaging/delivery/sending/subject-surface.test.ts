@@ -4,7 +4,7 @@ import { snapshotOf } from '../../../../src/approvals/notify/snapshot';
 import { createTexts } from '../../../../src/approvals/notify/texts';
 import { TransientError } from '../../../../src/base/shared/errors';
 import type { Notification } from '../../../../src/messaging/core/model';
-import { createSubjectSurface } from '../../../../src/messaging/delivery/sending/surfaces';
+import { createSubjectSurface } from '../../../../src/messaging/delivery/sending/subject-surface';
 import { notification, terms } from '../../../support/builders';
 import { closedApproval, pendingApproval } from '../../../support/running-approvals';
 

@@ -1,0 +1,62 @@
+import { type AccountId, isExternal, type PersonId } from '../../../base/shared/brand';
+import { PermanentError } from '../../../base/shared/errors';
+import type { Subjects } from '../../../site/subjects/subjects';
+import { accessIn } from '../../core/stored-access';
+import { createEmailSender, type EmailSenderDeps } from './senders';
+import { type DeliveryContext, markerOf, required, type Surfaces } from './surfaces';
+
+/**
+ * Sends an email, or mentions the reader in a comment where email isn't possible. The route depends on the reader and
+ * the subject.
+ */
+export function createEmailSurface({
+  jira,
+  mail,
+  subjects,
+}: EmailSenderDeps & { subjects: Pick<Subjects, 'mention'> }): Surfaces['email'] {
+  const { sendEmail, sendThroughJira } = createEmailSender({ jira, mail });
+
+  return async function email(context) {
+    const { snapshot, row } = context;
+    const { recipient } = row;
+    if (recipient === undefined) throw new TypeError(`notification ${row.key} has no reader to email`);
+    if (isExternal(recipient) || row.outside) return sendToExternal(context, recipient);
+    if (snapshot.subject === undefined) return sendWithoutSubject(context, recipient);
+    if (snapshot.subject.kind === 'page') return sendAboutPage(context, recipient);
+    // Jira would accept this email and silently drop it.
+    if (accessIn(row) === 'no') throw new PermanentError('reader-without-access');
+    await sendThroughJira(recipient, await snapshot.texts.email(context), snapshot.subject.id);
+  };
+
+  /** External approvers and outsiders can't open the subject, so only the email service reaches them. */
+  async function sendToExternal(context: DeliveryContext, recipient: PersonId): Promise<void> {
+    if (context.row.hidden) throw new PermanentError('reader-without-access');
+    if (!(await mail.isConfigured())) throw new PermanentError('no-mail-api');
+    await sendThroughService(context, recipient);
+  }
+
+  /** For a record without a single subject, such as a bundle. Jira can send the email if its text names a work item. */
+  async function sendWithoutSubject(context: DeliveryContext, recipient: AccountId): Promise<void> {
+    const { workItem, ...email } = await context.snapshot.texts.email(context);
+    if (workItem !== undefined) return sendThroughJira(recipient, email, workItem);
+    if (!(await mail.isConfigured())) throw new PermanentError('needs-mail-api');
+    await sendEmail(recipient, email, { key: context.row.key });
+  }
+
+  /** Apps can't send email through Confluence, but Confluence does notify people mentioned in a comment. */
+  async function sendAboutPage(context: DeliveryContext, recipient: AccountId): Promise<void> {
+    const { snapshot, row } = context;
+    if (!(await mail.isConfigured())) {
+      return subjects.mention(required(snapshot.subject), recipient, required(snapshot.texts.mention)(context), {
+        ...markerOf(row),
+        record: row.record,
+      });
+    }
+    await sendThroughService(context, recipient);
+  }
+
+  async function sendThroughService(context: DeliveryContext, to: PersonId): Promise<void> {
+    const { snapshot, row } = context;
+    await sendEmail(to, await snapshot.texts.email(context), { key: row.key });
+  }
+}
