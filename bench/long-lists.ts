@@ -7,7 +7,7 @@ import { MAX_MEMBERS } from '../src/assignments/schema/limits';
 import { toSlackUserId } from '../src/base/shared/brand';
 import { PermanentError } from '../src/base/shared/errors';
 import { createSlackClient } from '../src/clients/slack/client';
-import { searchChannels } from '../src/messaging/workspaces/channels';
+import { searchChannels } from '../src/messaging/workspaces/channel-search';
 import { createMembership } from '../src/messaging/workspaces/membership';
 import { fetchMemberList } from '../src/site/people/slack-members';
 import { expandGroups } from '../src/site/subjects/access/group-members';

@@ -8,7 +8,7 @@ import { inParallel } from '../../base/shared/parallel';
 import type { Confluence } from '../../clients/atlassian/confluence/confluence';
 import type { Jira } from '../../clients/atlassian/jira/jira';
 import type { Delivery } from '../../messaging/core/delivery';
-import { searchChannels } from '../../messaging/workspaces/channels';
+import { searchChannels } from '../../messaging/workspaces/channel-search';
 import type { SlackClients } from '../../messaging/workspaces/clients';
 import { isOff } from '../../messaging/workspaces/confirmed-channels';
 import type { Connection, Connections } from '../../messaging/workspaces/connections';

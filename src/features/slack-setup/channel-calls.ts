@@ -2,12 +2,12 @@ import * as z from 'zod/mini';
 import { type Answer, answered, type RefusedAnswer, refused } from '../../base/shared/answer';
 import type { AccountId } from '../../base/shared/brand';
 import * as changes from '../../messaging/workspaces/changes';
+import { searchChannels } from '../../messaging/workspaces/channel-search';
 import {
   type ChannelVerdict,
   checkAndJoinChannel,
   checkChannel,
   isUnconfirmed,
-  searchChannels,
   sharedText,
 } from '../../messaging/workspaces/channels';
 import { isInShadow } from '../../messaging/workspaces/confirmed-channels';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { searchChannels } from '../../../src/messaging/workspaces/channels';
+import { searchChannels } from '../../../src/messaging/workspaces/channel-search';
 import { workspace } from '../../sandbox/slack/given-slack';
 import { createMemoryStore } from '../../support/memory-store';
 import { givenTwin, team } from './given-connections';

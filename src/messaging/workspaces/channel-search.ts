@@ -1,0 +1,73 @@
+import * as z from 'zod/mini';
+import { createCache } from '../../base/ledger/cache';
+import type { Clock, Store } from '../../base/ports';
+import type { SlackTeamId } from '../../base/shared/brand';
+import { nameKey } from '../../base/shared/names';
+import type { SlackClient } from '../../clients/slack/client';
+import { channel, type FoundChannel, toFoundChannel } from './channels';
+
+const MAX_FOUND = 20;
+/** Slack allows about twenty pages a minute. */
+const MAX_PAGES = 10;
+const CACHED_MS = 5 * 60_000;
+const cachedPage = z.object({ channels: z.array(channel), isLast: z.boolean() });
+
+type Page = { readonly channels: readonly FoundChannel[]; readonly isLast: boolean };
+type Workspace = {
+  store: Pick<Store, 'getMany' | 'setMany'>;
+  clock: Clock;
+  client: Pick<SlackClient, 'fetchChannel' | 'listChannels'>;
+  team: SlackTeamId;
+};
+
+/**
+ * Finds the channels of one workspace by name; names that begin with `text` come first. Other channels are found by id
+ * or link. `complete` is false when there are more channels than could be read or shown.
+ */
+export async function searchChannels(
+  workspace: Workspace,
+  text: string,
+): Promise<{ readonly channels: readonly FoundChannel[]; readonly complete: boolean }> {
+  const id = CHANNEL_ID.exec(text.trim())?.[1];
+  const byId = id === undefined ? undefined : await workspace.client.fetchChannel(id);
+  if (byId !== undefined) return { channels: toFoundChannel(byId), complete: true };
+  const pages = (await loadCachedPages(workspace)) ?? (await fetchAndCachePages(workspace));
+  const wanted = nameKey(text).replace(/^#/, '');
+  const channels = pages.flatMap((page) => page.channels);
+  const prefixMatches = channels.filter(({ name }) => name.startsWith(wanted));
+  const otherMatches = channels.filter(({ name }) => !name.startsWith(wanted) && name.includes(wanted));
+  const found = [...prefixMatches.sort(byName), ...otherMatches.sort(byName)];
+  const complete = pages.at(-1)?.isLast === true && found.length <= MAX_FOUND;
+  return { channels: found.slice(0, MAX_FOUND), complete };
+}
+
+/** Matches a channel ID, alone or in a link. A channel name never matches, because names are lowercase. */
+const CHANNEL_ID = /^(?:https:\/\/\S+\/)?([CG][A-Z0-9]{7,29})(?:[/?#]\S*)?$/;
+const byName = (a: FoundChannel, b: FoundChannel) => (a.name < b.name ? -1 : 1);
+const keysOf = (team: SlackTeamId) => Array.from({ length: MAX_PAGES }, (_, page) => `slack-channels:${team}:${page}`);
+
+/** Pages from Slack are cached for a few minutes, so that each keystroke doesn't load them again. */
+const cacheOf = (workspace: Workspace) => createCache<Page>(workspace, cachedPage, CACHED_MS);
+
+async function loadCachedPages(workspace: Workspace): Promise<readonly Page[] | undefined> {
+  const pages: Page[] = [];
+  for (const page of await cacheOf(workspace).get(keysOf(workspace.team))) {
+    if (page === undefined) return undefined;
+    pages.push(page);
+    if (page.isLast) break;
+  }
+  return pages;
+}
+
+async function fetchAndCachePages(workspace: Workspace): Promise<readonly Page[]> {
+  const { client, team } = workspace;
+  const pages: Page[] = [];
+  let cursor: string | undefined;
+  do {
+    const { items, cursor: next } = await client.listChannels(cursor);
+    pages.push({ channels: items.flatMap(toFoundChannel), isLast: next === undefined });
+    cursor = next;
+  } while (cursor !== undefined && pages.length < MAX_PAGES);
+  await cacheOf(workspace).put(pages.map((page, index) => [keysOf(team)[index] ?? '', page]));
+  return pages;
+}
