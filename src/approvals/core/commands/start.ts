@@ -1,6 +1,6 @@
 import { type AccountId, type ApprovalId, type Instant, toListedPerson } from '../../../base/shared/brand';
 import { err, ok, type Result } from '../../../base/shared/result';
-import { isNeeded } from '../../../site/subjects/core/edit';
+import { isNeeded } from '../../../site/subjects/core/doubts';
 import type { Fingerprint, Subject, SubjectFacts } from '../../../site/subjects/core/model';
 import { toFileList } from '../content/attachments';
 import { readDisplay } from '../content/display';

@@ -1,6 +1,6 @@
 import type { AccountId, Instant } from '../../../base/shared/brand';
 import { type Condition, factsOf, holds } from '../../../site/subjects/core/condition';
-import { isNeeded } from '../../../site/subjects/core/edit';
+import { isNeeded } from '../../../site/subjects/core/doubts';
 import type { PastState, ReportedChange, Subject, SubjectFacts } from '../../../site/subjects/core/model';
 import { spaceIn } from '../../../site/subjects/core/spaces';
 import type { Definition } from '../definition';

@@ -1,4 +1,4 @@
-import { doubtsAbout } from '../../../site/subjects/core/edit';
+import { doubtsAbout } from '../../../site/subjects/core/doubts';
 import type { Approval } from '../model';
 import type { ApprovalTransition } from '../transition';
 import { nameOf } from './field-text';

@@ -1,7 +1,7 @@
 import { fieldTypeOf } from '../../../base/shared/fields';
 import { list } from '../../../base/shared/format';
 import { type Condition, type FactCondition, factsOf } from '../../../site/subjects/core/condition';
-import { doubtsAbout } from '../../../site/subjects/core/edit';
+import { doubtsAbout } from '../../../site/subjects/core/doubts';
 import { fieldOf } from '../../../site/subjects/core/fact-fields';
 import { formatSeconds, formatValue } from '../../../site/subjects/core/format-value';
 import type { SubjectState } from '../../../site/subjects/core/model';

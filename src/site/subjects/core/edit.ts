@@ -1,20 +1,7 @@
 import { FLAG, isLogged } from './changelog';
-import {
-  type Condition,
-  combine,
-  compileDoubt,
-  createFactReader,
-  type Doubt,
-  type FactCondition,
-  factsOf,
-  holds,
-  namesUnknownSpace,
-  type Outcome,
-  outcomeOf,
-  spacesNamedBy,
-} from './condition';
+import { type Condition, combine, type FactCondition, factsOf, holds, type Outcome, spacesNamedBy } from './condition';
 import { fieldOf } from './fact-fields';
-import type { Edit, SubjectFacts } from './model';
+import type { Edit } from './model';
 import { isTranslated } from './naming';
 
 /**
@@ -65,25 +52,7 @@ export function mayAffect(edit: Edit, condition: Condition): boolean {
 export const mayHold = (condition: Condition, valuesOf: KnownFacts): boolean =>
   evaluate(condition, (comparison) => evaluateWithKnownFacts(comparison, valuesOf)) !== false;
 
-/** Whether an approval step with this condition is needed. It is skipped only if the condition is certainly false. */
-export const isNeeded = (condition: Condition, facts: SubjectFacts): boolean =>
-  evaluate(condition, (comparison) => {
-    const outcome = outcomeOf(comparison, facts);
-    if (outcome !== false) return outcome;
-    // A space key that Baton couldn't find may still refer to the subject's space.
-    const mayMeanThisSpace = namesUnknownSpace(comparison) && Object.hasOwn(facts, comparison.fact);
-    return mayMeanThisSpace ? undefined : false;
-  }) !== false;
-
-/** The facts that leave a condition's result unknown. Empty if the result is known. */
-export function doubtsAbout(condition: Condition, facts: SubjectFacts): readonly { fact: string; because: Doubt }[] {
-  if (outcomeOf(condition, facts) !== undefined) return [];
-  if ('of' in condition) return [condition.of].flat().flatMap((part) => doubtsAbout(part, facts));
-  const because = compileDoubt(condition)(createFactReader(facts));
-  return because === undefined ? [] : [{ fact: condition.fact, because }];
-}
-
-const evaluate = (condition: Condition, test: (condition: FactCondition) => Outcome): Outcome =>
+export const evaluate = (condition: Condition, test: (condition: FactCondition) => Outcome): Outcome =>
   combine<void>(condition, (comparison) => () => test(comparison))();
 
 function evaluateWithKnownFacts(condition: FactCondition, valuesOf: KnownFacts): boolean | undefined {
