@@ -1,8 +1,8 @@
 import type { AccountId } from '../../base/shared/brand';
 import { PermanentError } from '../../base/shared/errors';
 import { type AdfDocument, document, mention, paragraph, text } from '../../clients/atlassian/adf';
+import { markerLink, type PageComment } from '../../clients/atlassian/confluence/comments';
 import type { Confluence } from '../../clients/atlassian/confluence/confluence';
-import { markerLink, type PageComment } from '../../clients/atlassian/confluence/pages';
 import type { Subject } from './core/model';
 
 /**

@@ -1,8 +1,9 @@
 import type { Ports, ProductApi } from '../../../base/ports';
 import { createCalls } from '../calls';
+import { confluenceComments } from './comments';
 import { createKnownSpaces } from './known-spaces';
 import { confluenceLists } from './lists';
-import { confluenceComments, confluencePages } from './pages';
+import { confluencePages } from './pages';
 import { confluencePeople } from './people';
 import { confluencePermissions } from './permissions';
 import { confluenceProbes } from './probes';
