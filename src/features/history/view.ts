@@ -1,6 +1,6 @@
 import { POST_FAILED } from '../../base/ledger/judge';
 import { asDirect } from '../../clients/slack/remedies';
-import { TOLD_IN_CHANNEL } from '../../messaging/core/channel';
+import { TOLD_IN_CHANNEL } from '../../messaging/core/channel/membership';
 import { isSlackCode, quoteRefusal } from '../../messaging/core/explanation';
 import { isShownInSlack, type Notification } from '../../messaging/core/model';
 import { startsWithEmail } from '../../messaging/core/next-action';

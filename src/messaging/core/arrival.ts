@@ -1,5 +1,5 @@
 import type { Instant } from '../../base/shared/brand';
-import { SAME_BATCH_MS } from './channel';
+import { SAME_BATCH_MS } from './channel/membership';
 import { LINKED_SINCE } from './misdelivered';
 import { isShownInSlack, type Notification } from './model';
 

@@ -1,5 +1,5 @@
 import type { Instant } from '../../base/shared/brand';
-import { requireDirectMessage, TOLD_IN_CHANNEL } from './channel';
+import { requireDirectMessage, TOLD_IN_CHANNEL } from './channel/membership';
 import type { DirectMessage, Notification, Reason } from './model';
 
 /** The reason for a direct message to a person who was linked to another Slack user after a channel asked them. */

@@ -1,5 +1,5 @@
 import type { Instant } from '../../base/shared/brand';
-import { TOLD_IN_CHANNEL } from './channel';
+import { TOLD_IN_CHANNEL } from './channel/membership';
 import { DEACTIVATED } from './digest/digest';
 import type { Notification, PlannedNotification, Reason } from './model';
 import { isCommentHeldBack } from './next-action';

@@ -4,12 +4,10 @@ import { ok } from '../../../src/base/shared/result';
 import {
   type ChannelRequestState,
   chooseChannelOrDirect,
-  openChannelOutcomes,
-  threadRequestOf,
   unknownMembers,
   withAudience,
-  withThread,
-} from '../../../src/messaging/core/channel';
+} from '../../../src/messaging/core/channel/membership';
+import { openChannelOutcomes, threadRequestOf, withThread } from '../../../src/messaging/core/channel/replies';
 import type { MessageDestination } from '../../../src/messaging/core/delivery';
 import type { Notification } from '../../../src/messaging/core/model';
 import { withSlackUser } from '../../../src/messaging/core/progress';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { takeClaim } from '../../../src/base/ledger/claim';
 import { toSlackTeamId, toSlackUserId } from '../../../src/base/shared/brand';
-import { TOLD_IN_CHANNEL } from '../../../src/messaging/core/channel';
+import { TOLD_IN_CHANNEL } from '../../../src/messaging/core/channel/membership';
 import { markMisdelivered } from '../../../src/messaging/core/misdelivered';
 import type { Notification } from '../../../src/messaging/core/model';
 import { nextAction } from '../../../src/messaging/core/next-action';

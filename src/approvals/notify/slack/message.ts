@@ -1,7 +1,7 @@
 import type { KnownBlock } from '@slack/types';
 import type { Message } from '../../../clients/slack/client';
 import { actions, context, mrkdwn, section } from '../../../messaging/blocks/elements';
-import { NOT_IN_CHANNEL } from '../../../messaging/core/channel';
+import { NOT_IN_CHANNEL } from '../../../messaging/core/channel/membership';
 import { canDecideInSlack, type SlackBehavior } from '../../../messaging/core/delivery';
 import type { Notification } from '../../../messaging/core/model';
 import type { RenderContext } from '../../../messaging/core/notifier';

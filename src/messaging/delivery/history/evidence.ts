@@ -4,7 +4,7 @@ import { type AuditEntry, toAuditWrite } from '../../../base/ledger/audit';
 import { keyPart } from '../../../base/ledger/document';
 import type { EntityWrite } from '../../../base/ports';
 import { toPersonId } from '../../../base/shared/brand';
-import { TOLD_IN_CHANNEL } from '../../core/channel';
+import { TOLD_IN_CHANNEL } from '../../core/channel/membership';
 import { type Kind, NOT_ASKED, type Notification, type Reason } from '../../core/model';
 import { NOT_SEEN, startsWithEmail } from '../../core/next-action';
 

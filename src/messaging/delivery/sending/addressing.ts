@@ -1,13 +1,8 @@
 import { type AccountId, type Instant, isExternal } from '../../../base/shared/brand';
 import type { People } from '../../../site/people/core/model';
-import {
-  destinationOf,
-  type FindRow,
-  threadRequestOf,
-  withAudience,
-  withChannel,
-  withThread,
-} from '../../core/channel';
+import { withAudience } from '../../core/channel/membership';
+import { threadRequestOf, withThread } from '../../core/channel/replies';
+import { destinationOf, type FindRow, withChannel } from '../../core/channel/requests';
 import type { Site } from '../../core/delivery';
 import { withDisconnectedReason } from '../../core/failure';
 import { channelRequestKey } from '../../core/keys';

@@ -2,13 +2,8 @@ import type { Log } from '../../../base/ports';
 import type { PersonId, SlackUserId } from '../../../base/shared/brand';
 import { describeError } from '../../../base/shared/errors';
 import { inParallel } from '../../../base/shared/parallel';
-import {
-  type ChannelReader,
-  channelRequestsFor,
-  destinationOf,
-  type FindRow,
-  unknownMembers,
-} from '../../core/channel';
+import { type ChannelReader, unknownMembers } from '../../core/channel/membership';
+import { channelRequestsFor, destinationOf, type FindRow } from '../../core/channel/requests';
 import type { Audience, ChannelMessage, Notification, PlannedNotification } from '../../core/model';
 import { notificationKey } from '../store';
 import type { AddressingFacts } from './addressing';

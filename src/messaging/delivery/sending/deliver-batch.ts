@@ -5,16 +5,15 @@ import { MAX_DELAY_SECONDS } from '../../../base/shared/durations';
 import { inParallel } from '../../../base/shared/parallel';
 import type { MailApi } from '../../../clients/mail/mail-api';
 import type { People } from '../../../site/people/core/model';
+import { openChannelOutcomes, parentRequestsOf } from '../../core/channel/replies';
 import {
   channelRequestsFor,
   destinationOf,
   type FindRow,
   isInChannel,
   isJustRevealed,
-  openChannelOutcomes,
   openChannelRequests,
-  parentRequestsOf,
-} from '../../core/channel';
+} from '../../core/channel/requests';
 import { preferredWorkspace, type Site } from '../../core/delivery';
 import { nextListUpdateAt } from '../../core/list';
 import type { Notification, Operation, PlannedNotification } from '../../core/model';

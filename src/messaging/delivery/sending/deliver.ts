@@ -3,14 +3,8 @@ import { type ClickedRow, clickedRowKey } from '../../../base/ledger/submission'
 import { isFormer } from '../../../base/shared/brand';
 import { inChunks, inParallel } from '../../../base/shared/parallel';
 import { parseOrThrow } from '../../../base/shared/parse';
-import {
-  destinationOf,
-  isInChannel,
-  openChannelOutcomes,
-  openChannelRequests,
-  parentRequestsOf,
-  withChannel,
-} from '../../core/channel';
+import { openChannelOutcomes, parentRequestsOf } from '../../core/channel/replies';
+import { destinationOf, isInChannel, openChannelRequests, withChannel } from '../../core/channel/requests';
 import type { Site } from '../../core/delivery';
 import type { PlannedNotification } from '../../core/model';
 import { mayNeedUpdate } from '../../core/next-action';

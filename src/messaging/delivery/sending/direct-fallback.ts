@@ -3,7 +3,7 @@ import type { Clock, Store, TaskQueue } from '../../../base/ports';
 import type { PersonId } from '../../../base/shared/brand';
 import { TransientError } from '../../../base/shared/errors';
 import { inParallel } from '../../../base/shared/parallel';
-import { NOT_MENTIONED, requireDirectMessage, unmentionedMembers } from '../../core/channel';
+import { NOT_MENTIONED, requireDirectMessage, unmentionedMembers } from '../../core/channel/membership';
 import { requestKey } from '../../core/keys';
 import { withoutLostList } from '../../core/list';
 import type { Notification, PlannedNotification } from '../../core/model';

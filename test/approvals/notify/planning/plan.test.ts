@@ -7,7 +7,7 @@ import type { Approval } from '../../../../src/approvals/core/model';
 import { readersOf, roundOf } from '../../../../src/approvals/core/steps/steps';
 import { isAwaited, obsoleteReason } from '../../../../src/approvals/notify/planning/obsolete';
 import { type NumberedEvent, plan as planned } from '../../../../src/approvals/notify/planning/plan';
-import { isInChannel } from '../../../../src/messaging/core/channel';
+import { isInChannel } from '../../../../src/messaging/core/channel/requests';
 import {
   ADA,
   ANY,
