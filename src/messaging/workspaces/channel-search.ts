@@ -4,13 +4,13 @@ import type { Clock, Store } from '../../base/ports';
 import type { SlackTeamId } from '../../base/shared/brand';
 import { nameKey } from '../../base/shared/names';
 import type { SlackClient } from '../../clients/slack/client';
-import { channel, type FoundChannel, toFoundChannel } from './channels';
+import { type FoundChannel, foundChannelSchema, toFoundChannel } from './channels';
 
 const MAX_FOUND = 20;
 /** Slack allows about twenty pages a minute. */
 const MAX_PAGES = 10;
 const CACHED_MS = 5 * 60_000;
-const cachedPage = z.object({ channels: z.array(channel), isLast: z.boolean() });
+const cachedPage = z.object({ channels: z.array(foundChannelSchema), isLast: z.boolean() });
 
 type Page = { readonly channels: readonly FoundChannel[]; readonly isLast: boolean };
 type Workspace = {

@@ -6,14 +6,14 @@ import { remedyFor } from '../../clients/slack/remedies';
 import type { SlackChannel } from '../../clients/slack/shapes';
 import type { Connection } from './model';
 
-export const channel = z.object({
+export const foundChannelSchema = z.object({
   id: z.string(),
   name: z.string(),
   kind: z.enum(['public', 'private']),
   /** Set if the channel has members from other companies. */
   isShared: z.optional(z.literal(true)),
 });
-export type FoundChannel = Readonly<z.output<typeof channel>>;
+export type FoundChannel = Readonly<z.output<typeof foundChannelSchema>>;
 
 /** `joins` is true if Baton is not a member yet but can join. */
 export type ChannelVerdict =

@@ -3,7 +3,7 @@ import { PermanentError } from '../../../base/shared/errors';
 import type { Subjects } from '../../../site/subjects/subjects';
 import { accessIn } from '../../core/stored-access';
 import { createEmailSender, type EmailSenderDeps } from './senders';
-import { type DeliveryContext, markerOf, required, type Surfaces } from './surfaces';
+import { type DeliveryContext, markerOf, requirePart, type Surfaces } from './surfaces';
 
 /**
  * Sends an email, or mentions the reader in a comment where email isn't possible. The route depends on the reader and
@@ -47,7 +47,7 @@ export function createEmailSurface({
   async function sendAboutPage(context: DeliveryContext, recipient: AccountId): Promise<void> {
     const { snapshot, row } = context;
     if (!(await mail.isConfigured())) {
-      return subjects.mention(required(snapshot.subject), recipient, required(snapshot.texts.mention)(context), {
+      return subjects.mention(requirePart(snapshot.subject), recipient, requirePart(snapshot.texts.mention)(context), {
         ...markerOf(row),
         record: row.record,
       });

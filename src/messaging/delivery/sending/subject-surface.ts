@@ -2,12 +2,12 @@ import { PermanentError } from '../../../base/shared/errors';
 import { writeProperties } from '../../../site/subjects/properties';
 import type { Subjects } from '../../../site/subjects/subjects';
 import type { Snapshot } from '../../core/notifier';
-import { type DeliveryContext, markerOf, required, type Surfaces } from './surfaces';
+import { type DeliveryContext, markerOf, requirePart, type Surfaces } from './surfaces';
 
 export const writeProperty = async (
   subjects: Pick<Subjects, 'putProperty'>,
   { subject, texts }: Snapshot,
-): Promise<void> => writeProperties(subjects, required(subject), required(texts.properties));
+): Promise<void> => writeProperties(subjects, requirePart(subject), requirePart(texts.properties));
 
 /** Fails the row if its record may not act on the subject now, for example after it left the definition's space. */
 export async function throwIfRestricted({ snapshot, row }: Pick<DeliveryContext, 'snapshot' | 'row'>): Promise<void> {
@@ -24,14 +24,14 @@ export const createSubjectSurface = (
   async comment({ snapshot: { subject, texts }, ...rendering }) {
     const publicComment = await texts.publicComment?.(rendering);
     const options = { ...markerOf(rendering.row), record: rendering.row.record };
-    if (publicComment) await subjects.comment(required(subject), publicComment, options, VISIBLE_TO_CUSTOMERS);
-    else await subjects.comment(required(subject), required(texts.comment)(rendering), options);
+    if (publicComment) await subjects.comment(requirePart(subject), publicComment, options, VISIBLE_TO_CUSTOMERS);
+    else await subjects.comment(requirePart(subject), requirePart(texts.comment)(rendering), options);
   },
   property: ({ snapshot }) => writeProperty(subjects, snapshot),
   async effect({ snapshot, ...rendering }) {
     const effect = snapshot.texts.effect?.(rendering);
     if (effect === undefined) throw new PermanentError('outcome-taken-back');
     await throwIfRestricted({ snapshot, row: rendering.row });
-    await subjects.apply(required(snapshot.subject), effect, { ...markerOf(rendering.row), start: snapshot.start });
+    await subjects.apply(requirePart(snapshot.subject), effect, { ...markerOf(rendering.row), start: snapshot.start });
   },
 });

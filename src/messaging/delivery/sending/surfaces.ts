@@ -27,7 +27,7 @@ export type Surfaces = {
   effect(context: DeliveryContext): Promise<void>;
 };
 
-export function required<T>(part: T | undefined): T {
+export function requirePart<T>(part: T | undefined): T {
   if (part === undefined) throw new TypeError('the snapshot lacks the subject or text of a planned notification');
   return part;
 }

@@ -1,12 +1,12 @@
 import { type Condition, compileDoubt, createFactReader, type Doubt, namesUnknownSpace, outcomeOf } from './condition';
-import { evaluate } from './edit';
+import { evaluateCondition } from './edit';
 import type { SubjectFacts } from './model';
 
 /** Handles conditions whose result may stay unknown even after the subject's facts were read. */
 
 /** Whether an approval step with this condition is needed. It is skipped only if the condition is certainly false. */
 export const isNeeded = (condition: Condition, facts: SubjectFacts): boolean =>
-  evaluate(condition, (comparison) => {
+  evaluateCondition(condition, (comparison) => {
     const outcome = outcomeOf(comparison, facts);
     if (outcome !== false) return outcome;
     // A space key that Baton couldn't find may still refer to the subject's space.

@@ -50,9 +50,9 @@ export function mayAffect(edit: Edit, condition: Condition): boolean {
 
 /** False only if the known facts make the condition false, whatever the other facts are. */
 export const mayHold = (condition: Condition, valuesOf: KnownFacts): boolean =>
-  evaluate(condition, (comparison) => evaluateWithKnownFacts(comparison, valuesOf)) !== false;
+  evaluateCondition(condition, (comparison) => evaluateWithKnownFacts(comparison, valuesOf)) !== false;
 
-export const evaluate = (condition: Condition, test: (condition: FactCondition) => Outcome): Outcome =>
+export const evaluateCondition = (condition: Condition, test: (condition: FactCondition) => Outcome): Outcome =>
   combine<void>(condition, (comparison) => () => test(comparison))();
 
 function evaluateWithKnownFacts(condition: FactCondition, valuesOf: KnownFacts): boolean | undefined {
