@@ -193,7 +193,10 @@ export function nextAccessRetryAt({
   return hasGivenUp ? undefined : Math.max(readAgainAt(unreadable), routineAfter);
 }
 
-/** The requester is reminded on the step's remaining reminder dates, or once a working day if there are none. */
+/**
+ * When to remind the requester of the changes that an approver asked for: on the step's remaining reminder dates, or
+ * once a working day (`promptAt`) if there are none. The step's `prompted` counts the times that are done.
+ */
 export function requesterRemindersOf(step: ReturnedStep): readonly Instant[] {
   const { returnedAt, clock, promptAt } = step;
   // If a customer was asked for the changes, the owner first hears of it from a reminder, so those are always daily.

@@ -35,7 +35,7 @@ export const isPastMovableLimit = (approval: Approval, at: Instant): boolean =>
   hasUndoJustEnded(approval, at) || approval.steps.some((step) => isExpired(step, at));
 
 function hasUndoJustEnded(approval: Approval, at: Instant): boolean {
-  const last = closingDecisionOf(approval);
+  const last = lastStepClosingDecision(approval);
   if (last === undefined) return false;
   const until = undoableUntil(approval, last.decision);
   if (at < until) return false;
@@ -70,7 +70,7 @@ function extendStep(run: ApprovalRun, { step, index }: { step: Step; index: numb
 
 function extendUndo(run: ApprovalRun, pause: Pause): ApprovalRun {
   const { approval } = run;
-  const last = closingDecisionOf(approval);
+  const last = lastStepClosingDecision(approval);
   if (last === undefined) return run;
   const { index, step, decision } = last;
   const limit = {
@@ -93,7 +93,7 @@ function extendUndo(run: ApprovalRun, pause: Pause): ApprovalRun {
 }
 
 /** The latest decision, if it closed its step and the outcome isn't final. */
-function closingDecisionOf(approval: Approval): { index: number; step: Step; decision: Decision } | undefined {
+function lastStepClosingDecision(approval: Approval): { index: number; step: Step; decision: Decision } | undefined {
   if (approval.terms.undoMinutes === 0 || (approval.status !== 'pending' && approval.settled)) return undefined;
   const [last] = approval.steps
     .flatMap((step, index) => step.approvers.flatMap(({ decision }) => (decision ? [{ index, step, decision }] : [])))

@@ -31,6 +31,8 @@ export function remindOverdue(
   if (at < (nextOverdueReminderAt(approval, step) ?? Number.POSITIVE_INFINITY)) return unchanged;
 
   const { clock } = step;
+  // `overdue.reminded` counts the reminders since the deadline, and `step.reminders` all of the step's reminders. A
+  // schedule without `nextAt` has ended.
   const { reminded } = step.clock.overdue;
   const withSchedule = (overdue: StepClock['overdue'], changes?: Partial<OpenStep>) =>
     withStep(approval, index, { ...step, ...changes, clock: { ...clock, overdue } });
@@ -48,6 +50,9 @@ export function remindOverdue(
   };
 }
 
-/** A round that opens after a fixed due date has just sent its requests, which count as that day's reminder. */
+/**
+ * The last reminder, sent by hand (`remindedAt`) or on schedule (`autoRemindedAt`). A round that opens after a fixed
+ * due date has just sent its requests, which count as that day's reminder.
+ */
 const lastRemindedAt = ({ openedAt, remindedAt = 0, autoRemindedAt = 0 }: OpenStep, { dueAt }: StepClock): Instant =>
   Math.max(remindedAt, autoRemindedAt, openedAt >= dueAt ? openedAt : 0);

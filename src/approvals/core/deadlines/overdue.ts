@@ -2,7 +2,7 @@ import type { Instant } from '../../../base/shared/brand';
 import type { Approval, Step } from '../model';
 import { awaitedIn, isEveryoneAway } from '../steps/vote';
 
-/** Whether the step stays open after its deadline. */
+/** Whether the step stays open after its deadline. It always does if the request has a due date of its own (`due`). */
 export const keepsWaiting = ({ due }: Pick<Approval, 'due'>, step: Step | undefined): boolean =>
   due !== undefined || step?.deadline?.onExpiry === 'wait';
 

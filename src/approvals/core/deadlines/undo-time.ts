@@ -16,7 +16,10 @@ export function endUndoTime(approval: Approval, at: Instant): ApprovalTransition
   return { next: { ...approval, undoEndedAt: undo.until }, events: [{ type: 'step.undo-ended', step: undo.step }] };
 }
 
-/** Only the last decision has a time limit, and only if it closed its step. */
+/**
+ * The undo that messages still offer for a limited time. Only the last decision has a time limit, and only if it closed
+ * its step. `undoEndedAt` is the last limit that `endUndoTime` has handled.
+ */
 function offeredUndo(approval: Approval): { readonly step: number; readonly until: Instant } | undefined {
   const [last] = approval.steps
     .flatMap((step, index) => step.approvers.flatMap(({ decision }) => (decision ? [{ step, index, decision }] : [])))
