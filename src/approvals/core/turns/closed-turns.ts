@@ -22,6 +22,7 @@ export const closedTurnsOf = (approval: ClosedApproval): readonly ApprovalTurn[]
 /** The turns about an edit, or about a subject that Baton can't read. */
 export function subjectTurnsOf(approval: Approval): readonly ApprovalTurn[] {
   if (approval.status === 'pending' || isShelvedOrDormant(approval)) return [];
+  // If Ann edits an approved page, its approval awaits a new request. If that request fails, it awaits a revision.
   if (awaitsRevision(approval)) return firstPerPerson(revisionTurns(approval));
   if (!awaitsRequest(approval)) return accessTurns(approval);
   const isRenewalPlanned = approval.edited?.renewAt !== undefined;
@@ -59,7 +60,10 @@ const validityContactOf = (approval: Approval): AccountId =>
 export const problemContactOf = (approval: Approval): AccountId =>
   isRenewal(approval) ? validityContactOf(approval) : actingRequester(approval);
 
-/** A turn for each member of Confluence who has edited the page since the current turn began. */
+/**
+ * A turn for each member of Confluence who has edited the page since the current turn began. It begins anew if the
+ * automatic renewal fails, or if the page or the definition comes back from the archive (`resumedAt`).
+ */
 function editorTurns({ edited, resumedAt = 0 }: ClosedApproval, task: TurnTask): readonly ApprovalTurn[] {
   const renewalFailedAt = edited?.notRenewed?.at ?? 0;
   return (edited?.by ?? []).flatMap(({ id: who, isMember, since: firstEditAt }) => {

@@ -7,7 +7,10 @@ import { turnEvents } from './closed-turns';
 
 /** Baton's own commands that end a closed approval's turns, or pass them on. */
 
-/** Leaves the renewal alone if another edit has planned it anew in the meantime. */
+/**
+ * An edit of an approved page can plan a new request for `renewAt`. This clears the plan once Baton has tried it, and
+ * records any failure. It leaves the plan alone if another edit has moved it in the meantime.
+ */
 export function endEditRenewal(
   approval: Approval,
   { renewAt, because }: Extract<ApprovalCommand, { type: 'end-edit-renewal' }>,
@@ -19,6 +22,7 @@ export function endEditRenewal(
   return ok({ next, events: turnEvents(approval, next) });
 }
 
+/** A dormant approval no longer asks anyone to deal with edits or lost access. Used when its definition is archived. */
 export function makeDormant(approval: Approval): Result<ApprovalTransition, ApprovalRefusal> {
   if (approval.status === 'pending' || approval.isDormant) return err('unchanged');
   const next = { ...approval, isDormant: true } as const;

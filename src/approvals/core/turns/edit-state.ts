@@ -9,12 +9,14 @@ import { latestSuccessorOf } from '../steps/succession';
 export function awaitsRequest(approval: Approval): boolean {
   const { status, outdatedAt, changed, edited, listing } = approval;
   if (status !== 'approved') return false;
+  // `listing` has notes on the subject's newer approvals. `changed` is set while the content differs from the basis.
   const isReplaced = listing?.replacedBy !== undefined;
   const isEditUndone = changed === undefined && !isReplaced;
   const failedRequest = listing?.failed;
   if (failedRequest === undefined || isEditUndone) return outdatedAt !== undefined && !isReplaced;
 
-  // A later request has failed, so only a further edit calls for another one.
+  // A later request has failed, so only a further edit calls for another one. Such an edit stores the failed request's
+  // closing time in `edited.after`.
   const isEditedSinceFailure = edited?.after === failedRequest.closedAt;
   return isOutdatedByEdits(approval) && isEditedSinceFailure;
 }
@@ -37,7 +39,10 @@ export const isShelvedOrDormant = ({ shelved, isDormant }: ClosedApproval): bool
 export const editorsOf = ({ status, edited, editors }: Approval): readonly PageEditor[] =>
   (status === 'approved' ? edited?.by : editors) ?? [];
 
-/** Whether a person chose to request this approval, rather than a rule, a run over a space, or an edit. */
+/**
+ * Whether a person chose to request this approval, rather than a rule (`automatic`), a run over a space (`runBy`), or
+ * an edit (`firstRequester`). An automatic renewal of a person's request counts too (`wasRequestedByHand`).
+ */
 export const isRequestedByHand = ({ automatic, wasRequestedByHand, runBy, firstRequester }: Approval): boolean =>
   runBy === undefined && firstRequester === undefined && (!automatic || wasRequestedByHand === true);
 
