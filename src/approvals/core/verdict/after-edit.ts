@@ -72,6 +72,8 @@ export function isFollowedUp(request: Approval, onSubject: readonly Approval[]):
 
   const approved = lastApprovedBefore(request, onSubject);
   if (approved === undefined) return false;
+  // The approved approval keeps watching the page. It notes which failed request an edit came `after`, and is dormant
+  // while the page or the definition is archived.
   const isEditedAgain = approved.edited?.after === request.closedAt;
   if (approved.isDormant || isEditedAgain) return true;
 

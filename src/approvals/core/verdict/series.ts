@@ -11,7 +11,7 @@ import { AS_RECORDED, endedByRejecting, holdsIn, overrulerOf, seriesOf, successo
 
 /**
  * Each approval stores a `listing`: notes about the other approvals of its subject, such as which one has replaced it.
- * Lists and messages can then work from one record. This file computes the notes, and `approval-schema.ts` describes
+ * Lists and messages can then work from one record. This file computes the notes, and `listing-schema.ts` describes
  * each of them. No decision depends on them.
  */
 
@@ -51,6 +51,9 @@ export function listingsInSeries(
   };
 }
 
+/**
+ * Describes the approved approval that this one replaces. For an open renewal, it also says whether that still holds.
+ */
 function earlierNote(approval: Approval, earlier: ClosedApproval, onSubject: readonly Approval[]): Listing['earlier'] {
   const { id, validUntil } = earlier;
   if (approval.status !== 'pending' || validUntil === undefined) return { id, validUntil };
