@@ -6,7 +6,7 @@ import { lastComparedVersion } from '../approval';
 import type { ApprovalCommand, ApprovalRefusal } from '../command';
 import { withQuotes } from '../content/baselines';
 import { withOutdated } from '../content/outdated';
-import { editsIn, withWritten } from '../content/own-writes';
+import { editsIn, withOwnWritesInBasis } from '../content/own-writes';
 import type { Approval } from '../model';
 import { type ApprovalCommandTime, type ApprovalTransition, reevaluateSteps, SYSTEM } from '../transition';
 import { askAgain, changeEvent, type ObservedContent } from './ask-again';
@@ -25,8 +25,9 @@ export function observe(
   { at, sequence }: ApprovalCommandTime,
 ): Result<ApprovalTransition, ApprovalRefusal> {
   // Field values that the approval's own actions wrote become part of the basis, so they don't count as edits.
-  const current = withWritten(approval, command.seen, command.written ?? []);
+  const current = withOwnWritesInBasis(approval, command.seen, command.written ?? []);
   const result = observeContent({ ...current, baselines: command.baselines ?? current.baselines }, command, at);
+  // `changedFrom` is the first event whose messages show the new content.
   if (result.ok) return ok({ ...result.value, next: { ...result.value.next, changedFrom: sequence } });
   const hasNewBasis = current !== approval;
   if (hasNewBasis) return ok({ next: current, events: [] });
@@ -116,6 +117,7 @@ const recordRequestedChange = (approval: Approval, observation: ObservedContent)
     ? recordChange(approval, observation, 'tell')
     : { next: withChange(approval, observation), events: [] };
 
+/** `changed` holds the edited content beside the basis. Only `outdatedAt` keeps the approval from counting. */
 function recordChange(approval: Approval, observation: ObservedContent, meaning: 'tell' | 'mark'): ApprovalTransition {
   const changed = withChange(approval, observation);
   const next = meaning === 'mark' ? { ...changed, outdatedAt: approval.outdatedAt ?? observation.at } : changed;

@@ -6,14 +6,20 @@ import { closingContent } from './page-versions';
 /** A version of a page. `digest` is the page's digest, computed with the approval's scheme. */
 type PageText = { readonly digest: string; readonly version?: number };
 
-/** If the approval doesn't watch the page's text, only the version number shows that the text is the same. */
+/**
+ * Whether this is the text that the page had when the approval closed. If the approval doesn't watch the page's text,
+ * only the version number shows that.
+ */
 export function isClosingText(approval: Approval, { digest, version }: PageText): boolean {
   const closing = closingContent(approval);
   const watchesText = watchedParts(approval.terms.changes.parts).includes('body');
   return digest === closing.digest && (watchesText || version === closing.version);
 }
 
-/** Under `tell`, a request can pass although some of its approvers decided on earlier text. */
+/**
+ * Whether someone decided on earlier text: Ann approves, the page is edited, and Ben's approval completes the request.
+ * The policy `tell` allows that. A decision's `basis` is the digest of the text that it was made on.
+ */
 export function hasEarlierDecisions(approval: Approval): boolean {
   const { digest } = closingContent(approval);
   return approval.steps.some(({ approvers }) =>

@@ -2,12 +2,14 @@ import type { Instant } from '../../../base/shared/brand';
 import type { ApprovalEvent } from '../event';
 import type { Approval } from '../model';
 
+/** Under the policy `tell`, edits are only reported, so `outdatedAt` must have another cause. */
 const isOutdatedByContent = ({ outdatedAt, changed, terms }: Approval): boolean =>
   outdatedAt !== undefined && changed !== undefined && terms.changes.onChange !== 'tell';
 
 /**
  * Updates `outdatedAt`. Call it whenever changed content or missing steps appear or disappear: the approval is outdated
- * as long as either remains.
+ * as long as either remains. A step is missing if, for example, an amount was raised after the approval and now calls
+ * for Finance. This function doesn't outdate an approval for its content: `observe` does that.
  */
 export function withOutdated<A extends Approval>(approval: A, at: Instant): A {
   const isOutdated = approval.missingSteps !== undefined || isOutdatedByContent(approval);

@@ -27,7 +27,11 @@ export function writtenFields(approval: Approval, content: SubjectContent): read
 }
 
 /** Makes the written values part of what was approved, so that any later edit of their fields is a change. */
-export function withWritten<A extends Approval>(approval: A, seen: Fingerprint, written: readonly string[]): A {
+export function withOwnWritesInBasis<A extends Approval>(
+  approval: A,
+  seen: Fingerprint,
+  written: readonly string[],
+): A {
   const { basis } = approval;
   const newlyWritten = written.filter((part) => basis.parts[part]?.hash !== seen.parts[part]?.hash);
   if (newlyWritten.length === 0) return approval;

@@ -17,8 +17,9 @@ export function changesUrl({ id, url }: Page, from: number | undefined, to: numb
 }
 
 /**
- * The content at the time the approval closed. Under `tell`, it may differ from both the basis and the latest content,
- * so only the last decision identifies it.
+ * The content at the time the approval closed. The record has only the content that was asked about (`basis`) and
+ * the latest (`changed`). If version 1 was requested, 2 approved, and 3 written since, only the last decision
+ * identifies version 2. That takes the policy `tell`, under which a request goes on despite edits.
  */
 export function closingContent(approval: Approval): Content {
   const { basis, changed, steps } = approval;
