@@ -30,6 +30,7 @@ export function askAgain(
   const contentChanged = { ...changeEvent('ask-again', seen, changes), turns };
 
   const cause = { at, changes, from: approval.basis.digest, fromVersion: approval.basis.version };
+  // `askedAgain` lets the new requests say which changes caused them.
   const askedAgain = changes.length === 0 ? approval.askedAgain : cause;
   // A reply is the requester's note from "Submit again". It becomes obsolete once an approver decides in its step.
   const replies = approval.replies?.filter(
@@ -39,6 +40,8 @@ export function askAgain(
   const firstGroup = groupsOf(approval.steps).find((group) =>
     group.some((index) => approval.steps[index]?.status !== 'left-out'),
   );
+  // The first steps open again, unless they don't apply (`left-out`) or are still looking up their approvers
+  // (`resolving`). All later steps go back to waiting.
   const steps = approval.steps.map(withoutKeptRejections).map((step, index): Step => {
     if (!firstGroup?.includes(index)) return askLater(step, at);
     if (step.status === 'left-out' || step.status === 'resolving') return step;

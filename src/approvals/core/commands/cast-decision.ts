@@ -48,6 +48,7 @@ export function castDecision(
   // the request with delegates: one of them may not have seen the changes.
   const askedAbout = approver.delegates.length > 0 ? approver.askedAbout : undefined;
   const approvers = step.approvers.map((seat) => (seat === approver ? { ...approver, decision, askedAbout } : seat));
+  // If a moderator was asked to close this vote, their notice is about the votes before this one, and has to end.
   const [endedModeratorTurn] = moderatorTurnsIn([step]);
   const event: ApprovalEvent = {
     type: 'decision.made',

@@ -68,14 +68,18 @@ function mergeMissing(
   if (left !== undefined || decision !== undefined) return approver;
   const wasAddedOrEscalatedTo = added !== undefined || isEscalatedTo(step, approver);
   if (because === undefined && wasAddedOrEscalatedTo) return approver;
-  return exclude(approver, because, at);
+  return dropOrBarApprover(approver, because, at);
 }
 
 /**
  * Takes an approver out of the step. One who was added by hand is only `barred` from deciding and keeps their seat, so
  * that a required decision does not silently disappear.
  */
-export function exclude(approver: Approver, because: ExcludedPerson['because'] | undefined, at: Instant): Approver {
+export function dropOrBarApprover(
+  approver: Approver,
+  because: ExcludedPerson['because'] | undefined,
+  at: Instant,
+): Approver {
   if (because !== undefined && approver.added === 'by-hand') return { ...approver, barred: because };
   return { ...approver, left: { reason: because === 'inactive' ? because : 'no-longer-named', at } };
 }
@@ -87,7 +91,7 @@ export function exclude(approver: Approver, because: ExcludedPerson['because'] |
 export const withoutExcluded = (approval: Pick<Approval, 'requester'>, step: Step, at: Instant): readonly Approver[] =>
   step.approvers.map((approver) => {
     const because = approver.left === undefined ? exclusionReason(approval, step, approver.id) : undefined;
-    return because === undefined ? approver : exclude(approver, because, at);
+    return because === undefined ? approver : dropOrBarApprover(approver, because, at);
   });
 
 /** Former delegates stay listed, so that their messages can say that they may no longer decide. */
@@ -101,6 +105,7 @@ export function withFormerDelegates(
   return [...delegates, ...ended.map((delegate) => ({ ...delegate, until: Math.min(delegate.until, at) }))];
 }
 
+/** Reports who is asked in the step now, who no longer is, and who is excluded. It has the step's messages updated. */
 export function staffedEvent(index: number, before: Step, after: OpenStep): ApprovalEvent {
   const asked = idsOf(after);
   const left = [...idsOf(before)].filter((id) => !asked.has(id));

@@ -42,6 +42,7 @@ function extendOpenSteps(
   const steps = approval.steps.map((step): Step => {
     if (step.status !== 'open' || step.clock === undefined || due === undefined || due.at <= step.clock.dueAt)
       return step;
+    // A new round gets a new clock, so `extendedTo` keeps it from being due before this date.
     return { ...step, clock: dueNoEarlier(step.clock, due.at, at), extendedTo: due.at };
   });
   const extended = indexesOf(steps, (step) => !approval.steps.includes(step));

@@ -33,6 +33,8 @@ export function removeApprover(
 
   // Without an admin role, only the requester of a direct request has this power.
   const isDirectRequester = may(approval, { id: by.id }, 'remove');
+  // The requester takes the person off the list that the step asks. An admin leaves that list alone, so `removed` has
+  // to keep the next lookup from bringing the person back.
   const removedSeat: Approver = isDirectRequester
     ? { ...seat, left: { reason: 'no-longer-named', at } }
     : { ...seat, left: { reason: 'removed', at }, removal: { by: by.id, reason }, successor: undefined };
@@ -59,6 +61,7 @@ function withoutSeat(step: OpenStep, removedSeat: Approver): OpenStep {
     ...step,
     approvers: listed.map((seat) => (seat.id === removedSeat.id ? removedSeat : seat)),
     excluded: excluded.filter(({ id }) => id !== removedSeat.id),
+    // The number of seats that the quorum is based on. Unless it shrinks, the seat would stay as an empty one.
     places: countSeats(step) - (wasInQuorum ? 1 : 0),
   };
 }

@@ -28,6 +28,8 @@ export function reopen(
     const wasCutShortByOutcome = otherStep.status === 'skipped' && otherStep.closedAt === closedAt;
     return wasCutShortByOutcome ? resume(otherStep, undo) : otherStep;
   });
+  // Drop what only an approved approval tracks: the approved field values, and the steps or the reporter that it
+  // doesn't cover.
   const fields = approval.fields && { ...approval.fields, atClose: undefined };
   return withOutdated(
     { ...toPending(approval), steps, fields, missingSteps: undefined, hasOtherReporter: undefined },

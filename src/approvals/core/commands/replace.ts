@@ -6,13 +6,13 @@ import type { ApprovalEvent } from '../event';
 import { type Approver, MAX_REASON_CHARS, type PendingApproval, type Step } from '../model';
 import {
   dependsOn,
-  isOwnSeat,
-  obstacleAt,
   obstacleIn,
+  obstacleToRole,
   type ReplaceableRole,
   type RoleObstacle,
-  replaceableIn,
-  roleOf,
+  replaceableStepRoles,
+  reversesReplacement,
+  roleOutsideSteps,
 } from '../steps/replaceable';
 import { stepRefusal } from '../steps/seat';
 import { actingRequester, withRequester } from '../steps/stand-in';
@@ -31,6 +31,7 @@ type ReplaceCommand = Extract<ApprovalCommand, { type: 'replace' }>;
 const REFUSAL_BY_OBSTACLE: Record<RoleObstacle, ApprovalRefusal> = {
   requester: 'person-excluded',
   excluded: 'person-excluded',
+  // The successor already takes part in the approval.
   'has-place': 'already-asked',
   full: 'too-many-people',
 };
@@ -48,8 +49,8 @@ export function replace(
   if (refusal !== undefined) return err(refusal);
 
   // An obstacle in a needed role has refused the command. A role that may never be needed again is just skipped.
-  const heldRoles = replaceableIn(approval, command.from).filter(
-    (heldRole) => !obstacleAt(approval, heldRole, command, command.involved),
+  const heldRoles = replaceableStepRoles(approval, command.from).filter(
+    (heldRole) => !obstacleToRole(approval, heldRole, command, command.involved),
   );
   const next = heldRoles.reduce(
     (current, heldRole) => replaceRole(current, heldRole, command, at),
@@ -65,6 +66,7 @@ function replaceOwnerAndRequester(approval: PendingApproval, command: ReplaceCom
   if (actingRequester(approval) !== from) return { ...approval, definition };
   // The acting requester can also be the owner, who stands in for a portal customer. The customer then stays.
   const requesterFields = approval.requester === from ? { ...withRequester(approval, to), requesterSince: at } : {};
+  // `requesterCheck` says whether the replaced person's account is active, so the new person needs a new check.
   return { ...approval, definition, ...requesterFields, requesterCheck: undefined };
 }
 
@@ -80,7 +82,7 @@ function replacementEvents(
     .filter(isAskedNow)
     .map(({ step }): ApprovalEvent => ({ type: 'approver.reassigned', step, ...details }));
   const otherRoles = heldRoles.filter((heldRole) => !isAskedNow(heldRole));
-  if (otherRoles.length === 0 && roleOf(approval, from) === undefined) return reassignments;
+  if (otherRoles.length === 0 && roleOutsideSteps(approval, from) === undefined) return reassignments;
 
   const steps = [...new Set(otherRoles.map(({ step }) => step))];
   const asRequester = actingRequester(approval) === from || undefined;
@@ -122,7 +124,11 @@ function replaceRole(
   return withStep({ ...approval, chosen }, heldRole.step, { ...substituteInApprovers(step, command), approvers });
 }
 
-/** If a step lists the person but hasn't asked anyone yet, it can simply list someone else. */
+/**
+ * If a step lists the person but hasn't asked anyone yet, it can simply list someone else. A step that isn't open may
+ * have been open before an edit or an undo. It then has a count of its seats (`places`), or approvers who were asked
+ * again, have left, or were `added` by hand or by an escalation.
+ */
 const isOnlyListedIn = (step: Step, { from }: ReplaceCommand): boolean =>
   (step.status === 'waiting' || step.status === 'resolving' || step.status === 'left-out') &&
   step.places === undefined &&
@@ -136,11 +142,12 @@ function replaceInStep(step: Step, { role, when }: ReplaceableRole, command: Rep
   const withHeir = (isAffected: (approver: Approver) => boolean) =>
     step.approvers.map((approver) => {
       if (!isAffected(approver)) return approver;
-      const reversesEarlierReplacement = isOwnSeat(approver, command);
+      const reversesEarlierReplacement = reversesReplacement(approver, command);
       return { ...approver, successor: reversesEarlierReplacement ? undefined : successor };
     });
 
   switch (role) {
+    // The person who closes a vote.
     case 'moderator':
       return substituteModerator(step, command);
     case 'escalation':
@@ -149,17 +156,23 @@ function replaceInStep(step: Step, { role, when }: ReplaceableRole, command: Rep
       return { ...step, approvers: withHeir((approver) => heirOf(approver) === from) };
     case 'approver': {
       const listedSeat = step.approvers.find(({ id }) => id === from);
+      // On the old entry, `successor` marks the person as replaced for good, unlike in a plain reassignment. As an
+      // argument of `handOver`, it says who gets the seat.
       const seat: Approver = { ...(listedSeat ?? { id: from, round: 0, delegates: [] }), successor };
       if (when === 'now') return handOver(step, seat, { ...successor, round: firstRoundOf(step, to, at) }, at);
       if (when === 'ahead') return handOver(step, seat, successor, at);
       if (listedSeat) return { ...step, approvers: withHeir((approver) => approver === listedSeat) };
-      // The step never asked the person, so it needs an entry to carry the successor.
+      // The step never asked the person, typically because they were deactivated. It needs an entry to carry the
+      // successor, and `left` keeps that entry from counting as an approver.
       return { ...step, approvers: [...step.approvers, { ...seat, left: { reason: 'inactive', at } }] };
     }
   }
 }
 
-/** Past escalation levels are left unchanged, because they record who could decide alone. */
+/**
+ * Replaces the person in the escalations that are still to come. The first `escalated` levels have happened, and stay
+ * as the record of whom the step was escalated to. Such a person's decision closes the step without a quorum.
+ */
 function replaceInClock(step: Step, command: ReplaceCommand): Step {
   if ((step.status !== 'open' && step.status !== 'returned') || step.clock === undefined) return step;
   const { escalations, escalated } = step.clock;

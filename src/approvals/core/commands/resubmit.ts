@@ -62,7 +62,7 @@ export function resubmit(
   const changes = withQuotes(approval, seen, changesBetween(approval.basis, seen));
   const resubmission = { seen, changes, at, index, by, sequence, reply, changedFrom };
 
-  const { next, events } = mustStartOver(approval, index, seen)
+  const { next, events } = mustRestartAllSteps(approval, index, seen)
     ? restartAllSteps(approval, resubmission)
     : restartReturnedStep(approval, step, resubmission);
   return ok({ next, events: [event, ...events] });
@@ -112,7 +112,7 @@ function repliesAfter({ replies = [] }: Approval, { index, reply }: Resubmission
 }
 
 /** Whether another step's round covers different content, and the policy doesn't allow that. */
-function mustStartOver(approval: PendingApproval, returnedIndex: number, seen: Fingerprint): boolean {
+function mustRestartAllSteps(approval: PendingApproval, returnedIndex: number, seen: Fingerprint): boolean {
   const needsNewRound = approval.terms.changes.onChange === 'ask-again' && editsIn(approval, seen).length > 0;
   const isOtherStepRunning = approval.steps.some(
     ({ status }, n) => n !== returnedIndex && (status === 'open' || status === 'returned'),

@@ -9,7 +9,7 @@ import {
 } from '../steps/eligibility';
 import { isUndecided, LOOKUP_DUE } from '../steps/steps';
 import { type ApprovalTransition, andThen, reevaluateStep, SYSTEM, withStep } from '../transition';
-import { exclude, staffedEvent, withFormerDelegates } from './merge-approvers';
+import { dropOrBarApprover, staffedEvent, withFormerDelegates } from './merge-approvers';
 
 /**
  * Separation of duties. A step can exclude the people who decided in other steps, and a person who takes part in one
@@ -36,7 +36,7 @@ function separateInStep(
   const mayStandIn = (id: PersonId) => delegateRefusal(approval, index, id) === undefined;
   const approvers = step.approvers.map((approver) => {
     if (!isUndecided(approver)) return approver;
-    if (deciders.has(approver.id)) return exclude(approver, 'earlier-deciders', at);
+    if (deciders.has(approver.id)) return dropOrBarApprover(approver, 'earlier-deciders', at);
     return endForbiddenDelegations(approver, mayStandIn, at);
   });
   const listed = [...step.approvers, ...step.excluded].map(({ id }) => id);
@@ -45,16 +45,21 @@ function separateInStep(
   const after: OpenStep = {
     ...step,
     approvers,
+    // The people whom the step would ask, but may not. Lookups maintain this list. Here it is updated only along with
+    // the approvers or their delegates.
     excluded: hasLostPeople
       ? withDeciders(step.excluded, new Set(listed.filter((id) => deciders.has(id))))
       : step.excluded,
+    // Everyone who may not decide, including people without a seat, such as a future escalation target.
     barred: barredWithDeciders(step, deciders),
-    // A lookup restores people who may decide again, and advances an escalation whose approver has left.
+    // Have the approvers looked up again, which brings back people who may decide again. If the step was escalated to a
+    // person who has just been dropped, the lookup also escalates it to the next one.
     staffedAt: hasLostPeople || hasFreed ? LOOKUP_DUE : step.staffedAt,
   };
   const changesMessages = hasLostPeople || haveDelegateRightsChanged(before, approval, index);
   if (!changesMessages && !hasFreed && JSON.stringify(after.barred) === JSON.stringify(step.barred))
     return { next: approval, events: [] };
+  // This event lists who is asked now and who has left, and has the step's messages updated.
   const events = changesMessages ? [staffedEvent(index, step, after)] : [];
   const next = withStep(approval, index, after);
   return andThen({ next, events }, (current) => reevaluateStep(current, index, { at, by: SYSTEM }));
@@ -67,8 +72,9 @@ function endForbiddenDelegations(approver: Approver, mayStandIn: (id: PersonId) 
 }
 
 /**
- * Whether the command changed which delegates may decide. Includes delegations that have ended, because the delegate's
- * message may not show that yet.
+ * Whether the command changed which delegates may decide, or why they may not. If Dan is asked in another step, he is
+ * refused as a delegate. Once he decides there, that refusal stays the same, but he may be an excluded decider too.
+ * Includes delegations that have ended, because the delegate's message may not show that yet.
  */
 const haveDelegateRightsChanged = (before: Approval, after: Approval, index: number): boolean =>
   (after.steps[index]?.approvers ?? [])

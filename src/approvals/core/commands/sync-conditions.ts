@@ -10,7 +10,7 @@ import { factsToKeep, withoutOutcomeChanges } from '../content/outcome-changes';
 import { withOutdated } from '../content/outdated';
 import { noteUnchecked } from '../content/unchecked';
 import type { Approval, Step } from '../model';
-import { mustStartOver, restsOnForeignSeat, withOwnPeople } from '../steps/foreign-seats';
+import { mustStartOver, resetWithoutForeignSeats, restsOnForeignSeat } from '../steps/foreign-seats';
 import { isForFormerReporter, passedForOtherReporter } from '../steps/reporter';
 import { currentApprovers, endOfGroup, indexesOf, termsOf, toWaitingStep } from '../steps/steps';
 import { moderatorTurnsIn } from '../steps/vote';
@@ -48,7 +48,10 @@ export function syncConditions(
   return next === approval ? err('unchanged') : ok({ next, events: [...noted.events, ...events] });
 }
 
-/** Records the current values of the fields that messages show or conditions test. */
+/**
+ * Records the current values of the fields that messages show or conditions test. `atStart` keeps the first values,
+ * `changed` has the current ones while they differ, and `atClose` preserves the approved ones after a later change.
+ */
 function noteFields(approval: Approval, source: FieldSource, sequence: number): ApprovalTransition {
   const { fields } = approval;
   if (fields === undefined) {
@@ -107,7 +110,7 @@ export function startOver(
 ): ApprovalTransition {
   if (indexes.length === 0) return { next: approval, events: [] };
   const steps = approval.steps.map((step, index) =>
-    indexes.includes(index) ? withOwnPeople(approval, step, at) : step,
+    indexes.includes(index) ? resetWithoutForeignSeats(approval, step, at) : step,
   );
   const reached = indexes.filter((index) => approval.steps.slice(index, index + 1).some(isReached));
   const { next, events } = scheduleSteps({ ...approval, steps }, reached, at, furthestReachedIndex(approval));

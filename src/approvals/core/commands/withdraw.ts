@@ -18,7 +18,7 @@ import {
 } from '../transition';
 import { actorOf } from './cast-decision';
 import { checkWithdrawal, type FoundDecision } from './checks';
-import { exclude } from './merge-approvers';
+import { dropOrBarApprover } from './merge-approvers';
 import { reopen, reopenEvents } from './reopen';
 
 /** Undoes a decision. An approver who has been excluded from the step since then can't decide again. */
@@ -33,7 +33,7 @@ export function withdraw(
   const { step, approver } = found.value;
   const excluded = exclusionReason(approval, step, approver.id);
   const undecided = withoutDecision(approver);
-  const clearedSeat = excluded === undefined ? undecided : exclude(undecided, excluded, at);
+  const clearedSeat = excluded === undefined ? undecided : dropOrBarApprover(undecided, excluded, at);
   return ok(removeDecision(approval, found.value, { clearedSeat, by: actorOf(command.by) }, at));
 }
 
@@ -46,7 +46,9 @@ function removeDecision(
 ): ApprovalTransition {
   const decider = decision.by ?? approver.id;
   const inPlaceOf = approver.id === decider ? undefined : approver.id;
+  // A vote can have a moderator, who is asked to close it once all votes are in. An undo makes that notice obsolete.
   const [endedModeratorTurn] = moderatorTurnsIn([step]);
+  // A public request for changes went to the customer in the portal, who now has to hear that it was undone.
   const hadAskedCustomer = decision.kind === 'request-changes' ? decision.isPublic : undefined;
   const withdrawn: ApprovalEvent = {
     type: 'decision.withdrawn',
@@ -58,7 +60,8 @@ function removeDecision(
   };
   const approvers = step.approvers.map((seat) => (seat === approver ? clearedSeat : seat));
   if (approval.status === 'pending' && step.status === 'open') {
-    // A replaced approver's seat goes to their successor, and the lookup finds the successor's delegates.
+    // If an admin replaced the approver after they decided, the seat now goes to their successor (its heir), whose
+    // delegates have to be looked up. For a step that isn't open, `reopen` below does the same.
     const open = heirOf(clearedSeat)
       ? withSuccessors({ ...step, approvers, staffedAt: LOOKUP_DUE }, at)
       : { ...step, approvers };
@@ -68,9 +71,12 @@ function removeDecision(
 
   const reopened = reopen(approval, { index, step: { ...step, approvers } }, at);
   const events: ApprovalEvent[] = [withdrawn, ...reopenEvents(approval, reopened)];
-  // Set if the requester was never told of the outcome that is now undone.
+  // The requester isn't told when certain requests pass, such as one that an edit started. That applies only to the
+  // outcome "approved".
   const wasUntold = (isApprovedQuietly(approval) && approval.status === 'approved') || undefined;
   if (approval.status !== 'pending') events.unshift({ type: 'approval.reopened', by: decider, wasUntold });
+  // `reopen` only restored the steps. `advance` starts the waiting steps that are next, or rejects again if a parallel
+  // step is still rejected. `reevaluateSteps` then closes any step that the remaining decisions are enough for.
   const advanced = andThen({ next: reopened, events }, (current) => advance(current, at, by));
   return reevaluateSteps(advanced, { at, by });
 }

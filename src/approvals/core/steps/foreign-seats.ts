@@ -45,7 +45,7 @@ export const mustStartOver = (approval: Approval, step: Step): boolean =>
     : step.status !== 'returned' && foreignSeatsIn(approval, step).length > 0;
 
 /** Resets the step to waiting, with the definition's own approvers. Rejections are kept. */
-export function withOwnPeople(approval: Approval, step: Step, at: Instant): Step {
+export function resetWithoutForeignSeats(approval: Approval, step: Step, at: Instant): Step {
   const cleanedStep = withoutForeignSeats(approval, withoutForeignConsent(approval, step), at);
   const waiting = askLater(cleanedStep, at);
   const rejectionOf = ({ id }: Approver) =>

@@ -12,7 +12,10 @@ export function withRoundFields<A extends Pick<Approval, 'fields'>>(approval: A)
   return { ...approval, fields: { ...fields, round: { values, changes } } };
 }
 
-/** Changes to the shown fields come first, because they are short. A field that is also watched is listed once. */
+/**
+ * What changed in the fields that requests show, and in the watched content whose edit caused this round
+ * (`askedAgain`). Shown fields come first, because they are short. A field that is both is listed once.
+ */
 export function changesSinceLastRound({ fields, askedAgain }: Approval): readonly ContentChange[] {
   const shown = fields?.round?.changes ?? [];
   const watched = (askedAgain?.changes ?? []).filter(({ part }) => !shown.some((each) => each.part === part));

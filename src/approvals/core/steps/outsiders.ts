@@ -29,8 +29,8 @@ export const hasOutsideSeat = (
   });
 
 /**
- * Whether an address, or an account without access, has no seat left that lets them read the approval. A decision
- * holds its seat until it is outdated, even if the field has changed.
+ * Whether an address, or an account without access, has no seat left that lets them read the approval. If the step's
+ * field no longer names them (`isUnnamed`), only a decision holds their seat, until the approval is outdated.
  */
 export function hasLostSeat({ steps, outdatedAt }: Approval, person: PersonId): boolean {
   const isHeld = ({ id, left, outside, isUnnamed, decision }: Approver): boolean =>
@@ -73,6 +73,7 @@ export const subjectFromOutside = ({ subject, nameAtClose }: Approval): Approval
 
 /** A person can be an outsider if the definition names them or an admin added them, unless they are a requester. */
 export function mayBecomeOutsider(approval: Approval, { approvers }: Step, person: PersonId): boolean {
+  // `called` is set if a person gave them the seat, and `byAdmin` if that person had the right to make outsiders.
   const { called, byAdmin = false } = approvers.find(({ id }) => id === person) ?? {};
   const wasAddedByNonAdmin = called !== undefined && !byAdmin;
   return !wasAddedByNonAdmin && !requestersOf(approval).some((id) => id === person);

@@ -2,7 +2,7 @@ import { type AccountId, isExternal, type PersonId } from '../../../base/shared/
 import type { Definition, StepDefinition } from '../definition';
 import type { Approval, Approver, Step } from '../model';
 import { type QuorumInput, quorumResultOf } from './quorum';
-import { neededIn, roleOf } from './replaceable';
+import { neededIn, roleOutsideSteps } from './replaceable';
 import { actingRequester } from './stand-in';
 import { currentApprovers, isEscalatedTo, isUndecided } from './steps';
 import { requiredBy, vacatedIn } from './vacancies';
@@ -34,12 +34,16 @@ type RoleInStep = { readonly step: number; readonly role: StepRole };
 
 type Holder = { readonly id: PersonId; readonly role: StepRole };
 
+/**
+ * The person's roles in unfinished steps. Unlike `openRolesIn`, it includes `decided`, but never `missed`, `again`,
+ * `owner`, or `requester`.
+ */
 export const heldRolesIn = (approval: Approval, person: AccountId): readonly RoleInStep[] =>
   allRolesIn(approval).flatMap(({ id, step, role }) => (id === person ? [{ step, role }] : []));
 
 /** Where the approval may still need the person. Never empty if a replacement would change the approval. */
 export function openRolesIn(approval: Approval, person: AccountId): readonly RoleInStep[] {
-  const role = roleOf(approval, person);
+  const role = roleOutsideSteps(approval, person);
   // The requester and the owner belong to no step, so they are listed under the first.
   const approvalRoles = role === undefined ? [] : [{ step: 0, role }];
   const stepRoles = heldRolesIn(approval, person).filter((held) => held.role !== 'decided');

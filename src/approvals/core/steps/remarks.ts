@@ -43,6 +43,10 @@ export function remarksBefore(approval: Approval, index: number): readonly Remar
 
 const oldestFirst = (one: RemarkRef, other: RemarkRef): number => one.sequence - other.sequence;
 
+/**
+ * A new round clears the decisions, but a seat keeps a rejection or a commented decision as `earlier`. `replies` are
+ * the notes from "Submit again".
+ */
 export const remarksOfPastRounds = ({ steps, replies = [] }: Approval): readonly RemarkRef[] => [
   ...steps.flatMap(({ approvers }, step) =>
     approvers.flatMap(({ id, earlier }): RemarkRef[] =>
@@ -59,6 +63,7 @@ export const ownEarlierRemark = (approval: Approval, index: number, reader: Pers
 /** Comments are keyed by their sequence numbers. Those of an earlier approval are negated, so that they can't collide. */
 export const keyOfEarlierComment = (sequence: number): number => -sequence;
 
+/** Whether someone has rejected this request, or the attempt before it (`listing.rejected`). */
 export const hasRejections = (approval: Approval): boolean =>
   approval.listing?.rejected !== undefined || rejectionsIn(approval).length > 0;
 

@@ -34,7 +34,8 @@ function whenStepRuns({ status }: Step): ReplaceableRole['when'] {
   return status === 'waiting' || status === 'resolving' || status === 'left-out' ? 'ahead' : 'again';
 }
 
-export function replaceableIn({ status, steps }: Approval, person: AccountId): readonly ReplaceableRole[] {
+/** All of the person's roles in steps that could pass on. `neededIn` narrows them to those that have to. */
+export function replaceableStepRoles({ status, steps }: Approval, person: AccountId): readonly ReplaceableRole[] {
   if (status !== 'pending') return [];
   return steps.flatMap((step, index) => {
     const whenByRole = {
@@ -93,7 +94,7 @@ function whenNeededAsModerator(step: Step, person: AccountId): ReplaceableRole['
 }
 
 /** The person's role outside the steps. The requester of a direct request is its owner too. */
-export function roleOf(approval: Approval, person: AccountId): 'requester' | 'owner' | undefined {
+export function roleOutsideSteps(approval: Approval, person: AccountId): 'requester' | 'owner' | undefined {
   const { status, definition } = approval;
   if (status !== 'pending') return undefined;
   if (actingRequester(approval) === person) return 'requester';
@@ -113,25 +114,25 @@ function mayStartOver({ steps, terms }: Approval, index: number): boolean {
  * neither requester nor owner, do their roles in steps that could start over count.
  */
 export function neededIn(approval: Approval, person: AccountId): readonly ReplaceableRole[] {
-  const all = replaceableIn(approval, person);
+  const all = replaceableStepRoles(approval, person);
   const certain = all.filter(({ when }) => when !== 'again');
-  if (certain.length > 0 || roleOf(approval, person) !== undefined) return certain;
+  if (certain.length > 0 || roleOutsideSteps(approval, person) !== undefined) return certain;
   return all.filter(({ step }) => mayStartOver(approval, step));
 }
 
 export const dependsOn = (approval: Approval, person: AccountId): boolean =>
-  roleOf(approval, person) !== undefined || neededIn(approval, person).length > 0;
+  roleOutsideSteps(approval, person) !== undefined || neededIn(approval, person).length > 0;
 
 /** Why `to` can't replace `from` in this approval. It checks neither their account nor their access. */
 export function obstacleIn(approval: Approval, swap: Substitution, involved: InvolvedPeople): RoleObstacle | undefined {
   const { from, to } = swap;
   // A person who takes part in a step can't become the requester, because they would decide on their own request.
   const takesPart = () =>
-    replaceableIn(approval, to).length > 0 ||
+    replaceableStepRoles(approval, to).length > 0 ||
     approval.steps.some((step) => hasSayIn(step, to) || hasSeatOrDelegationIn(step, swap));
   if (approval.requester === from && takesPart()) return 'has-place';
   return neededIn(approval, from)
-    .map((heldRole) => obstacleAt(approval, heldRole, swap, involved))
+    .map((heldRole) => obstacleToRole(approval, heldRole, swap, involved))
     .find((obstacle) => obstacle !== undefined);
 }
 
@@ -157,7 +158,7 @@ export function lookupsAheadOf(approval: Approval, person: AccountId): readonly 
  */
 export function mayShareSteps(approval: Approval, { from, to }: Substitution, lookups: readonly Step[]): boolean {
   const gained = neededIn(approval, from);
-  const heldRoles = [...gained, ...replaceableIn(approval, to).filter(({ when }) => when !== 'again')];
+  const heldRoles = [...gained, ...replaceableStepRoles(approval, to).filter(({ when }) => when !== 'again')];
   const steps = approval.steps.filter(
     (step, index) =>
       heldRoles.some((heldRole) => heldRole.step === index) || hasSayIn(step, to) || lookups.includes(step),
@@ -166,11 +167,11 @@ export function mayShareSteps(approval: Approval, { from, to }: Substitution, lo
 }
 
 /** Whether this replacement reverses an earlier one: `to` still holds the seat, and `from` is its heir. */
-export const isOwnSeat = (approver: Approver, { from, to }: Substitution): boolean =>
+export const reversesReplacement = (approver: Approver, { from, to }: Substitution): boolean =>
   approver.id === to && heirOf(approver) === from;
 
 /** Why `to` can't take this one role. `involved` has the subject's assignee, reporter, and last editor. */
-export function obstacleAt(
+export function obstacleToRole(
   approval: Approval,
   heldRole: ReplaceableRole,
   { from, to }: Substitution,
@@ -179,7 +180,7 @@ export function obstacleAt(
   const { role } = heldRole;
   const step = approval.steps[heldRole.step];
   if (step === undefined) return undefined;
-  if (role === 'heir' && step.approvers.some((seat) => isOwnSeat(seat, { from, to }))) return undefined;
+  if (role === 'heir' && step.approvers.some((seat) => reversesReplacement(seat, { from, to }))) return undefined;
   if (requestersOf(approval).includes(to)) return 'requester';
   if (hasConflictingRole(approval, step, heldRole, { from, to })) return 'has-place';
 

@@ -14,6 +14,7 @@ export function requestedFor(approval: Approval, { involved: { reporter } }: Sub
 
 export const asksManager = ({ steps }: Approval): boolean => steps.some(({ asks }) => asks.type === 'manager');
 
+/** Whether the seat was given for someone who is no longer the reporter, such as to that person's manager. */
 export const isForFormerReporter = ({ formerReporter }: Approver): boolean => formerReporter !== undefined;
 
 /** Whether this manager's step was approved for a person who is no longer the work item's reporter. */

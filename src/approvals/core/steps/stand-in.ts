@@ -30,6 +30,7 @@ export function standInsFor(
 ): readonly PersonId[] {
   if (gone.includes(person)) return gone.includes(owner) ? contacts : [owner];
   const { delegates = [] } = step.approvers.find(({ id }) => id === person) ?? {};
+  // `staffedAt`, the time of the step's last approver lookup, serves as the current time.
   const activeDelegates = delegates.filter(({ until }) => until > (step.staffedAt ?? 0));
   const actors = [person, ...activeDelegates.map(({ id }) => id)];
   const areAllAway = actors.every((actor) => away.some(({ id }) => id === actor));

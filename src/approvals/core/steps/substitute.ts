@@ -42,7 +42,7 @@ export const substituteInDefinition = (definition: Definition, swap: Substitutio
 const namesApprover = ({ asks, quorum }: StepDefinition, person: AccountId): boolean =>
   (asks.type === 'user' && asks.people.includes(person)) || requiredBy(quorum).includes(person);
 
-const isEscalatedTo = ({ deadline }: StepDefinition, person: AccountId): boolean =>
+const namesEscalationTarget = ({ deadline }: StepDefinition, person: AccountId): boolean =>
   deadline?.escalate.some(({ to }) => to === person) === true;
 
 /**
@@ -61,14 +61,16 @@ export function wouldHoldTwoSeats(
   const becomesApprover = steps.some((step) => namesApprover(step, from));
   if (becomesApprover && isAlreadyAsked) return true;
   // An escalation target conflicts only with roles in the same step.
-  return steps.some((step) => isEscalatedTo(step, from) && (namesApprover(step, to) || isEscalatedTo(step, to)));
+  return steps.some(
+    (step) => namesEscalationTarget(step, from) && (namesApprover(step, to) || namesEscalationTarget(step, to)),
+  );
 }
 
 const asksAnyOf = ({ asks }: StepDefinition, groups: readonly string[]): boolean =>
   asks.type === 'group' && asks.groups.some(({ id }) => groups.includes(id));
 
 const namesPerson = (step: StepDefinition, person: AccountId): boolean =>
-  namesApprover(step, person) || isEscalatedTo(step, person) || step.vote?.moderator === person;
+  namesApprover(step, person) || namesEscalationTarget(step, person) || step.vote?.moderator === person;
 
 /**
  * Whether `to` could have a say in several steps of a new approval. A role or field could name them, depending on the

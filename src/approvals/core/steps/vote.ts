@@ -36,7 +36,7 @@ export function resultOf(vote: Vote, approvers: readonly Approver[]): VoteResult
 
 const chosenBy = (decision: Approver['decision']) => new Set(decision?.kind === 'vote' ? decision.options : undefined);
 
-/** Whether the vote is waiting only for the moderator. */
+/** Whether the vote is waiting only for its moderator. A vote that has one stays open until they close it. */
 export function awaitsModerator({ outdatedAt }: Approval, step: Step): boolean {
   const { vote, approvers } = step;
   if (step.status !== 'open' || vote?.moderator === undefined || outdatedAt !== undefined) return false;
@@ -58,7 +58,10 @@ export function isEveryoneAway(approval: Approval, step: Step): boolean {
   return awaited.length > 0 && awaited.every((each) => standInsFor(approval, each, { step }).length === 0);
 }
 
-/** Identifies the moderator's turn. The value changes when a vote is withdrawn or cast again. */
+/**
+ * The sequence number of the step's latest decision, or 0. It identifies the moderator's turn to close the vote, so a
+ * vote that is withdrawn or cast again leads to a different turn.
+ */
 export const lastAnswerIn = (step: Pick<Step, 'approvers'>): number =>
   Math.max(0, ...currentApprovers(step).map(({ decision }) => decision?.sequence ?? 0));
 
