@@ -26,7 +26,10 @@ export const undoableUntil = ({ terms }: Pick<Approval, 'terms'>, { at, undo }: 
 
 type Content = { readonly digest: string; readonly formerDigest?: string; readonly version?: number | undefined };
 
-/** The latest content that Baton has seen. New decisions apply to this content. */
+/**
+ * The latest content that Baton has seen, to which new decisions apply. `basis` is the content at the start, or when
+ * the approvers were last asked again. `changed` is set while the content differs from it.
+ */
 export const currentContent = ({ basis, changed }: Pick<Approval, 'basis' | 'changed'>): Content => changed ?? basis;
 
 /**

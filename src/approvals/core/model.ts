@@ -6,6 +6,10 @@ import type { Scope } from './definition';
 export type { Approval, ApprovalActor, CancelReason } from '../schema/approval-schema';
 export type { DeadlockReason } from '../schema/step-schema';
 
+/**
+ * An approval is `pending` until it closes with an outcome. If a decision closed it, an undo can reopen it until
+ * `finalAt`. After that, it is `settled`, and the outcome's actions are due.
+ */
 export type PendingApproval = Extract<Approval, { status: 'pending' }>;
 export type ClosedApproval = Exclude<Approval, PendingApproval>;
 export type ApprovalOutcome = ClosedApproval['status'];
@@ -15,6 +19,11 @@ export type PageEdits = NonNullable<Approval['edited']>;
 export type EditRenewalFault = NonNullable<PageEdits['notRenewed']>['because'];
 export type FieldValue = NonNullable<Approval['fields']>['atStart'][number];
 
+/**
+ * A step is `waiting` for earlier steps, then `resolving` if its approvers have to be looked up, and then `open`. A
+ * request for changes makes it `returned` until the requester submits again. It ends as `approved`, `rejected`, or
+ * `expired`, or as `skipped` if the approval closes first. A step whose condition is false is `left-out`.
+ */
 export type Step = Approval['steps'][number];
 /** The fields that a step has in every status. */
 export type StepTerms = Omit<Extract<Step, { status: 'waiting' }>, 'status'>;
