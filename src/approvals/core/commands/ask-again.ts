@@ -41,7 +41,7 @@ export function askAgain(
     group.some((index) => approval.steps[index]?.status !== 'left-out'),
   );
   // The first steps open again, unless they don't apply (`left-out`) or are still looking up their approvers
-  // (`resolving`). All later steps go back to waiting.
+  // (`resolving`). Later steps that apply go back to waiting.
   const steps = approval.steps.map(withoutKeptRejections).map((step, index): Step => {
     if (!firstGroup?.includes(index)) return askLater(step, at);
     if (step.status === 'left-out' || step.status === 'resolving') return step;

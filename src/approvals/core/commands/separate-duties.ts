@@ -50,7 +50,7 @@ function separateInStep(
     excluded: hasLostPeople
       ? withDeciders(step.excluded, new Set(listed.filter((id) => deciders.has(id))))
       : step.excluded,
-    // Everyone who may not decide, including people without a seat, such as a future escalation target.
+    // Also bars deciders whom the step names without a seat: its moderator and its escalation targets.
     barred: barredWithDeciders(step, deciders),
     // Have the approvers looked up again, which brings back people who may decide again. If the step was escalated to a
     // person who has just been dropped, the lookup also escalates it to the next one.

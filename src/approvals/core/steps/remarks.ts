@@ -63,7 +63,7 @@ export const ownEarlierRemark = (approval: Approval, index: number, reader: Pers
 /** Comments are keyed by their sequence numbers. Those of an earlier approval are negated, so that they can't collide. */
 export const keyOfEarlierComment = (sequence: number): number => -sequence;
 
-/** Whether someone has rejected this request, or the attempt before it (`listing.rejected`). */
+/** Whether someone has rejected this request, or the latest failed one since the last approval (`listing.rejected`). */
 export const hasRejections = (approval: Approval): boolean =>
   approval.listing?.rejected !== undefined || rejectionsIn(approval).length > 0;
 

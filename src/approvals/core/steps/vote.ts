@@ -36,7 +36,7 @@ export function resultOf(vote: Vote, approvers: readonly Approver[]): VoteResult
 
 const chosenBy = (decision: Approver['decision']) => new Set(decision?.kind === 'vote' ? decision.options : undefined);
 
-/** Whether the vote is waiting only for its moderator. A vote that has one stays open until they close it. */
+/** Whether the vote is waiting only for its moderator. A vote that has one doesn't close when all have voted. */
 export function awaitsModerator({ outdatedAt }: Approval, step: Step): boolean {
   const { vote, approvers } = step;
   if (step.status !== 'open' || vote?.moderator === undefined || outdatedAt !== undefined) return false;

@@ -22,7 +22,7 @@ export const closedTurnsOf = (approval: ClosedApproval): readonly ApprovalTurn[]
 /** The turns about an edit, or about a subject that Baton can't read. */
 export function subjectTurnsOf(approval: Approval): readonly ApprovalTurn[] {
   if (approval.status === 'pending' || isShelvedOrDormant(approval)) return [];
-  // If Ann edits an approved page, its approval awaits a new request. If that request fails, it awaits a revision.
+  // If Ann edits an approved page, its approval awaits a new request. A failed request awaits a revision.
   if (awaitsRevision(approval)) return firstPerPerson(revisionTurns(approval));
   if (!awaitsRequest(approval)) return accessTurns(approval);
   const isRenewalPlanned = approval.edited?.renewAt !== undefined;

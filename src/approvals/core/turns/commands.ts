@@ -8,8 +8,8 @@ import { turnEvents } from './closed-turns';
 /** Baton's own commands that end a closed approval's turns, or pass them on. */
 
 /**
- * An edit of an approved page can plan a new request for `renewAt`. This clears the plan once Baton has tried it, and
- * records any failure. It leaves the plan alone if another edit has moved it in the meantime.
+ * An edit of an approved page can plan a new request for `renewAt`. This clears the plan once Baton has tried it or no
+ * longer needs it, and records any failure. It leaves the plan alone if another edit has moved it in the meantime.
  */
 export function endEditRenewal(
   approval: Approval,

@@ -9,7 +9,7 @@ import { latestSuccessorOf } from '../steps/succession';
 export function awaitsRequest(approval: Approval): boolean {
   const { status, outdatedAt, changed, edited, listing } = approval;
   if (status !== 'approved') return false;
-  // `listing` has notes on the subject's newer approvals. `changed` is set while the content differs from the basis.
+  // `listing` has notes on the subject's other approvals. `changed` is set while the content differs from the basis.
   const isReplaced = listing?.replacedBy !== undefined;
   const isEditUndone = changed === undefined && !isReplaced;
   const failedRequest = listing?.failed;
