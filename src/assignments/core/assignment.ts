@@ -15,6 +15,10 @@ import type { WorkProgress } from './codes';
 /**
  * Questions about an assignment, whose members are explained in `schema/assignment-schema.ts`. A "page" is an on-call
  * offer that stays open without a deadline. An ask's `round` is the number that identifies its message.
+ *
+ * A search begins in the phase `due`, in which the router has to choose. It then becomes `offered` (to a person),
+ * `suggested` (the lead has to confirm a person), `waiting` (no one can take the work), or `deferred` (a rule holds it
+ * back). A declined or expired offer makes it `due` again, and a new holder ends it.
  */
 
 /** The states of an assignment, as they appear in JQL and the audit log. */
@@ -93,6 +97,7 @@ export const isWriteRefused = ({ write }: Assignment): boolean =>
 export const hasBegun = ({ item: { progress }, unstarted }: Assignment): boolean =>
   unstarted === undefined && progress !== 'to-do' && progress !== 'closed';
 
+/** Like `hasBegun`, but false if the work item has no holder now. */
 export const isStarted = (assignment: Assignment): boolean => assignment.holder !== undefined && hasBegun(assignment);
 
 /** Whether Baton assigned the work without acceptance, and it hasn't started. */

@@ -34,6 +34,9 @@ import {
 /**
  * Who may do what with an assignment, and what each command changes. `execute.ts` calls this with a verified actor. A
  * command's `round` identifies the message that was clicked, so that an outdated message changes nothing.
+ *
+ * `reassign` and `hand-over` start a search, and a holder keeps the work item until someone accepts. `assign` (a lead
+ * picks a person) and `take-over` (the actor picks themselves) change the holder at once.
  */
 
 type Decision = Result<AssignmentTransition, AssignmentRefusal>;

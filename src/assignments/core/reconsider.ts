@@ -50,6 +50,7 @@ export type RoutingJob = {
   readonly match?: Match & { readonly table: number };
 };
 
+/** The roster of a job for which no one is chosen or paged. `decideJobs` recognizes it by identity. */
 export const NO_ROSTER: Roster = { teams: new Map(), inactive: new Set(), away: new Set(), hiddenFrom: [] };
 
 /** These steps run in order on open work that Baton routes. Each returns the transition unchanged if it doesn't apply. */
@@ -159,6 +160,7 @@ function applySettings(before: AssignmentTransition, facts: RoutingFacts): Assig
   return isPaused(transition.next) ? resumeIfRulesAllow(transition, rules, facts.item) : transition;
 }
 
+/** Whether the `STEPS` apply. Work is `postponed` if Jira fails or hides it, or while it waits for the site's share. */
 const isRouted = ({ closed, postponed, routing, search }: Assignment, { rules }: RoutingFacts): boolean =>
   rules !== undefined && closed === undefined && postponed === undefined && (routing ?? search) !== undefined;
 

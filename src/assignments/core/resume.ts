@@ -41,6 +41,7 @@ export function resumeIfRulesAllow(
   return staysPaused && !isOwnPoolBackOn ? transition : resume(transition);
 }
 
+/** Searches again for work that was routed or deferred, unless it has a holder or a person `released` it. */
 function resume(paused: AssignmentTransition): AssignmentTransition {
   const { routing, wasDeferred, holder, released } = paused.next;
   const transition = set(paused, { wasDeferred: undefined });

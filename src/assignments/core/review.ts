@@ -15,7 +15,7 @@ import {
   setSearch,
   startSearch,
 } from './transition';
-import { keepAsking } from './waiting/paging';
+import { keepOfferOpenAsPage } from './waiting/paging';
 
 /**
  * Checks that the nominee (the person who is offered or suggested for a work item) and the holder can still have it. A
@@ -63,6 +63,7 @@ export function departureOf(person: AccountId, pool: string | undefined, roster:
   return member.isAssignable ? undefined : 'not-assignable';
 }
 
+/** `reject` makes the search skip the person from now on. After `interrupt`, they can be asked again. */
 function reviewNominee(transition: AssignmentTransition, roster: Roster): AssignmentTransition {
   const { search, routing } = transition.next;
   if (search === undefined || !('to' in search.phase)) return transition;
@@ -77,13 +78,14 @@ function reviewNominee(transition: AssignmentTransition, roster: Roster): Assign
   if (transition.at < phase.until)
     return watchShift(transition, routing && roster.teams.get(routing.pool), roster.teams);
   if (phase.type === 'offered') return timeOut(transition, phase);
+  // The lead didn't confirm the suggestion in time. With `unconfirmed`, the search makes offers from now on.
   const lapsed = setSearch(transition, { phase: { type: 'due' }, unconfirmed: who });
   return emit(lapsed, { type: 'assignment.withdrawn', because: 'unconfirmed' });
 }
 
 function timeOut(transition: AssignmentTransition, offer: Offer): AssignmentTransition {
   const missed = reject(transition, { who: offer.to, because: 'timed-out' });
-  return outlastsDeadline(transition.next) ? keepAsking(missed, offer) : missed;
+  return outlastsDeadline(transition.next) ? keepOfferOpenAsPage(missed, offer) : missed;
 }
 
 /** The open question to the lead, unless it is about the holder's absence, which one about a departure replaces. */

@@ -6,6 +6,11 @@ import { hasPendingWrite, isAsking, isAwaited, leadsOf, pageFor } from './assign
 /**
  * The building blocks for changing an assignment. Each takes a transition and returns a new one, and stores nothing. A
  * message is added with `ask`, and is identified by its `round`: the number of the event that is emitted next.
+ *
+ * There are three ways to end a search without a new holder:
+ * - `endSearch` only clears it, with any question to the lead. The caller emits the event.
+ * - `endSearchKeepingHolder` also has the holder rechecked, and emits an event if someone was being asked.
+ * - `withdraw` has them rechecked too, but always emits an event, and stores the reason in `withdrawn`.
  */
 
 /** `sequence` is the number of the next event. */
@@ -127,6 +132,7 @@ export function startSearch(
   return emit(started, { type: 'assignment.requested', key: transition.next.item.key, ...request });
 }
 
+/** A hand-over can overwrite `routing`, so the holder's rule is saved in `heldUnder` for `restoreRule`. */
 function rememberRule(transition: AssignmentTransition): AssignmentTransition {
   const { holder, routing, explainedAt } = transition.next;
   if (holder === undefined || routing === undefined) return transition;
@@ -143,7 +149,10 @@ export function restoreRule(transition: AssignmentTransition): AssignmentTransit
 
 const UNANSWERED: readonly Rejection['because'][] = ['timed-out', 'away'];
 
-/** Excludes the person for the rest of this round, and continues the search. */
+/**
+ * Adds the person to `asked`, the people whom the search skips, and continues the search. If they gave no answer, they
+ * also join `missed`, the people who may be asked again if no one accepts.
+ */
 export function reject(transition: AssignmentTransition, rejection: Rejection): AssignmentTransition {
   const paging = transition.next.search?.paging;
   const asked = [...new Set([...transition.next.asked, rejection.who])];

@@ -80,6 +80,7 @@ function endedShiftIn(transition: AssignmentTransition): ResolvedEvent['endedShi
 export const requiredSkillsOf = ({ team, rule, demand }: SearchAttempt): RoutingRequest['skills'] =>
   team.id === rule.pool || team.id === rule.fallbackPool ? demand.skills : undefined;
 
+/** Whether this transition begins to ask the people again who let their offer expire. */
 export const beginsNewRound = ({ events }: AssignmentTransition): boolean =>
   events.some((event) => event.type === 'assignment.requested' && event.cause === 'new-round');
 

@@ -50,8 +50,9 @@ export type RulesInForce = {
   readonly version: number;
   /** When routing was last turned on. */
   readonly since: number;
+  /** The rules as they were saved. They say which pool a work item belongs to. */
   readonly published: Table;
-  /** The published table with the switches applied. */
+  /** The same rules under the switches (off, shadow, or on) of the space and its pools. They say who is asked now. */
   readonly switched: Table;
   readonly pools: Switches['pools'];
   readonly testedFields: readonly string[];

@@ -131,7 +131,7 @@ function updateDemand(
   return isShown ? emit(updated, { type: 'assignment.rechecked', change }) : updated;
 }
 
-/** Ends the open offer, suggestion or escalation. It isn't a miss, so the person may be asked again. */
+/** Ends the open offer, suggestion or escalation. The search doesn't skip its person, so they may be asked again. */
 function withdrawAsks(transition: AssignmentTransition, change: AssignmentChange): AssignmentTransition {
   const { next } = transition;
   const asks = next.asks.map((ask) => (isAwaited(next, ask) ? { ...ask, endedBy: change } : ask));

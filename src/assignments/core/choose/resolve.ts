@@ -30,7 +30,7 @@ import { haveSameLeads, leadsIn } from './lead';
 import type { Match } from './match';
 import type { RoutingChoice } from './route';
 import { watchShift } from './shift';
-import { memberWith, type Team, type Turn } from './team';
+import { memberWith, nextAtWork, type Team, type Turn } from './team';
 
 /**
  * Takes the search for an assignee one step further: picks the pool and the person, and then offers, suggests, or
@@ -74,7 +74,10 @@ function teamFor(search: HolderSearch, { teams, rule }: ChoiceContext): Team | u
   return team !== undefined && team.id === rule.fallbackPool && !isPersonsChoice ? asFallback(team, rule) : team;
 }
 
-/** Whether a person passed the work on, to a colleague or a pool. They expect an offer, whatever the rule's mode. */
+/**
+ * Whether a person (`by`) passed the work on, to a colleague (`to`) or a pool. They expect an offer, whatever the
+ * rule's mode. An `asked` search was requested, and an `unattended` one replaces an off-duty holder.
+ */
 export function isPassedOn({ cause, to, pool, by }: HolderSearch): boolean {
   if (cause === 'hand-over' || to !== undefined) return true;
   const isPoolChosenByPerson = pool !== undefined && by !== undefined;
@@ -99,7 +102,10 @@ function hasOutdatedPool(
 const modeOf = (attempt: SearchAttempt): Match['rule']['mode'] =>
   attempt.isPassedOn ? 'automatic' : attempt.rule.mode;
 
-/** Whether the choice that was made in Jira stands. A rule that `takesBack` replaces it before the work starts. */
+/**
+ * Whether the choice that was made in Jira stands. A rule that `takesBack` replaces it before the work starts. A
+ * `take-back` search follows such a choice: a person has set the assignee, or removed them (`search.release`).
+ */
 function keepsAssignee({ next }: AssignmentTransition, attempt: SearchAttempt): boolean {
   const { search, rule, team, away } = attempt;
   const { holder } = next;
@@ -319,6 +325,7 @@ function wait(
   });
   const explained =
     ongoingWait === undefined ? emitResolved(waiting, attempt, choice, { outcome: 'waiting' }) : waiting;
+  // While `widenAt` is set, more people of the on-call rotation are asked before the lead.
   const isLeadDue =
     escalation === undefined && phase.escalateAt <= transition.at && search.paging?.widenAt === undefined;
   return isLeadDue ? escalate(explained, { because: obstacle }) : explained;
@@ -332,7 +339,7 @@ function leadDueAt(transition: AssignmentTransition, { search: before, team }: S
   if (search?.phase.type === 'waiting') return search.phase.escalateAt;
   // The wait goes on in the fallback pool, whose lead may have other hours.
   const formerWait = before.isFallback && before.phase.type === 'waiting' ? before.phase : undefined;
-  return formerWait && Math.max(formerWait.escalateAt, team.after(team.lead, 0));
+  return formerWait && Math.max(formerWait.escalateAt, nextAtWork(team, team.lead));
 }
 
 const canFallBackTo = (fallback: Team | undefined, { team, rule }: SearchAttempt): boolean =>

@@ -3,12 +3,15 @@ import { MINUTE_MS } from '../../../base/shared/durations';
 import { NEVER } from '../../../base/time/instant';
 import { type Offer, offerOf } from '../assignment';
 import { type AssignmentTransition, emit, set, setSearch } from '../transition';
-import type { Team } from './team';
+import { nextAtWork, type Team } from './team';
 
 /**
- * An open offer doesn't stay with an off-duty person if a colleague can take it. `watchShift` sets when to look again
- * (`checkAt`), and marks the offer as `isResting` once its person is off duty. `passOnAfterShift` then tries to move
- * it.
+ * An open offer doesn't stay with an off-duty person if a colleague can take it. Ana gets an offer at 16:50 and leaves
+ * at 17:00, so `watchShift` has the router look again then (`checkAt`). At 17:00, it marks the offer as `isResting`,
+ * and `passOnAfterShift` moves it to Ben, who is still at work.
+ *
+ * `team` is the pool that Ana was chosen from. `teams` has every pool involved in this work item by ID, such as the
+ * rule's fallback pool. A member has a `layer` (their position among those on call) only while they are on call.
  */
 
 /** Whether the person was asked for being on call, not for being at work. Older offers don't store this. */
@@ -23,6 +26,7 @@ export function watchShift(
   teams: ReadonlyMap<string, Team>,
 ): AssignmentTransition {
   const phase = transition.next.search?.phase;
+  // Only the phases `offered` and `suggested` have a person (`to`). One who was chosen by name isn't watched.
   if (phase === undefined || !('to' in phase) || phase.why === 'named') return transition;
   const member = team?.members.find(({ id }) => id === phase.to);
   // The router loads no team for a pool that is gone, so nothing can be watched.
@@ -49,6 +53,7 @@ function watchOffer(
   }
   const shiftEndsAt = ifBefore(phase.until, team.dutyEndsAt(phase.to, isByRota(phase)));
   const checkAt = ifBefore(phase.until, Math.min(leavesAt, shiftEndsAt ?? NEVER));
+  // Only the offer's wording depends on this: it warns that the offer may move on when the shift ends.
   const mayMove =
     shiftEndsAt !== undefined &&
     hasColleagueOnDuty(phase, transition.next.asked, team.later(shiftEndsAt), teams, shiftEndsAt);
@@ -70,12 +75,12 @@ function hasColleagueOnDuty(
 ): boolean {
   const isOnCall = isByRota(offer);
   if (isOnCall && ownTeam.members.some(({ id, layer }) => id === offer.to && layer !== undefined)) return false;
-  const backAt = isOnCall ? offer.until : ownTeam.after(offer.to, 0);
+  const backAt = isOnCall ? offer.until : nextAtWork(ownTeam, offer.to);
   return [...teams.values()].some((teamNow) => {
     const team = teamNow.later(at);
     return team.members.some(({ id, isActive, isAssignable, layer }) => {
       if (id === offer.to || asked.includes(id) || !isActive || !isAssignable) return false;
-      return isOnCall && team.id === ownTeam.id ? layer !== undefined : team.after(id, 0) < backAt;
+      return isOnCall && team.id === ownTeam.id ? layer !== undefined : nextAtWork(team, id) < backAt;
     });
   });
 }
@@ -88,8 +93,9 @@ type Interruption = {
 };
 
 /**
- * Withdraws Baton's choice of an off-duty person. They keep their turn in the round, but don't get back the time
- * already used, so an offer can't bounce between shifts forever.
+ * Withdraws Baton's choice of an off-duty person, and makes the search `due` for a new choice. They aren't added to
+ * `asked` (the people whom the search skips), so they can get the offer again. They then have only the time that was
+ * left, so an offer can't bounce between shifts forever.
  */
 export function interrupt(
   transition: AssignmentTransition,
@@ -112,8 +118,8 @@ export function interrupt(
 }
 
 /**
- * Passes on an off-duty person's offer if `resolve` finds someone to ask, without counting a miss. Otherwise, the offer
- * stays.
+ * Passes on an off-duty person's offer if `resolve`, which chooses the next person, finds someone. Otherwise, that
+ * attempt is discarded, and the offer stays until the next look.
  */
 export function passOnAfterShift<R extends AssignmentTransition>(
   transition: AssignmentTransition,
@@ -122,6 +128,7 @@ export function passOnAfterShift<R extends AssignmentTransition>(
 ): R | AssignmentTransition {
   const offer = offerOf(transition.next);
   if (!offer?.isResting) return transition;
+  // `round` identifies the offer's message. With `isShiftOver`, it tells the person that they didn't miss the offer.
   const asks = transition.next.asks.map((ask) =>
     ask.round === offer.round ? { ...ask, isShiftOver: true as const } : ask,
   );

@@ -27,7 +27,7 @@ export type Team = {
   })[];
   /** When the next shift begins or the next absence ends. */
   readonly changesAt: Instant;
-  /** Adds `minutes` of the person's working time to the team's instant. With 0, returns when they are next at work. */
+  /** Adds `minutes` of the person's working time to the team's instant. */
   after(person: AccountId, minutes: number): Instant;
   /** The minutes of the person's working time from the team's instant until `at`. */
   minutesUntil(person: AccountId, at: Instant): number;
@@ -45,6 +45,9 @@ export type Team = {
   /** The same pool at a later instant. */
   later(at: Instant): Team;
 };
+
+/** The team's instant if the person is within their working hours, or else when those next begin. */
+export const nextAtWork = (team: Team, person: AccountId): Instant => team.after(person, 0);
 
 export type Workers = ReadonlyMap<AccountId, Worker>;
 

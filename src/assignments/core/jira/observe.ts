@@ -143,6 +143,7 @@ function takesBack(assignment: Assignment, by: AccountId | undefined): boolean {
   if (!routing?.takesBack || search?.cause === 'take-back' || hasBegun(assignment)) return false;
   if ([routing.lead, ...leadsOf(routing)].some((id) => id === by) || escalation !== undefined) return false;
   if (item.assignee !== undefined && item.assignee === nomineeOf(assignment)) return false;
+  // Baton defends only a running search, or a holder who accepted its offer or was assigned without one (`automatic`).
   return holder === undefined ? search !== undefined : holder.how === 'accepted' || holder.how === 'automatic';
 }
 

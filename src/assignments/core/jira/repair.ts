@@ -8,6 +8,10 @@ import { type Arrival, isManualChange, observe } from './observe';
 /**
  * Repairs an assignment that has drifted from Jira, with the help of the changelog. There are three causes: an event
  * was lost, one of Baton's assignee writes took effect late, or it overwrote a choice that a person had just made.
+ *
+ * `write` is Baton's latest write of the assignee: it was decided at `since`, is `owed` until Jira confirms or refuses
+ * it, and expects to find one of the assignees in `replaces`. `unread` holds what events have reported since the last
+ * read: the latest change of assignee (`assigned`), and an assignee whom Baton's write replaced (`overwritten`).
  */
 
 /** Forge can take this long to deliver an event. */
@@ -100,7 +104,7 @@ const withReportedAssignee = (
       });
 
 /** Whether a write of this assignee may have been sent. Older records have no targets, but list who was asked. */
-export function isTarget({ targets, asks, write }: Assignment, assignee: AccountId | undefined): boolean {
+export function mayHaveWritten({ targets, asks, write }: Assignment, assignee: AccountId | undefined): boolean {
   return [...(targets ?? asks.map(({ to }) => to)), ...(write?.replaces ?? [])].includes(assignee ?? null);
 }
 
@@ -110,10 +114,13 @@ function isOwnWrite(stored: Assignment, { at, to, isOwn }: AssigneeChange): bool
   const lastDecisionAt = Math.max(
     ...[holder?.since, released?.at, search?.since, write?.since].map((time) => time ?? 0),
   );
-  return isOwn && isTarget(stored, to) && (to === holder?.id || at - lastDecisionAt <= WRITE_LAG_MS);
+  return isOwn && mayHaveWritten(stored, to) && (to === holder?.id || at - lastDecisionAt <= WRITE_LAG_MS);
 }
 
-/** A person's choice that Baton overwrote before it knew about the choice. */
+/**
+ * A person's choice that Baton overwrote before it knew about the choice. For example, Ana accepts an offer, Ben
+ * assigns Cleo in Jira, and then Baton's write sets Ana. This returns Ben's change.
+ */
 function overwrittenChoice(
   transition: AssignmentTransition,
   item: AssignedItem,

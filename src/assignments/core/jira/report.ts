@@ -16,7 +16,7 @@ import { dependsOnFacts } from './change';
 import { allowsImplicitAccept } from './implicit-accept';
 import { observe, override } from './observe';
 import { markUnstarted } from './progress';
-import { isTarget, noteMissed, noteRepair } from './repair';
+import { mayHaveWritten, noteMissed, noteRepair } from './repair';
 
 /**
  * Creates or updates an assignment from a Jira event or search result, without calling Jira. Reports can be late,
@@ -227,10 +227,11 @@ function checkOwnWrite(
     const mayBeLateWrite = item.assignee !== storedItem.assignee && item.updatedAt > storedItem.updatedAt;
     return mayBeLateWrite ? set(transition, { unread: unread ?? { isFound: true } }) : undefined;
   }
+  // Nothing was lost if the event predates the latest write, or if that write expected the assignee it replaced.
   if (write === undefined || item.updatedAt < write.since || write.replaces.includes(replacedAssignee ?? null))
     return undefined;
   // If Jira showed the holder before the latest write, the event may belong to the write that put them there.
-  const isUnclear = isTarget(transition.next, replacedAssignee) || write.replaces.includes(item.assignee ?? null);
+  const isUnclear = mayHaveWritten(transition.next, replacedAssignee) || write.replaces.includes(item.assignee ?? null);
   if (isUnclear) return set(transition, { unread: { ...unread, overwritten: replacedAssignee ?? null } });
 
   const overridden = override(set(transition, { item: { ...storedItem, assignee: replacedAssignee } }), {

@@ -5,7 +5,7 @@ import type { Schedule } from '../../schema/schedule-schema';
 import type { ScheduleContext, SchedulePersonCommand, ScheduleResult } from './command';
 import { decideScheduleCommand } from './decide';
 
-/** Fresh facts from Jira about the person who issued a command. */
+/** Fresh facts about the person who issued a command. `hasLeftPool` is true only if the command `needsMembership`. */
 export type ActorFacts = { readonly rights: ActorRights<AccountId>; readonly hasLeftPool: boolean };
 
 /** Only members can trade shifts. A former member can still decline or cancel a request. */

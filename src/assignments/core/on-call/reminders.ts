@@ -60,6 +60,7 @@ export function remindOfTurns(
   return { ...change, next: { ...change.next, knownTurns: [...knownTurns] } };
 }
 
+/** Splits the turns that are due for a reminder. The `announced` ones were just named in a message about a change. */
 function dueAmong(
   turns: readonly OnCallTurn[],
   { announced = [] }: Schedule,

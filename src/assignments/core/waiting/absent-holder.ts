@@ -22,6 +22,7 @@ export function watchAbsentHolder(transition: AssignmentTransition, { leaves }: 
   )
     return checkAgainAt(transition, leave.until);
 
+  // `absenceCheckAt` is the time that the last look set, so another look doesn't restart the time to hand over.
   const escalateAt = Math.min(holder.absenceCheckAt ?? leave.until, transition.at + HAND_OVER_MS);
   if (transition.at < escalateAt) return checkAgainAt(transition, escalateAt);
   return checkAgainAt(escalate(transition, { because: 'holder-away' }), leave.until);

@@ -4,6 +4,7 @@ import { NEVER } from '../../../base/time/instant';
 import type { Assignment, Holder, Routing } from '../../schema/assignment-schema';
 import { canMoveWithoutConsent, deferralOf, waitsForOthers } from '../assignment';
 import type { Match } from '../choose/match';
+import { nextAtWork } from '../choose/team';
 import type { MatchContext } from '../jira/change';
 import type { Roster } from '../review';
 import {
@@ -29,7 +30,10 @@ import { holderTimetable } from './holder-timetable';
 
 type AttentionContext = MatchContext & Roster;
 
-/** `warning` is the SLA's warning, if the holder hasn't had it yet. */
+/**
+ * `duty` says when the holder is on duty. `dues` are their deadlines: the time to start, the SLA, and the time to
+ * accept of another pool that the work now `belongsTo`. `warning` is the SLA's warning, if they haven't had it yet.
+ */
 type WatchedWork = Readonly<{
   holder: Holder;
   routing: Routing;
@@ -173,16 +177,18 @@ function reliefTime(transition: AssignmentTransition, held: WatchedWork, context
   const { item, match } = context;
   // Relief is needed. Without a fresh read, "now" makes the caller request one.
   if (item === undefined) return transition.at;
-  return match === undefined || match.rule.mode === 'shadow' ? NEVER : helpTime(transition, match, context);
+  return match === undefined || match.rule.mode === 'shadow' ? NEVER : helpAvailableAt(transition, match, context);
 }
 
 /** Waits until a colleague or the lead is at work, unless the work is for on-call, or its SLA would be breached by then. */
-function helpTime({ next, at }: AssignmentTransition, { rule }: Match, { teams }: Roster): Instant {
+function helpAvailableAt({ next, at }: AssignmentTransition, { rule }: Match, { teams }: Roster): Instant {
   const team = teams.get(rule.pool);
   if (team === undefined) return NEVER;
   const colleagueAt = nextDutyAt(poolTimetable(team), at);
   const helpAt =
-    canMoveWithoutConsent(next) && colleagueAt < NEVER ? colleagueAt : Math.min(colleagueAt, team.after(team.lead, 0));
+    canMoveWithoutConsent(next) && colleagueAt < NEVER
+      ? colleagueAt
+      : Math.min(colleagueAt, nextAtWork(team, team.lead));
   const breachAt = next.attention?.sla?.dueAt ?? NEVER;
   return rule.strategy === 'on-call' || (at < breachAt && breachAt <= helpAt) ? at : helpAt;
 }
@@ -201,5 +207,6 @@ function seekRelief(
 const warn = (transition: AssignmentTransition, { holder }: WatchedWork): AssignmentTransition =>
   emit(setAttention(transition, { warned: holder.id }), { type: 'assignment.warned', to: holder.id });
 
+/** With undefined, the router looks as soon as the work has a due time. With `NEVER`, a due time doesn't wake it. */
 const lookAgainAt = (transition: AssignmentTransition, lookAt: Instant | undefined): AssignmentTransition =>
   set(transition, { holder: transition.next.holder && { ...transition.next.holder, lookAt } });

@@ -18,7 +18,11 @@ import {
 } from '../transition';
 import { addDutyMinutes, poolTimetable } from './duty';
 
-/** Work that someone holds is misplaced once a change makes the rule of another pool match it. */
+/**
+ * Work that someone holds is misplaced once a change makes the rule of another pool match it. Ana got a request from
+ * the pool Support (`holder.pool`), and a new component makes it match Billing. Either she is told, and Billing is
+ * noted in `holder.belongsTo`, or a search with the cause `changed` hands the request over.
+ */
 
 type PlacementContext = MatchContext & Pick<Roster, 'teams'>;
 /** `team` is the pool of the rule that matches now. */

@@ -10,6 +10,9 @@ import { type AssignmentTransition, ask, emit, escalate, markRepeated, setSearch
  * Paging repeats an on-call question, and asks more people, until someone answers. The ordinary search asks those on
  * call and the fallback pool. Paging keeps each missed offer open as a "page", and then "widens": it adds one more
  * person of the rotation after each time to accept, and finally the lead. All repeats end after a day.
+ *
+ * There are three timers, each unset when nothing more is due: `widenAt` adds the next person, a page's `repeatAt` asks
+ * its person again, and `leadAt` repeats the `escalation`, which is the open question to the lead.
  */
 
 const MIN_GAP_MS = 5 * MINUTE_MS;
@@ -42,7 +45,10 @@ export function advancePaging(
 }
 
 /** Keeps an on-call offer open after its time to accept. */
-export function keepAsking(transition: AssignmentTransition, { to, round, why, at }: Offer): AssignmentTransition {
+export function keepOfferOpenAsPage(
+  transition: AssignmentTransition,
+  { to, round, why, at }: Offer,
+): AssignmentTransition {
   const { routing, search } = transition.next;
   if (routing === undefined || search === undefined) return transition;
   const paging = search.paging ?? { since: transition.at, routing, pages: [], widenAt: transition.at };

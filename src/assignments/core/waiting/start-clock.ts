@@ -3,7 +3,7 @@ import { MINUTE_MS } from '../../../base/shared/durations';
 import type { Holder } from '../../schema/assignment-schema';
 import { hasBegun, leadsOf, waitsForOthers } from '../assignment';
 import type { ItemFacts, NotYet } from '../choose/match';
-import type { Team } from '../choose/team';
+import { nextAtWork, type Team } from '../choose/team';
 import type { Roster } from '../review';
 import { type AssignmentTransition, emit, set } from '../transition';
 import { hasTimeToStart } from './due';
@@ -101,7 +101,7 @@ function timerOf({ next, at }: AssignmentTransition, { id, why }: Holder, team: 
   // The holder's absence doesn't stop the time.
   const hours = anyOf([workingHoursOf(team, id), poolTimetable(team)]);
   return {
-    whenLeadIsIn: (then) => team.later(then).after(team.lead, 0),
+    whenLeadIsIn: (then) => nextAtWork(team.later(then), team.lead),
     after: (minutes) => addDutyMinutes(hours, at, minutes),
     minutesUntil: (then) => minutesOnDuty(hours, at, then),
   };

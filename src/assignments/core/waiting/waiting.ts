@@ -4,7 +4,7 @@ import { NEVER } from '../../../base/time/instant';
 import type { Assignment, HolderSearch } from '../../schema/assignment-schema';
 import type { RankedCandidate } from '../../schema/event-schema';
 import type { RoutingRule } from '../../schema/table-schema';
-import type { Team } from '../choose/team';
+import { nextAtWork, type Team } from '../choose/team';
 import type { RoutingObstacle, Strategy } from '../codes';
 
 /** For work that no one can take now: why it waits, and when to try again, ask the lead, and begin a new round. */
@@ -30,6 +30,10 @@ export function obstacleOf(
 
 const LASTING_OBSTACLES = ['lacks-skill', 'cannot-see', 'not-assignable'] as const;
 
+/**
+ * `asked` lists the people whom the search skips, and `missed` those of them who gave no answer. A "new round" asks the
+ * latter again. Each candidate is `[person, open work items, capacity, why they were skipped]`.
+ */
 type Wait = Pick<HolderSearch, 'missed' | 'newRounds' | 'paging'> & {
   readonly obstacle: RoutingObstacle;
   /** The current waiting phase, if the work item is already waiting for the same reason. */
@@ -98,5 +102,5 @@ function escalationTime({ obstacle, rule, team, fallback, asked, at }: Wait): In
   // Outside a rotation's hours, waiting is expected. It isn't expected when the people on call are busy or away.
   const isSomeoneOnCall = rule.strategy === 'on-call' && team.members.some(({ layer }) => layer !== undefined);
   if (obstacle === 'unavailable') return isSomeoneOnCall ? at : team.after(team.lead, rule.acceptMinutes);
-  return obstacle === 'not-accepted' && rule.strategy !== 'on-call' ? team.after(team.lead, 0) : at;
+  return obstacle === 'not-accepted' && rule.strategy !== 'on-call' ? nextAtWork(team, team.lead) : at;
 }
