@@ -13,6 +13,9 @@ import { needsAssigneeWrite } from './write-assignee';
 /**
  * Every read of a work item costs a REST point, so the router works from the stored assignment where it can. This file
  * lists the reasons for reading the work item from Jira first.
+ *
+ * `unread` is set if an event or an earlier step has requested a read. A search is `due` if a person has to be chosen,
+ * `waiting` if no one can take the work, and `deferred` while a rule holds it back.
  */
 
 /** How long after its creation a work item may still get an SLA. It includes the first recheck of waiting work. */
