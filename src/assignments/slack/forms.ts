@@ -30,12 +30,12 @@ export type WorkForms = {
     by: AccountId,
     needsReason: boolean,
   ): Promise<ModalView>;
-  /** The form covers `count` members as of the sequence number `seen`. `listed` holds the first of them. */
+  /** The form covers `count` work items as of the bundle's `shownSequence`. `listed` holds the first of them. */
   buildBundleForm(
     form: BundleFormId,
     listed: readonly View<Assignment>[],
     count: number,
-    seen: number,
+    shownSequence: number,
   ): Promise<ModalView>;
 };
 
@@ -75,11 +75,11 @@ export function createWorkForms(deps: FormChoiceDeps & { access: Pick<SubjectAcc
     form: BundleFormId,
     listed: readonly View<Assignment>[],
     count: number,
-    seen: number,
+    shownSequence: number,
   ): Promise<KnownBlock[]> {
     const items = listed.map(({ item }) => option(assignmentId(item.id), fullNameOf(item)));
-    // The value carries `seen`, so that "All" leaves out work that joins the bundle while the form is open.
-    const allOption = option(`${ALL_ITEMS}${seen || ''}`, `All ${workItems(count)}`);
+    // The value carries `shownSequence`, so that "All" leaves out work that joins the bundle while the form is open.
+    const allOption = option(`${ALL_ITEMS}${shownSequence || ''}`, `All ${workItems(count)}`);
     const itemPicker = itemsInput(count > 1 ? [allOption, ...items] : items);
     switch (form) {
       case 'assign': {
@@ -105,8 +105,8 @@ export function createWorkForms(deps: FormChoiceDeps & { access: Pick<SubjectAcc
       const workName = shortNameOf(subjectIn(assignmentView(assignment, access)));
       return modal(ASSIGNMENT_FORMS[form], await assignmentInputs(form, assignment, workName, needsReason));
     },
-    buildBundleForm: async (form, listed, count, seen) =>
-      modal(BUNDLE_FORMS[form], await bundleInputs(form, listed, count, seen)),
+    buildBundleForm: async (form, listed, count, shownSequence) =>
+      modal(BUNDLE_FORMS[form], await bundleInputs(form, listed, count, shownSequence)),
   };
 }
 

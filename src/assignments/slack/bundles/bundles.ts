@@ -227,18 +227,18 @@ function tryAddMembers(
   return isUntouched && isRecent && members.length <= MAX_BUNDLE_MEMBERS ? { ...state, members } : undefined;
 }
 
-/** The first sequence that includes all members, or 0 if none joined later. */
-export const completeSince = ({ members }: Bundle): number =>
+/** The bundle's first sequence number at which it included all of its members, or 0 if none joined later. */
+export const sequenceListingAll = ({ members }: Bundle): number =>
   Math.max(0, ...members.map(([, , , listedSince = 0]) => listedSince));
 
-/** The members in a stage. Leaves out those that joined after the sequence `seen`. */
+/** The members in a stage. Leaves out those that joined after the sequence `shownSequence`. */
 export const membersAt = (
   { members }: Bundle,
   wanted: BundleStage,
-  seen = Number.POSITIVE_INFINITY,
+  shownSequence = Number.POSITIVE_INFINITY,
 ): readonly Member[] =>
   members.flatMap(([item, round, stage, listedSince = 0]) =>
-    stage === wanted && listedSince <= seen ? [{ id: assignmentId(item), round }] : [],
+    stage === wanted && listedSince <= shownSequence ? [{ id: assignmentId(item), round }] : [],
   );
 
 /** The members shown in the message: those awaiting an answer or, if there are none, those that the reader holds. */

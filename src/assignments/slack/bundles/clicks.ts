@@ -17,15 +17,23 @@ import type { AssignmentClickDeps } from '../engine';
 import { ALL_ITEMS, parseQueuedCommand, type QueuedCommand, queuedCommandSchema } from '../queued-commands';
 import {
   type Bundle,
-  completeSince,
   createBundles,
   isForLead,
   type Member,
   membersAt,
   type StoredBundle,
+  sequenceListingAll,
 } from './bundles';
 import { type BundleListDeps, loadMemberViews } from './list';
 import { createMemberClicks, MAX_AT_ONCE, type MemberClickDeps, TOO_LATE } from './member-clicks';
+
+/**
+ * A bundle is one message about many work items. Its "members" are their assignments, not people. A member is `open`
+ * while it waits for the reader's answer, and `held` if it is listed but needs none, as after they accepted it.
+ *
+ * A click applies only to what the reader was shown. If Ana clicks "Accept all" on five offers while a sixth joins, she
+ * accepts five. So messages and forms remember the bundle's sequence number, which grows with each change.
+ */
 
 const noneVisible = (views: readonly View<unknown>[]): RefusedClick => ({
   code: 'no-access',
@@ -40,12 +48,14 @@ const noneVisible = (views: readonly View<unknown>[]): RefusedClick => ({
 export function createBundleClicks(deps: AssignmentClickDeps & BundleListDeps & MemberClickDeps): SlackClicks {
   const { forms, queue, clock } = deps;
   const { records } = createBundles(deps);
-  const { submitAll } = createMemberClicks(deps);
+  const { submitToMembers } = createMemberClicks(deps);
+  // The bundle only passes clicks on. Its members decide whether a click replaces an earlier one, or is refused.
   const submitToBundle = createSubmit({ records, clock }, { replaces: () => false, refusalOf: () => undefined });
 
   /**
    * Stores the click with each member. If that would take longer than Slack waits, stores it with the bundle, whose
-   * relay passes it on.
+   * relay passes it on. `received` has the click's ID, its time, and where to reply. A refusal hands back the reason
+   * that the person had `written`, so that it isn't lost.
    */
   async function storeCommand(
     id: string,
@@ -55,7 +65,7 @@ export function createBundleClicks(deps: AssignmentClickDeps & BundleListDeps & 
   ): Promise<ClickOutcome> {
     const { members = [], other: slackUserToLookUp, by } = command;
     const isQuick = members.length <= MAX_AT_ONCE && slackUserToLookUp === undefined;
-    if (isQuick) return submitAll(id, command, received);
+    if (isQuick) return submitToMembers(id, command, received);
     const outcome = await submitToBundle(id, { ...received, by, command }, options);
     if (!outcome.ok) return err({ ...outcome.error, written: command.reason });
     return ok({ ...outcome.value, queueCheck: () => queue.push('relay', { id }) });
@@ -68,7 +78,7 @@ export function createBundleClicks(deps: AssignmentClickDeps & BundleListDeps & 
     if (views.length === 0) return err(TOO_LATE);
     const visible = views.filter(({ access }) => access === 'yes');
     if (visible.length === 0) return err(noneVisible(views));
-    return ok(await forms.buildBundleForm(action, visible, count, completeSince(stored.state)));
+    return ok(await forms.buildBundleForm(action, visible, count, sequenceListingAll(stored.state)));
   }
 
   const toRecord = (stored: StoredBundle): SlackRecord => ({
@@ -79,6 +89,7 @@ export function createBundleClicks(deps: AssignmentClickDeps & BundleListDeps & 
       if (!parsed.ok) return parsed;
       const command = { ...parsed.value, members: [...chosenMembers(stored.state, action)] };
       return ok({
+        // This `run` is called while Slack waits. If the click is queued, `what` goes to the `run` below as JSON.
         what: command,
         run: (commandId, attempts, receipt) =>
           storeCommand(stored.id, command, { ...commandId, ...receipt }, { attempts, current: stored }),
@@ -94,10 +105,14 @@ export function createBundleClicks(deps: AssignmentClickDeps & BundleListDeps & 
   };
 }
 
-/** The members that an action can apply to. Leaves out those that joined after the bundle's sequence number `seen`. */
-function membersFor(bundle: Bundle, action: string, seen?: number): readonly Member[] {
+/**
+ * The members that an action can apply to, without those that joined after `shownSequence`. Two actions pass on work
+ * that the reader has: `reassign` to a person or pool of their choice, and `hand-over` to the pool whose rule matches
+ * it now. All others answer an open ask.
+ */
+function membersFor(bundle: Bundle, action: string, shownSequence?: number): readonly Member[] {
   const passesWorkOn = action === 'reassign' || action === 'hand-over';
-  return membersAt(bundle, passesWorkOn ? 'held' : 'open', seen);
+  return membersAt(bundle, passesWorkOn ? 'held' : 'open', shownSequence);
 }
 
 function chosenMembers(bundle: Bundle, { action, entries, message }: UserAction): readonly Member[] {
@@ -108,8 +123,8 @@ function chosenMembers(bundle: Bundle, { action, entries, message }: UserAction)
   // The option "All" applies to the members that its form counted. A lead's form has no such option.
   const allOption = chosen.find((value) => value.startsWith(ALL_ITEMS));
   if (allOption !== undefined && !isForLead(bundle)) {
-    const seen = Number(allOption.slice(ALL_ITEMS.length));
-    return membersFor(bundle, action, seen);
+    const shownSequence = Number(allOption.slice(ALL_ITEMS.length));
+    return membersFor(bundle, action, shownSequence);
   }
   return membersFor(bundle, action).filter(({ id }) => chosen.includes(id));
 }

@@ -68,7 +68,7 @@ export function createMemberClicks(deps: MemberClickDeps) {
   }
 
   /** Stores the click with each member, so that the member can't time out before the click is checked. */
-  async function submitAll(
+  async function submitToMembers(
     inBundle: string,
     { members = [], ...command }: QueuedCommand,
     received: Omit<Submission<unknown>, 'by' | 'command'>,
@@ -84,6 +84,7 @@ export function createMemberClicks(deps: MemberClickDeps) {
     const bundleIds = await createAssigneeBundles(resolved.value, stored);
     const commandFor = (id: string) => ({
       ...resolved.value,
+      // `round` identifies the member's ask. `inBundle` was clicked, and `bundle` will notify the new assignee.
       round: rounds.get(id) ?? command.round,
       inBundle,
       bundle: bundleIds.get(id),
@@ -108,7 +109,7 @@ export function createMemberClicks(deps: MemberClickDeps) {
   /** Passes on the clicks that are stored with the bundle. Running it twice changes nothing. */
   async function forwardClicks(bundle: StoredBundle): Promise<void> {
     for (const { command, ...click } of bundle.submitted ?? []) {
-      const outcome = await submitAll(bundle.id, command, click);
+      const outcome = await submitToMembers(bundle.id, command, click);
       if (outcome.ok) {
         await outcome.value.queueCheck?.(clickedIn(click.answerTo));
         if (outcome.value.replaced) await answers.refuse(outcome.value.replaced, { text: () => REPLACED });
@@ -145,7 +146,7 @@ export function createMemberClicks(deps: MemberClickDeps) {
     }
   }
 
-  return { submitAll, forwardClicks, forwardClicksToMembers };
+  return { submitToMembers, forwardClicks, forwardClicksToMembers };
 }
 
 export type MemberClicks = ReturnType<typeof createMemberClicks>;

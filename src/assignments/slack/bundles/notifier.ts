@@ -34,6 +34,11 @@ export function createBundleNotifier(deps: Deps): BundleNotifier {
   const { records, updateStages } = createBundles(deps);
   const { loadMany } = createAssignmentQueries(store);
 
+  /**
+   * What delivery needs to know about a bundle. Its members (the assignments that it lists) are `open` while they wait
+   * for an answer, and `held` if they need none. A closing email is needed only if none is open any more, and one of
+   * the asks ended without the reader's answer (`hasLapsed`).
+   */
   function snapshotOf(stored: StoredBundle): Snapshot {
     const { id, sequence, state } = stored;
     const isOpen = membersAt(state, 'open').length > 0;
