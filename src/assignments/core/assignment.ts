@@ -18,7 +18,8 @@ import type { WorkProgress } from './codes';
  *
  * A search begins in the phase `due`, in which the router has to choose. It then becomes `offered` (to a person),
  * `suggested` (the lead has to confirm a person), `waiting` (no one can take the work), or `deferred` (a rule holds it
- * back). A declined or expired offer makes it `due` again, and a new holder ends it.
+ * back). A declined or expired offer makes it `due` again, and a new holder ends it. A rule that needs no acceptance
+ * assigns the work without an offer.
  */
 
 /** The states of an assignment, as they appear in JQL and the audit log. */

@@ -36,7 +36,8 @@ import {
  * command's `round` identifies the message that was clicked, so that an outdated message changes nothing.
  *
  * `reassign` and `hand-over` start a search, and a holder keeps the work item until someone accepts. `assign` (a lead
- * picks a person) and `take-over` (the actor picks themselves) change the holder at once.
+ * picks a person) and `take-over` (the actor picks themselves) change the holder at once. If the actor has the offer,
+ * `reassign` declines it, and `take-over` accepts it.
  */
 
 type Decision = Result<AssignmentTransition, AssignmentRefusal>;

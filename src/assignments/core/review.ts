@@ -63,7 +63,7 @@ export function departureOf(person: AccountId, pool: string | undefined, roster:
   return member.isAssignable ? undefined : 'not-assignable';
 }
 
-/** `reject` makes the search skip the person from now on. After `interrupt`, they can be asked again. */
+/** `reject` makes the search skip the person, at least for this round. `interrupt` doesn't. */
 function reviewNominee(transition: AssignmentTransition, roster: Roster): AssignmentTransition {
   const { search, routing } = transition.next;
   if (search === undefined || !('to' in search.phase)) return transition;

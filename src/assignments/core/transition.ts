@@ -150,8 +150,8 @@ export function restoreRule(transition: AssignmentTransition): AssignmentTransit
 const UNANSWERED: readonly Rejection['because'][] = ['timed-out', 'away'];
 
 /**
- * Adds the person to `asked`, the people whom the search skips, and continues the search. If they gave no answer, they
- * also join `missed`, the people who may be asked again if no one accepts.
+ * Adds the person to `asked`, the people whom the search skips, and continues the search. If they timed out or are
+ * away, they also join `missed`, the people who may be asked again if no one accepts.
  */
 export function reject(transition: AssignmentTransition, rejection: Rejection): AssignmentTransition {
   const paging = transition.next.search?.paging;

@@ -227,7 +227,7 @@ function checkOwnWrite(
     const mayBeLateWrite = item.assignee !== storedItem.assignee && item.updatedAt > storedItem.updatedAt;
     return mayBeLateWrite ? set(transition, { unread: unread ?? { isFound: true } }) : undefined;
   }
-  // Nothing was lost if the event predates the latest write, or if that write expected the assignee it replaced.
+  // No one is restored if the event predates the latest write, or if that write expected the assignee it replaced.
   if (write === undefined || item.updatedAt < write.since || write.replaces.includes(replacedAssignee ?? null))
     return undefined;
   // If Jira showed the holder before the latest write, the event may belong to the write that put them there.

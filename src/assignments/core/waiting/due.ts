@@ -24,7 +24,7 @@ export function dueAt(assignment: Assignment): Instant | undefined {
  * The first of these that applies sets the time:
  * - The stored loads are out of date.
  * - The work is `postponed`, such as after a failed call to Jira.
- * - The work item has to be read from Jira (`unread`), or its assignee has to be written (`owed`).
+ * - The work item has to be read from Jira (`unread`), or its assignee has to be written (`owed`, with no `retryAt`).
  * - Held work has a deadline that the router hasn't looked at.
  * - The search's phase ends (`until`) or needs a check. Without a search, the holder's timers count.
  */
