@@ -2,7 +2,10 @@ import { list } from '../../base/shared/format';
 import type { Person } from '../../site/people/core/model';
 import { type FailureDetails, hasFailed, type Notification, type Reason, SLACK_COPY } from './model';
 
-/** Whether the row failed and was its reader's only message. A failed copy doesn't count: the original has a row. */
+/**
+ * Whether the row failed and was its reader's only message. A failed copy, by email (`isCopy`) or in Slack, doesn't
+ * count: the original has a row.
+ */
 export const isMissed = (row: Notification): boolean => hasFailed(row) && !row.isCopy && row.topic !== SLACK_COPY;
 
 /** Whether the row is an action, a comment or a property that couldn't be written. */

@@ -34,11 +34,13 @@ export const reminderKey = ({ step, recipient, number }: StepRecipient & { numbe
 
 export const reminderNumber = (reminder: KeyRound): number => reminder.round;
 
+/** The email that follows a Slack message. `isKept` and `failure` are passed along, but aren't part of the hash. */
 export function emailCopyKey(original: PlannedNotification): PlannedNotification {
   const { kind, step, recipient, round, topic, isKept, failure } = original;
   return { kind, step, recipient, round, topic, isKept, failure, isCopy: true };
 }
 
+/** A person without an account is asked by email, and gets this copy if Baton finds their address in Slack. */
 export const slackCopyKey = (request: PlannedNotification): PlannedNotification => ({ ...request, topic: SLACK_COPY });
 
 /** A person's closing emails are numbered from 0. */
@@ -61,6 +63,7 @@ export const notAskedKey = (step: number, recipient: PersonId): PlannedNotificat
 /** Each list has its own record, with this one row. */
 export const LIST_MESSAGE: PlannedNotification = { kind: 'list', step: 0, round: 0 };
 
+/** The row that shows in History whether one day's digest was sent. */
 export const endedDigestKey = (recipient: AccountId, at: Instant): PlannedNotification => ({
   kind: 'digest',
   step: 0,

@@ -6,6 +6,9 @@ import { MAX_REPLACED } from './progress';
 /**
  * A list is one Slack message that replaces many, and has a row of its own. Its members are the rows that it replaces,
  * and it shows one line for each of their records. A line is open while its reader still has something to do.
+ *
+ * A member points to its list's row in `listedIn`, and has the location of that post in `list.posted`. On the list's
+ * row, `wanted` counts the changes, and `shown` says how many of them Slack has.
  */
 
 /** Slack allows 50 blocks in a message, and each line takes one. */
@@ -62,6 +65,7 @@ export function withChangedLine(list: Notification, [key, isOpen]: Member, at: I
   if (lines === undefined || before === undefined) return list;
 
   const isUpdatePending = shown < wanted;
+  // A pending update will show this change too, unless it has already begun (`claim`) or the line opens or closes.
   const willShowChange = isUpdatePending && claim === undefined && isOpenMember(before) === isOpen;
   if (willShowChange) return list;
 

@@ -25,13 +25,14 @@ export function markMisdelivered(row: Notification, at: Instant): Notification {
 }
 
 /**
- * Records that the wrong user's message was retracted or cannot be changed. The reader gets a new message, unless they
- * already got an email.
+ * Records that the wrong user's message was retracted or cannot be changed, by moving it from `slack` to `former`. The
+ * reader gets a new message, unless they already got an email.
  */
 export function markRetracted(row: Notification): Notification {
   const { claim: _, misdelivered: __, slack, former = [], ...rest } = row;
   const retracted = slack?.user === undefined ? former : [...former, slack];
   const wasEmailed = rest.progress.status === 'fallen-back';
+  // A delivered row is updated while `shown` is below `wanted`, so making them equal leaves nothing to do.
   const nextState = wasEmailed ? { shown: rest.wanted } : { progress: { status: 'pending' } as const, shown: 0 };
   return { ...rest, ...nextState, former: retracted, attempts: 0, retryAt: 0 };
 }

@@ -88,6 +88,11 @@ export type Audience = { readonly members: readonly AccountId[]; readonly others
 /** A code for why a notification was not delivered by its first route. It is converted to text for display. */
 export type Reason = string;
 
+/**
+ * A row starts as `pending`, becomes `sent` on its first route, and `updated` once its message is edited. If that route
+ * fails, it stays `pending`, and becomes `fallen-back` on the next route, or `dead` if none is left. An update that
+ * fails for good can make it `dead` too. A row can become `pending` again, as after an undo or an admin's replay.
+ */
 export type DeliveryProgress =
   /** Not delivered yet. If `fallback` is set, it says why the first route failed, and the next route is used. */
   | { readonly status: 'pending'; readonly fallback?: Reason }
@@ -308,6 +313,7 @@ type RowFailure = {
     readonly held?: readonly AccountId[];
     /** Describes what the failure left wrong on the subject, such as a label that still says "approved". */
     readonly mark?: string;
+    /** The reader had to respond, but the engine named no one to tell. The row's next delivery checks again. */
     readonly concernsNoOne?: true;
   };
   /** An admin has marked the failure as handled, so Health no longer counts it. */

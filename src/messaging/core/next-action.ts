@@ -7,6 +7,9 @@ import { CLOSING_EMAIL, isShownInSlack, type Notification, type Operation, type 
  * Reads from a notification's row what to do next, and when. A pending row needs its first delivery, and a delivered
  * one needs an update while `shown` lags behind `wanted`. A dead row needs nothing, unless it is only "late": an update
  * or a property that Baton still retries. `progress.ts` changes the row after each attempt.
+ *
+ * `shown` numbers the state of the record that the reader sees, and `wanted` the latest one. `redraw` asks for an
+ * update although they are equal, because a click has put "Saving your decision…" into the message.
  */
 
 /** The next action for a notification, based only on its row. */
@@ -133,7 +136,10 @@ const isKeptUpToDate = ({ kind, isKept }: Pick<Notification, 'kind' | 'isKept'>)
 export const isCommentHeldBack = ({ kind, topic, progress }: Notification): boolean =>
   kind === 'outcome-comment' && topic !== undefined && progress.status === 'suppressed';
 
-/** Whether the notification is in the reader's inbox or in Slack, or may still be posted. */
+/**
+ * Whether a change of the record can affect the row: its reader can respond (`asks`), or it has a message to keep
+ * current, or may still get one, such as the replacement for a `lost` message that Slack refuses to update.
+ */
 export function mayNeedUpdate(row: Notification): boolean {
   if (row.asks || isCommentHeldBack(row) || row.lost !== undefined) return true;
   const { status } = row.progress;

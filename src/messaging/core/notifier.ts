@@ -18,6 +18,11 @@ import type { Wording } from './wording';
  * What delivery needs from an engine. Delivery knows nothing of approvals or assignments: it gets a `Snapshot` from the
  * record's `Notifier`, and asks that whom to notify, whether it is still needed, and what to say.
  * `approvals/notify/snapshot.ts` is an example.
+ *
+ * A stored notification is a "row". Three hooks can stop a new one, in this order:
+ * - `obsoleteReason`: the record no longer needs it. The row is suppressed, and an undo can revive it.
+ * - `findRestriction`: a rule forbids it. The row fails, or a channel request becomes direct messages.
+ * - `findReasonToDrop`: it is of no use to this reader. The row is suppressed, and `planForwarding` may tell others.
  */
 
 /** A record's state at one point in time, with everything needed to deliver its notifications. */
@@ -34,7 +39,7 @@ type SnapshotRecord = {
   readonly record: string;
   /** Extra fields to log along with the record's ID. */
   readonly logFields?: LogFields;
-  /** Increases with every event of the record. */
+  /** Increases with every event of the record. A row's `shown` is the `sequence` that its message was drawn from. */
   readonly sequence: number;
   /** Set while events are relayed. */
   readonly cause?: NotificationCause;
@@ -51,7 +56,7 @@ type SnapshotReaders = {
   groupOf(step: number): ReaderGroup | undefined;
   /** The readers of these notifications and the accounts that their texts name. */
   accountsIn(all: readonly PlannedNotification[]): readonly AccountId[];
-  /** Why the row's reader gets nothing, if so. Not called once they are known to see the subject. */
+  /** Why the reader gets nothing, such as a deactivated account. Not called if they are known to see the subject. */
   findReasonToDrop?(planned: PlannedNotification): Promise<Reason | undefined>;
   /** The notices that forward a dropped row to other people. Each is sent once. */
   planForwarding?(dropped: PlannedNotification): Promise<readonly PlannedNotification[]>;
@@ -61,7 +66,7 @@ type SnapshotReaders = {
 type SnapshotRelevance = {
   /** Why an unsent notification is no longer needed, or undefined if it still is. */
   obsoleteReason(planned: PlannedNotification): Reason | undefined;
-  /** Whether the notification's reader can still respond. */
+  /** Whether the reader can respond right now, which keeps the row in their inbox. False if it only informs. */
   isAwaited(planned: PlannedNotification): boolean;
   /** Whether a failed notification is too old to replay, even though it is not obsolete. */
   isStale?(planned: PlannedNotification): boolean;
@@ -73,15 +78,22 @@ type SnapshotRelevance = {
 type SnapshotTiming = {
   /** Whether the notification is sent even during the reader's quiet hours. */
   isUrgent?(planned: PlannedNotification): boolean;
-  /** The time by which the reader has to act. */
+  /** The time by which the reader has to act. Quiet hours are ignored if they would leave less than an hour. */
   deadlineOf?(planned: PlannedNotification): Instant | undefined;
   /** The time zone of the deadline, for readers whose own zone is unknown. */
   timeZoneOf?(planned: PlannedNotification): string | undefined;
-  /** When the reader's time to respond ends, if that isn't `deadlineOf`. It doesn't cut quiet hours short. */
+  /**
+   * Limits how long a post waits for Slack before it falls back, and defaults to `deadlineOf`. Use it for a time that
+   * doesn't cut quiet hours short, such as the end of an offer.
+   */
   respondBy?(planned: PlannedNotification): Instant | undefined;
   /** Undefined unless the notification may join a list, or stay an open line of one. */
   listEntryOf?(planned: PlannedNotification): ListEntry | undefined;
-  /** For a row with `isDaily`: until when it waits for the day's other renewals or lapses, if any are to come. */
+  /**
+   * Until when the row waits for similar ones, or undefined to send it now. If ten of Ann's approvals lapse in one day,
+   * the first notices wait for the last, and she gets one list. Called only for rows that the engine planned with
+   * `isDaily`.
+   */
   findRestOfDayWait?(row: Notification): Promise<Instant | undefined>;
 };
 
@@ -125,7 +137,10 @@ type SnapshotClosing = {
   outcomeReplies?(): readonly PlannedNotification[];
   /** Whether this reply to a decision also gives the outcome, so that its channel needs no other. */
   isClosingReply?(reply: PlannedNotification): boolean;
-  /** Whether this person no longer needs to act. If so, and the request went by email, they get a closing email. */
+  /**
+   * Whether a person who was asked by email is due a closing email. An email can't be taken back, so this can come
+   * later than the end of `isAwaited`: after Ann approves, Bob can't respond, but her undo could still bring him back.
+   */
   isOverFor?(person: PersonId, request: PlannedNotification): boolean;
   /** The closing email for a notice whose request has ended. Sent only if the notice went by email. */
   closingEmailFor?(notice: PlannedNotification): PlannedNotification | undefined;
@@ -223,7 +238,10 @@ export type Texts = {
   comment?(context: RenderContext): AdfDocument;
   /** Replaces `comment`, which is internal, for a row that a service space's customers may read. */
   publicComment?(context: RenderContext): Promise<AdfDocument | undefined>;
-  /** The properties that make the subject searchable, by key. They are read repeatedly until they stop changing. */
+  /**
+   * The properties that make the subject searchable, by key. Delivery calls this again after writing them, and writes
+   * again if they differ, in case it has overwritten another invocation's newer values.
+   */
   properties?(): Promise<Readonly<Record<string, unknown>>>;
   effect?(context: RenderContext): Effect | undefined;
 };

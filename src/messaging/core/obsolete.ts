@@ -42,6 +42,7 @@ export const belongsInInbox = (planned: PlannedNotification, snapshot: Snapshot)
 
 /** Suppresses a pending notification that is no longer needed, and revives it if it is needed again. */
 export function suppressIfObsolete(row: Notification, snapshot: Snapshot): Notification {
+  // A row that is being sent is left alone, and so is the repost of a message that Slack refuses to update.
   if (row.claim !== undefined || replacesLost(row)) return row;
   // An admin has asked to post an emailed request in Slack too. If it has ended, only that post is canceled.
   if (row.isOwedInSlack) return snapshot.isAwaited(row) ? row : { ...row, isOwedInSlack: undefined };

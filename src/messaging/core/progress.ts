@@ -28,6 +28,12 @@ import {
  *
  * A row with `isOwedInSlack` is the exception throughout: it has arrived by email, and an admin has asked to post it in
  * Slack too. If that fails, the email stands.
+ *
+ * Four fields remember earlier trouble:
+ * - `progress.fallback`: why Slack failed, so that email is next. For a channel, direct messages are next.
+ * - `mailRefused`: why email failed for a reader who prefers it, so that Slack is next.
+ * - `unanswered`: an email was never confirmed, and may have arrived.
+ * - `lost`: the row's earlier messages, which Slack refused to update.
  */
 
 const UPDATE_RETRY_MS = 5_000;
@@ -146,6 +152,7 @@ export function markDelivered(
 ): Notification {
   if (row.claim?.doing === 'retract') return markRetracted(row);
   const { claim: _, isOwedInSlack: __, ...unclaimed } = row;
+  // A "late" row is dead, but its update or property was still being retried.
   const hasCaughtUp = isUpdateLate(row) || isPropertyLate(row);
   const progress: DeliveryProgress = hasCaughtUp ? { status: 'updated' } : deliveredProgress(row.progress);
   return { ...unclaimed, shown, asks, attempts: 0, retryAt: 0, progress, slack: slack ?? row.slack, hidden, digest };

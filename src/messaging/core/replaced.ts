@@ -4,6 +4,9 @@ import type { Notification, PlannedNotification } from './model';
 /**
  * A reminder in Slack takes over the buttons of the request and of earlier reminders, which then link to it. These
  * functions find the messages that it replaces.
+ *
+ * A reminder's `round` is its own number, and its `asking` is the round of the request that it repeats. A replaced row
+ * stores in `replaced` the Slack timestamp of its own message (`ts`), and the link to the reminder (`by`).
  */
 
 type Row = PlannedNotification & Partial<Notification>;

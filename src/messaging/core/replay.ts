@@ -37,6 +37,7 @@ export function findReplayObstacle(
   if (progress.status !== 'dead') return 'not-failed';
   // A webhook event never becomes outdated, and the receiver can detect duplicates by ID.
   if (row.kind === 'webhook') return undefined;
+  // The message was posted, and only an update failed. `lost` has the messages that Slack refused to update.
   if (isShownInSlack(row) || row.lost !== undefined) return 'arrived';
   if (row.kind in NEVER_REPLAYED) return NEVER_REPLAYED[row.kind];
   if (mayHaveArrived(row, progress)) return 'may-have-arrived';
@@ -84,6 +85,7 @@ export const isSlackFailure = (reason: Reason): boolean =>
 export function isMissingInSlack(row: Notification): boolean {
   const { kind, asks, progress, slack, lost = [], former, mailRefused, isOwedInSlack, claim } = row;
   const isOpenEmailedRequest = kind === 'request' && asks && progress.status === 'fallen-back';
+  // `former` has the messages that went to the wrong Slack user, and were retracted.
   const wasPosted = Boolean(slack?.posted || row.list?.posted || former);
   const prefersEmail = Boolean(mailRefused);
   const isBeingSent = Boolean(isOwedInSlack || claim);

@@ -2,7 +2,10 @@ import { isExternal } from '../../base/shared/brand';
 import type { Access, ReaderAccess } from '../../site/subjects/core/access';
 import type { Notification } from './model';
 
-/** The fields in which a row stores whether its readers may see the subject. */
+/**
+ * How a row stores its last access check. `hidden`: the message shows nothing of the subject. `isAccessUnknown`: it is
+ * hidden because access couldn't be confirmed. `outside`: the reader can't open the subject, but is asked on purpose.
+ */
 export type StoredAccess = Pick<Notification, 'hidden' | 'isAccessUnknown' | 'outside'>;
 
 export const toStoredAccess = (access: ReaderAccess): StoredAccess => ({

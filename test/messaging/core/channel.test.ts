@@ -7,7 +7,7 @@ import {
   unknownMembers,
   withAudience,
 } from '../../../src/messaging/core/channel/membership';
-import { openChannelOutcomes, threadRequestOf, withThread } from '../../../src/messaging/core/channel/replies';
+import { selectChannelReplies, threadRequestOf, withThread } from '../../../src/messaging/core/channel/replies';
 import type { MessageDestination } from '../../../src/messaging/core/delivery';
 import type { Notification } from '../../../src/messaging/core/model';
 import { withSlackUser } from '../../../src/messaging/core/progress';
@@ -201,7 +201,7 @@ it('posts the outcome in the sent request’s thread if a later request is still
   ];
   const outcomes = [0, 1].map((step) => ({ kind: 'channel-outcome', step, round: 0 }) as const);
 
-  const open = openChannelOutcomes(outcomes, ({ kind, step }) =>
+  const open = selectChannelReplies(outcomes, ({ kind, step }) =>
     kind === 'channel-request' ? requests[step] : undefined,
   );
 
@@ -217,7 +217,7 @@ it.each([
   const begun = request({ progress: { status: 'pending' }, claim: { doing, until: START } });
   const outcomes = [{ step: 0, round: 0 }, later].map((each) => ({ kind: 'channel-outcome', ...each }) as const);
 
-  const open = openChannelOutcomes(outcomes, ({ kind, step, round }) =>
+  const open = selectChannelReplies(outcomes, ({ kind, step, round }) =>
     kind === 'channel-request' ? [sent, begun][step + round] : undefined,
   );
 
@@ -227,7 +227,7 @@ it.each([
 it('reports a decision in the latest request’s thread, unless it was already reported in an earlier round', () => {
   const replies = [0, 1].map((round) => ({ kind: 'channel-outcome', topic: 'decided-1', step: 0, round }) as const);
   const openIfSentIn = (sent?: number) =>
-    openChannelOutcomes(replies, ({ kind, round }) =>
+    selectChannelReplies(replies, ({ kind, round }) =>
       kind === 'channel-request' || round === sent ? request() : undefined,
     );
 

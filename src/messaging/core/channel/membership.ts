@@ -8,6 +8,9 @@ import { reachesChannel } from './requests';
 /**
  * Decides whom a channel request reaches. A direct message is skipped only if the step is channel-only and the post
  * mentions the person, who is a channel member.
+ *
+ * The channel request's row stores in `audience` which of the people asked are members. Each person has a row too. It
+ * is suppressed with `TOLD_IN_CHANNEL` if the post is enough, or says in `directly` why it isn't.
  */
 
 export const TOLD_IN_CHANNEL: Reason = 'told-in-channel';

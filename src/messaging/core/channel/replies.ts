@@ -6,6 +6,10 @@ import { type FindRow, reachesChannel } from './requests';
 /**
  * Replies in a request's thread have the kind `channel-outcome`. One with a topic reports progress, such as a decision,
  * and one without reports the outcome. A reply's parent is the channel request of its step and round.
+ *
+ * If Legal and then Finance were asked in the same channel, an outcome is planned under both requests, and this file
+ * keeps one. `existing` returns a notification's stored row. On a request's row, `claim` means that an invocation is
+ * sending it right now, and `slack.posted` that its thread exists.
  */
 
 const NOT_ASKED_IN_CHANNEL: Reason = 'not-asked-in-channel';
@@ -31,7 +35,7 @@ export const threadRequestOf = (reply: PlannedNotification, existing: FindRow): 
     .map((parent) => existing(parent))
     .find((request) => request !== undefined && (isPostedOrPosting(request) || reachesChannel(request)));
 
-/** The requests that `openChannelOutcomes` and `threadRequestOf` look up for these rows. */
+/** The requests that `selectChannelReplies` and `threadRequestOf` look up for these rows. */
 export const parentRequestsOf = (all: readonly PlannedNotification[]): readonly PlannedNotification[] =>
   all.filter(({ kind }) => kind === 'channel-outcome').flatMap(possibleParentsOf);
 
@@ -39,7 +43,7 @@ export const parentRequestsOf = (all: readonly PlannedNotification[]): readonly 
  * The channel replies that exist or have to be created. Each channel hears the outcome once: either in the closing
  * reply, which reports the last decision along with the outcome, or in a reply of its own.
  */
-export function openChannelOutcomes(
+export function selectChannelReplies(
   all: readonly PlannedNotification[],
   existing: FindRow,
   isClosingReply: Snapshot['isClosingReply'] = () => false,

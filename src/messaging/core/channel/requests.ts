@@ -39,7 +39,7 @@ export function channelRequestsFor(
  * The channel requests that exist or have to be created. A step that started with direct messages keeps using them, so
  * that changing the setting does not ask people twice.
  */
-export function openChannelRequests(
+export function selectChannelRequests(
   snapshot: Snapshot,
   all: readonly PlannedNotification[],
   { site, existing }: { site: Site; existing: FindRow },
@@ -54,7 +54,10 @@ export function openChannelRequests(
   });
 }
 
-/** Whether Slack never confirmed this post, a click has revealed where it is, and it hasn't been redrawn since. */
+/**
+ * Whether Slack never confirmed this post (no `sent`), a click has revealed where it is (`posted`), and it hasn't been
+ * redrawn since (`shown` is 0).
+ */
 export const isJustRevealed = (request: Notification | undefined): boolean =>
   request?.slack?.posted !== undefined && request.sent === undefined && request.shown === 0;
 

@@ -41,6 +41,7 @@ export type DigestRun = {
 };
 
 type DigestHistory = { readonly last?: DigestOutcome };
+/** A digest that is turned on. `nextAt` is when its next run starts, and `run` is set until the current one ends. */
 export type PlannedDigest = DigestHistory & {
   readonly status: 'planned';
   readonly plan: DigestPlan;

@@ -5,14 +5,14 @@ import { MAX_DELAY_SECONDS } from '../../../base/shared/durations';
 import { inParallel } from '../../../base/shared/parallel';
 import type { MailApi } from '../../../clients/mail/mail-api';
 import type { People } from '../../../site/people/core/model';
-import { openChannelOutcomes, parentRequestsOf } from '../../core/channel/replies';
+import { parentRequestsOf, selectChannelReplies } from '../../core/channel/replies';
 import {
   channelRequestsFor,
   destinationOf,
   type FindRow,
   isInChannel,
   isJustRevealed,
-  openChannelRequests,
+  selectChannelRequests,
 } from '../../core/channel/requests';
 import { preferredWorkspace, type Site } from '../../core/delivery';
 import { nextListUpdateAt } from '../../core/list';
@@ -114,7 +114,7 @@ export function createBatchDelivery(deps: BatchDeliveryDeps) {
     const facts = { snapshot, site, peopleFor, existing: rowAtStart };
     const isDeliverable = (planned: PlannedNotification): boolean => mayCreate || rowAtStart(planned) !== undefined;
 
-    const channelRequests = openChannelRequests(snapshot, plan, facts).filter(isDeliverable);
+    const channelRequests = selectChannelRequests(snapshot, plan, facts).filter(isDeliverable);
     await deliverMissedOutcome(snapshot, channelRequests.map(rowAtStart));
     const audiences = await fetchAudiences(deps, facts, { plan, channelRequests });
 
@@ -126,7 +126,7 @@ export function createBatchDelivery(deps: BatchDeliveryDeps) {
       const channelRows = await deliverChannelRequests(channelRequests, batch);
       const latestRow: FindRow = (planned) => channelRows.get(notificationKey(record, planned)) ?? rowAtStart(planned);
       const batchAfterChannels = { ...batch, existing: latestRow };
-      const threadReplies = openChannelOutcomes(plan, latestRow, snapshot.isClosingReply).filter(isDeliverable);
+      const threadReplies = selectChannelReplies(plan, latestRow, snapshot.isClosingReply).filter(isDeliverable);
 
       const outsideChannels = plan.filter((planned) => !isInChannel(planned));
       const delivered = await inParallel(MAX_CONCURRENT, outsideChannels, async (planned) => {

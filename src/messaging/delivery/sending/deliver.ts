@@ -3,8 +3,8 @@ import { type ClickedRow, clickedRowKey } from '../../../base/ledger/submission'
 import { isFormer } from '../../../base/shared/brand';
 import { inChunks, inParallel } from '../../../base/shared/parallel';
 import { parseOrThrow } from '../../../base/shared/parse';
-import { openChannelOutcomes, parentRequestsOf } from '../../core/channel/replies';
-import { destinationOf, isInChannel, openChannelRequests, withChannel } from '../../core/channel/requests';
+import { parentRequestsOf, selectChannelReplies } from '../../core/channel/replies';
+import { destinationOf, isInChannel, selectChannelRequests, withChannel } from '../../core/channel/requests';
 import type { Site } from '../../core/delivery';
 import type { PlannedNotification } from '../../core/model';
 import { mayNeedUpdate } from '../../core/next-action';
@@ -90,9 +90,9 @@ export function createDelivery(deps: Deps) {
       record,
       await store.getMany(notifications.refsTo(record, [...plan, ...parentRequestsOf(plan)])),
     );
-    const channelRequests = openChannelRequests(snapshot, plan, { site, existing });
+    const channelRequests = selectChannelRequests(snapshot, plan, { site, existing });
     const others = [
-      ...openChannelOutcomes(plan, existing, snapshot.isClosingReply),
+      ...selectChannelReplies(plan, existing, snapshot.isClosingReply),
       ...plan.filter((planned) => !isInChannel(planned)),
     ];
 
