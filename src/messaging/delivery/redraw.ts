@@ -10,6 +10,7 @@ export async function requestRedraw(
 ): Promise<void> {
   await retryOnConflict<true | Notification>(`notification ${key}`, async () => {
     const row = await notifications.load(key);
+    // An `owed` update hasn't begun yet, so it will cover this click too.
     if (row === undefined || row.redraw === 'owed' || !canBeRedrawn(row)) return true;
     // After a lost race this is undefined, which causes a retry.
     return notifications.replace({ ...row, redraw: 'owed' });

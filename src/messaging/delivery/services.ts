@@ -85,7 +85,7 @@ export function createDeliveryServices(
     behavior: async () => (await connections.all()).settings,
   });
   const listRows = createListRows(deps);
-  /** The timestamps of the messages that this invocation has updated, by row. */
+  /** The Slack IDs (`ts`) of the messages that this invocation has updated, by row. */
   const updatedTsByRow = new Map<string, string | undefined>();
   const email = createEmailSurface({ jira, mail, subjects });
   const subjectSurface = createSubjectSurface(subjects);

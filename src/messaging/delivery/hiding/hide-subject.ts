@@ -24,6 +24,7 @@ export async function checkReadersAccess(
   if (subject === undefined) return 'yes';
   const { kind, claim, recipient } = row;
   const isNewMessage = claim?.doing === 'post' || claim?.doing === 'email';
+  // The row has the result of the last check: `hidden` if access wasn't confirmed, and `outside` for an outsider.
   const hadAccess = row.hidden === undefined && !row.outside;
   if (!isNewMessage && hadAccess && !isAccessInDoubt?.(row)) return 'yes';
 

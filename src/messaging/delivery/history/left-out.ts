@@ -22,6 +22,7 @@ export async function noteLeftOut(
   snapshot: Snapshot,
   all: readonly SkippedRecipient[],
 ): Promise<void> {
+  // An erased account has only a placeholder ID, and gets no row.
   const people = all.filter(({ recipient }) => !isFormer(recipient));
   await inParallel(MAX_CONCURRENT, people, ({ step, recipient, reason }) => {
     const planned = notAskedKey(step, recipient);

@@ -13,7 +13,7 @@ import { unlessNearDeadline } from '../../core/quiet';
 import { toDeliveryTasks } from '../due';
 import { checkReadersAccess } from '../hiding/hide-subject';
 import type { NotificationStore } from '../store';
-import { awaitsList, holdForRest, listEntryOf, releaseFromList } from './rows';
+import { awaitsList, holdForRestOfDay, listEntryOf, releaseFromList } from './rows';
 
 export type CollectorDeps = {
   clock: Clock;
@@ -36,6 +36,7 @@ const ROWS_WORTH_SENDING = 40;
 
 /** Finds the rows that wait for a reader's list, and hands those that can't be in it back to delivery. */
 export function createCollector({ clock, queue, notifications, access, loadSnapshot }: CollectorDeps) {
+  /** `oldest` is when the oldest waiting row was created. `hasMore` says that rows are left for another list. */
   async function collect(
     list: ListRef,
     { oldest, quietUntil }: { oldest: Instant; quietUntil: Instant | undefined },
@@ -71,7 +72,9 @@ export function createCollector({ clock, queue, notifications, access, loadSnaps
     if (until === undefined) return waiting;
 
     const unheld = daily.filter(({ waitsFor, retryAt }) => waitsFor !== 'rest-of-day' || retryAt <= clock.now());
-    await inParallel(ROWS_AT_ONCE, unheld, (row) => changeWaiting(row, (latestRow) => holdForRest(latestRow, until)));
+    await inParallel(ROWS_AT_ONCE, unheld, (row) =>
+      changeWaiting(row, (latestRow) => holdForRestOfDay(latestRow, until)),
+    );
     return waiting.filter(({ isDaily }) => !isDaily);
   }
 
@@ -132,6 +135,7 @@ export function createCollector({ clock, queue, notifications, access, loadSnaps
     return stored;
   }
 
+  /** Sends each row as a message of its own. After `queueDelivery` alone, a row could still join a later list. */
   async function sendSingly(rows: readonly Notification[]): Promise<void> {
     await inParallel(ROWS_AT_ONCE, rows, (row) =>
       changeWaiting(row, (latestRow) => releaseFromList(latestRow, clock.now())),

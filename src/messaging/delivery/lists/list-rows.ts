@@ -86,6 +86,8 @@ export function createListRows({ clock, queue, notifications }: Deps) {
       const line = [row.key, isOpenLine(row, snapshot)] as const;
       const before = await change(row.listedIn, (list) => withChangedLine(list, line, clock.now()));
       if (before === undefined || before.progress.status === 'suppressed') return;
+      // A change raises `wanted`, and an update raises `shown` to match. So a gap means that an earlier change is still
+      // waiting for its update.
       const isUpdateQueued = before.shown < before.wanted && before.progress.status !== 'dead';
       if (!isUpdateQueued)
         await queue.push('delivery', { record: before.record, rows: [before.key] }, GATHER_MS / 1_000);

@@ -4,7 +4,12 @@ import type { Notification } from '../../core/model';
 import type { ListEntry, Snapshot } from '../../core/notifier';
 import { isUnsent } from '../../core/quiet';
 
-/** The rules for when a notification's row may wait for a list, and how the row records that it is waiting. */
+/**
+ * The rules for when a notification's row may wait for a list, one message that replaces many.
+ *
+ * A waiting row says why in `waitsFor`. The list's task normally sends it, so its `retryAt` is only a backstop.
+ * `listTries` counts how often it was held, and `goesAlone` keeps it out of further lists.
+ */
 
 /** After this long, the list's task counts as lost, and the sweep picks the row up. */
 const LOST_MS = 7 * MINUTE_MS;
@@ -18,6 +23,7 @@ export function listEntryOf(row: Notification, snapshot: Snapshot, at: Instant):
   const { goesAlone, attempts, listTries = 0, isCopy, unanswered: hasUnconfirmedEmail } = row;
   if (!isUnsent(row) || goesAlone || listTries >= MAX_LIST_TRIES) return undefined;
 
+  // `lost` messages can't be updated any more, and `former` ones went to the wrong Slack user.
   const hadEarlierMessage = row.lost !== undefined || row.former !== undefined;
   const wasTriedAlone = attempts > 0 || hasUnconfirmedEmail || hadEarlierMessage;
   if (wasTriedAlone) return undefined;
@@ -41,7 +47,7 @@ export const holdForList = (row: Notification, at: Instant): Notification => ({
  * Holds a renewal or lapse until the others of that day arrive. Their list usually takes it along. Otherwise the sweep
  * picks it up at `until`.
  */
-export const holdForRest = (row: Notification, until: Instant): Notification => ({
+export const holdForRestOfDay = (row: Notification, until: Instant): Notification => ({
   ...row,
   waitsFor: 'rest-of-day',
   retryAt: until,

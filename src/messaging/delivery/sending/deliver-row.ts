@@ -45,10 +45,11 @@ type Reader = {
   readonly timeZone?: string;
   /** Adds the recipient's address to the row, if it is known. */
   readonly address: (row: Notification, at: Instant) => Notification;
+  /** The end of the reader's quiet hours. It delays only a new message's first attempt. */
   readonly quietUntil?: Instant | undefined;
-  /** The earliest time at which the operation can succeed. */
+  /** The earliest time at which the operation can succeed, such as the end of a pause that Slack asked for. */
   readonly heldUntil: (row: Notification, doing: Operation, at: Instant) => Instant;
-  /** When a post stops waiting for Slack. Undefined unless Slack is asking Baton to wait. */
+  /** When a post gives up on Slack, and takes its next route. Undefined unless Slack is asking Baton to wait. */
   readonly waitLimit: (row: Notification) => Instant | undefined;
   /** Reports that a post has reached that limit. */
   readonly noteWaitEnded: (row: Notification) => void;

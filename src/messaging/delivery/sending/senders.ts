@@ -21,7 +21,10 @@ export type SlackSenderDeps = {
 export function createSlackSender({ connections, clientOf, outages }: SlackSenderDeps) {
   const loadUntrackedClient = createClientLoader({ connections, clientOf });
 
-  /** Throws if the workspace is not connected. */
+  /**
+   * Throws if the workspace is not connected. `watch` records whether Slack answers at all, and `watchRefusals` whether
+   * it rejects this kind of message, as for a missing scope.
+   */
   async function loadClient(sent: SlackTraffic): Promise<MessageClient> {
     const { post, update, joinChannel } = await loadUntrackedClient(sent.team);
     return {
