@@ -29,11 +29,14 @@ type Deps = {
   clientOf: (connection: Connection) => Pick<SlackClient, 'postEphemeral'>;
   actionRunner: Pick<ActionRunner, 'buildOnwardButtons'>;
   renderSentence: ActionRunner['renderSentence'];
+  /** Answers through the click's response URL. */
   reply: SlackReply;
+  /** Queues a direct message with a confirmation that can't be shown in place. */
   sendAnswer: SendAnswer;
-  /** Sends a direct message. */
+  /** Sends a refusal as a direct message. */
   post: (to: ReplyTarget, text: string, refusal: RefusalTask) => Promise<void>;
   enqueue: Enqueue;
+  /** Like `enqueue`, but never throws. If the task can't be queued, it runs at once. */
   followUp: FollowUp;
   progress: Pick<ClickProgress, 'redraw' | 'syncCopy'>;
   dialogs: Pick<Dialogs, 'answer'>;

@@ -76,6 +76,7 @@ export function createClickProgress({
   clientOf,
   requestRedraw,
 }: ClickProgressDeps): ClickProgress {
+  /** `stored` is the click, now waiting in its record. `queueCheck` queues the task that applies or refuses it. */
   async function begin({ stored, replaced, queueCheck }: ClickConfirmation, screen?: ProgressScreen): Promise<void> {
     const clicked = clickedIn(stored?.answerTo);
     const canShowProgress = stored !== undefined && screen !== undefined;

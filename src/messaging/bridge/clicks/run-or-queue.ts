@@ -37,6 +37,7 @@ export async function runOrQueue(
   { commandId, token, deadline, to, receivedAt }: ReceivedClick,
 ): Promise<ClickOutcome | QueuedOutcome> {
   const ids = { id: commandId, correlation };
+  // `what` is the command as data, for the task. `run` executes the same command in this invocation.
   const queueTask = (): Promise<void> => enqueue({ type: 'command', record, command: ids, what, to, receivedAt });
   const tryToRunNow = (): Promise<ClickOutcome | undefined> =>
     run(ids, INLINE_ATTEMPTS, { receivedAt, answerTo: to }).catch(async (error: unknown) => {

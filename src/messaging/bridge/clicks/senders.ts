@@ -9,9 +9,11 @@ import type { SlackOrigin } from '../requests/parse';
 /**
  * Checks the Slack user behind a request: that they are a person in a connected workspace, and that their match with an
  * Atlassian account is trusted enough. An organization (`enterprise`) is a group of workspaces in Enterprise Grid.
+ *
+ * A sender's `team` is the workspace that the request came through, and `userTeam` is the person's own.
  */
 
-/** How well a Slack user is matched to an account. */
+/** How a Slack user was matched to an account: the person proved it, an admin linked them, or their emails match. */
 export type RequiredTrust = 'verified' | 'admin' | 'email-match';
 
 export type LinkedAccount = { readonly account: AccountId; readonly trust: RequiredTrust };
@@ -24,7 +26,10 @@ export type SenderRefusal =
   | 'link-not-trusted'
   | 'linked-elsewhere';
 
-/** `trust` is undefined if the account or the Slack user is linked to someone else. */
+/**
+ * `trust` is undefined if the account or the Slack user is linked to someone else. `mayAct` has the levels that the
+ * site accepts.
+ */
 type ActingTrust = { readonly trust: RequiredTrust | undefined; readonly mayAct: readonly RequiredTrust[] };
 
 export type PayloadCheck = { readonly connection: Connection; readonly isCertain: boolean };
