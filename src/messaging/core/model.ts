@@ -92,6 +92,7 @@ export type Reason = string;
  * A row starts as `pending`, becomes `sent` on its first route, and `updated` once its message is edited. If that route
  * fails, it stays `pending`, and becomes `fallen-back` on the next route, or `dead` if none is left. An update that
  * fails for good can make it `dead` too. A row can become `pending` again, as after an undo or an admin's replay.
+ * Going from email to Slack is an exception: that row becomes `sent`, with the reason in `mailRefused`.
  */
 export type DeliveryProgress =
   /** Not delivered yet. If `fallback` is set, it says why the first route failed, and the next route is used. */

@@ -21,7 +21,8 @@ import type { Wording } from './wording';
  *
  * A stored notification is a "row". Three hooks can stop a new one, in this order:
  * - `obsoleteReason`: the record no longer needs it. The row is suppressed, and an undo can revive it.
- * - `findRestriction`: a rule forbids it. The row fails, or a channel request becomes direct messages.
+ * - `findRestriction`: a rule forbids it. The row fails, or a channel request becomes direct messages. It is called
+ *   only for channels, people without an account, and actions on the subject.
  * - `findReasonToDrop`: it is of no use to this reader. The row is suppressed, and `planForwarding` may tell others.
  */
 

@@ -4,7 +4,7 @@ import type { Notification } from './model';
 
 /**
  * How a row stores its last access check. `hidden`: the message shows nothing of the subject. `isAccessUnknown`: it is
- * hidden because access couldn't be confirmed. `outside`: the reader can't open the subject, but is asked on purpose.
+ * hidden because the product gave no answer. `outside`: the reader can't open the subject, but is asked on purpose.
  */
 export type StoredAccess = Pick<Notification, 'hidden' | 'isAccessUnknown' | 'outside'>;
 
