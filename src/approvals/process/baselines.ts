@@ -22,6 +22,10 @@ import { checkVersions, type VersionCheckDeps } from './version-check';
  * A baseline is earlier content together with how today's content differs from it, such as "since you were asked" or
  * "since the last approval". This file finds the earlier content and compares it whenever the content changes. The
  * result is stored in the record, so that drawing a request needs no read.
+ *
+ * In a baseline, `content` is the earlier fingerprint, and `approved` is set if it comes from an earlier approval. `to`
+ * is the digest (hash) of the content that this approval has recorded, and `read` that of the content that was really
+ * compared. The two differ after an edit that the approval ignores.
  */
 
 type Deps = EarlierDeps &

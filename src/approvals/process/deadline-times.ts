@@ -14,6 +14,10 @@ import type { Approval, OpenStep, Step, StepClock } from '../core/model';
 const workingHoursOf = ({ terms, due }: Approval, { deadline }: Step): Calendar =>
   terms.calendar ?? officeHoursIn(due?.timeZone ?? deadline?.timeZone ?? 'UTC');
 
+/** `at` itself during working hours, and otherwise the time when work next begins. */
+export const firstWorkingMoment = (time: WorkingTime, hours: Calendar | undefined, at: Instant): Instant =>
+  time.after(hours, at, 0);
+
 export async function computeClock(approval: Approval, step: Step, now: Instant): Promise<StepClock | undefined> {
   const fixed = fixedClockOf(approval, step);
   if (fixed !== undefined) return fixed;
@@ -40,7 +44,7 @@ export function newClockOf(time: WorkingTime, approval: Approval, step: Step, no
   const openedAt = isAsked(step) ? step.openedAt : now;
   const hours = workingHoursOf(approval, step);
   // Working days start counting when work begins, so that the deadline and its reminders don't fall at night.
-  const from = deadline.inWorkingDays ? time.after(hours, openedAt, 0) : openedAt;
+  const from = deadline.inWorkingDays ? firstWorkingMoment(time, hours, openedAt) : openedAt;
   // A working day counts as 24 hours. Other deadlines count the calendar's hours, or all hours if there is none.
   const countedHours = deadline.inWorkingDays ? withWholeDays(hours) : approval.terms.calendar;
   const afterStart = (minutes: number) => time.after(countedHours, from, minutes);
@@ -58,7 +62,7 @@ export async function computeWorkdays(approval: Approval, at: Instant): Promise<
   const time = await loadWorkingTime();
   const workdayIn = (hours: Calendar): Workday => ({
     startsAt: time.dayContaining(hours, at).start,
-    workFrom: time.after(hours, at, 0),
+    workFrom: firstWorkingMoment(time, hours, at),
     nextDayFrom: time.nextDay(hours, at),
   });
   return new Map(due.map(([index, step]) => [index, workdayIn(withoutWholeDays(workingHoursOf(approval, step)))]));

@@ -41,9 +41,11 @@ export async function renewAfterEdit(
   const current = await updateListing(deps, loaded);
   if (!awaitsEditRenewal(current.state)) return endRenewal(current);
 
+  // How many more starts fit into this hour's free allowance, and into the site's share of REST points.
   const { free, shared } = await quota.loadRoom('starts');
   const isShareSpent = free + shared === 0;
   if (isShareSpent) {
+    // `routineAfter` keeps the renewal from being due before that time.
     const state = { ...current.state, routineAfter: nextHour(clock.now()) };
     return (await approvals.records.save({ ...current, state }, [], clock.now())) ?? current;
   }

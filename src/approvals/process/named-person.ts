@@ -32,6 +32,9 @@ import { addressIn } from './typed-address';
  * Finds the approver of a step that names one person by email address: the manager in a Slack profile, or the address
  * in a text field. The address leads to an account if there is one, and otherwise to an external approver. A person who
  * is excluded, or can't be checked, comes with a problem and isn't asked.
+ *
+ * The step stores the last result as `named`: the person's `id`, a hash of the address (`key`), when they were found
+ * (`at`), and for a manager, whose manager they are (`requester`).
  */
 
 type Deps = {
@@ -73,7 +76,7 @@ export function createNamedPeople(deps: Deps) {
     const { named, problem } = await (asks.type === 'manager'
       ? findInProfile(approval, step, { label: asks.field, requester: requestedFor(approval, state) }, isDaily)
       : findInField(addressIn(step, state), approval, step));
-    await keepMatch(step, named);
+    await savePreviousAddressOwner(step, named);
     if (named === undefined) return { problem };
 
     const barred = [
@@ -99,7 +102,7 @@ export function createNamedPeople(deps: Deps) {
   }
 
   /** Before a step names someone else, saves whose account its old address was, unless that is already stored. */
-  async function keepMatch({ named }: Step, next: Step['named']): Promise<void> {
+  async function savePreviousAddressOwner({ named }: Step, next: Step['named']): Promise<void> {
     if (named === undefined || named.key === next?.key || isExternal(named.id) || isFormer(named.id)) return;
     if ((await loadAddressOwner(store, named.key)) === undefined) await saveAddressOwner(store, named.key, named.id);
   }
@@ -128,6 +131,7 @@ export function createNamedPeople(deps: Deps) {
       : { named: await resolveAddress(address, approval, step) };
   }
 
+  /** A step that is about to open (`resolving`) always reads the profile again. */
   const isRecent = ({ status }: Step, at: Instant): boolean =>
     status !== 'resolving' && clock.now() < at + APPROVER_LOOKUP_INTERVAL_MS;
 

@@ -52,6 +52,10 @@ export async function addEditFacts(
 const maskErased = async <T>({ store }: EditorDeps, people: readonly T[]): Promise<readonly T[]> =>
   withoutErased(people, erasedIn(people, await store.getMany([ERASED.ref])));
 
+/**
+ * Reads nothing if the approval ignores edits, unless it is itself a request to approve an edit (`afterEdit`). `edited`
+ * holds the edits that Baton has already seen since the page was approved.
+ */
 async function readEditFacts(
   deps: EditorDeps,
   approval: Approval,
@@ -69,6 +73,7 @@ async function readEditFacts(
   };
 }
 
+/** 'renews' means that the definition is active, and also starts a new approval by itself after an edit. */
 export async function readDefinitionState(
   { definitions }: Pick<EditorDeps, 'definitions'>,
   approval: Approval,
@@ -91,7 +96,8 @@ async function readAuthors(
   const isRenumbered = latestVersion < knownVersion && content.digest !== currentContent(approval).digest;
   if (latestVersion <= knownVersion && !isRenumbered) return undefined;
   const lastEditor = [state.involved['last-editor']].filter((id) => id !== undefined);
-  // Reading all authors costs a REST point, which is spent only if editors get a turn or are excluded.
+  // Reading all authors costs a REST point. It is spent only if edits outdate this approval, so that editors have to
+  // act, or outdate the page's last one (`approvedBefore`), so that they may be excluded from deciding.
   const needsAllAuthors =
     approval.status === 'approved' ? isOutdatedByEdits(approval) : approval.approvedBefore !== undefined;
   if (!needsAllAuthors)

@@ -20,8 +20,9 @@ export type MarkDeps = {
 };
 
 /**
- * Updates a subject's marks. An open approval's requests warn if a rejection would end another approval, and name an
- * earlier one, so they are rerendered when that changes. `starting` hasn't sent any requests yet.
+ * Updates a subject's marks, and redraws the requests that show them. For example, if a page has an approved approval
+ * and a pending one, the pending one's requests can warn that a rejection would end the other. `before` has the
+ * subject's approvals with their old marks. `starting` is one that has no requests to redraw yet.
  */
 export async function markSeries(deps: MarkDeps, before: readonly Approval[], starting?: ApprovalId): Promise<void> {
   const [first] = before;
@@ -42,6 +43,7 @@ export async function markSeries(deps: MarkDeps, before: readonly Approval[], st
 /** `isBaseline` is set if only the earlier approvals that the requests refer to have changed. */
 type SeriesChange = { readonly id: ApprovalId; readonly isBaseline?: boolean };
 
+/** Whether a rejection of this pending approval would keep other approvals from counting. */
 const endsOthers = ({ listing }: Approval): boolean => listing?.ends !== undefined;
 
 /** Adds an event that makes the relay redraw a pending approval's requests. `line` is the stored word for a series. */
@@ -54,6 +56,7 @@ async function redrawRequests({ approvals, correlation }: MarkDeps, { id, isBase
   await approvals.queueRelay(id);
 }
 
+/** Whether new marks have ended a person's turn or brought it back, and their notices have yet to follow. */
 export const hasTurnChange = ({ listing }: Approval): boolean => listing?.turnChange !== undefined;
 
 /**

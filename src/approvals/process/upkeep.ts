@@ -29,7 +29,7 @@ import type { Approvals } from '../store/approvals';
 import type { StoredApproval } from '../store/store';
 import { upkeepTask } from '../store/tasks';
 import type { ApproverLookup } from './approver-lookup';
-import { addWorkday } from './deadline-times';
+import { addWorkday, firstWorkingMoment } from './deadline-times';
 import { type EditRenewalDeps, renewAfterEdit, updateListing } from './edit-renewal';
 import { readDefinitionState } from './page-editors';
 import {
@@ -187,7 +187,7 @@ export function createApprovalUpkeep(deps: Deps) {
    */
   async function advance(stored: StoredApproval, request: ProcessRequest = {}, runs = 1): Promise<StoredApproval> {
     if (stored.pausedUntil !== undefined && clock.now() < stored.pausedUntil)
-      return keepWaiting(stored, stored.pausedUntil);
+      return waitOutPause(stored, stored.pausedUntil);
     const outcome = await checkRequester(stored)
       .then((checked) => process(checked, request))
       .catch((error: unknown) => ({ error }));
@@ -209,9 +209,10 @@ export function createApprovalUpkeep(deps: Deps) {
   }
 
   /**
-   * A task can't be delayed for a whole pause, so a run near the end of the pause queues the check for waiting clicks.
+   * Leaves the work until the pause ends. The queue can't delay a task for a whole pause, so the relay for waiting
+   * clicks is queued only once the end is near.
    */
-  async function keepWaiting(stored: StoredApproval, until: Instant): Promise<StoredApproval> {
+  async function waitOutPause(stored: StoredApproval, until: Instant): Promise<StoredApproval> {
     if (stored.submitted?.length && until - clock.now() <= LOOK_AHEAD_MS)
       await approvals.queueRelay(stored.state.id, until);
     return postpone(await extendLimitsForPause(stored), until);
@@ -237,14 +238,17 @@ export function createApprovalUpkeep(deps: Deps) {
     return postpone(stored, requestedWaitEnd);
   }
 
-  /** Makes each clicked message say that its click is delayed. */
+  /** Stores until when the record waits, if that is known, and makes each clicked message say that it is delayed. */
   async function postpone(stored: StoredApproval, pausedUntil: Instant | undefined): Promise<StoredApproval> {
     const paused = await delayClicks({ records: approvals.records, clock }, stored, pausedUntil);
     await inParallel(MAX_CONCURRENT, paused?.delayed ?? [], (click) => answers.reportDelay(click));
     return paused?.stored ?? stored;
   }
 
-  /** Plans the reminders ("prompts") to a requester who was asked for changes, avoiding weekends and holidays. */
+  /**
+   * Plans the reminders ("prompts") to a requester, avoiding weekends and holidays. A step is `returned` from when an
+   * approver asks for changes until the requester submits again, and `promptAt` holds the planned times.
+   */
   async function planPrompts(stored: StoredApproval): Promise<StoredApproval> {
     const { steps, terms } = stored.state;
     const step = steps.findIndex((candidate) => candidate.status === 'returned' && candidate.promptAt === undefined);
@@ -256,7 +260,7 @@ export function createApprovalUpkeep(deps: Deps) {
     while (at.length < MAX_REQUESTER_REMINDERS) {
       const next = asksCustomerForChanges(returned)
         ? await addWorkday(stored.state, returned, previous)
-        : time.after(terms.calendar, previous + DAY_MS, 0);
+        : firstWorkingMoment(time, terms.calendar, previous + DAY_MS);
       at.push(next);
       previous = next;
     }
@@ -311,7 +315,10 @@ export function createApprovalUpkeep(deps: Deps) {
   const visit = (stored: StoredApproval, viewer: AccountId, pageVersion?: number): Promise<StoredApproval> =>
     catchUp(stored, pageVersion, viewer);
 
-  /** Without a viewer, this skips the lookup of approver groups, which costs REST points for each member. */
+  /**
+   * Processes the approval only if it is behind the subject, or if the viewer has newly become an approver. Without a
+   * viewer, this skips the lookup of approver groups, which costs REST points for each member.
+   */
   async function catchUp(stored: StoredApproval, pageVersion = 0, viewer?: AccountId): Promise<StoredApproval> {
     const { state: approval } = stored;
     try {
