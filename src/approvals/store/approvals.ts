@@ -191,6 +191,9 @@ export function createApprovals(deps: Deps) {
     begin,
     findStartRefusal,
     submit: submitClick,
+    /**
+     * Queues the relay for a stored click. Unlike `queueRelay`, it names the clicked message, and throws on failure.
+     */
     queueCheck: (id: ApprovalId, clicked?: ClickedRow): Promise<void> => queue.push('relay', { id, clicked }),
     note,
     noteRefused,

@@ -23,7 +23,10 @@ type Deps = { store: Pick<Store, 'getMany' | 'commit'>; subjectIndex: Pick<Subje
 type Request = {
   /** An approval to include even if the subject index has dropped it. */
   readonly including?: ApprovalId;
-  /** Returns notes to store in an approval, besides its place in its series. */
+  /**
+   * Returns further members for an approval's listing: the space that the subject has moved to, the latest page version
+   * that doesn't affect the approval (`comparedVersion`), or a later one with the approved text (`sameTextIn`).
+   */
   readonly note?: (
     approval: Approval,
   ) => Pick<Listing, 'movedTo' | 'movedToId' | 'comparedVersion' | 'sameTextIn'> | undefined;
@@ -85,6 +88,8 @@ function planUpdates(rows: readonly Row[], note: Request['note']): readonly Plan
   return rows.map((row) => {
     const { state } = row.stored;
     const listing = { ...state.listing, ...listingFor(state), ...note?.(state) };
+    // If the new listing ends or restores a person's turn, `turnChange` has `process/series-marks.ts` update the
+    // notices.
     const next = { ...state, listing: compact({ ...listing, turnChange: turnChangeBy(listing, state) }) };
     return { next, write: toWrite(row, next), raw: row.raw };
   });
