@@ -13,6 +13,9 @@ type Edit = { readonly sequence: number; readonly event: ApprovalEvent };
 /**
  * Plans the notices about an edit. Not every edit gets its own: the core records in `approval.editNews` the last one
  * that is worth a message. That edit creates the notices, and any other only updates them.
+ *
+ * The event's `meaning` is what the edit does: 'tell' keeps the decisions, 'ask-again' begins a new round, and 'mark'
+ * makes the approval outdated.
  */
 export function planEditNews(approval: Approval, { sequence, event }: Edit): NotificationPlan {
   const nothing = { created: [], updated: [] };

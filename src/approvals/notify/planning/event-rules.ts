@@ -223,7 +223,11 @@ export const isOpened = (step: Step) => 'openedAt' in step && step.openedAt !== 
 const seatTaken = (step: number, holder: PersonId, by: PersonId): Notice | undefined =>
   holder === by || isExternal(holder) ? undefined : { topic: 'place-taken', step, to: [holder] };
 
-/** Usually the requester, even while the owner stands in: that applies only where someone has to act. */
+/**
+ * Who is told of the outcome: the requester, except that a renewal may have another contact. `ownerStandsIn` means that
+ * the definition's owner acts for a requester who can't open the work item. An outcome needs no action, so it is still
+ * addressed to the requester.
+ */
 const outcomeReaderOf = (approval: Approval): PersonId =>
   approval.ownerStandsIn ? approval.requester : problemContactOf(approval);
 
@@ -232,6 +236,7 @@ type ClosedEvent = Extract<ApprovalEvent, { type: 'approval.closed' }>;
 function outcomeRecipients(event: ClosedEvent, approval: Approval): readonly PersonId[] {
   const { outcome } = event;
   if (closedBy(event, approval) === approval.requester) return [];
+  // "Approved" isn't announced if an edit started the approval, or an admin's run over a space's existing pages.
   if (outcome === 'approved' && isApprovedQuietly(approval)) return [];
   // An edit that wasn't approved gets the notice 'not-approved' instead.
   if (awaitsRevision(approval)) return [];

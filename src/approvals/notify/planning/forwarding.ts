@@ -44,10 +44,12 @@ async function forwardNotice(
   const type = noticeTypeOf(dropped);
   // If the owner has begun to stand in since the notice was planned, `asks` would no longer name the requester.
   const asPlanned = recipient === approval.requester ? { ...approval, ownerStandsIn: undefined } : approval;
+  // `asks` lists the people who have to act on a notice. One that only informs its reader isn't forwarded.
   const askedPeople = type?.asks?.(asPlanned, dropped) ?? [];
   if (recipient === undefined || !askedPeople.includes(recipient)) return [];
 
   const standIns = await findStandIns(deps, approval, recipient);
+  // Repeats of a notice have the same cause, so that the stand-in gets only one of them.
   const cause = type?.causeOf?.(approval, dropped);
   // Skip stand-ins who already get the notice themselves.
   return standIns

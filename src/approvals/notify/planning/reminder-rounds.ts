@@ -9,6 +9,9 @@ export const recentReminders = ({ reminders = 0 }: Step): readonly number[] =>
 /** Bounds what an event reads if a script reminds again and again. */
 const MAX_LISTED_REMINDERS = 50;
 
-/** The numbers before the recent ones. Only a list still shows those, because no later reminder replaces its lines. */
+/**
+ * The numbers before the recent ones. They matter only for reminders that were sent as a line in a list, the one
+ * message that replaces many. A later reminder doesn't replace such a line, so it still needs updates.
+ */
 export const olderReminders = ({ reminders = 0 }: Step): readonly number[] =>
   range(Math.max(1, reminders - MAX_LISTED_REMINDERS + 1), reminders - MAX_REMINDERS);

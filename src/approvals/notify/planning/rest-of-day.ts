@@ -85,7 +85,8 @@ async function findLast(
 
 /**
  * Whether a renewal is due, or is about to send its requests. Its approvers aren't known before it has started, so
- * every renewal on the site counts.
+ * every renewal on the site counts. A renewal has two records: the old approval, whose `validity` is 'valid' until the
+ * renewal begins, and then the new, pending one, whose steps are `resolving` while their approvers are looked up.
  */
 function isBeingRenewed({ state, outbox }: StoredApproval, now: Instant): boolean {
   if (state.status === 'pending') {
@@ -97,7 +98,10 @@ function isBeingRenewed({ state, outbox }: StoredApproval, now: Instant): boolea
   return (isDue && !isDeleted(state)) || outbox.some(({ event }) => event.type === 'approval.renewing');
 }
 
-/** When the approval lapses, if a notice about that is still to come. */
+/**
+ * When the approval lapses, if a notice about that is still to come. None is expected if a newer approval has taken
+ * over, or the page is archived (`isRenewed` and `isDeferred`).
+ */
 function unreportedLapseOf({ state, outbox }: StoredApproval): Instant | undefined {
   if (state.status !== 'approved' || state.listing?.isRenewed || isDeferred(state.notRenewed) || isDeleted(state))
     return undefined;

@@ -15,6 +15,10 @@ import { sentRounds } from './replies';
 /**
  * Lists the messages of a step that events may change: requests, reminders, and the notices to a vote's moderator.
  * Their keys are derived from the approval, without reading the store, so an update may name a row that doesn't exist.
+ *
+ * A step's readers are its current and former approvers and delegates. Each has a round of their own, counted from 0,
+ * and a request's key includes it. If an edit has Ben asked again, he gets a request for round 1, and the one for round
+ * 0 needs an update to lose its buttons.
  */
 
 /** One request for the channel and one per reader, for each round whose messages may change. */
@@ -112,8 +116,8 @@ function sentReminders({ step, index }: IndexedStep): readonly PlannedNotificati
 }
 
 /**
- * Reminders are updated along with requests. The moderator’s notice is updated when the vote starts or stops waiting
- * for them.
+ * Reminders are updated along with requests. A vote's moderator closes it once everyone has voted, and gets a notice
+ * when that is their turn. It is updated when the turn begins or ends, as when a voter undoes their vote.
  */
 export function reminderAndModeratorUpdates(
   approval: Approval,
@@ -125,10 +129,10 @@ export function reminderAndModeratorUpdates(
 
   const reminders = sentReminders({ step, index });
   const moderator = step.vote?.moderator;
-  if (moderator === undefined || !stepEvents.some((event) => mayChangeTurn(event))) return reminders;
+  if (moderator === undefined || !stepEvents.some((event) => mayChangeModeratorTurn(event))) return reminders;
 
   // A moderator's turn is identified by the sequence number of the vote's last answer.
-  const endedTurns = stepEvents.flatMap((event) => turnsEndedBy(event));
+  const endedTurns = stepEvents.flatMap((event) => moderatorTurnsEndedBy(event));
   const turns = [...new Set([...endedTurns, lastAnswerIn(step)])];
   // A replacement isn't in `stepEvents` if the step is no longer open.
   const replacedPeople = events.flatMap((event) =>
@@ -141,7 +145,7 @@ export function reminderAndModeratorUpdates(
   return [...reminders, ...notices];
 }
 
-function turnsEndedBy(event: ApprovalEvent): readonly number[] {
+function moderatorTurnsEndedBy(event: ApprovalEvent): readonly number[] {
   if (event.type === 'content.changed' || event.type === 'steps.moved') return event.turns ?? [];
   return 'turn' in event && event.turn !== undefined ? [event.turn] : [];
 }
@@ -153,5 +157,5 @@ const EVENTS_THAT_NEED_MORE_VOTES: readonly ApprovalEvent['type'][] = [
   'step.escalated',
 ];
 
-const mayChangeTurn = (event: ApprovalEvent): boolean =>
+const mayChangeModeratorTurn = (event: ApprovalEvent): boolean =>
   opensOrCloses(event) || EVENTS_THAT_NEED_MORE_VOTES.includes(event.type) || event.type === 'person.replaced';

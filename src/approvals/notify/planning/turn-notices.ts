@@ -15,6 +15,9 @@ import { isNoticeOfTurn } from '../turn-notice';
 /**
  * Makes sure that a person is told once when it becomes their turn, by comparing the approval's open turns with its
  * stored notices. A turn with a `key`, such as one question, has one notice for good. Any other turn can get a new one.
+ *
+ * A stored row can be planned as `created` again, which has delivery send it if it still needs sending. A `suppressed`
+ * row is one that delivery chose not to send, and an `isCopy` row is the email copy of a Slack message.
  */
 
 type TimedEvent = { readonly at?: number; readonly event: ApprovalEvent };
@@ -97,6 +100,7 @@ function mayCreate(approval: Approval, turn: ApprovalTurn, events: readonly Time
   if (approval.status === 'pending') return true;
   const isAboutSubject = subjectTurnsOf(approval).some(({ task }) => task === turn.task);
   return events.some(({ at = 0, event }) => {
+    // The `replace-` tasks ask for a new approval, and `revise` asks to improve an edit that wasn't approved.
     if (event.type === 'approval.renewing' && turn.task === 'replace-ending') return true;
     if (event.type === 'approval.lapsed' && turn.task === 'replace-lapsed') return true;
     // After a deadline, this turn can begin a moment before its event is written, so the times below don't match.
@@ -123,6 +127,7 @@ function passedOnFaults(
   if (event.type !== 'person.replaced') return [];
   const isOpenFault = (row: Notification): boolean => {
     const { task, end, asks, isObsolete } = noticeTypeOf(row) ?? {};
+    // A failure's notice stands for no turn (`task`), but can be resolved (`end`), and `asks` people to act.
     const isFault = task === undefined && end !== undefined && asks?.(approval, row).includes(event.to) === true;
     return isFault && !row.isResolved && !isObsolete?.(approval, row);
   };
