@@ -78,7 +78,10 @@ export const closureNotes = ({ subject, subjectClosedAt }: Approval): readonly P
 export const decisionsSoFar = (source: MessageSource, step: Step): ApprovalMessage['details'] =>
   source.isEmail ? [] : decisionLines(source, decisionsIn([step]));
 
-/** Returns the message if the current state looks the same to every reader, and undefined otherwise. */
+/**
+ * Returns the message if no one can decide, for a reason that is the same for all: the approval is closed or outdated,
+ * the step has yet to open (`waiting`, `resolving`), or an approver has asked for changes (`returned`).
+ */
 export function messageForAllReaders(source: MessageSource, step: Step): ApprovalMessage | undefined {
   const { approval, row } = source;
   if (approval.status !== 'pending') return outcomeInRequest(source, approval);
@@ -91,6 +94,7 @@ export function messageForAllReaders(source: MessageSource, step: Step): Approva
   if (step.status !== 'returned') return undefined;
   const changeRequest = changeRequestIn(step);
   const person = changeRequest?.decision.by ?? changeRequest?.id ?? ['An approver'];
+  // A public request for changes goes to the customer in the service portal, so the step waits for them.
   const requester = changeRequest?.decision.isPublic
     ? (customerOf(approval) ?? ['the customer'])
     : actingRequester(approval);

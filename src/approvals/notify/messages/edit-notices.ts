@@ -56,6 +56,7 @@ function outdatedByMissingSteps(source: MessageSource, missingSteps: readonly nu
 function outdatedByEdit(source: MessageSource): ApprovalMessage {
   const { approval } = source;
   const values = { approvedVersion: approval.basis.version };
+  // The page has its approved text again, but the turn that its edits began (`edited`) is still open.
   const isEditReverted = approval.changed === undefined && approval.edited !== undefined;
   const message = isEditReverted
     ? say(source, 'text-restored', values)
@@ -97,6 +98,7 @@ export function endedEditNotice(source: MessageSource): ApprovalMessage | undefi
   // The editor may still need the reason after their first correction.
   if (topic === 'not-approved')
     return { ...say(source, 'resolved'), details: decisionLines(source, decisiveIn(approval)) };
+  // `replacedBy` names the approval that took over. `failed` is set if no later request is open or approved.
   const hasNewRequest = approval.listing?.replacedBy !== undefined && approval.listing.failed === undefined;
   return hasNewRequest && (topic === 'edit-waiting' || topic === 'outdated')
     ? say(source, 'sent-for-approval')

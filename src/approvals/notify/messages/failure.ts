@@ -21,6 +21,7 @@ export function actionFailed(source: MessageSource): ApprovalMessage {
   };
 }
 
+/** Says that a failed write has left a label or property (the "mark") on the subject that wrongly says "approved". */
 export const wrongMark = (source: MessageSource): ApprovalMessage => ({
   ...say(source, 'wrong-mark', { mark: source.row.failure?.mark }),
   ...failureLines(source.row.failure),

@@ -24,7 +24,14 @@ import { detailsFor } from './details';
 
 /**
  * What all messages about an approval are built from. A `Phrase` is a list of texts, people, and times, which Slack,
- * email, and comments each format in their own way. A message's `facts` are its small print.
+ * email, and comments each format in their own way.
+ *
+ * A message's body comes from a template, which a site can reword. Its main other parts are:
+ * - `notes`: fixed lines below the body.
+ * - `quotes`: further lines, which channels, comments, and people without an account never get.
+ * - `facts`: the small print.
+ * - `details`: lines below the small print, such as one for each decision.
+ * - `offers`: the actions that become buttons.
  */
 
 /**

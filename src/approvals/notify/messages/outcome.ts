@@ -25,7 +25,13 @@ import {
 } from './message';
 import { cardIn } from './review';
 
-/** Puts the result of an approval or a step into words. `reader` is the person who is addressed as "you". */
+/**
+ * Puts the result of an approval or a step into words. `reader` is the person who is addressed as "you".
+ *
+ * A closed step's `because` says what closed it: enough decisions ('quorum'), the person it was escalated to
+ * ('escalation'), its deadline ('expiry'), or a person who closed a vote ('moderator', 'admin'). A deadline can approve
+ * or reject a step, or leave it `expired`. If it was set to approve but couldn't, `noConsent` says why.
+ */
 
 type Reader = PersonId | undefined;
 

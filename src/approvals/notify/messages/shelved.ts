@@ -1,7 +1,7 @@
 import { isShutOut } from '../hidden';
 import { type ApprovalMessage, type MessageSource, say, stepFacts } from './message';
 
-/** These notices have `isKept` from the start, so they never count as one-time notices below. */
+/** A notice with `isKept` is redrawn after it was sent. These always have it, so they need their own rule below. */
 const EDIT_TOPICS = ['outdated', 'edit-waiting', 'content-changed'];
 
 /** Once an approval is shelved (archived or deleted), its Slack messages say only that, and lose their actions. */

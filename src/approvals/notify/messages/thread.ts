@@ -56,7 +56,7 @@ function noLongerCountsNotes({ status, outdatedAt, missingSteps, validity }: Clo
 }
 
 /** Whether the approval was approved, but an edit, another approval's rejection, or its age keeps it from counting. */
-export const isPrevented = (approval: ClosedApproval): boolean =>
+export const isApprovedButVoid = (approval: ClosedApproval): boolean =>
   approval.status === 'approved' &&
   (approval.outdatedAt !== undefined || approval.validity === 'lapsed' || approval.listing?.setAside === 'overruled');
 
@@ -81,7 +81,7 @@ export function threadReply(source: MessageSource, step: Step): ApprovalMessage 
 const outcomeReply = (source: MessageSource, approval: ClosedApproval): ApprovalMessage => ({
   ...say(source, 'channel-outcome', { result: approvalResult(approval) }),
   // `briefValues` apply to the default text, which omits a result that doesn't count.
-  briefValues: isPrevented(approval) ? { result: [] } : undefined,
+  briefValues: isApprovedButVoid(approval) ? { result: [] } : undefined,
   notes: [...outcomeNotes(approval), ...noLongerCountsNotes(approval)],
   facts: [],
 });
@@ -89,7 +89,7 @@ const outcomeReply = (source: MessageSource, approval: ClosedApproval): Approval
 /** "Approved, final at 10:11." The replies above it name those who decided. */
 function outcomeAfterDecision(source: MessageSource, approval: ClosedApproval): ApprovalMessage {
   const reply = outcomeReply(source, approval);
-  if (isPrevented(approval)) return reply;
+  if (isApprovedButVoid(approval)) return reply;
   const { status, finalAt, closedAt } = approval;
   const final = finalAt > closedAt ? phrase`final at ${{ at: finalAt }}` : 'and final';
   const votes = approval.steps.filter(({ vote }) => vote !== undefined);
