@@ -98,7 +98,7 @@ export function endedEditNotice(source: MessageSource): ApprovalMessage | undefi
   // The editor may still need the reason after their first correction.
   if (topic === 'not-approved')
     return { ...say(source, 'resolved'), details: decisionLines(source, decisiveIn(approval)) };
-  // `replacedBy` names the approval that took over. `failed` is set if no later request is open or approved.
+  // `replacedBy` names the approval that took over. `failed` is a later failed request, if none is open or approved.
   const hasNewRequest = approval.listing?.replacedBy !== undefined && approval.listing.failed === undefined;
   return hasNewRequest && (topic === 'edit-waiting' || topic === 'outdated')
     ? say(source, 'sent-for-approval')

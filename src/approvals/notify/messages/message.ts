@@ -28,7 +28,7 @@ import { detailsFor } from './details';
  *
  * A message's body comes from a template, which a site can reword. Its main other parts are:
  * - `notes`: fixed lines below the body.
- * - `quotes`: further lines, which channels, comments, and people without an account never get.
+ * - `quotes`: further lines, only in a private message to a reader who can open the subject.
  * - `facts`: the small print.
  * - `details`: lines below the small print, such as one for each decision.
  * - `offers`: the actions that become buttons.

@@ -16,9 +16,9 @@ import { sentRounds } from './replies';
  * Lists the messages of a step that events may change: requests, reminders, and the notices to a vote's moderator.
  * Their keys are derived from the approval, without reading the store, so an update may name a row that doesn't exist.
  *
- * A step's readers are its current and former approvers and delegates. Each has a round of their own, counted from 0,
- * and a request's key includes it. If an edit has Ben asked again, he gets a request for round 1, and the one for round
- * 0 needs an update to lose its buttons.
+ * A step's readers are its current and former approvers and delegates. Each approver has a round, counted from 0, which
+ * their delegates share, and a request's key includes it. If an edit has Ben asked again, he gets a request for round
+ * 1, and the one for round 0 needs an update to lose its buttons.
  */
 
 /** One request for the channel and one per reader, for each round whose messages may change. */
@@ -116,8 +116,8 @@ function sentReminders({ step, index }: IndexedStep): readonly PlannedNotificati
 }
 
 /**
- * Reminders are updated along with requests. A vote's moderator closes it once everyone has voted, and gets a notice
- * when that is their turn. It is updated when the turn begins or ends, as when a voter undoes their vote.
+ * Reminders are updated along with requests. A vote's moderator gets a notice once everyone has voted, and it is their
+ * turn to close it. The notice is updated when the turn begins or ends, as when a voter undoes their vote.
  */
 export function reminderAndModeratorUpdates(
   approval: Approval,
