@@ -83,7 +83,7 @@ const commonToSteps = {
    */
   places: optionalNumber,
   excluded: z.array(excluded),
-  /** Everyone who is not allowed to decide in this step, even if it would not ask them. Omitted if there are none. */
+  /** People who may not decide in this step, including some that it would not ask. Omitted if there are none. */
   barred: z.optional(z.array(excluded)),
   /** Number of reminders sent so far, in all rounds. Omitted if there are none. */
   reminders: optionalNumber,
@@ -105,7 +105,7 @@ const running = {
   clock: z.optional(clock),
   nextRequest,
   deadlock: z.optional(z.object({ reason: deadlockReason, since: instant })),
-  /** Time of the last approver lookup; 0 for never. */
+  /** Time of the last approver lookup, or 0 if one is due at once. */
   staffedAt: instant,
   /** When the next known delegation or absence starts, or the next absence ends. */
   delegatingFrom: optionalInstant,
