@@ -16,7 +16,12 @@ const changes = { parts: ['body'], ignoreWhitespace: true };
 const state = { subject: { kind: 'page' }, content: pageContent(await load('after')) } as SubjectState;
 if (state.content.isTooLarge) throw new Error('the page is over the limit');
 const content = fingerprintOf(state.content, changes);
-const approval = { subject: state.subject, basis: content, terms: { changes, onApproved: [] } } as unknown as Approval;
+const approval = {
+  subject: state.subject,
+  basis: content,
+  steps: [],
+  terms: { changes, onApproved: [] },
+} as unknown as Approval;
 const baselines = createBaselines({ confluence: { fetchPageAtVersion: () => load('before') } } as never);
 
 const TASKS = {
