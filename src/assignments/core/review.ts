@@ -110,7 +110,7 @@ function endDepartureEscalation(
   const isUnchecked = currentCheckOf(holder, roster) === undefined;
   if (escalation.departure === 'cannot-see' && (isUnchecked || item.security !== undefined)) return transition;
   if (escalation.departure === 'not-assignable' && holder.pool === undefined && isUnchecked) return transition;
-  return emit(set(transition, { escalation: undefined }), { type: 'assignment.withdrawn', because: 'started' });
+  return emit(set(transition, { escalation: undefined }), { type: 'assignment.withdrawn', because: 'holder-back' });
 }
 
 const mayBeStaleProfile = (departure: Departure, { pool, since }: Holder, at: Instant): boolean =>

@@ -71,6 +71,22 @@ describe('the daily check', () => {
     expect(desk.buttons('lea')).toEqual([]);
   });
 
+  it('logs that the holder is available again when they regain access', async () => {
+    const desk = await givenDesk();
+    const id = await desk.report({ assignee: { accountId: ANA } });
+    await desk.after(desk.jira.start(id, ANA));
+    desk.jira.hideProject('SHOP', [ANA]);
+    await compare(desk);
+    desk.jira.hideProject('SHOP', []);
+
+    await compare(desk);
+
+    const events = desk.story.stored('audit').map(({ value }) => Object(value.data).event);
+    expect(events.filter((event) => event?.type === 'assignment.withdrawn')).toMatchObject([
+      { because: 'holder-back' },
+    ]);
+  });
+
   it('leaves work alone if Baton may not look people up', async () => {
     const desk = await givenDesk();
     const id = await desk.held();
