@@ -6,6 +6,7 @@ import { taskBody } from '../../base/ledger/task';
 import { noteOnReceipt } from '../../base/ledger/tracing';
 import type { Ports } from '../../base/ports';
 import { type AccountId, type ApprovalId, type Instant, toApprovalId } from '../../base/shared/brand';
+import { MAX_DELAY_SECONDS } from '../../base/shared/durations';
 import { describeError } from '../../base/shared/errors';
 import { err, ok, type Result } from '../../base/shared/result';
 import { type Subject, type SubjectKey, type SubjectState, subjectRef } from '../../site/subjects/core/model';
@@ -75,9 +76,6 @@ type SubmitResult = {
   /** Set if the click only undid `replaced`, which leaves nothing to check. */
   readonly isDone?: boolean;
 };
-
-/** The longest delay that Forge's queue accepts. */
-const MAX_DELAY_SECONDS = 900;
 
 export function createApprovals(deps: Deps) {
   const { store, clock, queue, log, isLicensed, subjectIndex } = deps;
