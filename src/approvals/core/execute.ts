@@ -109,7 +109,7 @@ function isAboutStaleContent(
   return !hasSeen(approval, { ...command, by: actorIdOf(command) });
 }
 
-const SUCCESSOR_REFUSALS = {
+export const SUCCESSOR_REFUSALS = {
   inactive: 'person-inactive',
   'no-access': 'person-without-access',
   'access-unknown': 'person-unconfirmed',

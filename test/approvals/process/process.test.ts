@@ -4,7 +4,7 @@ import type { Definition } from '../../../src/approvals/core/definition';
 import { queuedCommand } from '../../../src/approvals/slack/commands';
 import { toAuditEntry } from '../../../src/approvals/store/entries';
 import { PermanentError, TransientError } from '../../../src/base/shared/errors';
-import { err } from '../../../src/base/shared/result';
+import { err, ok } from '../../../src/base/shared/result';
 import { createRights } from '../../../src/site/subjects/access/rights';
 import {
   ADA,
@@ -445,6 +445,20 @@ describe('a click during a failing read', () => {
 
     expect(await status()).toBe('approved');
   });
+});
+
+it.each([
+  ['no', 'This person has no access.'],
+  ['unknown', 'Baton can’t confirm that this person has access.'],
+] as const)('refuses to reassign in Slack, and says why, if the person’s access is "%s"', async (access, reason) => {
+  const { click, upkeep, relay, world, told, id } = await given();
+  world.access = { [BEN]: access };
+  await click(ADA, { type: 'reassign-in-slack', team: 'T1', user: 'U1', reason: 'Away' });
+
+  await upkeep({ people: { trust: { resolveAccount: async () => ok(BEN) } } }).run(id);
+  await relay();
+
+  expect(told.join()).toContain(reason);
 });
 
 it('doesn’t let a moderator close a vote on content that they haven’t seen', async () => {
