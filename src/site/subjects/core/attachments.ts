@@ -43,7 +43,7 @@ export function coveredBy(mark: string, files: Files): Files {
   return markOf(formerlyCovered) === mark ? formerlyCovered : covered;
 }
 
-/** Lists each upload of a repeated picture as a file of its own. */
+/** `repeats` has the IDs of later uploads of the same picture. Lists those up to `lastId` as files of their own. */
 export function withRepeats(files: Files, lastId = Number.POSITIVE_INFINITY): Files {
   const repeated = files.flatMap(({ name, repeats = [] }) => repeats.map((id) => ({ id, name })));
   return [...files, ...repeated.filter(({ id }) => id <= lastId)].sort((one, other) => one.id - other.id);
@@ -76,6 +76,7 @@ function suffixFor(mark: string, basis: Fingerprint | undefined): string {
   return checksum([`${suffixOf(basis.digest)} ${watchedMark(basis)} ${mark}`]);
 }
 
+/** Stores a mark as the part's hash. `files` only supplies the names for the excerpt, and may be empty. */
 function withAttachmentPart(fingerprint: Fingerprint, hash: string, files: Files): Fingerprint {
   const { [ATTACHMENT]: _, ...parts } = fingerprint.parts;
   const chars = [...files.map(({ name }) => name).join('\n')];
@@ -88,7 +89,10 @@ function withAttachmentPart(fingerprint: Fingerprint, hash: string, files: Files
 
 /**
  * Makes `basis` watch the files of a later mark, such as those that an approver has just approved. The mark takes the
- * suffix of the current content's `digest`, so that watching more files is no change.
+ * suffix of the current content's `digest`, so that watching more files is no change. If Ben adds quote.pdf and Cleo
+ * then approves it, the digest stays, but removing quote.pdf is a change from then on.
+ *
+ * A mark is ignored if its last upload is older than that of the mark that it would replace.
  */
 export function alsoWatching(basis: Fingerprint, digest: string, mark: string, files: Files): Fingerprint {
   if (mark === watchedMark(basis) || endsBefore(mark, markIn(basis))) return basis;

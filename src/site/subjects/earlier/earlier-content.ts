@@ -15,8 +15,14 @@ import { documentOf } from '../document/document';
 import { isRichTextPart, loadCopies, shownTreeOf } from './copies';
 
 /**
- * Fingerprints say which parts of a subject changed. To show which words did, this file gets the earlier text back: a
- * page's from Confluence's versions, and a work item's from Baton's copies. Without it, a change is still reported.
+ * A fingerprint has a hash and a short excerpt of each part of a subject, so it says which parts changed. To show which
+ * words did, this file gets the earlier markup (a `Tree`) back: a page's from Confluence's versions, and a work item's
+ * from Baton's copies. Without it, a change is still reported.
+ *
+ * A change quotes a text `before` and `after`. Its `extent` is unset if they stand for the whole part. Otherwise it is:
+ * - 'passage' or 'passages': they quote the only edit, or there may be other edits too.
+ * - 'structure': the words are the same, as when Ben only turns a paragraph into a heading.
+ * - 'unquoted': nothing may be quoted, because the earlier page version may have been deleted.
  */
 
 export type EarlierDeps = {
@@ -32,7 +38,9 @@ type Earlier = { readonly from: Fingerprint; readonly policy: ContentPolicy };
 export type ChangedText = {
   /** Quotes the most important change. */
   readonly change: ContentChange;
+  /** Every edit in its whole paragraph or cell. */
   readonly passages: readonly Passage[];
+  /** The same edits with only a few words around them, for messages. */
   readonly lines: readonly ChangedLine[];
   /** Why a message can't list the changes: the earlier text isn't available, or too much of it changed. */
   readonly gap?: 'unknown' | 'too-much';
@@ -54,6 +62,7 @@ export async function compareWithEarlier(
     const { part } = change;
     const isLongText = trees?.has(part) || isRichTextPart(content, part);
     if (!isLongText) return [];
+    // A fingerprint leaves out empty fields, so they have no copy.
     const wasEmpty = subject.kind === 'work-item' && earlier.from.parts[part] === undefined;
     const before = wasEmpty ? [] : trees?.get(part);
     if (before === undefined)
@@ -67,7 +76,10 @@ export async function compareWithEarlier(
   return { texts: await maskErased(deps, texts), isVerified: subject.kind === 'page' && trees !== undefined };
 }
 
-/** A picture that was uploaded again counts only if the policy compares `attachment` as an ordinary field. */
+/**
+ * If Ben uploads the same picture twice, `attachments` lists it once, which suits a policy that watches only the files
+ * up for approval. If `attachment` is an ordinary field instead, every upload counts, so `withRepeats` lists both.
+ */
 const comparedFiles = ({ content: { attachments = [] } }: SubjectState, policy: ContentPolicy) =>
   watchesFiles(policy) ? attachments : withRepeats(attachments);
 
@@ -82,7 +94,7 @@ function changedText(change: ContentChange, before: Tree, after: Tree): ChangedT
   };
 }
 
-/** The whole fingerprint of a page's version, of which `from` has only the digest. */
+/** Rebuilds a page version's fingerprint when `from` has lost its parts, hashing it the same way (its "scheme"). */
 export async function recoverFingerprint(
   deps: EarlierDeps,
   state: SubjectState,
@@ -118,18 +130,20 @@ async function unlessFailed<T>({ log }: EarlierDeps, read: () => Promise<T>): Pr
 
 /**
  * Without the earlier text, only the fingerprints' excerpts can be quoted. Unless they are the whole texts, the change
- * gets the extent `passages` ("among other changes"), and keeps them only if they show a real difference.
+ * gets the extent 'passages' ("among other changes"), and keeps them only if they show a real difference.
  */
 function quoteFromExcerpts(change: ContentChange, from: Fingerprint, { content }: SubjectState): ContentChange {
   if (change.extent === 'unquoted') return change;
   const { part, before, after } = change;
-  const { textHash, passages } = from.parts[part] ?? {};
+  // `textHash` is the hash of the part's whole text, so it matches an excerpt only if that left nothing out.
+  const { textHash, passages: hashedPieces } = from.parts[part] ?? {};
   const wasWhole = textHash === undefined ? !before.endsWith('…') : textHash === shortHashOf(before);
   const isWhole = wasWhole && after === (content.parts[part] ?? '');
   if (isWhole) return change;
 
-  // A fingerprint without `textHash`, or with `passages`, took its excerpt in another way, so it may differ anyway.
-  const areExcerptsComparable = textHash !== undefined && passages === undefined;
+  // Differing excerpts prove an edit only if both were cut by the same rules. The current one's fingerprint has a
+  // `textHash` and no hashed pieces, so the earlier one must have that format too.
+  const areExcerptsComparable = textHash !== undefined && hashedPieces === undefined;
   if (areExcerptsComparable && before !== after) return { ...change, extent: 'passages' };
   return { ...change, before: '', after: '', extent: 'passages' };
 }
