@@ -58,7 +58,8 @@ export const needsVersionCheck = (approval: Approval, read: ReadVersion): boolea
 
 /**
  * Removes all quotes and excerpts, because Baton can't tell which version was deleted. Only the excerpts of the current
- * content stay, if that is certainly still the page's latest version.
+ * content stay, if that is certainly still the page's latest version. Past events keep their text, so
+ * `quotesFrom` makes the history hide the quotes of those before `sequence`.
  */
 export function applyVersionDeletion(
   approval: Approval,
@@ -86,14 +87,16 @@ export function applyVersionDeletion(
 
 /**
  * Lowers the stored version numbers as if every deleted version came before them. A number that ends up too low only
- * makes Baton treat a version as new again.
+ * makes Baton treat a version as new again. A fingerprint keeps its `version` for display, and gets the corrected
+ * number as `renumbered`, for comparisons.
  */
 function renumber(approval: Approval, { count, remaining }: VersionDeletion): Approval {
   const { basis, changed, unchangedIn, listing, askedAgain, startedAt } = approval;
   const lower = (number: number) => Math.max(0, number - count);
   const renumberContent = (content: Fingerprint, readAt: Instant) => {
     const formerNumber = content.renumbered ?? content.version ?? 0;
-    // Content keeps its number if only later versions were deleted. Otherwise, it would count as a major edit of itself.
+    // Content keeps its number if only later versions were deleted, or it would count as a major edit of itself. Say
+    // Ben approved version 3, and Cleo deletes version 4. Version 3 still dates from before `readAt`, so 3 stays.
     const survivor = remaining.find((stamp) => stamp.number <= formerNumber && stamp.at <= readAt);
     return { ...content, renumbered: Math.max(lower(formerNumber), survivor?.number ?? 0) };
   };

@@ -29,6 +29,8 @@ export function syncTurns(start: ApprovalRun, run: ApprovalRun, reading: Subject
   }
 
   const sequence = start.now.sequence + newEvents.indexOf(edit);
+  // An edit can be no news because only the requester or the page's owner made it. That takes a complete list of
+  // authors, and the current owner. The steps come from `before`, which still has the decisions that the edit cleared.
   const authors = reading.authors?.isComplete ? reading.authors.people : [];
   const editNews = editNewsAfter({ ...before, pageOwner: next.pageOwner }, { ...edit, sequence, at, authors });
   return append(run, { next: { ...next, editNews }, events: handoverEvents });
@@ -56,8 +58,8 @@ function withOngoingDeadlocks(before: Approval, after: Approval): Approval {
  */
 export function withEndedTurns(before: Approval, run: ApprovalRun): ApprovalRun {
   if (eventsOf(run).length > 0) return run;
-  const count = (approval: Approval) => turnsOf(approval).filter(({ task }) => task !== 'decide').length;
-  return count(run.approval) < count(before)
+  const countTurnsWithNotice = (approval: Approval) => turnsOf(approval).filter(({ task }) => task !== 'decide').length;
+  return countTurnsWithNotice(run.approval) < countTurnsWithNotice(before)
     ? append(run, { next: run.approval, events: [{ type: 'turns.changed' }] })
     : run;
 }
