@@ -20,7 +20,8 @@ import { isRichTextPart, loadCopies, shownTreeOf } from './copies';
  * from Baton's copies. Without it, a change is still reported.
  *
  * A change quotes a text `before` and `after`. Its `extent` is unset if they stand for the whole part. Otherwise it is:
- * - 'passage' or 'passages': they quote the only edit, or there may be other edits too.
+ * - 'passage': they quote a passage that has every edit.
+ * - 'passages': there may be edits that they don't show.
  * - 'structure': the words are the same, as when Ben only turns a paragraph into a heading.
  * - 'unquoted': nothing may be quoted, because the earlier page version may have been deleted.
  */
