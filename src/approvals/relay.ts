@@ -90,6 +90,7 @@ export function createApprovalRelay(services: ApprovalServices, { listeners, not
     const onSubject = lastRead ?? (await loadAndRemember());
     const verdict = scriptVerdictOf(approval, statesOf(onSubject), clock.now());
     await publish(approvalPublication(stored, outbox, verdict));
+    // Turns on the site's searches for page edits whose events were lost.
     if (subject.kind === 'page' && (isStarting || outbox.some(closesAsApproved))) await notePagesInUse(services.store);
     await propagateVerdict(stored, outbox, { onSubject, currentSnapshot });
     if (approval.automatic && isStarting) await chargeForLargeStart(services, messageCount);
@@ -103,7 +104,8 @@ export function createApprovalRelay(services: ApprovalServices, { listeners, not
   ): Promise<number> {
     const storedNotices = await loadNotices(approval, outbox);
     const basePlan = plan(approval, outbox, storedNotices);
-    // Some notices concern many approvals, such as "this condition can't be checked". The first to claim one sends it.
+    // Three notices would repeat across approvals, so only the first approval to claim one sends it: a step's condition
+    // can't be checked, Ben's delegation to an email address was ignored, or an admin has named a delegate for him.
     const withUnchecked = await claimUncheckedNotices(basePlan, approval, outbox, services.store);
     const withAddresses = await claimAddressNotices(withUnchecked, approval, outbox, delegations);
     const fullPlan = await claimDelegateNotices(withAddresses, approval, outbox, delegations);
@@ -116,7 +118,7 @@ export function createApprovalRelay(services: ApprovalServices, { listeners, not
     return withAddresses.created.length;
   }
 
-  /** Archiving, deleting, and removing quotes change all messages, also those that no plan covers. */
+  /** Shelving (to archive, delete, or restore an approval) and removing quotes change all messages, planned or not. */
   async function redrawAfterRemoval(outbox: Outbox, currentSnapshot: Snapshot): Promise<void> {
     if (hasEvent(outbox, 'quotes.removed')) await forgetMessageTexts(services, currentSnapshot.record);
     if (hasEvent(outbox, 'quotes.removed') || hasEvent(outbox, 'approval.shelved'))
@@ -142,8 +144,8 @@ export function createApprovalRelay(services: ApprovalServices, { listeners, not
   }
 
   /**
-   * Updates everything that depends on several approvals: labels, routing, lists, and open approvals that are
-   * overruled, which means that another one's rejection keeps them from counting.
+   * Updates what depends on several of the subject's approvals: labels, routing, open approvals that are no longer
+   * needed, and each approval's `listing`, its stored notes about the others, such as "replaced" or "overruled".
    */
   async function propagateVerdict(
     { state: approval }: StoredApproval,
@@ -158,11 +160,15 @@ export function createApprovalRelay(services: ApprovalServices, { listeners, not
     // `plan` covers an approval's own labels. This covers labels added by other approvals in its series.
     if (hasOthersLabels(approval, subjectApprovals) && outbox.some((entry) => mayChangeOthersLabels(approval, entry)))
       await notify(currentSnapshot, { created: [LABELS_WRITE], updated: [] });
-    // A decision within a step can lift an overruling, which shows up as a change in the lists.
+    // Ben's rejection "overrules" a newer approval in its series that Ada had begun to approve. If she undoes her
+    // decision, that approval counts again. Her undo is a neutral event, so only the stale listing reveals the change.
     const areListingsStale = hasStaleListings(subjectApprovals);
     if (subject.kind === 'work-item' && (areListingsStale || outbox.some(mayChangeVerdict)))
       await tellListeners(approval);
+    // Cancels open approvals that a final rejection overrules, and those started by an edit that has been reverted.
     await cancelOverruledOrUndone(services, onSubject);
+    // Stores the new listings, and updates the requests that show them and the notices of turns that they end or bring
+    // back. It must follow `tellListeners`: if that fails, the retry has to find the listings still stale.
     if (areListingsStale || subjectApprovals.some(hasTurnChange)) await markSeries(services, subjectApprovals);
   }
 
@@ -172,9 +178,11 @@ export function createApprovalRelay(services: ApprovalServices, { listeners, not
   }
 
   /**
-   * Updates the approval's `listing`, its notes about the subject's other approvals, if its messages depend on it. A
-   * new approval's requests say what a rejection would end. An outdated direct request, or a failed request about an
-   * edit, must know whether it is still anyone's turn.
+   * Updates the listings before any message is planned, in the three cases where the messages depend on them:
+   * - The approval starts. Its requests warn if a rejection would end other approvals.
+   * - A direct request becomes outdated. No one has to request it again if a newer one has replaced it.
+   * - The approval of Ada's page edit was rejected, cancelled, or has expired (`awaitsRevision`). It is her turn to
+   *   revise the edit only if nothing has happened to the page since.
    */
   async function refreshListing(stored: StoredApproval): Promise<StoredApproval> {
     const isStarting = hasEvent(stored.outbox, 'approval.started');
@@ -198,7 +206,8 @@ export function createApprovalRelay(services: ApprovalServices, { listeners, not
 }
 
 /**
- * These events never change whether an approval counts as approved. If they close it, a separate event reports that.
+ * These events don't report a change of the verdict. If they close the approval, a separate event reports that.
+ * `line` is the stored word for a series: `markSeries` adds `line.changed` to have requests redrawn.
  */
 const VERDICT_NEUTRAL_EVENTS = /^(step|decision|question|approver|requester|command|line|turns|quotes)\./;
 

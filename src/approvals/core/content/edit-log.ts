@@ -7,7 +7,11 @@ import { isUndecided } from '../steps/steps';
 import { baselineBetween, digestIn } from './baselines';
 import { checksSeen, seenOf } from './seen';
 
-/** Keeps a short log of edits, to tell a person what has changed since their `seen` mark (see `seen.ts`). */
+/**
+ * Keeps a short log of edits, to tell a person what has changed since they were asked. A `seen` mark identifies one
+ * state of the content: its digest, plus the revision of the shown fields. If Ben is asked about A, and Ada edits it to
+ * B and then to C, the log has an edit `from` A and one `from` B. Ben's `askedAbout` is A, so he is told of both.
+ */
 
 type Edit = NonNullable<Approval['edits']>[number];
 
@@ -35,7 +39,8 @@ function withAskedContent(step: Step, before: Step | undefined, { from, to }: { 
   const approvers = step.approvers.map((approver) => {
     if (!wasAskedIn(before, approver)) return approver;
     const { askedAbout = from, round, delegates } = approver;
-    // After edits from A to B and back to A, a person who may have been sent B has to hear what changed since B.
+    // After edits from A to B and back to A, a person who may have been sent B has to hear what changed since B. A
+    // later request may have shown B: one that asked the approver again (`round` counts those), or one to a delegate.
     const isReverted = askedAbout === to;
     const mayHaveSeenEdit = round > 0 || delegates.length > 0;
     return { ...approver, askedAbout: isReverted && mayHaveSeenEdit ? from : askedAbout };

@@ -27,9 +27,13 @@ function resubmitTurns(approval: Approval, step: Step, index: number): readonly 
 }
 
 /**
- * The turns to respond to an approver's question or request for changes. They go to the requester, and for a portal
- * request also to the definition's owner. The owner's turn is silent (it sends no notice) if the customer hears of it
- * anyway: through a public comment, or as a requester who can open the work item.
+ * The turns to respond to an approver's question or request for changes. Say Cleo is the requester, and Ada owns the
+ * definition. The turn is Cleo's, and for a portal request also Ada's. If Cleo can't open the work item
+ * (`ownerStandsIn`), it is only Ada's.
+ *
+ * Ada's turn sends no notice (`isSilent`) if the customer hears of it anyway: through a public comment, or as a
+ * requester who can open the work item. If Cleo has a turn too, Ada's silent one is also `isShared`: should Ada be
+ * deactivated, no one has to stand in for her.
  */
 export function responseTurns(
   approval: Approval,
