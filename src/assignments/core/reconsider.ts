@@ -55,21 +55,21 @@ export const NO_ROSTER: Roster = { teams: new Map(), inactive: new Set(), away: 
 
 /** These steps run in order on open work that Baton routes. Each returns the transition unchanged if it doesn't apply. */
 const STEPS: readonly ((transition: AssignmentTransition, context: RoutingContext) => AssignmentTransition)[] = [
-  syncUrgency,
-  endRelief,
-  rematchWithSkills,
-  reviewPlacement,
-  syncLeads,
-  reviewNomineeAndHolder,
-  applyDeferral,
-  watchStart,
-  watchDueTimes,
-  watchAbsentHolder,
-  repeatEscalationIfResumed,
+  syncUrgency, // Copies the priority and the SLA from Jira, so it precedes the steps that check due times.
+  endRelief, // Stops looking for cover for an off-duty holder, such as when they are back.
+  rematchWithSkills, // Ends an offer or suggestion that no longer fits the work item or the rules.
+  reviewPlacement, // If held work now belongs to another pool, tells the holder or hands it over.
+  syncLeads, // Copies the pool's lead and stand-ins, so it precedes the steps that ask them.
+  reviewNomineeAndHolder, // Ends an expired offer or suggestion, and takes work from people who can't keep it.
+  applyDeferral, // Holds the search back while a rule says to wait, such as for an approval.
+  watchStart, // Runs the holder's time to start, and sends its reminders.
+  watchDueTimes, // Acts on due times that the holder will miss.
+  watchAbsentHolder, // Asks the lead if the holder is away for a day or more.
+  repeatEscalationIfResumed, // Repeats an open question to the lead when the work item comes back from waiting.
   beginNewRound,
   leaveSwitchedPool,
   stopWithoutRule,
-  markMatched,
+  markMatched, // Comes last, because it overwrites the facts that earlier steps compare with to find a change.
 ];
 
 /** Does everything but choose a person. That depends on more urgent work, so the router sorts the jobs first. */
@@ -80,6 +80,7 @@ export function reconsider(before: AssignmentTransition, facts: RoutingFacts, ro
   const offer = offerOf(prepared.next);
   // A person may have started the work before going away, so Jira is read before their offer moves on.
   if (offer !== undefined && roster.away.has(offer.to) && facts.item === undefined) {
+    // `unread` requests the read, and `isFound` says that no event from Jira prompted it.
     const withReadRequested = set(prepared, { unread: prepared.next.unread ?? { isFound: true } });
     return { transition: withReadRequested, roster: NO_ROSTER };
   }
@@ -165,8 +166,9 @@ const isRouted = ({ closed, postponed, routing, search }: Assignment, { rules }:
   rules !== undefined && closed === undefined && postponed === undefined && (routing ?? search) !== undefined;
 
 /**
- * The rule that matches now or, if the work item wasn't read, the one that matched last. Work that a person passes on
- * keeps its rule for the round, and is offered regardless of the switches.
+ * The rule that matches now or, if the work item wasn't read, the one that matched last. It normally comes from
+ * `switched`: the rules under the switches (off, shadow, or on) of the space and its pools. If Ben passes his work on,
+ * it keeps its rule for the round and is offered regardless of the switches, so it uses `published`: the saved rules.
  */
 function matchOf(assignment: Assignment, { rules, item }: RoutingFacts): Match | undefined {
   const { search } = assignment;

@@ -56,8 +56,11 @@ export type Turn = {
   readonly person: AccountId;
   readonly queue: string;
   readonly at: Instant;
+  /** Set only if the members' shares differ: Ada, full-time, gets a turn every lap, and Ben, half-time, every other. */
   readonly lap?: number;
+  /** Imaginary load for a person who has just joined or returned, so that they don't get every new work item. */
   readonly headStart?: HeadStart;
+  /** What the work is about, such as `component:<name>`, for rules that prefer people who have had similar work. */
   readonly topics?: readonly string[];
 };
 
@@ -100,7 +103,10 @@ export const withoutPrivateAbsences = (
 export const memberWith = ({ members }: Team, workers: Workers, itemId: string | undefined): AccountId | undefined =>
   itemId === undefined ? undefined : members.find(({ id }) => workers.get(id)?.open.includes(itemId))?.id;
 
-/** Returns a time later than all other turns, so that turns within the same millisecond keep their order. */
+/**
+ * Returns a time later than everyone's last turn (`turnAt`) and than when they joined or returned (`backAt`), so that
+ * turns within the same millisecond keep their order.
+ */
 export const nextTurnAt = (candidates: readonly Candidate[], at: Instant): Instant =>
   Math.max(at, ...candidates.map(({ turnAt, backAt }) => Math.max(turnAt, backAt) + 1));
 

@@ -28,15 +28,19 @@ export function standbyRuleOf(assignment: Assignment, { rules, isLicensed, item 
 }
 
 /**
- * If an edit has made another pool's rule match, returns the last (most general) rule of the pool that matched before.
- * Adopted under that rule, the work counts as misplaced, so its holder is told. Work that matched no pool before, and
- * is now for on-call, is taken to come from the catch-all rule's pool.
+ * If an edit has made another pool's rule match, returns the last (most general) rule of the pool that matched before
+ * (`matched.pool`). Say Ben holds work that matched Support, and a new label makes it match Billing. Adopted under
+ * Support's rule, the work counts as misplaced, so Ben is told. Work that matched no pool before, and is now for
+ * on-call, is taken to come from the pool of the table's last rule, the catch-all.
  */
 export function homeRuleOf(transition: AssignmentTransition, { rules, item }: Facts, match: Match): Match | undefined {
   const { matched, unmatched, attention } = transition.next;
+  // Needs a reported change that is yet to be matched (`unmatched`), or facts stored by a read (`attention`).
   // An earlier version didn't follow these edits, and an upgrade wakes no one.
   if (!rules || !item || (unmatched ?? attention) === undefined) return undefined;
   const change = changeOf(transition, { rules, item, match });
+  // Only a change of the work item counts, not one of the rules or switches. `published` has the rules without the
+  // switches, so if it matches a different rule, `match` applies only because of a switch.
   if (!change || change.what === 'rules' || rules.published.match(item)?.index !== match.index) return undefined;
   const allRules = rules.switched.rules;
   const homePool = matched?.pool ?? (match.rule.strategy === 'on-call' ? allRules.at(-1)?.pool : undefined);
