@@ -181,8 +181,8 @@ export function createApprovalRelay(services: ApprovalServices, { listeners, not
    * Updates the listings before any message is planned, in the three cases where the messages depend on them:
    * - The approval starts. Its requests warn if a rejection would end other approvals.
    * - A direct request becomes outdated. No one has to request it again if a newer one has replaced it.
-   * - The approval of Ada's page edit was rejected, cancelled, or has expired (`awaitsRevision`). It is her turn to
-   *   revise the edit only if nothing has happened to the page since.
+   * - The approval of Ada's page edit was rejected, expired, or was cancelled by a person (`awaitsRevision`). It is
+   *   her turn to revise the edit only if nothing has happened to the page since.
    */
   async function refreshListing(stored: StoredApproval): Promise<StoredApproval> {
     const isStarting = hasEvent(stored.outbox, 'approval.started');

@@ -28,7 +28,7 @@ function resubmitTurns(approval: Approval, step: Step, index: number): readonly 
 
 /**
  * The turns to respond to an approver's question or request for changes. Say Cleo is the requester, and Ada owns the
- * definition. The turn is Cleo's, and for a portal request also Ada's. If Cleo can't open the work item
+ * definition. The turn is Cleo's, and for a portal request also Ada's. If Cleo can't open that request's work item
  * (`ownerStandsIn`), it is only Ada's.
  *
  * Ada's turn sends no notice (`isSilent`) if the customer hears of it anyway: through a public comment, or as a
