@@ -38,6 +38,7 @@ export function execute(
   const seat = actsFromSeat(approval, fullCommand.value) ? firstSeatUsedIn(events, actor.id) : undefined;
   const refusal = seat && seatRefusal(approval, seat, actor, fresh);
   if (refusal !== undefined) return err(refusal);
+  // A form sends `asksFirst` until its user confirms that the new approver may have a say in two steps.
   const needsConfirmation = asksFirst(command) && givesSeatInSecondStep(approval, fullCommand.value, fresh);
   if (needsConfirmation) return err('second-step');
 
@@ -45,7 +46,8 @@ export function execute(
   if (isAboutStaleContent(approval, command, fresh)) return err('content-changed');
   if (!areFilesIntact(approval, filesMark, fresh.reading)) return err('content-changed');
 
-  // Once files are approved or submitted again, removing or replacing one of them counts as an edit.
+  // Say Ben approves with a.pdf attached. `withFilesOfDecision` notes that in his decision, so that a later b.pdf
+  // shows as added after it. If the definition watches files, `watchFiles` makes removing or replacing a.pdf an edit.
   const startsWatchingFiles = command.type === 'resubmit' || hasConsentAt(next, now.sequence);
   if (!startsWatchingFiles) return decided;
   const withDecidedFiles = withFilesOfDecision(next, now.sequence, filesMark);
@@ -65,7 +67,7 @@ function portalRefusal(
   return customerAsksOf(approval).some(({ sequence }) => sequence === askSequence) ? undefined : 'no-answer-needed';
 }
 
-/** The mark that identifies the attachments that the person was shown. Empty for none. */
+/** A short string that identifies the attachments that the person was shown. Empty if none needs a check. */
 function filesInView(approval: Approval, command: ApprovalPersonCommand): string {
   if (command.type === 'resubmit') return listedFilesMark(approval);
   return command.type === 'decide' ? seenFiles(approval, command) : '';
@@ -94,7 +96,11 @@ function givesSeatInSecondStep(
   return isAskedLater || steps.some((step, index) => index !== command.step && hasSayIn(step, command.to));
 }
 
-/** `command.read` is the digest of the whole text, if the person was shown that in a dialog or behind a link. */
+/**
+ * A decision must be about the current content. `command.seen` identifies what Ben's request showed, and `hasSeen`
+ * compares it with the record. If he opened the whole text in a dialog or behind a link, `command.read` is its digest.
+ * That must match the subject as just read, even after an edit that the approval ignores.
+ */
 function isAboutStaleContent(
   approval: Approval,
   command: ApprovalPersonCommand,
@@ -147,6 +153,7 @@ function completeCommand(
       return reading === undefined ? err('subject-unreadable') : ok({ ...command, by: withRole(command.by) });
     case 'reassign-in-slack': {
       const { by, step, reason, user } = command;
+      // `chosen` has the account of the Slack user picked in the form, or a refusal, as for an inactive account.
       const to = chosen.get(user) ?? err('person-unknown' as const);
       if (!to.ok) return to;
       return ok({ type: 'reassign', by: { id: by }, step, from: by, to: to.value, active: true, reason });
@@ -156,7 +163,9 @@ function completeCommand(
     case 'decide':
       return ok({
         ...command,
+        // If the person read the whole text, the decision records that content, which can be newer than the record's.
         served: command.read === undefined ? undefined : reading?.content,
+        // The people whose access is confirmed. A delegate of several approvers decides for one of these.
         verified: [...rights].flatMap(([id, found]) => (found.ok ? [id] : [])),
       });
     case 'reassign':
@@ -164,7 +173,7 @@ function completeCommand(
     case 'move-due-date':
     case 'remind':
     case 'cancel':
-    case 'shelve':
+    case 'shelve': // Archives, deletes, or restores the approval.
       return ok({ ...command, by: withRole(command.by) });
     case 'answer':
       return ok({ ...command, role });
@@ -208,6 +217,7 @@ function seatRefusal(
   // A person who was added by hand or by an escalation doesn't have to be named by the step.
   if (approver.added !== undefined || isEscalatedTo({ clock }, approver)) return undefined;
   if (areApproversHidden(staffing.problem)) return 'membership-unknown';
+  // `excluded` are people whom the step names but bars, such as the requester. They may still undo an earlier decision.
   const isStillNamed = [...staffing.people, ...staffing.excluded].some(({ id }) => id === approver.id);
   return isStillNamed ? undefined : 'no-longer-asked';
 }

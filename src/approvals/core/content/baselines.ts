@@ -82,7 +82,9 @@ export const isComparisonStale = ({ status, baselines = [] }: Approval, { digest
 
 /**
  * Stores new comparisons after an edit that the approval ignores, such as a minor one. Otherwise, its requests would
- * keep saying "Same text", or an old number of changes.
+ * keep saying "Same text", or an old number of changes. The event has the requests redrawn, and `changedFrom` is the
+ * first event whose messages show the new comparison. `line` is the stored word for a series, and `isBaseline` says
+ * that only a comparison has changed. `endsOthers` just repeats whether a rejection would end other approvals.
  */
 export function syncBaselinesAfterIgnoredEdit(
   approval: Approval,
@@ -97,8 +99,12 @@ export function syncBaselinesAfterIgnoredEdit(
   };
 }
 
-/** What the reader last approved in a direct request's subject, or else the last approved content. */
+/**
+ * The earlier approval to compare with for this reader, by default the last one. In a direct request, it is the last
+ * that they approved themselves, which lists them in `readers`: if Ben approved version 3 and Cleo version 5, Ben sees
+ * the changes since 3. `voidBaselines` are earlier approvals that no longer count.
+ */
 export function approvedBaselineFor({ baselines = [], listing }: Approval, reader: string): Baseline | undefined {
   const valid = baselines.filter(({ approved }) => approved && !listing?.voidBaselines?.includes(approved.id));
-  return valid.find(({ approved }) => approved?.readers.some((each) => each === reader)) ?? valid[0];
+  return valid.find(({ approved }) => approved?.readers.some((id) => id === reader)) ?? valid[0];
 }

@@ -78,7 +78,11 @@ const isWatchedChange = ({ changed }: Approval, part: string): boolean =>
 
 /**
  * Changes that aren't relative to what the approver was asked about: changes from before they joined, and ignored edits
- * picked up by "Submit again".
+ * picked up by "Submit again". If Ada edits the page and Ben is then added to the step, nothing has changed since he
+ * was asked, but he still sees her edit.
+ *
+ * `changed` has the edits since `basis`, the content that was submitted. `askedAgain` has the earlier edits that made
+ * Baton ask again. Those aren't shown to an approver in `round` 0, who is asked for the first time.
  */
 function backgroundChanges(approval: Approval, { askedAbout, round }: Approver): ChangesSinceRequest | undefined {
   const { terms, basis, changed, askedAgain } = approval;
@@ -111,7 +115,7 @@ export function changeSentences({ changes }: Pick<ShownChange, 'changes'>): read
 /**
  * The values behind "(was 500)" in a request's fields. If a change is displayed, it already has the earlier values, so
  * the fields are compared with themselves. An approver who is asked again gets the values of the last round. Undefined
- * stands for the default of `fieldEntries`.
+ * means the values at the start or, once approved, at the approval.
  */
 export function earlierFields(
   approval: Approval,
