@@ -38,6 +38,10 @@ import {
  * `reassign` and `hand-over` start a search, and a holder keeps the work item until someone accepts. `assign` (a lead
  * picks a person) and `take-over` (the actor picks themselves) change the holder at once. If the actor has the offer,
  * `reassign` declines it, and `take-over` accepts it.
+ *
+ * `route-again` searches anew for unstarted work, and `request` does so only if there is no holder and no search. Every
+ * search skips the people in the third argument of `startSearch`, so that Ben isn't offered the work that he passes on.
+ * An actor has `mayAssign` if Jira lets them change the assignee.
  */
 
 type Decision = Result<AssignmentTransition, AssignmentRefusal>;
@@ -85,7 +89,10 @@ function apply(transition: AssignmentTransition, command: AssignmentCommand, rea
 const isCurrentMessage = (assignment: Assignment, round: number): boolean =>
   round === assignment.holder?.round || round === misplacementOf(assignment)?.round || isAwaited(assignment, { round });
 
-/** A click on a message that Baton has just replaced with a repeat still counts, as long as the repeat is open. */
+/**
+ * A click on a message that Baton has repeated still counts, as long as the repeat is open. If Ben gets the same offer
+ * twice, the first has `isRepeated`, and he can accept from either.
+ */
 function isAskedAgain(assignment: Assignment, command: AssignmentCommand): boolean {
   const actorAsks = assignment.asks.filter(({ to }) => to === command.by);
   const clicked = actorAsks.find(({ round, isRepeated }) => round === command.round && isRepeated);

@@ -19,6 +19,10 @@ import { noteProgress, syncStarted } from './progress';
  * Applies what happened in Jira to an assignment: closing, an "arrival" (a reopening, or a move to another space), a
  * new assignee, and progress. A person's choice of assignee overrides Baton's, unless the rule "takes back" the work
  * item, which routes it again. `unread` holds what events reported since the last read, such as who made the edit.
+ *
+ * `item.assignee` is whom Jira shows, and `holder` is who has the work according to Baton. If Ben accepts Ada's work
+ * item, he is the holder at once, and `write` is `owed` until Jira shows him too. `write.replaces` lists Ada (`null`
+ * means unassigned), so finding her in Jira is no manual change, but finding Cleo is.
  */
 
 /** Who set the assignee in Jira and when, as far as that is known. */
@@ -100,7 +104,8 @@ const isRenamed = (before: Assignment, { key, title }: AssignedItem): true | und
 export function isManualChange(before: Assignment, { assignee }: AssignedItem): boolean {
   const { write, holder, item, unread } = before;
   const assigned = unread?.assigned;
-  // If the assignee was changed and then changed back, only the event shows it.
+  // If the assignee was changed and then changed back, only the event shows it. Say Ada assigns unassigned work to
+  // Ben, and then clears the assignee. Jira looks as before, but she has chosen to leave the work unassigned.
   const isReported = assigned !== undefined && assigned.to === assignee && assigned.at > item.updatedAt;
   if (write === undefined || write.status === 'done') {
     return assignee !== item.assignee || (isReported && holder === undefined);
@@ -117,7 +122,7 @@ export function override(
 ): AssignmentTransition {
   const { holder, item } = transition.next;
   const released = item.assignee === undefined ? { at: transition.at, by } : undefined;
-  // Work that was assigned during a rule's short wait hasn't been matched yet.
+  // Work that was assigned during a rule's short wait hasn't been matched yet. An empty `unread` has it read again.
   const isUnmatched = released === undefined && deferralOf(transition.next)?.until !== undefined;
   const adopted = set(endSearch(adoptJiraAssignee(transition, by)), {
     released,

@@ -21,6 +21,8 @@ import { mayHaveWritten, noteMissed, noteRepair } from './repair';
 /**
  * Creates or updates an assignment from a Jira event or search result, without calling Jira. Reports can be late,
  * repeated, or out of order. In doubt, these functions set `unread`, which makes the router read the work item.
+ * It also keeps what that read won't show: who made the edit (`by`), the latest change of assignee (`assigned`), and
+ * that no event reported the change (`isFound`).
  */
 
 /** A work item as an event or a search reported it. The report may be outdated by the time it arrives. */
@@ -55,6 +57,7 @@ export function createFromReport(
   const transition = set(provesUnstarted(report) ? markUnstarted(mirrored) : mirrored, {
     unread: planFirstRead(report, space, now),
   });
+  // A person's choice stands. An assignee cleared by a move or a reopening is no choice, as workflows often do that.
   const isAssigneeChosen = replaced !== undefined && (arrival === undefined || item.assignee !== undefined);
   if (isAssigneeChosen) return override(set(transition, { holder: undefined }), { by, at: item.updatedAt });
   if (arrival === 'reopened')
@@ -106,7 +109,11 @@ export function mirrorItem(
   return item.assignee === undefined || item.updatedAt <= item.createdAt ? markUnstarted(mirrored) : mirrored;
 }
 
-/** Whether the report shows that the work item arrived in its status, or was in it before it had an assignee. */
+/**
+ * Work hasn't started, even in an in-progress status, if it got that status by being created, moved, or reopened, or
+ * before it had an assignee. But if Ben reopens his own work item, he may have started. `wasOpen` means here that
+ * this same edit changed the status.
+ */
 function provesUnstarted({ item, by, isCreation = false, arrival, wasOpen = false, replaced }: ItemReport): boolean {
   if (arrival === 'reopened') return by !== item.assignee;
   if (arrival === 'moved') return wasOpen;
@@ -234,6 +241,8 @@ function checkOwnWrite(
   const isUnclear = mayHaveWritten(transition.next, replacedAssignee) || write.replaces.includes(item.assignee ?? null);
   if (isUnclear) return set(transition, { unread: { ...unread, overwritten: replacedAssignee ?? null } });
 
+  // Say Ada assigned Cleo just before Baton wrote Ben. `override` takes the holder from `item`, so it is given Cleo.
+  // Then `item` goes back to Ben, whom Jira really shows, so that the new write expects to replace him.
   const overridden = override(set(transition, { item: { ...storedItem, assignee: replacedAssignee } }), {
     by: unread?.assigned?.by,
   });
