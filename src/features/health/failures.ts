@@ -17,6 +17,9 @@ import { failureBundleAlert, failureSummaryAlert } from './failure-words';
 /**
  * Reports failed notifications in bulk. Requesters, owners, and leads whose individual notice was held back (a row
  * lists them in `reported.held`) get one hourly bundle. The site's contacts get a daily summary.
+ *
+ * If neither Slack nor the email service reaches a reader, `sendWithFallback` has Jira email them. Jira sends email
+ * only about a work item that the reader can open, the "carrier". An affected carrier is one that the failures concern.
  */
 
 type Deps = AlertFallbackDeps &
