@@ -217,7 +217,7 @@ function seatRefusal(
   // A person who was added by hand or by an escalation doesn't have to be named by the step.
   if (approver.added !== undefined || isEscalatedTo({ clock }, approver)) return undefined;
   if (areApproversHidden(staffing.problem)) return 'membership-unknown';
-  // `excluded` are people whom the step names but bars, such as the requester. They may still undo an earlier decision.
+  // `excluded` are people whom the step would otherwise ask, such as the requester. They may still undo a decision.
   const isStillNamed = [...staffing.people, ...staffing.excluded].some(({ id }) => id === approver.id);
   return isStillNamed ? undefined : 'no-longer-asked';
 }

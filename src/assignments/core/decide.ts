@@ -39,9 +39,9 @@ import {
  * picks a person) and `take-over` (the actor picks themselves) change the holder at once. If the actor has the offer,
  * `reassign` declines it, and `take-over` accepts it.
  *
- * `route-again` searches anew for unstarted work, and `request` does so only if there is no holder and no search. Every
+ * `route-again` searches anew for unstarted work, and `request` does so only if there is no holder and no search. A
  * search skips the people in the third argument of `startSearch`, so that Ben isn't offered the work that he passes on.
- * An actor has `mayAssign` if Jira lets them change the assignee.
+ * A person chosen by name is asked anyway. An actor has `mayAssign` if Jira lets them change the assignee.
  */
 
 type Decision = Result<AssignmentTransition, AssignmentRefusal>;

@@ -79,7 +79,7 @@ const isWatchedChange = ({ changed }: Approval, part: string): boolean =>
 /**
  * Changes that aren't relative to what the approver was asked about: changes from before they joined, and ignored edits
  * picked up by "Submit again". If Ada edits the page and Ben is then added to the step, nothing has changed since he
- * was asked, but he still sees her edit.
+ * was asked, but he still sees her edit, unless it made Baton ask again.
  *
  * `changed` has the edits since `basis`, the content that was submitted. `askedAgain` has the earlier edits that made
  * Baton ask again. Those aren't shown to an approver in `round` 0, who is asked for the first time.
