@@ -16,7 +16,10 @@ import { syncTurns } from './turns/sync-turns';
 
 /**
  * Updates an approval with what was read. Facts that can block a step are applied first, and facts that can unblock one
- * last, so that no step closes on incomplete facts.
+ * last, so that no step closes on incomplete facts. If Ann undoes the edit that outdated an approval, `lookups` must
+ * first add Ben, who has joined the approvers' group since, or the step could pass without him.
+ *
+ * A run collects the changes for one write. `applyAll` skips each command that has nothing to do.
  */
 export function applyFacts(
   run: ApprovalRun,
@@ -26,7 +29,8 @@ export function applyFacts(
   if (reading === undefined) return applyAll(run, [{ type: 'note-access', isReadable: false }, ...lookups]);
   const observed = applyAll(applyFactsBeforeLookups(run, reading), [
     ...lookups,
-    observationOf(run.approval, reading),
+    // This is the first comparison for an outdated approval. For any other, it repeats the one before the lookups.
+    compareContentCommand(run.approval, reading),
     { type: 'note-access', isReadable: true },
   ]);
   const compared = append(observed, syncBaselinesAfterIgnoredEdit(observed.approval, reading, observed.now.sequence));
@@ -34,23 +38,24 @@ export function applyFacts(
   return syncTurns(run, recorded, reading);
 }
 
-/**
- * Updates the rest of the record: the log of edits, the outsiders' seats, the values for templates, the files, and the
- * sources of quotes. `start` is the run before the facts were applied.
- */
+/** Updates the rest of the record, starting with its log of edits. `start` is the run before the facts were applied. */
 function recordDetails(start: ApprovalRun, run: ApprovalRun, reading: SubjectReading): ApprovalTransition {
   const newEvents = eventsOf(run).slice(eventsOf(start).length);
   let approval = withEdit(start.approval, run.approval, newEvents);
+  // Marks outsiders whom their step's field no longer names. `addressKeys` identify the emails typed in those fields.
   if (reading.addressKeys) approval = withUnnamedSeats(approval, reading.state, reading.addressKeys);
+  // Values for templates, such as the priority, have no event. They date from the first event that the facts can cause.
   approval = withDisplay(approval, reading.state, start.now.sequence);
 
   const fileSync = syncFiles(approval, reading, run.now.sequence);
   approval = fileSync.next;
   const isNewRound = newEvents.some((event) => event.type === 'content.changed' && event.meaning === 'ask-again');
+  // A new round is about the files that were just listed. If files are watched, removing one of them is now an edit.
   if (isNewRound) approval = watchFiles(approval, listedFilesMark(approval), reading);
   return { ...fileSync, next: withQuoteSources(approval, reading) };
 }
 
+/** Notes whose names the excerpts quote, for erasure, and the page's version at the last check for deleted versions. */
 const withQuoteSources = (approval: Approval, { checkedVersion, state }: SubjectReading): Approval =>
   withQuotedPeople(checkedVersion ? { ...approval, checkedVersion } : approval, state.content);
 
@@ -61,13 +66,16 @@ export function applyFactsBeforeLookups(run: ApprovalRun, reading: SubjectReadin
   const syncConditions = { type: 'sync-conditions', facts, content } as const;
   const withAuthors = append(run, { next: recordEditsWhileOpen(run.approval, reading, run.now.at), events: [] });
   const observed = applyAll(withAuthors, [
+    // `steps` is set only if a left-out step lacks its condition, which is then copied from the definition.
     ...(steps === undefined ? [] : [{ type: 'adopt-conditions', steps } as const]),
     { type: 'sync-subject', subject },
+    // Outsiders can't see a work item while it has a security level, or is outside the definition's scope.
     { type: 'sync-sharing', subject, facts },
     { type: 'sync-reporter', involved, content },
+    // This comes after the subject and the reporter, because it starts steps over after a move or a new reporter.
     syncConditions,
     { type: 'note-closed', isClosed, closedSince },
-    ...(mayBeRestored(run.approval) ? [] : [observationOf(run.approval, reading)]),
+    ...(mayBeRestored(run.approval) ? [] : [compareContentCommand(run.approval, reading)]),
   ]);
   // After a move, a seat from the former space is kept only for its objection. If the edit has just cleared that,
   // syncing the conditions again makes the step start over.
@@ -79,7 +87,7 @@ export function applyFactsBeforeLookups(run: ApprovalRun, reading: SubjectReadin
 const mayBeRestored = ({ outdatedAt }: Approval): boolean => outdatedAt !== undefined;
 
 /** The command that compares the subject's content with the approval's. */
-const observationOf = (approval: Approval, reading: SubjectReading): ApprovalCommand => ({
+const compareContentCommand = (approval: Approval, reading: SubjectReading): ApprovalCommand => ({
   type: 'observe',
   seen: contentIn(approval, reading),
   minor: reading.isMinor,

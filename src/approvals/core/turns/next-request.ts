@@ -14,7 +14,11 @@ import { asRequestAfterEdit, authorsKnownTo, withEditors } from './editors';
  * What the next request takes over from an edited page: its requester, and the editors whom its steps may exclude.
  *
  * A step that excludes the requester also excludes the `formerRequesters`, who can include editors. `firstRequester` is
- * set once an edit has led to a request, and is the person who was the requester before that.
+ * set once an edit has led to a request, and is the person who was the requester before that. If Ann got the page
+ * approved, and Ben and Cleo edit it, Ben can take over: Ann is then `firstRequester`, and Cleo a former requester.
+ *
+ * `edited` is on an approved approval: who has edited since, and when Baton will ask again (`renewAt`). `afterEdit` is
+ * on the request about those edits. Its editors count as requesters only if it also has a `firstRequester`.
  */
 
 /** Overrides what `carriedOver` passes on to the new approval. An explicit `undefined` clears a member. */
@@ -47,6 +51,7 @@ export const takenOverBy = (former: Approval, requester: AccountId): NextRequest
 export function renewedByValidity(former: Approval): NextRequester {
   const { requester, formerRequesters, firstRequester, subject } = former;
   if (firstRequester !== undefined) return { requester: firstRequester, formerRequesters: undefined };
+  // If a person made the request, they stay the page's contact. Otherwise, that is the page's owner: see `contactOf`.
   const wasRequestedByHand = (subject.kind === 'page' && isRequestedByHand(former)) || undefined;
   return { requester, formerRequesters, wasRequestedByHand };
 }
@@ -65,8 +70,10 @@ export function withInheritedEditors<A extends Approval>(started: A, others: rea
   if (approved === undefined) return started;
   const approvedContent = closingContent(approved);
   const isEdited = !isSameContent(approvedContent, started.basis);
-  if (!isOutdatedByEdits(approved)) return isEdited ? withEditors(started, editorsOf(approved)) : started;
+  const canEditsOutdate = isOutdatedByEdits(approved);
+  if (!canEditsOutdate) return isEdited ? withEditors(started, editorsOf(approved)) : started;
 
+  // With `approvedBefore`, an edit while this request is open also gives it `afterEdit`.
   const request = { ...started, approvedBefore: approvedContent.version };
   if (isEdited && mayBeOutdated(approved, started)) return withEditsOf(approved, asRequestAfterEdit(request));
   // Even if the approved text is back, this request may be needed only because of an earlier edit.
@@ -88,6 +95,7 @@ function withEditsOf<A extends Approval>(approved: Approval, request: A): A {
   const takesOver =
     !isDirect(definition) && requester !== approved.requester && editors.some(({ id }) => id === requester);
   const firstRequester = takesOver ? (approved.firstRequester ?? approved.requester) : request.firstRequester;
+  // If Ben chooses Cleo as an approver after she has edited, that edit doesn't make her count as a requester.
   const keepsChosenApprovers = !automatic;
   return withEditors(
     { ...request, firstRequester, authorsKnownTo: authorsKnownTo(approved) },

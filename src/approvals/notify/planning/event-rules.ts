@@ -31,9 +31,12 @@ type Notice = {
 type EventRule<E> = {
   /** The steps whose messages change. */
   readonly steps?: (event: E, approval: Approval) => readonly number[];
-  /** Whether the event starts a new round in the step, so that older messages are out of date. */
+  /**
+   * Whether anyone in the step may get a new request, so that the messages of the round before are updated too. Adding
+   * Ben as an approver counts, because he may have an old request from when he was a delegate.
+   */
   readonly startsNewRound?: (event: E, step: number) => boolean;
-  /** Whether the step stops or resumes accepting decisions. */
+  /** Whether the step stops or resumes accepting decisions. Only used to update the notices to a vote's moderator. */
   readonly opensOrCloses?: (event: E) => boolean;
   /** Reports the event itself. What it asks of people follows from their turns. */
   readonly notice?: (event: E, approval: Approval) => Notice | undefined;
@@ -170,7 +173,7 @@ const EVENT_RULES: { readonly [T in ApprovalEvent['type']]: EventRule<Extract<Ap
     opensOrCloses: always,
     notice: (event, approval) => ({ topic: 'outcome', step: 0, to: outcomeRecipients(event, approval) }),
   },
-  // Notify the requester, because the outcome they were sent is no longer valid.
+  // Tells the requester that the outcome is no longer valid, unless it was never announced (`wasUntold`).
   'approval.reopened': {
     steps: allOpened,
     opensOrCloses: always,
