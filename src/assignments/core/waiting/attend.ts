@@ -75,6 +75,7 @@ export function endRelief(transition: AssignmentTransition, context: AttentionCo
   const isOffDuty = backAt > transition.at;
   if (isOffDuty && isDueBeforeReturn && !isForOtherPool) return transition;
 
+  // The holder keeps the work under the rule from before the search, and the router checks in Jira that they can.
   const ended = recheckHolder(restoreRule(endSearch(transition)));
   const unhandled = setAttention(ended, { handled: undefined });
   if (isOffDuty) return emit(unhandled, { type: 'assignment.withdrawn', because: 'kept' });
@@ -137,11 +138,12 @@ function missedWarning({ next, at }: AssignmentTransition, { warning, duty }: Wa
 
 function watchedWorkOf({ next, at }: AssignmentTransition, roster: Roster): WatchedWork | undefined {
   const { holder } = next;
+  // During a search, `next.routing` can be another rule. `heldUnder` has the one under which the holder has the work.
   const routing = holder?.heldUnder?.routing ?? next.routing;
   const duty = holder && routing && holderTimetable(holder, routing, roster);
   if (!holder || !routing || !duty) return undefined;
   const warnAt = waitsForOthers(next) ? NEVER : warningTimeFor(next, holder.id, at);
-  // A person who got the work that late has just read the SLA in their message.
+  // If Ben got the work after the warning time, and by a message (`round`), he has just read the SLA there.
   const isNews = warnAt < NEVER && (holder.round === undefined || holder.since < warnAt);
   const warning = isNews ? { key: `warning ${warnAt}`, at: warnAt } : undefined;
   return { holder, routing, duty, dues: dueTimesOf(next), warning };
@@ -185,6 +187,7 @@ function helpAvailableAt({ next, at }: AssignmentTransition, { rule }: Match, { 
   const team = teams.get(rule.pool);
   if (team === undefined) return NEVER;
   const colleagueAt = nextDutyAt(poolTimetable(team), at);
+  // Unstarted work that Baton assigned without asking waits for a colleague's shift, even if the lead is in earlier.
   const helpAt =
     canMoveWithoutConsent(next) && colleagueAt < NEVER
       ? colleagueAt
@@ -198,6 +201,7 @@ function seekRelief(
   { holder, routing, dues, warning }: WatchedWork,
 ): AssignmentTransition {
   const { id, belongsTo, isPassedOn } = holder;
+  // Work that a person passed on stays in its present pool, unless it has come to belong to another.
   const pool = isPassedOn && belongsTo === undefined ? routing.pool : undefined;
   // `START_KEY` is always included: if the lead chooses the same holder again, a time to start may begin only then.
   const handled = markHandled(transition, [...dues, { key: START_KEY }, ...(warning ? [warning] : [])]);
