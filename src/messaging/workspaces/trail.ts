@@ -5,7 +5,13 @@ import { SETTING_KEYS, type SlackSettings } from './settings';
 
 /** Turns a change to the stored Slack settings into events for the audit log. */
 
-/** The kinds of change to the secret, other than changes to message settings. */
+/**
+ * The kinds of change, other than to message settings. `access` means that a workspace was authorized again. Three are
+ * about a workspace's lists of channels, whose names differ:
+ * - `shared-channel` (`confirmedChannels`): an admin has accepted that it has members from other companies.
+ * - `confirmed-channel` (`titleChannels`): its members may read the titles of work items and pages.
+ * - `shadow-channel` (`shadowChannels`): Baton only records what it would post there.
+ */
 export type ConnectionChange =
   | 'mechanism'
   | 'allowed-mechanisms'
