@@ -73,7 +73,7 @@ export function withInheritedEditors<A extends Approval>(started: A, others: rea
   const canEditsOutdate = isOutdatedByEdits(approved);
   if (!canEditsOutdate) return isEdited ? withEditors(started, editorsOf(approved)) : started;
 
-  // With `approvedBefore`, an edit while this request is open also gives it `afterEdit`.
+  // With `approvedBefore`, an edit while this request is open also gives it `afterEdit`, unless the edit is minor.
   const request = { ...started, approvedBefore: approvedContent.version };
   if (isEdited && mayBeOutdated(approved, started)) return withEditsOf(approved, asRequestAfterEdit(request));
   // Even if the approved text is back, this request may be needed only because of an earlier edit.
