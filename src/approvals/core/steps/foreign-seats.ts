@@ -29,7 +29,10 @@ const foreignSeatsIn = (approval: Approval, step: Step): readonly Approver[] =>
 const hasOnlyObjected = (step: Step, { decision }: Approver): boolean =>
   decision !== undefined && isObjection(step, decision) && !isConsent(step, decision);
 
-/** Whether the step passed with a decision or a silence that doesn't count here. Seats from `exemptSpace` count. */
+/**
+ * Whether the step passed with a decision or a silence that doesn't count here. Seats from `exemptSpace`, the only
+ * space that the definition applies to, still count: a page can be approved in Drafts, and then moved to publish it.
+ */
 export function restsOnForeignSeat(approval: Approval, step: Step, exemptSpace?: string): boolean {
   if (step.status !== 'approved') return false;
   const passedBySilence = step.because === 'expiry';
@@ -44,7 +47,7 @@ export const mustStartOver = (approval: Approval, step: Step): boolean =>
     ? restsOnForeignSeat(approval, step)
     : step.status !== 'returned' && foreignSeatsIn(approval, step).length > 0;
 
-/** Resets the step to waiting, with the definition's own approvers. Rejections are kept. */
+/** Resets the step to waiting. `askLater` clears its decisions and escalations, so the objections are put back. */
 export function resetWithoutForeignSeats(approval: Approval, step: Step, at: Instant): Step {
   const cleanedStep = withoutForeignSeats(approval, withoutForeignConsent(approval, step), at);
   const waiting = askLater(cleanedStep, at);
@@ -66,7 +69,7 @@ function withoutForeignConsent(approval: Approval, step: Step): Step {
 
 /**
  * Removes the foreign seats one at a time. A reassigned seat goes back to its previous holder: if a space admin moved
- * Ann's seat to Bob, Ann has it again. If hers is foreign too, the next pass handles that.
+ * Ann's seat to Bob, her `left.to` names him, and she has it again. If hers is foreign too, the next pass handles that.
  */
 function withoutForeignSeats(approval: Approval, step: Step, at: Instant): Step {
   const [holder] = foreignSeatsIn(approval, step);
@@ -74,8 +77,8 @@ function withoutForeignSeats(approval: Approval, step: Step, at: Instant): Step 
   const previousHolder = step.approvers
     .toSorted((a, b) => (a.left?.at ?? 0) - (b.left?.at ?? 0))
     .findLast(({ left }) => left?.reason === 'reassigned' && left.to === holder.id);
-  // That link is lost if the previous holder has since held another seat. The person whom the step first named then
-  // loses their "reassigned" mark, so that the next lookup asks them.
+  // Ann's `left.to` is lost if she has since held another seat. Bob's `inPlaceOf` still says whom the step first named.
+  // That person then loses their "reassigned" mark, which would keep the next lookup of approvers from asking them.
   const originalHolder = step.approvers.find(
     ({ id, left }) => id === holder.inPlaceOf && left?.reason === 'reassigned',
   );
@@ -84,12 +87,18 @@ function withoutForeignSeats(approval: Approval, step: Step, at: Instant): Step 
     if (seat === previousHolder) return { ...seat, left: undefined };
     return seat === holder || seat === nextHolder ? withoutSeat(seat, at) : seat;
   });
+  // A quorum that names Bob names Ann again. An `onTop` seat, which another approver added, is no part of the quorum.
   const quorum =
     nextHolder === undefined || holder.onTop ? step.quorum : replaceInQuorum(step.quorum, holder.id, nextHolder.id);
   return withoutForeignSeats(approval, { ...step, approvers, quorum }, at);
 }
 
-/** Marks the approver as no longer asked. Their successor is kept only if the seat was tied to no space or reporter. */
+/**
+ * Marks the approver as no longer asked. A lookup may bring them back, so their history stays:
+ * - `round` and `delegates` say which requests were sent, and `askedAbout` which content they were asked about.
+ * - `hasObjected` recalls an objection that a new round cleared, so that cancelling the approval can't hide it.
+ * - `successor` is whom an admin chose in "Replace everywhere". It is dropped for a seat tied to a space or reporter.
+ */
 const withoutSeat = (
   { id, round, delegates, hasObjected, askedAbout, successor, space, formerReporter }: Approver,
   at: Instant,

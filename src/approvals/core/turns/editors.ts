@@ -11,6 +11,9 @@ import { renewsEdits, withRenewalTime } from './edit-renewal';
  * Records who has edited a page. An open approval keeps them in `editors`, so that its steps can exclude them. An
  * approved one keeps them in `edited`, because it becomes their turn to get the page approved again. Baton can miss a
  * version, so it never says who wrote which words.
+ *
+ * `changed` is set while the page differs from the requested content. `firstRequester` is set once an edit has led to
+ * a request in the series: if Ann requested approval and Ben's edit renews it, Ben is the requester, and Ann the first.
  */
 
 export const MAX_EDITORS = 50;
@@ -92,11 +95,13 @@ function withPageEdits(before: Approval, approval: ClosedApproval, reading: Subj
   const { edited, pageOwner } = approval;
   const { version = 0, digest } = reading.content;
   const isNewText = currentContent(approval).digest !== currentContent(before).digest;
+  // An edit can make it the owner's turn, so it records the owner. Once recorded, the owner is kept up to date.
   const current = isNewText || pageOwner ? withPageOwner(approval, reading, at) : approval;
 
   // A live doc's version can appear after its text.
   const isNewVersion = version > authorsKnownTo(before) && digest === currentContent(approval).digest;
   if (!isNewText && !isNewVersion) return current;
+  // A version with the same text can add authors to a recorded edit, but isn't an edit by itself.
   if (!isNewText && edited === undefined)
     return hasApprovedText(current) ? { ...current, authorsKnownTo: version } : current;
   return { ...current, authorsKnownTo: version, edited: editsAfter(current, reading, { isNewText, at }) };
@@ -122,7 +127,8 @@ function editsAfter(
 ): PageEdits | undefined {
   const { listing, edited } = approval;
   const isRestored = hasApprovedText(approval);
-  // Restoring the text doesn't take back a rejection. The turn then goes on, with only the person who restored it.
+  // Restoring the text doesn't help if a later request has `failed` and counts instead of this approval (`replacedBy`).
+  // If Ben's edit is rejected and Cleo restores the text, the page still needs approval, with Cleo as its only editor.
   const isStillRefused = listing?.failed !== undefined && listing.replacedBy !== undefined;
   if (isRestored && !isStillRefused) return undefined;
 

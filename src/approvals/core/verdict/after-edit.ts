@@ -7,9 +7,10 @@ import { hasFailed } from '../turns/edit-state';
 import { AS_RECORDED, seriesIdOf, seriesOf, splitByAge, successorsOf, verdictOf } from './verdict';
 
 /**
- * When an approved page is edited, a new request follows, which can fail: it is rejected, expires, or is cancelled.
+ * When an approved page is edited, a new request follows, which fails if rejected, expired, or cancelled by a person.
  * This file works out how the approved approval and those requests affect each other, which decides whose turn it is.
  * No verdict depends on it. `authorsKnownTo` serves here as the last page version that an approval has seen.
+ * `changed` describes the latest content, and is set only while that differs from the requested content (`basis`).
  */
 
 /** The older and the newer approvals of the same definition, newest first. Direct requests count as one definition. */
@@ -37,7 +38,8 @@ export function lastApprovedBefore(approval: Approval, onSubject: readonly Appro
 export const isRetired = (approval: Approval, onSubject: readonly Approval[]): boolean =>
   approval.status === 'approved' &&
   approval.changed !== undefined &&
-  // Under `tell`, the change can be older than the decisions, which were then about the present content.
+  // With the policy `tell`, a request goes on despite edits. If Ben edits and Ann then approves, `changed` is set,
+  // although the page still has the content that she approved.
   approval.changed.digest !== closingContent(approval).digest &&
   relativesOf(approval, onSubject).newer.some((newer) => isApproved(newer) && newer.settled);
 
@@ -49,6 +51,8 @@ export function failedRequestAfter(
   if (approval.status !== 'approved' || approval.subject.kind !== 'page') return undefined;
   const { newer } = relativesOf(approval, onSubject);
   if (newer.some(({ status }) => status === 'pending' || status === 'approved')) return undefined;
+  // A request counts if it was about an edit, or has replaced the approval in its series. A new direct request has a
+  // series of its own and replaces nothing, so it also counts if it was rejected or has expired.
   const concernsApproval = (request: Approval) =>
     request.afterEdit !== undefined ||
     successorsOf(approval, onSubject).includes(request) ||
@@ -67,6 +71,7 @@ export function failedRequestAfter(
 export function isFollowedUp(request: Approval, onSubject: readonly Approval[]): boolean {
   if (request.status === 'pending' || request.afterEdit === undefined || !hasFailed(request)) return false;
   const { newer } = relativesOf(request, onSubject);
+  // Every newer request counts, except one that Baton cancelled, as it does when the edit is undone.
   const isRequestedAgain = newer.some((later) => later.status !== 'cancelled' || hasFailed(later));
   if (isRequestedAgain) return true;
 
@@ -77,6 +82,8 @@ export function isFollowedUp(request: Approval, onSubject: readonly Approval[]):
   const isEditedAgain = approved.edited?.after === request.closedAt;
   if (approved.isDormant || isEditedAgain) return true;
 
+  // Restoring the text is enough only if nothing has replaced the approval. A rejected renewal has, but one that Ben
+  // cancelled before anyone objected hasn't.
   const hasSeenEdit = (approved.authorsKnownTo ?? 0) >= currentVersion(request);
   const isRestored = hasSeenEdit && approved.changed === undefined;
   return isRestored && successorsOf(approved, onSubject).length === 0;
