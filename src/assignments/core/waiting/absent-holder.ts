@@ -9,7 +9,10 @@ import { dueTimesOf } from './due';
 /** How long a person has to hand over their work after going away, before the lead is notified. */
 const HAND_OVER_MS = 10 * 60_000;
 
-/** Escalates work to the lead if its holder is away for a day or more, and ends the escalation when they return. */
+/**
+ * Escalates work to the lead if its holder is away for a day or more, and ends the escalation when they return.
+ * `leaves` has each person's current or next such absence. It is ignored during a `search` for another holder.
+ */
 export function watchAbsentHolder(transition: AssignmentTransition, { leaves }: Roster): AssignmentTransition {
   const { holder, routing, search, escalation } = transition.next;
   if (holder === undefined || routing === undefined) return transition;
@@ -22,7 +25,8 @@ export function watchAbsentHolder(transition: AssignmentTransition, { leaves }: 
   )
     return checkAgainAt(transition, leave.until);
 
-  // `absenceCheckAt` is the time that the last look set, so another look doesn't restart the time to hand over.
+  // `absenceCheckAt` is what the last look passed to `checkAgainAt`. If Ann's absence was known ahead, that is its
+  // start, so the lead is told at once. Otherwise she gets time to hand over, which another look doesn't restart.
   const escalateAt = Math.min(holder.absenceCheckAt ?? leave.until, transition.at + HAND_OVER_MS);
   if (transition.at < escalateAt) return checkAgainAt(transition, escalateAt);
   return checkAgainAt(escalate(transition, { because: 'holder-away' }), leave.until);
@@ -35,6 +39,8 @@ export function watchAbsentHolder(transition: AssignmentTransition, { leaves }: 
 function wasChosenDuring({ attention }: Assignment, holder: Holder, { from, until }: Absence): boolean {
   const { how, since, belongsTo, absenceCheckAt = until } = holder;
   const changedAt = Math.max(attention?.reprioritizedAt ?? 0, attention?.resumedAt ?? 0);
+  // `belongsTo` is set if another pool's rule matches now. `absenceCheckAt` is the absence's end as of the last look,
+  // so a later `until` means that it was extended.
   const isUnchanged = belongsTo === undefined && changedAt <= since && until <= absenceCheckAt;
   return isUnchanged && since > from && (how === 'chosen' || how === 'taken-over');
 }
