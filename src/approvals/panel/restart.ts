@@ -100,7 +100,14 @@ export const successorIds = (former: Approval, request: string): readonly Approv
     approvalId(former.subject, former.definition, requestId),
   );
 
-/** Chooses the request ID. If other calls share that ID, also loads the successor that one of them has started. */
+/**
+ * Chooses the request ID. If other calls share that ID, also loads the successor that one of them has started.
+ * - Usually, each call has its own ID, made from its idempotency key.
+ * - After an edit, several people and Baton itself may each request approval again. They share the ID of that turn, so
+ *   if Ana and Ben both do, only one approval starts. Once that has closed, a call can start another with its own ID.
+ * - A direct request (`restartsOnce`) has one ID for all calls, and only a later shared turn gives it a new one. The
+ *   successor is returned even if it has closed, so that the call is refused.
+ */
 async function findSuccessor(
   { approvals }: RestartDeps,
   former: Approval,
@@ -116,7 +123,6 @@ async function findSuccessor(
     return { requestId: ownRequestId, successor };
   }
 
-  // After an edit, several people and Baton itself may each request approval again. They share the ID of that turn.
   const requestId = turnRequestIdOf(former);
   const successor = await load(requestId);
   const mayStartAnother = successor !== undefined && successor.state.status !== 'pending' && !restartsOnce(former);

@@ -4,13 +4,21 @@ import type { Approver, Step } from '../model';
 import { hasEmptySeat, namesEachPerson } from './quorum';
 import { currentApprovers } from './steps';
 
+/**
+ * A step keeps its number of seats when an approver is deactivated. If Ana and Ben must both approve, and Ben is
+ * deactivated before he decides, the step has two seats and one approver. `hasEmptySeat` only compares these counts,
+ * and this file works out whose seat is empty. Being a moderator, or being added by an escalation, gives no such seat.
+ */
+
 /** The people named in the quorum. */
 export const requiredBy = (quorum: Quorum): readonly PersonId[] =>
   (quorum.type === 'any-of' ? quorum.rules : [quorum]).flatMap((rule) => (rule.type === 'named' ? rule.people : []));
 
 /**
- * The deactivated people whose seats are still empty: the step is short of approvers, or its quorum names them. A
- * person who was deactivated before being asked has a seat only if the step names people one by one, unlike a group.
+ * The deactivated people whose seats can be reassigned or removed: all of them while the step is short of approvers,
+ * and otherwise those whom its quorum names. So Ben stays listed after Cleo is added in his place, if another seat is
+ * empty. A group member who was deactivated before being asked never had a seat, and counts only if the quorum names
+ * them.
  */
 export function vacatedIn(step: Step): readonly PersonId[] {
   const { approvers, excluded, asks, vote, quorum } = step;
@@ -18,6 +26,7 @@ export function vacatedIn(step: Step): readonly PersonId[] {
   const neverAsked = excluded.filter(
     ({ id, because }) => because === 'inactive' && id !== vote?.moderator && !approvers.some((seat) => seat.id === id),
   );
+  // A step can have no seats at all, and so no empty one, such as when its group had no active member.
   const isShortOfApprovers = hasEmptySeat(step) || currentApprovers(step).length === 0;
   return [
     ...dropped.filter(({ id }) => isShortOfApprovers || requiredBy(quorum).includes(id)),
@@ -27,15 +36,19 @@ export function vacatedIn(step: Step): readonly PersonId[] {
 
 export const hasNoSeat = (step: Step): boolean => currentApprovers(step).length + vacatedIn(step).length === 0;
 
-/** The deactivated person whose empty seat is the next to be filled. */
+/**
+ * The deactivated person whom the next approver added to the quorum replaces, and names in `inPlaceOf`. Without an
+ * empty seat, that approver gets a new one and replaces no one.
+ */
 export const nextVacancyIn = (step: Step): PersonId | undefined =>
   hasEmptySeat(step)
     ? vacatedIn(step).find((id) => !currentApprovers(step).some(({ inPlaceOf }) => inPlaceOf === id))
     : undefined;
 
 /**
- * The seat that a person holds or has vacated. Anyone who was already inactive when the step opened gets an entry, so
- * that they aren't added back if reactivated.
+ * The seat that a person holds or has vacated. A person who was never asked isn't in `approvers`, so this makes up an
+ * entry (`round` counts repeated requests, from 0). Once a command stores it as reassigned or removed, lookups don't
+ * add the person back, even if they are reactivated.
  */
 export function heldOrVacatedSeat(step: Step, person: PersonId): Approver | undefined {
   const entry = step.approvers.find(({ id }) => id === person);
