@@ -98,7 +98,8 @@ const currentCheckOf = ({ id, since }: Holder, { holderCheck: check }: Roster): 
 
 /**
  * Ends the question to the lead once the holder can work again. Access, and the permissions of a holder who didn't come
- * from a pool, aren't looked up in every run, so only a `HolderCheck` can end a question about those.
+ * from a pool, aren't looked up in every run, so only a `HolderCheck` can end a question about those. It covers only
+ * the space, so it can't show that the holder may open a work item that has a security level (`item.security`).
  */
 function endDepartureEscalation(
   transition: AssignmentTransition,
@@ -146,6 +147,7 @@ export function refuseHolder(
 ): AssignmentTransition {
   const { holder, search, asked: before, item, released } = transition.next;
   if (holder === undefined) {
+    // Without a holder, the write was to clear the assignee. The person whom Jira still shows keeps the work item.
     const kept = set(adoptJiraAssignee(transition), { released: undefined });
     return emit(kept, { type: 'assignment.written', to: item.assignee, refusal, releasedBy: released?.by });
   }

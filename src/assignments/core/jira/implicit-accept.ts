@@ -24,7 +24,9 @@ export const allowsImplicitAccept = (assignment: Assignment): boolean =>
  */
 export function mayHaveImplicitAccept({ next: stored, at }: AssignmentTransition, item: AssignedItem): boolean {
   if (!allowsImplicitAccept(stored) || item.progress === 'closed' || item.space !== stored.item.space) return false;
+  // The time of a transition that an event reported. It counts once the work item that was read is at least as new.
   const { transitionAt = NEVER } = stored.unread ?? {};
+  // An offer can move on at its deadline (`until`), or when a shift or an absence begins or ends (`checkAt`).
   const { until = at, checkAt = NEVER } = offerOf(stored) ?? {};
   const isAboutToAskAnother = stored.search?.paging !== undefined || Math.min(until, checkAt) <= at;
   const isEdited = item.updatedAt > stored.item.updatedAt;

@@ -30,6 +30,7 @@ export function reconcile(
 ): AssignmentTransition {
   const stored = transition.next;
   const changes = assigneeChanges(changelog, item);
+  // If the work item was reopened or moved, this tells the side effects of that apart from what people did.
   const arrival = arrivalIn(changelog, stored);
   const [latest] = changes;
   const isAssigneeUnexpected = isManualChange(stored, item);
@@ -40,6 +41,7 @@ export function reconcile(
     return restored.next.closed === undefined ? noteRepair(restored, 'late-write') : restored;
   }
   if (overwritten !== undefined) return undoWrite(transition, item, overwritten, arrival);
+  // Baton's own, expected write must not be passed to `observe` as a choice that was made in Jira.
   const change = latest?.isOwn && !isAssigneeUnexpected ? undefined : latest;
   const observed = observe(withReportedAssignee(transition, change), item, arrival);
   if (!wasEventMissed(stored, item)) return observed;
@@ -108,7 +110,11 @@ export function mayHaveWritten({ targets, asks, write }: Assignment, assignee: A
   return [...(targets ?? asks.map(({ to }) => to)), ...(write?.replaces ?? [])].includes(assignee ?? null);
 }
 
-/** Whether routing made the change. Baton's name in the changelog isn't enough: an approval can set assignees too. */
+/**
+ * Whether routing made the change. Baton's name in the changelog isn't enough: an approval can set assignees too. So
+ * routing must have set out to write this assignee (`targets` lists the latest ones). Unless they are the holder, the
+ * change must also be early enough to be a late write, such as one for Ana just after Ben took over from her.
+ */
 function isOwnWrite(stored: Assignment, { at, to, isOwn }: AssigneeChange): boolean {
   const { holder, released, search, write } = stored;
   const lastDecisionAt = Math.max(
@@ -140,6 +146,7 @@ function overwrittenChoice(
 }
 
 function wasEventMissed(stored: Assignment, item: AssignedItem): boolean {
+  // With `isFound`, Baton came across the change itself, such as in a search.
   const wasReported = stored.unread !== undefined && !stored.unread.isFound;
   if (wasReported || stored.postponed?.isHidden || item.updatedAt <= stored.item.updatedAt) return false;
   return isManualChange(stored, item) || COMPARED.some((name) => item[name] !== stored.item[name]);

@@ -34,6 +34,7 @@ export function remindOfTurns(
   zone: Zone,
 ): ScheduleChange {
   const { at, crew, hours } = context;
+  // Only a review of the schedule looks up working hours, so other commands send no reminders.
   if (hours === undefined) return { next: schedule, events: [] };
   const turns = turnsIn(schedule, zone, coverage);
   const alreadyKnown = (schedule.knownTurns ?? []).flatMap(
@@ -75,7 +76,11 @@ function dueAmong(
   return { announced: due.filter(isAnnounced), toSend: isTime ? unannounced : [] };
 }
 
-/** Turns are computed from now on, so the same turn can start later than it did when it was stored. */
+/**
+ * Turns are computed from now on, so a turn's start moves while it runs: on Tuesday, Ana's week starts on Tuesday. It
+ * is the same turn if it starts within the stored one, and has moved by less than the break that ends a turn. Each
+ * review stores the new start. `series` tells a person's duties apart, such as two layers of the rotation.
+ */
 const isSameTurn = (stored: OnCallTurn, turn: OnCallTurn): boolean =>
   stored.person === turn.person &&
   stored.series === turn.series &&
@@ -94,14 +99,15 @@ function outlookOf(
   at: Instant,
 ): Outlook {
   const calendar = calendarOf(person);
-  const workFrom = (from: Instant): Instant =>
+  // Outside working hours, this adds one working minute and takes it off again, which gives their next start.
+  const firstWorkingInstant = (from: Instant): Instant =>
     time.stopsAt(calendar, from) > from ? from : time.after(calendar, from, 1) - MINUTE_MS;
-  const worksAt = workFrom(at);
+  const worksAt = firstWorkingInstant(at);
   let nextWorkdayAt = worksAt === at ? time.nextDay(calendar, at) : worksAt;
   for (const absence of absences.filter(({ from }) => from > at).toSorted((one, other) => one.from - other.from)) {
     // An absence can be endless.
     if (contains(absence, nextWorkdayAt))
-      nextWorkdayAt = workFrom(Math.min(absence.until, daysFrom(at, LOOKAHEAD_DAYS).until));
+      nextWorkdayAt = firstWorkingInstant(Math.min(absence.until, daysFrom(at, LOOKAHEAD_DAYS).until));
   }
   return { isAtWork: worksAt === at, worksAt, dueBefore: time.dayContaining(calendar, nextWorkdayAt).end };
 }
