@@ -34,7 +34,7 @@ export function remindOfTurns(
   zone: Zone,
 ): ScheduleChange {
   const { at, crew, hours } = context;
-  // Only a review of the schedule looks up working hours, so other commands send no reminders.
+  // `hours` is optional because only a review looks it up. This runs only in a review.
   if (hours === undefined) return { next: schedule, events: [] };
   const turns = turnsIn(schedule, zone, coverage);
   const alreadyKnown = (schedule.knownTurns ?? []).flatMap(
