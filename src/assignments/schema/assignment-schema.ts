@@ -10,6 +10,8 @@ import { deferredPhase, waited } from './deferral-schema';
  *
  * A `round` is the sequence number of the event that caused a message, and identifies that message. "Not yet" is a kind
  * of rule that holds work back. To "page" is to repeat an unanswered on-call question, or to widen it to more people.
+ *
+ * A "new round" is unrelated to `round`: if no one accepts, the people who missed their offer are asked again.
  */
 
 export const account = z.pipe(z.string(), z.transform(toAccountId));
@@ -56,8 +58,9 @@ const routing = z.object({
   /** The next start or end of an absence that affects `standIns`. */
   standInsChangeAt: z.optional(instant),
   isOnCall: flag,
-  /** This and the following options are copied from the rule. See `table-schema.ts`. */
+  /** The rule replaces an assignee who was set or removed by hand in Jira, unless the work has started. */
   takesBack: flag,
+  /** Like `takesBack`, this and the following options are copied from the rule. See `table-schema.ts`. */
   comments: flag,
   startMinutes: z.optional(z.number()),
   /** Set only for on-call work, whose questions repeat at this interval. */
@@ -148,7 +151,11 @@ const phase = z.discriminatedUnion('type', [
   }),
 ]);
 
-/** Why a search for a holder began. */
+/**
+ * Why a search for a holder began. `asked`: routing was requested or resumed. `hand-over`: a person passes held work
+ * on. `changed`: another pool's rule matches now. `unattended`: the holder is off duty until after the work is due.
+ * `take-back`: a rule that `takesBack` overrules a choice that was made in Jira.
+ */
 export const cause = z.enum([
   'created',
   'reopened',
@@ -199,6 +206,7 @@ export const search = z.object({
   phase,
   ...searchRequest,
   demand: z.optional(demand),
+  /** The last "not yet" rule that held the work back, and until when. It helps to explain the choice. */
   waited: z.optional(waited),
   paging: z.optional(paging),
   /** The lead has heard that the work item waits under "not yet", for an approval or for anything else. */
@@ -207,7 +215,7 @@ export const search = z.object({
   askedIn: z.optional(z.object({ pool: z.string(), isOnCall: flag })),
   /** The previous holder, who gets the work item back if they can take it. */
   formerHolder: maybeAccount,
-  /** A person's removal of the assignee. It stands if the rule that now matches doesn't take work back. */
+  /** Holds `released` as a `take-back` search begins. It is restored if the matching rule doesn't take work back. */
   release: z.optional(z.object({ at: instant, by: maybeAccount })),
   /** The suggested person, if the lead didn't decide in time. From then on, the search makes offers. */
   unconfirmed: maybeAccount,
@@ -230,7 +238,7 @@ export const search = z.object({
 
 /**
  * How the holder got the work item. `automatic`: without accepting; `chosen`: by a lead or an admin; `jira`: by hand in
- * Jira.
+ * Jira; `taken-back`: without accepting, in a `take-back` search.
  */
 export const how = z.enum(['accepted', 'automatic', 'chosen', 'taken-over', 'taken-back', 'jira']);
 
@@ -279,7 +287,7 @@ const holder = z.object({
       dueAt: z.optional(instant),
     }),
   ),
-  /** When to check that the work is attended to. Unset if it has no due time, or hasn't been checked. */
+  /** When to check if the holder is on duty before the work is due. Unset without a due time or a first check. */
   lookAt: z.optional(instant),
   /** When the holder's absence starts or ends, or the lead is due to be notified of it. */
   absenceCheckAt: z.optional(instant),
@@ -299,6 +307,7 @@ export const escalation = z.object({
 
 /** A message that is kept up to date. If `bundle` is set, the ask is one line in that bundle's message. */
 const ask = z.object({
+  /** `misplaced` tells a holder of `belongsTo`. `relieved` tells an off-duty holder that a colleague got their work. */
   kind: z.enum(['offer', 'assigned', 'suggestion', 'escalation', 'misplaced', 'relieved']),
   round: z.number(),
   to: account,
@@ -337,7 +346,10 @@ const write = z.object({
 /** Set if Jira refused to write the assignee. Its explanation is only for people who can open the work item. */
 export const refusal = z.optional(z.object({ explanation: maybeText }));
 
-/** Why a search or a suggestion ended without a new holder. `hidden` means that Baton cannot see the work item. */
+/**
+ * Why Baton ended a search or a suggestion without a new holder. `hidden`: Baton cannot see the work item. `shadow`:
+ * the rule is now a dry run, which records its choice and asks no one.
+ */
 export const withdrawal = z.enum([
   'turned-off',
   'shadow',
@@ -360,7 +372,7 @@ const attention = z.object({
   resumedAt: z.optional(instant),
   /** The person who was warned about this SLA. */
   warned: maybeAccount,
-  /** The keys of the due times for which Baton has looked for someone else. */
+  /** The due times that need no further `unattended` search, such as `start` or `sla <time>`. See `dueTimesOf`. */
   handled: z.optional(z.array(z.string())),
 });
 
@@ -384,15 +396,17 @@ export const assignment = z.object({
   /** An older record gets this with its next read. */
   attention: z.optional(attention),
   write: z.optional(write),
-  /** The latest assignees that Baton set out to write. They are stored first, because a write can take effect late. */
+  /**
+   * The latest assignees that Baton set out to write. If Ana's write lands after Ben's, this shows it may be Baton's.
+   */
   targets: z.optional(z.array(z.nullable(account))),
-  /** A person removed the assignee or ended the search, or closed or deleted the work item. */
+  /** A person removed the assignee or ended the search. A new search clears this, `withdrawn`, and `escalation`. */
   released: z.optional(z.object({ at: instant, by: maybeAccount, wasUnassigned: flag })),
   closed: z.optional(z.object({ at: instant, by: maybeAccount, isDeleted: flag })),
   withdrawn: z.optional(withdrawal),
   /** The sequence of the latest `assignment.resolved`, whose audit entry lists the candidates. */
   explainedAt: z.optional(z.number()),
-  /** People who are not asked again in this round. */
+  /** The people whom the search skips, such as those who declined or missed their offer. */
   asked: z.array(account),
   /** The most recent messages, oldest first. */
   asks: z.array(ask),

@@ -33,6 +33,7 @@ export function emitResolved(
   result: Pick<ResolvedEvent, 'outcome' | 'until' | 'gone'>,
 ): AssignmentTransition {
   const { table, index, rule, team, demand } = attempt;
+  // Of the people on call, layer 0 is asked first. The higher layers are backups.
   const layer = team.members.find(({ id }) => id === chosen?.id)?.layer ?? 0;
   const isBackup = (chosen?.why === 'on-call' && layer > 0) || undefined;
   const asks = transition.next.asks.map((ask) => (ask.round === transition.sequence ? { ...ask, isBackup } : ask));
@@ -58,6 +59,11 @@ export function emitResolved(
   });
 }
 
+/**
+ * What led to this choice, apart from the rule. Say a rule asks Support, and its fallback pool is Ops. If no one in
+ * Support accepts, the search moves to Ops and stores that in `search.pool`: a `fallback`. If Support is only
+ * unavailable, Ops is asked for this one choice, and `search.pool` stays unset: a `cover`.
+ */
 function occasionsOf(transition: AssignmentTransition, attempt: SearchAttempt): ResolvedEvent['occasions'] {
   const { team, rule, search } = attempt;
   const isOtherPool = team.id !== rule.pool;
