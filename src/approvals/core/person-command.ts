@@ -61,6 +61,8 @@ export function needsRole(approval: Approval, command: ApprovalPersonCommand): b
     case 'remove-approver':
       return !may(approval, command.by, 'remove');
     case 'reassign':
+      // Ana needs no role to give her own seat to a colleague. Her role matters for Ben's seat, for an email address,
+      // and in an approval that allows outsiders (`sharing`), where it decides if her successor may be one.
       return command.from !== command.by.id || isExternal(command.to) || approval.sharing !== undefined;
     case 'close-vote':
     case 'add-approver':

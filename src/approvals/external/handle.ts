@@ -188,15 +188,18 @@ export function createExternalPage(deps: Deps) {
   async function submit(visit: ExternalVisit, input: FormInput): Promise<PageAnswer> {
     const commandOrResult = toCommand(visit, input);
     if ('type' in commandOrResult) return apply(visit, input, commandOrResult);
+    // A link is `used` once its seat has a decision, so there is no silence to be mistaken for consent.
     if (visit.linkState.type !== 'used') await noteRefusedDecision(visit, input);
     return show(visit, { ...commandOrResult, sent: input });
   }
 
   async function apply(visit: ExternalVisit, input: FormInput, command: ApprovalPersonCommand): Promise<PageAnswer> {
     const { token, stored } = visit;
-    const seen = input.seen === '' ? String(stored.sequence) : input.seen;
+    // The form carries the approval's sequence number from when it was rendered. If Ana sends the same form twice, both
+    // commands get the same ID, and count once. After an undo, her new form has a higher number, and counts again.
+    const formSequence = input.seen === '' ? String(stored.sequence) : input.seen;
     const isAsked = command.type === 'ask';
-    const id = toCommandId(token, command.type, isAsked ? `${seen} ${input.question}` : seen);
+    const id = toCommandId(token, command.type, isAsked ? `${formSequence} ${input.question}` : formSequence);
     const result = await deps.upkeep.handle(stored, command, { id, correlation });
     const updatedVisit = await loadVisit(visit, result.ok ? result.value : undefined);
     if (updatedVisit === undefined) return toNoticePage(NOTICE['not-found'], NOTHING);

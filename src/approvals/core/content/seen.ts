@@ -22,10 +22,14 @@ export function seenOf(approval: Approval): string {
   return revision === 0 ? digest : `${digest}.${revision}`;
 }
 
-/** What the buttons of a request carry. Approving it makes the files that it lists watched. */
+/**
+ * The mark that the buttons of a request carry. It includes the listed files if they differ from the watched ones:
+ * those that a round began with, or that someone has approved. If Ben attaches a file during a round, Ana's request
+ * lists it. Once she approves with this mark, that file is watched too.
+ */
 export function seenInRequest(approval: Approval): string {
-  const hasLateFiles = isWatchingFiles(approval) && listedFilesMark(approval) !== watchedMark(approval.basis);
-  return withSeenFiles(seenOf(approval), hasLateFiles ? listedFilesMark(approval) : '');
+  const listsOtherFiles = isWatchingFiles(approval) && listedFilesMark(approval) !== watchedMark(approval.basis);
+  return withSeenFiles(seenOf(approval), listsOtherFiles ? listedFilesMark(approval) : '');
 }
 
 /** Whether a decision must be made on current values. Detail fields require this even if changes are ignored. */
