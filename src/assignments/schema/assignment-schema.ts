@@ -58,7 +58,7 @@ const routing = z.object({
   /** The next start or end of an absence that affects `standIns`. */
   standInsChangeAt: z.optional(instant),
   isOnCall: flag,
-  /** The rule replaces an assignee who was set or removed by hand in Jira, unless the work has started. */
+  /** The rule can overrule a change of assignee in Jira. `takesBack` in `core/jira/observe.ts` has the exceptions. */
   takesBack: flag,
   /** Like `takesBack`, this and the following options are copied from the rule. See `table-schema.ts`. */
   comments: flag,
@@ -152,9 +152,9 @@ const phase = z.discriminatedUnion('type', [
 ]);
 
 /**
- * Why a search for a holder began. `asked`: routing was requested or resumed. `hand-over`: a person passes held work
- * on. `changed`: another pool's rule matches now. `unattended`: the holder is off duty until after the work is due.
- * `take-back`: a rule that `takesBack` overrules a choice that was made in Jira.
+ * Why a search for a holder began. `asked`: routing was requested or resumed, or an offer was passed on. `hand-over`: a
+ * person passes held work on. `changed`: another pool's rule matches now. `unattended`: the holder is off duty when the
+ * work needs attention. `take-back`: a rule that `takesBack` overrules a choice that was made in Jira.
  */
 export const cause = z.enum([
   'created',
@@ -238,7 +238,7 @@ export const search = z.object({
 
 /**
  * How the holder got the work item. `automatic`: without accepting; `chosen`: by a lead or an admin; `jira`: by hand in
- * Jira; `taken-back`: without accepting, in a `take-back` search.
+ * Jira; `taken-back`: in a `take-back` search, with or without accepting.
  */
 export const how = z.enum(['accepted', 'automatic', 'chosen', 'taken-over', 'taken-back', 'jira']);
 
