@@ -39,29 +39,30 @@ export type RunRequest = {
   readonly reads?: boolean;
   /** Limits the reads to work items that may have changed since this time. */
   readonly since?: Instant;
-  /** Set for a page of the comparison of all open work, which also checks the holders. */
+  /** Set for a page of the daily comparison with Jira, which also checks that holders can still work in their space. */
   readonly page?: { readonly startedAt: Instant };
   /** The row of a clicked message, which is redrawn after the run. */
   readonly clicked?: ClickedRow;
 };
 
 export type Router = {
-  /** Returns the requested ids that the run didn't have time to process. */
+  /** Returns the requested ids that weren't processed, for example for lack of time or after a conflict. */
   run(request: RunRequest): Promise<readonly string[]>;
 };
 
-/** The assignments to compare with Jira, and what Jira has said about the holders. */
+/** `reread` has the IDs to read from Jira even if no change is known. An ID leaves it once its step is committed. */
 type Comparison = { readonly reread: Set<string>; readonly holderChecks?: HolderChecks };
 
 /**
- * The latest stored step of each assignment, by ID. It is filled during a run, so that even a failed run is relayed.
+ * The latest finished step of each assignment, by ID, including steps that changed nothing and needed no write. It is
+ * filled during a run, so that even a failed run is relayed.
  */
 type CommittedSteps = Map<string, StoredStep>;
 
 const MAX_PER_RUN = 500;
 /** After a large run, the router pauses to leave store capacity for other work. New work and clicks still wake it. */
 const PAUSE_PER_RECORD_MS = 25;
-/** A work item can need several passes: one to move it, one to choose a person, and one to write to Jira. */
+/** A work item can need several passes: to note its move to another space, to choose a person, and to write to Jira. */
 const PASSES = 5;
 /** The maximum number of waiting work items to wake in each pool when capacity frees up. */
 const MAX_WOKEN = 200;
@@ -84,10 +85,11 @@ export function createRouter(
       await alarm.at(nextRunAt);
     } catch (error) {
       if (!(error instanceof ConflictError)) throw error;
-      // After a conflict, such as another router holding the lease, try again in a few seconds.
+      // After a conflict, such as another router holding the lease, queue a run for all due work in a few seconds.
       await alarm.soon([]);
     } finally {
       await queueRelaysOfSteps(deps, [...committed.values()], request.clicked);
+      // Work that has just begun to wait is checked again after 5 and 15 minutes, in case a wake-up misses it.
       await queueSecondLooks(deps, [...committed.values()]);
     }
     return ids.filter((id) => !committed.has(id));
@@ -165,20 +167,27 @@ const dueAfter = ({ stored, transition }: StoredStep): Instant => nextLookAt({ .
 
 type Pass = { readonly ids: ReadonlySet<string>; readonly reread: Set<string>; readonly committed: CommittedSteps };
 
-/** Syncs with Jira, decides, and stores. Returns the assignments that are still due, and so need another pass. */
+/**
+ * Syncs with Jira, decides, and stores. Each assignment goes through three forms:
+ * - A transition collects its unsaved changes: the `next` state, and the events.
+ * - A job adds the pools and people involved (`roster`), and the matching rule if a person must be found.
+ * - A step is the decision, with the workers whose load it changes. Both are stored together.
+ * Returns the IDs that need another pass: those that are still due, or weren't committed, as after a conflict.
+ */
 async function runPass(
   run: RouterRun,
   sync: Sync,
-  { all: loaded, reads }: CheckedClicks,
+  { all: loaded, reads: workItemsReadForClicks }: CheckedClicks,
   { ids, reread, committed }: Pass,
 ): Promise<ReadonlySet<string>> {
-  const dueJobs = await prepareJobs(run, await sync(loaded, reread, reads));
+  const dueJobs = await prepareJobs(run, await sync(loaded, reread, workItemsReadForClicks));
 
   // People who lose a work item in this pass have capacity again, so the work that waits for them joins the pass.
   const freedPeople = new Set(dueJobs.flatMap(({ transition }) => peopleToUncount(transition.next)));
   const wokenIds = (await findWorkToWake(run, freedPeople, MAX_WOKEN)).filter((id) => !ids.has(id));
   const woken = await loadReadable(run, wokenIds);
   const wokenJobs = await prepareJobs(run, await sync(woken, reread));
+  // No job is dropped: new work that doesn't fit into the site's share comes back set to wait for the next hour.
   const jobs = await admitWithinShare(run, [...dueJobs, ...wokenJobs]);
 
   const { planned, workers } = await planWithWorkers(run, jobs, new Set(jobs.flatMap(workersNeededBy)));

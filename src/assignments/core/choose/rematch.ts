@@ -12,6 +12,9 @@ import { isPassedOn, termsOf } from './resolve';
  * Matches a work item against the rules again when it or the rules change during a search. Another rule begins a new
  * round of asking. Under the same rule, the offer stays unless its person no longer meets the "demand" (the rule's
  * requirements, such as skills). If someone chose the person or pool by hand, only the message's facts are updated.
+ *
+ * `match` is the rule that fits now. `routing` is the rule that was applied, and `routing.table` the version of the
+ * rules that it came from. A work item has no `routing` while a rule defers it, for example until it is approved.
  */
 
 /** `skillsOf` returns a member's skills, normalized with `nameKey`. */
@@ -70,7 +73,10 @@ function applyDemandChange(
 
 /**
  * Runs before checking a decision made at `decidedAt`. If the offer no longer fit the work item by then, it ends first.
- * A later change doesn't void the decision, and is left to the router.
+ * A later change doesn't void the decision, and is left to the router. If Ann accepts at 10:00, an edit at 9:59 can
+ * end her offer, but one at 10:01 can't.
+ *
+ * `markUnmatched` has the router read the work item and match it again. `markMatched` records the change as handled.
  */
 export function rematchBeforeDecision(
   transition: AssignmentTransition,
@@ -94,7 +100,7 @@ export function rematchBeforeDecision(
   if (notYet !== undefined) return deferUntilReady(markedForRouter, rules.version, notYet);
   const rematched = rematch(transition, context);
   if (nomineeOf(rematched.next) !== undefined) return markMatched(rematched, context);
-  // No offer is left. The same is applied to the marked assignment, so that the router reads Jira before it chooses.
+  // No offer is left. Redo the match on the marked copy, so that the router reads Jira before it picks the next person.
   return rematch(markedForRouter, context);
 }
 
@@ -103,7 +109,8 @@ function keepsRule({ matched }: Assignment, routing: Routing, { rules }: MatchCo
   const { pool, fallbackPool, strategy } = match.rule;
   if (!isFormerRule(rules, routing, match) || (strategy === 'on-call') !== (routing.isOnCall === true)) return false;
   if (routing.table === rules.version || pool === routing.pool) return true;
-  // The rules were edited while the fallback pool is being asked, so both pools must be unchanged.
+  // The rules were edited while the fallback pool is being asked, so both pools must be unchanged. `routing.pool` is
+  // the one being asked, and `matched.pool` was the rule's first pool at the last match.
   return fallbackPool === routing.pool && pool === (matched?.pool ?? pool);
 }
 
@@ -142,7 +149,11 @@ function withdrawAsks(transition: AssignmentTransition, change: AssignmentChange
   return nomineeOf(next) === undefined ? ended : emit(ended, { type: 'assignment.withdrawn', because: 'changed' });
 }
 
-/** People who declined or missed an offer stay skipped only if the new rule asks the same pool in the same way. */
+/**
+ * People who declined or missed an offer (`asked`) stay skipped only if the new rule asks the same pool in the same
+ * way. Only then do people whose offer was `interrupted` keep the time they had left to accept. The holder, and a
+ * holder who has left (`gone`), stay skipped under any rule.
+ */
 function beginRound(
   transition: AssignmentTransition,
   former: RoutingTarget,

@@ -31,6 +31,7 @@ export function reviewSchedule(schedule: Schedule, context: ScheduleContext): Sc
     next.onCall?.until ?? coverage[0]?.until ?? NEVER,
     ...next.swaps.filter(isOpen).map(expiryOf),
   ];
+  // `announced` has the shifts that messages have named since the last review. `remindOfTurns` has now skipped them.
   return { next: { ...next, announced: undefined, reviewAt: hasShifts(next) ? Math.min(...times) : NEVER }, events };
 }
 
@@ -72,10 +73,12 @@ function announceShift(
   const notice: ScheduleNotice = { id: sequence, topic: 'shift-started', to: person, until: until ?? at + DAY_MS };
   const { recentShifts: recent = [] } = schedule;
   const wasCutShort = lastShift?.until !== undefined && at < lastShift.until;
-  // A regular daily shift is announced only once. A day can have 23 or 25 hours.
+  const coversForAbsentPerson = coverage[0]?.missing !== undefined;
+  // A regular daily shift is announced only once: if Ann is on call until 17:00 each day, she hears of it on the first.
+  // A day can have 23 or 25 hours.
   const isRegular =
     !wasCutShort &&
-    coverage[0]?.missing === undefined &&
+    !coversForAbsentPerson &&
     recent.some((shift) => shift.person === person && Math.abs(shift.until + DAY_MS - (until ?? NEVER)) <= HOUR_MS);
   const recentShifts = until === undefined ? recent : [...recent, { person, until }];
   return {
@@ -101,6 +104,7 @@ function reportGaps(
   if (gaps.every((gap) => !overlap(gap, soon) || isReported(gap)))
     return { next: { ...schedule, gaps: reportedGaps }, events: [] };
 
+  // `standIns` is set while the lead is away. They get the notice in the lead's place.
   const standsInFor = crew.standIns && crew.lead;
   const added = (crew.standIns ?? [crew.lead]).map(
     (to): ScheduleNotice => ({ id: sequence, topic: 'gap', to, until: soon.until, standsInFor }),
