@@ -13,6 +13,9 @@ import type { ApprovalTurn, TurnTask } from './turn';
  * A closed approval can still give people a turn: its subject was edited or hidden, it expired, or its validity ends.
  * `listing` has its notes about the subject's other approvals, such as that a newer one has taken over. The "contact"
  * looks after the subject between approvals, and is the requester or the page's owner.
+ *
+ * A turn `isShared` if someone else is responsible too, so that its person needs no stand-in. `withOwner` is about the
+ * definition's owner, not the page's: it adds them if the approval is shown to a customer.
  */
 
 /** The part of `turnsOf` for an approval that has an outcome. */
@@ -36,7 +39,10 @@ export function turnEvents(before: Approval, after: Approval): readonly Approval
   return affectsFailedRequest || serializeTurns(before) !== serializeTurns(after) ? [{ type: 'turns.changed' }] : [];
 }
 
-/** Whether a new listing ends some of an approval's turns, or brings some back. */
+/**
+ * Whether a new listing ends some of an approval's turns, or brings some back. A new listing adds no event, so the
+ * result is kept in `listing.turnChange` until `process/series-marks.ts` has requested the update of the notices.
+ */
 export function turnChangeBy(listing: Approval['listing'], before: Approval): 'ended' | 'back' | undefined {
   const after = { ...before, listing };
   const countTurns = (approval: Approval) => subjectTurnsOf(approval).length + requesterTurnsOf(approval).length;
@@ -129,6 +135,7 @@ function accessTurns(approval: ClosedApproval): readonly ApprovalTurn[] {
   return [{ who, task: 'allow-check', step: 0, since: unreadable.since }];
 }
 
+/** The turns to repeat an expired request. One about an edit (`afterEdit`) is left to `revisionTurns`. */
 function expiryTurns(approval: ClosedApproval): readonly ApprovalTurn[] {
   const { status, afterEdit, listing, closedAt } = approval;
   if (status !== 'expired' || afterEdit !== undefined || listing?.isRequestedAgain) return [];
