@@ -39,7 +39,7 @@ export type RunRequest = {
   readonly reads?: boolean;
   /** Limits the reads to work items that may have changed since this time. */
   readonly since?: Instant;
-  /** Set for a page of the daily comparison with Jira, which also checks that holders can still work in their space. */
+  /** Set for a page of the comparison of all open work, which also checks that holders can work in their space. */
   readonly page?: { readonly startedAt: Instant };
   /** The row of a clicked message, which is redrawn after the run. */
   readonly clicked?: ClickedRow;
