@@ -62,10 +62,12 @@ function toDirect({ place, requester }: Plan, random: Random): Plan {
 }
 
 const WHY_EMAILED =
-  /because (you(’re asked to decide| were asked to decide| requested the approval)|the person it was meant for)/;
+  /because (you(’re asked to decide| were asked to decide| requested the approval| (own|edited) the page)|the person it was meant for)/;
 
 /** An email names its approval's definition, unless that is the built-in one. */
 export function isEmailAbout(plan: string, text: string, plans: readonly Plan[]): boolean {
+  // Routing names the approval that a work item waits for, but that email belongs to the assignment.
+  if (text.includes('because it routes work')) return false;
   const names = (name: string) => new RegExp(`\\b${name}\\b`).test(text);
   return names(plan) || (plan === DIRECT.name && WHY_EMAILED.test(text) && !plans.some(({ name }) => names(name)));
 }

@@ -153,7 +153,9 @@ function read(message: SlackMessage, handle: string): SeenMessage {
     /^(?!Team summary|Waiting for you).*: /.test(title) &&
     (ids.includes('open') || ids.includes('newer')) &&
     !ids.includes('check-access');
-  const isDirect = isAboutOneApproval && NO_DEFINITION.test(named ?? '');
+  // A request has no buttons while it shows a click's progress, but it keeps its tally.
+  const beginsWithTally = title.startsWith('Approval requested: ') && /^\d+ (of \d+ )?approval/.test(named ?? '');
+  const isDirect = beginsWithTally || (isAboutOneApproval && NO_DEFINITION.test(named ?? ''));
   const [plan = '', step = ''] = isDirect ? [DIRECT.name] : (named?.split(', step ') ?? []);
   const shown = message.blocks.flatMap(({ block_id }) => /^(?:actions|reminder)-(\d+)/.exec(block_id)?.[1] ?? [])[0];
   const choices = buttons.filter(({ id }) => KINDS.includes(kindOfChoice(id)) || id === 'withdraw');
