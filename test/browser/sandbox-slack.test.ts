@@ -164,3 +164,33 @@ it('shows a reply below its post, before newer posts', async () => {
     .poll(() => slackOf('Ben Castle').getByText(/^Says/).allInnerTexts())
     .toEqual(['Says the first post', 'Says the reply', 'Says the second post']);
 });
+
+/** The page doesn't notice a test's own call to Slack, so a step of the clock makes it load again. */
+async function sendToBen(text: string): Promise<void> {
+  await callSlack('chat.postMessage', { channel: BEN, text });
+  await opened.page.request.post(`${opened.sandbox.url}/sandbox/clock`, { data: { advanceMs: 1 } });
+}
+
+it('shows a new message although the pointer rests on an empty channel', async () => {
+  await opened.page.goto(opened.sandbox.url ?? '');
+  await slackOf('Ben Castle').getByText('No messages yet').hover();
+
+  await sendToBen('A direct message');
+
+  await slackOf('Ben Castle').getByText('A direct message').waitFor();
+});
+
+it('keeps the messages under the pointer until it leaves', async () => {
+  const { page, sandbox } = opened;
+  const ben = slackOf('Ben Castle');
+  await callSlack('chat.postMessage', { channel: '#releases', text: 'A post' });
+  await page.goto(sandbox.url ?? '');
+  await ben.getByText('A post').hover();
+
+  await sendToBen('A direct message');
+  await ben.getByRole('button', { name: 'Baton', exact: true }).waitFor();
+  expect(await ben.getByText('A post').isVisible()).toBe(true);
+
+  await page.mouse.move(0, 0);
+  await ben.getByText('A direct message').waitFor();
+});

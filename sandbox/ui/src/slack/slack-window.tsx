@@ -122,7 +122,7 @@ function SlackPane({ screen, workspace, isAdmin, newestAt, onUse }: PaneProps) {
   const { team, user, conversations } = screen;
   const member = { team: team.id, user: user.id };
   const [chosen, choose] = useState<string>();
-  // Until the next click, a new message elsewhere doesn't replace the conversation under the pointer.
+  // Until the next click, a new message elsewhere doesn't replace the messages under the pointer.
   const [pointedAt, setPointedAt] = useState<string>();
   const visit = useAction(openHome);
   const isTesting = useTestControl();
@@ -164,7 +164,7 @@ function SlackPane({ screen, workspace, isAdmin, newestAt, onUse }: PaneProps) {
       className="pane"
       aria-label={`Slack of ${user.name}`}
       onClickCapture={noteClick}
-      onPointerEnter={() => setPointedAt(open?.id)}
+      onPointerEnter={() => setPointedAt(open?.messages.length ? open.id : undefined)}
       onPointerLeave={() => setPointedAt(undefined)}
     >
       <OutOfSight label={`New message for ${user.name}`} newestAt={newestAt} />
