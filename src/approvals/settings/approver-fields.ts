@@ -10,8 +10,7 @@ type Draft = Omit<DefinitionDraft, 'id'>;
 export const PEOPLE_FIELD_TYPES: ReadonlySet<string> = new Set(['user', 'user[]', 'group', 'group[]']);
 /** These hold a person on every site, so they need no call. */
 const SYSTEM_FIELDS = ['assignee', 'reporter', 'creator'];
-/** Exported files can name such a field, so an import only warns about it. */
-export const HOLDS_NO_APPROVERS = 'must hold people, groups, or one line of text with an email address';
+const HOLDS_NO_APPROVERS = 'must hold people, groups, or one line of text with an email address';
 const NO_ROOM = `must have at most ${MAX_PARTS} parts, including each field with an approver’s address`;
 
 /**
@@ -43,6 +42,10 @@ export async function readApproverFields(
     faults: [...faults, ...tooMany],
   };
 }
+
+/** Exported files can name a field that holds no approvers, so an import only warns about that fault. */
+export const faultsThatStopImport = (faults: DefinitionFaults): DefinitionFaults =>
+  faults.filter(({ problem }) => problem !== HOLDS_NO_APPROVERS);
 
 /** Turns the faults of `readApproverFields` into warnings, each with its field's ID. */
 export const approverWarnings = ({ steps }: Draft, faults: DefinitionFaults): readonly (readonly [string, string])[] =>

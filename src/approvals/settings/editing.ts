@@ -32,7 +32,7 @@ import { buildDryRunView } from '../views/dry-run-view';
 import type { DefinitionRow, DefinitionView, DraftCheck, DryRunView } from '../views/editor-contract';
 import { definitionId } from '../views/inputs';
 import { NO_DEFINITION, NO_SUCH_SUBJECT } from '../views/words';
-import { approverWarnings, HOLDS_NO_APPROVERS, readApproverFields } from './approver-fields';
+import { approverWarnings, faultsThatStopImport, readApproverFields } from './approver-fields';
 import { createDeliveryCheck, type DeliveryCheckDeps } from './delivery-check';
 import { type CheckedDraft, readDraft, undefinedIfUnanswered } from './read-draft';
 
@@ -219,7 +219,7 @@ export function createEditing(deps: EditingDeps) {
   async function inspectFields(draft: UnsavedDraft, target: Target, isImport = false): Promise<DraftCheck> {
     const approverFields = await readApproverFields(deps.jira, draft);
     const faults = isImport
-      ? approverFields.faults.filter(({ problem }) => problem !== HOLDS_NO_APPROVERS)
+      ? faultsThatStopImport(approverFields.faults)
       : [...approverFields.faults, ...(await checkFields(draft, target))];
     const problems = await findFieldProblems(deps.fieldList, fieldUsageOf(draft));
     // Maps each text to the ID of what it is about, so that no text appears twice.
@@ -302,9 +302,11 @@ export function createEditing(deps: EditingDeps) {
     if (draft === undefined) return err(refuseAsUnreachable(target));
     if (!draft.ok) return err(refusedFor(draft.error));
     const approverFields = await readApproverFields(deps.jira, draft.value);
-    // A text is an exported file. An import only warns about its fields.
+    // A text is an exported file.
     const isFile = isImport || typeof formOrFile === 'string';
-    const fieldFaults = isFile ? [] : [...(await checkFields(draft.value, target)), ...approverFields.faults];
+    const fieldFaults = isFile
+      ? faultsThatStopImport(approverFields.faults)
+      : [...(await checkFields(draft.value, target)), ...approverFields.faults];
     const faults = [...(await checkName(draft.value, target)), ...fieldFaults];
     if (faults.length > 0) return err(refusedFor(faults));
     const isNew = target.stored === undefined;

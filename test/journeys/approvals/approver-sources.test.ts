@@ -222,6 +222,22 @@ it('imports a field without approvers, with a warning in a site file', async () 
   expect(JSON.stringify(await story.admin('definitions/list'))).toContain('"New"');
 });
 
+it('says why an import has no room to watch the field with the approver’s address', async () => {
+  const { story } = await openOutsiders();
+  const watching = (count: number) => ({
+    name: 'Many parts',
+    steps: [OUTSIDE_STEP],
+    terms: { changes: { parts: Array.from({ length: count }, (_, n) => `customfield_${30_000 + n}`) } },
+  });
+  const noRoom = { ok: false, error: expect.stringContaining('including each field with an approver’s address') };
+
+  expect(await story.admin('definitions/save', { definition: watching(50), isImport: true })).toMatchObject(noRoom);
+  expect(await story.admin('definitions/save', { definition: JSON.stringify(watching(50)) })).toMatchObject(noRoom);
+  expect(await story.admin('definitions/save', { definition: watching(49), isImport: true })).toMatchObject({
+    ok: true,
+  });
+});
+
 it('lets a space ask outsiders only while it may ask external approvers', async () => {
   const { story, report, press } = await openOutsiders();
   const input = { space: { product: 'jira', key: 'HELP' }, definition: { name: 'Ours', steps: [OUTSIDE_STEP] } };
