@@ -51,14 +51,14 @@ export function statusesOf({ result }: HistoryFilter): readonly Status[] | undef
   return [result === 'failed' ? 'dead' : 'suppressed', 'fallen-back'];
 }
 
-/** Returns a predicate for the parts of a filter that no index covers. */
+/** Returns a predicate for the parts of a filter that no index covers. A row of an unknown product passes. */
 export const toRowFilter =
   ({ type, product, workspace, result, technical = false }: HistoryFilter, productOf: EngineHistory['productOf']) =>
   (row: Notification): boolean =>
     (technical || !isTechnical(row) || row.progress.status === 'dead') &&
     (type === undefined || type === typeOf(row)) &&
     (result === undefined || matchesResult(row, result)) &&
-    (product === undefined || product === productOf(row)) &&
+    (product === undefined || [product, 'unknown'].includes(productOf(row))) &&
     (workspace === undefined || workspace === row.slack?.team);
 
 const isTechnical = ({ kind }: Notification): boolean => kind === 'state-property' || kind === 'list';

@@ -35,16 +35,28 @@ export function createHistorySearch(deps: HistorySearchDeps) {
     return { subject, records: trail?.records, notes: digestNotes ?? trail?.notes ?? [] };
   }
 
-  function findRows(filter: RowSearch, { records }: SearchScope, extraTest?: RowTest): Promise<SearchResult> {
+  async function findRows(filter: RowSearch, { records }: SearchScope, extraTest?: RowTest): Promise<SearchResult> {
     const matches = toRowFilter(filter, engine.productOf);
     const narrow: RowTest = (row) => matches(row) && extraTest?.(row) !== false;
-    return search({
+    const found = await search({
       ...filter,
       statuses: statusesOf(filter),
       records,
       narrow,
       isOldestFirst: filter.order === 'oldest',
     });
+    return { ...found, rows: await dropOtherProduct(found.rows, filter) };
+  }
+
+  /** Applies the product filter to the few rows whose product has to be looked up. */
+  async function dropOtherProduct(
+    rows: readonly Notification[],
+    { product }: HistoryFilter,
+  ): Promise<readonly Notification[]> {
+    if (product === undefined) return rows;
+    const kind = product === 'jira' ? 'work-item' : 'page';
+    const details = await engine.describe(rows.filter((row) => engine.productOf(row) === 'unknown'));
+    return rows.filter(({ key }) => details.get(key)?.subjectKinds?.includes(kind) ?? true);
   }
 
   async function searchPage<Row>(

@@ -14,6 +14,8 @@ export type NotificationDetails = {
   readonly topic?: string;
   /** The work item or page that a viewer must be able to open. */
   readonly on?: SubjectKey;
+  /** For a notice that names only a definition: the kinds of subject that the definition applies to. */
+  readonly subjectKinds?: readonly SubjectKey['kind'][];
   /** A more specific reason code than the stored one. */
   readonly reason?: string;
 };
@@ -30,8 +32,8 @@ export type RetryOutcome = Result<'queued' | 'running' | 'done', { readonly code
 export type RecordHistory = {
   /** Returns the details by notification key. */
   describe(notifications: readonly DescribedRow[]): Promise<ReadonlyMap<string, NotificationDetails>>;
-  /** Defaults to Jira. */
-  productOf?(row: Notification): 'jira' | 'confluence';
+  /** Defaults to Jira. `unknown` means that the row doesn't tell, and `subjectKinds` in its details decides. */
+  productOf?(row: Notification): 'jira' | 'confluence' | 'unknown';
   /** Retries a failed action. Omitted if the record type has no actions. */
   retryAction?(row: Notification, by: AccountId): Promise<RetryOutcome>;
 };

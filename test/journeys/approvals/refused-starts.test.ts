@@ -8,7 +8,7 @@ import { defineLegal, importItems } from '../../support/bulk-change';
 import { whileRefused } from '../../support/failed-messages';
 import { pageIdAt, worldWithHandbook } from '../../support/handbook';
 import { wordsOf } from '../../support/slack-reading';
-import { accepted, openStory, PEOPLE, type PersonName, type Story } from '../../support/story';
+import { accepted, openStory, PEOPLE, type PersonName, type Story, step } from '../../support/story';
 
 const [ADA, BEN, CLEO] = [PEOPLE.ada.accountId, PEOPLE.ben.accountId, PEOPLE.cleo.accountId];
 const PAGE = pageIdAt(0);
@@ -40,6 +40,16 @@ async function resendFailed(): Promise<void> {
   await story.sandbox.drain();
 }
 
+/** Searches History by each product, and returns the product once for each notice that it finds. */
+async function productsOfNotices(): Promise<string[]> {
+  const products: string[] = [];
+  for (const product of ['jira', 'confluence']) {
+    const { rows } = accepted(await story.admin('notifications/search', { product }));
+    products.push(...rows.filter((row) => row.label?.startsWith('Didn’t start')).map(() => product));
+  }
+  return products;
+}
+
 /** With a key that the email service refuses, no route is left. */
 async function failToTellCleo(): Promise<void> {
   await story.admin('mail/save', { provider: 'postmark', apiKey: 'wrong', from: 'b@example.com' });
@@ -61,6 +71,7 @@ describe('a page that is too large', () => {
     expect(accepted(await story.admin('notifications/search', { subject: PAGE })).rows).toMatchObject([
       { label: 'Didn’t start: page too large', subject: 'Policy 1', definitionName: 'Legal', status: 'sent' },
     ]);
+    expect(await productsOfNotices()).toEqual(['confluence']);
   });
 
   it.each([
@@ -153,6 +164,25 @@ describe('a site without a license', () => {
     story.sandbox.clock.advance(DAY_MS);
     await importLegal(1);
     expect(story.messages('ada').map(wordsOf)).toEqual([UNLICENSED, UNLICENSED]);
+  });
+
+  it.each([
+    ['Confluence', { scope: { type: 'chosen', spaces: ['POL'] } }, undefined, ['confluence']],
+    ['Jira', { scope: { type: 'chosen', projects: ['SHOP'] } }, undefined, ['jira']],
+    ['one Confluence space', {}, { product: 'confluence', key: 'POL' }, ['confluence']],
+    ['the whole site', {}, undefined, ['jira', 'confluence']],
+  ])('lists the notice of a definition for %s under its products', async (_where, scope, space, expected) => {
+    story = await openStory(WITHOUT_LICENSE);
+    const startWhen = { op: 'is', fact: 'label', values: ['legal'] };
+    const definition = { name: 'Legal', steps: [step(['ben'])], startWhen, ...scope };
+    const { id } = accepted(await story.admin('definitions/save', { definition, space }));
+    story.sandbox.clock.advance(1_000);
+    await label('cleo', '50001');
+    await story.labelItem('SHOP-1', BEN, { add: 'legal' });
+
+    expect(await productsOfNotices()).toEqual(expected);
+    accepted(await story.admin('definitions/archive', { id, archived: true }));
+    expect(await productsOfNotices()).toEqual(expected);
   });
 
   it('tells the contacts if the owner is deactivated', async () => {

@@ -12,6 +12,7 @@ import type { NotificationDetails, RecordHistory } from '../../../messaging/deli
 import { button, frameMail, paragraph } from '../../../messaging/templates/mail-frame';
 import type { Subject } from '../../../site/subjects/core/model';
 import type { Definition } from '../../core/definition';
+import { kindsOf } from '../../core/scope';
 import type { Definitions } from '../../definition/definitions';
 import { unlessRefused } from '../../definition/space/spaces';
 import { nextRoleKey, ROLES, readerRole } from '../keys';
@@ -133,7 +134,7 @@ export const startNoticeHistory = (
       const { what, definition } = await loadTopic(topic);
       const details = detailsOf(what, record);
       if (details.on) return [key, { ...details, definitionName: definition?.name }];
-      return [key, { ...details, subject: definition?.name }];
+      return [key, { ...details, subject: definition?.name, subjectKinds: definition && kindsOf(definition.scope) }];
     });
     return new Map(await Promise.all(described));
   },

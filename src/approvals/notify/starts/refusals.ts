@@ -116,5 +116,6 @@ function noteOf(refusal: string, definition: Definition | undefined, page: Subje
 
 export const refusedStartHistory = (deps: Pick<Deps, 'definitions'>): RecordHistory => ({
   ...startNoticeHistory(deps, (what, record) => ({ label: `Didn’t start: ${LABELS[what]}`, on: pageOf(record) })),
-  productOf: ({ topic }) => (topic?.startsWith('page-too-large') ? 'confluence' : 'jira'),
+  // Any other notice stands for all of a definition's refusals that day, which can be in both products.
+  productOf: ({ topic }) => (topic?.startsWith('page-too-large') ? 'confluence' : 'unknown'),
 });
