@@ -8,11 +8,15 @@ import { createStage, type Moment } from './stage';
 import { planTravelPolicy } from './travel-policy';
 import { planWork } from './work';
 
+/** Leaves time to deliver what the schedules send. */
+const CATCH_UP_MS = 60_000;
+
 /**
  * Lets the company use the app until `today`. The clock must stand still, at the beginning of the past.
  *
  * Each event adds to the time that `npm start` takes, and playing every sweep would take minutes. So to the app, Forge
- * has dropped all scheduled runs except for one sweep on the last morning. The schedules catch up today.
+ * has dropped all scheduled runs except for one sweep on the last morning. The schedules catch up in the last minute.
+ * If they did so afterward, the page would show their messages as the visitor's doing.
  */
 export async function playPast(sandbox: Sandbox, host: Parts['host'], today: number): Promise<void> {
   const { clock } = sandbox;
@@ -38,13 +42,18 @@ export async function playPast(sandbox: Sandbox, host: Parts['host'], today: num
     }
   }
 
-  for (const { ago, act } of moments.sort((one, other) => other.ago - one.ago)) {
-    const at = workingHoursBefore(today, ago);
+  async function travelTo(at: number): Promise<void> {
     await runQueues(at);
     clock.advance(Math.max(0, at - clock.now()));
+  }
+
+  for (const { ago, act } of moments.sort((one, other) => other.ago - one.ago)) {
+    await travelTo(workingHoursBefore(today, ago));
     await act();
     // Without a turn of the event loop, the server would drop open connections as idle.
     await setImmediate();
   }
+  await travelTo(today - CATCH_UP_MS);
+  for (const { key } of host.schedules.due()) await host.schedules.runNow(key);
   await runQueues(today);
 }
