@@ -53,6 +53,7 @@ function extendStep(run: ApprovalRun, { step, index }: { step: Step; index: numb
   const { clock, openedAt: askedAt } = step;
   // Gives back the time that was left when the pause began, up to an hour. Undefined if the limit already allows that.
   const extendLimit = (dueAt: Instant) => dueAfterPause({ askedAt, dueAt, extendedFor: clock.extendedFor }, pause);
+  // Also if the deadline is before `since`: the read that would close the step is often how Baton learns of the pause.
   const dueAt = expiryOf(step) && extendLimit(clock.dueAt);
   const escalations = clock.escalations.map((level, n) => {
     const at = n < clock.escalated ? undefined : extendLimit(level.at);

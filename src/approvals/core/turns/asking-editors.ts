@@ -63,6 +63,7 @@ const excludesOnlyRequester = ({ exclude }: Step): boolean =>
 
 /** The people whom a restart would ask, with an admin's replacements. Empty if only a lookup can tell. */
 function listedIn({ chosen = [] }: Approval, step: Step, index: number): readonly PersonId[] {
+  // A replacement rewrites the people that a step names, but not those that the requester chose.
   if (step.asks.type === 'user') return step.asks.people;
   return chosen.find((choice) => choice.step === index)?.people.map((id) => latestSuccessorOf(step, id)) ?? [];
 }
