@@ -67,12 +67,12 @@ type KeptOfStep = {
     | 'staffedAt delegatingFrom remindedAt returnedAt prompted promptAt closedAt basis winner because noConsent'
     | 'unreached isConditionUnknown';
   approvers: KeptOfApprover;
-  excluded: 'id because isCustomer';
+  excluded: 'id because isCustomer isVoter';
   asks: { _: 'type people permission emails'; groups: 'id name'; field: 'id name'; role: 'id name' };
   quorum: { _: 'type fail pass percent people'; rules: 'type pass percent people' };
   allow: 'requestChanges abstain';
   named: 'id key at requester';
-  barred: 'id because isCustomer';
+  barred: 'id because isCustomer isVoter';
   outsiders: 'domains';
   vote: { _: 'choice tie moderator'; options: 'name rejects' };
   when: { _: 'op fact values ids spaceIds value'; of: KeptWhole; valueIds: 'name id' };

@@ -148,6 +148,6 @@ export const approver = z.object({
 });
 /**
  * A person who is not allowed to decide or close the vote, and why. A portal customer is stored as `inactive`, and
- * `isCustomer` lets messages show the real reason.
+ * `isCustomer` lets messages show the real reason. `isVoter` marks an inactive moderator whom the step also asks to vote.
  */
-export const excluded = z.object({ id: person, because: exclusion, isCustomer: optionalTrue });
+export const excluded = z.object({ id: person, because: exclusion, isCustomer: optionalTrue, isVoter: optionalTrue });

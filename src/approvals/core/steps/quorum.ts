@@ -175,12 +175,13 @@ export function seatsOnOpening({ asks, vote, approvers, excluded }: OpeningStep)
     ...handedOn.map(({ id }) => id),
     ...occupied.flatMap(({ id, inPlaceOf }) => [id, inPlaceOf]),
   ]);
-  // `excluded` also lists an inactive moderator, although moderating gives no seat.
-  const inactive = excluded.filter(
-    ({ id, because }) => because === 'inactive' && id !== vote?.moderator && !accountedFor.has(id),
-  );
+  const inactive = inactiveCandidates({ excluded, vote }).filter(({ id }) => !accountedFor.has(id));
   return occupied.length + (namesEachPerson(asks) ? inactive.length : 0);
 }
+
+/** The people whom the step would ask if their accounts were active. Moderating alone gives no seat. */
+export const inactiveCandidates = ({ excluded, vote }: Pick<StepTerms, 'excluded' | 'vote'>): StepTerms['excluded'] =>
+  excluded.filter(({ id, because, isVoter }) => because === 'inactive' && (isVoter || id !== vote?.moderator));
 
 export const namesEachPerson = ({ type }: StepTerms['asks']): boolean =>
   ['user', 'field', 'chosen', 'page-owner', 'manager'].includes(type);

@@ -4,7 +4,7 @@ import { isEscalationBlocked } from '../deadlines/escalate';
 import { MAX_PEOPLE } from '../definition';
 import type { Approval, Approver, Step } from '../model';
 import { passableTurnsOf } from '../turns/turns';
-import { hasEmptySeat } from './quorum';
+import { hasEmptySeat, inactiveCandidates } from './quorum';
 import { exclusionRefusal } from './seat';
 import { actingRequester, requestersOf } from './stand-in';
 import { countPeople, currentApprovers, deciderOf, isDelegate, isUndecided, listsPeople } from './steps';
@@ -76,10 +76,8 @@ function isMissedIn(step: Step, person: AccountId): boolean {
   }
   // People who leave the company often drop out of their groups, too. They are missed if that leaves the step stuck.
   if (entry !== undefined) return step.deadlock !== undefined && hasEmptySeat(step);
-  // A deactivated person who was never asked is missed only if the step has no one else. `excluded` also lists an
-  // inactive moderator, which is a role of its own.
-  const isInactive = step.excluded.some(({ id, because }) => id === person && because === 'inactive');
-  return isInactive && person !== step.vote?.moderator && currentApprovers(step).length === 0;
+  // A deactivated person who was never asked is missed only if the step has no one else.
+  return inactiveCandidates(step).some(({ id }) => id === person) && currentApprovers(step).length === 0;
 }
 
 const escalationTargetsOf = ({ deadline }: Step): readonly AccountId[] => deadline?.escalate.map(({ to }) => to) ?? [];

@@ -136,8 +136,12 @@ function listExcluded(
 ): readonly ExcludedPerson[] {
   const excluded = limitInactive(candidates.flatMap((person) => exclusionOf(person, barred)));
   if (inactiveModerator === undefined) return excluded;
+  const isVoter = candidates.some(({ id }) => id === inactiveModerator && !barred.has(id)) || undefined;
   // The moderator is listed regardless of the limit, because this entry is what marks their vote as stuck.
-  return [...excluded.filter(({ id }) => id !== inactiveModerator), { id: inactiveModerator, because: 'inactive' }];
+  return [
+    ...excluded.filter(({ id }) => id !== inactiveModerator),
+    { id: inactiveModerator, because: 'inactive', isVoter },
+  ];
 }
 
 function exclusionOf({ id, active, isCustomer }: FoundPerson, barred: ExclusionsByPerson): readonly ExcludedPerson[] {

@@ -1,7 +1,7 @@
 import type { PersonId } from '../../../base/shared/brand';
 import type { Quorum } from '../definition';
 import type { Approver, Step } from '../model';
-import { hasEmptySeat, namesEachPerson } from './quorum';
+import { hasEmptySeat, inactiveCandidates, namesEachPerson } from './quorum';
 import { currentApprovers } from './steps';
 
 /**
@@ -21,11 +21,9 @@ export const requiredBy = (quorum: Quorum): readonly PersonId[] =>
  * them.
  */
 export function vacatedIn(step: Step): readonly PersonId[] {
-  const { approvers, excluded, asks, vote, quorum } = step;
+  const { approvers, asks, quorum } = step;
   const dropped = approvers.filter(({ left, added }) => left?.reason === 'inactive' && added !== 'escalation');
-  const neverAsked = excluded.filter(
-    ({ id, because }) => because === 'inactive' && id !== vote?.moderator && !approvers.some((seat) => seat.id === id),
-  );
+  const neverAsked = inactiveCandidates(step).filter(({ id }) => !approvers.some((seat) => seat.id === id));
   // A step can have no seats at all, and so no empty one, such as when its group had no active member.
   const isShortOfApprovers = hasEmptySeat(step) || currentApprovers(step).length === 0;
   return [

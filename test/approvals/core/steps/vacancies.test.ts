@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Quorum, StepDefinition } from '../../../../src/approvals/core/definition';
 import { heldRolesIn, isNeededByDefinition } from '../../../../src/approvals/core/steps/person-references';
+import { staffingOf } from '../../../../src/approvals/core/steps/staffing';
 import {
   ADA,
   ALL,
@@ -9,6 +10,7 @@ import {
   CLEO,
   deadline,
   decision,
+  definition,
   groupStep,
   OLGA,
   step,
@@ -71,4 +73,27 @@ it.each<[Quorum, boolean]>([
   [{ type: 'named', people: [BEN] }, false],
 ])('checks whether a three-person step with the quorum %j needs a given person', (quorum, isNeeded) => {
   expect(isNeededByDefinition(userStep([ADA, BEN, CLEO], quorum), 'approver', ADA)).toBe(isNeeded);
+});
+
+it.each([
+  ['an empty seat if the step names them too', [ADA, BEN], 2, ['vacated', 'moderator']],
+  ['no seat if they only moderate', [BEN], 1, ['moderator']],
+])('gives a deactivated moderator %s', (_what, named, places, roles) => {
+  const { excluded } = staffingOf(
+    { people: named.map((id) => ({ id, active: id !== ADA })) },
+    {
+      exclude: [],
+      requester: OLGA,
+      involved: {},
+      delegations: new Map(),
+      definition: definition().id,
+      at: 0,
+      room: 9,
+      inactiveModerator: ADA,
+    },
+  );
+
+  const { next } = played([{ ...fieldStep, vote: vote({ moderator: ADA }) }], staffing([BEN], { excluded }));
+
+  expect([next.steps[0]?.places, heldRolesIn(next, ADA).map(({ role }) => role)]).toEqual([places, roles]);
 });
