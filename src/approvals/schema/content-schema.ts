@@ -26,6 +26,8 @@ const fields = optionalLazy(() =>
     round: z.optional(z.object({ values: fieldValues, changes: z.array(change) })),
     /** The values that were approved. Set the first time they change after approval. */
     atClose: z.optional(fieldValues),
+    /** What `changed.sequence` was for those values. It is set and cleared with them. */
+    revisionAtClose: optionalNumber,
     /** The facts that stay frozen once the approval is approved. */
     kept: z.record(anyText, texts),
   }),

@@ -30,7 +30,7 @@ export function reopen(
   });
   // Drop what only an approved approval tracks: the approved field values, and the steps or the reporter that it
   // doesn't cover. `withOutdated` then leaves the approval outdated only if an edit made it so.
-  const fields = approval.fields && { ...approval.fields, atClose: undefined };
+  const fields = approval.fields && { ...approval.fields, atClose: undefined, revisionAtClose: undefined };
   return withOutdated(
     { ...toPending(approval), steps, fields, missingSteps: undefined, hasOtherReporter: undefined },
     at,

@@ -8,7 +8,7 @@ import { fieldChanges } from '../content/field-changes';
 import { fieldValues, readFields } from '../content/field-values';
 import { currentFields, type FieldSource, fieldsReadBySteps } from '../content/fields';
 import { hasLostItsNumber } from '../content/lost-number';
-import { factsToKeep, withoutOutcomeChanges } from '../content/outcome-changes';
+import { approvedRevision, factsToKeep, withoutOutcomeChanges } from '../content/outcome-changes';
 import { withOutdated } from '../content/outdated';
 import { noteUnchecked } from '../content/unchecked';
 import type { Approval, FieldValue, Step } from '../model';
@@ -78,8 +78,9 @@ function noteFields(approval: Approval, source: FieldSource, sequence: number): 
   const hasInitialValues = fieldChanges(fields.atStart, values).length === 0;
   const changed = hasInitialValues ? undefined : { sequence, values };
   const atClose = approval.status === 'pending' ? undefined : (fields.atClose ?? currentFields(approval));
+  const revisionAtClose = atClose && approvedRevision(approval);
   return {
-    next: { ...approval, fields: { ...fields, changed, atClose, kept }, changedFrom: sequence },
+    next: { ...approval, fields: { ...fields, changed, atClose, revisionAtClose, kept }, changedFrom: sequence },
     events: [{ type: 'fields.changed', changes }],
   };
 }

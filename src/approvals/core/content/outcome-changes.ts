@@ -3,7 +3,15 @@ import { unknownFact } from '../../../site/subjects/core/fact-fields';
 import type { SubjectFacts } from '../../../site/subjects/core/model';
 import type { Terms } from '../definition';
 import type { Approval, FieldValue } from '../model';
-import { type ApprovalSetup, conditionFacts, currentFields, detailFacts, type FieldSource, partOf } from './fields';
+import {
+  type ApprovalSetup,
+  conditionFacts,
+  currentFields,
+  detailFacts,
+  type FieldSource,
+  fieldsRevision,
+  partOf,
+} from './fields';
 import { writtenFields } from './own-writes';
 
 /**
@@ -61,6 +69,10 @@ export function approvedFields(approval: Approval): readonly FieldValue[] {
 /** `atClose` is stored only once a value has changed after the approval. */
 const valuesWhenApproved = (approval: Approval): readonly FieldValue[] =>
   approval.fields?.atClose ?? currentFields(approval);
+
+/** The sequence number of the last change of a value before the approval, or 0. */
+export const approvedRevision = (approval: Approval): number =>
+  approval.fields?.revisionAtClose ?? fieldsRevision(approval);
 
 /** Drops each "set field" action whose field doesn't hold the action's value, so that other edits of it count. */
 function termsStillInEffect(approval: Approval, content: FieldSource['content']): Terms {

@@ -3,9 +3,8 @@ import { isDeleted, isTrial } from '../approval';
 import { decidersOf, hasEarlierDecisions } from '../content/approved-text';
 import { type Baseline, MAX_BASELINES } from '../content/baselines';
 import { fieldChanges } from '../content/field-changes';
-import { fieldsRevision } from '../content/fields';
 import { lateFilesOf } from '../content/late-files';
-import { approvedFields } from '../content/outcome-changes';
+import { approvedFields, approvedRevision } from '../content/outcome-changes';
 import { ownLabels } from '../content/own-writes';
 import { closingContent } from '../content/page-versions';
 import { isDirect } from '../direct';
@@ -83,7 +82,7 @@ function isBaseline(approval: Approval): approval is ClosedApproval {
  */
 function hasDecisionsOnEarlierValues(approval: Approval): boolean {
   const { steps, fields } = approval;
-  const revision = fieldsRevision(approval);
+  const revision = approvedRevision(approval);
   const decisionSequences = steps.flatMap(({ approvers }) =>
     approvers.flatMap(({ decision }) => decision?.sequence ?? []),
   );
