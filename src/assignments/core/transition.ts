@@ -46,8 +46,11 @@ export const emit = (transition: AssignmentTransition, event: AssignmentEvent): 
   events: [...transition.events, event],
 });
 
-export const setSearch = (transition: AssignmentTransition, patch: Partial<HolderSearch>): AssignmentTransition =>
-  set(transition, { search: transition.next.search && { ...transition.next.search, ...patch } });
+export function setSearch(transition: AssignmentTransition, patch: Partial<HolderSearch>): AssignmentTransition {
+  const search = transition.next.search && { ...transition.next.search, ...patch };
+  const hasLeftFallbackPool = search?.isFallback && search.pool === undefined;
+  return set(transition, { search: hasLeftFallbackPool ? { ...search, isFallback: undefined } : search });
+}
 
 export const setAttention = (transition: AssignmentTransition, patch: Assignment['attention']): AssignmentTransition =>
   set(transition, { attention: { ...transition.next.attention, ...patch } });
