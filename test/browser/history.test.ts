@@ -1,7 +1,7 @@
 import { text } from 'node:stream/consumers';
 import { expect, it } from 'vitest';
 import { whileRefused } from '../support/failed-messages';
-import { PEOPLE, RETURN_POLICY, type Story, step, storyOf } from '../support/story';
+import { PEOPLE, RELEASES, RETURN_POLICY, type Story, step, storyOf, TEAM } from '../support/story';
 import { activate, button, pick, typeInto } from './keys';
 import { addressOf, focusOn, pageForEach } from './page';
 
@@ -57,6 +57,28 @@ it('opens the text of a sent message from the history in one click', async () =>
   await typeInto(page.getByRole('searchbox'), 'Dev Ellis <Dev@lighthouse.example>');
   await page.keyboard.press('Enter');
   await page.getByRole('region', { name: 'Details' }).getByText('doesn’t show you their address').waitFor();
+});
+
+it('finds a channel’s messages by its name, and links to them in Slack', async () => {
+  const { page } = opened;
+  const story = await openHistory();
+  const delivery = { mode: 'channel', workspace: TEAM, channel: { id: RELEASES, name: 'releases' } };
+  await story.define('In the open', [step(['ben'])], { terms: { delivery } });
+  await story.start('In the open');
+  await story.settle(1);
+
+  await typeInto(page.getByRole('searchbox'), 'Releases');
+  await page.keyboard.press('Enter');
+  await expect.poll(() => page.getByRole('searchbox').inputValue()).toBe('#releases');
+  await page
+    .getByRole('row', { name: /SHOP-1.*#releases/ })
+    .getByRole('button')
+    .click();
+  await button(page, 'Open in Slack').waitFor();
+  expect(await page.getByRole('row', { name: /Return policy/ }).count()).toBe(0);
+
+  await page.getByRole('tab', { name: 'Timeline' }).click();
+  await page.getByText('This is a Slack channel').waitFor();
 });
 
 it('previews and resends failed messages with two button presses, by keyboard', async () => {

@@ -13,6 +13,7 @@ import { type ReasonTexts, toNotificationView, withExplanation } from './view';
 
 export type AdminViewDeps = {
   fetchSlackTarget: (message: SlackMessage) => Promise<SlackTargetView>;
+  fetchSlackUrl: (row: Notification) => Promise<string | undefined>;
   words: ReasonTexts;
   engine: EngineHistory;
   names: ViewerNames;
@@ -101,6 +102,7 @@ export function createAdminViews(deps: AdminViewDeps) {
   ): Promise<Omit<NotificationDetail, 'canSendToSlack'>> {
     const { sent, shadow, progress, updatedAt, replayed, slack } = row;
     const advice = adviceFor(row, missingPost);
+    const [target, slackUrl] = await Promise.all([slack && deps.fetchSlackTarget(slack), deps.fetchSlackUrl(row)]);
     return {
       ...view,
       ...pastReasonOf(row, missingPost),
@@ -111,7 +113,8 @@ export function createAdminViews(deps: AdminViewDeps) {
       needsLink: advice === LINK_ADVICE,
       firstReason:
         progress.status === 'dead' && progress.fallback ? words.reason(asDirect(progress.fallback)) : undefined,
-      slack: slack && (await deps.fetchSlackTarget(slack)),
+      slack: target,
+      slackUrl,
       sent: sent && { at: sent.at, ...(await buildTranscriptView(sent, view)) },
       shadow: shadow && (await buildTranscriptView(shadow, view)),
       retryAt: view.status === 'pending' && row.retryAt > 0 ? row.retryAt : undefined,

@@ -50,6 +50,8 @@ export type NotificationFilter = {
   /** A work item's key, a page's id, or a link to either. */
   subject?: string;
   person?: string;
+  /** The name of a Slack channel, with or without `#`. */
+  channel?: string;
   status?: Status;
   /** The status that History shows. Each also covers some of the rows that fell back. */
   result?: 'failed' | 'suppressed';
@@ -134,6 +136,8 @@ export type NotificationDetail = ReplayableRow & {
   firstReason?: string;
   /** Where in Slack the message went, or was to go. */
   slack?: SlackTargetView;
+  /** The link to the message, or to the list that it is a line of. Omitted if Slack doesn't give one. */
+  slackUrl?: string;
   sent?: TranscriptView & { at: number };
   /** The message that a channel in shadow mode would have received. */
   shadow?: TranscriptView;

@@ -1,5 +1,6 @@
 import * as z from 'zod/mini';
 import { toPersonId } from '../../base/shared/brand';
+import { isSameName } from '../../base/shared/names';
 import { NEVER } from '../../base/time/instant';
 import { type Kind, NOT_ASKED, type Notification, STATUSES, type Status } from '../../messaging/core/model';
 import type { EngineHistory } from '../../messaging/delivery/describe';
@@ -14,6 +15,12 @@ export const filterInput = z
   .object({
     subject: z.optional(text(1_000)),
     person: z.optional(z.pipe(text(320), z.transform(toPersonId))),
+    channel: z.optional(
+      z.pipe(
+        text(1_000),
+        z.transform((name) => name.replace(/^#/, '')),
+      ),
+    ),
     status: z.optional(z.enum(STATUSES)),
     result: z.optional(z.enum(['failed', 'suppressed'])),
     withUnconfirmed: z.optional(z.boolean()),
@@ -53,13 +60,20 @@ export function statusesOf({ result }: HistoryFilter): readonly Status[] | undef
 
 /** Returns a predicate for the parts of a filter that no index covers. A row of an unknown product passes. */
 export const toRowFilter =
-  ({ type, product, workspace, result, technical = false }: HistoryFilter, productOf: EngineHistory['productOf']) =>
+  (
+    { type, product, workspace, channel, result, technical = false }: HistoryFilter,
+    productOf: EngineHistory['productOf'],
+  ) =>
   (row: Notification): boolean =>
     (technical || !isTechnical(row) || row.progress.status === 'dead') &&
     (type === undefined || type === typeOf(row)) &&
     (result === undefined || matchesResult(row, result)) &&
     (product === undefined || [product, 'unknown'].includes(productOf(row))) &&
+    (channel === undefined || isInChannel(row, channel)) &&
     (workspace === undefined || workspace === row.slack?.team);
+
+const isInChannel = ({ slack }: Notification, name: string): boolean =>
+  slack?.channel !== undefined && isSameName(slack.channel.name, name);
 
 const isTechnical = ({ kind }: Notification): boolean => kind === 'state-property' || kind === 'list';
 

@@ -42,6 +42,7 @@ export function createHistorySearch(deps: HistorySearchDeps) {
       ...filter,
       statuses: statusesOf(filter),
       records,
+      hasNoRecipient: filter.channel !== undefined,
       narrow,
       isOldestFirst: filter.order === 'oldest',
     });

@@ -1,10 +1,11 @@
 import { describeError, PermanentError, TransientError } from '../../base/shared/errors';
 import { ok } from '../../base/shared/result';
 import { byPrefix } from '../../messaging/bridge/engine';
-import type { SlackMessage } from '../../messaging/core/model';
+import type { Notification, SlackMessage } from '../../messaging/core/model';
 import type { EngineHistory } from '../../messaging/delivery/describe';
 import { searchRows } from '../../messaging/delivery/history/search';
 import { createPreferences } from '../../messaging/delivery/preferences';
+import { createLinkTo } from '../../messaging/delivery/sending/slack-surface';
 import { digestNote } from '../../messaging/digest/history';
 import { createViewerNames } from '../../site/subjects/access/viewer-names';
 import type { Services } from '../module';
@@ -66,6 +67,7 @@ export async function openHistoryCalls(services: Services, engines: readonly Eng
     },
     loadDigestNote: async (account) => digestNote(await createPreferences(services).load(account)),
     fetchSlackTarget: (message) => fetchSlackTarget(services, message),
+    fetchSlackUrl: (row) => fetchSlackUrl(services, row),
     listLaterRequests: (search) =>
       Promise.all(engines.flatMap((engine) => engine.listLaterRequests?.(services, search) ?? [])),
     engine: engineHistory,
@@ -84,4 +86,16 @@ async function fetchSlackTarget({ people, log }: Services, { team, user }: Slack
     return undefined;
   });
   return { workspace, user: { id: user, name: member?.fullName ?? member?.name } };
+}
+
+/** There is no link to a message that was never posted or has been deleted, and none while Slack is down. */
+async function fetchSlackUrl(services: Services, row: Notification): Promise<string | undefined> {
+  const shownIn =
+    row.slack?.posted || row.listedIn === undefined ? row : await services.notifications.load(row.listedIn);
+  if (shownIn?.slack?.posted === undefined) return undefined;
+  return createLinkTo(services)(shownIn).catch((error: unknown) => {
+    if (!(error instanceof TransientError || error instanceof PermanentError)) throw error;
+    services.log.info('slack-link-not-found', describeError(error));
+    return undefined;
+  });
 }

@@ -34,6 +34,8 @@ const DIGESTS = 'digests';
 export const OUTBOXES = { fresh: 'unsent', tried: 'retried' } as const;
 /** Reading a person's inbox stops after this many requests. */
 const MAX_INBOX_ROWS = 1_000;
+/** What the index by recipient holds for channel messages and for writes on the subject. */
+export const NO_RECIPIENT = 'nobody';
 
 /**
  * The key is derived from the planned notification, so planning it twice finds the same row. It is also the token on
@@ -212,7 +214,7 @@ export function toWrite(notification: Notification): EntityWrite {
       createdAt,
       status: rest.progress.status,
       // The topic of a webhook event is the webhook's ID.
-      recipient: (rest.kind === 'webhook' ? rest.topic : rest.recipient) ?? 'nobody',
+      recipient: (rest.kind === 'webhook' ? rest.topic : rest.recipient) ?? NO_RECIPIENT,
       inbox: inboxPartitionOf(notification),
       step: `${record}#${rest.step}`,
       dueAt: dueAtOf(notification),

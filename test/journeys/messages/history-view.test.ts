@@ -1,8 +1,18 @@
-import { afterEach, beforeEach, expect, it } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { APP_ACCOUNT } from '../../../sandbox/atlassian/people';
 import { whileRefused } from '../../support/failed-messages';
 import { JIRA_MOSTLY_DOWN } from '../../support/jira-outage';
-import { accepted, openStory, PEOPLE, RETURN_POLICY, SHOP_2, type Story, step } from '../../support/story';
+import {
+  accepted,
+  openStory,
+  PEOPLE,
+  RELEASES,
+  RETURN_POLICY,
+  SHOP_2,
+  type Story,
+  step,
+  TEAM,
+} from '../../support/story';
 
 const { ben, cleo, dev } = PEOPLE;
 
@@ -78,4 +88,40 @@ it('offers to resend only while a failed message is still needed', async () => {
 
   await story.decide('cleo', 'approve');
   expect((await view(filter)).canResend).toBe(false);
+});
+
+describe('a request in a channel and by direct message', () => {
+  beforeEach(async () => {
+    const delivery = { mode: 'both', workspace: TEAM, channel: { id: RELEASES, name: 'releases' } };
+    await story.define('Launch', [step(['ben', 'dev'])], { terms: { delivery } });
+    await story.start('Launch');
+  });
+
+  async function detailOf(filter: object) {
+    const [row] = (await view(filter)).rows;
+    return accepted(await story.admin('notifications/get', { key: row?.key }));
+  }
+
+  it('is found by the channel’s whole name, however that is typed, with the replies in its thread', async () => {
+    await story.decide('ben', 'approve');
+    const kindsIn = async (channel: string) => (await view({ channel })).rows.map(({ kind }) => kind).sort();
+
+    for (const name of ['releases', '#releases', ' #Releases '])
+      expect(await kindsIn(name)).toEqual(['channel-outcome', 'channel-request']);
+    for (const name of ['release', '#general', '#']) expect(await kindsIn(name)).toEqual([]);
+  });
+
+  it('links to each message in Slack, and still shows its details once the token is revoked', async () => {
+    const { channel, ts } = story.message('ben');
+
+    expect((await detailOf({ channel: 'releases' })).slackUrl).toContain(`/archives/${RELEASES}/p`);
+    expect((await detailOf({ person: ben.accountId })).slackUrl).toContain(
+      `/archives/${channel}/p${ts.replace('.', '')}`,
+    );
+    expect((await detailOf({ person: dev.accountId })).slackUrl).toBeUndefined();
+
+    story.sandbox.slack.revoke(TEAM);
+    const { status, slackUrl } = await detailOf({ channel: 'releases' });
+    expect([status, slackUrl]).toEqual(['sent', undefined]);
+  });
 });

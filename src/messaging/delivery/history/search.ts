@@ -5,12 +5,14 @@ import { StaleCursorError } from '../../../base/shared/errors';
 import { parseJson } from '../../../base/shared/http-answer';
 import { NEVER } from '../../../base/time/instant';
 import { type Notification, STATUSES, type Status } from '../../core/model';
-import type { NotificationStore } from '../store';
+import { NO_RECIPIENT, type NotificationStore } from '../store';
 
 export type NotificationSearch = {
   /** The records of one work item or page, oldest first. */
   readonly records?: readonly string[];
   readonly person?: string;
+  /** `narrow` accepts only rows without a recipient, such as a channel's, so the others needn't be read. */
+  readonly hasNoRecipient?: boolean;
   readonly status?: Status;
   /** Finds the rows that have any of these. Use it instead of `status`. */
   readonly statuses?: readonly Status[];
@@ -118,9 +120,10 @@ async function searchByTime(deps: Deps, search: NotificationSearch): Promise<Sea
   return { rows, cursor, searchedTo };
 }
 
-function indexFor({ person, status }: NotificationSearch): Pick<EntityQuery, 'index' | 'partition'> {
+function indexFor({ person, status, hasNoRecipient }: NotificationSearch): Pick<EntityQuery, 'index' | 'partition'> {
   if (person !== undefined) return { index: 'by-recipient', partition: [person] };
-  return status === undefined ? { index: 'by-time' } : { index: 'by-status', partition: [status] };
+  if (status !== undefined) return { index: 'by-status', partition: [status] };
+  return hasNoRecipient ? { index: 'by-recipient', partition: [NO_RECIPIENT] } : { index: 'by-time' };
 }
 
 /**

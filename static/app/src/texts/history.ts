@@ -7,8 +7,8 @@ export const historyTexts = {
   tabs: { timeline: 'Timeline', messages: 'Messages', export: 'Audit export' },
 
   search: {
-    label: 'Search by name, email, key, link, or title',
-    placeholder: 'Name, email, key, title',
+    label: 'Search by name, email, key, link, title, or #channel',
+    placeholder: 'Name, key, title, #channel',
     person: 'Person',
     recipient: 'Recipient',
     anyone: 'Anyone',
@@ -19,7 +19,8 @@ export const historyTexts = {
     choose: 'Which one do you mean?',
     kindOf: ({ kind, spaceKey }: SubjectMatch): string =>
       kind === 'page' ? `Page${spaceKey === undefined ? '' : ` in ${spaceKey}`}` : 'Work item',
-    people: {
+    kinds: {
+      channel: 'Slack channel',
       active: 'Person',
       unknown: 'Person',
       deactivated: 'Deactivated',
@@ -29,9 +30,12 @@ export const historyTexts = {
     more: 'There are more matches. Add another word.',
     noMatch: (text: string): string => `Nothing that you can open matches “${text}”`,
     noMatchHint:
-      'Enter a name, an email address, a key such as SHOP-1, or words from a title. For a new or archived page, paste its link.',
+      'Enter a name, an email address, a key such as SHOP-1, a #channel, or words from a title. For a new or archived page, paste its link.',
     onlyInTimeline: 'This is a correlation ID',
     onlyInTimelineHint: 'The timeline shows its events and messages.',
+    onlyInMessages: 'This is a Slack channel',
+    onlyInMessagesHint: 'The Messages tab lists what Baton posted there.',
+    openMessages: 'Open its messages',
     openTimeline: 'Open the timeline',
   },
 
@@ -56,6 +60,8 @@ export const historyTexts = {
       'Search for a work item or page to see why this person wasn’t asked, or choose the type Digests under More filters.',
     enterName: 'If this address belongs to an Atlassian account, search for the person’s name.',
     noneAbout: (name: string): string => `Baton has no messages about ${name}.`,
+    noneIn: (channel: string): string =>
+      `Baton has no messages in #${channel}. If it was renamed, also try its former name.`,
     removeFilter: 'Remove a filter to see more.',
   },
 
@@ -164,6 +170,8 @@ export const historyTexts = {
       if (user === undefined) return `Slack channel: #${channel}, in the workspace ${workspace}.`;
       return `Slack user: ${user.name ? `${user.name} (${user.id})` : user.id}, in the workspace ${workspace}.`;
     },
+    openInSlack: 'Open in Slack',
+    onlyFor: (name: string): string => `Only ${name} can read it there.`,
     address: (email: string): string => `Their address is ${email}.`,
     hiddenAddress: 'Their Atlassian profile doesn’t show you their address.',
     hidden: 'The text is hidden, because you can’t open everything it’s about.',

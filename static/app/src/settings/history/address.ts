@@ -13,9 +13,15 @@ export type HistorySearch = { q?: string; page?: string; person?: string };
  * are in the viewer's time zone.
  */
 export type HistoryChoices = HistorySearch &
-  Partial<Record<Exclude<keyof NotificationFilter, 'subject' | 'result' | 'withUnconfirmed'> | 'days', string>>;
+  Partial<
+    Record<Exclude<keyof NotificationFilter, 'subject' | 'channel' | 'result' | 'withUnconfirmed'> | 'days', string>
+  >;
 
 export type ChoiceProps = { choices: HistoryChoices; change: (changed: HistoryChoices) => void };
+
+/** A search such as `#releases` is for a Slack channel, unless it is the title of a page that was chosen. */
+export const channelIn = ({ q = '', page }: HistorySearch): string | undefined =>
+  page === undefined ? /^# ?(\S+)$/.exec(q.trim())?.[1] : undefined;
 
 /** `subject` is what the search has found. Leaves out values that the page doesn't offer. */
 export function toFilter(choices: HistoryChoices, subject: string | undefined): NotificationFilter {
@@ -23,6 +29,7 @@ export function toFilter(choices: HistoryChoices, subject: string | undefined): 
   const status = knownKey({ ...results, ...narrowResults }, choices.status);
   return {
     subject,
+    channel: channelIn(choices),
     person: choices.person,
     workspace: choices.workspace,
     ...(status === 'failed' || status === 'suppressed' ? { result: status } : { status }),

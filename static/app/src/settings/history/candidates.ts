@@ -6,10 +6,10 @@ import type { HistorySearch } from './address';
 
 type FoundPerson = { id: string; name: string; kind: AccountView['status'] | 'external' };
 
-/** A possible match, with a search that identifies it uniquely. It has a `subject`, or else is a person of a `kind`. */
+/** A possible match, with a search that identifies it uniquely. It has a `subject`, or else says its `kind`. */
 export type SearchSuggestion = {
   name: string;
-  kind?: FoundPerson['kind'];
+  kind?: FoundPerson['kind'] | 'channel';
   subject?: SubjectMatch;
   search: HistorySearch;
 };
@@ -33,11 +33,19 @@ export const toCandidates = (subjects: readonly SubjectMatch[], people: readonly
   })),
 ];
 
+/** Finds a channel whose name was typed without its `#`. */
+export const channelsNamed = (text: string, channels: readonly { name: string }[]): SearchSuggestion[] =>
+  channels
+    .filter(({ name }) => isSameName(name, text))
+    .slice(0, 1)
+    .map(({ name }) => ({ name: `#${name}`, kind: 'channel', search: { q: `#${name}`, page: undefined } }));
+
 /** The only candidate, or else the only one whose whole name or title was typed. An address never wins over its account. */
 export function soleMatch(candidates: readonly SearchSuggestion[], text: string): SearchSuggestion | undefined {
   const exact = candidates.filter(
     ({ name, kind, subject }) =>
-      kind !== 'external' && (isSameName(name, text) || (subject && isSameName(name, `${subject.query} ${text}`))),
+      kind !== 'external' &&
+      (kind === 'channel' || isSameName(name, text) || (subject && isSameName(name, `${subject.query} ${text}`))),
   );
   return [candidates, exact].find(({ length }) => length === 1)?.[0];
 }

@@ -14,6 +14,7 @@ import { historyTexts } from '../../texts/history';
 import { formatInstant, formatTime, isToday } from '../../ui/dates';
 import { Answered, Outcome } from '../../ui/feedback';
 import { Fold } from '../../ui/fold';
+import { OutsideLink } from '../../ui/outside-link';
 import { Instant } from '../../ui/time';
 import styles from './history.module.css';
 import { destinationOf, headingOf, subjectOf, surfaceLabel, typeOf } from './labels';
@@ -69,6 +70,12 @@ function Content({ row }: RowProps): ReactElement {
       <h2>{headingOf(row, name)}</h2>
       {row.reason && <p>{row.reason}</p>}
       {destination && <p>{destination}</p>}
+      {row.slackUrl && (
+        <p>
+          <OutsideLink label={texts.openInSlack} url={row.slackUrl} />{' '}
+          {name && <span className="subtle">{texts.onlyFor(name)}</span>}
+        </p>
+      )}
       {advice && <p>{advice}</p>}
       <Fixes row={row} name={name} />
       <div>

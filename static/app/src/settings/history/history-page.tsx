@@ -44,7 +44,8 @@ export function HistoryTab({ tab, route }: { tab: Tab; route: string }): ReactEl
   const routeAfter = (changed: HistoryChoices): string => routeWith(route, { ...choices, ...changed });
   const props = { choices, change: (changed: HistoryChoices) => goTo(routeAfter(changed)) };
 
-  function content({ subject, correlation }: HistoryMatch): ReactElement {
+  function content({ subject, correlation, channel }: HistoryMatch): ReactElement {
+    if (channel !== undefined && tab !== 'messages') return <OnlyInMessages channel={channel} />;
     if (tab === 'timeline') return <Trace text={subject?.query ?? correlation} person={person} />;
     if (correlation !== undefined) return <OnlyInTimeline correlation={correlation} />;
     if (tab === 'export') return <Export key={subject?.query} subject={subject} person={person} />;
@@ -60,7 +61,12 @@ export function HistoryTab({ tab, route }: { tab: Tab; route: string }): ReactEl
           <HistoryPersonFilter {...props} label={searchTexts.person} />
         </SearchBar>
       )}
-      <Matches search={choices} choose={props.change} correct={(changed) => replace(routeAfter(changed))}>
+      <Matches
+        search={choices}
+        findsChannels={tab === 'messages'}
+        choose={props.change}
+        correct={(changed) => replace(routeAfter(changed))}
+      >
         {content}
       </Matches>
     </>
@@ -73,5 +79,14 @@ const OnlyInTimeline = ({ correlation }: { correlation: string }): ReactElement 
     action={<AppLink to={to.history('timeline', { q: correlation })}>{searchTexts.openTimeline}</AppLink>}
   >
     {searchTexts.onlyInTimelineHint}
+  </Empty>
+);
+
+const OnlyInMessages = ({ channel }: { channel: string }): ReactElement => (
+  <Empty
+    title={searchTexts.onlyInMessages}
+    action={<AppLink to={to.history('messages', { q: `#${channel}` })}>{searchTexts.openMessages}</AppLink>}
+  >
+    {searchTexts.onlyInMessagesHint}
   </Empty>
 );

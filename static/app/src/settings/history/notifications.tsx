@@ -133,7 +133,8 @@ type NoRowsProps = Pick<ResultsProps, 'filter' | 'subjectName'> & { isFinished: 
 
 function NoRows({ filter, subjectName, isFinished }: NoRowsProps): ReactElement {
   if (!isFinished) return <Empty title={texts.noneSoFar}>{texts.continueSearch}</Empty>;
-  if (!Object.values({ ...filter, subject: undefined }).some(Boolean)) {
+  if (!Object.values({ ...filter, subject: undefined, channel: undefined }).some(Boolean)) {
+    if (filter.channel !== undefined) return <Empty title={texts.noMatch}>{texts.noneIn(filter.channel)}</Empty>;
     if (subjectName !== undefined) return <Empty title={texts.noMatch}>{texts.noneAbout(subjectName)}</Empty>;
     return <Empty title={texts.noneYet}>{texts.willBeListed}</Empty>;
   }
