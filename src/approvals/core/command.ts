@@ -134,6 +134,8 @@ export type ApprovalCommand =
     }
   | {
       readonly type: 'ask';
+      /** Set on the page behind a personal link, which is the only place where an outsider can ask. */
+      readonly viaLink?: true;
       readonly by: PersonId;
       readonly step: number;
       readonly comment: string;

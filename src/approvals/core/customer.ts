@@ -34,8 +34,8 @@ export const asksCustomerForChanges = (step: Step | undefined): boolean =>
   step?.status === 'returned' && changeRequestIn(step)?.decision.isPublic === true;
 
 /** What a form has to say before its words may become public. */
-export const publicWordsText = (name: string | undefined): string =>
-  `${name || 'The customer'} and everyone on this request can read your comment.`;
+export const publicWordsText = (name: string | undefined, words: 'comment' | 'question' = 'comment'): string =>
+  `${name || 'The customer'} and everyone on this request can read your ${words}.`;
 
 /** The questions that wait for the customer, and of which the owner hasn't been told. */
 export const unpromptedQuestions = ({ questions = [], steps }: Approval): NonNullable<Approval['questions']> =>

@@ -197,7 +197,7 @@ function rightsFor(approval: Approval, command: ApprovalPersonCommand, fresh: Fr
 const isForOutsiders = (command: ApprovalPersonCommand): boolean =>
   command.type === 'decide'
     ? command.via === 'email' || (command.via === 'slack' && isFromQuote(command.seen))
-    : command.type === 'withdraw' || command.type === 'ask';
+    : command.type === 'withdraw' || (command.type === 'ask' && command.viaLink === true);
 
 /** Refuses clicks that can't be checked because a product permanently rejects the read. */
 export const refuseUnchecked = (start: ApprovalRun, clicks: readonly ApprovalClick[]): ApprovalRun =>

@@ -79,6 +79,11 @@ export const REFUSALS = [
   'reminded-recently',
   'nobody-to-remind',
   'no-answer-needed',
+  'question-required',
+  'question-too-long',
+  /** The asker is one of those who would get the question. */
+  'question-to-self',
+  'no-questions-left',
   'too-many-people',
   'not-closed',
   /** Nothing would change. */

@@ -1,7 +1,7 @@
 import { err, ok, type Result } from '../../base/shared/result';
 import type { ApprovalRefusal } from './command';
 import { checkDecision, checkReminder, checkWithdrawal } from './commands/checks';
-import { answerQuestion } from './commands/questions';
+import { answerQuestion, askQuestion } from './commands/questions';
 import { seenInRequest } from './content/seen';
 import { isExpired } from './deadlines/due';
 import type { ApprovalEvent } from './event';
@@ -90,7 +90,7 @@ function certainRefusal(approval: Approval, click: ApprovalClick): ApprovalRefus
   return checked.ok || mayPassLater(approval, click.command.step, checked.error) ? undefined : checked.error;
 }
 
-/** An answer is checked by applying it. The result is discarded, so its event needs no real number. */
+/** A question or an answer is checked by applying it. The result is discarded, so its event needs no real number. */
 const UNUSED_SEQUENCE = Number.MAX_SAFE_INTEGER;
 
 function checkAgainstRecord(
@@ -103,6 +103,8 @@ function checkAgainstRecord(
   switch (command.type) {
     case 'decide':
       return checkDecision(approval, command, { at });
+    case 'ask':
+      return askQuestion(approval, command, { at, sequence: UNUSED_SEQUENCE });
     case 'remind':
       return checkReminder(approval, command, at);
     case 'reassign-in-slack':

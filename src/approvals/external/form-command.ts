@@ -32,7 +32,8 @@ function toDecision(
   const { decision: kind, comment, isPublic, options } = input;
   if (kind === 'withdraw') return {};
   if (kind === undefined) return { status: 422, fault: NO_BUTTON };
-  if (kind === 'ask') return { type: 'ask', by: person, step: link.step, comment: input.question, isPublic };
+  if (kind === 'ask')
+    return { type: 'ask', by: person, step: link.step, comment: input.question, isPublic, viaLink: true };
   return {
     type: 'decide',
     by: person,

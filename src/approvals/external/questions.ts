@@ -10,9 +10,9 @@ import type { ExternalPageContext } from './layout';
 
 /** The part of the decision page where an external approver asks questions, and reads the answers. */
 
-/** A person sees only their own questions: other external approvers may be from other companies. */
+/** A person sees only what they asked on this page: other external approvers may be from other companies. */
 export function ownQuestions(context: ExternalPageContext, person: PersonId): Html {
-  const questions = context.approval.questions?.filter(({ by }) => by === person) ?? [];
+  const questions = context.approval.questions?.filter(({ by, isInternal }) => by === person && !isInternal) ?? [];
   return questions.length === 0
     ? NOTHING
     : html`<h2>Your questions</h2>${questions.map((question) => renderQuestionAndAnswer(context, question))}`;

@@ -160,7 +160,7 @@ export const FAULT: Partial<Record<ApprovalRefusal, ExternalFormFault>> = {
 };
 
 export const QUESTION_FAULT: Partial<Record<ApprovalRefusal, ExternalFormFault>> = {
-  'comment-required': { at: 'question', text: 'Enter a question.' },
-  'comment-too-long': { at: 'question', text: `Shorten the question to ${MAX_QUESTION_CHARS} characters.` },
+  'question-required': { at: 'question', text: 'Enter a question.' },
+  'question-too-long': { at: 'question', text: `Shorten the question to ${MAX_QUESTION_CHARS} characters.` },
   'not-allowed': { at: 'form', text: 'Your question wasn’t sent, because no more can be asked here.' },
 };

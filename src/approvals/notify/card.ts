@@ -4,10 +4,11 @@ import { readsFromOutside } from '../../messaging/core/stored-access';
 import type { Phrase } from '../../messaging/templates/phrase';
 import type { Review } from '../../messaging/templates/review';
 import { type ChangeSection, listsChanges, sectionsAsReadBy } from '../../site/subjects/core/comparison/change-section';
+import { internalQuestionRefusal } from '../core/commands/questions';
 import { closingContent } from '../core/content/page-versions';
 import type { Approval, Step } from '../core/model';
 import { fieldsNaming, isOwnRequest, type Seat } from '../core/steps/seat';
-import { type Remark, type RemarkReader, remarksOf } from './remarks';
+import { questionRemarks, type Remark, type RemarkReader, remarksOf } from './remarks';
 import type { OfferedActions } from './slack/buttons';
 import { changeFor, earlierFields, noteLabel, type ShownChange } from './words/changed';
 import { fieldEntries } from './words/conditions';
@@ -66,7 +67,7 @@ export function cardOf(approval: Approval, reader: CardReader): ApprovalCard {
 
   const { step, approver } = seat;
   const change = changeFor(approval, seat, id, isOutside);
-  const remarks = isOutside ? [] : remarksOf(approval, seat, reader);
+  const remarks = isOutside ? [] : [...remarksOf(approval, seat, reader), ...questionRemarks(approval, reader)];
   const sections = sectionsAsReadBy(sectionsFor(approval, change, { id, isOutside }), id);
   const formerHolder = formerHolderOf(step, id);
   const isOwnSeat = approver.id === id;
@@ -90,6 +91,7 @@ export function cardOf(approval: Approval, reader: CardReader): ApprovalCard {
     offers: {
       decide: step,
       reassign: isOwnSeat,
+      ask: !isOutside && internalQuestionRefusal(approval, id) === undefined,
       isChanged: change?.isSinceAsked,
       hasChanges: listsChanges(sections),
       // The earlier approvals that a rejection would overrule.

@@ -32,7 +32,7 @@ export type KeptOfApproval = {
   fields: { changed: 'sequence' };
   unchecked: 'step part name because';
   unreadable: 'since checkedAt';
-  questions: { _: 'at sequence step by isPublic promptAt isPrompted'; answer: 'at sequence by' };
+  questions: { _: 'at sequence step by isPublic isInternal promptAt isPrompted'; answer: 'at sequence by' };
   openedLinks: 'step by round at';
   listing: {
     _:

@@ -46,6 +46,14 @@ export const NOTICE_ENTRIES = {
     body: '{{approver}} asked a question{{#question}}: “{{question}}”{{/question}}{{^question}}.{{/question}}\n{{^isPassedOn}}You can answer under Approvals. They get your answer by email.{{/isPassedOn}}{{#isPassedOn}}A new requester can answer it.{{/isPassedOn}}',
     example: { ...OPEN, buttons: ['Answer…', ...OPEN.buttons] },
   },
+  'question-colleague': {
+    name: 'Question from a colleague',
+    reader: 'Requester',
+    variables: [...COMMON, 'approver', 'question', 'isPassedOn'],
+    label: 'Question',
+    body: '{{approver}} {{#question}}asks: “{{question}}”{{/question}}{{^question}}has a question.{{/question}}{{#isPassedOn}}\nA new requester can answer it.{{/isPassedOn}}',
+    example: { ...OPEN, buttons: ['Answer…', ...OPEN.buttons] },
+  },
   'question-answered': {
     name: 'Question, after answering',
     reader: 'Requester',
@@ -77,6 +85,14 @@ export const NOTICE_ENTRIES = {
     label: 'Question answered',
     body: 'You asked: “{{question}}”\n{{requester}}: “{{answer}}”\nOpen the approval to read the whole answer and decide.',
     example: { ...OPEN, reader: 'external' },
+  },
+  'answer-colleague': {
+    name: 'Answer to a colleague’s question',
+    reader: 'Approver',
+    variables: [...COMMON, 'question', 'person', 'wholeAnswer'],
+    label: 'Question answered',
+    body: '{{#question}}You asked: “{{question}}”\n{{/question}}{{person}} answered{{#wholeAnswer}}: “{{wholeAnswer}}”{{/wholeAnswer}}{{^wholeAnswer}} your question.{{/wholeAnswer}}',
+    example: { ...OPEN, buttons: ['Review and decide', ...OPEN.buttons] },
   },
   reopened: {
     name: 'Reopened',

@@ -159,7 +159,11 @@ const NOTICES = {
   },
   answer: {
     label: 'the answer to a question',
-    isObsolete: (approval, { recipient }) => recipient !== undefined && hasLostSeat(approval, recipient),
+    isObsolete(approval, notice) {
+      // A colleague reads by their access, and a person from outside only by their seat.
+      if (questionAt(approval, eventSequence(notice))?.isInternal) return false;
+      return notice.recipient !== undefined && hasLostSeat(approval, notice.recipient);
+    },
     quotes: 'questions',
     content: withStepName(answer),
   },

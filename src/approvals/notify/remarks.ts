@@ -4,6 +4,7 @@ import { stepLabel } from '../../base/shared/steps/step-names';
 import { NEVER } from '../../base/time/instant';
 import { type Phrase, phrase } from '../../messaging/templates/phrase';
 import type { Review } from '../../messaging/templates/review';
+import { answererOf, internalQuestionsOf } from '../core/commands/questions';
 import { approvedBaselineFor } from '../core/content/baselines';
 import {
   type LateFile,
@@ -42,7 +43,7 @@ export type RemarkReader = {
   /** Comment texts, keyed by sequence number. Without them, nothing is quoted. */
   readonly comments?: Pick<ReadonlyMap<number, string>, 'get'>;
   readonly maxComments?: number;
-  /** Later rejections are left out, so that the retry of an email has the same text. */
+  /** Later rejections, questions, and answers are left out, so that the retry of an email has the same text. */
   readonly asOf?: Instant;
   /** Whether the surface lists this step's decisions itself, so that its rejections need no remark. */
   readonly listsStep?: (index: number) => boolean;
@@ -55,6 +56,8 @@ const RESERVED_FOR_OWN_EXCHANGE = 2;
 const MIN_REASONS = 2;
 /** A rejection without its reason is short, so twice as many rejections are named as comments fit. */
 const NAMES_PER_COMMENT = 2;
+/** A question needs room for its answer too. */
+const COMMENTS_PER_QUESTION = 2;
 
 /** What a colleague should know before deciding: rejections, a restart, earlier comments, and files that came late. */
 export function remarksOf(approval: Approval, seat: Seat, reader: RemarkReader): readonly Remark[] {
@@ -134,6 +137,25 @@ function commentRemarks(
 
   const count = omitted.length === 1 ? '1 earlier comment is' : `${omitted.length} earlier comments are`;
   return [{ label: [`${count} in the approval’s history.`] }, ...all.filter((remark) => !omitted.includes(remark))];
+}
+
+/** The latest questions of colleagues with their answers, so that no one asks twice. The panel has its own list. */
+export function questionRemarks(approval: Approval, reader: RemarkReader): readonly Remark[] {
+  const { id, comments, maxComments = MAX_COMMENTS, asOf = NEVER } = reader;
+  const all = internalQuestionsOf(approval).filter(({ at, sequence }) => at <= asOf && comments?.get(sequence));
+  const latest = all.slice(-Math.floor(maxComments / COMMENTS_PER_QUESTION));
+  const shown = latest.flatMap((question) => {
+    const { by, sequence, answer } = question;
+    const asked = { ...attributed(by, id, [' asked']), value: comments?.get(sequence) };
+    if (answer === undefined || answer.at > asOf) return [asked];
+    return [
+      asked,
+      { ...attributed(answererOf(approval, question), id, [' answered']), value: comments?.get(answer.sequence) },
+    ];
+  });
+  if (latest.length === all.length) return shown;
+  const count = plural(all.length - latest.length, '# earlier question is', '# earlier questions are');
+  return [{ label: [`${count} in the approval’s history.`] }, ...shown];
 }
 
 /** What follows the author's name, for a reader in the step with this index. */

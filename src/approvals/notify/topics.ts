@@ -35,7 +35,7 @@ export const TOPICS = {
   'one-rejection': { to: CONTACT },
   'vote-turn': { to: ['moderator'], isKept: true },
   question: { to: REQUESTER_AND_EDITORS, isKept: true },
-  answer: { to: ['approver'] },
+  answer: { to: ['approver'], isKept: true },
   deadlock: { to: CONTACT },
   overdue: { to: CONTACT },
   unavailable: { to: CONTACT },

@@ -61,6 +61,7 @@ export const approvalAction = z.discriminatedUnion('type', [
   z.object({ type: z.literal('add-approver'), step, who: person, reason }),
   z.object({ type: z.literal('remove-approver'), step, who: shownPerson, reason: optionalReason }),
   z.object({ type: z.literal('move-due-date'), dueOn: z.optional(z.string()), timeZone: z.optional(z.string()) }),
+  z.object({ type: z.literal('ask'), step, comment: reason, isPublic: z.optional(z.boolean()) }),
   z.object({ type: z.literal('answer'), question: z.int(), comment: reason }),
   z.object({ type: z.literal('close-vote'), step, option: z.optional(option), seen: z.optional(z.string()) }),
 ]);
@@ -170,6 +171,7 @@ export function createActionCalls(deps: PanelContext) {
         const { id: who, active } = await people.resolvePerson(action.who, accountKindsFor(action.step));
         return { ...action, by, who, active };
       }
+      case 'ask':
       case 'answer':
         return { ...action, by: id };
       case 'close-vote':
@@ -268,6 +270,7 @@ const REMOVAL_REFUSALS: Partial<Record<RefusedCall['code'], string>> = {
 /** The second argument of `refused` names the input field that the refusal is about. */
 function toRefusal({ code, approval }: RefusedCall, command: ApprovalPersonCommand, viewer: Viewer): RefusedAnswer {
   if (code === 'content-changed' && 'seen' in command) return refused(staleText(approval, command.seen), 'seen');
+  if (code === 'question-required' || code === 'question-too-long') return refused(refusedText(code), 'comment');
   if (code === 'second-step') return refused(refusedText(code), 'asksFirst');
   if (code === 'due-date-not-later') return refused(refusedText(code), 'dueOn');
   const removalText = command.type === 'remove-approver' ? REMOVAL_REFUSALS[code] : undefined;

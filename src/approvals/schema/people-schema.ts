@@ -11,6 +11,8 @@ const question = z.lazy(() =>
     ...textRef,
     /** Set if the form said that the request's customer can read the question. */
     isPublic: optionalTrue,
+    /** Set if a colleague asked in Slack or the panel, and not a person from outside behind their link. */
+    isInternal: optionalTrue,
     /** When the definition's owner is told that the customer hasn't answered, and whether that has happened. */
     promptAt: optionalInstant,
     isPrompted: optionalTrue,
@@ -80,7 +82,7 @@ export const enteredWithRequest = {
 export const enteredLater = {
   /** The notes entered with "Submit again", at most one per step. */
   replies: optionalLazy(() => z.array(z.object({ step: index, by: account, ...textRef, inPortal: optionalTrue }))),
-  /** Questions that external approvers and outsiders have asked the requester. */
+  /** Questions that approvers have asked the requester. */
   questions: z.optional(z.array(question)),
   /** In steps that approve at their deadline: the latest request whose link each external approver has opened. */
   openedLinks: optionalLazy(() => z.array(z.object({ step: index, by: person, round: anyNumber, at: instant }))),

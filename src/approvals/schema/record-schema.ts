@@ -69,7 +69,7 @@ export const approvalEvent = z.lazy(() =>
       type: z.literal('command.refused'),
       ...onStep,
       by: person,
-      command: z.enum(['decide', 'withdraw', 'reassign-in-slack', 'remind', 'answer']),
+      command: z.enum(['decide', 'withdraw', 'reassign-in-slack', 'remind', 'answer', 'ask']),
       because: z.enum(REFUSALS),
       submission: z.optional(submission),
     }),

@@ -27,6 +27,7 @@ export const slackCommand = z.lazy(() =>
       isPublic: z.optional(z.boolean()),
       options: z.optional(z.array(z.number())),
     }),
+    z.object({ type: z.literal('ask'), by: person, step, comment: z.string(), isPublic: z.optional(z.boolean()) }),
     z.object({ type: z.literal('answer'), by: person, step, question: z.number(), comment: z.string() }),
     z.object({ type: z.literal('withdraw'), by: person, step }),
     /** `admin` is only in older clicks. Nothing depends on it. */

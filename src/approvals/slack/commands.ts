@@ -59,6 +59,7 @@ const HANDLERS: Record<
   'decide-abstain': decisionHandler('abstain'),
   'decide-vote': decisionHandler('vote'),
   'reassign-approval': reassignment,
+  'ask-question': question,
   'answer-question': answer,
   withdraw: withdrawal,
   remind: reminder,
@@ -74,7 +75,9 @@ function decisionHandler(kind: DecisionKind): Handler {
     const { message } = action;
     // A dialog that shows the current content counts for the person's latest round, even one that began as they read.
     const isFromCurrentDialog = splitSeen(bookmarkIn(action)?.seen ?? '').content === seenOf(approval);
-    if (isFromCurrentDialog) {
+    // The answer to a question belongs to no round. If its dialog showed older content, `seen` has the decision refused.
+    const isFromAnswersDialog = message?.topic === 'answer' && bookmarkIn(action) !== undefined;
+    if (isFromCurrentDialog || isFromAnswersDialog) {
       const latestRound = readersOf(approval.steps[action.step] ?? { approvers: [] }).get(action.by);
       return ok(decision(approval, action, kind, latestRound));
     }
@@ -85,8 +88,9 @@ function decisionHandler(kind: DecisionKind): Handler {
   };
 }
 
-export const asksForDecision = ({ kind }: Notification): boolean =>
-  kind === 'request' || kind === 'reminder' || kind === 'channel-request';
+/** The answer to a question counts, because it leads back to the dialog. */
+export const asksForDecision = ({ kind, topic }: Notification): boolean =>
+  kind === 'request' || kind === 'reminder' || kind === 'channel-request' || topic === 'answer';
 
 const UNDO_BLOCK = 'undo:';
 
@@ -111,6 +115,12 @@ function withdrawal({ by, message, step, block }: UserAction, approval: Approval
 function reminder({ by, message, step: index }: UserAction): Result<SlackCommand, RefusedClick> {
   const mayRemind = message === undefined || message.kind === 'notice' || message.kind === 'request';
   return mayRemind && !isExternal(by) ? ok({ type: 'remind', by: { id: by }, step: index }) : NOT_OFFERED;
+}
+
+function question({ by, step, entries, seen }: UserAction): Result<SlackCommand, RefusedClick> {
+  if (isExternal(by)) return NOT_OFFERED;
+  const comment = entries?.get(COMMENT)?.text?.trim() ?? '';
+  return ok({ type: 'ask', by, step, comment, isPublic: isPublicForm(seen) || undefined });
 }
 
 function answer({ by, message, step: index, entries }: UserAction): Result<SlackCommand, RefusedClick> {

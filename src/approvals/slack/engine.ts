@@ -106,7 +106,8 @@ export function createApprovalClicks(deps: Deps): SlackClicks {
         const context = { at: clock.now(), findPeople, loadComments, access };
         const opensDialog = Object.hasOwn(READING_FORMS, action.action);
         const isFromDialog = bookmarkIn(action) !== undefined;
-        if (opensDialog || isFromDialog)
+        // A question doesn't depend on what its asker has read, so its form needs no fresh content.
+        if (opensDialog || (isFromDialog && action.action !== 'ask-question'))
           return (await import('./reading/load')).loadDialog({ ...deps, ...context }, stored, action);
         return (await import('./forms')).buildForm(approval, action, context);
       },

@@ -16,7 +16,7 @@ import { waitingView } from '../notify/inbox';
 import { reviewButton } from '../notify/slack/buttons';
 import { DECISION_KINDS } from '../schema/submission-schema';
 import { renderDetails } from './details';
-import { answerView, reassignForm, renderDecisionForm } from './form-views';
+import { answerView, questionView, reassignForm, renderDecisionForm } from './form-views';
 import { toRequest, toTask } from './inbox';
 import { type DialogContent, dialogPart, renderDialog } from './reading/render';
 import { type FormContent, formBlocks, formView } from './request/view';
@@ -73,7 +73,8 @@ export async function approvalExamples(at: Instant): Promise<readonly SlackExamp
   return [
     ...(await Promise.all(decisions)),
     { name: 'Reassign', view: reassignForm(approval) },
-    { name: 'Answer a question', view: answerView('Why?') },
+    { name: 'Ask a question', view: questionView(approval) },
+    { name: 'Answer a question', view: answerView('Why?', approval, {}) },
     { name: 'View details', view: renderDetails(approval, { people, comments: new Map(), at }) },
     ...dialogs(approval, step),
     requestForm(undefined),

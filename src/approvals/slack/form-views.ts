@@ -18,6 +18,7 @@ import { changeBlocks } from '../../messaging/templates/changes';
 import type { People } from '../../site/people/core/model';
 import type { View } from '../../site/subjects/core/view';
 import { needsComment } from '../core/commands/checks';
+import { MAX_QUESTION_CHARS, type Question } from '../core/commands/questions';
 import { customerOf, isForCustomer, publicWordsText } from '../core/customer';
 import type { Vote } from '../core/definition';
 import { isDirect } from '../core/direct';
@@ -39,9 +40,10 @@ import {
 } from '../notify/words/changed';
 import { dueDayOf } from '../notify/words/due';
 import { withVersion } from '../notify/words/sections';
+import { itemOf } from '../notify/words/status';
 
 /**
- * The modals for deciding, reassigning, and answering a question. `forms.ts` has already checked the reader's access.
+ * The modals for deciding, reassigning, asking, and answering. `forms.ts` has already checked the reader's access.
  */
 
 const COMMENT_LABEL: Record<DecisionKind, string> = {
@@ -137,7 +139,7 @@ function toOption({ name, rejects }: Vote['options'][number], index: number): Pl
   return { text: plain(clip(name, 75) || `Option ${index + 1}`, 75), value: String(index), ...description };
 }
 
-function commentInput(name: string, required: boolean): InputBlock {
+function commentInput(name: string, required: boolean, maxChars = MAX_COMMENT_CHARS): InputBlock {
   return {
     type: 'input',
     block_id: COMMENT,
@@ -147,7 +149,7 @@ function commentInput(name: string, required: boolean): InputBlock {
       type: 'plain_text_input',
       action_id: COMMENT,
       multiline: true,
-      max_length: MAX_COMMENT_CHARS,
+      max_length: maxChars,
     },
   };
 }
@@ -183,7 +185,33 @@ export const reassignForm = ({ subject, steps }: View<Approval>): ModalView => (
   ],
 });
 
-export function answerView(text: string | undefined): ModalView {
+export function questionView(approval: View<Approval>): ModalView {
+  const { subject, access } = approval;
+  const hints = [
+    ...(isForCustomer(approval, 'ask') ? [publicWordsText(undefined, 'question')] : []),
+    readersText(approval),
+  ];
+  return {
+    type: 'modal',
+    title: title(FORMS['ask-question'].title),
+    submit: label('Send question'),
+    close: label('Cancel'),
+    blocks: [
+      ...(access === 'yes' ? [section(nameOfSubject(subject) || approval.definition.name)] : []),
+      { ...commentInput('Your question', true, MAX_QUESTION_CHARS), hint: plain(hints.join(' '), 2_000) },
+    ],
+  };
+}
+
+const readersText = ({ subject }: Approval): string =>
+  `Everyone who can open this ${itemOf(subject)} can read the question and its answer.`;
+
+export function answerView(
+  text: string | undefined,
+  approval: Approval,
+  { isInternal }: Pick<Question, 'isInternal'>,
+): ModalView {
+  const hint = isInternal ? readersText(approval) : 'It goes by email to someone outside your company.';
   return {
     type: 'modal',
     title: title(FORMS['answer-question'].title),
@@ -191,7 +219,7 @@ export function answerView(text: string | undefined): ModalView {
     close: label('Cancel'),
     blocks: [
       { type: 'section', text: plain(`“${text}”`, 3_000) },
-      { ...commentInput('Your answer', true), hint: label('It goes by email to someone outside your company.') },
+      { ...commentInput('Your answer', true), hint: plain(hint, 2_000) },
     ],
   };
 }

@@ -10,7 +10,7 @@ import { withFailFast } from '../../site/subjects/access/prompt-access';
 import { fetchReaderAccess } from '../../site/subjects/access/reader-access';
 import { unknownAccessText, type View } from '../../site/subjects/core/view';
 import { isDeleted } from '../core/approval';
-import { awaitsAnswer, questionAt } from '../core/commands/questions';
+import { awaitsAnswer, internalQuestionRefusal, questionAt } from '../core/commands/questions';
 import { hasSeen } from '../core/content/seen';
 import { isForCustomer } from '../core/customer';
 import type { Approval, DecisionKind } from '../core/model';
@@ -26,7 +26,7 @@ import { type ClickContext, refused } from '../notify/slack/answers';
 import { namedInChanges } from '../notify/slack/fields';
 import { formMetadata, seenIn } from '../notify/slack/seen';
 import { peopleInTimeline, renderDetails } from './details';
-import { answerView, reassignForm, renderDecisionForm } from './form-views';
+import { answerView, questionView, reassignForm, renderDecisionForm } from './form-views';
 
 /**
  * Decides whether a person may open a form, and what it may show them. A `View<Approval>` is the approval without what
@@ -58,6 +58,7 @@ const RENDERERS: Record<FormId, FormRenderer> = {
   'decide-abstain': decisionRenderer('abstain'),
   'decide-vote': decisionRenderer('vote'),
   'reassign-approval': renderApproverForm,
+  'ask-question': renderQuestionForm,
   'answer-question': renderAnswerForm,
   details: renderDetailsForm,
 };
@@ -170,6 +171,21 @@ async function renderDetailsForm(
   return ok(renderDetails(view, { people, comments, at }, card));
 }
 
+/** Calls neither Jira nor Confluence. Access is checked when the question is submitted. */
+async function renderQuestionForm(
+  approval: Approval,
+  { by, message, step: index }: UserAction,
+  { at }: FormContext,
+): Promise<Result<ModalView, RefusedClick>> {
+  const seat = provisionalSeat(approval, by, { at, index });
+  const refusal = seat.ok ? internalQuestionRefusal(approval, by) : seat.error;
+  if (refusal !== undefined) return err(refused(refusal, { approval, step: index, by }));
+  return ok({
+    ...questionView(viewAsShownIn(approval, message)),
+    private_metadata: formMetadata('', isForCustomer(approval, 'ask')),
+  });
+}
+
 async function renderAnswerForm(
   approval: Approval,
   { by, message }: Pick<UserAction, 'by' | 'message'>,
@@ -180,7 +196,7 @@ async function renderAnswerForm(
   const view = await resolveReaderView(approval, by, access);
   if (view.access !== 'yes') return err(accessRefusal(view));
   const text = (await loadComments(approval.id)).get(question.sequence);
-  return ok(answerView(text));
+  return ok(answerView(text, view, question));
 }
 
 /** Everyone in a channel sees its messages, but only participants may read comments. */

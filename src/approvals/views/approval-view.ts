@@ -83,11 +83,12 @@ export function toApprovalView(approval: Approval, context: ApprovalContext): Ap
     startedAt: approval.startedAt,
     ...closedView(approval, context.at),
     steps: approval.steps.map((step, index) => toStepView(step, index, stepContext)),
-    questions: approval.questions?.map(({ sequence: id, by, at, answer }) => ({
+    questions: approval.questions?.map(({ sequence: id, by, at, isInternal, answer }) => ({
       id,
       by,
       at,
       text: context.commentOf(id),
+      isInternal,
       answer: answer && { by: answer.by, at: answer.at, text: context.commentOf(answer.sequence) },
     })),
     failedActions: context.failedActions,

@@ -37,12 +37,14 @@ export type DecisionView = {
   about?: string;
 };
 
-/** A question from an external approver to the requester. */
+/** A question from an approver to the requester. */
 export type QuestionView = {
   id: number;
   by: string;
   at: number;
   text?: string;
+  /** Set if a colleague asked, and not an external approver or an outsider. */
+  isInternal?: boolean;
   answer?: { by?: string; at: number; text?: string };
 };
 
@@ -132,6 +134,8 @@ export type AllowedActionsView = {
   };
   withdraw?: { step: number; until?: number };
   resubmit?: { step: number };
+  /** With `isPublic`, the form has to say that the request's customer can read the question. */
+  ask?: { step: number; isPublic?: boolean };
   /** The IDs of the questions that the viewer may answer. */
   answer?: readonly number[];
   /** `inPlace` is true if the viewer is an administrator standing in for the moderator. */
@@ -377,6 +381,8 @@ export type ApprovalAction =
   /** Without `dueOn`, the request has no due date. */
   | { type: 'move-due-date'; dueOn?: string; timeZone?: string }
   | { type: 'remind'; step: number }
+  /** `isPublic` is set if the form said that the request's customer can read the question. */
+  | { type: 'ask'; step: number; comment: string; isPublic?: boolean }
   | { type: 'answer'; question: number; comment: string }
   | { type: 'close-vote'; step: number; option?: number; seen?: string }
   | { type: 'archive' }

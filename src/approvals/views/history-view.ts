@@ -74,6 +74,7 @@ const ATTEMPTED: Record<EventOf<'command.refused'>['command'], string> = {
   'reassign-in-slack': 'reassignment',
   remind: 'reminder',
   answer: 'answer',
+  ask: 'question',
 };
 const CHANGED: Record<EventOf<'content.changed'>['meaning'], string> = {
   tell: 'Earlier decisions still count.',

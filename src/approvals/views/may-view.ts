@@ -3,6 +3,7 @@ import { undoableUntil } from '../core/approval';
 import { JIRA_ADMIN, may } from '../core/authority';
 import type { ApprovalCommand, ApprovalRefusal } from '../core/command';
 import { seenOf } from '../core/content/seen';
+import { isForCustomer } from '../core/customer';
 import { decide } from '../core/decide';
 import type { Approval, CommandCaller, Step } from '../core/model';
 import { seatOf } from '../core/steps/seat';
@@ -41,12 +42,14 @@ export function allowedActionsOf(approval: Approval, by: CommandCaller, at: Inst
 
   const remove = seatsAccepting((step, who) => ({ type: 'remove-approver', by, step, who }));
   const removesOnlyAsAdmin = remove.length > 0 && !may(approval, { id: by.id }, 'remove');
+  const [ask] = stepsAccepting((step) => ({ type: 'ask', by: by.id, step, comment: VALID_INPUT.reason }));
   const [resubmit] = stepsAccepting((step) => ({ type: 'resubmit', by, step, seen: approval.basis }));
   return {
     ...decideView(approval, by, at),
     ...withdrawView(approval, by, accepts),
     resubmit: resubmit === undefined ? undefined : { step: resubmit },
     ...closeVoteView(approval, by, accepts),
+    ask: ask === undefined ? undefined : { step: ask, isPublic: isForCustomer(approval, 'ask') || undefined },
     answer: approval.questions
       ?.map(({ sequence }) => sequence)
       .filter((question) =>

@@ -13,6 +13,7 @@ import { withStatus } from './render';
 const ACTIVITIES: Readonly<Record<string, (whose: string) => string>> = {
   withdraw: (whose) => `Undoing ${whose} decision…`,
   remind: (whose) => `Sending ${whose} reminder…`,
+  ask: (whose) => `Sending ${whose} question…`,
   answer: (whose) => `Sending ${whose} answer…`,
 };
 

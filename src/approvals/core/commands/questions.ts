@@ -10,18 +10,29 @@ import { actingRequester } from '../steps/stand-in';
 import type { ApprovalCommandTime, ApprovalTransition } from '../transition';
 
 /**
- * Approvers without access to the subject can't comment on it, so they send their questions to the requester through
- * Baton. A question is identified by the `sequence` of the event that asked it.
+ * An approver can ask the requester a question without stopping the step. A question is identified by the `sequence` of
+ * the event that asked it. External approvers and outsiders ask behind their link. Colleagues ask in Slack or the panel,
+ * and their questions are internal: no channel and no reader from outside gets them.
  */
 
 export type Question = NonNullable<Approval['questions']>[number];
 
 export const MAX_QUESTION_CHARS = 500;
 const MAX_PER_PERSON = 3;
+/** For all external approvers and outsiders together. */
 const MAX_PER_APPROVAL = 20;
 
-export const questionsLeft = ({ questions = [] }: Approval, person: PersonId): number =>
-  Math.min(MAX_PER_PERSON - questions.filter(({ by }) => by === person).length, MAX_PER_APPROVAL - questions.length);
+const ownQuestionsLeft = ({ questions = [] }: Approval, person: PersonId): number =>
+  MAX_PER_PERSON - questions.filter(({ by }) => by === person).length;
+
+/** How many more questions the person can ask behind their link. */
+export function questionsLeft(approval: Approval, person: PersonId): number {
+  const fromOutside = approval.questions?.filter(({ isInternal }) => !isInternal) ?? [];
+  return Math.min(ownQuestionsLeft(approval, person), MAX_PER_APPROVAL - fromOutside.length);
+}
+
+export const internalQuestionsOf = ({ questions = [] }: Approval): readonly Question[] =>
+  questions.filter(({ isInternal }) => isInternal);
 
 export const questionAt = ({ questions }: Approval, sequence: number | undefined): Question | undefined =>
   questions?.find((question) => question.sequence === sequence);
@@ -43,22 +54,38 @@ export function awaitsAnswer(approval: Approval, { step: index, by, answer }: Qu
 export const questionsIn = ({ questions = [] }: Approval, index: number): readonly Question[] =>
   questions.filter(({ step }) => step === index);
 
-/** Only external approvers and outsiders can ask, and only while they can decide. */
+export const isWaitingForAnswer = (approval: Approval, index: number, person: PersonId): boolean =>
+  questionsIn(approval, index).some((question) => question.by === person && awaitsAnswer(approval, question));
+
+/** Approvers and their delegates can ask for as long as they can decide. */
 export function askQuestion(
   approval: Approval,
-  { by, step, comment, isPublic }: Extract<ApprovalCommand, { type: 'ask' }>,
+  { by, step, comment, isPublic, viaLink }: Extract<ApprovalCommand, { type: 'ask' }>,
   { at, sequence }: ApprovalCommandTime,
 ): Result<ApprovalTransition, ApprovalRefusal> {
+  if (comment.trim() === '') return err('question-required');
+  if (comment.length > MAX_QUESTION_CHARS) return err('question-too-long');
   const seat = seatOf(approval, by, { at, only: step });
   if (!seat.ok) return seat;
-  const isFromOutside = isExternal(by) || hasOutsideSeat(approval, by, step);
-  if (!isFromOutside || questionsLeft(approval, by) <= 0) return err('not-allowed');
-  const refusal = textRefusal(comment, MAX_QUESTION_CHARS);
+  const isInternal = !viaLink && !isExternal(by);
+  const refusal = isInternal ? internalQuestionRefusal(approval, by) : outsideQuestionRefusal(approval, by, step);
   if (refusal !== undefined) return err(refusal);
   // A portal customer reads the question only if the approval is shown in the portal, and the form said so.
   const question = { step, by, at, sequence, isPublic: (isPublic && isForCustomer(approval, 'ask')) || undefined };
-  const questions = [...(approval.questions ?? []), question];
+  const questions = [...(approval.questions ?? []), { ...question, isInternal: isInternal || undefined }];
   return ok({ next: { ...approval, questions }, events: [{ type: 'question.asked', step, by, comment }] });
+}
+
+/** Why a colleague can't ask, although they have a seat. */
+export function internalQuestionRefusal(approval: Approval, by: PersonId): ApprovalRefusal | undefined {
+  if (approval.outdatedAt !== undefined) return 'outdated';
+  if (by === approval.requester || mayAnswer(approval, by)) return 'question-to-self';
+  return ownQuestionsLeft(approval, by) > 0 ? undefined : 'no-questions-left';
+}
+
+function outsideQuestionRefusal(approval: Approval, by: PersonId, step: number): ApprovalRefusal | undefined {
+  const isFromOutside = isExternal(by) || hasOutsideSeat(approval, by, step);
+  return isFromOutside && questionsLeft(approval, by) > 0 ? undefined : 'not-allowed';
 }
 
 /** The requester can answer, as can the editors whose edits the request is about, and those who act for a customer. */
@@ -72,8 +99,8 @@ export function answerQuestion(
   if (isExternal(by) || (!isReporterInPortal && !mayAnswer(approval, by, role))) return err('not-allowed');
   const question = questionAt(approval, questionSequence);
   if (question === undefined || !awaitsAnswer(approval, question)) return err('no-answer-needed');
-  const refusal = textRefusal(comment, MAX_COMMENT_CHARS);
-  if (refusal !== undefined) return err(refusal);
+  if (comment.trim() === '') return err('comment-required');
+  if (comment.length > MAX_COMMENT_CHARS) return err('comment-too-long');
   const questions = approval.questions?.map((stored) =>
     stored === question ? { ...stored, answer: { at, sequence, by } } : stored,
   );
@@ -83,9 +110,4 @@ export function answerQuestion(
     next: { ...approval, questions },
     events: [{ type: 'question.answered', step, by, to, question: questionSequence, comment, inPortal }],
   });
-}
-
-function textRefusal(text: string, maxChars: number): ApprovalRefusal | undefined {
-  if (text.trim() === '') return 'comment-required';
-  return text.length > maxChars ? 'comment-too-long' : undefined;
 }

@@ -1,4 +1,5 @@
 import type { Instant, PersonId } from '../../../base/shared/brand';
+import { internalQuestionsOf } from '../commands/questions';
 import type { Approval, DecisionKind } from '../model';
 import { currentDecisionsOf } from './decisions';
 
@@ -74,6 +75,6 @@ export const hasRejections = (approval: Approval): boolean =>
 export const portalNoteFor = ({ replies = [] }: Approval, index: number): RemarkRef | undefined =>
   replies.find(({ step, inPortal }) => inPortal && step === index);
 
-/** Whether a request may quote comments, which have to be loaded first. */
+/** Whether a request may quote comments or questions, which have to be loaded first. */
 export const hasRemarks = (approval: Approval, index: number): boolean =>
-  hasRejections(approval) || remarksBefore(approval, index).length > 0;
+  hasRejections(approval) || remarksBefore(approval, index).length > 0 || internalQuestionsOf(approval).length > 0;

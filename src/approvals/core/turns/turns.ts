@@ -111,6 +111,8 @@ function longAbsencesIn(approval: PendingApproval, step: OpenStep): readonly Ins
 const questionTurns = (approval: PendingApproval): readonly ApprovalTurn[] =>
   (approval.questions ?? [])
     .filter((question) => awaitsAnswer(approval, question))
-    .flatMap(({ step, at, sequence, isPublic }) =>
-      responseTurns(approval, { task: 'answer', step, since: at, key: sequence }, isPublic === true),
+    .flatMap(({ step, by, at, sequence, isPublic }) =>
+      responseTurns(approval, { task: 'answer', step, since: at, key: sequence }, isPublic === true)
+        // An asker who has since edited the page doesn't share the turn for their own question.
+        .filter(({ who, isShared }) => who !== by || !isShared),
     );

@@ -80,7 +80,7 @@ function stepMessage(source: MessageSource, step: Step): ApprovalMessage {
   return {
     ...message,
     notes: [...overdueNotes(source), ...(row.hidden ? [] : backgroundNotes(source)), ...closureNotes(approval)],
-    offers: { decide },
+    offers: { decide, ask: decide !== undefined },
   };
 }
 

@@ -1,6 +1,7 @@
 import { isExternal } from '../../../base/shared/brand';
 import { stepLabel } from '../../../base/shared/steps/step-names';
 import { NEVER } from '../../../base/time/instant';
+import { readsFromOutside } from '../../../messaging/core/stored-access';
 import { type Phrase, phrase } from '../../../messaging/templates/phrase';
 import type { StepDoubt } from '../../../site/subjects/core/doubts';
 import type { Effect, Subject } from '../../../site/subjects/core/model';
@@ -16,6 +17,7 @@ import type { Approval, ClosedApproval, DeadlockReason, ExcludedPerson, Step } f
 import { currentDecisionsOf } from '../../core/steps/decisions';
 import { isNamingProblem } from '../../core/steps/naming-problems';
 import { type RemarkRef, remarksOfPastRounds } from '../../core/steps/remarks';
+import { readerSeat } from '../../core/steps/seat';
 import type { ApproverAbsence } from '../../core/steps/stand-in';
 import { changeRequestIn, exclusionReason } from '../../core/steps/steps';
 import { awaitedIn, awaitsModerator } from '../../core/steps/vote';
@@ -71,8 +73,9 @@ export function question(source: MessageSource): ApprovalMessage {
     return say(source, 'question-answered-by', { ...values, person: answerer });
   if (isOpen)
     return {
-      ...say(source, 'question', { ...values, isPassedOn: isForwarded(row) }),
+      ...say(source, asked.isInternal ? 'question-colleague' : 'question', { ...values, isPassedOn: isForwarded(row) }),
       notes: [
+        ...(asked.isInternal && source.isEmail && !isForwarded(row) ? [['You can answer under Approvals.']] : []),
         ...customerNotes(source, asked.isPublic),
         ...sharingNotes(source, 'answer'),
         ...silenceNotes(approval.steps[asked.step]),
@@ -88,11 +91,20 @@ const silenceNotes = (step: Step | undefined): readonly Phrase[] =>
     ? [['Until this is answered, Baton won’t approve automatically at the deadline.']]
     : [];
 
-export const answer = (source: MessageSource): ApprovalMessage =>
-  say(source, 'answer', {
-    ...questionValues(source),
-    requester: answererOf(source.approval, questionAt(source.approval, eventSequence(source.row))),
-  });
+export function answer(source: MessageSource): ApprovalMessage {
+  const { approval, row, comments } = source;
+  const asked = questionAt(approval, eventSequence(row));
+  const answerer = answererOf(approval, asked);
+  if (!asked?.isInternal) return say(source, 'answer', { ...questionValues(source), requester: answerer });
+  // The asker has lost access since, and the answer was written for people who can open the subject.
+  if (readsFromOutside(row)) return say(source, 'answer-colleague', { person: answerer });
+
+  const wholeAnswer = asked.answer && comments?.get(asked.answer.sequence);
+  return {
+    ...say(source, 'answer-colleague', { question: comments?.get(asked.sequence), person: answerer, wholeAnswer }),
+    offers: { review: approval.outdatedAt === undefined && readerSeat(approval, asked.by, asked.step).ok },
+  };
+}
 
 function questionValues({ approval, row, comments }: MessageSource): Values {
   const sequence = eventSequence(row);

@@ -2,6 +2,7 @@ import type { Notification } from '../../../messaging/core/model';
 import { readsFromOutside } from '../../../messaging/core/stored-access';
 import type { Review } from '../../../messaging/templates/review';
 import { splitAtPeople } from '../../../site/subjects/core/person-token';
+import { internalQuestionsOf } from '../../core/commands/questions';
 import type { Approval } from '../../core/model';
 import { hasRejections, hasRemarks, ownEarlierRemark, portalNoteFor, remarksBefore } from '../../core/steps/remarks';
 import { readerSeat } from '../../core/steps/seat';
@@ -31,7 +32,8 @@ export function mayGainRemarks(
 ): boolean {
   if (recipient === undefined || readsFromOutside({ recipient })) return false;
   if (approval.cancellation !== undefined) return true;
-  if (hasRejections(approval) && readerSeat(approval, recipient, step).ok) return true;
+  const hasRemarksDuringRound = hasRejections(approval) || internalQuestionsOf(approval).length > 0;
+  if (hasRemarksDuringRound && readerSeat(approval, recipient, step).ok) return true;
   return remarksBefore(approval, step).some(({ isOfPastRound, sequence }) => isOfPastRound || sequence > shown);
 }
 

@@ -1,6 +1,7 @@
 import { isExternal, type PersonId } from '../../../base/shared/brand';
 import { isDenial } from '../../../site/subjects/core/rights';
 import { isApprovedQuietly, olderContentOf } from '../../core/approval';
+import { internalQuestionsOf } from '../../core/commands/questions';
 import { withOwner } from '../../core/customer';
 import type { ApprovalEvent } from '../../core/event';
 import type { Approval, Step } from '../../core/model';
@@ -47,6 +48,9 @@ const ownStep = ({ step }: StepRef) => [step];
 /** The event's step and all open steps, because the requests of open steps show who has rejected. */
 const withParallelSteps = ({ step }: StepRef, { steps }: Approval) =>
   steps.flatMap(({ status }, index) => (index === step || status === 'open' ? [index] : []));
+/** The requests of all open steps quote a colleague's questions. */
+const stepsQuoting = (asker: PersonId, event: StepRef, approval: Approval) =>
+  internalQuestionsOf(approval).some(({ by }) => by === asker) ? withParallelSteps(event, approval) : [];
 const isOwnStep = (event: StepRef, step: number) => event.step === step;
 const allOpened = (_event: unknown, approval: Approval) => openedSteps(approval);
 const always = () => true;
@@ -82,8 +86,9 @@ const EVENT_RULES: { readonly [T in ApprovalEvent['type']]: EventRule<Extract<Ap
     notice: ({ step, by, submission }) =>
       submission?.answerTo === undefined ? { topic: 'decision-removed', step, to: [by] } : undefined,
   },
-  'question.asked': {},
+  'question.asked': { steps: (event, approval) => stepsQuoting(event.by, event, approval) },
   'question.answered': {
+    steps: (event, approval) => stepsQuoting(event.to, event, approval),
     notice: ({ step, to, question }) => ({ topic: 'answer', step, to: [to], sequence: question }),
   },
   'step.returned': { steps: ownStep, opensOrCloses: always },

@@ -4,6 +4,7 @@ import { reminderKey } from '../../../messaging/core/keys';
 import type { Notification, PlannedNotification } from '../../../messaging/core/model';
 import type { NotificationPlan } from '../../../messaging/core/notifier';
 import { isRenewal } from '../../core/approval';
+import { isWaitingForAnswer } from '../../core/commands/questions';
 import { isSecondCause } from '../../core/content/outdated';
 import { isShownToCustomer } from '../../core/customer';
 import type { ApprovalEvent } from '../../core/event';
@@ -15,7 +16,7 @@ import { CUSTOMER_OUTCOME_COMMENT, eventNoticeKey, moderatorReminderKey } from '
 import { planEditNews } from './edit-news';
 import { noticeFor, stepsChangedBy } from './event-rules';
 import { withStandIn } from './forwarding';
-import { questionUpdates } from './questions';
+import { answerUpdates, questionUpdates } from './questions';
 import { planReplies } from './replies';
 import {
   deciderUpdates,
@@ -82,6 +83,7 @@ export function plan(
       ...changedSteps.flatMap((index) => requestsOfLeavers(approval, index)),
       ...deciderUpdates(approval, changedSteps),
       ...questionUpdates(approval, plainEvents),
+      ...answerUpdates(approval, changedSteps),
       ...turnNotices.updated,
       ...editNotices.flatMap(({ updated }) => updated),
       // The outcome's comment may have been held back by an edit that is now undone.
@@ -119,6 +121,7 @@ function remindersOf(approval: Approval, event: ApprovalEvent): readonly Planned
     .filter((recipient) => event.by.type !== 'account' || event.by.accountId !== recipient)
     .filter((recipient) => readerSeat(approval, recipient, event.step).ok)
     .filter((recipient) => isManual || !approval.away?.some(({ id }) => id === recipient))
+    .filter((recipient) => isManual || !isWaitingForAnswer(approval, event.step, recipient))
     .map((recipient) => reminderKey({ step: event.step, recipient, number: event.number }));
 }
 

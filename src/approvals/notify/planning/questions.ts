@@ -1,5 +1,5 @@
 import type { NotificationPlan } from '../../../messaging/core/notifier';
-import type { Question } from '../../core/commands/questions';
+import { internalQuestionsOf, type Question } from '../../core/commands/questions';
 import type { ApprovalEvent } from '../../core/event';
 import type { Approval } from '../../core/model';
 import { respondingEditorsOf } from '../../core/turns/edit-state';
@@ -18,7 +18,14 @@ export function questionUpdates(approval: Approval, events: readonly ApprovalEve
   );
 }
 
+/** The answer to a colleague leads back to the request only for as long as they can decide. */
+export const answerUpdates = (approval: Approval, changedSteps: readonly number[]): NotificationPlan['updated'] =>
+  internalQuestionsOf(approval)
+    .filter(({ step, answer }) => answer !== undefined && changedSteps.includes(step))
+    .map(({ step, by, sequence }) => eventNoticeKey('answer', { step, recipient: by, sequence }));
+
 function affects(event: ApprovalEvent, { step, sequence }: Question, approval: Approval): boolean {
+  if (event.type === 'question.asked') return false;
   if (event.type === 'question.answered') return event.question === sequence;
   const changesWhoAnswers = event.type === 'person.replaced' || event.type === 'requester.access-changed';
   return changesWhoAnswers || stepsChangedBy(approval, event).includes(step);

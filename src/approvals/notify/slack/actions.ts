@@ -28,6 +28,7 @@ export const FORMS = {
   'decide-abstain': { title: DECISION_LABEL.abstain },
   'decide-vote': { title: DECISION_LABEL.vote },
   'reassign-approval': { title: 'Reassign approval' },
+  'ask-question': { title: 'Ask a question' },
   'answer-question': { title: 'Answer question', isSlow: true },
   details: { title: 'Approval', isReadOnly: true, isSlow: true },
 } satisfies Record<string, FormDeclaration>;
@@ -52,6 +53,7 @@ export const BUTTONS = {
   'reject-with-comment': { label: 'Reject with a comment…', action: opensForm('decide-reject') },
   view: { label: 'View details', action: opensForm('details') },
   'reassign-approval': { label: 'Reassign…', action: opensForm('reassign-approval') },
+  'ask-question': { label: 'Ask a question…', action: opensForm('ask-question') },
   'answer-question': { label: 'Answer…', style: 'primary', action: opensForm('answer-question') },
   withdraw: { label: 'Undo', action: COMMAND },
   'retry-action': { label: 'Try again', style: 'primary', action: COMMAND },

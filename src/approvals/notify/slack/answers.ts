@@ -93,6 +93,8 @@ const STALE: ReadonlySet<ClickRefusal> = new Set(['asked-anew', 'content-changed
 const INPUT_BY_REFUSAL: Partial<Record<ClickRefusal, string>> = {
   'comment-required': COMMENT,
   'comment-too-long': COMMENT,
+  'question-required': COMMENT,
+  'question-too-long': COMMENT,
   'unknown-option': OPTIONS,
   'one-option-only': OPTIONS,
 };

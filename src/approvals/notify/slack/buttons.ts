@@ -42,7 +42,10 @@ export type OfferedActions = {
   /** The reader's time zone, because Slack doesn't format times in a confirmation. */
   readonly timeZone?: string;
   readonly reassign?: boolean;
+  readonly ask?: boolean;
   readonly answer?: boolean;
+  /** Leads from a notice back to the request, in the "Read and decide" dialog. */
+  readonly review?: boolean;
   readonly undo?: boolean;
   readonly remind?: boolean;
   readonly retry?: boolean;
@@ -67,7 +70,9 @@ export function messageButtons(
     ends,
     timeZone,
     reassign,
+    ask,
     answer,
+    review,
     undo,
     remind,
     retry,
@@ -96,12 +101,14 @@ export function messageButtons(
       timeZone,
     });
   const undoButtons = undo ? [undoButton(subject, token)] : [];
-  const withComment = commentButtons(step, token);
-  if (outside) return [...offered.map(toButton), ...undoButtons, ...menuIfAny(withComment)];
-  const menuItems = [...withComment, ...(reassign ? [button('reassign-approval', token)] : [])];
+  const forms = [...commentButtons(step, token), ...(ask ? [button('ask-question', token)] : [])];
+  if (outside) return [...offered.map(toButton), ...undoButtons, ...menuIfAny(forms)];
+  // With the details, these can fill all five options of a menu.
+  const menuItems = [...forms, ...(reassign ? [button('reassign-approval', token)] : [])];
   return [
     ...offered.map(toButton),
     ...(answer ? [button('answer-question', token)] : []),
+    ...(review ? [{ ...reviewButton(subject, token, behavior), text: label('Review and decide') }] : []),
     ...undoButtons,
     ...(retry ? [button('retry-action', token)] : []),
     ...(restart ? [restartButton(subject, token, restart)] : []),
@@ -114,7 +121,7 @@ export function messageButtons(
 const menuIfAny = (buttons: readonly Button[]): ActionsBlock['elements'] =>
   buttons.length === 0 ? [] : [menuOf(buttons)];
 
-/** Only the ways to decide, which is all that an outsider's request has. */
+/** Only the ways to decide, as in an outsider's request, and to ask a question if that is offered. */
 export const decisionButtons = (subject: Subject, token: string, offers: OfferedActions): ActionsBlock['elements'] =>
   messageButtons(subject, token, { ...offers, outside: true });
 

@@ -3,6 +3,7 @@ import { escapeMrkdwn } from '../../../messaging/blocks/limits';
 import type { Sentence } from '../../../messaging/core/inbox';
 import { formatPhrase } from '../../../messaging/templates/phrase';
 import { undoableUntil } from '../../core/approval';
+import { questionAt } from '../../core/commands/questions';
 import { asksCustomerForChanges } from '../../core/customer';
 import type { Approval, ClosedApproval, DecisionKind, Step } from '../../core/model';
 import { decisionOf } from '../../core/steps/seat';
@@ -14,7 +15,8 @@ import { type ClickContext, waitingFor } from './answers';
 type CompletedAction =
   | { readonly type: 'withdraw' }
   | { readonly type: 'remind' }
-  | { readonly type: 'answer' }
+  | { readonly type: 'ask' }
+  | { readonly type: 'answer'; readonly question: number }
   | { readonly type: 'reassign-in-slack'; readonly user: string }
   | { readonly type: 'decide'; readonly kind: DecisionKind };
 
@@ -41,8 +43,11 @@ export function doneText(done: CompletedAction, context: AnswerContext): Sentenc
         `Reminder sent to ${waitingFor(approval.steps[step], nameOf, by) || 'the other approvers'} about ${name}.`;
     case 'reassign-in-slack':
       return () => `You reassigned ${name} to <@${done.user}>.`;
+    case 'ask':
+      return () => `Your question about ${name} is on its way. You can wait for the answer, or decide without it.`;
     case 'answer':
-      return () => `Your answer about ${name} is on its way by email.`;
+      return () =>
+        `Your answer about ${name} is on its way${questionAt(approval, done.question)?.isInternal ? '' : ' by email'}.`;
     case 'withdraw':
       return () =>
         `Your decision on ${name} is undone. ${approval.status === 'pending' ? 'You can decide again.' : outcomeText(approval)}`;
