@@ -73,11 +73,7 @@ export const commandFor = (approval: Approval, action: UserAction): Result<Slack
 function decisionHandler(kind: DecisionKind): Handler {
   return (action, approval) => {
     const { message } = action;
-    // A dialog that shows the current content counts for the person's latest round, even one that began as they read.
-    const isFromCurrentDialog = splitSeen(bookmarkIn(action)?.seen ?? '').content === seenOf(approval);
-    // The answer to a question belongs to no round. If its dialog showed older content, `seen` has the decision refused.
-    const isFromAnswersDialog = message?.topic === 'answer' && bookmarkIn(action) !== undefined;
-    if (isFromCurrentDialog || isFromAnswersDialog) {
+    if (countsForLatestRound(approval, action)) {
       const latestRound = readersOf(approval.steps[action.step] ?? { approvers: [] }).get(action.by);
       return ok(decision(approval, action, kind, latestRound));
     }
@@ -86,6 +82,15 @@ function decisionHandler(kind: DecisionKind): Handler {
     const round = requestRoundOf(message);
     return round === undefined ? NOT_OFFERED : ok(decision(approval, action, kind, round));
   };
+}
+
+/** A dialog that shows the current content counts for the person's latest round, even one that began as they read. */
+function countsForLatestRound(approval: Approval, action: UserAction): boolean {
+  const bookmark = bookmarkIn(action);
+  if (bookmark === undefined) return false;
+  if (splitSeen(bookmark.seen).content === seenOf(approval)) return true;
+  // The answer to a question has no round of its own. The decision is refused later, for its older content.
+  return action.message?.topic === 'answer';
 }
 
 /** The answer to a question counts, because it leads back to the dialog. */

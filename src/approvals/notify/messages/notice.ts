@@ -7,7 +7,7 @@ import type { StepDoubt } from '../../../site/subjects/core/doubts';
 import type { Effect, Subject } from '../../../site/subjects/core/model';
 import { expectedEffects } from '../../core/approval';
 import { may } from '../../core/authority';
-import { answererOf, awaitsAnswer, questionAt } from '../../core/commands/questions';
+import { answererOf, awaitsAnswer, type Question, questionAt } from '../../core/commands/questions';
 import { uncheckedText } from '../../core/content/unchecked';
 import { customerOf, isShownToCustomer } from '../../core/customer';
 import { isEscalationExhausted } from '../../core/deadlines/escalate';
@@ -75,7 +75,7 @@ export function question(source: MessageSource): ApprovalMessage {
     return {
       ...say(source, asked.isInternal ? 'question-colleague' : 'question', { ...values, isPassedOn: isForwarded(row) }),
       notes: [
-        ...(asked.isInternal && source.isEmail && !isForwarded(row) ? [['You can answer under Approvals.']] : []),
+        ...whereToAnswerNotes(source, asked),
         ...customerNotes(source, asked.isPublic),
         ...sharingNotes(source, 'answer'),
         ...silenceNotes(approval.steps[asked.step]),
@@ -85,6 +85,10 @@ export function question(source: MessageSource): ApprovalMessage {
   const type = asked?.answer === undefined ? 'question-closed' : 'question-answered';
   return { ...say(source, type, values), notes: [], offers: { answer: false } };
 }
+
+/** An email has no Answer button. The text for a question from outside says this itself. */
+const whereToAnswerNotes = ({ isEmail, row }: MessageSource, { isInternal }: Question): readonly Phrase[] =>
+  isInternal && isEmail && !isForwarded(row) ? [['You can answer under Approvals.']] : [];
 
 const silenceNotes = (step: Step | undefined): readonly Phrase[] =>
   step?.deadline?.onExpiry === 'approve'

@@ -100,17 +100,18 @@ export function messageButtons(
       ends,
       timeZone,
     });
+  const buttonIf = (isOffered: boolean | undefined, id: ButtonId): Button[] => (isOffered ? [button(id, token)] : []);
   const undoButtons = undo ? [undoButton(subject, token)] : [];
-  const forms = [...commentButtons(step, token), ...(ask ? [button('ask-question', token)] : [])];
+  const forms = [...commentButtons(step, token), ...buttonIf(ask, 'ask-question')];
   if (outside) return [...offered.map(toButton), ...undoButtons, ...menuIfAny(forms)];
   // With the details, these can fill all five options of a menu.
-  const menuItems = [...forms, ...(reassign ? [button('reassign-approval', token)] : [])];
+  const menuItems = [...forms, ...buttonIf(reassign, 'reassign-approval')];
   return [
     ...offered.map(toButton),
-    ...(answer ? [button('answer-question', token)] : []),
+    ...buttonIf(answer, 'answer-question'),
     ...(review ? [{ ...reviewButton(subject, token, behavior), text: label('Review and decide') }] : []),
     ...undoButtons,
-    ...(retry ? [button('retry-action', token)] : []),
+    ...buttonIf(retry, 'retry-action'),
     ...(restart ? [restartButton(subject, token, restart)] : []),
     ...(remind ? [remindButton(subject, token)] : []),
     openButton(subject),
