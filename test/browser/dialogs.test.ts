@@ -80,3 +80,26 @@ it('keeps "Reject" open in the product’s modal while submitting', async () => 
 
   await page.getByRole('blockquote').getByText('No rollback plan').waitFor();
 });
+
+it('lets an approver ask in the panel, and the requester answer there', async () => {
+  const { page, sandbox } = opened;
+  const story = storyOf(sandbox);
+  await story.define('Launch', [step(['ben'])]);
+  await story.start('Launch');
+  await page.goto(addressOf('approval-context', sandbox, 'ben', { issueKey: 'SHOP-1' }));
+  await button(page, 'More actions for Launch').click();
+  await page.getByRole('menuitem', { name: 'Ask a question' }).click();
+  const dialog = dialogOn(page);
+  await dialog.getByRole('button', { name: 'Send question' }).click();
+  await dialog.getByText('Enter a question.').waitFor();
+  await dialog.getByRole('textbox').fill('Is <b>mobile</b> included?');
+  await dialog.getByText('Everyone who can open').waitFor();
+  await dialog.getByRole('button', { name: 'Send question' }).click();
+  await page.getByRole('blockquote').getByText('Is <b>mobile</b> included?').waitFor();
+
+  await page.goto(addressOf('approval-context', sandbox, 'ada', { issueKey: 'SHOP-1' }));
+  await page.getByLabel('Your answer appears here for everyone').fill('Not yet.');
+  await button(page, 'Send answer').click();
+
+  await page.getByRole('blockquote').getByText('Not yet.').waitFor();
+});

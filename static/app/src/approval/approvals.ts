@@ -40,7 +40,7 @@ export function approvalName(
 /** Returns the IDs of everyone shown in the panel. An entry is undefined if its role is unfilled. */
 export const peopleIn = (approvals: readonly ApprovalView[]): (string | undefined)[] =>
   approvals.flatMap(({ requester, standIn, steps, may, fields = [], replies = [], remarks = [], questions = [] }) => [
-    ...questions.map(({ answer }) => answer?.by),
+    ...questions.flatMap(({ by, answer }) => [by, answer?.by]),
     ...[...replies, ...remarks].map(({ by }) => by),
     ...fields.flatMap((text) => namedIn({ text })),
     requester,

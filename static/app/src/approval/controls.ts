@@ -108,6 +108,10 @@ export function useControls(people: PeopleNames, onChange: (change: AppliedChang
     const { id: approvalId, subjectTitle, steps, may } = approval;
     const nameOf = (step: number): string => steps[step]?.name ?? '';
     const controls: Control[] = [];
+    if (may.ask) {
+      const question = { ...may.ask, approvalId, subjectTitle };
+      controls.push(control('ask', () => openDialog('ask', question, finish)));
+    }
     if (may.resubmit) controls.push(resubmit({ approvalId, subjectTitle, step: may.resubmit.step }));
     if (may.closeVote) {
       const isOnlyStep = steps.length === 1 || undefined;

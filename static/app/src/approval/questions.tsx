@@ -9,7 +9,7 @@ import { failureOf, showChange, useApprovalMutation } from './change';
 
 const texts = approvalTexts.questions;
 
-/** Shows questions from external approvers, with an inline form for the requester's answer. */
+/** Shows the approvers' questions, with an inline form for the requester's answer. */
 export const Questions = ({
   approval,
   people: { nameOf },
@@ -17,7 +17,7 @@ export const Questions = ({
   approval: ApprovalView;
   people: PeopleNames;
 }): ReactNode =>
-  approval.questions?.map(({ id, by, at, text, answer }) => (
+  approval.questions?.map(({ id, by, at, text, isInternal, answer }) => (
     <section key={id} className="field">
       <p className="subtle">{texts.asked(nameOf(by), formatInstant(at))}</p>
       <blockquote dir="auto">{text}</blockquote>
@@ -29,11 +29,15 @@ export const Questions = ({
           <blockquote dir="auto">{answer.text}</blockquote>
         </>
       )}
-      {approval.may.answer?.includes(id) && <AnswerForm approvalId={approval.id} question={id} />}
+      {approval.may.answer?.includes(id) && (
+        <AnswerForm approvalId={approval.id} question={id} label={isInternal ? texts.internalLabel : texts.label} />
+      )}
     </section>
   ));
 
-function AnswerForm({ approvalId, question }: { approvalId: string; question: number }): ReactElement {
+type AnswerProps = { approvalId: string; question: number; label: string };
+
+function AnswerForm({ approvalId, question, label }: AnswerProps): ReactElement {
   const mutation = useApprovalMutation(showChange);
   const [comment, setComment] = useState('');
 
@@ -45,7 +49,7 @@ function AnswerForm({ approvalId, question }: { approvalId: string; question: nu
   return (
     <form className="field" onSubmit={send}>
       <label>
-        <span className="label">{texts.label}</span>
+        <span className="label">{label}</span>
         <textarea className="input" required value={comment} onChange={({ target }) => setComment(target.value)} />
       </label>
       <Outcome change={mutation} what={failureOf(mutation)} />

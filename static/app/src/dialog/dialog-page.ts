@@ -6,6 +6,7 @@ const DIALOGS: { [N in DialogName]: () => Promise<ComponentType<DialogProps<N>>>
   start: async () => (await import('./request/request-dialog')).RequestDialog,
   decide: async () => (await import('./decision-dialog')).DecisionDialog,
   'close-vote': async () => (await import('./close-vote-dialog')).CloseVoteDialog,
+  ask: async () => (await import('./question-dialog')).QuestionDialog,
   resubmit: async () => (await import('./resubmit-dialog')).ResubmitDialog,
   confirm: async () => (await import('./confirm-dialog')).ConfirmDialog,
   approver: async () => (await import('./approver-dialog')).ApproverDialog,

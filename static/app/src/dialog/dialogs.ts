@@ -44,6 +44,7 @@ type Dialogs = {
       content?: string;
     },
   ) => AppliedChange;
+  ask: (input: Pick<ApproverTurn, 'approvalId' | 'subjectTitle' | 'step'> & { isPublic?: boolean }) => AppliedChange;
   resubmit: (input: Pick<ApproverTurn, 'approvalId' | 'subjectTitle' | 'step'>) => AppliedChange;
   /** With `isRequestAgain`, a restart reads Request again, because the approval has ended or can't go on. */
   confirm: (

@@ -40,6 +40,14 @@ export const dialogTexts = {
     rejecting: (option: string) => `${option} (rejects the approval if it wins)`,
   },
 
+  ask: {
+    label: 'Your question',
+    effect: 'The approval goes on, and Baton sends you the answer.',
+    readers: 'Everyone who can open this work item or page can read the question and its answer.',
+    isPublic: 'The customer and everyone on this request can read your question.',
+    send: 'Send question',
+  },
+
   resubmit: {
     title: (subject?: string) => (subject ? `Submit “${subject}” again?` : 'Submit again?'),
     note: 'Note (optional)',
