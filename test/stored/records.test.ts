@@ -34,7 +34,7 @@ import { membersWithoutExample } from './members';
  * existing ones. `upgrade.jsonl` was written by commit e43797b3, `running.jsonl` by dcd7f67d, `busy.jsonl` by 7c39e691,
  * and `notices.jsonl` by 5bcd8685, as were a shift's reminder and an offer's closing email in `records.jsonl`.
  * Commit bdcd8190 wrote `waiting.jsonl`, and `more-records.jsonl` was selected from its runs to cover what those lack.
- * `members.jsonl` comes from runs of version 0.5.0. In its lines 66 to 73, members that no run wrote were added by hand.
+ * `members.jsonl` comes from runs of version 0.5.0. From its line 66 on, members that no run wrote were added by hand.
  */
 const lines: readonly Line[] = [
   'records.jsonl',
