@@ -64,6 +64,7 @@ function offeredBy(may: AllowedActionsView, by: CommandCaller, approval: Approva
         ...(seat?.explain.includes(kind) ? { comment: 'Because.' } : {}),
       }),
     ),
+    ...(may.ask === undefined ? [] : [{ type: 'ask', by: by.id, step: may.ask.step, comment: 'Why?' } as const]),
     ...(may.withdraw === undefined ? [] : [{ type: 'withdraw', by: by.id, step: may.withdraw.step } as const]),
     ...(may.resubmit === undefined
       ? []
@@ -177,6 +178,7 @@ function isOffered(may: AllowedActionsView, command: ApprovalCommand): boolean {
     case 'answer':
       return may.answer?.includes(command.question) === true;
     case 'ask':
+      return may.ask !== undefined;
     case 'replace':
     case 'note-access':
     case 'sync-conditions':

@@ -124,11 +124,8 @@ const byRequesterOrAdmin = (
   from: Case['from'] = {},
 ): Case[] => [{ ...more, as: 'requester', from: { ...acting(action), ...from } }, byAdmin(action, more)];
 
-/**
- * Leaves out `ask`: only external approvers use it, and they have no rights to lose. Archive, unarchive and delete all
- * send `shelve`.
- */
-type CommandName = Exclude<ApprovalPersonCommand['type'], 'ask' | 'shelve'> | ApprovalAction['type'] | 'start';
+/** Archive, unarchive and delete all send `shelve`. */
+type CommandName = Exclude<ApprovalPersonCommand['type'], 'shelve'> | ApprovalAction['type'] | 'start';
 
 const COMMANDS: Record<CommandName, readonly Case[]> = {
   decide: [
@@ -232,6 +229,16 @@ const COMMANDS: Record<CommandName, readonly Case[]> = {
       event: 'step.resubmitted',
     },
   ),
+  ask: [
+    {
+      as: 'approver',
+      event: 'question.asked',
+      from: {
+        ...acting({ type: 'ask', step: 0, comment: 'Why?' }),
+        'a form': form('ask-question', { comment: 'Why?' }),
+      },
+    },
+  ],
   answer: [
     {
       as: 'requester',

@@ -102,7 +102,14 @@ describe('the dialog of a list', () => {
   it('says all that a single request would, in the site’s own words', async () => {
     await review({ deadline: { dueInMinutes: 2_880, onExpiry: 'reject' } });
     expect(shown()).toMatch(/\n4 left · Handbook · .*Due Oct 14/);
-    expect(offered()).toEqual(['approve', 'reject-form', 'approve-with-comment', 'reassign-approval', 'view']);
+    expect(offered()).toEqual([
+      'approve',
+      'reject-form',
+      'approve-with-comment',
+      'ask-question',
+      'reassign-approval',
+      'view',
+    ]);
 
     const text = { label: 'Check', body: 'Mind the dates.' };
     accepted(await story.admin('templates/save', { id: 'approval.request-automatic', text }));
@@ -144,6 +151,7 @@ describe('the dialog of a list', () => {
   it.each([
     ['reject-form', { comment: 'Too old' }, 'You rejected', ['next-request', 'withdraw']],
     ['approve-with-comment', { comment: 'Fine' }, 'You approved', ['next-request', 'withdraw']],
+    ['ask-question', { comment: 'Why?' }, 'Your question', ['read', 'next-request']],
     ['reassign-approval', { person: ada.slack, reason: 'Hers now' }, 'You reassigned', ['next-request']],
   ])('stays open after the form of "%s"', async (action, values, answer, buttons) => {
     await review();

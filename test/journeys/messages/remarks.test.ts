@@ -206,7 +206,7 @@ it('says where to ask in emails that bear the requester’s name, without their 
   await start(step(['dev']), EXTERNAL);
 
   const warning = 'Replies to this email don’t reach Ben Castle. To ask a question,';
-  expect(email()).toContain(`${warning} add a comment to the work item.`);
+  expect(email()).toContain(`${warning} use the approval’s menu there.`);
   expect(toSupplier()).toContain(`${warning} select Review and decide.`);
   expect(JSON.stringify(story.sandbox.mail.all())).not.toContain('ben@');
 });

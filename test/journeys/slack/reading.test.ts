@@ -66,7 +66,13 @@ describe('reading', () => {
     await reading();
     expect([readLabel(story.message('ben')), story.modal('ben').title?.text]).toEqual(['Read page', 'Read and decide']);
     expect(shown()).toMatch(/Part 1 of 3 ·\n<.*\|Version \d>\nHotels\nWe pay/);
-    expect(actionsOf(story.modal('ben'))).toEqual(['read-next', 'approve', 'reject-form', 'approve-with-comment']);
+    expect(actionsOf(story.modal('ben'))).toEqual([
+      'read-next',
+      'approve',
+      'reject-form',
+      'approve-with-comment',
+      'ask-question',
+    ]);
 
     const parts = [shown(), await press('read-next'), await press('read-next')];
     expect(parts.join().match(/Rule \d+/g)).toEqual(RULES.match(/Rule \d+/g));

@@ -28,7 +28,7 @@ it.each<[Mode, (Name | 'channel')[]]>([
 ])('keeps what a release team reads in a week, in the mode %s', async (mode, readers) => {
   const company = await openTeam(mode);
   const { release, vote } = await defineApprovals(company);
-  const { request, decide, act, editRelease, editRunbook, delegate } = deedsIn(company, mode);
+  const { request, decide, ask, answer, act, editRelease, editRunbook, delegate } = deedsIn(company, mode);
   const week: Scene[] = [
     ['Oct 12 14:00', request(FREEZE, vote)],
     ['Oct 12 14:10', decide('ana', FREEZE, 'vote', 0)],
@@ -37,6 +37,8 @@ it.each<[Mode, (Name | 'channel')[]]>([
     ['Oct 13 16:00', decide('dev', FREEZE, 'vote', 1)],
 
     ['Oct 13 09:30', request(RELEASE, release, 'Please look before noon.')],
+    ['Oct 13 09:40', ask('ben', RELEASE, 'Does this include the mobile app?')],
+    ['Oct 13 09:50', answer(RELEASE, 'No, that follows next week.')],
     ['Oct 13 10:00', decide('ben', RELEASE, 'approve')],
     ['Oct 13 10:30', decide('cleo', RELEASE, 'approve')],
     ['Oct 13 13:00', decide('lea', RELEASE, 'reject', 'Not to everyone at once.')],
@@ -131,6 +133,19 @@ function deedsIn({ sandbox, note, inPanel, inMyWork, press }: Company, mode: Mod
       note(who, `In the panel of “${subject.title}”: ${decision}`);
       const more = decision === 'vote' ? { options: [answer] } : { comment: answer };
       return inPanel(subject, who, 'approvals/decide', { approvalId: await newestOn(subject), decision, ...more });
+    },
+    ask: (who: Name, subject: Subject, comment: string) => async () => {
+      if (mode !== 'email') return press(who, subject.title, 'ask-question', comment);
+      note(who, `In the panel of “${subject.title}”: ask`);
+      const action = { type: 'ask', step: 0, comment };
+      return inPanel(subject, who, 'approvals/act', { approvalId: await newestOn(subject), action });
+    },
+    answer: (subject: Subject, comment: string) => async () => {
+      if (mode !== 'email') return press('rita', subject.title, 'answer-question', comment);
+      note('rita', `In the panel of “${subject.title}”: answer`);
+      const [approval] = (await inPanel<SubjectView>(subject, 'rita', 'approvals/list')).approvals;
+      const action = { type: 'answer', question: approval?.may.answer?.[0], comment };
+      return inPanel(subject, 'rita', 'approvals/act', { approvalId: approval?.id, action });
     },
     act: (subject: Subject, action: ApprovalAction) => async () => {
       note('rita', `In the panel of “${subject.title}”: ${action.type}`);

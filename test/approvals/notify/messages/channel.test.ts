@@ -44,6 +44,7 @@ describe('a request in a channel', () => {
       'open',
       'approve-with-comment',
       'reject-with-comment',
+      'ask-question',
       'view',
     ]);
   });

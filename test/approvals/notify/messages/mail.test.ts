@@ -21,7 +21,7 @@ it('names the requester, the subject and the deadline, and links to the subject'
     '> On Monday.',
     'Approval: Change approval',
     `Decide in Jira:\n${approval.subject.url}`,
-    'You decide in the Approvals panel. Replies to this email don’t reach Rita. To ask a question, add a comment to the work item.',
+    'You decide in the Approvals panel. Replies to this email don’t reach Rita. To ask a question, use the approval’s menu there.',
     '--\nBaton sent this email because you’re asked to decide.',
   ]);
 });
