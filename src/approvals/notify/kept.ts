@@ -22,6 +22,7 @@ export type KeptOfApproval = {
     calendar: { _: 'timeZone holidays'; hours: 'day from to' };
     validity: 'days renewDaysBefore';
     delivery: { _: 'mode workspace'; channel: 'id name' };
+    tell: { _: 'people'; channel: 'id name' };
   };
   /** `hiddenSubject` replaces the key, the title, the space's name, and the title in the URL. */
   subject: 'kind id key title url container containerId containerName';

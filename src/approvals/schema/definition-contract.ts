@@ -156,6 +156,8 @@ export const definedTerms = z.strictObject({
   onRejected: z._default(z.array(effect), []),
   /** Overrides the site's setting. */
   delivery: z.optional(delivery),
+  /** Who else hears that it was approved. The channel is in the workspace of `delivery`, or else the default one. */
+  tell: optionalLazy(() => z.strictObject({ people: z.optional(z.array(account)), channel: z.optional(named) })),
 });
 
 /** The part of a definition that administrators edit, with defaults for omitted properties. */
