@@ -18,6 +18,7 @@ import { scriptVerdictOf } from './core/verdict/for-scripts';
 import { labelsOfSeries } from './core/verdict/label-state';
 import { hasStaleListings } from './core/verdict/series';
 import { LABELS_WRITE } from './notify/keys';
+import { newsRowsOf, planNews } from './notify/news/plan';
 import { claimAddressNotices } from './notify/planning/address-notices';
 import { claimDelegateNotices } from './notify/planning/delegate-notices';
 import { mayChangeHeading } from './notify/planning/event-rules';
@@ -95,6 +96,8 @@ export function createApprovalRelay(services: ApprovalServices, { listeners, not
     // Turns on the site's searches for page edits whose events were lost.
     if (subject.kind === 'page' && (isStarting || outbox.some(closesAsApproved))) await notePagesInUse(services.store);
     await propagateVerdict(stored, outbox, { onSubject, currentSnapshot });
+    // The news comes last and has a plan of its own, so that its readers hold up no other message.
+    await notify(currentSnapshot, planNews(approval, outbox, statesOf(onSubject)));
     if (approval.automatic && isStarting) await chargeForLargeStart(services, messageCount);
   }
 
@@ -145,7 +148,7 @@ export function createApprovalRelay(services: ApprovalServices, { listeners, not
    * notices that this run sent, so this redraws them. Requests don't need that: every event plans them again.
    */
   async function onOvertaken({ state }: StoredApproval, outbox: Outbox, latest: StoredApproval): Promise<void> {
-    const updated = plan(state, outbox).created.filter(
+    const updated = [...plan(state, outbox).created, ...newsRowsOf(state)].filter(
       ({ kind, isKept }) => kind === 'reminder' || (kind === 'notice' && isKept),
     );
     if (updated.length > 0) await notify(snapshot(latest), { created: [], updated });

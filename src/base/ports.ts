@@ -51,6 +51,7 @@ type LeaseDocumentName =
   | 'jira-language'
   | 'quota'
   | 'share'
+  | 'channel-pace'
   | 'delivery-figures'
   | 'failure-summary'
   | 'unknown-values'

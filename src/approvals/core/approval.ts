@@ -133,6 +133,9 @@ export const isRenewal = ({ automatic, follows, afterEdit }: Approval): boolean 
 export const isApprovedQuietly = ({ runBy, afterEdit }: Approval): boolean =>
   runBy !== undefined || afterEdit === 'renewal';
 
+/** Whether others may have been told that it is approved. */
+export const tellsOthers = ({ status, terms }: Approval): boolean => status === 'approved' && terms.tell !== undefined;
+
 /** Whether an edit after the outcome outdates the approval. */
 export const isOutdatedByEdits = ({ terms }: Approval): boolean =>
   terms.changes.onChange === 'mark' || terms.changes.onChange === 'ask-again';

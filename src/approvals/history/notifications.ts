@@ -1,4 +1,5 @@
 import { toApprovalId } from '../../base/shared/brand';
+import { isChannelNotice } from '../../messaging/core/model';
 import type { DescribedRow, NotificationDetails, RecordHistory } from '../../messaging/delivery/describe';
 import { effectsOf } from '../core/approval';
 import type { Approval } from '../core/model';
@@ -43,6 +44,7 @@ function describe(row: DescribedRow, approval: Approval | undefined): Notificati
     subject: approval?.subject.kind === 'page' ? approval.subject.title : undefined,
     definitionName: approval?.definition.name,
     on: approval?.subject ?? (row.subjectKey === KEY_OF_PAGES ? undefined : { kind: 'work-item', id: row.subjectKey }),
+    channel: isChannelNotice(row) ? approval?.terms.tell?.channel?.name : undefined,
     reason: approval && exactReason(row, approval),
   };
 }

@@ -45,6 +45,8 @@ import {
   withStandInNote,
 } from './messages/notice';
 import { outcomeMessage } from './messages/outcome';
+import { newsMessage } from './news/message';
+import { obsoleteNewsReason } from './news/plan';
 import {
   type AskedPeopleSelector,
   faultNoticeRules,
@@ -333,6 +335,11 @@ const NOTICES = {
     isObsolete: ({ steps }, { step, recipient }) =>
       !steps[step]?.approvers.some(({ id, left }) => id === recipient && left !== undefined),
     content: withStepName(seatTaken),
+  },
+  news: {
+    label: 'the news that it was approved',
+    isObsolete: (approval, notice) => obsoleteNewsReason(approval, notice) !== undefined,
+    content: newsMessage,
   },
 } satisfies Record<Topic, NoticeType>;
 

@@ -8,8 +8,10 @@ import type { Approval } from '../core/model';
 import { principalsOf } from '../core/steps/seat';
 import { readersOf, roundOf } from '../core/steps/steps';
 import { approvalView, hasUnshownContent } from './hidden';
+import { isNews } from './keys';
 import { mayGainRemarks } from './messages/review';
 import { isClosingReply } from './messages/thread';
+import { newsStateOf } from './news/message';
 import { noticeTypeOf } from './notices';
 import { accessNoticeFor } from './planning/access-notices';
 import { isOverFor } from './planning/closing';
@@ -34,6 +36,8 @@ export const snapshotOf = (approval: Approval, sequence: number, texts: Texts): 
     const delivery = step.delivery ?? approval.terms.delivery;
     return { readers: readersOf(step), round: roundOf(step), delivery };
   },
+  noticeChannel: { workspace: approval.terms.delivery?.workspace, channel: approval.terms.tell?.channel },
+  contentHash: (planned) => (isNews(planned) ? newsStateOf(approval) : undefined),
   obsoleteReason: (planned) => obsoleteReason(approval, planned),
   isStale: (planned) => isStale(approval, planned),
   endCheckOf: (planned) => noticeTypeOf(planned)?.end?.(approval),
@@ -42,7 +46,8 @@ export const snapshotOf = (approval: Approval, sequence: number, texts: Texts): 
   hasUnshownContent: (row) => hasUnshownContent(approval, row),
   // Access is checked again before a reader is shown new content or comments, and after a click was refused for lack
   // of access. `shown` and `lastDenial` are the sequence numbers of the last rendering and of that refusal.
-  isAccessInDoubt: ({ kind, step, recipient, shown }) =>
+  isAccessInDoubt: ({ kind, topic, step, recipient, shown }) =>
+    isNews({ topic }) ||
     hasUnshownContent(approval, { shown, recipient }) ||
     shown < (approval.lastDenial ?? 0) ||
     mayGainRemarks(approval, { recipient, step, shown }) ||

@@ -23,7 +23,7 @@ import type { Definitions } from '../definition/definitions';
 import { findArchivedDefinitions } from './archived';
 import { customerCommentOf, renderCustomerComment } from './customer-comments';
 import { approvalView, isShutOut, redactIfOutside } from './hidden';
-import { actionIndex, eventSequence } from './keys';
+import { actionIndex, eventSequence, isNews } from './keys';
 import { channelMessage } from './messages/channel';
 import { type PersonalLink, renderColleagueMail, renderExternalMail, withLabeledFacts } from './messages/email';
 import { needsFieldNames } from './messages/excerpt';
@@ -41,6 +41,7 @@ import { requestMessage } from './messages/request';
 import { showsRemarks } from './messages/review';
 import { replaceIfShelved } from './messages/shelved';
 import { threadReply } from './messages/thread';
+import { newsMessage } from './news/message';
 import { noticeMessage, noticeTypeOf } from './notices';
 import { listEntryIn } from './planning/list-entry';
 import { asLatestRequest, closedLine, openLine } from './slack/line';
@@ -258,6 +259,7 @@ export function hasComments(
   { status, steps }: Approval,
   { kind, step, recipient, topic, outside }: Pick<Notification, 'outside' | 'kind' | 'step' | 'recipient' | 'topic'>,
 ): boolean {
+  if (isNews({ topic })) return false;
   const quotes = noticeTypeOf({ topic })?.quotes;
   if (quotes === 'questions') return true;
   const mayReadComments =
@@ -276,6 +278,7 @@ export function messageOf(source: MessageSource & { readonly approval: View<Appr
   const { approval, row } = source;
   const step = approval.steps[row.step];
   if (step === undefined) throw new TypeError(`approval ${approval.id} has no step ${row.step}`);
+  if (isNews(row)) return newsMessage(source);
   if (row.kind === 'channel-request') return channelMessage(source, step);
   if (row.kind === 'channel-outcome') return threadReply(source, step);
   if (row.recipient === undefined) return (customerCommentOf(row)?.content ?? outcomeComment)(source);

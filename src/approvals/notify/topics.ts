@@ -10,6 +10,7 @@ export type ReaderRole =
   | 'moderator'
   | 'editor'
   | 'page-owner'
+  | 'informed'
   | 'definition-owner';
 
 type TopicTraits = {
@@ -67,6 +68,7 @@ export const TOPICS = {
   'address-ignored': { to: ['delegator'] },
   'delegate-named': { to: ['delegator'] },
   'place-taken': { to: ['approver'] },
+  news: { to: ['informed'], isKept: true },
 } satisfies Record<string, TopicTraits>;
 
 export type Topic = keyof typeof TOPICS;

@@ -1,6 +1,6 @@
 import { list, plural } from '../../base/shared/format';
 import { detailsOf } from '../../messaging/core/failure';
-import type { Notification } from '../../messaging/core/model';
+import { isChannelNotice, type Notification } from '../../messaging/core/model';
 import type { Alert } from '../../messaging/delivery/failures/alerts';
 import { causeText } from '../../messaging/delivery/failures/failure-text';
 
@@ -36,7 +36,7 @@ export function failureSummaryAlert(failed: readonly Notification[], refusedWrit
 }
 
 function countsOf(failed: readonly Notification[]): string {
-  const messages = failed.filter(({ recipient }) => recipient !== undefined);
+  const messages = failed.filter((row) => row.recipient !== undefined || isChannelNotice(row));
   // `state-property` rows that have a topic are label writes.
   const properties = failed.filter(({ kind, topic }) => kind === 'state-property' && topic === undefined);
   const counts: readonly (readonly [number, string, string])[] = [

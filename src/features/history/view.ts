@@ -2,7 +2,7 @@ import { POST_FAILED } from '../../base/ledger/judge';
 import { asDirect } from '../../clients/slack/remedies';
 import { TOLD_IN_CHANNEL } from '../../messaging/core/channel/membership';
 import { isSlackCode, quoteRefusal } from '../../messaging/core/explanation';
-import { isShownInSlack, type Notification } from '../../messaging/core/model';
+import { isChannelNotice, isShownInSlack, type Notification } from '../../messaging/core/model';
 import { startsWithEmail } from '../../messaging/core/next-action';
 import { isSlackFailure } from '../../messaging/core/replay';
 import type { NotificationDetails } from '../../messaging/delivery/describe';
@@ -59,7 +59,7 @@ export function toNotificationView(
     wrongMark: row.progress.status === 'dead' ? row.reported?.mark : undefined,
     attempts: row.attempts,
     recipient: row.recipient,
-    channel: row.slack?.channel?.name,
+    channel: row.slack?.channel?.name ?? details.channel,
     subject,
     definitionName,
     approvalId: row.record,
@@ -108,8 +108,9 @@ function surfaceOf(row: Notification): NotificationView['surface'] {
       return 'slack-channel';
     case 'request':
       return isNotifiedInChannel(row) ? 'slack-channel' : personalSurface(row);
-    case 'reminder':
     case 'notice':
+      return isChannelNotice(row) ? 'slack-channel' : personalSurface(row);
+    case 'reminder':
     case 'digest':
       return personalSurface(row);
     case 'list':

@@ -11,7 +11,7 @@ export const KINDS = [
   /** A reply to the channel request that reports the outcome or, if it has a topic, the progress. */
   'channel-outcome',
   'reminder',
-  /** A one-time message to one person. */
+  /** A one-time message to one person or, without a recipient, to a channel. */
   'notice',
   /** The property on the subject that makes its state searchable. */
   'state-property',
@@ -42,6 +42,7 @@ export const LIST_TOPICS = [
   'not-approved',
   'cannot-check',
   'handover',
+  'news',
 ] as const;
 export type ListRef = {
   readonly reader: AccountId;
@@ -149,6 +150,9 @@ export type PlannedNotification = {
   /** Only for a notice that reports a failure. It is not part of the row's key. */
   readonly failure?: FailureDetails;
 };
+
+export const isChannelNotice = ({ kind, recipient }: Pick<PlannedNotification, 'kind' | 'recipient'>): boolean =>
+  kind === 'notice' && recipient === undefined;
 
 /** Details of the failed row, for its notice. They are copied so that the text stays the same across attempts. */
 export type FailureDetails = {

@@ -1,7 +1,15 @@
 import { isHeld } from '../../base/ledger/claim';
 import { type Instant, isExternal } from '../../base/shared/brand';
 import { HOUR_MS } from '../../base/shared/durations';
-import { CLOSING_EMAIL, isShownInSlack, type Notification, type Operation, type Reason, SLACK_COPY } from './model';
+import {
+  CLOSING_EMAIL,
+  isChannelNotice,
+  isShownInSlack,
+  type Notification,
+  type Operation,
+  type Reason,
+  SLACK_COPY,
+} from './model';
 
 /**
  * Reads from a notification's row what to do next, and when. A pending row needs its first delivery, and a delivered
@@ -100,7 +108,8 @@ function operationForStatus(row: Notification): Operation | undefined {
   switch (progress.status) {
     case 'pending':
       if (progress.fallback === undefined && !startsWithEmail(row)) return FIRST_OPERATION[row.kind];
-      return standsForOthers(row) ? 'direct' : 'email';
+      // A notice to a channel gets here only in shadow mode, where `direct` records its text.
+      return standsForOthers(row) || isChannelNotice(row) ? 'direct' : 'email';
     case 'sent':
     case 'updated':
     case 'fallen-back':
@@ -136,12 +145,18 @@ const isKeptUpToDate = ({ kind, isKept }: Pick<Notification, 'kind' | 'isKept'>)
 export const isCommentHeldBack = ({ kind, topic, progress }: Notification): boolean =>
   kind === 'outcome-comment' && topic !== undefined && progress.status === 'suppressed';
 
+/** The reason of a notice that is held back while the outcome that it announces doesn't count. */
+export const NOT_IN_FORCE: Reason = 'not-in-force';
+
+export const isNoticeHeldBack = ({ progress }: Notification): boolean =>
+  progress.status === 'suppressed' && progress.reason === NOT_IN_FORCE;
+
 /**
  * Whether a change of the record can affect the row: its reader can respond (`asks`), or it has a message to keep
  * current, or may still get one, such as the replacement for a `lost` message that Slack refuses to update.
  */
 export function mayNeedUpdate(row: Notification): boolean {
-  if (row.asks || isCommentHeldBack(row) || row.lost !== undefined) return true;
+  if (row.asks || isCommentHeldBack(row) || isNoticeHeldBack(row) || row.lost !== undefined) return true;
   const { status } = row.progress;
   if (status === 'fallen-back') return hasMessageToUpdate(row);
   return row.slack !== undefined && isKeptUpToDate(row) && ['pending', 'sent', 'updated'].includes(status);

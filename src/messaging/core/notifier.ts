@@ -19,10 +19,11 @@ import type { Wording } from './wording';
  * record's `Notifier`, and asks that whom to notify, whether it is still needed, and what to say.
  * `approvals/notify/snapshot.ts` is an example.
  *
- * A stored notification is a "row". Three hooks can stop a new one, in this order:
+ * A stored notification is a "row". Four hooks can stop a new one, in this order:
  * - `obsoleteReason`: the record no longer needs it. The row is suppressed, and an undo can revive it.
  * - `findRestriction`: a rule forbids it. The row fails, or a channel request becomes direct messages. It is called
  *   only for channels, people without an account, and actions on the subject.
+ * - `findReasonToWithhold`: fresh facts speak against it. The row is suppressed for good.
  * - `findReasonToDrop`: it is of no use to this reader. The row is suppressed, and `planForwarding` may tell others.
  */
 
@@ -57,6 +58,10 @@ type SnapshotReaders = {
   groupOf(step: number): ReaderGroup | undefined;
   /** The readers of these notifications and the accounts that their texts name. */
   accountsIn(all: readonly PlannedNotification[]): readonly AccountId[];
+  /** Where the notices without a recipient go. */
+  readonly noticeChannel?: Omit<Delivery, 'mode'>;
+  /** Called just before a new message or line of a list goes out. `row` has the result of its access check. */
+  findReasonToWithhold?(row: Notification): Promise<Reason | undefined>;
   /** Why the reader gets nothing, such as a deactivated account. Not called if they are known to see the subject. */
   findReasonToDrop?(planned: PlannedNotification): Promise<Reason | undefined>;
   /** The notices that forward a dropped row to other people. Each is sent once. */
@@ -107,7 +112,7 @@ type SnapshotAccess = {
   /** When the engine last confirmed with the product that the reader, or the channel, may see the subject. */
   accessSeenAt?(planned: PlannedNotification): Instant | undefined;
   /** Whether the readers' access to the subject must be checked again before the message is updated. */
-  isAccessInDoubt?(row: Pick<Notification, 'kind' | 'step' | 'recipient' | 'shown'>): boolean;
+  isAccessInDoubt?(row: Pick<Notification, 'kind' | 'topic' | 'step' | 'recipient' | 'shown'>): boolean;
   /** The people on whose behalf the reader acts. The reader sees the subject only if one of them may see it too. */
   principalsOf?(planned: Pick<PlannedNotification, 'kind' | 'step' | 'recipient'>): readonly PersonId[];
   /**

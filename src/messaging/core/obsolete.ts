@@ -2,7 +2,7 @@ import type { Instant } from '../../base/shared/brand';
 import { TOLD_IN_CHANNEL } from './channel/membership';
 import { DEACTIVATED } from './digest/digest';
 import type { Notification, PlannedNotification, Reason } from './model';
-import { isCommentHeldBack } from './next-action';
+import { isCommentHeldBack, isNoticeHeldBack } from './next-action';
 import type { Snapshot } from './notifier';
 import { replacesLost, revive, suppress } from './progress';
 
@@ -70,8 +70,9 @@ export function suppressIfObsolete(row: Notification, snapshot: Snapshot): Notif
   return suppress(row, mayHaveArrived ? 'settled-while-sending' : reason);
 }
 
-/** A row comes back if its reader can respond again. So does a failure notice or a comment that applies again. */
+/** A row comes back if its reader can respond again. So does a notice or a comment that applies again. */
 function shouldRevive(row: Notification, suppressedFor: Reason, snapshot: Snapshot): boolean {
+  if (isNoticeHeldBack(row)) return snapshot.sequence >= row.wanted && snapshot.obsoleteReason(row) === undefined;
   const mustBeSentOnce = row.failure !== undefined || isCommentHeldBack(row);
   const isNeeded = snapshot.isAwaited(row) || (mustBeSentOnce && isDueAgain(row, snapshot));
   const staysSuppressed = suppressedFor === TOLD_IN_CHANNEL || isReaderDropped(suppressedFor);

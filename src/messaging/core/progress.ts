@@ -5,9 +5,17 @@ import type { Person } from '../../site/people/core/model';
 import { CLOSED_SINCE } from '../../site/subjects/core/closure';
 import { type ChannelRequestState, chooseChannelOrDirect, TOLD_IN_CHANNEL } from './channel/membership';
 import { fallBackToDirect } from './channel/requests';
+import { IN_SHADOW } from './delivery';
 import type { DeliveryRoute } from './mechanism';
 import { markRetracted, restoreRetracted } from './misdelivered';
-import { CLOSING_EMAIL, type DeliveryProgress, type Notification, type Operation, type Reason } from './model';
+import {
+  CLOSING_EMAIL,
+  type DeliveryProgress,
+  isChannelNotice,
+  type Notification,
+  type Operation,
+  type Reason,
+} from './model';
 import {
   isEmailOnly,
   isPropertyLate,
@@ -151,6 +159,7 @@ export function markDelivered(
   { shown, asks, slack, hidden, digest }: Pick<Notification, 'shown' | 'asks' | 'slack' | 'hidden' | 'digest'>,
 ): Notification {
   if (row.claim?.doing === 'retract') return markRetracted(row);
+  if (row.claim?.doing === 'direct' && isChannelNotice(row)) return suppress(row, IN_SHADOW);
   const { claim: _, isOwedInSlack: __, ...unclaimed } = row;
   // A "late" row is dead, but its update or property was still being retried.
   const hasCaughtUp = isUpdateLate(row) || isPropertyLate(row);

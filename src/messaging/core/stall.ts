@@ -1,7 +1,7 @@
 import { stallEndsAt } from '../../base/ledger/judge';
 import type { Instant } from '../../base/shared/brand';
 import { MINUTE_MS } from '../../base/shared/durations';
-import type { Notification, Reason } from './model';
+import { isChannelNotice, type Notification, type Reason } from './model';
 import { giveUpRoute } from './progress';
 
 /** Slack asked Baton to wait, and then accepted no post for too long. */
@@ -38,13 +38,14 @@ export function stallAfterPost(stall: Stall | undefined, at: Instant): Stall | u
 /** Whether Slack is still asking Baton to wait. If not, any waiting message is delayed for another reason. */
 export const isOngoing = ({ until }: Stall, at: Instant): boolean => at <= until + UNTIL_LAG_MS;
 
-/** When the row's post stops waiting for Slack. A thread reply has no other route, so it keeps waiting. */
+/** When the row's post stops waiting for Slack. A reply or notice in a channel has no other route, and keeps waiting. */
 export function waitLimitOf(
-  { kind, createdAt, replayed }: Notification,
+  { kind, recipient, createdAt, replayed }: Notification,
   stalledSince: Instant | undefined,
   respondBy: Instant | undefined,
 ): Instant | undefined {
-  if (stalledSince === undefined || kind === 'channel-outcome') return undefined;
+  if (stalledSince === undefined || kind === 'channel-outcome' || isChannelNotice({ kind, recipient }))
+    return undefined;
   return stallEndsAt(stalledSince, { createdAt: replayed?.at ?? createdAt, respondBy });
 }
 

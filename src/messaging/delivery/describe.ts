@@ -16,6 +16,8 @@ export type NotificationDetails = {
   readonly on?: SubjectKey;
   /** For a notice that names only a definition: the kinds of subject that the definition applies to. */
   readonly subjectKinds?: readonly SubjectKey['kind'][];
+  /** The name of a notice's channel, which its row lacks if no workspace was connected. */
+  readonly channel?: string;
   /** A more specific reason code than the stored one. */
   readonly reason?: string;
 };

@@ -143,6 +143,24 @@ export const digestCatalog = defineCatalog(
       variables: ['size', 'isOne'],
       ...LIST_OPTIONS,
     },
+    news: {
+      name: 'List of what was approved',
+      reader: 'Others who are told',
+      label:
+        '{{size}} {{#isAboutPages}}page{{/isAboutPages}}{{^isAboutPages}}item{{/isAboutPages}}{{#isOne}} is{{/isOne}}{{^isOne}}s are{{/isOne}} approved',
+      body: '',
+      variables: ['size', 'isOne', 'isAboutPages'],
+      ...LIST_OPTIONS,
+    },
+    'news-ended': {
+      name: 'List of what was approved, once all of it has changed',
+      reader: 'Others who are told',
+      label: 'Earlier approvals',
+      body: '',
+      variables: [],
+      only: 'slack',
+      ...LIST_OPTIONS,
+    },
     decided: {
       name: 'List of requests that has ended',
       reader: 'Approver',

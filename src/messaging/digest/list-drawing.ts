@@ -107,7 +107,8 @@ export async function drawList(
 
   const parts = drawn.flat().flatMap(phraseOfLine);
   const people = await directory.find(accountsNamed([...partsIn(opening), ...parts]), slack?.team);
-  const linksToHome = slack !== undefined && openCount > 0 && behavior.actionButtons;
+  const hasWorkLeft = openCount > 0 && stored.topic !== 'news';
+  const linksToHome = slack !== undefined && hasWorkLeft && behavior.actionButtons;
   const home = linksToHome ? { team: slack.team, appId: stored.appId } : undefined;
   return renderList(
     { key, opening, lines: drawn.flat(), more: unshown.length, home },

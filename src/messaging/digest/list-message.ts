@@ -33,12 +33,17 @@ export function listOpening(
     reason: sharedValue(entries, 'reason'),
     approver: sharedValue(entries, 'inPlaceOf'),
   };
-  const endedTemplate = kind === 'notice' ? 'resolved' : 'decided';
-  const template = left === 0 ? endedTemplate : (topic ?? TEMPLATES[kind]);
+  const template = left === 0 ? endedTemplateOf({ kind, topic }) : (topic ?? TEMPLATES[kind]);
   // The shared facts may not hold for lines that are hidden or didn't fit, so the text then says which it means.
-  const scope = entries.length < left ? `About the ${entries.length} named below and still open: ` : '';
+  const state = topic === 'news' ? 'approved' : 'open';
+  const scope = entries.length < left ? `About the ${entries.length} named below and still ${state}: ` : '';
   const notes = shared.length === 0 ? [] : [phrase`${scope}${shared}`];
   return { ...digestCatalog.say(template, values), notes, isAboutPages };
+}
+
+function endedTemplateOf({ kind, topic }: Omit<ListRef, 'reader'>): 'news-ended' | 'resolved' | 'decided' {
+  if (topic === 'news') return 'news-ended';
+  return kind === 'notice' ? 'resolved' : 'decided';
 }
 
 /** The content of an emailed list, whose entries are in the order to show. */

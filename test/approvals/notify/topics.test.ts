@@ -8,8 +8,10 @@ import { ADA, BEN, CLEO, OLGA, RITA, userStep, vote } from '../../support/builde
 import { approvalAfter } from '../../support/running-approvals';
 
 const MO = toAccountId('mo');
+const started = approvalAfter([{ ...userStep([BEN]), vote: vote({ moderator: MO }) }]);
 const approval: Approval = {
-  ...approvalAfter([{ ...userStep([BEN]), vote: vote({ moderator: MO }) }]),
+  ...started,
+  terms: { ...started.terms, tell: { people: [MO] } },
   pageOwner: { id: ADA, since: 0 },
   editors: [{ id: CLEO }],
 };
@@ -19,6 +21,7 @@ const READERS = {
   approver: [BEN, 'you were asked to decide'],
   delegator: [BEN, 'it concerns your delegation'],
   moderator: [MO, 'you moderate the vote'],
+  informed: [MO, 'an admin chose you to hear of these approvals'],
   editor: [CLEO, 'you edited the page'],
   'page-owner': [ADA, 'you own the page'],
   'definition-owner': [OLGA, 'you own the definition of this approval'],

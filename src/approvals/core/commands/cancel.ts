@@ -1,5 +1,6 @@
 import type { Instant } from '../../../base/shared/brand';
 import { err, ok, type Result } from '../../../base/shared/result';
+import { tellsOthers } from '../approval';
 import { may } from '../authority';
 import type { ApprovalCommand, ApprovalRefusal } from '../command';
 import type { Approval, ClosedApproval } from '../model';
@@ -41,7 +42,9 @@ function noteDeletion(approval: ClosedApproval): Result<ApprovalTransition, Appr
   const isAlreadyRecorded = subjectDeleted && isDormant === approval.isDormant;
   if (isAlreadyRecorded) return err('approval-closed');
   const next = { ...approval, subjectDeleted: true, isDormant } as const;
-  return ok({ next, events: turnEvents(approval, next) });
+  // Only an event gets the subject's name out of the messages to others.
+  const forOthers = tellsOthers(approval) ? [{ type: 'subject.unreadable' } as const] : [];
+  return ok({ next, events: [...forOthers, ...turnEvents(approval, next)] });
 }
 
 /** Cancels an approval that reopens after its subject was deleted, just as if it had been open at the time. */

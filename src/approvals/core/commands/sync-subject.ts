@@ -1,7 +1,7 @@
 import type { Instant } from '../../../base/shared/brand';
 import { err, ok, type Result } from '../../../base/shared/result';
 import { isClosedAfter } from '../../../site/subjects/core/closure';
-import { awaitsRestore, awaitsUnarchiving, isDeleted } from '../approval';
+import { awaitsRestore, awaitsUnarchiving, isDeleted, tellsOthers } from '../approval';
 import type { ApprovalCommand, ApprovalRefusal } from '../command';
 import type { Approval } from '../model';
 import type { ApprovalCommandTime, ApprovalTransition } from '../transition';
@@ -65,7 +65,10 @@ function noteReadable(approval: Approval, at: Instant): Result<ApprovalTransitio
     return ok({ next: { ...readable, subjectRestored: true }, events: [{ type: 'subject.readable' }] });
   // A subject that was deleted after the outcome is back, so its labels and turns matter again.
   const { subjectDeleted, ...present } = readable;
-  if (unreadable === undefined) return subjectDeleted ? ok({ next: present, events: [] }) : err('unchanged');
+  if (unreadable === undefined) {
+    if (!subjectDeleted) return err('unchanged');
+    return ok({ next: present, events: tellsOthers(approval) ? [{ type: 'subject.readable' }] : [] });
+  }
   return ok(reevaluateSteps({ next: present, events: [{ type: 'subject.readable' }] }, { at, by: SYSTEM }));
 }
 

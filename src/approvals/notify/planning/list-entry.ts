@@ -15,8 +15,11 @@ import { isPortalRequest } from '../../core/steps/stand-in';
 import type { ApprovalTurn } from '../../core/turns/turn';
 import { stuckStepText } from '../../core/words';
 import type { Approval } from '../../schema/approval-schema';
+import { isNews } from '../keys';
 import { approvalResult } from '../messages/outcome';
 import { isPersonalFor, reminderSenderOf } from '../messages/request';
+import { newsFacts } from '../news/message';
+import { obsoleteNewsReason } from '../news/plan';
 import { turnPassedBy } from '../notices';
 import { changeFor, SINCE_ASKED } from '../words/changed';
 import { comparedParts } from '../words/compared';
@@ -84,7 +87,7 @@ function samePartsFor(approval: Approval, reader: AccountId): string | undefined
 const toFacts = (...texts: readonly Phrase[]): readonly ListFact[] =>
   texts.filter((text) => text.length > 0).map((text) => ({ text }));
 
-type NoticeLine = Pick<ListEntry, 'topic' | 'unnamed' | 'facts' | 'dueAt' | 'dueDay'>;
+type NoticeLine = Pick<ListEntry, 'topic' | 'purpose' | 'unnamed' | 'facts' | 'dueAt' | 'dueDay'>;
 
 function noticeEntryIn(approval: Approval, planned: PlannedNotification, reader: AccountId): ListEntry | undefined {
   // This requester may have only the portal. A single notice is then dropped, but a list would still be sent.
@@ -105,9 +108,15 @@ const handoverLine = (approval: Approval, turn: ApprovalTurn | undefined): Notic
   };
 
 function topicLine(approval: Approval, planned: PlannedNotification, reader: AccountId): NoticeLine | undefined {
+  if (isNews(planned)) return newsLine(approval, planned);
   const topic = ownTopicOf(planned);
   if (approval.status === 'pending') return stepLine(approval, approval.steps[planned.step], topic);
   return validityLine(approval, topic) ?? editLine(approval, topic, reader);
+}
+
+function newsLine(approval: Approval, planned: PlannedNotification): NoticeLine | undefined {
+  if (obsoleteNewsReason(approval, planned) !== undefined) return undefined;
+  return { topic: 'news', purpose: approval.definition.name, facts: toFacts(...newsFacts(approval)) };
 }
 
 function stepLine(approval: Approval, step: Step | undefined, topic: string | undefined): NoticeLine | undefined {

@@ -8,7 +8,9 @@ import type { Approval, OpenStep } from '../../core/model';
 import { readerSeat } from '../../core/steps/seat';
 import { exclusionReason, isUndecided, readersOf, roundOf } from '../../core/steps/steps';
 import { customerCommentOf } from '../customer-comments';
+import { isNews } from '../keys';
 import { hasNothingToReport } from '../messages/thread';
+import { obsoleteNewsReason } from '../news/plan';
 import { noticeTypeOf } from '../notices';
 
 /**
@@ -27,7 +29,7 @@ export function obsoleteReason(approval: Approval, planned: PlannedNotification)
       return step.approvers.some(isUndecided) ? undefined : 'nobody-left-to-ask';
     case 'notice':
     case 'outcome-comment':
-      return isObsolete(approval, planned) ? 'settled-before-sent' : undefined;
+      return obsoleteNoticeReason(approval, planned);
     case 'channel-outcome':
       return step && planned.topic && hasNothingToReport(approval, step, planned.topic)
         ? 'settled-before-sent'
@@ -41,8 +43,11 @@ export function obsoleteReason(approval: Approval, planned: PlannedNotification)
   }
 }
 
-const isObsolete = (approval: Approval, planned: PlannedNotification): boolean | undefined =>
-  (customerCommentOf(planned) ?? noticeTypeOf(planned))?.isObsolete(approval, planned);
+function obsoleteNoticeReason(approval: Approval, planned: PlannedNotification): string | undefined {
+  if (isNews(planned)) return obsoleteNewsReason(approval, planned);
+  const type = customerCommentOf(planned) ?? noticeTypeOf(planned);
+  return type?.isObsolete(approval, planned) ? 'settled-before-sent' : undefined;
+}
 
 function obsoleteReasonForReader(approval: Approval, planned: PlannedNotification): string | undefined {
   const { kind, step: index, recipient } = planned;

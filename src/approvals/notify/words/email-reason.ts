@@ -27,6 +27,10 @@ const ROLES: Record<ReaderRole, Role> = {
     isHeldBy: ({ editors = [], edited }, person) => [...editors, ...(edited?.by ?? [])].some(({ id }) => id === person),
   },
   'page-owner': { reason: 'you own the page', isHeldBy: ({ pageOwner }, person) => pageOwner?.id === person },
+  informed: {
+    reason: 'an admin chose you to hear of these approvals',
+    isHeldBy: ({ terms }, person) => terms.tell?.people?.some((id) => id === person) === true,
+  },
   'definition-owner': {
     reason: 'you own the definition of this approval',
     isHeldBy: ({ definition }, person) => definition.owner === person,

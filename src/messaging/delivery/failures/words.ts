@@ -64,6 +64,18 @@ const REASON_TEXTS: Record<string, string> = {
   overruled: 'A rejection in another approval has overruled this one.',
   'outcome-taken-back': 'The outcome was undone before this could happen.',
 
+  'hears-anyway': 'This person took part in the approval, and hears of its outcome anyway.',
+  'channel-hears-anyway': 'The approval was requested in this channel, which hears of its outcome anyway.',
+  'not-in-force': 'The approval was outdated, overruled, or no longer valid before this could be sent.',
+  'verdict-changed': 'The approval had ended, or a newer one had replaced it, before this could be sent.',
+  'removed-before-sent': 'The approval was archived or deleted, or its work item or page was deleted.',
+  'reader-cannot-open': 'This person couldn’t open the work item or page.',
+  'reader-access-unknown': 'Baton couldn’t confirm that this person can open the work item or page.',
+  'not-for-channel': 'The work item or page was restricted, or Baton couldn’t confirm that a channel may see it.',
+  'subject-moved': 'The work item or page had left the space in which its approval started.',
+  'email-site': 'This site sends its messages by email, so nothing is posted in channels.',
+  'channel-pace': 'The message waits for others, so that Baton stays within Slack’s limit for a channel.',
+
   'no-mail-api':
     'People without an account need an email service. Choose one in Baton’s settings, under Slack and email.',
   'needs-mail-api':

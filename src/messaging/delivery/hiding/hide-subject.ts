@@ -3,7 +3,7 @@ import { PermanentError } from '../../../base/shared/errors';
 import type { SubjectAccess } from '../../../site/subjects/access/access';
 import { fetchReaderAccess } from '../../../site/subjects/access/reader-access';
 import type { Access } from '../../../site/subjects/core/access';
-import type { Notification, Reason } from '../../core/model';
+import { isChannelNotice, type Notification, type Reason } from '../../core/model';
 import type { Snapshot } from '../../core/notifier';
 
 /**
@@ -28,7 +28,7 @@ export async function checkReadersAccess(
   const hadAccess = row.hidden === undefined && !row.outside;
   if (!isNewMessage && hadAccess && !isAccessInDoubt?.(row)) return 'yes';
 
-  if (kind === 'channel-request' || kind === 'channel-outcome') {
+  if (kind === 'channel-request' || kind === 'channel-outcome' || isChannelNotice(row)) {
     // A channel sees only an unrestricted subject that is still in the space for which the channel was chosen.
     const isOpen = !isMoved && (await access.isOpen(subject)) && (await findRestriction?.(row)) === undefined;
     return accessOfChannel(isOpen, isNewMessage && kind === 'channel-request');

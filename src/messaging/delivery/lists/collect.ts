@@ -11,6 +11,7 @@ import { type ListRef, MAX_SINGLE_MESSAGES, type Notification } from '../../core
 import type { ListEntry, Notifier, Snapshot } from '../../core/notifier';
 import { markClaimed } from '../../core/progress';
 import { unlessNearDeadline } from '../../core/quiet';
+import { toStoredAccess } from '../../core/stored-access';
 import { toDeliveryTasks } from '../due';
 import { checkReadersAccess } from '../hiding/hide-subject';
 import type { NotificationStore } from '../store';
@@ -117,6 +118,8 @@ export function createCollector({ clock, queue, notifications, access, loadSnaps
     // This claim isn't stored. It makes the access check treat the row as a new message.
     const asNew = markClaimed(row, 'post', clock.now());
     const readerAccess = await causedBy(row.cause?.correlation, () => checkReadersAccess(access, asNew, snapshot));
+    // Ordinary delivery stores the reason.
+    if (await snapshot.findReasonToWithhold?.({ ...row, ...toStoredAccess(readerAccess) })) return 'alone';
     const visibleEntry = asVisible(entry, readerAccess);
     return visibleEntry === undefined ? 'alone' : { row, snapshot, entry: visibleEntry, readerAccess };
   }

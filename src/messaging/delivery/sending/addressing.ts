@@ -1,13 +1,14 @@
 import { type AccountId, type Instant, isExternal } from '../../../base/shared/brand';
 import type { People } from '../../../site/people/core/model';
 import { withAudience } from '../../core/channel/membership';
+import { withNoticeChannel } from '../../core/channel/notices';
 import { threadRequestOf, withThread } from '../../core/channel/replies';
 import { destinationOf, type FindRow, withChannel } from '../../core/channel/requests';
 import type { Site } from '../../core/delivery';
 import { withDisconnectedReason } from '../../core/failure';
 import { channelRequestKey } from '../../core/keys';
 import { type Mechanism, routeFor } from '../../core/mechanism';
-import type { Audience, Notification, PlannedNotification } from '../../core/model';
+import { type Audience, isChannelNotice, type Notification, type PlannedNotification } from '../../core/model';
 import type { Snapshot } from '../../core/notifier';
 import { withRoute, withSlackUser } from '../../core/progress';
 import { notificationKey } from '../store';
@@ -37,6 +38,7 @@ export function createAddresser(
   if (planned.kind === 'channel-request')
     return (row, at) => withAudience(withChannel(row, destination, at), audienceOf(planned, facts));
   if (planned.kind === 'channel-outcome') return (row) => withThread(row, threadRequestOf(planned, existing));
+  if (isChannelNotice(planned)) return (row) => withNoticeChannel(row, snapshot.noticeChannel ?? {}, site);
 
   const account = readerAccountOf(planned);
   const person =

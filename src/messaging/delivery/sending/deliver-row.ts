@@ -1,3 +1,4 @@
+import type { DocumentStore } from '../../../base/ledger/document';
 import { isAskedToWait, type RetryDecision } from '../../../base/ledger/judge';
 import { causedBy } from '../../../base/ledger/tracing';
 import type { Wait } from '../../../base/ports';
@@ -6,7 +7,7 @@ import { ConflictError } from '../../../base/shared/errors';
 import type { People } from '../../../site/people/core/model';
 import { revealedAt } from '../../core/arrival';
 import { redrawAfterDelivery } from '../../core/clicked';
-import type { Notification, Operation, PlannedNotification } from '../../core/model';
+import { isChannelNotice, type Notification, type Operation, type PlannedNotification } from '../../core/model';
 import { nextAction } from '../../core/next-action';
 import { clicksOn, type Snapshot } from '../../core/notifier';
 import { belongsInInbox, newNotification } from '../../core/obsolete';
@@ -15,6 +16,7 @@ import { deferForQuietHours } from '../../core/quiet';
 import { limitWait } from '../../core/stall';
 import { latestCorrelation, withRetryCounts } from '../../core/trace';
 import type { Wording } from '../../core/wording';
+import { CHANNEL_PACE, reservePostTime } from '../channel-pace';
 import { recordTranscript } from '../history/transcript';
 import type { Bursts } from '../lists/bursts';
 import { awaitsList, holdForList, listEntryOf } from '../lists/rows';
@@ -72,6 +74,7 @@ type FailureToStore = Extract<SendResult, { type: 'failed' }> & {
 
 export type RowDeliveryDeps = SendOnceDeps & {
   wait: Wait;
+  store: DocumentStore;
   notifications: NotificationStore;
   bursts: Pick<Bursts, 'admit'>;
   loadSnapshot: (record: string) => Promise<Snapshot | undefined>;
@@ -153,6 +156,14 @@ export function createRowDelivery(deps: RowDeliveryDeps) {
   ): Promise<{ readonly row: Notification; readonly isClaimed: boolean }> {
     const { row, doing } = chooseOperation(candidate, reader, clock.now());
     if (doing === undefined) return { row, isClaimed: false };
+
+    if (doing === 'post' && isChannelNotice(row) && row.waitsFor !== CHANNEL_PACE) {
+      const postAt = await reservePostTime(deps.store, clock.now());
+      if (postAt > clock.now()) {
+        reader.scheduleRetry(postAt);
+        return { row: { ...postpone(row, postAt), waitsFor: CHANNEL_PACE }, isClaimed: false };
+      }
+    }
 
     const listEntry = listEntryOf(row, snapshot, clock.now());
     if (listEntry === undefined) return { row: markClaimed(row, doing, clock.now()), isClaimed: true };

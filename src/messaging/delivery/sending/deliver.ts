@@ -1,4 +1,3 @@
-import type { DocumentStore } from '../../../base/ledger/document';
 import { type ClickedRow, clickedRowKey } from '../../../base/ledger/submission';
 import { isFormer } from '../../../base/shared/brand';
 import { inChunks, inParallel } from '../../../base/shared/parallel';
@@ -28,7 +27,6 @@ import { stateNoticeRefs } from './state-notices';
  */
 
 type Deps = Omit<BatchDeliveryDeps, 'sendDirectly' | 'askUnmentioned' | 'bursts'> & {
-  store: DocumentStore;
   afterRedraw?: (clicked: ClickedRow) => Promise<void>;
 };
 

@@ -7,7 +7,7 @@ import { MaybePostedError } from '../../../clients/slack/errors';
 import type { SubjectAccess } from '../../../site/subjects/access/access';
 import { IN_SHADOW } from '../../core/delivery';
 import { explanationOf } from '../../core/explanation';
-import type { Notification, Reason, SlackMessage } from '../../core/model';
+import { isChannelNotice, type Notification, type Reason, type SlackMessage } from '../../core/model';
 import { isTooLateToRepeat } from '../../core/next-action';
 import { clicksOn, type Snapshot } from '../../core/notifier';
 import { accessIn, type StoredAccess, toStoredAccess } from '../../core/stored-access';
@@ -50,7 +50,6 @@ export async function sendOnce(deps: SendOnceDeps, context: DeliveryContext): Pr
   const { clock, log } = deps;
   const { row, snapshot } = context;
   const doing = row.claim?.doing;
-  const isNewMessage = doing === 'post' || doing === 'email';
   const earlierAccess = toStoredAccess(row.outside ? 'outside' : accessIn(row));
   // The result of the access check is stored even after a failure, because the message may have arrived.
   let storedAccess = earlierAccess;
@@ -59,9 +58,7 @@ export async function sendOnce(deps: SendOnceDeps, context: DeliveryContext): Pr
     if (isTooLateToRepeat(row, clock.now())) throw new UnknownOutcomeError('mail-unanswered');
     if (!addsOnlyClickProgress(row, snapshot)) storedAccess = await checkAccess(deps, context);
 
-    // The engine may drop a message, such as one to a deactivated account, unless its reader can open the subject.
-    const mayBeDropped = isNewMessage && (storedAccess.hidden || snapshot.subject === undefined);
-    const reason = mayBeDropped ? await snapshot.findReasonToDrop?.(row) : undefined;
+    const reason = await findReasonNotToSend({ ...row, ...storedAccess }, snapshot);
     if (reason) return { type: 'dropped', reason };
 
     const slack = await runOperation(deps, { ...context, row: { ...row, ...storedAccess } });
@@ -92,6 +89,18 @@ export async function sendOnce(deps: SendOnceDeps, context: DeliveryContext): Pr
     isRateLimited,
     mayHaveCopy: error instanceof MaybePostedError || undefined,
   };
+}
+
+async function findReasonNotToSend(row: Notification, snapshot: Snapshot): Promise<Reason | undefined> {
+  const doing = row.claim?.doing;
+  const isShadowNotice = doing === 'direct' && isChannelNotice(row);
+  const isNewMessage = doing === 'post' || doing === 'email' || isShadowNotice;
+  if (!isNewMessage) return undefined;
+
+  const withheldFor = await snapshot.findReasonToWithhold?.(row);
+  if (withheldFor) return withheldFor;
+  // The engine may drop a message, such as one to a deactivated account, unless its reader can open the subject.
+  return row.hidden || snapshot.subject === undefined ? snapshot.findReasonToDrop?.(row) : undefined;
 }
 
 /**
