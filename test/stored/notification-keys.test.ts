@@ -125,6 +125,8 @@ it.each<Example>([
     '598483dcd8fb484b5d84f7f3',
     approvals.nextRoleKey(approvals.refusedStartKey('not-licensed:d:1', toOwner), recipient),
   ],
+  ['the news for a person', 'e600e24db0ffa61a10e31ab7', approvals.newsKey(BOB)],
+  ['the news for a channel', 'fed1029be9968f00a27f2b9b', approvals.CHANNEL_NEWS],
   ['the end of a run', 'd22d2991cdd8e1dd7e7ad525', approvals.runEndKey('finished:d:', recipient, AT)],
 ])('keeps the key for %s in approvals', (_use, hash, planned) => {
   expect(notificationKey('record', planned)).toBe(`record:${hash}`);
