@@ -62,8 +62,7 @@ export function newsStateOf(approval: Approval): string {
 /** Voters chose an option, and approved nothing. */
 const approvalsIn = (approval: Approval) => decisiveIn(approval).filter(({ step }) => step.vote === undefined);
 
-const nameOf = (person: PersonId): Phrase =>
-  isExternal(person) ? [AN_EXTERNAL_APPROVER] : [{ person, isByName: true }];
+const nameOf = (person: PersonId): Phrase => (isExternal(person) ? [AN_EXTERNAL_APPROVER] : [{ person }]);
 
 /** " by Cleo (for Ben) and 2 external approvers". Empty if only votes and deadlines decided. */
 function byApprovers(approval: Approval): Phrase {
