@@ -2,8 +2,9 @@ import { it } from 'vitest';
 import { POLICIES } from '../../../sandbox/world/pages';
 import { accountId } from '../../../sandbox/world/world';
 import type { GalleryItem, SubjectView } from '../../../src/app/contract';
-import type { Company, Name, Scene } from '../../support/company';
+import { CHANNEL, type Company, type Name, type Scene } from '../../support/company';
 import { productEdits } from '../../support/product-edits';
+import { TEAM } from '../../support/story';
 import { expectTranscripts, openCompany } from './transcript';
 
 const TRAVEL = {
@@ -17,7 +18,8 @@ type Page = typeof TRAVEL;
 
 /**
  * Ada, the admin, puts two policies under the example "Policy page", and the guide under "Yearly page review". Cleo owns
- * the pages, and Dev and Eva edit them. Ada and Ben administer the space, and Lea is responsible for the policies.
+ * the pages, and Dev and Eva edit them. Ada and Ben administer the space, and Lea is responsible for the policies. Cleo
+ * and the channel are told when a policy is approved.
  */
 it('keeps what people read about three handbook pages in a month', async () => {
   const company = await openCompany({
@@ -25,6 +27,7 @@ it('keeps what people read about three handbook pages in a month', async () => {
     pages: [TRAVEL, REMOTE, OFFICE].map((page) => ({ ...page, spaceId: POLICIES, author: accountId('cleo') })),
   });
   const { putUnder, edit, press, submitAgain } = deedsIn(company);
+  await company.asAdmin('slack/confirm-channel', { teamId: TEAM, channel: CHANNEL });
   const month: Scene[] = [
     ['Oct 12 09:00', putUnder('Policy page', TRAVEL, REMOTE)],
     ['Oct 12 10:00', press('ben', TRAVEL, 'approve')],
@@ -65,7 +68,7 @@ it('keeps what people read about three handbook pages in a month', async () => {
 
   await company.play(month, 'Nov 26 17:00', [9]);
 
-  await expectTranscripts(company, 'handbook-month', ['ada', 'ben', 'cleo', 'dev', 'eva', 'lea']);
+  await expectTranscripts(company, 'handbook-month', ['ada', 'ben', 'cleo', 'dev', 'eva', 'lea', 'channel']);
 });
 
 function deedsIn(company: Company) {
@@ -81,7 +84,9 @@ function deedsIn(company: Company) {
           step.asks.type === 'user' ? { ...step, asks: { type: 'user', people: [accountId('lea')] } } : step,
         );
         const scope = { type: 'chosen', projects: [], spaces: ['POL'] };
-        const definition = { ...form, name: example === 'Policy page' ? 'Policy' : example, steps, scope };
+        const tell = { people: [accountId('cleo')], channel: { id: CHANNEL, name: 'team' } };
+        const policy = { name: 'Policy', terms: { ...form?.terms, tell } };
+        const definition = { ...form, name: example, steps, scope, ...(example === 'Policy page' ? policy : {}) };
         const { id: definitionId } = await asAdmin<{ id: string }>('definitions/save', { definition });
         const run = { definitionId, ids: pages.map(({ id }) => id), perDay: 5 };
         await invoke('space-approvals', 'existing/start', 'ada', run, { space: { id: POLICIES, key: 'POL' } });
