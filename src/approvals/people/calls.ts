@@ -105,7 +105,7 @@ function toRefusal({ code, approval }: RefusedCall, change: { step: number; to: 
 
 /** `ahead` means that the person isn't needed yet, like one who is asked `again` only if the step starts over. */
 function stageOf({ status }: Step, role: StepRole): ApprovalPlaceView['stage'] {
-  if (role === 'again' || role === 'owner') return 'ahead';
+  if (role === 'again' || role === 'owner' || role === 'told') return 'ahead';
   return status === 'open' || status === 'returned' || status === 'left-out' ? status : 'ahead';
 }
 

@@ -67,6 +67,7 @@ const definitionMentions = (definition: Definition): readonly Mention[] =>
 function toView(definition: Definition, person: AccountId): DefinitionPlaceView {
   const roles = rolesInDefinition(definition, person).flatMap((heldRole): readonly DefinitionRoleView[] => {
     if (heldRole.role === 'owner') return [{ role: 'owner', isNeeded: needsOwner(definition) }];
+    if (heldRole.role === 'told') return [{ role: 'told', isNeeded: false }];
     const step = definition.steps[heldRole.step];
     if (step === undefined) return [];
     const stepDetails = { stepName: step.name, isNeeded: isNeededByDefinition(step, heldRole.role, person) };

@@ -136,6 +136,8 @@ export const approvalEvent = z.lazy(() =>
       /** Set if the approval was closed, so that only the person's turns passed on. */
       isAfterOutcome: z.optional(z.literal(true)),
       asRequester: z.optional(z.literal(true)),
+      /** Set if the only such role was to be told when it is approved. */
+      asTold: z.optional(z.literal(true)),
       by: account,
       from: account,
       to: account,

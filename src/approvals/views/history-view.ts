@@ -322,8 +322,12 @@ function winnerText({ steps }: Approval, { step, winner }: EventOf<'step.closed'
   return name === undefined ? '' : ` with “${name}”`;
 }
 
-function replacedIn(approval: Approval, { steps, asRequester, isAfterOutcome }: EventOf<'person.replaced'>): string {
+function replacedIn(
+  approval: Approval,
+  { steps, asRequester, asTold, isAfterOutcome }: EventOf<'person.replaced'>,
+): string {
   if (isAfterOutcome) return ' for what is left to do';
+  if (asTold) return ' as a person to tell when it is approved';
   if (steps.length === 0) return asRequester ? ' as the requester' : ' as the definition’s owner';
   return `${asRequester ? ' as the requester and' : ''} in ${stepNames(approval, steps)}, from now on`;
 }

@@ -56,9 +56,9 @@ export type ApprovalPlaceView = {
   stepName: string;
   /**
    * `again`: the person is needed only if the step starts over. `owner`: the approval comes from a space's definition,
-   * which works with this person's access.
+   * which works with this person's access. `told`: the person only hears that it was approved.
    */
-  role: 'approver' | 'delegate' | 'later' | 'escalation' | 'moderator' | 'again' | 'owner' | 'requester';
+  role: 'approver' | 'delegate' | 'later' | 'escalation' | 'moderator' | 'again' | 'owner' | 'requester' | 'told';
   /** `returned`: waiting for the requester; `ahead`: not reached yet; `left-out`: the step's condition isn't met. */
   stage: 'open' | 'returned' | 'ahead' | 'left-out';
   isNeeded: boolean;
@@ -70,7 +70,7 @@ export type ApprovalPlaceView = {
 };
 
 export type DefinitionRoleView =
-  | { role: 'owner'; isNeeded: boolean }
+  | { role: 'owner' | 'told'; isNeeded: boolean }
   | { role: 'approver'; isNeeded: boolean; stepName: string; approvers: number }
   | { role: 'required' | 'escalation' | 'moderator'; isNeeded: boolean; stepName: string };
 

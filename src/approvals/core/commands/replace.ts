@@ -13,6 +13,7 @@ import {
 } from '../model';
 import {
   dependsOn,
+  isToBeTold,
   obstacleIn,
   obstacleToRole,
   type ReplaceableRole,
@@ -24,7 +25,13 @@ import {
 import { stepRefusal } from '../steps/seat';
 import { actingRequester, withRequester } from '../steps/stand-in';
 import { LOOKUP_DUE } from '../steps/steps';
-import { substituteId, substituteInApprovers, substituteInEscalations, substituteModerator } from '../steps/substitute';
+import {
+  substituteId,
+  substituteInApprovers,
+  substituteInEscalations,
+  substituteInTerms,
+  substituteModerator,
+} from '../steps/substitute';
 import { firstRoundOf, handOver, heirOf } from '../steps/succession';
 import { type ApprovalTransition, reevaluateSteps, SYSTEM, withStep } from '../transition';
 
@@ -63,7 +70,7 @@ export function replace(
   );
   const next = heldRoles.reduce(
     (current, heldRole) => replaceRole(current, heldRole, command, at),
-    replaceOwnerAndRequester(approval, command, at),
+    replaceOwnerAndRequester({ ...approval, terms: substituteInTerms(approval.terms, command) }, command, at),
   );
   const events = replacementEvents(approval, heldRoles, command);
   return ok(reevaluateSteps({ next, events }, { at, by: SYSTEM }));
@@ -103,7 +110,10 @@ function replacementEvents(
     .map(({ step }): ApprovalEvent => ({ type: 'approver.reassigned', step, ...details }));
   const otherRoles = heldRoles.filter((heldRole) => !isAskedNow(heldRole));
   const isRequesterOrOwner = roleOutsideSteps(approval, from) !== undefined;
-  if (otherRoles.length === 0 && !isRequesterOrOwner) return reassignments;
+  if (otherRoles.length === 0 && !isRequesterOrOwner) {
+    if (!isToBeTold(approval, from)) return reassignments;
+    return [...reassignments, { type: 'person.replaced', steps: [], asTold: true, ...details }];
+  }
 
   const steps = [...new Set(otherRoles.map(({ step }) => step))];
   const asRequester = actingRequester(approval) === from || undefined;
@@ -112,8 +122,8 @@ function replacementEvents(
 
 function refusalOf(approval: Approval, command: ReplaceCommand, at: Instant): ApprovalRefusal | undefined {
   const { by, from, to, reason, involved } = command;
-  // An open approval depends on its requester, its owner, and the people whom its steps still need. A closed one
-  // depends only on those who have a turn, such as to request approval again after an edit.
+  // An open approval depends on its requester, its owner, the people to tell, and those whom its steps still need.
+  // A closed one depends only on those who have a turn, such as to request approval again after an edit.
   if (approval.status !== 'pending' && !dependsOn(approval, from)) return 'approval-closed';
   if (!may(approval, by, 'replace')) return 'not-allowed';
   if (reason.trim() === '') return 'reason-required';

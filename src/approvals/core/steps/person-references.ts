@@ -2,7 +2,7 @@ import { type AccountId, accountsAmong, type PersonId } from '../../../base/shar
 import type { Definition, StepDefinition } from '../definition';
 import type { Approval, Approver, Step } from '../model';
 import { type QuorumInput, quorumResultOf } from './quorum';
-import { neededIn, roleOutsideSteps } from './replaceable';
+import { isToBeTold, neededIn, roleOutsideSteps } from './replaceable';
 import { actingRequester } from './stand-in';
 import { currentApprovers, isEscalatedTo, isUndecided } from './steps';
 import { requiredBy, vacatedIn } from './vacancies';
@@ -28,6 +28,8 @@ export type StepRole =
   | 'again'
   /** Owns the definition, and is notified of its problems. A space's definition acts with its owner's access. */
   | 'owner'
+  /** Is told when it is approved. */
+  | 'told'
   | 'requester';
 
 type RoleInStep = { readonly step: number; readonly role: StepRole };
@@ -36,18 +38,20 @@ type Holder = { readonly id: PersonId; readonly role: StepRole };
 
 /**
  * The person's roles in unfinished steps. Unlike `openRolesIn`, it includes `decided`, but never `missed`, `again`,
- * `owner`, or `requester`.
+ * `owner`, `told`, or `requester`.
  */
 export const heldRolesIn = (approval: Approval, person: AccountId): readonly RoleInStep[] =>
   allRolesIn(approval).flatMap(({ id, step, role }) => (id === person ? [{ step, role }] : []));
 
 /**
  * Where the approval may still need the person, for the rows of their page. Never empty if a replacement would change
- * the approval. No step waits for the owner, so that role is listed only if they have no other.
+ * the approval. No step waits for the owner or a person to tell, so they are listed as such only if they have no
+ * other role.
  */
 export function openRolesIn(approval: Approval, person: AccountId): readonly RoleInStep[] {
-  const role = roleOutsideSteps(approval, person);
-  // The requester and the owner belong to no step, so they are listed under the first.
+  const role: StepRole | undefined =
+    roleOutsideSteps(approval, person) ?? (isToBeTold(approval, person) ? 'told' : undefined);
+  // These roles belong to no step, so they are listed under the first.
   const approvalRoles = role === undefined ? [] : [{ step: 0, role }];
   const stepRoles = heldRolesIn(approval, person).filter((held) => held.role !== 'decided');
   const requesterRoles = role === 'requester' ? approvalRoles : [];
@@ -66,6 +70,7 @@ export const peopleInApproval = (approval: Approval): readonly AccountId[] =>
     ...approval.steps.flatMap(everyoneIn),
     { id: approval.definition.owner },
     { id: actingRequester(approval) },
+    ...toHolders('told', approval.terms.tell?.people ?? []),
   ]);
 
 const everyoneIn = (step: Step): readonly { readonly id: PersonId }[] => [
@@ -133,6 +138,7 @@ export function isNeeded(step: Step, role: StepRole, person: PersonId): boolean 
       return step.status === 'open' && step.deadlock !== undefined;
     case 'again':
     case 'owner':
+    case 'told':
     case 'requester':
     case 'decided':
     case 'delegate':
@@ -170,11 +176,14 @@ function cannotPassWithout(step: QuorumInput & Pick<Step, 'vote'>, person: Perso
 /** `required` means that the quorum names the person. */
 type DefinedRole = 'approver' | 'required' | 'escalation' | 'moderator';
 
-type RoleInDefinition = { readonly role: 'owner' } | { readonly role: DefinedRole; readonly step: number };
+type RoleInDefinition =
+  | { readonly role: 'owner' }
+  | { readonly role: 'told' }
+  | { readonly role: DefinedRole; readonly step: number };
 
 const listedIn = ({ asks }: StepDefinition): readonly AccountId[] => (asks.type === 'user' ? asks.people : []);
 
-function definedRolesIn({ owner, steps }: Definition): readonly { id: PersonId; heldRole: RoleInDefinition }[] {
+function definedRolesIn({ owner, steps, terms }: Definition): readonly { id: PersonId; heldRole: RoleInDefinition }[] {
   const inSteps = steps.flatMap((step, index) => {
     const withRole = (role: DefinedRole, people: readonly PersonId[]) =>
       [...new Set(people)].map((id) => ({ id, heldRole: { role, step: index } }));
@@ -185,7 +194,8 @@ function definedRolesIn({ owner, steps }: Definition): readonly { id: PersonId; 
       ...withRole('moderator', step.vote?.moderator ? [step.vote.moderator] : []),
     ];
   });
-  return [...inSteps, { id: owner, heldRole: { role: 'owner' } }];
+  const told = (terms.tell?.people ?? []).map((id) => ({ id, heldRole: { role: 'told' } as const }));
+  return [...inSteps, ...told, { id: owner, heldRole: { role: 'owner' } }];
 }
 
 export const rolesInDefinition = (definition: Definition, person: AccountId): readonly RoleInDefinition[] =>

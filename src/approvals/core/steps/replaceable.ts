@@ -104,6 +104,10 @@ export function roleOutsideSteps(approval: Approval, person: AccountId): 'reques
   return definition.owner === person ? 'owner' : undefined;
 }
 
+/** Whether an open approval names the person under “Tell others when approved”. */
+export const isToBeTold = ({ status, terms }: Approval, person: AccountId): boolean =>
+  status === 'pending' && terms.tell?.people?.includes(person) === true;
+
 /**
  * Whether this step can start over. Under `ask-again`, any edit does that. Otherwise it takes a request for changes: in
  * this step or, under `mark`, in any step, because submitting edited content clears the decisions on the old one.
@@ -129,6 +133,7 @@ export function neededIn(approval: Approval, person: AccountId): readonly Replac
 /** Whether there is anything to hand over. After the outcome that can only be a turn, such as to request again. */
 export function dependsOn(approval: Approval, person: AccountId): boolean {
   if (approval.status !== 'pending') return passableTurnsOf(approval).some(({ people }) => people.includes(person));
+  if (isToBeTold(approval, person)) return true;
   return roleOutsideSteps(approval, person) !== undefined || neededIn(approval, person).length > 0;
 }
 

@@ -1,5 +1,5 @@
 import type { AccountId } from '../../../base/shared/brand';
-import type { Definition, StepDefinition } from '../definition';
+import type { Definition, StepDefinition, Terms } from '../definition';
 import type { Substitution } from './replaceable';
 import { replaceInQuorum } from './succession';
 import { requiredBy } from './vacancies';
@@ -31,9 +31,17 @@ export const substituteModerator = <S extends StepDefinition>(step: S, swap: Sub
   vote: step.vote && { ...step.vote, moderator: step.vote.moderator && substituteId(step.vote.moderator, swap) },
 });
 
+/** A successor who is told already stays listed once. */
+export function substituteInTerms(terms: Terms, swap: Substitution): Terms {
+  if (terms.tell?.people === undefined) return terms;
+  const people = [...new Set(terms.tell.people.map((id) => substituteId(id, swap)))];
+  return { ...terms, tell: { ...terms.tell, people } };
+}
+
 export const substituteInDefinition = (definition: Definition, swap: Substitution): Definition => ({
   ...definition,
   owner: substituteId(definition.owner, swap),
+  terms: substituteInTerms(definition.terms, swap),
   steps: definition.steps.map((step) =>
     substituteModerator(substituteInEscalations(substituteInApprovers(step, swap), swap), swap),
   ),

@@ -58,6 +58,8 @@ function definitionRole(place: DefinitionRoleView): string {
   switch (place.role) {
     case 'owner':
       return 'owner';
+    case 'told':
+      return 'told when it’s approved';
     case 'approver':
       return `${place.approvers === 1 ? 'the only approver' : `one of ${place.approvers} approvers`} in step ${stepLabel(place.stepName)}`;
     case 'required':
@@ -98,6 +100,7 @@ export const personTexts = {
       approver: '',
       later: '',
       again: '',
+      told: '',
       owner: ', as the owner of the definition',
       requester: ', as the requester',
       delegate: ', as a delegate',
@@ -110,6 +113,7 @@ export const personTexts = {
     again: 'Only if the step asks again',
     owner: (who: string): string => `Problems go to ${who}`,
     requester: 'Only if it needs changes',
+    told: 'Only told when it’s approved',
     stages: {
       returned: 'Waiting for changes',
       ahead: 'Step not reached yet',

@@ -22,11 +22,12 @@ export function OpenApprovals({ person, places }: Props): ReactElement {
   const stuckFirst = places.toSorted((one, other) => Number(isStuckOn(person, other)) - Number(isStuckOn(person, one)));
   const toRow = (place: ApprovalPlaceView): ReactElement => {
     const { approvalId, subject, definitionName, step, stepName, role, canReassign } = place;
+    const isOutsideSteps = role === 'owner' || role === 'requester' || role === 'told';
     return (
       <PlaceRow
         key={`${approvalId} ${step} ${role}`}
         name={<SubjectLink subject={subject} />}
-        part={`${role === 'owner' || role === 'requester' ? definitionName : texts.step(definitionName, stepName)}${texts.roles[role]}`}
+        part={`${isOutsideSteps ? definitionName : texts.step(definitionName, stepName)}${texts.roles[role]}`}
         effect={<Effect person={person} place={place} />}
       >
         {canReassign ? (
@@ -51,9 +52,8 @@ export function OpenApprovals({ person, places }: Props): ReactElement {
 }
 
 function Effect({ person, place }: { person: AccountView; place: ApprovalPlaceView }): ReactNode {
-  const now = useNow();
   const { role, stage, isNeeded, isStuck, dueAt, dueOn } = place;
-  if (role === 'again') return texts.again;
+  if (role === 'again' || role === 'told') return texts[role];
   if (role === 'owner') return texts.owner(firstNameOf(person));
   if (role === 'requester' && !isNeeded) return texts.requester;
   if (isStuck || isStuckOn(person, place)) return <Status tone="bad" label={texts.stuck} />;
@@ -61,6 +61,11 @@ function Effect({ person, place }: { person: AccountView; place: ApprovalPlaceVi
   if (stage !== 'open') return texts.stages[stage];
   if (!isNeeded) return texts.othersCan;
   if (dueAt === undefined) return texts.needs(firstNameOf(person));
+  return <DueTime dueAt={dueAt} dueOn={dueOn} />;
+}
+
+function DueTime({ dueAt, dueOn }: { dueAt: number; dueOn?: string }): ReactNode {
+  const now = useNow();
   const due = formatDue(dueAt, dueOn);
   return dueAt > now ? texts.due(due) : <Status tone="warning" label={texts.overdue(due)} />;
 }
