@@ -1096,6 +1096,20 @@ components:
                 type: array
                 items: { type: string }
             required: [ name, asks, together, conditional ]
+        tell:
+          description: The other people, and the Slack channel, that are told when it is approved. Missing if there are none.
+          type: object
+          properties:
+            people:
+              type: array
+              items: { type: string }
+            channel:
+              type: object
+              properties:
+                id: { type: string }
+                name: { type: string }
+              required: [ id, name ]
+          required: [ people ]
       required: [ id, name, description, version, automatic, steps ]
     Assignment:
       type: object

@@ -28,7 +28,7 @@ export function changesBetween(former: StoredDefinition | undefined, saved: Stor
     (path) => before.get(path) !== after.get(path),
   );
   const lines = paths.slice(0, MAX_LINES).map((path) => ({
-    what: `${what}: ${toLabel(path)}`,
+    what: `${what}: ${labelOf(path)}`,
     ...excerpts(before.get(path), after.get(path)),
     arePeople: accountsIn([before.get(path) ?? '', after.get(path) ?? '']).length > 0 || undefined,
   }));
@@ -40,6 +40,10 @@ export function changesBetween(former: StoredDefinition | undefined, saved: Stor
     ownerLine,
   ];
 }
+
+/** “Terms, tell” would mean nothing to an admin, so that option gets the editor's name. */
+const labelOf = (path: string): string =>
+  toLabel(path.replace('terms.tell.people', 'terms.tell.person').replace('terms.tell', 'Tell others when approved'));
 
 const spaceOf = (stored: StoredDefinition | undefined): string | undefined =>
   stored?.definition.space && `${stored.definition.space.name} (${spaceText(stored.definition.space)})`;

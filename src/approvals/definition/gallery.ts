@@ -270,6 +270,8 @@ const policyPage: GalleryEntry = {
     terms: terms('ask-again', {
       validity: { days: 365, renewDaysBefore: 30 },
       onApproved: [{ type: 'add-label', label: 'approved-policy' }],
+      // Shows the option in the editor, and tells no one until the admin fills it in.
+      tell: {},
     }),
   },
 };

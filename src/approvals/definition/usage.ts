@@ -10,6 +10,7 @@ import { listFieldWarnings } from '../../site/subjects/fields/field-problems';
 import { mapDefinitionIds } from '../core/definition-ids';
 import { hasExternalApprovers } from '../core/owning-space';
 import type { Definitions } from './definitions';
+import { deliveriesOf } from './deliveries';
 import { findStartProblems } from './space/problems';
 import { fieldUsageOf } from './used-fields';
 
@@ -27,8 +28,8 @@ export async function listUsedChannels(
     workspace === undefined ? isDefault : workspace === team;
 
   return (await definitions.list()).flatMap(({ name, terms, steps, space }) =>
-    [terms, ...steps].flatMap(({ delivery }) => {
-      if (delivery?.channel === undefined || delivery.mode === 'direct') return [];
+    deliveriesOf({ steps, terms }).flatMap((delivery) => {
+      if (delivery.channel === undefined || delivery.mode === 'direct') return [];
       if (!isInWorkspace(delivery.workspace)) return [];
       // Only a Jira admin's choice confirms a channel, so a space's definition counts like a pool lead's choice.
       const isByLead = space === undefined ? undefined : true;

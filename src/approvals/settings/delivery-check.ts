@@ -3,9 +3,16 @@ import type { InputIssue } from '../../base/shared/errors';
 import { inParallel } from '../../base/shared/parallel';
 import { err, ok, type Result } from '../../base/shared/result';
 import type { Delivery } from '../../messaging/core/delivery';
-import type { DeliveryTarget, DeliveryTargets } from '../../messaging/workspaces/delivery-targets';
+import type { DeliveryFault, DeliveryTarget, DeliveryTargets } from '../../messaging/workspaces/delivery-targets';
 import type { DefinitionDraft } from '../core/definition';
 import { checkDelivery } from '../definition/check/step';
+import {
+  deliveriesOf,
+  deliveriesWithPaths,
+  deliveryToToldChannel,
+  TELL_PATH,
+  withToldChannel,
+} from '../definition/deliveries';
 
 /** `inspect` and `inspectAndJoin` throw if Slack does not answer. */
 export type DeliveryCheckDeps = {
@@ -13,11 +20,10 @@ export type DeliveryCheckDeps = {
 };
 
 type UnsavedDraft = Omit<DefinitionDraft, 'id'>;
-type DeliveryWithPath = { readonly path: string; readonly delivery: Delivery };
 
 const MAX_CONCURRENT = 4;
 
-/** Checks the delivery settings of a definition and its steps. */
+/** Checks the delivery settings of a definition and its steps, and the channel that it tells. */
 export function createDeliveryCheck({ deliveryTargets }: DeliveryCheckDeps) {
   /** Changes nothing in Slack. Returns the draft with each channel's current name and its workspace. */
   const inspect = (draft: UnsavedDraft) => resolveDeliveries(draft, deliveryTargets.inspect);
@@ -31,7 +37,9 @@ export function createDeliveryCheck({ deliveryTargets }: DeliveryCheckDeps) {
     inspectDelivery: DeliveryTargets['inspect'],
   ): Promise<Result<UnsavedDraft, readonly InputIssue[]>> {
     // Slack is asked only about valid settings. The definition's own validation reports the others.
-    const deliveries = deliveriesIn(draft).filter(({ path, delivery }) => checkDelivery(path, delivery).length === 0);
+    const deliveries = deliveriesWithPaths(draft).filter(
+      ({ path, delivery }) => checkDelivery(path, delivery).length === 0,
+    );
     const distinctDeliveries = new Map(deliveries.map(({ delivery }) => [keyOf(delivery), delivery]));
     const results = await inParallel(
       MAX_CONCURRENT,
@@ -42,9 +50,7 @@ export function createDeliveryCheck({ deliveryTargets }: DeliveryCheckDeps) {
 
     const faults = deliveries.flatMap(({ path, delivery }) => {
       const target = targetsByKey.get(keyOf(delivery));
-      return target === undefined || target.ok
-        ? []
-        : [{ field: `${path}.${target.error.at}`, problem: target.error.problem }];
+      return target === undefined || target.ok ? [] : [toIssue(path, target.error)];
     });
     if (faults.length > 0) return err(faults);
 
@@ -57,18 +63,20 @@ export function createDeliveryCheck({ deliveryTargets }: DeliveryCheckDeps) {
 
   /** Records an admin's consent that everyone in the draft's channels can read the titles of subjects there. */
   async function confirm(draft: UnsavedDraft, by: AccountId): Promise<void> {
-    for (const { delivery } of deliveriesIn(draft)) await deliveryTargets.confirm(delivery, by);
+    for (const delivery of deliveriesOf(draft)) await deliveryTargets.confirm(delivery, by);
   }
 
   return { inspect, inspectConfirmed, inspectAndJoin, confirm };
 }
 
-const deliveriesIn = ({ steps, terms }: UnsavedDraft): readonly DeliveryWithPath[] => [
-  ...steps.flatMap(({ delivery }, index) =>
-    delivery === undefined ? [] : [{ path: `steps[${index}].delivery`, delivery }],
-  ),
-  ...(terms.delivery === undefined ? [] : [{ path: 'terms.delivery', delivery: terms.delivery }]),
-];
+const NO_WORKSPACE =
+  'must be in a Slack workspace that Baton reaches. Connect it under Slack and email, or remove the channel';
+
+function toIssue(path: string, { at, problem }: DeliveryFault): InputIssue {
+  // The channel to tell has no mode or workspace of its own that the admin could change.
+  if (path === TELL_PATH && at !== 'channel') return { field: `${path}.channel`, problem: NO_WORKSPACE };
+  return { field: `${path}.${at}`, problem };
+}
 
 const keyOf = ({ mode, workspace, channel }: Delivery) => JSON.stringify([mode, workspace, channel?.id]);
 
@@ -81,5 +89,7 @@ function withCurrentNames(delivery: Delivery, { workspace, channel }: DeliveryTa
 function withDeliveries(draft: UnsavedDraft, resolve: (delivery: Delivery) => Delivery): UnsavedDraft {
   const inPart = <T extends { readonly delivery?: Delivery }>(part: T): T =>
     part.delivery === undefined ? part : { ...part, delivery: resolve(part.delivery) };
-  return { ...draft, steps: draft.steps.map(inPart), terms: inPart(draft.terms) };
+  const told = deliveryToToldChannel(draft.terms);
+  const terms = told === undefined ? draft.terms : withToldChannel(draft.terms, resolve(told).channel);
+  return { ...draft, steps: draft.steps.map(inPart), terms: inPart(terms) };
 }

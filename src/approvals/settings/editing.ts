@@ -20,6 +20,7 @@ import type { Definition, DefinitionDraft } from '../core/definition';
 import { mapDefinitionIds, valueScopeOf } from '../core/definition-ids';
 import { isSameSpace, nameInSpace, type OwningSpace, spaceText, subjectKindOf } from '../core/owning-space';
 import { renewalWarnings } from '../definition/check/renewal';
+import { checkNewToldPeople } from '../definition/check/told-people';
 import type { StoredDefinition } from '../definition/definition-codec';
 import type { Definitions, SaveRefusal } from '../definition/definitions';
 import { checkInSpace, type SpaceAdmin, type SpaceRuleDeps } from '../definition/space/rules';
@@ -141,7 +142,7 @@ export function createEditing(deps: EditingDeps) {
     const { faults, warnings } = await inspectFields(draft.value, target, input.isImport);
     const allWarnings = [...(warnings ?? []), ...(await inspectValues(draft.value, target))];
     return answered({
-      faults: [...nameFaults, ...faults],
+      faults: [...nameFaults, ...faults, ...(await checkPeople(draft.value, target))],
       warnings: allWarnings.length === 0 ? undefined : allWarnings,
     });
   }
@@ -213,6 +214,10 @@ export function createEditing(deps: EditingDeps) {
       const faults = target.space ? await checkInSpace(deps, draft, { ...target, space: target.space }) : [];
       return faults.length === 0 ? checkChannels(draft) : err(faults);
     });
+
+  /** An outage blocks no save, because each person's access is checked before they are told. */
+  const checkPeople = async ({ terms }: UnsavedDraft, { stored }: Target): Promise<readonly Fault[]> =>
+    (await undefinedIfUnanswered(() => checkNewToldPeople(profiles, terms, stored?.terms))) ?? [];
 
   const checkFields = (draft: UnsavedDraft, { stored }: Target): Promise<readonly Fault[]> =>
     findNewFieldFaults(deps.fieldList, fieldUsageOf(draft), async () => stored && fieldUsageOf(stored));
@@ -331,7 +336,11 @@ export function createEditing(deps: EditingDeps) {
     const fieldFaults = isFile
       ? faultsThatStopImport(approverFields.faults)
       : [...(await checkFields(draft.value, target)), ...approverFields.faults];
-    const faults = [...(await checkName(draft.value, target)), ...fieldFaults];
+    const faults = [
+      ...(await checkName(draft.value, target)),
+      ...fieldFaults,
+      ...(await checkPeople(draft.value, target)),
+    ];
     if (faults.length > 0) return err(refusedFor(faults));
     const isNew = target.stored === undefined;
     if (isNew && (await isFull(target.space))) return err(SPACE_FULL);

@@ -6,12 +6,13 @@ import { channelNote, type References } from '../../features/site-file/reference
 import { type Section, unwrapAnswer } from '../../features/site-file/section';
 import { settingSection } from '../../features/site-file/setting-section';
 import { withoutIds } from '../../site/subjects/core/naming';
-import type { ApproverSource, DefinitionDraft, StepDefinition } from '../core/definition';
+import type { ApproverSource, DefinitionDraft, StepDefinition, Terms } from '../core/definition';
 import { mapDefinitionIds } from '../core/definition-ids';
 import { type OwningSpace, spaceText } from '../core/owning-space';
 import { checkDirectSettings } from '../definition/check/terms';
 import { checkReservedName } from '../definition/check-definition';
 import type { Definitions } from '../definition/definitions';
+import { deliveriesOf, withToldChannel } from '../definition/deliveries';
 import { EXTERNAL_NOT_ALLOWED, OUTSIDERS_NOT_ALLOWED } from '../definition/space/check-rights';
 import { fieldUsageOf } from '../definition/used-fields';
 import { FILE_MARK, parseDraft } from '../schema/definition-draft';
@@ -58,7 +59,8 @@ export const definitionSection = (definitions: Pick<Definitions, 'list'>, calls:
     const space = parseOrThrow(spaceInFile, rawSpace, 'space');
     const draft = parseDraft({ ...FILE_MARK, ...value, name });
     if (!draft.ok) return refusedFor(draft.error);
-    const withLocalPeople = await references.resolvePeopleAndFields(draft.value, fieldUsageOf(draft.value).spaces);
+    const trimmed = await dropAbsentToldPeople(draft.value, references);
+    const withLocalPeople = await references.resolvePeopleAndFields(trimmed, fieldUsageOf(draft.value).spaces);
     const definition = await adaptToSite(withLocalPeople, references, space);
     const existing = (await definitions.list()).find((stored) => isSameName(stored.name, name));
     if (existing !== undefined && placeText(existing.space) !== placeText(space))
@@ -84,9 +86,7 @@ export const definitionSection = (definitions: Pick<Definitions, 'list'>, calls:
         ...notesOn(definition),
         ...warnings.map(({ text }) => text),
       ],
-      alsoTurnsOn: await references.listChannelsTurnedOn(
-        [definition.terms, ...definition.steps].map(({ delivery }) => delivery),
-      ),
+      alsoTurnsOn: await references.listChannelsTurnedOn(deliveriesOf(definition)),
       save: () =>
         calls['definitions/save'](caller, {
           id: existing?.id,
@@ -130,7 +130,7 @@ export const directSection = (calls: DirectCalls): Section => ({
 
 const notesOn = ({ startWhen, terms, steps }: DefinitionDraft): readonly string[] => [
   ...(startWhen ? ['Starts automatically.'] : []),
-  ...[terms, ...steps].flatMap(({ delivery }) => delivery?.channel ?? []).map(channelNote),
+  ...new Set(deliveriesOf({ steps, terms }).flatMap(({ channel }) => (channel ? channelNote(channel) : []))),
   ...steps.flatMap(({ outsiders }) =>
     outsiders ? `Shows the content to approvers at ${outsiders.domains.join(', ')} who can’t open it in Jira.` : [],
   ),
@@ -138,6 +138,14 @@ const notesOn = ({ startWhen, terms, steps }: DefinitionDraft): readonly string[
     asks.type === 'external' ? `Sends the content to ${asks.emails.join(', ')}, which needs an email service.` : [],
   ),
 ];
+
+/** A person who is only told decides nothing, so the definition is imported without them. */
+async function dropAbsentToldPeople(draft: DefinitionDraft, references: References): Promise<DefinitionDraft> {
+  const { tell } = draft.terms;
+  if (tell?.people === undefined) return draft;
+  const active = await references.keepActiveMembers(tell.people.map((id) => ({ id })));
+  return { ...draft, terms: { ...draft.terms, tell: { ...tell, people: active.map(({ id }) => id) } } };
+}
 
 /** Replaces the groups, roles, and channels that the file names with those of this site. */
 async function adaptToSite(
@@ -168,9 +176,11 @@ async function adaptToSite(
       delivery: step.delivery && (await references.delivery(step.delivery)),
     });
   }
-  return {
-    ...draft,
-    steps,
-    terms: { ...terms, delivery: terms.delivery && (await references.delivery(terms.delivery)) },
-  };
+  return { ...draft, steps, terms: await adaptTerms(terms, references) };
+}
+
+async function adaptTerms(terms: Terms, references: References): Promise<Terms> {
+  const delivery = terms.delivery && (await references.delivery(terms.delivery));
+  const toldChannel = terms.tell?.channel && (await references.channel(terms.tell.channel, delivery?.workspace));
+  return withToldChannel({ ...terms, delivery }, toldChannel);
 }

@@ -38,7 +38,7 @@ export type SpacePolicy = { allowsExternal: boolean };
 export type SpaceDefinitionsView = SpacePolicy & { space: SpaceOfDefinition; allowsDirect: boolean };
 
 /** A Slack workspace, with the channels that a space's admin can choose. */
-export type SpaceChannels = { teamId: string; name: string; channels: readonly NamedChoice[] };
+export type SpaceChannels = { teamId: string; name: string; isDefault: boolean; channels: readonly NamedChoice[] };
 
 /** The settings of direct requests. `watched` are the fields that are watched besides the title and the text. */
 export type DirectView = { isOn: boolean; details: readonly string[]; watched: readonly string[] };

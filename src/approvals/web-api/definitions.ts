@@ -1,7 +1,7 @@
 import * as z from 'zod/mini';
 import type { DeepReadonly } from '../../base/shared/parse';
 import { withDescription } from '../../features/web-api/shapes';
-import type { Definition, Scope } from '../core/definition';
+import type { Definition, Scope, Terms } from '../core/definition';
 import { spaceRef } from '../core/verdict/listing';
 import { PAGE_SIZE } from './inputs';
 
@@ -28,6 +28,12 @@ export const definitionAnswer = z.object({
       options: withDescription(z.optional(z.array(z.string())), 'Only if the step is a vote.'),
     }),
   ),
+  tell: withDescription(
+    z.optional(
+      z.object({ people: z.array(z.string()), channel: z.optional(z.object({ id: z.string(), name: z.string() })) }),
+    ),
+    'The other people, and the Slack channel, that are told when it is approved. Missing if there are none.',
+  ),
 });
 type DefinitionAnswer = DeepReadonly<z.output<typeof definitionAnswer>>;
 
@@ -51,6 +57,7 @@ const toDefinitionAnswer = ({
   scope,
   startWhen,
   steps,
+  terms,
 }: Definition): DefinitionAnswer => ({
   id,
   name,
@@ -65,7 +72,11 @@ const toDefinitionAnswer = ({
     conditional: step.when !== undefined,
     options: step.vote?.options.map((option) => option.name),
   })),
+  tell: toTellAnswer(terms.tell),
 });
+
+const toTellAnswer = ({ people = [], channel }: Terms['tell'] = {}): DefinitionAnswer['tell'] =>
+  people.length === 0 && channel === undefined ? undefined : { people, channel };
 
 function spacesIn(scope: Scope): readonly string[] | undefined {
   if (scope.type === 'global') return undefined;

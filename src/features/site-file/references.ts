@@ -12,6 +12,7 @@ import { searchChannels } from '../../messaging/workspaces/channel-search';
 import type { SlackClients } from '../../messaging/workspaces/clients';
 import { isOff } from '../../messaging/workspaces/confirmed-channels';
 import type { Connection, Connections } from '../../messaging/workspaces/connections';
+import { connectionFor } from '../../messaging/workspaces/delivery-targets';
 import { defaultConnectionOf, isUsable } from '../../messaging/workspaces/model';
 import { accountsIn } from '../../site/people/core/erasure';
 import type { Profiles } from '../../site/people/profiles';
@@ -58,6 +59,8 @@ export type References = {
   findAbsentSpaces(projects: readonly string[], spaces: readonly string[]): Promise<readonly string[]>;
   /** Falls back to direct messages and adds a note if the channel can't be found on this site. */
   delivery(delivery: Delivery): Promise<Delivery>;
+  /** Looks in `workspace`, or else in the default one. Adds a note if the channel can't be found there. */
+  channel(channel: NamedRef, workspace?: Delivery['workspace']): Promise<NamedRef | undefined>;
   /** The channels that would be turned on by saving these resolved deliveries, labeled as in an import plan. */
   listChannelsTurnedOn(deliveries: readonly (Delivery | undefined)[]): Promise<readonly string[]>;
 };
@@ -201,10 +204,21 @@ export function createReferences(deps: ReferenceDeps, { names = {} }: SiteItem):
       notes.push(missingChannelNote(channel, connection?.name));
       return { mode: 'direct' };
     },
+    async channel(channel, workspace) {
+      const connection = connectionFor((await connections.all()).connections, { workspace });
+      if (connection === undefined || !isUsable(connection)) {
+        notes.push(`#${channel.name} is left out. Connect Slack, then import again.`);
+        return undefined;
+      }
+      const found = await findChannel(connection, channel);
+      if (found === undefined)
+        notes.push(`Baton can’t find #${channel.name} in ${connection.name}, so that channel is left out.`);
+      return found;
+    },
     async listChannelsTurnedOn(deliveries) {
       const { connections: workspaces } = await connections.all();
       return deliveries.flatMap((delivery) => {
-        const connection = workspaces.find(({ team }) => team === delivery?.workspace);
+        const connection = delivery && connectionFor(workspaces, delivery);
         const channel = delivery?.channel;
         return connection && channel && isOff(connection, channel.id) ? postingIn(channel) : [];
       });

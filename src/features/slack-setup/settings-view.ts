@@ -182,7 +182,7 @@ function lostChannels(connection: Connection): readonly SlackWarning[] {
   if (!isUsable(connection)) return [];
   return [...new Set(lost.map(lostChannelRemedy))].map((remedy) => {
     const names = lost.filter((channel) => lostChannelRemedy(channel) === remedy).map(({ name }) => `#${name}`);
-    const text = `Baton can’t post in ${names.join(', ')}. People there get direct messages instead.`;
+    const text = `Baton can’t post in ${names.join(', ')}. People there get direct messages instead. “Tell others when approved” skips the channel.`;
     return { about, text, remedy: `${remedy} Then send a test message.` };
   });
 }

@@ -25,7 +25,7 @@ type Deps = {
 };
 
 /** `at` is the invalid field, and `problem` completes a sentence that starts with the field's name. */
-type DeliveryFault = { readonly at: 'mode' | 'workspace' | 'channel'; readonly problem: string };
+export type DeliveryFault = { readonly at: 'mode' | 'workspace' | 'channel'; readonly problem: string };
 
 /** A definition's workspace and channel. If the definition names no channel, `channel` is the workspace's default. */
 export type DeliveryTarget = {
@@ -150,7 +150,10 @@ export function createDeliveryTargets({ connections, clientOf }: Deps) {
 
 export type DeliveryTargets = ReturnType<typeof createDeliveryTargets>;
 
-const connectionFor = (workspaces: readonly Connection[], { workspace }: Delivery): Connection | undefined =>
+export const connectionFor = (
+  workspaces: readonly Connection[],
+  { workspace }: Pick<Delivery, 'workspace'>,
+): Connection | undefined =>
   workspace === undefined ? defaultConnectionOf(workspaces) : workspaces.find(({ team }) => team === workspace);
 
 /** Formats the text to go after a colon, without the final period. */

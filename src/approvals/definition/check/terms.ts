@@ -8,7 +8,7 @@ import {
   faultIf,
 } from '../../../base/shared/faults';
 import { isShowable, MAX_DETAILS } from '../../../base/shared/fields';
-import { checkFieldId, checkLabel } from '../../../base/shared/shapes';
+import { checkAccount, checkFieldId, checkLabel } from '../../../base/shared/shapes';
 import { checkCalendar } from '../../../base/time/check-calendar';
 import type { Effect } from '../../../site/subjects/core/model';
 import type { Terms } from '../../core/definition';
@@ -18,6 +18,7 @@ import { checkDelivery } from './step';
 export const MAX_PARTS = 50;
 const MAX_UNDO_MINUTES = 60;
 const MAX_VALID_DAYS = 3_650;
+const MAX_TOLD_PEOPLE = 20;
 
 export const checkTerms = (field: string, terms: Terms, isTimeZone: (name: string) => boolean): DefinitionFaults => [
   ...(terms.calendar === undefined ? [] : checkCalendar(`${field}.calendar`, terms.calendar, isTimeZone)),
@@ -28,6 +29,15 @@ export const checkTerms = (field: string, terms: Terms, isTimeZone: (name: strin
   ...checkEffects(`${field}.onApproved`, terms.onApproved),
   ...checkEffects(`${field}.onRejected`, terms.onRejected),
   ...(terms.delivery === undefined ? [] : checkDelivery(`${field}.delivery`, terms.delivery)),
+  ...(terms.tell === undefined ? [] : checkTell(`${field}.tell`, terms.tell)),
+];
+
+/** Naming no one is valid, and leaves the option off. */
+const checkTell = (field: string, { people = [], channel }: NonNullable<Terms['tell']>): DefinitionFaults => [
+  ...checkCount(`${field}.people`, people, { max: MAX_TOLD_PEOPLE, one: 'person', many: 'people' }),
+  ...checkEach(`${field}.people`, people, checkAccount),
+  ...checkUnique(`${field}.people`, people),
+  ...checkDelivery(field, { mode: 'channel', channel }),
 ];
 
 export const checkDirectSettings = ({ details = [], watched = [] }: Partial<DirectSettings>): DefinitionFaults => [

@@ -7,6 +7,7 @@ import type { Condition } from '../../../site/subjects/core/condition';
 import { fieldsReadBy } from '../../../site/subjects/core/edit';
 import type { Effect } from '../../../site/subjects/core/model';
 import type { ApproverSource, DefinitionDraft } from '../../core/definition';
+import { deliveriesOf, deliveriesWithPaths } from '../deliveries';
 
 type Parts = Pick<DefinitionDraft, 'steps' | 'startWhen' | 'terms'>;
 
@@ -36,18 +37,17 @@ export const EXTERNAL_NOT_ALLOWED =
 export function checkSpaceRights({ steps, startWhen, terms }: Parts, rights: SpaceRights): DefinitionFaults {
   const checkAction = (path: string, effect: Effect): DefinitionFaults => checkEffect(path, effect, rights);
   return [
-    ...checkEach('steps', steps, (path, { asks, outsiders, when, delivery }) => [
+    ...checkEach('steps', steps, (path, { asks, outsiders, when }) => [
       ...faultIf(outsiders !== undefined && !rights.allowsExternal, `${path}.outsiders`, OUTSIDERS_NOT_ALLOWED),
       ...checkAsked(`${path}.asks`, asks, rights),
       ...checkFieldsRead(`${path}.when`, when),
-      ...checkChannel(`${path}.delivery`, delivery, rights),
     ]),
     ...checkFieldsRead('startWhen', startWhen),
     ...checkListedSize('startWhen', startWhen),
     ...checkEach('terms.changes.parts', terms.changes.parts, (path, id) => checkReadable(path, [id])),
     ...checkEach('terms.onApproved', terms.onApproved, checkAction),
     ...checkEach('terms.onRejected', terms.onRejected, checkAction),
-    ...checkChannel('terms.delivery', terms.delivery, rights),
+    ...deliveriesWithPaths({ steps, terms }).flatMap(({ path, delivery }) => checkChannel(path, delivery, rights)),
   ];
 }
 
@@ -128,9 +128,9 @@ function checkEffect(path: string, effect: Effect, { fieldTypes, permissions }: 
 }
 
 /** Private and unknown channels get the same response, so that it reveals nothing about either. */
-function checkChannel(path: string, delivery: Delivery | undefined, { workspaces }: SpaceRights): DefinitionFaults {
+function checkChannel(path: string, delivery: Delivery, { workspaces }: SpaceRights): DefinitionFaults {
   return faultIf(
-    delivery !== undefined && workspaces !== undefined && !isDeliveryAllowed(delivery, workspaces),
+    workspaces !== undefined && !isDeliveryAllowed(delivery, workspaces),
     `${path}.channel`,
     'must be a public channel that a Jira admin has confirmed. Choose one from the list, or ask them to confirm yours',
   );
@@ -145,9 +145,6 @@ export function isDeliveryAllowed(
   const found = workspaces.find(({ team, isDefault }) => (workspace === undefined ? isDefault : team === workspace));
   return found?.channels.some(({ id, isDefault }) => (channel === undefined ? isDefault : id === channel.id)) === true;
 }
-
-export const deliveriesOf = ({ steps, terms }: Pick<DefinitionDraft, 'steps' | 'terms'>): readonly Delivery[] =>
-  [terms, ...steps].flatMap(({ delivery }) => delivery ?? []);
 
 /** Leaves out private channels, except those that a Jira admin has already put into the `stored` definition. */
 export function withoutPrivateChannels(

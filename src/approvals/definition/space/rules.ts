@@ -5,7 +5,8 @@ import type { ProjectPermission } from '../../../clients/atlassian/jira/people';
 import type { DeliveryTargets } from '../../../messaging/workspaces/delivery-targets';
 import type { DefinitionDraft } from '../../core/definition';
 import type { OwningSpace } from '../../core/owning-space';
-import { checkSpaceRights, deliveriesOf, withoutPrivateChannels } from './check-rights';
+import { deliveriesOf } from '../deliveries';
+import { checkSpaceRights, withoutPrivateChannels } from './check-rights';
 import { allowsExternal } from './policy';
 
 export type SpaceRuleDeps = {

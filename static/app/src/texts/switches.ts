@@ -94,7 +94,7 @@ export const switchesTexts = {
     usedBy: (workspace: string, names: readonly string[]) =>
       names.length === 0 ? `${workspace} · Not in use` : [workspace, ...names].join(' · '),
     asDefault: 'Approvals that use the default channel',
-    off: 'People get direct messages instead. Messages that are already in the channel stay there.',
+    off: 'People get direct messages instead. “Tell others when approved” skips the channel. Messages that are already in the channel stay there.',
     on: (name: string) =>
       `Everyone in ${name} can read the titles of work items and pages there, even without access to Jira or Confluence. Restricted ones never go to a channel.`,
     shadow:
