@@ -232,6 +232,7 @@ it('reaches every setting of a step and of the whole approval', async () => {
     'Limit how long it’s valid',
     'Slack workspace and channel',
     'Show in the portal',
+    'Tell others when approved',
     'Working hours and holidays',
   );
   await input('Add a holiday').fill('2030-12-24');

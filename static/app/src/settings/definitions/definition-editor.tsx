@@ -42,7 +42,7 @@ const FAULT_LIST = 'definition-faults';
 const READING_ORDER = [
   ...['name', 'description', 'scope', 'startWhen', 'steps', 'terms'],
   ...['together', 'asks', 'quorum', 'when', 'deadline', 'exclude', 'vote'],
-  ...['details', 'changes', 'onApproved', 'onRejected', 'undoMinutes', 'validity', 'calendar'],
+  ...['details', 'changes', 'onApproved', 'onRejected', 'tell', 'undoMinutes', 'validity', 'calendar'],
 ];
 
 const hasSentence = (path: string): boolean => /^(name|description|scope|startWhen|steps\[|terms)/.test(path);

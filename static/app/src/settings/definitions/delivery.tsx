@@ -122,7 +122,7 @@ function Channel({ part, connection: { teamId, name, defaultChannel } }: Channel
 }
 
 /** Shows whether Baton can post to the channel. Baton joins the channel when the definition is saved. */
-function ChannelStatus({ teamId, channel }: { teamId: string; channel: string }): ReactElement {
+export function ChannelStatus({ teamId, channel }: { teamId: string; channel: string }): ReactElement {
   const { status, data } = useQuery(query('slack/check-channel', { teamId, channel }));
   const hasFailed = status === 'error' || data?.ok === false;
   return (

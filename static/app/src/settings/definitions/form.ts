@@ -163,7 +163,7 @@ export function newEffect(type: EffectForm['type']): EffectForm {
 }
 
 /** Returns the account IDs of everyone named in the form. */
-export function peopleIn({ steps }: Form): string[] {
+export function peopleIn({ steps, terms }: Form): string[] {
   const people = steps.flatMap(({ asks, quorum, vote, deadline }) => [
     ...(asks.type === 'user' ? asks.people : []),
     ...(quorum.type === 'any-of' ? quorum.rules : [quorum]).flatMap((rule) =>
@@ -172,5 +172,5 @@ export function peopleIn({ steps }: Form): string[] {
     vote?.moderator ?? '',
     ...(deadline?.escalate.map(({ to }) => to) ?? []),
   ]);
-  return [...new Set(people)].filter((accountId) => accountId !== '');
+  return [...new Set([...people, ...(terms.tell?.people ?? [])])].filter((accountId) => accountId !== '');
 }

@@ -1,5 +1,6 @@
 import { capitalize } from '../../form/part';
 import { definitionTexts } from '../../texts/definitions';
+import { tellTexts } from '../../texts/tell-others';
 
 const texts = definitionTexts.paths;
 
@@ -15,4 +16,4 @@ export function labelOf(path: string): string {
 
 const SINGULAR: Record<string, string | undefined> = texts.items;
 
-const LABELS: Record<string, string | undefined> = texts.members;
+const LABELS: Record<string, string | undefined> = { ...texts.members, tell: tellTexts.path };

@@ -16,6 +16,7 @@ import { detailsSetting, namesOf } from './details';
 import { effectOptions } from './effects';
 import { type Form, newForm, type TermsForm } from './form';
 import { isOffered, offeredAmong } from './offered';
+import { tellOption } from './tell-others';
 import { isOptionalPart, offersEditRenewal, renewsEdits, watchedIn } from './watching';
 import { shortList } from './words';
 
@@ -50,7 +51,7 @@ export function TermsSentence({ part }: { part: FormPart<Form> }): ReactElement 
     { ...texts.portal, applies: isOffered('portal', source) },
   );
   const options = [
-    [...effectOptions(terms, 'onApproved', fields), ...effectOptions(terms, 'onRejected', fields)],
+    [...effectOptions(terms, 'onApproved', fields), ...effectOptions(terms, 'onRejected', fields), tellOption(terms)],
     [undoOption(member(terms, 'undoMinutes')), validityOption(member(terms, 'validity')), editRenewalOption(part)],
     [calendar, deliveryOption(member(terms, 'delivery'), texts.delivery), inPortal],
   ];

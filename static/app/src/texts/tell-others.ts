@@ -1,0 +1,13 @@
+export const tellTexts = {
+  label: 'Tell others when approved',
+  path: 'others to tell',
+  words: (others: string) => `When approved, tell ${others || 'nobody else'}`,
+  people: 'People to tell',
+  peopleHint: 'Up to 20. They hear only of what they can open.',
+  channel: 'Channel to tell',
+  channelHint: 'Restricted work items and pages are never posted.',
+  channelIn: (workspace: string) => `Channel to tell in ${workspace}`,
+  noChannel: 'No channel',
+  notConnected: 'Baton can tell a channel once the Slack workspace is connected.',
+  removeChannel: (name: string) => `Remove #${name}`,
+};
