@@ -1,4 +1,5 @@
 import type { Approval, Step } from '../../src/approvals/core/model';
+import { isExternal } from '../../src/base/shared/brand';
 import { brokenIn, excludes, type Flat, needs, type Rules, together } from './rule';
 import { brokenStepRules } from './step-rules';
 
@@ -20,6 +21,11 @@ export const APPROVAL_RULES = {
   'edited only if approved': ({ edited, status }) => needs(edited, status === 'approved'),
   'only a page has editors': ({ editors, earlierEditors, edited, subject }) =>
     needs(editors ?? earlierEditors ?? edited, subject?.kind === 'page'),
+
+  'an answer follows its question': ({ questions = [] }) =>
+    questions.every(({ sequence, answer }) => answer === undefined || answer.sequence > sequence),
+  'an address asks no internal question': ({ questions = [] }) =>
+    questions.every(({ by, isInternal }) => excludes(isInternal, isExternal(by))),
 
   'startedClosed excludes subjectClosedAt': ({ startedClosed, subjectClosedAt }) =>
     excludes(startedClosed, subjectClosedAt),

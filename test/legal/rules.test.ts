@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Approval } from '../../src/approvals/core/model';
 import { assignment } from '../assignments/core/given-assignment';
-import { ADA, BEN, page, workItem } from '../support/builders';
+import { ADA, BEN, EVE, page, workItem } from '../support/builders';
 import { type APPROVAL_RULES, brokenApprovalRules } from './approval-rules';
 import { type ASSIGNMENT_RULES, brokenAssignmentRules } from './assignment-rules';
 import type { APPROVER_RULES, STEP_RULES } from './step-rules';
@@ -36,6 +36,8 @@ const ILLEGAL_APPROVALS: Record<keyof typeof APPROVAL_RULES, object> = {
   'hasOtherReporter needs reporter': { ...APPROVED, hasOtherReporter: true },
   'edited only if approved': { edited: {} },
   'only a page has editors': { subject: workItem(), editors: [] },
+  'an answer follows its question': { questions: [{ by: BEN, sequence: 5, answer: { sequence: 4 } }] },
+  'an address asks no internal question': { questions: [{ by: EVE, isInternal: true }] },
   'startedClosed excludes subjectClosedAt': { startedClosed: true, subjectClosedAt: 0 },
   'subjectDeleted only if closed': { subjectDeleted: true },
   'isDormant only if closed': { isDormant: true },

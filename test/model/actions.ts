@@ -2,8 +2,9 @@
 
 import { isMember, PAGE_OWNER, type Person } from './company';
 import { type Approval, at, type Memory, setupOf } from './memory';
+import { answerersOf, countQuestionsOf } from './questions';
 import type { Extra, Setup } from './setups';
-import { awaitsAnswer, type Seat, type Step } from './step';
+import type { Seat, Step } from './step';
 import { type Action, SWITCHES } from './story';
 
 const plays = (setup: Setup, name: Action['do']): boolean => setup.plays?.includes(name) === true;
@@ -54,13 +55,15 @@ const canOpenLink = ({ who, hasLostRequest, hasOpenedLink }: Seat): boolean =>
   who === 'eve' && !hasLostRequest && !hasOpenedLink;
 
 /** Eve asks on the page behind her link, and only once. */
-const questionsIn = ({ requester, editors = [] }: Approval, seats: readonly Seat[], where: Where): Action[] =>
-  seats.flatMap((seat) => [
-    ...onlyIf(seat.hasOpenedLink && !seat.question && !seat.answer, { do: 'ask', ...where, by: seat.who }),
-    ...[...new Set([requester, ...editors.filter(isMember)])].flatMap((by) =>
-      onlyIf(awaitsAnswer(seat), { do: 'answer', ...where, by }),
-    ),
-  ]);
+function questionsIn({ askers = [] }: Setup, approval: Approval, where: Where): Action[] {
+  const { seats, questions = [] } = at(approval.steps, where.step);
+  const byLink = seats.filter(({ who, hasOpenedLink }) => hasOpenedLink && countQuestionsOf(approval, who) === 0);
+  const answerers = [...new Set([...answerersOf(approval), ...askers.slice(0, 1)])];
+  return [
+    ...[...byLink.map(({ who }) => who), ...askers].map((by): Action => ({ do: 'ask', ...where, by })),
+    ...questions.flatMap((_, question) => answerers.map((by): Action => ({ do: 'answer', ...where, by, question }))),
+  ];
+}
 
 function editsIn({ versions, edits = ['title'] }: Setup): Action[] {
   if (versions) return versions.map((version) => ({ do: 'edit', ...version }));
@@ -124,7 +127,7 @@ function actionsInStep(setup: Setup, approval: Approval, where: Where): Action[]
     closers.map((by): Action => ({ do: 'close-vote', ...where, by })),
     ...awaited.map((from) => handoversOf(setup, where, from)),
     giftsOf(setup, 'ben').map(([by, to]): Action => ({ do: 'add', ...where, by, to })),
-    questionsIn(approval, seats, where),
+    plays(setup, 'ask') ? questionsIn(setup, approval, where) : [],
     repairsOf(setup, at(approval.steps, where.step), where),
   );
 }

@@ -29,6 +29,7 @@ import {
   seatOf,
   setupOf,
 } from './memory';
+import { answerersOf, awaitsAnswer, countQuestionsOf, QUESTIONS_PER_PERSON } from './questions';
 import { type Act, countsIn, type Role, rolesFor } from './rights';
 import type { Setup } from './setups';
 import { awaitsVoterOnTop, hasQuorumVoted, leadersIn, type Step, winnerOf } from './step';
@@ -74,10 +75,28 @@ export function expected(setup: Setup, memory: Memory, action: Action): Expected
   return expectedWithRight(target, action);
 }
 
-/** A question and its answer are only played where they are in order. */
 function expectedWithoutRole(target: Target, action: OnApproval): Expected {
-  if (action.do === 'ask' || action.do === 'answer') return { must: true };
-  return target.acted ? expectedAnswer(target, target.acted, action) : {};
+  if (target.acted === undefined) return {};
+  if (action.do === 'ask') return expectedQuestion(target, target.acted, action.by);
+  if (action.do === 'answer') return expectedReply(target, target.acted, action);
+  return expectedAnswer(target, target.acted, action);
+}
+
+function expectedQuestion({ memory, approval }: Target, { step, defined }: Acted, by: Person): Expected {
+  const seat = seatOf(memory, step, by);
+  if (seat === undefined || seat.answer || defined.excluded.includes(by))
+    return { ifAccepted: 'Entitled: a person who cannot decide asked a question' };
+  if (answerersOf(approval).includes(by)) return { ifAccepted: 'Entitled: a person asked themselves a question' };
+  if (countQuestionsOf(approval, by) >= QUESTIONS_PER_PERSON)
+    return { ifAccepted: 'Entitled: a person asked too many questions' };
+  return { must: true };
+}
+
+function expectedReply({ memory, approval }: Target, { step }: Acted, { by, question }: Of<'answer'>): Expected {
+  if (!answerersOf(approval).includes(by)) return { ifAccepted: 'Entitled: a person answered for the requester' };
+  return awaitsAnswer(memory, step, at(step.questions ?? [], question))
+    ? { must: true }
+    : { ifAccepted: 'Honest: a question got an answer that no one waits for' };
 }
 
 const rolesOf = ({ setup, memory, approval, acted }: Target, by: Person, act: Act): Role[] =>

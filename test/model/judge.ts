@@ -22,6 +22,7 @@ import {
   seriesIn,
   setupOf,
 } from './memory';
+import { hasOpenQuestion } from './questions';
 import { isDecision, isRequest, mayBeSilent, noteAction, noteShown, reachesClock } from './remember';
 import {
   type Cause,
@@ -36,7 +37,7 @@ import {
   type Told,
 } from './series';
 import type { Setup } from './setups';
-import { awaitsAnswer, passes, type Seat, type Step } from './step';
+import { passes, type Seat, type Step } from './step';
 import type { Action, Asked, Shown, ShownStep, ShownVerdict } from './story';
 import { faultOfTurns } from './turns';
 
@@ -254,7 +255,9 @@ function faultOfClosedStep({ setup, memory, action }: Scene, { approval, step, f
     return isBySilence ? 'Asked: silence counted without enough time to object' : 'Complete: a step lacks its quorum';
   // Baton can't know that Eve has her request before she opens its link.
   const isKnownSilent = (seat: Seat) =>
-    mayBeSilent(setup, memory, approval, seat) && !awaitsAnswer(seat) && (seat.who !== 'eve' || seat.hasOpenedLink);
+    mayBeSilent(setup, memory, approval, seat) &&
+    !hasOpenQuestion(memory, step) &&
+    (seat.who !== 'eve' || seat.hasOpenedLink);
   const hadWholeRound = step.seats.every((seat) =>
     seat.answer ? seat.answer.kind === 'approve' : isKnownSilent(seat) && seat.had >= step.age,
   );

@@ -57,6 +57,14 @@ const deadline = (due: StepSetup['deadline']): Narrow => ({
   depth: 5,
 });
 
+const questioned = (more: Pick<Narrow, 'steps' | 'askers' | 'plays' | 'gifts'>): Narrow => ({
+  ...one,
+  onChange: 'ask-again',
+  opening: [{ do: 'start', by: 'rita' }],
+  depth: 4,
+  ...more,
+});
+
 const APPROVED = [
   { do: 'start', by: 'rita' },
   { do: 'approve', n: 0, step: 0, by: 'ben' },
@@ -362,6 +370,16 @@ export const NARROW = {
       plays: ['open-link', 'ask', 'answer', 'approve'],
     },
   ),
+  'edited-by-asker': editedPage(
+    { excludes: [] },
+    {
+      opening: [...APPROVED, ...SENT_BACK],
+      askers: ['cleo', 'ben'],
+      versions: [{ by: 'ben' }],
+      plays: ['ask', 'answer', 'edit'],
+      depth: 3,
+    },
+  ),
   'edited-before-final': editedPage(
     {},
     {
@@ -417,6 +435,22 @@ export const NARROW = {
     gifts: [['ada', 'tom']],
     depth: 5,
   },
+  'colleague-question': questioned({
+    steps: [{ ...silent, ...either }],
+    askers: ['ben'],
+    plays: ['ask', 'answer', 'abstain', 'undo', 'leave', 'edit', 'wait', 'wait-almost'],
+  }),
+  'delegate-question': questioned({
+    steps: [silent],
+    askers: ['tom', 'ben'],
+    plays: ['ask', 'answer', 'delegate', 'back', 'reassign', 'wait', 'wait-almost'],
+    gifts: [['ada', 'tom']],
+  }),
+  'many-questions': questioned({
+    steps: [{ asks: ['ben', 'cleo', 'rita'], quorum: 'all', excludes: [] }],
+    askers: ['ben', 'cleo', 'rita'],
+    plays: ['ask', 'answer', 'approve'],
+  }),
   'lost-slack': {
     ...one,
     steps: [{ ...silent, ...either }],

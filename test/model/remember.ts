@@ -48,9 +48,10 @@ import {
   seatOf,
   setupOf,
 } from './memory';
+import { hasOpenQuestion, isWaitingForAnswer } from './questions';
 import { isSilenceConsent, type Role } from './rights';
 import { followsEditors, type Setup, type StepSetup } from './setups';
-import { awaitsAnswer, type Seat, type Step } from './step';
+import type { Seat, Step } from './step';
 import { type Action, type Decision, flip, type Shown, type ShownApproval, type ShownStep, type Switch } from './story';
 
 /** After an edit, the new request waits for this long. */
@@ -99,9 +100,11 @@ function noteEffect(setup: Setup, memory: Memory, action: Action): void {
       noteResubmitter(setup, at(memory.approvals, action.n), action.by);
       return;
     case 'open-link':
+      openLink(memory);
+      return;
     case 'ask':
     case 'answer':
-      noteEve(memory, action);
+      noteQuestion(stepOf(memory, action), action);
       return;
     case 'close-vote':
       stepOf(memory, action).isClosedByHand = true;
@@ -167,12 +170,15 @@ function noteEffect(setup: Setup, memory: Memory, action: Action): void {
   action satisfies never;
 }
 
-function noteEve(memory: Memory, action: Of<'open-link' | 'ask' | 'answer'>): void {
-  const steps = 'n' in action ? [stepOf(memory, action)] : (memory.approvals.at(-1)?.steps ?? []);
-  for (const seat of steps.flatMap((step) => seatHeldBy(step, 'eve') ?? [])) {
-    if (action.do === 'open-link') seat.hasOpenedLink = !seat.hasLostRequest;
-    else seat.question = action.do === 'ask' ? 'asked' : 'answered';
-  }
+function openLink({ approvals }: Memory): void {
+  const steps = approvals.at(-1)?.steps ?? [];
+  for (const seat of steps.flatMap((step) => seatHeldBy(step, 'eve') ?? [])) seat.hasOpenedLink = !seat.hasLostRequest;
+}
+
+function noteQuestion(step: Step, action: Of<'ask' | 'answer'>): void {
+  const { questions = [] } = step;
+  if (action.do === 'ask') step.questions = [...questions, { by: action.by }];
+  else step.questions = questions.with(action.question, { ...at(questions, action.question), isAnswered: true });
 }
 
 function turn(memory: Memory, name: Switch): void {
@@ -270,15 +276,17 @@ function ageAfter({ deadline, escalateAfter }: StepSetup, { status, age }: Step,
 
 /** Tom can stand in for Ben only if he has no seat of his own. */
 function giveTime(memory: Memory, step: Step, seat: Seat, minutes: number): void {
-  const isDelegated = seat.who === 'ben' && seatOf(memory, step, 'tom') === seat;
-  if (isDelegated || canObject(memory, seat)) seat.had += minutes;
-  if (isDelegated) seat.delegateHad = (seat.delegateHad ?? 0) + minutes;
+  const canDelegateObject =
+    seat.who === 'ben' && seatOf(memory, step, 'tom') === seat && !isWaitingForAnswer(step, 'tom');
+  if (canDelegateObject || canObject(memory, step, seat)) seat.had += minutes;
+  if (canDelegateObject) seat.delegateHad = (seat.delegateHad ?? 0) + minutes;
 }
 
 /** This goes by what got to the person, and not by what Slack or the email service accepted. */
-function canObject({ ben, on }: Memory, { who, hasLostRequest, question }: Seat): boolean {
+function canObject({ ben, on }: Memory, step: Step, { who, hasLostRequest }: Seat): boolean {
+  if (isWaitingForAnswer(step, who)) return false;
   if (who === 'ben') return ben === undefined && !on.includes('lose-slack');
-  return !hasLostRequest && question !== 'asked';
+  return !hasLostRequest;
 }
 
 const hasRequest = ({ onChange }: Setup, { content }: Memory, { knows }: Seat): boolean =>
@@ -630,7 +638,7 @@ function followEscalation(defined: StepSetup, step: Step, { awaited }: ShownStep
 function noteSilences(setup: Setup, memory: Memory, approval: Approval, index: number): void {
   const [defined, step] = [at(setup.steps, index), at(approval.steps, index)];
   if (defined.deadline?.does !== 'approve' || !isPastDeadline(memory, defined, step)) return;
-  if (step.seats.some(awaitsAnswer)) return;
+  if (hasOpenQuestion(memory, step)) return;
   for (const seat of step.seats)
     if (!seat.answer && mayBeSilent(setup, memory, approval, seat) && isSilenceConsent(seat.had, step.age))
       seat.answer = { kind: 'silence', by: seat.who, content: memory.content, since: step.since };

@@ -81,6 +81,8 @@ export type Setup = {
   readonly versions?: readonly Omit<Extract<Action, { do: 'edit' }>, 'do'>[];
   /** The actions with which every story begins. They don't count toward its depth. */
   readonly opening?: readonly Action[];
+  /** The colleagues who try to ask questions. The first also tries to answer them. */
+  readonly askers?: readonly Person[];
   /** Who tries to give a seat to whom, instead of the usual attempts. */
   readonly gifts?: readonly (readonly [by: Person, to: Person])[];
 };

@@ -41,16 +41,18 @@ export type Seat = {
   hasLostRequest?: boolean;
   /** Whether they have opened the link of their latest request. */
   hasOpenedLink?: boolean;
-  question?: 'asked' | 'answered';
   /** `knows` and `had` for their delegate alone. */
   delegateKnows?: Content;
   delegateHad?: number;
   answer?: Answer;
 };
 
+export type Question = { readonly by: Person; readonly isAnswered?: true };
+
 export type Step = {
   status: ShownStep['status'];
   seats: Seat[];
+  questions?: readonly Question[];
   /** The space whose role the step has asked. */
   roleOf?: Space;
   /** Those whose last cleared decision was an objection. */
@@ -73,9 +75,6 @@ type Reading = (seat: Seat) => Answer['kind'] | undefined;
 
 const asGiven: Reading = ({ answer }) => answer?.kind;
 export const isConsent = (kind?: Answer['kind']): boolean => kind === 'approve' || kind === 'silence';
-
-/** A question needs no answer while its asker's decision stands. */
-export const awaitsAnswer = ({ question, answer }: Seat): boolean => question === 'asked' && answer === undefined;
 
 function meets(rule: Rule, seats: readonly Seat[], read: Reading): boolean {
   const count = (is: (kind?: Answer['kind']) => boolean) => seats.filter((seat) => is(read(seat))).length;

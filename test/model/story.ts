@@ -43,8 +43,9 @@ export type Action =
   /** In a vote, `approve` is for the first option unless it says otherwise, and `reject` for the one that rejects. */
   | ({ readonly do: Decision; readonly option?: 'second' } & InStep)
   | ({ readonly do: 'undo' | 'resubmit' | 'close-vote' } & InStep)
-  /** Eve asks the requester a question, and the requester answers it. */
-  | ({ readonly do: 'ask' | 'answer' } & InStep)
+  /** An approver asks the requester a question. `question` is its position among the step's questions. */
+  | ({ readonly do: 'ask' } & InStep)
+  | ({ readonly do: 'answer'; readonly question: number } & InStep)
   /** Eve opens the link of her latest request in the newest approval. */
   | { readonly do: 'open-link'; readonly by: 'eve' }
   /** To a day from now, or to a minute from now. */
@@ -153,6 +154,7 @@ export function wordsOf(action: Action): string {
 function detailsOf(action: Action): string[] {
   if (action.do === 'start' && action.isBeside) return ['(second series)'];
   if (action.do === 'approve' && action.option) return ['(second option)'];
+  if (action.do === 'answer' && action.question > 0) return [`(question ${action.question + 1})`];
   if (action.do !== 'edit') return [];
   const { kind, skipped, coWriter } = action;
   return [kind, skipped && `right after ${skipped}`, coWriter && `with ${coWriter}`].flatMap((each) =>

@@ -84,6 +84,7 @@ expectTypeOf({
   onRejected: 'rejection-label',
   calendar: 'calendar',
   details: WORDS,
+  tell: WORDS,
   delivery: WORDS,
 } satisfies Defined<keyof Terms>);
 

@@ -14,7 +14,7 @@ type Context = {
   readonly unseen: string;
   readonly vote?: Vote;
   readonly isBenGone: boolean;
-  /** The sequence of the latest question. */
+  /** The sequence of the question that is answered. */
   readonly question?: number;
 };
 
@@ -47,7 +47,13 @@ export function commandOf(
     case 'undo':
       return { type: 'withdraw', by: decision.by, step: action.step };
     case 'ask':
-      return { type: 'ask', by: decision.by, step: action.step, comment: '?' };
+      return {
+        type: 'ask',
+        by: decision.by,
+        step: action.step,
+        comment: '?',
+        viaLink: action.by === 'eve' || undefined,
+      };
     case 'answer':
       return { type: 'answer', by: by.id, question, comment: '-' };
     case 'resubmit':

@@ -132,6 +132,15 @@ const PLANTED: readonly Planted[] = [
     story: 'rita: start > eve: open-link > eve: ask #1 > wait',
   },
   {
+    fault: 'a deadline overlooks the question of a colleague',
+    name: 'colleague-question',
+    core: misled(({ run, commands }) =>
+      commands.call ? {} : { run: { ...run, approval: { ...run.approval, questions: [] } } },
+    ),
+    finding: 'Asked: silence counted without enough time to object',
+    story: 'rita: start > ben: ask #1 > wait',
+  },
+  {
     fault: 'the wait for an answer counts as time to object',
     name: 'question',
     core: misread(({ questions, ...approval }) => ({

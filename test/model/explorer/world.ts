@@ -6,6 +6,7 @@
 import { applyFactsBeforeLookups } from '../../../src/approvals/core/apply-facts';
 import type { ApprovalCommand } from '../../../src/approvals/core/command';
 import { lacksConditions } from '../../../src/approvals/core/commands/adopt-conditions';
+import { questionsIn } from '../../../src/approvals/core/commands/questions';
 import { start } from '../../../src/approvals/core/commands/start';
 import { seenOf } from '../../../src/approvals/core/content/seen';
 import { nextRequesterCheckAt, nextTickAt } from '../../../src/approvals/core/deadlines/clock';
@@ -190,7 +191,7 @@ export function createWorld(played: Played, core: Core) {
         ? site.read({ ...facts, content: facts.content ^ EDITS.title }).content.digest
         : '';
     const vote = 'step' in action ? at(state.steps, action.step).vote : undefined;
-    const question = state.questions?.at(-1)?.sequence;
+    const question = action.do === 'answer' ? at(questionsIn(state, action.step), action.question).sequence : undefined;
     return commandOf(action, { at: facts.at, seen: seenOf(state), unseen, vote, isBenGone: facts.isBenGone, question });
   }
 
