@@ -7,7 +7,16 @@ import { EDIT_KINDS } from './edit-tally';
 import { judgeExistingDay } from './existing-day';
 import { BURST_KINDS } from './message-tally';
 import { OVERSIGHT_KINDS, POOL_KINDS } from './oversight/tally';
-import { DESK_KINDS, EXISTING_KINDS, SHARE_KINDS, START_KINDS, UNSEEN_KINDS, VALUE_KINDS } from './own-site-tally';
+import {
+  DESK_KINDS,
+  EXISTING_KINDS,
+  NEWS_KINDS,
+  QUESTION_KINDS,
+  SHARE_KINDS,
+  START_KINDS,
+  UNSEEN_KINDS,
+  VALUE_KINDS,
+} from './own-site-tally';
 import { createDayRandom } from './random';
 import { rareActionsFor } from './rare-actions';
 import { REQUEST_KINDS } from './request-tally';
@@ -25,6 +34,8 @@ import {
   VOTE_KINDS,
   WITH_MONTH,
 } from './tally';
+import { judgeNewsDay } from './telling/news-day';
+import { judgeQuestionDay } from './telling/question-day';
 import { judgeUnseenDay } from './unseen-day';
 import { judgeValuesDay } from './values-day';
 import { type DayOptions, judgeDay, type Verdict } from './verdict';
@@ -55,6 +66,10 @@ const UNSEEN_EVERY = 31;
 const DESK_EVERY = 19;
 /** Every 17th day also has an admin who renames and deletes options and components. */
 const VALUES_EVERY = 17;
+/** Every 21st day also has colleagues who ask questions, beside approvers from outside. */
+const QUESTIONS_EVERY = 21;
+/** Every 25th day also has definitions that tell others of an approval. */
+const NEWS_EVERY = 25;
 /** Every third day stresses messages, with details to show, second rounds, and failures of Slack. */
 const MESSAGES_EVERY = 3;
 /** On three of every eleven days, requesters choose approvers. */
@@ -170,6 +185,8 @@ function testSeeds(seeds: readonly number[], tallyDays?: number): void {
       [UNSEEN_KINDS, judgeUnseenDay, UNSEEN_EVERY, EXTRA_DAYS_BY_CHANCE],
       [DESK_KINDS, judgeDeskDay, DESK_EVERY, EXTRA_DAYS_BY_CHANCE],
       [VALUE_KINDS, judgeValuesDay, VALUES_EVERY, EXTRA_DAYS_BY_CHANCE],
+      [QUESTION_KINDS, judgeQuestionDay, QUESTIONS_EVERY, EXTRA_DAYS_BY_CHANCE],
+      [NEWS_KINDS, judgeNewsDay, NEWS_EVERY, EXTRA_DAYS_BY_CHANCE],
     ] as const) {
       const missing = () => missingIn(tallies, days, kinds);
       for (let more = 0; missing().length > 0 && more < most; more += 1) {
@@ -197,6 +214,12 @@ function testSeeds(seeds: readonly number[], tallyDays?: number): void {
   );
   it.for(seeds.filter((seed) => seed % VALUES_EVERY === 0))('follows renamed and deleted values on day %i', (seed) =>
     playOnOwnSite(judgeValuesDay, seed),
+  );
+  it.for(seeds.filter((seed) => seed % QUESTIONS_EVERY === 0))('keeps questions among colleagues on day %i', (seed) =>
+    playOnOwnSite(judgeQuestionDay, seed),
+  );
+  it.for(seeds.filter((seed) => seed % NEWS_EVERY === 0))('tells others only what is true on day %i', (seed) =>
+    playOnOwnSite(judgeNewsDay, seed),
   );
   it.for(seeds)('keeps every promise on day %i', (seed) => play(seed, MISSING?.split(';')));
   if (tallyDays === undefined) return;

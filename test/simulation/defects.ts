@@ -35,7 +35,8 @@ function through(handler: Handler, tamper: Tamper): Handler {
       async fetch(...about) {
         const request = new Request(...about);
         const body = await request.clone().text();
-        const send = () => outer(() => fetch(request.clone()));
+        const send = (changed = body) =>
+          outer(() => fetch(changed === body ? request.clone() : new Request(request.clone(), { body: changed })));
         const authorization = request.headers.get('authorization') ?? undefined;
         return tamper({ where: request.url, authorization, body, send });
       },

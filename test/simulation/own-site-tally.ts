@@ -58,3 +58,20 @@ export const VALUE_KINDS = [
   ['bug with a renamed component', 1],
   ['notice of a value that Jira doesn’t have', 1],
 ] as const;
+export const QUESTION_KINDS = [
+  ['question of a colleague in Slack', 3],
+  ['question of a colleague in the panel', 3],
+  ['question of a delegate', 1],
+  ['question about a request in a channel', 2],
+  ['question beside an outsider', 2],
+  ['answer to a colleague', 4],
+  ['deadline with a colleague’s open question', 2],
+  ['silence that approved after the answers', 1],
+] as const;
+export const NEWS_KINDS = [
+  ['news for a person', 20],
+  ['news in a channel', 10],
+  ['news that was kept from a reader without access', 10],
+  ['approval that didn’t hold long enough to be news', 6],
+  ['news that stopped being true', 6],
+] as const;

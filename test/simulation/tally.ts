@@ -12,7 +12,16 @@ import { RECORD_KINDS } from './legal-records';
 import { BURST_KINDS, MESSAGE_KINDS, sentToSlack } from './message-tally';
 import type { LinkUse } from './outsiders';
 import { OVERSIGHT_KINDS, POOL_KINDS } from './oversight/tally';
-import { DESK_KINDS, EXISTING_KINDS, SHARE_KINDS, START_KINDS, UNSEEN_KINDS, VALUE_KINDS } from './own-site-tally';
+import {
+  DESK_KINDS,
+  EXISTING_KINDS,
+  NEWS_KINDS,
+  QUESTION_KINDS,
+  SHARE_KINDS,
+  START_KINDS,
+  UNSEEN_KINDS,
+  VALUE_KINDS,
+} from './own-site-tally';
 import type { Facts } from './plan';
 import type { Poll } from './polling';
 import { awaitsAbsentee, FORWARDED } from './promises/absent';
@@ -343,6 +352,8 @@ const ALL: readonly Minimum[] = [
   ...UNSEEN_KINDS,
   ...DESK_KINDS,
   ...VALUE_KINDS,
+  ...QUESTION_KINDS,
+  ...NEWS_KINDS,
 ];
 
 /** How often each kind happened, by name. */
