@@ -134,7 +134,10 @@ export const isApprovedQuietly = ({ runBy, afterEdit }: Approval): boolean =>
   runBy !== undefined || afterEdit === 'renewal';
 
 /** Whether others may have been told that it is approved. */
-export const tellsOthers = ({ status, terms }: Approval): boolean => status === 'approved' && terms.tell !== undefined;
+export function tellsOthers({ status, terms }: Approval): boolean {
+  const { people = [], channel } = terms.tell ?? {};
+  return status === 'approved' && (people.length > 0 || channel !== undefined);
+}
 
 /** Whether an edit after the outcome outdates the approval. */
 export const isOutdatedByEdits = ({ terms }: Approval): boolean =>
