@@ -115,7 +115,11 @@
     tell('navigate', { url, type, ...location });
     if (url === undefined || !/^https?:/.test(url)) return;
     const isMessageLink = /^https:\/\/[\w-]+\.slack\.com\/archives\//.test(url);
-    if (isMessageLink || url.startsWith('https://app.slack.com/') || url.startsWith('https://slack.com/app_redirect?app='))
+    if (
+      isMessageLink ||
+      url.startsWith('https://app.slack.com/') ||
+      url.startsWith('https://slack.com/app_redirect?app=')
+    )
       return window.parent.document.querySelector('section.slack')?.scrollIntoView();
     const { siteUrl } = await ask('getContext');
     if (!url.startsWith(siteUrl)) window.open(playedHere(url), '_blank', 'noopener');

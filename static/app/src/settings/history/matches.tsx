@@ -82,7 +82,7 @@ function Lookup({ text, search, findsChannels, choose, correct, children }: Prop
 
 function useChannelMatches(text: string, isWanted: boolean): { matches: SearchSuggestion[]; isLoading: boolean } {
   const enabled = isWanted && !isReference(text) && !/[\s@]/.test(text);
-  const { data, isLoading } = useQuery({ ...query('slack/channels-in-use', {}), staleTime: CACHE_MS, enabled });
+  const { data, isLoading } = useQuery({ ...query('slack/channels-in-use'), staleTime: CACHE_MS, enabled });
   return { matches: enabled && data?.ok ? channelsNamed(text, data.value) : [], isLoading };
 }
 
