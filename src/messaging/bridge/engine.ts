@@ -95,6 +95,8 @@ export type FormDeclaration = {
   readonly isSlow?: true;
   /** Set for a read-only view with buttons that decide. It doesn't open if decisions require a login. */
   readonly isDialog?: true;
+  /** Shown in a list's dialog after submitting, if the form saves no decision. */
+  readonly progress?: string;
 };
 
 /** A button click, or the opening or submission of a form. */

@@ -236,7 +236,8 @@ export function createForms(deps: Deps) {
     if (mayHomeBeStale) await followUp({ type: 'home', team, user });
     if (text !== undefined) return formWithError(submission, text, refused?.input);
     if (dialog === undefined) return answer(200);
-    return jsonAnswer({ response_action: 'update', view: textView(titleOf(dialog.form, token), SAVING) });
+    const progress = engineForm(action, token)?.progress ?? SAVING;
+    return jsonAnswer({ response_action: 'update', view: textView(titleOf(dialog.form, token), progress) });
   }
 
   return { openForm, openFilled, fill, fillLater, titleOf, handleSubmission };

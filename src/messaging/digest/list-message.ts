@@ -74,11 +74,17 @@ export const byUrgency = (one: ListEntry, other: ListEntry): number =>
   one.subject.key.localeCompare(other.subject.key, 'en', { numeric: true }) ||
   one.subject.title.localeCompare(other.subject.title, 'en', { numeric: true });
 
-export const renderListMail = (content: MessageContent, reading: ReaderContext, pageUrl: string): Mail =>
+/** News asks nothing of its reader, so My work doesn't show it. */
+export const renderListMail = (
+  content: MessageContent,
+  reading: ReaderContext,
+  pageUrl: string,
+  topic?: ListRef['topic'],
+): Mail =>
   renderMail(
     content,
     { ...reading, pagePath: new URL(pageUrl).pathname },
-    { text: 'Open My work', url: pageUrl, isPrimary: true },
+    topic === 'news' ? undefined : { text: 'Open My work', url: pageUrl, isPrimary: true },
     { why: 'Baton sent this list instead of one email for each approval.' },
   );
 

@@ -91,7 +91,7 @@ async function openReader(deps: Deps, list: ListRef): Promise<ListReader> {
       // Jira can send an email only as a notification about a work item.
       const workItem = members.find(({ entry }) => entry.subject.kind === 'work-item')?.entry.subject.id;
       const { url } = await homes.resolveHome(reader, workItem === undefined ? 'page' : 'work-item');
-      await createEmailSender(deps).sendEmail(reader, renderListMail(content, reading, url), { key, workItem });
+      await createEmailSender(deps).sendEmail(reader, renderListMail(content, reading, url, topic), { key, workItem });
       return { transcript: listTranscript(content, reading) };
     },
   };

@@ -156,8 +156,9 @@ describe('the dialog of a list', () => {
   ])('stays open after the form of "%s"', async (action, values, answer, buttons) => {
     await review();
     await press(action);
-    await story.submit('ben', values);
+    const progress = JSON.stringify(await story.submit('ben', values));
 
+    expect(progress).toContain(action === 'ask-question' ? 'Sending your question…' : 'Saving your decision…');
     expect([shown(), offered()]).toEqual([expect.stringContaining(answer), buttons]);
     expect(await press('next-request')).toMatch(titleAt(1));
   });

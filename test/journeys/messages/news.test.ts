@@ -325,3 +325,22 @@ it('lists four pages with one access check each, and keeps their lines true', as
     Version 1"
   `);
 });
+
+it('shows listed and posted news in History, and emails a list without a way to My work', async () => {
+  story = await openHandbook(4, {}, { terms: { ...TERMS, tell: { people: [CLEO, DEV], channel } } });
+  for (const each of [0, 1, 2, 3].map(page)) {
+    await story.start('Handbook', { place: each });
+    await story.decide('ben', 'approve', { place: each });
+  }
+  await story.settle(3);
+  const found = async (filter: object) => accepted(await story.admin('notifications/view', filter)).rows;
+  const [line] = await found({ person: CLEO });
+
+  expect(await found({ channel: '#releases' })).toHaveLength(4);
+  expect(accepted(await story.admin('notifications/get', { key: line?.key })).slackUrl).toContain(
+    listTo(story, 'cleo').ts.replace('.', ''),
+  );
+  expect(story.sandbox.mail.all()).toMatchObject([
+    { subject: '4 pages are approved', text: expect.not.stringContaining('My work') },
+  ]);
+});

@@ -28,7 +28,7 @@ export const FORMS = {
   'decide-abstain': { title: DECISION_LABEL.abstain },
   'decide-vote': { title: DECISION_LABEL.vote },
   'reassign-approval': { title: 'Reassign approval' },
-  'ask-question': { title: 'Ask a question' },
+  'ask-question': { title: 'Ask a question', progress: 'Sending your question… You can close this.' },
   'answer-question': { title: 'Answer question', isSlow: true },
   details: { title: 'Approval', isReadOnly: true, isSlow: true },
 } satisfies Record<string, FormDeclaration>;
