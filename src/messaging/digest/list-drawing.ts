@@ -50,7 +50,9 @@ export async function loadLines(
   const rows = await deps.notifications.loadAll(shownLines(allLines).map(([key]) => key));
   const lines = await inParallel(ROWS_AT_ONCE, rows, async (row) => {
     const snapshot = await deps.loadSnapshot(row.record);
-    const isNew = list.claim?.doing !== 'update' || !keysInFirstPost.has(row.key);
+    // A row stops hiding its subject before the list is redrawn, and its reader may lose access again in between.
+    const wasHidden = row.revealedAt !== undefined;
+    const isNew = list.claim?.doing !== 'update' || !keysInFirstPost.has(row.key) || wasHidden;
     return snapshot ? [{ snapshot, row: await recheckAccess(deps, { row, snapshot }, isNew) }] : [];
   });
   return lines.flat();

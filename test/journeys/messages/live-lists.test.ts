@@ -213,6 +213,20 @@ describe('a line', () => {
     expect(first().button?.action_id).toBe('read');
   });
 
+  it('keeps its title hidden if the reader loses access again before the list is redrawn', async () => {
+    await openList();
+    site.hide('Order 1');
+    await site.rename('Order 1', 'New Order 1');
+    await site.settle(1);
+    site.sandbox.jira.restrict(site.placeOf('Order 1').id, undefined, ada.accountId);
+    await site.rename('Order 1', 'Secret Order 1');
+
+    site.hide('Order 1');
+    await site.settle(1);
+
+    expect(JSON.stringify(list())).not.toContain('Secret');
+  });
+
   it('closes in every list of reminders, however old', async () => {
     await openList();
     const approvalIds = (await site.inbox('ben')).map(({ approvalId }) => approvalId);
