@@ -66,6 +66,9 @@ it('finds a channel’s messages by its name, and links to them in Slack', async
   await story.define('In the open', [step(['ben'])], { terms: { delivery } });
   await story.start('In the open');
   await story.settle(1);
+  await page.reload();
+  await page.getByRole('row', { name: /Ben Castle.*Asked in #releases/ }).click();
+  await page.getByRole('heading', { name: 'Asked in #releases' }).waitFor();
 
   await typeInto(page.getByRole('searchbox'), 'Releases');
   await page.keyboard.press('Enter');

@@ -1,7 +1,9 @@
 import { asDirect } from '../../clients/slack/remedies';
+import { channelRequestKey } from '../../messaging/core/keys';
 import { NOT_ASKED, type Notification, type SlackMessage, type Transcript } from '../../messaging/core/model';
 import type { ReplayObstacle } from '../../messaging/core/replay';
 import type { EngineHistory } from '../../messaging/delivery/describe';
+import { type NotificationStore, notificationKey } from '../../messaging/delivery/store';
 import { HIDDEN_SUBJECT, type ViewerNames } from '../../site/subjects/access/viewer-names';
 import { type SubjectKey, subjectRef } from '../../site/subjects/core/model';
 import { adviceFor, LINK_ADVICE, pastReasonOf } from './advice';
@@ -9,11 +11,12 @@ import type { NotificationDetail, NotificationRow, ReplayableRow, SlackTargetVie
 import type { HistoryFilter } from './filter';
 import { canSendToSlack, type Replay, type ReplayCheck } from './replay';
 import { canDismiss } from './unconfirmed';
-import { type ReasonTexts, toNotificationView, withExplanation } from './view';
+import { isNotifiedInChannel, type ReasonTexts, toNotificationView, withExplanation } from './view';
 
 export type AdminViewDeps = {
   fetchSlackTarget: (message: SlackMessage) => Promise<SlackTargetView>;
   fetchSlackUrl: (row: Notification) => Promise<string | undefined>;
+  notifications: Pick<NotificationStore, 'loadAll'>;
   words: ReasonTexts;
   engine: EngineHistory;
   names: ViewerNames;
@@ -37,7 +40,7 @@ export function createAdminViews(deps: AdminViewDeps) {
     rows: readonly Notification[],
     { withoutTitles }: HistoryFilter = {},
   ): Promise<readonly NotificationRow[]> {
-    const detailsByKey = await engine.describe(rows);
+    const [detailsByKey, askedIn] = await Promise.all([engine.describe(rows), loadAskingChannels(deps, rows)]);
     // With `withoutTitles`, the browser looks up the titles as the viewer. Baton then checks access only for rows with
     // a service's own error message, which can quote the subject.
     const accessChecked = rows.filter((row) => !withoutTitles || hasServiceMessage(row));
@@ -48,6 +51,7 @@ export function createAdminViews(deps: AdminViewDeps) {
         ...toNotificationView(row, words, details),
         // A row that records why a person wasn't asked is listed as their request.
         kind: row.topic === NOT_ASKED ? 'request' : row.kind,
+        askedIn: askedIn.get(row.key),
         correlation: row.cause?.correlation,
         // A success resets `attempts`, and keeps the count in `sent`.
         attempts: row.attempts || (row.sent?.attempts ?? 0),
@@ -137,6 +141,20 @@ export function createAdminViews(deps: AdminViewDeps) {
   }
 
   return { buildVisibleRows, buildReplayPreview, buildSlackPreview, loadDetail };
+}
+
+/** For each row whose reader was asked by a post, the name of its channel. */
+async function loadAskingChannels(
+  { notifications }: AdminViewDeps,
+  rows: readonly Notification[],
+): Promise<ReadonlyMap<string, string | undefined>> {
+  const asked = rows.filter(isNotifiedInChannel);
+  if (asked.length === 0) return new Map();
+  const postKeyOf = ({ record, step, round }: Notification): string =>
+    notificationKey(record, channelRequestKey({ step, round }));
+  const posts = await notifications.loadAll([...new Set(asked.map(postKeyOf))]);
+  const channelByPost = new Map(posts.map(({ key, slack }) => [key, slack?.channel?.name]));
+  return new Map(asked.map((row) => [row.key, channelByPost.get(postKeyOf(row))]));
 }
 
 const hasServiceMessage = ({ explanation, slackExplanation }: Notification): boolean =>

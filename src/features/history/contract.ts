@@ -72,6 +72,8 @@ export type NotificationRow = NotificationView & {
   subjectFilter?: string;
   /** Set if the call asked for no titles. The subject reads as hidden until the page has looked it up as the viewer. */
   lookUp?: { kind: 'work-item' | 'page'; id: string };
+  /** The name of the channel whose post asked this person, so that they needed no message of their own. */
+  askedIn?: string;
   /** The correlation ID of the event that caused the notification. */
   correlation?: string;
 };

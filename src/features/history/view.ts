@@ -128,7 +128,7 @@ function surfaceOf(row: Notification): NotificationView['surface'] {
 
 const personalSurface = (row: Notification) => (isMailed(row) ? 'email' : 'slack-message');
 
-const isNotifiedInChannel = ({ progress }: Notification) =>
+export const isNotifiedInChannel = ({ progress }: Notification): boolean =>
   progress.status === 'suppressed' && progress.reason === TOLD_IN_CHANNEL;
 
 const isMailed = (row: Notification): boolean =>

@@ -8,7 +8,7 @@ export const historyTexts = {
 
   search: {
     label: 'Search by name, email, key, link, title, or #channel',
-    placeholder: 'Name, key, title, #channel',
+    placeholder: 'Name, key, #channel',
     person: 'Person',
     recipient: 'Recipient',
     anyone: 'Anyone',
@@ -78,6 +78,7 @@ export const historyTexts = {
 
   row: {
     noSubject: 'No longer stored',
+    askedIn: (channel?: string): string => `Asked in ${channel === undefined ? 'a channel' : `#${channel}`}`,
     noChannel: 'No channel',
     instead: { direct: 'Sent directly instead', email: 'Emailed instead', mention: 'Mentioned instead' },
     mention: 'Mention in a comment',

@@ -17,7 +17,7 @@ import { Fold } from '../../ui/fold';
 import { OutsideLink } from '../../ui/outside-link';
 import { Instant } from '../../ui/time';
 import styles from './history.module.css';
-import { destinationOf, headingOf, subjectOf, surfaceLabel, typeOf } from './labels';
+import { destinationOf, headingOf, subjectOf, surfaceLabel, typeOf, wasAskedInChannel } from './labels';
 import { SendAnyway, useReplay } from './replay';
 
 const texts = historyTexts.detail;
@@ -68,7 +68,7 @@ function Content({ row }: RowProps): ReactElement {
   return (
     <>
       <h2>{headingOf(row, name)}</h2>
-      {row.reason && <p>{row.reason}</p>}
+      {row.reason && !wasAskedInChannel(row) && <p>{row.reason}</p>}
       {destination && <p>{destination}</p>}
       {row.slackUrl && (
         <p>

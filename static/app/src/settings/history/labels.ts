@@ -10,6 +10,9 @@ export function surfaceLabel({ status, surface, isMention }: NotificationView): 
   return status === 'suppressed' && surface !== 'slack-channel' ? '' : texts.surfaces[surface];
 }
 
+export const wasAskedInChannel = ({ kind, status, surface }: NotificationView): boolean =>
+  kind === 'request' && status === 'suppressed' && surface === 'slack-channel';
+
 export const subjectOf = ({ subject }: NotificationView): string => subject || texts.noSubject;
 
 export const typeOf = ({ kind, label = texts.kinds[kind], topic, definitionName }: NotificationView): string =>
@@ -32,6 +35,7 @@ export function recipientLabel(
 export function headingOf(row: NotificationDetail, name: string | undefined): string {
   const { headings } = historyTexts.detail;
   if (row.shadow !== undefined) return headings.shadow;
+  if (wasAskedInChannel(row)) return texts.askedIn(row.askedIn);
   const delivered = name === undefined ? headings.delivered : headings.sent(name);
   const instead = row.isMention ? headings.mentioned : headings.emailed;
   switch (row.status) {

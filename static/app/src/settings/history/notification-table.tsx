@@ -11,7 +11,7 @@ import { Table } from '../../ui/table';
 import type { Tone } from '../../ui/tone';
 import { Detail } from './detail';
 import styles from './history.module.css';
-import { fallbackOf, recipientLabel, resultOf, shortTypeOf, subjectOf } from './labels';
+import { fallbackOf, recipientLabel, resultOf, shortTypeOf, subjectOf, wasAskedInChannel } from './labels';
 
 const texts = historyTexts.table;
 
@@ -117,7 +117,11 @@ const TimeOrDate = ({ at }: { at: number }): ReactElement => (
 
 const Result = ({ row }: { row: NotificationRow }): ReactElement => (
   <>
-    <Status tone={TONES[resultOf(row)]} label={historyTexts.row.results[resultOf(row)]} />
+    {wasAskedInChannel(row) ? (
+      <Status tone="good" label={historyTexts.row.askedIn(row.askedIn)} />
+    ) : (
+      <Status tone={TONES[resultOf(row)]} label={historyTexts.row.results[resultOf(row)]} />
+    )}
     {row.status === 'fallen-back' ? <p className="subtle">{fallbackOf(row)}</p> : null}
     {row.isDismissed ? <p className="subtle">{texts.dismissed}</p> : null}
   </>
