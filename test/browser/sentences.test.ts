@@ -201,14 +201,11 @@ it('reaches every setting of a step and of the whole approval', async () => {
   await choose(page, 'Escalate to', 'Tom');
   await add(second, 'Who can’t approve');
   await page.keyboard.press('Space');
-  await add(
-    second,
-    'Make it a vote',
-    'Require a comment',
-    'Allow requesting changes',
-    'Allow abstaining',
-    'Slack channel',
-  );
+  await add(second, 'Make it a vote');
+  await input('Option 1').fill('Tuesday');
+  await input('Option 2').fill('Thursday');
+  await second.getByText('Vote on “Tuesday” or “Thursday”', { exact: true }).waitFor();
+  await add(second, 'Require a comment', 'Allow requesting changes', 'Allow abstaining', 'Slack channel');
 
   await press(page, 'no extra fields');
   await choose(page, 'Details to show', 'Priority');
@@ -245,6 +242,7 @@ it('reaches every setting of a step and of the whole approval', async () => {
     { quorum: { fail: 1 } },
     {
       allow: { requestChanges: true, abstain: true },
+      vote: { options: [{ rejects: false }, { rejects: false }] },
       deadline: { remindBeforeMinutes: [1_440, 720], escalate: [{ to: accountId('tom') }] },
     },
   ]);

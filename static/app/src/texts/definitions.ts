@@ -105,10 +105,6 @@ export const definitionTexts = {
     removed: (number: number) => `Step ${number} was removed.`,
     undo: 'Undo',
   },
-  defaults: {
-    yes: 'Yes',
-    no: 'No',
-  },
   step: {
     name: 'Step name',
     sentence: <Part>({ order, approvers, quorum, isVote }: StepParts<Part>): (string | Part)[] => [
@@ -263,7 +259,8 @@ export const definitionTexts = {
   },
   vote: {
     label: 'Make it a vote',
-    words: (options: number) => plural(options, 'Vote on # option', 'Vote on # options'),
+    words: (options: string, rejecting: string) =>
+      `Vote on ${options || 'nothing yet'}${rejecting && `, and reject if ${rejecting} wins`}`,
     options: 'Options',
     item: 'option',
     rejects: 'Reject the step if this option wins',

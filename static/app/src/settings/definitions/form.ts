@@ -1,8 +1,5 @@
 import type { DefinitionForm, SpaceOfDefinition } from '../../../../../src/app/contract';
 import { defaultStepName } from '../../../../../src/base/shared/steps/step-names';
-import { definitionTexts } from '../../texts/definitions';
-
-const texts = definitionTexts.defaults;
 
 export type Form = DefinitionForm;
 export type StepForm = Form['steps'][number];
@@ -106,8 +103,8 @@ export function withQuorumType(quorum: QuorumForm, type: QuorumForm['type']): Qu
 
 export const newVote = (): VoteForm => ({
   options: [
-    { name: texts.yes, rejects: false },
-    { name: texts.no, rejects: true },
+    { name: '', rejects: false },
+    { name: '', rejects: false },
   ],
   choice: 'single',
   tie: 'deadlock',

@@ -6,6 +6,7 @@ import { type OptionalSetting, optional } from '../../sentence/setting';
 import { definitionTexts } from '../../texts/definitions';
 import { TextField } from '../../ui/text-field';
 import { newVote, type StepForm, type VoteForm, withVote } from './form';
+import { shortList } from './words';
 
 const texts = definitionTexts.vote;
 
@@ -19,9 +20,15 @@ export const voteOption = (step: FormPart<StepForm>): OptionalSetting =>
     {
       label: texts.label,
       create: newVote,
-      words: ({ options }) => texts.words(options.length),
+      words: ({ options }) => texts.words(namesOf(options), namesOf(options.filter(({ rejects }) => rejects))),
       form: (vote) => <VoteFields part={vote} />,
     },
+  );
+
+const namesOf = (options: VoteForm['options']): string =>
+  shortList(
+    options.flatMap(({ name }) => (name.trim() === '' ? [] : `“${name.trim()}”`)),
+    'or',
   );
 
 function VoteFields({ part }: { part: FormPart<VoteForm> }): ReactElement {
