@@ -22,7 +22,7 @@ it('adds a workflow rule that blocks the transition until the chosen definition 
   }
 
   await page.goto(addressOf('approval-gate.create', sandbox, 'ada', FINISH));
-  await page.getByText('Select an approval').waitFor();
+  await page.getByText('Select a definition').waitFor();
   await save();
   await page.getByText('Choose the definition that has to be approved.').waitFor();
   expect(rules()).toEqual([]);

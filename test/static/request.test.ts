@@ -197,3 +197,11 @@ it.each([
 
   expect(approvalName(shown, String)).toBe(heading);
 });
+
+it('opens on the definition that names the space, unless a direct request is made again', () => {
+  const own = { ...definition('purchase'), namesSpaces: true } as const;
+  const inSpace = view({ definitions: [definition('legal'), own] });
+
+  expect(initialDraft(inSpace)).toMatchObject({ tab: 'definition', definition: own });
+  expect(initialDraft(inSpace, 'def-direct').tab).toBe('people');
+});

@@ -19,6 +19,8 @@ export type DefinitionSummary = {
   archived: boolean;
   /** Such as `all spaces` or `Jira spaces SHOP, OPS`. */
   scope: string;
+  /** Set if the scope lists its spaces. */
+  namesSpaces?: true;
   automatic: boolean;
   /** `isChosen` is set if the requester chooses the step's approvers. */
   steps: readonly { name: string; asks: string; quorum: string; together: boolean; isChosen?: true }[];
@@ -398,6 +400,8 @@ export type HistoryEntryView = {
   sequence: number;
   at: number;
   text: HistoryText;
+  /** The entry is only for the export, because it tells a reader nothing new. */
+  isTechnical?: boolean;
   /** The comment or reason that a person gave with the event. */
   remark?: string;
   /** The approved values of a work item, or the approved version of a page, with one line for each. */

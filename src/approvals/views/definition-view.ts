@@ -15,6 +15,7 @@ export function toDefinitionSummary({ definition, state }: StoredDefinition): De
     version,
     archived: state === 'archived',
     scope: scopeText(scope),
+    namesSpaces: scope.type !== 'global' || undefined,
     automatic: startWhen !== undefined,
     steps: steps.map((step) => ({
       name: step.name,

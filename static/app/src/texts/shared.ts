@@ -21,7 +21,7 @@ export const sharedTexts = {
   chooseDate: 'Choose a date',
   chooseFile: 'Choose a file',
   timeZone: 'Time zone',
-  definition: { label: 'Approval definition', placeholder: 'Select an approval' },
+  definition: { label: 'Approval definition', placeholder: 'Select a definition' },
   page: 'the page',
   unknownPage: {
     title: 'Baton was updated',

@@ -24,17 +24,19 @@ export type RequestDraft = {
 export type Errors = Readonly<Record<string, string | undefined>>;
 
 /**
- * Preselects the requested definition, or the last one used on the subject. Otherwise, the dialog opens on the people
- * tab.
+ * Preselects the requested definition, or the last one used on the subject. Otherwise, the dialog opens on the
+ * definitions that name this space, and without any on the people tab.
  */
 export function initialDraft({ approvals, definitions, allowsDirect }: SubjectView, wanted?: string): RequestDraft {
   const [used] = approvals
     .filter(({ definitionId }) => wanted === undefined || definitionId === wanted)
     .toSorted((one, other) => other.startedAt - one.startedAt)
     .flatMap(({ definitionId }) => definitions.filter(({ id }) => id === definitionId));
+  const ofSpace = wanted === DIRECT ? [] : definitions.filter(({ namesSpaces }) => namesSpaces);
+  const likely = ofSpace.length > 0 ? ofSpace : definitions;
   return {
-    tab: allowsDirect && used === undefined ? 'people' : 'definition',
-    definition: used ?? (definitions.length === 1 ? definitions[0] : undefined),
+    tab: allowsDirect && used === undefined && ofSpace.length === 0 ? 'people' : 'definition',
+    definition: used ?? (likely.length === 1 ? likely[0] : undefined),
     picked: {},
     mustApprove: 'everyone',
     note: '',
