@@ -12,6 +12,7 @@ import { missingText, stepNames, valuesText } from '../notify/words/conditions';
 import { refusalReason } from '../notify/words/refusals';
 import { approvedLines } from '../store/approved';
 import type { HistoryText, HistoryView } from './contract';
+import { isTechnical } from './history-lines';
 import { approvalId } from './inputs';
 
 /** Describes the events of an approval as text. The front end fills in the names of people. */
@@ -33,6 +34,7 @@ export const toHistoryView = (
       sequence,
       at,
       text,
+      isTechnical: (approved === undefined && isTechnical(event)) || undefined,
       remark: isVisible ? remarkIn(event) : undefined,
       approved: isVisible ? approved && approvedLines(approved) : undefined,
       correlation: admin ? correlation : undefined,

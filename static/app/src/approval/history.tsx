@@ -13,7 +13,7 @@ import { ApprovedValues } from './approved-values';
 import { toCsv } from './history-csv';
 import { peopleIn, textOf } from './history-text';
 
-/** Shows an approval's history, oldest first. Correlation IDs appear only in the downloaded file. */
+/** Shows an approval's history, oldest first. Technical entries and correlation IDs appear only in the downloaded file. */
 export function History({ approvalId }: { approvalId: string }) {
   const history = useInfiniteQuery({
     queryKey: ['approvals/history', approvalId],
@@ -46,12 +46,13 @@ function Entries({ entries, last }: { entries: readonly HistoryEntryView[]; last
   const { messages = [], areMessagesCut } = last ?? {};
   const values = entries.flatMap(({ approved = [] }) => approved.map((text) => ({ text })));
   const people = usePeople([...entries, ...values, ...messages].flatMap(peopleIn));
+  const lines = entries.filter(({ isTechnical }) => !isTechnical);
   const save = () =>
     saveFile({ fileName: 'approval-history.csv', text: toCsv(entries, people, last), type: 'text/csv' });
   return (
     <>
       <ol className={styles.history}>
-        {entries.map(({ sequence, at, remark, ...entry }) => (
+        {lines.map(({ sequence, at, remark, ...entry }) => (
           <li key={sequence}>
             <span className="subtle">
               <Instant at={at} />

@@ -143,7 +143,7 @@ function Step({ step, isNext, approval, people, heading }: Props & { step: StepV
           <p>{deadlock}</p>
         </Message>
       )}
-      {vote === undefined ? null : <VoteBars vote={vote} people={people} />}
+      {vote === undefined ? null : <VoteBars vote={vote} people={people} isClosed={isFinished(state)} />}
       <FoldedList items={listed} staysShown={objects}>
         {toRow}
       </FoldedList>
@@ -177,28 +177,31 @@ function stepFacts(step: StepView, approval: ApprovalView, heading: Heading | un
   ];
 }
 
-type VoteProps = { vote: NonNullable<StepView['vote']>; people: PeopleNames };
+type VoteProps = { vote: NonNullable<StepView['vote']>; people: PeopleNames; isClosed: boolean };
 
 /** Shows a bar for each option. Its length is the option's share of all eligible voters. */
 const VoteBars = ({
   vote: { options, voters, moderator, moderatorAway, choice, tie },
   people,
+  isClosed,
 }: VoteProps): ReactElement => (
   <>
     <ul className={styles.votes}>
-      {options.map(({ name, votes, won }) => (
-        <li key={name} data-won={won}>
+      {options.map(({ name, votes, won, rejects }) => (
+        <li key={name} data-won={won} data-rejects={rejects}>
           {name}
-          <span className="subtle">{(won ? texts.wins : texts.votes)(votes)}</span>
+          <span className="subtle">{won ? texts.wins(votes, rejects) : texts.votes(votes)}</span>
           <span className={styles.bar}>
             <span style={{ width: `${(100 * votes) / Math.max(1, voters)}%` }} />
           </span>
         </li>
       ))}
     </ul>
-    <p className="subtle">
-      {texts.choice[choice]}{' '}
-      {moderator && texts.moderator(people.nameOf(moderator), moderatorAway && awayText(moderatorAway))} {tie}
-    </p>
+    {!isClosed && (
+      <p className="subtle">
+        {texts.choice[choice]}{' '}
+        {moderator && texts.moderator(people.nameOf(moderator), moderatorAway && awayText(moderatorAway))} {tie}
+      </p>
+    )}
   </>
 );

@@ -155,7 +155,8 @@ export const stepTexts = {
   removed: (count: number) => `No longer asked (${count})`,
   excluded: (names: string) => `Not asked: ${names}`,
   votes: (count: number) => plural(count, '# vote', '# votes'),
-  wins: (count: number) => plural(count, 'Wins with # vote', 'Wins with # votes'),
+  wins: (count: number, rejects: boolean) =>
+    `${plural(count, 'Wins with # vote', 'Wins with # votes')}${rejects ? ', which rejects' : ''}`,
   choice: { single: 'Everyone chooses one.', multiple: 'Everyone can choose several.' },
   moderator: (name: string, away?: string) => `${name} closes the vote${away === undefined ? '' : ` (${away})`}.`,
 
@@ -179,7 +180,7 @@ export const stepTexts = {
   away: (day?: string) => (day === undefined ? 'Not available' : `Not available, back on ${day}`),
   delegate: (name: string, until: string) => `${name} can decide too, through ${until}`,
   notices: {
-    'fallen-back': 'Email instead of Slack.',
+    'fallen-back': 'Asked by email',
     suppressed: 'Not notified.',
     dead: 'The message didn’t arrive.',
   },

@@ -28,7 +28,7 @@ export function Slack(): ReactElement {
       {(slack) => (
         <div className={styles.page}>
           {slack.warnings.length > 0 && <Warnings slack={slack} />}
-          <SwitchedToSlack />
+          {slack.connections.every(({ state }) => state === 'healthy') && <SwitchedToSlack />}
           <Workspaces slack={slack} />
           {slack.connections.length > 0 && <Behavior slack={slack} />}
           <div className={styles.folds}>
