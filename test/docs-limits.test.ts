@@ -64,10 +64,10 @@ const longestAccepted = (accepts: (text: string) => boolean): number =>
 const ENFORCED: Readonly<Record<string, readonly number[]>> = {
   'People in an approval, including escalations': [MAX_PEOPLE],
   'Comment, note, or answer to a question': [MAX_COMMENT_CHARS],
-  'Questions from external approvers': [
+  'Questions about one approval': [
     constant('src/approvals/core/commands/questions.ts', 'MAX_PER_PERSON'),
-    constant('src/approvals/core/commands/questions.ts', 'MAX_PER_APPROVAL'),
     MAX_QUESTION_CHARS,
+    constant('src/approvals/core/commands/questions.ts', 'MAX_PER_APPROVAL'),
   ],
   'Approvals that count on one work item or page': [constant('src/approvals/store/subject-index.ts', 'MAX_SETTLED')],
   'Size of a page, with formatting but without attachments': [MAX_PAGE_MB],
@@ -135,8 +135,10 @@ const ENFORCED: Readonly<Record<string, readonly number[]>> = {
 
   'Time for a call to Slack': [TIMEOUT_MS.usual / 1_000, TIMEOUT_MS.modal / 1_000],
   'Lines in a list of many messages': [LIST_LINES],
+  "News of approvals in a site's channels": [constant('src/messaging/delivery/channel-pace.ts', 'GAP_MS') / 1_000],
+  'Time that such news stays up to date, also for people': [],
   'Updates of such a list': [constant('src/messaging/core/list.ts', 'BETWEEN_UPDATES_MS') / 1_000],
-  'Reminders of one step whose lines in lists stay up to date': [
+  'Reminders per step that Baton updates in Slack lists': [
     constant('src/approvals/notify/planning/reminder-rounds.ts', 'MAX_LISTED_REMINDERS'),
   ],
   'Retries of a new Slack message': [
@@ -178,7 +180,7 @@ const ENFORCED: Readonly<Record<string, readonly number[]>> = {
   'Retries of a webhook event': [constant('src/features/webhooks/core/outcome.ts', 'MAX_RETRY_MS') / DAY_MS],
 
   "REST points, Atlassian's measure of API use": [SHARED_QUOTA],
-  'Views of one page or work item that load its state unasked': [
+  'Views of one page or work item that show its approval automatically': [
     constant('src/forge/crowd.ts', 'MAX_VIEWS_PER_MINUTE'),
   ],
   'File with the setup of a site': [MAX_FILE_BYTES / KB / KB, MAX_ITEMS],
