@@ -8,6 +8,11 @@ import { createStage, type Moment } from './stage';
 import { planTravelPolicy } from './travel-policy';
 import { planWork } from './work';
 
+/*
+ * The past may add at most 5 seconds to `npm start`, and runs only one sweep, so don't count on reminders. Send nothing
+ * to Ben or Cleo, because the chapters need their Slack to be empty.
+ */
+
 /** Leaves time to deliver what the schedules send. */
 const CATCH_UP_MS = 60_000;
 

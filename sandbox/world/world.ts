@@ -90,7 +90,11 @@ export type ListedField = {
   scope?: { type: string; project: { id: string } };
 };
 
-/** The default world: four people at a fictional shop, one of them without a Slack user. */
+/**
+ * The default world: four people at a fictional shop, one of them without a Slack user.
+ *
+ * Leave the plain texts of `defaultWorld` as they are, because `test/stored` depends on them.
+ */
 export const defaultWorld: World = {
   site: {
     cloudId: '6f1c7d0e-9a53-4b8e-8a51-2f4f0c6f7b10',

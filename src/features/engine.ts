@@ -12,7 +12,16 @@ import type { PublishingEngine } from './webhooks/engine';
 
 export type EngineRecordType = RecordType & AuditedRecordType;
 
-/** An engine supplies the members of a module, plus the members that each feature requires of engines. */
+/**
+ * An engine supplies the members of a module, plus the members that each feature requires of engines.
+ *
+ * To add an engine:
+ * - Create a folder beside `approvals/` whose `module.ts` exports an object that `satisfies Engine`.
+ *   `test/support/tiny-engine.ts` is the smallest one.
+ * - Add it to `app/engines.ts`, and to the engines in `.dependency-cruiser.cjs`.
+ * - If it needs a new entity, add that to `manifest.yml` and `base/ports.ts`. Declare only indexes that the code
+ *   queries.
+ */
 export type Engine = { readonly records: readonly EngineRecordType[] } & Required<
   Omit<Module, 'records' | 'grants' | 'secrets'>
 > &

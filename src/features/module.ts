@@ -35,6 +35,9 @@ import type { CallTable } from './call';
 /**
  * Everything that a feature or an engine adds to the app. The file that declares a module is loaded while Slack waits
  * for a response, even on a cold start, so it must import the implementation lazily, inside these functions.
+ *
+ * List a new feature in `app/modules.ts`. To store its settings, use `defineDocument`, and add the key to
+ * `LeaseDocumentName` in `base/ports.ts`.
  */
 export type Module = {
   readonly records?: readonly RecordType[];

@@ -1,6 +1,18 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 
+/*
+ * Where the files in `CONTRACTS_DIR` are published. The tests expect copies that are trimmed to what Baton uses.
+ * - `atlassian/jira-v3*.openapi.json`: `developer.atlassian.com/cloud/jira/platform/swagger-v3.v3.json`
+ * - `atlassian/confluence-v2*.openapi.json`: `developer.atlassian.com/cloud/confluence/openapi-v2.v3.json`
+ * - `atlassian/confluence-v1*.openapi.json`: `developer.atlassian.com/cloud/confluence/swagger.v3.json`
+ * - `atlassian/operations-index.json`: Nowhere. It lists the operations, responses, and scopes of the documents above
+ * - `atlassian/forge-events/`: The examples and payload tables in Forge's events reference, written out as JSON schemas
+ * - `slack/methods.json`: Slack's method reference, as collected in `github.com/slack-ruby/slack-api-ref`
+ * - `slack/rate_limit_tiers.json`: `metadata/web-api/` in `github.com/slackapi/java-slack-sdk`
+ * - `slack/known-block.schema.json`: The type `KnownBlock` of the npm package `@slack/types`, as a JSON schema
+ */
+
 const folder = resolve(import.meta.dirname, '../..', process.env.CONTRACTS_DIR || '../shared/contracts');
 const isRequired = process.env.REQUIRE_CONTRACTS === 'true';
 

@@ -1,6 +1,16 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 
+/*
+ * The recordings come from these repositories on GitHub, under their licenses:
+ * - Jira: DefectDojo/django-DefectDojo, atlassian/atlascode, apache/incubator-devlake, ctreminiom/go-atlassian,
+ *   mattermost/mattermost-plugin-jira
+ * - Confluence: ctreminiom/go-atlassian, ConductorOne/baton-confluence (unrelated), querypie/querypie-docs,
+ *   highsource/confluence-to-markdown-converter, MacHu-GWU/atlas_doc_parser-project
+ * - Revisions of policies: basecamp/policies, github/site-policy
+ * - Slack: slack-ruby/slack-ruby-client
+ */
+
 const folder = resolve(import.meta.dirname, '../..', process.env.RECORDINGS_DIR || '../shared/recordings');
 
 /** What a real site answered. `request` and `status` are null for content that isn't a whole answer. */

@@ -22,6 +22,8 @@ const byConditions = { steps: z.array(index), fields: fieldValues };
 /**
  * An event stays in the record until it is relayed, and in the audit log after that. The schema is lazy because
  * handling a click rarely reads an event.
+ *
+ * Webhooks get a new event only if it is also in `notify/webhook-events.ts`.
  */
 export const approvalEvent = z.lazy(() =>
   z.discriminatedUnion('type', [

@@ -2,6 +2,33 @@ import type * as z from 'zod/mini';
 import type { Clock, Store } from '../ports';
 import { asRecord } from '../shared/parse';
 
+/*
+ * What refreshes each copy of an outside fact, whether it is in a cache or in a record:
+ * - An approval's title, space, details, and fields: Every read of the subject. Status, resolution, and what its own
+ *   actions write are frozen once it is approved.
+ * - The fingerprint of the content: Compared at every read, and replaced when people are asked again.
+ * - Whether Baton can read the subject: Every read, a visit to the panel, and retries from five minutes to a day apart.
+ * - An open step's approvers and delegates: Commands, edits that concern the approval, changed delegations, the
+ *   deadline, and daily.
+ * - The requester's manager, and the account for an address: Daily, and a new address.
+ * - Labels that Baton wrote: A read before each write, and label events of pages.
+ * - An assignment's fields and assignee: Events, commands, new rules, the hourly search, and the daily comparison.
+ * - The approvals that a work item waits for: Each change of the approval, every read of the work item, and accepting
+ *   an offer.
+ * - Members of a pool: Daily, Refresh members, and when a command shows that someone has left.
+ * - Who can be assigned in a space, and browse it: After a week for a yes, and a day for a no. For holders, the daily
+ *   comparison, at two calls for each person and space.
+ * - Keys of spaces, and IDs in start conditions and of SLA fields: Each save, and daily.
+ * - Types, statuses, priorities, and the site's address: After a day.
+ * - The language of Baton's reads: Nothing, because saved names and older fingerprints depend on it.
+ * - Members of groups and roles: After five minutes for a command or a step that counts silence as approval, and before
+ *   any refusal. After an hour when a step opens, and a day for routine lookups.
+ * - Holders of a space's permissions: After an hour, and never sooner. After a day for routine lookups.
+ * - A person's groups: After ten minutes, or five for a command, and before any refusal.
+ * - An account's name, time zone, and status: A denial, and the daily check of routed work. An actor's rights are never
+ *   cached.
+ */
+
 type Deps = { readonly store: Pick<Store, 'getMany' | 'setMany'>; readonly clock: Clock };
 
 /** The store accepts values up to 240 KiB. A larger one is read from its source each time. */

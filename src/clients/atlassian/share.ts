@@ -11,6 +11,10 @@ import { describeError } from '../../base/shared/errors';
  * By default, all sites draw on one hourly quota of REST points. So that one site can't use it up, its bulk and routine
  * work has an hourly budget, called its share. Jobs are charged the points that they used. New work, which means
  * automatic starts and newly routed work items, is charged a fixed price, apart from a free allowance each hour.
+ *
+ * Against the share, a start counts as 14 points, or more if it asks many people, and a routed work item as 8. Together
+ * they take at most four fifths of the share, so that other jobs keep moving. Finding out what is urgent can exceed the
+ * share, by a point for each new work item and up to 60 a minute while starts wait.
  */
 
 /**

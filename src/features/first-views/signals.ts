@@ -5,6 +5,13 @@ import { inboxOwnerOf } from '../../messaging/delivery/store';
 import { subjectRef } from '../../site/subjects/core/model';
 import type { EngineWithFirstViews } from './engine';
 
+/*
+ * Signals can be lost, so a page also polls every five minutes, when it gets the focus back, twice after the viewer's
+ * own action, and when its view expires, such as at the end of the undo time. If it can't subscribe, or a routine poll
+ * finds a change that no signal announced, it polls every 30 seconds. The portal and the macro of a guest don't follow
+ * changes.
+ */
+
 /**
  * For one invocation. Forge Realtime allows 50 operations a second, which opening pages need too. A page that gets no
  * signal after a bulk change finds the change with its next poll.

@@ -1,6 +1,28 @@
 import type { Module } from '../module';
 
-/** Tests what Baton assumes about the platform, on the site where it is installed. */
+/**
+ * Tests what Baton assumes about the platform, on the site where it is installed.
+ *
+ * The check can't test these assumptions. The more harmful ones are in docs/engineers/development.md.
+ * - The portal follows the app's property.
+ * - Realtime's signals from tasks reach pages in both products, are replayed to a late subscriber, and a token lasts
+ *   long enough.
+ * - The router finishes in 30 seconds, and recognizes its own writes.
+ * - Calls from the browser cost no REST points.
+ * - A work item has its empty fields as `null`, and lacks those that don't apply to it.
+ * - Jira logs multi-selects, groups, and Assets as the sandbox does.
+ * - Jira's strict validation of a query refuses an option, component, or version that doesn't exist, by name and by ID,
+ *   and names it. An edit screen lists their IDs.
+ * - Jira has `null` for a deleted account in `user/bulk`, and leaves it out of groups and roles.
+ * - Attachment IDs ascend, and `/secure/attachment/<id>/` opens a file.
+ * - The addresses that Baton builds for Confluence's files, pages, anchors, and blog posts work.
+ * - Baton reads the same names as people.
+ * - Slack ignores case in email addresses.
+ * - Slack's events survive `apps.manifest.update`.
+ * - A signing secret can be replaced without a gap.
+ * - A workspace's edit window doesn't apply to bots.
+ * - The CQL `NOT batonPageState in (…)` finds pages without the property.
+ */
 export const siteCheck = {
   callPrefixes: ['site-check/'],
   calls: async (services) => [(await import('./calls')).createSiteCheckCalls(services)],

@@ -16,6 +16,8 @@ const setting = <T extends string | boolean>(declared: Setting<T>): Setting<T> =
 /**
  * The message settings. The stored secret, the page's input, the audit log and the site file are all derived from this
  * table. The keys are stored, so they must never change.
+ *
+ * A new setting needs its `label` and `note` under `messages.switches` in `static/app/src/texts/slack.ts`.
  */
 export const SLACK_SETTINGS = {
   /** If off, buttons link to the subject, where people sign in. */

@@ -10,6 +10,9 @@ import { lacksRequester } from '../turns/requester-turns';
  * Computes the attributes by which lists find and sort an approval: its space, its stage, its position (by time), and
  * its rank (by stage, and then by the end of its validity). These values are stored in indexes. If you change one, add
  * a pass in `events/backfill/passes.ts`.
+ *
+ * Stages are fine-grained, because a list can merge partitions but can't split one without scanning. Position and rank
+ * end with the approval's ID, so a list can continue after any row, even across merged partitions.
  */
 
 /** Each approval is in exactly one stage. `outdated`, `lapsed` and `replaced` are approved ones that no longer count. */

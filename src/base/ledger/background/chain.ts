@@ -22,6 +22,9 @@ const TTL_SECONDS = (7 * DAY_MS) / 1_000;
  * Runs one step of a chain of tasks that carry their own position, and queues the step that `work` returns, if any.
  * Only the latest task of a chain runs, so a duplicate doesn't fork it. Chains of one kind take turns: a step's pause
  * begins when the last queued step of that kind is due. So ten chains put no more load on the store than one.
+ *
+ * For a new chain, copy `approvals/events/deleted-project.ts`. A page can be empty although more follow, and one row
+ * can be unreadable.
  */
 export async function runChainStep(
   ports: KeptTaskPorts,

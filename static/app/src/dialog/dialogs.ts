@@ -12,6 +12,10 @@ import type { ActionForm } from '../assignment/view';
 import type { ApprovalNames } from '../texts/approval-names';
 import type { Fact } from '../ui/facts';
 
+/*
+ * Declare each dialog of the panel here, because Forge loads it in a frame of its own.
+ */
+
 export type ConfirmableAction = Extract<ApprovalAction, { type: 'remind' | 'restart' | 'cancel' | 'delete' }>;
 
 type ApprovalRef = { approvalId: string; names: ApprovalNames };
