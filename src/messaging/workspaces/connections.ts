@@ -24,7 +24,10 @@ const RECORD = 'slack-settings';
 
 type Deps = { store: Store; clock: Clock; log: Log; correlation: string };
 
-/** Reads the secret once. Each invocation needs its own instance, so that no tenant data outlives the invocation. */
+/**
+ * Reads the secret once. Each invocation needs its own instance, so that no tenant data outlives the invocation.
+ * A cache in storage would cost the same read as the secret, and would keep a revoked token in use.
+ */
 export function createConnections({ store, clock, log, correlation }: Deps) {
   const withLease = createLease({ store, clock, log });
   const read = async (): Promise<SlackSecrets> => parseSecrets(await store.getSecret(KEY));
