@@ -81,7 +81,7 @@ it('finds a template’s special case, gives it a separate text for Confluence, 
   const saved = async (): Promise<unknown> =>
     JSON.parse(accepted(await storyOf(sandbox).admin('templates/export')).json).templates;
   await page.goto(`${addressOf('administration', sandbox, 'ada')}#/templates`);
-  await page.getByText('+9 special cases').waitFor();
+  await page.getByText('+22 special cases').waitFor();
   expect(await page.getByRole('row').count()).toBe(1 + 12);
   expect(await page.locator('summary').count()).toBe(1);
   await page.getByRole('searchbox').fill('no such words');
@@ -89,7 +89,7 @@ it('finds a template’s special case, gives it a separate text for Confluence, 
   await page.getByRole('searchbox').fill('');
 
   await press(page, 'Approval request');
-  await press(page, '9 special cases');
+  await press(page, '22 special cases');
   await page.getByRole('menuitem', { name: 'To a delegate' }).press('Enter');
   await page.getByRole('heading', { name: 'Approval request: To a delegate' }).waitFor();
   await page.getByRole('tab', { name: 'Confluence' }).click();
@@ -105,4 +105,27 @@ it('finds a template’s special case, gives it a separate text for Confluence, 
   await press(page, 'Save');
   await page.getByText('Unsaved changes').waitFor({ state: 'hidden' });
   expect(await saved()).toEqual({});
+});
+
+it('edits an end state under one of the other messages, and marks what is edited', async () => {
+  const { page, sandbox } = opened;
+  const text = { label: 'Yes', body: 'Approved.' };
+  accepted(await storyOf(sandbox).admin('templates/save', { id: 'approval.approved@confluence', text }));
+  await page.goto(`${addressOf('administration', sandbox, 'ada')}#/templates`);
+  const others = page.locator('summary', { hasText: 'Other messages' });
+  await others.click();
+  await page.getByRole('row', { name: /Approved Edited/i }).waitFor();
+  expect(await page.locator('tbody tr').count()).toBeLessThanOrEqual(80);
+
+  await press(page, 'Stuck');
+  await press(page, '1 special case');
+  await page.getByRole('menuitem', { name: 'No longer stuck' }).press('Enter');
+  await page.getByRole('heading', { name: 'Stuck: No longer stuck' }).waitFor();
+  await page.getByLabel('Message', { exact: true }).fill('All is well.');
+  await press(page, 'Save');
+  await page.getByText('Unsaved changes').waitFor({ state: 'hidden' });
+  await activate(page, 'Message templates');
+
+  await page.getByRole('row', { name: 'Stuck +1 special case · 1 edited' }).waitFor();
+  expect(await others.textContent()).toContain('1 edited');
 });

@@ -18,7 +18,7 @@ export const EDIT_ENTRIES = {
     example: OPEN,
   },
   changed: {
-    name: 'Content changed, decisions count',
+    name: 'Content changed',
     reader: 'Requester, approvers',
     variables: [...COMMON, 'changes', 'isApproved'],
     label: 'Content changed',

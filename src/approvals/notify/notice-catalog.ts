@@ -247,7 +247,7 @@ export const NOTICE_ENTRIES = {
     example: OPEN,
   },
   resolved: {
-    name: 'Problem resolved',
+    name: 'Problem with an approval, resolved',
     reader: 'Requester, definition owner',
     variables: COMMON,
     label: 'Resolved',
@@ -274,6 +274,7 @@ export const NOTICE_ENTRIES = {
   },
   'renewal-started': {
     name: 'Renewal started (no longer sent)',
+    isRetired: true,
     reader: 'Requester',
     variables: [...COMMON, 'until'],
     label: 'Renewal started',

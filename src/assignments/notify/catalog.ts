@@ -280,7 +280,7 @@ const ENTRIES = {
     example: OPEN,
   },
   resolved: {
-    name: 'Problem resolved',
+    name: 'Problem with an assignment, resolved',
     reader: 'Assignee, lead',
     variables: [],
     label: 'Resolved',
@@ -444,8 +444,54 @@ const ENTRIES = {
 /** The default texts of all messages about assignments. */
 export const workCatalog = defineCatalog('assignment', VARIABLES, ENTRIES, {
   fields: ['priority', 'type', 'assignee'],
-  main: {
-    offer: { 'hand-over': 'From a colleague', 'channel-offer': 'In a channel', 'list-offer': 'Several work items' },
+  main: ['offer', 'escalation'],
+  variants: {
+    offer: {
+      'hand-over': 'From a colleague',
+      'channel-offer': 'In a channel',
+      'list-offer': 'Several work items',
+      page: 'Repeated, on call',
+      hidden: 'Without access',
+      'list-hidden': 'Several, without access',
+      unconfirmed: 'Access unknown',
+    },
     escalation: { 'list-escalation': 'Several work items' },
+    assigned: { 'list-assigned': 'Several work items' },
+    suggestion: { 'list-suggestion': 'Several work items' },
+    reassigned: {
+      'reassigned-by': 'By a colleague',
+      'taken-back': 'By a rule',
+      'taken-over': 'Taken over',
+      unassigned: 'No longer the assignee',
+      'holder-gone': 'After the assignee left',
+      relieved: 'While off duty',
+      'list-relieved': 'Several, while off duty',
+    },
+    'start-reminder': { 'not-started': 'To the lead' },
+    misplaced: { 'list-misplaced': 'Several work items' },
+    summary: { 'weekly-summary': 'Weekly' },
+  },
+  endStates: {
+    offer: {
+      accepted: 'After accepting',
+      'channel-accepted': 'Accepted, in a channel',
+      'list-accepted': 'Several, after accepting',
+      'offer-ended': 'Ended',
+      'list-ended': 'Several, ended',
+      'list-closing': 'Several, closing email',
+      'asked-again': 'Replaced by a repeat',
+      moved: 'Work item moved',
+      restricted: 'Work item restricted',
+    },
+    escalation: {
+      'escalation-standing': 'While Baton asks again',
+      settled: 'Assignee found',
+      closed: 'Work item closed',
+      'escalation-ended': 'No longer needed',
+    },
+    assigned: { 'assigned-ended': 'Ended' },
+    suggestion: { 'suggestion-ended': 'Ended' },
+    misplaced: { 'misplaced-ended': 'Ended' },
+    'not-reached': { resolved: 'Any problem, once resolved' },
   },
 });

@@ -218,7 +218,7 @@ function parseImport(json: string, findSlot: (id: string) => Slot | undefined): 
 }
 
 function toView(template: ListedTemplate, texts: SiteTexts, at: Instant): TemplateView {
-  const { id, group, name, reader, only, main, follows } = template;
+  const { id, group, name, reader, only, main, cases, isRetired, follows } = template;
   const confluenceId = confluenceIdOf(id);
   return {
     id,
@@ -227,6 +227,8 @@ function toView(template: ListedTemplate, texts: SiteTexts, at: Instant): Templa
     reader,
     only,
     main,
+    cases,
+    isRetired,
     follows,
     ...exampleLinesOf(template, texts.wording, at),
     hasLabel: hasLabel(template),

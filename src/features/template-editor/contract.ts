@@ -4,7 +4,10 @@ import type { TextRun } from '../../messaging/templates/markup';
 
 export type { CustomText, Revision };
 
-export type TemplateView = Pick<Template, 'id' | 'name' | 'reader' | 'only' | 'main' | 'follows'> & {
+export type TemplateView = Pick<
+  Template,
+  'id' | 'name' | 'reader' | 'only' | 'main' | 'cases' | 'isRetired' | 'follows'
+> & {
   group: string;
   /** The message's label as a reader might see it. */
   title: string;

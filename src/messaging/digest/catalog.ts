@@ -180,7 +180,20 @@ export const digestCatalog = defineCatalog(
       ...LIST_OPTIONS,
     },
   },
-  { main: { daily: {} } },
+  {
+    main: ['daily'],
+    variants: {
+      requests: { reminders: 'Reminders' },
+      renewing: { lapsed: 'No longer valid' },
+      'edit-waiting': { 'not-approved': 'Not approved' },
+      outdated: { 'content-changed': 'Edited, but still approved', 'cannot-check': 'Baton can’t check' },
+    },
+    endStates: {
+      requests: { decided: 'Nothing left to decide' },
+      deadlock: { resolved: 'Any list of problems, ended' },
+      news: { 'news-ended': 'Once all of it has changed' },
+    },
+  },
 );
 
 /** Renders the daily digest's title and the text above its tasks. `draw` formats them for Slack or for email. */

@@ -18,6 +18,8 @@ type Entry<Name> = TemplateText & {
    * type's variables.
    */
   readonly follows?: string;
+  /** Set if the text only draws messages that are already stored. The editor doesn't list it. */
+  readonly isRetired?: boolean;
   /** Overrides the catalog's setting. */
   readonly isForPages?: boolean;
   /**
@@ -44,20 +46,29 @@ export type Template = Omit<Entry<string>, 'variables'> & {
   readonly id: string;
   readonly variables: Readonly<Record<string, Variable>>;
   readonly fields?: readonly FieldVariable[];
-  /** Set for a main message, which the editor lists first. */
+  /** The variants and end states that the editor shows under this message. */
+  readonly cases?: readonly (SpecialCase & { readonly isEndState: boolean })[];
+  /** Set for a main message, which the editor lists first. Its `cases` are only the variants. */
   readonly main?: { readonly rank: number; readonly cases: readonly SpecialCase[] };
 };
 
-/** A template that replaces a main message in one situation. */
+/** A template that replaces a message in one situation. */
 type SpecialCase = { readonly id: string; readonly name: string };
+
+/** For each message, the short names of the special cases that stand under it and have no row of their own. */
+type CaseNames<Type extends string> = { readonly [Parent in Type]?: { readonly [Case in Type]?: string } };
 
 type Listing<Type extends string> = {
   /** Whether the messages can be about a page, so that Confluence can have its own texts. */
   readonly isForPages?: boolean;
   /** The field values that the engine supplies with each message about a subject. */
   readonly fields?: readonly FieldVariable[];
-  /** The main messages in the editor's order, each with the short names of its special cases. */
-  readonly main?: { readonly [Main in Type]?: { readonly [Case in Type]?: string } };
+  /** The messages that the editor lists first, in its order. */
+  readonly main?: readonly Type[];
+  /** What is sent instead of a message in one situation. */
+  readonly variants?: CaseNames<Type>;
+  /** What a message turns into after it was sent. */
+  readonly endStates?: CaseNames<Type>;
 };
 
 /** A template with the values for one reader. */
@@ -80,15 +91,23 @@ export function defineCatalog<V extends Variables, Type extends string>(
   prefix: string,
   variables: V,
   entries: Readonly<Record<Type, Entry<NoInfer<keyof V & string>>>>,
-  { isForPages, fields, main = {} }: Listing<NoInfer<Type>> = {},
+  { isForPages, fields, main = [], variants = {}, endStates = {} }: Listing<NoInfer<Type>> = {},
 ): TemplateCatalog<Type, V> {
-  function mainOf(type: string): Template['main'] {
-    const mainMessages = Object.entries<object | undefined>(main);
-    const rank = mainMessages.findIndex(([mainType]) => mainType === type);
-    if (rank < 0) return undefined;
-    const caseNames = mainMessages[rank]?.[1] ?? {};
-    const cases = Object.entries(caseNames).map(([caseType, name]) => ({ id: `${prefix}.${caseType}`, name }));
-    return { rank, cases };
+  function casesIn(names: CaseNames<Type>, type: string): readonly SpecialCase[] {
+    const caseNames = new Map(Object.entries<object | undefined>(names)).get(type) ?? {};
+    return Object.entries(caseNames).map(([caseType, name]) => ({ id: `${prefix}.${caseType}`, name }));
+  }
+
+  function placeOf(type: string): Pick<Template, 'main' | 'cases'> {
+    const mainTypes: readonly string[] = main;
+    const rank = mainTypes.indexOf(type);
+    return {
+      main: rank < 0 ? undefined : { rank, cases: casesIn(variants, type) },
+      cases: [
+        ...casesIn(variants, type).map((each) => ({ ...each, isEndState: false })),
+        ...casesIn(endStates, type).map((each) => ({ ...each, isEndState: true })),
+      ],
+    };
   }
 
   const toTemplate = (type: string, entry: Entry<string>): Template => ({
@@ -105,7 +124,7 @@ export function defineCatalog<V extends Variables, Type extends string>(
     get templates() {
       templates ??= Object.entries<Entry<string>>(entries).map(([type, entry]) => ({
         ...toTemplate(type, entry),
-        main: mainOf(type),
+        ...placeOf(type),
       }));
       return templates;
     },

@@ -1,5 +1,6 @@
 import { afterEach, expect, it } from 'vitest';
 import { AMOUNT } from '../../../sandbox/world/definitions';
+import { arrange, casesOf, matches } from '../../../static/app/src/settings/template-editor/arrange';
 import { wordsOf } from '../../support/slack-reading';
 import { accepted, openStory, PEOPLE, RETURN_POLICY, SHOP_1, type Story, step } from '../../support/story';
 import { openWorkStory } from '../../support/work-story';
@@ -257,4 +258,32 @@ it('sends the admin a test of an unsaved template, and says which delivery metho
     { result: 'failed' },
     { result: 'sent' },
   ]);
+});
+
+it('lists at most 80 rows, which lead to each text that is still sent exactly once', async () => {
+  story = await openStory();
+  const all = accepted(await story.admin('templates/list'));
+  const { main, groups } = arrange(all);
+  const rows = [...main, ...groups.flatMap(({ templates }) => templates)];
+  const menus = rows.map((row) => [row, ...casesOf(row, all)]);
+  const sent = all.filter((each) => each.id !== 'approval.renewal-started');
+  const idsOf = (templates: typeof all): string[] => templates.map((each) => each.id).sort();
+
+  expect(rows.length).toBeLessThanOrEqual(80);
+  expect(idsOf(menus.flat())).toEqual(idsOf(sent));
+  expect(idsOf(all.filter((each) => matches(each, each.name, all)))).toEqual(idsOf(sent));
+  for (const shownTogether of [sent, ...menus]) {
+    const names = shownTogether.map(({ name }) => name);
+    expect(names).toEqual([...new Set(names)]);
+  }
+});
+
+it('still imports a file with a retired text', async () => {
+  story = await openStory();
+  const templates = { 'approval.renewal-started': { label: 'Renewing', body: 'It has started.' } };
+  const json = JSON.stringify({ baton: 'templates', format: 1, templates });
+
+  accepted(await story.admin('templates/import', { json }));
+
+  expect(await changedIds()).toEqual(['approval.renewal-started']);
 });

@@ -147,4 +147,17 @@ const ENTRIES = {
 } satisfies CatalogEntries<typeof VARIABLES>;
 
 /** The default texts of all messages about schedules and absences. */
-export const onCallCatalog = defineCatalog('on-call', VARIABLES, ENTRIES, { main: { 'shift-started': {} } });
+export const onCallCatalog = defineCatalog('on-call', VARIABLES, ENTRIES, {
+  main: ['shift-started'],
+  variants: {
+    'set-away': { 'set-back': 'Marked as back' },
+    'swap-accepted': { 'swap-declined': 'Declined instead', 'swap-ended': 'No longer applies' },
+  },
+  endStates: {
+    'swap-request': {
+      'swap-request-accepted': 'After accepting',
+      'swap-request-ended': 'Ended',
+      outdated: 'Any message, once out of date',
+    },
+  },
+});

@@ -4,37 +4,38 @@ type All = readonly TemplateView[];
 
 export const isEdited = ({ custom, confluence }: TemplateView): boolean => (custom ?? confluence?.custom) !== undefined;
 
-/** The special cases of a main message, under their short names. */
-export const casesOf = ({ main }: TemplateView, all: All): All =>
-  (main?.cases ?? []).flatMap(({ id, name }) => all.flatMap((each) => (each.id === id ? [{ ...each, name }] : [])));
+/** The special cases of a message, under their short names. */
+export const casesOf = ({ cases = [] }: TemplateView, all: All): readonly (TemplateView & { isEndState: boolean })[] =>
+  cases.flatMap((special) => all.flatMap((each) => (each.id === special.id ? [{ ...each, ...special }] : [])));
 
-/** Returns the main message for a special case, or the template itself otherwise. */
-export const mainOf = (template: TemplateView, all: All): TemplateView =>
-  all.find(({ main }) => main?.cases.some(({ id }) => id === template.id)) ?? template;
+/** Returns the message that a special case stands under, or the template itself otherwise. */
+export const parentOf = (template: TemplateView, all: All): TemplateView =>
+  all.find(({ cases }) => cases?.some(({ id }) => id === template.id)) ?? template;
 
-/** Splits the templates into the main messages and groups of other messages. Special cases are in neither. */
+/** Returns the main messages and the groups of other messages. Special cases and retired texts are in neither. */
 export function arrange(all: All): { main: All; groups: readonly { name: string; templates: All }[] } {
   const groups = [...new Set(all.map(({ group }) => group))].map((name) => ({
     name,
-    templates: all.filter(({ group }) => group === name),
+    templates: all.filter((each) => each.group === name && !each.isRetired && parentOf(each, all) === each),
   }));
   return {
     main: groups.flatMap(({ templates }) =>
       templates.filter(({ main }) => main).sort((one, other) => (one.main?.rank ?? 0) - (other.main?.rank ?? 0)),
     ),
     groups: groups
-      .map(({ name, templates }) => ({ name, templates: templates.filter((each) => !mainOf(each, all).main) }))
+      .map(({ name, templates }) => ({ name, templates: templates.filter(({ main }) => !main) }))
       .filter(({ templates }) => templates.length > 0),
   };
 }
 
 const searchable = (text: string): string => text.normalize().replaceAll('’', "'").toLowerCase();
 
-/** Whether every word of the search is in one of the template's names or texts. */
+/** Whether every word of the search is in one of the template's names or texts. A retired text never matches. */
 export function matches(template: TemplateView, search: string, all: All): boolean {
+  if (template.isRetired) return false;
   const { id, group, name, reader, title, example, custom, standard, confluence } = template;
-  const parent = mainOf(template, all);
-  const shortName = parent.main?.cases.find((each) => each.id === id)?.name;
+  const parent = parentOf(template, all);
+  const shortName = parent.cases?.find((each) => each.id === id)?.name;
   const sources = [custom ?? standard, custom?.email, confluence?.custom, confluence?.custom?.email].flatMap((text) =>
     text === undefined ? [] : [text.label, text.body],
   );

@@ -1,11 +1,11 @@
 import Lozenge from '@atlaskit/lozenge';
-import type { ReactElement, ReactNode } from 'react';
+import type { ReactElement } from 'react';
 import type { TemplateView } from '../../../../../src/app/contract';
 import { templatesTexts } from '../../texts/templates';
 import { Empty } from '../../ui/feedback';
 import { Fold } from '../../ui/fold';
 import { Table } from '../../ui/table';
-import { arrange, casesOf, followedBy, isEdited, matches } from './arrange';
+import { arrange, casesOf, isEdited, matches } from './arrange';
 import styles from './templates.module.css';
 
 const texts = templatesTexts.list;
@@ -22,13 +22,11 @@ export function TemplateList({ all, search, open }: Props & { search: string }):
     if (found.length === 0) return <Empty title={texts.noneFound}>{texts.tryFewer}</Empty>;
     return <Rows rows={found} all={all} open={open} />;
   }
+  const others = groups.flatMap(({ templates }) => templates).flatMap((each) => [each, ...casesOf(each, all)]);
   return (
     <>
       <Rows rows={main} all={all} open={open} />
-      <Fold
-        title={texts.others}
-        note={texts.othersNote(groups.flatMap(({ templates }) => templates).filter(isEdited).length)}
-      >
+      <Fold title={texts.others} note={texts.othersNote(others.filter(isEdited).length)}>
         {groups.map(({ name, templates }) => (
           <section key={name} className={styles.others}>
             <h2>{name}</h2>
@@ -40,17 +38,6 @@ export function TemplateList({ all, search, open }: Props & { search: string }):
   );
 }
 
-const EDITED = <Lozenge appearance="inprogress">{texts.edited}</Lozenge>;
-
-function confluenceState({ confluence }: TemplateView): ReactNode {
-  if (confluence !== undefined) return confluence.custom ? EDITED : texts.sameAsJira;
-  return (
-    <span role="img" aria-label={texts.jiraOnly}>
-      –
-    </span>
-  );
-}
-
 function Rows({ rows, all, open }: Props & { rows: readonly TemplateView[] }): ReactElement {
   function nameOf(template: TemplateView): ReactElement {
     const cases = casesOf(template, all);
@@ -59,16 +46,12 @@ function Rows({ rows, all, open }: Props & { rows: readonly TemplateView[] }): R
         <button id={linkIdOf(template.id)} type="button" className="link" onClick={() => open(template.id)}>
           {template.name}
         </button>{' '}
+        {isEdited(template) && <Lozenge appearance="inprogress">{texts.edited}</Lozenge>}{' '}
         {cases.length === 0 ? null : (
           <span className="subtle">{texts.cases(cases.length, cases.filter(isEdited).length)}</span>
         )}
       </span>
     );
-  }
-  function jiraState(template: TemplateView): ReactNode {
-    const followed = followedBy(template, all, false);
-    if (followed !== undefined) return texts.sameAs(followed.name);
-    return template.custom ? EDITED : texts.standard;
   }
   return (
     <div className={styles.list}>
@@ -79,8 +62,6 @@ function Rows({ rows, all, open }: Props & { rows: readonly TemplateView[] }): R
           { title: texts.messageColumn, cell: nameOf },
           { title: texts.readerColumn, cell: ({ reader }) => reader },
           { title: texts.textColumn, cell: ({ title, example }) => example || title },
-          { title: templatesTexts.products.jira, cell: jiraState },
-          { title: templatesTexts.products.confluence, cell: confluenceState },
         ]}
       />
     </div>

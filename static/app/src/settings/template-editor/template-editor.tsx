@@ -18,7 +18,7 @@ import { hasFormLevelError } from '../../ui/refusals';
 import { Tabs } from '../../ui/tab-list';
 import { Instant } from '../../ui/time';
 import { parseSubject } from '../definitions/subject';
-import { casesOf, followedBy, isEdited, mainOf } from './arrange';
+import { casesOf, followedBy, isEdited, parentOf } from './arrange';
 import { Fields, inputId } from './fields';
 import { PreviewPane, usePreview } from './preview-pane';
 import styles from './templates.module.css';
@@ -187,19 +187,24 @@ const isAtInputs = (refusal: Answer<unknown> | undefined): boolean =>
   !hasFormLevelError(refusal, ['label', 'body', 'email']);
 
 function titleOf(template: TemplateView, all: Props['all']): string {
-  const main = mainOf(template, all);
-  const specialCase = casesOf(main, all).find(({ id }) => id === template.id);
-  return specialCase ? texts.caseTitle(main.name, specialCase.name) : template.name;
+  const parent = parentOf(template, all);
+  const specialCase = casesOf(parent, all).find(({ id }) => id === template.id);
+  return specialCase ? texts.caseTitle(parent.name, specialCase.name) : template.name;
 }
 
-/** A menu for switching between a main message and its special cases. */
+/** A menu for switching between a message and its special cases. */
 function CaseMenu({ template, all }: Pick<Props, 'template' | 'all'>): ReactElement {
   const { route, goTo } = useNavigation();
-  const main = mainOf(template, all);
-  const cases = casesOf(main, all);
-  const items = [main, ...cases]
+  const parent = parentOf(template, all);
+  const cases = casesOf(parent, all);
+  const firstEndState = cases.find(({ id, isEndState }) => isEndState && id !== template.id);
+  const items = [parent, ...cases]
     .filter(({ id }) => id !== template.id)
-    .map((each) => ({ label: texts.caseItem(each.name, isEdited(each)), choose: () => goTo(`${route}/${each.id}`) }));
+    .map((each) => ({
+      label: texts.caseItem(each.name, isEdited(each)),
+      startsGroup: each === firstEndState || undefined,
+      choose: () => goTo(`${route}/${each.id}`),
+    }));
   const label = texts.specialCases(cases.length);
   return <Menu name={label} label={label} items={items} />;
 }
@@ -209,7 +214,7 @@ function Followed({ template, product, all }: Pick<Props, 'template' | 'product'
   return followed && <SectionMessage>{texts.follows(titleOf(followed, all))}</SectionMessage>;
 }
 
-/** Most special cases say something that the main message doesn't, so they can't follow its text. */
+/** Most special cases say something that their message doesn't, so they can't follow its text. */
 function DefaultCases({
   template,
   product,
@@ -218,12 +223,12 @@ function DefaultCases({
 }: Pick<Props, 'template' | 'product' | 'all'> & Pick<Draft, 'text'>): ReactNode {
   if (text === undefined || isSame(text, template.standard)) return null;
   const isConfluence = product === 'confluence';
-  const unedited = casesOf(mainOf(template, all), all).filter((each) =>
-    isConfluence ? !isEdited(each) : each.custom === undefined,
-  );
+  const parent = parentOf(template, all);
+  const unedited = casesOf(parent, all).filter((each) => (isConfluence ? !isEdited(each) : each.custom === undefined));
   const following = unedited.filter(({ follows }) => follows === template.id);
   const others = unedited.filter(
-    (each) => template.main && !following.includes(each) && !followedBy(each, all, isConfluence),
+    (each) =>
+      parent === template && !each.isEndState && !following.includes(each) && !followedBy(each, all, isConfluence),
   );
   const sentences = [
     ...following.map(({ name }) => texts.followedBy(name)),

@@ -10,7 +10,7 @@ import { readFile } from '../../ui/file-text';
 import { Menu } from '../../ui/menu';
 import { saveFile } from '../../ui/save-file';
 import { SearchField } from '../../ui/search-field';
-import { mainOf } from './arrange';
+import { parentOf } from './arrange';
 import { linkIdOf, TemplateList } from './list';
 import { TemplateEditor } from './template-editor';
 import { TemplateImportDialog } from './template-import-dialog';
@@ -27,8 +27,8 @@ export function Templates(): ReactElement {
   const all = list.data?.ok ? list.data.value : [];
   const template = all.find(({ id }) => id === openId);
   const closed = openId === '' ? all.find(({ id }) => id === previous?.split('/')[1]) : undefined;
-  const [closedId, mainId] = [closed?.id, closed && mainOf(closed, all).id];
-  useEffect(() => focusLink(closedId, mainId), [closedId, mainId]);
+  const [closedId, parentId] = [closed?.id, closed && parentOf(closed, all).id];
+  useEffect(() => focusLink(closedId, parentId), [closedId, parentId]);
 
   const open = (id: string): void => goTo(`${route}/${id}`);
   const back = { label: texts.title, route };
