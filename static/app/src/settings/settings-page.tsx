@@ -12,8 +12,7 @@ const { titles } = settingsTexts;
  * A new page also needs an entry under `sections` in manifest.yml.
  *
  * To add an editor or a form:
- * - Give it an address, and load what it edits with `Opened` from `static/app/src/editor/`. A new page of the settings
- *   goes into `PAGES`, and under `sections` in `manifest.yml`.
+ * - Give it an address, and load what it edits with `Opened` from `static/app/src/editor/`.
  * - Wrap its fields in `EditorFrame`, which brings Save and keyboard shortcuts, warns of unsaved edits, and handles
  *   conflicts.
  * - If it closes after a save, do that through `useBase`, so that edits made during the save are kept.
