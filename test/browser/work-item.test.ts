@@ -5,7 +5,7 @@ const opened = pageForEach({ testControls: true, path: '/' });
 
 const panel = () => opened.page.frameLocator('iframe[title="Approvals"]');
 
-it('shows why an approver gets an email, and fits the request dialog on a laptop screen', async () => {
+it('shows that an approver was asked by email, and fits the request dialog on a laptop screen', async () => {
   const { page, sandbox } = opened;
   await page.setViewportSize({ width: 1440, height: 900 });
   await page.getByRole('link', { name: 'SHOP-2' }).click();
@@ -19,7 +19,7 @@ it('shows why an approver gets an email, and fits the request dialog on a laptop
   expect((box?.y ?? 900) + (box?.height ?? 0)).toBeLessThan(900);
   await start.click();
 
-  await panel().getByText('No Slack user has this person’s email address.', { exact: false }).first().waitFor();
+  await panel().getByText('Asked by email', { exact: true }).first().waitFor();
   expect(sandbox.mail.all().map(({ to }) => to.name)).toEqual(['Dev Ellis']);
 });
 
