@@ -1,4 +1,8 @@
-/** A new command or option of a definition doesn't compile until the explorer plays it, unless it changes only words or delivery. */
+/**
+ * A new command or option of a definition doesn't compile until the explorer plays it, unless it changes only words or
+ * delivery. Teach the model its rule, and add a search to `narrow.ts`. To check that the search can fail, plant a fault
+ * in `planted.test.ts`.
+ */
 import { expectTypeOf } from 'vitest';
 import type { ApprovalCommand } from '../../src/approvals/core/command';
 import type {

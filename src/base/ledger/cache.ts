@@ -27,6 +27,9 @@ import { asRecord } from '../shared/parse';
  * - A person's groups: After ten minutes, or five for a command, and before any refusal.
  * - An account's name, time zone, and status: A denial, and the daily check of routed work. An actor's rights are never
  *   cached.
+ *
+ * An approval reads its subject at an event that concerns it, before any command except canceling and archiving, at a
+ * deadline, and when its outcome becomes final. Reminders and routine lookups read it only if they would close a step.
  */
 
 type Deps = { readonly store: Pick<Store, 'getMany' | 'setMany'>; readonly clock: Clock };

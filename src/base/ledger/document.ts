@@ -53,7 +53,11 @@ export async function writeNext(
 /** The default for an indexed text that a row has no value for. No query asks for it. */
 const UNSET = 'unset';
 
-/** The indexed attributes that some kinds of rows have no use for, or that rows of earlier versions lack. */
+/**
+ * The indexed attributes that some kinds of rows have no use for, or that rows of earlier versions lack. Add each new
+ * one, because the sandbox refuses a row without it. An attribute that has no value needs a placeholder, such as 0 for
+ * an empty outbox, or the last instant of time for never due.
+ */
 const INDEX_DEFAULTS: Partial<Record<EntityName, Readonly<Record<string, string | number>>>> = {
   approval: { space: UNSET, stage: UNSET, position: UNSET, rank: UNSET },
   audit: { correlation: UNSET, person: UNSET },

@@ -83,6 +83,7 @@ export type ChangeOptions<S, E, C = never> = {
   readonly current?: StoredRecord<S, E, C> | undefined;
 };
 
+/** A repeated command is recognized by its ID. It would count twice if this many others came in between. */
 const REMEMBERED_COMMANDS = 20;
 const ATTEMPTS = 6;
 

@@ -97,7 +97,16 @@ export type JiraOperation = keyof typeof JIRA;
 export type ConfluenceOperation = keyof typeof CONFLUENCE;
 export type ProductOperation = JiraOperation | ConfluenceOperation;
 
-/** Every REST operation of the clients. Their names are stored. */
+/**
+ * Every REST operation of the clients. Their names are stored. For a new one:
+ * - Parse its lists with `base/outside-lists.ts`, and add each to `test/clients/odd-entries.test.ts`.
+ * - If the stand-in in `sandbox/jira/` or `sandbox/confluence/` lacks it, list it with its scopes in `operations.ts`
+ *   there, and add its answer, with its `points` if it costs more than one.
+ * - Add it to `jiraCalls` or `confluenceCalls` in `test/manifest.test.ts`, which then asks for its scope, and for its
+ *   price in `points.ts`.
+ * - Let the site check try a read in `features/site-check/reads/table.ts`, or give a reason in
+ *   `test/journeys/admin/site-calls.test.ts`.
+ */
 export const OPERATIONS: Readonly<Record<ProductOperation, OperationSpec>> = { ...JIRA, ...CONFLUENCE };
 
 /** Every API's path starts with three segments, such as `rest/api/3` or `wiki/api/v2`. */

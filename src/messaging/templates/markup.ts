@@ -3,7 +3,7 @@ import { isLinkAddress, readCode, readEmoji, type SlackCode } from './slack-code
 /**
  * Parses the mrkdwn of a template, so that the same text can be rendered for Slack, email, and comments. Each line
  * becomes a list of runs, which are pieces of text with one formatting: `Please *decide*` has a plain run and a bold
- * one.
+ * one. No package does this job, because none knows variables or reports broken markup.
  */
 
 export type Style = 'bold' | 'italic' | 'strike' | 'code';

@@ -80,7 +80,10 @@ export function toEvidenceEntry(row: Notification): AuditEntry | undefined {
   };
 }
 
-/** Commit this before deleting the row. Repeating it writes the same entry. */
+/**
+ * Commit this before deleting the row. Repeating it writes the same entry. Waiting until then saves a write for each
+ * send and update, but means that a notification must never get a time to live.
+ */
 export function toEvidenceWrite(row: Notification): EntityWrite | undefined {
   const entry = toEvidenceEntry(row);
   return entry && toAuditWrite(entry);

@@ -22,6 +22,7 @@ const ACCESS_CLASSES = new Map<string, Partial<Record<License, boolean>>>([
 
 /**
  * Works out access to a page from its restrictions and its current space. Used when Confluence refuses to check access.
+ * Confluence documents that check only for admins. This way costs at least 7 more REST points.
  */
 export async function checkAccessByLists(
   { confluence, lists }: PageReaderDeps,
