@@ -4,6 +4,7 @@ import { DAY } from './office-time';
 import { idIn, type Moment, type Stage, type Subject } from './stage';
 
 const PAGE: Subject = { kind: 'page', id: TRAVEL_POLICY.pageId };
+const READING_TIME_MS = 12 * 60_000;
 
 const DEFINITION = {
   name: TRAVEL_POLICY.definition,
@@ -26,6 +27,7 @@ export function planTravelPolicy(stage: Stage): Moment {
   async function act(): Promise<void> {
     const definitionId = idIn(await stage.asAdmin('definitions/save', { definition: DEFINITION }));
     const approvalId = idIn(await stage.inPanel(PAGE, accountId('dev'), 'approvals/start', { definitionId }));
+    stage.clock.advance(READING_TIME_MS);
     await stage.inPanel(PAGE, accountId('cleo'), 'approvals/decide', { approvalId, decision: 'approve' });
   }
   return { ago: 2 * DAY, act };
