@@ -1,4 +1,7 @@
-/** The pictures in docs/images. They show the company that `npm start` opens, with its past. */
+/**
+ * The pictures in docs/images. They show the company that `npm start` opens, with its past. Their widths suit Arial or
+ * Liberation Sans as the system's font. With DejaVu Sans, titles wrap.
+ */
 
 import type { Browser, Locator, Page } from 'playwright-core';
 import { TRAVEL_POLICY } from '../../sandbox/past/company';
@@ -6,7 +9,7 @@ import { createSandbox, type Sandbox } from '../../sandbox/sandbox';
 import { companyWorld } from '../../sandbox/world/service-desk';
 import { accountId } from '../../sandbox/world/world';
 import { SHOP_2, storyOf } from '../support/story';
-import { pick } from './keys';
+import { activate, addOption, pick, typeInto } from './keys';
 
 const VIEWPORT = { width: 1090, height: 900 };
 const MARGIN_PX = 24;
@@ -88,13 +91,39 @@ async function savePast(stage: Stage): Promise<void> {
     query: { accountId: accountId('dev') },
     text: 'FIN-',
   });
-  await saveView(stage, 'history', { module: 'administration', route: 'history/messages/q=FIN-3', text: 'Dev Ellis' });
+  await saveView(stage, 'history', { module: 'administration', route: 'slack/history/q=FIN-3', text: 'Dev Ellis' });
   await saveView(stage, 'editor', {
     module: 'administration',
     route: 'approvals',
-    prepare: (page) => page.getByRole('button', { name: 'Policy page' }).first().press('Enter'),
-    text: 'Ben Castle',
+    prepare: writeHardwareOrder,
+    text: 'is at least 5,000',
   });
+}
+
+/** Follows "Write a definition" in docs/guides/approvals.md, without saving. */
+async function writeHardwareOrder(page: Page): Promise<void> {
+  await activate(page, 'Create definition');
+  await activate(page, 'Start from scratch');
+  await typeInto(page.getByRole('textbox', { name: 'Name' }), 'Hardware order');
+  await activate(page, 'nobody yet');
+  await pick(page, 'People', 'Ben Castle');
+
+  await activate(page, 'Add step');
+  for (const name of ['Cleo Dale', 'Dev Ellis']) await pick(page, 'People', name);
+  await activate(page, 'All of them');
+  await choose(page, 'Must approve', 'One of them');
+
+  await addOption(page.getByRole('listitem').filter({ hasText: 'Step 2' }), 'Only if…');
+  await pick(page, 'Field', 'Amount');
+  await choose(page, 'Comparison', 'is at least');
+  await typeInto(page.getByRole('spinbutton', { name: 'Number' }), '5000');
+  await page.keyboard.press('Escape');
+}
+
+/** Chooses an option in a select that can't be typed into. */
+async function choose(page: Page, field: string, option: string): Promise<void> {
+  await page.getByRole('combobox', { name: field }).press('ArrowDown');
+  await page.getByRole('option', { name: option, exact: true }).click();
 }
 
 async function saveRequest(stage: Stage): Promise<void> {
@@ -111,7 +140,7 @@ async function saveRequest(stage: Stage): Promise<void> {
   await story.decide('cleo', 'approve', 'The release notes look good.');
   await saveView(stage, 'panel', {
     module: 'approval-panel',
-    query: { accountId: accountId('ben'), issueKey: 'SHOP-1' },
+    query: { issueKey: 'SHOP-1' },
     width: 560,
     // Jira puts the margin around a panel.
     prepare: (panel) => panel.evaluate(`document.body.style.padding = '${MARGIN_PX}px'`),
@@ -140,7 +169,8 @@ async function saveSecondRequest(stage: Stage): Promise<void> {
 /** Two of three people have voted in #releases. */
 async function saveThread(stage: Stage): Promise<void> {
   const story = storyOf(stage.sandbox);
-  await story.start('Release date', { by: 'ben' });
+  // Dev has no vote, so the picture keeps the requester and the voters apart.
+  await story.start('Release date', { by: 'dev' });
   const page = await open(stage, '/', { width: 1500, height: 1105 }, 2);
   await page.getByRole('button', { name: 'More', exact: true }).click();
   await page.getByRole('tab', { name: 'A vote' }).click();
