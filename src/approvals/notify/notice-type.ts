@@ -20,7 +20,7 @@ export type NoticeRenderer = (source: MessageSource, step: Step) => ApprovalMess
  * event (`planning/event-rules.ts`), or reports a fault of delivery.
  */
 export type NoticeType = {
-  /** Describes the notice in the notification history. */
+  /** Stands beside the notice's own status in the history, so it must not read as if the notice itself had failed. */
   readonly label: string;
   /** Whether an unsent notice is no longer needed. */
   readonly isObsolete: NoticePredicate;

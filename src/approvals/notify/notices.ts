@@ -199,7 +199,7 @@ const NOTICES = {
     content: cannotCheck,
   },
   'not-delivered': {
-    label: 'a request that wasn’t delivered',
+    label: 'a warning about an undelivered request',
     isObsolete: isApproverDone,
     // Never resend this notice: the request itself may be resent, which would make the notice wrong.
     isStale: always,
@@ -208,7 +208,7 @@ const NOTICES = {
     content: withStepName((source) => notDelivered(source, approverIn(source.approval, source.row)?.id)),
   },
   'moderator-not-reached': {
-    label: 'a moderator who wasn’t reached',
+    label: 'a warning that a moderator wasn’t reached',
     isObsolete: ({ steps }, { step }) => steps[step]?.status !== 'open',
     isStale: always,
     hasDeadline: true,
@@ -219,19 +219,19 @@ const NOTICES = {
     })),
   },
   'action-failed': {
-    label: 'an action that failed',
+    label: 'a warning about a failed action',
     isObsolete: never,
     ...faultNoticeRules(requesterAndOwner, ENDS.failedAction),
     content: actionFailed,
   },
   'customer-not-told': {
-    label: 'a comment that didn’t reach the customer',
+    label: 'a warning that a comment didn’t reach the customer',
     isObsolete: never,
     asks: theOwner,
     content: (source) => ({ ...say(source, 'customer-not-told'), ...failureLines(source.row.failure) }),
   },
   'reply-not-added': {
-    label: 'a customer’s reply that didn’t become a comment',
+    label: 'a warning that a customer’s reply didn’t become a comment',
     isObsolete: never,
     asks: theOwner,
     content: (source) => ({ ...say(source, 'reply-not-added'), ...failureLines(source.row.failure) }),
