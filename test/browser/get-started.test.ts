@@ -67,6 +67,10 @@ it('takes a visitor from a fresh installation to an approval in Slack in 6 click
   await page.getByRole('tab', { name: /^✓.*Set up Baton/ }).waitFor();
   expect(inputs.toSorted()).toEqual(['paste', ...Array(6).fill('pointerdown')]);
   expect(await storyOf(sandbox).panel()).toMatchObject({ allowsDirect: true, definitions: [] });
+
+  await page.goto(`${addressOf('administration', sandbox, 'ada')}#/slack`);
+  await page.getByLabel('Action buttons').waitFor();
+  expect(await page.getByText('Messages now go to Slack').count()).toBe(0);
 });
 
 it('keeps what was typed through every failure, and finishes an app that has no events yet', async () => {

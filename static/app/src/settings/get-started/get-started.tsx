@@ -60,7 +60,7 @@ export function GetStarted(): ReactElement {
         <div className={layout.stack}>
           <SetupSteps setup={setup} />
           {done === steps.length && <SetupComplete setup={setup} openSlack={openSlack} />}
-          {setup.choices.isEmailOnly && <SwitchedToSlack />}
+          {setup.choices.isEmailOnly && <SwitchedToSlack slack={setup.slack} />}
           {!isConnected(setup.slack) && <Alternatives setup={setup} setByHand={setByHand} />}
           <FirstCheck expectsEvent={expectsEvent} />
         </div>

@@ -2,7 +2,7 @@ import { Checkbox } from '@atlaskit/checkbox';
 import SectionMessage from '@atlaskit/section-message';
 import { useQuery } from '@tanstack/react-query';
 import { type ReactElement, type ReactNode, useState } from 'react';
-import type { MechanismPolicy, Mechanism as Way } from '../../../../../src/app/contract';
+import type { MechanismPolicy, SlackView, Mechanism as Way } from '../../../../../src/app/contract';
 import { query, useChange, whenAccepted } from '../../api';
 import { mechanismTexts } from '../../texts/mechanism';
 import { Answered, Outcome } from '../../ui/feedback';
@@ -76,12 +76,16 @@ function PolicyDialog({ saved, close }: { saved: MechanismPolicy; close: () => v
 
 /**
  * Announces that connecting the first workspace switched the site to Slack. Shown until an admin confirms or undoes the
- * switch.
+ * switch, but only while Slack works.
  */
-export function SwitchedToSlack(): ReactNode {
+export function SwitchedToSlack({ slack }: { slack: SlackView }): ReactNode {
+  // The page's `OutageLine` makes this call.
+  const { data: services } = useQuery({ ...query('health/services'), enabled: false });
   const { data } = useMechanism();
   const save = useChange('mechanism/save', SAVE_OPTIONS);
   if (!data?.ok || !data.value.isJustSwitched) return null;
+  const isDown = services?.ok && services.value.some(({ service, state }) => service === 'slack' && state === 'down');
+  if (isDown || slack.connections.some(({ state }) => state !== 'healthy')) return null;
   const choose = (usual: Way): void => save.mutate({ usual, allowed: data.value.allowed });
   return (
     <SectionMessage title={switched.title}>

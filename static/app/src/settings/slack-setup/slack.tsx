@@ -28,7 +28,7 @@ export function Slack(): ReactElement {
       {(slack) => (
         <div className={styles.page}>
           {slack.warnings.length > 0 && <Warnings slack={slack} />}
-          {slack.connections.every(({ state }) => state === 'healthy') && <SwitchedToSlack />}
+          {skippedGuidedSetup(slack) && <SwitchedToSlack slack={slack} />}
           <Workspaces slack={slack} />
           {slack.connections.length > 0 && <Behavior slack={slack} />}
           <div className={styles.folds}>
@@ -40,6 +40,9 @@ export function Slack(): ReactElement {
     </Answered>
   );
 }
+
+/** The guided setup always stores the app's credentials, and a pasted bot token needs none. */
+const skippedGuidedSetup = ({ client }: SlackView): boolean => client === undefined;
 
 const Warnings = ({ slack: { warnings } }: Props): ReactElement => (
   <SectionMessage appearance="warning" title={slackTexts.attention}>
