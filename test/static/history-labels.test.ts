@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
-import type { NotificationView } from '../../src/app/contract';
+import type { NotificationRow, NotificationView } from '../../src/app/contract';
 import { noticeTypeOf as approvalNotice } from '../../src/approvals/notify/notices';
 import { noticeTypeOf as workNotice } from '../../src/assignments/notify/notices';
 import { scheduleNoticeTypeOf as onCallNotice } from '../../src/assignments/on-call/notify/notices';
 import { CLOSING_EMAIL } from '../../src/messaging/core/model';
-import { recipientLabel, shortTypeOf } from '../../static/app/src/settings/history/labels';
+import { recipientLabel, resultLineOf, shortTypeOf } from '../../static/app/src/settings/history/labels';
 
 const ROW: NotificationView = {
   key: 'row-1',
@@ -33,4 +33,16 @@ it.each<[string, Partial<NotificationView>]>([
   ['a swap', { label: onCallNotice({ topic: CLOSING_EMAIL })?.label }],
 ])('calls the closing email of %s "Request closed"', (_what, row) => {
   expect(shortTypeOf({ ...ROW, ...row })).toBe('Request closed');
+});
+
+it.each<[string, Partial<NotificationRow>]>([
+  ['SENT', {}],
+  [
+    'Asked in #team',
+    { kind: 'request', status: 'suppressed', surface: 'slack-channel', askedIn: 'team', reason: 'Why.' },
+  ],
+  ['FAILED · Emailed instead · Why.', { status: 'fallen-back', reason: 'Why.' }],
+  ['NOT SENT · Why.', { status: 'suppressed', reason: 'Why.' }],
+])('gives a message in the timeline the result "%s"', (line, row) => {
+  expect(resultLineOf({ ...ROW, ...row })).toBe(line);
 });

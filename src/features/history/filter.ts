@@ -5,7 +5,7 @@ import { NEVER } from '../../base/time/instant';
 import { type Kind, NOT_ASKED, type Notification, STATUSES, type Status } from '../../messaging/core/model';
 import type { EngineHistory } from '../../messaging/delivery/describe';
 import type { NotificationFilter } from './contract';
-import { isBypassed } from './view';
+import { isBypassed, isNotifiedInChannel } from './view';
 
 const text = (maxChars: number): z.ZodMiniString<string> =>
   z.string().check(z.trim(), z.minLength(1), z.maxLength(maxChars));
@@ -82,10 +82,11 @@ const typeOf = ({ topic, kind }: Notification): NotificationFilter['type'] =>
   topic === NOT_ASKED ? 'request' : TYPES[kind];
 
 /**
- * A row that fell back to another route counts as failed, unless a rule kept it out of its channel. All other rows have
- * been selected by their status already.
+ * A row that fell back to another route counts as failed, unless a rule kept it out of its channel. A person who was
+ * asked in a channel has neither result. All other rows have been selected by their status already.
  */
 function matchesResult(row: Notification, result: HistoryFilter['result']): boolean {
+  if (row.kind === 'request' && isNotifiedInChannel(row)) return false;
   if (row.progress.status !== 'fallen-back') return true;
   return result === (isBypassed(row) ? 'suppressed' : 'failed');
 }

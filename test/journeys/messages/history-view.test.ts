@@ -90,6 +90,15 @@ it('offers to resend only while a failed message is still needed', async () => {
   expect((await view(filter)).canResend).toBe(false);
 });
 
+it('doesn’t list a person who was asked in a channel under NOT SENT', async () => {
+  const delivery = { mode: 'channel', workspace: TEAM, channel: { id: RELEASES, name: 'releases' } };
+  await story.define('Launch', [step(['ada', 'ben'], { exclude: ['requester'] })], { terms: { delivery } });
+  await story.start('Launch');
+
+  expect((await view({ result: 'suppressed' })).rows).toMatchObject([{ recipient: PEOPLE.ada.accountId }]);
+  expect((await view({ status: 'suppressed', person: ben.accountId })).rows).toMatchObject([{ askedIn: 'releases' }]);
+});
+
 describe('a request in a channel and by direct message', () => {
   beforeEach(async () => {
     const delivery = { mode: 'both', workspace: TEAM, channel: { id: RELEASES, name: 'releases' } };

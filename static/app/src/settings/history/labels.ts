@@ -1,4 +1,4 @@
-import type { NotificationDetail, NotificationView } from '../../../../../src/app/contract';
+import type { NotificationDetail, NotificationRow, NotificationView } from '../../../../../src/app/contract';
 import type { ShownPerson } from '../../people/person';
 import { historyTexts } from '../../texts/history';
 
@@ -80,4 +80,10 @@ export function fallbackOf({ kind, status, surface, isMention }: NotificationVie
   if (status !== 'fallen-back') return undefined;
   if (surface === 'slack-channel' || kind === 'list') return texts.instead.direct;
   return isMention ? texts.instead.mention : texts.instead.email;
+}
+
+/** Says in one line what became of a message, and why. */
+export function resultLineOf(row: NotificationView & Pick<NotificationRow, 'askedIn'>): string {
+  if (wasAskedInChannel(row)) return texts.askedIn(row.askedIn);
+  return [texts.results[resultOf(row)], fallbackOf(row), row.reason].filter(Boolean).join(' · ');
 }

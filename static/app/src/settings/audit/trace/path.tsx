@@ -7,12 +7,11 @@ import { to } from '../../../frame/destinations';
 import { useNavigation } from '../../../frame/navigation';
 import { type PeopleNames, usePeople } from '../../../people/people';
 import { traceTexts as texts } from '../../../texts/changes';
-import { historyTexts } from '../../../texts/history';
 import { formatDay, formatInstant } from '../../../ui/dates';
 import { Fold } from '../../../ui/fold';
 import { dateFormat } from '../../../ui/locale';
 import { Detail } from '../../history/detail';
-import { recipientLabel, resultOf, surfaceLabel, typeOf } from '../../history/labels';
+import { recipientLabel, resultLineOf, surfaceLabel, typeOf } from '../../history/labels';
 import type { Chain, TimelineStep } from './steps';
 import styles from './trace.module.css';
 
@@ -35,10 +34,10 @@ export function Path({ title, chains, namesSubjects = false, marked, showsIds }:
   return (
     <section aria-label={title}>
       <h3>{title}</h3>
-      {chains.map(({ id, at, correlation, subject, steps }) => (
+      {chains.map(({ id, at, correlation, subject, steps }, index) => (
         <article key={id} className={styles.chain} aria-current={marked !== undefined && correlation === marked}>
           <header>
-            <strong>{formatDay(at)}</strong>
+            {isNewDay(at, chains[index - 1]) && <strong>{formatDay(at)}</strong>}
             {namesSubjects && subject && linkTo(subject.query, subject.name)}
             {showsIds && correlation && <small className="subtle">{texts.correlation(correlation)}</small>}
           </header>
@@ -59,6 +58,9 @@ export function Path({ title, chains, namesSubjects = false, marked, showsIds }:
     </section>
   );
 }
+
+const isNewDay = (at: number, above: Chain | undefined): boolean =>
+  above === undefined || formatDay(above.at) !== formatDay(at);
 
 function kindOf(step: TimelineStep): string {
   if ('line' in step) return step.line.kind;
@@ -121,9 +123,7 @@ function Message({ row, people }: { row: NotificationRow; people: PeopleNames })
         <button type="button" className="link" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
           {(row.recipient ?? row.channel) ? texts.sentTo(typeOf(row), recipientLabel(row, people.nameOf)) : typeOf(row)}
         </button>
-        <p className={row.status === 'dead' ? 'error' : 'subtle'}>
-          {[historyTexts.row.results[resultOf(row)], row.reason].filter(Boolean).join(' · ')}
-        </p>
+        <p className={row.status === 'dead' ? 'error' : 'subtle'}>{resultLineOf(row)}</p>
         {isOpen && <Detail rowKey={row.key} />}
       </div>
     </>
