@@ -1,6 +1,6 @@
 import { APP_NAME } from '../../base/app-names';
 
-const RECONNECT = 'Connect the workspace again in Baton’s settings, under Slack and email.';
+export const RECONNECT = 'Connect the workspace again in Baton’s settings, under Slack and email.';
 const INVITE = `Invite ${APP_NAME} with /invite in the channel, or choose another channel.`;
 const OTHER_CHANNEL = 'Choose another channel, or ask a Slack admin to let apps post in this one.';
 const SLACK_ADMIN = 'Ask a Slack admin to allow Baton to do this.';

@@ -12,7 +12,7 @@ import type { Services } from '../module';
 import { createHistoryCalls } from './calls';
 import type { SlackTargetView } from './contract';
 import type { EngineWithTrail } from './engine';
-import { REASONS } from './reasons';
+import { PAST_REASONS } from './reasons';
 import { createReplay } from './replay';
 import { createUnconfirmedResolver } from './unconfirmed';
 
@@ -72,7 +72,7 @@ export async function openHistoryCalls(services: Services, engines: readonly Eng
       Promise.all(engines.flatMap((engine) => engine.listLaterRequests?.(services, search) ?? [])),
     engine: engineHistory,
     names,
-    words: REASONS,
+    words: PAST_REASONS,
   });
 }
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { choicesOf, wordsOf } from '../../support/slack-reading';
-import { openStory, PEOPLE, type PersonName, SHOP_1_NAME, type Story, step, TEAM } from '../../support/story';
+import { accepted, openStory, PEOPLE, type PersonName, SHOP_1_NAME, type Story, step, TEAM } from '../../support/story';
 
 const POST = 'slack:chat.postMessage';
 
@@ -45,7 +45,7 @@ it('emails every approver while no Slack workspace is connected', async () => {
 
   expect([story.mailsTo('ben').length, story.mailsTo('cleo').length]).toEqual([1, 1]);
   expect((await story.panel()).slackConnected).toBe(false);
-  expect((await requestTo(story, 'ben'))?.reason).toContain('No Slack workspace is connected.');
+  expect((await requestTo(story, 'ben'))?.reason).toBe('Slack wasn’t connected at the time.');
 });
 
 it('leaves mentions out of the outcome comment, because Jira would email those people again', async () => {
@@ -122,7 +122,10 @@ it('falls back to email when Slack has revoked the token, and tells administrato
   await startForBen(story);
 
   expect(story.mailsTo('ben')).toHaveLength(1);
-  expect((await requestTo(story, 'ben'))?.reason).toContain('Connect the workspace again');
+  expect((await requestTo(story, 'ben'))?.reason).toBe('Slack wasn’t connected at the time.');
+  expect(accepted(await story.admin('slack/get')).warnings).toMatchObject([
+    { about: 'Lighthouse', remedy: expect.stringMatching(/again/) },
+  ]);
 });
 
 it('reports a request as failed when neither Slack nor email works, and still accepts the decision', async () => {

@@ -2,7 +2,7 @@ import { list } from '../../../base/shared/format';
 import { asDirect } from '../../../clients/slack/remedies';
 import type { NotificationDetails, RecordHistory } from '../../../messaging/delivery/describe';
 import { type Evidence, evidenceIn } from '../../../messaging/delivery/history/evidence';
-import { REASONS } from '../../history/reasons';
+import { PAST_REASONS } from '../../history/reasons';
 import type { AuditText } from '../contract';
 import type { DescriberFor, Description } from '../engine';
 
@@ -57,7 +57,7 @@ function describe(evidence: Evidence, details: NotificationDetails = {}): Descri
   // reasons are about the channel that it replaced.
   const isAboutChannel = to === undefined || ways.includes('direct');
   const codes = isAboutChannel ? reasons : reasons.map(asDirect);
-  const notes = [...codes.map(REASONS.reason), ...(hidden && ways.length > 0 ? [SUBJECT_HIDDEN_NOTE] : [])];
+  const notes = [...codes.map(PAST_REASONS.reason), ...(hidden && ways.length > 0 ? [SUBJECT_HIDDEN_NOTE] : [])];
   return {
     kind: 'message',
     on,
