@@ -189,6 +189,13 @@ describe('saving a pool', () => {
     ]);
   });
 
+  it('doesn’t ask for links to Slack while Baton’s access is revoked', async () => {
+    shop.sandbox.slack.revoke(TEAM);
+    await shop.settle(1);
+
+    expect(accepted(await shop.editPool({})).warnings).toEqual([]);
+  });
+
   it('refuses a conflicting save, and names the person who saved first', async () => {
     await shop.editPool({ lead: accountId('ben') });
     const late = await shop.call('ben', 'pools/save', { id: shop.pool, version: 1, pool: TRIAGE });

@@ -79,7 +79,11 @@ export function createWarnings(deps: Deps): RoutingWarnings {
       active.map(({ accountId }) => accountId),
       channel?.workspace,
     );
-    return active.filter(({ accountId }) => people.get(accountId)?.slack.type === 'none');
+    return active.filter(({ accountId }) => {
+      const slack = people.get(accountId)?.slack;
+      // Without a working workspace, no link would help.
+      return slack?.type === 'none' && slack.reason !== 'not-connected';
+    });
   }
 
   async function checkAssignable(

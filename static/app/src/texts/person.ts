@@ -202,7 +202,7 @@ export const personTexts = {
     deactivated: (user: string, workspace: string): string =>
       `Linked to @${user}, who is deactivated in ${workspace}. Gets email instead`,
     matched: (user: string, workspace: string): string => `Matched to @${user} in ${workspace}`,
-    none: 'Not linked. Gets email instead',
+    none: 'Gets email instead',
     byEmail: 'Baton matched the two accounts by their email address.',
     bySelf: (time: string): string => `They linked the accounts themselves on ${time}.`,
     byAdmin: (name: string, time: string): string => `${name} linked the accounts on ${time}.`,
