@@ -17,8 +17,8 @@ export const VARIABLES = {
   waiting: variable.names('Approvers who haven’t decided', 'Ben Castle and Cleo Dale'),
   delegates: variable.names('Their delegates', 'Dev Ellis'),
   due: variable.time('The deadline, if there is one and the step isn’t overdue'),
-  overdueSince: variable.time('The deadline, once the step is overdue'),
-  since: variable.time('When the step opened'),
+  overdueSince: variable.time('The deadline, once the step is overdue', 'past-time'),
+  since: variable.time('When the step opened', 'past-time'),
   until: variable.time('When the approval is no longer valid'),
   progress: variable.english('How far the step is', '1 of 2 approvals'),
   decided: variable.english('“approved”, “rejected”, “voted” or “abstained”', 'approved'),
@@ -62,6 +62,7 @@ export const VARIABLES = {
 export const COMMON = ['definition', 'requester', 'step'] as const;
 /** Sample facts and buttons for the editor's preview. They have no effect on real messages. */
 export const OPEN = { facts: ['Launch check'], buttons: ['Open in Jira', 'View details'], link: 'Open in Jira' };
+export const ON_PAGE = { ...OPEN, isPage: true };
 export const RESTART = { ...OPEN, buttons: ['Request again', ...OPEN.buttons] };
 
 export const CHANGED = 'The {{changes}}{{^changes}}content{{/changes}} changed';

@@ -127,7 +127,7 @@ const ENTRIES = {
     label: '{{kind}} requested{{#again}} again{{/again}}',
     body: '{{#options}}{{options}}? {{/options}}{{^automatic}}{{requester}} needs a decision{{/automatic}}{{#automatic}}A decision is needed{{/automatic}}{{#due}} by {{due}}{{/due}}.\nWaiting for {{waiting}}{{#delegates}} (delegates: {{delegates}}){{/delegates}}',
     only: 'channel',
-    example: { ...DECIDE, hasExcerpt: false },
+    example: { ...DECIDE, hasExcerpt: false, without: ['options'] },
   },
   'request-hidden': {
     name: 'Request without access',

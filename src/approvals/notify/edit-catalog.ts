@@ -1,7 +1,6 @@
 import type { CatalogEntries } from '../../messaging/templates/catalog';
-import { CHANGED, COMMON, OPEN, RESTART, type VARIABLES } from './catalog-parts';
+import { CHANGED, COMMON, ON_PAGE, OPEN, RESTART, type VARIABLES } from './catalog-parts';
 
-const ON_PAGE = { ...OPEN, buttons: ['Open in Confluence', 'View details'], link: 'Open in Confluence' };
 const withButton = (label: string) => ({ ...ON_PAGE, buttons: [label, ...ON_PAGE.buttons] });
 
 /** One turn about an edit often leads to another, such as making the changes that an approver asks for. */
@@ -47,7 +46,7 @@ export const EDIT_ENTRIES = {
     variables: [...COMMON, 'changes', 'approvedVersion'],
     label: 'Approval outdated',
     body: `{{#approvedVersion}}The page changed after version {{approvedVersion}} was approved.{{/approvedVersion}}{{^approvedVersion}}${CHANGED} after the approval.{{/approvedVersion}} Request approval again for the new version.`,
-    example: RESTART,
+    example: withButton('Request again'),
   },
   'outdated-incomplete': {
     name: 'Outdated, because another step is needed',
@@ -72,7 +71,7 @@ export const EDIT_ENTRIES = {
     label: 'Sent for approval',
     body: MORE_MAY_FOLLOW,
     only: 'slack',
-    example: OPEN,
+    example: ON_PAGE,
   },
   'edit-resolved': {
     name: 'Notice about an edit, resolved',
@@ -81,7 +80,7 @@ export const EDIT_ENTRIES = {
     label: 'Resolved',
     body: MORE_MAY_FOLLOW,
     only: 'slack',
-    example: OPEN,
+    example: ON_PAGE,
   },
   'not-approved': {
     name: 'Edit not approved',
@@ -89,7 +88,10 @@ export const EDIT_ENTRIES = {
     variables: [...COMMON, 'result', 'comment', 'approvedVersion'],
     label: 'Not approved',
     body: '{{result}}{{#comment}} “{{comment}}”{{/comment}}\nEdit the page, or {{#approvedVersion}}restore version {{approvedVersion}}{{/approvedVersion}}{{^approvedVersion}}request approval again{{/approvedVersion}}.',
-    example: withButton('Request again'),
+    example: {
+      ...withButton('Request again'),
+      values: { result: 'Rejected by Ben Castle.', comment: 'The return period is too short.' },
+    },
   },
   'text-restored': {
     name: 'Approved text restored',
@@ -105,6 +107,12 @@ export const EDIT_ENTRIES = {
     variables: [...COMMON, 'hiddenItem', 'problem', 'mark'],
     label: 'Baton can’t check this {{hiddenItem}}',
     body: '{{problem}}{{#mark}} Until then, Baton can’t take back {{mark}}.{{/mark}}',
-    example: OPEN,
+    example: {
+      ...ON_PAGE,
+      values: {
+        problem:
+          'Baton can’t open this page, so it may have changed since its approval. Add Baton under Restrictions on the page.',
+      },
+    },
   },
 } satisfies CatalogEntries<typeof VARIABLES>;

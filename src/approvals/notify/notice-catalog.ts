@@ -1,5 +1,5 @@
 import type { CatalogEntries } from '../../messaging/templates/catalog';
-import { COMMON, OPEN, RESTART, type VARIABLES } from './catalog-parts';
+import { COMMON, ON_PAGE, OPEN, RESTART, type VARIABLES } from './catalog-parts';
 import { EDIT_ENTRIES } from './edit-catalog';
 
 /** Messages other than requests and outcomes, such as notices about a change, a question or a problem. */
@@ -35,7 +35,7 @@ export const NOTICE_ENTRIES = {
     label: 'No decision needed',
     body: '{{result}}{{^result}}The vote is no longer waiting for you.{{/result}}',
     only: 'slack',
-    example: OPEN,
+    example: { ...OPEN, values: { result: '“Tuesday” won. Votes: Tuesday 2, Thursday 1.' } },
   },
   ...EDIT_ENTRIES,
   question: {
@@ -180,7 +180,7 @@ export const NOTICE_ENTRIES = {
     variables: ['definition', 'requester'],
     label: 'Add Baton as an editor',
     body: 'Baton wasn’t allowed to update the page’s labels or its state in searches. Add Baton under the page’s Restrictions, with “Can edit”. The approval isn’t affected.',
-    example: OPEN,
+    example: ON_PAGE,
   },
   'wrong-mark': {
     name: 'Still marked as approved',
@@ -220,7 +220,13 @@ export const NOTICE_ENTRIES = {
     variables: [...COMMON, 'problem'],
     label: 'Access needed',
     body: '{{problem}}',
-    example: OPEN,
+    example: {
+      ...OPEN,
+      values: {
+        problem:
+          'Baton couldn’t open this work item, which put the approval on hold. Ask a Jira admin to let Baton browse this work item.',
+      },
+    },
   },
   overdue: {
     name: 'Overdue, after the last reminder',
@@ -262,7 +268,7 @@ export const NOTICE_ENTRIES = {
     label: 'Resolved',
     body: 'The page was restored, but its approval stays cancelled. To ask again, open the page and select Request approval.',
     only: 'slack',
-    example: OPEN,
+    example: ON_PAGE,
   },
   'escalation-failed': {
     name: 'Escalation failed',
@@ -287,7 +293,7 @@ export const NOTICE_ENTRIES = {
     variables: [...COMMON, 'until', 'why'],
     label: 'Renewal needed',
     body: '{{#until}}The current approval is valid until {{until}}. {{/until}}A new one couldn’t start because {{why}}.',
-    example: OPEN,
+    example: { ...OPEN, values: { why: 'the definition was archived' } },
   },
   lapsed: {
     name: 'No longer valid',

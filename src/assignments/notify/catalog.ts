@@ -179,7 +179,7 @@ const ENTRIES = {
     label: 'Closed',
     body: '{{status}}',
     only: 'slack',
-    example: OPEN,
+    example: { ...OPEN, values: { status: 'Ada Brook closed this work item.' } },
   },
   reassigned: {
     name: 'Reassigned',
@@ -371,7 +371,11 @@ const ENTRIES = {
     variables: ['note'],
     label: 'Assignee suggested',
     body: '{{note}}\nPlease choose the assignees. Otherwise, Baton later offers these work items itself.',
-    example: { ...LIST, buttons: ['Assign…', 'Open in Jira'] },
+    example: {
+      ...LIST,
+      buttons: ['Assign…', 'Open in Jira'],
+      values: { note: 'Baton suggests Sam Reyes because it’s their turn.' },
+    },
   },
   'list-escalation': {
     name: 'List of work without an assignee',
@@ -379,7 +383,7 @@ const ENTRIES = {
     variables: ['note'],
     label: 'Assignee needed',
     body: '{{note}}\nPlease choose the assignees.',
-    example: { ...LIST, buttons: ['Assign…', 'Open in Jira'] },
+    example: { ...LIST, buttons: ['Assign…', 'Open in Jira'], values: { note: 'Nobody in Support accepted.' } },
   },
   'list-ended': {
     name: 'List, ended',

@@ -1,5 +1,5 @@
 import { type Instant, toAccountId, toExternalId } from '../../base/shared/brand';
-import { HOUR_MS } from '../../base/shared/durations';
+import { DAY_MS, HOUR_MS } from '../../base/shared/durations';
 import { formatUtc } from '../../base/time/instant';
 import { productOf } from '../../messaging/blocks/elements';
 import { type CustomText, customTextIn, type Wording } from '../../messaging/core/wording';
@@ -30,6 +30,8 @@ export const EXAMPLE_PAGE: Subject = {
   url: 'https://example.atlassian.net/wiki/spaces/DEMO/pages/1',
 };
 
+const exampleSubjectOf = ({ example }: Template): Subject => (example?.isPage ? EXAMPLE_PAGE : EXAMPLE);
+
 /** A value that shows an optional section, but prints nothing. */
 const FLAG_ON: VariableValue = [''];
 
@@ -37,7 +39,7 @@ type PreviewContext = {
   readonly at: Instant;
   readonly subject?: Subject;
   readonly excerpt?: string;
-  /** The variables that the admin turned on or off. By default, flags are off and all others are on. */
+  /** The variables that the admin turned on or off. */
   readonly shown?: Readonly<Record<string, boolean>>;
 };
 
@@ -47,14 +49,21 @@ export type TemplateDraft = { readonly template: Template; readonly text: Custom
 /** Returns message content with an example value for each variable. */
 export function exampleOf(
   template: Template,
-  { at, subject = EXAMPLE, excerpt = 'The first lines of the description.', shown = {} }: PreviewContext,
+  {
+    at,
+    subject = exampleSubjectOf(template),
+    excerpt = 'The first lines of the description.',
+    shown = {},
+  }: PreviewContext,
   text?: CustomText,
 ): MessageContent {
   const values = Object.entries(template.variables).map(([name, { example }], index): [string, VariableValue] => {
-    const isOn = shown[name] ?? example !== 'flag';
+    const isOnByDefault = example !== 'flag' && !template.example?.without?.includes(name);
+    const isOn = shown[name] ?? isOnByDefault;
     if (!isOn) return [name, undefined];
     if (example === 'flag') return [name, FLAG_ON];
     if (example === 'time') return [name, [{ at: exampleTime(at, index) }]];
+    if (example === 'past-time') return [name, [{ at: exampleTime(at - 3 * DAY_MS, -index) }]];
     return [name, phrase`${template.example?.values?.[name] ?? example}`];
   });
   const { about = subject, facts, hasExcerpt } = template.example ?? {};
@@ -120,7 +129,9 @@ export function previewOf({ template, text, scene }: TemplateDraft): TemplatePre
         ),
         excerpt,
         facts: facts.map((fact) => formatPhrase(fact, format)),
-        actions: actions[surface].map((action) => action.replace('Jira', productOf(scene.subject ?? EXAMPLE))),
+        actions: actions[surface].map((action) =>
+          action.replace('Jira', productOf(scene.subject ?? exampleSubjectOf(template))),
+        ),
       };
     }),
     conditions: conditionsIn(sources.join('\n'))

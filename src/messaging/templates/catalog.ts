@@ -34,6 +34,10 @@ type Entry<Name> = TemplateText & {
     readonly reader?: 'external' | 'hidden';
     /** Overrides example values that wouldn't suit this message. */
     readonly values?: Readonly<Record<string, string>>;
+    /** The variables that are off until the admin turns them on. */
+    readonly without?: readonly string[];
+    /** Set if the example only makes sense for a page. */
+    readonly isPage?: boolean;
     readonly hasExcerpt?: boolean;
     readonly facts?: readonly string[];
     readonly buttons?: readonly string[];

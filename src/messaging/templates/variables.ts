@@ -12,7 +12,7 @@ export type VariableValue = Phrase | undefined;
 export type Variable<T = never> = {
   /** Shown in the editor's list of variables. */
   readonly description: string;
-  readonly example: Phrase | 'time' | 'flag';
+  readonly example: Phrase | 'time' | 'past-time' | 'flag';
   /**
    * `content` is hidden from readers who may not see the subject. `comment` is also hidden in comments on the
    * subject, and in channels unless the site allows it.
@@ -106,9 +106,9 @@ export const variable = {
         conjunction,
       ),
   }),
-  time: (description: string): Variable<Instant | Phrase> => ({
+  time: (description: string, example: 'time' | 'past-time' = 'time'): Variable<Instant | Phrase> => ({
     description,
-    example: 'time',
+    example,
     toPhrase: (at) => (typeof at === 'number' ? [{ at }] : at),
   }),
   /** Turns an optional section on or off. It is off in previews. */

@@ -3,7 +3,7 @@ import { parseAdf } from '../../../sandbox/atlassian/adf';
 import { checkBlocks } from '../../../sandbox/slack/blocks';
 import type { Mail } from '../../../src/clients/mail/mail-api';
 import type { Message, SlackMessageRef } from '../../../src/clients/slack/client';
-import { exampleOf } from '../../../src/features/template-editor/preview';
+import { exampleLinesOf, exampleOf } from '../../../src/features/template-editor/preview';
 import { listTemplates } from '../../../src/features/template-editor/services';
 import type { PlannedNotification } from '../../../src/messaging/core/model';
 import type { Snapshot } from '../../../src/messaging/core/notifier';
@@ -43,7 +43,7 @@ const PLANNED: readonly PlannedNotification[] = [
 ];
 
 function snapshotOf(template: Template, subject: Subject): Snapshot {
-  const content = exampleOf(template, { at: START, subject });
+  const content = exampleOf(template, { at: START, subject, shown: { options: true } });
   return {
     record: 'example',
     sequence: 1,
@@ -133,6 +133,33 @@ const alwaysFilled = (template: Template): readonly string[] =>
 it('gives each template its own id and name', () => {
   expect(new Set(TEMPLATES.map(({ id }) => id)).size).toBe(TEMPLATES.length);
   expect(new Set(TEMPLATES.map(({ group, name }) => `${group} ${name}`)).size).toBe(TEMPLATES.length);
+});
+
+it.each([
+  ['Approved by Ben Castle.', ['approval.channel-step-closed', 'approval.channel-outcome', 'approval.approved']],
+  ['had no approvers', ['approval.stuck']],
+  ['account was deactivated', ['approval.escalation-failed']],
+  ['“Tuesday” or “Thursday”', ['approval.request-vote', 'approval.request-vote-automatic']],
+  ['asks you to take over', ['assignment.hand-over', 'assignment.list-offer']],
+])('shows the shared sample "%s" only in the messages that it suits', (sample, ids) => {
+  const showing = TEMPLATES.filter((template) => exampleLinesOf(template, {}, START).example.includes(sample));
+  expect(showing.map(({ id }) => id)).toEqual(ids);
+});
+
+it.each(['since', 'overdueSince'])('previews "%s" with a time in the past', (name) => {
+  for (const template of TEMPLATES.filter(({ id, variables }) => id.startsWith('approval.') && name in variables))
+    expect(exampleOf(template, { at: START }).values[name]).toEqual([
+      { at: expect.toSatisfy((at: number) => at < START) },
+    ]);
+});
+
+it('previews a text about a page with a page', () => {
+  const aboutPages = TEMPLATES.filter(
+    (template) => hasSubject(template) && /\b(the|this) page\b/i.test(exampleLinesOf(template, {}, START).example),
+  );
+  expect(aboutPages).not.toEqual([]);
+  for (const template of aboutPages)
+    expect(exampleOf(template, { at: START }).about, template.id).toMatchObject({ kind: 'page' });
 });
 
 describe.each(TEMPLATES)('$id', (template) => {
