@@ -473,3 +473,8 @@ describe('delivery settings', () => {
     ]);
   });
 });
+
+it('doesn’t call the empty options of a new vote repeated', () => {
+  const faults = faultsOf(vote({ options: [option(''), option('')] }));
+  expect(faults.map(({ problem }) => problem)).toEqual(['must not be empty', 'must not be empty']);
+});

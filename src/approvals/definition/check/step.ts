@@ -180,7 +180,8 @@ function checkVote(field: string, { options, tie, moderator }: Vote): Definition
   return [
     ...checkCount(`${field}.options`, options, { min: 2, max: MAX_OPTIONS, one: 'option', many: 'options' }),
     ...checkEach(`${field}.options`, options, (path, { name }) => checkText(`${path}.name`, name, MAX_OPTION_CHARS)),
-    ...checkUnique(`${field}.options`, names, '.name'),
+    // The empty options of a new vote are missing, not repeated.
+    ...(names.includes('') ? [] : checkUnique(`${field}.options`, names, '.name')),
     ...faultIf(
       options.length > 0 && options.every(({ rejects }) => rejects),
       `${field}.options`,
