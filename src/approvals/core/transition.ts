@@ -17,7 +17,16 @@ import type {
 } from './model';
 import { evaluateStep } from './steps/evaluate';
 import { NAMING_PROBLEMS } from './steps/naming-problems';
-import { groupsOf, isPassed, isUndecided, needsLookup, termsOf, toClosedStep, toOpenStep } from './steps/steps';
+import {
+  currentApprovers,
+  groupsOf,
+  isPassed,
+  isUndecided,
+  needsLookup,
+  termsOf,
+  toClosedStep,
+  toOpenStep,
+} from './steps/steps';
 
 /**
  * The moves that all commands share: opening and closing steps, and closing the approval. Each returns a transition,
@@ -68,7 +77,9 @@ function reachStep(approval: PendingApproval, index: number, at: Instant): Appro
     const resolving: Step = { ...termsOf(step), status: 'resolving', reachedAt: at };
     return { next: withStep(approval, index, resolving), events: [{ type: 'step.reached', step: index }] };
   }
-  return { next: withStep(approval, index, toOpenStep(step, at)), events: [{ type: 'step.opened', step: index }] };
+  const open = toOpenStep(step, at);
+  const asked = currentApprovers(open).map(({ id }) => id);
+  return { next: withStep(approval, index, open), events: [{ type: 'step.opened', step: index, asked }] };
 }
 
 /** The outcome is final immediately, unless the decision that closed the approval can still be withdrawn. */

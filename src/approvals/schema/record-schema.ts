@@ -40,7 +40,8 @@ export const approvalEvent = z.lazy(() =>
     z.object({ type: z.literal('approval.restarted'), by: account, reason: z.optional(z.string()) }),
     /** The step opens once its approvers are looked up. */
     z.object({ type: z.literal('step.reached'), ...onStep }),
-    z.object({ type: z.literal('step.opened'), ...onStep }),
+    /** `asked` is missing in older entries, and after a lookup, whose `step.staffed` names the approvers. */
+    z.object({ type: z.literal('step.opened'), ...onStep, asked: z.optional(z.array(person)) }),
     /** A lookup changed the approvers, their delegates or the deadline. */
     z.object({
       type: z.literal('step.staffed'),

@@ -1,13 +1,46 @@
-import type { ApprovalEvent } from '../core/event';
+import type { PersonId } from '../../base/shared/brand';
+import type { ApprovalEvent, HistoryEntry } from '../core/event';
+import type { Approval } from '../core/model';
 
 /**
- * Whether the event is a step of the engine that another line tells of, or that concerns no one. An approval's History
- * leaves these out, and its export keeps them.
+ * What each entry tells a reader who has read those above it. Undefined for a step of the engine that another line tells
+ * of, or that concerns no one. An approval's History leaves these out, and its export keeps them.
  */
-export function isTechnical(event: ApprovalEvent): boolean {
+export function newsInEntries(
+  approval: Approval,
+  entries: readonly HistoryEntry[],
+): readonly (ApprovalEvent | undefined)[] {
+  const askedByStep = new Map<number, readonly PersonId[]>();
+  return entries.map(({ event }) => {
+    const askedBefore = 'step' in event ? (askedByStep.get(event.step) ?? []) : [];
+    if ('step' in event) askedByStep.set(event.step, askedAfter(event, askedBefore));
+    const news = withoutRepeatedApprovers(event, askedBefore);
+    return isTechnical(approval, news) ? undefined : news;
+  });
+}
+
+function askedAfter(event: ApprovalEvent, before: readonly PersonId[]): readonly PersonId[] {
+  if (event.type === 'step.opened' || event.type === 'step.staffed') return event.asked ?? before;
+  if (event.type === 'approver.added') return [...before, event.who];
+  if (event.type === 'approver.reassigned') return [...before.filter((id) => id !== event.from), event.to];
+  if (event.type === 'step.escalated' && event.to !== undefined) return [...before, event.to];
+  return before;
+}
+
+/** A lookup lists all approvers again, even if only a delegate or the deadline has changed. */
+function withoutRepeatedApprovers(event: ApprovalEvent, before: readonly PersonId[]): ApprovalEvent {
+  if (event.type !== 'step.opened' && event.type !== 'step.staffed') return event;
+  const known = new Set(before);
+  return event.asked?.some((id) => !known.has(id)) ? event : { ...event, asked: [] };
+}
+
+function isTechnical({ steps }: Approval, event: ApprovalEvent): boolean {
+  if (event.type === 'step.opened') return !event.asked?.length;
   if (event.type === 'step.staffed') return event.asked.length + event.left.length === 0;
-  // The decisions above it already tell of a step's end, unless there is a winner or a deadline.
-  if (event.type === 'step.closed') return event.because === 'quorum' && event.winner === undefined;
+  // The decisions above it already tell of a step's end, unless there is a vote or a deadline.
+  if (event.type === 'step.closed') return event.because === 'quorum' && steps[event.step]?.vote === undefined;
+  // Baton's own reminders are listed with the messages.
+  if (event.type === 'step.reminded') return event.by.type !== 'account';
   if (event.type === 'approval.reopened') return event.because === undefined;
   if (event.type === 'line.changed') return event.isOverruled === undefined;
   return ALWAYS_TECHNICAL.includes(event.type);
@@ -15,9 +48,9 @@ export function isTechnical(event: ApprovalEvent): boolean {
 
 const ALWAYS_TECHNICAL: readonly ApprovalEvent['type'][] = [
   'step.reached',
-  'step.opened',
   'step.returned',
   'step.reopened',
+  'step.asked-again',
   'step.undo-ended',
   'decision.received',
   'attachments.listed',

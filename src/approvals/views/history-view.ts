@@ -4,6 +4,7 @@ import { changeText, partName } from '../../site/subjects/core/change-text';
 import { splitAtPeople } from '../../site/subjects/core/person-token';
 import { withoutQuotes } from '../core/content/deleted-versions';
 import { uncheckedText } from '../core/content/unchecked';
+import type { Vote } from '../core/definition';
 import type { ApprovalEvent, HistoryPage } from '../core/event';
 import type { Approval } from '../core/model';
 import { actingRequester } from '../core/steps/stand-in';
@@ -12,7 +13,7 @@ import { missingText, stepNames, valuesText } from '../notify/words/conditions';
 import { refusalReason } from '../notify/words/refusals';
 import { approvedLines } from '../store/approved';
 import type { HistoryText, HistoryView } from './contract';
-import { isTechnical } from './history-lines';
+import { newsInEntries } from './history-lines';
 import { approvalId } from './inputs';
 
 /** Describes the events of an approval as text. The front end fills in the names of people. */
@@ -23,25 +24,35 @@ export const historyInput = z.object({ approvalId, from: z.optional(z.int().chec
  * Includes the correlation ID for administrators, so that they can find the log lines. `isVisible` says whether the
  * reader can open the subject.
  */
-export const toHistoryView = (
+export function toHistoryView(
   approval: Approval,
   { entries, next }: HistoryPage,
   { admin, isVisible }: { admin: boolean; isVisible: boolean },
-): HistoryView => ({
-  entries: entries.map(({ sequence, at, correlation, event, approved }) => {
-    const text = [...historyText(approval, event), ...(isVisible ? quoteIn(approval, event, sequence) : [])];
-    return {
-      sequence,
-      at,
-      text,
-      isTechnical: (approved === undefined && isTechnical(event)) || undefined,
-      remark: isVisible ? remarkIn(event) : undefined,
-      approved: isVisible ? approved && approvedLines(approved) : undefined,
-      correlation: admin ? correlation : undefined,
-    };
-  }),
-  next,
-});
+): HistoryView {
+  const news = newsInEntries(approval, entries);
+  return {
+    entries: entries.map(({ sequence, at, correlation, event, approved }, index) => {
+      const told = news[index] ?? event;
+      return {
+        sequence,
+        at,
+        text: isVisible ? textWithQuote(approval, told, sequence) : historyText(approval, told),
+        isTechnical: (approved === undefined && news[index] === undefined) || undefined,
+        remark: isVisible ? remarkIn(event) : undefined,
+        approved: isVisible ? approved && approvedLines(approved) : undefined,
+        correlation: admin ? correlation : undefined,
+      };
+    }),
+    next,
+  };
+}
+
+function textWithQuote(approval: Approval, event: ApprovalEvent, sequence: number): HistoryText {
+  // The quotes of a change already name the parts that changed.
+  if (event.type === 'content.changed' && event.changes.length > 0)
+    return splitAtPeople([...quotedChanges(approval, event, sequence), CHANGED[event.meaning]].join(' '));
+  return [...historyText(approval, event), ...quoteIn(approval, event, sequence)];
+}
 
 type EventOf<T extends ApprovalEvent['type']> = Extract<ApprovalEvent, { type: T }>;
 
@@ -98,7 +109,7 @@ export function historyText(approval: Approval, event: ApprovalEvent): HistoryTe
     case 'step.reached':
       return [`The approval reached ${step}`];
     case 'step.opened':
-      return [`${step} opened`];
+      return openedText(event, step);
     case 'step.staffed':
       return staffedText(event, step);
     case 'step.deadlocked':
@@ -257,15 +268,19 @@ function conditionsText(approval: Approval, { type, steps }: ConditionEvent): st
 }
 
 /** Values quoted from the subject, to append to an event's text. Only for readers who can open the subject. */
-export function quoteIn({ quotesFrom = 0 }: Approval, event: ApprovalEvent, sequence: number): HistoryText {
-  if (event.type === 'content.changed') {
-    // Events before `quotesFrom` may quote a page version that has been deleted since.
-    const changes = sequence < quotesFrom ? withoutQuotes(event.changes) : event.changes;
-    return changes.flatMap((change) => splitAtPeople(` ${changeText(change)}`));
-  }
+export function quoteIn(approval: Approval, event: ApprovalEvent, sequence: number): HistoryText {
+  if (event.type === 'content.changed')
+    return quotedChanges(approval, event, sequence).flatMap((sentence) => splitAtPeople(` ${sentence}`));
   if (event.type === 'fields.changed') return splitAtPeople(`. ${event.changes.map(changeText).join(' ')}`);
   return 'fields' in event && event.fields.length > 0 ? splitAtPeople(`. ${valuesText(event.fields)}`) : [];
 }
+
+/** Events before `quotesFrom` may quote a page version that has been deleted since. */
+const quotedChanges = (
+  { quotesFrom = 0 }: Approval,
+  { changes }: EventOf<'content.changed'>,
+  sequence: number,
+): readonly string[] => (sequence < quotesFrom ? withoutQuotes(changes) : changes).map((change) => changeText(change));
 
 function reopenedText({ by, because }: EventOf<'approval.reopened'>): HistoryText {
   if (because === undefined) return ['The approval opened again, because ', person(by), ' undid a decision'];
@@ -315,8 +330,16 @@ function decisionText({ steps }: Approval, event: EventOf<'decision.made'>, step
 }
 
 function stepClosedText(approval: Approval, event: EventOf<'step.closed'>, step: string): string {
+  const vote = approval.steps[event.step]?.vote;
+  if (vote !== undefined && event.because === 'quorum') return voteClosedText(vote, event, step);
   const text = `${step} ${CLOSED[event.status]}${winnerText(approval, event)}, because ${CLOSING_REASONS[event.because]}`;
   return event.noConsent === undefined ? text : `${text}. ${noConsentText(event.noConsent)}`;
+}
+
+function voteClosedText({ options }: Vote, { winner, status }: EventOf<'step.closed'>, step: string): string {
+  const result =
+    winner === undefined ? `The vote in ${step} was tied` : `“${options[winner]?.name}” won the vote in ${step}`;
+  return `${result}${status === 'rejected' ? ', which counts as a rejection' : ''}`;
 }
 
 function winnerText({ steps }: Approval, { step, winner }: EventOf<'step.closed'>): string {
@@ -334,11 +357,16 @@ function replacedIn(
   return `${asRequester ? ' as the requester and' : ''} in ${stepNames(approval, steps)}, from now on`;
 }
 
+const askedText = (asked: readonly PersonId[], step: string): HistoryText => [`Asked in ${step}: `, ...people(asked)];
+
+const openedText = ({ asked = [] }: EventOf<'step.opened'>, step: string): HistoryText =>
+  asked.length === 0 ? [`${step} opened`] : askedText(asked, step);
+
 function staffedText({ asked, left }: EventOf<'step.staffed'>, step: string): HistoryText {
-  const askedText: HistoryText = asked.length === 0 ? [] : [`Asked in ${step}: `, ...people(asked)];
-  const leftText: HistoryText = left.length === 0 ? [] : [`No longer asked in ${step}: `, ...people(left)];
-  if (askedText.length + leftText.length === 0) return [`The approvers and deadline of ${step} were refreshed`];
-  return askedText.length > 0 && leftText.length > 0 ? [...askedText, '. ', ...leftText] : [...askedText, ...leftText];
+  if (asked.length + left.length === 0) return [`The approvers and deadline of ${step} were refreshed`];
+  if (left.length === 0) return askedText(asked, step);
+  const leftText: HistoryText = [`No longer asked in ${step}: `, ...people(left)];
+  return asked.length === 0 ? leftText : [...askedText(asked, step), '. ', ...leftText];
 }
 
 /** The comment or reason that a person gave with the event. */

@@ -1,9 +1,11 @@
 import { describe, expect, it } from 'vitest';
+import type { ApprovalEvent } from '../../../src/approvals/core/event';
 import { readHistory, toAuditEntry } from '../../../src/approvals/store/entries';
 import { toHistoryView } from '../../../src/approvals/views/history-view';
 import type { AuditEntry } from '../../../src/base/ledger/audit';
 import { toCsv } from '../../../static/app/src/approval/history-csv';
-import { ADA, BEN, cancelBy, decision, RITA, step } from '../../support/builders';
+import { textOf } from '../../../static/app/src/approval/history-text';
+import { ADA, BEN, cancelBy, decision, RITA, step, vote } from '../../support/builders';
 import { reassignment, reminder } from '../../support/commands';
 import { START } from '../../support/fake-ports';
 import { type Dated, replayed, startedApproval, storedOf } from '../../support/running-approvals';
@@ -35,7 +37,7 @@ describe('the history of an approval', () => {
 
     expect(lines).toEqual([
       'rita started the approval',
-      '“Review” opened',
+      'Asked in “Review”: ada, ben',
       'ada approved in “Review”, in Slack',
       'rita reminded everyone who hadn’t decided in “Review”',
       'ben rejected in “Review”, in Slack',
@@ -86,5 +88,65 @@ describe('the history of an approval', () => {
     const csv = toCsv([{ sequence: 1, at: START, text: [{ person: '=1+1' }, ' “x”'], remark: '@a "b"' }], idsAsNames);
 
     expect(csv.split('\r\n')[1]).toBe(`"${new Date(START).toISOString()}","'=1+1 “x”","'@a ""b""","",""`);
+  });
+});
+
+describe('the lines that people read', () => {
+  const opened: ApprovalEvent = { type: 'step.opened', step: 0, asked: [ADA, BEN] };
+  const lookup = (asked = [ADA, BEN], left: typeof asked = []): ApprovalEvent => ({
+    type: 'step.staffed',
+    step: 0,
+    asked,
+    left,
+    excluded: [],
+  });
+
+  it.each<[string, readonly ApprovalEvent[], readonly string[]]>([
+    ['a lookup that finds the same people', [lookup(), lookup()], []],
+    ['a step that opens again', [opened], []],
+    ['a new approver', [lookup([ADA, BEN, RITA])], ['Asked in “Review”: ada, ben, rita']],
+    [
+      'an approver who leaves and returns',
+      [lookup([ADA], [BEN]), lookup()],
+      ['No longer asked in “Review”: ben', 'Asked in “Review”: ada, ben'],
+    ],
+    [
+      'an added approver',
+      [{ type: 'approver.added', step: 0, by: ADA, who: RITA, reason: '' }, lookup([ADA, BEN, RITA])],
+      ['ada added rita to “Review”'],
+    ],
+    [
+      'a reassignment',
+      [{ type: 'approver.reassigned', step: 0, by: ADA, from: ADA, to: RITA, reason: '' }, lookup([BEN, RITA])],
+      ['ada reassigned “Review” from ada to rita'],
+    ],
+    [
+      'an escalation',
+      [{ type: 'step.escalated', step: 0, level: 1, to: RITA }, lookup([ADA, BEN, RITA])],
+      ['“Review” was escalated to rita'],
+    ],
+    ['Baton’s own reminder', [{ type: 'step.reminded', step: 0, number: 1, by: { type: 'system' } }], []],
+    [
+      'an edit',
+      [
+        { type: 'content.changed', meaning: 'ask-again', changes: [{ part: 'summary', before: 'Old', after: 'New' }] },
+        { type: 'step.asked-again', step: 0 },
+      ],
+      ['The summary changed from “Old” to “New”. Everyone is asked again.'],
+    ],
+    [
+      'a tie',
+      [{ type: 'step.closed', step: 0, status: 'rejected', because: 'quorum' }],
+      ['The vote in “Review” was tied, which counts as a rejection'],
+    ],
+  ])('tell only what is new after %s', (_, events, expected) => {
+    const { next } = replayed(startedApproval([step({ vote: vote() })]), []);
+    const entries = [opened, ...events].map((event, n) => ({ sequence: n + 1, at: START, correlation: '', event }));
+
+    const view = toHistoryView(next, { entries }, { admin: false, isVisible: true });
+
+    const lines = view.entries.filter(({ isTechnical }) => !isTechnical).map((entry) => textOf(entry, idsAsNames));
+    expect(lines).toEqual(['Asked in “Review”: ada, ben', ...expected]);
+    expect(view.entries).toHaveLength(entries.length);
   });
 });

@@ -34,7 +34,7 @@ describe('start', () => {
     ]);
     expect(events).toEqual([
       { type: 'approval.started', by: RITA, automatic: false },
-      { type: 'step.opened', step: 0 },
+      { type: 'step.opened', step: 0, asked: [ADA] },
     ]);
   });
 

@@ -49,7 +49,7 @@ describe('steps in sequence', () => {
     const { events } = played([userStep([ADA]), userStep([BEN], { type: 'number', pass: 2 })], decision(ADA));
 
     expect(events.slice(-2)).toEqual([
-      { type: 'step.opened', step: 1 },
+      { type: 'step.opened', step: 1, asked: [BEN] },
       { type: 'step.deadlocked', step: 1, reason: 'quorum-out-of-reach' },
     ]);
   });
