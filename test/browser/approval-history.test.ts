@@ -30,12 +30,21 @@ it('says in the panel and its History what happened to people, after an outage, 
 
   expect(await dialogOn(page).locator('ol').first().locator('li > div > p').allTextContents()).toEqual([
     'Ada Brook started the approval',
+    'Asked in “Review”: Ben Castle',
     'Ben Castle approved in “Review”, in Jira',
+    'Asked in “Day”: Ben Castle, Cleo Dale',
     'Ben Castle undid a decision in “Review”',
     'Ben Castle approved in “Review”, in Jira',
     'Ben Castle voted for “Never” in “Day”, in Jira',
     'Cleo Dale voted for “Never” in “Day”, in Jira',
-    '“Day” was rejected with “Never”, because enough approvers had decided',
+    '“Never” won the vote in “Day”, which counts as a rejection',
     'The approval ended: rejected',
   ]);
+  await dialogOn(page)
+    .getByText(/^Messages/)
+    .click();
+  await dialogOn(page)
+    .getByText(/to Cleo Dale: Sent by email\.$/)
+    .first()
+    .waitFor();
 });

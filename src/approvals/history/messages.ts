@@ -1,7 +1,7 @@
 import { type MessageDeps, readMessages } from '../../features/audit/messages/read';
 import { messageWords } from '../../features/audit/messages/words';
 import { inTimeOrder } from '../../features/audit/reader';
-import { evidenceIn } from '../../messaging/delivery/history/evidence';
+import { type Evidence, evidenceIn } from '../../messaging/delivery/history/evidence';
 import type { ApprovalQueries } from '../store/store';
 import type { HistoryView } from '../views/contract';
 import { createApprovalHistory } from './notifications';
@@ -19,11 +19,8 @@ export const createMessageHistoryLoader =
   (deps: MessageDeps & { queries: Pick<ApprovalQueries, 'loadMany'> }): MessageHistoryLoader =>
   async (id, which) => {
     const { entries, next } = await readMessages(deps, [id]);
-    const shown = entries.filter((entry) => {
-      const kind = evidenceIn(entry)?.kind;
-      return which === 'all' || kind === 'request' || kind === 'reminder';
-    });
-    const describe = await messageWords(createApprovalHistory(deps))(shown);
+    const shown = entries.filter((entry) => which === 'all' || isRequestOrReminder(evidenceIn(entry)));
+    const describe = await messageWords(createApprovalHistory(deps), { explainsFailures: which === 'all' })(shown);
     return {
       messages: shown
         .sort(inTimeOrder)
@@ -31,3 +28,9 @@ export const createMessageHistoryLoader =
       areMessagesCut: next !== undefined || undefined,
     };
   };
+
+/** A request that was replaced before it was sent doesn't count, because the newer one is listed. */
+function isRequestOrReminder(evidence: Evidence | undefined): boolean {
+  if (evidence?.kind !== 'request' && evidence?.kind !== 'reminder') return false;
+  return !evidence.reasons.includes('asked-anew-before-sent');
+}

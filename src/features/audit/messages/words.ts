@@ -30,15 +30,17 @@ const SUBJECT_HIDDEN_NOTE = 'The message didn’t show the work item or page, be
 
 /**
  * Describes the audit entries of messages, with the same labels as the notification history. Such an entry holds
- * `Evidence`: whether and how the message was sent, without its content.
+ * `Evidence`: whether and how the message was sent, without its content. Why Slack or email failed is worded for admins,
+ * so `explainsFailures` is off for other readers.
  */
 export const messageWords =
-  (history: Pick<RecordHistory, 'describe'>): DescriberFor =>
+  (history: Pick<RecordHistory, 'describe'>, { explainsFailures = true } = {}): DescriberFor =>
   async (entries) => {
     const rows = entries.flatMap((entry) => {
       const evidence = evidenceIn(entry);
       if (evidence === undefined) return [];
-      return [{ ...evidence, key: entry.record, record: evidence.of, recipient: evidence.to, subjectKey: '' }];
+      const reasons = explainsFailures || evidence.type === 'message.suppressed' ? evidence.reasons : [];
+      return [{ ...evidence, reasons, key: entry.record, record: evidence.of, recipient: evidence.to, subjectKey: '' }];
     });
     const details = await history.describe(rows);
     const described = new Map(rows.map((row) => [row.key, describe(row, details.get(row.key))]));
