@@ -93,3 +93,10 @@ it.each([
 it.each(['cancelled', 'expired'] as const)('names the requester of an approval that is %s', (state) => {
   expect(headingOf(approval('a', { state, isDirect: true }), READER).facts).toContain('Requested by ada');
 });
+
+it('names the option that won a vote', () => {
+  const options = ['Tuesday', 'Thursday'].map((name, votes) => ({ name, votes, won: votes > 0, rejects: false }));
+  const steps = [step('Day', { state: 'approved', vote: { options, voters: 1, choice: 'single', tie: '' } })];
+
+  expect(headingOf(approval('a', { ...APPROVED, steps }), READER).facts).toContain('“Thursday” won');
+});

@@ -72,6 +72,7 @@ function undecidedText(step: Step): string | undefined {
 function closingRow(step: Step): readonly SignOffRow[] {
   if (!('closedAt' in step)) return [];
   const winner = step.winner === undefined ? undefined : step.vote?.options[step.winner]?.name;
-  const decision = [winner && `“${winner}” won.`, closingReason(step)].filter(Boolean).join(' ');
+  const effect = step.status === 'rejected' ? ', which counts as a rejection' : '';
+  const decision = [winner && `“${winner}” won${effect}.`, closingReason(step)].filter(Boolean).join(' ');
   return decision === '' ? [] : [{ step: step.name, decision, at: step.closedAt }];
 }

@@ -3,9 +3,10 @@ import { plural } from '../../../base/shared/format';
 import { type Phrase, phrase } from '../../../messaging/templates/phrase';
 import type { Effect, Subject } from '../../../site/subjects/core/model';
 import { expectedEffects, olderContentOf } from '../../core/approval';
-import type { Approval, ApprovalOutcome, ClosedApproval, Decision, Step } from '../../core/model';
+import type { Approval, ApprovalOutcome, ClosedApproval, ClosedStep, Decision, Step } from '../../core/model';
 import { tally } from '../../core/steps/quorum';
 import { currentApprovers, isUndecided } from '../../core/steps/steps';
+import { countVotes } from '../../core/steps/vote';
 import type { VoidReason } from '../../core/verdict/verdict';
 import { DECIDED, noConsentText } from '../../core/words';
 
@@ -102,7 +103,7 @@ export function pendingEffectsText(approval: Approval): string {
   return parts.length === 0 ? `${last} follows then` : `${parts.join(', ')} and ${last} follow then`;
 }
 
-/** A sentence that says why the step closed. Undefined if it closed by reaching its quorum. */
+/** A sentence that says why the step closed. Undefined if its decisions show that. */
 export function closingReason(step: Step): string | undefined {
   if (step.status === 'expired') return step.noConsent && noConsentText(step.noConsent);
   if (step.status !== 'approved' && step.status !== 'rejected') return undefined;
@@ -110,11 +111,11 @@ export function closingReason(step: Step): string | undefined {
   switch (step.because) {
     case undefined:
     case 'quorum':
-      return undefined;
+      return tieResult(step);
     case 'escalation':
       return `${verdict} after escalation.`;
     case 'moderator':
-      return step.approvers.some(isUndecided) ? 'The moderator closed the vote.' : undefined;
+      return step.approvers.some(isUndecided) ? 'The moderator closed the vote.' : tieResult(step);
     case 'admin':
       return 'An admin closed the vote.';
     case 'expiry': {
@@ -123,6 +124,16 @@ export function closingReason(step: Step): string | undefined {
       return `${verdict} because ${isSilent ? 'nobody' : 'not everyone'} decided in time.`;
     }
   }
+}
+
+/** Says how a vote ended whose leading options have the same number of votes. */
+function tieResult({ vote, approvers, winner }: ClosedStep): string | undefined {
+  const counts = vote === undefined ? [] : countVotes(vote, approvers);
+  const leading = counts.filter((count) => count > 0 && count === Math.max(...counts));
+  if (leading.length < 2) return undefined;
+  if (winner === undefined)
+    return vote?.tie === 'reject' ? 'The vote was tied, which counts as a rejection.' : undefined;
+  return vote?.tie === 'first' ? 'The tie went to the option listed first.' : 'The moderator broke the tie.';
 }
 
 /** Says which version a decision applied to, if the content has changed since. */

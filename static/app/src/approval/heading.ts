@@ -153,9 +153,18 @@ function approvedHeading(approval: ApprovalView, reader: HeadingReader): Heading
     return { tone: 'warning', label: texts.unreadable(version !== undefined), facts, isAboutChange: true };
   }
   if (approval.setAside === 'replaced') return earlierHeading(approval, reader);
+  const winners = winnerFacts(approval);
   if (final !== undefined)
-    return { tone: 'waiting', label: texts.provisional(atOrOn(final.at)), facts: [versionFact(approval), request] };
-  return { tone: 'good', label: texts.approved(version), facts: [request, until && approvalTexts.validUntil(until)] };
+    return {
+      tone: 'waiting',
+      label: texts.provisional(atOrOn(final.at)),
+      facts: [...winners, versionFact(approval), request],
+    };
+  return {
+    tone: 'good',
+    label: texts.approved(version),
+    facts: [...winners, request, until && approvalTexts.validUntil(until)],
+  };
 }
 
 /** A delegate's decision bears the delegate's name. */
@@ -163,6 +172,10 @@ const decisionsIn = (steps: readonly StepView[], kind: DecisionView['kind']): re
   steps
     .flatMap(({ approvers }) => approvers)
     .flatMap(({ id, decision }) => (decision?.kind === kind ? { ...decision, by: decision.by ?? id } : []));
+
+/** The decisions of a closed approval are often folded, and with them the result of its vote. */
+const winnerFacts = ({ steps }: ApprovalView): readonly Fact[] =>
+  steps.flatMap(({ vote }) => vote?.options.filter(({ won }) => won) ?? []).map(({ name }) => texts.won(name));
 
 function versionFact({ version, approvedVersion, may }: ApprovalView): Fact {
   const shown = may.decide?.change?.version ?? approvedVersion?.version ?? version;

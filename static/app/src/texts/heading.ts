@@ -32,6 +32,7 @@ export const headingTexts = {
   renewsSoon: 'Changed, goes to the approvers soon',
   lapsed: 'The approval is no longer valid',
 
+  won: (option: string) => `“${option}” won`,
   youAsked: (when: string) => `You asked ${when}`,
   approvedBy: (names: string, when: string, version?: number) => `${names} approved ${versionOrIt(version)} ${when}`,
   archived: 'Archived',

@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import type { Vote } from '../../../../src/approvals/core/definition';
 import type { Approval } from '../../../../src/approvals/core/model';
+import { closingReason } from '../../../../src/approvals/notify/words/status';
 import { inComment, inMail, inSlack, noticeTo } from '../../../support/approval-messages';
 import { ADA, ALL, BEN, CLEO, decision, HOUR_MS, step, userStep, vote } from '../../../support/builders';
 import { reachedInTime, staffing, stepClock, TICK, voteClosing, voteFor } from '../../../support/commands';
@@ -103,4 +104,13 @@ it('tells the moderator which options are tied', () => {
     '“Monday” and “Tuesday” are tied. Choose the winner',
   );
   expect(inSlack(voted(moderated, ...threeFor(1)), toModerator).text).toContain('All votes are in. Close the vote');
+});
+
+it.each<[string | undefined, Approval]>([
+  ['The vote was tied, which counts as a rejection.', voted({ tie: 'reject' }, ...two)],
+  ['The tie went to the option listed first.', voted({ tie: 'first' }, ...two)],
+  ['The moderator broke the tie.', voted(moderated, ...two, voteClosing(DEV, 1))],
+  [undefined, voted({ tie: 'first' }, ...threeFor(1))],
+])('explains the end of a vote if its counts don’t: %s', (expected, { steps }) => {
+  expect(steps.map(closingReason)).toEqual([expected]);
 });
