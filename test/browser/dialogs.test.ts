@@ -102,4 +102,7 @@ it('lets an approver ask in the panel, and the requester answer there', async ()
   await button(page, 'Send answer').click();
 
   await page.getByRole('blockquote').getByText('Not yet.').waitFor();
+
+  await story.cancel('ada');
+  await page.getByRole('blockquote').getByText('Not yet.').waitFor({ state: 'detached' });
 });

@@ -29,6 +29,7 @@ export function renderDecisions(context: ExternalPageContext, reader: PersonId):
     const onBehalf = decider === id ? NOTHING : html` for <bdi>${shownAs(id)}</bdi>`;
     return html`<li>${stepName}<bdi>${capitalizeUnnamedIn(shownAs(decider))}</bdi> ${decidedText(step.vote, decision)}${onBehalf} on ${mailTime(decision.at, deadlineZoneOf(approval, step))}</li>`;
   });
+  if (approval.status !== 'pending') return lines.length === 0 ? NOTHING : html`<h2>Decisions</h2><ul>${lines}</ul>`;
   return html`<h2>Decisions so far</h2>${lines.length === 0 ? html`<p>None yet.</p>` : html`<ul>${lines}</ul>`}`;
 }
 

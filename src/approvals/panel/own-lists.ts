@@ -19,6 +19,7 @@ import { approvalView } from '../notify/hidden';
 import { dueDateOf } from '../notify/words/due';
 import type { ApprovalQueries } from '../store/store';
 import type { ListedApproval } from '../views/contract';
+import { stuckReasonOf } from '../views/stuck';
 import { toRowSubject } from './viewer';
 
 type Deps = {
@@ -119,6 +120,7 @@ function progressOf(approval: Approval): ListedApproval['progress'] {
     overdueSince: overdueSince(approval),
     lapsed: approval.status !== 'pending' && approval.validity === 'lapsed',
     isReturned: approval.steps.some(({ status }) => status === 'returned'),
+    isStuck: (approval.status === 'pending' && stuckReasonOf(approval) !== undefined) || undefined,
     waitingFor: undecidedIn(approval),
     since: approval.status === 'pending' ? (open[0]?.openedAt ?? approval.startedAt) : approval.closedAt,
     dueAt: deadlines.length === 0 ? undefined : Math.min(...deadlines),

@@ -360,6 +360,7 @@ export type ListedApproval = Pick<InboxEntry, 'approvalId' | 'definitionName' | 
   /** Omitted if the viewer can't open the subject. */
   progress?: Pick<ApprovalView, 'state' | 'outdated' | 'lapsed' | 'overdueSince'> & {
     isReturned: boolean;
+    isStuck?: true;
     waitingFor: readonly string[];
     /** When the current step opened, or when the approval closed. */
     since: number;

@@ -127,7 +127,7 @@ const LEFT: Record<NonNullable<Approver['left']>['reason'], string> = {
   reassigned: 'Reassigned to someone else.',
   removed: 'Removed by an admin.',
   'no-longer-named': 'No longer an approver in this step.',
-  inactive: 'The account is deactivated. An admin can add another approver.',
+  inactive: 'The account is deactivated.',
 };
 
 /** `excluded` says why the step would not ask this person again. */

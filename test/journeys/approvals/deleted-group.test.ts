@@ -39,6 +39,9 @@ it.each([ALL, { type: 'percent', percent: 60 }, { type: 'all-responded' }])(
 
     expect(await story.stateAfterBen()).toBe('pending');
     expect(story.messages('ada').map(wordsOf).join()).toContain('had a deleted group among its approvers');
+    expect(accepted(await story.own('approvals/requested', 'ada'))).toMatchObject({
+      rows: [{ progress: { isStuck: true } }],
+    });
     const test = accepted(await story.admin('definitions/dry-run', { definition: story.definition, subject: SHOP_1 }));
     expect(test.steps[0]?.problem).toContain('deleted group');
   },

@@ -59,6 +59,8 @@ export function ApprovalCard(props: Props): ReactElement {
   const decision = confirmsDecision ? decisionBy(approval, viewer) : undefined;
   // Decisions on earlier content would read as if they were about the change above them.
   const showsPeople = approval.state === 'pending' || !heading.isAboutChange;
+  // After the outcome, the history has them.
+  const showsQuestions = approval.state === 'pending' && approval.questions !== undefined;
   return (
     <Card
       id={id}
@@ -90,7 +92,7 @@ export function ApprovalCard(props: Props): ReactElement {
       </div>
       <FailedActions approval={approval} mutation={mutation} />
       <Outcome change={mutation} what={failureOf(mutation)} />
-      <Suspense>{approval.questions && <Questions approval={approval} people={people} />}</Suspense>
+      <Suspense>{showsQuestions && <Questions approval={approval} people={people} />}</Suspense>
       {showsPeople && <Timeline approval={approval} people={people} heading={heading} />}
     </Card>
   );

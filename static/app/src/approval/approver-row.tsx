@@ -73,8 +73,8 @@ function DeliveryNotice({ approver }: Pick<Props, 'approver'>): ReactNode {
 function deliveryText({ notice }: ApproverView): string | undefined {
   if (notice === undefined) return undefined;
   const { status, surface, reason = '' } = notice;
-  // The request arrived. Why Slack didn't take it is a matter for admins, and may no longer hold.
-  if (status === 'fallen-back') return texts.notices[status];
-  const isUnusual = status === 'dead' || (status === 'suppressed' && surface !== 'slack-channel');
+  // Why Slack or email didn't take the request is a matter for admins, and may no longer hold.
+  if (status === 'fallen-back' || status === 'dead') return texts.notices[status];
+  const isUnusual = status === 'suppressed' && surface !== 'slack-channel';
   return isUnusual ? `${texts.notices[status]} ${reason}` : undefined;
 }

@@ -43,8 +43,8 @@ export function Timeline(props: Props): ReactNode {
   const groups = toGroups(steps, ({ together }) => together)
     .map((group) => group.filter(({ item }) => hasNews(item, props)))
     .filter((group) => group.length > 0);
-  const rows = steps.flatMap(listedApprovers).length;
-  const isLong = groups.length > MAX_UNFOLDED_STEPS || (state !== 'pending' && rows > MAX_UNFOLDED_DECISIONS);
+  const rows = steps.flatMap(listedApprovers);
+  const isLong = groups.length > MAX_UNFOLDED_STEPS || (state !== 'pending' && rows.length > MAX_UNFOLDED_DECISIONS);
   const [firstSeen] = useState(() => (isLong ? splitAtRunningGroup(groups).before.length : 0));
   const hasFailed = state !== 'pending' && state !== 'approved';
   const objected = hasFailed ? groups.findLastIndex((group) => group.some(({ item }) => hasObjection(item))) : -1;
@@ -59,7 +59,7 @@ export function Timeline(props: Props): ReactNode {
     );
   const foldTitle =
     shown.length === 0
-      ? { title: texts.decisions, note: texts.people(rows) }
+      ? { title: texts.decisions, note: texts.people(new Set(rows.map(({ id }) => id)).size) }
       : { title: texts.earlier(before.flat().length) };
   return (
     <>
@@ -139,11 +139,13 @@ function Step({ step, isNext, approval, people, heading }: Props & { step: StepV
         </>
       )}
       {deadlock !== undefined && approval.unreadable === undefined && (
-        <Message tone="warning" title={isOnlyStep ? undefined : texts.stuck}>
+        <Message tone="warning">
           <p>{deadlock}</p>
         </Message>
       )}
-      {vote === undefined ? null : <VoteBars vote={vote} people={people} isClosed={isFinished(state)} />}
+      {vote === undefined ? null : (
+        <VoteBars vote={vote} people={people} showsRules={!isFinished(state) && deadlock === undefined} />
+      )}
       <FoldedList items={listed} staysShown={objects}>
         {toRow}
       </FoldedList>
@@ -170,20 +172,22 @@ function stepFacts(step: StepView, approval: ApprovalView, heading: Heading | un
   const asked = listedApprovers(step).filter(({ left }) => left === undefined).length;
   // If everyone must approve, the rows already make the rule clear.
   const isRuleEvident = planned !== undefined || (asked > 0 && asked === needed);
+  // A step that has lost people can need more approvals than its rule says about those who are left.
+  const hasTooFewLeft = asked > 0 && asked < needed;
   return [
     dueAt !== undefined && needsOwnDueDate(step, approval, heading) && dueText(dueAt, dueOn),
-    !isFinished(state) && !isRuleEvident && texts.asks(asks, quorum),
+    !isFinished(state) && !isRuleEvident && !hasTooFewLeft && texts.asks(asks, quorum),
     closedBy,
   ];
 }
 
-type VoteProps = { vote: NonNullable<StepView['vote']>; people: PeopleNames; isClosed: boolean };
+type VoteProps = { vote: NonNullable<StepView['vote']>; people: PeopleNames; showsRules: boolean };
 
 /** Shows a bar for each option. Its length is the option's share of all eligible voters. */
 const VoteBars = ({
   vote: { options, voters, moderator, moderatorAway, choice, tie },
   people,
-  isClosed,
+  showsRules,
 }: VoteProps): ReactElement => (
   <>
     <ul className={styles.votes}>
@@ -197,7 +201,7 @@ const VoteBars = ({
         </li>
       ))}
     </ul>
-    {!isClosed && (
+    {showsRules && (
       <p className="subtle">
         {texts.choice[choice]}{' '}
         {moderator && texts.moderator(people.nameOf(moderator), moderatorAway && awayText(moderatorAway))} {tie}

@@ -13,6 +13,7 @@ export type FollowedItem = MyWorkItem & { at: number; when?: string; badge?: Bad
 type NameOf = (id: string) => string;
 
 const MAX_NAMES = 3;
+const STUCK: Badge = { tone: 'warning', label: approvalTexts.states.stuck };
 
 export const peopleIn = ({ requester, decision, progress }: ListedApproval): readonly (string | undefined)[] => [
   requester,
@@ -30,7 +31,7 @@ const commonFields = ({
   kind: 'approval',
   subject,
   note,
-  badge: progress && badgeOf(progress),
+  badge: progress && (progress.isStuck ? STUCK : badgeOf(progress)),
   approvalId: progress && approvalId,
 });
 

@@ -13,6 +13,7 @@ export const approvalTexts = {
     returned: 'Changes requested',
     outdated: 'Outdated',
     overdue: 'Overdue',
+    stuck: 'Stuck',
     lapsed: 'No longer valid',
     overruled: 'Overruled by a rejection',
     replaced: 'Replaced by a newer request',
@@ -150,7 +151,6 @@ export const stepTexts = {
   approved: (count: number, needed: number) => `${count} of ${needed} approved`,
   voted: (count: number, needed: number) => `${count} of ${needed} voted`,
   asks: (asks: string, quorum: string) => `Asks ${asks}; ${quorum}.`,
-  stuck: 'This step is stuck',
   more: (count: number) => plural(count, '# more person', '# more people'),
   removed: (count: number) => `No longer asked (${count})`,
   excluded: (names: string) => `Not asked: ${names}`,
@@ -182,6 +182,6 @@ export const stepTexts = {
   notices: {
     'fallen-back': 'Asked by email',
     suppressed: 'Not notified.',
-    dead: 'The message didn’t arrive.',
+    dead: 'The message didn’t arrive. A Jira admin can see why.',
   },
 };
