@@ -9,22 +9,38 @@ import type { Assignment } from '../schema/assignment-schema';
 import { changeClause } from './change-words';
 import { deferralText } from './deferral-words';
 
-type ReasonTexts = { readonly you: string; readonly they: string };
+type ReasonTexts = { readonly you: string; readonly they: string; readonly past: string };
 
-/** The text after "because", worded for the chosen person (`you`) and for others (`they`). */
+/** The text after "because", worded for the chosen person (`you`), for others (`they`), and in hindsight (`past`). */
 const WHY: Record<ChoiceReason, ReasonTexts> = {
-  'round-robin': { you: 'it’s your turn', they: 'it’s their turn' },
-  'least-loaded': { you: 'you have the lightest load', they: 'they have the lightest load' },
-  'on-call': { you: 'you’re on call', they: 'they’re on call' },
-  parent: { you: 'you work on the parent item', they: 'they work on the parent item' },
-  component: { you: 'you know this component', they: 'they know this component' },
-  reporter: { you: 'you’ve helped this reporter', they: 'they’ve helped this reporter' },
-  before: { you: 'you worked on this before', they: 'they worked on this before' },
-  named: { you: 'you were chosen by name', they: 'they were chosen by name' },
+  'round-robin': { you: 'it’s your turn', they: 'it’s their turn', past: 'it was their turn' },
+  'least-loaded': {
+    you: 'you have the lightest load',
+    they: 'they have the lightest load',
+    past: 'they had the lightest load',
+  },
+  'on-call': { you: 'you’re on call', they: 'they’re on call', past: 'they were on call' },
+  parent: {
+    you: 'you work on the parent item',
+    they: 'they work on the parent item',
+    past: 'they worked on the parent item',
+  },
+  component: { you: 'you know this component', they: 'they know this component', past: 'they knew this component' },
+  reporter: {
+    you: 'you’ve helped this reporter',
+    they: 'they’ve helped this reporter',
+    past: 'they had helped this reporter',
+  },
+  before: {
+    you: 'you worked on this before',
+    they: 'they worked on this before',
+    past: 'they had worked on this before',
+  },
+  named: { you: 'you were chosen by name', they: 'they were chosen by name', past: 'they were chosen by name' },
 };
 
 export const choiceReasonTexts = (why: ChoiceReason, isBackup: boolean | undefined): ReasonTexts =>
-  isBackup ? { you: 'you’re the backup', they: 'they’re the backup' } : WHY[why];
+  isBackup ? { you: 'you’re the backup', they: 'they’re the backup', past: 'they were the backup' } : WHY[why];
 
 /** The reason for the choice that was made in this round. */
 export const choiceReasonTextsInRound = (

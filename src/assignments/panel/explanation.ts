@@ -69,7 +69,7 @@ function summaryOf({ outcome, to, why, isBackup, ruleName, poolName }: Assignmen
   const rule = `The rule “${ruleName}” ${outcome === 'shadow' ? 'would choose' : 'chose'} ${poolName}`;
   if (to === undefined || why === undefined) return [`${rule}, but no member could take it.`];
   if (why === 'named') return phrase`${{ person: to }} was chosen by name.`;
-  return phrase`${rule}, and ${{ person: to }} ${outcome === 'shadow' ? 'would be' : 'was'} next because ${choiceReasonTexts(why, isBackup).they}.`;
+  return phrase`${rule}, and ${{ person: to }} ${outcome === 'shadow' ? 'would be' : 'was'} next because ${choiceReasonTexts(why, isBackup).past}.`;
 }
 
 function noteOn(

@@ -280,7 +280,7 @@ describe('work items', () => {
     const subtaskOf = (key: string) => desk.report({ issuetype: { name: 'Sub-task' }, parent: { key } });
 
     const { explanation } = (await desk.view(await subtaskOf('SHOP-3'))) ?? {};
-    expect(read(explanation?.summary)).toContain('bert was next because they work on the parent item');
+    expect(read(explanation?.summary)).toContain('bert was next because they worked on the parent item');
     expect(desk.asked(await subtaskOf('SHOP-2'))).toBe('ana');
 
     await desk.type('bert', 'away until friday');

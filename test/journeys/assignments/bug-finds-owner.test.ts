@@ -24,7 +24,7 @@ it('offers a bug to the person on call, hands it over, and stops routing once it
     expect.stringMatching(/^Work offered: SHOP-3 .*accept or reassign by .*you’re on call/),
   ]);
   expect(read((await desk.view(id))?.explanation?.summary)).toBe(
-    'The rule “Urgent bugs” chose Checkout, and sam was next because they’re on call.',
+    'The rule “Urgent bugs” chose Checkout, and sam was next because they were on call.',
   );
   expect(Object.keys(await desk.notes(id))).toEqual(['sam', 'priya', 'ines', 'lena', 'tom']);
   expect(await desk.story.search('batonWork = routed AND batonPool = Checkout', EVA)).toEqual([id]);

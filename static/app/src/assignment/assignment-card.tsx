@@ -117,6 +117,7 @@ function ExplanationSection({
       <p>
         <PhraseText phrase={summary} people={people} />
       </p>
+      {candidates.length > 0 && <p className="subtle">{texts.atThatTime}</p>}
       <ul className={styles.candidates} aria-label={texts.candidates}>
         {candidates.map(({ person, note }) => (
           <li key={person}>

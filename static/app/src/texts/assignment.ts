@@ -17,6 +17,7 @@ export const assignmentTexts = {
   failed: 'Couldn’t change the assignment',
   why: (name: string) => `Why ${name}?`,
   whyWaiting: 'Why is it waiting?',
+  atThatTime: 'The pool at that time:',
   candidates: 'Candidates',
   chosen: 'Chosen',
 };
