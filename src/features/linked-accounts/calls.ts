@@ -66,9 +66,9 @@ const linkInput = z.extend(removeInput, {
     ),
 });
 
-export const createLinkedAccountCalls = ({ people, notifications }: Services) => ({
+export const createLinkedAccountCalls = ({ people, notifications, connections }: Services) => ({
   people: createPeopleCalls({ people, notifications, words: REASONS }),
-  ownLink: createOwnLinkCalls({ people }),
+  ownLink: createOwnLinkCalls({ people, connections }),
 });
 
 export function createPeopleCalls({ people, notifications, words }: Deps) {

@@ -11,6 +11,8 @@ import { call } from '../call';
 import type { CodeOwnerView, LinkView } from './contract';
 
 type Deps = {
+  /** There is no default connection unless a workspace works. */
+  connections: { loadDefault: () => Promise<object | undefined> };
   people: {
     links: Pick<Links, 'loadByAccounts' | 'unlink'>;
     codes: Pick<LinkCodes, 'peek' | 'redeem'>;
@@ -27,12 +29,12 @@ const enterInput = z.object({
 });
 
 /** Creates the calls for the viewer's own link. The account always comes from the platform's context. */
-export function createOwnLinkCalls({ people }: Deps) {
+export function createOwnLinkCalls({ people, connections }: Deps) {
   async function buildView(link: Link | undefined): Promise<Answer<LinkView>> {
-    const workspaceNames = await people.workspaceNames();
-    const slackConnected = workspaceNames.size > 0;
+    const slackConnected = (await connections.loadDefault()) !== undefined;
     if (link === undefined) return answered({ slackConnected });
     const { team, user, trust, since } = link;
+    const workspaceNames = await people.workspaceNames();
     return answered({ slackConnected, link: { user, workspace: workspaceNames.get(team) ?? team, trust, since } });
   }
 

@@ -11,18 +11,19 @@ const AS_ADA = viewer({ accountId: ADA, place: NOWHERE });
 const AS_BEN = viewer({ accountId: BEN, place: NOWHERE });
 const LINKED = { user: 'UADA', workspace: 'Lighthouse', trust: 'verified', since: START };
 
-type Options = { workspaces?: [string, string][]; slack?: Partial<SlackMember> };
+type Options = { isRevoked?: boolean; slack?: Partial<SlackMember> };
 
-function given({ workspaces = [['T1', 'Lighthouse']], slack }: Options = {}) {
+function given({ isRevoked, slack }: Options = {}) {
   const { links, codes } = givenLinks();
   const people = {
     links,
     codes,
     fetchMember: async () => (slack === undefined ? undefined : member('cleo@lighthouse.example', slack)),
     profiles: { fetchByIds: async () => new Map([[ADA, { accountId: ADA, name: 'Ada Castle', active: true }]]) },
-    workspaceNames: async () => new Map(workspaces),
+    workspaceNames: async () => new Map([['T1', 'Lighthouse']]),
   };
-  return { calls: createOwnLinkCalls({ people }), codes };
+  const connections = { loadDefault: async () => (isRevoked ? undefined : {}) };
+  return { calls: createOwnLinkCalls({ people, connections }), codes };
 }
 
 it('links the viewer when they enter a code', async () => {
@@ -82,8 +83,8 @@ it('removes only the viewer’s own link', async () => {
   expect(await calls['link/remove'](AS_ADA, { accountId: BEN })).toEqual({ ok: true, value: { slackConnected: true } });
 });
 
-it('reports that Slack is not connected', async () => {
-  const { calls } = given({ workspaces: [] });
+it('reports that Slack is not connected if no workspace works', async () => {
+  const { calls } = given({ isRevoked: true });
 
   expect(await calls['link/get'](AS_ADA, undefined)).toEqual({ ok: true, value: { slackConnected: false } });
 });
