@@ -136,6 +136,8 @@ export function compose(content: MessageContent, reading: ComposeContext, surfac
   const title = hasLabel(template) ? fillLabel(label, valuesForReader(content.values, { isRichText: false })) : [];
   const name = nameOf({ ...content, about: omitsSubjectName(about, visibility, language) ? '' : about });
   const { review, fields } = reviewOf(content, visibility);
+  const shownExcerpt = visibility.content ? excerpt.trim() : '';
+  const isExcerptBelowRemark = shownExcerpt !== '' && review.length > 0 && content.review?.remarks.length !== 0;
   return {
     headline: headlineOf(title, name),
     title,
@@ -150,9 +152,9 @@ export function compose(content: MessageContent, reading: ComposeContext, surfac
         (quote): Line => maskAddresses(quote).map((part) => ({ part, block: 'quote' })),
       ),
     ],
-    excerpt: visibility.content ? excerpt.trim() : '',
+    excerpt: shownExcerpt,
     files: visibility.content ? fileLines(content.attachments) : [],
-    review,
+    review: isExcerptBelowRemark ? [...review, excerptLabel(about)] : review,
     fields,
     list,
     facts: facts.map((fact) => maskAddresses(phrase`${fact}`)).filter((fact) => fact.length > 0),
@@ -161,6 +163,12 @@ export function compose(content: MessageContent, reading: ComposeContext, surfac
       return maskAddresses(comment && visibility.comment ? phrase`${line}: “${shortComment(comment)}”` : line);
     }),
   };
+}
+
+/** Without a label, the excerpt would read as part of the comment or answer above it. */
+function excerptLabel(about: MessageContent['about']): Line {
+  const isPage = typeof about === 'object' && about.kind === 'page';
+  return [{ part: isPage ? 'From the page:' : 'From the work item:', styles: ['bold'] }];
 }
 
 /** Replaces a subject that the reader may not see with a placeholder. */
