@@ -67,10 +67,14 @@ function expiryOf(entity: EntityName): { ttl: { value: number; unit: typeof SECO
   return value === undefined ? undefined : { ttl: { value, unit: SECONDS } };
 }
 
+/** Forge refuses a batch that names a key twice, so only the last item with each key stays. */
+function toBatches<T extends StoreRef>(items: readonly T[]): readonly (readonly T[])[] {
+  const byKey = new Map(items.map((item) => [`${item.entity} ${item.key}`, item]));
+  return inChunks(BATCH_SIZE, [...byKey.values()]);
+}
+
 async function getMany(guarded: Guard, refs: readonly StoreRef[]): Promise<ReadonlyMap<string, unknown>> {
-  // Forge refuses a batch that names a key twice.
-  const distinct = [...new Map(refs.map((ref) => [`${ref.entity} ${ref.key}`, ref])).values()];
-  const pages = await inParallel(MAX_CONCURRENT, inChunks(BATCH_SIZE, distinct), (chunk) =>
+  const pages = await inParallel(MAX_CONCURRENT, toBatches(refs), (chunk) =>
     guarded(() =>
       kvs.batchGet(chunk.map(({ key, entity }) => (entity === undefined ? { key } : { key, entityName: entity }))),
     ),
@@ -86,7 +90,7 @@ async function setMany(
   ttlSeconds: number,
 ): Promise<void> {
   const options = { ttl: { value: ttlSeconds, unit: SECONDS } } as const;
-  await inParallel(MAX_CONCURRENT, inChunks(BATCH_SIZE, entries), async (chunk) => {
+  await inParallel(MAX_CONCURRENT, toBatches(entries), async (chunk) => {
     const { failedKeys } = await guarded(() => kvs.batchSet(chunk.map(({ key, value }) => ({ key, value, options }))));
     const [failed] = failedKeys;
     if (failed !== undefined) throw new TransientError(`batch set: ${failed.error.code}`);

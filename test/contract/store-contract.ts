@@ -216,6 +216,15 @@ export function storeContract(implementation: string, given: Given) {
       expect(await store.getMany([])).toEqual(new Map());
     });
 
+    it('keeps the last value of a key that is written twice in one call', async () => {
+      const { store } = given({});
+      const entries = ['first', 'last'].map((value) => ({ key: 'twice', value }));
+
+      await store.setMany(entries, 3_600);
+
+      expect((await store.getMany([{ key: 'twice' }])).get('twice')).toBe('last');
+    });
+
     it('separates plain keys, secrets and entities with the same key', async () => {
       const { store } = given({});
       await store.setMany([{ key: 'same', value: 'plain' }], 3_600);

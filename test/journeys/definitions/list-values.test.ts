@@ -434,3 +434,16 @@ it('finds an option among 5,000', async () => {
 
   expect([await story.reachesFinance(), notices(story)]).toEqual([true, []]);
 });
+
+it('starts an approval in which two steps test for the same value', async () => {
+  const story = await openFieldStory();
+  const when = is(DEPARTMENT, 'Engineering');
+  await story.define('Twice', [step(['ben']), step(['cleo'], { when }), step(['dev'], { when })]);
+  await story.set(DEPARTMENT, MARKETING);
+  await story.hours(25);
+
+  await story.start('Twice');
+  await story.decide('ben', 'approve');
+
+  expect(await story.approval()).toMatchObject({ state: 'approved' });
+});
