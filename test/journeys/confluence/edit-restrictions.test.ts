@@ -77,6 +77,18 @@ it.each([
   expect(await inHealth()).toEqual([]);
 });
 
+it('doesn’t warn of a label that it wasn’t allowed to add, once it loses sight of the page', async () => {
+  restrict([ADA]);
+  await start();
+  await approve();
+  await story.settle(20);
+
+  story.sandbox.confluence.restrict(place.id, { users: [ADA] }, ADA);
+  await story.hours(26);
+
+  expect(await inHealth()).toEqual(['the value for searches']);
+});
+
 it('shows the byline of a page without approvals for one read and no REST points', async () => {
   expect(await byline()).toBe('Approvals');
   expect(story.sandbox.invocations().at(-1)).toMatchObject({ restPoints: 0, kvs: { reads: 1, writes: 0 } });

@@ -165,11 +165,17 @@ function createLabelLease(deps: LabelDeps) {
         async write(isPresent) {
           // Adding is refused where the approval may no longer act, such as after a move. Removing is always allowed.
           if (isPresent && context) await throwIfRestricted(context);
+          const mayHaveAddedBefore = record.state === 'added' || record.state === 'changing';
           // Recorded first, so that a write without a response isn't later mistaken for a person's change.
           record = { name, state: 'changing', at: clock.now() };
           await subjectIndex.noteLabel(subject, record);
           assertHeld();
-          await subjects.setLabel(subject, name, isPresent);
+          await subjects.setLabel(subject, name, isPresent).catch(async (error: unknown) => {
+            // A refused write had no effect. Left as 'changing', it would have Baton warn of a label that isn't there.
+            if (error instanceof PermanentError && isPresent && !mayHaveAddedBefore)
+              await subjectIndex.noteLabel(subject, { ...record, state: 'removed' });
+            throw error;
+          });
           isWritten = true;
         },
       });
