@@ -36,7 +36,7 @@ testDefects([
     name: 'forgets whom it has asked',
     scenario: { pool: { people: ['ben'] }, steps: [create, declineAtOnce] },
     sign: /who has had their turn in this round/,
-    change: { calls: forgetting(/"asked":\[[^\]]*\],"asks"/g, '"asked":[],"asks"') },
+    change: { calls: forgetting(/"asked":\[[^\]]*\]/g, '"asked":[]') },
   },
   {
     name: 'never frees up capacity',
