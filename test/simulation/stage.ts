@@ -181,9 +181,12 @@ export async function openStage({
       void scheduler.start(operation, async () => story.tell(`${name} → ${await work(operation).catch(inWords)}`));
       await scheduler.quiet();
     });
-    const newest = sandbox.invocations().at(-1);
-    runs.push({ operation, begunAt, invocation: newest === before ? undefined : newest });
-    if (newest !== before) story.detail(`${name} runs ${newest?.function}`);
+    const all = sandbox.invocations();
+    const begun = before === undefined ? all : all.slice(all.lastIndexOf(before) + 1);
+    // While calls aren't held, the polls that follow the operation's writes are newer than its own invocation.
+    const invocation = begun.find(({ outcome }) => outcome === 'died') ?? begun.at(-1);
+    runs.push({ operation, begunAt, invocation });
+    if (invocation !== undefined) story.detail(`${name} runs ${invocation.function}`);
     if (troubles.areOver()) recordReplies(operation);
   }
 
