@@ -1,5 +1,7 @@
 import { accountOf, PEOPLE } from '../cast';
 import type { Day } from '../day-log';
+import { editsBetween, writersOf } from '../invariants/edits';
+import { observedOn } from '../invariants/observed';
 import { mayStandIn, wasExcluded } from '../outside';
 import type { Poll, PolledStep } from '../polling';
 import { brokenOf } from '../routing/evidence';
@@ -82,17 +84,28 @@ function askingPromises(line: SeenLine, { each: { plan }, poll, steps, day }: Fa
       mayStandIn(day, { plan, delegate: accountOf(handle), person: accountOf(person), at }),
     );
   const isAsked = waiting.includes(handle);
-  // An approver who becomes the assignee or the last editor keeps their seat, but can't decide.
+  // An approver who becomes the assignee or an editor keeps their seat, but can't decide.
   const now = { plan, person: accountOf(handle), from: day.stage.now(), to: day.stage.now() };
-  const isExcluded = line.rows.every(
-    ({ step }) => plan.steps[step] && wasExcluded(day, { ...now, step: plan.steps[step] }),
-  );
+  const isExcluded = line.rows.every(({ step: index }) => {
+    const step = plan.steps[index];
+    if (step === undefined) return false;
+    return (
+      wasExcluded(day, { ...now, step }) || (step.exclude.includes('last-editor') && hasEditedSinceStart(line, day))
+    );
+  });
   return brokenOf({
     'is open, and its reader has nothing to decide': isOpen(line) && !isAsked && !waiting.some(standsInFor),
     'is closed, and its reader has to decide': !isOpen(line) && isAsked && !isExcluded,
     'is open, and has no Review': isOpen(line) && !isHidden && !canBeClicked(line),
     'has a Review that leads to no decision': canBeClicked(line) && (isHidden || !isOpen(line)),
   });
+}
+
+function hasEditedSinceStart({ approvalId, handle }: SeenLine, day: Day): boolean {
+  const observed = observedOn(day).find(({ id }) => id === approvalId);
+  const start = observed?.polls[0];
+  if (observed === undefined || start === undefined) return false;
+  return writersOf(editsBetween(observed, start.at, day.stage.now())).includes(handle);
 }
 
 /** What a closed line may say while its approval is pending, and when that is true. */

@@ -136,6 +136,8 @@ function closedTurnOf(scene: Scene): Turn | undefined {
   const { type } = entry.event;
   const { notRenewed } = each.kept.approval;
   if (type === 'approval.closed' && isFailedEdit(each, entry.event) && !wasOvertaken(scene)) {
+    // Nothing is left to request, so the plain outcome is enough.
+    if (hasOpenSuccessor(scene) && noticesTo(each, 'outcome', requester).length > 0) return undefined;
     const endsAt = nextInSeries(scene, /^(approval\.(started|reopened|shelved)|content\.changed|turns\.changed)$/);
     return { topic: 'not-approved', to: entry.actor === requester ? [] : [requester], endsAt };
   }
@@ -153,6 +155,12 @@ const wasOvertaken = ({ each, cases, entry }: Scene): boolean =>
     .filter(({ plan, kept }) => plan === each.plan && kept.approval.startedAt > each.kept.approval.startedAt)
     .flatMap(({ entries }) => entries)
     .some(({ at, event }) => at <= entry.at && event.type === 'approval.closed' && event.outcome === 'approved');
+
+const hasOpenSuccessor = ({ each, cases, entry }: Scene): boolean =>
+  cases
+    .filter(({ plan, kept }) => plan === each.plan && kept.approval.startedAt > each.kept.approval.startedAt)
+    .map(({ entries }) => entries.filter(({ at }) => at <= entry.at).map(({ event }) => event.type))
+    .some((types) => types.includes('approval.started') && !types.includes('approval.closed'));
 
 /** An approval's end asks nothing of anyone if its renewal was approved and final before. */
 const wasRenewed = ({ each, cases, entry }: Scene): boolean =>
