@@ -54,11 +54,16 @@ const RETRY_MS = 5 * 60_000;
 
 /**
  * No email about an approver who wasn't reached is sent once the step has closed or they have left it, which can happen
- * before the email's second attempt.
+ * before the email's second attempt. Nor is one about a subject that Baton can open again by then.
  */
 function isSoonObsolete({ approvalId, topic, step, sent }: StoredRow, cases: Evidence['cases']): boolean {
-  if (sent === undefined || (topic !== 'not-delivered' && topic !== 'approver-no-access')) return false;
+  if (sent === undefined) return false;
   const entries = cases.find(({ kept }) => kept.key === approvalId)?.entries ?? [];
+  if (topic === 'cannot-check')
+    return entries.some(
+      ({ at, event }) => event.type === 'subject.readable' && at >= sent.at && at <= sent.at + RETRY_MS,
+    );
+  if (topic !== 'not-delivered' && topic !== 'approver-no-access') return false;
   return entries
     .filter(({ at, event }) => event.step === step && at <= sent.at + RETRY_MS)
     .some(({ at, event }) => event.type === 'step.closed' || (at >= sent.at && removesApprover(event)));
