@@ -132,21 +132,25 @@ function turnOf(scene: Scene): Turn | undefined {
 }
 
 function closedTurnOf(scene: Scene): Turn | undefined {
-  const { each, entry, requester } = scene;
+  const { each, entry } = scene;
   const { type } = entry.event;
   const { notRenewed } = each.kept.approval;
-  if (type === 'approval.closed' && isFailedEdit(each, entry.event) && !wasOvertaken(scene)) {
-    // Nothing is left to request, so the plain outcome is enough.
-    if (hasOpenSuccessor(scene) && noticesTo(each, 'outcome', requester).length > 0) return undefined;
-    const endsAt = nextInSeries(scene, /^(approval\.(started|reopened|shelved)|content\.changed|turns\.changed)$/);
-    return { topic: 'not-approved', to: entry.actor === requester ? [] : [requester], endsAt };
-  }
+  if (type === 'approval.closed' && isFailedEdit(each, entry.event)) return revisionTurnOf(scene);
   if (/succeeded|page-archived/.test(notRenewed ?? '')) return undefined;
   // People hear of a renewal only if it couldn't start.
   const isAboutValidity = type === 'approval.lapsed' || (type === 'approval.renewing' && notRenewed !== undefined);
   if (!isAboutValidity || wasRenewed(scene)) return undefined;
   const endsAt = nextInSeries(scene, /^approval\.(started|settled|shelved)$/);
   return { topic: type.replace('approval.', ''), to: [contactOf(scene)], endsAt };
+}
+
+function revisionTurnOf(scene: Scene): Turn | undefined {
+  const { each, entry, requester } = scene;
+  if (wasOvertaken(scene)) return undefined;
+  // Nothing is left to request, so the plain outcome is enough.
+  if (hasOpenSuccessor(scene) && noticesTo(each, 'outcome', requester).length > 0) return undefined;
+  const endsAt = nextInSeries(scene, /^(approval\.(started|reopened|shelved)|content\.changed|turns\.changed)$/);
+  return { topic: 'not-approved', to: entry.actor === requester ? [] : [requester], endsAt };
 }
 
 /** A failed request about an edit asks nothing of anyone if a newer request was approved before. */
