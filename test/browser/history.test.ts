@@ -113,6 +113,6 @@ it('downloads the filtered rows as CSV', async () => {
   const [, ...rows] = (await text(await (await download).createReadStream())).trim().split('\r\n');
   expect(rows.map((row) => row.slice(row.indexOf('"SHOP-1 Release'))).sort()).toEqual([
     expect.stringMatching(/"Approval request.*"Ben Castle","Email","Failed"/),
-    expect.stringMatching(/wasn’t delivered.*"Ada Brook","Email","Failed"/),
+    expect.stringMatching(/an undelivered request.*"Ada Brook","Email","Failed"/),
   ]);
 });

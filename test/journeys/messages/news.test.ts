@@ -212,7 +212,7 @@ it('emails people about a work item, and reports the channel’s failure, after 
   await approve(item);
 
   expect(story.mailsTo('cleo')).toMatchObject([{ subject: expect.stringContaining('Approved: SHOP-1') }]);
-  expect(await rows('dead')).toMatchObject([{ channel: 'releases', reason: expect.stringContaining('Connect') }]);
+  expect(await rows('dead')).toMatchObject([{ channel: 'releases', reason: 'Slack wasn’t connected at the time.' }]);
 });
 
 it.each([
