@@ -4,7 +4,7 @@ import type { AccountId } from '../../base/shared/brand';
 import { PermanentError, TransientError, UnknownOutcomeError } from '../../base/shared/errors';
 import { err, ok, type Result } from '../../base/shared/result';
 import type { SlackClient } from '../../clients/slack/client';
-import { asDirect, remedyFor } from '../../clients/slack/remedies';
+import { asDirect, RECONNECT, remedyFor } from '../../clients/slack/remedies';
 import { checkChannel } from '../../messaging/workspaces/channels';
 import type { Connection } from '../../messaging/workspaces/connections';
 import {
@@ -32,7 +32,6 @@ type Deps = {
 export type SelfCheck = SlackCheckView & { readonly scopes: readonly string[] | undefined };
 
 const TRY_AGAIN = 'Baton can’t reach Slack. Try again in a minute.';
-const RECONNECT = 'Connect the workspace again in Baton’s settings, under Slack and email.';
 /** The remedy for a refusal that is undocumented or caused by a bug in Baton. */
 const TRY_OR_RECONNECT =
   'Send the test message once more. If Slack refuses it again, connect the workspace again in Baton’s settings, under Slack and email.';
