@@ -1,6 +1,6 @@
 import type { recordConsole } from '../support/app-log';
 import { slackUser } from '../support/help-desk';
-import { clickFor, wordsOf } from '../support/slack-reading';
+import { actionsOf, clickFor, wordsOf } from '../support/slack-reading';
 import { PEOPLE, type Story, TEAM } from '../support/story';
 
 type Message = ReturnType<Story['message']>;
@@ -17,8 +17,17 @@ export function slackReaders<Reader extends string>(siteOf: () => Story) {
       .sandbox.slack.open({ team: TEAM, user: userOf(who) })
       .conversations.flatMap(({ messages }) => messages);
 
+  async function press(who: Reader, message: Message, action: string): Promise<void> {
+    const { sandbox } = siteOf();
+    const { channel, ts } = message;
+    sandbox.clock.advance(1_000);
+    await sandbox.slack.click({ team: TEAM, channel, ts, user: userOf(who), ...clickFor(message, action) });
+    await sandbox.drain();
+  }
+
   return {
     messagesTo,
+    press,
 
     /** Finds the newest message with this headline, and returns a function that reads it again. */
     follow(who: Reader, headline: string): () => Message {
@@ -30,12 +39,13 @@ export function slackReaders<Reader extends string>(siteOf: () => Story) {
       };
     },
 
-    async press(who: Reader, message: Message, action: string): Promise<void> {
-      const { sandbox } = siteOf();
-      const { channel, ts } = message;
-      sandbox.clock.advance(1_000);
-      await sandbox.slack.click({ team: TEAM, channel, ts, user: userOf(who), ...clickFor(message, action) });
-      await sandbox.drain();
+    /** Presses a button of the newest message about the subject that has it. */
+    async select(who: Reader, action: string, title: string): Promise<void> {
+      const message = messagesTo(who).findLast(
+        (each) => headlineOf(each).endsWith(` ${title}`) && actionsOf(each).includes(action),
+      );
+      if (message === undefined) throw new Error(`${who} has no button ${action} for ${title}`);
+      await press(who, message, action);
     },
   };
 }

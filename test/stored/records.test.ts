@@ -30,11 +30,12 @@ import { membersWithoutExample } from './members';
 /**
  * Records and tasks written by commit 26606d9, which must stay readable for as long as Baton exists. They were selected
  * from its journeys and simulations to cover every union member, enum value and optional member that occurred. Later
- * lines of `tasks.jsonl` cover every kind of task up to commit bdcd8190. Add new shapes as new lines; never change
+ * lines of `tasks.jsonl` cover every kind of task up to commit 8699ac95a. Add new shapes as new lines; never change
  * existing ones. `upgrade.jsonl` was written by commit e43797b3, `running.jsonl` by dcd7f67d, `busy.jsonl` by 7c39e691,
  * and `notices.jsonl` by 5bcd8685, as were a shift's reminder and an offer's closing email in `records.jsonl`.
  * Commit bdcd8190 wrote `waiting.jsonl`, and `more-records.jsonl` was selected from its runs to cover what those lack.
  * `members.jsonl` comes from runs of version 0.5.0. From its line 66 on, members that no run wrote were added by hand.
+ * Commit 8699ac95a wrote `asking.jsonl`.
  */
 const lines: readonly Line[] = [
   'records.jsonl',
@@ -47,6 +48,7 @@ const lines: readonly Line[] = [
   'waiting.jsonl',
   'more-records.jsonl',
   'members.jsonl',
+  'asking.jsonl',
 ].flatMap(readLines);
 
 /** Opens the record with the current code and writes it back. */
@@ -219,7 +221,8 @@ it('reads every queued command', () => {
   for (const task of tasks) {
     // Queued Slack commands use the engine-independent name of the approval id.
     // Whether an edit was minor is read from the page's versions.
-    const { minor: _, ...expected } = JSON.parse(JSON.stringify(task).replace('"approvalId"', '"record"'));
+    // The dispatcher reads `keptAs`, and `asking.test.ts` shows that.
+    const { minor: _, keptAs: __, ...expected } = JSON.parse(JSON.stringify(task).replace('"approvalId"', '"record"'));
     const read = readCommandTask(task);
     expect(read).toMatchObject(expected);
     if (read?.type !== 'slack' || read.slack.type !== 'command') continue;

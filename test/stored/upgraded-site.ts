@@ -158,6 +158,24 @@ export async function openWaitingSite(): Promise<UpgradedSite<string> & { copied
   return { ...site, copiedPages: await copyApprovedPage(site, site.placeOf('Handbook page').id) };
 }
 
+/**
+ * The three `asking` files are a whole site of commit 8699ac95a, as `dump-site.ts` wrote it. Cleo has requested the
+ * approvals. Questions are open, Lea and #releases get news, and conditions have the IDs of their values. Two definitions were
+ * just archived: the kept task of one is queued, and Forge has lost that of the other.
+ */
+export const openAskingSite = (): Promise<UpgradedSite<string>> =>
+  takeOver({
+    name: 'asking',
+    world: WAITING_WORLD,
+    productsFile: 'asking-products.jsonl',
+    createdAt: START,
+    deployedAt: Date.parse('2026-10-13T11:09:12.000Z'),
+    async restoreSubjects({ sandbox }, deployedAt) {
+      sandbox.clock.advance(deployedAt - sandbox.clock.now());
+      return placesIn('asking-products.jsonl');
+    },
+  });
+
 function placesIn(file: string): (title: string) => Place {
   const places = new Map<unknown, Place>();
   for (const line of readJsonLines(file, sandboxLine)) {

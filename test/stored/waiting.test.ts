@@ -5,7 +5,6 @@ import type { TurnTask } from '../../src/approvals/core/turns/turn';
 import { approvalCodec } from '../../src/approvals/store/store';
 import { recordConsole } from '../support/app-log';
 import { account, nameOf } from '../support/help-desk';
-import { actionsOf } from '../support/slack-reading';
 import { faultsIn, headlineOf, slackReaders } from './readers';
 import { openWaitingSite } from './upgraded-site';
 import { LISTED_VALUES } from './waiting-subjects';
@@ -17,19 +16,10 @@ const [ADA, CLEO, EVA] = [account('ada'), account('cleo'), account('eva')];
 
 let site: Awaited<ReturnType<typeof openWaitingSite>>;
 
-const { messagesTo, follow, press } = slackReaders<Reader>(() => site);
+const { messagesTo, follow, press, select } = slackReaders<Reader>(() => site);
 const approvalOf = (title: string) => site.approval('ada', site.placeOf(title));
 const idOf = (title: string) => site.placeOf(title).id;
 const storedApprovals = () => site.stored('approval').map(({ value }) => approvalCodec.parse(value).state);
-
-/** Presses a button of the newest message about the subject that has it. */
-async function select(who: Reader, action: string, title: string): Promise<void> {
-  const message = messagesTo(who).findLast(
-    (each) => headlineOf(each).endsWith(` ${title}`) && actionsOf(each).includes(action),
-  );
-  if (message === undefined) throw new Error(`${who} has no button ${action} for ${title}`);
-  await press(who, message, action);
-}
 
 const approve = (title: string, who: Reader = 'ben') => select(who, 'approve', title);
 
