@@ -43,7 +43,7 @@ import { type DayOptions, judgeDay, type Verdict } from './verdict';
 declare module 'vitest' {
   interface ProvidedContext {
     /** The days to simulate, unless environment variables select others. */
-    days: { first: number; count: number };
+    days: { first: number; count: number; others: readonly number[] };
   }
 }
 
@@ -108,7 +108,8 @@ const { SEED, SEEDS, SEED_FROM, SEED_LIST, MISSING } = process.env;
 function seedsOf(shard: { readonly index: number; readonly of: number }): readonly number[] {
   const first = Number(SEED_FROM ?? inject('days').first);
   const count = Number(SEEDS ?? inject('days').count);
-  const seeds = (SEED ?? SEED_LIST)?.split(',').map(Number) ?? Array.from({ length: count }, (_, n) => first + n);
+  const consecutive = Array.from({ length: count }, (_, n) => first + n);
+  const seeds = (SEED ?? SEED_LIST)?.split(',').map(Number) ?? [...inject('days').others, ...consecutive];
   if (![count, ...seeds].every(Number.isInteger))
     throw new TypeError('SEED, SEEDS, SEED_FROM and SEED_LIST take whole numbers');
   return seeds.filter((seed) => seed % shard.of === shard.index);
