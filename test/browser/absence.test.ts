@@ -8,7 +8,7 @@ import { addressOf, pageForEach } from './page';
 let checkout: Checkout;
 const opened = pageForEach({
   async open() {
-    checkout = await openCheckout({ port: 0, log: () => undefined });
+    checkout = await openCheckout({ port: 0 });
     return checkout.sandbox;
   },
 });

@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest';
-import { createSandbox } from '../../sandbox/sandbox';
 import { routingWorld } from '../../sandbox/world/checkout';
+import { openSandbox } from '../support/open-sandbox';
 import { openChapter, pageForEach, press, startApproval } from './page';
 import { endOfChapter, stepOn } from './ring';
 
 const opened = pageForEach({
   path: '/',
-  open: () => createSandbox({ world: routingWorld, clock: 'running', port: 0, log: () => undefined }),
+  open: () => openSandbox({ world: routingWorld, clock: 'running', port: 0 }),
 });
 
 it('plays “The amount changes”: a late click is refused with the old and new amounts, and Finance is added', async () => {

@@ -1,7 +1,8 @@
 import { expect, it } from 'vitest';
-import { createSandbox, type Sandbox } from '../../sandbox/sandbox';
+import type { Sandbox } from '../../sandbox/sandbox';
 import { withAuthor } from '../../sandbox/world/author';
 import { defaultWorld } from '../../sandbox/world/world';
+import { openSandbox } from '../support/open-sandbox';
 import { accepted, storyOf } from '../support/story';
 import { dialogOn, pageForEach } from './page';
 import { followRing, stepOn } from './ring';
@@ -11,7 +12,7 @@ const MAX_CLICKS = 4;
 /** An admin has only connected Slack. There is no definition. */
 async function openFreshInstallation(): Promise<Sandbox> {
   const world = withAuthor(defaultWorld);
-  const sandbox = await createSandbox({ world, prepare: false, clock: 'running', port: 0, log: () => undefined });
+  const sandbox = await openSandbox({ world, prepare: false, clock: 'running', port: 0 });
   await sandbox.reinstall();
   const credentials = { botToken: world.workspaces[0]?.app.token, signingSecret: sandbox.signingSecret };
   accepted(await storyOf(sandbox).admin('slack/connect', credentials));

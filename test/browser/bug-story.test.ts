@@ -1,8 +1,9 @@
 import type { Locator } from 'playwright-core';
 import { expect, it } from 'vitest';
-import { createSandbox, type Sandbox } from '../../sandbox/sandbox';
+import type { Sandbox } from '../../sandbox/sandbox';
 import { routingWorld } from '../../sandbox/world/checkout';
 import { accountId } from '../../sandbox/world/world';
+import { openSandbox } from '../support/open-sandbox';
 import { openChapter, pageForEach } from './page';
 import { followRing, stepOn } from './ring';
 
@@ -10,7 +11,7 @@ const DAY_MS = 86_400_000;
 
 /** Opens the sandbox at the next midnight, when no member has working hours. */
 async function open(): Promise<Sandbox> {
-  const sandbox = await createSandbox({ world: routingWorld, clock: 'running', port: 0, log: () => undefined });
+  const sandbox = await openSandbox({ world: routingWorld, clock: 'running', port: 0 });
   sandbox.clock.advance(DAY_MS - (sandbox.clock.now() % DAY_MS));
   return sandbox;
 }

@@ -1,15 +1,15 @@
 import type { Locator, Page } from 'playwright-core';
 import { expect, it } from 'vitest';
-import { createSandbox } from '../../sandbox/sandbox';
 import { companyWorld } from '../../sandbox/world/service-desk';
 import { defaultWorld } from '../../sandbox/world/world';
+import { openSandbox } from '../support/open-sandbox';
 import { openChapter, pageForEach, press } from './page';
 import { followRing, stepOn } from './ring';
 
 // The other chapters are played by the ring in the tests of their own stories.
 const opened = pageForEach({
   path: '/',
-  open: () => createSandbox({ world: companyWorld, clock: 'running', port: 0, log: () => undefined }),
+  open: () => openSandbox({ world: companyWorld, clock: 'running', port: 0 }),
 });
 
 const tip = (hasText: string): Locator => opened.page.locator('.ring:popover-open', { hasText });

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { createSandbox } from '../../sandbox/sandbox';
 import { withAuthor } from '../../sandbox/world/author';
 import { accountId, defaultWorld } from '../../sandbox/world/world';
+import { openSandbox } from '../support/open-sandbox';
 import { RETURN_POLICY, storyOf, TEAM } from '../support/story';
 import { seriousFaults } from './axe';
 import { choose, openInConfluence, pageForEach, press } from './page';
@@ -9,7 +9,7 @@ import { choose, openInConfluence, pageForEach, press } from './page';
 const opened = pageForEach({
   testControls: true,
   path: '/',
-  open: () => createSandbox({ world: withAuthor(defaultWorld), clock: 'running', port: 0, log: () => undefined }),
+  open: () => openSandbox({ world: withAuthor(defaultWorld), clock: 'running', port: 0 }),
 });
 
 it('lets a person without Jira link Slack, decide, and name a delegate, with no request to Jira', async () => {

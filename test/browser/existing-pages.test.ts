@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { createSandbox } from '../../sandbox/sandbox';
 import { OWNER_STEP, pageIdAt, worldWithHandbook } from '../support/handbook';
+import { openSandbox } from '../support/open-sandbox';
 import { PEOPLE, storyOf } from '../support/story';
 import { seriousFaults } from './axe';
 import { countOn, wordsOn } from './budget';
@@ -10,7 +10,7 @@ import { followRing } from './ring';
 describe('a space’s Approvals page', () => {
   const world = worldWithHandbook(260);
   const opened = pageForEach({
-    open: () => createSandbox({ world, prepare: false, clock: 'running', port: 0, log: () => undefined }),
+    open: () => openSandbox({ world, prepare: false, clock: 'running', port: 0 }),
   });
 
   it('previews, starts, and stops approvals for existing pages by keyboard', async () => {

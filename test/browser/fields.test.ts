@@ -1,14 +1,14 @@
 import { expect, it } from 'vitest';
-import { createSandbox } from '../../sandbox/sandbox';
 import { MORE_FIELDS, withMoreFields } from '../../sandbox/world/fields';
 import { defaultWorld } from '../../sandbox/world/world';
 import { atLeast, is, order } from '../support/field-story';
 import { DEPARTMENT } from '../support/list-values';
+import { openSandbox } from '../support/open-sandbox';
 import { accepted, storyOf } from '../support/story';
 import { addressOf, choose, pageForEach, press } from './page';
 
 const opened = pageForEach({
-  open: () => createSandbox({ clock: 'running', port: 0, log: () => undefined, world: withMoreFields(defaultWorld) }),
+  open: () => openSandbox({ clock: 'running', port: 0, world: withMoreFields(defaultWorld) }),
 });
 
 it('leads from an imported field of another space through Health to the right field', async () => {

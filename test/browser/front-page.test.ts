@@ -1,7 +1,7 @@
 import type { Locator } from 'playwright-core';
 import { expect, it } from 'vitest';
-import { createSandbox } from '../../sandbox/sandbox';
 import { companyWorld } from '../../sandbox/world/service-desk';
+import { openSandbox } from '../support/open-sandbox';
 import { storyOf } from '../support/story';
 import { seriousFaults } from './axe';
 import { countOn, wordsOn } from './budget';
@@ -9,7 +9,7 @@ import { dialogOn, focusOn, openChapter, pageForEach, pressKeys } from './page';
 import { followRing, stepOn } from './ring';
 
 const opened = pageForEach({
-  open: () => createSandbox({ world: companyWorld, clock: 'running', port: 0, log: () => undefined }),
+  open: () => openSandbox({ world: companyWorld, clock: 'running', port: 0 }),
 });
 
 const slackOf = (name: string): Locator => opened.page.getByRole('region', { name: `Slack of ${name}` });

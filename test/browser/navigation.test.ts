@@ -8,7 +8,7 @@ import { addressOf, focusOn, openInConfluence, pageForEach } from './page';
 let company: Checkout;
 const opened = pageForEach({
   async open() {
-    company = await openCheckout({ port: 0, log: () => undefined });
+    company = await openCheckout({ port: 0 });
     return company.sandbox;
   },
 });

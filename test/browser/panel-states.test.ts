@@ -10,7 +10,7 @@ import { PANEL_STATES, reachState } from './panel-states';
 let company: Checkout;
 const opened = pageForEach({
   async open() {
-    company = await openCheckout({ port: 0, log: () => undefined });
+    company = await openCheckout({ port: 0 });
     return company.sandbox;
   },
 });

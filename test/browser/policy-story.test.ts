@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { createSandbox } from '../../sandbox/sandbox';
 import { companyWorld } from '../../sandbox/world/service-desk';
+import { openSandbox } from '../support/open-sandbox';
 import { PEOPLE, storyOf } from '../support/story';
 import { seriousFaults } from './axe';
 import { pageForEach, press } from './page';
@@ -8,7 +8,7 @@ import { followRing, stepOn } from './ring';
 
 const opened = pageForEach({
   path: '/',
-  open: () => createSandbox({ world: companyWorld, clock: 'running', port: 0, log: () => undefined }),
+  open: () => openSandbox({ world: companyWorld, clock: 'running', port: 0 }),
 });
 
 it('plays “A policy page” by the ring: get a past, raise a limit, wait, read the changes, and approve', async () => {

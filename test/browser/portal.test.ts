@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { createSandbox } from '../../sandbox/sandbox';
 import { CUSTOMER, companyWorld } from '../../sandbox/world/service-desk';
+import { openSandbox } from '../support/open-sandbox';
 import { accepted, step, storyOf } from '../support/story';
 import { seriousFaults } from './axe';
 import { wordsOn } from './budget';
@@ -8,7 +8,7 @@ import { pageForEach } from './page';
 
 const opened = pageForEach({
   testControls: true,
-  open: () => createSandbox({ port: 0, world: companyWorld, log: () => {} }),
+  open: () => openSandbox({ port: 0, world: companyWorld }),
 });
 
 it('shows a customer the verdict of their request with one call', async () => {

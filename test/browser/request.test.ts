@@ -1,10 +1,10 @@
 import type { FrameLocator, Locator, Page } from 'playwright-core';
 import { expect, it } from 'vitest';
 import { APP_ACCOUNT } from '../../sandbox/atlassian/people';
-import { createSandbox } from '../../sandbox/sandbox';
 import { REMOTE_WORK, withAuthor } from '../../sandbox/world/author';
 import { defaultWorld } from '../../sandbox/world/world';
 import { defineMany } from '../support/many-definitions';
+import { openSandbox } from '../support/open-sandbox';
 import { accepted, PEOPLE, RETURN_POLICY, SHOP_2, step, storyOf } from '../support/story';
 import { seriousFaults } from './axe';
 import { button } from './keys';
@@ -13,7 +13,7 @@ import { addressOf, choose, dialogOn, focusOn, pageForEach, press, pressKeys } f
 const opened = pageForEach({
   testControls: true,
   allowed: /net::ERR_FAILED/,
-  open: () => createSandbox({ world: withAuthor(defaultWorld), clock: 'running', port: 0, log: () => undefined }),
+  open: () => openSandbox({ world: withAuthor(defaultWorld), clock: 'running', port: 0 }),
 });
 
 const NOTE = 'We need these before the January inventory.';

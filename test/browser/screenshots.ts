@@ -51,7 +51,7 @@ async function savePanelStates(): Promise<void> {
   for (const [name, state] of Object.entries(PANEL_STATES)) {
     const view = `panel-state-${name}`;
     if (!view.includes(wanted)) continue;
-    const company = await openCheckout({ port: 0, log: () => undefined });
+    const company = await openCheckout({ port: 0 });
     const page = await browser.newPage({ locale: 'en-US', timezoneId: 'Europe/Berlin' });
     try {
       await watchTraffic(page);

@@ -15,7 +15,7 @@ const RUNS = { numRuns: 3, endOnFailure: true };
 let checkout: Checkout;
 const opened = pageForEach({
   async open() {
-    checkout = await openCheckout({ port: 0, log: () => undefined });
+    checkout = await openCheckout({ port: 0 });
     return checkout.sandbox;
   },
 });

@@ -18,7 +18,7 @@ const RENEWS_EDITS = 'When an approved page is edited, ask its approvers again';
 let checkout: Checkout;
 const opened = pageForEach({
   async open() {
-    checkout = await openCheckout({ port: 0, log: () => undefined });
+    checkout = await openCheckout({ port: 0 });
     return checkout.sandbox;
   },
 });

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { createSandbox } from '../../sandbox/sandbox';
+import { openSandbox } from '../support/open-sandbox';
 import { worldWithTwoSpaceAdmins as world } from '../support/space-pool';
 import { PEOPLE } from '../support/story';
 import { seriousFaults } from './axe';
@@ -7,7 +7,7 @@ import { countOn, wordsOn } from './budget';
 import { activate, button, pick, pressOn, typeInto } from './keys';
 import { addressOf, focusOn, pageForEach } from './page';
 
-const opened = pageForEach({ open: () => createSandbox({ world, clock: 'running', port: 0, log: () => undefined }) });
+const opened = pageForEach({ open: () => openSandbox({ world, clock: 'running', port: 0 }) });
 
 const PICKER = 'Who takes the work?';
 

@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest';
-import { createSandbox } from '../../sandbox/sandbox';
 import { companyWorld } from '../../sandbox/world/service-desk';
+import { openSandbox } from '../support/open-sandbox';
 import { countOn, wordsOn } from './budget';
 import { pageForEach } from './page';
 import { openScreen, SCREENS } from './screens';
 
 const opened = pageForEach({
-  open: () => createSandbox({ world: companyWorld, past: true, port: 0, log: () => undefined }),
+  open: () => openSandbox({ world: companyWorld, past: true, port: 0 }),
 });
 
 async function open(name: string): Promise<number> {

@@ -1,6 +1,6 @@
 import type { FrameLocator, Locator, Page } from 'playwright-core';
 import { describe, expect, it } from 'vitest';
-import { createSandbox } from '../../sandbox/sandbox';
+import { openSandbox } from '../support/open-sandbox';
 import { step, storyOf } from '../support/story';
 import { seriousFaults } from './axe';
 import { activate, button } from './keys';
@@ -9,7 +9,7 @@ import { THEMES, WIDTHS } from './views';
 
 const opened = pageForEach({
   testControls: true,
-  open: () => createSandbox({ clock: 'running', port: 0, env: { COUNT_API_USE: 'on' }, log: () => undefined }),
+  open: () => openSandbox({ clock: 'running', port: 0, env: { COUNT_API_USE: 'on' } }),
 });
 
 const PEOPLE_CHECK = 'Looking up people in Jira';

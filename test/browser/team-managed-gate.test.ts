@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { createSandbox } from '../../sandbox/sandbox';
+import { openSandbox } from '../support/open-sandbox';
 import { worldWithTeamManagedSpace } from '../support/space-admins';
 import { pick } from './keys';
 import { addressOf, pageForEach } from './page';
@@ -7,7 +7,7 @@ import { addressOf, pageForEach } from './page';
 const FINISH = { project: 'SHOP', transition: '21' };
 
 const opened = pageForEach({
-  open: () => createSandbox({ clock: 'running', port: 0, log: () => undefined, world: worldWithTeamManagedSpace }),
+  open: () => openSandbox({ clock: 'running', port: 0, world: worldWithTeamManagedSpace }),
 });
 
 it('lets the admin of a team-managed space add the workflow rule', async () => {

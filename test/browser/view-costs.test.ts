@@ -1,10 +1,10 @@
 import { text } from 'node:stream/consumers';
 import { describe, expect, it } from 'vitest';
 import { APP_ACCOUNT } from '../../sandbox/atlassian/people';
-import { createSandbox } from '../../sandbox/sandbox';
 import { companyWorld } from '../../sandbox/world/service-desk';
 import type { Approval } from '../../src/approvals/core/model';
 import { openFilledSite } from '../support/filled-site';
+import { openSandbox } from '../support/open-sandbox';
 import { PEOPLE, RETURN_POLICY } from '../support/story';
 import { seriousFaults } from './axe';
 import { wordsOn } from './budget';
@@ -20,7 +20,7 @@ async function pointsOf({ page, sandbox }: ReturnType<typeof pageForEach>, route
 
 describe('a company with a past', () => {
   const opened = pageForEach({
-    open: () => createSandbox({ world: companyWorld, past: true, port: 0, log: () => undefined }),
+    open: () => openSandbox({ world: companyWorld, past: true, port: 0 }),
   });
 
   // One test, because playing the past is slow.

@@ -1,14 +1,14 @@
 import type { Locator } from 'playwright-core';
 import { beforeEach, expect, it } from 'vitest';
-import { createSandbox } from '../../sandbox/sandbox';
 import { companyWorld } from '../../sandbox/world/service-desk';
+import { openSandbox } from '../support/open-sandbox';
 import { storyOf } from '../support/story';
 import { choose, dialogOn, openChapter, pageForEach, press } from './page';
 import { followRing, stepOn } from './ring';
 
 const opened = pageForEach({
   path: '/',
-  open: () => createSandbox({ world: companyWorld, clock: 'running', port: 0, log: () => undefined }),
+  open: () => openSandbox({ world: companyWorld, clock: 'running', port: 0 }),
 });
 beforeEach(() => opened.page.setViewportSize({ width: 1440, height: 820 }));
 

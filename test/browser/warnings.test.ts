@@ -1,13 +1,13 @@
 import type { Locator, Page } from 'playwright-core';
 import { expect, it } from 'vitest';
-import { createSandbox } from '../../sandbox/sandbox';
 import { companyWorld } from '../../sandbox/world/service-desk';
+import { openSandbox } from '../support/open-sandbox';
 import { TEAM } from '../support/story';
 import { confirm, pickInMenu } from './keys';
 import { addressOf, pageForEach } from './page';
 
 const opened = pageForEach({
-  open: () => createSandbox({ world: companyWorld, past: true, port: 0, log: () => undefined }),
+  open: () => openSandbox({ world: companyWorld, past: true, port: 0 }),
 });
 
 async function open(module: string, route: string): Promise<Page> {

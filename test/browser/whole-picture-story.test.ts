@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest';
-import { createSandbox } from '../../sandbox/sandbox';
 import { companyWorld } from '../../sandbox/world/service-desk';
+import { openSandbox } from '../support/open-sandbox';
 import { pageForEach } from './page';
 import { followRing, stepOn } from './ring';
 
 const opened = pageForEach({
   path: '/',
-  open: () => createSandbox({ world: companyWorld, clock: 'running', port: 0, log: () => undefined }),
+  open: () => openSandbox({ world: companyWorld, clock: 'running', port: 0 }),
 });
 
 /** The past is played by the first click, while the other test files keep the machine busy. */

@@ -2,8 +2,9 @@ import { createHash } from 'node:crypto';
 import { setImmediate } from 'node:timers/promises';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { sum } from '../../bench/usage';
-import { createSandbox, type Sandbox } from '../../sandbox/sandbox';
+import type { Sandbox } from '../../sandbox/sandbox';
 import { recordConsole } from '../support/app-log';
+import { openSandbox } from '../support/open-sandbox';
 import { accepted, PEOPLE, type Story, step, storyOf, TEAM } from '../support/story';
 
 let sandbox: Sandbox;
@@ -14,7 +15,7 @@ let written: ReturnType<typeof recordConsole>;
 
 beforeEach(async () => {
   written = recordConsole();
-  sandbox = await createSandbox({ log: () => {} });
+  sandbox = await openSandbox();
   story = storyOf(sandbox);
   // Runs the tasks that connecting Slack has queued.
   await sandbox.drain();
@@ -159,7 +160,7 @@ it('makes one round trip to the store in a sweep that finds nothing', async () =
       isWaiting = false;
     },
   };
-  const idle = await createSandbox({ log: () => {}, turnstile });
+  const idle = await openSandbox({ turnstile });
   await idle.drain();
   const before = idle.invocations().length;
   rounds = 0;

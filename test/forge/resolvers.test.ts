@@ -1,8 +1,9 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import { readManifest } from '../../sandbox/forge/manifest';
-import { createSandbox, type Sandbox } from '../../sandbox/sandbox';
+import type { Sandbox } from '../../sandbox/sandbox';
 import type { AdminApi, UserApi } from '../../src/app/contract';
 import { recordConsole } from '../support/app-log';
+import { openSandbox } from '../support/open-sandbox';
 import { PEOPLE, storyOf } from '../support/story';
 
 const PANEL = 'approval-panel';
@@ -14,7 +15,7 @@ let written: ReturnType<typeof recordConsole>;
 
 beforeEach(async () => {
   written = recordConsole();
-  sandbox = await createSandbox({ log: () => {} });
+  sandbox = await openSandbox();
 });
 
 const ask = (functionKey: string, payload: unknown = {}, more: object = {}) =>

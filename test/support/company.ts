@@ -1,8 +1,9 @@
-import { createSandbox, type Sandbox } from '../../sandbox/sandbox';
+import type { Sandbox } from '../../sandbox/sandbox';
 import type { SlackMessage } from '../../sandbox/slack/model';
 import { accountId, defaultWorld, person, slackUserId, type World } from '../../sandbox/world/world';
 import type { Answer } from '../../src/app/contract';
 import { HOUR_MS, MINUTE_MS } from '../../src/base/shared/durations';
+import { openSandbox } from './open-sandbox';
 import { actionsOf, clickFor, wordsOf } from './slack-reading';
 import { accepted, type Place, TEAM } from './story';
 
@@ -37,7 +38,7 @@ export type Scene = readonly [time: string, play: () => Promise<unknown>];
 
 /** Opens a sandbox, which the caller has to close. `content` has the spaces, pages, groups, and further people that the story needs. */
 export async function createCompany(content: Partial<World>): Promise<Company> {
-  const sandbox = await createSandbox({ world: worldWith(content), log: () => {} });
+  const sandbox = await openSandbox({ world: worldWith(content) });
   return companyIn(sandbox);
 }
 

@@ -1,8 +1,9 @@
 import { request as httpRequest } from 'node:http';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { z } from 'zod';
-import { createSandbox, type Sandbox } from '../../../sandbox/sandbox';
+import type { Sandbox } from '../../../sandbox/sandbox';
 import { accountId } from '../../../sandbox/world/world';
+import { openSandbox } from '../../support/open-sandbox';
 import { PEOPLE, TEAM } from '../../support/story';
 
 const { ada, ben } = PEOPLE;
@@ -10,7 +11,7 @@ let sandbox: Sandbox;
 let url = '';
 
 beforeAll(async () => {
-  sandbox = await createSandbox({ port: 0, log: () => {} });
+  sandbox = await openSandbox({ port: 0 });
   url = sandbox.url ?? '';
 });
 afterAll(() => sandbox.close());
