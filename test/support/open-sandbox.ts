@@ -2,7 +2,10 @@ import type { Snapshot } from '../../sandbox/documents';
 import { createSandbox, type Sandbox, type SandboxOptions } from '../../sandbox/sandbox';
 
 /** The sites that this worker has set up, by their options. */
-const snapshots = new Map<string, Promise<Snapshot>>();
+const sites = new Map<string, { snapshot: Snapshot; takenAt: number }>();
+
+/** A running clock goes on in a copy. A site's first sweep comes after five minutes, and must not fall into a test. */
+const MAX_RUNNING_AGE_MS = 2 * 60_000;
 
 /**
  * Opens a silent sandbox for a test. Setting up a site takes longer than many tests, so each worker does it once, and
@@ -11,24 +14,25 @@ const snapshots = new Map<string, Promise<Snapshot>>();
 export async function openSandbox({ port, ...setUp }: SandboxOptions = {}): Promise<Sandbox> {
   // The first test gets a copy too, so that no result depends on the order of the tests.
   const from = canBeCopied(setUp) ? await setUpOnce(setUp) : undefined;
-  return createSandbox({ log: () => {}, ...setUp, port, from });
+  return createSandbox({ log: () => {}, from, port, ...setUp });
 }
 
-/** Other options, such as `log`, let a test watch or change the set-up. On a running clock, a copy would be minutes old. */
-function canBeCopied({ world, startAt, past, prepare, seed, ...others }: SandboxOptions): boolean {
+/** The other options, such as `log` and `app`, let a test watch or change the set-up. */
+function canBeCopied({ world, startAt, clock, past, prepare, indexLagMs, ...others }: SandboxOptions): boolean {
   return Object.values(others).every((value) => value === undefined);
 }
 
-function setUpOnce(options: SandboxOptions): Promise<Snapshot> {
+async function setUpOnce(options: SandboxOptions): Promise<Snapshot> {
   const key = JSON.stringify(Object.entries(options).sort(([one], [other]) => one.localeCompare(other)));
-  const snapshot = snapshots.get(key) ?? takeSnapshot(options);
-  snapshots.set(key, snapshot);
-  return snapshot;
-}
+  const known = sites.get(key);
+  const maxAgeMs = options.clock === 'running' ? MAX_RUNNING_AGE_MS : Number.POSITIVE_INFINITY;
+  if (known !== undefined && Date.now() - known.takenAt < maxAgeMs) return known.snapshot;
 
-async function takeSnapshot(options: SandboxOptions): Promise<Snapshot> {
   const original = await createSandbox({ ...options, log: () => {} });
+  // A task that is running would be cut off, and its lease would hold up every copy.
+  if (options.clock === 'running') await original.drain();
   const snapshot = original.snapshot();
   await original.close();
+  sites.set(key, { snapshot, takenAt: Date.now() });
   return snapshot;
 }
