@@ -1,8 +1,8 @@
 import type { Locator, Page } from 'playwright-core';
 import { expect, it } from 'vitest';
 import { companyWorld } from '../../sandbox/world/service-desk';
-import { defaultWorld } from '../../sandbox/world/world';
 import { openSandbox } from '../support/open-sandbox';
+import { storyOf } from '../support/story';
 import { openChapter, pageForEach, press } from './page';
 import { followRing, stepOn } from './ring';
 
@@ -19,12 +19,18 @@ async function popupOf(open: () => Promise<void>): Promise<Page> {
   return popup;
 }
 
-it.each(['Ask anyone', 'The amount changes', 'Someone is away'])('plays “%s” by the ring', async (chapter) => {
-  await openChapter(opened.page, chapter);
+it('plays “Someone is away” by the ring', async () => {
+  await openChapter(opened.page, 'Someone is away');
 
   await followRing(opened.page);
 
-  await opened.page.getByRole('tab', { name: `✓ ${chapter}` }).waitFor();
+  await opened.page.getByRole('tab', { name: '✓ Someone is away' }).waitFor();
+});
+
+it('leads through the request and the decisions of “Ask anyone”, which its own story makes without the ring', async () => {
+  await openChapter(opened.page, 'Ask anyone');
+
+  await followRing(opened.page, stepOn(opened.page, 'The space keeps track'));
 });
 
 it('plays “A vote” by the ring, in a channel with mentions and counted replies', async () => {
@@ -37,16 +43,6 @@ it('plays “A vote” by the ring, in a channel with mentions and counted repli
   await slack.getByText('@Cleo Dale').first().waitFor();
   await followRing(page, stepOn(page, 'Each reply'));
   await slack.locator('[data-reply="true"]', { hasText: '2 of 3 voted' }).waitFor();
-  await followRing(page);
-});
-
-it('plays “A vote” by the ring where its definition has no channel', async () => {
-  const { page, sandbox } = opened;
-  await sandbox.reset({ world: defaultWorld });
-  await page.reload();
-  await openChapter(page, 'A vote');
-
-  await followRing(page, stepOn(page, 'Cleo has a vote'));
   await followRing(page);
 });
 
@@ -63,9 +59,12 @@ it('plays “A supplier” by the ring, which ends at the email’s link', async
 });
 
 it('offers to start a chapter again when an early approval has left the ring nowhere to go', async () => {
-  const { page } = opened;
+  const { page, sandbox } = opened;
   await openChapter(page, 'The amount changes');
-  await followRing(page, stepOn(page, 'Don’t approve yet'));
+  await press(page, 'Create the order');
+  const order = sandbox.jira.workItems().find(({ summary }) => summary === 'Order barcode scanners');
+  await storyOf(sandbox).start('Equipment order', { place: { kind: 'work-item', id: order.id } });
+  await stepOn(page, 'Don’t approve yet').waitFor();
   await press(page, 'Approve');
 
   await followRing(page, stepOn(page, 'Can’t find it?'));

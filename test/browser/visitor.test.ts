@@ -4,7 +4,6 @@ import { companyWorld } from '../../sandbox/world/service-desk';
 import { openSandbox } from '../support/open-sandbox';
 import { storyOf } from '../support/story';
 import { choose, dialogOn, openChapter, pageForEach, press } from './page';
-import { followRing, stepOn } from './ring';
 
 const opened = pageForEach({
   path: '/',
@@ -25,7 +24,13 @@ async function ask(...names: readonly string[]): Promise<void> {
 it('shows a message, a post, and an email that no chapter expects, and moves no window', async () => {
   const { page, sandbox } = opened;
   const priya = windowOf('Slack of Priya');
+  // Both people are typed and clicked faster than a double-click.
+  await page.addInitScript(`Object.defineProperty(Event.prototype, 'timeStamp', { value: 0 })`);
   await ask('Priya', 'Dev Ellis');
+  await page
+    .frameLocator('iframe[title="Approvals"]')
+    .getByText(/Waiting for Priya.* and Dev Ellis/)
+    .waitFor();
   await expect.poll(() => topOf(priya)).toBeLessThan(300);
   const top = await topOf(priya);
 
@@ -43,15 +48,6 @@ it('shows a message, a post, and an email that no chapter expects, and moves no 
   await page.reload();
   await priya.getByRole('button', { name: 'Approve' }).first().waitFor();
   expect(await page.getByRole('button', { name: 'New email' }).count()).toBe(0);
-});
-
-it('adds two people who are typed and clicked faster than a double-click', async () => {
-  const { page } = opened;
-  await page.addInitScript(`Object.defineProperty(Event.prototype, 'timeStamp', { value: 0 })`);
-
-  await ask('Ben', 'Cleo');
-
-  await page.frameLocator('iframe[title="Approvals"]').getByText('Waiting for Ben Castle and Cleo Dale').waitFor();
 });
 
 it('keeps the chapter, the person, the tab, and its page after a reload', async () => {
@@ -98,13 +94,4 @@ it('publishes a pasted page, has it approved, and shows what an edit changed', a
   await text.fill(pasted.replace('Mondays', 'Fridays'));
   await press(page, 'Publish');
   await windowOf('Slack of Ada').getByText('Fridays').first().waitFor();
-});
-
-it('scrolls to an option below the edge of the window without closing its menu', async () => {
-  const { page, sandbox } = opened;
-  await sandbox.reset({ past: true });
-  await page.reload();
-  await openChapter(page, 'See the whole picture');
-
-  await followRing(page, stepOn(page, 'Tom takes over'));
 });

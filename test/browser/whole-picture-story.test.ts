@@ -16,6 +16,8 @@ it('plays “See the whole picture”, from a company with no history to Tom’s
   const { page } = opened;
   const stories = page.getByRole('region', { name: 'Chapters' });
   const baton = page.frameLocator('.jira iframe');
+  // Tom's option is below the edge of this window, so the ring must scroll to it without closing its menu.
+  await page.setViewportSize({ width: 1440, height: 820 });
   await stories.getByRole('tab', { name: 'See the whole picture' }).click();
   await expect.poll(() => stories.getByRole('tab').count()).toBe(6);
 
