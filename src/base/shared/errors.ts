@@ -94,17 +94,27 @@ export class ConflictError extends Error {
   override readonly name = 'ConflictError';
 }
 
+type ErrorDescription = { error: string; code?: unknown; fields?: readonly string[]; stack?: readonly string[] };
+
 /**
- * Describes an error for the log by its class and either its code or the invalid fields. Omits any text that could
- * contain personal data.
+ * Describes an error for the log by its class, and by its code, the invalid fields, or else where it was thrown. Omits
+ * any text that could contain personal data.
  */
-export const describeError = (error: unknown): { error: string; code?: unknown; fields?: readonly string[] } => {
+export const describeError = (error: unknown): ErrorDescription => {
   if (!(error instanceof Error)) return { error: typeof error };
   if (error instanceof InvalidInputError || error instanceof UnreadableError) {
     return { error: error.name, fields: error.issues.map(({ field }) => field) };
   }
   if ('code' in error) return { error: error.name, code: error.code };
-  return OWN_ERRORS.has(error.name) ? { error: error.name, code: error.message } : { error: error.name };
+  if (OWN_ERRORS.has(error.name)) return { error: error.name, code: error.message };
+  return { error: error.name, stack: stackFramesOf(error) };
 };
+
+/** A stack begins with the message, which can have lines that look like frames. Without that beginning, none is safe. */
+function stackFramesOf(error: Error): readonly string[] {
+  const heading = `${String(error)}\n`;
+  if (!error.stack?.startsWith(heading)) return [];
+  return error.stack.slice(heading.length).match(/(?<=^ {4}at ).+/gm) ?? [];
+}
 
 const OWN_ERRORS = new Set(['TransientError', 'UnknownOutcomeError', 'ConflictError']);

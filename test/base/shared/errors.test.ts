@@ -33,7 +33,11 @@ it.each<[string, unknown, object]>([
     Object.assign(new Error(PRIVATE), { code: 'ECONNRESET' }),
     { error: 'Error', code: 'ECONNRESET' },
   ],
-  ['an unexpected error by its class', new TypeError(PRIVATE), { error: 'TypeError' }],
+  [
+    'an unexpected error by its class and where it was thrown',
+    new TypeError(PRIVATE),
+    { error: 'TypeError', stack: expect.arrayContaining([expect.stringMatching(/errors\.test\.ts:\d+:\d+/)]) },
+  ],
   ['a thrown string by its type', PRIVATE, { error: 'string' }],
   ['undefined by its type', undefined, { error: 'undefined' }],
 ])('describes %s', (_what, error, told) => {
@@ -44,5 +48,14 @@ it('keeps the cause out of the log', () => {
   const error = new TransientError('http-503', { cause: new Error(PRIVATE) });
 
   expect(error.cause).toMatchObject({ message: PRIVATE });
+  expect(JSON.stringify(describeError(error))).not.toContain(PRIVATE);
+});
+
+it('keeps a message that looks like a stack out of the log, even if it was replaced later', () => {
+  const error = new TypeError(`${PRIVATE}\n    at ${PRIVATE}:1:1`);
+  expect(JSON.stringify(describeError(error))).not.toContain(PRIVATE);
+
+  error.message = '';
+
   expect(JSON.stringify(describeError(error))).not.toContain(PRIVATE);
 });
