@@ -1,5 +1,6 @@
 import { mkdirSync } from 'node:fs';
 import { dirname } from 'node:path';
+import { hideAppLog } from './app-log';
 import { buildPages } from './build-pages';
 import { createSandbox, type Sandbox } from './sandbox';
 import { companyWorld } from './world/service-desk';
@@ -47,18 +48,6 @@ function explain(error: unknown): string {
     return `Port ${PORT} is already in use. Set the environment variable PORT to another one, for example 8788, and start again.`;
   }
   return `The sandbox did not start: ${error instanceof Error ? (error.stack ?? error.message) : String(error)}`;
-}
-
-/** Hides the app's JSON log, whose lines would bury the address. Returns a function that shows it again. */
-function hideAppLog(): () => void {
-  const original = { info: console.info, warn: console.warn, error: console.error };
-  for (const level of ['info', 'warn', 'error'] as const) {
-    console[level] = (...parts: unknown[]) => {
-      const isAppLog = typeof parts[0] === 'string' && parts[0].startsWith('{"event":');
-      if (!isAppLog) original[level](...parts);
-    };
-  }
-  return () => Object.assign(console, original);
 }
 
 const showAppLog = hideAppLog();

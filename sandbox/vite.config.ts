@@ -8,6 +8,7 @@ export default defineConfig({
     ssr: 'baton.ts',
     outDir: '../dist',
     emptyOutDir: true,
+    sourcemap: true,
     target: 'node20',
     // Keeps chunks at the same depth as `sandbox/`, so that module-relative paths work in source and build.
     rolldownOptions: { output: { chunkFileNames: '[name]-[hash].js' } },

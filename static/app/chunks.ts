@@ -1,5 +1,5 @@
 import { fileURLToPath } from 'node:url';
-import { normalizePath, type Rolldown } from 'vite';
+import { normalizePath, type Plugin, type Rolldown } from 'vite';
 
 /**
  * Left alone, the bundler makes a file for each combination of pages that share a module, and a page asks for a hundred
@@ -20,17 +20,20 @@ const PAGES_BY_CHUNK = {
   ],
 };
 
-export const SHARED_CHUNKS: Rolldown.CodeSplittingGroup[] = Object.entries(PAGES_BY_CHUNK).map(([chunk, pages]) => {
-  let imported: ReadonlySet<string> | undefined;
-  return {
-    debugName: chunk,
-    minShareCount: 2,
-    name(id, graph) {
-      imported ??= findImports(pages, graph);
-      return imported.has(id) ? chunk : null;
-    },
-  };
-});
+const importsByChunk = new Map<string, ReadonlySet<string>>();
+
+export const SHARED_CHUNKS: Rolldown.CodeSplittingGroup[] = Object.entries(PAGES_BY_CHUNK).map(([chunk, pages]) => ({
+  debugName: chunk,
+  minShareCount: 2,
+  name(id, graph) {
+    const imported = importsByChunk.get(chunk) ?? findImports(pages, graph);
+    importsByChunk.set(chunk, imported);
+    return imported.has(id) ? chunk : null;
+  },
+}));
+
+/** In watch mode, a save can change what the pages import. */
+export const forgetImports = (): Plugin => ({ name: 'forget-imports', buildStart: () => importsByChunk.clear() });
 
 /** All modules that these pages load at once, directly or through others. */
 function findImports(pages: readonly string[], graph: Rolldown.ChunkingContext): ReadonlySet<string> {

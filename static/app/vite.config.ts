@@ -1,7 +1,7 @@
 import { createRequire } from 'node:module';
 import react from '@vitejs/plugin-react';
 import { defineConfig, type Plugin } from 'vite';
-import { SHARED_CHUNKS } from './chunks.ts';
+import { forgetImports, SHARED_CHUNKS } from './chunks.ts';
 
 /** The theme names used by `data-theme` in main.tsx. */
 const THEMES = ['light', 'dark', 'spacing', 'typography', 'shape', 'motion'];
@@ -23,7 +23,7 @@ const designTokens = (): Plugin => ({
 // Forge serves the bundle under its own path, so all URLs in the bundle are relative.
 export default defineConfig({
   base: './',
-  plugins: [react(), designTokens()],
+  plugins: [react(), designTokens(), forgetImports()],
   build: {
     target: 'es2022',
     chunkSizeWarningLimit: 900,
