@@ -422,24 +422,39 @@ describe('the lead', () => {
     expect(story.read('ben')[0]).toContain('Jira doesn’t show this yet.');
   });
 
-  it.each([
-    [undefined, ['Tue, Oct 13', 'week of Mon, Oct 12']],
-    ['daily', ['Tue, Oct 13']],
-    ['weekly', ['week of Mon, Oct 12']],
-    ['off', []],
-  ])('with the summary setting %s gets summaries for %j', async (summaries, expected) => {
-    await reported({ pool: { summaries } });
-    await story.answer('ben', 'accept');
-    await story.hours(8 * 24);
+  it('gets daily summaries, weekly ones, both, or none, as each pool’s setting says', async () => {
+    const saturdayNoon = Date.UTC(2026, 9, 17, 12);
+    story = await openWorkStory({ options: { startAt: saturdayNoon } });
+    const rules = [];
+    for (const summaries of [undefined, 'daily', 'weekly', 'off']) {
+      const name = summaries ?? 'default';
+      const pool = { name, lead: ADA, people: [{ id: BEN }], summaries };
+      const { id } = accepted(await story.admin('pools/save', { pool }));
+      rules.push({ name, when: { op: 'is', fact: 'label', values: [name] }, pool: id, strategy: 'round-robin' });
+    }
+    const table = { rules: [...rules, { name: 'Everything else', pool: story.pool, strategy: 'round-robin' }] };
+    accepted(await story.admin('routing/save', { space: 'SHOP', version: 1, table }));
+    for (const { name } of rules) {
+      await story.createItem(ADA, { project: { key: 'SHOP' }, summary: 'Cart is empty', labels: [name] });
+      await story.settle(3);
+      await story.answer('ben', 'accept');
+    }
+    await story.hours(3 * 24);
 
-    expect(story.headlines('ada')).toEqual(expected.map((period) => `Team summary: Support, ${period}`));
+    expect(story.headlines('ada').toSorted()).toEqual([
+      'Team summary: daily, Sun, Oct 18',
+      'Team summary: default, Sun, Oct 18',
+      'Team summary: default, week of Mon, Oct 12',
+      'Team summary: weekly, week of Mon, Oct 12',
+    ]);
   });
 
   it('gets last week’s response times and accepted offers on Monday', async () => {
-    await reported({ pool: { summaries: 'weekly' }, rule: { acceptMinutes: 30 } });
+    const sunday = Date.UTC(2026, 9, 18, 10);
+    await reported({ pool: { summaries: 'weekly' }, rule: { acceptMinutes: 30 }, options: { startAt: sunday } });
     await story.settle(40);
     await story.answer('cleo', 'accept');
-    await story.hours(7 * 24 + 1);
+    await story.hours(25);
 
     expect(story.read('ada')[0]?.split('\n').slice(2, 5)).toEqual([
       'Last week, the pool accepted 1 of 2 offers, within 10 minutes.',
