@@ -1,30 +1,39 @@
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished } from 'vitest';
+import { openDocuments } from '../../../sandbox/documents';
+import { createJiraStore } from '../../../sandbox/jira/store';
+import { createSandbox } from '../../../sandbox/sandbox';
 import { MORE_FIELDS } from '../../../sandbox/world/fields';
 import { is, not, openFieldStory, order } from '../../support/field-story';
 import { forgetMember } from '../../support/fill-store';
 import { COMPONENTS, DEPARTMENT, LIST_KINDS, setUpList } from '../../support/list-values';
 import { wordsOf } from '../../support/slack-reading';
-import { accepted, PEOPLE, SHOP_2, step } from '../../support/story';
-
-type FieldStory = Awaited<ReturnType<typeof openFieldStory>>;
+import { accepted, PEOPLE, SHOP_1, SHOP_2, type Story, step, storyOf } from '../../support/story';
 
 const ENGINEERING = { value: 'Engineering' };
 const MARKETING = { value: 'Marketing' };
 const EVERYWHERE = { scope: { type: 'global' } };
 const watching = ({ id }: { id: string }) => ({ terms: { changes: { onChange: 'ask-again', parts: [id] } } });
 
-const save = async (story: FieldStory, definition: object, id?: string) =>
+const save = async (story: Story, definition: object, id?: string) =>
   accepted(await story.admin('definitions/save', { id, definition })).id;
-const warningsAbout = async (story: FieldStory, definition: object) =>
+const warningsAbout = async (story: Story, definition: object) =>
   accepted(await story.admin('definitions/check', { definition })).warnings?.map(({ text }) => text);
-const unmatched = async (story: FieldStory) =>
+const unmatched = async (story: Story) =>
   accepted(await story.admin('health/names')).flatMap((each) => each.unmatched.map(({ name }) => name));
-const notices = (story: FieldStory, to: 'ada' | 'ben' = 'ada') =>
+const notices = (story: Story, to: 'ada' | 'ben' = 'ada') =>
   story
     .messages(to)
     .map(wordsOf)
     .filter((text) => /which Jira doesn’t have|Condition not checked/.test(text));
-const stepStates = async (story: FieldStory) => (await story.approval()).steps.map(({ state }) => state);
+const stepStates = async (story: Story) => (await story.approval()).steps.map(({ state }) => state);
+
+/** Lets cached answers expire and the daily jobs run, without the hours in between. */
+async function skipDays(story: Story, days: number): Promise<void> {
+  for (let day = 0; day < days; day += 1) {
+    story.sandbox.clock.advance(86_400_000);
+    await story.settle(20);
+  }
+}
 
 describe.each(LIST_KINDS)('a step’s condition on a $kind', (kind) => {
   const when = is(kind.field, kind.names[0]);
@@ -32,14 +41,12 @@ describe.each(LIST_KINDS)('a step’s condition on a $kind', (kind) => {
   async function openOrders(condition: object = when, more: object = {}) {
     const story = await openFieldStory();
     const list = setUpList(story.sandbox, kind);
-    return { story, list, id: await save(story, order(condition, more)) };
+    await save(story, order(condition, more));
+    return { story, list };
   }
 
-  it.each([
-    ['its spaces', {}],
-    ['the whole site', EVERYWHERE],
-  ])('matches a value that was renamed before any work item had it, in a definition for %s', async (_, scope) => {
-    const { story, list } = await openOrders(when, scope);
+  it('matches a value that was renamed before any work item had it', async () => {
+    const { story, list } = await openOrders();
     list.rename();
     await story.set(kind.field, list.named());
     await story.editItem(SHOP_2.id, PEOPLE.dev.accountId, { [kind.field.id]: list.other() });
@@ -53,21 +60,7 @@ describe.each(LIST_KINDS)('a step’s condition on a $kind', (kind) => {
     expect([await unmatched(story), notices(story)]).toEqual([[], []]);
   });
 
-  it('shows the new name in the editor, and goes on matching after the next save', async () => {
-    const { story, list, id } = await openOrders();
-    const name = list.rename();
-
-    const { form } = accepted(await story.admin('definitions/get', { id }));
-    await save(story, form, id);
-    list.rename('Third name');
-    await story.set(kind.field, list.named());
-    await story.start('Order');
-
-    expect(form.steps[1]?.when).toMatchObject({ values: [name] });
-    expect(await story.reachesFinance()).toBe(true);
-  });
-
-  it('takes a rename for no edit, before and after the approval', async () => {
+  it('takes neither a rename nor a deletion of the work item’s value for an edit, unlike another value', async () => {
     const { story, list } = await openOrders(not(when), watching(kind.field));
     await story.set(kind.field, list.named());
     await story.start('Order');
@@ -81,25 +74,6 @@ describe.each(LIST_KINDS)('a step’s condition on a $kind', (kind) => {
     expect(story.audited().map((entry) => JSON.stringify(entry))).not.toContainEqual(
       expect.stringContaining('fields.changed'),
     );
-  });
-
-  it('asks the step once its only value is deleted, and says why', async () => {
-    const { story, list } = await openOrders();
-    await story.set(kind.field, list.other());
-    list.delete();
-
-    await story.start('Order');
-
-    expect(await story.reachesFinance()).toBe(true);
-    expect(wordsOf(story.message('cleo'))).toContain('its condition names a value that Jira doesn’t have');
-    expect(await unmatched(story)).toEqual([kind.names[0]]);
-  });
-
-  it('stays approved when the work item’s own value is deleted, but not when it gets another', async () => {
-    const { story, list } = await openOrders(not(when), watching(kind.field));
-    await story.set(kind.field, list.named());
-    await story.start('Order');
-    await story.press('ben', 'approve');
 
     list.delete();
     await story.set({ id: 'summary' }, 'Makes Baton read the work item');
@@ -121,6 +95,42 @@ describe.each(LIST_KINDS)('a step’s condition on a $kind', (kind) => {
     await story.set(kind.field, list.named());
 
     expect(story.stored('approval')).toHaveLength(1);
+  });
+});
+
+describe('a renamed value', () => {
+  it.each([
+    ['an option', DEPARTMENT, 'Engineering', { value: 'Platform' }, MARKETING],
+    ['a component', COMPONENTS, 'Payments', [{ name: 'Platform' }], [{ name: 'Search' }]],
+  ])('matches in a definition for the whole site, if it is %s', async (_, field, name, renamed, other) => {
+    const story = await openFieldStory();
+    await save(story, order(is(field, name), EVERYWHERE));
+    story.sandbox.jira.renameValue(field.id, name, 'Platform');
+    await story.set(field, renamed);
+    await story.editItem(SHOP_2.id, PEOPLE.dev.accountId, { [field.id]: other });
+
+    await story.start('Order');
+    await story.start('Order', { place: SHOP_2 });
+
+    expect(await story.reachesFinance()).toBe(true);
+    expect(await story.reachesFinance(SHOP_2)).toBe(false);
+    expect(await story.approval('ada', SHOP_2)).toMatchObject({ state: 'approved', outdated: false });
+    expect([await unmatched(story), notices(story)]).toEqual([[], []]);
+  });
+
+  it('shows the new name in the editor, and goes on matching after the next save', async () => {
+    const story = await openFieldStory();
+    const id = await save(story, order(is(DEPARTMENT, 'Engineering')));
+    story.sandbox.jira.renameValue(DEPARTMENT.id, 'Engineering', 'Platform');
+
+    const { form } = accepted(await story.admin('definitions/get', { id }));
+    await save(story, form, id);
+    story.sandbox.jira.renameValue(DEPARTMENT.id, 'Platform', 'Third name');
+    await story.set(DEPARTMENT, { value: 'Third name' });
+    await story.start('Order');
+
+    expect(form.steps[1]?.when).toMatchObject({ values: ['Platform'] });
+    expect(await story.reachesFinance()).toBe(true);
   });
 });
 
@@ -183,9 +193,9 @@ describe('a name that exists nowhere', () => {
     for (let count = 1; count <= 14; count += 1) await save(story, { ...typo, name: `Order ${count}` });
     await save(story, { ...order(is(DEPARTMENT, 'Warehouse')), name: 'Stock' });
 
-    await story.hours(50);
+    await skipDays(story, 2);
     story.sandbox.jira.deleteValue(DEPARTMENT.id, 'Warehouse');
-    await story.hours(50);
+    await skipDays(story, 2);
 
     expect(notices(story)).toEqual([
       expect.stringContaining('So do 4 more. Health lists them all.'),
@@ -207,6 +217,22 @@ describe('a name that exists nowhere', () => {
 });
 
 describe('a deleted value', () => {
+  it.each([
+    ['option', DEPARTMENT, 'Engineering', MARKETING],
+    ['component', COMPONENTS, 'Payments', [{ name: 'Search' }]],
+  ])('asks the step if it was the condition’s only %s, and says why', async (_, field, name, other) => {
+    const story = await openFieldStory();
+    await save(story, order(is(field, name)));
+    await story.set(field, other);
+    story.sandbox.jira.deleteValue(field.id, name);
+
+    await story.start('Order');
+
+    expect(await story.reachesFinance()).toBe(true);
+    expect(wordsOf(story.message('cleo'))).toContain('its condition names a value that Jira doesn’t have');
+    expect(await unmatched(story)).toEqual([name]);
+  });
+
   it('beside one that exists leaves the step out, and is reported', async () => {
     const story = await openFieldStory();
     await save(story, order(is(DEPARTMENT, 'Engineering', 'Warehouse')));
@@ -216,7 +242,7 @@ describe('a deleted value', () => {
     await story.start('Order');
 
     expect(await story.reachesFinance()).toBe(false);
-    await story.hours(25);
+    await skipDays(story, 1);
     expect([await unmatched(story), notices(story).length]).toEqual([['Warehouse'], 1]);
   });
 
@@ -266,7 +292,7 @@ describe('a deleted value', () => {
 
     await story.set(DEPARTMENT, null);
     story.sandbox.jira.deleteValue(DEPARTMENT.id, 'Engineering');
-    await story.hours(25);
+    await skipDays(story, 1);
     await story.set({ id: 'summary' }, 'Makes Baton read the work item');
 
     expect(await story.approval()).toMatchObject({ outdated: true });
@@ -307,7 +333,7 @@ describe('values of several spaces', () => {
     await story.settle(1);
     await save(story, order(not(is(COMPONENTS, 'Docs')), EVERYWHERE));
     jira.renameValue(COMPONENTS.id, docs, 'Misc');
-    await story.hours(25);
+    await skipDays(story, 1);
 
     const reached = [];
     for (const id of [renamed, namesake]) {
@@ -358,7 +384,7 @@ describe('saved IDs', () => {
     const story = await openFieldStory();
     await save(story, order(is(DEPARTMENT, 'Engineering')));
     await forgetMember(story, 'definition', 'valueIds');
-    await story.hours(25);
+    await skipDays(story, 1);
     story.sandbox.jira.renameValue(DEPARTMENT.id, 'Engineering', 'Platform');
     await story.set(DEPARTMENT, MARKETING);
 
@@ -423,16 +449,30 @@ describe('a value that Baton can’t look up', () => {
   });
 });
 
+/** Stores the options in one write, because `addValue` copies the whole list for each one. */
+async function openWithDepartments(length: number): Promise<Story> {
+  const { sandbox: original } = await openFieldStory();
+  const documents = openDocuments(':memory:', original.snapshot());
+  const options = Array.from({ length }, (_, count) => ({ id: String(80_000 + count), name: `Team ${count}` }));
+  createJiraStore({ documents, clock: original.clock }).setValues(DEPARTMENT.id, options);
+  const sandbox = await createSandbox({ from: documents.snapshot(), log: () => {} });
+  documents.close();
+  onTestFinished(() => sandbox.close());
+  return storyOf(sandbox);
+}
+
 it('finds an option among 5,000', async () => {
-  const story = await openFieldStory();
-  for (let count = 0; count < 5_000; count += 1) story.sandbox.jira.addValue(DEPARTMENT.id, `Team ${count}`);
+  const story = await openWithDepartments(5_000);
   await save(story, order(is(DEPARTMENT, 'Team 4999')));
   story.sandbox.jira.renameValue(DEPARTMENT.id, 'Team 4999', 'Last team');
-  await story.set(DEPARTMENT, { value: 'Last team' });
+  await story.editItem(SHOP_1.id, PEOPLE.dev.accountId, { [DEPARTMENT.id]: { value: 'Last team' } });
+  await story.settle(5);
 
   await story.start('Order');
+  accepted(await story.decide('ben', 'approve'));
+  await story.settle(1);
 
-  expect([await story.reachesFinance(), notices(story)]).toEqual([true, []]);
+  expect([(await story.inbox('cleo')).length, notices(story)]).toEqual([1, []]);
 });
 
 it('starts an approval in which two steps test for the same value', async () => {
@@ -440,7 +480,7 @@ it('starts an approval in which two steps test for the same value', async () => 
   const when = is(DEPARTMENT, 'Engineering');
   await story.define('Twice', [step(['ben']), step(['cleo'], { when }), step(['dev'], { when })]);
   await story.set(DEPARTMENT, MARKETING);
-  await story.hours(25);
+  await skipDays(story, 1);
 
   await story.start('Twice');
   await story.decide('ben', 'approve');
