@@ -16,10 +16,11 @@ it('plays “See the whole picture”, from a company with no history to Tom’s
   const { page } = opened;
   const stories = page.getByRole('region', { name: 'Chapters' });
   const baton = page.frameLocator('.jira iframe');
-  // Tom's option is below the edge of this window, so the ring must scroll to it without closing its menu.
   await page.setViewportSize({ width: 1440, height: 820 });
   await stories.getByRole('tab', { name: 'See the whole picture' }).click();
   await expect.poll(() => stories.getByRole('tab').count()).toBe(6);
+  // This pushes Tom's option below the window's edge, so the ring must scroll to it without closing its menu.
+  await stories.getByRole('button', { name: 'More' }).click();
 
   // Unlike a press, this doesn't wait for the page to come to rest, which takes as long as playing the past.
   await page.getByRole('button', { name: 'Start over with a past' }).last().focus();
@@ -35,6 +36,7 @@ it('plays “See the whole picture”, from a company with no history to Tom’s
 
   await followRing(page, stepOn(page, 'still name Lena'));
   await baton.getByText('3 approvals are stuck').waitFor();
+  await followRing(page, page.locator('.to-ring.needed'));
   await followRing(page, baton.getByText(/^Tom takes over in all/));
   await followRing(page, stepOn(page, 'Tom takes over'));
   await baton.getByText('3 approvals are stuck').waitFor({ state: 'detached' });
