@@ -4,6 +4,7 @@ import { accepted, PEOPLE, storyOf } from '../support/story';
 import { seriousFaults } from './axe';
 import { activate, tabTo } from './keys';
 import { addressOf, openChapter, pageForEach } from './page';
+import { shownByPoll } from './polls';
 
 const opened = pageForEach();
 /** The page ignores a click right after another one in the same place. */
@@ -34,6 +35,7 @@ async function pickBen(page: Page): Promise<void> {
 }
 
 it('takes a visitor from a fresh installation to an approval in Slack in 6 clicks and 1 paste', async () => {
+  await opened.page.clock.install();
   const { page, sandbox } = opened;
   const inputs: string[] = [];
   await page.context().exposeFunction('countInput', (type: string) => inputs.push(type));
@@ -57,13 +59,14 @@ it('takes a visitor from a fresh installation to an approval in Slack in 6 click
   await button('Create app').click();
   const consent = await popupOf(() => button('Connect a workspace').click());
   await consent.getByRole('button', { name: 'Allow' }).click();
-  await baton.getByText('You’re Ada Brook in Slack').waitFor();
+  await shownByPoll(baton.getByText('You’re Ada Brook in Slack'));
   await baton.locator('input[value="SHOP-1"]').waitFor();
-  await button('Send test request').click({ delay: READING_MS });
-  await baton.getByText('Select Approve in Slack.').waitFor();
+  await page.clock.fastForward(READING_MS);
+  await button('Send test request').click();
+  await shownByPoll(baton.getByText('Select Approve in Slack.'));
   await page.getByRole('button', { name: /^Approve/ }).click();
 
-  await baton.getByText('3 of 3 done').waitFor();
+  await shownByPoll(baton.getByText('3 of 3 done'));
   await page.getByRole('tab', { name: /^✓.*Set up Baton/ }).waitFor();
   expect(inputs.toSorted()).toEqual(['paste', ...Array(6).fill('pointerdown')]);
   expect(await storyOf(sandbox).panel()).toMatchObject({ allowsDirect: true, definitions: [] });
@@ -121,6 +124,7 @@ it('renames the app with another paste, and then clears the token', async () => 
 });
 
 it('offers the manifest for copying, and says what to do if a Slack admin has to approve the app', async () => {
+  await opened.page.clock.install();
   const page = await openFresh();
   const { clientId, clientSecret, signingSecret } = opened.sandbox.slack.app();
   await activate(page, 'Set up by hand');
@@ -136,10 +140,11 @@ it('offers the manifest for copying, and says what to do if a Slack admin has to
   await (await popupOf(() => activate(page, 'Connect a workspace'))).close();
   await page.getByText('Connect again once the app is approved.').waitFor();
   opened.sandbox.clock.advance(3_600_000);
-  await page.getByText('If a Slack admin has to approve the app').waitFor();
+  await shownByPoll(page.getByText('If a Slack admin has to approve the app'));
 });
 
 it('explains each mistake and how to fix it, resumes after a reload, and works by keyboard alone', async () => {
+  await opened.page.clock.install();
   const page = await openFresh();
   const story = storyOf(opened.sandbox);
   const { clientId, clientSecret, signingSecret } = opened.sandbox.slack.app();
@@ -160,82 +165,84 @@ it('explains each mistake and how to fix it, resumes after a reload, and works b
 
   const connect = (): Promise<Page> => popupOf(() => activate(page, 'Connect a workspace'));
   await activate(await connect(), 'Cancel');
-  await page.getByText('You cancelled in Slack').waitFor();
+  await shownByPoll(page.getByText('You cancelled in Slack'));
   await activate(await connect(), 'Allow');
-  await page.getByText('2 of 3 done').waitFor();
+  await shownByPoll(page.getByText('2 of 3 done'));
   await page.reload();
   await page.locator('input[value="SHOP-1"]').waitFor();
 
   await page.getByText('asks only you, and approves nothing').waitFor();
   await activate(page, 'Send test request');
-  await page.getByText('Select Approve in Slack.').waitFor();
+  await shownByPoll(page.getByText('Select Approve in Slack.'));
   await story.press('ada', 'approve');
+  await shownByPoll(page.getByLabel('New signing secret', { exact: true }));
   await enter('New signing secret', signingSecret);
   await activate(page, 'Replace signing secret');
-  await page.getByText('Select Approve in Slack.').waitFor();
+  await shownByPoll(page.getByText('Select Approve in Slack.'));
   await story.press('ada', 'approve');
 
-  await page.getByText('select Request approval, and choose who approves').waitFor();
+  await shownByPoll(page.getByText('select Request approval, and choose who approves'));
   expect(await page.getByText(/checks passed|Event Subscriptions/).count()).toBe(0);
   expect(await seriousFaults(page)).toEqual([]);
   expect(accepted(await story.admin('slack/get')).signingSecrets).toHaveLength(1);
 
   // No Slack is beside this page, so no event arrives.
-  await page.clock.install();
   await activate(page, 'Open Baton in Slack');
   await page.clock.fastForward(15_000);
   await page.getByText('turn on Event Subscriptions').waitFor();
 });
 
 it('sets up a definition if direct requests are off, and takes only two steps without Slack', async () => {
+  await opened.page.clock.install();
   const page = await openFresh({ allowsDirect: false });
   await page.getByText('100 emails a day').waitFor();
   await activate(page, 'Use email only');
   await pickBen(page);
   await activate(page, 'Send test request');
-  await page.getByText('Baton emailed you a test request.').waitFor();
+  await shownByPoll(page.getByText('Baton emailed you a test request.'));
 
   accepted(await storyOf(opened.sandbox).decide('ada', 'approve'));
 
-  await page.getByText('2 of 2 done').waitFor();
+  await shownByPoll(page.getByText('2 of 2 done'));
   const started = await storyOf(opened.sandbox).start('Simple approval');
   expect(started.steps[0]?.approvers).toMatchObject([{ id: PEOPLE.ben.accountId }]);
 });
 
 it('leads on to a page, names its refused write, and waits through an outage', async () => {
+  await opened.page.clock.install();
   const { page, sandbox } = opened;
   const at = 'confluence:POST /wiki/api/v2/footer-comments';
   async function sendAndApprove(button: string): Promise<void> {
     await activate(page, button);
-    await page.getByText('Select Approve in Slack.').waitFor();
+    await shownByPoll(page.getByText('Select Approve in Slack.'));
     await storyOf(sandbox).press('ada', 'approve');
   }
   await page.goto(`${addressOf('administration', sandbox, 'ada')}#/get-started`);
   await page.locator('input[value="SHOP-1"]').waitFor();
   await sendAndApprove('Send test request');
-  await page.getByText('so test a page too').waitFor();
+  await shownByPoll(page.getByText('so test a page too'));
   await activate(page, 'Test a page');
   await page.locator('input[value*="/wiki/"]').waitFor();
 
   sandbox.faults.add([{ at, kind: 'server-error', status: 403 }]);
   await sendAndApprove('Send test request');
-  await page.getByText('Confluence refused Baton’s comment.').waitFor();
+  await shownByPoll(page.getByText('Confluence refused Baton’s comment.'));
   await page.getByText('2 of 3 done').waitFor();
   expect(await seriousFaults(page)).toEqual([]);
 
   sandbox.faults.add([{ at, kind: 'server-error', times: 99 }]);
   await sendAndApprove('Send again');
-  await page.getByText('Waiting for Confluence').waitFor();
+  await shownByPoll(page.getByText('Waiting for Confluence'));
   sandbox.faults.clear();
   await storyOf(sandbox).settle(2);
-  await page.getByText('3 of 3 done').waitFor();
+  await shownByPoll(page.getByText('3 of 3 done'));
 });
 
 it('tells an admin who decides in the panel why the test disappears', async () => {
   const { page, sandbox } = opened;
   accepted(await storyOf(sandbox).admin('trial/start', { key: 'SHOP-1', requestId: 'request-1' }));
   await page.goto(addressOf('approval-context', sandbox, 'ada', { issueKey: 'SHOP-1' }));
-  await page.getByRole('button', { name: /^Approve/ }).click({ delay: READING_MS });
+  await page.getByRole('button', { name: /^Approve/ }).click();
 
   await page.locator(':focus', { hasText: 'That was only a test' }).waitFor();
   await expect.poll(() => page.getByRole('article').count()).toBe(0);
