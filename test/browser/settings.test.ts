@@ -3,6 +3,7 @@ import { expect, it } from 'vitest';
 import { PEOPLE, storyOf, TEAM } from '../support/story';
 import { activate, pressOn } from './keys';
 import { addressOf, focusOn, holdCall, pageForEach } from './page';
+import { shownByPoll } from './polls';
 
 const RETAIL = { team: 'T0RETAIL1', user: 'U0ADA0002' };
 
@@ -31,6 +32,7 @@ async function chooseChannel(within: Locator, field: string, name: string): Prom
 }
 
 it('creates the Slack app and connects a second workspace, even if the page is reloaded meanwhile', async () => {
+  await opened.page.clock.install();
   const page = await openTab('Slack and email');
   const { clientId, clientSecret, signingSecret } = opened.sandbox.slack.app();
   const create = page.getByRole('button', { name: 'Create Slack app' });
@@ -57,6 +59,7 @@ it('creates the Slack app and connects a second workspace, even if the page is r
   await consent.getByText('Almost done').waitFor();
 
   const retail = page.getByRole('article', { name: 'Lighthouse Retail' });
+  await shownByPoll(retail);
   await retail.getByRole('button', { name: 'Send a test message' }).click();
   await retail.getByText('Baton found you in Slack.').waitFor();
 });
@@ -76,6 +79,7 @@ it('asks for the bot token in a revoked workspace’s card if no credentials are
 });
 
 it('connects a workspace authorized by a colleague only after the admin confirms it', async () => {
+  await opened.page.clock.install();
   const { sandbox } = opened;
   const { admin } = storyOf(sandbox);
   await admin('slack/save-app', sandbox.slack.app());
@@ -85,7 +89,7 @@ it('connects a workspace authorized by a colleague only after the admin confirms
     const [consent] = await Promise.all([page.waitForEvent('popup'), activate(page, 'Connect a workspace')]);
     await consent.getByLabel('Who are you').selectOption(`${TEAM}/${PEOPLE.ben.slack}`);
     await consent.getByRole('button', { name: 'Allow' }).click();
-    await page.getByText('Ben Castle allowed Baton').waitFor();
+    await shownByPoll(page.getByText('Ben Castle allowed Baton'));
   }
 
   await allowAsBen();
@@ -112,6 +116,7 @@ it('shows no control until the notice above them is known, so that none moves un
 });
 
 it('requires a default channel before channel delivery can be saved, and tests Slack in both directions', async () => {
+  await opened.page.clock.install();
   const page = await openTab('Slack and email');
   const { sandbox } = opened;
   const lighthouse = page.getByRole('article', { name: 'Lighthouse', exact: true });
@@ -131,7 +136,7 @@ it('requires a default channel before channel delivery can be saved, and tests S
   await lines.filter({ hasText: 'Select the button in the message' }).waitFor();
   const { channel, ts } = sandbox.slack.messages(TEAM).at(-1) ?? { channel: '', ts: '' };
   await sandbox.slack.click({ team: TEAM, channel, ts, user: PEOPLE.ada.slack, actionId: 'finish-check' });
-  await lines.filter({ hasText: 'Slack’s answer arrived.' }).waitFor();
+  await shownByPoll(lines.filter({ hasText: 'Slack’s answer arrived.' }));
   expect((await lines.allTextContents()).filter((line) => !line.startsWith('Works'))).toEqual([]);
 
   await openTab('Slack and email');
