@@ -1,10 +1,11 @@
 import type { FrameLocator, Locator, Page } from 'playwright-core';
-import { describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
 import { openSandbox } from '../support/open-sandbox';
 import { step, storyOf } from '../support/story';
 import { seriousFaults } from './axe';
 import { activate, button } from './keys';
 import { addressOf, pageForEach, press } from './page';
+import { shownByPoll } from './polls';
 import { THEMES, WIDTHS } from './views';
 
 const opened = pageForEach({
@@ -12,13 +13,15 @@ const opened = pageForEach({
   open: () => openSandbox({ clock: 'running', port: 0, env: { COUNT_API_USE: 'on' } }),
 });
 
+beforeEach(() => opened.page.clock.install());
+
 const PEOPLE_CHECK = 'Looking up people in Jira';
 
 type Scope = Page | FrameLocator;
 const rowsIn = (scope: Scope): Locator => scope.getByRole('region', { name: 'Site check' }).getByRole('listitem');
 const rowOf = (scope: Scope, title: string): Locator => rowsIn(scope).filter({ hasText: title });
 const reads = (scope: Scope, title: string, state: string): Promise<void> =>
-  rowOf(scope, title).getByText(state, { exact: true }).waitFor();
+  shownByPoll(rowOf(scope, title).getByText(state, { exact: true }));
 const statesIn = (page: Page): Promise<string[]> => rowsIn(page).locator('[data-tone]').allTextContents();
 
 async function open(route: string, theme = 'light'): Promise<Page> {
@@ -38,30 +41,31 @@ describe('the tab', () => {
 
     await Promise.all([page.getByRole('progressbar').waitFor(), activate(page, 'Check this site')]);
 
-    await page.getByRole('heading', { name: /^1 of \d+ checks failed$/ }).waitFor();
+    await shownByPoll(page.getByRole('heading', { name: /^1 of \d+ checks failed$/ }));
     await page.getByText('Checked today').waitFor();
     const states = await statesIn(page);
     expect(states.filter((state, index) => state !== states[index - 1])).toEqual(['Failed', 'Not checked', 'Works']);
     await button(rowOf(page, PEOPLE_CHECK), 'Open global permissions').waitFor();
   });
 
-  it.each(THEMES)(
-    'passes axe and fits every width while showing a failure and a test call in the %s theme',
-    async (theme) => {
-      opened.sandbox.assumptions.set('users', true);
-      const page = await open('health/site-check', theme);
-      await activate(page, 'Check this site');
-      await page.getByRole('heading', { name: 'checks failed' }).waitFor();
-      await activate(page, 'Show test call');
-      await page.getByLabel('Test call', { exact: true }).waitFor();
+  it('passes axe and fits every width in both themes while showing a failure and a test call', async () => {
+    opened.sandbox.assumptions.set('users', true);
+    const page = await open('health/site-check', 'dark');
+    await activate(page, 'Check this site');
+    await shownByPoll(page.getByRole('heading', { name: 'checks failed' }));
+    await activate(page, 'Show test call');
+    await page.getByLabel('Test call', { exact: true }).waitFor();
 
+    for (const theme of THEMES) {
+      // A theme changes only the styles, so one load serves both.
+      await page.evaluate(`document.documentElement.dataset.colorMode = '${theme}'`);
       for (const width of WIDTHS) {
         await page.setViewportSize({ width, height: 800 });
-        expect(await seriousFaults(page)).toEqual([]);
-        expect(await page.evaluate('document.documentElement.scrollWidth - innerWidth')).toBeLessThanOrEqual(0);
+        expect(await seriousFaults(page), theme).toEqual([]);
+        expect(await page.evaluate('document.documentElement.scrollWidth - innerWidth'), theme).toBeLessThanOrEqual(0);
       }
-    },
-  );
+    }
+  });
 
   it('names a call that the site keeps refusing, also in Health’s overview', async () => {
     const story = storyOf(opened.sandbox);
@@ -183,7 +187,7 @@ describe('with the sandbox’s controls', () => {
     await broken.click();
     await expect.poll(() => sandbox.assumptions.isBroken('users')).toBe(true);
     await press(settings, 'Check this site');
-    await settings.getByRole('heading', { name: 'checks failed' }).waitFor();
+    await shownByPoll(settings.getByRole('heading', { name: 'checks failed' }));
 
     await settings.getByRole('tab', { name: 'Overview' }).click();
     await settings.getByRole('heading', { name: `Site check failed: ${PEOPLE_CHECK}` }).waitFor();
@@ -197,7 +201,6 @@ describe('with the sandbox’s controls', () => {
   });
 
   it('follows a pause from its banner to its end', async () => {
-    await opened.page.clock.install();
     const { page, sandbox, settings } = await openSandboxPage();
     await press(page, 'Nearly use up the quota');
     await expect.poll(() => sandbox.quota.state().remaining).toBeLessThanOrEqual(3_250);
