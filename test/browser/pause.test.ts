@@ -41,23 +41,24 @@ const ONE_OF_EACH = SCREENS.filter(
 );
 
 // Customers aren't told about the pause.
-it.each(ONE_OF_EACH.filter(({ module }) => module.place !== 'portal'))(
-  '$name shows when Baton’s pause ends, without an error',
-  async (screen) => {
-    const { page, sandbox } = opened;
-    await pause();
+const TOLD_SCREENS = ONE_OF_EACH.filter(({ module }) => module.place !== 'portal');
 
+it('shows when Baton’s pause ends on each kind of screen, without an error', async () => {
+  const { page, sandbox } = opened;
+  const shown = (text: string | RegExp) => page.getByText(text).filter({ visible: true }).count();
+  await pause();
+
+  for (const screen of TOLD_SCREENS) {
     await openScreen(page, sandbox, screen);
     const isSettings = ['jira:adminPage', 'jira:projectSettingsPage'].includes(screen.module.type);
-    const shown = (text: string | RegExp) => page.getByText(text).filter({ visible: true }).count();
 
-    expect.soft(await shown(PAUSED)).toBe(1);
-    expect.soft(await shown(DETAILS)).toBe(isSettings ? 1 : 0);
-    expect.soft(await shown(/Couldn’t|went wrong|UTC\b.*limit/)).toBe(0);
-    if (isSettings) expect.soft(await page.getByRole('button').count()).toBe(0);
-    expect.soft(await seriousFaults(page)).toEqual([]);
-  },
-);
+    expect.soft(await shown(PAUSED), screen.name).toBe(1);
+    expect.soft(await shown(DETAILS), screen.name).toBe(isSettings ? 1 : 0);
+    expect.soft(await shown(/Couldn’t|went wrong|UTC\b.*limit/), screen.name).toBe(0);
+    if (isSettings) expect.soft(await page.getByRole('button').count(), screen.name).toBe(0);
+    expect.soft(await seriousFaults(page), screen.name).toEqual([]);
+  }
+});
 
 it('shows only the banner on a settings page, repeats no call, and loads the page when the pause ends', async () => {
   const { page, sandbox } = opened;
