@@ -70,6 +70,7 @@ it('builds three steps from nothing by keyboard, within 200 words and 30 fields'
   }
   await activate(page, 'Start from scratch');
   await focusOn(input('Name'));
+  await whole().getByText(RENEWS_EDITS).waitFor();
   await page.keyboard.insertText('Hardware order');
   await activate(page, 'any space');
   await select('Available in', 'Selected spaces');
@@ -334,12 +335,6 @@ it('saves an imported definition whose field holds no approvers, with a warning'
     .toContain('Imported');
 });
 
-it('sends edited pages back to their approvers in a new definition', async () => {
-  await activate(await open('approvals/new'), 'Start from scratch');
-
-  await whole().getByText(RENEWS_EDITS).waitFor();
-});
-
 it('leaves edits alone in a saved definition until the option is added', async () => {
   const id = await checkout.define('Handbook', [step(['ben'])], { terms: { changes: { onChange: 'ask-again' } } });
   await open(`approvals/${id}`);
@@ -349,14 +344,10 @@ it('leaves edits alone in a saved definition until the option is added', async (
   expect((await save('Handbook')).terms.changes.renew).toBe(true);
 });
 
-it.each([
-  ['edits are only reported', {}, { terms: { changes: { onChange: 'tell' } } }],
-  ['only work items apply', {}, { scope: { type: 'chosen', projects: ['SHOP'], spaces: [] } }],
-  ['silence approves', { deadline: { dueInMinutes: 60, onExpiry: 'approve' } }, {}],
-  ['an external approver is asked', { asks: { type: 'external', emails: ['vera@supplier.example'] } }, {}],
-])('does not offer to send edited pages back if %s', async (_, ofStep, more) => {
+it('does not offer to send edited pages back if silence approves', async () => {
+  const steps = [step(['ben'], { deadline: { dueInMinutes: 60, onExpiry: 'approve' } })];
   const terms = { changes: { onChange: 'ask-again' } };
-  await open(`approvals/${await checkout.define('Handbook', [step(['ben'], ofStep)], { terms, ...more })}`);
+  await open(`approvals/${await checkout.define('Handbook', steps, { terms })}`);
 
   await button(whole(), 'Add an option').press('Enter');
 

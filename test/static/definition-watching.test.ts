@@ -4,6 +4,8 @@ import { watchedParts } from '../../src/site/subjects/core/watched';
 import { type Form, newForm, newStep, type StepForm } from '../../static/app/src/settings/definitions/form';
 import {
   isWatchable,
+  offersEditRenewal,
+  renewsEdits,
   syncWatchedFields,
   unguardedFields,
   type WatchState,
@@ -74,4 +76,23 @@ describe('the list of watched content in the editor', () => {
       expect(unguardedFields(withFieldsGuarded(form))).toEqual([]);
     },
   );
+});
+
+describe('the option to send edited pages back to their approvers', () => {
+  const deadline = { dueInMinutes: 60, remindBeforeMinutes: [], escalate: [], onExpiry: 'approve' } as const;
+  const asks = { type: 'external', emails: ['vera@supplier.example'] } as const;
+
+  it('is set in a new definition', () => {
+    expect(renewsEdits(newForm())).toBe(true);
+  });
+
+  it.each<[string, Form]>([
+    ['edits are only reported', formWith({ onChange: 'tell' }, newStep())],
+    ['only work items apply', { ...newForm(), scope: { type: 'chosen', projects: ['SHOP'], spaces: [] } }],
+    ['silence approves', formWith({}, { ...newStep(), deadline })],
+    ['an external approver is asked', formWith({}, { ...newStep(), asks })],
+  ])('is neither offered nor shown as set if %s', (_, form) => {
+    expect(offersEditRenewal(form)).toBe(false);
+    expect(renewsEdits(form)).toBe(false);
+  });
 });
