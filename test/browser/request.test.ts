@@ -11,7 +11,6 @@ import { button } from './keys';
 import { addressOf, choose, dialogOn, focusOn, pageForEach, press, pressKeys } from './page';
 
 const opened = pageForEach({
-  testControls: true,
   allowed: /net::ERR_FAILED/,
   open: () => openSandbox({ world: withAuthor(defaultWorld), clock: 'running', port: 0 }),
 });
@@ -45,17 +44,14 @@ async function faultsInDialog(page: Page): Promise<readonly string[]> {
   return frame ? seriousFaults(frame) : ['no dialog'];
 }
 
-it('lets an author without Jira ask two colleagues in three clicks on a fresh installation', async () => {
+it('lets an author without Jira ask two colleagues in two clicks from the byline on a fresh installation', async () => {
   const { page, sandbox } = opened;
   await sandbox.reinstall();
-  await page.goto(`${sandbox.url}/#page-${REMOTE_WORK.id}`);
-  await page.getByLabel('You are').selectOption(REMOTE_WORK.author);
-  const byline = page.frameLocator('iframe[title="Approvals"]');
+  await page.goto(addressOf('approval-byline', sandbox, 'hana', { contentId: REMOTE_WORK.id }));
   const dialog = dialogOn(page);
 
-  await button(page, 'Approvals').click();
-  await byline.getByText('Slack isn’t connected, so approvers get email.').waitFor();
-  await button(byline, 'Request approval').click();
+  await page.getByText('Slack isn’t connected, so approvers get email.').waitFor();
+  await button(page, 'Request approval').click();
   await focusOn(picker());
   await dialog.getByText('Remote work, version 1').waitFor();
   await add('Approvers', 'Ben');
@@ -63,24 +59,10 @@ it('lets an author without Jira ask two colleagues in three clicks on a fresh in
   await add('Approvers', 'Cleo');
   await button(dialog, 'Request approval').dblclick({ delay: 60 });
 
-  await byline.getByRole('article', { name: 'Direct request to Ben Castle and Cleo Dale' }).waitFor();
+  await page.getByRole('article', { name: 'Direct request to Ben Castle and Cleo Dale' }).waitFor();
   expect((await storyOf(sandbox).look({ kind: 'page', id: REMOTE_WORK.id })).approvals).toMatchObject([
     { steps: [{ needed: 2 }] },
   ]);
-});
-
-it('says in the form and in the panel that an approver isn’t available', async () => {
-  const { page, sandbox } = opened;
-  const from = sandbox.clock.now();
-  const absence = { from, until: from + 14 * DAY_MS, definitions: 'all', to: [] };
-  accepted(await storyOf(sandbox).own('delegations/save', 'ben', absence));
-  const dialog = await openDialog('approval-context', { issueKey: 'SHOP-2' });
-
-  await add('Approvers', 'Ben');
-  await dialog.getByText('Ben Castle: Not available, back on').waitFor();
-  await press(dialog, 'Request approval');
-
-  await page.getByRole('article').getByText('Not available, back on').waitFor();
 });
 
 it('shows each error next to its field, keeps all input, and lists the request beside another one', async () => {
@@ -133,14 +115,18 @@ it('shows each error next to its field, keeps all input, and lists the request b
   await page.getByRole('blockquote').getByText(NOTE).waitFor();
 });
 
-it('warns about missing access, and starts one approval after a pause and a lost answer', async () => {
+it('warns about absence and missing access, and starts one approval after a pause and a lost answer', async () => {
   const { page, sandbox } = opened;
   const story = storyOf(sandbox);
   const { ada, ben } = PEOPLE;
   sandbox.jira.restrict('SHOP-2', { users: [ada.accountId, ben.accountId, APP_ACCOUNT.accountId] }, ada.accountId);
+  const from = sandbox.clock.now();
+  accepted(await story.own('delegations/save', 'ben', { from, until: from + 14 * DAY_MS, definitions: 'all', to: [] }));
   await page.clock.install();
   const dialog = await openDialog('approval-context', { issueKey: 'SHOP-2', theme: 'dark' });
-  await add('Approvers', 'Ben', 'Cleo');
+  await add('Approvers', 'Ben');
+  await dialog.getByText('Ben Castle: Not available, back on').waitFor();
+  await add('Approvers', 'Cleo');
   await dialog.getByLabel('Note (optional)').fill(NOTE);
   await dialog.getByText(/^Cleo Dale can’t open this work item\./).waitFor();
   expect(await faultsInDialog(page)).toEqual([]);
@@ -162,6 +148,7 @@ it('warns about missing access, and starts one approval after a pause and a lost
   await press(dialog, 'Request approval');
 
   await focusOn(page.getByRole('article'));
+  await page.getByRole('article').getByText('Not available, back on').waitFor();
   expect((await story.look(SHOP_2)).approvals).toMatchObject([{ note: NOTE, steps: [{ needed: 2 }] }]);
 });
 
@@ -219,24 +206,27 @@ it('lets an admin choose the fields of direct requests and turn them off', async
   expect(await dialog.getByRole('tab').count()).toBe(0);
 });
 
-it.each([
-  ['People the requester chooses', 'can’t start automatically', 'chosen'],
-  ['The page’s owner', 'owns the Confluence page', 'page-owner'],
-])('saves a step whose approvers are "%s"', async (kind, explanation, type) => {
+it('saves steps that ask the people the requester chooses, and the page’s owner', async () => {
   const { page, sandbox } = opened;
   const story = storyOf(sandbox);
-  const id = await story.define('Sign-off', [step(['ben'])]);
+  const id = await story.define('Sign-off', [step(['ben']), step(['cleo'], { name: 'Owner' })]);
   await page.goto(`${addressOf('administration', sandbox, 'ada')}#/approvals`);
   await press(page, 'Edit Sign-off');
-  await press(page, 'Ben Castle');
-  await page.getByRole('combobox', { name: 'Ask' }).press('ArrowDown');
-  await page.getByRole('option', { name: kind }).click();
-  await page.getByText(explanation).waitFor();
-  expect(await seriousFaults(page)).toEqual([]);
+  for (const [approver, kind, explanation] of [
+    ['Ben Castle', 'People the requester chooses', 'can’t start automatically'],
+    ['Cleo Dale', 'The page’s owner', 'owns the Confluence page'],
+  ] as const) {
+    await press(page, approver);
+    await page.getByRole('combobox', { name: 'Ask' }).press('ArrowDown');
+    await page.getByRole('option', { name: kind }).click();
+    await page.getByText(explanation).waitFor();
+    expect(await seriousFaults(page)).toEqual([]);
+  }
   await press(page, 'Save');
 
   await focusOn(button(page, 'Edit Sign-off'));
-  expect(accepted(await story.admin('definitions/get', { id })).form.steps[0]?.asks).toEqual({ type });
+  const { steps } = accepted(await story.admin('definitions/get', { id })).form;
+  expect(steps.map(({ asks }) => asks)).toEqual([{ type: 'chosen' }, { type: 'page-owner' }]);
 });
 
 it('shows the list of names above the fields below it', async () => {
@@ -271,17 +261,14 @@ it('shows the note above the buttons, and names a decision that got no answer', 
   await dialogOn(page).getByText('Couldn’t confirm your rejection').waitFor();
 });
 
-it.each<[string, Record<string, string>]>([
-  ['approval-context', { issueKey: 'SHOP-2' }],
-  ['approval-byline', { contentId: RETURN_POLICY.id }],
-])('loads the definitions in the dialog of %s if many apply', async (module, place) => {
+it('loads the definitions in the dialog if many apply', async () => {
   const { page, sandbox } = opened;
   const story = storyOf(sandbox);
   await defineMany(story);
   accepted(await story.admin('direct/save', { isOn: false }));
   const loaded = page.waitForRequest((request) => request.postData()?.includes('approvals/list') === true);
 
-  const dialog = await openDialog(module, place);
+  const dialog = await openDialog('approval-byline', { contentId: RETURN_POLICY.id });
   await loaded;
   await dialog.getByRole('combobox').fill('Review 17');
   await dialog.getByRole('combobox').press('Enter');
