@@ -1,17 +1,29 @@
 import type { Locator, Page } from 'playwright-core';
 import { expect, it } from 'vitest';
-import type { Checkout } from '../support/checkout';
-import { PEOPLE, step } from '../support/story';
+import { type Checkout, openCheckout } from '../support/checkout';
+import { PEOPLE, SHOP_2, step } from '../support/story';
 import { addressOf, choose, dialogOn, focusOn, isLeftOf, pageForEach, press, pressKeys } from './page';
-import { measureScreen, openBusyCompany, SCREENS, stopPolling } from './screens';
+import { measureScreen, SCREENS, stopPolling } from './screens';
 
 let company: Checkout;
 const opened = pageForEach({
   async open() {
-    company = await openBusyCompany();
+    company = await openCheckout({ port: 0 });
+    await company.start('Release approval');
+    // Makes this approval older than any that a test starts.
+    await company.sandbox.travel(20_000);
     return company.sandbox;
   },
 });
+
+/** Creates SHOP-3, which is offered to Sam, and which Cleo has approved and Ben hasn't. */
+async function reportBug(): Promise<void> {
+  const bug = { summary: 'Card payments fail in Safari', issuetype: { name: 'Bug' }, priority: { name: 'Highest' } };
+  const place = { kind: 'work-item', id: await company.createItem(PEOPLE.ada.accountId, bug) } as const;
+  await company.start('Release approval', { place });
+  await company.decide('cleo', 'approve', { place });
+  await company.sandbox.travel(20_000);
+}
 
 async function openPanel(by: string, issueKey = 'SHOP-1'): Promise<Page> {
   await opened.page.goto(addressOf('approval-context', opened.sandbox, by, { issueKey }));
@@ -23,8 +35,8 @@ const button = (name: string): Locator => opened.page.getByRole('button', { name
 const headings = (): Promise<string[]> => opened.page.locator('h2').allTextContents();
 const WAITING_FOR_YOU = expect.stringMatching(/^Waiting for you/);
 
-async function chooseAction(name: string): Promise<void> {
-  await press(opened.page, 'More actions for Release approval');
+async function chooseAction(name: string, approval = 'Release approval'): Promise<void> {
+  await press(opened.page, `More actions for ${approval}`);
   await opened.page.getByRole('menuitem', { name }).press('Enter');
 }
 
@@ -32,6 +44,7 @@ it.each(SCREENS.filter(({ name }) => name === 'approval-context'))(
   'shows the approval and the assignment, with people’s names, using one call and at most 120 KB of script',
   async (screen) => {
     const { page, sandbox } = opened;
+    await reportBug();
     await stopPolling(page);
 
     const { calls, scriptBytes } = await measureScreen(page, sandbox, screen);
@@ -44,6 +57,7 @@ it.each(SCREENS.filter(({ name }) => name === 'approval-context'))(
 );
 
 it('automatically loads the missing data if the first response is incomplete', async () => {
+  await reportBug();
   const result = { ok: true, value: { view: { viewer: PEOPLE.ben.accountId, names: {} } } };
   await opened.page.route('**/__bridge*', (route) =>
     route.request().postData()?.includes('panel/watch') ? route.fulfill({ json: { result } }) : route.continue(),
@@ -56,6 +70,7 @@ it('automatically loads the missing data if the first response is incomplete', a
 });
 
 it('lists the approval that is waiting for the viewer first, and keeps it in place once it is decided', async () => {
+  await reportBug();
   await company.define('Legal', [step(['cleo'])]);
   await company.start('Legal');
   await openPanel('sam', 'SHOP-3');
@@ -72,17 +87,6 @@ it('lists the approval that is waiting for the viewer first, and keeps it in pla
     .toEqual(['Release approval', 'Legal']);
   await button('Undo').click();
   await button('Approve').waitFor();
-});
-
-it('shows the deadline for undoing the last decision', async () => {
-  await company.define('Legal', [step(['cleo'])], { terms: { undoMinutes: 5 } });
-  await company.cancel('ada');
-  await company.start('Legal');
-  const page = await openPanel('cleo');
-
-  await button('Approve').click();
-
-  await page.getByRole('heading', { name: /^Approved, final .*\d:\d\d/ }).waitFor();
 });
 
 it('moves the focus off Approve, so that a second press can’t decide the next step', async () => {
@@ -119,6 +123,7 @@ it('rejects by keyboard alone, and keeps the comment when the dialog is closed a
 });
 
 it('shows no card that repeats Jira, and keeps its actions', async () => {
+  await company.start('Purchase', { place: SHOP_2 });
   const page = await openPanel('ben');
   await press(page, 'Change assignee');
   await page.getByRole('menuitem', { name: 'Take over' }).waitFor();
@@ -250,17 +255,17 @@ it('refuses the first decision after each edit, from a button or a dialog, and k
   await page.getByRole('article').getByText('Too expensive').waitFor();
 });
 
-it.each([
-  ['does not ask', [step(['ben'])], 0],
-  ['asks', [step(['ben'], { name: 'First' }), step(['cleo'], { name: 'Second' })], 1],
-])('%s for the step of an added approver, depending on the number of steps', async (_, steps, pickers) => {
-  await company.define('Review', steps);
+it('asks for the step of an added approver only if the approval has several', async () => {
+  await company.define('Review', [step(['ben'], { name: 'First' }), step(['cleo'], { name: 'Second' })]);
   await company.start('Review');
   const page = await openPanel('ada');
+  async function countStepPickers(approval: string): Promise<number> {
+    await chooseAction('Add an approver', approval);
+    await dialogOn(page).getByRole('combobox', { name: 'New approver' }).waitFor();
+    return dialogOn(page).getByLabel('Step', { exact: true }).count();
+  }
 
-  await press(page, 'More actions for Review');
-  await page.getByRole('menuitem', { name: 'Add an approver' }).press('Enter');
-
-  await dialogOn(page).getByRole('combobox', { name: 'New approver' }).waitFor();
-  expect(await dialogOn(page).getByLabel('Step', { exact: true }).count()).toBe(pickers);
+  expect(await countStepPickers('Release approval')).toBe(0);
+  await press(dialogOn(page), 'Cancel');
+  expect(await countStepPickers('Review')).toBe(1);
 });

@@ -51,6 +51,11 @@ it.each<[string, string, Case]>([
   ['Approved', 'good', { state: 'approved' }],
   ['Version 2 is approved', 'good', APPROVED],
   [`Approved, final at ${formatTime(LATER)}`, 'waiting', { ...APPROVED, final: { at: LATER, following: '' } }],
+  [
+    `Approved, final at ${formatTime(at(12, 13))}`,
+    'waiting',
+    { state: 'approved', final: { at: at(12, 13), following: '' }, may: { ...nothing, withdraw: { step: 0 } } },
+  ],
   ['Changed since version 2 was approved', 'warning', { ...APPROVED, outdated: true }],
   ['Changed since it was approved', 'warning', { state: 'approved', outdated: true }],
   [
