@@ -1,29 +1,17 @@
 import type { Locator, Page } from 'playwright-core';
 import { expect, it } from 'vitest';
-import { type Checkout, openCheckout } from '../support/checkout';
-import { PEOPLE, SHOP_2, step } from '../support/story';
+import type { Checkout } from '../support/checkout';
+import { PEOPLE, step } from '../support/story';
 import { addressOf, choose, dialogOn, focusOn, isLeftOf, pageForEach, press, pressKeys } from './page';
-import { measureScreen, SCREENS, stopPolling } from './screens';
+import { measureScreen, openBusyCompany, SCREENS, stopPolling } from './screens';
 
 let company: Checkout;
 const opened = pageForEach({
   async open() {
-    company = await openCheckout({ port: 0 });
-    await company.start('Release approval');
-    // Makes this approval older than any that a test starts.
-    await company.sandbox.travel(20_000);
+    company = await openBusyCompany();
     return company.sandbox;
   },
 });
-
-/** Creates SHOP-3, which is offered to Sam, and which Cleo has approved and Ben hasn't. */
-async function reportBug(): Promise<void> {
-  const bug = { summary: 'Card payments fail in Safari', issuetype: { name: 'Bug' }, priority: { name: 'Highest' } };
-  const place = { kind: 'work-item', id: await company.createItem(PEOPLE.ada.accountId, bug) } as const;
-  await company.start('Release approval', { place });
-  await company.decide('cleo', 'approve', { place });
-  await company.sandbox.travel(20_000);
-}
 
 async function openPanel(by: string, issueKey = 'SHOP-1'): Promise<Page> {
   await opened.page.goto(addressOf('approval-context', opened.sandbox, by, { issueKey }));
@@ -44,7 +32,6 @@ it.each(SCREENS.filter(({ name }) => name === 'approval-context'))(
   'shows the approval and the assignment, with people’s names, using one call and at most 120 KB of script',
   async (screen) => {
     const { page, sandbox } = opened;
-    await reportBug();
     await stopPolling(page);
 
     const { calls, scriptBytes } = await measureScreen(page, sandbox, screen);
@@ -57,7 +44,6 @@ it.each(SCREENS.filter(({ name }) => name === 'approval-context'))(
 );
 
 it('automatically loads the missing data if the first response is incomplete', async () => {
-  await reportBug();
   const result = { ok: true, value: { view: { viewer: PEOPLE.ben.accountId, names: {} } } };
   await opened.page.route('**/__bridge*', (route) =>
     route.request().postData()?.includes('panel/watch') ? route.fulfill({ json: { result } }) : route.continue(),
@@ -70,7 +56,6 @@ it('automatically loads the missing data if the first response is incomplete', a
 });
 
 it('lists the approval that is waiting for the viewer first, and keeps it in place once it is decided', async () => {
-  await reportBug();
   await company.define('Legal', [step(['cleo'])]);
   await company.start('Legal');
   await openPanel('sam', 'SHOP-3');
@@ -123,7 +108,6 @@ it('rejects by keyboard alone, and keeps the comment when the dialog is closed a
 });
 
 it('shows no card that repeats Jira, and keeps its actions', async () => {
-  await company.start('Purchase', { place: SHOP_2 });
   const page = await openPanel('ben');
   await press(page, 'Change assignee');
   await page.getByRole('menuitem', { name: 'Take over' }).waitFor();

@@ -11,6 +11,7 @@ import { button } from './keys';
 import { addressOf, choose, dialogOn, focusOn, pageForEach, press, pressKeys } from './page';
 
 const opened = pageForEach({
+  testControls: true,
   allowed: /net::ERR_FAILED/,
   open: () => openSandbox({ world: withAuthor(defaultWorld), clock: 'running', port: 0 }),
 });
@@ -44,14 +45,17 @@ async function faultsInDialog(page: Page): Promise<readonly string[]> {
   return frame ? seriousFaults(frame) : ['no dialog'];
 }
 
-it('lets an author without Jira ask two colleagues in two clicks from the byline on a fresh installation', async () => {
+it('lets an author without Jira ask two colleagues in three clicks on a fresh installation', async () => {
   const { page, sandbox } = opened;
   await sandbox.reinstall();
-  await page.goto(addressOf('approval-byline', sandbox, 'hana', { contentId: REMOTE_WORK.id }));
+  await page.goto(`${sandbox.url}/#page-${REMOTE_WORK.id}`);
+  await page.getByLabel('You are').selectOption(REMOTE_WORK.author);
+  const byline = page.frameLocator('iframe[title="Approvals"]');
   const dialog = dialogOn(page);
 
-  await page.getByText('Slack isn’t connected, so approvers get email.').waitFor();
-  await button(page, 'Request approval').click();
+  await button(page, 'Approvals').click();
+  await byline.getByText('Slack isn’t connected, so approvers get email.').waitFor();
+  await button(byline, 'Request approval').click();
   await focusOn(picker());
   await dialog.getByText('Remote work, version 1').waitFor();
   await add('Approvers', 'Ben');
@@ -59,7 +63,7 @@ it('lets an author without Jira ask two colleagues in two clicks from the byline
   await add('Approvers', 'Cleo');
   await button(dialog, 'Request approval').dblclick({ delay: 60 });
 
-  await page.getByRole('article', { name: 'Direct request to Ben Castle and Cleo Dale' }).waitFor();
+  await byline.getByRole('article', { name: 'Direct request to Ben Castle and Cleo Dale' }).waitFor();
   expect((await storyOf(sandbox).look({ kind: 'page', id: REMOTE_WORK.id })).approvals).toMatchObject([
     { steps: [{ needed: 2 }] },
   ]);
