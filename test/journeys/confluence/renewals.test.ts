@@ -1,10 +1,12 @@
 import { afterEach, describe, expect, it } from 'vitest';
+import type { Snapshot } from '../../../sandbox/documents';
+import { createSandbox } from '../../../sandbox/sandbox';
 import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../../src/base/shared/durations';
 import { fillStore } from '../../support/fill-store';
-import { type Handbook, openHandbook, pageIdAt } from '../../support/handbook';
+import { openHandbook, pageIdAt } from '../../support/handbook';
 import { lineAbout, listTo, pressLine } from '../../support/lists';
 import { wordsOf } from '../../support/slack-reading';
-import { accepted, PEOPLE, type PersonName, type Place, step } from '../../support/story';
+import { accepted, PEOPLE, type PersonName, type Place, type Story, step, storyOf } from '../../support/story';
 
 const { ada, ben, cleo, dev } = PEOPLE;
 /** The approvals are valid across the night in which Europe's clocks go back. */
@@ -16,26 +18,45 @@ const listOf = (count: number) => `${count} approvals need your decision`;
 const PER_DAY = 50;
 const CHANGED = /\*Changed\*/;
 
-let book: Handbook;
+const snapshots = new Map<string, Snapshot>();
+let book: Story;
+let pageCount: number;
 let earlier: Map<PersonName, number>;
 afterEach(() => book.sandbox.close());
 
-/** Cleo puts the pages under review, and Ben approves them one after the other. */
+/** Opens a copy of a site with approved pages. Each such site is set up only once. */
 async function approved(pages: number, terms: object = {}, minutesApart = 10): Promise<void> {
+  const key = JSON.stringify([pages, terms, minutesApart]);
+  const from = snapshots.get(key) ?? (await approveAll(pages, terms, minutesApart));
+  snapshots.set(key, from);
+  book = storyOf(await createSandbox({ from, log: () => {} }));
+  pageCount = pages;
+  markAsRead();
+}
+
+/** Cleo puts the pages under review, and Ben approves them one after the other. */
+async function approveAll(pages: number, terms: object, minutesApart: number): Promise<Snapshot> {
   const validity = { days: 7, renewDaysBefore: 3 };
-  book = await openHandbook(
+  const handbook = await openHandbook(
     pages,
     { startAt: APPROVED_AT - Math.ceil(pages / PER_DAY) * DAY_MS },
     { terms: { validity, ...terms } },
   );
-  await book.begin(Math.min(pages, PER_DAY));
+  book = handbook;
+  await handbook.begin(Math.min(pages, PER_DAY));
   await book.settle(10);
   if (pages > PER_DAY) await pass(APPROVED_AT - DAY_MS);
-  for (const index of book.ids.keys()) {
+  for (const index of handbook.ids.keys()) {
     jumpTo(APPROVED_AT + index * minutesApart * MINUTE_MS);
     accepted(await book.decide('ben', 'approve', { place: page(index) }));
   }
   await book.settle(20);
+  const snapshot = book.sandbox.snapshot();
+  await book.sandbox.close();
+  return snapshot;
+}
+
+function markAsRead(): void {
   earlier = new Map((['ada', 'ben', 'cleo', 'dev'] as const).map((each) => [each, book.messages(each).length]));
 }
 
@@ -69,7 +90,7 @@ async function stallLast(): Promise<void> {
   await fillStore(book.sandbox, [{ entityName: 'approval', key: last?.key ?? '', value: { ...last?.value, data } }]);
 }
 const validUntil = ({ value }: { value: { data?: unknown } }): number => Object(value.data).approval.validUntil;
-const renewals = () => book.startedPages().length - book.ids.length;
+const renewals = () => book.stored('approval').length - pageCount;
 
 async function archive(isArchived: boolean): Promise<void> {
   book.sandbox.confluence.archive(pageIdAt(0), isArchived, ada.accountId);
@@ -77,16 +98,6 @@ async function archive(isArchived: boolean): Promise<void> {
 }
 
 describe('the renewals of one day', () => {
-  it.each([12, 100])('start together at its beginning, and %i make one list', async (count) => {
-    await approved(count, {}, 5);
-    await pass(RENEWAL_DAY - 16 * MINUTE_MS);
-    expect(renewals()).toBe(0);
-
-    await book.settle(15);
-
-    expect([news('ben'), news('cleo')]).toEqual([[listOf(count)], []]);
-  });
-
   it('start together if an earlier version stored their exact times', async () => {
     await approved(4);
     const rows = book.stored('approval').map(({ key, value }, index) => ({
@@ -199,21 +210,32 @@ describe('the renewals of one day', () => {
 describe('the list of renewals', () => {
   const changedLines = () => notes('ben').flatMap((each, index) => (CHANGED.test(each) ? [index] : []));
 
-  it.each([12, 42])('says when each approval ends, and begins with the two of %i pages that changed', async (count) => {
-    await approved(count, {}, 5);
-    for (const index of [3, count - 1]) await edit(index);
+  it.each([
+    [12, 10],
+    [100, 1],
+  ])(
+    'comes as the day begins, says when %i approvals end, and puts changed pages first',
+    async (count, minutesApart) => {
+      await approved(count, {}, minutesApart);
+      for (const index of [3, count - 1]) await edit(index);
+      await book.settle(1);
+      markAsRead();
+      await pass(RENEWAL_DAY - 16 * MINUTE_MS);
+      expect(renewals()).toBe(0);
 
-    await pass(RENEWAL_DAY);
+      await book.settle(15);
 
-    expect(changedLines()).toEqual([0, 1]);
-    expect(lineAbout(book, 'ben', `Policy ${count}`).text).toMatch(CHANGED);
-    const same = Math.min(count, 40) - 2;
-    expect(notes('ben').filter((each) => each === '')).toHaveLength(same);
-    const words = wordsOf(listTo(book, 'ben'));
-    expect(words).toMatch(/Handbook\. The current approvals are valid until .*\{date_short}.*10-27/);
-    expect(words).toContain(`2 changed, and ${same} have the same text as approved.`);
-    expect(words.includes('About the 40 named below')).toBe(count > 40);
-  });
+      expect([news('ben'), news('cleo')]).toEqual([[listOf(count)], []]);
+      expect(changedLines()).toEqual([0, 1]);
+      expect(lineAbout(book, 'ben', `Policy ${count}`).text).toMatch(CHANGED);
+      const same = Math.min(count, 40) - 2;
+      expect(notes('ben').filter((each) => each === '')).toHaveLength(same);
+      const words = wordsOf(listTo(book, 'ben'));
+      expect(words).toMatch(/Handbook\. The current approvals are valid until .*\{date_short}.*10-27/);
+      expect(words).toContain(`2 changed, and ${same} have the same text as approved.`);
+      expect(words.includes('About the 40 named below')).toBe(count > 40);
+    },
+  );
 
   it('lets its reader decide all twelve in one dialog, and undo the last', async () => {
     await approved(12, { undoMinutes: 10 });
@@ -396,10 +418,11 @@ describe('the lapses of one day', () => {
 });
 
 it('reports the stuck approvals of one run in one list', async () => {
-  book = await openHandbook(12, {}, { steps: [step(['dev'])] });
+  const handbook = await openHandbook(12, {}, { steps: [step(['dev'])] });
+  book = handbook;
   deactivate(dev.accountId);
 
-  await book.begin(12);
+  await handbook.begin(12);
   await book.settle(20);
 
   expect(book.headlines('cleo').filter((each) => /stuck/i.test(each ?? ''))).toEqual(['12 approvals are stuck']);
