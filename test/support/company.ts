@@ -42,6 +42,10 @@ export async function createCompany(content: Partial<World>): Promise<Company> {
   return companyIn(sandbox);
 }
 
+/** An independent copy of the company's site as it is now, which the caller has to close. */
+export const copyCompany = async ({ sandbox, countRequests }: Company): Promise<Company> =>
+  companyIn(await openSandbox({ from: sandbox.snapshot() }), countRequests());
+
 function worldWith({ people: others = [], ...content }: Partial<World>): World {
   const people = Object.entries(NAMES).map(([who, name]) => person(who, name, { admin: who === 'ada' }));
   const members = Object.entries(NAMES).map(([who, name]) => ({
@@ -67,13 +71,13 @@ function worldWith({ people: others = [], ...content }: Partial<World>): World {
   };
 }
 
-function companyIn(sandbox: Sandbox) {
+function companyIn(sandbox: Sandbox, earlierRequests = 0) {
   const { clock, slack } = sandbox;
   /** What people did, for their transcripts. */
   const diary: { at: number; who: Name; what: string }[] = [];
   /** Each message as it was when one of its buttons was pressed. */
   const pressed: SlackMessage[] = [];
-  let requests = 0;
+  let requests = earlierRequests;
 
   const note = (who: Name, what: string) => void diary.push({ at: clock.now(), who, what });
   const slackOf = (who: Name) => slack.open({ team: TEAM, user: slackUserId(who) });
@@ -123,6 +127,7 @@ function companyIn(sandbox: Sandbox) {
     slackOf,
     invoke,
     findButton,
+    countRequests: () => requests,
     asAdmin: <T>(call: string, payload: object = {}) => invoke<T>('settings', call, 'ada', payload),
     inMyWork: <T>(who: Name, call: string, payload: object = {}) => invoke<T>('my-approvals', call, who, payload),
 

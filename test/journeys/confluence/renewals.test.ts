@@ -1,12 +1,11 @@
 import { afterEach, describe, expect, it } from 'vitest';
 import type { Snapshot } from '../../../sandbox/documents';
-import { createSandbox } from '../../../sandbox/sandbox';
 import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../../src/base/shared/durations';
 import { fillStore } from '../../support/fill-store';
 import { openHandbook, pageIdAt } from '../../support/handbook';
 import { lineAbout, listTo, pressLine } from '../../support/lists';
 import { wordsOf } from '../../support/slack-reading';
-import { accepted, PEOPLE, type PersonName, type Place, type Story, step, storyOf } from '../../support/story';
+import { accepted, openStory, PEOPLE, type PersonName, type Place, type Story, step } from '../../support/story';
 
 const { ada, ben, cleo, dev } = PEOPLE;
 /** The approvals are valid across the night in which Europe's clocks go back. */
@@ -29,7 +28,7 @@ async function approved(pages: number, terms: object = {}, minutesApart = 10): P
   const key = JSON.stringify([pages, terms, minutesApart]);
   const from = snapshots.get(key) ?? (await approveAll(pages, terms, minutesApart));
   snapshots.set(key, from);
-  book = storyOf(await createSandbox({ from, log: () => {} }));
+  book = await openStory({ from });
   pageCount = pages;
   markAsRead();
 }

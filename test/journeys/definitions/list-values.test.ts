@@ -1,13 +1,12 @@
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { openDocuments } from '../../../sandbox/documents';
 import { createJiraStore } from '../../../sandbox/jira/store';
-import { createSandbox } from '../../../sandbox/sandbox';
 import { MORE_FIELDS } from '../../../sandbox/world/fields';
 import { is, not, openFieldStory, order } from '../../support/field-story';
 import { forgetMember } from '../../support/fill-store';
 import { COMPONENTS, DEPARTMENT, LIST_KINDS, setUpList } from '../../support/list-values';
 import { wordsOf } from '../../support/slack-reading';
-import { accepted, PEOPLE, SHOP_1, SHOP_2, type Story, step, storyOf } from '../../support/story';
+import { accepted, openStory, PEOPLE, SHOP_1, SHOP_2, type Story, step } from '../../support/story';
 
 const ENGINEERING = { value: 'Engineering' };
 const MARKETING = { value: 'Marketing' };
@@ -455,10 +454,10 @@ async function openWithDepartments(length: number): Promise<Story> {
   const documents = openDocuments(':memory:', original.snapshot());
   const options = Array.from({ length }, (_, count) => ({ id: String(80_000 + count), name: `Team ${count}` }));
   createJiraStore({ documents, clock: original.clock }).setValues(DEPARTMENT.id, options);
-  const sandbox = await createSandbox({ from: documents.snapshot(), log: () => {} });
+  const story = await openStory({ from: documents.snapshot() });
   documents.close();
-  onTestFinished(() => sandbox.close());
-  return storyOf(sandbox);
+  onTestFinished(() => story.sandbox.close());
+  return story;
 }
 
 it('finds an option among 5,000', async () => {

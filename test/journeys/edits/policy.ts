@@ -3,7 +3,7 @@ import { POLICIES } from '../../../sandbox/world/pages';
 import { accountId, type World } from '../../../sandbox/world/world';
 import type { ApprovalView, InboxEntry, SubjectView } from '../../../src/app/contract';
 import { DAY_MS, MINUTE_MS } from '../../../src/base/shared/durations';
-import { createCompany, type Name } from '../../support/company';
+import { type Company, copyCompany, createCompany, type Name } from '../../support/company';
 import { productEdits } from '../../support/product-edits';
 import { actionsOf, wordsOf } from '../../support/slack-reading';
 
@@ -23,10 +23,20 @@ export type Options = {
   people?: World['people'];
 };
 export const RENEWING: Options = { changes: { renew: true } };
-export type Policy = Awaited<ReturnType<typeof openPolicy>>;
+export type Policy = ReturnType<typeof policyIn>;
+
+export const openPolicy = async (options?: Options): Promise<Policy> => closedAfterTest(await createPolicy(options));
+
+export const openCopyOf = async (policy: Policy): Promise<Policy> =>
+  closedAfterTest(policyIn(await copyCompany(policy), policy));
+
+function closedAfterTest(policy: Policy): Policy {
+  onTestFinished(() => policy.sandbox.close());
+  return policy;
+}
 
 /** Cleo owns a page with the limit 150. Ada, the admin, owns a definition that asks Ben, and asks again after an edit. */
-export async function openPolicy({ changes, step, terms, scope, startsByLabel, people }: Options = {}) {
+export async function createPolicy({ changes, step, terms, scope, startsByLabel, people }: Options = {}) {
   const company = await createCompany({
     people,
     spaces: [
@@ -35,8 +45,6 @@ export async function openPolicy({ changes, step, terms, scope, startsByLabel, p
     ],
     pages: [{ id: PAGE.id, spaceId: POLICIES, title: TITLE, text: textWith(150), author: accountId('cleo') }],
   });
-  const { sandbox, asAdmin, inPanel } = company;
-  onTestFinished(() => sandbox.close());
   const definition = {
     name: 'Policy',
     scope,
@@ -44,7 +52,14 @@ export async function openPolicy({ changes, step, terms, scope, startsByLabel, p
     steps: [{ name: 'Review', asks: asking('ben'), quorum: { type: 'any' }, allow: { requestChanges: true }, ...step }],
     terms: { undoMinutes: 0, changes: { onChange: 'ask-again', ...changes }, ...terms },
   };
-  const { id: definitionId } = await asAdmin<{ id: string }>('definitions/save', { definition });
+  const { id: definitionId } = await company.asAdmin<{ id: string }>('definitions/save', { definition });
+  return policyIn(company, { definition, definitionId });
+}
+
+type SavedDefinition = { definition: Record<string, unknown>; definitionId: string };
+
+function policyIn(company: Company, { definition, definitionId }: SavedDefinition) {
+  const { sandbox, inPanel } = company;
   const edits = productEdits(sandbox);
   const wait = (minutes: number) => sandbox.travel(minutes * MINUTE_MS);
   const approvals = async (who: Name = 'ada') => (await inPanel<SubjectView>(PAGE, who, 'approvals/list')).approvals;
@@ -87,7 +102,7 @@ export async function openPolicy({ changes, step, terms, scope, startsByLabel, p
     /** Rita asks, unless Ada's label does. */
     async start(who: Name = 'rita', input: object = {}): Promise<void> {
       sandbox.clock.advance(1_000);
-      if (startsByLabel) await edits.labelPage(PAGE.id, accountId('ada'), 'policy');
+      if (definition.startWhen) await edits.labelPage(PAGE.id, accountId('ada'), 'policy');
       else await inPanel(PAGE, who, 'approvals/start', { definitionId, ...input });
     },
 

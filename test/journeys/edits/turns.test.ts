@@ -1,9 +1,20 @@
-import { describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { APP_ACCOUNT } from '../../../sandbox/atlassian/people';
 import { accountId } from '../../../sandbox/world/world';
 import { DAY_MS } from '../../../src/base/shared/durations';
 import type { Name } from '../../support/company';
-import { asking, askQuestion, EVERYONE, goAway, type Options, openPolicy, PAGE, type Policy, RENEWING } from './policy';
+import {
+  asking,
+  askQuestion,
+  createPolicy,
+  EVERYONE,
+  goAway,
+  type Options,
+  openCopyOf,
+  PAGE,
+  type Policy,
+  RENEWING,
+} from './policy';
 
 /** Every turn, crossed with every way in which it ends or passes to someone else. */
 
@@ -279,11 +290,17 @@ function shutOutApprover({ sandbox }: Policy): void {
 }
 
 describe.each(TURNS)('the turn $task of $who, who reads $label,', ({ task, who, label, options, begin, endings }) => {
+  let original: Policy;
+  beforeAll(async () => {
+    original = await createPolicy(options);
+    await original.start();
+    for (const each of begin) await each(original);
+    await original.wait(2);
+  });
+  afterAll(() => original.sandbox.close());
+
   it.each(endings.map(([how, deed, to]) => ({ how, deed, to })))('is over when $how', async ({ deed, to }) => {
-    const policy = await openPolicy(options);
-    await policy.start();
-    for (const each of begin) await each(policy);
-    await policy.wait(2);
+    const policy = await openCopyOf(original);
     const before = policy.labels(who);
     expect(before).toContain(label);
     const turn = expect.objectContaining({ task, who: expect.arrayContaining([accountId(who)]) });
