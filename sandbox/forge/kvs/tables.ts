@@ -61,10 +61,10 @@ export function prepareTables(database: DatabaseSync) {
 }
 
 /**
- * `where` and `order` never contain the app's input, which is always passed as parameters. Avoids a bare `LIMIT ?`,
- * which makes SQLite recompile the statement on every run.
+ * `where` and `order` never contain the app's input, which is always passed as parameters. Each becomes `+?`, which
+ * has the same value. With a bare `?`, SQLite compiles the statement again on every run.
  */
-export const scanSql = (where: string, order: 'ASC' | 'DESC') => `
-  SELECT ${ROW}, e.span FROM kvs_entry e CROSS JOIN kvs_row r ON r.id = e.row
-  WHERE e.installation = ? AND e.space = ? AND e.index_name = ? AND e.partition = ? AND r.seen_from <= ? ${where}
-  ORDER BY e.span ${order}, e.key ${order} LIMIT ? + 0`;
+export const scanSql = (where: string, order: 'ASC' | 'DESC') =>
+  `SELECT ${ROW}, e.span FROM kvs_entry e CROSS JOIN kvs_row r ON r.id = e.row
+   WHERE e.installation = ? AND e.space = ? AND e.index_name = ? AND e.partition = ? AND r.seen_from <= ? ${where}
+   ORDER BY e.span ${order}, e.key ${order} LIMIT ? + 0`.replaceAll('?', '+?');
