@@ -9,6 +9,9 @@ process.env.NODE_ENV = 'production';
 /** Node watches this folder instead of `dist`, so that it never starts on half a build. */
 const RESTART_FOLDER = '.sandbox/restart';
 
+/** Minifying removes variables that a debugger should show. Vite's own switch leaves some of it on. */
+const FOR_DEBUGGING = { sourcemap: true, minify: false, rolldownOptions: { output: { minify: false } } };
+
 mkdirSync(RESTART_FOLDER, { recursive: true });
 await Promise.all([
   buildOnSave('sandbox', requestRestart),
@@ -19,7 +22,7 @@ serve();
 
 /** Resolves after the first good build. Vite prints the error of a failed one, and leaves the last good one in place. */
 async function buildOnSave(root, onRebuilt) {
-  const watcher = await build({ root, logLevel: 'warn', build: { watch: {}, sourcemap: true } });
+  const watcher = await build({ root, logLevel: 'warn', build: { watch: {}, ...FOR_DEBUGGING } });
   let isFirst = true;
   await new Promise((resolve) => {
     watcher.on('event', ({ code }) => {
@@ -39,6 +42,8 @@ function serve() {
   const options = [
     `--watch-path=${RESTART_FOLDER}`,
     '--watch-preserve-output',
+    // An attached debugger would hold up a gentler stop. The sandbox has already stored every change.
+    '--watch-kill-signal=SIGKILL',
     '--enable-source-maps',
     '--max-semi-space-size=64',
     ...process.argv.slice(2),
