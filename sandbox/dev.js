@@ -9,9 +9,6 @@ process.env.NODE_ENV = 'production';
 /** Node watches this folder instead of `dist`, so that it never starts on half a build. */
 const RESTART_FOLDER = '.sandbox/restart';
 
-/** Minifying removes variables that a debugger should show. Vite's own switch leaves some of it on. */
-const FOR_DEBUGGING = { sourcemap: true, minify: false, rolldownOptions: { output: { minify: false } } };
-
 mkdirSync(RESTART_FOLDER, { recursive: true });
 await Promise.all([
   buildOnSave('sandbox', requestRestart),
@@ -22,7 +19,9 @@ serve();
 
 /** Resolves after the first good build. Vite prints the error of a failed one, and leaves the last good one in place. */
 async function buildOnSave(root, onRebuilt) {
-  const watcher = await build({ root, logLevel: 'warn', build: { watch: {}, ...FOR_DEBUGGING } });
+  // Minifying and tree shaking both remove variables that a debugger should show. Only the pages bundle large packages.
+  const rolldownOptions = { treeshake: root !== 'sandbox', output: { minify: false } };
+  const watcher = await build({ root, logLevel: 'warn', build: { watch: {}, sourcemap: true, rolldownOptions } });
   let isFirst = true;
   await new Promise((resolve) => {
     watcher.on('event', ({ code }) => {
