@@ -78,7 +78,6 @@ const floorRules = Object.entries(FLOORS).flatMap(([engine, floors]) => [
 
 module.exports = {
   forbidden: [
-    rule('no-cycles', {}, { circular: true }),
     rule(
       'no-orphans',
       {
@@ -159,6 +158,8 @@ module.exports = {
     ),
   ],
   options: {
+    // Biome's `noImportCycles` finds cycles between files. Looking for them here would double this check's time.
+    skipAnalysisNotInRules: true,
     tsPreCompilationDeps: true,
     tsConfig: { fileName: 'tsconfig.json' },
     doNotFollow: { path: 'node_modules' },
