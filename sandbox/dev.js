@@ -21,7 +21,8 @@ serve();
 async function buildOnSave(root, onRebuilt) {
   // Minifying and tree shaking both remove variables that a debugger should show. Only the pages bundle large packages.
   const rolldownOptions = { treeshake: root !== 'sandbox', output: { minify: false } };
-  const watcher = await build({ root, logLevel: 'warn', build: { watch: {}, sourcemap: true, rolldownOptions } });
+  const options = { watch: {}, sourcemap: true, minify: false, rolldownOptions };
+  const watcher = await build({ root, logLevel: 'warn', build: options });
   let isFirst = true;
   await new Promise((resolve) => {
     watcher.on('event', ({ code }) => {
