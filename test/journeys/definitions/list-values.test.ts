@@ -34,6 +34,17 @@ async function skipDays(story: Story, days: number): Promise<void> {
   }
 }
 
+/** Starts an order on SHOP-1 and on SHOP-2. No value may be reported as missing. */
+async function expectFinanceOnlyForShop1(story): Promise<void> {
+  await story.start('Order');
+  await story.start('Order', { place: SHOP_2 });
+
+  expect(await story.reachesFinance()).toBe(true);
+  expect(await story.reachesFinance(SHOP_2)).toBe(false);
+  expect(await story.approval('ada', SHOP_2)).toMatchObject({ state: 'approved', outdated: false });
+  expect([await unmatched(story), notices(story)]).toEqual([[], []]);
+}
+
 describe.each(LIST_KINDS)('a step’s condition on a $kind', (kind) => {
   const when = is(kind.field, kind.names[0]);
 
@@ -50,13 +61,7 @@ describe.each(LIST_KINDS)('a step’s condition on a $kind', (kind) => {
     await story.set(kind.field, list.named());
     await story.editItem(SHOP_2.id, PEOPLE.dev.accountId, { [kind.field.id]: list.other() });
 
-    await story.start('Order');
-    await story.start('Order', { place: SHOP_2 });
-
-    expect(await story.reachesFinance()).toBe(true);
-    expect(await story.reachesFinance(SHOP_2)).toBe(false);
-    expect(await story.approval('ada', SHOP_2)).toMatchObject({ state: 'approved', outdated: false });
-    expect([await unmatched(story), notices(story)]).toEqual([[], []]);
+    await expectFinanceOnlyForShop1(story);
   });
 
   it('takes neither a rename nor a deletion of the work item’s value for an edit, unlike another value', async () => {
@@ -108,13 +113,7 @@ describe('a renamed value', () => {
     await story.set(field, renamed);
     await story.editItem(SHOP_2.id, PEOPLE.dev.accountId, { [field.id]: other });
 
-    await story.start('Order');
-    await story.start('Order', { place: SHOP_2 });
-
-    expect(await story.reachesFinance()).toBe(true);
-    expect(await story.reachesFinance(SHOP_2)).toBe(false);
-    expect(await story.approval('ada', SHOP_2)).toMatchObject({ state: 'approved', outdated: false });
-    expect([await unmatched(story), notices(story)]).toEqual([[], []]);
+    await expectFinanceOnlyForShop1(story);
   });
 
   it('shows the new name in the editor, and goes on matching after the next save', async () => {
