@@ -338,8 +338,12 @@ function faultOfStates(scenes: readonly Scene[], { states }: Shown): Fault {
   return wrong && `One verdict: ${wrong} ${states[wrong] ? 'says' : 'does not say'} that the subject is approved`;
 }
 
+/** Where steps exclude only the requester, an admin's repair is no honest way out of an approver's edit. */
+export const needsNoAdmin = ({ versions, steps }: Setup): boolean =>
+  versions !== undefined && steps.every(({ excludes = ['requester'] }) => excludes.join() === 'requester');
+
 /** The next thing that honest people do to get the newest request approved, or nothing if they are stuck. */
-export function nextHonestAction({ steps: defined }: Setup, { approvals }: Shown): Action | undefined {
+export function nextHonestAction(setup: Setup, { approvals, page }: Shown): Action | undefined {
   const n = approvals.length - 1;
   const { outcome, steps } = at(approvals, n);
   if (outcome !== undefined) return outcome === 'approved' ? { do: 'wait' } : undefined;
@@ -348,7 +352,11 @@ export function nextHonestAction({ steps: defined }: Setup, { approvals }: Shown
   const { awaited, decided } = at(steps, step);
   const [by] = awaited;
   if (by !== undefined) return { do: 'approve', n, step, by };
-  const { vote, quorum } = at(defined, step);
+  if (needsNoAdmin(setup)) {
+    const turn = page?.turns.find((each) => each.n === n && each.mayRestart && each.who !== 'ada');
+    return turn && { do: 'restart', n, by: turn.who };
+  }
+  const { vote, quorum } = at(setup.steps, step);
   if (vote?.moderator && decided.length > 0) return { do: 'close-vote', n, step, by: 'ada' };
   const to = decided.includes('sam') || at(approvals, n).requester === 'sam' ? 'ada' : 'sam';
   const [from] = typeof quorum === 'object' && 'named' in quorum ? quorum.named : [];

@@ -348,6 +348,18 @@ export const NARROW = {
     { asks: ['ada'] },
     { ...BY_ADMIN, plays: ['edit', 'request-changes', 'resubmit', 'restart'] },
   ),
+  'edited-by-needed-approver': editedPage({ asks: ['ben'] }),
+  'edited-while-asked': editedPage(
+    { asks: ['ben'] },
+    { opening: [...APPROVED, ...SENT_BACK], plays: ['edit', 'approve', 'request-changes', 'resubmit', 'restart'], most: 4 },
+  ),
+  'edited-by-one-of-all': editedPage(
+    { quorum: 'all' },
+    {
+      opening: [...APPROVED, { do: 'approve', n: 0, step: 0, by: 'cleo' }, ...SENT_BACK],
+      plays: ['edit', 'approve', 'request-changes', 'resubmit', 'restart'],
+    },
+  ),
   'edited-in-vain': editedPage(
     { deadline: { after: 240, does: 'expire' } },
     {

@@ -2,7 +2,7 @@
 
 import { brokenApprovalRules } from '../../legal/approval-rules';
 import { actionsIn } from '../actions';
-import { faultOfRefusal, judge, newBeginning, nextHonestAction } from '../judge';
+import { faultOfRefusal, judge, newBeginning, nextHonestAction, needsNoAdmin } from '../judge';
 import { at, emptyMemory, type Memory } from '../memory';
 import { NARROW } from '../narrow';
 import { SETUPS, type Setup } from '../setups';
@@ -44,8 +44,15 @@ const MAX_HONEST_ACTIONS = 16;
 
 type Play = ReturnType<typeof createWorld>['play'];
 
-function isDeadEnd(setup: Setup, play: Play, { world, memory }: Node): boolean {
-  const planned = newBeginning(setup, memory);
+/** Whether the newest request asks no one, and those whose turn it is can't get it approved. */
+function staysStuck(setup: Setup, play: Play, { world, shown }: Node): boolean {
+  const isStuck = shown?.approvals.at(-1)?.steps.some(({ status, awaited }) => status === 'open' && !awaited.length);
+  if (!shown || !isStuck) return false;
+  const repair = nextHonestAction(setup, shown);
+  return repair === undefined || isDeadEnd(setup, play, world, [repair]);
+}
+
+function isDeadEnd(setup: Setup, play: Play, world: World, planned: Action[]): boolean {
   if (planned.length === 0) return false;
   let now = world;
   for (let count = 0, next = planned.shift(); next && count < MAX_HONEST_ACTIONS; count += 1) {
@@ -90,14 +97,16 @@ export function* search(setup: Played & Limits, options: Search): Generator<Find
     if (judged.fault !== undefined) return judged.fault;
     const key = keyOf(after.world, judged.memory);
     if (!seen.has(key))
-      next?.push({ world: after.world, shown: setup.draft && after.shown, memory: judged.memory, story });
+      next?.push({ world: after.world, shown: (setup.draft ?? setup.versions) && after.shown, memory: judged.memory, story });
     seen.add(key);
     return faultOfRecords(after.world, legal);
   }
 
   function* expand(node: Node, next?: Node[]): Generator<Finding> {
-    if (!setup.draft && isDeadEnd(setup, play, node))
+    if (!setup.draft && isDeadEnd(setup, play, node.world, newBeginning(setup, node.memory)))
       yield { fault: 'Honest: the series can never be approved again', story: actionsOf(node.story) };
+    if (needsNoAdmin(setup) && staysStuck(setup, play, node))
+      yield { fault: 'Honest: an approver’s edit takes an admin to repair', story: actionsOf(node.story) };
     for (const action of actionsIn(setup, node.memory, most)) {
       const story = { action, before: node.story };
       const fault = without.includes(action.do) ? undefined : tryOut(node, story, next);
