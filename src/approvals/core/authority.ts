@@ -8,6 +8,7 @@ import { inScope } from './scope';
 import { actingRequester, requestersOf } from './steps/stand-in';
 import { hasNoSeat } from './steps/vacancies';
 import { isRespondingEditor, mayTakeOver } from './turns/edit-state';
+import { mayVouch } from './turns/vouching';
 
 /**
  * Says who may manage an approval, such as by cancelling it or adding an approver. A caller can have several roles, and
@@ -33,6 +34,8 @@ const POWERS = {
   'portal-owner': ['resubmit'],
   /** An editor or the owner of a page that needs approval again. */
   editor: ['restart'],
+  /** A person who can vouch for an approver's edit, which has left too few approvers. */
+  voucher: ['restart'],
   /** An editor whose edit the request is about. */
   'responding-editor': ['resubmit'],
 } as const;
@@ -62,6 +65,7 @@ function rolesOf(approval: Approval, caller: CommandCaller, power: Power, step?:
   if (isRequester) roles.push('requester');
   if (caller.id === definition.owner && isShownToCustomer(approval)) roles.push('portal-owner');
   if (mayTakeOver(approval, caller.id)) roles.push('editor');
+  if (mayVouch(approval, caller.id)) roles.push('voucher');
   if (isRespondingEditor(approval, caller.id)) roles.push('responding-editor');
   return roles;
 }

@@ -82,6 +82,8 @@ export type ApprovalCommand =
       readonly seen: Fingerprint;
       readonly baselines?: Approval['baselines'];
       readonly comment?: string;
+      /** The edits that the person had in view, for which a requester vouches. */
+      readonly editMark?: string;
       /** Set if the reporter replies in the portal, to the request for changes with this sequence. */
       readonly portalAsk?: number;
     }

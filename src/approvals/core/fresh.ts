@@ -31,6 +31,8 @@ export type SubjectReading = {
   readonly authors?: PageAuthors;
   /** Today's definition, if the approval is dormant or its page was edited. `renews` asks again by itself. */
   readonly definition?: 'renews' | 'active' | 'archived';
+  /** The steps of today's definition, if that `renews`. */
+  readonly renewalSteps?: readonly StepDefinition[];
   /** Why the subject's next request would be refused, if it may need one. */
   readonly startObstacle?: StartObstacle;
   /** For each step, the key of the address in its field. Only if the approval has outsiders. */

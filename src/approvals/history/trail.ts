@@ -4,6 +4,7 @@ import type { Trail } from '../../messaging/delivery/describe';
 import type { SubjectKey } from '../../site/subjects/core/model';
 import type { Approval, Step } from '../core/model';
 import { areApproversHidden, exclusionReason, readersOf } from '../core/steps/steps';
+import { shownReason } from '../core/turns/editor-seats';
 import { excludedText } from '../core/words';
 import { refusalsOn } from '../notify/starts/ids';
 
@@ -32,7 +33,7 @@ const notesOn = (approval: Approval, person: PersonId): readonly string[] =>
   });
 
 function whyNotAsked(approval: Approval, step: Step, person: PersonId): string | undefined {
-  const because = exclusionReason(approval, step, person);
+  const because = shownReason(approval, person, exclusionReason(approval, step, person));
   const isCustomer = step.excluded.find(({ id }) => id === person)?.isCustomer;
   if (because !== undefined) return `This person ${excludedText({ because, isCustomer })}, so they can’t decide.`;
   // If another step has asked the person, a step that is for other people needs no explanation.

@@ -32,6 +32,22 @@ export const EDIT_ENTRIES = {
     body: `${CHANGED}, so people who had already decided were asked again.`,
     example: OPEN,
   },
+  'changed-by-approver': {
+    name: 'Content changed by an approver',
+    reader: 'Requester',
+    variables: [...COMMON, 'changes', 'approver'],
+    label: 'Content changed',
+    body: '{{approver}} edited the page that you sent for approval. Check the changes. Any earlier decisions were cleared.',
+    example: ON_PAGE,
+  },
+  'removed-editor': {
+    name: 'Request, after the approver’s own edit',
+    reader: 'Approver',
+    variables: COMMON,
+    label: 'No decision needed',
+    body: 'You edited the page, so you can’t approve it now. You’ll get a new request if that changes.',
+    example: ON_PAGE,
+  },
   outdated: {
     name: 'Approval outdated',
     reader: 'Requester',

@@ -11,7 +11,7 @@ export type KeptOfApproval = {
     | 'lostAccess subjectDeleted startedClosed subjectClosedAt undoEndedAt routineAfter quotesFrom reporter'
     | 'hasOtherReporter formerRequesters requesterSince firstRequester wasRequestedByHand afterEdit approvedBefore'
     | 'hasUnknownEditors authorsKnownTo isDormant resumedAt startObstacle objectors ownerStandsIn automatic runBy'
-    | 'follows line closedAt finalAt settled cancelled subjectRestored validUntil validity notRenewed';
+    | 'follows line closedAt finalAt settled cancelled subjectRestored validUntil validity notRenewed isApprovedRenumbered';
   steps: KeptOfStep;
   definition: { _: 'id version name owner'; space: 'product id key name' };
   terms: {
@@ -45,6 +45,7 @@ export type KeptOfApproval = {
     rejected: { _: 'id others'; decisions: 'by kind at sequence version' };
     askedFromOutside: 'id people';
   };
+  lastReadVersion: 'number digest isUnchanged';
   checkedVersion: 'number at';
   /** These names come from the content. They are only for erasure, and no text shows them. */
   mentions: 'account displayName';
@@ -103,9 +104,9 @@ type KeptOfApprover = {
     undo: 'until extendedFor';
   };
   earlier: 'at sequence by kind';
-  left: 'reason at to';
+  left: 'reason at to withSeat';
   removal: 'by reason';
-  leftBefore: 'reason at to';
+  leftBefore: 'reason at to withSeat';
 };
 
 /** Only hashes and versions. The names in `files` are hashed too. */

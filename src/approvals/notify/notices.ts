@@ -27,7 +27,6 @@ import { type ApprovalMessage, type MessageSource, nameFor, say, stepFacts } fro
 import {
   answer,
   changesRequested,
-  deadlock,
   delegateNamed,
   lapsed,
   noAccess,
@@ -45,6 +44,7 @@ import {
   withStandInNote,
 } from './messages/notice';
 import { outcomeMessage } from './messages/outcome';
+import { deadlock } from './messages/stuck';
 import { newsMessage } from './news/message';
 import { obsoleteNewsReason } from './news/plan';
 import {
@@ -294,7 +294,8 @@ const NOTICES = {
   },
   'asked-again': {
     label: 'being asked again after a change',
-    isObsolete: isClosed,
+    // An approver may edit and approve before this is sent.
+    isObsolete: ({ status, editNews }) => status !== 'pending' && editNews?.approvers === undefined,
     content: askedAgain,
   },
   renewing: {

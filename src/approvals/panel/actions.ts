@@ -12,6 +12,7 @@ import { MAX_OPTIONS } from '../core/definition';
 import type { Approval, ExcludedPerson } from '../core/model';
 import type { ApprovalPersonCommand } from '../core/person-command';
 import { exclusionReason } from '../core/steps/steps';
+import { editMarkOf } from '../core/turns/vouching';
 import { staleText } from '../notify/words/refusals';
 import { parseDueDate } from '../process/request';
 import type { RefusedCall } from '../process/upkeep';
@@ -43,11 +44,13 @@ const retryInput = z.object({ approvalId, index: z.int() });
 const withdrawInput = z.object({ approvalId, step: z.optional(step), requestId });
 
 const reason = z.string().check(z.trim());
+/** Older front ends don't send this. They showed the stored content, so that is the default. */
+const editMark = z.optional(z.string());
 export const approvalAction = z.discriminatedUnion('type', [
   z.object({ type: z.enum(['archive', 'unarchive', 'delete']) }),
   z.object({ type: z.literal('cancel'), reason: optionalReason }),
-  z.object({ type: z.literal('restart'), reason: optionalReason }),
-  z.object({ type: z.literal('resubmit'), step, comment: z.optional(reason) }),
+  z.object({ type: z.literal('restart'), reason: optionalReason, editMark }),
+  z.object({ type: z.literal('resubmit'), step, comment: z.optional(reason), editMark }),
   z.object({ type: z.literal('remind'), step }),
   z.object({
     type: z.literal('reassign'),
@@ -136,7 +139,14 @@ export function createActionCalls(deps: PanelContext) {
     const cause = causeOf(viewer, visible.state, input);
     const result = await restart(
       deps,
-      { stored: visible.stored, state, by: viewer.accountId, request: input.requestId, reason: input.reason },
+      {
+        stored: visible.stored,
+        state,
+        by: viewer.accountId,
+        request: input.requestId,
+        reason: input.reason,
+        editMark: input.editMark ?? editMarkOf(visible.stored.state),
+      },
       cause,
     );
     return result.ok ? showOne(result.value, viewer) : refused(result.error.message);
@@ -159,6 +169,7 @@ export function createActionCalls(deps: PanelContext) {
       case 'delete':
         return { type: 'shelve', by, as: SHELF_BY_ACTION[action.type] };
       case 'resubmit':
+        return { ...action, by, editMark: action.editMark ?? editMarkOf(approval) };
       case 'remind':
         return { ...action, by };
       case 'remove-approver':

@@ -9,6 +9,7 @@ import type { Approval } from '../core/model';
 import { type CarriedOver, carriedOver } from '../core/steps/chosen';
 import { askedAgainBy, leavesNoApprover } from '../core/turns/asking-editors';
 import { hasSharedTurn, restartedBy, turnRequestIdOf, withPeopleOf } from '../core/turns/next-request';
+import { editMarkOf, hasRead, mayVouch } from '../core/turns/vouching';
 import { restartsOnce } from '../core/verdict/follow-up';
 import type { RefusalReason } from '../notify/words/refusals';
 import { type EditorPreviewDeps, previewEditors } from '../process/editors/starting-editors';
@@ -44,6 +45,8 @@ type Restart = {
   /** The caller's idempotency key. */
   readonly request: string;
   readonly reason?: string;
+  /** The edits that the caller had in view. Missing unless they ask in person. */
+  readonly editMark?: string;
 };
 
 export const ALREADY_RESTARTED: RestartRefusal = {
@@ -51,15 +54,23 @@ export const ALREADY_RESTARTED: RestartRefusal = {
   message: 'This request was already restarted. Restart the newest one, or request a new approval.',
 };
 
+const EDITED_AGAIN: RestartRefusal = {
+  code: 'content-changed',
+  message: 'The page was edited again. Read the latest changes under Approvals, then request approval there.',
+};
+
 /** Cancels the running approval and starts a new one with the current definition. */
 export async function restart(
   deps: RestartDeps,
-  { stored, state, by, request, reason }: Restart,
+  { stored, state, by, request, reason, editMark }: Restart,
   cause: RestartCause,
 ): Promise<Result<StoredApproval, RestartRefusal>> {
   const { approvals, clock } = deps;
   const approval = stored.state;
-  const nextRequester = restartedBy(approval, by);
+  const isViewCurrent = editMark === editMarkOf(approval);
+  // No one vouches for an edit that Baton has missed. If that leaves the new approval stuck, its notice shows the edit.
+  const hasSeenEdits = isViewCurrent && hasRead(approval, fingerprintOf(state.content, approval.terms.changes));
+  const nextRequester = restartedBy(approval, by, hasSeenEdits);
   const { requester } = nextRequester;
   const refuse = (code: RefusalReason) => err({ code, message: refusedText(code, state.subject.kind) });
   const cancellation = { type: 'cancel', by: { id: by }, reason: 'restarted', comment: reason } as const;
@@ -69,6 +80,7 @@ export async function restart(
   const isRepeated = successor?.state.restart?.by === by;
   if (!isRepeated && !may(approval, { id: by, role }, 'restart')) return refuse('not-the-requester');
   if (successor) return successor.state.status === 'pending' ? ok(successor) : err(ALREADY_RESTARTED);
+  if (editMark !== undefined && !isViewCurrent && mayVouch(approval, by)) return err(EDITED_AGAIN);
 
   const failedRequest = await loadFailedRequest(deps, approval);
   const checked = await checkRestart(deps, withPeopleOf(failedRequest, approval), state, nextRequester);
@@ -110,19 +122,20 @@ async function checkStart(
   definition: Definition,
   { state, requestId, ...request }: CarriedOver & Pick<StartRequest, 'state' | 'requester' | 'requestId'>,
   by: AccountId,
-): Promise<Result<Pick<Approval, 'formerRequesters' | 'firstRequester'>, RefusalReason>> {
+): Promise<Result<Pick<Approval, 'formerRequesters' | 'firstRequester' | 'passiveEditors'>, RefusalReason>> {
   const id = approvalId(state.subject, definition, requestId);
   const basis = fingerprintOf(state.content, definition.terms.changes);
   const started = start(definition, { ...state, ...request, id, basis, automatic: false }, deps.clock.now());
   if (!started.ok) return started;
   const refusal = await deps.approvals.findStartRefusal(definition, state.subject);
   if (refusal !== undefined) return err(refusal);
-  if (by === request.requester) return ok({});
+  const isPassiveEditor = request.passiveEditors?.some((editor) => editor.id === by);
+  if (by === request.requester && !isPassiveEditor) return ok({});
 
   const preview = await previewEditors(deps, started.value.next, state);
   if (leavesNoApprover(preview, by)) return err('no-approver-left');
-  const { formerRequesters, firstRequester } = askedAgainBy(preview, by);
-  return ok({ formerRequesters, firstRequester });
+  const { formerRequesters, firstRequester, passiveEditors } = askedAgainBy(preview, by);
+  return ok({ formerRequesters, firstRequester, passiveEditors });
 }
 
 /** A direct request can be restarted only once, so its request ID is the same for every call. */

@@ -147,9 +147,11 @@ const forMessages = {
   changedFrom: optionalNumber,
   /**
    * The last edit that was announced. `sequence` is its event, and is missing if no one was told. `from` identifies the
-   * content before the edit.
+   * content before the edit. `approvers` are those whose edits the requester has been told of.
    */
-  editNews: optionalLazy(() => z.object({ at: instant, sequence: optionalNumber, from: optionalText })),
+  editNews: optionalLazy(() =>
+    z.object({ at: instant, sequence: optionalNumber, from: optionalText, approvers: z.optional(z.array(account)) }),
+  ),
   /**
    * The sequence of the last click that was refused for lack of access. For older messages, the reader's access is
    * checked again.

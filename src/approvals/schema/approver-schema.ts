@@ -45,6 +45,8 @@ const departure = optionalLazy(() =>
     reason: z.enum(['reassigned', 'no-longer-named', 'inactive', 'removed']),
     at: instant,
     to: z.optional(person),
+    /** Set once a new round has begun without the seat of this approver, who had edited the page. */
+    withSeat: optionalTrue,
   }),
 );
 

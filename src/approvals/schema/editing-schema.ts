@@ -1,5 +1,5 @@
 import * as z from 'zod/mini';
-import { optionalLazy, optionalNumber, optionalTrue } from '../../base/ledger/schema-parts';
+import { anyNumber, anyText, optionalLazy, optionalNumber, optionalTrue } from '../../base/ledger/schema-parts';
 import { account, instant, optionalInstant } from './common-schema';
 import { renewalFault } from './outcome-schema';
 
@@ -29,6 +29,7 @@ const edited = optionalLazy(() =>
           'too-many-editors',
           'switched-off',
           'request-open',
+          'no-approver-left',
         ]),
         at: instant,
       }),
@@ -60,6 +61,19 @@ export const pageEditors = {
   edited,
   /** The page version up to which `editors` and `edited` have the authors. */
   authorsKnownTo: optionalNumber,
+  /**
+   * The last version whose authors were read, with its content at that time. `isUnchanged` means that it made no one an
+   * editor. Deleting a version clears this.
+   */
+  lastReadVersion: optionalLazy(() => z.object({ number: anyNumber, digest: anyText, isUnchanged: optionalTrue })),
+  /**
+   * The editors who came to count as requesters without having asked. One who does ask leaves this list. `voucher` was
+   * the requester before their edit. Vouching takes them out of `formerRequesters`, and `isVouched` keeps them out until
+   * the content changes. A restart carries the list over.
+   */
+  passiveEditors: optionalLazy(() =>
+    z.array(z.object({ id: account, voucher: z.optional(account), isVouched: optionalTrue })),
+  ),
 };
 
 /**
@@ -72,6 +86,8 @@ export const pageEditors = {
 export const afterEarlierApproval = {
   /** The page version that was last approved, if edits outdate that approval. */
   approvedBefore: optionalNumber,
+  /** Set if a version was deleted before the start, so that the approved version may have another number now. */
+  isApprovedRenumbered: optionalTrue,
   /** Set if this request is about edits of an approved page. It is a `renewal` if those edits started it. */
   afterEdit: z.optional(z.enum(['renewal', 'request'])),
   /** Set once an edit has led to an approval in this series: the requester before that. */

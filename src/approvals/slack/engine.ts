@@ -4,9 +4,12 @@ import { type AccountId, type ApprovalId, accountsAmong, isExternal } from '../.
 import { err, ok } from '../../base/shared/result';
 import type { ClickOutcome, SlackClicks, SlackRecord, UserAction } from '../../messaging/bridge/engine';
 import type { SubjectAccess } from '../../site/subjects/access/access';
+import { SEEN_EARLIER } from '../core/content/seen';
 import type { Approval } from '../core/model';
 import { actorIdOf, textIn } from '../core/person-command';
 import { readersOf } from '../core/steps/steps';
+import { editMarkOf } from '../core/turns/vouching';
+import { hasChangedSinceShown } from '../notify/hidden';
 import { actionIndex, noticeOccurrence } from '../notify/keys';
 import { READING_FORMS } from '../notify/slack/actions';
 import { refused, undoneText } from '../notify/slack/answers';
@@ -78,7 +81,9 @@ export function createApprovalClicks(deps: Deps): SlackClicks {
 
   function restartCommand(stored: StoredApproval, { by, message }: UserAction): ReturnType<SlackRecord['commandFor']> {
     if (message?.kind !== 'notice' || isExternal(by)) return err(refused('not-found'));
-    const what = { type: REQUEST_AGAIN, by, notice: noticeOccurrence(message) };
+    const showsEdits = !message.hidden && !hasChangedSinceShown(stored.state, message);
+    const editMark = showsEdits ? editMarkOf(stored.state) : SEEN_EARLIER;
+    const what = { type: REQUEST_AGAIN, by, notice: noticeOccurrence(message), editMark };
     return ok({ what, isSlow: true, run: (id) => deps.requestAgain(stored, what, id) });
   }
 

@@ -6,6 +6,7 @@ import { err, ok } from '../../base/shared/result';
 import { shortNameOf } from '../../messaging/blocks/elements';
 import { escapeMrkdwn } from '../../messaging/blocks/limits';
 import type { ClickOutcome } from '../../messaging/bridge/engine';
+import { mayVouch } from '../core/turns/vouching';
 import { needsNewApproval } from '../core/verdict/follow-up';
 import { listingsInSeries } from '../core/verdict/series';
 import { restart } from '../panel/restart';
@@ -13,7 +14,11 @@ import type { ApprovalServices } from '../services';
 import type { StoredApproval } from '../store/store';
 
 /** `notice` identifies the clicked notice. Each starts one approval at most, however often it is clicked. */
-const command = z.object({ by: z.pipe(z.string(), z.transform(toAccountId)), notice: z.number() });
+const command = z.object({
+  by: z.pipe(z.string(), z.transform(toAccountId)),
+  notice: z.number(),
+  editMark: z.optional(z.string()),
+});
 
 const REFUSALS = {
   'no-access': 'Baton couldn’t confirm that you can open the work item or page.',
@@ -32,7 +37,7 @@ export async function requestAgain(
   queued: unknown,
   cause: CommandId,
 ): Promise<ClickOutcome> {
-  const { by, notice } = readOrThrow(command, queued, 'command to request again');
+  const { by, notice, editMark } = readOrThrow(command, queued, 'command to request again');
   const { state: approval } = stored;
   const state = await services.subjects.read(approval.subject);
   if (state === undefined || !(await services.rights.checkRights(state.subject, by)).ok) return refuseAs('no-access');
@@ -42,9 +47,10 @@ export async function requestAgain(
   const isReplaced = listed.listing.replacedBy !== undefined;
   // An earlier run may have stopped between cancelling this approval and starting the next.
   const isHalfDone = approval.status === 'cancelled' && approval.cancelled === 'restarted' && !isReplaced;
-  if (!needsNewApproval(listed) && !isHalfDone) return refuseAs(isReplaced ? 'already-restarted' : 'unchanged');
+  if (!needsNewApproval(listed) && !mayVouch(listed, by) && !isHalfDone)
+    return refuseAs(isReplaced ? 'already-restarted' : 'unchanged');
 
-  const result = await restart(services, { stored, state, by, request: `slack:${notice}` }, cause);
+  const result = await restart(services, { stored, state, by, request: `slack:${notice}`, editMark }, cause);
   if (!result.ok) return refuse(result.error.code, result.error.message);
   if (result.value.state.status === 'cancelled') return refuseAs('already-restarted');
   return ok({ text: () => `You requested approval of ${escapeMrkdwn(shortNameOf(state.subject), 100)} again.` });

@@ -16,9 +16,19 @@ import { type Seat, seatOf } from '../core/steps/seat';
 import { awayUntil } from '../core/steps/stand-in';
 import { currentApprovers, isUndecided } from '../core/steps/steps';
 import { countVotes } from '../core/steps/vote';
+import { withShownReasons } from '../core/turns/editor-seats';
 import { lacksRequester } from '../core/turns/requester-turns';
+import { blockingEditorsIn, editMarkOf, mayVouch } from '../core/turns/vouching';
 import { keepsEarlier, needsNewApproval } from '../core/verdict/follow-up';
-import { excludedText, requesterGoneText, SUBJECT_CLOSED, stuckText, UNREADABLE } from '../core/words';
+import {
+  editCauseText,
+  editRemedyText,
+  excludedText,
+  requesterGoneText,
+  SUBJECT_CLOSED,
+  stuckText,
+  UNREADABLE,
+} from '../core/words';
 import { cardOf } from '../notify/card';
 import { type Remark, reasonsOf, remarksOf } from '../notify/remarks';
 import { missingNote } from '../notify/words/conditions';
@@ -67,7 +77,7 @@ export function toApprovalView(approval: Approval, context: ApprovalContext): Ap
     outdated: approval.outdatedAt !== undefined,
     setAside: approval.listing?.setAside,
     ...toTurnsView(approval, viewer),
-    ...restartView(approval),
+    ...restartView(approval, viewer),
     overdueSince: overdueSince(approval),
     missing: missingNote(approval),
     changes: (changed?.changes ?? []).map(toChangeView),
@@ -82,7 +92,10 @@ export function toApprovalView(approval: Approval, context: ApprovalContext): Ap
     automatic: approval.automatic === true,
     startedAt: approval.startedAt,
     ...closedView(approval, context.at),
-    steps: approval.steps.map((step, index) => toStepView(step, index, stepContext)),
+    steps: approval.steps.map((step, index) => ({
+      ...toStepView(withShownReasons(approval, step), index, stepContext),
+      ...(stepContext.stuck === undefined && stuckByEditView(approval, step, viewer)),
+    })),
     questions: approval.questions?.map(({ sequence: id, by, at, isInternal, answer }) => ({
       id,
       by,
@@ -108,8 +121,21 @@ function pausedText(approval: Approval): string | undefined {
   return isPaused ? SUBJECT_CLOSED[approval.subject.kind] : undefined;
 }
 
-const restartView = (approval: Approval): Pick<ApprovalView, 'awaitsRestart' | 'keepsEarlier'> => ({
-  awaitsRestart: needsNewApproval(approval) || undefined,
+function stuckByEditView(approval: Approval, step: Step, viewer?: PersonId): Pick<StepView, 'deadlock' | 'editedBy'> {
+  const cause = editCauseText(approval, step);
+  if (cause === undefined) return {};
+  return {
+    deadlock: `This step has ${cause}. ${editRemedyText(approval, step, viewer)}`,
+    editedBy: blockingEditorsIn(approval, step),
+  };
+}
+
+const restartView = (
+  approval: Approval,
+  viewer?: PersonId,
+): Pick<ApprovalView, 'editMark' | 'awaitsRestart' | 'keepsEarlier'> => ({
+  editMark: approval.subject.kind === 'page' ? editMarkOf(approval) : undefined,
+  awaitsRestart: needsNewApproval(approval) || (viewer && mayVouch(approval, viewer)) || undefined,
   keepsEarlier: keepsEarlier(approval) || undefined,
 });
 

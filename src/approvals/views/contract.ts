@@ -108,6 +108,8 @@ export type StepView = {
   dueOn?: string;
   /** Why the step is stuck, and what to do. */
   deadlock?: string;
+  /** The approvers whose edits have left the step stuck. */
+  editedBy?: readonly string[];
   /** Why the step closed. Not set if it closed by reaching its quorum. */
   closedBy?: string;
 };
@@ -225,6 +227,8 @@ export type ApprovalView = {
   unreadable?: string;
   /** Set if the next step is to request approval again, and no one has yet. */
   awaitsRestart?: true;
+  /** Identifies the edits that this view shows. A person who asks again with it vouches for those only. */
+  editMark?: string;
   /** Set if an earlier approval counts while this one is open. A restart ends that. */
   keepsEarlier?: true;
   /** The missed deadline of an open step that keeps waiting. */
@@ -375,8 +379,8 @@ export type TiedOption = { option: number; name: string };
 /** An action on an approval other than a decision. */
 export type ApprovalAction =
   | { type: 'cancel'; reason?: string }
-  | { type: 'restart'; reason?: string }
-  | { type: 'resubmit'; step: number; comment?: string }
+  | { type: 'restart'; reason?: string; editMark?: string }
+  | { type: 'resubmit'; step: number; comment?: string; editMark?: string }
   /** With `asksFirst`, giving someone a say in a second step is refused with an error on that field. */
   | { type: 'reassign'; step: number; from: string; to: string; reason: string; asksFirst?: boolean }
   | { type: 'add-approver'; step: number; who: string; reason: string }

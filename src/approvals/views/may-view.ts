@@ -11,6 +11,7 @@ import { currentApprovers, deciderOf } from '../core/steps/steps';
 import { vacatedIn } from '../core/steps/vacancies';
 import { resultOf } from '../core/steps/vote';
 import { leavesNoApprover } from '../core/turns/asking-editors';
+import { mayVouch } from '../core/turns/vouching';
 import { cardOf } from '../notify/card';
 import { toDecideView } from './card-view';
 import type { AllowedActionsView, TiedOption } from './contract';
@@ -65,7 +66,10 @@ export function allowedActionsOf(approval: Approval, by: CommandCaller, at: Inst
       accepts({ type: 'add-approver', by, step: index, who: EXTERNAL_PLACEHOLDER, ...VALID_INPUT }),
     ),
     cancel: accepts({ type: 'cancel', by }),
-    restart: may(approval, by, 'restart') && !leavesNoApprover(approval, by.id) && approval.startObstacle === undefined,
+    restart:
+      may(approval, by, 'restart') &&
+      (mayVouch(approval, by.id) || !leavesNoApprover(approval, by.id)) &&
+      approval.startObstacle === undefined,
     archive: approval.status !== 'pending' && accepts({ type: 'shelve', by, as: 'archived' }),
     unarchive: accepts({ type: 'shelve', by, as: 'none' }),
     delete: accepts({ type: 'shelve', by, as: 'deleted' }),

@@ -7,6 +7,7 @@ import { askAfterEditsStop, askLater, askNow, withoutKeptRejections } from '../s
 import { groupsOf } from '../steps/steps';
 import { moderatorTurnsIn } from '../steps/vote';
 import type { ApprovalTransition } from '../transition';
+import { withoutEditorSeats } from '../turns/editor-seats';
 import { withoutExcluded } from './merge-approvers';
 
 export type ObservedContent = {
@@ -48,7 +49,7 @@ export function askAgain(
   const steps = approval.steps.map(withoutKeptRejections).map((step, index): Step => {
     if (!firstGroup?.includes(index)) return askLater(step, at);
     if (step.status === 'left-out' || step.status === 'resolving') return step;
-    const eligible = { ...step, approvers: withoutExcluded(approval, step, at) };
+    const eligible = withoutEditorSeats(approval, step, withoutExcluded(approval, step, at));
     return when === 'now' ? askNow(eligible, at) : askAfterEditsStop(approval, eligible, at);
   });
   const reopenEvents = steps.flatMap(({ status }, index): ApprovalEvent[] =>

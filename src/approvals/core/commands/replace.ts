@@ -92,7 +92,12 @@ function replaceOwnerAndRequester(approval: PendingApproval, command: ReplaceCom
     approval.requesterCheck?.standIns && from === approval.definition.owner ? undefined : approval.requesterCheck;
   if (actingRequester(approval) !== from) return { ...approval, definition, requesterCheck };
   // The acting requester can also be the owner, who stands in for a portal customer. The customer then stays.
-  const requesterFields = approval.requester === from ? { ...withRequester(approval, to), requesterSince: at } : {};
+  // A replaced requester no longer vouches for edits, and an admin can't pass that right on.
+  const passiveEditors = approval.passiveEditors?.map((editor) =>
+    editor.voucher === from ? { id: editor.id } : editor,
+  );
+  const requesterFields =
+    approval.requester === from ? { ...withRequester(approval, to), requesterSince: at, passiveEditors } : {};
   // `requesterCheck` says whether the replaced person's account is active, so the new person needs a new check.
   return { ...approval, definition, ...requesterFields, requesterCheck: undefined };
 }

@@ -1,4 +1,3 @@
-import type { AccountId } from '../../../base/shared/brand';
 import { err, ok, type Result } from '../../../base/shared/result';
 import { changesBetween } from '../../../site/subjects/core/changes';
 import type { Fingerprint } from '../../../site/subjects/core/model';
@@ -30,6 +29,8 @@ import {
 } from '../transition';
 import { askedAgainBy, resubmitsToNoOne } from '../turns/asking-editors';
 import { editNewsAfter } from '../turns/edit-news';
+import { withoutEditorSeats } from '../turns/editor-seats';
+import { editMarkOf, withVouching } from '../turns/vouching';
 import { askAgain, changeEvent, type ObservedContent } from './ask-again';
 import { withoutExcluded } from './merge-approvers';
 
@@ -46,7 +47,9 @@ export function resubmit(
   // An editor of the page who submits again counts as a requester, so a step that excludes the requester excludes them
   // too. If that would leave a step without approvers (`resubmitsToNoOne`), the command is refused.
   const isByEditor = unapprovedEditorsOf(stored).includes(by.id);
-  const approval = { ...(isByEditor ? withEditorAsRequester(stored, by.id) : stored), baselines };
+  const asked = isByEditor ? askedAgainBy(stored, by.id) : stored;
+  const vouches = by.id === stored.requester && command.editMark === editMarkOf(stored);
+  const approval = { ...withLookupsDue(stored, vouches ? withVouching(asked, asked) : asked), baselines };
   const step = approval.steps[index];
   // Set if the reporter replies in the customer portal, where they need no role in the approval. `execute.ts` has
   // checked that they are the current reporter.
@@ -77,10 +80,8 @@ export function resubmit(
   return ok({ next, events: [event, ...events] });
 }
 
-/** Parallel steps look up their approvers again, because they may now exclude the editor. */
-function withEditorAsRequester(approval: PendingApproval, editor: AccountId): PendingApproval {
-  const asked = askedAgainBy(approval, editor);
-  // Nothing changes if the editor is the requester anyway, or no step excludes the requester.
+/** Parallel steps look up their approvers again, because they may now exclude or admit an editor. */
+function withLookupsDue(approval: PendingApproval, asked: PendingApproval): PendingApproval {
   if (asked === approval) return approval;
   const steps = asked.steps.map((step) => (step.status === 'open' ? { ...step, staffedAt: LOOKUP_DUE } : step));
   return { ...asked, steps };
@@ -113,7 +114,7 @@ function restartReturnedStep(
   const { changed: _, outdatedAt: __, ...upToDate } = withRoundFields(approval);
   const cause = { at, changes, from: approval.basis.digest, fromVersion: approval.basis.version };
   const askedAgain = changes.length === 0 ? undefined : cause;
-  const reopenedStep = askNow({ ...step, approvers: withoutExcluded(approval, step, at) }, at);
+  const reopenedStep = askNow(withoutEditorSeats(approval, step, withoutExcluded(approval, step, at)), at);
   const replies = repliesAfter(approval, resubmission);
   const resubmitted = { ...upToDate, askedAgain, changedFrom, basis: seen, replies };
   // This is where the other steps pick up edits that the policy ignored.

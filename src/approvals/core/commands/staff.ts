@@ -116,7 +116,7 @@ function updateStep(
 }
 
 function withStaffing(
-  { subject }: PendingApproval,
+  { subject, passiveEditors = [] }: PendingApproval,
   step: OpenStep,
   { staffing, clock }: StaffCommand,
   at: Instant,
@@ -132,7 +132,9 @@ function withStaffing(
     // A running clock is kept. A new one doesn't start while the requests are delayed.
     clock: step.nextRequest === undefined ? (step.clock ?? clock) : step.clock,
   };
-  if (step.asks.type !== 'field') return staffed;
+  // An editor who is vouched for joins a step that is open. Their seat must count, or leaving again could pass it.
+  const hasSeatedEditor = currentApprovers(staffed).some((seat) => passiveEditors.some(({ id }) => id === seat.id));
+  if (step.asks.type !== 'field' && !hasSeatedEditor) return staffed;
   // Anyone who can edit the subject can edit the field, so the number of seats (`places`) may grow but never shrink.
   const seatsBefore = countSeats(step);
   return { ...staffed, places: countSeats({ ...staffed, places: seatsBefore }) };

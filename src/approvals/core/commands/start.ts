@@ -78,6 +78,7 @@ export function start(
     // Only a person who has just asked by hand is sure to have seen the title, unlike in a renewal or a restart.
     requestedTitle: subject.kind === 'page' && !automatic && follows === undefined ? subject.title : undefined,
     formerRequesters: request.formerRequesters,
+    passiveEditors: request.passiveEditors,
     firstRequester: request.firstRequester,
     wasRequestedByHand: request.wasRequestedByHand,
     afterEdit: request.afterEdit,

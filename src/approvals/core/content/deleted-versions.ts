@@ -107,6 +107,7 @@ function renumber(approval: Approval, { count, remaining }: VersionDeletion): Ap
     ...approval,
     checkedVersion: { number: lower(number), at },
     authorsKnownTo: lower(authorsKnownTo(approval)),
+    lastReadVersion: undefined,
     unchangedIn: unchangedIn && lower(unchangedIn),
     basis: renumberContent(basis, askedAgain?.at ?? startedAt),
     changed: changed && { ...changed, content: changed.content && renumberContent(changed.content, changed.at) },

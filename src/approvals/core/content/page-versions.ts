@@ -59,6 +59,12 @@ export function approvedVersionOf(approval: Approval): ApprovedVersion | undefin
   return { version, url: versionUrl(subject, version), changesUrl: changesUrl(subject, version, latest) };
 }
 
-/** The page version approved before this request. `approvedBefore` is set only if edits outdate that approval. */
-export const lastApprovedVersionOf = ({ baselines, approvedBefore }: Approval): number | undefined =>
-  approvedBefore ?? baselines?.find(({ approved }) => approved !== undefined)?.content.version;
+/**
+ * The page version approved before this request. `approvedBefore` is set only if edits outdate that approval. Undefined
+ * once a version was deleted (`quotesFrom`), because Confluence may have given the number to other text.
+ */
+export function lastApprovedVersionOf(approval: Approval): number | undefined {
+  const { baselines, approvedBefore, quotesFrom, isApprovedRenumbered } = approval;
+  if (quotesFrom !== undefined || isApprovedRenumbered) return undefined;
+  return approvedBefore ?? baselines?.find(({ approved }) => approved !== undefined)?.content.version;
+}

@@ -98,6 +98,13 @@ export function staysReachable(before: QuorumInput, after: QuorumInput): boolean
   return canPass(wasReachable ? toBallots(after) : toBallots(after).map(asFilled));
 }
 
+/** Whether the quorum would be met if these people approved. Empty seats count as in `toBallots`. */
+export function areEnough(quorum: Quorum, people: readonly PersonId[], emptySeats = 0): boolean {
+  const approvals = people.map((id): Ballot => ({ id, answer: 'approved' }));
+  const missing = Array.from({ length: emptySeats }, (): Ballot => ({ answer: 'missing' }));
+  return rulesOf(quorum).some((rule) => isMet(rule, [...approvals, ...missing]));
+}
+
 /** No rule is met without at least one approval. */
 function isMet(rule: QuorumRule, ballots: readonly Ballot[]): boolean {
   const { approved } = countsOf(ballots);

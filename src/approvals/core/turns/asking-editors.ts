@@ -1,9 +1,11 @@
 import type { AccountId, PersonId } from '../../../base/shared/brand';
 import { isOutdatedByEdits } from '../approval';
 import type { Approval, Step } from '../model';
+import { areEnough } from '../steps/quorum';
 import { requestersOf, unapprovedEditorsOf } from '../steps/stand-in';
 import { currentApprovers } from '../steps/steps';
-import { latestSuccessorOf } from '../steps/succession';
+import { excludesOnlyRequester, listedIn } from './editor-seats';
+import { countedAsRequesters, passiveEditorsBesides, passiveEditorsOf, realRequestersOf } from './passive-editors';
 
 /**
  * A step that excludes only the requester can ask an editor, because the requester vouches for the request. That ends
@@ -13,11 +15,15 @@ import { latestSuccessorOf } from '../steps/succession';
 
 /** The approval once `by` has asked its approvers again. With `firstRequester`, later editors count as requesters too. */
 export function askedAgainBy<A extends Approval>(approval: A, by: AccountId): A {
-  const { requester, firstRequester = requester, formerRequesters = [] } = approval;
+  const { requester, firstRequester = requester } = approval;
   const editors = unvouchedEditors(approval, by);
-  if (editors.length === 0) return approval;
-  return { ...approval, firstRequester, formerRequesters: [...new Set([...formerRequesters, ...editors])] };
+  if (editors.length === 0 && !isPassive(approval, by)) return approval;
+  const counted = { ...approval, firstRequester, ...countedAsRequesters(approval, editors, firstRequester) };
+  return { ...counted, passiveEditors: passiveEditorsBesides(counted, by) };
 }
+
+const isPassive = (approval: Approval, person: AccountId): boolean =>
+  approval.status !== 'approved' && passiveEditorsOf(approval).some(({ id }) => id === person);
 
 /** Whether a step would lose its last approver if `by` asked again, but not if the requester did. */
 export function leavesNoApprover(
@@ -25,14 +31,22 @@ export function leavesNoApprover(
   by: AccountId,
   approversOf = (step: Step, index: number): readonly PersonId[] => listedIn(approval, step, index),
 ): boolean {
-  const editors = unvouchedEditors(approval, by);
-  if (editors.length === 0) return false;
   return approval.steps.some((step, index) => {
     if (step.status === 'left-out' || !excludesOnlyRequester(step)) return false;
+    if (isNeededEditor(approval, step, approversOf(step, index), by)) return true;
     const eligible = approversOf(step, index).filter((id) => !isAmong(requestersOf(approval), id));
     // If no one is eligible to begin with, or known without a lookup, it isn't `by` who leaves the step empty.
-    return eligible.length > 0 && eligible.every((id) => isAmong(editors, id));
+    return eligible.length > 0 && eligible.every((id) => isUnvouched(approval, by, id));
   });
+}
+
+/** Whether the step can't pass without this editor. Once they have asked themselves, no one could vouch for them. */
+function isNeededEditor(approval: Approval, { quorum }: Step, approvers: readonly PersonId[], by: AccountId): boolean {
+  if (!approvers.includes(by) || !unapprovedEditorsOf(approval).includes(by)) return false;
+  const requesters = approval.status === 'approved' ? [approval.requester] : realRequestersOf(approval);
+  const eligible = approvers.filter((id) => !isAmong(requesters, id));
+  const others = eligible.filter((id) => id !== by);
+  return areEnough(quorum, eligible) && !areEnough(quorum, others);
 }
 
 /** The same for submitting again. A step that has passed needs its approvers only if the edit clears their decisions. */
@@ -48,24 +62,16 @@ export function resubmitsToNoOne(approval: Approval, editor: AccountId): boolean
  * edits of an approved page, so do the other editors, so that Ben's small correction doesn't let Cleo approve her own
  * edit. An editor whom the requester chose as an approver is still vouched for.
  */
-function unvouchedEditors(approval: Approval, by: AccountId): readonly AccountId[] {
+const unvouchedEditors = (approval: Approval, by: AccountId): readonly AccountId[] =>
+  unapprovedEditorsOf(approval).filter((id) => isUnvouched(approval, by, id));
+
+function isUnvouched(approval: Approval, by: AccountId, person: PersonId): boolean {
   const { status, requester, afterEdit, edited, steps, chosen = [] } = approval;
-  if (by === requester || !steps.some(({ exclude }) => exclude.includes('requester'))) return [];
+  if (by === requester || !steps.some(({ exclude }) => exclude.includes('requester'))) return false;
+  if (person === requester || !isAmong(unapprovedEditorsOf(approval), person)) return false;
   const isAboutEdit = status === 'approved' ? edited !== undefined : afterEdit !== undefined;
-  const isChosen = (id: AccountId) => chosen.some(({ people }) => people.includes(id));
-  const editors = unapprovedEditorsOf(approval).filter((id) => id !== requester);
-  return editors.filter((id) => id === by || (isAboutEdit && !isChosen(id)));
-}
-
-/** `last-editor` excludes all these editors anyway, so it then makes no difference who asks again. */
-const excludesOnlyRequester = ({ exclude }: Step): boolean =>
-  exclude.includes('requester') && !exclude.includes('last-editor');
-
-/** The people whom a restart would ask, with an admin's replacements. Empty if only a lookup can tell. */
-function listedIn({ chosen = [] }: Approval, step: Step, index: number): readonly PersonId[] {
-  // A replacement rewrites the people that a step names, but not those that the requester chose.
-  if (step.asks.type === 'user') return step.asks.people;
-  return chosen.find((choice) => choice.step === index)?.people.map((id) => latestSuccessorOf(step, id)) ?? [];
+  const isChosen = chosen.some(({ people }) => isAmong(people, person));
+  return person === by || (isAboutEdit && !isChosen);
 }
 
 const isAmong = (people: readonly PersonId[], person: PersonId): boolean => people.includes(person);

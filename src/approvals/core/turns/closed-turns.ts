@@ -1,13 +1,21 @@
-import type { AccountId, Instant } from '../../../base/shared/brand';
+import type { AccountId, Instant, PersonId } from '../../../base/shared/brand';
 import { isDeleted, isRenewal, renewalTimeOf } from '../approval';
 import { isDeferred } from '../commands/renewal';
 import { withOwner } from '../customer';
 import type { ApprovalEvent } from '../event';
 import type { Approval, ClosedApproval } from '../model';
 import { actingRequester } from '../steps/stand-in';
-import { awaitsRequest, awaitsRevision, contactOf, isShelvedOrDormant, mayTakeOver } from './edit-state';
+import {
+  awaitsRequest,
+  awaitsRevision,
+  contactOf,
+  editorsWhoMayTakeOver,
+  isShelvedOrDormant,
+  mayTakeOver,
+} from './edit-state';
 import { requesterAndPortalOwner, requesterTurnsOf, turnsFor } from './requester-turns';
 import type { ApprovalTurn, TurnTask } from './turn';
+import { mayVouch } from './vouching';
 
 /**
  * A closed approval can still give people a turn: its subject was edited or hidden, it expired, or its validity ends.
@@ -87,10 +95,10 @@ function requestTurns(approval: ClosedApproval): readonly ApprovalTurn[] {
   // Baton records editors and an owner only for pages.
   if (subject.kind === 'work-item')
     return turnsFor(approval, requesterAndPortalOwner(approval), { task, step: 0, since });
-  const eligibleEditors = (edited?.by ?? []).map(({ id }) => id).filter((id) => mayRequestAgain(approval, id));
+  const eligibleEditors = new Set<PersonId>([approval.requester, ...editorsWhoMayTakeOver(approval)]);
   return [
     contactTurn(approval, contactWhoMayRequest(approval), { task, since }),
-    ...editorTurns(approval, task).filter(({ who }) => eligibleEditors.some((editor) => editor === who)),
+    ...editorTurns(approval, task).filter(({ who }) => eligibleEditors.has(who)),
   ];
 }
 
@@ -108,7 +116,7 @@ function revisionTurns(approval: ClosedApproval): readonly ApprovalTurn[] {
 
 /** An editor or the page's owner may take over as the requester, unless that would cost a step its approvers. */
 const mayRequestAgain = (approval: Approval, person: AccountId): boolean =>
-  person === approval.requester || mayTakeOver(approval, person);
+  person === approval.requester || mayTakeOver(approval, person) || mayVouch(approval, person);
 
 /** An owner who is a chosen approver can't request approval, so the turn stays with the requester. */
 function contactWhoMayRequest(approval: Approval): AccountId {
@@ -127,8 +135,11 @@ function contactTurn(
 }
 
 /** The contact may be an editor too. Their turn as the contact comes first, and is the one that they keep. */
-const firstPerPerson = (turns: readonly ApprovalTurn[]): readonly ApprovalTurn[] =>
-  turns.filter((turn) => turns.find(({ who }) => who === turn.who) === turn);
+function firstPerPerson(turns: readonly ApprovalTurn[]): readonly ApprovalTurn[] {
+  const byPerson = new Map<PersonId, ApprovalTurn>();
+  for (const turn of turns) if (!byPerson.has(turn.who)) byPerson.set(turn.who, turn);
+  return [...byPerson.values()];
+}
 
 /** Lost access matters only while the approval says that the subject is approved. */
 function accessTurns(approval: ClosedApproval): readonly ApprovalTurn[] {

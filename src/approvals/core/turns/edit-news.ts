@@ -1,7 +1,9 @@
-import type { Instant, PersonId } from '../../../base/shared/brand';
+import type { AccountId, Instant, PersonId } from '../../../base/shared/brand';
 import { currentContent } from '../approval';
 import type { Approval, PageEditor, Step } from '../model';
+import { readersOf } from '../steps/steps';
 import { contactOf } from './edit-state';
+import { listedIn } from './editor-seats';
 
 /**
  * Decides whether an edit that gives no one a turn is "news", which gets a message of its own. Other edits only update
@@ -22,7 +24,20 @@ export function editNewsAfter(before: Approval, edit: ReportedEdit): Approval['e
   // An older record can have a change without `editNews`. That change was reported, but its event is unknown. With no
   // change either, no one has been told yet, so `last` has no sequence.
   const last = before.editNews ?? (before.changed ? { at: before.changed.at, sequence: UNKNOWN_SEQUENCE } : { at });
-  return isNews(before, edit, last) ? { sequence, at, from: currentContent(before).digest } : last;
+  const news = { sequence, at, from: currentContent(before).digest };
+  const { approvers: reported = [] }: LastNews = last;
+  const unreported = approversAmongAuthors(before, edit).filter((id) => !reported.includes(id));
+  if (unreported.length > 0) return { ...news, approvers: [...reported, ...unreported] };
+  return isNews(before, edit, last) ? news : last;
+}
+
+/** The requester hears of each approver who edits, even if no decision is cleared. The other policies tell her anyway. */
+function approversAmongAuthors(approval: Approval, { meaning, authors }: ReportedEdit): readonly AccountId[] {
+  if (meaning !== 'ask-again') return [];
+  const approvers = approval.steps.flatMap((step, index) =>
+    step.status === 'left-out' ? [] : [...readersOf(step).keys(), ...listedIn(approval, step, index)],
+  );
+  return authors.map(({ id }) => id).filter((id) => id !== approval.requester && approvers.includes(id));
 }
 
 const UNKNOWN_SEQUENCE = 0;

@@ -4,6 +4,7 @@ import { canRenewEdits } from '../../../base/shared/steps/edit-renewal';
 import type { Definition } from '../definition';
 import type { Approval, ClosedApproval, EditRenewalFault, PageEdits, StartObstacle } from '../model';
 import { awaitsRequest, isShelvedOrDormant, MAX_EDITORS } from './edit-state';
+import { hasTooFewWithout } from './editor-seats';
 
 /** When an edited page goes back to its approvers by itself, and in whose name. */
 
@@ -26,14 +27,18 @@ export const renewsEdits = ({ terms: { changes }, steps }: Pick<Definition, 'ter
 export function withRenewalTime(
   approval: ClosedApproval,
   edits: PageEdits,
-  { isByPerson, at }: { readonly isByPerson: boolean; readonly at: Instant },
+  {
+    isByPerson,
+    at,
+    renewalSteps,
+  }: { readonly isByPerson: boolean; readonly at: Instant; readonly renewalSteps?: Definition['steps'] },
 ): PageEdits {
   const { notRenewed, renewAt } = edits;
   // `awaitsRequest` means that an edit has ended the approval, and no one has requested another one since.
   if (!renewsEdits(approval) || !awaitsRequest({ ...approval, edited: edits })) return edits;
   // After a failure, people were asked to request approval themselves. Only the lack of a member gets another try.
   if (notRenewed !== undefined && notRenewed.because !== 'no-member') return edits;
-  const because = faultOfEditors(edits);
+  const because = faultOfEditors(approval, edits, renewalSteps);
   if (because !== undefined) return { ...edits, renewAt: undefined, notRenewed: { because, at: notRenewed?.at ?? at } };
   // An edit by an app or a guest neither postpones nor cancels a renewal that a member's edit has planned.
   if (!isByPerson) return renewAt || notRenewed ? edits : { ...edits, notRenewed: { because: 'no-member', at } };
@@ -45,9 +50,16 @@ export function withRenewalTime(
 }
 
 /** A renewal must know all editors, or a step that excludes them could ask one to approve their own edit. */
-function faultOfEditors({ by, isIncomplete }: PageEdits): EditRenewalFault | undefined {
+export function faultOfEditors(
+  approval: Approval,
+  { by, isIncomplete }: PageEdits,
+  steps?: Definition['steps'],
+): EditRenewalFault | undefined {
   if (isIncomplete) return 'editors-unknown';
-  return by.length > MAX_EDITORS ? 'too-many-editors' : undefined;
+  if (by.length > MAX_EDITORS) return 'too-many-editors';
+  // Restored text is no one's edit, so its renewal excludes no editor.
+  const editors = approval.changed === undefined ? [] : by.map(({ id }) => id);
+  return hasTooFewWithout(approval, editors, steps) ? 'no-approver-left' : undefined;
 }
 
 /**

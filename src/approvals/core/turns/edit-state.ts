@@ -3,6 +3,7 @@ import { isOutdatedByEdits } from '../approval';
 import type { Approval, ClosedApproval, PageEditor } from '../model';
 import { latestSuccessorOf } from '../steps/succession';
 import { leavesNoApprover } from './asking-editors';
+import { listedIn } from './editor-seats';
 
 /** Where a subject stands on its way back to approval after an edit, and who may take the next step. */
 
@@ -74,6 +75,18 @@ export function mayTakeOver(approval: Approval, person: AccountId): boolean {
   return !wouldLoseApprover(approval, person) && !leavesNoApprover(approval, person);
 }
 
+/** A page can have many editors. The answer is the same for all who have no other part, so it is worked out once. */
+export function editorsWhoMayTakeOver(approval: Approval): readonly AccountId[] {
+  const members = editorsOf(approval).flatMap(({ id, isMember }) => (isMember ? [id] : []));
+  const involved = new Set([
+    approval.requester,
+    ...approval.steps.flatMap((step, index) => listedIn(approval, step, index)),
+  ]);
+  const bystander = members.find((id) => !involved.has(id));
+  const mayBystanders = bystander !== undefined && mayTakeOver(approval, bystander);
+  return members.filter((id) => (involved.has(id) ? mayTakeOver(approval, id) : mayBystanders));
+}
+
 /**
  * Whether a chosen approver would be excluded if this person became the requester. No one can be chosen for their own
  * request, and a step may exclude the other editors too. `latestSuccessorOf` follows an admin's replacements.
@@ -88,5 +101,5 @@ function wouldLoseApprover(approval: Approval, requester: AccountId): boolean {
 }
 
 /** `requester` covers the editors too, because they count as requesters once someone takes over. */
-export const excludesEditors = ({ exclude }: Pick<Approval['steps'][number], 'exclude'>): boolean =>
+const excludesEditors = ({ exclude }: Pick<Approval['steps'][number], 'exclude'>): boolean =>
   exclude.includes('requester') || exclude.includes('last-editor');

@@ -1,5 +1,4 @@
-import type { Instant } from '../../../base/shared/brand';
-import { isFormer } from '../../../base/shared/brand';
+import { type AccountId, type Instant, isFormer } from '../../../base/shared/brand';
 import { currentContent, isOutdatedByEdits, lastComparedVersion } from '../approval';
 import { closingContent } from '../content/page-versions';
 import { isDirect } from '../direct';
@@ -7,6 +6,7 @@ import type { PageAuthors, SubjectReading } from '../fresh';
 import type { Approval, ClosedApproval, PageEditor, PageEdits } from '../model';
 import { renewsEdits, withRenewalTime } from './edit-renewal';
 import { editorsOf } from './edit-state';
+import { countedAsRequesters, withoutVouching } from './passive-editors';
 
 /**
  * Records who has edited a page. An open approval keeps them in `editors`, so that its steps can exclude them. An
@@ -47,10 +47,34 @@ export function recordEditsWhileOpen(approval: Approval, reading: SubjectReading
   const withOwner = approval.pageOwner ? withPageOwner(approval, reading, at) : approval;
   // An upload is new content without a new version.
   const isNewContent = content.digest !== currentContent(approval).digest;
-  if (authors === undefined || (content.version === authorsKnownTo(approval) && !isNewContent)) return withOwner;
+  const { passiveEditors, requester, basis } = approval;
+  const endsVouching = isNewContent && passiveEditors?.some(({ isVouched }) => isVouched);
+  const current = endsVouching ? { ...withOwner, passiveEditors: withoutVouching(passiveEditors ?? []) } : withOwner;
+  if (authors === undefined || (content.version === authorsKnownTo(approval) && !isNewContent)) return current;
+  const read = versionReadBy(approval, reading);
+  if (read.lastReadVersion?.isUnchanged) return { ...current, ...read };
+
   const isEdit = isNewContent && !reading.isMinor;
-  const request = isEdit && approval.approvedBefore !== undefined ? asRequestAfterEdit(withOwner) : withOwner;
-  return withEditors({ ...request, authorsKnownTo: content.version }, authors);
+  const request = isEdit && approval.approvedBefore !== undefined ? asRequestAfterEdit(current) : current;
+  // The first read, or a live doc's late version, can bring authors from before this person became the requester.
+  const isSinceRequest = isNewContent && authorsKnownTo(approval) >= (basis.renumbered ?? basis.version ?? 0);
+  return withEditors({ ...request, ...read }, authors, { voucher: isSinceRequest ? requester : undefined });
+}
+
+/**
+ * Notes that a version's authors are known. It makes no editor if it has the content with which its predecessor was read,
+ * as after setting a word in bold. A live doc's text runs ahead of its versions, so there the same content proves nothing.
+ */
+function versionReadBy(
+  approval: Approval,
+  { content: { version: number = 0, digest }, state }: SubjectReading,
+): Pick<Approval, 'authorsKnownTo' | 'lastReadVersion'> {
+  const { basis, askedAgain, lastReadVersion } = approval;
+  const previous = lastReadVersion ?? (askedAgain ? undefined : { number: basis.version, digest: basis.digest });
+  const isNext = previous?.number === number - 1 && authorsKnownTo(approval) === number - 1;
+  const isUnchanged =
+    isNext && previous.digest === digest && knownAuthorsOf(approval).isComplete && !state.content.isLive;
+  return { authorsKnownTo: number, lastReadVersion: { number, digest, isUnchanged: isUnchanged || undefined } };
 }
 
 /**
@@ -67,14 +91,17 @@ export function asRequestAfterEdit<A extends Approval>(approval: A): A {
 /**
  * Adds editors to an open approval. If an edit led to the request, they all count as its requesters, so that a
  * colleague's small correction doesn't let anyone approve their own edit. `keepsChosen` is for approvers whom a person
- * has chosen with these edits in view, or can replace themselves.
+ * has chosen with these edits in view, or can replace themselves. `voucher` was the requester before these edits.
  */
 export function withEditors<A extends Approval>(
   approval: A,
   { people: added, isComplete }: PageAuthors,
-  keepsChosen = isDirect(approval.definition),
+  {
+    keepsChosen = isDirect(approval.definition),
+    voucher = approval.firstRequester,
+  }: { keepsChosen?: boolean; voucher?: AccountId } = {},
 ): A {
-  const { afterEdit, firstRequester, requester, formerRequesters = [], chosen = [] } = approval;
+  const { afterEdit, firstRequester, requester, passiveEditors = [], chosen = [] } = approval;
   const hasUnknownEditors = approval.hasUnknownEditors || !isComplete || undefined;
   if (added.length === 0) return isComplete ? approval : { ...approval, hasUnknownEditors };
   const editors = lastEntryPerEditor([...(approval.editors ?? []), ...added]).map(({ id, isMember }) => ({
@@ -84,13 +111,14 @@ export function withEditors<A extends Approval>(
   const editorsCountAsRequesters = afterEdit !== undefined && firstRequester !== undefined;
   if (!editorsCountAsRequesters) return { ...approval, editors, hasUnknownEditors };
 
-  const exempt = [requester, ...(keepsChosen ? chosen.flatMap(({ people }) => people) : [])];
+  const vouched = passiveEditors.flatMap(({ id, isVouched }) => (isVouched ? [id] : []));
+  const exempt = [requester, ...vouched, ...(keepsChosen ? chosen.flatMap(({ people }) => people) : [])];
   const coRequesters = added.map(({ id }) => id).filter((id) => !exempt.includes(id));
   return {
     ...approval,
     editors,
     hasUnknownEditors,
-    formerRequesters: [...new Set([...formerRequesters, ...coRequesters])],
+    ...countedAsRequesters(approval, coRequesters, voucher),
   };
 }
 
@@ -127,11 +155,13 @@ function withPageEdits(before: Approval, approval: ClosedApproval, reading: Subj
   // A live doc's version can appear after its text.
   const isNewVersion = version > authorsKnownTo(before) && digest === currentContent(approval).digest;
   if (!isNewText && !isNewVersion) return current;
-  // A version with the same text can add authors to a recorded edit, but isn't an edit by itself.
+  const read = versionReadBy(before, reading);
+  if (!isNewText && read.lastReadVersion?.isUnchanged) return { ...current, ...read };
+  // Any other version with the same text can add authors to a recorded edit, but isn't an edit by itself.
   if (!isNewText && edited === undefined)
     // If the text differs with no edit on record, its authors are still to be read, so `authorsKnownTo` stays.
-    return hasApprovedText(current) ? { ...current, authorsKnownTo: version } : current;
-  return { ...current, authorsKnownTo: version, edited: editsAfter(current, reading, { isNewText, at }) };
+    return hasApprovedText(current) ? { ...current, ...read } : current;
+  return { ...current, ...read, edited: editsAfter(current, reading, { isNewText, at }) };
 }
 
 const hasApprovedText = (approval: Approval): boolean =>
@@ -149,7 +179,7 @@ function withDormancy(approval: ClosedApproval, { state, definition }: SubjectRe
  */
 function editsAfter(
   approval: ClosedApproval,
-  { authors, definition }: SubjectReading,
+  { authors, definition, renewalSteps }: SubjectReading,
   { isNewText, at }: { readonly isNewText: boolean; readonly at: Instant },
 ): PageEdits | undefined {
   const { listing, edited } = approval;
@@ -166,7 +196,7 @@ function editsAfter(
     : withAuthors(turn, { people, isComplete }, at);
   // This is today's definition: switching renewals off applies at once, even to one that is already planned.
   if (definition !== 'renews') return withoutRenewal(edits, at);
-  return withRenewalTime(approval, edits, { isByPerson: people.some(({ isMember }) => isMember), at });
+  return withRenewalTime(approval, edits, { isByPerson: people.some(({ isMember }) => isMember), at, renewalSteps });
 }
 
 const withoutRenewal = (edits: PageEdits, at: Instant): PageEdits =>

@@ -11,6 +11,8 @@ import { lastApprovedBefore } from '../verdict/after-edit';
 import { seriesIdOf, seriesOf, splitByAge } from '../verdict/verdict';
 import { awaitsRevision, editorsOf, hasFailed, isRequestedByHand, mayTakeOver } from './edit-state';
 import { asRequestAfterEdit, authorsKnownTo, knownAuthorsOf, needsEveryEditor, withEditors } from './editors';
+import { passiveEditorsOf, withoutVouching } from './passive-editors';
+import { mayVouch, withVouching } from './vouching';
 
 /**
  * What the next request takes over from an edited page: its requester, and the editors whom its steps may exclude.
@@ -26,12 +28,27 @@ import { asRequestAfterEdit, authorsKnownTo, knownAuthorsOf, needsEveryEditor, w
 /** Overrides what `carriedOver` passes on to the new approval. An explicit `undefined` clears a member. */
 export type NextRequester = CarriedOver & { readonly requester: AccountId };
 
+/** `hasSeenEdits` means that `by` asks in person, with the page's current content in view. Only then can they vouch. */
+export function restartedBy(former: Approval, by: AccountId, hasSeenEdits: boolean): NextRequester {
+  const takesOverToVouch = hasSeenEdits && by !== former.requester && mayVouch(former, by);
+  const passiveEditors = former.status === 'approved' ? [] : withoutVouching(passiveEditorsOf(former));
+  const next = {
+    formerRequesters: former.formerRequesters,
+    passiveEditors: passiveEditors.length === 0 ? undefined : passiveEditors,
+    ...(takesOverToVouch ? takenOverBy(former, by) : nextRequesterOf(former, by)),
+  };
+  const isRequesterAsking = hasSeenEdits && by === former.requester && !isEarlyRenewal(former, by);
+  return takesOverToVouch || isRequesterAsking ? withVouching(former, next) : next;
+}
+
+/** An editor's "Request now" only brings the planned renewal forward, so it excludes the same people. */
+const isEarlyRenewal = ({ edited }: Approval, by: AccountId): boolean =>
+  edited?.renewAt !== undefined && edited.by.some(({ id }) => id === by);
+
 /** A restart keeps its requester, who could otherwise approve their own request. After an edit, others can take over. */
-export function restartedBy(former: Approval, by: AccountId): NextRequester {
+function nextRequesterOf(former: Approval, by: AccountId): NextRequester {
   const { requester, status, edited, firstRequester } = former;
-  // An editor's "Request now" only brings the planned renewal forward, so it excludes the same people.
-  const isEarlyRenewal = edited?.renewAt !== undefined && edited.by.some(({ id }) => id === by);
-  if ((by !== requester || isEarlyRenewal) && mayTakeOver(former, by)) return takenOverBy(former, by);
+  if ((by !== requester || isEarlyRenewal(former, by)) && mayTakeOver(former, by)) return takenOverBy(former, by);
   // Editors whose edits were approved no longer count as requesters.
   const hasApprovedEditors = status === 'approved' && edited !== undefined && firstRequester !== undefined;
   return hasApprovedEditors ? { requester, formerRequesters: undefined } : { requester };
@@ -90,6 +107,17 @@ export function withInheritedEditors<A extends Approval>(
   unseen = NO_AUTHORS,
 ): A {
   if (started.subject.kind !== 'page') return started;
+  const { version, digest } = started.basis;
+  const lastReadVersion = editorSourceOf(started, others)?.lastReadVersion;
+  const isStillLatest = lastReadVersion?.number === version && lastReadVersion?.digest === digest;
+  return {
+    ...withEditorsOfSeries(started, others, unseen),
+    lastReadVersion: isStillLatest ? lastReadVersion : undefined,
+    isApprovedRenumbered: lastApprovedBefore(started, others)?.quotesFrom !== undefined || undefined,
+  };
+}
+
+function withEditorsOfSeries<A extends Approval>(started: A, others: readonly Approval[], unseen: PageAuthors): A {
   const approved = lastApprovedBefore(started, others);
   if (approved === undefined) return withEarlierEditors(started, earlierRequestsOf(started, others), unseen);
   const approvedContent = closingContent(approved);
@@ -154,8 +182,12 @@ function withEditorsOf<A extends Approval>(approved: Approval, request: A, unsee
   const known = knownAuthorsOf(approved);
   const authors = { people: [...known.people, ...unseen.people], isComplete: known.isComplete && unseen.isComplete };
   // If Ben chooses Cleo as an approver after she has edited, that edit doesn't make her count as a requester.
-  const keepsChosenApprovers = !request.automatic;
-  const inherited = withEditors(request, authors, keepsChosenApprovers);
+  const keepsChosen = !request.automatic;
+  const voucher = approved.requester;
+  // Baton starts a renewal in the name of an editor, who hasn't asked for it.
+  const isRequesterPassive = request.afterEdit === 'renewal' && request.requester !== voucher;
+  const passiveEditors = isRequesterPassive ? [{ id: request.requester, voucher }] : request.passiveEditors;
+  const inherited = withEditors({ ...request, passiveEditors }, authors, { keepsChosen, voucher });
   // The first read fetches the authors after `authorsKnownTo`. A step that excludes editors needs every one. Otherwise,
   // only a request about edits goes on from where the approved one stopped, because its editors share its turns.
   if (needsEveryEditor(request)) return { ...inherited, authorsKnownTo: everyEditorKnownTo(approved) };

@@ -72,8 +72,8 @@ function standInTurns({ first, people, since }: TurnGroup, standIns: readonly Ac
 export function groupPassableTurns(approval: Approval, all: readonly ApprovalTurn[]): readonly TurnGroup[] {
   const turns = all.filter((turn) => turn.passed?.to !== 'stand-in' && mayPassOn(approval, turn));
   return turns.flatMap((first) => {
+    if (turns.find((turn) => isSameTask(turn, first)) !== first) return [];
     const same = turns.filter((turn) => isSameTask(turn, first));
-    if (same[0] !== first) return [];
     // An email address has no account or access to check.
     const people = accountsAmong(same.map(({ who }) => who));
     return [{ first, people, since: Math.min(...same.map(({ since }) => since)) }];

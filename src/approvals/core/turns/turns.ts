@@ -7,6 +7,7 @@ import { closedTurnsOf, problemContactOf } from './closed-turns';
 import { groupPassableTurns, type TurnGroup, withPassedOnTurns } from './passing-on';
 import { requesterTurnsOf, responseTurns, turnsFor } from './requester-turns';
 import type { ApprovalTurn } from './turn';
+import { vouchersFor } from './vouching';
 
 /**
  * Works out who has to do what before an approval can go on. Turns are derived from the record and never stored, so
@@ -52,11 +53,9 @@ function stuckTurns(approval: PendingApproval, step: OpenStep, index: number): r
   const exhaustedAt = isEscalationExhausted(step) ? step.clock?.escalations.at(-1)?.at : undefined;
   const since = step.deadlock?.since ?? exhaustedAt;
   if (since === undefined) return [];
-  return turnsFor(approval, [problemContactOf(approval), approval.definition.owner], {
-    task: 'unblock',
-    step: index,
-    since,
-  });
+  const vouchers = vouchersFor(approval, step);
+  const people = vouchers.length > 0 ? vouchers : [problemContactOf(approval), approval.definition.owner];
+  return turnsFor(approval, people, { task: 'unblock', step: index, since });
 }
 
 function decisionTurns(approval: PendingApproval, step: OpenStep, index: number): readonly ApprovalTurn[] {

@@ -1,13 +1,12 @@
 import type { Definition, StepDefinition } from '../../core/definition';
 import { kindsOf } from '../../core/scope';
 import { renewsEdits } from '../../core/turns/edit-renewal';
-import { excludesEditors } from '../../core/turns/edit-state';
 
 /** Warns of each step in which a page would be stuck after its only approver has edited it. */
 export function renewalWarnings(draft: Pick<Definition, 'terms' | 'steps' | 'scope'>): readonly string[] {
   if (!renewsEdits(draft) || !kindsOf(draft.scope).includes('page')) return [];
   return draft.steps
-    .filter((step) => hasOneApprover(step) && excludesEditors(step))
+    .filter((step) => hasOneApprover(step) && step.exclude.includes('last-editor'))
     .map(
       ({ name }) =>
         `If the only approver of “${name}” edits an approved page, the new approval is stuck, because the step excludes them. Add an approver, or exclude no one.`,

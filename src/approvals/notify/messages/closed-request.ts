@@ -10,6 +10,7 @@ import { decisionOf } from '../../core/steps/seat';
 import { actingRequester } from '../../core/steps/stand-in';
 import { changeRequestIn, isUndecided, readersOf } from '../../core/steps/steps';
 import { awaitedIn, awaitsModerator } from '../../core/steps/vote';
+import { isExcludedForEdit } from '../../core/turns/editor-seats';
 import { DECIDED, SUBJECT_CLOSED } from '../../core/words';
 import { cardOf, formerHolderOf } from '../card';
 import {
@@ -136,6 +137,8 @@ export function withoutOwnDecision(source: MessageSource, step: Step, reader: Pe
   const seatDecision = decisionsIn([step]).find(
     ({ id, delegates }) => id === reader || delegates.some((delegate) => delegate.id === reader),
   );
+  if (seatDecision === undefined && isExcludedForEdit(source.approval, step, reader))
+    return say(source, 'removed-editor');
   if (seatDecision === undefined) return say(source, step.status === 'open' ? 'removed' : 'step-closed');
   const approver = seatDecision.decider === seatDecision.id ? undefined : nameFor(reader, seatDecision.id);
   return say(source, 'decided-by-other', { person: seatDecision.decider, approver });

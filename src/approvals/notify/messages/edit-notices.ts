@@ -7,7 +7,7 @@ import { labelsOf } from '../../core/verdict/label-state';
 import { UNCHECKED } from '../../core/words';
 import { approvedForOther, fieldLines, stepsText } from '../words/conditions';
 import { notRenewedText } from '../words/renewal';
-import { type ApprovalMessage, decisionLines, type MessageSource, say, sayChanged } from './message';
+import { type ApprovalMessage, decisionLines, type MessageSource, namesFor, say, sayChanged } from './message';
 import { approvalResult, decisiveIn, outcomeMessage, quoted } from './outcome';
 
 /**
@@ -15,7 +15,11 @@ import { approvalResult, decisiveIn, outcomeMessage, quoted } from './outcome';
  * basis. `say` fills in a template, and `sayChanged` also shows the changes.
  */
 
-export const askedAgain = (source: MessageSource): ApprovalMessage => sayChanged(source, 'changed-asked-again');
+export function askedAgain(source: MessageSource): ApprovalMessage {
+  const approvers = source.approval.editNews?.approvers;
+  if (approvers === undefined) return sayChanged(source, 'changed-asked-again');
+  return sayChanged(source, 'changed-by-approver', { approver: namesFor(source.row.recipient, approvers) });
+}
 
 export function contentChanged(source: MessageSource): ApprovalMessage {
   const { approval, row } = source;

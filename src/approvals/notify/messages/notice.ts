@@ -1,5 +1,4 @@
 import { isExternal } from '../../../base/shared/brand';
-import { stepLabel } from '../../../base/shared/steps/step-names';
 import { NEVER } from '../../../base/time/instant';
 import { readsFromOutside } from '../../../messaging/core/stored-access';
 import { type Phrase, phrase } from '../../../messaging/templates/phrase';
@@ -10,16 +9,13 @@ import { may } from '../../core/authority';
 import { answererOf, awaitsAnswer, type Question, questionAt } from '../../core/commands/questions';
 import { uncheckedText } from '../../core/content/unchecked';
 import { customerOf, isShownToCustomer } from '../../core/customer';
-import { isEscalationExhausted } from '../../core/deadlines/escalate';
-import { MAX_PEOPLE } from '../../core/definition';
 import { isDirect } from '../../core/direct';
-import type { Approval, ClosedApproval, DeadlockReason, ExcludedPerson, Step } from '../../core/model';
+import type { Approval, ClosedApproval, Step } from '../../core/model';
 import { currentDecisionsOf } from '../../core/steps/decisions';
-import { isNamingProblem } from '../../core/steps/naming-problems';
 import { type RemarkRef, remarksOfPastRounds } from '../../core/steps/remarks';
 import { readerSeat } from '../../core/steps/seat';
 import type { ApproverAbsence } from '../../core/steps/stand-in';
-import { changeRequestIn, exclusionReason } from '../../core/steps/steps';
+import { changeRequestIn } from '../../core/steps/steps';
 import { awaitedIn, awaitsModerator } from '../../core/steps/vote';
 import { isRespondingEditor, respondingEditorsOf } from '../../core/turns/edit-state';
 import { lastCheckOf } from '../../core/turns/passing-on';
@@ -27,12 +23,11 @@ import type { TurnTask } from '../../core/turns/turn';
 import { turnsOf } from '../../core/turns/turns';
 import { keepsEarlier, needsNewApproval } from '../../core/verdict/follow-up';
 import { voidReasonOf } from '../../core/verdict/verdict';
-import { CUSTOMERS, deadlockCauseText, emptyFieldText, REMEDY } from '../../core/words';
 import type { Values } from '../catalog';
 import { absenceReportedAt, eventSequence, isForwarded } from '../keys';
 import { NOT_RENEWED, obstacleText } from '../words/renewal';
 import { type ApprovalMessage, definitionFact, listPhrase, type MessageSource, namesFor, say } from './message';
-import { outcomeMessage, quoted, stepResult, tiedOptionNames } from './outcome';
+import { outcomeMessage, stepResult, tiedOptionNames } from './outcome';
 
 /**
  * Notices whose text depends on the state of the approval. `../notices.ts` lists all notices. Most are never updated, so
@@ -259,69 +254,6 @@ const LOST_ACCESS: Record<Subject['kind'], string> = {
 
 export const noAccess = (source: MessageSource): ApprovalMessage =>
   say(source, 'no-access', { problem: LOST_ACCESS[source.approval.subject.kind] });
-
-/** Says why a step is stuck or its last escalation failed, or else that it is no longer stuck. */
-export function deadlock(source: MessageSource, step: Step): ApprovalMessage {
-  if (step.status !== 'open') return say(source, 'unstuck');
-  if (step.deadlock !== undefined)
-    return say(source, 'stuck', { problem: deadlockText(source, step, step.deadlock.reason) });
-  const person = isEscalationExhausted(step) ? step.clock?.escalations.at(-1)?.to : undefined;
-  if (person === undefined) return say(source, 'unstuck');
-  const because = exclusionReason(source.approval, step, person);
-  return say(source, 'escalation-failed', { person, why: because && EXCLUDED[because] });
-}
-
-function exclusionCause({ because, isCustomer }: ExcludedPerson): string {
-  if (isCustomer) return `were ${CUSTOMERS}`;
-  return CAUSES[because] ?? 'couldn’t approve their own work';
-}
-
-function deadlockText({ approval }: MessageSource, step: Step, reason: DeadlockReason): string | Phrase {
-  const { excluded } = step;
-  const name = stepLabel(step.name);
-  const isOnlyStep = approval.steps.length === 1;
-  const subject = isOnlyStep ? 'The request' : `Step ${name}`;
-  const ofStep = isOnlyStep ? '' : ` of step ${name}`;
-  if (isNamingProblem(reason) || reason === 'group-deleted')
-    return `${subject} had ${deadlockCauseText(reason)}. An admin can ${REMEDY[reason]}.`;
-  switch (reason) {
-    case 'nobody-to-ask':
-      return `${subject} had ${step.asks.type === 'field' ? emptyFieldText(step.asks.field.name) : 'no approvers. An admin can add one.'}`;
-    case 'nobody-active': {
-      const causes = excluded.map(exclusionCause);
-      return `The approvers${ofStep} ${[...new Set(causes)].join(' or ') || 'were deactivated'}. An admin can add another.`;
-    }
-    case 'too-many-people':
-      return `${isOnlyStep ? 'The' : `With step ${name}, the`} approval had more than ${MAX_PEOPLE} approvers. Choose fewer in the definition, then restart the approval.`;
-    case 'quorum-out-of-reach':
-      return `${subject} couldn’t get enough approvals. An admin can add or replace an approver, or someone can undo their decision.`;
-    case 'tie':
-      return phrase`${quoted(tiedOptionNames(step))} were tied. Someone can change their vote, or an admin can add a voter.`;
-    case 'no-moderator':
-      return 'The moderator was deactivated or couldn’t decide on their own work. An admin can close the vote.';
-    case 'group-hidden':
-    case 'role-hidden':
-    case 'list-incomplete':
-      return `Baton couldn’t see who the approvers were. A Jira admin can ${REMEDY[reason]}.`;
-    case 'too-many-permissions':
-      return `The space had more permissions than Baton can read. An admin can ${REMEDY[reason]}.`;
-  }
-}
-
-const CAUSES: Partial<Record<ExcludedPerson['because'], string>> = {
-  inactive: 'were deactivated',
-  'earlier-deciders': 'decided another step',
-};
-
-/** These texts follow the word “because”. */
-const EXCLUDED: Record<ExcludedPerson['because'], string> = {
-  requester: 'they requested this approval',
-  assignee: 'they were the assignee',
-  reporter: 'they were the reporter',
-  'last-editor': 'they edited the page',
-  'earlier-deciders': 'they decided another step',
-  inactive: 'their account was deactivated',
-};
 
 /** Replaces a notice that no longer asks for anything. */
 export const resolved = (source: MessageSource): ApprovalMessage =>

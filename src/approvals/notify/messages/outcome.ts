@@ -4,9 +4,11 @@ import { joinPhrases, type Phrase, phrase } from '../../../messaging/templates/p
 import { hasChangedSinceDecision } from '../../core/approval';
 import type { Vote } from '../../core/definition';
 import type { Approval, ClosedApproval, ClosedStep, Step } from '../../core/model';
+import { countsEveryone } from '../../core/steps/quorum';
 import { actingRequester } from '../../core/steps/stand-in';
 import { isEscalatedTo } from '../../core/steps/steps';
 import { countVotes, resultOf } from '../../core/steps/vote';
+import { excludesOnlyRequester, isExcludedForEdit } from '../../core/turns/editor-seats';
 import { type VoidReason, voidReasonOf } from '../../core/verdict/verdict';
 import { CHANGED_SINCE, noConsentText } from '../../core/words';
 import { formerHolderOf } from '../card';
@@ -101,6 +103,7 @@ export function outcomeNotes(approval: ClosedApproval, reader?: PersonId): reado
   return [
     ...(missing === undefined ? [] : [[missing]]),
     ...removalNotes(approval, reader),
+    ...editorNotes(approval, reader),
     ...changedSinceNotes(approval),
     ...overruledNotes(approval),
   ];
@@ -159,6 +162,21 @@ export const removalNotes = ({ steps }: Approval, reader?: PersonId): readonly P
       return [phrase`${nameFor(reader, removal.by, 'You')} removed ${nameFor(reader, id)} ${from}.`];
     }),
   );
+
+/** Says why a step that counts everyone has passed without some of its approvers. */
+function editorNotes(approval: Approval, reader: Reader): readonly Phrase[] {
+  // Channels aren't told who edited.
+  if (reader === undefined) return [];
+  const editors = approval.steps
+    .filter((step) => step.status === 'approved' && excludesOnlyRequester(step) && countsEveryone(step.quorum))
+    .flatMap((step) =>
+      step.approvers.filter(
+        ({ id, left }) => left?.reason === 'no-longer-named' && isExcludedForEdit(approval, step, id),
+      ),
+    )
+    .map(({ id }) => id);
+  return editors.length === 0 ? [] : [phrase`Decided without ${namesFor(reader, editors)}, who edited the page.`];
+}
 
 export const overruledNotes = (approval: Approval): readonly Phrase[] =>
   voidReasonOf(approval) === 'overruled'

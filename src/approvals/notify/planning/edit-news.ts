@@ -6,6 +6,7 @@ import { getsNextRequest } from '../../core/steps/round';
 import { seatOf } from '../../core/steps/seat';
 import { currentApprovers } from '../../core/steps/steps';
 import { contactOf } from '../../core/turns/edit-state';
+import { mayVouch } from '../../core/turns/vouching';
 import { editNoticeKey } from '../keys';
 
 type Edit = { readonly sequence: number; readonly event: ApprovalEvent };
@@ -41,8 +42,9 @@ function changeRecipients(approval: Approval): readonly PersonId[] {
   return [approval.requester, ...approvers.map(({ id }) => id)];
 }
 
+/** A requester who has to vouch reads of the edit in the notice that the approval is stuck. */
 const newRoundRecipients = (approval: Approval): readonly PersonId[] =>
-  isAskedAgain(approval, approval.requester) ? [] : [approval.requester];
+  isAskedAgain(approval, approval.requester) || mayVouch(approval, approval.requester) ? [] : [approval.requester];
 
 /** Whether the person gets a new request. That request describes the change, so they need no notice. */
 export function isAskedAgain(approval: Approval, person: PersonId): boolean {

@@ -49,6 +49,7 @@ export const NOT_RENEWED: Record<EditRenewalFault, string> = {
   'editors-unknown': 'it couldn’t list everyone who edited the page',
   'too-many-editors': `more than ${MAX_EDITORS} people edited the page`,
   'switched-off': 'the definition no longer asked for that',
+  'no-approver-left': 'an approver edited the page, and too few others were left',
   'request-open': 'an earlier request was still open',
 };
 

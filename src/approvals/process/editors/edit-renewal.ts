@@ -5,7 +5,13 @@ import type { Quota } from '../../../clients/atlassian/quota';
 import { NEW_WORK_POINTS, nextHour } from '../../../clients/atlassian/share';
 import type { SubjectState } from '../../../site/subjects/core/model';
 import type { Approval, EditRenewalFault } from '../../core/model';
-import { awaitsEditRenewal, editRenewalAt, renewalRequestersOf, renewsEdits } from '../../core/turns/edit-renewal';
+import {
+  awaitsEditRenewal,
+  editRenewalAt,
+  faultOfEditors,
+  renewalRequestersOf,
+  renewsEdits,
+} from '../../core/turns/edit-renewal';
 import { takenOverBy, turnRequestIdOf, withPeopleOf } from '../../core/turns/next-request';
 import { renewalOf } from '../../core/verdict/follow-up';
 import { hasStaleListings } from '../../core/verdict/series';
@@ -87,6 +93,8 @@ async function startRenewal(
   const failedRequest = onSubject.find(({ id }) => id === approval.listing?.failed?.id);
   const inherited = renewalOf(withPeopleOf(failedRequest, approval), definition, state, deps.clock.now());
   if (!inherited.ok) return inherited.error;
+  const fault = approval.edited && faultOfEditors(approval, approval.edited, definition.steps);
+  if (fault !== undefined) return fault;
   const requester = await findRequester(deps, approval);
   if (requester === undefined) return 'no-member';
   if (seriesOf(onSubject, approval).some(({ status }) => status === 'pending')) return 'request-open';

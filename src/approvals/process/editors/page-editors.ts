@@ -70,7 +70,7 @@ async function readEditFacts(
   deps: EditorDeps,
   approval: Approval,
   reading: SubjectReading,
-): Promise<Pick<SubjectReading, 'authors' | 'definition'>> {
+): Promise<Pick<SubjectReading, 'authors' | 'definition' | 'renewalSteps'>> {
   const { terms, edited, isDormant } = approval;
   const excludesEditors = approval.status === 'pending' && needsEveryEditor(approval);
   if (terms.changes.onChange === 'ignore' && approval.afterEdit === undefined && !excludesEditors) return {};
@@ -80,19 +80,24 @@ async function readEditFacts(
   const isEdited = approval.status === 'approved' && (isNewText || edited !== undefined);
   return {
     authors: isNotFinal || isEdited ? await readAuthors(deps, approval, reading) : undefined,
-    definition: isEdited || isDormant ? await readDefinitionState(deps, approval) : undefined,
+    ...((isEdited || isDormant) && (await readDefinition(deps, approval))),
   };
 }
 
 /** 'renews' means that the definition is active, and also starts a new approval by itself after an edit. */
-export async function readDefinitionState(
+export const readDefinitionState = async (
+  deps: Pick<EditorDeps, 'definitions'>,
+  approval: Approval,
+): Promise<SubjectReading['definition']> => (await readDefinition(deps, approval)).definition;
+
+async function readDefinition(
   { definitions }: Pick<EditorDeps, 'definitions'>,
   approval: Approval,
-): Promise<SubjectReading['definition']> {
-  if (isDirect(approval.definition)) return 'active';
+): Promise<Pick<SubjectReading, 'definition' | 'renewalSteps'>> {
+  if (isDirect(approval.definition)) return { definition: 'active' };
   const definition = await definitions.load(approval.definition.id);
-  if (definition === undefined) return 'archived';
-  return renewsEdits(definition) ? 'renews' : 'active';
+  if (definition === undefined) return { definition: 'archived' };
+  return renewsEdits(definition) ? { definition: 'renews', renewalSteps: definition.steps } : { definition: 'active' };
 }
 
 /** Who wrote the page versions, or uploaded the files, that are new to the approval. The last one comes last. */

@@ -67,6 +67,7 @@ const page = z.object({
   status: z.string(),
   title: z.string(),
   spaceId: z.string(),
+  subtype: z.nullish(z.string()),
   ownerId: z.nullish(account),
   authorId: z.optional(account),
   createdAt: z.string(),
@@ -115,6 +116,7 @@ export type ConfluencePage = {
   readonly spaceId: string;
   readonly url: string;
   readonly isArchived: boolean;
+  readonly isLive?: boolean;
   readonly createdAt: Instant;
   readonly author?: AccountId;
   readonly owner?: AccountId;

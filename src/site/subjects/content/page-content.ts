@@ -30,6 +30,7 @@ export function pageContent(page: ConfluencePage, findFile?: FindFile): SubjectC
   return {
     version: version.number,
     versionAt: Date.parse(version.createdAt),
+    isLive: page.isLive,
     minor: version.minor,
     parts: { title, body: plainTextOf(tree) },
     trees: { body: tree },

@@ -107,6 +107,8 @@ export type SubjectContent = {
   readonly version?: number;
   /** When that version was created. Unlike its number, this survives the deletion of an earlier version. */
   readonly versionAt?: Instant;
+  /** Set for a live doc, whose text changes before it gets a new version. */
+  readonly isLive?: boolean;
   /** The editor chose not to notify watchers. */
   readonly minor?: boolean;
   /** The readable text of each part, with one line per list entry. People appear as `personToken`s. */

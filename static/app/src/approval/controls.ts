@@ -71,8 +71,8 @@ export function useControls(people: PeopleNames, onChange: (change: AppliedChang
     ];
   }
 
-  const resubmit = ({ approvalId, subjectTitle, step }: DialogInput<'resubmit'>): Control =>
-    control('resubmit', () => openDialog('resubmit', { approvalId, subjectTitle, step }, finish));
+  const resubmit = ({ approvalId, subjectTitle, step, editMark }: DialogInput<'resubmit'>): Control =>
+    control('resubmit', () => openDialog('resubmit', { approvalId, subjectTitle, step, editMark }, finish));
 
   function forTurn(turn: ApproverTurn, seen: SeenContent): readonly Control[] {
     const { task } = turn;
@@ -144,8 +144,8 @@ export function useControls(people: PeopleNames, onChange: (change: AppliedChang
   function toEnd(approval: ApprovalView): readonly Control[] {
     const { may } = approval;
     const controls: Control[] = [];
-    if (may.archive) controls.push(withoutDialog(approval, 'archive'));
-    if (may.unarchive) controls.push(withoutDialog(approval, 'unarchive'));
+    if (may.archive) controls.push(withoutDialog(approval, { type: 'archive' }));
+    if (may.unarchive) controls.push(withoutDialog(approval, { type: 'unarchive' }));
     if (may.restart) controls.push(restart(approval));
     if (may.cancel) controls.push(withConfirmation(approval, { type: 'cancel' }));
     if (may.delete) controls.push(withConfirmation(approval, { type: 'delete' }));
@@ -153,10 +153,11 @@ export function useControls(people: PeopleNames, onChange: (change: AppliedChang
   }
 
   function restart(approval: ApprovalView): Control {
-    if (approval.renewsAt !== undefined) return { ...withoutDialog(approval, 'restart'), label: texts.requestNow };
+    const action = { type: 'restart', editMark: approval.editMark } as const;
+    if (approval.renewsAt !== undefined) return { ...withoutDialog(approval, action), label: texts.requestNow };
     const isRequestAgain = approval.state !== 'pending' || approval.awaitsRestart;
     const label = isRequestAgain ? texts.requestAgain : texts.buttons.restart;
-    return { ...withConfirmation(approval, { type: 'restart' }, isRequestAgain), label };
+    return { ...withConfirmation(approval, action, isRequestAgain), label };
   }
 
   function withConfirmation(approval: ApprovalView, action: ConfirmableAction, isRequestAgain?: boolean): Control {
@@ -165,8 +166,10 @@ export function useControls(people: PeopleNames, onChange: (change: AppliedChang
     return control(action.type, () => openDialog('confirm', input, finish));
   }
 
-  const withoutDialog = ({ id: approvalId }: ApprovalView, type: 'archive' | 'unarchive' | 'restart'): Control =>
-    control(type, () => mutation.mutate({ call: 'approvals/act', approvalId, action: { type } }));
+  const withoutDialog = (
+    { id: approvalId }: ApprovalView,
+    action: { type: 'archive' | 'unarchive' | 'restart' },
+  ): Control => control(action.type, () => mutation.mutate({ call: 'approvals/act', approvalId, action }));
 
   return { mutation, forTurn, forApproval };
 }

@@ -49,7 +49,7 @@ type Dialogs = {
     },
   ) => AppliedChange;
   ask: (input: Pick<ApproverTurn, 'approvalId' | 'subjectTitle' | 'step'> & { isPublic?: boolean }) => AppliedChange;
-  resubmit: (input: Pick<ApproverTurn, 'approvalId' | 'subjectTitle' | 'step'>) => AppliedChange;
+  resubmit: (input: Pick<ApproverTurn, 'approvalId' | 'subjectTitle' | 'step' | 'editMark'>) => AppliedChange;
   /** With `isRequestAgain`, a restart reads Request again, because the approval has ended or can't go on. */
   confirm: (
     input: ApprovalRef & { action: ConfirmableAction; keepsEarlier?: boolean; isRequestAgain?: boolean },

@@ -8,14 +8,22 @@ import { DialogForm } from './dialog-form';
 import type { DialogProps } from './dialogs';
 
 const texts = dialogTexts.resubmit;
+/** A list shows no changes, so submitting from there vouches for no approver's edit. */
+const NO_EDITS_SEEN = '';
 const MAX_NOTE_CHARS = 2_000;
 
 /** Asks the approvers of a returned step again, with an optional reply to their comments. */
-export function ResubmitDialog({ approvalId, subjectTitle, step, close }: DialogProps<'resubmit'>): ReactElement {
+export function ResubmitDialog({
+  approvalId,
+  subjectTitle,
+  step,
+  editMark = NO_EDITS_SEEN,
+  close,
+}: DialogProps<'resubmit'>): ReactElement {
   const [comment, setComment] = useState('');
   const mutation = useApprovalMutation(close);
   const send = (): void =>
-    mutation.mutate({ call: 'approvals/act', approvalId, action: { type: 'resubmit', step, comment } });
+    mutation.mutate({ call: 'approvals/act', approvalId, action: { type: 'resubmit', step, comment, editMark } });
   return (
     <DialogForm
       title={texts.title(subjectTitle)}

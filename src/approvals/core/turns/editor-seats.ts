@@ -1,0 +1,105 @@
+import type { PersonId } from '../../../base/shared/brand';
+import type { StepDefinition } from '../definition';
+import type { Approval, Approver, ExcludedPerson, Step } from '../model';
+import { areEnough, countSeats, countsEveryone } from '../steps/quorum';
+import { unapprovedEditorsOf } from '../steps/stand-in';
+import { exclusionReason, isObjection } from '../steps/steps';
+import { latestSuccessorOf } from '../steps/succession';
+import { requiredBy, vacatedIn } from '../steps/vacancies';
+import { passiveEditorsOf } from './passive-editors';
+
+/** What becomes of a step when its approvers edit the page. */
+
+/** `last-editor` excludes all editors anyway, so it then makes no difference who asks again. */
+export const excludesOnlyRequester = ({ exclude }: Pick<Step, 'exclude'>): boolean =>
+  exclude.includes('requester') && !exclude.includes('last-editor');
+
+export const isExcludedForEdit = (approval: Approval, step: Step, person: PersonId): boolean =>
+  shownReason(approval, person, exclusionReason(approval, step, person)) === 'last-editor';
+
+/** An editor who counts as a requester is stored as `requester`, but people should read that they edited the page. */
+export function shownReason<Reason extends ExcludedPerson['because'] | undefined>(
+  approval: Approval,
+  person: PersonId,
+  because: Reason,
+): Reason | 'last-editor' {
+  if (because !== 'requester') return because;
+  const isPassive = passiveEditorsOf(approval).some(({ id }) => id === person);
+  const isOtherEditor = person !== approval.requester && editorsOfRequest(approval).includes(person);
+  return isPassive || isOtherEditor ? 'last-editor' : because;
+}
+
+const editorsOfRequest = ({ editors, earlierEditors }: Approval): readonly PersonId[] =>
+  unapprovedEditorsOf({ editors, earlierEditors });
+
+/** The step with `shownReason` applied. It must never be stored. */
+export const withShownReasons = (approval: Approval, step: Step): Step => ({
+  ...step,
+  excluded: step.excluded.map((person) => ({ ...person, because: shownReason(approval, person.id, person.because) })),
+  approvers: step.approvers.map((seat) => ({ ...seat, barred: shownReason(approval, seat.id, seat.barred) })),
+});
+
+/**
+ * Under a quorum that counts everyone, editors who have left the step take their seats along. This is only for the start
+ * of a round, in which no decision stands that could then pass the step. `approvers` are the new round's.
+ */
+export function withoutEditorSeats(approval: Approval, step: Step, approvers: readonly Approver[]): Step {
+  const next = { ...step, approvers };
+  if (!excludesOnlyRequester(step) || !countsEveryone(step.quorum)) return next;
+  const leaving = approvers.filter((seat) => maySeatGo(step, seat) && isExcludedForEdit(approval, step, seat.id));
+  if (leaving.length === 0) return next;
+  // The seat of a deactivated approver stays empty.
+  const fewestSeats = countSeats({ ...next, places: 0 }) + vacatedIn(step).length;
+  return {
+    ...step,
+    places: Math.min(countSeats(step), Math.max(countSeats(step) - leaving.length, fewestSeats)),
+    approvers: approvers.map((seat) =>
+      seat.left && leaving.includes(seat) ? { ...seat, left: { ...seat.left, withSeat: true } } : seat,
+    ),
+  };
+}
+
+function maySeatGo(step: Step, { id, left, added, decision, hasObjected, objectedIn }: Approver): boolean {
+  if (left?.reason !== 'no-longer-named' || left.withSeat || added !== undefined) return false;
+  const isObjector = decision ? isObjection(step, decision) : hasObjected || objectedIn !== undefined;
+  return !isObjector && !requiredBy(step.quorum).includes(id);
+}
+
+/**
+ * Whether a new request would have a step that excludes only the requester, and that is stuck just because these people
+ * count as requesters. `definedSteps` are today's, if they are known.
+ */
+export function hasTooFewWithout(
+  approval: Approval,
+  people: readonly PersonId[],
+  definedSteps?: readonly StepDefinition[],
+): boolean {
+  const excluded = new Set(people);
+  return (definedSteps ?? approval.steps).some((defined, index) => {
+    const step = approval.steps[index];
+    const applies = step === undefined ? defined.when === undefined : step.status !== 'left-out';
+    if (!applies || !excludesOnlyRequester(defined)) return false;
+    const inactive = step?.excluded.filter(({ because }) => because === 'inactive').map(({ id }) => id) ?? [];
+    const approvers = expectedApprovers(approval, defined, index).filter((id) => !inactive.includes(id));
+    const remaining = approvers.filter((id) => !excluded.has(id));
+    return areEnough(defined.quorum, approvers) && !areEnough(defined.quorum, remaining);
+  });
+}
+
+/** Whom a new request would ask. For a group or the like, that is whom the last lookup found. */
+function expectedApprovers(approval: Approval, { asks }: Pick<Step, 'asks'>, index: number): readonly PersonId[] {
+  if (asks.type === 'user') return asks.people;
+  if (asks.type === 'page-owner' && approval.pageOwner) return [approval.pageOwner.id];
+  const step = approval.steps[index];
+  if (step?.asks.type !== asks.type) return [];
+  if (asks.type === 'chosen') return listedIn(approval, step, index);
+  const found = step.approvers.filter(({ added, left }) => !added && (!left || left.reason === 'reassigned'));
+  return [...new Set([...found, ...step.excluded].map(({ id }) => id))];
+}
+
+/** The people whom a restart would ask, with an admin's replacements. Empty if only a lookup can tell. */
+export function listedIn({ chosen = [] }: Approval, step: Step, index: number): readonly PersonId[] {
+  // A replacement rewrites the people that a step names, but not those that the requester chose.
+  if (step.asks.type === 'user') return step.asks.people;
+  return chosen.find((choice) => choice.step === index)?.people.map((id) => latestSuccessorOf(step, id)) ?? [];
+}

@@ -1,0 +1,50 @@
+import type { AccountId } from '../../../base/shared/brand';
+import type { Approval } from '../model';
+import { requestersOf } from '../steps/stand-in';
+
+/**
+ * A "passive" editor counts as a requester only because of an edit: they never requested approval or submitted again.
+ * That includes the editor in whose name Baton started a renewal. Only a passive editor can be vouched for.
+ */
+
+export type PassiveEditor = NonNullable<Approval['passiveEditors']>[number];
+
+export const passiveEditorsOf = (approval: Approval): readonly PassiveEditor[] =>
+  approval.passiveEditors ?? inOlderRecord(approval);
+
+/** Without the list, only a renewal in which no one can have submitted again is known to have passive editors. */
+function inOlderRecord(approval: Approval): readonly PassiveEditor[] {
+  const { afterEdit, requesterSince, replies = [], steps, editors = [], firstRequester: voucher } = approval;
+  if (afterEdit !== 'renewal' || requesterSince !== undefined || replies.length > 0) return [];
+  const mayHaveBeenReturned = steps.some(({ approvers }) => approvers.some((seat) => seat.hasObjected || seat.earlier));
+  return mayHaveBeenReturned ? [] : editors.filter(({ id }) => id !== voucher).map(({ id }) => ({ id, voucher }));
+}
+
+/** Makes editors count as requesters. One who is listed already keeps the voucher of their first edit. */
+export function countedAsRequesters(
+  approval: Approval,
+  editors: readonly AccountId[],
+  voucher: AccountId | undefined,
+): Pick<Approval, 'formerRequesters' | 'passiveEditors'> {
+  const passive = passiveEditorsOf(approval);
+  const known = new Set([...requestersOf(approval), ...passive.map(({ id }) => id)]);
+  const added = [...new Set(editors)].filter((id) => !known.has(id)).map((id) => ({ id, voucher }));
+  return {
+    formerRequesters: [...new Set([...(approval.formerRequesters ?? []), ...editors])],
+    passiveEditors: [...passive, ...added],
+  };
+}
+
+/** The list once this person has asked for approval themselves. */
+export const passiveEditorsBesides = (approval: Approval, person: AccountId): readonly PassiveEditor[] =>
+  passiveEditorsOf(approval).filter(({ id }) => id !== person);
+
+/** Vouching covers one content in one request. */
+export const withoutVouching = (editors: readonly PassiveEditor[]): readonly PassiveEditor[] =>
+  editors.map(({ id, voucher }) => ({ id, voucher }));
+
+/** The requesters who have really asked, and stay excluded whoever vouches. */
+export function realRequestersOf(approval: Approval): readonly AccountId[] {
+  const passive = new Set(passiveEditorsOf(approval).map(({ id }) => id));
+  return requestersOf(approval).filter((id) => !passive.has(id));
+}

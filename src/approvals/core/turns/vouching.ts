@@ -1,0 +1,97 @@
+import { type AccountId, accountsAmong, type PersonId } from '../../../base/shared/brand';
+import type { Fingerprint } from '../../../site/subjects/core/model';
+import { currentContent } from '../approval';
+import type { Approval, DeadlockReason, Step } from '../model';
+import { areEnough } from '../steps/quorum';
+import { requestersOf, unapprovedEditorsOf } from '../steps/stand-in';
+import { currentApprovers } from '../steps/steps';
+import { vacatedIn } from '../steps/vacancies';
+import { awaitsRequest, awaitsRevision, contactOf } from './edit-state';
+import { excludesOnlyRequester, hasTooFewWithout, isExcludedForEdit } from './editor-seats';
+import { type PassiveEditor, passiveEditorsOf } from './passive-editors';
+
+/**
+ * Ben is the only approver of Ann's request about an edit. He fixes a typo, and so counts as a requester. Ann "vouches"
+ * for his edit by asking again in person, with the changes in view, and then he is asked. So can a contact person who
+ * didn't edit. A colleague who became the requester after his edit can't, and neither can an admin or a script.
+ */
+
+const TOO_FEW: readonly DeadlockReason[] = ['nobody-to-ask', 'nobody-active', 'quorum-out-of-reach'];
+
+/** The approvers whose exclusion for an edit makes this open step stuck. */
+export function blockingEditorsIn(approval: Approval, step: Step): readonly AccountId[] {
+  if (step.status !== 'open' || step.deadlock === undefined || !TOO_FEW.includes(step.deadlock.reason)) return [];
+  const excluded = [...step.excluded, ...step.approvers.filter(({ barred }) => barred)].map(({ id }) => id);
+  const editors = accountsAmong([...new Set(excluded)]).filter((id) => isExcludedForEdit(approval, step, id));
+  const others = currentApprovers(step).filter(({ barred }) => !barred);
+  const everyone = [...new Set([...others.map(({ id }) => id), ...editors])];
+  return areEnough(step.quorum, everyone, vacatedIn(step).length) ? editors : [];
+}
+
+/** Whether too few approvers are left, and this person's asking again would get the editors asked. */
+export function mayVouch(approval: Approval, person: PersonId): boolean {
+  const editors = editorsVouchedBy(approval, person);
+  if (editors.length === 0 || !needsVouchingFor(approval, editors)) return false;
+  const requesters = approval.status === 'approved' ? [] : requestersOf(approval);
+  // The person becomes the requester, which doesn't help if they are a needed approver themselves.
+  return !hasTooFewWithout(approval, [person, ...requesters.filter((id) => !editors.includes(id))]);
+}
+
+function needsVouchingFor(approval: Approval, editors: readonly AccountId[]): boolean {
+  if (approval.status === 'pending')
+    return approval.steps
+      .filter(excludesOnlyRequester)
+      .some((step) => blockingEditorsIn(approval, step).some((id) => editors.includes(id)));
+  // A restart may have stopped between cancelling this approval and starting the next.
+  const isHalfRestarted = approval.cancelled === 'restarted' && approval.listing?.replacedBy === undefined;
+  if (!awaitsRequest(approval) && !awaitsRevision(approval) && !isHalfRestarted) return false;
+  return approval.edited?.notRenewed?.because === 'no-approver-left' || hasTooFewWithout(approval, editors);
+}
+
+/** The people who can get this stuck step moving by vouching. */
+export function vouchersFor(approval: Approval, step: Step): readonly AccountId[] {
+  if (!excludesOnlyRequester(step) || blockingEditorsIn(approval, step).length === 0) return [];
+  const formerRequesters = passiveEditorsOf(approval).flatMap(({ voucher }) => voucher ?? []);
+  return [...new Set([...formerRequesters, contactOf(approval)])].filter((id) => mayVouch(approval, id));
+}
+
+/** The editors for whom this person can vouch. */
+function editorsVouchedBy(approval: Approval, person: PersonId): readonly AccountId[] {
+  const isApproved = approval.status === 'approved';
+  const isListComplete = !(isApproved ? approval.edited?.isIncomplete : approval.hasUnknownEditors);
+  const isUninvolvedContact =
+    person === contactOf(approval) && isListComplete && !unapprovedEditorsOf(approval).some((id) => id === person);
+  if (isApproved)
+    return isUninvolvedContact || person === approval.requester
+      ? unapprovedEditorsOf(approval).filter((id) => id !== person)
+      : [];
+  return passiveEditorsOf(approval)
+    .filter(({ id, voucher }) => id !== person && (isUninvolvedContact || voucher === person))
+    .map(({ id }) => id);
+}
+
+type Requesters = Pick<Approval, 'requester' | 'formerRequesters' | 'passiveEditors'>;
+
+/** `next` once its requester has vouched for the edits that `approval` knows of. */
+export function withVouching<R extends Requesters>(approval: Approval, next: R): R {
+  const { requester: voucher, formerRequesters, passiveEditors = passiveEditorsOf(approval) } = next;
+  const editors = editorsVouchedBy(approval, voucher);
+  if (editors.length === 0) return next;
+  const vouched = editors.map((id): PassiveEditor => ({ id, voucher, isVouched: true }));
+  const others = approval.status === 'approved' ? [] : passiveEditors.filter(({ id }) => !editors.includes(id));
+  return {
+    ...next,
+    formerRequesters: formerRequesters?.filter((id) => !editors.includes(id)),
+    passiveEditors: [...others, ...vouched],
+  };
+}
+
+/** Identifies the edits that a person has in view, including those that the approval ignores as minor. */
+export const editMarkOf = (approval: Approval): string =>
+  `${currentContent(approval).digest}.${approval.lastReadVersion?.digest ?? currentContent(approval).digest}`;
+
+/** Whether the page has no edit that is new to the approval, and that it therefore can't have shown to anyone. */
+export const hasRead = (approval: Approval, { digest, formerDigest }: Fingerprint): boolean =>
+  [currentContent(approval), approval.lastReadVersion].some(
+    (known) => known !== undefined && (known.digest === digest || known.digest === formerDigest),
+  );
