@@ -1,13 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { Answer, ApprovalView, SubjectView } from '../../src/app/contract';
-import {
-  badgeOf,
-  peopleIn,
-  peopleInDryRun,
-  withApproval,
-  withoutApproval,
-} from '../../static/app/src/approval/approvals';
+import { peopleIn, peopleInDryRun, withApproval, withoutApproval } from '../../static/app/src/approval/approvals';
 import { decisionBy, findTurn } from '../../static/app/src/approval/turns';
+import { toDone } from '../../static/app/src/inbox/followed';
 import { arrangeCards } from '../../static/app/src/panel/card-order';
 import { approvalTexts } from '../../static/app/src/texts/approval';
 import { nameInDecision } from '../../static/app/src/texts/approval-names';
@@ -94,9 +89,8 @@ describe('the approvals panel', () => {
     [{ state: 'approved', lapsed: true }, 'No longer valid'],
     [{ state: 'approved', outdated: true }, 'Outdated'],
     [{ state: 'cancelled', outdated: true }, 'Cancelled'],
-    [{ isReturned: true }, 'Changes requested'],
   ] as const)('labels an approval with %o as “%s”', (more, label) => {
-    expect(badgeOf({ ...approval('a'), isReturned: false, ...more }).label).toBe(label);
+    expect(toDone({ startedAt: NOW, progress: more }, String).badge?.label).toBe(label);
   });
 
   it('credits a decision to the delegate who made it', () => {

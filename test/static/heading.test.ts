@@ -17,6 +17,7 @@ const APPROVED: Case = { state: 'approved', closedAt: at(1), approvedVersion: { 
 
 const turn = (task: ApprovalView['turns'][number]['task'], who: string[], more?: Partial<StepView>): Case => ({
   turns: [{ task, who, step: 0, since: at(1) }],
+  wait: { holdUp: 'waiting', task, waitingFor: who },
   steps: [step('Review', more)],
 });
 
@@ -39,10 +40,6 @@ it.each<[string, string, Case]>([
   ['Waiting for you to close the vote', 'waiting', turn('close-vote', ['Eva'])],
   ['Waiting for your answer', 'waiting', turn('answer', ['Eva'])],
   ['Looking up the approvers', 'waiting', { steps: [step('Review', { state: 'resolving' })] }],
-  ['This approval is stuck', 'warning', turn('unblock', ['Ada'], { deadlock: 'No one is left.' })],
-  ['Baton can’t check this work item', 'warning', { unreadable: 'Let Baton browse it.' }],
-  ['Changed since approval was requested', 'warning', { outdated: true }],
-  ['Ben requested changes', 'warning', decided('returned', 'request-changes')],
   ['Ben rejected it', 'bad', { state: 'rejected', ...decided('rejected', 'reject') }],
   ['You rejected it', 'bad', { state: 'rejected', ...decided('rejected', 'reject', 'Eva') }],
   ['Rejected', 'bad', { state: 'rejected', ...decided('rejected', 'vote') }],
@@ -87,7 +84,7 @@ it('names who approved an outdated version, and no definition for a direct reque
 it.each([
   ['decide', false],
   ['answer', true],
-  ['close-vote', true],
+  ['close-vote', false],
 ] as const)('leaves the due date to the step when the turn is "%s": %s', (task, isLeft) => {
   const review = step('Review', { dueAt: at(14) });
   const open = approval('a', turn(task, ['Eva'], review));

@@ -186,5 +186,13 @@ export function awaitedOf(approval: Approval, by: AccountId = BEN, token = 'apr-
   return waitingView(decisionAwaited(approval, seat.value, token), 'yes');
 }
 
+/** Rita's task once Ben has requested changes. */
+export function resubmitTask(subject?: Partial<Subject>): WaitingApproval {
+  const approval = approvalOf({ decisions: [[BEN, 'request-changes']], subject });
+  const [step] = approval.steps;
+  if (step?.status !== 'returned') throw new Error('nothing was returned');
+  return { type: 'resubmit', approval, index: 0, step };
+}
+
 /** The view of an approval for a reader with access. */
 export const inFull = (approval: Approval): View<Approval> => approvalView(approval, 'yes');

@@ -1,5 +1,8 @@
 import { list } from '../../base/shared/format';
 import type { Approval, Approver, Decision, DecisionKind, Step } from '../core/model';
+import { isUndecided } from '../core/steps/steps';
+import { isRunning } from '../core/steps/waiting';
+import { waitStateOf } from '../core/turns/wait-state';
 import { dueDateOf } from '../notify/words/due';
 import { closingReason } from '../notify/words/status';
 import type { SignOffRow } from './contract';
@@ -50,10 +53,11 @@ const removedRows = ({ name, approvers }: Step): readonly SignOffRow[] =>
     left?.reason === 'removed' ? [{ step: name, person: id, decision: 'Removed by an admin', at: left.at }] : [],
   );
 
-function undecidedRows({ status, due }: Approval, step: Step): readonly SignOffRow[] {
-  const decision = undecidedText(step);
+function undecidedRows(approval: Approval, step: Step): readonly SignOffRow[] {
+  const { status, due } = approval;
+  const decision = undecidedText(approval, step);
   if (decision === undefined) return [];
-  const people = step.approvers.filter((approver) => approver.left === undefined && approver.decision === undefined);
+  const people = step.approvers.filter(isUndecided);
   const dueAt = step.status === 'open' ? step.clock?.dueAt : undefined;
   const row = { step: step.name, decision, dueAt, dueOn: dueDateOf({ due }, dueAt) };
   if (step.approvers.length === 0) return status === 'pending' ? [row] : [];
@@ -62,10 +66,11 @@ function undecidedRows({ status, due }: Approval, step: Step): readonly SignOffR
 }
 
 /** Undefined if the step didn't need the people who haven't decided. */
-function undecidedText(step: Step): string | undefined {
-  if (step.status === 'open' || step.status === 'resolving' || step.status === 'returned') return 'Waiting';
+function undecidedText(approval: Approval, step: Step): string | undefined {
+  if (approval.status === 'pending' && isRunning(step))
+    return waitStateOf(approval).task === 'decide' ? 'Waiting' : 'Not decided yet';
   if (step.status === 'waiting') return 'Asked later';
-  return step.status === 'expired' || step.because === 'expiry' ? 'No decision' : undefined;
+  return step.status === 'expired' || ('because' in step && step.because === 'expiry') ? 'No decision' : undefined;
 }
 
 /** Names what closed a step if the decisions above don't show it: the winner of a vote, or the deadline. */

@@ -4,7 +4,9 @@ import { clockTime } from '../../base/time/instant';
 import { decidersOf, hasEarlierDecisions, isClosingText } from '../core/content/approved-text';
 import { changesUrl, closingContent, versionUrl } from '../core/content/page-versions';
 import type { Approval, ClosedApproval, PendingApproval } from '../core/model';
+import { type WaitState, waitStateOf } from '../core/turns/wait-state';
 import { missingText } from '../notify/words/conditions';
+import { HOLD_UP_LABELS, namedCauseOf, peopleText } from '../notify/words/wait-state';
 import type { AllowedActionsView } from '../views/contract';
 import { allowedActionsOf } from '../views/may-view';
 import type { SignOff, SignOffText } from './contract';
@@ -79,13 +81,28 @@ function pendingVerdict(compared: PageComparison<PendingApproval>, context: Sign
     step: resubmit.step,
   };
   const common = { ...sinceRequest(compared, context), layout: 'list', action, returned } as const;
-  if (approval.steps.some(({ status }) => status === 'returned'))
-    return { ...common, tone: 'warning', headline: 'Changes requested', notes: [[notApproved(version, context)]] };
-  if (approval.outdatedAt !== undefined) {
-    const note = `${notApproved(version, context)} The page changed after the request. The requester can restart the approval, or undo the change.`;
-    return { ...common, tone: 'warning', headline: 'Approval outdated', notes: [[note]] };
+  const wait = waitStateOf(approval);
+  const waitNotes = context.hidesPeople ? [] : waitNotesOf(approval, wait);
+  if (wait.holdUp === 'waiting') {
+    const headline = `Version ${version} ${waitingText(decide)}`;
+    return { ...common, tone: 'waiting', headline, notes: [...common.notes, ...waitNotes] };
   }
-  return { ...common, tone: 'waiting', headline: `Version ${version} ${waitingText(decide)}` };
+  const advice = wait.holdUp === 'outdated' ? ` ${OUTDATED_ADVICE}` : '';
+  const notes = [[notApproved(version, context) + advice], ...waitNotes];
+  return { ...common, tone: 'warning', headline: HOLD_UP_LABELS[wait.holdUp], notes };
+}
+
+const OUTDATED_ADVICE =
+  'The page changed after the request. The requester can restart the approval, or undo the change.';
+
+/** The cause, and whom the approval waits for, unless those are the approvers in its rows. */
+function waitNotesOf(approval: Approval, wait: WaitState): readonly SignOffText[] {
+  const cause = namedCauseOf(approval, wait);
+  const namesPeople = wait.task !== 'decide' && wait.people.length > 0;
+  return [
+    ...(cause === undefined ? [] : [[...cause, '.']]),
+    ...(namesPeople ? [['Waiting for ', ...peopleText(wait.people, 'or'), '.']] : []),
+  ];
 }
 
 const NO_ACTIONS: Partial<AllowedActionsView> = {};

@@ -127,7 +127,7 @@ export type KeptForOutside = {
 
 /** A task's `step` and `approver` don't pass through `approvalView`. The `click` is the reader's own. */
 export type KeptOfWaiting = {
-  _: 'type index token since text';
+  _: 'type index token since text turn needsAdmin';
   approval: KeptWhole;
   step: KeptOfStep;
   approver: KeptOfApprover;

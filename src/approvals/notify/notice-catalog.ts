@@ -303,6 +303,14 @@ export const NOTICE_ENTRIES = {
     body: '{{#until}}The approval was valid until {{until}}. {{/until}}{{#hasRenewal}}Its renewal had started, but wasn’t approved by then.{{/hasRenewal}}{{^hasRenewal}}Request approval again if you still need it.{{/hasRenewal}}',
     example: RESTART,
   },
+  'still-open': {
+    name: 'Outdated request still open',
+    reader: 'Definition owner',
+    variables: COMMON,
+    label: 'Outdated request still open',
+    body: 'A newer request has replaced this one, which nobody can decide on. Cancel it under Approvals, or ask an admin to.',
+    example: OPEN,
+  },
   'loop-stopped': {
     name: 'Automatic start stopped',
     reader: 'Definition owner',

@@ -1,5 +1,5 @@
 import type { PersonId } from '../../base/shared/brand';
-import type { PlannedNotification } from '../../messaging/core/model';
+import type { Notification, PlannedNotification } from '../../messaging/core/model';
 import type { EndCheck } from '../../messaging/core/notifier';
 import { type Phrase, phrase } from '../../messaging/templates/phrase';
 import type { Approval, Step } from '../core/model';
@@ -36,7 +36,7 @@ export type NoticeType = {
   /** Set instead if that turn has passed to the reader from someone else. */
   readonly passedTask?: TurnTask;
   /** Whether My work lists the notice until it is obsolete. */
-  readonly isAwaited?: NoticePredicate;
+  readonly isAwaited?: (approval: Approval, notice: PlannedNotification & Pick<Notification, 'isResolved'>) => boolean;
   /** The people who need to act on the notice. A fault's notice to a deactivated one goes to their stand-ins. */
   readonly asks?: AskedPeopleSelector;
   /** Set if the reader has to act before the step's deadline. */
@@ -65,6 +65,7 @@ export function forwarded({
   content,
   end,
   asks,
+  isAwaited,
   isStale,
   isOutOfReach,
   hasDeadline,
@@ -83,6 +84,7 @@ export function forwarded({
       if (hasEnded === undefined) return undefined;
       return (row, load) => hasEnded({ ...row, ...asOriginal(approval, row) }, load);
     },
+    isAwaited,
     isStale,
     isOutOfReach,
     hasDeadline,

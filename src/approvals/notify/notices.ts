@@ -1,3 +1,4 @@
+import { isExternal } from '../../base/shared/brand';
 import { entryOf } from '../../base/shared/parse';
 import { oneLine } from '../../clients/mail/text';
 import { CLOSING_EMAIL, ownTopicOf, type PlannedNotification } from '../../messaging/core/model';
@@ -8,7 +9,6 @@ import type { Approval, Approver, Step } from '../core/model';
 import { hasLostSeat } from '../core/steps/outsiders';
 import { actingRequester, isPortalRequest } from '../core/steps/stand-in';
 import { isUndecided } from '../core/steps/steps';
-import { isRespondingEditor } from '../core/turns/edit-state';
 import { requesterAndPortalOwner } from '../core/turns/requester-turns';
 import type { ApprovalTurn, TurnTask } from '../core/turns/turn';
 import { approverIndex, eventSequence, isForwarded } from './keys';
@@ -93,17 +93,15 @@ const isApproverDone: NoticePredicate = (approval, notice) => {
   return approval.steps[notice.step]?.status !== 'open' || (approver !== undefined && !isUndecided(approver));
 };
 
-/**
- * My work lists these notices only for a page whose approval has closed, because nothing else would remind people of
- * it. A work item has its workflow, and an open approval is listed anyway.
- */
-const isAboutClosedPage: NoticePredicate = ({ status, subject }) => status !== 'pending' && subject.kind === 'page';
+/** A fault that holds up a step is on its reader's list until it is resolved. */
+const isUnresolved: NoticeType['isAwaited'] = (_approval, { isResolved }) => !isResolved;
 
-/** My work finds a requester's open approvals by itself, but an editor's turn only through its notice. */
-const isEditorsTurnTo =
-  (task: TurnTask): NoticePredicate =>
-  (approval, notice) =>
-    isRespondingEditor(approval, notice.recipient) && !turnNoticeRules(task).isObsolete(approval, notice);
+/** Colleagues find an undelivered request on their own list, but approvers from outside have none. */
+const isUnreachedOutside: NoticeType['isAwaited'] = (approval, notice) => {
+  const named = approverIn(approval, notice);
+  const approvers = named ? [named] : (approval.steps[notice.step]?.approvers ?? []);
+  return !notice.isResolved && approvers.some((seat) => isUndecided(seat) && (isExternal(seat.id) || seat.outside));
+};
 
 /** The message says how its turn ended, such as with which answer, instead of "Resolved". */
 const SAYS_ITS_OWN_END = { end: undefined };
@@ -129,7 +127,6 @@ const NOTICES = {
   'changes-requested': {
     label: 'requested changes',
     ...turnNoticeRules('resubmit'),
-    isAwaited: isEditorsTurnTo('resubmit'),
     quotes: 'decisions',
     content: withStepName(changesRequested),
   },
@@ -145,7 +142,6 @@ const NOTICES = {
     label: 'a vote that waits for its moderator',
     ...turnNoticeRules('close-vote'),
     ...SAYS_ITS_OWN_END,
-    isAwaited: always,
     hasDeadline: true,
     content: withStepName(voteTurn),
   },
@@ -153,7 +149,6 @@ const NOTICES = {
     label: 'a question',
     ...turnNoticeRules('answer'),
     ...SAYS_ITS_OWN_END,
-    isAwaited: isEditorsTurnTo('answer'),
     // Send an unanswered question even if its step has closed: it gets no second message if the step reopens.
     isObsolete: (approval, notice) => questionAt(approval, eventSequence(notice))?.answer !== undefined,
     quotes: 'questions',
@@ -194,7 +189,6 @@ const NOTICES = {
   'cannot-check': {
     label: 'an approved work item or page that Baton can’t open',
     ...turnNoticeRules('allow-check'),
-    isAwaited: isAboutClosedPage,
     isOutOfReach: always,
     content: cannotCheck,
   },
@@ -205,6 +199,7 @@ const NOTICES = {
     isStale: always,
     hasDeadline: true,
     ...faultNoticeRules(theRequester, ENDS.undelivered),
+    isAwaited: isUnreachedOutside,
     content: withStepName((source) => notDelivered(source, approverIn(source.approval, source.row)?.id)),
   },
   'moderator-not-reached': {
@@ -252,6 +247,7 @@ const NOTICES = {
     label: 'an approver who can’t open the work item or page',
     isObsolete: isApproverDone,
     ...faultNoticeRules(theRequester, ENDS.withoutAccess),
+    isAwaited: isUnresolved,
     content: withStepName((source) =>
       say(source, 'approver-no-access', { approver: approverIn(source.approval, source.row)?.id }),
     ),
@@ -261,6 +257,7 @@ const NOTICES = {
     isObsolete: (approval, notice) => isTurnOver(approval, { ...notice, recipient: notice.failure?.recipient }),
     hasDeadline: true,
     ...faultNoticeRules(theRequester, ENDS.moderatorWithoutAccess),
+    isAwaited: isUnresolved,
     content: withStepName((source) => say(source, 'moderator-no-access', { moderator: source.row.failure?.recipient })),
   },
   // The reader's decision was refused, and Baton has no way to reply to the click.
@@ -283,13 +280,16 @@ const NOTICES = {
   outdated: {
     label: 'an outdated approval',
     ...turnNoticeRules('replace-outdated'),
-    isAwaited: isAboutClosedPage,
     content: withRestart(outdated),
+  },
+  'still-open': {
+    label: 'an outdated request that a newer one has replaced',
+    ...turnNoticeRules('cancel-replaced'),
+    content: (source) => say(source, 'still-open'),
   },
   'not-approved': {
     label: 'an edit that wasn’t approved',
     ...turnNoticeRules('revise'),
-    isAwaited: isAboutClosedPage,
     content: withRestart(notApproved),
   },
   'asked-again': {

@@ -59,6 +59,7 @@ export const TOPICS = {
   },
   'edit-waiting': { to: ['editor'], isKept: true, reportsEdit: true },
   outdated: { to: CONTACT_AND_EDITORS, isKept: true, reportsEdit: true },
+  'still-open': { to: REQUESTER },
   'not-approved': { to: CONTACT_AND_EDITORS },
   'asked-again': { to: REQUESTER, isKept: true },
   renewing: { to: CONTACT },

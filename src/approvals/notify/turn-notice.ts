@@ -2,6 +2,7 @@ import type { Instant } from '../../base/shared/brand';
 import type { Notification, PlannedNotification } from '../../messaging/core/model';
 import type { Approval } from '../core/model';
 import type { ApprovalTurn, TurnTask } from '../core/turns/turn';
+import { instructionFor } from '../core/turns/turn-rules';
 import { passableTurnsOf, turnsOf } from '../core/turns/turns';
 import { isModeratorReminder, turnKeyOf, turnStartOf } from './keys';
 import type { NoticeType } from './notice-type';
@@ -12,9 +13,12 @@ type Notice = PlannedNotification & Partial<Pick<Notification, 'createdAt' | 'is
 
 /**
  * The rules of a notice that tells a person that it is their turn to do `task`. Once that turn is over, an unsent
- * notice is dropped (`isObsolete`), and a sent one changes to "Resolved" (`end`).
+ * notice is dropped (`isObsolete`), and a sent one changes to "Resolved" (`end`). Until then, its reader's list finds
+ * the turn through it (`isAwaited`).
  */
-export function turnNoticeRules(task: TurnTask): Required<Pick<NoticeType, 'task' | 'asks' | 'isObsolete' | 'end'>> {
+export function turnNoticeRules(
+  task: TurnTask,
+): Required<Pick<NoticeType, 'task' | 'asks' | 'isObsolete' | 'isAwaited' | 'end'>> {
   const turnsIn = (approval: Approval, { step }: Notice) =>
     turnsOf(approval).filter((turn) => turn.task === task && turn.step === step && !turn.passed);
   const turnOf = (approval: Approval, notice: Notice) =>
@@ -24,6 +28,8 @@ export function turnNoticeRules(task: TurnTask): Required<Pick<NoticeType, 'task
     // `asks` names those who would need a stand-in. A shared turn needs none, because another person has it too.
     asks: (approval, notice) => turnsIn(approval, notice).flatMap(({ who, isShared }) => (isShared ? [] : [who])),
     isObsolete: (approval, notice) => turnOf(approval, notice) === undefined,
+    isAwaited: (approval, notice) =>
+      instructionFor(approval, task) !== undefined && turnOf(approval, notice) !== undefined,
     end: (approval) => (notice) => turnOf(approval, notice) === undefined,
   };
 }

@@ -10,12 +10,14 @@ import { seenOf } from '../core/content/seen';
 import { isDirect } from '../core/direct';
 import { rejectionsIn, remarksBefore } from '../core/steps/remarks';
 import { earlierApprovalsKey } from '../core/verdict/earlier-approvals';
+import { keepsEarlier } from '../core/verdict/follow-up';
 import type { ApprovalCard } from '../notify/card';
 import {
   type ApprovalInbox,
   cardOfTask,
   changesAskedBy,
   dueOf,
+  holdUpOfTask,
   inPlaceOf,
   type WaitingApproval,
   waitingSince,
@@ -70,8 +72,9 @@ export function createInboxCalls({
  * A key that changes whenever the row would quote something new, such as an edit, a note, or a remark. That forces a
  * new check of the viewer's access.
  */
-const quotedTextKeyOf = ({ approval, index }: WaitingApproval): string | undefined =>
+const quotedTextKeyOf = ({ approval, index, ...task }: WaitingApproval): string | undefined =>
   [
+    task.type === 'follow-up' && JSON.stringify(task.cause),
     approval.edits && seenOf(approval),
     approval.baselines?.[0]?.read,
     approval.attachments?.mark,
@@ -111,6 +114,7 @@ function toEntry(waiting: View<WaitingApproval>, viewer: Viewer): InboxEntry {
     version: card?.version,
     remarks: card && toRemarkViews(card.remarks),
     formerHolder: card?.formerHolder,
+    holdUp: holdUpOfTask(waiting),
     task: toTask(waiting, viewer.accountId, card),
     dueOn: dueDateOf(approval, dueAt),
   };
@@ -128,8 +132,20 @@ function toTask(waiting: View<WaitingApproval>, viewer: AccountId, card: Approva
         tied: tiedOptions(waiting.step),
         content: waiting.access === 'yes' ? seenOf(waiting.approval) : undefined,
       };
-    case 'follow-up':
-      return { type: 'follow-up', text: waiting.text };
+    case 'follow-up': {
+      const { type, text, cause, turn, action, needsAdmin, approval } = waiting;
+      const isHidden = waiting.access !== 'yes' || undefined;
+      return {
+        type,
+        text,
+        cause,
+        turn,
+        action,
+        needsAdmin,
+        isHidden,
+        keepsEarlier: keepsEarlier(approval) || undefined,
+      };
+    }
     case 'resubmit':
       return { type: 'resubmit', by: changesAskedBy(waiting), remark: waiting.remark };
   }

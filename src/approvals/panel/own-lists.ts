@@ -14,12 +14,12 @@ import { overdueSince } from '../core/deadlines/overdue';
 import type { Approval } from '../core/model';
 import { isPortalRequest } from '../core/steps/stand-in';
 import { deciderOf } from '../core/steps/steps';
-import { undecidedIn } from '../core/steps/waiting';
+import { waitStateOf } from '../core/turns/wait-state';
+import { isStuck } from '../core/verdict/listing';
 import { approvalView } from '../notify/hidden';
-import { dueDateOf } from '../notify/words/due';
 import type { ApprovalQueries } from '../store/store';
 import type { ListedApproval } from '../views/contract';
-import { stuckReasonOf } from '../views/stuck';
+import { toWaitView } from '../views/wait-view';
 import { toRowSubject } from './viewer';
 
 type Deps = {
@@ -111,19 +111,20 @@ function toListed(approval: View<Approval>, viewer: Viewer): ListedApproval {
   };
 }
 
-function progressOf(approval: Approval): ListedApproval['progress'] {
-  const open = approval.steps.flatMap((step) => (step.status === 'open' ? [step] : []));
-  const deadlines = open.flatMap(({ clock }) => clock?.dueAt ?? []);
-  return {
+export function progressOf(approval: Approval): ListedApproval['progress'] {
+  const common = {
     state: approval.status,
     outdated: approval.outdatedAt !== undefined,
     overdueSince: overdueSince(approval),
-    lapsed: approval.status !== 'pending' && approval.validity === 'lapsed',
     isReturned: approval.steps.some(({ status }) => status === 'returned'),
-    isStuck: (approval.status === 'pending' && stuckReasonOf(approval) !== undefined) || undefined,
-    waitingFor: undecidedIn(approval),
-    since: approval.status === 'pending' ? (open[0]?.openedAt ?? approval.startedAt) : approval.closedAt,
-    dueAt: deadlines.length === 0 ? undefined : Math.min(...deadlines),
-    dueOn: dueDateOf(approval, deadlines[0]),
+  };
+  if (approval.status !== 'pending')
+    return { ...common, lapsed: approval.validity === 'lapsed', waitingFor: [], since: approval.closedAt };
+  return {
+    ...common,
+    ...toWaitView(approval, waitStateOf(approval)),
+    lapsed: false,
+    isStuck: isStuck(approval) || undefined,
+    since: approval.steps.find((step) => step.status === 'open')?.openedAt ?? approval.startedAt,
   };
 }

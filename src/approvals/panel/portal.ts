@@ -11,13 +11,13 @@ import { customerAsksOf, type OpenAsk, openAsksOf } from '../core/customer-asks'
 import type { Definition } from '../core/definition';
 import { type Approval, MAX_COMMENT_CHARS } from '../core/model';
 import type { ApprovalPersonCommand } from '../core/person-command';
+import { waitStateOf } from '../core/turns/wait-state';
 import { type DecidingApproval, decidingApprovalsPerSeries, openAmong, seriesOf } from '../core/verdict/verdict';
 import type { ApprovalServices } from '../services';
 import { entryRef, parseEntry, type SubjectEntry } from '../store/subject-index';
 import { waitingRef, waitingToStart } from '../store/waiting-row';
 import type { PortalEntry, PortalStatus } from '../views/contract';
 import { portalReplyInput } from '../views/inputs';
-import { stuckReasonOf } from '../views/stuck';
 
 /**
  * What the reporter of a request sees of its approvals in the Jira Service Management portal, and their replies. An
@@ -176,5 +176,6 @@ async function buildEntry(
 /** Whether only the service team can move the approval on. Assumes that none of its open asks is for the customer. */
 function awaitsServiceTeam({ approval, state }: DecidingApproval): boolean {
   if (approval.status !== 'pending') return state === 'outdated' || state === 'lapsed';
-  return approval.outdatedAt !== undefined || stuckReasonOf(approval) !== undefined || openAsksOf(approval).length > 0;
+  const { holdUp } = waitStateOf(approval);
+  return (holdUp !== 'waiting' && holdUp !== 'overdue') || openAsksOf(approval).length > 0;
 }

@@ -19,6 +19,7 @@ import { peopleIn, splitAtPeople } from '../../site/subjects/core/person-token';
 import type { View } from '../../site/subjects/core/view';
 import { currentFields } from '../core/content/fields';
 import type { Approval } from '../core/model';
+import { waitStateOf } from '../core/turns/wait-state';
 import { voidReasonOf } from '../core/verdict/verdict';
 import type { CardChanges } from '../notify/card';
 import { excerptOf } from '../notify/messages/excerpt';
@@ -27,6 +28,7 @@ import { fieldBlocks, namedInFields } from '../notify/slack/fields';
 import { noteLabel } from '../notify/words/changed';
 import { withVersion } from '../notify/words/sections';
 import { outcomeLabelOf, VOID_LABEL } from '../notify/words/status';
+import { HOLD_UP_LABELS } from '../notify/words/wait-state';
 import { type TimelineData, timelineOf } from './timeline';
 
 /** A modal holds 100 blocks, and the dialog adds one that leads back to it. */
@@ -35,11 +37,13 @@ const MAX_BLOCKS = 99;
 const MAX_PEOPLE_NAMED = 250;
 
 function stateOf(approval: Approval, at: Instant): string {
-  const { status, steps } = approval;
+  if (approval.status === 'pending') {
+    const { holdUp } = waitStateOf(approval);
+    if (holdUp !== 'waiting') return HOLD_UP_LABELS[holdUp];
+  }
   const voidReason = voidReasonOf(approval, at);
   if (voidReason !== undefined) return VOID_LABEL[voidReason];
-  if (status !== 'pending') return outcomeLabelOf(approval);
-  return steps.some((step) => step.status === 'returned') ? 'Changes requested' : 'Pending';
+  return approval.status === 'pending' ? 'Pending' : outcomeLabelOf(approval);
 }
 
 /** The people that the timeline names, in order of appearance. */

@@ -1,3 +1,4 @@
+import type { Button } from '@slack/types';
 import { filesText } from '../../base/shared/attachments/shown-files';
 import type { AccountId } from '../../base/shared/brand';
 import { TransientError } from '../../base/shared/errors';
@@ -14,14 +15,15 @@ import { datedNoteLabel } from '../../messaging/templates/review';
 import { splitAtPeople } from '../../site/subjects/core/person-token';
 import { unknownAccessText, type View } from '../../site/subjects/core/view';
 import { seenInRequest } from '../core/content/seen';
-import { overdueSince, stepOverdueSince } from '../core/deadlines/overdue';
+import { stepOverdueSince } from '../core/deadlines/overdue';
 import { isDirect } from '../core/direct';
 import type { Approval, OpenStep, ReturnedStep } from '../core/model';
 import { hasLostSeat, hasOutsideSeat } from '../core/steps/outsiders';
 import { principalsOf } from '../core/steps/seat';
 import { isPortalRequest } from '../core/steps/stand-in';
 import { isUndecided } from '../core/steps/steps';
-import { turnsOf } from '../core/turns/turns';
+import { type WaitState, waitStateOf } from '../core/turns/wait-state';
+import { keepsEarlier } from '../core/verdict/follow-up';
 import { SUBJECT_CLOSED } from '../core/words';
 import { type ApprovalCard, fieldTexts, pageFactsOf } from '../notify/card';
 import { approvalView } from '../notify/hidden';
@@ -29,6 +31,7 @@ import {
   type ApprovalInbox,
   cardOfTask,
   dueOf,
+  holdUpOfTask,
   inPlaceOf,
   turnLines,
   type WaitingApproval,
@@ -39,11 +42,12 @@ import { excerptOf } from '../notify/messages/excerpt';
 import { namesFor } from '../notify/messages/message';
 import { passedStepNotes } from '../notify/messages/passed-steps';
 import { WHERE_OUTSIDERS_DECIDE } from '../notify/slack/answers';
-import { messageButtons, openButton, readButtons, remindButton } from '../notify/slack/buttons';
-import { blockIdOf } from '../notify/slack/seen';
+import { button, messageButtons, openButton, readButtons, remindButton, restartButton } from '../notify/slack/buttons';
+import { blockIdOf, listBlockId } from '../notify/slack/seen';
 import { dueDayOf } from '../notify/words/due';
 import { withVersion } from '../notify/words/sections';
 import { hasOnlyApprover, progressText } from '../notify/words/status';
+import { HOLD_UP_LABELS, namedCauseOf } from '../notify/words/wait-state';
 import type { Outsiders } from '../process/outsiders';
 
 /** An inbox is read at any time, so it shows no excerpt that is only trusted just after the start. */
@@ -61,12 +65,14 @@ export function inboxItems(
   account: AccountId,
   outsiders: Pick<Outsiders, 'fetchAccess'>,
 ): InboxEntries {
-  // A request that was returned for changes is already listed as a task, so don't list it twice.
-  const returned = new Set(waiting.flatMap(({ type, approval }) => (type === 'resubmit' ? [approval.id] : [])));
+  // A request that waits for its requester is already listed as a task, so don't list it twice.
+  const tasked = new Set(waiting.flatMap(({ type, approval }) => (type === 'decide' ? [] : [approval.id])));
+  const isListedAsTask = (approval: Approval): boolean =>
+    tasked.has(approval.id) && approval.status === 'pending' && waitStateOf(approval).task !== 'decide';
   return {
     tasks: waiting.map((task) => ({
       subject: task.approval.subject,
-      needsAccess: task.type === 'resubmit' && isPortalRequest(task.approval),
+      needsAccess: task.type !== 'decide' && isPortalRequest(task.approval) && task.approval.requester === account,
       principals: task.type === 'decide' ? principalsOf(task.approval, task.index, account) : undefined,
       shownWith: (access) => ({ ...toTask(waitingView(task, access), account), click: task.click }),
       async shownOutside() {
@@ -79,7 +85,7 @@ export function inboxItems(
       },
     })),
     requests: started
-      .filter(({ id }) => !returned.has(id))
+      .filter((approval) => !isListedAsTask(approval))
       .map((approval) => ({
         subject: approval.subject,
         needsAccess: isPortalRequest(approval),
@@ -100,8 +106,7 @@ const toOutsiderTask = (waiting: WaitingApproval, account: AccountId): OpenTask 
 export function toTask(waiting: View<WaitingApproval>, account: AccountId): OpenTask {
   const { approval, step } = waiting;
   const { subject, requester } = approval;
-  const isUnconfirmed = waiting.type === 'decide' && waiting.access === 'unknown';
-  const instructions = isUnconfirmed ? [() => unknownAccessText(subject)] : turnLines(waiting);
+  const instructions = instructionsOf(waiting);
   const isPaused = approval.subjectClosedAt !== undefined;
   const card = cardOfTask(waiting, account);
   const attachments = card?.attachments;
@@ -117,10 +122,10 @@ export function toTask(waiting: View<WaitingApproval>, account: AccountId): Open
     subject,
     title: titleOf(approval, card),
     requester,
-    progress:
-      waiting.type === 'follow-up'
-        ? ''
-        : [...pageFactsOf(card ?? {}), ...progressFacts(approval, waiting.step)].join(' · '),
+    progress: [
+      ...(waiting.type === 'follow-up' ? [] : [...pageFactsOf(card ?? {}), ...progressFacts(approval, waiting.step)]),
+      ...holdUpFacts(waiting),
+    ].join(' · '),
     since: waitingSince(waiting),
     dueAt: dueOf(waiting),
     dueDay: dueDayOf(approval, dueOf(waiting)),
@@ -137,7 +142,7 @@ export function toTask(waiting: View<WaitingApproval>, account: AccountId): Open
     // Replaces `lines` on surfaces that can format changes, excerpts, and links to files.
     styled:
       sections.length > 0 || excerpt !== '' || attachments ? { sections, excerpt, attachments, lines } : undefined,
-    blockId: waiting.type === 'decide' ? blockIdOf(waiting.token, seenInRequest(approval)) : undefined,
+    blockId: blockIdOfTask(waiting),
     // The Read button shares a row with the others, to stay within App Home's limit on blocks.
     buttons: (behavior, timeZone) =>
       card?.offers.decide && waiting.type === 'decide'
@@ -145,8 +150,34 @@ export function toTask(waiting: View<WaitingApproval>, account: AccountId): Open
             ...readButtons(subject, waiting.token, card.offers, behavior),
             ...messageButtons(subject, waiting.token, { ...card.offers, timeZone }, behavior),
           ]
-        : [openButton(subject)],
+        : [...(canDecideInSlack(behavior) ? followUpButtons(waiting) : []), openButton(subject)],
   };
+}
+
+function instructionsOf(waiting: View<WaitingApproval>): readonly Sentence[] {
+  if (waiting.type !== 'decide' || waiting.access === 'yes') return turnLines(waiting);
+  return [() => (waiting.access === 'no' ? ASK_FOR_ACCESS : unknownAccessText(waiting.approval.subject))];
+}
+
+const ASK_FOR_ACCESS = 'Ask an admin to give you access, or to choose another approver.';
+
+function blockIdOfTask(waiting: WaitingApproval): string | undefined {
+  if (waiting.type === 'decide') return blockIdOf(waiting.token, seenInRequest(waiting.approval));
+  return waiting.type === 'follow-up' && waiting.token !== undefined ? listBlockId(waiting.token) : undefined;
+}
+
+/** A task's own due date says if it is overdue. */
+function holdUpFacts(waiting: View<WaitingApproval>): readonly string[] {
+  const holdUp = holdUpOfTask(waiting);
+  return holdUp === undefined || holdUp === 'overdue' ? [] : [HOLD_UP_LABELS[holdUp]];
+}
+
+/** These act like the buttons of the turn's notice. Vouching has none, because a list doesn't show the changes. */
+function followUpButtons(waiting: View<WaitingApproval>): Button[] {
+  if (waiting.type !== 'follow-up' || waiting.token === undefined) return [];
+  const { approval, action, token } = waiting;
+  if (action === 'answer') return [button('answer-question', token)];
+  return action === 'restart' ? [restartButton(approval.subject, token, { endsEarlier: keepsEarlier(approval) })] : [];
 }
 
 function cardLines(approval: Approval, card: ApprovalCard): readonly Sentence[] {
@@ -177,15 +208,16 @@ export function toRequest(approval: View<Approval>): OwnRequest {
   const index = steps.findIndex((step) => step.status === 'open' && step.approvers.some(isUndecided));
   const step = steps[index];
   const isOpen = step?.status === 'open';
-  const overdue = overdueSince(approval) === undefined ? [] : ['Overdue'];
+  const wait = approval.status === 'pending' ? waitStateOf(approval) : undefined;
+  const state = wait === undefined || wait.holdUp === 'waiting' ? [] : [HOLD_UP_LABELS[wait.holdUp]];
   return {
     noun,
     subject,
     title: titleOf(approval, { note: approval.note?.comment }),
-    progress: isOpen ? [...progressFacts(approval, step), ...overdue].join(' · ') : undefined,
-    waitingFor: waitingForSentence(approval),
+    progress: [...(isOpen ? progressFacts(approval, step) : []), ...state].join(' · '),
+    waitingFor: wait && waitingForSentence(approval, wait),
     isPaused: approval.subjectClosedAt !== undefined,
-    waitsForOthers: waitsForOthers(approval),
+    waitsForOthers: wait !== undefined && waitsForOthers(wait, approval.requester),
     buttons: (behavior) => [
       ...(isOpen && approval.access === 'yes' && outdatedAt === undefined && canDecideInSlack(behavior)
         ? [remindButton(subject, partToken(id, index))]
@@ -196,10 +228,11 @@ export function toRequest(approval: View<Approval>): OwnRequest {
 }
 
 /** A reader without access doesn't learn who is asked. */
-function waitingForSentence(approval: View<Approval>): Sentence | undefined {
-  const awaited = turnsOf(approval).flatMap(({ who, task }) => (task === 'decide' || task === 'close-vote' ? who : []));
-  if (approval.access !== 'yes' || awaited.length === 0) return undefined;
-  return toSentence(phrase`Waiting for ${namesFor(approval.requester, awaited)}`, slackDate);
+function waitingForSentence(approval: View<Approval>, wait: WaitState): Sentence | undefined {
+  if (approval.access !== 'yes' || wait.people.length === 0) return undefined;
+  const cause = namedCauseOf(approval, wait);
+  const waitingFor = phrase`Waiting for ${namesFor(approval.requester, wait.people)}`;
+  return toSentence(cause === undefined ? waitingFor : phrase`${cause}. ${waitingFor}`, slackDate);
 }
 
 const NOTE_CHARS = 70;
@@ -222,8 +255,6 @@ const progressFacts = ({ steps }: Approval, step: OpenStep | ReturnedStep): read
   ...(hasOnlyApprover(step) ? [] : [progressText(step)]),
 ];
 
-const waitsForOthers = ({ status, steps, requester }: Approval): boolean =>
-  status === 'pending' &&
-  steps.some(
-    (step) => step.status === 'open' && step.approvers.some((each) => each.id !== requester && isUndecided(each)),
-  );
+/** Each approver has their own decision to make. Any other turn is done by one of its people. */
+const waitsForOthers = ({ task, people }: WaitState, requester: AccountId): boolean =>
+  people.some((person) => person !== requester) && (task === 'decide' || !people.includes(requester));

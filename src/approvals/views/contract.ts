@@ -4,6 +4,7 @@ import type { DelegationView } from '../../site/people/core/delegation-view';
 import type { UnknownAccessReason } from '../../site/subjects/core/access';
 import type { ApprovalOutcome, DecisionKind, DecisionSurface, Step } from '../core/model';
 import type { TurnTask } from '../core/turns/turn';
+import type { AwaitedTask, HoldUp } from '../core/turns/wait-state';
 import type { DecidingApproval } from '../core/verdict/verdict';
 
 /**
@@ -196,6 +197,18 @@ export type ShownChangeView = {
 /** What the approval waits for, and from whom. For `renew`, it waits for Baton, and `who` are the editors. */
 export type TurnView = { task: TurnTask; who: readonly string[]; step: number; since: number };
 
+/** Where an open approval stands. */
+export type WaitView = {
+  holdUp: HoldUp;
+  /** Why it is on hold or stuck, as a sentence without a period. */
+  cause?: HistoryText;
+  /** Whom it waits for. In a list, each approver is followed by their delegates. */
+  waitingFor: readonly string[];
+  dueAt?: number;
+  /** `YYYY-MM-DD`. Set if the due date has no time. */
+  dueOn?: string;
+};
+
 export type ApprovalView = {
   id: string;
   definitionId: string;
@@ -219,6 +232,8 @@ export type ApprovalView = {
   /** Set if the approval doesn't count, because another approval was rejected or a newer one determines the verdict. */
   setAside?: 'overruled' | 'replaced';
   turns: readonly TurnView[];
+  /** Set while the approval is pending. `task` is what the people in `waitingFor` have to do. */
+  wait?: Pick<WaitView, 'holdUp' | 'cause' | 'waitingFor'> & { task: AwaitedTask };
   /** When Baton asks the approvers about an edit. */
   renewsAt?: number;
   /** A sentence that says why Baton didn't ask the approvers about an edit. */
@@ -328,6 +343,8 @@ export type InboxEntry = {
   remarks?: ApprovalView['remarks'];
   /** The approver whose seat was reassigned to the viewer. */
   formerHolder?: string;
+  /** Set if something holds up the approval, and the viewer can open the subject. */
+  holdUp?: HoldUp;
   task: InboxTask;
 };
 
@@ -354,24 +371,35 @@ export type InboxTask =
   | { type: 'close-vote'; tied: readonly TiedOption[]; content?: string }
   /** An approver asked for changes to the viewer's request. */
   | { type: 'resubmit'; by?: string; remark?: string }
-  /** The viewer has to request approval again, or to give Baton access. `text` says so in a sentence. */
-  | { type: 'follow-up'; text: string };
+  /** Anything else that the viewer has to do. `text` says what, and `cause` why, without a period. */
+  | {
+      type: 'follow-up';
+      text: string;
+      cause?: HistoryText;
+      /** Omitted if it is about an approver whom Baton can't reach, or who has no access. */
+      turn?: TurnTask;
+      /** What the viewer can do from the list. To `vouch` is to restart after reading an approver's changes. */
+      action?: 'answer' | 'restart' | 'vouch' | 'cancel';
+      /** Set if an earlier approval still counts, which a restart would end. */
+      keepsEarlier?: true;
+      needsAdmin?: boolean;
+      /** Set if the viewer can't open the subject. */
+      isHidden?: boolean;
+    };
 
 export type ListedApproval = Pick<InboxEntry, 'approvalId' | 'definitionName' | 'subject' | 'requester' | 'note'> & {
   startedAt: number;
   /** The viewer's latest decision. */
   decision?: { kind: DecisionKind; at: number; inPlaceOf?: string };
   /** Omitted if the viewer can't open the subject. */
-  progress?: Pick<ApprovalView, 'state' | 'outdated' | 'lapsed' | 'overdueSince'> & {
-    isReturned: boolean;
-    isStuck?: true;
-    waitingFor: readonly string[];
-    /** When the current step opened, or when the approval closed. */
-    since: number;
-    dueAt?: number;
-    /** `YYYY-MM-DD`. Set if the due date has no time. */
-    dueOn?: string;
-  };
+  progress?: Pick<ApprovalView, 'state' | 'outdated' | 'lapsed' | 'overdueSince'> &
+    Partial<WaitView> & {
+      isReturned: boolean;
+      isStuck?: true;
+      waitingFor: readonly string[];
+      /** When the current step opened, or when the approval closed. */
+      since: number;
+    };
 };
 
 export type TiedOption = { option: number; name: string };

@@ -5,15 +5,17 @@ import type { Approval } from '../core/model';
 import { awaitsEditRenewal, editRenewalAt } from '../core/turns/edit-renewal';
 import { awaitsRequest } from '../core/turns/edit-state';
 import { turnsOf } from '../core/turns/turns';
+import { waitStateOf } from '../core/turns/wait-state';
 import { UNCHECKED, UNREADABLE } from '../core/words';
 import { notRenewedText, obstacleText } from '../notify/words/renewal';
 import { latestChangesOf, latestSectionsOf, sectionsFor } from '../notify/words/sections';
+import { namedCauseOf } from '../notify/words/wait-state';
 import { toSectionView } from './card-view';
 import type { ApprovalView, TurnView } from './contract';
 
 type TurnsView = Pick<
   ApprovalView,
-  'turns' | 'renewsAt' | 'notRenewed' | 'unreadable' | 'sections' | 'lastApprovedVersion'
+  'turns' | 'wait' | 'renewsAt' | 'notRenewed' | 'unreadable' | 'sections' | 'lastApprovedVersion'
 >;
 
 /** Where the approval stands: whose turn it is, and because of which changes. */
@@ -24,6 +26,7 @@ export function toTurnsView(approval: Approval, viewer?: PersonId): TurnsView {
   const unreadableAdvice = status === 'pending' ? UNREADABLE : UNCHECKED;
   return {
     turns: groupedTurns(approval),
+    wait: waitOf(approval),
     renewsAt: awaitsEditRenewal(approval) ? editRenewalAt(approval) : undefined,
     notRenewed: obstacleText(approval) ?? (awaitsRequest(approval) ? notRenewedText(approval) : undefined),
     unreadable:
@@ -31,6 +34,12 @@ export function toTurnsView(approval: Approval, viewer?: PersonId): TurnsView {
     sections: sections.length === 0 ? undefined : sections,
     lastApprovedVersion: version === undefined ? undefined : { version, url: versionUrl(subject, version) },
   };
+}
+
+function waitOf(approval: Approval): ApprovalView['wait'] {
+  if (approval.status !== 'pending') return undefined;
+  const wait = waitStateOf(approval);
+  return { holdUp: wait.holdUp, cause: namedCauseOf(approval, wait), waitingFor: wait.people, task: wait.task };
 }
 
 /** Merges the turns of all people who have the same task in the same step. */

@@ -31,7 +31,7 @@ it('shows an overdue approval in the lozenge and the byline, and keeps it pendin
 
 it('marks an overdue approval in the lists of its approvers and its requester', () => {
   expect([inTime, overdue].map((each) => toTask(awaitedOf(each), BEN).isOverdue)).toEqual([false, true]);
-  expect(toRequest(inFull(overdue)).progress).toBe('0 of 2 approvals · Overdue');
+  expect(toRequest(inFull(overdue)).progress).toBe('0 of 2 approvals · Approval overdue');
 });
 
 it('tells scripts and webhooks that a step is overdue', () => {

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { turnTasks, type WaitingApproval } from '../../../src/approvals/notify/inbox';
+import { type WaitingApproval } from '../../../src/approvals/notify/inbox';
 import { InvalidInputError } from '../../../src/base/shared/errors';
 import type { Subject } from '../../../src/site/subjects/core/model';
 import { BEN, CLEO, definition, OLGA, page, RITA, step, vote, workItem } from '../../support/builders';
 import { START } from '../../support/fake-ports';
-import { approvalOf, awaitedOf, closedApproval, DEV } from '../../support/running-approvals';
+import { approvalOf, awaitedOf, closedApproval, DEV, resubmitTask } from '../../support/running-approvals';
 import {
   act,
   decide,
@@ -310,11 +310,7 @@ describe('the inbox', () => {
   });
 
   it('shows requested changes', async () => {
-    const approval = approvalOf({ decisions: [[BEN, 'request-changes']] });
-    const [returned] = turnTasks(approval, RITA, 'resubmit');
-    if (returned === undefined) throw new Error('nothing was returned');
-
-    expect(await entryFor({ ...returned, remark: 'Name the owner.' })).toMatchObject({
+    expect(await entryFor({ ...resubmitTask(), remark: 'Name the owner.' })).toMatchObject({
       task: { type: 'resubmit', by: BEN, remark: 'Name the owner.' },
     });
   });

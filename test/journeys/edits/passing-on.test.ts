@@ -11,6 +11,7 @@ import { TURN_ROWS, type TurnRow } from './turn-rows';
 const DEFINITIONS: Record<string, Options> = {
   vote: { step: { vote: { options: [{ name: 'Yes' }, { name: 'No' }], moderator: accountId('ana') }, allow: {} } },
   renews: RENEWING,
+  marks: { terms: { changes: { onChange: 'mark' } } },
   external: { step: { asks: { type: 'external', emails: ['pat@partner.example'] } } },
   waits: { step: { deadline: { dueInMinutes: 60, onExpiry: 'wait' } } },
   expires: { step: { deadline: { dueInMinutes: 60 } } },
@@ -46,6 +47,7 @@ const DEEDS: Record<string, (site: Site) => unknown> = {
   restart: (site) => site.act('rita', 'restart'),
   edit: (site) => site.edit('dev', 950),
   'edit as a guest': (site) => site.edit('gus' as Name, 950),
+  'request another': (site) => site.start('eva'),
   renew: (site) => site.renew(),
   ask: askQuestion,
   'go away': goAway,
@@ -90,7 +92,9 @@ describe.each(Object.entries<TurnRow>(TURN_ROWS))('the turn %s', (task, row) => 
     await play(site, deeds.slice(0, played));
     if (when === 'after') {
       await site.wait(2);
-      for (const who of people) expect(site.labels(who as Name)).toContain(label);
+      for (const who of people)
+        if (row.isSilent) expect(await site.tasks(who as Name)).toEqual(['follow-up']);
+        else expect(site.labels(who as Name)).toContain(label);
     }
 
     if (fate === 'is deactivated') site.setActive(people, false);

@@ -8,6 +8,8 @@ export type TurnRow = {
   readonly deeds: readonly string[];
   /** Heads the notice. */
   readonly label: string;
+  /** Set if its people find it only on their list. */
+  readonly isSilent?: true;
   /** Ada owns the definition, and Lea is the site's contact. */
   readonly passesTo: 'ada' | 'lea' | 'no one';
 };
@@ -63,6 +65,14 @@ export const TURN_ROWS = {
     people: ['rita'],
     deeds: ['approve', 'edit as a guest'],
     label: 'Approval outdated',
+    passesTo: 'ada',
+  },
+  'cancel-replaced': {
+    people: ['rita'],
+    definition: 'marks',
+    deeds: ['request another', 'edit'],
+    label: 'Outdated request still open',
+    isSilent: true,
     passesTo: 'ada',
   },
   'replace-expired': { people: ['rita'], definition: 'expires', deeds: ['wait'], label: 'Expired', passesTo: 'ada' },

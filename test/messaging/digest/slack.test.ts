@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { z } from 'zod';
 import type { Approval } from '../../../src/approvals/core/model';
-import { turnTasks, waitingView } from '../../../src/approvals/notify/inbox';
+import { waitingView } from '../../../src/approvals/notify/inbox';
 import { toRequest, toTask } from '../../../src/approvals/slack/inbox';
 import { PermanentError, TransientError } from '../../../src/base/shared/errors';
 import type { OpenTask } from '../../../src/messaging/core/inbox';
@@ -14,7 +14,15 @@ import { createDigestPost, renderDigest } from '../../../src/messaging/digest/sl
 import type { People } from '../../../src/site/people/core/model';
 import { BEN, CLEO, DAY_MS, HOUR_MS, page, RITA, step, userStep } from '../../support/builders';
 import { readContract } from '../../support/contracts';
-import { approvalAfter, approvalOf, awaitedOf, inFull, namedOnly, peopleOf } from '../../support/running-approvals';
+import {
+  approvalAfter,
+  approvalOf,
+  awaitedOf,
+  inFull,
+  namedOnly,
+  peopleOf,
+  resubmitTask,
+} from '../../support/running-approvals';
 import { NOW } from '../../support/slack-requests';
 import { connected, connection } from '../bridge/given-bridge';
 import { textsOf } from '../bridge/view-limits';
@@ -77,23 +85,14 @@ describe('the Slack message of a digest', () => {
   });
 
   it('tells the requester to submit again, without the approver’s comment', () => {
-    const [returned] = turnTasks(approvalOf({ decisions: [[BEN, 'request-changes']] }), RITA, 'resubmit');
-    const items =
-      returned === undefined
-        ? []
-        : [toTask(waitingView({ ...returned, remark: 'Name the owner_of_v2.' }, 'yes'), RITA)];
+    const items = [toTask(waitingView({ ...resubmitTask(), remark: 'Name the owner_of_v2.' }, 'yes'), RITA)];
 
     expect(wordsOf(items, { account: RITA })).toMatch(/bridge>.* Your turn: change it and submit again\.$/m);
     expect(JSON.stringify(renderDigest(content(items)))).not.toContain('Name the owner');
   });
 
   it('stays short enough for Slack with twenty long comments', () => {
-    const [returned] = turnTasks(
-      approvalOf({ decisions: [[BEN, 'request-changes']], subject: { title: LONG } }),
-      RITA,
-      'resubmit',
-    );
-    if (returned === undefined) throw new Error('nothing was returned');
+    const returned = resubmitTask({ title: LONG });
     const tasks = Array.from({ length: 20 }, () => toTask(waitingView({ ...returned, remark: LONG }, 'yes'), RITA));
 
     expect(wordsOf(tasks, { account: RITA }).length + LONGEST_TEMPLATE).toBeLessThan(12_000);

@@ -1,14 +1,7 @@
 import type { PersonId } from '../../../base/shared/brand';
-import type { Approval, PendingApproval, Step } from '../model';
-import { actingRequester, standInsFor } from './stand-in';
+import type { Approval, Step } from '../model';
+import { standInsFor } from './stand-in';
 import { isRemovedFrom, isUndecided } from './steps';
-import { vacatedIn } from './vacancies';
-import { awaitsModerator } from './vote';
-
-export type AwaitedPeople = {
-  readonly people: readonly PersonId[];
-  readonly task: 'decide' | 'close-vote' | 'restart' | 'resubmit';
-};
 
 /** Whether the approval has reached the step, and hasn't passed it yet. */
 export const isRunning = ({ status }: Step): boolean =>
@@ -37,21 +30,4 @@ export function undecidedIn(approval: Approval): readonly PersonId[] {
   const withStandIns = (step: Step) =>
     step.approvers.filter(isUndecided).flatMap(({ id }) => [id, ...standInsFor(approval, id, { step })]);
   return [...new Set(approval.steps.filter(({ status }) => status === 'open').flatMap(withStandIns))];
-}
-
-/** Who has to act next. No one can decide on an outdated approval, so it waits for its requester. */
-export function awaitedPeopleOf(approval: PendingApproval): AwaitedPeople {
-  const { steps, outdatedAt } = approval;
-  const requester = actingRequester(approval);
-  if (outdatedAt !== undefined) return { people: [requester], task: 'restart' };
-  if (steps.some(({ status }) => status === 'returned')) return { people: [requester], task: 'resubmit' };
-
-  const open = steps.filter(({ status }) => status === 'open');
-  // Deactivated people are still awaited while their seats are empty (`vacatedIn`), even if the step isn't stuck.
-  const approvers = [...open.flatMap((step) => [...deactivatedIn(step), ...vacatedIn(step)]), ...undecidedIn(approval)];
-  const moderators = open.flatMap((step) => (awaitsModerator(approval, step) ? (step.vote?.moderator ?? []) : []));
-  return {
-    people: [...new Set([...approvers, ...moderators])],
-    task: approvers.length === 0 && moderators.length > 0 ? 'close-vote' : 'decide',
-  };
 }

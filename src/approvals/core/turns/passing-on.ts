@@ -1,6 +1,7 @@
 import { type AccountId, accountsAmong, type Instant, type PersonId } from '../../../base/shared/brand';
 import type { Approval } from '../model';
-import type { ApprovalTurn, TurnTask } from './turn';
+import type { ApprovalTurn } from './turn';
+import { TURN_RULES } from './turn-rules';
 
 /**
  * A turn passes on once none of its people is active and can open the subject. Its stand-ins then get the same turn,
@@ -14,26 +15,6 @@ export type TurnGroup = {
   readonly first: ApprovalTurn;
   readonly people: readonly AccountId[];
   readonly since: Instant;
-};
-
-const PASSES_ON: Record<TurnTask, boolean> = {
-  // These two take a seat. Without their people, the step is stuck.
-  decide: false,
-  'close-vote': false,
-  // Baton's own turn. If the renewal can't start, `replace-outdated` follows.
-  renew: false,
-  answer: true,
-  resubmit: true,
-  unblock: true,
-  chase: true,
-  'cover-absence': true,
-  'lift-hold': true,
-  'allow-check': true,
-  revise: true,
-  'replace-outdated': true,
-  'replace-expired': true,
-  'replace-ending': true,
-  'replace-lapsed': true,
 };
 
 /** Applies replacements to the turns that follow from people's roles, and adds the turns of stand-ins. */
@@ -52,7 +33,7 @@ function withSuccessors(approval: Approval, turns: readonly ApprovalTurn[]): rea
   const result = [...turns];
   for (const [index, turn] of turns.entries()) {
     const who = successors.reduce<PersonId>((person, { from, to }) => (person === from ? to : person), turn.who);
-    if (who !== turn.who && PASSES_ON[turn.task])
+    if (who !== turn.who && TURN_RULES[turn.task].passesOn)
       // The successor hasn't heard of the turn, so they get a notice even if their predecessor needed none.
       result[index] = { ...turn, who, isSilent: false, passed: { from: turn.who, to: 'successor' } };
   }
@@ -83,7 +64,7 @@ export function groupPassableTurns(approval: Approval, all: readonly ApprovalTur
 /** No one stands in for a turn that had begun when a person archived the approval. A later turn still passes on. */
 function mayPassOn(approval: Approval, { task, since }: ApprovalTurn): boolean {
   const wasArchivedDuringTurn = approval.status !== 'pending' && since <= (approval.shelved?.at ?? 0);
-  return PASSES_ON[task] && !wasArchivedDuringTurn && !approval.subjectDeleted;
+  return TURN_RULES[task].passesOn && !wasArchivedDuringTurn && !approval.subjectDeleted;
 }
 
 const isSameTask = (one: ApprovalTurn, other: ApprovalTurn): boolean =>

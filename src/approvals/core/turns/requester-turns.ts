@@ -1,6 +1,6 @@
 import type { Instant, PersonId } from '../../../base/shared/brand';
 import { customerOf, withOwner } from '../customer';
-import type { Approval, Step } from '../model';
+import type { Approval, PendingApproval, Step } from '../model';
 import { actingRequester, standInsFor } from '../steps/stand-in';
 import { changeRequestIn, deciderOf } from '../steps/steps';
 import { resubmitsToNoOne } from './asking-editors';
@@ -17,6 +17,14 @@ export function requesterTurnsOf(approval: Approval): readonly ApprovalTurn[] {
   if (outdatedAt === undefined || listing?.replacedBy !== undefined || isPageArchived) return resubmit;
   const restart = { task: 'replace-outdated', step: 0, since: outdatedAt } as const;
   return [...turnsFor(approval, requesterAndPortalOwner(approval), restart), ...resubmit];
+}
+
+/** An outdated request needs no restart once a newer one has replaced it. Its requester finds that on their list. */
+export function replacedTurns(approval: PendingApproval): readonly ApprovalTurn[] {
+  const { outdatedAt: since, listing, ownerStandsIn } = approval;
+  if (since === undefined || listing?.replacedBy === undefined) return [];
+  const turn = { task: 'cancel-replaced', step: 0, since, isSilent: !ownerStandsIn } as const;
+  return turnsFor(approval, [actingRequester(approval)], turn);
 }
 
 function resubmitTurns(approval: Approval, step: Step, index: number): readonly ApprovalTurn[] {

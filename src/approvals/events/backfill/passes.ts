@@ -18,6 +18,7 @@ type Deps = {
   addValueIds: (approval: Approval) => Promise<boolean>;
   /** Writes the approval again, so that the sweep finds it when it is due by today's rules. */
   reindex: Pass['visit'];
+  listNotices: Pass['visit'];
 };
 
 /** The pass that makes older approvals appear in lists, under the ID of their space. */
@@ -38,6 +39,7 @@ export const passesOf = ({
   addSpaceIds,
   addValueIds,
   reindex,
+  listNotices,
 }: Deps): readonly Pass[] => [
   {
     name: LISTS_PASS,
@@ -94,6 +96,13 @@ export const passesOf = ({
     pace: { visits: 100, pauseSeconds: 20 },
     concerns: (approval) => approval.requesterCheck?.people === undefined && passableTurnsOf(approval).length > 0,
     visit: reindex,
+  },
+  {
+    // Puts older notices of what holds up an approval on their readers' lists.
+    name: 'listed-notices',
+    pace: { visits: 50, pauseSeconds: 20 },
+    concerns: ({ status }) => status === 'pending',
+    visit: listNotices,
   },
   {
     // Lets the conditions and actions of running approvals survive the rename of an option or a component.

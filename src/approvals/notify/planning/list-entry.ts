@@ -13,6 +13,7 @@ import { hasOutsideSeat } from '../../core/steps/outsiders';
 import { readerSeat } from '../../core/steps/seat';
 import { isPortalRequest } from '../../core/steps/stand-in';
 import type { ApprovalTurn } from '../../core/turns/turn';
+import { TURN_RULES } from '../../core/turns/turn-rules';
 import { stuckStepText } from '../../core/words';
 import type { Approval } from '../../schema/approval-schema';
 import { isNews } from '../keys';
@@ -24,7 +25,7 @@ import { turnPassedBy } from '../notices';
 import { changeFor, SINCE_ASKED } from '../words/changed';
 import { comparedParts } from '../words/compared';
 import { dueDayOf } from '../words/due';
-import { passedOnReason, TURN_SUMMARIES } from '../words/passed-on';
+import { passedOnReason } from '../words/passed-on';
 import { NOT_RENEWED, notRenewedText, obstacleText, renewedApprovalOf } from '../words/renewal';
 import { namedEditorsOf } from '../words/sections';
 
@@ -104,7 +105,7 @@ const handoverLine = (approval: Approval, turn: ApprovalTurn | undefined): Notic
   turn && {
     topic: 'handover',
     unnamed: approval.unreadable ? unnamedSubjectOf(approval) : hiddenSubject(approval.subject, 'unknown'),
-    facts: toFacts([TURN_SUMMARIES[turn.task]], [`Passed to you because ${passedOnReason(approval, turn)}`]),
+    facts: toFacts([TURN_RULES[turn.task].summary], [`Passed to you because ${passedOnReason(approval, turn)}`]),
   };
 
 function topicLine(approval: Approval, planned: PlannedNotification, reader: AccountId): NoticeLine | undefined {

@@ -177,7 +177,7 @@ export const reviewButton = (subject: Subject, token: string, behavior: SlackBeh
 export const remindButton = (subject: Subject, token: string): Button =>
   button('remind', token, `Remind everyone who hasn’t decided on ${shortNameOf(subject)}`);
 
-function restartButton(
+export function restartButton(
   subject: Subject,
   token: string,
   { endsEarlier, isEarly }: NonNullable<OfferedActions['restart']>,

@@ -52,3 +52,9 @@ export function bookmarkIn(action: Pick<UserAction, 'seen' | 'block'>): Bookmark
     /^(?:public\|)?dialog:\w+:(\w+):(\d+):(.*)\|(.*)$/.exec(action.seen ?? action.block ?? '') ?? [];
   return side === 'changes' || side === 'text' ? { side, part: Number(part), digest, seen } : undefined;
 }
+
+const LIST_BLOCK = 'to-do:';
+
+/** Marks a notice's button in App Home, which doesn't show the changes that the notice has. */
+export const listBlockId = (token: string): string => `${LIST_BLOCK}${token}`;
+export const isListBlock = (block: string | undefined): boolean => block?.startsWith(LIST_BLOCK) === true;

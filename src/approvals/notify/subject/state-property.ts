@@ -2,10 +2,10 @@ import { type AccountId, accountsAmong, type DefinitionId, type Instant } from '
 import { plural } from '../../../base/shared/format';
 import type { Subject } from '../../../site/subjects/core/model';
 import { hasChangedSinceDecision, isDeleted } from '../../core/approval';
-import { overdueSince } from '../../core/deadlines/overdue';
 import { isDirect } from '../../core/direct';
 import type { Approval } from '../../core/model';
 import { tally } from '../../core/steps/quorum';
+import { waitStateOf } from '../../core/turns/wait-state';
 import {
   AS_RECORDED,
   type DecidingApproval,
@@ -14,6 +14,7 @@ import {
   overallVerdictOf,
 } from '../../core/verdict/verdict';
 import { VOID_LABEL } from '../words/status';
+import { HOLD_UP_LABELS } from '../words/wait-state';
 
 /**
  * Sums up a subject's approvals for Jira and Confluence: as properties for JQL, CQL, and automation, as the lozenge on
@@ -54,7 +55,7 @@ type StateProperty = {
 const MAX_BYTES = 32_768;
 
 const LABELS: Record<DecidingApproval['state'], string> = {
-  pending: 'Waiting for approval',
+  pending: HOLD_UP_LABELS.waiting,
   provisional: 'Approved, not final yet',
   approved: 'Approved',
   rejected: 'Rejected',
@@ -77,7 +78,7 @@ function changedLabelOf(verdict: DecidingApproval): string | undefined {
   const { approval, state } = verdict;
   const saysApproved = state === 'approved' || state === 'provisional';
   if (saysApproved && approval.unreadable !== undefined) return UNCHECKED_LABELS[approval.subject.kind];
-  return hasChangedSinceDecision(approval) ? CHANGED_LABELS[displayStateOf(verdict)] : undefined;
+  return hasChangedSinceDecision(approval) ? CHANGED_LABELS[state] : undefined;
 }
 
 /** When the approval becomes final, if the lozenge and the byline say that it isn't yet. */
@@ -92,18 +93,16 @@ export function shownFinalAt(
   return verdict.approval.finalAt > at ? verdict.approval.finalAt : undefined;
 }
 
-/** For display only: the state in JQL stays `pending`. */
-const OVERDUE = 'Approval overdue';
+/** What holds up an open approval, or else that the content has changed. For display only: JQL has fewer states. */
+function warningOf(verdict: DecidingApproval): string | undefined {
+  const { state, approval } = verdict;
+  const holdUp = state === 'pending' && approval.status === 'pending' ? waitStateOf(approval).holdUp : 'waiting';
+  return holdUp === 'waiting' ? changedLabelOf(verdict) : HOLD_UP_LABELS[holdUp];
+}
 
-const isOverdue = (verdict: DecidingApproval): boolean =>
-  displayStateOf(verdict) === 'pending' && overdueSince(verdict.approval) !== undefined;
-
-/** A pending approval shows as outdated if no one can decide on it. */
-const displayStateOf = ({ state, approval }: DecidingApproval): DecidingApproval['state'] =>
-  state === 'pending' && approval.outdatedAt !== undefined ? 'outdated' : state;
-
-function searchStateOf(verdict: DecidingApproval): State {
-  const state = displayStateOf(verdict);
+/** A pending approval counts as outdated if no one can decide on it. */
+function searchStateOf({ state, approval }: DecidingApproval): State {
+  if (state === 'pending' && approval.outdatedAt !== undefined) return 'outdated';
   return state === 'provisional' ? 'pending' : state;
 }
 
@@ -119,10 +118,9 @@ const LOZENGE_TYPES: Partial<Record<State, string>> = {
 export function toLozenge(approvals: readonly Approval[], at: Instant = AS_RECORDED, archived?: ArchivedDefinitionIds) {
   const verdict = overallVerdictOf(approvals, at, archived);
   if (verdict === undefined) return undefined;
-  if (isOverdue(verdict)) return { label: OVERDUE, type: 'moved' };
-  const changed = changedLabelOf(verdict);
-  if (changed !== undefined) return { label: changed, type: 'moved' };
-  return { label: LABELS[displayStateOf(verdict)], type: LOZENGE_TYPES[searchStateOf(verdict)] ?? 'default' };
+  const warning = warningOf(verdict);
+  if (warning !== undefined) return { label: warning, type: 'moved' };
+  return { label: LABELS[verdict.state], type: LOZENGE_TYPES[searchStateOf(verdict)] ?? 'default' };
 }
 
 export type Byline = { readonly title: string; readonly tooltip: string };
@@ -165,14 +163,9 @@ export const toSubjectProperties = (
 });
 
 function bylineTitleOf(verdict: DecidingApproval): string {
-  const state = displayStateOf(verdict);
-  const changed = changedLabelOf(verdict);
-  if (state !== 'pending') return changed ?? LABELS[state];
-  const { steps } = verdict.approval;
-  if (steps.some(({ status }) => status === 'returned')) return 'Changes requested';
-  if (isOverdue(verdict)) return OVERDUE;
-  if (changed !== undefined) return changed;
-  const missing = steps
+  const warning = warningOf(verdict);
+  if (warning !== undefined || verdict.state !== 'pending') return warning ?? LABELS[verdict.state];
+  const missing = verdict.approval.steps
     .filter(({ status }) => status === 'open')
     .map(tally)
     .reduce((sum, { needed, approved }) => sum + Math.max(0, needed - approved), 0);

@@ -1,6 +1,7 @@
 import type { Product } from '../../../base/ports';
 import type { ApprovalOutcome, Step } from '../../core/model';
 import type { ListStage } from '../../core/verdict/listing';
+import type { WaitView } from '../../views/contract';
 import type { ListState } from '../search/filter';
 import type { BackfillView, Count } from '../space/contract';
 
@@ -17,17 +18,12 @@ export type RowSubject = { kind: 'work-item' | 'page'; id: string; key: string; 
  */
 export type RowAction = { needsAdmin: boolean };
 
-export type OpenProgress = {
-  /** Includes deactivated people whose seats are still empty. */
-  waitingFor: readonly string[];
-  /** What those people are expected to do. Restarting and resubmitting are the requester's tasks. */
-  task: 'decide' | 'close-vote' | 'restart' | 'resubmit';
+export type OpenProgress = WaitView & {
+  /** What the people in `waitingFor` are expected to do. */
+  task: 'decide' | 'close-vote' | 'restart' | 'resubmit' | 'answer' | 'unblock' | 'lift-hold' | 'cancel-replaced';
   /** The steps that are running, by their index. */
   steps: readonly { index: number; name: Step['name'] }[];
   stepCount: number;
-  dueAt?: number;
-  /** `YYYY-MM-DD`. Set if the due date has no time. */
-  dueOn?: string;
   overdueSince?: number;
 };
 

@@ -5,12 +5,12 @@ import { hasChangedSinceDecision } from '../../core/approval';
 import { decidersOf } from '../../core/content/approved-text';
 import { overdueSince } from '../../core/deadlines/overdue';
 import type { Approval, ApprovalOutcome, ClosedApproval, DecisionKind, PendingApproval } from '../../core/model';
-import { awaitedPeopleOf, isRunning } from '../../core/steps/waiting';
+import { isRunning } from '../../core/steps/waiting';
+import { type WaitState, waitStateOf } from '../../core/turns/wait-state';
 import { listedSubject, rankedStageOf, spaceRef, stageOf } from '../../core/verdict/listing';
 import { verdictOf } from '../../core/verdict/verdict';
 import { approvedForOther } from '../../notify/words/conditions';
-import { dueDateOf } from '../../notify/words/due';
-import { stuckReasonOf } from '../../views/stuck';
+import { toStuckView, toWaitView } from '../../views/wait-view';
 import { isBehind } from '../search/catch-up';
 import type { ApprovalRow, OpenProgress } from './contract';
 import { offersOf } from './offers';
@@ -53,7 +53,10 @@ function statusDetailsOf(
   approval: Approval,
   state: ApprovalRow['state'],
 ): Pick<ApprovalRow, 'open' | 'stuck' | 'closed' | 'finalAt'> {
-  if (approval.status === 'pending') return { open: openProgressOf(approval), stuck: stuckReasonOf(approval) };
+  if (approval.status === 'pending') {
+    const wait = waitStateOf(approval);
+    return { open: openProgressOf(approval, wait), stuck: toStuckView(approval, wait) };
+  }
   return { closed: closedSummaryOf(approval), finalAt: state === 'provisional' ? approval.finalAt : undefined };
 }
 
@@ -64,7 +67,7 @@ function stateOf(approval: Approval, at: Instant): ApprovalRow['state'] | undefi
   const stage = stageOf(isArchived ? { ...approval, shelved: undefined } : approval);
   if (stage === 'unlisted' || stage === 'archived') return undefined;
   if (approval.status === 'pending')
-    return stage === 'waiting' && approval.steps.some(({ status }) => status === 'returned') ? 'returned' : stage;
+    return stage === 'waiting' && waitStateOf(approval).holdUp === 'returned' ? 'returned' : stage;
   if (approval.listing?.setAside === 'overruled') return 'overruled';
   if (stage !== 'approved') return stage;
   // No newer approval has replaced this one, so its verdict needs no other approval of the series.
@@ -72,16 +75,12 @@ function stateOf(approval: Approval, at: Instant): ApprovalRow['state'] | undefi
   return state === 'lapsed' || state === 'provisional' ? state : stage;
 }
 
-function openProgressOf(approval: PendingApproval): OpenProgress {
-  const { people, task } = awaitedPeopleOf(approval);
-  const deadlines = approval.steps.flatMap((step) => (step.status === 'open' ? (step.clock?.dueAt ?? []) : []));
+function openProgressOf(approval: PendingApproval, wait: WaitState): OpenProgress {
   return {
-    waitingFor: people,
-    task,
+    ...toWaitView(approval, wait),
+    task: wait.task === 'replace-outdated' ? 'restart' : wait.task,
     steps: approval.steps.flatMap((step, index) => (isRunning(step) ? [{ index, name: step.name }] : [])),
     stepCount: approval.steps.length,
-    dueAt: deadlines.length === 0 ? undefined : Math.min(...deadlines),
-    dueOn: dueDateOf(approval, deadlines[0]),
     overdueSince: overdueSince(approval),
   };
 }

@@ -2,7 +2,7 @@ import type { Instant } from '../../../base/shared/brand';
 import type { Subject } from '../../../site/subjects/core/model';
 import type { ApprovalRefusal } from '../../core/command';
 import type { Approval, ExcludedPerson } from '../../core/model';
-import { awaitedPeopleOf } from '../../core/steps/waiting';
+import { waitStateOf } from '../../core/turns/wait-state';
 import { excludedRefusal, refusedText } from '../../views/words';
 import type { BulkResult, SkipReason } from './contract';
 
@@ -56,10 +56,10 @@ export function skipFor(type: 'remind' | 'reassign', approval: Approval, cause: 
   const { kind } = approval.subject;
   if (approval.status !== 'pending') return { because: 'closed', text: 'This approval is closed.' };
   if (refusal === undefined || NOT_WAITING_REFUSALS.has(refusal)) {
-    const { task } = awaitedPeopleOf(approval);
+    const { holdUp } = waitStateOf(approval);
     return {
       because: 'not-waiting',
-      text: task === 'restart' || task === 'resubmit' ? WAITS_FOR_REQUESTER : NOT_WAITING[type],
+      text: holdUp === 'outdated' || holdUp === 'returned' ? WAITS_FOR_REQUESTER : NOT_WAITING[type],
     };
   }
   if (refusal === 'not-allowed')

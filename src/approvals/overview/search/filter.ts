@@ -4,7 +4,9 @@ import type { SubjectName } from '../../../site/subjects/core/model';
 import { isInSpace } from '../../../site/subjects/core/spaces';
 import type { Approval, Step } from '../../core/model';
 import { deciderOf, isUndecided } from '../../core/steps/steps';
-import { awaitedPeopleOf, isRunning } from '../../core/steps/waiting';
+import { vacatedIn } from '../../core/steps/vacancies';
+import { awaitsModerator } from '../../core/steps/vote';
+import { deactivatedIn, isRunning, undecidedIn } from '../../core/steps/waiting';
 import {
   type IndexedStage,
   indexedStageOf,
@@ -103,8 +105,10 @@ function approversOf(approval: Approval): readonly PersonId[] {
     const asked = approval.steps.flatMap(({ approvers }) => approvers).filter(({ left }) => left === undefined);
     return asked.flatMap((approver) => [approver.id, deciderOf(approver) ?? approver.id]);
   }
-  const { people, task } = awaitedPeopleOf(approval);
-  const undecided = approval.steps.filter(isRunning).flatMap(({ approvers }) => approvers.filter(isUndecided));
-  const waitsForDecision = task === 'decide' || task === 'close-vote';
-  return [...(waitsForDecision ? people : []), ...undecided.map(({ id }) => id)];
+  const running = approval.steps.filter(isRunning);
+  const undecided = running.flatMap(({ approvers }) => approvers.filter(isUndecided)).map(({ id }) => id);
+  // The approval doesn't wait for a leaver, but an admin looks for it under their name.
+  const leavers = running.flatMap((step) => [...deactivatedIn(step), ...vacatedIn(step)]);
+  const moderators = running.flatMap((step) => (awaitsModerator(approval, step) ? (step.vote?.moderator ?? []) : []));
+  return [...undecided, ...undecidedIn(approval), ...leavers, ...moderators];
 }

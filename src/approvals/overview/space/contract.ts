@@ -1,4 +1,5 @@
 import type { RankedStage } from '../../core/verdict/listing';
+import type { WaitView } from '../../views/contract';
 
 /** The counts above the table, which also filter it. `pages` stands for all rows. */
 export type SpaceCount = 'pages' | 'approved' | 'open' | 'outdated' | 'lapsed';
@@ -20,7 +21,7 @@ export type SpaceRow = {
   /** The page's latest edit, if it came after the version that the approval is about. */
   edit?: { by?: string; at: number };
   /** Set while the approval is pending. `version` is the one to decide on. */
-  open?: { version?: number; waitingFor: readonly string[]; dueAt?: number; dueOn?: string };
+  open?: WaitView & { version?: number };
   /** Why the approval is stuck: deactivated people, or else a sentence. */
   stuck?: { deactivated: readonly string[]; text: string };
   /** Set if the approval was rejected or has expired. */

@@ -4,11 +4,10 @@ import { currentContent, isDeleted } from '../../core/approval';
 import { decidersOf, hasEarlierDecisions, isClosingText } from '../../core/content/approved-text';
 import { approvedVersionOf, changesUrl, closingContent } from '../../core/content/page-versions';
 import type { Approval, PendingApproval } from '../../core/model';
-import { undecidedIn } from '../../core/steps/waiting';
+import { waitStateOf } from '../../core/turns/wait-state';
 import { type RankedStage, rankedStageOf } from '../../core/verdict/listing';
 import { verdictOf } from '../../core/verdict/verdict';
-import { dueDateOf } from '../../notify/words/due';
-import { stuckReasonOf } from '../../views/stuck';
+import { toStuckView, toWaitView } from '../../views/wait-view';
 import type { SpaceRow } from './contract';
 
 /** `page` must have been read as the viewer. `earlier` is the newest approved approval that this one has replaced. */
@@ -31,7 +30,7 @@ export function toSpaceRow(approval: Approval, facts: Facts): SpaceRow | undefin
     definition: { id: definition.id, name: definition.name },
     state,
     edit: isEdited ? { by: page.editedBy, at: page.editedAt } : undefined,
-    ...(status === 'pending' && { open: openProgressOf(approval), stuck: stuckReasonOf(approval) }),
+    ...(status === 'pending' && openProgressOf(approval)),
     ended: endOf(approval),
     approved: approvedSummaryOf(status === 'approved' ? approval : earlier, page),
     finalAt: approval.status === 'approved' && !approval.settled ? approval.finalAt : undefined,
@@ -51,8 +50,9 @@ function hasApprovedText(approval: Approval, version: number): boolean {
 }
 
 function stateOf(approval: Approval, stage: RankedStage, isEdited: boolean, at: Instant): SpaceRow['state'] {
-  if (stage === 'waiting' && approval.steps.some(({ status }) => status === 'returned')) return 'returned';
-  if (stage !== 'approved' || approval.status === 'pending') return stage;
+  if (approval.status === 'pending')
+    return stage === 'waiting' && waitStateOf(approval).holdUp === 'returned' ? 'returned' : stage;
+  if (stage !== 'approved') return stage;
   // No newer approval has replaced this one, so its verdict needs no other approval of the series.
   const { state } = verdictOf([approval], at);
   if (state === 'lapsed' || state === 'provisional') return state;
@@ -60,15 +60,10 @@ function stateOf(approval: Approval, stage: RankedStage, isEdited: boolean, at: 
   return isEdited || hasEarlierDecisions(approval) ? 'edited' : 'approved';
 }
 
-function openProgressOf(approval: PendingApproval): SpaceRow['open'] {
-  const open = approval.steps.flatMap((step) => (step.status === 'open' ? [step] : []));
-  const deadlines = open.flatMap(({ clock }) => clock?.dueAt ?? []);
-  return {
-    version: currentContent(approval).version,
-    waitingFor: undecidedIn(approval),
-    dueAt: deadlines.length === 0 ? undefined : Math.min(...deadlines),
-    dueOn: dueDateOf(approval, deadlines[0]),
-  };
+function openProgressOf(approval: PendingApproval): Pick<SpaceRow, 'open' | 'stuck'> {
+  const wait = waitStateOf(approval);
+  const open = { ...toWaitView(approval, wait), version: currentContent(approval).version };
+  return { open, stuck: toStuckView(approval, wait) };
 }
 
 const endOf = (approval: Approval): SpaceRow['ended'] =>

@@ -6,7 +6,7 @@ import type { PeopleNames } from '../people/people';
 import { approvalTexts as texts } from '../texts/approval';
 import type { MenuItem } from '../ui/menu';
 import { type AppliedChange, type ApprovalMutation, useApprovalMutation } from './change';
-import { isEdited, type SeenContent } from './seen';
+import { isEdited, NO_EDITS_SEEN, type SeenContent } from './seen';
 import { type ApproverTurn, canApproveAtOnce, fieldsOf, findTurn, type ShownDecisionKind, taskNotes } from './turns';
 
 export type Control = MenuItem & { name: keyof typeof texts.buttons };
@@ -25,7 +25,9 @@ const DECISIONS: readonly ShownDecisionKind[] = ['approve', 'vote', 'request-cha
 
 const control = (name: Control['name'], choose: () => void): Control => ({ name, label: texts.buttons[name], choose });
 
-const namesOf = ({ definitionName, subjectTitle, isDirect }: ApprovalView): DialogInput<'history'>['names'] => ({
+type NamedApproval = Pick<ApprovalView, 'id' | 'definitionName' | 'subjectTitle' | 'isDirect' | 'keepsEarlier'>;
+
+const namesOf = ({ definitionName, subjectTitle, isDirect }: NamedApproval): DialogInput<'history'>['names'] => ({
   definitionName,
   subjectTitle,
   isDirect,
@@ -82,7 +84,7 @@ export function useControls(people: PeopleNames, onChange: (change: AppliedChang
       case 'resubmit':
         return [resubmit({ ...turn, subjectTitle: turn.subject?.title ?? turn.subjectTitle })];
       case 'follow-up':
-        return [];
+        return forFollowUp(turn, task);
       case 'close-vote':
         return [
           control('close-vote', () =>
@@ -90,6 +92,18 @@ export function useControls(people: PeopleNames, onChange: (change: AppliedChang
           ),
         ];
     }
+  }
+
+  function forFollowUp(
+    { approvalId: id, definitionName, subject, isDirect }: ApproverTurn,
+    { action, keepsEarlier }: Extract<InboxTask, { type: 'follow-up' }>,
+  ): readonly Control[] {
+    const approval = { id, definitionName, subjectTitle: subject?.title, isDirect, keepsEarlier };
+    if (action === 'cancel') return [withConfirmation(approval, { type: action })];
+    if (action !== 'restart') return [];
+    return [
+      { ...withConfirmation(approval, { type: action, editMark: NO_EDITS_SEEN }, true), label: texts.requestAgain },
+    ];
   }
 
   function forApproval(viewed: ApprovalView, may = viewed.may): readonly Control[] {
@@ -160,7 +174,7 @@ export function useControls(people: PeopleNames, onChange: (change: AppliedChang
     return { ...withConfirmation(approval, action, isRequestAgain), label };
   }
 
-  function withConfirmation(approval: ApprovalView, action: ConfirmableAction, isRequestAgain?: boolean): Control {
+  function withConfirmation(approval: NamedApproval, action: ConfirmableAction, isRequestAgain?: boolean): Control {
     const { id: approvalId, keepsEarlier } = approval;
     const input = { approvalId, names: namesOf(approval), action, keepsEarlier, isRequestAgain };
     return control(action.type, () => openDialog('confirm', input, finish));

@@ -64,30 +64,49 @@ function renewalHeading(approval: ApprovalView, renewsAt: number, reader: Headin
   return { tone: 'waiting', label, facts, isAboutChange: true };
 }
 
-/** What holds the approval up comes first, then the viewer's own turn, then other people's. */
+/** The viewer's own decision comes first, unless it can't count yet, or they wait for an answer themselves. */
 function openHeading(approval: ApprovalView, reader: HeadingReader): Heading {
-  const { steps, may, version } = approval;
+  const { steps, may, wait } = approval;
+  const { holdUp = 'waiting', waitingFor = [] } = wait ?? {};
   const facts = [versionFact(approval), requestFact(approval, reader)];
+  if (may.decide !== undefined && holdUp !== 'on-hold' && holdUp !== 'question') {
+    const label = texts.waitingFor(texts.you);
+    const state = holdUp !== 'waiting' && holdUp !== 'overdue' && approvalTexts.holdUps[holdUp];
+    return withDueDate(
+      { tone: 'waiting', label, facts: [state, ...facts], named: [reader.viewer] },
+      steps[may.decide.step],
+    );
+  }
+
+  const awaited = waitingFor.length > 0 && texts.waitingFor(namesOf(waitingFor, reader, 'or'));
+  const warning = (label: string): Heading => ({ tone: 'warning', label, facts: [...facts, awaited] });
+  switch (holdUp) {
+    case 'on-hold':
+      return warning(texts.onHold);
+    case 'stuck':
+      return warning(texts.stuck);
+    case 'outdated':
+      return { ...warning(texts.changedSinceRequest), isAboutChange: true };
+    case 'returned':
+      return returnedHeading(approval, reader, awaited);
+    case 'question':
+    case 'overdue':
+    case 'waiting':
+      return waitingHeading(approval, reader, facts);
+  }
+}
+
+function waitingHeading(approval: ApprovalView, reader: HeadingReader, facts: readonly Fact[]): Heading {
+  const { task, waitingFor: named = [] } = approval.wait ?? {};
   const waiting = (label: string): Heading => ({ tone: 'waiting', label, facts });
-  const warning = (label: string): Heading => ({ tone: 'warning', label, facts });
-  const isReturned = steps.some(({ state }) => state === 'returned');
+  if (whoHasTo('answer', approval).includes(reader.viewer)) return waiting(texts.waitingForYourAnswer);
+  if (task === 'answer') return waiting(texts.waitingForAnswer(namesOf(named, reader, 'or')));
 
-  if (approval.unreadable !== undefined) return warning(texts.unreadable(version !== undefined));
-  if (may.decide !== undefined)
-    return withDueDate({ ...waiting(texts.waitingFor(texts.you)), named: [reader.viewer] }, steps[may.decide.step]);
-  if (isReturned) return returnedHeading(approval, reader);
-  if (approval.outdated) return { ...warning(texts.changedSinceRequest), isAboutChange: true };
-  if (steps.some(({ deadlock }) => deadlock !== undefined)) return warning(texts.stuck);
-  if (whoHasTo('answer', approval).includes(reader.viewer)) return waiting(texts.waitingForAnswer);
-
-  const moderators = whoHasTo('close-vote', approval);
-  if (moderators.length > 0) return waiting(texts.waitingToClose(namesOf(moderators, reader)));
-
-  const named = whoHasTo('decide', approval);
-  const open = steps.filter(({ state }) => state === 'open');
-  if (named.length === 0) return waiting(open.length === 0 ? stepTexts.states.resolving : texts.waiting);
-  const label = texts.waitingFor(namesOf(named, reader, isAnyoneEnough(open) ? 'or' : 'and'));
+  const open = approval.steps.filter(({ state }) => state === 'open');
   const [firstDue] = open.toSorted((one, other) => dueAtOf(one) - dueAtOf(other));
+  if (named.length === 0) return waiting(open.length === 0 ? stepTexts.states.resolving : texts.waiting);
+  if (task === 'close-vote') return withDueDate(waiting(texts.waitingToClose(namesOf(named, reader))), firstDue);
+  const label = texts.waitingFor(namesOf(named, reader, isAnyoneEnough(open) ? 'or' : 'and'));
   return withDueDate({ ...waiting(label), named }, firstDue);
 }
 
@@ -112,10 +131,14 @@ function withDueDate(heading: Heading, { dueAt, dueOn }: Partial<StepView> = {})
 export const needsOwnDueDate = ({ dueAt }: StepView, { steps }: ApprovalView, heading?: Heading): boolean =>
   !heading?.hasDueDate || steps.some((other) => other.state === 'open' && other.dueAt !== dueAt);
 
-function returnedHeading(approval: ApprovalView, reader: HeadingReader): Heading {
+function returnedHeading(approval: ApprovalView, reader: HeadingReader, awaited: Fact): Heading {
   const reported = objectionsOf(approval, 'returned', reader);
   const last = reported.objections?.at(-1);
-  return { tone: 'warning', ...reported, facts: [versionFact(approval), last && capitalize(momentText(last.at))] };
+  return {
+    tone: 'warning',
+    ...reported,
+    facts: [versionFact(approval), last && capitalize(momentText(last.at)), awaited],
+  };
 }
 
 const OBJECTIONS = { rejected: 'reject', returned: 'request-changes' } as const;

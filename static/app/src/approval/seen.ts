@@ -44,3 +44,6 @@ export function useSeenContent(turns: readonly ApproverTurn[]): SeenContent {
 
 const keyOf = ({ approvalId, step }: ApproverTurn): string => `${approvalId} ${step}`;
 const contentOf = ({ task }: ApproverTurn): string | undefined => (task.type === 'decide' ? task.content : undefined);
+
+/** A list shows no changes, so asking again from there vouches for no approver's edit. */
+export const NO_EDITS_SEEN = '';

@@ -1,5 +1,6 @@
 import { type ReactElement, useState } from 'react';
 import { failureOf, useApprovalMutation } from '../approval/change';
+import { NO_EDITS_SEEN } from '../approval/seen';
 import { approvalTexts } from '../texts/approval';
 import { dialogTexts } from '../texts/dialog';
 import { Outcome } from '../ui/feedback';
@@ -8,8 +9,6 @@ import { DialogForm } from './dialog-form';
 import type { DialogProps } from './dialogs';
 
 const texts = dialogTexts.resubmit;
-/** A list shows no changes, so submitting from there vouches for no approver's edit. */
-const NO_EDITS_SEEN = '';
 const MAX_NOTE_CHARS = 2_000;
 
 /** Asks the approvers of a returned step again, with an optional reply to their comments. */

@@ -4,11 +4,13 @@ import { type CallValue, query } from '../api';
 import { peopleIn } from '../approval/approvals';
 import { failureOf, showChange } from '../approval/change';
 import { Conditions } from '../approval/conditions';
-import { useControls } from '../approval/controls';
+import { type Control, useControls } from '../approval/controls';
+import { Questions } from '../approval/questions';
 import { Obstacles } from '../approval/reasons';
 import { Remarks } from '../approval/remarks';
 import { ChangeSections } from '../approval/shown-change';
 import { Timeline } from '../approval/timeline';
+import { canRequestAgain } from '../approval/turns';
 import { UndoButton } from '../approval/undo-button';
 import { usePeople } from '../people/people';
 import { RARELY_RELOADED } from '../polling/polled';
@@ -38,9 +40,11 @@ export function ApprovalDetails({ approvalId, hasUndo }: { approvalId: string; h
 function Content({ approval, text, hasUndo }: CallValue<'approvals/get'> & { hasUndo?: boolean }): ReactElement {
   const people = usePeople(peopleIn([approval]));
   const { mutation, forApproval } = useControls(people, showChange);
-  const controls = forApproval(approval);
+  const isNextStep = ({ name }: Control): boolean => name === 'restart' && canRequestAgain(approval);
+  const controls = forApproval(approval).toSorted((one, other) => Number(isNextStep(other)) - Number(isNextStep(one)));
   return (
     <>
+      {approval.state === 'pending' && <Questions approval={approval} people={people} />}
       {text && <p className={styles.text}>{text}</p>}
       <Obstacles approval={approval} />
       {approval.may.decide ? null : <Remarks approval={approval} nameOf={people.nameOf} />}

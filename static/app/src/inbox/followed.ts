@@ -1,7 +1,8 @@
 import type { AcceptedWork, ListedApproval } from '../../../../src/app/contract';
-import { badgeOf } from '../approval/approvals';
 import { dueText } from '../approval/steps';
+import { causeText, holdUpBadge, peopleInWait } from '../approval/wait';
 import { approvalTexts } from '../texts/approval';
+import { headingTexts } from '../texts/heading';
 import { inboxTexts as texts } from '../texts/inbox';
 import { formatInstant } from '../ui/dates';
 import type { Badge } from '../ui/tone';
@@ -13,12 +14,26 @@ export type FollowedItem = MyWorkItem & { at: number; when?: string; badge?: Bad
 type NameOf = (id: string) => string;
 
 const MAX_NAMES = 3;
-const STUCK: Badge = { tone: 'warning', label: approvalTexts.states.stuck };
+
+const TONES = {
+  pending: 'waiting',
+  approved: 'good',
+  rejected: 'bad',
+  expired: 'warning',
+  cancelled: 'quiet',
+} as const;
+
+function badgeOf(progress: NonNullable<ListedApproval['progress']>): Badge {
+  const { state, outdated, lapsed } = progress;
+  if (lapsed) return { tone: 'warning', label: approvalTexts.states.lapsed };
+  if (outdated && state === 'approved') return { tone: 'warning', label: approvalTexts.states.outdated };
+  return holdUpBadge(progress) ?? { tone: TONES[state], label: approvalTexts.states[state] };
+}
 
 export const peopleIn = ({ requester, decision, progress }: ListedApproval): readonly (string | undefined)[] => [
   requester,
   decision?.inPlaceOf,
-  ...(progress?.waitingFor.slice(0, MAX_NAMES) ?? []),
+  ...peopleInWait({ cause: progress?.cause, waitingFor: progress?.waitingFor.slice(0, MAX_NAMES) }),
 ];
 
 const commonFields = ({
@@ -31,17 +46,18 @@ const commonFields = ({
   kind: 'approval',
   subject,
   note,
-  badge: progress && (progress.isStuck ? STUCK : badgeOf(progress)),
+  badge: progress && badgeOf(progress),
   approvalId: progress && approvalId,
 });
 
 export function toRequested(listed: ListedApproval, nameOf: NameOf): FollowedItem {
   const { waitingFor = [], since = listed.startedAt, dueAt, dueOn } = listed.progress ?? {};
-  const named = waitingFor.slice(0, MAX_NAMES).map(nameOf);
+  const named = waitingFor.slice(0, MAX_NAMES).map((id) => (id === listed.requester ? headingTexts.you : nameOf(id)));
   return {
     ...commonFields(listed),
     facts: [
       listed.definitionName,
+      causeText(listed.progress, { nameOf }),
       named.length > 0 && texts.waitingFor(named, waitingFor.length - named.length),
       dueAt !== undefined && dueText(dueAt, dueOn),
     ],

@@ -4,6 +4,7 @@ import { openTab } from '../api';
 import { titleOf } from '../approval/turns';
 import { inboxTexts as texts } from '../texts/inbox';
 import { Facts } from '../ui/facts';
+import { PlainButton } from '../ui/plain-button';
 import styles from './inbox.module.css';
 import type { MyWorkItem } from './item';
 
@@ -17,6 +18,8 @@ type Props = {
   end?: ReactNode;
   /** Loaded when the row is expanded. If there are no details, the title links to the work item or page. */
   details?: ReactNode;
+  /** The label of a button that expands the row, for a task that is done in its details. */
+  unfoldLabel?: string;
   /** Shown above the note. */
   notice?: ReactNode;
   children?: ReactNode;
@@ -29,6 +32,7 @@ export function Row({
   actions,
   end,
   details,
+  unfoldLabel,
   notice,
   children,
 }: Props): ReactElement {
@@ -56,6 +60,16 @@ export function Row({
       </div>
       <span className={styles.when}>{when}</span>
       <div className={styles.actions} aria-live="polite">
+        {unfoldLabel && (
+          <PlainButton
+            isCompact
+            aria-label={texts.actionOn(unfoldLabel, titleOf(subject))}
+            aria-expanded={isOpen}
+            onClick={() => setOpen(!isOpen)}
+          >
+            {unfoldLabel}
+          </PlainButton>
+        )}
         {actions}
       </div>
       <div className={styles.end}>{end}</div>

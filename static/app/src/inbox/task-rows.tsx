@@ -9,10 +9,12 @@ import { ShownChange } from '../approval/shown-change';
 import { dueText } from '../approval/steps';
 import { changeIn } from '../approval/turns';
 import { UndoButton } from '../approval/undo-button';
+import { causeText } from '../approval/wait';
 import { showAssignment, useAssignmentMutation } from '../assignment/act';
 import { DetailLines } from '../assignment/phrase-text';
 import { openDialog } from '../dialog/open-dialog';
 import { type PeopleNames, usePeople } from '../people/people';
+import { approvalTexts } from '../texts/approval';
 import { assignmentTexts } from '../texts/assignment';
 import { inboxTexts as texts } from '../texts/inbox';
 import { formatInstant } from '../ui/dates';
@@ -40,7 +42,15 @@ import {
 type Props<T> = { task: T; outcome: TaskResult | undefined; record: (result: TaskResult) => void };
 
 /** A row has room for two buttons. The other controls go into its menu. */
-const BUTTONS: readonly Control['name'][] = ['approve', 'vote', 'reject', 'resubmit', 'close-vote'];
+const BUTTONS: readonly Control['name'][] = [
+  'approve',
+  'vote',
+  'reject',
+  'resubmit',
+  'close-vote',
+  'restart',
+  'cancel',
+];
 const isButton = ({ name }: Control): boolean => BUTTONS.includes(name);
 
 const SHORTCUTS: Partial<Record<Control['name'], string>> = { approve: 'Alt+A', vote: 'Alt+A', reject: 'Alt+R' };
@@ -92,7 +102,7 @@ export function ApprovalRow(
   return (
     <Row
       item={task}
-      {...(done ?? followUpOf(task) ?? waiting)}
+      {...(done ?? { ...waiting, ...followUpOf(task, people) })}
       details={isHidden(entry) ? undefined : <ApprovalDetails approvalId={entry.approvalId} />}
     >
       {entry.task.type === 'resubmit' && entry.task.remark ? <blockquote>{entry.task.remark}</blockquote> : null}
@@ -102,14 +112,20 @@ export function ApprovalRow(
   );
 }
 
-/** A follow-up is done on the work item or page, so its row says what to do and leads there. */
-function followUpOf({ entry: { task, since }, subject: { kind, url } }: ApprovalTask) {
+/** Says what to do and why. Without a button of its own, the row leads to its details, or else to the subject. */
+function followUpOf({ entry: { task }, subject: { kind, url } }: ApprovalTask, people: PeopleNames) {
   if (task.type !== 'follow-up') return undefined;
-  return {
-    notice: <p>{task.text}</p>,
-    when: texts.since(formatInstant(since)),
-    actions: url !== '' && <OutsideLink label={texts.open[kind]} url={url} />,
-  };
+  const cause = causeText(task, people);
+  const notice = (
+    <div>
+      <p>{task.text}</p>
+      {cause && <p className="subtle">{approvalTexts.sentence(cause)}</p>}
+    </div>
+  );
+  if (task.action === 'restart' || task.action === 'cancel') return { notice };
+  const isDoneInDetails = !task.isHidden && task.turn !== 'lift-hold' && task.turn !== 'allow-check';
+  if (isDoneInDetails) return { notice, unfoldLabel: texts.unfold[task.action ?? 'other'] };
+  return { notice, actions: url !== '' && <OutsideLink label={texts.open[kind]} url={url} /> };
 }
 
 export function WorkRow({ task, outcome, record }: Props<WorkTask>): ReactElement {

@@ -2,6 +2,7 @@ import type { ApprovalView, InboxEntry, InboxView, OfferView } from '../../../..
 import { peopleIn as namedIn } from '../approval/history-text';
 import { ownDecisionBadge } from '../approval/steps';
 import { canApproveAtOnce, fieldsOf, remarkTexts, type ShownDecisionKind, taskNotes } from '../approval/turns';
+import { holdUpBadge, peopleInWait } from '../approval/wait';
 import { approvalTexts } from '../texts/approval';
 import { inboxTexts as texts } from '../texts/inbox';
 import type { Badge } from '../ui/tone';
@@ -26,7 +27,7 @@ function toApprovalTask(entry: InboxEntry, nameOf: (id: string) => string): Appr
   const { version, formerHolder, note, noteLabel, remarks = [] } = entry;
   const isAsked = task.type === 'decide' || task.type === 'close-vote';
   return {
-    key: [approvalId, step, task.type, inPlaceOf].join(' '),
+    key: [approvalId, step, task.type, task.type === 'follow-up' ? task.turn : inPlaceOf].join(' '),
     kind: 'approval',
     subject,
     facts: [
@@ -37,7 +38,9 @@ function toApprovalTask(entry: InboxEntry, nameOf: (id: string) => string): Appr
       isAsked && approvalTexts.requestedBy(nameOf(requester)),
       formerHolder !== undefined && approvalTexts.inPlaceOf(nameOf(formerHolder)),
       ...taskNotes(task, nameOf),
-      entry.isAccessUnknown ? texts.unknownAccess : isHidden(entry) && texts.noAccess(nameOf(requester)),
+      // The due date says if it is overdue, and a request for changes has its own sentence.
+      entry.holdUp !== 'overdue' && task.type !== 'resubmit' && holdUpBadge(entry)?.label,
+      entry.isAccessUnknown ? texts.unknownAccess : isHidden(entry) && texts.noAccess,
     ],
     note: isAsked ? note && approvalTexts.note(note, noteLabel) : undefined,
     remarks: remarkTexts(remarks, nameOf),
@@ -60,13 +63,15 @@ export const peopleIn = ({ approvals }: InboxView): readonly (string | undefined
     ...remarks.map(({ by }) => by),
     formerHolder,
     ...fields.flatMap((text) => namedIn({ text })),
+    ...(task.type === 'follow-up' ? peopleInWait(task) : []),
     requester,
     task.type === 'decide' ? task.inPlaceOf : undefined,
     task.type === 'resubmit' ? task.by : undefined,
   ]);
 
 /** True if the viewer isn't allowed to open the work item or page, in which case no decision is offered. */
-export const isHidden = ({ task }: InboxEntry): boolean => task.type === 'decide' && task.kinds.length === 0;
+export const isHidden = ({ task }: InboxEntry): boolean =>
+  (task.type === 'decide' && task.kinds.length === 0) || (task.type === 'follow-up' && task.isHidden === true);
 
 export const isSelectable = (task: MyWorkTask): task is ApprovalTask =>
   'entry' in task && canApproveAtOnce(task.entry.task);
@@ -100,7 +105,8 @@ export function resultOf({
   type: keyof typeof approvalTexts.done;
   approval: ApprovalView;
 }): TaskResult {
-  if (type === 'resubmit' || type === 'close-vote') return { badge: { tone: 'good', label: texts.outcomes[type] } };
+  if (type === 'resubmit' || type === 'close-vote' || type === 'restart' || type === 'cancel')
+    return { badge: { tone: 'good', label: texts.outcomes[type] } };
   return isDecision(type) ? { approval, badge: ownDecisionBadge(type) } : {};
 }
 

@@ -1,4 +1,5 @@
 import type { SpaceRow } from '../../../../src/app/contract';
+import { causeText, holdUpBadge, peopleInWait } from '../approval/wait';
 import { finalAtLabel } from '../lists/final-at';
 import { joined, namesOf } from '../lists/names';
 import type { PeopleNames } from '../people/people';
@@ -23,29 +24,30 @@ const TONES: Record<SpaceRow['state'], Tone> = {
   provisional: 'waiting',
 };
 
-export const peopleIn = ({ edit, open, stuck, ended, approved }: SpaceRow): readonly (string | undefined)[] => [
+export const peopleIn = ({ edit, open, ended, approved }: SpaceRow): readonly (string | undefined)[] => [
   edit?.by,
-  ...[open?.waitingFor, stuck?.deactivated, ended?.by, approved?.by].flatMap((each) => each ?? []),
+  ...[peopleInWait(open), ended?.by, approved?.by].flatMap((each) => each ?? []),
 ];
 
 export function badgeOf({ state, open, finalAt }: SpaceRow, people: Names): Badge {
   const names = state === 'waiting' ? namesOf(open?.waitingFor ?? [], people) : '';
   const label = finalAtLabel({ state, finalAt }) ?? texts.states[state];
-  return { tone: TONES[state], label: names === '' ? label : texts.waitingFor(names) };
+  return holdUpBadge(open) ?? { tone: TONES[state], label: names === '' ? label : texts.waitingFor(names) };
 }
 
 /** The line below the state, which names its cause. */
 export function causeOf(row: SpaceRow, people: Names): string {
-  const { state, edit, stuck, ended } = row;
+  const { state, edit, open, ended } = row;
   switch (state) {
     case 'edited':
     case 'outdated':
     case 'pending-outdated':
-      return edit === undefined ? texts.changed : texts.edited(edit.by && people.nameOf(edit.by), formatDate(edit.at));
-    case 'stuck': {
-      const { deactivated = [], text = '' } = stuck ?? {};
-      return deactivated.length === 0 ? text : texts.deactivated(namesOf(deactivated, people), deactivated.length);
-    }
+      return joined(
+        edit === undefined ? texts.changed : texts.edited(edit.by && people.nameOf(edit.by), formatDate(edit.at)),
+        awaitedText(row, people),
+      );
+    case 'stuck':
+      return joined(causeText(open, people), awaitedText(row, people));
     case 'waiting':
     case 'overdue':
     case 'returned':
@@ -61,11 +63,18 @@ export function causeOf(row: SpaceRow, people: Names): string {
   }
 }
 
-function progressOf({ state, open }: SpaceRow, people: Names): string {
-  const { version, dueAt, dueOn, waitingFor = [] } = open ?? {};
-  const isOverdue = state === 'overdue';
+/** If nothing holds the approval up, its badge names these people. */
+const awaitedText = ({ open }: SpaceRow, people: Names): string | false =>
+  open !== undefined &&
+  open.holdUp !== 'waiting' &&
+  open.waitingFor.length > 0 &&
+  texts.waitingFor(namesOf(open.waitingFor, people));
+
+function progressOf(row: SpaceRow, people: Names): string {
+  const { version, dueAt, dueOn } = row.open ?? {};
+  const isOverdue = row.state === 'overdue';
   return joined(
-    isOverdue && waitingFor.length > 0 && texts.waitingFor(namesOf(waitingFor, people)),
+    awaitedText(row, people),
     !isOverdue && version !== undefined && texts.version(version),
     dueAt !== undefined && (isOverdue ? texts.wasDue : texts.due)(dueOn ? formatIsoDate(dueOn) : formatDate(dueAt)),
   );

@@ -13,10 +13,12 @@ export const headingTexts = {
 
   waitingFor: (names: string) => `Waiting for ${names}`,
   waitingToClose: (names: string) => `Waiting for ${names} to close the vote`,
-  waitingForAnswer: 'Waiting for your answer',
+  waitingForYourAnswer: 'Waiting for your answer',
+  waitingForAnswer: (names: string) => `Waiting for an answer${names && ` from ${names}`}`,
   waiting: 'Waiting for approval',
   due: (heading: string, when: string) => `${heading}, due ${when}`,
   wasDue: (heading: string, when: string) => `${heading}, was due ${when}`,
+  onHold: 'This approval is on hold',
   stuck: 'This approval is stuck',
   unreadable: (isPage: boolean) => `Baton can’t check this ${isPage ? 'page' : 'work item'}`,
   changedSinceRequest: 'Changed since approval was requested',

@@ -48,6 +48,7 @@ export const inboxTexts = {
   page: 'Page',
   actionOn: (action: string, name: string) => `${action} ${name}`,
   open: { 'work-item': 'Open work item', page: 'Open page' },
+  unfold: { answer: 'Answer', vouch: 'Read changes', other: 'Show options' },
   details: 'the details',
   pool: (name: string) => `${name} pool`,
   since: (when: string) => `Since ${when}`,
@@ -56,12 +57,14 @@ export const inboxTexts = {
   forPerson: (name: string) => `For ${name}`,
   waitingFor: (names: readonly string[], others: number) =>
     `Waiting for ${names.join(', ')}${others === 0 ? '' : plural(others, ' and # other', ' and # others')}`,
-  noAccess: (name: string) => `Ask ${name} for access, then select Refresh.`,
+  noAccess: 'Ask an admin for access, then select Refresh.',
   unknownAccess: 'Baton can’t confirm your access from Confluence. Open the work item in Jira.',
   settled: 'No longer needs you',
   outcomes: {
     resubmit: 'You submitted it again',
     'close-vote': 'You closed the vote',
+    restart: 'You requested it again',
+    cancel: 'You cancelled it',
     accept: 'You accepted',
     reassign: 'You reassigned',
   },

@@ -44,7 +44,6 @@ export const spaceTexts = {
   edited: (name: string | undefined, date: string) =>
     name === undefined ? `The page was edited on ${date}` : `${name} edited the page on ${date}`,
   changed: 'The page changed',
-  deactivated: (names: string, count: number) => `${names} ${count === 1 ? 'is' : 'are'} deactivated`,
   version: (version: number) => `Version ${version}`,
   due: (date: string) => `due ${date}`,
   wasDue: (date: string) => `was due ${date}`,

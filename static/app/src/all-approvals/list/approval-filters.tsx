@@ -50,8 +50,8 @@ export function ApprovalFilters({ choices, open, list: { rows, space, pages }, p
       <PersonFilter
         label={texts.approver.label}
         anyLabel={texts.approver.any}
-        suggested={rows.flatMap(({ open: progress, closed }) =>
-          progress?.task === 'decide' ? progress.waitingFor : (closed?.by ?? []),
+        suggested={rows.flatMap(({ open: progress, stuck, closed }) =>
+          progress?.task === 'decide' ? progress.waitingFor : (stuck?.deactivated ?? closed?.by ?? []),
         )}
         people={people}
         chosen={choices.approver}

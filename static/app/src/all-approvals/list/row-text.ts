@@ -1,8 +1,10 @@
 import type { ApprovalRow, OpenProgress } from '../../../../../src/app/contract';
+import { causeText, holdUpBadge, peopleInWait } from '../../approval/wait';
 import { finalAtLabel } from '../../lists/final-at';
-import { joined, namesOf } from '../../lists/names';
+import { joined } from '../../lists/names';
 import type { PeopleNames } from '../../people/people';
 import { allApprovalsTexts as texts } from '../../texts/all-approvals';
+import { approvalTexts } from '../../texts/approval';
 import { formatDate, formatIsoDate, formatTime, isToday } from '../../ui/dates';
 import type { Badge, Tone } from '../../ui/tone';
 
@@ -25,7 +27,7 @@ const TONES: Record<ApprovalRow['state'], Tone> = {
 
 export const peopleIn = ({ requester, open, stuck, closed, reassign }: ApprovalRow): readonly string[] => [
   requester,
-  ...[open?.waitingFor, stuck?.deactivated, closed?.by].flatMap((each) => each ?? []),
+  ...[peopleInWait(open), stuck?.deactivated, closed?.by].flatMap((each) => each ?? []),
   ...reassign.map(({ from }) => from),
 ];
 
@@ -43,19 +45,19 @@ function dayOf(at: number, now: number, date?: string): string {
 }
 
 /** Shows a warning instead of plain "approved" if the approval still counts but no one approved the current content. */
-export const stateOf = ({ state, change, finalAt }: ApprovalRow): Badge =>
+export const stateOf = ({ state, open, change, finalAt }: ApprovalRow): Badge =>
   state === 'approved' && change !== undefined
     ? { tone: 'warning', label: texts.edited }
-    : { tone: TONES[state], label: finalAtLabel({ state, finalAt }) ?? texts.states[state] };
+    : (holdUpBadge(open) ?? { tone: TONES[state], label: finalAtLabel({ state, finalAt }) ?? texts.states[state] });
 
 /** Shows the state, or the due date if that is more informative. */
 export function badgeOf(row: ApprovalRow, now: number): Badge {
   const { state, open } = row;
-  const { dueAt, dueOn, overdueSince } = open ?? {};
+  const { holdUp, dueAt, dueOn, overdueSince } = open ?? {};
   const tone = TONES[state];
-  if (state === 'overdue' && overdueSince !== undefined)
+  if (holdUp === 'overdue' && overdueSince !== undefined)
     return { tone, label: texts.overdueSince(dayOf(overdueSince, now, dueOn)) };
-  if (state !== 'waiting') return stateOf(row);
+  if (holdUp !== 'waiting') return stateOf(row);
   if (dueAt === undefined) return { tone, label: texts.noDueDate };
   // The sweep takes a few minutes to act on a deadline.
   return dueAt < now
@@ -67,21 +69,19 @@ export function badgeOf(row: ApprovalRow, now: number): Badge {
 export const detailsOf = (row: ApprovalRow, people: Pick<PeopleNames, 'nameOf'>): string =>
   joined(alsoOverdueOf(row), causeOf(row, people), row.closed?.isArchived && texts.archived);
 
-const alsoOverdueOf = ({ state, open }: ApprovalRow): string | undefined =>
-  state === 'overdue' || open?.overdueSince === undefined
+const alsoOverdueOf = ({ open }: ApprovalRow): string | undefined =>
+  open?.holdUp === 'overdue' || open?.overdueSince === undefined
     ? undefined
     : texts.overdueSince(open.dueOn ? formatIsoDate(open.dueOn) : formatDate(open.overdueSince));
 
 function causeOf(
-  { state, stuck, change, closed }: ApprovalRow,
+  { state, open, change, closed }: ApprovalRow,
   people: Pick<PeopleNames, 'nameOf'>,
 ): string | undefined {
   const validUntil = closed?.validUntil === undefined ? undefined : formatDate(closed.validUntil);
   switch (state) {
     case 'stuck':
-      return stuck?.deactivated.length
-        ? texts.deactivated(namesOf(stuck.deactivated, people), stuck.deactivated.length)
-        : stuck?.text;
+      return approvalTexts.sentence(causeText(open, people) ?? '');
     case 'approved':
       return joined(change, validUntil && texts.validUntil(validUntil));
     case 'lapsed':

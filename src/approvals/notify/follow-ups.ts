@@ -1,0 +1,120 @@
+import { type Instant, isExternal, type PersonId } from '../../base/shared/brand';
+import { type Notification, ownTopicOf } from '../../messaging/core/model';
+import { may } from '../core/authority';
+import { questionAt } from '../core/commands/questions';
+import { isDirect } from '../core/direct';
+import type { Approval, Step } from '../core/model';
+import { awaitedIn, isEveryoneAway } from '../core/steps/vote';
+import { leavesNoApprover } from '../core/turns/asking-editors';
+import type { ApprovalTurn, TurnTask } from '../core/turns/turn';
+import { HOW_TO_GIVE_ACCESS, instructionFor } from '../core/turns/turn-rules';
+import { mayVouch } from '../core/turns/vouching';
+import { stuckCauseIn } from '../core/turns/wait-state';
+import { remedyText } from '../core/words';
+import { approverIndex } from './keys';
+import { meantForText, passedOnTask } from './words/passed-on';
+import { obstacleText } from './words/renewal';
+import { itemOf } from './words/status';
+import { namedCauseOf, peopleText, type TextWithPeople } from './words/wait-state';
+
+/** Words the items of a person's list that ask for something other than a decision or a new submission. */
+
+export type FollowUp = {
+  /** Undefined for a fault of delivery, which the approval's record doesn't know of. */
+  readonly turn?: TurnTask;
+  readonly since: Instant;
+  /** What to do. It names no one and quotes nothing, so every reader gets it. */
+  readonly text: string;
+  /** The reason, without a period. Only for a reader who can open the subject. */
+  readonly cause?: TextWithPeople;
+  /** What ends the turn, if the reader can do it from the list. To `vouch` is to restart after reading the changes. */
+  readonly action?: 'answer' | 'restart' | 'vouch' | 'cancel';
+  readonly needsAdmin?: boolean;
+};
+
+/** Undefined if the turn isn't on its person's list. */
+export function followUpOfTurn(approval: Approval, turn: ApprovalTurn, step: Step): FollowUp | undefined {
+  const { task, since, passed } = turn;
+  const opening = passed ? passedOnTask(approval, turn) : instructionFor(approval, task);
+  if (opening === undefined) return undefined;
+  const details = passed ? passedOnDetails(approval, turn, step) : detailsOf(approval, turn, step);
+  if (details === undefined) return undefined;
+  const { remedy, ...rest } = details;
+  return { turn: task, since, text: remedy === undefined ? opening : `${opening} ${remedy}`, ...rest };
+}
+
+/** `remedy` follows the words that all turns of a kind share, and `text` replaces them. */
+type Details = Partial<Omit<FollowUp, 'turn' | 'since'>> & { readonly remedy?: string };
+
+/** Undefined if the step can go on without this turn. */
+function detailsOf(approval: Approval, { task, who, key }: ApprovalTurn, step: Step): Details | undefined {
+  if (task === 'unblock') return stuckDetails(approval, step, who);
+  if (task === 'cover-absence') return absenceDetails(approval, step);
+  if (task === 'cancel-replaced') return { action: 'cancel' };
+  if (task === 'lift-hold') return { needsAdmin: approval.subject.kind === 'work-item' };
+  if (task === 'replace-outdated' || task === 'revise') return restartDetails(approval, who);
+  const asker = task === 'answer' ? questionAt(approval, key)?.by : undefined;
+  return asker === undefined ? {} : { action: 'answer', cause: [{ person: asker }, ' is waiting for your answer'] };
+}
+
+/** A step whose escalation failed isn't stuck, because its approvers can still decide. */
+function stuckDetails(approval: Approval, step: Step, reader: PersonId): Details | undefined {
+  const stuck = stuckCauseIn(approval, step);
+  if (stuck === undefined) return undefined;
+  const cause = namedCauseOf(approval, { holdUp: 'stuck', cause: stuck });
+  if (approval.listing?.replacedBy !== undefined && reader === approval.requester)
+    return { cause, action: 'cancel', remedy: 'A newer request has replaced it, so you can cancel it.' };
+  if (stuck.editors.length > 0 && approval.startObstacle === undefined && mayVouch(approval, reader))
+    return { cause, action: 'vouch', remedy: 'Read the changes. If you agree with them, request approval again.' };
+  if (isDirect(approval.definition) && reader === approval.requester)
+    return { cause, remedy: 'Choose someone else under Approvals.' };
+  return { cause, needsAdmin: true, remedy: remedyText(stuck.reason, step.asks) };
+}
+
+function absenceDetails(approval: Approval, step: Step): Details | undefined {
+  if (!isEveryoneAway(approval, step)) return undefined;
+  const away = awaitedIn(approval, step);
+  return {
+    cause: [...peopleText(away), ` ${away.length === 1 ? 'isn’t' : 'aren’t'} available`],
+    remedy: `Wait for their return, or ${askSomeoneElse(approval)}.`,
+  };
+}
+
+const askSomeoneElse = ({ definition }: Approval): string =>
+  isDirect(definition) ? 'choose someone else under Approvals' : 'ask an admin to choose someone else';
+
+function restartDetails(approval: Approval, reader: PersonId): Details {
+  const obstacle = obstacleText(approval);
+  if (obstacle !== undefined)
+    return { text: 'Your turn: a new approval is needed, but it can’t start.', cause: [obstacle.replace(/\.$/, '')] };
+  if (mayVouch(approval, reader)) return { action: 'vouch' };
+  if (isExternal(reader) || !may(approval, { id: reader }, 'restart') || leavesNoApprover(approval, reader)) return {};
+  return { action: 'restart' };
+}
+
+/** A stand-in has no right to do the requester's task, so their way out is a new requester. */
+function passedOnDetails(approval: Approval, turn: ApprovalTurn, step: Step): Details {
+  if (turn.passed?.to === 'successor') return {};
+  const cause = meantForText(approval, turn);
+  if (turn.task === 'lift-hold') return { cause, remedy: HOW_TO_GIVE_ACCESS[approval.subject.kind] };
+  if (turn.task === 'cancel-replaced') return { cause, needsAdmin: true, remedy: 'An admin can cancel it.' };
+  const stuck = turn.task === 'unblock' ? stuckDetails(approval, step, turn.who) : undefined;
+  const remedy = 'A Jira admin can name someone else in Baton’s settings, under People.';
+  return stuck ?? { cause, remedy, needsAdmin: true };
+}
+
+/** For a notice that the step waits for a person who can't open the subject, or whom Baton couldn't reach. */
+export function followUpOfFault(approval: Approval, notice: Notification, step: Step): FollowUp {
+  const topic = ownTopicOf(notice);
+  const isAboutModerator = topic === 'moderator-no-access';
+  const person = isAboutModerator ? step.vote?.moderator : step.approvers[approverIndex(notice) ?? -1]?.id;
+  const problem =
+    topic === 'not-delivered' ? 'didn’t get the request' : `couldn’t open this ${itemOf(approval.subject)}`;
+  const remedy = topic === 'not-delivered' ? 'Contact them' : 'Give them access and send a reminder';
+  const otherwise = isAboutModerator ? 'ask an admin to close the vote' : askSomeoneElse(approval);
+  return {
+    since: notice.createdAt,
+    text: `Your turn: ${isAboutModerator ? 'the moderator' : 'an approver'} ${problem}. ${remedy}, or ${otherwise}.`,
+    cause: person && ['The approval is waiting for ', { person }],
+  };
+}
