@@ -101,5 +101,5 @@ function wouldLoseApprover(approval: Approval, requester: AccountId): boolean {
 }
 
 /** `requester` covers the editors too, because they count as requesters once someone takes over. */
-const excludesEditors = ({ exclude }: Pick<Approval['steps'][number], 'exclude'>): boolean =>
+export const excludesEditors = ({ exclude }: Pick<Approval['steps'][number], 'exclude'>): boolean =>
   exclude.includes('requester') || exclude.includes('last-editor');
