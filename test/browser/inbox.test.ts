@@ -214,3 +214,18 @@ it('keeps a changed request out of a bulk approval, and asks for confirmation wh
 
   await row('SHOP-2').getByText('You approved').waitFor();
 });
+
+it('lets the requester read and answer a question under To do', async () => {
+  accepted(await company.act('ben', { type: 'ask', step: 0, comment: 'Why Thursday?' }));
+  await openInbox('ada');
+
+  await row('SHOP-1')
+    .getByRole('button', { name: /^Answer/ })
+    .press('Enter');
+  await row('SHOP-1').getByText('Why Thursday?').waitFor();
+  await row('SHOP-1').getByRole('textbox').fill('Friday is a holiday.');
+  await press(opened.page, 'Send answer');
+
+  await row('SHOP-1').getByText('No longer needs you').waitFor();
+  expect((await company.approval('ben')).questions).toMatchObject([{ answer: { text: 'Friday is a holiday.' } }]);
+});

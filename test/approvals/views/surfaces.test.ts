@@ -87,7 +87,8 @@ const SURFACES = {
     return { badge: stateOf(row).label, cause: detailsOf(row, NAMES), people: row.open.waitingFor };
   },
   'the space’s page'(approval) {
-    const row = toSpaceRow(approval, { page: { ...approval.subject, version: 1 }, at });
+    // This page has no row for a replaced approval, so it gets each as the newest.
+    const row = toSpaceRow({ ...approval, listing: undefined }, { page: { ...approval.subject, version: 1 }, at });
     const [badge, cause] = [badgeOf(row, NAMES).label, causeOf(row, NAMES)];
     return { badge, cause, people: awaitedIn([badge, cause]) };
   },

@@ -1,0 +1,85 @@
+import { afterEach, beforeEach, expect, it } from 'vitest';
+import { APP_ACCOUNT } from '../../../sandbox/atlassian/people';
+import { actionsOf, wordsOf } from '../../support/slack-reading';
+import {
+  accepted,
+  openStory,
+  PEOPLE,
+  type PersonName,
+  RETURN_POLICY,
+  SHOP_1,
+  type Story,
+  step,
+} from '../../support/story';
+
+/** Cleo asks Ben, under a definition that Ada owns. Everyone overlooks their messages, and reads only their list. */
+
+let story: Story;
+beforeEach(async () => {
+  story = await openStory();
+  await story.define('Laptop', [step(['ben'])], { terms: { changes: { onChange: 'mark' } } });
+});
+afterEach(() => story.sandbox.close());
+
+const tasksOf = async (who: PersonName) => (await story.inbox(who)).map(({ task }) => task);
+
+it('lets the requester answer a question and restart after an edit, from App Home alone', async () => {
+  await story.start('Laptop', { by: 'cleo' });
+  accepted(await story.act('ben', { type: 'ask', step: 0, comment: 'Which model?' }));
+  await story.settle(1);
+
+  const home = await story.openHome('cleo');
+  expect(wordsOf(home)).toContain('Your turn: an approver has a question.');
+  expect(wordsOf(home).match(/SHOP-1/g)).toHaveLength(1);
+  expect(actionsOf(home)).not.toContain('remind');
+  expect(await tasksOf('ben')).toMatchObject([{ type: 'decide' }]);
+
+  await story.pressAtHome('cleo', 'answer-question');
+  expect(wordsOf(story.modal('cleo'))).toContain('Which model?');
+  await story.submit('cleo', { comment: 'The small one.' });
+  expect(wordsOf(story.message('ben'))).toContain('The small one.');
+  expect(wordsOf(story.home('cleo'))).toContain('Nothing is waiting for you.');
+
+  await story.editItem(SHOP_1.id, PEOPLE.dev.accountId, { summary: 'The large one' });
+  await story.settle(1);
+  expect([await tasksOf('cleo'), await tasksOf('ben')]).toMatchObject([[{ action: 'restart' }], []]);
+  await story.openHome('cleo');
+  await story.pressAtHome('cleo', 'request-again');
+  expect(wordsOf(story.home('cleo'))).toContain('Nothing is waiting for you.');
+  await story.settle(1);
+  expect([await tasksOf('cleo'), await tasksOf('ben')]).toMatchObject([[], [{ type: 'decide' }]]);
+});
+
+it('lists a stuck step for the requester and the definition’s owner, until an admin repairs it', async () => {
+  story.sandbox.jira.setActive(PEOPLE.ben.accountId, false);
+  await story.start('Laptop', { by: 'cleo' });
+  await story.settle(1);
+
+  const cause = [{ person: PEOPLE.ben.accountId }, ' is deactivated'];
+  const task = { cause, needsAdmin: true, text: expect.stringContaining('An admin can add an approver') };
+  expect([await tasksOf('cleo'), await tasksOf('ada')]).toMatchObject([[task], [task]]);
+
+  accepted(
+    await story.act('ada', { type: 'add-approver', step: 0, who: PEOPLE.dev.accountId, reason: 'Ben has left.' }),
+  );
+  await story.settle(2);
+  expect([await tasksOf('cleo'), await tasksOf('ada')]).toEqual([[], []]);
+  expect(story.stored('notification').filter(({ value }) => value.inbox === 'open')).toHaveLength(1);
+});
+
+it('lists an approver without access, until the requester gives it and sends a reminder', async () => {
+  const { ada, cleo } = PEOPLE;
+  const restrict = (users?: string[]) =>
+    story.sandbox.confluence.restrict(RETURN_POLICY.id, users && { users }, ada.accountId);
+  restrict([APP_ACCOUNT.accountId, ada.accountId, cleo.accountId]);
+  await story.start('Laptop', { by: 'cleo', place: RETURN_POLICY });
+  await story.settle(1);
+  expect(await tasksOf('cleo')).toMatchObject([
+    { text: expect.stringContaining('an approver couldn’t open this page') },
+  ]);
+
+  restrict(undefined);
+  accepted(await story.act('cleo', { type: 'remind', step: 0 }, RETURN_POLICY));
+  await story.settle(2);
+  expect(await tasksOf('cleo')).toEqual([]);
+});
