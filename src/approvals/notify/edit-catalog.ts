@@ -53,7 +53,7 @@ export const EDIT_ENTRIES = {
     reader: 'Requester',
     variables: [...COMMON, 'changes'],
     label: 'Approval outdated',
-    body: `${CHANGED}, which put the approval on hold. Request approval again, or undo the change.`,
+    body: `${CHANGED}, so nobody can decide. Request approval again, or undo the change.`,
     example: RESTART,
   },
   'outdated-approved': {

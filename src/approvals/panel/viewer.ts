@@ -1,6 +1,6 @@
 import type { Product } from '../../base/ports';
 import { type RefusedAnswer, refused } from '../../base/shared/answer';
-import type { AccountId, ApprovalId, Instant } from '../../base/shared/brand';
+import type { AccountId, ApprovalId, Instant, PersonId } from '../../base/shared/brand';
 import { err, ok, type Result } from '../../base/shared/result';
 import type { Access } from '../../site/subjects/core/access';
 import { type ShownSubject, type Subject, subjectRef } from '../../site/subjects/core/model';
@@ -8,8 +8,10 @@ import type { Viewer } from '../../site/subjects/viewer';
 import { isDeleted } from '../core/approval';
 import { hasUncheckedVersion } from '../core/content/deleted-versions';
 import type { Approval } from '../core/model';
-import { actingRequester } from '../core/steps/stand-in';
+import { requestersOf } from '../core/steps/stand-in';
 import { deciderOf, isDelegate } from '../core/steps/steps';
+import { editorsOf } from '../core/turns/edit-state';
+import { turnsOf } from '../core/turns/turns';
 import type { StoredApproval } from '../store/store';
 import type { InboxEntry } from '../views/contract';
 import { NO_BLOG_POSTS, NO_SUBJECT, NOT_VISIBLE, refusedText } from '../views/words';
@@ -40,15 +42,25 @@ export function toRowSubject(
   return { kind, key, title, url: product === 'confluence' && kind === 'work-item' && access === 'no' ? '' : url };
 }
 
-/** Whether the person is the requester, a current or former approver, a delegate or a moderator. */
+/** Whether the person looks after the approval, or is a current or former approver, a delegate or a moderator. */
 const isParticipant = (approval: Approval, id: AccountId, at: Instant): boolean =>
-  approval.requester === id ||
-  actingRequester(approval) === id ||
+  caretakersOf(approval).includes(id) ||
   approval.steps.some(
     ({ approvers, vote }) =>
       vote?.moderator === id ||
       approvers.some((approver) => approver.id === id || deciderOf(approver) === id || isDelegate(approver, id, at)),
   );
+
+/** Everyone whose list can have a turn of this approval. Their row stays open for a moment after the turn has ended. */
+const caretakersOf = (approval: Approval): readonly (PersonId | undefined)[] => [
+  ...requestersOf(approval),
+  approval.firstRequester,
+  approval.definition.owner,
+  approval.pageOwner?.id,
+  ...editorsOf(approval).map(({ id }) => id),
+  ...(approval.requesterCheck?.standIns ?? []),
+  ...turnsOf(approval).map(({ who }) => who),
+];
 
 export type VisibleApproval = { readonly stored: StoredApproval; readonly state: ShownSubject };
 

@@ -70,7 +70,7 @@ it.each<[Topic, string, string, Approval, Shown?]>([
   ],
   ['content-changed', 'Content changed', 'The summary changed. That didn’t reset', made(watching('tell'), NEW)],
   ['content-changed', 'Content changed', 'after you were asked', made(watching('tell'), NEW), { recipient: BEN }],
-  ['outdated', 'Approval outdated', 'put the approval on hold', made(watching('mark'), NEW)],
+  ['outdated', 'Approval outdated', 'so nobody can decide', made(watching('mark'), NEW)],
   [
     'outdated',
     'Approval outdated',

@@ -58,6 +58,8 @@ it('lists a stuck step for the requester and the definition’s owner, until an 
   const cause = [{ person: PEOPLE.ben.accountId }, ' is deactivated'];
   const task = { cause, needsAdmin: true, text: expect.stringContaining('An admin can add an approver') };
   expect([await tasksOf('cleo'), await tasksOf('ada')]).toMatchObject([[task], [task]]);
+  const [{ approvalId }] = await story.inbox('ada');
+  expect(accepted(await story.own('approvals/get', 'ada', { approvalId })).approval.may.addTo).toEqual([0]);
 
   accepted(
     await story.act('ada', { type: 'add-approver', step: 0, who: PEOPLE.dev.accountId, reason: 'Ben has left.' }),

@@ -42,14 +42,17 @@ function Content({ approval, text, hasUndo }: CallValue<'approvals/get'> & { has
   const { mutation, forApproval } = useControls(people, showChange);
   const isNextStep = ({ name }: Control): boolean => name === 'restart' && canRequestAgain(approval);
   const controls = forApproval(approval).toSorted((one, other) => Number(isNextStep(other)) - Number(isNextStep(one)));
+  // An approver's row already quotes the questions.
+  const isQuoted = approval.may.decide !== undefined && !approval.may.answer?.length;
+  const showsQuestions = approval.state === 'pending' && !isQuoted;
   return (
     <>
-      {approval.state === 'pending' && <Questions approval={approval} people={people} />}
       {text && <p className={styles.text}>{text}</p>}
       <Obstacles approval={approval} />
       {approval.may.decide ? null : <Remarks approval={approval} nameOf={people.nameOf} />}
       <Conditions approval={approval} people={people} />
       <ChangeSections approval={approval} />
+      {showsQuestions && <Questions approval={approval} people={people} />}
       <Timeline approval={approval} people={people} />
       <div className="actions">
         {controls.slice(0, MAX_BUTTONS).map(({ label, choose }) => (

@@ -38,8 +38,8 @@ function toApprovalTask(entry: InboxEntry, nameOf: (id: string) => string): Appr
       isAsked && approvalTexts.requestedBy(nameOf(requester)),
       formerHolder !== undefined && approvalTexts.inPlaceOf(nameOf(formerHolder)),
       ...taskNotes(task, nameOf),
-      // The due date says if it is overdue, and a request for changes has its own sentence.
-      entry.holdUp !== 'overdue' && task.type !== 'resubmit' && holdUpBadge(entry)?.label,
+      // The due date says if it is overdue, and the other tasks have their own sentence.
+      entry.holdUp !== 'overdue' && isAsked && holdUpBadge(entry)?.label,
       entry.isAccessUnknown ? texts.unknownAccess : isHidden(entry) && texts.noAccess,
     ],
     note: isAsked ? note && approvalTexts.note(note, noteLabel) : undefined,
