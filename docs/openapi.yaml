@@ -367,7 +367,7 @@ paths:
         "409":
           $ref: "#/components/responses/Failure"
           description: "`approval-closed`, `step-not-open`, `step-closed`, `step-returned`, `step-expired`, `refused`, `outdated`,
-            `reminded-recently`, `nobody-to-remind`"
+            `reminded-recently`, `nobody-to-remind`, `answer-owed`"
         default: { $ref: "#/components/responses/Failure" }
   /v1/approvals/{approval}/reassign:
     post:

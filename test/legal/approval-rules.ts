@@ -24,6 +24,8 @@ export const APPROVAL_RULES = {
 
   'an answer follows its question': ({ questions = [] }) =>
     questions.every(({ sequence, answer }) => answer === undefined || answer.sequence > sequence),
+  'a question that has ended for good has no answer': ({ questions = [] }) =>
+    questions.every(({ endedAt, answer }) => endedAt === undefined || answer === undefined),
   'an address asks no internal question': ({ questions = [] }) =>
     questions.every(({ by, isInternal }) => excludes(isInternal, isExternal(by))),
 

@@ -37,6 +37,9 @@ const ILLEGAL_APPROVALS: Record<keyof typeof APPROVAL_RULES, object> = {
   'edited only if approved': { edited: {} },
   'only a page has editors': { subject: workItem(), editors: [] },
   'an answer follows its question': { questions: [{ by: BEN, sequence: 5, answer: { sequence: 4 } }] },
+  'a question that has ended for good has no answer': {
+    questions: [{ by: BEN, sequence: 4, endedAt: 1, answer: { sequence: 5 } }],
+  },
   'an address asks no internal question': { questions: [{ by: EVE, isInternal: true }] },
   'startedClosed excludes subjectClosedAt': { startedClosed: true, subjectClosedAt: 0 },
   'subjectDeleted only if closed': { subjectDeleted: true },

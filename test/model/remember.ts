@@ -48,7 +48,7 @@ import {
   seatOf,
   setupOf,
 } from './memory';
-import { hasOpenQuestion, isWaitingForAnswer } from './questions';
+import { endQuestionsOf, hasOpenQuestion, isWaitingForAnswer } from './questions';
 import { isSilenceConsent, type Role } from './rights';
 import { followsEditors, type Setup, type StepSetup } from './setups';
 import type { Seat, Step } from './step';
@@ -502,7 +502,7 @@ function noteApproval(setup: Setup, memory: Memory, seen: Seen): void {
 
   for (const [index, step] of approval.steps.entries()) {
     const [defined, now] = [definedIn(setup, approval, index), at(shown.steps, index)];
-    clearAnswers(step, now);
+    clearAnswers(memory, step, now);
     passToHeirs(step);
     if (isEdited && startsAnew(setup, defined)) beginRound(memory, step, -STILL_MINUTES);
     if (isOpening(step, now, seen)) open(defined, memory, step);
@@ -567,12 +567,14 @@ export const isDecision = (action: Action): action is Of<Decision | 'late-click'
   ['approve', 'reject', 'request-changes', 'abstain', 'late-click'].includes(action.do);
 
 /** A decision that Baton no longer shows has been cleared, but an objection is remembered. */
-function clearAnswers(step: Step, { status, decided }: ShownStep): void {
+function clearAnswers(memory: Memory, step: Step, { status, decided }: ShownStep): void {
   for (const seat of step.seats) {
     const { who, answer } = seat;
     if (answer === undefined || (answer.kind === 'silence' ? status === 'approved' : decided.includes(who))) continue;
-    if (answer.kind !== 'silence')
+    if (answer.kind !== 'silence') {
+      endQuestionsOf(memory, step, seat);
       step.objectors = [...step.objectors.filter((each) => each !== who), ...(isObjection(answer) ? [who] : [])];
+    }
     seat.answer = undefined;
   }
 }

@@ -47,7 +47,7 @@ export type Seat = {
   answer?: Answer;
 };
 
-export type Question = { readonly by: Person; readonly isAnswered?: true };
+export type Question = { readonly by: Person; readonly isAnswered?: true; readonly hasEnded?: true };
 
 export type Step = {
   status: ShownStep['status'];

@@ -145,6 +145,14 @@ describe('when people act on what was sent before the upgrade', () => {
     expect(actionsOf(notice())).toContain('answer-question');
   });
 
+  it('takes the answer to a question that a new round had already brought back', async () => {
+    await select('cleo', 'answer-question', 'Question of an earlier round');
+    await site.submit('cleo', { comment: 'As we discussed.' });
+    await site.settle(1);
+
+    expect(wordsOf(site.message('ben'))).toContain('As we discussed.');
+  });
+
   it.each([
     ['Question of an earlier round', ['ben', 'ana']],
     ['Misspelled order', ['ben', 'ana']],

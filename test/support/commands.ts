@@ -50,6 +50,8 @@ export const addition = (who: PersonId, by: CommandCaller = ADMIN, step = 0): Ap
   reason: 'Knows it best.',
 });
 
+export const question = (by: PersonId, step = 0): ApprovalCommand => ({ type: 'ask', by, step, comment: 'Why?' });
+
 export const reminder = (by: CommandCaller, step = 0): ApprovalCommand => ({ type: 'remind', by, step });
 
 export const voteClosing = (by: AccountId | CommandCaller, option?: number, step = 0): ApprovalCommand => ({

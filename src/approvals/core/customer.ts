@@ -40,5 +40,6 @@ export const publicWordsText = (name: string | undefined, words: 'comment' | 'qu
 /** The questions that wait for the customer, and of which the owner hasn't been told. */
 export const unpromptedQuestions = ({ questions = [], steps }: Approval): NonNullable<Approval['questions']> =>
   questions.filter(
-    ({ isPublic, isPrompted, answer, step }) => isPublic && !isPrompted && !answer && steps[step]?.status === 'open',
+    ({ isPublic, isPrompted, answer, endedAt, step }) =>
+      isPublic && !isPrompted && !answer && !endedAt && steps[step]?.status === 'open',
   );

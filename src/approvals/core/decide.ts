@@ -7,7 +7,7 @@ import { closeVote } from './commands/close-vote';
 import { addApprover, reassign, remind } from './commands/manage-approvers';
 import { moveDueDate } from './commands/move-due-date';
 import { observe } from './commands/observe';
-import { answerQuestion, askQuestion } from './commands/questions';
+import { answerQuestion, askQuestion, endClearedQuestions } from './commands/questions';
 import { removeApprover } from './commands/remove-approver';
 import { noteRenewalResult } from './commands/renewal';
 import { replace } from './commands/replace';
@@ -20,6 +20,7 @@ import { syncReporter } from './commands/sync-reporter';
 import { syncSharing } from './commands/sync-sharing';
 import { noteAccess, noteClosed, syncSubject } from './commands/sync-subject';
 import { withdraw } from './commands/withdraw';
+import { startRestartReminders } from './deadlines/overdue-reminders';
 import { tick } from './deadlines/tick';
 import type { Approval, ClosedApproval, PendingApproval } from './model';
 import { updateSilencePeriods } from './steps/round';
@@ -37,7 +38,8 @@ export function decide(
   if (approval.status === 'pending' || !approval.settled) {
     // Any command can affect when approvers are able to object, and who is excluded for having decided another step.
     const next = updateSilencePeriods(approval, decided.value.next, now.at);
-    return ok(separateDuties(approval, { ...decided.value, next }, now.at));
+    const separated = separateDuties(approval, { ...decided.value, next }, now.at);
+    return ok(startRestartReminders(approval, endClearedQuestions(approval, separated, now.at)));
   }
   return ok({ ...decided.value, next: keepFinalOutcome(approval, decided.value.next) });
 }

@@ -78,6 +78,7 @@ export const REFUSALS = [
   'due-date-not-later',
   'reminded-recently',
   'nobody-to-remind',
+  'answer-owed',
   'no-answer-needed',
   'question-required',
   'question-too-long',

@@ -106,11 +106,11 @@ function passedOnDetails(approval: Approval, turn: ApprovalTurn, step: Step): De
 /** For a notice that the step waits for a person who can't open the subject, or whom Baton couldn't reach. */
 export function followUpOfFault(approval: Approval, notice: Notification, step: Step): FollowUp {
   const topic = ownTopicOf(notice);
-  const isAboutModerator = topic === 'moderator-no-access';
+  const isAboutModerator = topic === 'moderator-no-access' || topic === 'moderator-not-reached';
+  const isUnreached = topic === 'not-delivered' || topic === 'moderator-not-reached';
   const person = isAboutModerator ? step.vote?.moderator : step.approvers[approverIndex(notice) ?? -1]?.id;
-  const problem =
-    topic === 'not-delivered' ? 'didn’t get the request' : `couldn’t open this ${itemOf(approval.subject)}`;
-  const remedy = topic === 'not-delivered' ? 'Contact them' : 'Give them access and send a reminder';
+  const problem = isUnreached ? 'didn’t get the request' : `couldn’t open this ${itemOf(approval.subject)}`;
+  const remedy = isUnreached ? 'Contact them' : 'Give them access and send a reminder';
   const otherwise = isAboutModerator ? 'ask an admin to close the vote' : askSomeoneElse(approval);
   return {
     since: notice.createdAt,

@@ -33,7 +33,7 @@ export type KeptOfApproval = {
   fields: { changed: 'sequence' };
   unchecked: 'step part name because';
   unreadable: 'since checkedAt';
-  questions: { _: 'at sequence step by isPublic isInternal promptAt isPrompted'; answer: 'at sequence by' };
+  questions: { _: 'at sequence step by isPublic isInternal promptAt isPrompted endedAt'; answer: 'at sequence by' };
   openedLinks: 'step by round at';
   listing: {
     _:
@@ -84,7 +84,7 @@ type KeptOfStep = {
     _: 'dueAt onExpiry remindAt reminded escalated extendedFor';
     escalations: 'at to';
     gaps: 'from until isStop';
-    overdue: 'reminded nextAt';
+    overdue: 'reminded nextAt restartReminded';
   };
   nextRequest: 'since at only';
   deadlock: 'reason since';

@@ -54,6 +54,14 @@ export const NOTICE_ENTRIES = {
     body: '{{approver}} {{#question}}asks: “{{question}}”{{/question}}{{^question}}has a question.{{/question}}{{#isPassedOn}}\nA new requester can answer it.{{/isPassedOn}}',
     example: { ...OPEN, buttons: ['Answer…', ...OPEN.buttons] },
   },
+  'question-reminder': {
+    name: 'Reminder of open questions',
+    reader: 'Requester',
+    variables: [...COMMON, 'due', 'overdueSince'],
+    label: 'Answer still needed',
+    body: '{{#due}}The decision is due {{due}}.{{/due}}{{#overdueSince}}The decision was due {{overdueSince}}.{{/overdueSince}}',
+    example: { ...OPEN, buttons: ['Answer…', ...OPEN.buttons] },
+  },
   'question-answered': {
     name: 'Question, after answering',
     reader: 'Requester',
@@ -75,7 +83,7 @@ export const NOTICE_ENTRIES = {
     reader: 'Requester',
     variables: [...COMMON, 'approver', 'question'],
     label: 'No answer needed',
-    body: '{{approver}} asked a question{{#question}}: “{{question}}”{{/question}}{{^question}}.{{/question}}\nThey have nothing to decide now.',
+    body: '{{approver}} asked a question{{#question}}: “{{question}}”{{/question}}{{^question}}.{{/question}}\nThey’re no longer waiting for an answer.',
     example: OPEN,
   },
   answer: {
@@ -236,6 +244,14 @@ export const NOTICE_ENTRIES = {
     body: 'Still waiting{{#waiting}} for {{waiting}}{{/waiting}}.{{#overdueSince}} The decision was due {{overdueSince}}.{{/overdueSince}} Baton has stopped sending reminders.\nYou can send one yourself, ask an admin to reassign the approval, or cancel it under Approvals.',
     example: { ...OPEN, buttons: ['Remind', ...OPEN.buttons] },
   },
+  'overdue-unanswered': {
+    name: 'Overdue, while the approvers wait for an answer',
+    reader: 'Requester',
+    variables: [...COMMON, 'kind', 'overdueSince'],
+    label: '{{kind}} overdue',
+    body: '{{#overdueSince}}The decision was due {{overdueSince}}. {{/overdueSince}}Baton has stopped sending reminders.',
+    example: { ...OPEN, buttons: ['Answer…', ...OPEN.buttons] },
+  },
   stuck: {
     name: 'Stuck',
     reader: 'Requester, definition owner',
@@ -277,6 +293,14 @@ export const NOTICE_ENTRIES = {
     label: 'Escalation failed',
     body: 'Baton couldn’t escalate to {{person}}{{#why}} because {{why}}{{/why}}. Remind the approvers, or ask an admin to add one.',
     example: OPEN,
+  },
+  'escalation-failed-unanswered': {
+    name: 'Escalation failed, while the approvers wait for an answer',
+    reader: 'Requester, definition owner',
+    variables: [...COMMON, 'person', 'why'],
+    label: 'Escalation failed',
+    body: 'Baton couldn’t escalate to {{person}}{{#why}} because {{why}}{{/why}}.',
+    example: { ...OPEN, buttons: ['Answer…', ...OPEN.buttons] },
   },
   'renewal-started': {
     name: 'Renewal started (no longer sent)',

@@ -42,7 +42,9 @@ export type NoticeType = {
   /** Set if the reader has to act before the step's deadline. */
   readonly hasDeadline?: true;
   /** The kind of comments that the notice quotes while the approval is pending. */
-  readonly quotes?: 'decisions' | 'questions';
+  readonly quotes?: 'decisions' | 'questions' | 'open-questions';
+  /** Set for a fault that holds up an open step. Its notice passes on even if its reader leaves after they were told. */
+  readonly holdsUpStep?: true;
 };
 
 /**

@@ -1,10 +1,10 @@
-import { isExternal } from '../../base/shared/brand';
 import { entryOf } from '../../base/shared/parse';
 import { oneLine } from '../../clients/mail/text';
 import { CLOSING_EMAIL, ownTopicOf, type PlannedNotification } from '../../messaging/core/model';
 import { failureLines } from '../../messaging/delivery/failures/failure-text';
 import { phrase } from '../../messaging/templates/phrase';
 import { questionAt } from '../core/commands/questions';
+import { canRemindIn } from '../core/deadlines/reminding';
 import type { Approval, Approver, Step } from '../core/model';
 import { hasLostSeat } from '../core/steps/outsiders';
 import { actingRequester, isPortalRequest } from '../core/steps/stand-in';
@@ -34,9 +34,11 @@ import {
   outcome,
   overdue,
   question,
+  questionReminder,
   rejectionReportedBy,
   renewing,
   resolved,
+  turnsRecalledBy,
   unavailable,
   unchecked,
   voteTurn,
@@ -94,13 +96,9 @@ const isApproverDone: NoticePredicate = (approval, notice) => {
 };
 
 /** A fault that holds up a step is on its reader's list until it is resolved. */
-const isUnresolved: NoticeType['isAwaited'] = (_approval, { isResolved }) => !isResolved;
-
-/** Colleagues find an undelivered request on their own list, but approvers from outside have none. */
-const isUnreachedOutside: NoticeType['isAwaited'] = (approval, notice) => {
-  const named = approverIn(approval, notice);
-  const approvers = named ? [named] : (approval.steps[notice.step]?.approvers ?? []);
-  return !notice.isResolved && approvers.some((seat) => isUndecided(seat) && (isExternal(seat.id) || seat.outside));
+const HOLDS_UP_STEP: Pick<NoticeType, 'holdsUpStep' | 'isAwaited'> = {
+  holdsUpStep: true,
+  isAwaited: (_approval, { isResolved }) => !isResolved,
 };
 
 /** The message says how its turn ended, such as with which answer, instead of "Resolved". */
@@ -154,6 +152,14 @@ const NOTICES = {
     quotes: 'questions',
     content: withStepName(question),
   },
+  'question-reminder': {
+    label: 'a reminder of open questions',
+    isObsolete: (approval, notice) => turnsRecalledBy(approval, notice).length === 0,
+    end: (approval) => (notice) => turnsRecalledBy(approval, notice).length === 0,
+    hasDeadline: true,
+    quotes: 'open-questions',
+    content: questionReminder,
+  },
   answer: {
     label: 'the answer to a question',
     isObsolete(approval, notice) {
@@ -167,17 +173,20 @@ const NOTICES = {
   deadlock: {
     label: 'a stuck step',
     ...turnNoticeRules('unblock'),
+    quotes: 'open-questions',
     content: withStepName(deadlock),
   },
   overdue: {
     label: 'an overdue step',
     ...turnNoticeRules('chase'),
+    quotes: 'open-questions',
     content: withStepName(overdue),
   },
   unavailable: {
     label: 'an approver who isn’t available',
     ...turnNoticeRules('cover-absence'),
     hasDeadline: true,
+    quotes: 'open-questions',
     content: withStepName(unavailable),
   },
   'no-access': {
@@ -199,7 +208,7 @@ const NOTICES = {
     isStale: always,
     hasDeadline: true,
     ...faultNoticeRules(theRequester, ENDS.undelivered),
-    isAwaited: isUnreachedOutside,
+    ...HOLDS_UP_STEP,
     content: withStepName((source) => notDelivered(source, approverIn(source.approval, source.row)?.id)),
   },
   'moderator-not-reached': {
@@ -208,6 +217,7 @@ const NOTICES = {
     isStale: always,
     hasDeadline: true,
     ...faultNoticeRules(theRequester, ENDS.moderatorMissed),
+    ...HOLDS_UP_STEP,
     content: withStepName((source) => ({
       ...say(source, 'moderator-not-reached', { moderator: source.row.failure?.recipient }),
       ...failureLines(source.row.failure),
@@ -247,7 +257,7 @@ const NOTICES = {
     label: 'an approver who can’t open the work item or page',
     isObsolete: isApproverDone,
     ...faultNoticeRules(theRequester, ENDS.withoutAccess),
-    isAwaited: isUnresolved,
+    ...HOLDS_UP_STEP,
     content: withStepName((source) =>
       say(source, 'approver-no-access', { approver: approverIn(source.approval, source.row)?.id }),
     ),
@@ -257,7 +267,7 @@ const NOTICES = {
     isObsolete: (approval, notice) => isTurnOver(approval, { ...notice, recipient: notice.failure?.recipient }),
     hasDeadline: true,
     ...faultNoticeRules(theRequester, ENDS.moderatorWithoutAccess),
-    isAwaited: isUnresolved,
+    ...HOLDS_UP_STEP,
     content: withStepName((source) => say(source, 'moderator-no-access', { moderator: source.row.failure?.recipient })),
   },
   // The reader's decision was refused, and Baton has no way to reply to the click.
@@ -375,7 +385,8 @@ export function noticeMessage(source: MessageSource, step: Step): ApprovalMessag
   const about = subjectOrName(type, source);
   if (row.isResolved) return { ...(endedEditNotice(source) ?? resolved(source)), about };
 
-  const message = { offers: { remind: offersRemind(type, source, step) }, ...type.content(source, step), about };
+  const content = type.content(source, step);
+  const message = { ...content, offers: { remind: offersRemind(type, source, step), ...content.offers }, about };
   return isForRequester(type, source) ? withStandInNote(approval, message) : message;
 }
 
@@ -390,8 +401,9 @@ function subjectOrName(
 
 /** The requester can remind undecided approvers, but only from a notice with an `end`, which removes the button. */
 function offersRemind({ end }: NoticeType, { approval, row }: MessageSource, step: Step): boolean {
-  const isWaiting = step.status === 'open' && approval.outdatedAt === undefined && step.approvers.some(isUndecided);
-  return isWaiting && end?.(approval) !== undefined && row.recipient === actingRequester(approval);
+  const requester = actingRequester(approval);
+  if (row.recipient !== requester || isForwarded(row) || end?.(approval) === undefined) return false;
+  return step.approvers.some(isUndecided) && canRemindIn(approval, row.step, requester);
 }
 
 /** Whether the notice asks the requester to act, so that an owner who gets it instead has to be told why. */

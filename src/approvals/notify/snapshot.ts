@@ -21,7 +21,7 @@ import { listEntryIn } from './planning/list-entry';
 import { isAwaited, obsoleteReason } from './planning/obsolete';
 import { outcomeReplies } from './planning/replies';
 import { isStale } from './planning/unsent';
-import { hasComments, messageOf } from './texts';
+import { hasComments, messageOf, quotesUnansweredQuestions } from './texts';
 import { deadlineZoneOf } from './words/due';
 
 /** Answers delivery's questions about one approval. The type `Snapshot` describes each member. */
@@ -51,6 +51,7 @@ export const snapshotOf = (approval: Approval, sequence: number, texts: Texts): 
     hasUnshownContent(approval, { shown, recipient }) ||
     shown < (approval.lastDenial ?? 0) ||
     mayGainRemarks(approval, { recipient, step, shown }) ||
+    quotesUnansweredQuestions(approval, { topic }) ||
     hasComments(approval, { kind, step, recipient }),
   // A principal is an approver for whom the reader acts as a delegate.
   // People with an account always get notices as themselves (as the requester, for example), never as a delegate.

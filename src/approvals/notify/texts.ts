@@ -14,6 +14,7 @@ import type { SubjectKey } from '../../site/subjects/core/model';
 import type { View } from '../../site/subjects/core/view';
 import type { FieldNames } from '../../site/subjects/reading/field-names';
 import { effectsOf, isTrial } from '../core/approval';
+import { openQuestionsOf, questionsOpenAtDeadline } from '../core/commands/questions';
 import { seenInQuote, seenInRequest } from '../core/content/seen';
 import type { PortalReply } from '../core/customer-asks';
 import { isDirect } from '../core/direct';
@@ -256,7 +257,7 @@ const nameKnownTo = (
  * change requests. External approvers never get them, and channels only if the site allows it.
  */
 export function hasComments(
-  { status, steps }: Approval,
+  approval: Approval,
   { kind, step, recipient, topic, outside }: Pick<Notification, 'outside' | 'kind' | 'step' | 'recipient' | 'topic'>,
 ): boolean {
   if (isNews({ topic })) return false;
@@ -266,12 +267,22 @@ export function hasComments(
     recipient === undefined ? kind === 'channel-request' : !readsFromOutside({ recipient, outside });
   if (!mayReadComments) return false;
 
+  if (quotesUnansweredQuestions(approval, { topic })) return true;
+
+  const { status, steps } = approval;
   const showsAllSteps = status !== 'pending' || quotes === 'decisions';
   const shown = steps.filter((candidate, index) => {
     const isOwnClosedStep = index === step && 'closedAt' in candidate;
     return showsAllSteps || (kind !== 'notice' && isOwnClosedStep);
   });
   return decisionsIn(shown).some(({ decision }) => decision.commented);
+}
+
+/** Whether the notice may quote questions that are open, or that were open at a deadline. */
+export function quotesUnansweredQuestions(approval: Approval, row: Pick<Notification, 'topic'>): boolean {
+  const type = noticeTypeOf(row);
+  if (approval.status !== 'pending') return type !== undefined && questionsOpenAtDeadline(approval).length > 0;
+  return type?.quotes === 'open-questions' && openQuestionsOf(approval).length > 0;
 }
 
 export function messageOf(source: MessageSource & { readonly approval: View<Approval> }): ApprovalMessage {

@@ -36,6 +36,7 @@ export const TOPICS = {
   'one-rejection': { to: CONTACT },
   'vote-turn': { to: ['moderator'], isKept: true },
   question: { to: REQUESTER_AND_EDITORS, isKept: true },
+  'question-reminder': { to: REQUESTER_AND_EDITORS, isKept: true },
   answer: { to: ['approver'], isKept: true },
   deadlock: { to: CONTACT },
   overdue: { to: CONTACT },

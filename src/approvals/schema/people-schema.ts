@@ -16,6 +16,8 @@ const question = z.lazy(() =>
     /** When the definition's owner is told that the customer hasn't answered, and whether that has happened. */
     promptAt: optionalInstant,
     isPrompted: optionalTrue,
+    /** When a new round cleared the decision that had made an answer needless. Never cleared, and excludes `answer`. */
+    endedAt: optionalInstant,
     answer: z.optional(z.object({ ...textRef, by: z.optional(account) })),
   }),
 );

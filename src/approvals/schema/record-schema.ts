@@ -162,8 +162,13 @@ export const approvalEvent = z.lazy(() =>
       steps: z.optional(z.array(index)),
     }),
     z.object({ type: z.literal('step.reminded'), ...onStep, number: z.number(), by: actor }),
-    /** The requested changes, or the answer to the question with this sequence, are still outstanding. */
-    z.object({ type: z.literal('requester.reminded'), ...onStep, question: z.optional(z.number()) }),
+    /** The requested changes, the answer to the question with this sequence, or a restart are still outstanding. */
+    z.object({
+      type: z.literal('requester.reminded'),
+      ...onStep,
+      question: z.optional(z.number()),
+      toRestart: z.optional(z.literal(true)),
+    }),
     /** Detected while the approval is waiting for its requester. */
     z.object({ type: z.literal('requester.deactivated') }),
     z.object({ type: z.literal('requester.access-changed'), ownerStandsIn: z.boolean() }),

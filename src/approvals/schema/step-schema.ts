@@ -73,9 +73,12 @@ const clock = z.object({
   gaps: optionalLazy(() => z.array(z.object({ from: instant, until: instant, isStop: optionalTrue }))),
   /**
    * Set once a step that keeps waiting has passed its deadline. `nextAt` is the earliest time for the next reminder or
-   * the notice to the requester, and is missing after that notice.
+   * the notice to the requester, and is missing after that notice. `restartReminded` counts the reminders that went to
+   * the requester instead. It starts at 0 whenever the step comes to be both overdue and outdated.
    */
-  overdue: optionalLazy(() => z.object({ reminded: anyNumber, nextAt: optionalInstant })),
+  overdue: optionalLazy(() =>
+    z.object({ reminded: anyNumber, nextAt: optionalInstant, restartReminded: optionalNumber }),
+  ),
 });
 
 /**

@@ -13,7 +13,7 @@ import { readersOf, roundOf } from '../core/steps/steps';
 import { eventSequence } from '../notify/keys';
 import type { BUTTONS, FORMS } from '../notify/slack/actions';
 import { COMMENT, OPTIONS, PERSON, REASON, refused, SECOND_STEP } from '../notify/slack/answers';
-import { bookmarkIn, isPublicForm, seenIn } from '../notify/slack/seen';
+import { bookmarkIn, isPublicForm, questionInForm, seenIn } from '../notify/slack/seen';
 import { DECISION_KINDS, type SlackCommand, slackCommand } from '../schema/submission-schema';
 
 /**
@@ -128,13 +128,14 @@ function question({ by, step, entries, seen }: UserAction): Result<SlackCommand,
   return ok({ type: 'ask', by, step, comment, isPublic: isPublicForm(seen) || undefined });
 }
 
-function answer({ by, message, step: index, entries }: UserAction): Result<SlackCommand, RefusedClick> {
-  if (message?.topic !== 'question' || message.hidden) return NOT_OFFERED;
+function answer({ by, message, step: index, entries, seen }: UserAction): Result<SlackCommand, RefusedClick> {
+  const sequence = message?.topic === 'question' ? eventSequence(message) : questionInForm(seen);
+  if (sequence === undefined || message?.hidden) return NOT_OFFERED;
   return ok({
     type: 'answer',
     by,
     step: index,
-    question: eventSequence(message),
+    question: sequence,
     comment: entries?.get(COMMENT)?.text ?? '',
   });
 }

@@ -13,6 +13,7 @@ import { isDeleted } from '../core/approval';
 import { awaitsAnswer, internalQuestionRefusal, questionAt } from '../core/commands/questions';
 import { hasSeen } from '../core/content/seen';
 import { isForCustomer } from '../core/customer';
+import { questionsOwedBy } from '../core/deadlines/reminding';
 import type { Approval, DecisionKind } from '../core/model';
 import { principalsOf, seatOf } from '../core/steps/seat';
 import { actingRequester } from '../core/steps/stand-in';
@@ -24,7 +25,7 @@ import { eventSequence } from '../notify/keys';
 import type { FormId } from '../notify/slack/actions';
 import { type ClickContext, refused } from '../notify/slack/answers';
 import { namedInChanges } from '../notify/slack/fields';
-import { formMetadata, seenIn } from '../notify/slack/seen';
+import { answerFormMetadata, formMetadata, seenIn } from '../notify/slack/seen';
 import { peopleInTimeline, renderDetails } from './details';
 import { answerView, questionView, reassignForm, renderDecisionForm } from './form-views';
 
@@ -191,12 +192,14 @@ async function renderAnswerForm(
   { by, message }: Pick<UserAction, 'by' | 'message'>,
   { loadComments, access }: FormContext,
 ): Promise<Result<ModalView, RefusedClick>> {
-  const question = message?.topic === 'question' ? questionAt(approval, eventSequence(message)) : undefined;
+  // A message about all open questions takes them one at a time, oldest first.
+  const question =
+    message?.topic === 'question' ? questionAt(approval, eventSequence(message)) : questionsOwedBy(approval, by)[0];
   if (question === undefined || !awaitsAnswer(approval, question)) return err(refused('no-answer-needed'));
   const view = await resolveReaderView(approval, by, access);
   if (view.access !== 'yes') return err(accessRefusal(view));
   const text = (await loadComments(approval.id)).get(question.sequence);
-  return ok(answerView(text, view, question));
+  return ok({ ...answerView(text, view, question), private_metadata: answerFormMetadata(question.sequence) });
 }
 
 /** Everyone in a channel sees its messages, but only participants may read comments. */

@@ -16,6 +16,7 @@ import { splitAtPeople } from '../../site/subjects/core/person-token';
 import { unknownAccessText, type View } from '../../site/subjects/core/view';
 import { seenInRequest } from '../core/content/seen';
 import { stepOverdueSince } from '../core/deadlines/overdue';
+import { canRemindIn } from '../core/deadlines/reminding';
 import { isDirect } from '../core/direct';
 import type { Approval, OpenStep, ReturnedStep } from '../core/model';
 import { hasLostSeat, hasOutsideSeat } from '../core/steps/outsiders';
@@ -202,10 +203,12 @@ function cardLines(approval: Approval, card: ApprovalCard): readonly Sentence[] 
 const toSentences = (lines: readonly string[]): readonly Sentence[] =>
   lines.filter((line) => line !== '').map((line) => toSentence(splitAtPeople(line), slackDate));
 
-/** The inbox entry for a person's own request. It shows the first open step. */
+/** The inbox entry for a person's own request. It shows the first step in which they could remind someone. */
 export function toRequest(approval: View<Approval>): OwnRequest {
-  const { id, subject, steps, outdatedAt } = approval;
-  const index = steps.findIndex((step) => step.status === 'open' && step.approvers.some(isUndecided));
+  const { id, subject, steps, requester } = approval;
+  const index = steps.findIndex(
+    (step, each) => step.approvers.some(isUndecided) && canRemindIn(approval, each, requester),
+  );
   const step = steps[index];
   const isOpen = step?.status === 'open';
   const wait = approval.status === 'pending' ? waitStateOf(approval) : undefined;
@@ -219,7 +222,7 @@ export function toRequest(approval: View<Approval>): OwnRequest {
     isPaused: approval.subjectClosedAt !== undefined,
     waitsForOthers: wait !== undefined && waitsForOthers(wait, approval.requester),
     buttons: (behavior) => [
-      ...(isOpen && approval.access === 'yes' && outdatedAt === undefined && canDecideInSlack(behavior)
+      ...(isOpen && approval.access === 'yes' && canDecideInSlack(behavior)
         ? [remindButton(subject, partToken(id, index))]
         : []),
       openButton(subject),

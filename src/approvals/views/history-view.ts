@@ -143,9 +143,7 @@ export function historyText(approval: Approval, event: ApprovalEvent): HistoryTe
     case 'step.unavailable':
       return [`Not available for ${step}: `, ...people(event.people)];
     case 'requester.reminded':
-      return event.question === undefined
-        ? [person(actingRequester(approval)), ` was reminded of the changes for ${step}`]
-        : [`The customer hadn’t answered a question in ${step} after a working day`];
+      return requesterRemindedText(approval, event, step);
     case 'step.closed':
       return [stepClosedText(approval, event, step)];
     case 'step.reopened':
@@ -303,6 +301,12 @@ function dueDateText(approval: Approval, { due, steps }: EventOf<'due-date.moved
 
 const dateIn = ({ at, timeZone }: NonNullable<Approval['due']>): string =>
   new Intl.DateTimeFormat('en-US', { dateStyle: 'medium', timeZone }).format(at);
+
+function requesterRemindedText(approval: Approval, event: EventOf<'requester.reminded'>, step: string): HistoryText {
+  if (event.toRestart) return ['The approval still needed a restart when a reminder was due'];
+  if (event.question !== undefined) return [`The customer hadn’t answered a question in ${step} after a working day`];
+  return [person(actingRequester(approval)), ` was reminded of the changes for ${step}`];
+}
 
 function remindedText({ by }: EventOf<'step.reminded'>, step: string): HistoryText {
   const whom = `everyone who hadn’t decided in ${step}`;

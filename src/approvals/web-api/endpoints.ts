@@ -123,7 +123,10 @@ export const approvalEndpoints = {
       ...writeAnswer.shape,
       reminded: withDescription(z.array(z.number()), 'The positions of the steps that were reminded.'),
     }),
-    errors: { 404: ['no-approval'], 409: [...STEP_ERRORS, 'outdated', 'reminded-recently', 'nobody-to-remind'] },
+    errors: {
+      404: ['no-approval'],
+      409: [...STEP_ERRORS, 'outdated', 'reminded-recently', 'nobody-to-remind', 'answer-owed'],
+    },
   },
   reassignApproval: {
     method: 'POST',

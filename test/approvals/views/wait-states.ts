@@ -18,7 +18,7 @@ import {
   userStep,
   vote,
 } from '../../support/builders';
-import { delegate, inactive, observation, staffing, stepClock, TICK, voteFor } from '../../support/commands';
+import { delegate, inactive, observation, question, staffing, stepClock, TICK, voteFor } from '../../support/commands';
 import { START } from '../../support/fake-ports';
 import { type Dated, later, replayed, startedApproval } from '../../support/running-approvals';
 
@@ -32,7 +32,6 @@ function after(steps, ...commands: readonly Dated[]): Approval {
   return next;
 }
 
-const ask = (by) => ({ type: 'ask', by, step: 0, comment: 'Why?' }) as const;
 const EDIT = observation(fingerprint({ body: '950' }, 2));
 const RETURN = decision(ADA, 'request-changes', 'Name the owner.');
 const ADA_LEAVES = staffing([BEN], { excluded: [inactive(ADA)] });
@@ -82,7 +81,7 @@ export const STATES = [
   },
   {
     name: 'one of two has a question',
-    approval: after([step()], ask(BEN)),
+    approval: after([step()], question(BEN)),
     holdUp: 'waiting',
     people: [ADA, BEN],
     toDo: { rita: ['answer'] },
@@ -90,28 +89,31 @@ export const STATES = [
   { name: 'it is overdue', approval: overdue(), holdUp: 'overdue', people: [ADA, BEN], toDo: {} },
   {
     name: 'both have questions',
-    approval: after([step()], ask(BEN), ask(BEN), ask(ADA)),
+    approval: after([step()], question(BEN), question(BEN), question(ADA)),
     holdUp: 'question',
     people: [RITA],
     toDo: { rita: ['answer'] },
   },
   {
-    name: 'the last approver’s delegate has a question',
-    approval: after([step()], staffing([ADA, [BEN, delegate(CLEO)]]), decision(ADA), ask(CLEO)),
+    name: 'the delegate of the last approver, who is away, has a question',
+    approval: {
+      ...after([step()], staffing([ADA, [BEN, delegate(CLEO)]]), decision(ADA), question(CLEO)),
+      away: [{ id: BEN, since: START, until: START + 9 * HOUR_MS }],
+    },
     holdUp: 'question',
     people: [RITA],
     toDo: { rita: ['answer'] },
   },
   {
     name: 'it is overdue, and the last approver has a question',
-    approval: overdue(decision(ADA), ask(BEN)),
+    approval: overdue(decision(ADA), question(BEN)),
     holdUp: 'question',
     people: [RITA],
     toDo: { rita: ['answer'] },
   },
   {
     name: 'the requester has left without answering',
-    approval: after([step()], decision(ADA), ask(BEN), { ...RITA_LEAVES, isGone: false }),
+    approval: after([step()], decision(ADA), question(BEN), { ...RITA_LEAVES, isGone: false }),
     holdUp: 'question',
     people: [OLGA],
     toDo: { rita: ['answer'], olga: ['answer'] },

@@ -212,7 +212,40 @@ describe('an open question', () => {
     expect([story.messages('ben').length, story.messages('cleo').length]).toEqual([1, 2]);
 
     await story.hours(2);
-    expect(latest('ada')).toMatch(/^Expired.*question wasn’t answered/s);
+    expect(latest('ada')).toMatch(/^Expired.*question wasn’t answered.*contractors/s);
+
+    story.sandbox.closeAccount(ben.accountId);
+    await story.hours(72);
+    expect(JSON.stringify(story.stored('notification'))).not.toMatch(EITHER);
+  });
+
+  it('reminds the requester instead, who answers from the notice that the step is overdue', async () => {
+    await start([step(['ben'], { deadline: { dueInMinutes: 240, onExpiry: 'wait' } })]);
+    await ask();
+    accepted(await askInPanel('ben', 'Which cost center?'));
+    expect((await story.approval()).may.remind).toEqual([]);
+    await story.hours(8 * 24);
+    const reminders = () =>
+      story
+        .messages('ada')
+        .map(wordsOf)
+        .filter((text) => text.startsWith('Answer still needed'));
+    expect(reminders()).toEqual(Array(5).fill(expect.stringMatching(/contractors.*cost center/s)));
+    expect(story.messages('ben')).toHaveLength(1);
+    expect(latest('ada')).toMatch(/^Approval overdue.*2 questions from .* are waiting for your answer/s);
+    expect(JSON.stringify(story.messages('ada').map(({ text }) => text))).not.toContain('<!channel>');
+    expect(JSON.stringify(story.message('ada').blocks.filter(({ type }) => type !== 'rich_text'))).not.toContain(
+      '<!channel>',
+    );
+    expect(offered('ada')).not.toContain('remind');
+
+    await answer();
+    expect(latest('ben')).toMatch(/contractors.*freelancers/s);
+    expect(reminders()).toEqual(Array(5).fill(expect.not.stringContaining('contractors')));
+    await answer('Marketing.');
+    expect(reminders()).toEqual([]);
+    expect(latest('ada')).toContain('Still waiting for');
+    expect(offered('ada')).toContain('remind');
   });
 
   it('passes to the definition’s owner if the requester has left', async () => {

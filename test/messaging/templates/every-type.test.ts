@@ -138,7 +138,7 @@ it('gives each template its own id and name', () => {
 it.each([
   ['Approved by Ben Castle.', ['approval.channel-step-closed', 'approval.channel-outcome', 'approval.approved']],
   ['had no approvers', ['approval.stuck']],
-  ['account was deactivated', ['approval.escalation-failed']],
+  ['account was deactivated', ['approval.escalation-failed', 'approval.escalation-failed-unanswered']],
   ['“Tuesday” or “Thursday”', ['approval.request-vote', 'approval.request-vote-automatic']],
   ['asks you to take over', ['assignment.hand-over', 'assignment.list-offer']],
 ])('shows the shared sample "%s" only in the messages that it suits', (sample, ids) => {

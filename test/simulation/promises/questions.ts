@@ -68,7 +68,17 @@ function answerPromises(asked: StoredEntry, each: Case, { day }: Evidence): stri
 const approverOf = ({ event }: StoredEntry, { kept }: Case) =>
   kept.approval.steps[Number(event.step)]?.approvers.find(({ id, left }) => id === event.by && left === undefined);
 
+/** Whether the asker's seat has had a decision since that no one undid. A new round doesn't bring the question back. */
+function wasDecidedSince({ sequence, event: { step, by } }: StoredEntry, { entries }: Case): boolean {
+  const ofSeat = entries
+    .slice(sequence)
+    .filter(({ event }) => event.step === step && [event.by, event.inPlaceOf].includes(by));
+  const count = (type: string) => ofSeat.filter(({ event }) => event.type === type).length;
+  return count('decision.made') > count('decision.withdrawn');
+}
+
 const isOpen = (asked: StoredEntry, each: Case): boolean =>
+  !wasDecidedSince(asked, each) &&
   answersTo(asked, each).length === 0 &&
   each.kept.approval.steps[Number(asked.event.step)]?.status === 'open' &&
   approverOf(asked, each)?.decision === undefined;

@@ -52,6 +52,7 @@ async function play(day: Day): Promise<void> {
     for (const question of answered) await answer(day, request, question);
     await checkSecrecy(day, request, questions);
     await day.story.hours(HOURS_TO_DECIDE);
+    checkReminders(day, request, questions);
     if (setting !== 'beside an outsider') await checkSilence(day, request, questions);
     await checkSecrecy(day, request, questions);
   }
@@ -66,7 +67,11 @@ async function start(day: Day, setting: Request['setting']): Promise<Request> {
   const review = {
     ...(hasOutsider ? OUTSIDE_STEP : step(['ben', 'cleo'])),
     quorum: { type: 'any' },
-    deadline: { dueInMinutes: HOURS_TO_DECIDE * 60, onExpiry: hasOutsider ? 'expire' : 'approve' },
+    deadline: {
+      dueInMinutes: HOURS_TO_DECIDE * 60,
+      remindBeforeMinutes: [120],
+      onExpiry: hasOutsider ? 'expire' : 'approve',
+    },
     delivery: setting === 'in a channel' ? { mode: 'channel', workspace: TEAM, channel: CHANNEL } : undefined,
   };
   const name = day.marker('Definition');
@@ -135,6 +140,23 @@ async function sendForm(day: Day, message: SlackMessage, action: string, { by, t
 /** The messages that arrived with this text. An update notifies no one. */
 const notifiedOf = (day: Day, name: string, text: string): readonly SlackMessage[] =>
   directMessagesTo(day, name).filter((message) => mentions(message.history[0] ?? message, text));
+
+/** The requester gets the reminder that an asker is spared, and reads of the question when the deadline passes. */
+function checkReminders(day: Day, { title }: Request, questions: readonly Question[]): void {
+  const sentTo = (name: string, heading: string) =>
+    notifiedOf(day, name, heading).filter((each) => mentions(each, title));
+  const open = questions.filter((question) => question.answer === undefined);
+  const reminders = sentTo('ada', 'Answer still needed');
+  day.promise(
+    reminders.length === Math.min(1, open.length),
+    `questions: the requester got ${reminders.length} reminders of ${open.length} open questions`,
+  );
+  day.promise(!reminders.flatMap(actionsOf).includes(ANSWER_BUTTON), 'questions: a reminder outlived its approval');
+  for (const { by, text } of open) {
+    day.promise(sentTo(by, 'still needed').length === 0, `questions: ${by} was reminded while waiting for an answer`);
+    day.promise(mentions(sentTo('ada', 'Expired'), text), 'questions: the expiry doesn’t name the open question');
+  }
+}
 
 async function checkSilence(day: Day, { place }: Request, questions: readonly Question[]): Promise<void> {
   const isApproved = (await day.story.approval('ada', place)).state === 'approved';

@@ -3,6 +3,7 @@ import { err, ok, type Result } from '../../../base/shared/result';
 import { currentContent, hasConsentToOtherContent, undoableUntil } from '../approval';
 import { may } from '../authority';
 import type { ApprovalCommand, ApprovalRefusal } from '../command';
+import { canRemindIn } from '../deadlines/reminding';
 import {
   type Approval,
   type Approver,
@@ -15,8 +16,8 @@ import {
   type Step,
 } from '../model';
 import { type Seat, seatOf, stepRefusal } from '../steps/seat';
-import { deciderOf, isEscalatedTo, isUndecided, readersOf } from '../steps/steps';
-import { awaitsModerator } from '../steps/vote';
+import { deciderOf, isEscalatedTo, readersOf } from '../steps/steps';
+import { awaitedIn } from '../steps/vote';
 import type { ApprovalCommandTime } from '../transition';
 
 /**
@@ -169,8 +170,10 @@ export function checkReminder(
   if (!found.ok) return found;
   const step = found.value;
   if (approval.outdatedAt !== undefined) return err('outdated');
+  const isAnyoneAwaited = awaitedIn(approval, step).length > 0;
+  if (isAnyoneAwaited && !canRemindIn(approval, index, by.id)) return err('answer-owed');
   if (step.remindedAt !== undefined && at < step.remindedAt + REMINDER_INTERVAL_MS) return err('reminded-recently');
-  if (!step.approvers.some(isUndecided) && !awaitsModerator(approval, step)) return err('nobody-to-remind');
+  if (!isAnyoneAwaited) return err('nobody-to-remind');
   return found;
 }
 

@@ -3,10 +3,11 @@ import { err, ok, type Result } from '../../../base/shared/result';
 import { mayAnswer } from '../authority';
 import type { ApprovalCommand, ApprovalRefusal } from '../command';
 import { isForCustomer } from '../customer';
-import { type Approval, MAX_COMMENT_CHARS } from '../model';
+import { type Approval, type Approver, MAX_COMMENT_CHARS, type Step } from '../model';
 import { hasOutsideSeat } from '../steps/outsiders';
-import { seatOf } from '../steps/seat';
+import { decisionOf, seatOf } from '../steps/seat';
 import { actingRequester } from '../steps/stand-in';
+import { currentApprovers, deciderOf, isDelegate, isUndecided } from '../steps/steps';
 import type { ApprovalCommandTime, ApprovalTransition } from '../transition';
 
 /**
@@ -41,13 +42,17 @@ export const questionAt = ({ questions }: Approval, sequence: number | undefined
 export const answererOf = (approval: Approval, question: Question | undefined): PersonId =>
   question?.answer?.by ?? actingRequester(approval);
 
+/** When the question was answered, or ended for good without an answer. */
+export const endOfQuestion = ({ answer, endedAt }: Question): Instant | undefined => answer?.at ?? endedAt;
+
 /**
- * Whether the question is unanswered and the person who asked it can still decide. Otherwise, no answer is delivered.
+ * Whether the question hasn't ended and the person who asked it can still decide. Otherwise, no answer is delivered.
  * Without `at`, that is as of the step's last lookup.
  */
-export function awaitsAnswer(approval: Approval, { step: index, by, answer }: Question, at?: Instant): boolean {
+export function awaitsAnswer(approval: Approval, question: Question, at?: Instant): boolean {
+  const { step: index, by } = question;
   const step = approval.steps[index];
-  if (answer !== undefined || step?.status !== 'open') return false;
+  if (endOfQuestion(question) !== undefined || step?.status !== 'open') return false;
   return seatOf(approval, by, { only: index, at: at ?? step.staffedAt }).ok;
 }
 
@@ -56,6 +61,52 @@ export const questionsIn = ({ questions = [] }: Approval, index: number): readon
 
 export const isWaitingForAnswer = (approval: Approval, index: number, person: PersonId): boolean =>
   questionsIn(approval, index).some((question) => question.by === person && awaitsAnswer(approval, question));
+
+export const openQuestionsOf = (approval: Approval): readonly Question[] =>
+  approval.questions?.filter((question) => awaitsAnswer(approval, question)) ?? [];
+
+/** The questions that were still open when a deadline closed their step. */
+export const questionsOpenAtDeadline = ({ questions = [], steps }: Approval): readonly Question[] =>
+  questions.filter((question) => {
+    const step = steps[question.step];
+    if (step === undefined || !('closedAt' in step) || step.because !== 'expiry') return false;
+    if (endOfQuestion(question) !== undefined || decisionOf(step, question.by) !== undefined) return false;
+    return seatsOfAsker(step, question, step.clock?.dueAt ?? step.closedAt).some(isUndecided);
+  });
+
+/**
+ * Runs after each command. A decision makes its asker's question needless. Undoing that decision brings the question
+ * back, but if anything else clears it, the question ends for good.
+ */
+export function endClearedQuestions(before: Approval, transition: ApprovalTransition, at: Instant): ApprovalTransition {
+  const { next, events } = transition;
+  const isUndoneIn = (step: number) =>
+    events.some((event) => event.type === 'decision.withdrawn' && event.step === step);
+  const ending = (next.questions ?? [])
+    .filter((question) => endOfQuestion(question) === undefined && !isUndoneIn(question.step))
+    .filter((question) => isAskerDone(before, question) && !isAskerDone(next, question));
+  if (ending.length === 0) return transition;
+  const questions = next.questions?.map((question) =>
+    ending.includes(question) ? { ...question, endedAt: at } : question,
+  );
+  return { ...transition, next: { ...next, questions } };
+}
+
+/** Whether the asker has decided, or the person who shares their seat has: their delegate, or their approver. */
+function isAskerDone({ steps }: Approval, question: Question): boolean {
+  const step = steps[question.step];
+  if (step === undefined) return false;
+  if (step.approvers.some((seat) => deciderOf(seat) === question.by)) return true;
+  const seats = seatsOfAsker(step, question, question.at);
+  return seats.length > 0 && seats.every(({ decision }) => decision !== undefined);
+}
+
+/** The asker's own seat, or else those for which they are a delegate at this time. */
+function seatsOfAsker(step: Step, { by }: Question, at: Instant): readonly Approver[] {
+  const seats = currentApprovers(step);
+  const ownSeats = seats.filter(({ id }) => id === by);
+  return ownSeats.length > 0 ? ownSeats : seats.filter((seat) => isDelegate(seat, by, at));
+}
 
 /** Approvers and their delegates can ask for as long as they can decide. */
 export function askQuestion(

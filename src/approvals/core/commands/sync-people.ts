@@ -85,7 +85,8 @@ function withRestartedReminders(step: Step, awaySince: Instant, at: Instant): St
   const { overdue, remindAt, reminded } = step.clock;
   const lastReminderAt = overdue === undefined ? remindAt[reminded - 1] : step.autoRemindedAt;
   if ((lastReminderAt ?? 0) < awaySince) return step;
-  const rewound = overdue === undefined ? { reminded: reminded - 1 } : { overdue: { reminded: 0, nextAt: at } };
+  const rewound =
+    overdue === undefined ? { reminded: reminded - 1 } : { overdue: { ...overdue, reminded: 0, nextAt: at } };
   return { ...step, clock: { ...step.clock, ...rewound } };
 }
 

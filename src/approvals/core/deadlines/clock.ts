@@ -1,6 +1,7 @@
 import type { Instant } from '../../../base/shared/brand';
 import { DAY_MS } from '../../../base/shared/durations';
 import { renewalTimeOf } from '../approval';
+import { openQuestionsOf } from '../commands/questions';
 import { asksCustomerForChanges, unpromptedQuestions } from '../customer';
 import type { Deadline } from '../definition';
 import {
@@ -239,10 +240,22 @@ function urgentCheckTimes(approval: Approval): readonly (Instant | undefined)[] 
   const { requesterCheck, away, steps } = approval;
   // Set while the approval waits for its requester to submit again or restart.
   const waitingSince = latestStartOf(requesterTurnsOf(approval));
-  if (waitingSince === undefined) return [nextAccessCheckAt(approval)];
+  const spared = nextSparedReminderTimes(approval).filter((at) => at > (requesterCheck?.at ?? 0));
+  if (waitingSince === undefined) return [nextAccessCheckAt(approval), ...spared];
   const reminders = steps.flatMap((step) => (step.status === 'returned' ? requesterRemindersOf(step) : []));
   const returnsAt = away?.find(({ id }) => id === actingRequester(approval))?.until ?? 0;
-  return [waitingSince, ...reminders, returnsAt].filter((at) => at > (requesterCheck?.at ?? 0));
+  return [waitingSince, ...reminders, ...spared, returnsAt].filter((at) => at > (requesterCheck?.at ?? 0));
+}
+
+/** The next reminders that go to the requester, because approvers wait for an answer or a restart. */
+function nextSparedReminderTimes(approval: Approval): readonly Instant[] {
+  if (approval.subjectClosedAt !== undefined) return [];
+  const questions = openQuestionsOf(approval);
+  return approval.steps.flatMap((step, index) => {
+    const isSpared = approval.outdatedAt !== undefined || questions.some((question) => question.step === index);
+    if (!isSpared || step.status !== 'open') return [];
+    return step.clock?.remindAt[step.clock.reminded] ?? nextOverdueReminderAt(approval, step) ?? [];
+  });
 }
 
 /**

@@ -1,9 +1,8 @@
 import type { Instant } from '../../../base/shared/brand';
-import type { OpenStep, PendingApproval, StepClock } from '../model';
+import type { Approval, OpenStep, PendingApproval, StepClock } from '../model';
 import { type ApprovalTransition, SYSTEM, withStep } from '../transition';
-import { nextOverdueReminderAt, type Workday } from './overdue';
-
-const MAX_OVERDUE_REMINDERS = 5;
+import { requesterTurnsOf } from '../turns/requester-turns';
+import { MAX_OVERDUE_REMINDERS, nextOverdueReminderAt, stepOverdueSince, type Workday } from './overdue';
 
 /** Marks a step that stays open past its deadline. Overdue reminders then replace any unsent earlier ones. */
 export function markOverdue(approval: PendingApproval, index: number, at: Instant): ApprovalTransition {
@@ -35,21 +34,46 @@ export function remindOverdue(
   const { clock } = step;
   // `overdue.reminded` counts the reminders since the deadline, and `step.reminders` all of the step's reminders. A
   // schedule without `nextAt` has ended.
-  const { reminded } = step.clock.overdue;
+  const { reminded, restartReminded } = step.clock.overdue;
   const withSchedule = (overdue: StepClock['overdue'], changes?: Partial<OpenStep>) =>
     withStep(approval, index, { ...step, ...changes, clock: { ...clock, overdue } });
-  if (at < today.workFrom) return { next: withSchedule({ reminded, nextAt: today.workFrom }), events: [] };
+  if (at < today.workFrom)
+    return { next: withSchedule({ reminded, restartReminded, nextAt: today.workFrom }), events: [] };
   if (reminded === MAX_OVERDUE_REMINDERS)
     return { next: withSchedule({ reminded }), events: [{ type: 'step.reminders-ended', step: index }] };
 
   const nextAt = today.nextDayFrom;
   const wasRemindedToday = lastRemindedAt(step, clock) >= today.startsAt;
-  if (wasRemindedToday) return { next: withSchedule({ reminded, nextAt }), events: [] };
+  if (wasRemindedToday) return { next: withSchedule({ reminded, restartReminded, nextAt }), events: [] };
+  if (approval.outdatedAt !== undefined) {
+    // The approvers keep their own reminders, in case the edit is undone.
+    const next = withSchedule({ reminded, restartReminded: (restartReminded ?? 0) + 1, nextAt });
+    return { next, events: restartReminderEvents(approval, index) };
+  }
   const number = step.reminders + 1;
   return {
     next: withSchedule({ reminded: reminded + 1, nextAt }, { reminders: number, autoRemindedAt: at }),
     events: [{ type: 'step.reminded', step: index, number, by: SYSTEM }],
   };
+}
+
+/** Empty if no one has to restart the outdated approval, as when a newer request has replaced it. */
+export function restartReminderEvents(approval: PendingApproval, step: number): ApprovalTransition['events'] {
+  const needsRestart = requesterTurnsOf(approval).some(({ task }) => task === 'replace-outdated');
+  return needsRestart ? [{ type: 'requester.reminded', step, toRestart: true }] : [];
+}
+
+/** Runs after each command, and starts the count in the steps that it has left both overdue and outdated. */
+export function startRestartReminders(before: Approval, transition: ApprovalTransition): ApprovalTransition {
+  const { next: after } = transition;
+  if (after.status !== 'pending' || after.outdatedAt === undefined) return transition;
+  const next = after.steps.reduce((approval, step, index) => {
+    const wasBoth = before.outdatedAt !== undefined && stepOverdueSince(before.steps[index]) !== undefined;
+    if (wasBoth || step.status !== 'open' || step.clock?.overdue === undefined) return approval;
+    const overdue = { ...step.clock.overdue, restartReminded: 0 };
+    return withStep(approval, index, { ...step, clock: { ...step.clock, overdue } });
+  }, after);
+  return { ...transition, next };
 }
 
 /**

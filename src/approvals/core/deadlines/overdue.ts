@@ -1,6 +1,8 @@
 import type { Instant } from '../../../base/shared/brand';
-import type { Approval, Step } from '../model';
+import type { Approval, Step, StepClock } from '../model';
 import { awaitedIn, isEveryoneAway } from '../steps/vote';
+
+export const MAX_OVERDUE_REMINDERS = 5;
 
 /** Whether the step stays open after its deadline. It always does if the request has a due date of its own (`due`). */
 export const keepsWaiting = ({ due }: Pick<Approval, 'due'>, step: Step | undefined): boolean =>
@@ -28,15 +30,22 @@ export function overdueSince({ steps }: Pick<Approval, 'steps'>): Instant | unde
 
 /**
  * The earliest time for the next overdue reminder, or for the notice that ends them. Their number is limited, so they
- * pause (undefined) while they would be wasted: the subject is done or archived, no one can decide because the approval
- * is outdated, or no awaited approver or moderator is present.
+ * pause (undefined) while they would be wasted: the subject is done or archived, or no awaited approver or moderator is
+ * present. While the approval is outdated, they go to whoever has to restart it.
  */
 export function nextOverdueReminderAt(approval: Approval, step: Step): Instant | undefined {
   if (step.status !== 'open' || step.clock?.onExpiry !== 'wait') return undefined;
-  if (approval.subjectClosedAt !== undefined || approval.outdatedAt !== undefined) return undefined;
+  if (approval.subjectClosedAt !== undefined) return undefined;
+  if (approval.outdatedAt !== undefined) return nextRestartReminderAt(step.clock);
   if (awaitedIn(approval, step).length === 0 || isEveryoneAway(approval, step)) return undefined;
   const { overdue, dueAt } = step.clock;
   return overdue === undefined ? dueAt : overdue.nextAt;
+}
+
+/** There are as many as the approvers had left. A step that an earlier version paused has no count, and stays quiet. */
+function nextRestartReminderAt({ overdue }: StepClock): Instant | undefined {
+  if (overdue?.restartReminded === undefined) return undefined;
+  return overdue.reminded + overdue.restartReminded < MAX_OVERDUE_REMINDERS ? overdue.nextAt : undefined;
 }
 
 /** The current day in a step's calendar. */

@@ -67,7 +67,7 @@ function obstacleIn(approval: PendingApproval, step: OpenStep): NoConsentReason 
   return hasOpenQuestion(approval, step) ? 'question' : undefined;
 }
 
-/** A question whose asker has decided or left holds nothing up, because no one can answer it any more. */
+/** A question holds nothing up while its asker has decided or left, nor after a new round has cleared that decision. */
 function hasOpenQuestion(approval: PendingApproval, step: OpenStep): boolean {
   // From `dueAt` on, no one can decide, so every question would look abandoned.
   const lastMoment = step.clock && step.clock.dueAt - 1;

@@ -13,7 +13,7 @@ import { isRequesterPresent } from '../turns/requester-turns';
 import { requesterRemindersOf } from './clock';
 import { isExpired } from './due';
 import { escalate } from './escalate';
-import { markOverdue, remindOverdue } from './overdue-reminders';
+import { markOverdue, remindOverdue, restartReminderEvents } from './overdue-reminders';
 import { deadlineResult, unreachedIn } from './silence';
 
 /**
@@ -98,7 +98,7 @@ function expire(
   return { next: expired.next, events: [stepClosed, ...expired.events] };
 }
 
-/** Sends one reminder even if several were missed, and none while approvers cannot decide or are away. */
+/** Sends one reminder even if several were missed, and none while the approvers are away. */
 function remindIfDue(approval: PendingApproval, index: number, at: Instant): ApprovalTransition {
   const step = approval.steps[index];
   if (step?.status !== 'open' || step.clock === undefined) return { next: approval, events: [] };
@@ -107,8 +107,9 @@ function remindIfDue(approval: PendingApproval, index: number, at: Instant): App
   if (dueCount <= clock.reminded) return { next: approval, events: [] };
 
   const advancedClock = { ...clock, reminded: dueCount };
-  if (approval.outdatedAt !== undefined || isEveryoneAway(approval, step))
-    return { next: withStep(approval, index, { ...step, clock: advancedClock }), events: [] };
+  const advanced = withStep(approval, index, { ...step, clock: advancedClock });
+  if (approval.outdatedAt !== undefined) return { next: advanced, events: restartReminderEvents(approval, index) };
+  if (isEveryoneAway(approval, step)) return { next: advanced, events: [] };
 
   const number = step.reminders + 1;
   // A step that keeps waiting needs this time, so that it sends no overdue reminder on the same day.

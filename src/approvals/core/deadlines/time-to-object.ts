@@ -3,7 +3,7 @@ import { MINUTE_MS } from '../../../base/shared/durations';
 import { absencesIn, appliesToPool } from '../../../site/people/core/absence';
 import type { DelegationRule } from '../../../site/people/core/delegation';
 import type { TimeToObject } from '../command';
-import { questionsIn } from '../commands/questions';
+import { endOfQuestion, questionsIn } from '../commands/questions';
 import type { Approval, Approver, StepClock } from '../model';
 import { seatOf } from '../steps/seat';
 import { isUndecided } from '../steps/steps';
@@ -53,7 +53,7 @@ export function timeToObject(approval: Approval, index: number, readers: Readers
     const absences = absencesIn(rules.filter((rule) => appliesToPool(rule, undefined)));
     const waitsForAnswers = questionsIn(approval, index)
       .filter(({ by }) => by === reader)
-      .map(({ at, answer }) => ({ from: at, until: answer?.at ?? dueAt }));
+      .map((question) => ({ from: question.at, until: endOfQuestion(question) ?? dueAt }));
     const unavailable = [{ from: 0, until: arrivedAt }, ...absences, ...gaps, ...waitsForAnswers];
     return arrivedAt < dueAt ? subtractSpans(spans, unavailable) : undefined;
   };

@@ -10,6 +10,8 @@ type TurnRule = {
   readonly summary: string;
   /** Whether it goes to stand-ins once none of its people can act. It is then always on their lists. */
   readonly passesOn: boolean;
+  /** Whether its people get an open step's reminders while that step, or one of its approvers, waits for them. */
+  readonly hasReminders: boolean;
   /** Its words under To do, in App Home, and in the digest, for an open and for a closed approval. */
   readonly listed: { readonly open?: Instruction; readonly closed?: Instruction } | 'as-request' | 'never';
 };
@@ -27,34 +29,44 @@ const forBoth = (words: string): Instruction => ({ page: words, 'work-item': wor
  */
 export const TURN_RULES: Record<TurnTask, TurnRule> = {
   // These two take a seat, so they don't pass on. Without their people, the step is stuck.
-  decide: { summary: 'A decision is needed', passesOn: false, listed: 'as-request' },
+  decide: { summary: 'A decision is needed', passesOn: false, hasReminders: true, listed: 'as-request' },
   'close-vote': {
     summary: 'The vote is ready to close',
     passesOn: false,
+    hasReminders: true,
     listed: { open: forBoth('everyone has voted. Close the vote.') },
   },
   answer: {
     summary: 'An approver asked a question',
     passesOn: true,
+    hasReminders: true,
     listed: { open: forBoth('an approver has a question. Answer it.') },
   },
   resubmit: {
     summary: 'An approver requested changes',
     passesOn: true,
+    hasReminders: true,
     listed: { open: forBoth('change it and submit again.') },
   },
   // The remedy depends on the cause, and follows these words.
-  unblock: { summary: 'The approval is stuck', passesOn: true, listed: { open: forBoth('the approval is stuck.') } },
+  unblock: {
+    summary: 'The approval is stuck',
+    passesOn: true,
+    hasReminders: false,
+    listed: { open: forBoth('the approval is stuck.') },
+  },
   // The request is still on the approvers' own lists.
-  chase: { summary: 'The approval is overdue', passesOn: true, listed: 'never' },
+  chase: { summary: 'The approval is overdue', passesOn: true, hasReminders: false, listed: 'never' },
   'cover-absence': {
     summary: 'An approver isn’t available',
     passesOn: true,
+    hasReminders: false,
     listed: { open: forBoth('nobody who could decide is available.') },
   },
   'lift-hold': {
     summary: 'The approval is on hold until Baton has access',
     passesOn: true,
+    hasReminders: false,
     listed: {
       open: {
         page: `the approval is on hold until Baton has access. ${HOW_TO_GIVE_ACCESS.page}`,
@@ -65,18 +77,21 @@ export const TURN_RULES: Record<TurnTask, TurnRule> = {
   'allow-check': {
     summary: 'Baton needs access to check the approval',
     passesOn: true,
+    hasReminders: false,
     listed: { closed: { page: 'Baton can’t check this page. Add Baton under its Restrictions.' } },
   },
   // Baton's own turn. If the renewal can't start, `replace-outdated` follows.
-  renew: { summary: 'An edit needs approval', passesOn: false, listed: 'never' },
+  renew: { summary: 'An edit needs approval', passesOn: false, hasReminders: false, listed: 'never' },
   revise: {
     summary: 'An edit wasn’t approved',
     passesOn: true,
+    hasReminders: false,
     listed: { closed: { page: 'the edit wasn’t approved. Edit the page, or request approval again.' } },
   },
   'replace-outdated': {
     summary: 'The approval is outdated',
     passesOn: true,
+    hasReminders: true,
     listed: {
       open: {
         page: 'the page changed after the request. Request approval again, or undo the change.',
@@ -88,11 +103,17 @@ export const TURN_RULES: Record<TurnTask, TurnRule> = {
   'cancel-replaced': {
     summary: 'An outdated request is still open',
     passesOn: true,
+    hasReminders: false,
     listed: { open: forBoth('a newer request has replaced this outdated one. Cancel it.') },
   },
-  'replace-expired': { summary: 'The request expired', passesOn: true, listed: 'never' },
-  'replace-ending': { summary: 'The approval wasn’t renewed', passesOn: true, listed: 'never' },
-  'replace-lapsed': { summary: 'The approval is no longer valid', passesOn: true, listed: 'never' },
+  'replace-expired': { summary: 'The request expired', passesOn: true, hasReminders: false, listed: 'never' },
+  'replace-ending': { summary: 'The approval wasn’t renewed', passesOn: true, hasReminders: false, listed: 'never' },
+  'replace-lapsed': {
+    summary: 'The approval is no longer valid',
+    passesOn: true,
+    hasReminders: false,
+    listed: 'never',
+  },
 };
 
 /** What a list tells a person to do. Undefined if it doesn't show this turn of this approval, or shows the request. */

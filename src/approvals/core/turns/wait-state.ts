@@ -1,8 +1,9 @@
 import type { PersonId } from '../../../base/shared/brand';
-import { isWaitingForAnswer } from '../commands/questions';
+import { openQuestionsOf } from '../commands/questions';
 import { overdueSince } from '../deadlines/overdue';
 import type { Approval, DeadlockReason, PendingApproval, Step } from '../model';
 import { actingRequester, standInsFor } from '../steps/stand-in';
+import { awaitedIn } from '../steps/vote';
 import { deactivatedIn } from '../steps/waiting';
 import { isStuck } from '../verdict/listing';
 import { lastCheckOf } from './passing-on';
@@ -87,12 +88,21 @@ function holdUpOf(approval: PendingApproval, turns: readonly ApprovalTurn[]): Ho
   return overdueSince(approval) === undefined ? 'waiting' : 'overdue';
 }
 
-/** A delegate's question counts for the approver's seat. */
 function hasEveryDeciderAsked(approval: Approval, turns: readonly ApprovalTurn[]): boolean {
-  const hasAsked = (turn: ApprovalTurn): boolean =>
-    actorsOf(approval, turn).some((person) => isWaitingForAnswer(approval, turn.step, person));
-  const deciding = turns.filter(needsSeat);
-  return deciding.length > 0 && deciding.every(hasAsked);
+  const steps = [...new Set(turns.filter(needsSeat).map(({ step }) => step))];
+  return steps.length > 0 && steps.every((index) => awaitedWithoutAskers(approval, index).length === 0);
+}
+
+/** Whom a step waits for, without those who wait for an answer. The delegates of an absent approver can ask for them. */
+export function awaitedWithoutAskers(approval: Approval, index: number): readonly PersonId[] {
+  const step = approval.steps[index];
+  if (step === undefined) return [];
+  const askers = openQuestionsOf(approval).map(({ by }) => by);
+  const isAway = (person: PersonId): boolean => approval.away?.some(({ id }) => id === person) === true;
+  return awaitedIn(approval, step).filter((approver) => {
+    const actors = isAway(approver) ? [approver, ...standInsFor(approval, approver, { step })] : [approver];
+    return !actors.some((person) => askers.includes(person));
+  });
 }
 
 const needsSeat = ({ task }: ApprovalTurn): boolean => task === 'decide' || task === 'close-vote';

@@ -19,14 +19,17 @@ import { changeRequestIn } from '../../core/steps/steps';
 import { awaitedIn, awaitsModerator } from '../../core/steps/vote';
 import { isRespondingEditor, respondingEditorsOf } from '../../core/turns/edit-state';
 import { lastCheckOf } from '../../core/turns/passing-on';
-import type { TurnTask } from '../../core/turns/turn';
+import type { ApprovalTurn, TurnTask } from '../../core/turns/turn';
 import { turnsOf } from '../../core/turns/turns';
+import { awaitedWithoutAskers } from '../../core/turns/wait-state';
 import { keepsEarlier, needsNewApproval } from '../../core/verdict/follow-up';
 import { voidReasonOf } from '../../core/verdict/verdict';
 import type { Values } from '../catalog';
 import { absenceReportedAt, eventSequence, isForwarded } from '../keys';
+import { passedOnNote } from '../words/passed-on';
 import { NOT_RENEWED, obstacleText } from '../words/renewal';
 import { type ApprovalMessage, definitionFact, listPhrase, type MessageSource, namesFor, say } from './message';
+import { waitsOnlyForAnswers, withOpenQuestions } from './open-questions';
 import { outcomeMessage, stepResult, tiedOptionNames } from './outcome';
 
 /**
@@ -79,6 +82,27 @@ export function question(source: MessageSource): ApprovalMessage {
     };
   const type = asked?.answer === undefined ? 'question-closed' : 'question-answered';
   return { ...say(source, type, values), notes: [], offers: { answer: false } };
+}
+
+/** The reader's turns to answer the questions that were asked before this reminder. It is resolved once none is left. */
+export const turnsRecalledBy = (approval: Approval, row: MessageSource['row']): readonly ApprovalTurn[] =>
+  turnsOf(approval).filter(
+    ({ task, who, key = 0 }) => task === 'answer' && who === row.recipient && key < eventSequence(row),
+  );
+
+export function questionReminder(source: MessageSource): ApprovalMessage {
+  const { approval, row } = source;
+  const [turn] = turnsRecalledBy(approval, row);
+  // The row is about the whole approval, so the due date comes from the step of the oldest question.
+  const inStep = { ...source, row: { ...row, step: turn?.step ?? row.step } };
+  const notes = [
+    ...customerNotes(source, questionAt(approval, turn?.key)?.isPublic),
+    ...sharingNotes(inStep, 'answer'),
+    ...silenceNotes(approval.steps[inStep.row.step]),
+    ...(turn?.passed ? [passedOnNote(approval, turn)] : []),
+  ];
+  const message = { ...say(inStep, 'question-reminder'), notes, offers: { remind: false } };
+  return withOpenQuestions(source, turn?.passed ? message : withStandInNote(approval, message));
 }
 
 /** An email has no Answer button. The text for a question from outside says this itself. */
@@ -171,7 +195,10 @@ export function oneRejection(source: MessageSource): ApprovalMessage {
   const { approval, row, comments } = source;
   const person = rejectionReportedBy(approval, row)?.by ?? ['An approver'];
   // The notice only reports an event, so it has no Remind.
-  return { ...say(source, 'one-rejection', { person, comment: comments?.get(eventSequence(row)) }), offers: {} };
+  return {
+    ...say(source, 'one-rejection', { person, comment: comments?.get(eventSequence(row)) }),
+    offers: { remind: false },
+  };
 }
 
 /** On a request from the service portal, says whether the customer got the approver's words (`isPublic`). */
@@ -200,7 +227,9 @@ export function delegateNamed(source: MessageSource, { approvers }: Step): Appro
 }
 
 export function overdue(source: MessageSource, step: Step): ApprovalMessage {
-  return say(source, 'overdue', { waiting: namesFor(source.row.recipient, awaitedIn(source.approval, step)) });
+  const waiting = awaitedWithoutAskers(source.approval, source.row.step);
+  if (waitsOnlyForAnswers(source, step)) return withOpenQuestions(source, say(source, 'overdue-unanswered'));
+  return withOpenQuestions(source, say(source, 'overdue', { waiting: namesFor(source.row.recipient, waiting) }));
 }
 
 /** The absences that a notice reports, limited to people the step is still waiting for. */
@@ -226,7 +255,8 @@ export function unavailable(source: MessageSource): ApprovalMessage {
     row.recipient,
     absences.map(({ id }) => id),
   );
-  return { ...say(source, 'unavailable', { waiting, isDirect: isDirect(approval.definition) }), notes: lines };
+  const message = say(source, 'unavailable', { waiting, isDirect: isDirect(approval.definition) });
+  return withOpenQuestions(source, { ...message, notes: lines });
 }
 
 const CONDITION_REMEDIES: Record<StepDoubt, string> = {

@@ -27,6 +27,7 @@ import {
   say,
   stepPrefix,
 } from './message';
+import { unansweredAtDeadline } from './open-questions';
 import { cardIn } from './review';
 
 /**
@@ -59,7 +60,8 @@ export function outcomeMessage(source: MessageSource, approval: ClosedApproval):
   });
   // Other readers may be from other companies, and must not learn each other's addresses.
   const unreached = isRequester ? unreachedNotes(approval, row.recipient) : [];
-  const notes = [...unreached, ...outcomeNotes(approval, row.recipient)];
+  const unanswered = unansweredAtDeadline(source);
+  const notes = [...unanswered.notes, ...unreached, ...outcomeNotes(approval, row.recipient)];
   // Below other notes, a bare "Reason" would seem to explain the last of them.
   const action = approval.cancelled === 'restarted' ? 'restarting' : 'cancelling';
   const label = notes.length === 0 ? 'Reason' : `Reason for ${action}`;
@@ -67,7 +69,7 @@ export function outcomeMessage(source: MessageSource, approval: ClosedApproval):
     ...message,
     page: cardIn(source),
     notes,
-    quotes: approval.cancellation && [[`${label}: ${oneLine(approval.cancellation.reason)}`]],
+    quotes: approval.cancellation ? [[`${label}: ${oneLine(approval.cancellation.reason)}`]] : unanswered.quotes,
     ...(soleDecision === undefined ? decisionList(source, approval) : { details: [] }),
   };
 }

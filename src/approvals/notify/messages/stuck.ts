@@ -14,6 +14,7 @@ import { keepsEarlier } from '../../core/verdict/follow-up';
 import { CUSTOMERS, deadlockCauseText, editRemedyText, emptyFieldText, REMEDY } from '../../core/words';
 import { latestSectionsOf, sectionsFor } from '../words/sections';
 import { type ApprovalMessage, type MessageSource, namesFor, say } from './message';
+import { waitsOnlyForAnswers, withOpenQuestions } from './open-questions';
 import { quoted, tiedOptionNames } from './outcome';
 
 /** Says why a step is stuck or its last escalation failed, or else that it is no longer stuck. */
@@ -28,10 +29,9 @@ export function deadlock(source: MessageSource, step: Step): ApprovalMessage {
   const person = isEscalationExhausted(step) ? step.clock?.escalations.at(-1)?.to : undefined;
   if (person === undefined) return say(source, 'unstuck');
   const because = exclusionReason(source.approval, step, person);
-  return say(source, 'escalation-failed', {
-    person,
-    why: because && EXCLUDED[shownReason(source.approval, person, because)],
-  });
+  const why = because && EXCLUDED[shownReason(source.approval, person, because)];
+  const type = waitsOnlyForAnswers(source, step) ? 'escalation-failed-unanswered' : 'escalation-failed';
+  return withOpenQuestions(source, say(source, type, { person, why }));
 }
 
 /** A reader who can vouch gets the button, and all changes since the page was approved. */
@@ -45,7 +45,7 @@ function stuckByEdit(source: MessageSource, step: Step, editors: readonly Person
   const sinceApproval = sectionsFor(approval, undefined, { id: reader });
   const sections = sectionsAsReadBy(sinceApproval.length > 0 ? sinceApproval : latestSectionsOf(approval), reader);
   const restart = approval.startObstacle === undefined ? { endsEarlier: keepsEarlier(approval) } : undefined;
-  return { ...message, changed: { sections, isFirst: false }, offers: { restart } };
+  return { ...message, changed: { sections, isFirst: false }, offers: { restart, remind: false } };
 }
 
 function deactivatedNotes({ row }: MessageSource, step: Step): readonly Phrase[] {

@@ -6,8 +6,7 @@ import { withOwner } from '../../core/customer';
 import type { ApprovalEvent } from '../../core/event';
 import type { Approval, Step } from '../../core/model';
 import { problemContactOf } from '../../core/turns/closed-turns';
-import { awaitsRevision, isRespondingEditor } from '../../core/turns/edit-state';
-import { turnsOf } from '../../core/turns/turns';
+import { awaitsRevision } from '../../core/turns/edit-state';
 import type { Topic } from '../topics';
 import { isAskedAgain } from './edit-news';
 
@@ -24,8 +23,6 @@ type Notice = {
   readonly to: readonly PersonId[];
   /** Set if several events share one notice. By default, each event gets a separate notice. */
   readonly sequence?: number;
-  /** Only for a reminder to a vote's moderator: its number among the step's reminders. */
-  readonly reminder?: number;
 };
 
 /** How one type of event affects the notifications of its approval. */
@@ -119,22 +116,13 @@ const EVENT_RULES: { readonly [T in ApprovalEvent['type']]: EventRule<Extract<Ap
     notice: ({ step, who, by }) => seatTaken(step, who, by),
   },
   'due-date.moved': { steps: allOpened },
-  // Each reminder to the moderator is a separate notice.
-  'step.reminded': {
-    notice({ step, number }, approval) {
-      const turn = turnsOf(approval).find((candidate) => candidate.task === 'close-vote' && candidate.step === step);
-      return turn && { topic: 'vote-turn', step, to: [turn.who], reminder: number };
-    },
-  },
+  // See reminders.ts.
+  'step.reminded': {},
+  // Tells the owner for the first time of a question that a customer hasn't answered.
   'requester.reminded': {
     notice({ step, question }, approval) {
-      const to = withOwner(approval, approval.requester);
-      if (question !== undefined) return { topic: 'question', step, to, sequence: question };
-      if (approval.steps[step]?.status !== 'returned') return undefined;
-      const editors = turnsOf(approval)
-        .filter((turn) => turn.task === 'resubmit' && turn.step === step && !turn.isSilent)
-        .flatMap(({ who }) => (isRespondingEditor(approval, who) ? [who] : []));
-      return { topic: 'changes-requested', step, to: [...to, ...editors] };
+      if (question === undefined) return undefined;
+      return { topic: 'question', step, to: withOwner(approval, approval.requester), sequence: question };
     },
   },
   'requester.access-changed': {},

@@ -6,6 +6,7 @@ import { type Phrase, phrase } from '../../../messaging/templates/phrase';
 import { editorsAsReadBy } from '../../../site/subjects/core/comparison/change-section';
 import type { Subject } from '../../../site/subjects/core/model';
 import { hiddenSubject } from '../../../site/subjects/core/view';
+import { openQuestionsOf } from '../../core/commands/questions';
 import { approvedBaselineFor } from '../../core/content/baselines';
 import { isDirect } from '../../core/direct';
 import type { Approver, ClosedApproval, OpenStep, Step } from '../../core/model';
@@ -17,6 +18,7 @@ import { TURN_RULES } from '../../core/turns/turn-rules';
 import { stuckStepText } from '../../core/words';
 import type { Approval } from '../../schema/approval-schema';
 import { isNews } from '../keys';
+import { unansweredAtDeadlineNotes } from '../messages/open-questions';
 import { approvalResult } from '../messages/outcome';
 import { isPersonalFor, reminderSenderOf } from '../messages/request';
 import { newsFacts } from '../news/message';
@@ -122,8 +124,8 @@ function newsLine(approval: Approval, planned: PlannedNotification): NoticeLine 
 
 function stepLine(approval: Approval, step: Step | undefined, topic: string | undefined): NoticeLine | undefined {
   if (step?.status !== 'open') return undefined;
-  // The list of overdue notices is the one without a topic.
-  if (topic === 'overdue') return dueIn(approval, step);
+  // The list of overdue notices is the one without a topic. It blames the approvers, so it can't tell of a question.
+  if (topic === 'overdue') return openQuestionsOf(approval).length === 0 ? dueIn(approval, step) : undefined;
   if (topic !== 'deadlock' || step.deadlock === undefined) return undefined;
   return { topic, facts: toFacts([stuckStepText(approval, step, step.deadlock.reason)]) };
 }
@@ -146,7 +148,8 @@ function editLine(approval: ClosedApproval, topic: string | undefined, reader: A
   if (approval.shelved !== undefined) return undefined;
   if (topic === 'edit-waiting') return { topic };
   if (topic === 'cannot-check') return { topic, unnamed: unnamedSubjectOf(approval) };
-  if (topic === 'not-approved') return { topic, facts: toFacts(approvalResult(approval)) };
+  if (topic === 'not-approved')
+    return { topic, facts: toFacts(approvalResult(approval), ...unansweredAtDeadlineNotes(approval, reader)) };
   if (approval.status !== 'approved' || (topic !== 'outdated' && topic !== 'content-changed')) return undefined;
   const editedBy = editedByPhrase(editorsAsReadBy(namedEditorsOf(approval), reader));
   const whyNotRenewed = [obstacleText(approval) ?? notRenewedText(approval) ?? []].flat();

@@ -1,22 +1,19 @@
 import type { Instant, PersonId } from '../../../base/shared/brand';
 import { DAY_MS } from '../../../base/shared/durations';
-import { reminderKey } from '../../../messaging/core/keys';
 import type { Notification, PlannedNotification } from '../../../messaging/core/model';
 import type { NotificationPlan } from '../../../messaging/core/notifier';
 import { isRenewal } from '../../core/approval';
-import { isWaitingForAnswer } from '../../core/commands/questions';
 import { isSecondCause } from '../../core/content/outdated';
 import { isShownToCustomer } from '../../core/customer';
 import type { ApprovalEvent } from '../../core/event';
 import type { Approval } from '../../core/model';
-import { readerSeat } from '../../core/steps/seat';
-import { readersOf } from '../../core/steps/steps';
 import { customerCommentsFor } from '../customer-comments';
-import { CUSTOMER_OUTCOME_COMMENT, eventNoticeKey, moderatorReminderKey } from '../keys';
+import { CUSTOMER_OUTCOME_COMMENT, eventNoticeKey } from '../keys';
 import { planEditNews } from './edit-news';
 import { noticeFor, stepsChangedBy } from './event-rules';
 import { withStandIn } from './forwarding';
 import { answerUpdates, questionUpdates } from './questions';
+import { remindersOf } from './reminders';
 import { planReplies } from './replies';
 import {
   deciderUpdates,
@@ -54,7 +51,7 @@ export function plan(
   const renewalEvents = events.filter(({ event }) => isRenewalStep(approval, event));
 
   const remindersAndNotices = events.flatMap((entry) => {
-    const rows = [...remindersOf(approval, entry.event), ...noticesOf(approval, entry)];
+    const rows = [...remindersOf(approval, entry, events), ...noticesOf(approval, entry)];
     return markForBatching(approval, [entry, ...bulkEvents], rows);
   });
   const turnNotices = planTurns(approval, events, stored);
@@ -111,28 +108,12 @@ function areAfterOutcome(approval: Approval, events: readonly ApprovalEvent[]): 
   return events.every((event) => LATE_EVENTS.includes(event.type) || stepsChangedBy(approval, event).length === 0);
 }
 
-function remindersOf(approval: Approval, event: ApprovalEvent): readonly PlannedNotification[] {
-  if (event.type !== 'step.reminded' || approval.outdatedAt !== undefined) return [];
-  const step = approval.steps[event.step];
-  if (step === undefined) return [];
-  // A manual reminder is sent even if the person is away, because the sender has seen the absence.
-  const isManual = event.by.type === 'account';
-  return [...readersOf(step).keys()]
-    .filter((recipient) => event.by.type !== 'account' || event.by.accountId !== recipient)
-    .filter((recipient) => readerSeat(approval, recipient, event.step).ok)
-    .filter((recipient) => isManual || !approval.away?.some(({ id }) => id === recipient))
-    .filter((recipient) => isManual || !isWaitingForAnswer(approval, event.step, recipient))
-    .map((recipient) => reminderKey({ step: event.step, recipient, number: event.number }));
-}
-
 function noticesOf(approval: Approval, { sequence, event }: NumberedEvent): readonly PlannedNotification[] {
   const notice = noticeFor(approval, event);
   if (notice === undefined) return [];
-  const { topic, step, to, reminder } = notice;
+  const { topic, step, to } = notice;
   const keyFor = (recipient: PersonId) =>
-    reminder === undefined
-      ? eventNoticeKey(topic, { step, recipient, sequence: notice.sequence ?? sequence })
-      : moderatorReminderKey({ step, recipient, number: reminder });
+    eventNoticeKey(topic, { step, recipient, sequence: notice.sequence ?? sequence });
   return withStandIn(approval, [...new Set(to)].map(keyFor));
 }
 

@@ -1,9 +1,12 @@
+import { isShownInSlack, type Notification } from '../../../messaging/core/model';
 import type { NotificationPlan } from '../../../messaging/core/notifier';
-import { internalQuestionsOf, type Question } from '../../core/commands/questions';
+import { endOfQuestion, internalQuestionsOf, type Question } from '../../core/commands/questions';
 import type { ApprovalEvent } from '../../core/event';
 import type { Approval } from '../../core/model';
+import { actingRequester } from '../../core/steps/stand-in';
 import { respondingEditorsOf } from '../../core/turns/edit-state';
 import { eventNoticeKey } from '../keys';
+import { noticeTypeOf } from '../notices';
 import { stepsChangedBy } from './event-rules';
 
 /** A question's messages lose their button when it is answered, its approver can't decide, or their reader is replaced. */
@@ -23,6 +26,28 @@ export const answerUpdates = (approval: Approval, changedSteps: readonly number[
   internalQuestionsOf(approval)
     .filter(({ step, answer }) => answer !== undefined && changedSteps.includes(step))
     .map(({ step, by, sequence }) => eventNoticeKey('answer', { step, recipient: by, sequence }));
+
+/** The sent notices to redraw, because they may name open questions, or offer Remind. */
+export function noticesFollowingQuestions(
+  approval: Approval,
+  events: readonly { readonly event: ApprovalEvent }[],
+  stored: readonly Notification[],
+): readonly Notification[] {
+  if (!events.some(({ event }) => mayChangeOpenQuestions(approval, event))) return [];
+  return stored.filter((row) => {
+    const type = noticeTypeOf(row);
+    if (type?.end?.(approval) === undefined || type.isObsolete(approval, row)) return false;
+    const mayOfferRemind = row.recipient === actingRequester(approval) && approval.steps[row.step]?.status === 'open';
+    return isShownInSlack(row) && !row.isResolved && (type.quotes === 'open-questions' || mayOfferRemind);
+  });
+}
+
+export function mayChangeOpenQuestions(approval: Approval, event: ApprovalEvent): boolean {
+  const { status, questions = [] } = approval;
+  if (status !== 'pending') return false;
+  if (event.type === 'question.asked' || event.type === 'question.answered') return true;
+  return questions.some((question) => endOfQuestion(question) === undefined && affects(event, question, approval));
+}
 
 function affects(event: ApprovalEvent, { step, sequence }: Question, approval: Approval): boolean {
   if (event.type === 'question.asked') return false;

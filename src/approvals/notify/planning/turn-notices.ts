@@ -11,6 +11,7 @@ import { turnsOf } from '../../core/turns/turns';
 import { firstUnusedTurnKey, passedOnKey, passedTurnKey, turnKeyOf, turnNoticeKey } from '../keys';
 import { noticeTypeOf, topicOfTask } from '../notices';
 import { isNoticeOfTurn } from '../turn-notice';
+import { mayChangeOpenQuestions } from './questions';
 
 /**
  * Makes sure that a person is told once when it becomes their turn, by comparing the approval's open turns with its
@@ -47,18 +48,21 @@ export function planTurns(
   );
   for (const { turn, notice } of turnNoticesOf(approval)) {
     const ofTopic = stored.filter((row) => row.topic === notice.topic && !row.isCopy);
-    const existing = ofTopic.find((row) => isNoticeOfTurn(row, turn) && coversTurn(approval, row, turn));
+    const [existing, ...reminders] = ofTopic.filter(
+      (row) => isNoticeOfTurn(row, turn) && coversTurn(approval, row, turn),
+    );
     if (existing === undefined) {
       if (mayCreate(approval, turn, events))
         created.push({ ...firstUnusedTurnKey(notice, ofTopic), ...batchingOf(turn, events) });
       continue;
     }
     if (mayNeedSending(existing, turn, events)) created.push(existing);
-    else if (changesText && existing.progress.status !== 'suppressed') updated.push(existing);
+    else if (existing.progress.status !== 'suppressed') updated.push(existing);
+    updated.push(...reminders.filter(({ isKept }) => isKept));
   }
   created.push(...endedChangeRequests(approval, events, stored));
   created.push(...events.flatMap(({ event }) => passedOnFaults(approval, event, stored)));
-  return { created, updated };
+  return { created, updated: changesText ? updated : [] };
 }
 
 /** Turns of all kinds that pass on after they began wait for each other, and form one list. */
@@ -83,7 +87,7 @@ function endedChangeRequests(
 
 /** Whether `planTurns` needs the stored notices even if no turn is open. */
 export const concernsStoredNotices = (approval: Approval, event: ApprovalEvent): boolean =>
-  event.type === 'person.replaced' || endsChangeRequest(approval, event);
+  event.type === 'person.replaced' || endsChangeRequest(approval, event) || mayChangeOpenQuestions(approval, event);
 
 const endsChangeRequest = ({ steps }: Approval, { type }: ApprovalEvent): boolean =>
   type === 'step.resubmitted' || (type === 'approval.closed' && steps.some(changeRequestIn));

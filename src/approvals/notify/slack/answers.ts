@@ -59,14 +59,7 @@ export const REASON = 'reason';
 
 const MAX_NAMES = 2;
 
-export function waitingFor(step: Step | undefined, nameOf: NameOf, except?: PersonId): string {
-  return listNames(
-    (step?.approvers ?? []).filter((approver) => isUndecided(approver) && approver.id !== except).map(({ id }) => id),
-    nameOf,
-  );
-}
-
-function listNames(ids: readonly PersonId[], nameOf: NameOf): string {
+export function listNames(ids: readonly PersonId[], nameOf: NameOf): string {
   const names = ids.slice(0, MAX_NAMES).map(nameOf);
   const more = ids.length - names.length;
   if (more > 0) return `${names.join(', ')} and ${more} more`;

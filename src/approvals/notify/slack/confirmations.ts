@@ -5,12 +5,13 @@ import { formatPhrase } from '../../../messaging/templates/phrase';
 import { undoableUntil } from '../../core/approval';
 import { questionAt } from '../../core/commands/questions';
 import { asksCustomerForChanges } from '../../core/customer';
+import { peopleRemindedBy } from '../../core/deadlines/reminding';
 import type { Approval, ClosedApproval, DecisionKind, Step } from '../../core/model';
 import { decisionOf } from '../../core/steps/seat';
 import { voidReasonOf } from '../../core/verdict/verdict';
 import { DECIDED, decidedText } from '../../core/words';
 import { isPassedByVote, VOID_TEXT, whenFinal } from '../words/status';
-import { type ClickContext, waitingFor } from './answers';
+import { type ClickContext, listNames } from './answers';
 
 type CompletedAction =
   | { readonly type: 'withdraw' }
@@ -40,7 +41,7 @@ export function doneText(done: CompletedAction, context: AnswerContext): Sentenc
   switch (done.type) {
     case 'remind':
       return (nameOf) =>
-        `Reminder sent to ${waitingFor(approval.steps[step], nameOf, by) || 'the other approvers'} about ${name}.`;
+        `Reminder sent to ${listNames(peopleRemindedBy(approval, step, by), nameOf) || 'the other approvers'} about ${name}.`;
     case 'reassign-in-slack':
       return () => `You reassigned ${name} to <@${done.user}>.`;
     case 'ask':

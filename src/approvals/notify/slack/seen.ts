@@ -58,3 +58,11 @@ const LIST_BLOCK = 'to-do:';
 /** Marks a notice's button in App Home, which doesn't show the changes that the notice has. */
 export const listBlockId = (token: string): string => `${LIST_BLOCK}${token}`;
 export const isListBlock = (block: string | undefined): boolean => block?.startsWith(LIST_BLOCK) === true;
+
+/** The metadata of an answer's form names its question, because a message can be about several. */
+export const answerFormMetadata = (question: number): string => `question:${question}`;
+
+export function questionInForm(metadata: string | undefined): number | undefined {
+  const [, sequence] = /^question:(\d+)$/.exec(metadata ?? '') ?? [];
+  return sequence === undefined ? undefined : Number(sequence);
+}

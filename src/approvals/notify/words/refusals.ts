@@ -90,6 +90,7 @@ const REFUSALS: Record<RefusalReason, Text> = {
   'needed-for-quorum': 'The step can’t pass without this person. Reassign their place instead.',
   'no-due-date': 'No open step has a due date. Reload the page.',
   'due-date-not-later': 'Choose a date after the current due date.',
+  'answer-owed': 'Everyone who could decide is waiting for your answer to a question. Answer it under Approvals.',
   'nobody-to-remind': 'No one is left to remind: every approver has decided or dropped out.',
   'no-answer-needed': 'This question no longer needs an answer.',
   'question-required': 'Enter a question.',

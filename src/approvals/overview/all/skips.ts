@@ -68,6 +68,7 @@ export function skipFor(type: 'remind' | 'reassign', approval: Approval, cause: 
 }
 
 function skipForOtherRefusal(kind: Subject['kind'], refusal: ApprovalRefusal, { remindedAt, exclusion }: Cause): Skip {
+  if (refusal === 'answer-owed') return { because: 'not-waiting', text: refusedText(refusal, kind) };
   if (refusal === 'second-step') return { because: refusal, text: SECOND_STEP };
   if (refusal === 'reminded-recently') return { because: refusal, text: refusedText(refusal, kind), remindedAt };
   if (refusal === 'person-without-access') return { because: 'other-person', text: NO_ACCESS[kind] };

@@ -63,7 +63,7 @@ export const dialogTexts = {
   confirm: {
     remind: {
       title: (names: ApprovalNames) => `Send a reminder of ${theApproval(names)}?`,
-      effect: 'Reminds everyone who hasn’t decided.',
+      effect: 'Reminds everyone who hasn’t decided, unless they’re waiting for your answer.',
     },
     restart: {
       title: (names: ApprovalNames) => `Restart ${theApproval(names)}?`,
