@@ -29,6 +29,7 @@ export const NO_BASELINES = {
 /** The real upkeep, with fake products. By default the subject is unchanged, and everyone is active and can open it. */
 export const upkeepWith = (given: Pick<Deps, 'clock' | 'log' | 'approvals'> & Partial<Deps>) =>
   createApprovalUpkeep({
+    faultHandover: { passOn: async () => {} },
     baselines: NO_BASELINES,
     markMissing: async (state) => state,
     vocabulary: NO_VOCABULARY,

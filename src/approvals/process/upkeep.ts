@@ -22,6 +22,7 @@ import type { ApprovalEvent } from '../core/event';
 import type { Approval } from '../core/model';
 import type { ApprovalPersonCommand } from '../core/person-command';
 import { needsLookup } from '../core/steps/steps';
+import type { FaultHandover } from '../notify/fault-handover';
 import type { ClickAnswers } from '../notify/slack/click-answers';
 import type { Approvals } from '../store/approvals';
 import type { StoredApproval } from '../store/store';
@@ -54,6 +55,7 @@ type Deps = ProcessDeps &
     approvals: Pick<Approvals, 'load' | 'queueRelay'>;
     approverLookup: Pick<ApproverLookup, 'isNewcomer'>;
     answers: Pick<ClickAnswers, 'reportDelay'>;
+    faultHandover: FaultHandover;
     quota: Pick<Quota, 'lowUntil'>;
     queue: TaskQueue;
   };
@@ -111,6 +113,7 @@ export function createApprovalUpkeep(deps: Deps) {
     const { state, outbox } = await endUndoTimeIfDue(renewed);
     if (outbox.length > 0) await approvals.queueRelay(id);
     await queueUndoEnd(state);
+    if (hasNewLookup(stored.state, state)) await deps.faultHandover.passOn(state);
   }
 
   const endUndoTimeIfDue = (stored: StoredApproval): Promise<StoredApproval> =>
@@ -351,3 +354,9 @@ function waitEndOf(error: unknown, againAt: Instant): Instant | undefined {
 }
 
 export type ApprovalUpkeep = ReturnType<typeof createApprovalUpkeep>;
+
+const hasNewLookup = (before: Approval, after: Approval): boolean =>
+  after.steps.some((step, index) => {
+    const former = before.steps[index];
+    return step.status === 'open' && former?.status === 'open' && step.staffedAt > former.staffedAt;
+  });

@@ -24,6 +24,17 @@ import { KINDS, LIST_KINDS, LIST_TOPICS, type Notification, OPERATIONS, type Pla
  */
 export const STORED_REQUEST_KIND = 'approval-request';
 
+export const reportedFailure = optionalLazy(() =>
+  z.object({
+    round: anyNumber,
+    recipient: z.optional(z.pipe(anyText, z.transform(toPersonId))),
+    reason,
+    fallback: z.optional(reason),
+    explanation: optionalText,
+    mark: optionalText,
+  }),
+);
+
 export const notificationKindSchema = z.pipe(
   z.enum([...KINDS, STORED_REQUEST_KIND]),
   z.transform((kind) => (kind === STORED_REQUEST_KIND ? 'request' : kind)),
@@ -81,16 +92,7 @@ const data = z.lazy(() =>
     ]),
     explanation: optionalText,
     slackExplanation: optionalText,
-    failure: optionalLazy(() =>
-      z.object({
-        round: anyNumber,
-        recipient: z.optional(z.pipe(anyText, z.transform(toPersonId))),
-        reason,
-        fallback: z.optional(reason),
-        explanation: optionalText,
-        mark: optionalText,
-      }),
-    ),
+    failure: reportedFailure,
     reported: optionalLazy(() =>
       z.object({
         at: anyNumber,

@@ -1,7 +1,7 @@
 import * as z from 'zod/mini';
 import { clickedRow } from '../../base/ledger/submission';
 import { toPersonId } from '../../base/shared/brand';
-import { notificationKindSchema } from './row-schema';
+import { notificationKindSchema, reportedFailure } from './row-schema';
 
 const planned = z.object({
   kind: notificationKindSchema,
@@ -10,6 +10,7 @@ const planned = z.object({
   round: z.number(),
   topic: z.optional(z.string()),
   isKept: z.optional(z.literal(true)),
+  failure: reportedFailure,
 });
 
 export const deliveryTask = z.pipe(

@@ -152,3 +152,23 @@ it('reports a stuck vote instead once the moderator is deactivated', async () =>
 
   expect(story.headlines('ada')).toEqual([expect.stringMatching(/^Resolved/), expect.stringMatching(/stuck/)]);
 });
+
+it('passes the notice to the definition’s owner if the requester leaves after being told', async () => {
+  const story = await openStory();
+  story.sandbox.jira.restrict(SHOP_1.id, WITHOUT_CLEO, ada.accountId);
+  await story.define('Day', [step(['dev'], { vote: VOTE })]);
+  await story.start('Day', { by: 'ben' });
+  accepted(await story.decide('dev', 'vote', { options: [0] }));
+  await story.settle(2);
+  expect(story.messages('ada')).toEqual([]);
+
+  story.sandbox.jira.setActive(ben.accountId, false);
+  await story.hours(50);
+  expect(story.messages('ada').map(wordsOf)).toEqual([
+    expect.stringMatching(/CLEO.* couldn’t open.*who is deactivated/s),
+  ]);
+
+  accepted(await story.act('ada', { type: 'close-vote', step: 0 }));
+  await story.settle();
+  expect(story.headlines('ada')).toEqual([expect.stringMatching(/^Resolved/)]);
+});

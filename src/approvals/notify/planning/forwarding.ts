@@ -2,12 +2,12 @@ import { type AccountId, accountsAmong, type PersonId } from '../../../base/shar
 import { SKIP_CACHE } from '../../../base/shared/durations';
 import { PermanentError } from '../../../base/shared/errors';
 import { DEACTIVATED } from '../../../messaging/core/digest/digest';
-import type { PlannedNotification } from '../../../messaging/core/model';
+import { type Notification, ownTopicOf, type PlannedNotification } from '../../../messaging/core/model';
 import type { Snapshot } from '../../../messaging/core/notifier';
 import { ONLY_PORTAL } from '../../../messaging/core/obsolete';
 import type { Profiles } from '../../../site/people/profiles';
 import type { Approval } from '../../core/model';
-import { isPortalRequest, standInsFor } from '../../core/steps/stand-in';
+import { actingRequester, isPortalRequest, standInsFor } from '../../core/steps/stand-in';
 import { forwardedKey } from '../keys';
 import { noticeTypeOf, taskOfNotice } from '../notices';
 import { accessNoticeFor } from './access-notices';
@@ -34,6 +34,25 @@ export function forwardingOf(deps: Deps, approval: Approval): Pick<Snapshot, 'fi
       return accessNotice === undefined ? [] : [accessNotice];
     },
   };
+}
+
+/**
+ * Plans the stand-ins' notices of the faults that still hold up a step, if the requester has been deactivated since they
+ * were told. If a stand-in has left too, the next ones get it.
+ */
+export async function planFaultHandover(
+  deps: Deps,
+  approval: Approval,
+  stored: readonly (PlannedNotification & Pick<Notification, 'isResolved'>)[],
+): Promise<readonly PlannedNotification[]> {
+  const recipient = actingRequester(approval);
+  const faults = stored
+    .filter(({ isResolved }) => !isResolved)
+    .map((row) => ({ ...row, topic: ownTopicOf(row), recipient }))
+    .filter((row) => noticeTypeOf(row)?.holdsUpStep && !noticeTypeOf(row)?.isObsolete(approval, row));
+  if (faults.length === 0 || (await findDeactivated(deps, [recipient])).length === 0) return [];
+  const standIns = (await findStandIns(deps, approval, recipient)).filter((standIn) => standIn !== recipient);
+  return faults.flatMap((fault) => standIns.map((standIn) => forwardedKey(fault, standIn)));
 }
 
 async function forwardNotice(

@@ -22,6 +22,16 @@ const TTL_SECONDS = 365 * 86_400;
 export const stateNoticeRefs = ({ record, endCheckOf }: Snapshot): readonly StoreRef[] =>
   endCheckOf === undefined ? [] : [{ key: trackingKey(record) }];
 
+/** The record's latest state notices. For a record that has none, this takes one read. */
+export async function loadStateNotices(
+  { store, notifications }: { store: Pick<Store, 'getMany'>; notifications: Pick<NotificationStore, 'loadAll'> },
+  record: string,
+): Promise<readonly Notification[]> {
+  const key = trackingKey(record);
+  const tracked = storedKeys.safeParse((await store.getMany([{ key }])).get(key)).data ?? [];
+  return tracked.length === 0 ? [] : notifications.loadAll(tracked);
+}
+
 type StateNotices = {
   /** The notices that have to be redrawn. They are already due, so the sweep finds them after a crash. */
   readonly changed: readonly Notification[];
