@@ -103,6 +103,7 @@ function toEntry(waiting: View<WaitingApproval>, viewer: Viewer): InboxEntry {
     definitionName: approval.definition.name,
     subject: toRowSubject(approval.subject, waiting.access, viewer),
     isAccessUnknown: waiting.access === 'unknown' || undefined,
+    isHidden: waiting.access !== 'yes' || undefined,
     isDirect: isDirect(approval.definition) || undefined,
     requester: approval.requester,
     step: index,
@@ -134,17 +135,7 @@ function toTask(waiting: View<WaitingApproval>, viewer: AccountId, card: Approva
       };
     case 'follow-up': {
       const { type, text, cause, turn, action, needsAdmin, approval } = waiting;
-      const isHidden = waiting.access !== 'yes' || undefined;
-      return {
-        type,
-        text,
-        cause,
-        turn,
-        action,
-        needsAdmin,
-        isHidden,
-        keepsEarlier: keepsEarlier(approval) || undefined,
-      };
+      return { type, text, cause, turn, action, needsAdmin, keepsEarlier: keepsEarlier(approval) || undefined };
     }
     case 'resubmit':
       return { type: 'resubmit', by: changesAskedBy(waiting), remark: waiting.remark };

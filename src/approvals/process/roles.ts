@@ -6,7 +6,7 @@ import type { Jira } from '../../clients/atlassian/jira/jira';
 import type { Subject } from '../../site/subjects/core/model';
 import { JIRA_ADMIN } from '../core/authority';
 import type { AdminRole, Approval } from '../core/model';
-import { spaceRef } from '../core/verdict/listing';
+import { isStuck, spaceRef } from '../core/verdict/listing';
 import type { Definitions } from '../definition/definitions';
 import { allowsExternal } from '../definition/space/policy';
 
@@ -52,9 +52,14 @@ export function createRoles({ store, jira, confluence, definitions }: Deps) {
     return { type: 'space-admin', subject: present, scope, allowsExternal: allowed };
   }
 
-  /** For menus. Most viewers aren't admins, so they need one lookup instead of two. */
-  const fetchViewerRole = async (approval: Approval, present: Subject): Promise<AdminRole | undefined> =>
-    (await administers(present)) ? fetchRole(approval, { present }) : undefined;
+  /**
+   * For menus. Most viewers aren't admins, so they need one lookup instead of two. A stuck approval is worth both, because
+   * the Jira admin who has to repair it may not administer its space.
+   */
+  async function fetchViewerRole(approval: Approval, present: Subject): Promise<AdminRole | undefined> {
+    const needsRepair = approval.status === 'pending' && isStuck(approval);
+    return needsRepair || (await administers(present)) ? fetchRole(approval, { present }) : undefined;
+  }
 
   return { administers, fetchRole, fetchViewerRole };
 }

@@ -156,11 +156,13 @@ export function toTask(waiting: View<WaitingApproval>, account: AccountId): Open
 }
 
 function instructionsOf(waiting: View<WaitingApproval>): readonly Sentence[] {
-  if (waiting.type !== 'decide' || waiting.access === 'yes') return turnLines(waiting);
-  return [() => (waiting.access === 'no' ? ASK_FOR_ACCESS : unknownAccessText(waiting.approval.subject))];
+  const { type, access, approval } = waiting;
+  // Baton can't tell who may open a subject that is hidden from it.
+  if (access === 'no' && approval.unreadable === undefined) return [...turnLines(waiting), () => ASK_FOR_ACCESS];
+  return type === 'decide' && access === 'unknown' ? [() => unknownAccessText(approval.subject)] : turnLines(waiting);
 }
 
-const ASK_FOR_ACCESS = 'Ask an admin to give you access, or to choose another approver.';
+const ASK_FOR_ACCESS = 'Ask an admin for access, or to choose someone else.';
 
 function blockIdOfTask(waiting: WaitingApproval): string | undefined {
   if (waiting.type === 'decide') return blockIdOf(waiting.token, seenInRequest(waiting.approval));

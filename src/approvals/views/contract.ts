@@ -323,6 +323,8 @@ export type InboxEntry = {
   subject: { kind: 'work-item' | 'page'; key: string; title: string; url: string };
   /** Set in Confluence if Baton can't tell whether the viewer may open the work item. */
   isAccessUnknown?: boolean;
+  /** Set unless the viewer is known to have access. */
+  isHidden?: true;
   requester: string;
   step: number;
   stepName: string;
@@ -383,8 +385,6 @@ export type InboxTask =
       /** Set if an earlier approval still counts, which a restart would end. */
       keepsEarlier?: true;
       needsAdmin?: boolean;
-      /** Set if the viewer can't open the subject. */
-      isHidden?: boolean;
     };
 
 export type ListedApproval = Pick<InboxEntry, 'approvalId' | 'definitionName' | 'subject' | 'requester' | 'note'> & {

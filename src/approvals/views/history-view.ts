@@ -166,7 +166,7 @@ export function historyText(approval: Approval, event: ApprovalEvent): HistoryTe
     case 'due-date.moved':
       return [person(event.by), dueDateText(approval, event)];
     case 'step.reminded':
-      return remindedText(event, step);
+      return remindedText(approval, event, step);
     case 'step.escalated':
       return event.to === undefined
         ? [`${step} was late, with nobody left to escalate to`]
@@ -308,8 +308,10 @@ function requesterRemindedText(approval: Approval, event: EventOf<'requester.rem
   return [person(actingRequester(approval)), ` was reminded of the changes for ${step}`];
 }
 
-function remindedText({ by }: EventOf<'step.reminded'>, step: string): HistoryText {
-  const whom = `everyone who hadn’t decided in ${step}`;
+function remindedText({ questions }: Approval, { by }: EventOf<'step.reminded'>, step: string): HistoryText {
+  // An asker's reminder may have gone to whoever owed the answer.
+  const whom =
+    questions === undefined ? `everyone who hadn’t decided in ${step}` : `those whose turn it was in ${step}`;
   return by.type === 'account' ? [person(by.accountId), ` reminded ${whom}`] : [`Baton reminded ${whom}`];
 }
 

@@ -7,8 +7,8 @@ import { isForCustomer } from '../core/customer';
 import { decide } from '../core/decide';
 import type { Approval, CommandCaller, Step } from '../core/model';
 import { seatOf } from '../core/steps/seat';
-import { currentApprovers, deciderOf } from '../core/steps/steps';
-import { vacatedIn } from '../core/steps/vacancies';
+import { deciderOf } from '../core/steps/steps';
+import { reassignableIn } from '../core/steps/vacancies';
 import { resultOf } from '../core/steps/vote';
 import { leavesNoApprover } from '../core/turns/asking-editors';
 import { mayVouch } from '../core/turns/vouching';
@@ -35,9 +35,7 @@ export function allowedActionsOf(approval: Approval, by: CommandCaller, at: Inst
   const steps = approval.steps.map((step, index) => ({ step, index }));
   const stepsAccepting = (toCommand: (step: number) => ApprovalCommand) =>
     steps.filter(({ index }) => accepts(toCommand(index))).map(({ index }) => index);
-  const seats = steps.flatMap(({ step, index }) =>
-    [...currentApprovers(step).map(({ id }) => id), ...vacatedIn(step)].map((from) => ({ step: index, from })),
-  );
+  const seats = steps.flatMap(({ step, index }) => reassignableIn(step).map((from) => ({ step: index, from })));
   const seatsAccepting = (toCommand: (step: number, from: PersonId) => ApprovalCommand) =>
     seats.filter(({ step, from }) => accepts(toCommand(step, from)));
 

@@ -13,7 +13,7 @@ import type { ApprovalRefusal } from '../core/command';
 import type { Approval, Step } from '../core/model';
 import { isPortalRequest } from '../core/steps/stand-in';
 import { currentApprovers } from '../core/steps/steps';
-import { vacatedIn } from '../core/steps/vacancies';
+import { reassignableIn } from '../core/steps/vacancies';
 import { successorsOf } from '../core/verdict/verdict';
 import { refusalText } from '../notify/words/refusals';
 import { ALREADY_RESTARTED, type RestartCause, type RestartDeps, restart, successorIds } from '../panel/restart';
@@ -118,7 +118,7 @@ export function createManagement(deps: Deps) {
   }
 
   async function findApprover({ steps }: Approval, identifier: string): Promise<ApiOutcome<PersonId>> {
-    const approvers = steps.flatMap((step) => [...currentApprovers(step).map(({ id }) => id), ...vacatedIn(step)]);
+    const approvers = steps.flatMap((step) => reassignableIn(step));
     const external = toExternalId(identifier.replace(/^mailto:/, ''));
     if (approvers.includes(external)) return ok(external);
     const members = accountsAmong(approvers);
@@ -203,8 +203,7 @@ const creatorOf = ({ caller }: Write) => ({ id: caller.accountId });
 
 /** The seat of a deactivated approver is empty, but can still be reassigned. */
 const isAwaitedIn = (step: Step, person: PersonId): boolean =>
-  vacatedIn(step).includes(person) ||
-  currentApprovers(step).some(({ id, decision }) => id === person && decision === undefined);
+  reassignableIn(step).includes(person) && !step.approvers.some(({ id, decision }) => id === person && decision);
 
 function onlySeatOf(from: PersonId, { steps }: Approval): ApiOutcome<SeatRef> {
   const openSteps = [...steps.entries()].filter(([, { status }]) => status === 'open');

@@ -8,6 +8,9 @@ import { isUnsure } from './notices';
 
 const page = z.object({ rows: z.array(z.object({ key: z.string() })), cursor: z.string().optional() });
 
+/** These notices are on their readers' lists, but are no requests. Resending the message itself would make them untrue. */
+const ABOUT_FAILED_MESSAGE = /not-delivered$|moderator-not-reached$/;
+
 /** Returns the keys of all notifications that this call lists for an administrator, page by page. */
 export async function failedIn({ stage }: Day, functionKey: string): Promise<readonly (readonly string[])[]> {
   const pages: string[][] = [];
@@ -40,5 +43,6 @@ export async function replayAll(day: Day): Promise<readonly string[]> {
   return records.rows
     .filter((row) => row.status === 'dead' && row.asks && postsOf(row) === 0 && !isUnsure(row))
     .filter((row) => row.kind !== 'approval-request' || !isFormerDelegate(row))
+    .filter(({ topic = '' }) => !ABOUT_FAILED_MESSAGE.test(topic))
     .map(({ key }) => `replay: ${key} was missed, and is not sent again`);
 }

@@ -10,7 +10,7 @@ import { countSeats, hasEmptySeat } from '../steps/quorum';
 import { exclusionRefusal } from '../steps/seat';
 import { countPeople, currentApprovers, deciderOf, LOOKUP_DUE } from '../steps/steps';
 import { firstRoundOf, handOver, withApprover } from '../steps/succession';
-import { heldOrVacatedSeat, nextVacancyIn } from '../steps/vacancies';
+import { nextVacancyIn, reassignableSeat } from '../steps/vacancies';
 import { type ApprovalTransition, reevaluateStep, SYSTEM, withStep } from '../transition';
 import { checkReminder, findOpenStep } from './checks';
 import { withChosenStep } from './remove-approver';
@@ -56,7 +56,7 @@ export function reassign(
   if (!found.ok) return found;
   const step = found.value;
   const seat = may(approval, by, 'reassign', index)
-    ? heldOrVacatedSeat(step, from)
+    ? reassignableSeat(step, from)
     : currentApprovers(step).find(({ id }) => id === from);
   if (seat === undefined) return err('not-an-approver');
   const giver = giverRoleOf(approval, command);

@@ -53,3 +53,30 @@ export function heldOrVacatedSeat(step: Step, person: PersonId): Approver | unde
   if (entry !== undefined && entry.left === undefined) return entry;
   return vacatedIn(step).includes(person) ? (entry ?? { id: person, round: 0, delegates: [] }) : undefined;
 }
+
+/** Everyone whose seat an admin can give to someone else, as long as it has no decision. */
+export const reassignableIn = (step: Step): readonly PersonId[] => [
+  ...new Set([...currentApprovers(step).map(({ id }) => id), ...vacatedIn(step), ...requiredButNotAsked(step)]),
+];
+
+export function reassignableSeat(step: Step, person: PersonId): Approver | undefined {
+  if (!reassignableIn(step).includes(person)) return undefined;
+  return step.approvers.find(({ id }) => id === person) ?? { id: person, round: 0, delegates: [] };
+}
+
+/**
+ * The people whom a stuck step's quorum names, although they are excluded or have left its group. Adding others doesn't
+ * help, so their part has to be reassigned.
+ */
+function requiredButNotAsked(step: Step): readonly PersonId[] {
+  if (!lacksApprovers(step)) return [];
+  const isAccountedFor = (person: PersonId): boolean =>
+    step.approvers.some(({ id, left }) => id === person && left?.reason !== 'no-longer-named');
+  return requiredBy(step.quorum).filter((person) => !isAccountedFor(person));
+}
+
+/** Whether the step is stuck for lack of people, rather than by a tie or a failed lookup. */
+export function lacksApprovers(step: Step): boolean {
+  const reason = step.status === 'open' ? step.deadlock?.reason : undefined;
+  return reason === 'nobody-to-ask' || reason === 'nobody-active' || reason === 'quorum-out-of-reach';
+}

@@ -14,7 +14,7 @@ import type { Viewer } from '../../../site/subjects/viewer';
 import type { ApprovalRefusal } from '../../core/command';
 import type { Approval } from '../../core/model';
 import { exclusionReason } from '../../core/steps/steps';
-import { heldOrVacatedSeat } from '../../core/steps/vacancies';
+import { reassignableSeat } from '../../core/steps/vacancies';
 import { stageOf } from '../../core/verdict/listing';
 import { resolveCommandRole } from '../../process/read-fresh';
 import type { Roles } from '../../process/roles';
@@ -168,7 +168,7 @@ export function createBulkActions(deps: BulkDeps, viewer: Viewer, requestId: str
 
 const isEmptySeat = ({ steps }: Approval, command: StepCommand): boolean =>
   command.type === 'reassign' &&
-  steps.some((step, index) => index === command.step && heldOrVacatedSeat(step, command.from));
+  steps.some((step, index) => index === command.step && reassignableSeat(step, command.from));
 
 /** Records store command IDs, so an ID must not contain an external approver's address. */
 const hashOf = (text: string): string => createHash('sha256').update(text).digest('hex').slice(0, 12);

@@ -3,6 +3,7 @@ import { JIRA_ADMIN } from '../../core/authority';
 import type { AdminRole, Approval } from '../../core/model';
 import type { ApprovalPersonCommand } from '../../core/person-command';
 import { indexesOf } from '../../core/steps/steps';
+import { reassignableIn } from '../../core/steps/vacancies';
 import { refusalOf } from '../../views/may-view';
 import type { ApprovalRow } from './contract';
 
@@ -39,10 +40,7 @@ export function offersOf(approval: Approval, viewer: AccountId, at: Instant): Pi
     return { needsAdmin: !commands.some((command) => isPossible(command)) };
   }
 
-  // Deactivated approvers are among the excluded people, and their empty seats can be reassigned.
-  const people = approval.steps
-    .filter(({ status }) => status === 'open')
-    .flatMap(({ approvers, excluded }) => [...approvers, ...excluded].map(({ id }) => id));
+  const people = approval.steps.filter(({ status }) => status === 'open').flatMap(reassignableIn);
   return {
     remind: offer(remindCommands(approval)),
     reassign: [...new Set(people)].flatMap((from) => {

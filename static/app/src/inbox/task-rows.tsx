@@ -29,15 +29,7 @@ import { ApprovalDetails } from './approval-details';
 import type { BulkApproval } from './bulk';
 import { nameOf } from './item';
 import { Row } from './row';
-import {
-  type ApprovalTask,
-  isHidden,
-  isSelectable,
-  type MyWorkTask,
-  resultOf,
-  type TaskResult,
-  type WorkTask,
-} from './tasks';
+import { type ApprovalTask, isSelectable, type MyWorkTask, resultOf, type TaskResult, type WorkTask } from './tasks';
 
 type Props<T> = { task: T; outcome: TaskResult | undefined; record: (result: TaskResult) => void };
 
@@ -103,7 +95,7 @@ export function ApprovalRow(
     <Row
       item={task}
       {...(done ?? { ...waiting, ...followUpOf(task, people) })}
-      details={isHidden(entry) ? undefined : <ApprovalDetails approvalId={entry.approvalId} />}
+      details={entry.isHidden ? undefined : <ApprovalDetails approvalId={entry.approvalId} />}
     >
       {entry.task.type === 'resubmit' && entry.task.remark ? <blockquote>{entry.task.remark}</blockquote> : null}
       {failure !== undefined && mutation.isIdle ? <Refusal reason={failure} /> : null}
@@ -113,7 +105,7 @@ export function ApprovalRow(
 }
 
 /** Says what to do and why. Without a button of its own, the row leads to its details, or else to the subject. */
-function followUpOf({ entry: { task }, subject: { kind, url } }: ApprovalTask, people: PeopleNames) {
+function followUpOf({ entry: { task, isHidden }, subject: { kind, url } }: ApprovalTask, people: PeopleNames) {
   if (task.type !== 'follow-up') return undefined;
   const cause = causeText(task, people);
   const notice = (
@@ -123,7 +115,7 @@ function followUpOf({ entry: { task }, subject: { kind, url } }: ApprovalTask, p
     </div>
   );
   if (task.action === 'restart' || task.action === 'cancel') return { notice };
-  const isDoneInDetails = !task.isHidden && task.turn !== 'lift-hold' && task.turn !== 'allow-check';
+  const isDoneInDetails = !isHidden && task.turn !== 'lift-hold' && task.turn !== 'allow-check';
   if (isDoneInDetails) return { notice, unfoldLabel: texts.unfold[task.action ?? 'other'] };
   return { notice, actions: url !== '' && <OutsideLink label={texts.open[kind]} url={url} /> };
 }

@@ -40,7 +40,7 @@ function toApprovalTask(entry: InboxEntry, nameOf: (id: string) => string): Appr
       ...taskNotes(task, nameOf),
       // The due date says if it is overdue, and the other tasks have their own sentence.
       entry.holdUp !== 'overdue' && isAsked && holdUpBadge(entry)?.label,
-      entry.isAccessUnknown ? texts.unknownAccess : isHidden(entry) && texts.noAccess,
+      entry.isAccessUnknown ? texts.unknownAccess : entry.isHidden && texts.noAccess,
     ],
     note: isAsked ? note && approvalTexts.note(note, noteLabel) : undefined,
     remarks: remarkTexts(remarks, nameOf),
@@ -68,10 +68,6 @@ export const peopleIn = ({ approvals }: InboxView): readonly (string | undefined
     task.type === 'decide' ? task.inPlaceOf : undefined,
     task.type === 'resubmit' ? task.by : undefined,
   ]);
-
-/** True if the viewer isn't allowed to open the work item or page, in which case no decision is offered. */
-export const isHidden = ({ task }: InboxEntry): boolean =>
-  (task.type === 'decide' && task.kinds.length === 0) || (task.type === 'follow-up' && task.isHidden === true);
 
 export const isSelectable = (task: MyWorkTask): task is ApprovalTask =>
   'entry' in task && canApproveAtOnce(task.entry.task);

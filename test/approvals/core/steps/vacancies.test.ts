@@ -13,6 +13,7 @@ import {
   definition,
   groupStep,
   OLGA,
+  RITA,
   step,
   userStep,
   vote,
@@ -96,4 +97,17 @@ it.each([
   const { next } = played([{ ...fieldStep, vote: vote({ moderator: ADA }) }], staffing([BEN], { excluded }));
 
   expect([next.steps[0]?.places, heldRolesIn(next, ADA).map(({ role }) => role)]).toEqual([places, roles]);
+});
+
+it.each([
+  ['is excluded', [staffing([ADA, BEN]), staffing([BEN], { excluded: [{ id: ADA, because: 'assignee' }] })]],
+  ['has left the group', [staffing([ADA, BEN]), staffing([BEN])]],
+  ['was never asked', [staffing([BEN])]],
+  ['was never asked, and neither is anyone else', [staffing([])]],
+])('lets only an admin reassign the part of a required person who %s', (_, lookups) => {
+  const steps = [groupStep({ quorum: { type: 'named', people: [ADA] } })];
+
+  expect(played(steps, ...lookups, reassignment(ADA, CLEO), decision(CLEO)).next.status).toBe('approved');
+  for (const id of [ADA, BEN, RITA])
+    expect(lastAnswer(steps, ...lookups, reassignment(ADA, CLEO, { id }))).toBe('not-an-approver');
 });
