@@ -68,6 +68,17 @@ export const hasOnlyUnvouched = (setup: Setup, request: Asked, by: Person): bool
       asks.every((who) => unvouchedIn(setup, request, by).includes(who)),
   );
 
+/** Whether a step that excludes only the requester could not pass without these people. */
+export const hasTooFewBesides = ({ steps }: Setup, people: readonly Editor[]): boolean =>
+  steps.some(({ asks, quorum, excludes = ['requester'] }) => {
+    if (typeof asks !== 'object' || !excludes.includes('requester') || excludes.includes('last-editor')) return false;
+    const needed = typeof quorum === 'object' && 'pass' in quorum ? quorum.pass : 1;
+    return asks.filter((who) => !people.includes(who)).length < needed;
+  });
+
+export const requesterBefore = (editors: readonly Editor[], requester?: Person): Approval['requesterBefore'] =>
+  Object.fromEntries(editors.map((who) => [who, requester]));
+
 /** The request that a restart would start in the same requester's name. */
 export const restartOf = (memory: Memory, { requester }: Approval): Asked => ({
   requester,
@@ -93,6 +104,8 @@ export function noteVersions(setup: Setup, memory: Memory, authors: readonly Edi
 function addEditors(setup: Setup, memory: Memory, request: Approval, authors: readonly Editor[]): void {
   if (request.outcome === undefined) {
     request.editors = joined(request.editors ?? [], authors);
+    request.requesterBefore = { ...requesterBefore(authors, request.requester), ...request.requesterBefore };
+    request.vouched = request.vouched?.filter((who) => !authors.includes(who));
     // It takes the place of the renewal that the edit would have started.
     request.isTakenOver ||= request.isValidityRenewal && renewsAfterEdit(setup);
     return;
@@ -128,7 +141,8 @@ type Edit = { readonly authors: readonly Editor[]; readonly isRestored: boolean 
 function joinTurnOfEdit(setup: Setup, memory: Memory, { authors, isRestored }: Edit): void {
   if (isRestored) memory.editors = authors.slice(-1);
   memory.newEditors = isRestored ? memory.editors : joined(memory.newEditors ?? [], authors);
-  if (renewsAfterEdit(setup) && authors.some(isMember)) planRenewal(memory);
+  if (!isRestored && hasTooFewBesides(setup, memory.editors ?? [])) memory.renewal = undefined;
+  else if (renewsAfterEdit(setup) && authors.some(isMember)) planRenewal(memory);
 }
 
 function endTurnOfEdit(memory: Memory): void {

@@ -6,6 +6,7 @@ import {
   failedRequestIn,
   hasOnlyUnvouched,
   hasOpenRequest,
+  hasTooFewBesides,
   lastApprovedIn,
   restartOf,
 } from './edits';
@@ -34,6 +35,7 @@ import { type Act, countsIn, type Role, rolesFor } from './rights';
 import type { Setup } from './setups';
 import { awaitsVoterOnTop, hasQuorumVoted, leadersIn, type Step, winnerOf } from './step';
 import type { Action } from './story';
+import { isTurnToVouch } from './vouching';
 
 type OnApproval = Extract<Action, { n: number }>;
 type Of<Do extends Action['do']> = Action & { readonly do: Do };
@@ -103,7 +105,7 @@ const rolesOf = ({ setup, memory, approval, acted }: Target, by: Person, act: Ac
   rolesFor(
     {
       ...actorOf(memory, by, acted),
-      answersForEdit: answersForEdit(memory, approval, by),
+      answersForEdit: answersForEdit(memory, approval, by) || isTurnToVouch(setup, memory, approval, by),
       sharesRequest: approval.editors?.includes(by),
     },
     requestOf(setup, memory, approval, acted),
@@ -210,13 +212,20 @@ function expectedWithRight(target: Target, action: OnApproval): Expected {
   return 'to' in action ? expectedGift(acted, action.to) : { must: true };
 }
 
-/** Once the editors count as requesters, the requester can do no better than anyone else. */
+/** No one could vouch for a needed editor who has asked. Anyone else does no harm once editors count as requesters. */
 function leavesNoApprover({ setup, memory, approval }: Target, { do: what, by }: OnApproval): boolean {
-  if (approval.isTakenOver) return false;
+  if (what !== 'restart' && what !== 'resubmit') return false;
+  if (what === 'restart' && isTurnToVouch(setup, memory, approval, by)) return false;
+  if (isNeededEditor(setup, approval, by)) return true;
+  const endsVouching = what === 'resubmit' && hasTooFewBesides(setup, approval.vouched ?? []);
+  if (approval.isTakenOver && !endsVouching) return false;
   if (what === 'restart') return hasOnlyUnvouched(setup, restartOf(memory, approval), by);
-  const isEditor = [...(approval.editors ?? []), ...(approval.firstEditors ?? [])].includes(by);
-  return what === 'resubmit' && isEditor && hasOnlyUnvouched(setup, approval, by);
+  const isEditor = [approval.editors, approval.firstEditors].flat().includes(by);
+  return isEditor && hasOnlyUnvouched(setup, approval, by);
 }
+
+const isNeededEditor = (setup: Setup, { outcome, editors = [] }: Approval, who: Person): boolean =>
+  outcome !== 'approved' && editors.includes(who) && hasTooFewBesides(setup, [who]);
 
 function canRestart({ setup, memory, approval }: Target): boolean {
   const isUsedUp =
@@ -228,6 +237,9 @@ function canRestart({ setup, memory, approval }: Target): boolean {
 /** An editor has no button if becoming the requester would take a chosen approver's seat. */
 function mustAllowRestart(target: Target, by: Person): boolean {
   if (!canRestart(target)) return false;
+  const { setup, memory, approval } = target;
+  if (by !== approval.requester && hasTooFewBesides(setup, [...(memory.editors ?? []), ...(approval.editors ?? [])]))
+    return isTurnToVouch(setup, memory, approval, by);
   if (rolesOf(target, by, { do: 'restart' }).some((role) => role !== 'editor')) return true;
   return !costsChosenApprover(target.setup, target.memory, by);
 }

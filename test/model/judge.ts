@@ -1,6 +1,6 @@
 /** Judges one action: whether Baton was right to accept or refuse it, and whether what it shows then has grounds. */
 
-import { DAY, type Person } from './company';
+import { DAY, isMember, type Person } from './company';
 import { isPastDeadline } from './deadline';
 import { isEditUndone, isRenewalDue } from './edits';
 import { expected, isHeldUp } from './expect';
@@ -349,18 +349,23 @@ export function nextHonestAction(setup: Setup, { approvals, page }: Shown): Acti
   if (outcome !== undefined) return outcome === 'approved' ? { do: 'wait' } : undefined;
   const step = steps.findIndex(({ status }) => status === 'open');
   if (step < 0) return undefined;
-  const { awaited, decided } = at(steps, step);
-  const [by] = awaited;
+  const [by] = at(steps, step).awaited;
   if (by !== undefined) return { do: 'approve', n, step, by };
-  if (needsNoAdmin(setup)) {
-    const turn = page?.turns.find((each) => each.n === n && each.mayRestart && each.who !== 'ada');
-    return turn && { do: 'restart', n, by: turn.who };
-  }
+  return needsNoAdmin(setup) ? restartWithoutAdmin(page, n) : repairByAdmin(setup, approvals, n, step);
+}
+
+function repairByAdmin(setup: Setup, approvals: Shown['approvals'], n: number, step: number): Action {
+  const { decided } = at(at(approvals, n).steps, step);
   const { vote, quorum } = at(setup.steps, step);
   if (vote?.moderator && decided.length > 0) return { do: 'close-vote', n, step, by: 'ada' };
   const to = decided.includes('sam') || at(approvals, n).requester === 'sam' ? 'ada' : 'sam';
   const [from] = typeof quorum === 'object' && 'named' in quorum ? quorum.named : [];
   return from ? { do: 'reassign', n, step, by: 'ada', from, to } : { do: 'add', n, step, by: 'ada', to };
+}
+
+function restartWithoutAdmin(page: Shown['page'], n: number): Action | undefined {
+  const turn = page?.turns.find((each) => each.n === n && each.mayRestart && each.who !== 'ada');
+  return turn && isMember(turn.who) ? { do: 'restart', n, by: turn.who } : undefined;
 }
 
 /** How honest people begin again. A deleted direct request is over, and they make a new one. */

@@ -34,6 +34,12 @@ export type Approval = {
   lateEditors?: readonly Editor[];
   /** Whether an edit has made someone its requester, or the requester of an approval that it continues. */
   isTakenOver?: boolean;
+  /** Who has requested or submitted it, or an unapproved request that it restarts. */
+  askers?: readonly Person[];
+  /** For each editor, who was the requester before their edit. */
+  requesterBefore?: Partial<Record<Editor, Person>>;
+  /** The editors for whom someone has vouched since their last edit. */
+  vouched?: readonly Person[];
   isValidityRenewal?: boolean;
   /** The page's content when it got its outcome. */
   endedOn?: Content;
@@ -176,7 +182,8 @@ export function definedIn(setup: Setup, approval: Approval, index: number): Defi
 
 /** Once an edit has made someone the requester, all editors count as requesters, except a direct request's approvers. */
 export function requestersOf({ isDirect, steps }: Setup, approval: Approval): Person[] {
-  const { requester, formerRequesters = [], editors = [], isTakenOver } = approval;
+  const { requester, formerRequesters = [], isTakenOver, vouched = [] } = approval;
+  const editors = (approval.editors ?? []).filter((who) => !vouched.some((each) => each === who));
   if (!isTakenOver) return [requester, ...formerRequesters];
   const isChosen = (who: Person) => isDirect && at(steps, 0).asks.includes(who);
   return [...new Set([requester, ...formerRequesters, ...editors.filter(isMember).filter((who) => !isChosen(who))])];

@@ -351,7 +351,11 @@ export const NARROW = {
   'edited-by-needed-approver': editedPage({ asks: ['ben'] }),
   'edited-while-asked': editedPage(
     { asks: ['ben'] },
-    { opening: [...APPROVED, ...SENT_BACK], plays: ['edit', 'approve', 'request-changes', 'resubmit', 'restart'], most: 4 },
+    {
+      opening: [...APPROVED, ...SENT_BACK],
+      plays: ['edit', 'approve', 'request-changes', 'resubmit', 'restart'],
+      most: 4,
+    },
   ),
   'edited-by-one-of-all': editedPage(
     { quorum: 'all' },

@@ -20,10 +20,12 @@ import {
   firstEditorsOfNextRequest,
   forgetSettledEdits,
   isRenewalDue,
+  lastApprovedIn,
   noteFirstEditors,
   noteReopening,
   noteVersions,
   renewerIn,
+  requesterBefore,
   restartOf,
   unvouchedIn,
 } from './edits';
@@ -53,6 +55,7 @@ import { isSilenceConsent, type Role } from './rights';
 import { followsEditors, type Setup, type StepSetup } from './setups';
 import type { Seat, Step } from './step';
 import { type Action, type Decision, flip, type Shown, type ShownApproval, type ShownStep, type Switch } from './story';
+import { dropEditorSeats, isTurnToVouch, vouchedBy } from './vouching';
 
 /** After an edit, the new request waits for this long. */
 const STILL_MINUTES = 5;
@@ -97,7 +100,7 @@ function noteEffect(setup: Setup, memory: Memory, action: Action): void {
     case 'resubmit':
       beginRound(memory, stepOf(memory, action), 0);
       at(memory.approvals, action.n).content = memory.content;
-      noteResubmitter(setup, at(memory.approvals, action.n), action.by);
+      noteResubmitter(setup, memory, at(memory.approvals, action.n), action.by);
       return;
     case 'open-link':
       openLink(memory);
@@ -235,10 +238,22 @@ function noteEditor(
   }
 }
 
-function noteResubmitter(setup: Setup, approval: Approval, by: Person): void {
+function noteResubmitter(setup: Setup, memory: Memory, approval: Approval, by: Person): void {
+  if (approval.editors?.includes(by)) approval.askers = [...new Set([...(approval.askers ?? []), by])];
+  if (by === approval.requester) vouchWhileOpen(setup, memory, approval);
   if (!unvouchedIn(setup, approval, by).includes(by)) return;
   approval.formerRequesters = [...new Set([...(approval.formerRequesters ?? []), by])];
   approval.isTakenOver = true;
+  approval.vouched = undefined;
+}
+
+function vouchWhileOpen(setup: Setup, memory: Memory, approval: Approval): void {
+  const vouched = vouchedBy(setup, memory, approval, approval.requester);
+  if (vouched.length === 0) return;
+  approval.vouched = vouched;
+  approval.formerRequesters = approval.formerRequesters?.filter((who) => !vouched.includes(who));
+  for (const [index, step] of approval.steps.entries())
+    for (const who of vouched) admit(definedIn(setup, approval, index), memory, step, who);
 }
 
 function overlook(approval: Approval): void {
@@ -448,6 +463,10 @@ function newApproval(
   return {
     requester,
     ...origin,
+    requesterBefore: {
+      ...requesterBefore(editorsOfNextRequest(memory) ?? [], lastApprovedIn(memory)?.requester),
+      ...origin?.requesterBefore,
+    },
     isTakenOver: origin?.isTakenOver || (!setup.isDirect && asksForOwnEdit(memory, requester)),
     editors: editorsOfNextRequest(memory),
     firstEditors: firstEditorsOfNextRequest(memory),
@@ -462,10 +481,39 @@ function newApproval(
   };
 }
 
-type Origin = Pick<Approval, 'requester' | 'formerRequesters' | 'isTakenOver' | 'isEditRenewal' | 'isValidityRenewal'>;
+type Origin = Pick<
+  Approval,
+  | 'requester'
+  | 'formerRequesters'
+  | 'isTakenOver'
+  | 'isEditRenewal'
+  | 'isValidityRenewal'
+  | 'askers'
+  | 'vouched'
+  | 'requesterBefore'
+>;
+
+/** The requester vouches by asking again. Anyone else does so only if it is their turn, and takes over. */
+function originOfRestart(setup: Setup, memory: Memory, action: Extract<Action, { n: number }>): Origin {
+  const [former, { by }] = [at(memory.approvals, action.n), action];
+  const origin = originWithoutVouching(setup, memory, action);
+  if (!followsEditors(setup)) return origin;
+  const isEarly = memory.renewal !== undefined && memory.editors?.includes(by);
+  const vouches = by === former.requester ? !isEarly : isTurnToVouch(setup, memory, former, by);
+  const vouched = vouches ? vouchedBy(setup, memory, former, by) : [];
+  const continued = former.outcome === 'approved' ? undefined : former;
+  const isAsker = by === origin.requester || memory.editors?.includes(by);
+  return {
+    ...origin,
+    vouched,
+    formerRequesters: origin.formerRequesters?.filter((who) => !vouched.includes(who)),
+    askers: [...new Set([...(continued?.askers ?? []), ...(isAsker ? [by] : [])])],
+    requesterBefore: { ...continued?.requesterBefore, ...requesterBefore(vouched, by) },
+  };
+}
 
 /** A restart keeps its requesters, unless an editor or the owner asks. Request now only brings the renewal forward. */
-function originOfRestart(setup: Setup, memory: Memory, action: Extract<Action, { n: number }>): Origin {
+function originWithoutVouching(setup: Setup, memory: Memory, action: Extract<Action, { n: number }>): Origin {
   const former = at(memory.approvals, action.n);
   const { requester, formerRequesters, isTakenOver, outcome } = former;
   const isEarly = memory.renewal !== undefined && memory.editors?.includes(action.by);
@@ -495,9 +543,7 @@ type Seen = { readonly action: Action; readonly n: number; readonly shown: Shown
 function noteApproval(setup: Setup, memory: Memory, seen: Seen): void {
   const { n, shown } = seen;
   const approval = at(memory.approvals, n);
-  // An edit that was requested takes effect with Submit again.
-  const isReturned = shown.steps.some(({ status }) => status === 'returned');
-  const isEdited = !shown.outcome && !isReturned && approval.content !== memory.content && setup.onChange !== 'mark';
+  const isEdited = takesEdit(setup, memory, approval, shown);
   if (isEdited) approval.content = memory.content;
 
   for (const [index, step] of approval.steps.entries()) {
@@ -505,6 +551,7 @@ function noteApproval(setup: Setup, memory: Memory, seen: Seen): void {
     clearAnswers(memory, step, now);
     passToHeirs(step);
     if (isEdited && startsAnew(setup, defined)) beginRound(memory, step, -STILL_MINUTES);
+    if (beginsRound(setup, step, now, { ...seen, isEdited })) dropEditorSeats(defined, approval, step);
     if (isOpening(step, now, seen)) open(defined, memory, step);
     if (mayStartOver(approval, step, now, seen)) {
       dropForeignSeats(defined, memory, step, now);
@@ -518,6 +565,15 @@ function noteApproval(setup: Setup, memory: Memory, seen: Seen): void {
   }
   if (shown.outcome !== approval.outcome) noteOutcome(setup, memory, seen);
 }
+
+/** An edit that was requested takes effect with Submit again. */
+function takesEdit(setup: Setup, memory: Memory, approval: Approval, shown: ShownApproval): boolean {
+  const isReturned = shown.steps.some(({ status }) => status === 'returned');
+  return !shown.outcome && !isReturned && approval.content !== memory.content && setup.onChange !== 'mark';
+}
+
+const beginsRound = ({ onChange }: Setup, step: Step, now: ShownStep, seen: Seen & { isEdited: boolean }): boolean =>
+  (seen.isEdited && onChange === 'ask-again') || isOpening(step, now, seen);
 
 function endRequests({ seats }: Step, { awaited }: ShownStep): void {
   for (const seat of seats) seat.hasUnansweredRequest &&= awaited.includes(seat.who);

@@ -7,6 +7,7 @@ import {
   costsChosenApprover,
   hasOnlyUnvouched,
   hasOpenRequest,
+  hasTooFewBesides,
   isEditUndone,
   lastApprovedIn,
   renewerIn,
@@ -14,6 +15,7 @@ import {
 import { at, type Memory } from './memory';
 import type { Setup } from './setups';
 import type { ShownPage } from './story';
+import { isTurnToVouch } from './vouching';
 
 export function faultOfTurns(setup: Setup, memory: Memory, page: ShownPage): string | undefined {
   const isWaiting = page.renewsAt !== undefined || page.turns.some(({ to }) => to !== 'carry-on');
@@ -68,7 +70,9 @@ function faultWithPeople(setup: Setup, memory: Memory, page: ShownPage): string 
     return 'Honest: a person may not take their turn';
   const approval = at(memory.approvals, turn.n);
   const people = [...activeMembersAmong(memory, memory.newEditors ?? approval.editors), contactOf(approval)];
-  return people.filter((who) => !costsChosenApprover(setup, memory, who)).every(hasTurn(page, 'request'))
+  const needsVouching = hasTooFewBesides(setup, memory.editors ?? []);
+  const mayAsk = (who: Person) => !needsVouching || isTurnToVouch(setup, memory, approval, who);
+  return people.filter((who) => !costsChosenApprover(setup, memory, who) && mayAsk(who)).every(hasTurn(page, 'request'))
     ? undefined
     : 'Followed up: an editor or the contact person has no turn';
 }

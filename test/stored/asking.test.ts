@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { MORE_FIELDS } from '../../sandbox/world/fields';
 import { approvalCodec } from '../../src/approvals/store/store';
 import { recordConsole } from '../support/app-log';
@@ -216,4 +216,13 @@ describe('when values are renamed at the upgrade, so that only their stored IDs 
 
     expect(messagesTo('bert').map(headlineOf)).toContain('Work offered: WARE-2 New work');
   });
+});
+
+it('lets the earlier requester repair a renewal that its only approver’s edit left stuck', async () => {
+  site = await openAskingSite();
+  onTestFinished(() => site.close());
+  await site.act('cleo', { type: 'restart' }, site.placeOf('Corrected page'));
+  await site.settle(1);
+
+  expect((await approvalOf('Corrected page')).turns).toMatchObject([{ task: 'decide', who: [account('ben')] }]);
 });

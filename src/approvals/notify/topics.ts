@@ -38,7 +38,7 @@ export const TOPICS = {
   question: { to: REQUESTER_AND_EDITORS, isKept: true },
   'question-reminder': { to: REQUESTER_AND_EDITORS, isKept: true },
   answer: { to: ['approver'], isKept: true },
-  deadlock: { to: CONTACT },
+  deadlock: { to: CONTACT, isKept: true },
   overdue: { to: CONTACT },
   unavailable: { to: CONTACT },
   'no-access': { to: CONTACT },

@@ -67,10 +67,7 @@ export async function restart(
 ): Promise<Result<StoredApproval, RestartRefusal>> {
   const { approvals, clock } = deps;
   const approval = stored.state;
-  const isViewCurrent = editMark === editMarkOf(approval);
-  // No one vouches for an edit that Baton has missed. If that leaves the new approval stuck, its notice shows the edit.
-  const hasSeenEdits = isViewCurrent && hasRead(approval, fingerprintOf(state.content, approval.terms.changes));
-  const nextRequester = restartedBy(approval, by, hasSeenEdits);
+  const nextRequester = restartedBy(approval, by, hasSeenEdits(approval, state, editMark));
   const { requester } = nextRequester;
   const refuse = (code: RefusalReason) => err({ code, message: refusedText(code, state.subject.kind) });
   const cancellation = { type: 'cancel', by: { id: by }, reason: 'restarted', comment: reason } as const;
@@ -80,7 +77,7 @@ export async function restart(
   const isRepeated = successor?.state.restart?.by === by;
   if (!isRepeated && !may(approval, { id: by, role }, 'restart')) return refuse('not-the-requester');
   if (successor) return successor.state.status === 'pending' ? ok(successor) : err(ALREADY_RESTARTED);
-  if (editMark !== undefined && !isViewCurrent && mayVouch(approval, by)) return err(EDITED_AGAIN);
+  if (vouchesFromOldView(approval, by, editMark)) return err(EDITED_AGAIN);
 
   const failedRequest = await loadFailedRequest(deps, approval);
   const checked = await checkRestart(deps, withPeopleOf(failedRequest, approval), state, nextRequester);
@@ -112,6 +109,15 @@ export async function restart(
   );
   return begun.ok ? begun : refuse(begun.error);
 }
+
+/** No one vouches for an edit that Baton has missed. If that leaves the new approval stuck, its notice shows the edit. */
+const hasSeenEdits = (approval: Approval, { content }: SubjectState, editMark: string | undefined): boolean =>
+  approval.subject.kind === 'page' &&
+  editMark === editMarkOf(approval) &&
+  hasRead(approval, fingerprintOf(content, approval.terms.changes));
+
+const vouchesFromOldView = (approval: Approval, by: AccountId, editMark: string | undefined): boolean =>
+  editMark !== undefined && editMark !== editMarkOf(approval) && mayVouch(approval, by);
 
 /**
  * Tries the start. If it is in someone else's name, also finds the editors who count as its requesters. That takes a

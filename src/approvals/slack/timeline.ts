@@ -8,6 +8,7 @@ import { capitalizeUnnamedIn } from '../../messaging/blocks/unnamed';
 import type { Delegate } from '../../site/people/core/delegation';
 import type { People } from '../../site/people/core/model';
 import type { Approval, Approver, Decision, OpenStep, Step } from '../core/model';
+import { withShownReasons } from '../core/turns/editor-seats';
 import { DECIDED, EXCLUDED, excludedText } from '../core/words';
 import { dueDayOf } from '../notify/words/due';
 import { closingReason, progressText } from '../notify/words/status';
@@ -49,7 +50,8 @@ const SHOWN_DELEGATES = 3;
 const OPTIONS_CHARS = 80;
 
 /** Renders the steps as at most `room` mrkdwn texts, each short enough for one section. */
-export function timelineOf({ steps }: Approval, timeline: TimelineData, room: number): readonly string[] {
+export function timelineOf(approval: Approval, timeline: TimelineData, room: number): readonly string[] {
+  const steps = approval.steps.map((step) => withShownReasons(approval, step));
   const commentChars = Math.min(COMMENT_CHARS, Math.floor(COMMENTS_CHARS / Math.max(1, timeline.comments.size)));
   const texts: string[] = [];
   for (const [index, step] of steps.entries()) {

@@ -131,7 +131,7 @@ describe('a step', () => {
 
   it.each<[string, readonly ExcludedPerson['because'][], RegExp, RegExp]>([
     ['inactive accounts', ['inactive'], /without an active account\./, /their own work/],
-    ['excluded people', ['requester', 'last-editor'], /people who can’t approve their own work/, /active account/],
+    ['excluded people', ['requester', 'assignee'], /people who can’t approve their own work/, /active account/],
     [
       'inactive accounts and excluded people',
       ['inactive', 'assignee'],

@@ -158,3 +158,16 @@ it.each([1, 2])('goes on ignoring minor edits, and only those, after version %i 
   await policy.edit('cleo', 900);
   expect((await policy.newest()).outdated).toBe(true);
 });
+
+it('names no version to restore after Confluence has renumbered them', async () => {
+  const policy = await openPolicy(RENEWING);
+  await policy.edit('cleo', 200);
+  await policy.start();
+  await policy.decide('ben');
+  deleteVersion(policy, 1);
+  await policy.edit('dev', 900);
+  await policy.renew();
+
+  expect((await policy.decide('ben', 'reject')).lastApprovedVersion).toBeUndefined();
+  expect(policy.last('dev')?.words).toContain('Edit the page, or request approval again');
+});

@@ -80,7 +80,7 @@ describe('the renewal after an edit', () => {
 
   it.each([
     [[], 'Approval requested', 0],
-    [['requester'], 'Approval stuck', 1],
+    [['last-editor'], 'Approval stuck', 1],
   ])('with the exclusions %j tells the only approver after his own edit: %s', async (exclude, label, warnings) => {
     const policy = await openApproved({ ...RENEWING, step: { exclude } });
     await policy.edit('ben', 950);

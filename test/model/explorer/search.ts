@@ -2,7 +2,7 @@
 
 import { brokenApprovalRules } from '../../legal/approval-rules';
 import { actionsIn } from '../actions';
-import { faultOfRefusal, judge, newBeginning, nextHonestAction, needsNoAdmin } from '../judge';
+import { faultOfRefusal, judge, needsNoAdmin, newBeginning, nextHonestAction } from '../judge';
 import { at, emptyMemory, type Memory } from '../memory';
 import { NARROW } from '../narrow';
 import { SETUPS, type Setup } from '../setups';
@@ -97,16 +97,25 @@ export function* search(setup: Played & Limits, options: Search): Generator<Find
     if (judged.fault !== undefined) return judged.fault;
     const key = keyOf(after.world, judged.memory);
     if (!seen.has(key))
-      next?.push({ world: after.world, shown: (setup.draft ?? setup.versions) && after.shown, memory: judged.memory, story });
+      next?.push({
+        world: after.world,
+        shown: (setup.draft ?? setup.versions) && after.shown,
+        memory: judged.memory,
+        story,
+      });
     seen.add(key);
     return faultOfRecords(after.world, legal);
   }
 
-  function* expand(node: Node, next?: Node[]): Generator<Finding> {
+  function* deadEndsAt(node: Node): Generator<Finding> {
     if (!setup.draft && isDeadEnd(setup, play, node.world, newBeginning(setup, node.memory)))
       yield { fault: 'Honest: the series can never be approved again', story: actionsOf(node.story) };
     if (needsNoAdmin(setup) && staysStuck(setup, play, node))
       yield { fault: 'Honest: an approver’s edit takes an admin to repair', story: actionsOf(node.story) };
+  }
+
+  function* expand(node: Node, next?: Node[]): Generator<Finding> {
+    yield* deadEndsAt(node);
     for (const action of actionsIn(setup, node.memory, most)) {
       const story = { action, before: node.story };
       const fault = without.includes(action.do) ? undefined : tryOut(node, story, next);

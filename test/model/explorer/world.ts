@@ -29,6 +29,7 @@ import { indexesOf, isDelegate, isUndecided } from '../../../src/approvals/core/
 import { awaitsEditRenewal, editRenewalAt, renewalRequestersOf } from '../../../src/approvals/core/turns/edit-renewal';
 import { recordEditsWhileOpen } from '../../../src/approvals/core/turns/editors';
 import { renewedByValidity, takenOverBy } from '../../../src/approvals/core/turns/next-request';
+import { editMarkOf, hasRead } from '../../../src/approvals/core/turns/vouching';
 import { needsRenewal, renewalOf, restartsOnce } from '../../../src/approvals/core/verdict/follow-up';
 import { listingsInSeries } from '../../../src/approvals/core/verdict/series';
 import { successorsOf } from '../../../src/approvals/core/verdict/verdict';
@@ -192,7 +193,15 @@ export function createWorld(played: Played, core: Core) {
         : '';
     const vote = 'step' in action ? at(state.steps, action.step).vote : undefined;
     const question = action.do === 'answer' ? at(questionsIn(state, action.step), action.question).sequence : undefined;
-    return commandOf(action, { at: facts.at, seen: seenOf(state), unseen, vote, isBenGone: facts.isBenGone, question });
+    const command = commandOf(action, {
+      at: facts.at,
+      seen: seenOf(state),
+      unseen,
+      vote,
+      isBenGone: facts.isBenGone,
+      question,
+    });
+    return command.type === 'resubmit' ? { ...command, editMark: editMarkOf(state) } : command;
   }
 
   function run(facts: Facts, stored: Stored, { action, click }: Work) {
@@ -378,7 +387,7 @@ export function createWorld(played: Played, core: Core) {
     if (state.status === 'pending' && !process(play, action.n, { action })) return false;
     return begin(play, site, {
       ...core.carriedOver(state, site.definition, play.at),
-      ...core.restartedBy(state, caller.id),
+      ...core.restartedBy(state, caller.id, hasRead(state, site.read(play).content)),
       restart: hasEditors ? { by: caller.id } : undefined,
     });
   }

@@ -1,3 +1,4 @@
+import { PAGE_OWNER } from '../cast';
 import { REQUEST_AGAIN } from '../slack-message';
 import { commandsOn } from './commands';
 import { editorsBehind, editsBetween, formerOf, writersOf } from './edits';
@@ -19,7 +20,10 @@ function isExcludedEditor(observed: Observed, decision: Applied): boolean {
   const { exclude = [] } = observed.plan.steps[step] ?? {};
   if (exclude.includes('last-editor') && editorsAt(observed, poll.readFrom).includes(by)) return true;
   if (!exclude.includes('requester') || observed.plan.terms.onChange === 'ignore') return false;
-  return hasAskedAsEditor(observed, decision) || (editorsBehind(observed).includes(by) && !isVouched(observed, step));
+  return (
+    hasAskedAsEditor(observed, decision) ||
+    (editorsBehind(observed).includes(by) && !isVouched(observed, step) && !hasVoucher(observed, decision))
+  );
 }
 
 /** Those since the approved text or, if the page was never approved, since the version that was first requested. */
@@ -56,6 +60,20 @@ function isVouched(observed: Observed, step: number): boolean {
   const wasRequester = formerOf(observed)?.polls.some((each) => each.requester === requester) === true;
   const isChosen = plan.direct !== undefined || plan.steps[step]?.isChosen === true;
   return wasRequester && (isChosen || restartersOf(observed).includes(requester));
+}
+
+/** Whether someone has asked or submitted again who was the requester before the edit, or owns the page and didn't edit. */
+function hasVoucher(observed: Observed, { by, poll }: Applied): boolean {
+  const submitters = commandsOn(observed).filter(({ type, readFrom }) => type === 'resubmit' && readFrom <= poll.at);
+  const { requester = '' } = poll;
+  if (requester === by || ![...restartersOf(observed), ...submitters.map((each) => each.by)].includes(requester))
+    return false;
+  if (requester === PAGE_OWNER && !editorsBehind(observed).includes(requester)) return true;
+  const earlier = observedOn(observed.day).flatMap(({ plan, polls }) => (plan === observed.plan ? polls : []));
+  return earlier.some(
+    (each) =>
+      each.requester === requester && writersOf(editsBetween(observed, each.readFrom, poll.at).slice(1)).includes(by),
+  );
 }
 
 function hasAskedAsEditor(observed: Observed, { by, poll }: Applied): boolean {

@@ -48,8 +48,7 @@ export function resubmit(
   // too. If that would leave a step without approvers (`resubmitsToNoOne`), the command is refused.
   const isByEditor = unapprovedEditorsOf(stored).includes(by.id);
   const asked = isByEditor ? askedAgainBy(stored, by.id) : stored;
-  const vouches = by.id === stored.requester && command.editMark === editMarkOf(stored);
-  const approval = { ...withLookupsDue(stored, vouches ? withVouching(asked, asked) : asked), baselines };
+  const approval = { ...withLookupsDue(stored, withSeenEditsVouched(asked, command)), baselines };
   const step = approval.steps[index];
   // Set if the reporter replies in the customer portal, where they need no role in the approval. `execute.ts` has
   // checked that they are the current reporter.
@@ -79,6 +78,12 @@ export function resubmit(
     : restartReturnedStep(approval, step, resubmission);
   return ok({ next, events: [event, ...events] });
 }
+
+const withSeenEditsVouched = (
+  approval: PendingApproval,
+  { by, editMark }: Extract<ApprovalCommand, { type: 'resubmit' }>,
+): PendingApproval =>
+  by.id === approval.requester && editMark === editMarkOf(approval) ? withVouching(approval, approval) : approval;
 
 /** Parallel steps look up their approvers again, because they may now exclude or admit an editor. */
 function withLookupsDue(approval: PendingApproval, asked: PendingApproval): PendingApproval {

@@ -20,6 +20,7 @@ import {
   withoutDeadlock,
   withStep,
 } from '../transition';
+import { withoutEditorSeats } from '../turns/editor-seats';
 import { mergeApprovers, staffedEvent } from './merge-approvers';
 
 /**
@@ -88,7 +89,9 @@ function openStep(
 ): ApprovalTransition {
   const open = toOpenStep(step, at);
   const withApprovers = withStaffing(approval, open, command, at);
-  const staffed = { ...withApprovers, places: seatsOnOpening(withApprovers) };
+  // Editors get no seat now, so a later round must not take one away for them.
+  const { approvers } = withoutEditorSeats(approval, withApprovers, withApprovers.approvers);
+  const staffed = { ...withApprovers, approvers, places: seatsOnOpening(withApprovers) };
   const events: ApprovalEvent[] = [
     { type: 'step.opened', step: command.step },
     staffedEvent(command.step, step, staffed),

@@ -59,10 +59,13 @@ export function withoutEditorSeats(approval: Approval, step: Step, approvers: re
   };
 }
 
-function maySeatGo(step: Step, { id, left, added, decision, hasObjected, objectedIn }: Approver): boolean {
+export const isObjector = (step: Step, { decision, hasObjected, objectedIn }: Approver): boolean =>
+  decision ? isObjection(step, decision) : hasObjected || objectedIn !== undefined;
+
+function maySeatGo(step: Step, seat: Approver): boolean {
+  const { id, left, added } = seat;
   if (left?.reason !== 'no-longer-named' || left.withSeat || added !== undefined) return false;
-  const isObjector = decision ? isObjection(step, decision) : hasObjected || objectedIn !== undefined;
-  return !isObjector && !requiredBy(step.quorum).includes(id);
+  return !isObjector(step, seat) && !requiredBy(step.quorum).includes(id);
 }
 
 /**

@@ -47,18 +47,26 @@ export function recordEditsWhileOpen(approval: Approval, reading: SubjectReading
   const withOwner = approval.pageOwner ? withPageOwner(approval, reading, at) : approval;
   // An upload is new content without a new version.
   const isNewContent = content.digest !== currentContent(approval).digest;
-  const { passiveEditors, requester, basis } = approval;
-  const endsVouching = isNewContent && passiveEditors?.some(({ isVouched }) => isVouched);
-  const current = endsVouching ? { ...withOwner, passiveEditors: withoutVouching(passiveEditors ?? []) } : withOwner;
+  const current = isNewContent ? withVouchingEnded(withOwner) : withOwner;
   if (authors === undefined || (content.version === authorsKnownTo(approval) && !isNewContent)) return current;
   const read = versionReadBy(approval, reading);
   if (read.lastReadVersion?.isUnchanged) return { ...current, ...read };
 
   const isEdit = isNewContent && !reading.isMinor;
   const request = isEdit && approval.approvedBefore !== undefined ? asRequestAfterEdit(current) : current;
-  // The first read, or a live doc's late version, can bring authors from before this person became the requester.
+  return withEditors({ ...request, ...read }, authors, { voucher: requesterBeforeEdit(approval, isNewContent) });
+}
+
+const withVouchingEnded = (approval: Approval): Approval =>
+  approval.passiveEditors?.some(({ isVouched }) => isVouched)
+    ? { ...approval, passiveEditors: withoutVouching(approval.passiveEditors) }
+    : approval;
+
+/** The first read, or a live doc's late version, can bring authors from before the present requester took over. */
+function requesterBeforeEdit(approval: Approval, isNewContent: boolean): AccountId | undefined {
+  const { basis, requester, firstRequester } = approval;
   const isSinceRequest = isNewContent && authorsKnownTo(approval) >= (basis.renumbered ?? basis.version ?? 0);
-  return withEditors({ ...request, ...read }, authors, { voucher: isSinceRequest ? requester : undefined });
+  return isSinceRequest ? requester : firstRequester;
 }
 
 /**

@@ -54,9 +54,14 @@ function stuckTurns(approval: PendingApproval, step: OpenStep, index: number): r
   const exhaustedAt = isEscalationExhausted(step) ? step.clock?.escalations.at(-1)?.at : undefined;
   const since = step.deadlock?.since ?? exhaustedAt;
   if (since === undefined) return [];
+  const turn = { task: 'unblock', step: index, since } as const;
   const vouchers = vouchersFor(approval, step);
-  const people = vouchers.length > 0 ? vouchers : [problemContactOf(approval), approval.definition.owner];
-  return turnsFor(approval, people, { task: 'unblock', step: index, since });
+  if (vouchers.length > 0 && approval.passiveEditors !== undefined) return turnsFor(approval, vouchers, turn);
+
+  const told = [problemContactOf(approval), approval.definition.owner];
+  // A step that an earlier version of Baton found stuck stays with those whom it told, and sends no further notice.
+  const untold = vouchers.filter((id) => !told.includes(id));
+  return [...turnsFor(approval, told, turn), ...turnsFor(approval, untold, { ...turn, isSilent: true })];
 }
 
 function decisionTurns(approval: PendingApproval, step: OpenStep, index: number): readonly ApprovalTurn[] {

@@ -2,12 +2,12 @@ import { type AccountId, accountsAmong, type PersonId } from '../../../base/shar
 import type { Fingerprint } from '../../../site/subjects/core/model';
 import { currentContent } from '../approval';
 import type { Approval, DeadlockReason, Step } from '../model';
-import { areEnough } from '../steps/quorum';
+import { areEnough, countsEveryone } from '../steps/quorum';
 import { requestersOf, unapprovedEditorsOf } from '../steps/stand-in';
 import { currentApprovers } from '../steps/steps';
 import { vacatedIn } from '../steps/vacancies';
 import { awaitsRequest, awaitsRevision, contactOf } from './edit-state';
-import { excludesOnlyRequester, hasTooFewWithout, isExcludedForEdit } from './editor-seats';
+import { excludesOnlyRequester, hasTooFewWithout, isExcludedForEdit, isObjector } from './editor-seats';
 import { type PassiveEditor, passiveEditorsOf } from './passive-editors';
 
 /**
@@ -65,6 +65,9 @@ function editorsVouchedBy(approval: Approval, person: PersonId): readonly Accoun
     return isUninvolvedContact || person === approval.requester
       ? unapprovedEditorsOf(approval).filter((id) => id !== person)
       : [];
+  // These editors don't count as requesters yet, but could in the next request.
+  if (approval.afterEdit !== undefined && approval.firstRequester === undefined && person === approval.requester)
+    return unapprovedEditorsOf(approval).filter((id) => !requestersOf(approval).includes(id));
   return passiveEditorsOf(approval)
     .filter(({ id, voucher }) => id !== person && (isUninvolvedContact || voucher === person))
     .map(({ id }) => id);
@@ -72,11 +75,11 @@ function editorsVouchedBy(approval: Approval, person: PersonId): readonly Accoun
 
 type Requesters = Pick<Approval, 'requester' | 'formerRequesters' | 'passiveEditors'>;
 
-/** `next` once its requester has vouched for the edits that `approval` knows of. */
+/** `next` once its requester has vouched for the edits that `approval` knows of. Unneeded editors stay excluded. */
 export function withVouching<R extends Requesters>(approval: Approval, next: R): R {
   const { requester: voucher, formerRequesters, passiveEditors = passiveEditorsOf(approval) } = next;
   const editors = editorsVouchedBy(approval, voucher);
-  if (editors.length === 0) return next;
+  if (editors.length === 0 || !areNeeded(approval, editors, voucher)) return next;
   const vouched = editors.map((id): PassiveEditor => ({ id, voucher, isVouched: true }));
   const others = approval.status === 'approved' ? [] : passiveEditors.filter(({ id }) => !editors.includes(id));
   return {
@@ -84,6 +87,15 @@ export function withVouching<R extends Requesters>(approval: Approval, next: R):
     formerRequesters: formerRequesters?.filter((id) => !editors.includes(id)),
     passiveEditors: [...others, ...vouched],
   };
+}
+
+/** Whether a step is stuck without these editors, or would be in its next round. An objector keeps their seat. */
+function areNeeded(approval: Approval, editors: readonly AccountId[], voucher: AccountId): boolean {
+  const keepsSeat = (step: Step) =>
+    countsEveryone(step.quorum) &&
+    step.approvers.some((seat) => editors.some((id) => id === seat.id) && isObjector(step, seat));
+  if (approval.status === 'pending' && approval.steps.some(keepsSeat)) return true;
+  return needsVouchingFor(approval, editors) || hasTooFewWithout(approval, [voucher, ...editors]);
 }
 
 /** Identifies the edits that a person has in view, including those that the approval ignores as minor. */

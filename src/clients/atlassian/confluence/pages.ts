@@ -180,6 +180,7 @@ export function confluencePages(calls: ProductCalls, spaceCache?: KnownSpaces) {
       spaceId,
       url: `${_links.base}${_links.webui}`,
       isArchived: status === 'archived',
+      isLive: found.subtype === 'live' || undefined,
       createdAt: Date.parse(found.createdAt),
       author: found.authorId,
       owner: found.ownerId ?? undefined,

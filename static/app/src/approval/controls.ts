@@ -126,7 +126,8 @@ export function useControls(people: PeopleNames, onChange: (change: AppliedChang
       const question = { ...may.ask, approvalId, subjectTitle };
       controls.push(control('ask', () => openDialog('ask', question, finish)));
     }
-    if (may.resubmit) controls.push(resubmit({ approvalId, subjectTitle, step: may.resubmit.step }));
+    if (may.resubmit)
+      controls.push(resubmit({ approvalId, subjectTitle, step: may.resubmit.step, editMark: approval.editMark }));
     if (may.closeVote) {
       const isOnlyStep = steps.length === 1 || undefined;
       const vote = { ...may.closeVote, approvalId, stepName: nameOf(may.closeVote.step), isOnlyStep };

@@ -141,6 +141,7 @@ function Step({ step, isNext, approval, people, heading }: Props & { step: StepV
       {deadlock !== undefined && approval.unreadable === undefined && (
         <Message tone="warning">
           <p>{deadlock}</p>
+          {step.editedBy && <p>{texts.editedBy(step.editedBy.map((id) => people.nameOf(id)))}</p>}
         </Message>
       )}
       {vote === undefined ? null : (

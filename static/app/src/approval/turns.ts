@@ -15,7 +15,7 @@ export type ShownDecisionKind = DecisionView['kind'];
 /** The action that an approval needs from the viewer, as the page displayed it. The panel omits `subject`. */
 export type ApproverTurn = Pick<InboxEntry, 'approvalId' | 'definitionName' | 'step' | 'stepName' | 'task'> &
   Partial<Pick<InboxEntry, 'subject' | 'fields' | 'isOnlyStep'>> &
-  Pick<ApprovalView, 'subjectTitle' | 'isDirect'>;
+  Pick<ApprovalView, 'subjectTitle' | 'isDirect' | 'editMark'>;
 
 export const titleOf = ({ kind, key, title }: InboxEntry['subject']): string =>
   kind === 'work-item' ? `${key} ${title}`.trim() : title;
@@ -29,6 +29,7 @@ export function findTurn(approval: ApprovalView): ApproverTurn | undefined {
     definitionName,
     subjectTitle: approval.subjectTitle,
     isDirect: approval.isDirect,
+    editMark: approval.editMark,
     isOnlyStep: steps.length === 1 || undefined,
     step,
     stepName: steps[step]?.name ?? '',
