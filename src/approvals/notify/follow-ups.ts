@@ -6,11 +6,12 @@ import { isDirect } from '../core/direct';
 import type { Approval, Step } from '../core/model';
 import { awaitedIn, isEveryoneAway } from '../core/steps/vote';
 import { leavesNoApprover } from '../core/turns/asking-editors';
+import { lastCheckOf } from '../core/turns/passing-on';
 import type { ApprovalTurn, TurnTask } from '../core/turns/turn';
 import { HOW_TO_GIVE_ACCESS, instructionFor } from '../core/turns/turn-rules';
-import { mayVouch } from '../core/turns/vouching';
+import { mayVouch, vouchersFor } from '../core/turns/vouching';
 import { stuckCauseIn } from '../core/turns/wait-state';
-import { remedyText } from '../core/words';
+import { editRemedyText, remedyText } from '../core/words';
 import { approverIndex } from './keys';
 import { meantForText, passedOnTask } from './words/passed-on';
 import { obstacleText } from './words/renewal';
@@ -66,6 +67,9 @@ function stuckDetails(approval: Approval, step: Step, reader: PersonId): Details
     return { cause, action: 'cancel', remedy: 'A newer request has replaced it, so you can cancel it.' };
   if (stuck.editors.length > 0 && approval.startObstacle === undefined && mayVouch(approval, reader))
     return { cause, action: 'vouch', remedy: 'Read the changes. If you agree with them, request approval again.' };
+  const hasVoucher = vouchersFor(approval, step).some((id) => lastCheckOf(approval, id)?.obstacle === undefined);
+  if (hasVoucher && approval.startObstacle === undefined)
+    return { cause, remedy: editRemedyText(approval, step, reader) };
   if (isDirect(approval.definition) && reader === approval.requester)
     return { cause, remedy: 'Choose someone else under Approvals.' };
   return { cause, needsAdmin: true, remedy: remedyText(stuck.reason, step.asks) };

@@ -59,6 +59,11 @@ const EDITED_AGAIN: RestartRefusal = {
   message: 'The page was edited again. Read the latest changes under Approvals, then request approval there.',
 };
 
+const ONLY_IN_PERSON: RestartRefusal = {
+  code: 'no-approver-left',
+  message: 'An approver edited the page. Read the changes under Approvals, then request approval there.',
+};
+
 /** Cancels the running approval and starts a new one with the current definition. */
 export async function restart(
   deps: RestartDeps,
@@ -77,7 +82,8 @@ export async function restart(
   const isRepeated = successor?.state.restart?.by === by;
   if (!isRepeated && !may(approval, { id: by, role }, 'restart')) return refuse('not-the-requester');
   if (successor) return successor.state.status === 'pending' ? ok(successor) : err(ALREADY_RESTARTED);
-  if (vouchesFromOldView(approval, by, editMark)) return err(EDITED_AGAIN);
+  const vouchingRefusal = refusalToVouch(approval, { by, editMark }, cause);
+  if (vouchingRefusal !== undefined) return err(vouchingRefusal);
 
   const failedRequest = await loadFailedRequest(deps, approval);
   const checked = await checkRestart(deps, withPeopleOf(failedRequest, approval), state, nextRequester);
@@ -116,8 +122,17 @@ const hasSeenEdits = (approval: Approval, { content }: SubjectState, editMark: s
   editMark === editMarkOf(approval) &&
   hasRead(approval, fingerprintOf(content, approval.terms.changes));
 
-const vouchesFromOldView = (approval: Approval, by: AccountId, editMark: string | undefined): boolean =>
-  editMark !== undefined && editMark !== editMarkOf(approval) && mayVouch(approval, by);
+/** A person vouches only for what they have in view, and a script for nothing. */
+function refusalToVouch(
+  approval: Approval,
+  { by, editMark }: Pick<Restart, 'by' | 'editMark'>,
+  { token }: RestartCause,
+): RestartRefusal | undefined {
+  if (!mayVouch(approval, by)) return undefined;
+  // A script may restart an open request, whose editors stay excluded.
+  if (token !== undefined) return approval.status === 'pending' ? undefined : ONLY_IN_PERSON;
+  return editMark === undefined || editMark === editMarkOf(approval) ? undefined : EDITED_AGAIN;
+}
 
 /**
  * Tries the start. If it is in someone else's name, also finds the editors who count as its requesters. That takes a

@@ -13,7 +13,7 @@ import { hasChangedSinceShown } from '../notify/hidden';
 import { actionIndex, noticeOccurrence } from '../notify/keys';
 import { READING_FORMS } from '../notify/slack/actions';
 import { refused, undoneText } from '../notify/slack/answers';
-import { bookmarkIn, isListBlock } from '../notify/slack/seen';
+import { bookmarkIn, editMarkInList } from '../notify/slack/seen';
 import type { ApprovalUpkeep } from '../process/upkeep';
 import type { SlackCommand } from '../schema/submission-schema';
 import type { Approvals } from '../store/approvals';
@@ -84,8 +84,8 @@ export function createApprovalClicks(deps: Deps): SlackClicks {
     { by, message, block }: UserAction,
   ): ReturnType<SlackRecord['commandFor']> {
     if (message?.kind !== 'notice' || isExternal(by)) return err(refused('not-found'));
-    const showsEdits = !isListBlock(block) && !message.hidden && !hasChangedSinceShown(stored.state, message);
-    const editMark = showsEdits ? editMarkOf(stored.state) : SEEN_EARLIER;
+    const showsEdits = !message.hidden && !hasChangedSinceShown(stored.state, message);
+    const editMark = editMarkInList(block) ?? (showsEdits ? editMarkOf(stored.state) : SEEN_EARLIER);
     const what = { type: REQUEST_AGAIN, by, notice: noticeOccurrence(message), editMark };
     return ok({ what, isSlow: true, run: (id) => deps.requestAgain(stored, what, id) });
   }

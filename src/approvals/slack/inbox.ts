@@ -23,6 +23,7 @@ import { hasLostSeat, hasOutsideSeat } from '../core/steps/outsiders';
 import { principalsOf } from '../core/steps/seat';
 import { isPortalRequest } from '../core/steps/stand-in';
 import { isUndecided } from '../core/steps/steps';
+import { editMarkOf } from '../core/turns/vouching';
 import { type WaitState, waitStateOf } from '../core/turns/wait-state';
 import { keepsEarlier } from '../core/verdict/follow-up';
 import { SUBJECT_CLOSED } from '../core/words';
@@ -46,7 +47,7 @@ import { WHERE_OUTSIDERS_DECIDE } from '../notify/slack/answers';
 import { button, messageButtons, openButton, readButtons, remindButton, restartButton } from '../notify/slack/buttons';
 import { blockIdOf, listBlockId } from '../notify/slack/seen';
 import { dueDayOf } from '../notify/words/due';
-import { withVersion } from '../notify/words/sections';
+import { sectionsToVouchFor, withVersion } from '../notify/words/sections';
 import { hasOnlyApprover, progressText } from '../notify/words/status';
 import { HOLD_UP_LABELS, namedCauseOf } from '../notify/words/wait-state';
 import type { Outsiders } from '../process/outsiders';
@@ -111,7 +112,9 @@ export function toTask(waiting: View<WaitingApproval>, account: AccountId): Open
   const isPaused = approval.subjectClosedAt !== undefined;
   const card = cardOfTask(waiting, account);
   const attachments = card?.attachments;
-  const sections = withVersion(card?.sections ?? [], card?.change);
+  const sections = isVouching(waiting)
+    ? sectionsToVouchFor(approval, account)
+    : withVersion(card?.sections ?? [], card?.change);
   const excerpt = card?.offers.decide ? excerptOf(approval, LONG_AFTER_START, {}, card) : '';
   const lines = [
     ...instructions,
@@ -166,8 +169,11 @@ const ASK_FOR_ACCESS = 'Ask an admin for access, or to choose someone else.';
 
 function blockIdOfTask(waiting: WaitingApproval): string | undefined {
   if (waiting.type === 'decide') return blockIdOf(waiting.token, seenInRequest(waiting.approval));
-  return waiting.type === 'follow-up' && waiting.token !== undefined ? listBlockId(waiting.token) : undefined;
+  if (waiting.type !== 'follow-up' || waiting.token === undefined) return undefined;
+  return listBlockId(waiting.token, isVouching(waiting) ? editMarkOf(waiting.approval) : undefined);
 }
+
+const isVouching = (waiting: WaitingApproval): boolean => waiting.type === 'follow-up' && waiting.action === 'vouch';
 
 /** A task's own due date says if it is overdue. */
 function holdUpFacts(waiting: View<WaitingApproval>): readonly string[] {
@@ -175,12 +181,14 @@ function holdUpFacts(waiting: View<WaitingApproval>): readonly string[] {
   return holdUp === undefined || holdUp === 'overdue' ? [] : [HOLD_UP_LABELS[holdUp]];
 }
 
-/** These act like the buttons of the turn's notice. Vouching has none, because a list doesn't show the changes. */
+/** These act like the buttons of the turn's notice. */
 function followUpButtons(waiting: View<WaitingApproval>): Button[] {
   if (waiting.type !== 'follow-up' || waiting.token === undefined) return [];
   const { approval, action, token } = waiting;
   if (action === 'answer') return [button('answer-question', token)];
-  return action === 'restart' ? [restartButton(approval.subject, token, { endsEarlier: keepsEarlier(approval) })] : [];
+  return action === 'restart' || action === 'vouch'
+    ? [restartButton(approval.subject, token, { endsEarlier: keepsEarlier(approval) })]
+    : [];
 }
 
 function cardLines(approval: Approval, card: ApprovalCard): readonly Sentence[] {

@@ -16,9 +16,11 @@ import { type Seat, seatOf } from '../core/steps/seat';
 import { awayUntil } from '../core/steps/stand-in';
 import { currentApprovers, isUndecided } from '../core/steps/steps';
 import { countVotes } from '../core/steps/vote';
+import { isRunning } from '../core/steps/waiting';
 import { withShownReasons } from '../core/turns/editor-seats';
 import { lacksRequester } from '../core/turns/requester-turns';
-import { blockingEditorsIn, editMarkOf, mayVouch } from '../core/turns/vouching';
+import { editMarkOf, mayVouch } from '../core/turns/vouching';
+import { stuckCauseIn, waitStateOf } from '../core/turns/wait-state';
 import { keepsEarlier, needsNewApproval } from '../core/verdict/follow-up';
 import {
   editCauseText,
@@ -34,6 +36,7 @@ import { type Remark, reasonsOf, remarksOf } from '../notify/remarks';
 import { missingNote } from '../notify/words/conditions';
 import { dueDateOf } from '../notify/words/due';
 import { basisText, closingReason, pendingEffectsText } from '../notify/words/status';
+import { missingPeopleText } from '../notify/words/wait-state';
 import { toCardView, toRemarkViews } from './card-view';
 import type { AllowedActionsView, ApprovalView, ApproverView, ChangeView, DecisionView, StepView } from './contract';
 import { toTurnsView } from './turn-view';
@@ -95,6 +98,7 @@ export function toApprovalView(approval: Approval, context: ApprovalContext): Ap
     steps: approval.steps.map((step, index) => ({
       ...toStepView(withShownReasons(approval, step), index, stepContext),
       ...(stepContext.stuck === undefined && stuckByEditView(approval, step, viewer)),
+      missing: missingPeopleIn(approval, step),
     })),
     questions: approval.questions?.map(({ sequence: id, by, at, isInternal, answer }) => ({
       id,
@@ -121,13 +125,15 @@ function pausedText(approval: Approval): string | undefined {
   return isPaused ? SUBJECT_CLOSED[approval.subject.kind] : undefined;
 }
 
-function stuckByEditView(approval: Approval, step: Step, viewer?: PersonId): Pick<StepView, 'deadlock' | 'editedBy'> {
+function stuckByEditView(approval: Approval, step: Step, viewer?: PersonId): Pick<StepView, 'deadlock'> {
   const cause = editCauseText(approval, step);
-  if (cause === undefined) return {};
-  return {
-    deadlock: `This step has ${cause}. ${editRemedyText(approval, step, viewer)}`,
-    editedBy: blockingEditorsIn(approval, step),
-  };
+  return cause === undefined ? {} : { deadlock: `This step has ${cause}. ${editRemedyText(approval, step, viewer)}` };
+}
+
+function missingPeopleIn(approval: Approval, step: Step): StepView['missing'] {
+  if (approval.status !== 'pending' || !isRunning(step)) return undefined;
+  const cause = lacksRequester(approval) ? waitStateOf(approval).cause : stuckCauseIn(approval, step);
+  return cause && missingPeopleText(cause);
 }
 
 const restartView = (

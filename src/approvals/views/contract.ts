@@ -109,8 +109,8 @@ export type StepView = {
   dueOn?: string;
   /** Why the step is stuck, and what to do. */
   deadlock?: string;
-  /** The approvers whose edits have left the step stuck. */
-  editedBy?: readonly string[];
+  /** Names the leavers or editors without whom the step is stuck, without a period. */
+  missing?: HistoryText;
   /** Why the step closed. Not set if it closed by reaching its quorum. */
   closedBy?: string;
 };

@@ -18,7 +18,6 @@ import { DEFAULT_BEHAVIOR } from '../../../src/messaging/workspaces/model';
 import { detailsOf, stateOf } from '../../../static/app/src/all-approvals/list/row-text';
 import { headingOf } from '../../../static/app/src/approval/heading';
 import { textOf } from '../../../static/app/src/approval/history-text';
-import { causeText } from '../../../static/app/src/approval/wait';
 import { toRequested } from '../../../static/app/src/inbox/followed';
 import { badgeOf, causeOf } from '../../../static/app/src/space/row-text';
 import { ADA, BEN, CLEO, DAY_MS, notification, OLGA, RITA } from '../../support/builders';
@@ -69,8 +68,9 @@ const SURFACES = {
   panel(approval) {
     const may = allowedActionsOf(approval, { id: DEV }, at);
     const view = toApprovalView(approval, { at, may, noticeOf: () => undefined, commentOf: () => undefined });
+    const warnings = view.steps.flatMap(({ missing = [], deadlock }) => [textOf({ text: missing }, NAMES), deadlock]);
     const { label, facts } = headingOf(view, { viewer: DEV, ...NAMES });
-    return { heading: label, cause: causeText(view.wait, NAMES) ?? '', people: awaitedIn([label, ...facts]) };
+    return { heading: label, cause: [view.unreadable, ...warnings].join(), people: awaitedIn([label, ...facts]) };
   },
   'My work'(approval) {
     const { badge, facts } = toRequested({ requester: RITA, startedAt: at, progress: progressOf(approval) }, String);
@@ -112,7 +112,7 @@ function loadInbox(approval, account) {
 
 const BUTTONS = { answer: ['answer-question', 'open'], 'replace-outdated': ['request-again', 'open'] };
 
-describe.each(STATES)('if $name', ({ approval, holdUp, cause = '', people, toDo }) => {
+describe.each(STATES)('if $name', ({ approval, holdUp, cause = '', people, toDo, buttons: ownButtons }) => {
   it.each(Object.entries(SURFACES))('%s gives the same state, cause, and people', (_name, show) => {
     const words = Object.entries(WORDS[holdUp]).map(([form, pattern]) => [form, expect.stringMatching(pattern)]);
     const expected = { ...Object.fromEntries(words), cause: expect.stringContaining(cause), people };
@@ -135,7 +135,7 @@ describe.each(STATES)('if $name', ({ approval, holdUp, cause = '', people, toDo 
 
       expect(content.map(({ task }) => task.turn ?? task.type)).toEqual(turns);
       expect(atHome.map(({ buttons }) => buttons(DEFAULT_BEHAVIOR).map(({ action_id }) => action_id))).toEqual(
-        turns.map((turn) => (account === RITA && BUTTONS[turn]) || ['open']),
+        turns.map((turn) => (account === RITA && (ownButtons ?? BUTTONS[turn])) || ['open']),
       );
       expect(atHome.map((task) => taskText(task, account, { text: String, person: String, time: String }))).toEqual(
         turns.map(() => expect.stringMatching(/Your turn: |passed to you.*A Jira admin can/)),

@@ -166,6 +166,7 @@ export const STATES = [
     },
     holdUp: 'stuck',
     cause: 'ben edited the page',
+    buttons: ['request-again', 'open'],
     people: [RITA],
     toDo: { rita: ['unblock'] },
   },

@@ -1,5 +1,6 @@
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { APP_ACCOUNT } from '../../../sandbox/atlassian/people';
+import { openApi } from '../../support/api-client';
 import { actionsOf, wordsOf } from '../../support/slack-reading';
 import {
   accepted,
@@ -58,6 +59,7 @@ it('lists a stuck step for the requester and the definition’s owner, until an 
   const cause = [{ person: PEOPLE.ben.accountId }, ' is deactivated'];
   const task = { cause, needsAdmin: true, text: expect.stringContaining('An admin can add an approver') };
   expect([await tasksOf('cleo'), await tasksOf('ada')]).toMatchObject([[task], [task]]);
+  expect(wordsOf(story.message('cleo'))).toMatch(/(BEN|Ben).* was deactivated/);
   const [{ approvalId }] = await story.inbox('ada');
   expect(accepted(await story.own('approvals/get', 'ada', { approvalId })).approval.may.addTo).toEqual([0]);
 
@@ -84,4 +86,27 @@ it('lists an approver without access, until the requester gives it and sends a r
   accepted(await story.act('cleo', { type: 'remind', step: 0 }, RETURN_POLICY));
   await story.settle(2);
   expect(await tasksOf('cleo')).toEqual([]);
+});
+
+it('lets the requester vouch in App Home, only for the edit that it showed, and never by script', async () => {
+  const place = RETURN_POLICY;
+  const edit = (days: number) => story.editPage(place.id, PEOPLE.ben.accountId, { text: `Returns take ${days} days.` });
+  const terms = { undoMinutes: 0, changes: { onChange: 'ask-again', renew: true } };
+  await story.define('Handbook', [step(['ben'], { exclude: ['requester'] })], { terms });
+  const { id } = await story.start('Handbook', { place });
+  accepted(await story.decide('ben', 'approve', { place }));
+  await edit(60);
+  await story.settle(1);
+
+  expect((await (await openApi(story)).post(`/v1/approvals/${id}/restart`)).error?.message).toContain(
+    'An approver edited',
+  );
+  expect(wordsOf(await story.openHome('ada'))).toContain('60');
+  await edit(90);
+  await story.pressAtHome('ada', 'request-again');
+  expect(wordsOf(story.home('ada'))).toMatch(/edited again.*90/s);
+  expect(await tasksOf('ben')).toEqual([]);
+
+  await story.pressAtHome('ada', 'request-again');
+  expect(accepted(await story.decide('ben', 'approve', { place })).state).toBe('approved');
 });

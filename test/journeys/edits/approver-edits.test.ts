@@ -39,7 +39,10 @@ describe('an approver who edits', () => {
     await expectTurn(policy, 'unblock', 'dev', 'cleo');
     const { editMark, steps } = await policy.newest('dev');
     expect(steps).toMatchObject([
-      { editedBy: [accountId('ben')], approvers: [{ left: expect.stringContaining('edited the page') }] },
+      {
+        missing: [{ person: accountId('ben') }, expect.stringContaining('edited')],
+        approvers: [{ left: expect.stringContaining('edited the page') }],
+      },
     ]);
 
     await policy.edit('ben', 950);
@@ -71,6 +74,7 @@ describe('an approver who edits', () => {
     const policy = await openRenewal();
     await policy.decide('ben', 'request-changes');
     await policy.edit('ben', 201);
+    expect(policy.last('dev')?.words).toMatch(/edited the page that you sent.*201/s);
     await expect(policy.act('ben', 'resubmit', { step: 0 })).rejects.toThrow('No approver would be left');
     await policy.act('dev', 'resubmit', { step: 0 });
 

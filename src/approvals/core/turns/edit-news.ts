@@ -4,6 +4,7 @@ import type { Approval, PageEditor, Step } from '../model';
 import { readersOf } from '../steps/steps';
 import { contactOf } from './edit-state';
 import { listedIn } from './editor-seats';
+import { authorsKnownTo } from './editors';
 
 /**
  * Decides whether an edit that gives no one a turn is "news", which gets a message of its own. Other edits only update
@@ -25,19 +26,42 @@ export function editNewsAfter(before: Approval, edit: ReportedEdit): Approval['e
   // change either, no one has been told yet, so `last` has no sequence.
   const last = before.editNews ?? (before.changed ? { at: before.changed.at, sequence: UNKNOWN_SEQUENCE } : { at });
   const news = { sequence, at, from: currentContent(before).digest };
-  const { approvers: reported = [] }: LastNews = last;
-  const unreported = approversAmongAuthors(before, edit).filter((id) => !reported.includes(id));
-  if (unreported.length > 0) return { ...news, approvers: [...reported, ...unreported] };
+  // The other policies tell the requester anyway.
+  const approvers = edit.meaning === 'ask-again' ? approversToReport(before, edit.authors) : undefined;
+  if (approvers !== undefined) return { ...news, approvers };
   return isNews(before, edit, last) ? news : last;
 }
 
-/** The requester hears of each approver who edits, even if no decision is cleared. The other policies tell her anyway. */
-function approversAmongAuthors(approval: Approval, { meaning, authors }: ReportedEdit): readonly AccountId[] {
-  if (meaning !== 'ask-again') return [];
+/**
+ * The news of an approver's edit that has no event of its own: a step is returned, so that edits are expected, or a live
+ * doc names its authors after its text. Undefined if there is none.
+ */
+export function quietEditNews(
+  before: Approval,
+  after: Approval,
+  { sequence, at, authors }: Omit<ReportedEdit, 'meaning'>,
+): Approval['editNews'] {
+  const { status, steps, changed, askedAgain, lastReadVersion: version } = after;
+  if (status !== 'pending' || version === undefined || version.isUnchanged) return undefined;
+  // The first read finds the authors of what was requested, and an ignored minor edit has no changes to show.
+  const isNewEdit = version.number > Math.max(authorsKnownTo(before), before.basis.version ?? 0);
+  if (!isNewEdit || version.digest !== currentContent(after).digest) return undefined;
+  const isReturned = steps.some((step) => step.status === 'returned');
+  const hasChanges = isReturned ? changed !== undefined : askedAgain !== undefined && changed === undefined;
+  const approvers = hasChanges ? approversToReport(before, authors) : undefined;
+  return approvers && { sequence, at, approvers };
+}
+
+/** The requester hears once of each approver who edits. Returns all of them, or undefined if none is new to her. */
+function approversToReport(approval: Approval, authors: readonly PageEditor[]): readonly AccountId[] | undefined {
+  const reported = approval.editNews?.approvers ?? [];
   const approvers = approval.steps.flatMap((step, index) =>
     step.status === 'left-out' ? [] : [...readersOf(step).keys(), ...listedIn(approval, step, index)],
   );
-  return authors.map(({ id }) => id).filter((id) => id !== approval.requester && approvers.includes(id));
+  const unreported = authors
+    .map(({ id }) => id)
+    .filter((id) => id !== approval.requester && approvers.includes(id) && !reported.includes(id));
+  return unreported.length === 0 ? undefined : [...reported, ...unreported];
 }
 
 const UNKNOWN_SEQUENCE = 0;

@@ -4,7 +4,7 @@ import type { Approval } from '../model';
 import { type ApprovalRun, append, eventsOf } from '../run';
 import { needsNewApproval } from '../verdict/follow-up';
 import { subjectTurnsOf, turnEvents } from './closed-turns';
-import { editNewsAfter } from './edit-news';
+import { editNewsAfter, quietEditNews } from './edit-news';
 import { withStartObstacle } from './edit-renewal';
 import { recordEditsAfterApproval } from './editors';
 import { turnsOf } from './turns';
@@ -27,6 +27,9 @@ export function syncTurns(start: ApprovalRun, run: ApprovalRun, reading: Subject
   // An event without `changes` says that an edit was undone, which is no news.
   const edit = newEvents.filter((event) => event.type === 'content.changed').find(({ changes }) => changes.length > 0);
   if (edit === undefined) {
+    const editNews = quietEditNews(before, next, { ...run.now, authors: reading.authors?.people ?? [] });
+    if (editNews !== undefined)
+      return append(run, { next: { ...next, editNews }, events: [{ type: 'turns.changed' }] });
     // A notice that asks for a new request offers a button, or says what prevents one. So it follows the obstacle.
     const changesAdvice = before.startObstacle !== next.startObstacle && needsNewApproval(next);
     if (changesAdvice && handoverEvents.length === 0) return append(run, { next, events: [{ type: 'turns.changed' }] });

@@ -1,11 +1,11 @@
 import { type AccountId, accountsAmong, type PersonId } from '../../../base/shared/brand';
 import type { Fingerprint } from '../../../site/subjects/core/model';
 import { currentContent } from '../approval';
-import type { Approval, DeadlockReason, Step } from '../model';
+import type { Approval, Step } from '../model';
 import { areEnough, countsEveryone } from '../steps/quorum';
 import { requestersOf, unapprovedEditorsOf } from '../steps/stand-in';
 import { currentApprovers } from '../steps/steps';
-import { vacatedIn } from '../steps/vacancies';
+import { lacksApprovers, vacatedIn } from '../steps/vacancies';
 import { awaitsRequest, awaitsRevision, contactOf } from './edit-state';
 import { excludesOnlyRequester, hasTooFewWithout, isExcludedForEdit, isObjector } from './editor-seats';
 import { type PassiveEditor, passiveEditorsOf } from './passive-editors';
@@ -16,11 +16,9 @@ import { type PassiveEditor, passiveEditorsOf } from './passive-editors';
  * didn't edit. A colleague who became the requester after his edit can't, and neither can an admin or a script.
  */
 
-const TOO_FEW: readonly DeadlockReason[] = ['nobody-to-ask', 'nobody-active', 'quorum-out-of-reach'];
-
 /** The approvers whose exclusion for an edit makes this open step stuck. */
 export function blockingEditorsIn(approval: Approval, step: Step): readonly AccountId[] {
-  if (step.status !== 'open' || step.deadlock === undefined || !TOO_FEW.includes(step.deadlock.reason)) return [];
+  if (!lacksApprovers(step)) return [];
   const excluded = [...step.excluded, ...step.approvers.filter(({ barred }) => barred)].map(({ id }) => id);
   const editors = accountsAmong([...new Set(excluded)]).filter((id) => isExcludedForEdit(approval, step, id));
   const others = currentApprovers(step).filter(({ barred }) => !barred);

@@ -18,7 +18,9 @@ import { approvalResult, decisiveIn, outcomeMessage, quoted } from './outcome';
 export function askedAgain(source: MessageSource): ApprovalMessage {
   const approvers = source.approval.editNews?.approvers;
   if (approvers === undefined) return sayChanged(source, 'changed-asked-again');
-  return sayChanged(source, 'changed-by-approver', { approver: namesFor(source.row.recipient, approvers) });
+  const message = sayChanged(source, 'changed-by-approver', { approver: namesFor(source.row.recipient, approvers) });
+  const hasNewRound = source.approval.changed === undefined && source.approval.terms.changes.onChange === 'ask-again';
+  return hasNewRound ? { ...message, notes: [['Any earlier decisions were cleared.']] } : message;
 }
 
 export function contentChanged(source: MessageSource): ApprovalMessage {

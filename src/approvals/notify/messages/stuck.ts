@@ -1,7 +1,6 @@
 import type { PersonId } from '../../../base/shared/brand';
 import { stepLabel } from '../../../base/shared/steps/step-names';
 import { type Phrase, phrase } from '../../../messaging/templates/phrase';
-import { sectionsAsReadBy } from '../../../site/subjects/core/comparison/change-section';
 import { isEscalationExhausted } from '../../core/deadlines/escalate';
 import { MAX_PEOPLE } from '../../core/definition';
 import type { DeadlockReason, ExcludedPerson, Step } from '../../core/model';
@@ -12,7 +11,7 @@ import { shownReason } from '../../core/turns/editor-seats';
 import { blockingEditorsIn, mayVouch } from '../../core/turns/vouching';
 import { keepsEarlier } from '../../core/verdict/follow-up';
 import { CUSTOMERS, deadlockCauseText, editRemedyText, emptyFieldText, REMEDY } from '../../core/words';
-import { latestSectionsOf, sectionsFor } from '../words/sections';
+import { sectionsToVouchFor } from '../words/sections';
 import { type ApprovalMessage, type MessageSource, namesFor, say } from './message';
 import { waitsOnlyForAnswers, withOpenQuestions } from './open-questions';
 import { quoted, tiedOptionNames } from './outcome';
@@ -42,8 +41,7 @@ function stuckByEdit(source: MessageSource, step: Step, editors: readonly Person
   const problem = phrase`Too few approvers are left, because ${namesFor(reader, editors)} edited the page. ${remedy}`;
   const message = say(source, 'stuck', { problem });
   if (reader === undefined || !mayVouch(approval, reader)) return message;
-  const sinceApproval = sectionsFor(approval, undefined, { id: reader });
-  const sections = sectionsAsReadBy(sinceApproval.length > 0 ? sinceApproval : latestSectionsOf(approval), reader);
+  const sections = sectionsToVouchFor(approval, reader);
   const restart = approval.startObstacle === undefined ? { endsEarlier: keepsEarlier(approval) } : undefined;
   return { ...message, changed: { sections, isFirst: false }, offers: { restart, remind: false } };
 }

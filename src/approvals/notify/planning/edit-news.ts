@@ -20,6 +20,12 @@ type Edit = { readonly sequence: number; readonly event: ApprovalEvent };
  */
 export function planEditNews(approval: Approval, { sequence, event }: Edit): NotificationPlan {
   const nothing = { created: [], updated: [] };
+  const isQuietEdit = event.type === 'turns.changed' && approval.editNews?.sequence === sequence;
+  if (isQuietEdit)
+    return {
+      ...nothing,
+      created: newRoundRecipients(approval).map((who) => editNoticeKey('asked-again', who, sequence)),
+    };
   if (event.type !== 'content.changed') return nothing;
   // An edit that marks the approval as outdated begins a turn, which `turn-notices.ts` reports.
   if (event.meaning === 'mark') return nothing;

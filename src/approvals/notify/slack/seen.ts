@@ -55,9 +55,11 @@ export function bookmarkIn(action: Pick<UserAction, 'seen' | 'block'>): Bookmark
 
 const LIST_BLOCK = 'to-do:';
 
-/** Marks a notice's button in App Home, which doesn't show the changes that the notice has. */
-export const listBlockId = (token: string): string => `${LIST_BLOCK}${token}`;
-export const isListBlock = (block: string | undefined): boolean => block?.startsWith(LIST_BLOCK) === true;
+/** A notice's button in App Home counts for the edits that App Home showed, and not for those in the notice. */
+export const listBlockId = (token: string, editMark = SEEN_EARLIER): string => blockIdOf(LIST_BLOCK + token, editMark);
+
+export const editMarkInList = (block: string | undefined): string | undefined =>
+  block?.startsWith(LIST_BLOCK) ? block.slice(block.indexOf('|') + 1) : undefined;
 
 /** The metadata of an answer's form names its question, because a message can be about several. */
 export const answerFormMetadata = (question: number): string => `question:${question}`;

@@ -1,7 +1,11 @@
 import type { PersonId } from '../../../base/shared/brand';
 import { list } from '../../../base/shared/format';
 import { briefChangeText } from '../../../site/subjects/core/change-text';
-import { type ChangeSection, headingOnly } from '../../../site/subjects/core/comparison/change-section';
+import {
+  type ChangeSection,
+  headingOnly,
+  sectionsAsReadBy,
+} from '../../../site/subjects/core/comparison/change-section';
 import { checksumOfLine, plainPassage } from '../../../site/subjects/core/comparison/changed-lines';
 import { linkedPassages } from '../../../site/subjects/core/comparison/links';
 import { linesToShow } from '../../../site/subjects/core/comparison/short-lines';
@@ -275,4 +279,10 @@ function without<T>(all: readonly T[], shown: readonly T[], textOf: (item: T) =>
     counts.set(textOf(item), toRemove - 1);
     return toRemove <= 0;
   });
+}
+
+/** What a person vouches for by asking again: all changes since the page was approved, or else the latest ones. */
+export function sectionsToVouchFor(approval: Approval, reader: PersonId): readonly ChangeSection[] {
+  const sinceApproval = approval.status === 'approved' ? [] : sectionsFor(approval, undefined, { id: reader });
+  return sectionsAsReadBy(sinceApproval.length > 0 ? sinceApproval : latestSectionsOf(approval), reader);
 }

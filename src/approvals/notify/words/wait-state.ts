@@ -38,12 +38,12 @@ export function unnamedCauseOf(approval: Approval, { holdUp, cause }: Obstacle):
 }
 
 /** Undefined if the approval is stuck for another reason than a leaver or an editor, such as a tie. */
-function missingPeopleText(cause: StuckCause): TextWithPeople | undefined {
+export function missingPeopleText(cause: StuckCause): TextWithPeople | undefined {
   const { deactivated } = cause;
   if (deactivated.length > 0)
     return [...peopleText(deactivated), ` ${deactivated.length === 1 ? 'is' : 'are'} deactivated`];
   if (cause.type === 'requester' || cause.editors.length === 0) return undefined;
-  return [...peopleText(cause.editors), ' edited the page, and can’t approve their own edit'];
+  return [...peopleText(cause.editors), ' edited the page, and can’t approve it'];
 }
 
 const MAX_NAMES = 3;

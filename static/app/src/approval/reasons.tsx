@@ -11,7 +11,6 @@ import { IncludedNote } from './included-note';
 import { Remarks } from './remarks';
 import { ChangeSections, ShownChange } from './shown-change';
 import { numbered } from './steps';
-import { causeText } from './wait';
 
 type Props = { approval: ApprovalView; isEarlier: boolean };
 
@@ -21,8 +20,6 @@ export function Reasons(props: Props & { heading: Heading; people: PeopleNames }
   const { note, noteLabel, may } = approval;
   const { objections = [], isAboutChange } = heading;
   const hasOwnReason = objections.length > 0 || isAboutChange;
-  // A stuck step has its own warning, which names no one.
-  const missing = approval.wait?.cause?.some((part) => typeof part !== 'string') && causeText(approval.wait, people);
   return (
     <>
       {numbered(objections).map(
@@ -33,7 +30,6 @@ export function Reasons(props: Props & { heading: Heading; people: PeopleNames }
             </blockquote>
           ),
       )}
-      {missing && <p className={styles.note}>{texts.sentence(missing)}</p>}
       {!isEarlier && <Obstacles approval={approval} />}
       <ShownChange change={may.decide?.change} known={people} />
       {note && !hasOwnReason && <blockquote className={styles.note}>{texts.note(note, noteLabel)}</blockquote>}

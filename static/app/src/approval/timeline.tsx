@@ -10,6 +10,7 @@ import { useRenderAt } from '../ui/time';
 import styles from './approval.module.css';
 import { ApproverRow, hasDetails } from './approver-row';
 import { type Heading, needsOwnDueDate } from './heading';
+import { textOf } from './history-text';
 import { ExcludedPeople, FoldedList, StepGroups } from './step-lists';
 import {
   awayText,
@@ -139,9 +140,8 @@ function Step({ step, isNext, approval, people, heading }: Props & { step: StepV
         </>
       )}
       {deadlock !== undefined && approval.unreadable === undefined && (
-        <Message tone="warning">
+        <Message tone="warning" title={step.missing && textOf({ text: step.missing }, people)}>
           <p>{deadlock}</p>
-          {step.editedBy && <p>{texts.editedBy(step.editedBy.map((id) => people.nameOf(id)))}</p>}
         </Message>
       )}
       {vote === undefined ? null : (

@@ -139,7 +139,6 @@ export const approvalTexts = {
 };
 
 export const stepTexts = {
-  editedBy: (names: readonly string[]) => `Edited by ${names.join(', ')}.`,
   decisions: 'Decisions',
   people: (count: number) => plural(count, '# person', '# people'),
   earlier: (count: number) => plural(count, '# earlier step', '# earlier steps'),
