@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { expect, inject, it, onTestFinished } from 'vitest';
 import { judgeDeskDay } from './desk/day';
 import { EDIT_KINDS } from './edit-tally';
+import { ENDING } from './ending/tally';
 import { judgeExistingDay } from './existing-day';
 import { BURST_KINDS } from './message-tally';
 import { OVERSIGHT_KINDS, POOL_KINDS } from './oversight/tally';
@@ -149,6 +150,13 @@ const announce = (seed: number, missing: readonly string[]) =>
 /** Simulates these days. With `tallyDays`, they must together meet the tally's minimums for that many days. */
 function testSeeds(seeds: readonly number[], tallyDays?: number): void {
   const tallies: Tally[] = [];
+  function keep(tally: Tally): void {
+    tallies.push(tally);
+    onTestFinished(({ task: { meta } }) => {
+      meta.tally = [...(meta.tally ?? []), ...[...tally].filter(([name]) => name.startsWith(ENDING))];
+    });
+  }
+
   async function play(seed: number, missing?: readonly string[]): Promise<void> {
     const emphasis = missing === undefined ? {} : emphasisFor(seed, missing);
     const { scenario } = emphasis;
@@ -167,14 +175,14 @@ function testSeeds(seeds: readonly number[], tallyDays?: number): void {
     };
     const { oversees } = options;
     const verdict = await playSeed(seed, scenario ? { scenario, oversees, stressesMessages: true } : options);
-    tallies.push(verdict.tally);
+    keep(verdict.tally);
     if (SEED !== undefined) process.stdout.write(`${verdict.story({ whole: true })}\n`);
     if (verdict.broken.length > 0) throw new BrokenPromise(verdict, missing);
   }
 
   async function playOnOwnSite(judge: typeof judgeBulkDay, seed: number): Promise<void> {
     const { broken, tally } = await judge(seed);
-    tallies.push(tally);
+    keep(tally);
     expect(broken).toEqual([]);
   }
 

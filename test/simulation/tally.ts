@@ -2,6 +2,7 @@ import { CHANNELS, ITEMS, OTHER_TEAM, PAGES, PEOPLE, type Place } from './cast';
 import { isInDialog, type SentClick } from './clicking';
 import type { Day } from './day-log';
 import { EDIT_KINDS } from './edit-tally';
+import { ENDING_KINDS } from './ending/tally';
 import { acceptedTexts, isApplied, storedClicks } from './invariants/answered';
 import { passedInSilence } from './invariants/asked';
 import { commandsOn } from './invariants/commands';
@@ -343,7 +344,7 @@ export const WITH_MONTH = 1 / 3;
 const perAllDays = ([name, least]: Minimum): Minimum => [name, least * WITH_MONTH];
 export const MONTH_KINDS = [...RETENTION_KINDS, EVIDENCED, ...LATER_KINDS].map(perAllDays);
 /** The kinds that ordinary days can produce. The others need a day on a site of its own. */
-export const DAY_KINDS: readonly Minimum[] = [...KINDS, ...MONTH_KINDS, ...RECORD_KINDS];
+export const DAY_KINDS: readonly Minimum[] = [...KINDS, ...MONTH_KINDS, ...RECORD_KINDS, ...ENDING_KINDS];
 const ALL: readonly Minimum[] = [
   ...DAY_KINDS,
   ...SHARE_KINDS,

@@ -2,6 +2,7 @@ import { handleOf } from './cast';
 import { makeClick, send } from './clicking';
 import { type Emphasis, playDay } from './day';
 import { type Day, latestPolls } from './day-log';
+import { playEnding } from './ending/ending';
 import { tryGate } from './gate';
 import { invariantPromises } from './invariants/invariants';
 import { createRecordCheck } from './legal-records';
@@ -110,7 +111,7 @@ const stoppedEarly = (broken: readonly string[]): DayResult => ({ broken, tally:
 
 async function playAndCheck(
   stage: Stage,
-  { database, routes, oversees, hasBursts, often, scenario, stopsAt, playsMonth }: DayOptions,
+  { database, routes, oversees, hasBursts, often, scenario, stopsAt, playsMonth, app }: DayOptions,
 ): Promise<DayResult> {
   const isEnough = (broken: readonly string[]): boolean => broken.some((text) => stopsAt?.test(text));
   const day = await playDay(stage, {
@@ -138,6 +139,7 @@ async function playAndCheck(
   const atRest = [...stuck, ...duringPauses, ...untold, ...early, ...watch.broken()];
   if (isEnough(atRest)) return stoppedEarly(atRest);
   stage.sandbox.clock.advance(INDEX_LAG_MS);
+  const leftOpen = stage.sandbox.snapshot();
   const missed = [...(await replayAll(day)), ...(stage.stressesMessages ? await sendAllToSlack(day) : [])];
   const clickedAt = stage.now();
   await clickUnknown(day, before);
@@ -206,7 +208,10 @@ async function playAndCheck(
   ];
   if (!isEnough(broken)) broken.push(...(await verdictsAtRest(day)));
   if (isEnough(broken)) return stoppedEarly(broken);
-  const tally = tallyOf(evidence);
+  const ending = await playEnding(leftOpen, { seed: stage.seed, app });
+  stage.story.tell(`the ending, on a copy of the site as it was at rest:\n${ending.story}`);
+  broken.push(...ending.broken);
+  const tally = new Map([...tallyOf(evidence), ...ending.tally]);
   if (!playsMonth) return { broken: [...new Set(broken)], tally };
   const monthFrom = stage.now();
   const month = await passRetention(day);

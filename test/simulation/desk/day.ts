@@ -1,6 +1,8 @@
+import type { Snapshot } from '../../../sandbox/documents';
 import type { Fault } from '../../../sandbox/faults';
 import type { SandboxOptions } from '../../../sandbox/model';
 import { DAY_MS, HOUR_MS } from '../../../src/base/shared/durations';
+import { addEnding } from '../ending/ending';
 import { checkRecordsIn } from '../legal-records';
 import { createDayRandom, type Random } from '../random';
 import { repeatably } from '../repeatable';
@@ -39,14 +41,16 @@ export const judgeDeskDay = (seed: number, app?: SandboxOptions['app']): Promise
   repeatably(seed, async () => {
     const day = await openDeskDay(createDayRandom(seed), { seed, app });
     const records = checkRecordsIn(day.sandbox);
-    await play(day).finally(() => day.sandbox.close());
-    return records.addTo({
+    const leftOpen = await play(day).finally(() => day.sandbox.close());
+    const outcome = records.addTo({
       broken: day.broken.size === 0 ? [] : [...day.broken, day.log.text({ whole: true })],
       tally: day.tally,
     });
+    return addEnding(outcome, leftOpen, { seed, app });
   });
 
-async function play(day: DeskDay): Promise<void> {
+/** Returns the site as the random actions left it. */
+async function play(day: DeskDay): Promise<Snapshot> {
   const { random, requests } = day;
   const readers = EVERYONE.map((name) => watchReader(day, name));
   async function checked(work: () => Promise<unknown>): Promise<void> {
@@ -68,6 +72,7 @@ async function play(day: DeskDay): Promise<void> {
     await checked(() => recover(day, random.pick([0, 0, HOUR_MS, DAY_MS])));
   }
 
+  const leftOpen = day.sandbox.snapshot();
   const [request, manager] = [random.pick(requests), random.pick(day.candidates)];
   await checked(async () => {
     day.log.tell(`${request.title}: the faults end, and access is restored`);
@@ -79,6 +84,7 @@ async function play(day: DeskDay): Promise<void> {
   await checked(() => finish(day, request));
   await checked(() => recover(day, HOUR_MS));
   countHeard(day);
+  return leftOpen;
 }
 
 /** The customer reads the reason once the rejection is final. The restart gives the rest of the day an open approval. */

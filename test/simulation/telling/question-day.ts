@@ -5,6 +5,7 @@ import { ADDRESS_FIELD, OUTSIDE_STEP, OUTSIDERS } from '../../support/outsiders'
 import { actionsOf, clickFor } from '../../support/slack-reading';
 import { accepted, step, TEAM } from '../../support/story';
 import { ANSWER_BUTTON } from '../outsiders';
+import { leaveToRequester } from './overlooked';
 import {
   actInPanel,
   CHANNEL,
@@ -56,6 +57,7 @@ async function play(day: Day): Promise<void> {
     if (setting !== 'beside an outsider') await checkSilence(day, request, questions);
     await checkSecrecy(day, request, questions);
   }
+  await leaveToRequester(day);
 }
 
 async function start(day: Day, setting: Request['setting']): Promise<Request> {

@@ -1,3 +1,4 @@
+import type { Snapshot } from '../../../sandbox/documents';
 import type { Fault } from '../../../sandbox/faults';
 import type { SandboxOptions } from '../../../sandbox/model';
 import type { SlackMessage } from '../../../sandbox/slack/model';
@@ -6,6 +7,7 @@ import type { Answer } from '../../../src/app/contract';
 import { account, slackUser } from '../../support/help-desk';
 import { adfOf, openOutsiders } from '../../support/outsiders';
 import { accepted, PEOPLE, type PersonName, type Place, RELEASES, TEAM } from '../../support/story';
+import { addEnding } from '../ending/ending';
 import { checkRecordsIn } from '../legal-records';
 import type { NEWS_KINDS, QUESTION_KINDS } from '../own-site-tally';
 import { createDayRandom, type Random } from '../random';
@@ -22,6 +24,8 @@ export type Day = Awaited<ReturnType<typeof openOutsiders>> & {
   marker(prefix: string): string;
   count(kind: Kind, times?: number): void;
   promise(isKept: boolean, otherwise: string): void;
+  /** Gives the day an ending, which begins with the site as it is now. */
+  keepForEnding(): void;
 };
 export type Subject = { readonly place: Place; readonly title: string };
 
@@ -42,6 +46,7 @@ export const judgeOnOwnSite = (
     const broken = new Set<string>();
     const tally = new Map<Kind, number>();
     let markers = 100;
+    let leftOpen: Snapshot | undefined;
     await play({
       ...desk,
       random: createDayRandom(seed),
@@ -51,8 +56,12 @@ export const judgeOnOwnSite = (
       },
       count: (kind, times = 1) => tally.set(kind, (tally.get(kind) ?? 0) + times),
       promise: (isKept, otherwise) => isKept || broken.add(otherwise),
+      keepForEnding() {
+        leftOpen = desk.sandbox.snapshot();
+      },
     }).finally(() => desk.sandbox.close());
-    return records.addTo({ broken: [...broken], tally });
+    const outcome = records.addTo({ broken: [...broken], tally });
+    return leftOpen === undefined ? outcome : addEnding(outcome, leftOpen, { seed, app });
   });
 
 const isInDefaultWorld = (name: string): name is PersonName => name in PEOPLE;

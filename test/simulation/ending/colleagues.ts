@@ -1,0 +1,77 @@
+import { APP } from '../cast';
+import { admit, canOpen, takesAdminToAdmit } from './access';
+import { COMMENT, consentAmong, type Item, type Task } from './lists';
+import { repairSteps } from './repairs';
+import { act, callOn, type Site, type Visit } from './site';
+import { count } from './tally';
+
+/** What people do about an item of their own list without an admin's rights. No one rejects. */
+export async function workOn(site: Site, item: Item): Promise<void> {
+  const { list, reader, place, task, text } = item;
+  site.story.tell(`${reader.name} reads "${task}" in ${list}: ${text}`);
+  const work = WORK[task];
+  if (work === undefined || !canOpen(site, reader.accountId, place)) return;
+  for (const visit of await item.open()) {
+    if (await work(visit, item)) return count(site, `item in ${list}: ${task}`);
+  }
+}
+
+/** Each returns whether the person did something. */
+const WORK: Partial<Record<Task, (visit: Visit, item: Item) => Promise<boolean>>> = {
+  decide,
+  answer,
+  unblock,
+  async 'close the vote'(visit) {
+    const vote = visit.approval.may.closeVote;
+    if (vote === undefined || vote.inPlace) return false;
+    return act(visit, { type: 'close-vote', step: vote.step, option: vote.tied[0]?.option, seen: vote.content });
+  },
+  async resubmit(visit) {
+    const { resubmit } = visit.approval.may;
+    return resubmit !== undefined && act(visit, { type: 'resubmit', ...resubmit, editMark: visit.approval.editMark });
+  },
+  'request again': requestAgain,
+  vouch: requestAgain,
+  cancel: async (visit) => visit.approval.requester === visit.by.accountId && cancelReplaced(visit),
+  'admit Baton': async ({ site, by, place }) => !takesAdminToAdmit(site, APP, place) && admit(site, by, APP, place),
+};
+
+/** An approver who has asked a question could decide, but waits for the answer. */
+async function decide({ site, by, place, approval }: Visit, { click }: Item): Promise<boolean> {
+  const { id: approvalId, may, questions = [], unreadable } = approval;
+  const awaitsAnswer = questions.some((question) => question.by === by.accountId && question.answer === undefined);
+  if (may.decide === undefined || awaitsAnswer || unreadable !== undefined) return false;
+  const { step, content: seen, kinds } = may.decide;
+  if (click !== undefined) await click();
+  else await callOn(site, by, place, 'approvals/decide', { approvalId, step, seen, ...consentAmong(kinds) });
+  return true;
+}
+
+async function answer(visit: Visit, { click }: Item): Promise<boolean> {
+  const [question] = visit.approval.may.answer ?? [];
+  if (question === undefined) return false;
+  if (click === undefined) return act(visit, { type: 'answer', question, comment: COMMENT });
+  await click();
+  return true;
+}
+
+async function requestAgain(visit: Visit, { click }: Item): Promise<boolean> {
+  const { may, awaitsRestart, editMark } = visit.approval;
+  if (!awaitsRestart || !may.restart) return false;
+  if (click === undefined) return act(visit, { type: 'restart', editMark });
+  await click();
+  return true;
+}
+
+/** Cancelling is a way out only for a request that can't go on, and that a newer one has replaced. */
+export async function cancelReplaced(visit: Visit): Promise<boolean> {
+  const { may, outdated, awaitsRestart, steps } = visit.approval;
+  const isStuck = steps.some(({ deadlock }) => deadlock !== undefined);
+  return may.cancel && (outdated || isStuck) && !awaitsRestart && act(visit, { type: 'cancel' });
+}
+
+/** The requester of a direct request chooses its approvers. */
+async function unblock(visit: Visit): Promise<boolean> {
+  const { isDirect, requester } = visit.approval;
+  return isDirect === true && requester === visit.by.accountId && (await repairSteps(visit)).length > 0;
+}

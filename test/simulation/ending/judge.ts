@@ -1,0 +1,93 @@
+import type { Approval, Step } from '../../../src/approvals/core/model';
+import { turnsOf } from '../../../src/approvals/core/turns/turns';
+import { handleOf } from '../cast';
+import { canOpen } from './access';
+import { isColleague, type Site } from './site';
+import { count } from './tally';
+
+/** Only this part of the ending reads Baton's records. */
+
+type Stored = { readonly sequence: number; readonly approval: Approval };
+
+const storedOn = ({ sandbox: { kvs, world } }: Site): readonly Stored[] =>
+  kvs.dumpEntity(world.site.installationId, 'approval').map(({ value }) => (value as { data: Stored }).data);
+
+export const approvalsOn = (site: Site): readonly Approval[] => storedOn(site).map(({ approval }) => approval);
+
+export const isOpen = ({ status }: Approval): boolean => status === 'pending';
+
+/** Grows with everything that happens to an approval. */
+export const progressOn = (site: Site): number => storedOn(site).reduce((sum, { sequence }) => sum + sequence, 0);
+
+/** Counts how the approvals have ended, and returns the broken promises. `before` has them as the day left them. */
+export function judgeApprovals(site: Site, before: readonly Approval[]): readonly string[] {
+  const closedBefore = before.filter((approval) => !isOpen(approval)).map(({ id }) => id);
+  const approvals = approvalsOn(site).filter(({ id }) => !closedBefore.includes(id));
+  return approvals.flatMap((approval) => {
+    const broken = [
+      ...(isOpen(approval) ? judgeOpen(site, approval) : judgeEnded(site, approval, before)),
+      ...(tookAdminForEdit(site, approval) ? ['needed an admin after an approver’s edit'] : []),
+    ];
+    return broken.map((text) => `ending: ${approval.definition.name} ${approval.id.slice(0, 8)} ${text}`);
+  });
+}
+
+function judgeOpen(site: Site, approval: Approval): readonly string[] {
+  const cause = site.beyondRepair.get(approval.id);
+  if (cause === undefined || !approval.steps.some(lacksPeople)) return [`never ends: ${describe(site, approval)}`];
+  count(site, `listed, but beyond repair: ${cause}`);
+  return [];
+}
+
+/** A step that stays stuck although people were added to it needs something else, unless it counts heads or votes. */
+function lacksPeople(step: Step): boolean {
+  if (step.status !== 'open' || step.deadlock === undefined) return false;
+  return (
+    step.quorum.type === 'number' ||
+    step.deadlock.reason === 'tie' ||
+    step.approvers.every(({ added }) => added !== 'by-hand')
+  );
+}
+
+function judgeEnded(site: Site, approval: Approval, before: readonly Approval[]): readonly string[] {
+  const reason = approval.status === 'cancelled' ? ` (${approval.cancelled})` : '';
+  count(site, 'approval that ended');
+  count(site, `approval that ended: ${approval.status}${reason}`);
+  const earlier = before.find(({ id }) => id === approval.id);
+  if (isGivenUp(site, approval)) return ['was cancelled, although no newer request had replaced it'];
+  return countExpiredSteps(approval) > countExpiredSteps(earlier) ? ['was decided by a deadline'] : [];
+}
+
+function isGivenUp(site: Site, { cancelled, definition, subject, startedAt, id }: Approval): boolean {
+  const isNewer = (other: Approval) =>
+    other.id !== id &&
+    other.definition.id === definition.id &&
+    other.subject.id === subject.id &&
+    other.startedAt >= startedAt;
+  return cancelled?.startsWith('by-') === true && !approvalsOn(site).some(isNewer);
+}
+
+const countExpiredSteps = (approval: Approval | undefined): number =>
+  approval?.steps.filter((step) => 'because' in step && step.because === 'expiry').length ?? 0;
+
+/** Where a step excludes only the requester, the person who first asked can vouch for an approver's edit. */
+function tookAdminForEdit(site: Site, { id, steps, requester, firstRequester = requester }: Approval): boolean {
+  return site.staffedByAdmin.some(({ approval: shown, step, place }) => {
+    if (shown.id !== id || steps[step]?.exclude.join() !== 'requester') return false;
+    return /edited the page/.test(shown.steps[step]?.deadlock ?? '') && canOpen(site, firstRequester, place);
+  });
+}
+
+function describe(site: Site, approval: Approval): string {
+  const { subject, steps, outdatedAt, subjectClosedAt } = approval;
+  const turns = turnsOf(approval).map(({ task, who }) => `${task} by ${handleOf(who)}${obstacleOf(who)}`);
+  function obstacleOf(who: string): string {
+    if (!isColleague(site, who)) return ' (no list)';
+    return canOpen(site, who, subject) ? '' : ' (no access)';
+  }
+  return [
+    `${subjectClosedAt === undefined ? '' : 'closed '}${subject.kind}${outdatedAt === undefined ? '' : ', outdated'}`,
+    `steps: ${steps.map((step) => (step.status === 'open' && step.deadlock?.reason) || step.status).join(', ')}`,
+    `turns: ${[...new Set(turns)].join(', ') || 'none'}`,
+  ].join('; ');
+}
