@@ -155,7 +155,11 @@ export function standingEscalationsOf(assignment: Assignment): readonly Ask[] {
 export const isStandingEscalation = (assignment: Assignment, round: number, reader: AccountId | undefined): boolean =>
   standingEscalationsOf(assignment).some((ask) => ask.round === round && ask.to === reader);
 
-/** The other pool that the work item belongs to, as long as its holder can hand it over. */
+/** Whether the work is for the person on call. For misplaced work, the rule that matches now decides. */
+export const isOnCallWork = ({ holder, routing }: Assignment): boolean =>
+  (holder?.belongsTo ?? routing)?.isOnCall === true;
+
+/** Where misplaced work belongs, as long as its holder can hand it over. */
 export function misplacementOf({ holder, search, closed, withdrawn }: Assignment): Holder['belongsTo'] {
   if (closed !== undefined || withdrawn === 'turned-off') return undefined;
   const isBeingReassigned = search !== undefined && search.cause !== 'unattended';

@@ -24,8 +24,8 @@ export type KeptOfAssignment = {
   released: 'at by wasUnassigned';
   closed: 'at by isDeleted';
   unread: { _: 'by isFound transitionAt overwritten notBefore'; assigned: 'at to by' };
-  matched: 'table checksums pool';
-  unmatched: 'at what';
+  matched: 'table rule checksums pool';
+  unmatched: 'at what fields';
   postponed: 'since until isHidden isForShare';
 };
 
@@ -33,7 +33,7 @@ type KeptOfHolder = {
   _: 'id since how by why pool round isReopened isPassedOn lookAt absenceCheckAt isResumed';
   brief: KeptOfBrief;
   startClock: { _: 'type dueAt isOverdue minutesLeft'; notYet: 'recheckAt' };
-  belongsTo: { _: 'pool poolName round isOnCall dueAt'; change: 'what at priority' };
+  belongsTo: { _: 'pool poolName round isOnCall isOwnPool dueAt'; change: 'what at priority' };
   heldUnder: { _: 'explainedAt'; routing: KeptOfRouting };
 };
 

@@ -58,7 +58,7 @@ const STEPS: readonly ((transition: AssignmentTransition, context: RoutingContex
   syncUrgency, // Copies the priority and the SLA from Jira, so it precedes the steps that check due times.
   endRelief, // Stops looking for cover for an off-duty holder, such as when they are back.
   rematchWithSkills, // Ends an offer or suggestion that no longer fits the work item or the rules.
-  reviewPlacement, // If held work now belongs to another pool, tells the holder or hands it over.
+  reviewPlacement, // Applies a new rule to held work, and may tell the holder or hand it over.
   syncLeads, // Copies the pool's lead and stand-ins, so it precedes the steps that ask them.
   reviewNomineeAndHolder, // Ends an expired offer or suggestion, and takes work from people who can't keep it.
   applyDeferral, // Holds the search back while a rule says to wait, such as for an approval.

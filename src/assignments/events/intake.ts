@@ -111,7 +111,12 @@ export function createIntake(deps: Deps): Intake {
     const editsMatter = assignment !== undefined && space?.isOn === true && dependsOnEdits(assignment, space);
     const isRelevantEdit = isEditEvent && editsMatter && (await needsMatch(edit, assignment, space));
     const isUnrelated = !isRelevantEdit && !mayChange(edit, RECORD_FIELDS);
-    const update = updateFromReport({ ...toReport(event, space), isUnrelated }, space, () => isRelevantEdit);
+    const editedFields = space?.testedFields?.filter((field) => edit.fields?.includes(field));
+    const update = updateFromReport(
+      { ...toReport(event, space), isUnrelated, editedFields },
+      space,
+      () => isRelevantEdit,
+    );
     return isEditEvent && space?.slaFields?.length ? withSlaRead(update, edit) : update;
   }
 
@@ -186,7 +191,7 @@ const updateFromReport = (
     // Even an outdated report counts as an edit, because a newer event about another field says nothing about this one.
     const latest = applied ?? transition;
     const mustMatchAgain = dependsOnEdits(latest.next, space) && hasRelevantEdit(latest.next);
-    return mustMatchAgain ? markUnmatched(latest, { at: report.item.updatedAt }) : applied;
+    return mustMatchAgain ? markUnmatched(latest, { at: report.item.updatedAt, fields: report.editedFields }) : applied;
   },
 });
 

@@ -1,6 +1,6 @@
 import type { AuditText } from '../../features/audit/contract';
 import type { ChoiceReason } from '../core/codes';
-import { changeClause } from '../notify/change-words';
+import { changeClause, placementText } from '../notify/change-words';
 import { theApprovals } from '../notify/deferral-words';
 import type { AssignmentEvent } from '../schema/event-schema';
 
@@ -94,7 +94,7 @@ export function sentenceOf(event: AssignmentEvent): AuditText {
       return [
         'Baton told ',
         named(event.to),
-        ` that the work item now belongs to ${event.poolName}, because ${changeClause(event.change)}`,
+        ` that the work item ${placementText(event)}, because ${changeClause(event.change)}`,
       ];
     case 'assignment.adopted':
       return [

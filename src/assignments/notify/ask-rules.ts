@@ -1,5 +1,5 @@
 import type { Instant } from '../../base/shared/brand';
-import { offerOf } from '../core/assignment';
+import { isOnCallWork, offerOf } from '../core/assignment';
 import type { Ask, Assignment } from '../schema/assignment-schema';
 
 /**
@@ -12,12 +12,12 @@ export const isHeld = ({ holder, closed }: Assignment, round: number): boolean =
   holder?.round === round && closed === undefined;
 
 /** Whether the ask is sent during quiet hours too. */
-export function isUrgent({ routing, search }: Assignment, kind: Ask['kind']): boolean {
+export function isUrgent(assignment: Assignment, kind: Ask['kind']): boolean {
   // The time to accept keeps running during quiet hours.
   if (kind === 'offer') return true;
   // On-call work can't wait either, but doesn't wake a holder for whom Baton has found, or is finding, a replacement.
-  const isHolderReplaced = kind === 'relieved' || (kind === 'misplaced' && search !== undefined);
-  return routing?.isOnCall === true && !isHolderReplaced;
+  if (kind === 'misplaced') return isOnCallWork(assignment) && assignment.search === undefined;
+  return assignment.routing?.isOnCall === true && kind !== 'relieved';
 }
 
 /** The time when Jira confirmed to the router that the recipient of this round can see the work item. */

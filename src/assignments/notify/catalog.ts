@@ -472,7 +472,7 @@ export const workCatalog = defineCatalog('assignment', VARIABLES, ENTRIES, {
       'list-relieved': 'Several, while off duty',
     },
     'start-reminder': { 'not-started': 'To the lead' },
-    misplaced: { 'list-misplaced': 'Several work items' },
+    misplaced: { 'now-on-call': 'For the person on call', 'list-misplaced': 'Several work items' },
     summary: { 'weekly-summary': 'Weekly' },
   },
   endStates: {

@@ -1,4 +1,4 @@
-/** The messages about work that belongs to another pool after a change. `catalog.ts` has their variables. */
+/** The messages about work that is for another pool, or on call, after a change. `catalog.ts` has their variables. */
 export const CHANGE_ENTRIES = {
   misplaced: {
     name: 'Work belongs to another pool',
@@ -6,6 +6,14 @@ export const CHANGE_ENTRIES = {
     variables: ['change', 'pool'],
     label: 'Work item changed',
     body: '{{change}}, so this work item now belongs to {{pool}}. You can hand it over, or keep it.',
+    example: { buttons: ['Hand over', 'Open in Jira'], link: 'Hand over in Jira' },
+  },
+  'now-on-call': {
+    name: 'Work is now for the person on call',
+    reader: 'Assignee',
+    variables: ['change', 'pool'],
+    label: 'Work item changed',
+    body: '{{change}}, so this work item is now for the person on call. You can hand it over, or keep it.',
     example: { buttons: ['Hand over', 'Open in Jira'], link: 'Hand over in Jira' },
   },
   'misplaced-ended': {
@@ -22,7 +30,7 @@ export const CHANGE_ENTRIES = {
     reader: 'Assignee',
     variables: [],
     label: 'Work items changed',
-    body: 'These work items now belong to another pool. You can hand them over, or keep them.',
+    body: 'Another routing rule now applies to these work items. You can hand them over, or keep them.',
     example: { about: '12 work items', buttons: ['Hand over all', 'Open in Jira'] },
   },
 } as const;

@@ -19,3 +19,7 @@ export function changeText(change: AssignmentChange, { showsValues }: { showsVal
   const value = showsValues && change.priority !== undefined ? ` to ${change.priority}` : '';
   return `T${changeClause(change).slice(1)}${value}`;
 }
+
+/** Says where misplaced work belongs. It follows "the work item". */
+export const placementText = ({ poolName, isOwnPool }: { poolName: string; isOwnPool?: boolean }): string =>
+  isOwnPool ? 'is now for the person on call' : `now belongs to ${poolName}`;

@@ -1,7 +1,7 @@
 import type { AccountId } from '../../base/shared/brand';
 import { entryOf } from '../../base/shared/parse';
 import { CLOSING_EMAIL, type PlannedNotification } from '../../messaging/core/model';
-import { deferralOf, hasBegun, spaceKeyOf, waitsForOthers } from '../core/assignment';
+import { deferralOf, hasBegun, isOnCallWork, spaceKeyOf, waitsForOthers } from '../core/assignment';
 import { isUnstarted } from '../core/waiting/not-yet';
 import type { Assignment } from '../schema/assignment-schema';
 import type { AssignmentEvent } from '../schema/event-schema';
@@ -68,7 +68,7 @@ const NOTICES = {
   },
   'not-started': {
     label: 'Work not started',
-    isUrgent: ({ routing }) => routing?.isOnCall === true,
+    isUrgent: isOnCallWork,
     isObsolete: (assignment) =>
       isClosed(assignment) ||
       !assignment.holder?.startClock?.isOverdue ||
@@ -80,7 +80,7 @@ const NOTICES = {
   },
   'sla-warning': {
     label: 'SLA at risk',
-    isUrgent: ({ routing }) => routing?.isOnCall === true,
+    isUrgent: isOnCallWork,
     isObsolete: (assignment, { recipient }) =>
       isClosed(assignment) ||
       waitsForOthers(assignment) ||

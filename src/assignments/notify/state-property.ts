@@ -72,7 +72,7 @@ function mayChangeProperty({ asks, closed, holder, withdrawn }: Assignment, even
     case 'assignment.refused':
       return false;
     case 'assignment.rechecked':
-      return event.isNewTable === true;
+      return event.isNewTable === true || event.isNewRule === true;
     case 'assignment.repaired':
       return event.cause === 'property-changed' || closed !== undefined;
     case 'assignment.requested':

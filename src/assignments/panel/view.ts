@@ -21,7 +21,7 @@ import { isInCharge, refusalOf } from '../core/decide';
 import { mirrorItem } from '../core/jira/report';
 import { toItem } from '../events/item';
 import { assignmentCardOf, reassignmentLines } from '../notify/card';
-import { changeText } from '../notify/change-words';
+import { changeText, placementText } from '../notify/change-words';
 import { deferralSummary } from '../notify/deferral-words';
 import { shiftEndNotes } from '../notify/shift-words';
 import {
@@ -147,9 +147,7 @@ function progressNotes(state: Assignment): readonly Phrase[] {
 function misplacementText(state: Assignment): readonly Phrase[] {
   const misplaced = misplacementOf(state);
   if (misplaced === undefined) return [];
-  return [
-    [`${changeText(misplaced.change, { showsValues: true })}, so this work item now belongs to ${misplaced.poolName}.`],
-  ];
+  return [[`${changeText(misplaced.change, { showsValues: true })}, so this work item ${placementText(misplaced)}.`]];
 }
 
 function searchSummary({ phase }: HolderSearch, state: Assignment, { by }: AssignmentActor): Summary {

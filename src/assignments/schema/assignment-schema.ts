@@ -75,7 +75,7 @@ const holder = z.object({
   startClock: z.optional(startClock),
   /** A person passed the work on to the holder or their pool, so it wasn't Baton's own choice. */
   isPassedOn: flag,
-  /** Another pool's rule matches the work item now. `round` is the message that told the holder. */
+  /** Another pool's rule, or a new on-call rule, matches the work item now. `round` is the message that said so. */
   belongsTo: z.optional(
     z.object({
       pool: z.string(),
@@ -83,6 +83,8 @@ const holder = z.object({
       round: z.number(),
       change,
       isOnCall: flag,
+      /** The on-call rule asks the pool that has the work already. */
+      isOwnPool: flag,
       /** When that rule's time to accept ends. Older records don't have it. */
       dueAt: z.optional(instant),
     }),
@@ -203,7 +205,15 @@ const mirrored = {
 const matching = {
   routing: z.optional(routing),
   /** The rules version and field values at the last match, and the pool selected by the published rules. */
-  matched: z.optional(z.object({ table: z.number(), pool: maybeText, checksums: z.record(z.string(), z.string()) })),
+  matched: z.optional(
+    z.object({
+      table: z.number(),
+      /** The index of the rule that selected the pool. Older records don't have it. */
+      rule: z.optional(z.number()),
+      pool: maybeText,
+      checksums: z.record(z.string(), z.string()),
+    }),
+  ),
   /** The sequence of the latest `assignment.resolved`, whose audit entry lists the candidates. */
   explainedAt: z.optional(z.number()),
   /** The work item was routed in another space, so its Jira property must still be kept up to date. */
@@ -276,7 +286,14 @@ const routerBacklog = {
     }),
   ),
   /** The latest reported change that the router hasn't matched yet. `what` is set unless it is an edit in Jira. */
-  unmatched: z.optional(z.object({ at: instant, what: z.optional(change.shape.what) })),
+  unmatched: z.optional(
+    z.object({
+      at: instant,
+      what: z.optional(change.shape.what),
+      /** The IDs of the tested fields that events reported as edited. */
+      fields: z.optional(z.array(z.string())),
+    }),
+  ),
   /** Set if a call to Jira failed, if Baton cannot see the work item, or if it waits for the site's share. */
   postponed: z.optional(z.object({ since: instant, until: instant, isHidden: flag, isForShare: flag })),
 };

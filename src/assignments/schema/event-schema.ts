@@ -73,9 +73,16 @@ export const assignmentEvent = z.discriminatedUnion('type', [
     change: z.optional(change),
   }),
   /** The work item was matched again after a change, and stays where it is. */
-  z.object({ type: z.literal('assignment.rechecked'), change, isNewTable: flag }),
-  /** Another pool's rule matches the work item now, and its holder is told. */
-  z.object({ type: z.literal('assignment.misplaced'), to: account, pool: z.string(), poolName: z.string(), change }),
+  z.object({ type: z.literal('assignment.rechecked'), change, isNewTable: flag, isNewRule: flag }),
+  /** Another pool's rule, or an on-call rule of its own pool, matches the work item now, and its holder is told. */
+  z.object({
+    type: z.literal('assignment.misplaced'),
+    to: account,
+    pool: z.string(),
+    poolName: z.string(),
+    change,
+    isOwnPool: flag,
+  }),
   /** Work that was assigned manually, before any rule assigned it, now falls under the matching rule. `to` keeps it. */
   z.object({ type: z.literal('assignment.adopted'), to: account, ruleName: z.string(), poolName: z.string() }),
   ...deferralEvents,

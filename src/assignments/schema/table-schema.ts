@@ -33,7 +33,7 @@ export const poolRule = z.strictObject({
   comments: z._default(z.boolean(), false),
   /** How long the rule waits before it chooses someone, so that automation can finish setting fields. */
   waitSeconds: z.optional(z.number()),
-  /** Accepted work that hasn't started is handed over without asking when another pool's rule matches it. */
+  /** Accepted work that hasn't started is handed over without asking when it is for another pool, or on call. */
   handsOver: z.optional(z.literal(true)),
   /** The person on call isn't asked while they are at capacity. */
   keepsCapacity: z.optional(z.literal(true)),

@@ -24,12 +24,16 @@ const PREFERRED_BY = { parent: 'parent', component: 'components', reporter: 'rep
 const demandFieldsOf = ({ skillsFrom = '', prefer }: RoutingRule): readonly string[] =>
   [fieldOf(skillsFrom), ...prefer.map((each) => PREFERRED_BY[each])].filter((field) => field !== undefined);
 
+/** The fields that decide whether the rule matches. */
+export const conditionFieldsOf = ({ when }: RoutingRule): readonly string[] =>
+  (when ? factsOf(when) : []).flatMap((fact) => fieldOf(fact) ?? []);
+
 /** Omits the assignee: setting one ends the routing, and Baton's own assignment must not route the work again. */
 export function fieldsTestedBy(rules: readonly RoutingRule[]): readonly string[] {
   const fields = rules
     .filter(({ mode }) => mode !== 'off')
-    .flatMap((rule) => [...(rule.when ? factsOf(rule.when) : []).map(fieldOf), ...demandFieldsOf(rule)]);
-  return [...new Set(fields)].filter((field) => field !== undefined).filter((field) => field !== 'assignee');
+    .flatMap((rule) => [...conditionFieldsOf(rule), ...demandFieldsOf(rule)]);
+  return [...new Set(fields)].filter((field) => field !== 'assignee');
 }
 
 /** Whether the edit can make another rule match. */

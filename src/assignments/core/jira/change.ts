@@ -1,7 +1,7 @@
 import { entryOf } from '../../../base/shared/parse';
 import type { Assignment, AssignmentChange, Routing } from '../../schema/assignment-schema';
 import type { RoutingRule } from '../../schema/table-schema';
-import type { ItemFacts, Match, RulesInForce } from '../choose/match';
+import { approvalsTestedBy, type ItemFacts, type Match, type RulesInForce } from '../choose/match';
 import { isPassedOn } from '../choose/resolve';
 import {
   APPROVALS,
@@ -9,6 +9,7 @@ import {
   type Checksums,
   changedAmong,
   checksumsOf,
+  conditionFieldsOf,
   fieldsTestedBy,
 } from '../choose/tested-fields';
 import { type AssignmentTransition, set } from '../transition';
@@ -47,9 +48,10 @@ export function markUnmatched(
   change: NonNullable<Assignment['unmatched']>,
 ): AssignmentTransition {
   const { unread = {}, unmatched } = transition.next;
+  const fields = change.fields ? [...new Set([...(unmatched?.fields ?? []), ...change.fields])] : unmatched?.fields;
   return set(transition, {
     unread,
-    unmatched: { at: Math.max(change.at, unmatched?.at ?? 0), what: change.what ?? unmatched?.what },
+    unmatched: { at: Math.max(change.at, unmatched?.at ?? 0), what: change.what ?? unmatched?.what, fields },
   });
 }
 
@@ -60,9 +62,12 @@ export function markMatched(transition: AssignmentTransition, { rules, item }: M
   // While a person's choice stands, changes aren't evaluated until the offer has been answered.
   if (matched && search && isPassedOn(search)) return set(transition, { unmatched: undefined });
   // A "not yet" rule has no pool, so the last one is remembered.
-  const pool = rules.published.match(item)?.rule.pool ?? (rules.published.notYet(item) && matched?.pool);
+  const match = rules.published.match(item);
+  const remembered = match === undefined && rules.published.notYet(item) ? matched : undefined;
+  const pool = match?.rule.pool ?? remembered?.pool;
+  const rule = match?.index ?? (remembered?.table === rules.version ? remembered.rule : undefined);
   return set(transition, {
-    matched: { table: rules.version, pool, checksums: checksumsIn(rules, item) },
+    matched: { table: rules.version, rule, pool, checksums: checksumsIn(rules, item) },
     unmatched: undefined,
   });
 }
@@ -92,12 +97,56 @@ export function changeOf(
   return unmatched && { what: unmatched.what ?? 'other', at: unmatched.at };
 }
 
+/**
+ * The edit that has brought the work item under the rule that matches now. Undefined if the rule is the same as before,
+ * or matches only because it was published, so that neither publishing nor an upgrade wakes anyone.
+ */
+export function editToNewRule(transition: AssignmentTransition, context: MatchContext): AssignmentChange | undefined {
+  const { rules, item } = context;
+  const { matched, routing, holder } = transition.next;
+  const match = item && rules.published.match(item);
+  if (item === undefined || match === undefined) return undefined;
+  const lastRule = matched?.table === rules.version ? matched.rule : undefined;
+  if (lastRule !== undefined && lastRule !== match.index) return changeOf(transition, context);
+
+  const isMisplaced = holder?.belongsTo !== undefined;
+  if (!isMisplaced && routing !== undefined && isAppliedRule(rules, routing, match)) return undefined;
+  const edit = editOfConditions(transition, { rules, item, match });
+  if (lastRule === undefined) return edit;
+  // A rule that has matched since it was published takes over with the next priority.
+  return !isMisplaced && edit?.what === 'priority' ? edit : undefined;
+}
+
+/** An edit of a field that the new or the applied rule tests, or of the one that made the work misplaced. */
+function editOfConditions(
+  transition: AssignmentTransition,
+  { rules, item, match }: Required<MatchContext> & { match: Match },
+): AssignmentChange | undefined {
+  const { matched, unmatched, routing, holder } = transition.next;
+  const former = routing && formerRuleIn(rules, routing);
+  const bothRules = [match.rule, former ?? []].flat();
+  const tested = [
+    ...bothRules.flatMap(conditionFieldsOf),
+    ...(approvalsTestedBy(bothRules).length > 0 ? [APPROVALS] : []),
+  ];
+  const changed = changedAmong(matched?.checksums, checksumsIn(rules, item));
+  // Baton skips edits that its rules don't test. So under new rules, a checksum can be missing or long outdated, and
+  // only an event shows that the edit came after publishing.
+  const reported = [...(unmatched?.fields ?? []), ...(unmatched?.what === 'approval' ? [APPROVALS] : [])];
+  const mayHaveChanged = (name: string): boolean => changed.includes(name) || matched?.checksums[name] === undefined;
+  const edited = matched?.table === rules.version ? changed : reported.filter(mayHaveChanged);
+  const field = edited.find((name) => tested.includes(name) || kindOfChange(name) === holder?.belongsTo?.change.what);
+  return field === undefined ? undefined : describeFieldChange(field, transition, item);
+}
+
+const kindOfChange = (field: string): AssignmentChange['what'] => entryOf(CHANGE_BY_FIELD, field) ?? 'other';
+
 function describeFieldChange(
   field: string,
   { next, at }: AssignmentTransition,
   { brief }: ItemFacts,
 ): AssignmentChange {
-  const what = entryOf(CHANGE_BY_FIELD, field) ?? 'other';
+  const what = kindOfChange(field);
   return {
     what,
     at: next.unmatched?.at ?? (what === 'approval' ? at : next.item.updatedAt),
@@ -118,3 +167,9 @@ export function formerRuleIn(
 
 export const isFormerRule = (rules: RulesInForce, routing: Routing, { index }: Match): boolean =>
   formerRuleIn(rules, routing) === rules.published.rules[index];
+
+/** A new rule can look like the former one under a new name, so their terms have to agree too. */
+const isAppliedRule = (rules: RulesInForce, routing: Routing, match: Match): boolean =>
+  isFormerRule(rules, routing, match) &&
+  (match.rule.strategy === 'on-call') === (routing.isOnCall === true) &&
+  match.rule.startMinutes === routing.startMinutes;

@@ -157,7 +157,7 @@ function leaveSpace(transition: AssignmentTransition): AssignmentTransition {
   const { routing, wasRouted, matched } = transition.next;
   return set(transition, {
     routing: undefined,
-    matched: matched && { ...matched, pool: undefined },
+    matched: matched && { ...matched, rule: undefined, pool: undefined },
     explainedAt: undefined,
     wasRouted: routing === undefined ? wasRouted : true,
   });

@@ -43,6 +43,8 @@ export type ItemReport = {
   readonly isIncomplete?: boolean;
   /** The event proves that none of the fields used for routing have changed. */
   readonly isUnrelated?: boolean;
+  /** The fields that the rules test, and that the event names as changed. */
+  readonly editedFields?: readonly string[];
 };
 
 /** Creates an assignment from the first report of a work item. Returns undefined if no assignment is needed. */

@@ -5,7 +5,7 @@ import type { Assignment, Holder, Routing } from '../../schema/assignment-schema
 import { canMoveWithoutConsent, deferralOf, waitsForOthers } from '../assignment';
 import type { Match } from '../choose/match';
 import { nextAtWork } from '../choose/team';
-import type { MatchContext } from '../jira/change';
+import { editToNewRule, type MatchContext } from '../jira/change';
 import type { Roster } from '../review';
 import {
   type AssignmentTransition,
@@ -32,7 +32,7 @@ type AttentionContext = MatchContext & Roster;
 
 /**
  * `duty` says when the holder is on duty. `dues` are their deadlines: the time to start, the SLA, and the time to
- * accept of another pool that the work now `belongsTo`. `warning` is the SLA's warning, if they haven't had it yet.
+ * accept of the rule that the work now `belongsTo`. `warning` is the SLA's warning, if they haven't had it yet.
  */
 type WatchedWork = Readonly<{
   holder: Holder;
@@ -63,7 +63,7 @@ function skipOverdue(transition: AssignmentTransition): AssignmentTransition {
   return isLongWait ? setSearch(skipped, { isApprovalReported: true }) : skipped;
 }
 
-/** Stops looking for someone to take over once the holder is back, nothing is due, or the work is for another pool. */
+/** Stops looking for someone to take over once the holder is back, nothing is due, or another rule matches. */
 export function endRelief(transition: AssignmentTransition, context: AttentionContext): AssignmentTransition {
   const { search, matched } = transition.next;
   const held = search?.cause === 'unattended' ? watchedWorkOf(transition, context) : undefined;
@@ -72,8 +72,9 @@ export function endRelief(transition: AssignmentTransition, context: AttentionCo
   const backAt = nextDutyAt(held.duty, transition.at);
   const isDueBeforeReturn = held.dues.some(({ at }) => at <= backAt) || (held.warning?.at ?? NEVER) <= transition.at;
   const isForOtherPool = item !== undefined && rules.published.match(item)?.rule.pool !== matched?.pool;
+  const hasNewRule = isForOtherPool || editToNewRule(transition, context) !== undefined;
   const isOffDuty = backAt > transition.at;
-  if (isOffDuty && isDueBeforeReturn && !isForOtherPool) return transition;
+  if (isOffDuty && isDueBeforeReturn && !hasNewRule) return transition;
 
   // The holder keeps the work under the rule from before the search, and the router checks in Jira that they can.
   const ended = recheckHolder(restoreRule(endSearch(transition)));

@@ -4,7 +4,7 @@ import { anyOf, type Timetable, timetableOf } from './duty';
 
 /**
  * When a holder is on duty for their work item: in their working hours and, for on-call work, while they are on call.
- * `belongsTo` is another pool whose rule matches the work item now. Undefined if the work item's pool is gone.
+ * `belongsTo` is the pool whose rule matches the work item now. Undefined if the work item's pool is gone.
  */
 export function holderTimetable(
   { id, why, belongsTo }: Holder,

@@ -1,12 +1,12 @@
 import type { AccountId, Instant } from '../../../base/shared/brand';
 import { MINUTE_MS } from '../../../base/shared/durations';
 import type { Holder } from '../../schema/assignment-schema';
-import { hasBegun, leadsOf, waitsForOthers } from '../assignment';
+import { hasBegun, isOnCallWork, leadsOf, waitsForOthers } from '../assignment';
 import type { ItemFacts, NotYet } from '../choose/match';
 import { nextAtWork, type Team } from '../choose/team';
 import type { Roster } from '../review';
-import { type AssignmentTransition, emit, set } from '../transition';
-import { hasTimeToStart } from './due';
+import { type AssignmentTransition, emit, set, setAttention } from '../transition';
+import { hasTimeToStart, START_KEY } from './due';
 import { addDutyMinutes, anyOf, minutesOnDuty, poolTimetable, workingHoursOf } from './duty';
 import { recheckTimeOf } from './not-yet';
 
@@ -37,7 +37,7 @@ export function watchStart(transition: AssignmentTransition, context: StartClock
   if (team === undefined || hasBegun(transition.next)) return withClock(transition, { type: 'ended' });
 
   const { id: who, startClock: clock } = holder;
-  const timer = timerOf(transition, holder, team);
+  const timer = timerOf(transition, holder, team, context);
   const isOverdue = clock?.isOverdue;
   const notYet = notYetOn(clock, context);
   const isStopped = notYet !== undefined || waitsForOthers(transition.next);
@@ -53,6 +53,22 @@ export function watchStart(transition: AssignmentTransition, context: StartClock
   return emit(overdue, { type: 'assignment.reminded', who, to: who });
 }
 
+/** Gives unstarted work its whole time to start again, counted from the edit that made another rule match. */
+export function restartClock(
+  transition: AssignmentTransition,
+  editedAt: Instant,
+  roster: Pick<Roster, 'teams'>,
+): AssignmentTransition {
+  const { holder, routing, attention } = transition.next;
+  if (holder === undefined || routing === undefined || hasBegun(transition.next)) return transition;
+  const handled = attention?.handled?.filter((key) => key !== START_KEY);
+  const reset = setAttention(withClock(transition, undefined), { handled });
+  const team = roster.teams.get(routing.pool);
+  if (team === undefined || routing.startMinutes === undefined || waitsForOthers(transition.next)) return reset;
+  const timer = timerOf({ ...transition, at: Math.max(editedAt, holder.since) }, holder, team, roster);
+  return withClock(reset, { type: 'running', dueAt: timer.after(routing.startMinutes) });
+}
+
 /** Work that a rule holds back gets no start reminders. Reuses the last result unless the work item was just read. */
 function notYetOn(
   clock: StartClock | undefined,
@@ -62,7 +78,7 @@ function notYetOn(
   return notYet && { recheckAt: recheckTimeOf(notYet) };
 }
 
-const withClock = (transition: AssignmentTransition, startClock: StartClock): AssignmentTransition =>
+const withClock = (transition: AssignmentTransition, startClock: StartClock | undefined): AssignmentTransition =>
   set(transition, { holder: transition.next.holder && { ...transition.next.holder, startClock } });
 
 const runClock = (
@@ -89,9 +105,15 @@ function minutesLeftOn(clock: StartClock | undefined, timer: Timer): number | un
   return clock?.type === 'stopped' ? clock.minutesLeft : undefined;
 }
 
-function timerOf({ next, at }: AssignmentTransition, { id, why }: Holder, team: Team): Timer {
-  const isSomeoneOnCall = why === 'on-call' || team.members.some(({ layer }) => layer !== undefined);
-  if (next.routing?.isOnCall && isSomeoneOnCall) {
+function timerOf(
+  { next, at }: AssignmentTransition,
+  { id, why, belongsTo }: Holder,
+  team: Team,
+  { teams }: Pick<Roster, 'teams'>,
+): Timer {
+  const { members } = (belongsTo && teams.get(belongsTo.pool)) ?? team;
+  const isSomeoneOnCall = why === 'on-call' || members.some(({ layer }) => layer !== undefined);
+  if (isOnCallWork(next) && isSomeoneOnCall) {
     return {
       whenLeadIsIn: (then) => then,
       after: (minutes) => at + minutes * MINUTE_MS,

@@ -3,7 +3,7 @@ import type { Assignment } from '../../schema/assignment-schema';
 import { hasBegun } from '../assignment';
 import { hasPool, type ItemFacts, type Match, type RulesInForce } from '../choose/match';
 import { routingOf } from '../choose/resolve';
-import { changeOf, markMatched } from '../jira/change';
+import { changeOf, editToNewRule, markMatched } from '../jira/change';
 import { type Roster, reviewNomineeAndHolder } from '../review';
 import { type AssignmentTransition, emit, recheckHolder, set, setAttention } from '../transition';
 import { watchAbsentHolder } from './absent-holder';
@@ -31,23 +31,31 @@ export function standbyRuleOf(assignment: Assignment, { rules, isLicensed, item 
  * If an edit has made another pool's rule match, returns the last (most general) rule of the pool that matched before
  * (`matched.pool`). Say Ben holds work that matched Support, and a new label makes it match Billing. Adopted under
  * Support's rule, the work counts as misplaced, so Ben is told. Work that matched no pool before, and is now for
- * on-call, is taken to come from the pool of the table's last rule, the catch-all.
+ * on-call, is taken to come from the pool of the table's last rule, the catch-all. Within one pool, a new rule
+ * matters only if it asks the person on call, or has a time to start.
  */
 export function homeRuleOf(transition: AssignmentTransition, { rules, item }: Facts, match: Match): Match | undefined {
   const { matched, unmatched, attention } = transition.next;
   // Needs a reported change that is yet to be matched (`unmatched`), or facts stored by a read (`attention`).
   // An earlier version didn't follow these edits, and an upgrade wakes no one.
   if (!rules || !item || (unmatched ?? attention) === undefined) return undefined;
-  const change = changeOf(transition, { rules, item, match });
+  const edit = editToNewRule(transition, { rules, item, match });
+  const change = edit ?? changeOf(transition, { rules, item, match });
   // Only a change of the work item counts, not one of the rules or switches. `published` has the rules without the
   // switches, so if it matches a different rule, `match` applies only because of a switch.
   if (!change || change.what === 'rules' || rules.published.match(item)?.index !== match.index) return undefined;
   const allRules = rules.switched.rules;
   const homePool = matched?.pool ?? (match.rule.strategy === 'on-call' ? allRules.at(-1)?.pool : undefined);
-  const index = allRules.findLastIndex(({ pool, mode }) => pool === homePool && mode !== 'off' && mode !== 'shadow');
+  const index = allRules.findLastIndex(
+    ({ pool, mode }, position) => pool === homePool && position !== match.index && mode !== 'off' && mode !== 'shadow',
+  );
   const rule = allRules[index];
-  return hasPool(rule) && homePool !== match.rule.pool ? { ...match, index, rule } : undefined;
+  const needsWatching = homePool !== match.rule.pool || (edit !== undefined && setsDueTime(match, transition.next));
+  return hasPool(rule) && needsWatching ? { ...match, index, rule } : undefined;
 }
+
+const setsDueTime = ({ rule }: Match, assignment: Assignment): boolean =>
+  rule.strategy === 'on-call' || (rule.startMinutes !== undefined && !hasBegun(assignment));
 
 /** Adopts stranded work if it needs watching. Otherwise, only stores its facts, to recognize the next change. */
 export function adoptStranded(transition: AssignmentTransition, facts: Facts, roster: Roster): AssignmentTransition {
@@ -56,7 +64,7 @@ export function adoptStranded(transition: AssignmentTransition, facts: Facts, ro
   const match = standbyRuleOf(transition.next, facts);
   if (match === undefined) return markMatched(transition, { rules, item, match });
   const home = homeRuleOf(transition, facts, match);
-  const adoptingRule = { ...(home ?? match), table: rules.version, isMisplaced: home !== undefined };
+  const adoptingRule = { ...(home ?? match), table: rules.version, isFormer: home !== undefined };
   const adopted = adoptUnderRule(transition, adoptingRule, roster);
   return adopted.next.routing === undefined ? markMatched(transition, { rules, item, match }) : adopted;
 }
@@ -67,26 +75,25 @@ const ANY_CREATION_TIME = 0;
 
 /**
  * Applies the rule to stranded work if the holder has left, has an absence of a day or more, or has a time to start or
- * an SLA ahead, or if the work now belongs to another pool.
+ * an SLA ahead, or if it is only the work's former rule (see `homeRuleOf`).
  */
 export function adoptUnderRule(
   transition: AssignmentTransition,
-  match: Match & { table: number; isMisplaced?: boolean },
+  match: Match & { table: number; isFormer?: boolean },
   roster: Roster,
 ): AssignmentTransition {
   const { holder } = transition.next;
   const team = roster.teams.get(match.rule.pool);
   if (!holder || !team || !isHeldOutsideRules(transition.next, ANY_CREATION_TIME) || match.rule.mode === 'shadow')
     return transition;
-  const isTimed = !match.isMisplaced && !hasBegun(transition.next) && transition.at - holder.since < JUST_ASSIGNED_MS;
+  const isTimed = !match.isFormer && !hasBegun(transition.next) && transition.at - holder.since < JUST_ASSIGNED_MS;
   const startMinutes = isTimed ? match.rule.startMinutes : undefined;
   const routed = set(transition, { routing: { ...routingOf(match.table, match, team), startMinutes } });
   const reviewed = reviewNomineeAndHolder(routed, roster);
   const hasHolderLeft = reviewed.events.length > transition.events.length;
   if (hasHolderLeft) return reviewed;
   const { sla } = match.demand.brief ?? {};
-  const hasDueTime =
-    match.isMisplaced || startMinutes !== undefined || (sla !== undefined && sla.dueAt > transition.at);
+  const hasDueTime = match.isFormer || startMinutes !== undefined || (sla !== undefined && sla.dueAt > transition.at);
   if (!hasDueTime && roster.leaves?.get(holder.id) === undefined) return transition;
   const event = { type: 'assignment.adopted', to: holder.id, ruleName: match.rule.name, poolName: team.name } as const;
   const adopted = watchAbsentHolder(emit(setAttention(routed, { sla }), event), roster);

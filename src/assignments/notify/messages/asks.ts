@@ -23,7 +23,7 @@ export const ASK_LABEL: Record<Ask['kind'], string> = {
   assigned: 'Assigned to you',
   suggestion: 'Assignee suggested',
   escalation: 'Assignee needed',
-  /** Tells the holder that the work item now belongs to another pool. */
+  /** Tells the holder that the work item is now for another pool, or for the person on call. */
   misplaced: 'Work item changed',
   /** Tells a former holder that the work item was reassigned while they were off duty. */
   relieved: 'Reassigned',
@@ -115,7 +115,7 @@ function heldContent(
       status,
       ownStatus: status,
       person: holder.how === 'chosen' ? holder.by : undefined,
-      takenBack: holder.how === 'taken-back' && rule !== undefined,
+      takenBack: holder.how === 'taken-back' && assignment.routing?.takesBack === true,
     }),
     facts: [...brief, ...poolAndReasonFacts(assignment, reader === undefined ? undefined : why, holder.round)],
     named,
@@ -159,12 +159,15 @@ function endedText(assignment: Assignment, { kind, round }: Pick<Ask, 'kind' | '
 
 export const afterTimeout = (status: Phrase): Phrase => phrase`The time to accept ran out. ${status}`;
 
-/** The message that tells a holder that their work item now belongs to another pool. */
+/** The message that tells a holder that their work item is now for another pool, or for the person on call. */
 function misplacedContent(assignment: Assignment, round: number, reader: Reader): WorkContent {
   const misplaced = misplacementOf(assignment);
   if (misplaced?.round === round) {
     const change = changeText(misplaced.change, { showsValues: true });
-    return { ...say('misplaced', { change, pool: misplaced.poolName }), buttons: ['hand-over'] };
+    const template = misplaced.isOwnPool ? 'now-on-call' : 'misplaced';
+    // A holder who is off duty needs to know that Baton has stepped in.
+    const notes = assignment.search && [statusText(assignment, reader)];
+    return { ...say(template, { change, pool: misplaced.poolName }), notes, buttons: ['hand-over'] };
   }
   const stays = assignment.holder?.id === reader && assignment.search === undefined && assignment.closed === undefined;
   return say('misplaced-ended', { status: stays ? 'You’re still the assignee.' : statusText(assignment, reader) });

@@ -120,7 +120,8 @@ const openNoteOn = (assignment: Assignment, bundle: Bundle): Phrase =>
 
 function heldNoteOn({ holder }: Assignment, { kind }: Bundle): Phrase {
   if (kind === 'assigned' && holder?.isReopened) return ['Reopened'];
-  return kind === 'misplaced' && holder?.belongsTo ? [`Belongs to ${holder.belongsTo.poolName}`] : [];
+  if (kind !== 'misplaced' || holder?.belongsTo === undefined) return [];
+  return [holder.belongsTo.isOwnPool ? 'For the person on call' : `Belongs to ${holder.belongsTo.poolName}`];
 }
 
 function factsOf(bundle: Bundle, more: number, isOpen: boolean): readonly string[] {

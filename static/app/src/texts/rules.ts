@@ -156,7 +156,7 @@ export const ruleOptionTexts = {
   handsOver: {
     label: 'Hand over unstarted work',
     words: 'Hands over unstarted work',
-    hint: 'If another pool’s rule matches, Baton hands the work over without asking.',
+    hint: 'If an on-call rule or another pool’s rule matches, Baton hands the work over without asking.',
   },
   comments: {
     label: 'Explain the choice',

@@ -41,15 +41,25 @@ export function leftWithAssignee(work: WorkEvidence, each: WorkCase, rule: Plann
   return `is past its time with ${assignee}, who is off duty, and ${colleague} hasn't heard of it`;
 }
 
-/** The time to accept of a pool that the work has come to belong to, or else the time to start. */
+/** The time to accept of a pool or an on-call rule that the work has come to belong to, or else the time to start. */
 function minutesAllowed(day: Day, each: WorkCase, rule: PlannedRule, taken: WorkEvent): number | undefined {
   const choice = each.events.slice(0, taken.sequence).findLast(({ type }) => type === 'resolved');
   const former = ruleAt(day, each, taken.at);
   const hasArrived = each.edits.some(({ type, at }) => at >= (choice?.at ?? 0) && ['move', 'reopen'].includes(type));
   if (choice === undefined || choice.ruleName !== former?.name || hasArrived) return undefined;
   if (rule.pool !== former?.pool && rule.pool !== choice.poolName) return rule.acceptMinutes;
+  if (rule.strategy === 'on-call' && former?.strategy !== 'on-call' && isEditedSince(day, each, taken.at))
+    return rule.acceptMinutes;
   const isUnstarted = each.facts.between(taken.at, day.stage.now()).every(({ status }) => status === STATUS.toDo);
   return rule === former && isUnstarted && rule.pool === choice.poolName ? rule.startMinutes : undefined;
+}
+
+/** Whether the priority has changed, and no switch can have made another rule match. */
+function isEditedSince({ stage, routing }: Day, { facts }: WorkCase, from: number): boolean {
+  const positions = [...routing.pools, ...routing.spaces].flatMap(({ position }) =>
+    position.between(from, stage.now()),
+  );
+  return facts.at(from).priority !== facts.at(stage.now()).priority && positions.every((each) => each === 'on');
 }
 
 function isOffDuty(work: WorkEvidence, { events }: WorkCase, handle: string): boolean {

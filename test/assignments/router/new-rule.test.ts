@@ -1,0 +1,197 @@
+import { describe, expect, it } from 'vitest';
+import { berlin, OFFICE_HOURS, read } from '../../support/help-desk';
+import { accepted } from '../../support/story';
+import { ACCEPT, ANA, BERT, CHLOE, EVA, givenDesk } from './given-desk';
+import { UPDATED } from './given-incidents';
+import { FRIDAY } from './given-shifts';
+
+const FOR_ON_CALL = 'The priority changed to Highest, so this work item is now for the person on call.';
+const is = (fact: string, value: string) => ({ op: 'is', fact, values: [value] });
+
+/** One pool with office hours, on Friday at 13:00. Routine work goes to Ana first, and Chloe is on call. */
+async function givenOnePool({ urgent = {}, routine = {}, onCall = CHLOE } = {}) {
+  const people = [ANA, BERT, CHLOE].map((id) => ({ id }));
+  const desk = await givenDesk({ startAt: berlin(FRIDAY, '13:00'), pool: { people, hours: OFFICE_HOURS } });
+  const { poolId: pool, story } = desk;
+  const layers = [{ people: [onCall], start: '2026-12-16', handOver: '09:00' }];
+  accepted(await story.admin('schedule/save', { poolId: pool, rotation: { timeZone: 'Europe/Berlin', layers } }));
+  const table = {
+    urgent: { name: 'Urgent', when: is('priority', 'Highest'), pool, strategy: 'on-call', ...urgent },
+    billing: { name: 'Billing', when: is('label', 'billing'), pool },
+    routine: { name: 'Routine', pool, ...routine },
+  };
+  await desk.rules(Object.values(table));
+  const setPriority = (id: string, name: string) => desk.after(story.editItem(id, EVA, { priority: { name } }));
+  return {
+    ...desk,
+    table,
+    raise: (id: string) => setPriority(id, 'Highest'),
+    lower: (id: string) => setPriority(id, 'Low'),
+    to: (time: string) => desk.until(berlin(FRIDAY, time)),
+    reminded: (id: string) => desk.audit(id).filter(({ type }) => type === 'assignment.reminded').length,
+  };
+}
+
+type Desk = Awaited<ReturnType<typeof givenOnePool>>;
+
+const heldAnd = (act: (desk: Desk, id: string) => Promise<unknown>) => async (desk: Desk) => {
+  const id = await desk.held();
+  await act(desk, id);
+  return id;
+};
+const started = heldAnd((desk, id) => desk.after(desk.jira.start(id, ANA)));
+
+const WAYS: Record<string, (desk: Desk) => Promise<string>> = {
+  accepted: (desk) => desk.held(),
+  'chosen by the lead': heldAnd((desk, id) => desk.act(id, 'lea', { type: 'assign', to: BERT })),
+  'taken over': heldAnd((desk, id) => desk.act(id, 'bert', { type: 'take-over' })),
+  'assigned in Jira': heldAnd((desk, id) => desk.after(desk.jira.assign(id, BERT, EVA))),
+  'created with an assignee': (desk) => desk.report({ assignee: { accountId: BERT } }),
+  'passed on': heldAnd(async (desk, id) => {
+    await desk.act(id, 'ana', { type: 'reassign', to: BERT, reason: 'Busy' });
+    await desk.act(id, 'bert', ACCEPT);
+  }),
+};
+
+describe('held work that an on-call rule of its own pool comes to match', () => {
+  it.each(Object.entries({ ...WAYS, started }))('reaches the person on call if it was %s', async (_how, hold) => {
+    const desk = await givenOnePool();
+    const id = await hold(desk);
+    const holder = desk.assignee(id) ?? '';
+    await desk.to('19:00');
+
+    await desk.raise(id);
+
+    expect([desk.asked(id), desk.assignee(id)]).toEqual(['chloe', holder]);
+    expect(desk.told(holder).at(-1)).toContain(FOR_ON_CALL);
+  });
+
+  it('moves at once if it needs no acceptance', async () => {
+    const desk = await givenOnePool({ urgent: { needsAcceptance: false }, routine: { needsAcceptance: false } });
+    const id = await desk.report();
+    await desk.to('19:00');
+
+    await desk.raise(id);
+
+    expect(desk.assignee(id)).toBe('chloe');
+  });
+
+  it('stays with a holder who is at work, until she hands it over', async () => {
+    const desk = await givenOnePool();
+    const id = await desk.held();
+    await desk.raise(id);
+    expect([desk.asked(id), (await desk.view(id, 'ana'))?.details.map(read).at(-1)]).toEqual([undefined, FOR_ON_CALL]);
+
+    await desk.press('ana', 'hand-over');
+
+    expect(desk.asked(id)).toBe('chloe');
+  });
+
+  it('tells a holder who is on call herself each time', async () => {
+    const desk = await givenOnePool({ onCall: ANA });
+    const id = await desk.held();
+    await desk.to('19:00');
+
+    for (const edit of [desk.raise, desk.lower, desk.raise]) await edit(id);
+
+    expect([desk.asked(id), desk.told('ana').slice(2)]).toEqual([undefined, [expect.stringContaining(FOR_ON_CALL)]]);
+  });
+
+  it.each([
+    ['its holder is off duty', {}, '19:00'],
+    ['its rule hands it over', { handsOver: true }, '14:00'],
+  ])('is offered until it is lowered again if %s', async (_why, routine, time) => {
+    const desk = await givenOnePool({ routine, urgent: { startMinutes: 30 } });
+    const id = await desk.held();
+    await desk.to(time);
+    await desk.raise(id);
+    await desk.after(desk.story.labelItem(id, EVA, { add: 'billing' }));
+    expect([desk.asked(id), desk.told('chloe').length]).toEqual(['chloe', 1]);
+
+    await desk.lower(id);
+    await desk.to('21:00');
+
+    expect([desk.asked(id), desk.assignee(id), desk.reminded(id), desk.told('lea')]).toEqual([undefined, 'ana', 0, []]);
+  });
+
+  describe.each(Object.entries({ accepted: (desk: Desk) => desk.held(), started }))('%s work', (_how, hold) => {
+    it('wakes no one if publishing made the rule match, even after an unrelated edit', async () => {
+      const desk = await givenOnePool({ urgent: { mode: 'off', startMinutes: 30 } });
+      const { urgent, billing, routine } = desk.table;
+      const id = await hold(desk);
+      await desk.raise(id);
+      await desk.to('19:00');
+
+      await desk.rules([{ ...urgent, mode: 'automatic' }, billing, { ...routine, name: 'Other' }]);
+      await desk.after(desk.story.labelItem(id, EVA, { add: 'billing' }));
+      await desk.to('21:00');
+
+      expect(['ana', 'chloe', 'lea'].map((name) => desk.told(name).length)).toEqual([1, 0, 0]);
+    });
+
+    it('follows an edit although the on-call rule has taken the place of its renamed rule', async () => {
+      const desk = await givenOnePool();
+      await desk.rules([desk.table.routine]);
+      const id = await hold(desk);
+      await desk.rules([desk.table.urgent, { ...desk.table.routine, name: 'Other' }]);
+      await desk.to('19:00');
+
+      await desk.raise(id);
+
+      expect(desk.asked(id)).toBe('chloe');
+    });
+  });
+});
+
+describe('the time to start after an edit', () => {
+  const urgent = { strategy: 'least-loaded', startMinutes: 30 };
+
+  it.each(Object.entries(WAYS))(
+    'is the new rule’s, counted from the edit, for work that was %s',
+    async (_how, hold) => {
+      const desk = await givenOnePool({ urgent });
+      const id = await hold(desk);
+      await desk.to('15:00');
+      await desk.raise(id);
+
+      await desk.to('15:28');
+      expect(desk.reminded(id)).toBe(0);
+      await desk.to('15:37');
+      expect(desk.reminded(id)).toBe(1);
+    },
+  );
+
+  it('counts from the edit if its event is lost', async () => {
+    const desk = await givenOnePool({ urgent: { ...urgent, startMinutes: 90 } });
+    const id = await desk.held();
+    await desk.to('13:10');
+    desk.sandbox.faults.add([{ at: UPDATED, kind: 'lost' }]);
+    await desk.raise(id);
+
+    await desk.story.settle(97);
+
+    expect(desk.reminded(id)).toBe(1);
+  });
+
+  it('ends if the new rule has none, so that the lead isn’t told', async () => {
+    const desk = await givenOnePool({ urgent });
+    const id = await desk.held({ priority: { name: 'Highest' } });
+    await desk.to('13:45');
+
+    await desk.lower(id);
+    await desk.to('15:00');
+
+    expect([desk.told('ana').at(-1), desk.told('lea')]).toEqual([expect.stringContaining('Resolved'), []]);
+  });
+
+  it('counts working hours once the work is no longer for the person on call', async () => {
+    const desk = await givenOnePool({ routine: { startMinutes: 30 }, urgent: { startMinutes: 30 } });
+    await desk.to('19:00');
+    const id = await desk.held({ priority: { name: 'Highest' } });
+
+    await desk.lower(id);
+    await desk.to('21:00');
+
+    expect(desk.reminded(id)).toBe(0);
+  });
+});
