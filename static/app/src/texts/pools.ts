@@ -1,3 +1,4 @@
+import { list } from '../../../../src/base/shared/format';
 import { plural } from './plural';
 
 export const loadBarsTexts = {
@@ -59,6 +60,11 @@ export const poolFormTexts = {
   hours: 'Hours and holidays',
   anyTime: 'Any time',
   onlyInHours: 'Offer work only during working hours',
+  lackHolidays: (names: readonly string[], holidays: number) =>
+    `${list(names)} ${names.length === 1 ? 'has' : 'have'} their own hours, and can still get work on the new ${holidays === 1 ? 'holiday' : 'holidays'}.`,
+  addFor: (name: string) => `Add for ${name}`,
+  addForAll: 'Add for all',
+  addedFor: (names: readonly string[]) => `Also added for ${list(names)}.`,
   slack: 'Slack',
   direct: 'Offers arrive as direct messages',
   whatWorkspaces: 'the Slack workspaces',

@@ -33,3 +33,17 @@ export const withEntryFor = (pool: PoolInput, id: string): PoolInput =>
   pool.people.some((entry) => entry.id === id)
     ? pool
     : { ...pool, people: [...pool.people, { ...newEntry(id), viaGroup: true }] };
+
+/** The members whose own hours lack one of these holidays. */
+export const membersWithout = ({ people }: PoolInput, holidays: readonly string[]): readonly string[] =>
+  people.filter(({ hours }) => hours && holidays.some((date) => !hours.holidays.includes(date))).map(({ id }) => id);
+
+/** Adds holidays to these members' own hours. */
+export function withOwnHolidays(pool: PoolInput, ids: readonly string[], added: readonly string[]): PoolInput {
+  const people = pool.people.map((entry) => {
+    if (entry.hours === undefined || !ids.includes(entry.id)) return entry;
+    const holidays = [...new Set([...entry.hours.holidays, ...added])].sort();
+    return { ...entry, hours: { ...entry.hours, holidays } };
+  });
+  return { ...pool, people };
+}

@@ -13,12 +13,15 @@ import { Answered } from '../../ui/feedback';
 import { SelectField, toOption } from '../../ui/field';
 import { Fold } from '../../ui/fold';
 import { TextField } from '../../ui/text-field';
+import { MissingHolidays } from './missing-holidays';
 import { directMemberIds, withDirectMembers } from './pool-draft';
 
 type Props = { part: FormPart<PoolInput> };
 
 export function PoolFields({ part }: Props): ReactElement {
   const { hours, channel } = part.value;
+  const [savedHolidays] = useState(hours?.holidays ?? []);
+  const addedHolidays = hours?.holidays.filter((date) => !savedHolidays.includes(date)) ?? [];
   return (
     <>
       <div className={form.columns}>
@@ -50,7 +53,12 @@ export function PoolFields({ part }: Props): ReactElement {
       </div>
       <Fold title={texts.hours} note={hours === undefined ? texts.anyTime : describeHours(hours)}>
         <OptionalPart part={member(part, 'hours')} label={texts.onlyInHours} create={localHours}>
-          {(calendar) => <CalendarFields part={calendar} />}
+          {(calendar) => (
+            <>
+              <CalendarFields part={calendar} />
+              <MissingHolidays part={part} added={addedHolidays} />
+            </>
+          )}
         </OptionalPart>
       </Fold>
       <Fold title={texts.slack} note={channel === undefined ? texts.direct : texts.inChannel(channel.name)}>
