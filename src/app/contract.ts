@@ -5,7 +5,7 @@
  */
 
 import type { InboxEntry, PortalStatus, SubjectView } from '../approvals/views/contract';
-import type { AssignmentView, OfferView } from '../assignments/panel/contract';
+import type { AssignmentView, OpenWorkView } from '../assignments/panel/contract';
 import type { Answer } from '../base/shared/answer';
 import type { Signatures } from '../features/call';
 import type { WatchResponse } from '../features/first-views/contract';
@@ -72,8 +72,7 @@ export type PanelView = {
   names: Names;
 };
 
-/** `more` counts the offers that are not listed. */
-export type InboxView = { approvals: readonly InboxEntry[]; offers: readonly OfferView[]; more: number; names: Names };
+export type InboxView = OpenWorkView & { approvals: readonly InboxEntry[]; names: Names };
 
 /** These calls merge the views of all engines, so their types can't be inferred from their declarations. */
 type FirstViews = {

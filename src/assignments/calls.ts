@@ -20,6 +20,7 @@ import { tableSection } from './settings/table-section';
 import { createTableCalls } from './settings/tables';
 import { createTeamLoadCalls } from './team-load/calls';
 import { createUnroutedCalls } from './unrouted/calls';
+import { createHeldBackCall } from './unrouted/held-back';
 
 /** The calls behind the panel and the pages for pools, routing rules, on-call schedules and team load. */
 export function createAssignmentCalls(services: AssignmentServices, slack: SlackCalls) {
@@ -53,6 +54,7 @@ export function createAssignmentCalls(services: AssignmentServices, slack: Slack
     schedules: createScheduleCalls(deps),
     teamLoad: createTeamLoadCalls(settings),
     unrouted: createUnroutedCalls(settings),
+    heldBack: createHeldBackCall(services),
     reconciliation: createReconciliationCalls(services),
   };
 }

@@ -298,6 +298,7 @@ const ADMIN_CALLS: Record<keyof AdminApi, true> = {
   'health/figures': true,
   'mechanism/get': true,
   'mechanism/save': true,
+  'routing/held-back': true,
   'reconciliation/get': true,
   'reconciliation/start': true,
   'privacy/report': true,

@@ -70,4 +70,17 @@ export type OfferView = {
   details: readonly Phrase[];
 };
 
+/** Work for which the viewer, as a lead, has to choose or confirm an assignee. `details` ends with the cause. */
+export type LeadTaskView = Omit<OfferView, 'until'> & {
+  /** When Baton began to look for an assignee. */
+  since?: number;
+  suggested?: string;
+  needsReason?: boolean;
+  /** The viewer can't open the work item, so the task doesn't name it, and has no actions. */
+  isHidden?: boolean;
+};
+
+/** `more` counts the offers and tasks that are not listed. */
+export type OpenWorkView = { offers: readonly OfferView[]; leadTasks?: readonly LeadTaskView[]; more: number };
+
 export type AcceptedWork = Omit<OfferView, 'round' | 'until' | 'details'> & { at: number };

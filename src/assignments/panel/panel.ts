@@ -25,11 +25,13 @@ import type { Assignment } from '../schema/assignment-schema';
 import type { Assignments } from '../store/assignments';
 import type { AssignmentQueries, StoredAssignment } from '../store/store';
 import { routingTask } from '../store/tasks';
-import type { AcceptedWork, AssignmentView, OfferView } from './contract';
+import type { AcceptedWork, AssignmentView, OpenWorkView } from './contract';
 import { loadLatestChoice } from './explanation';
+import { hiddenLeadTask, type LeadTaskDeps, loadLeadTasks } from './lead-tasks';
 import { canRetryWrite, toOffer, toView, untrackedAssignment } from './view';
 
 type Deps = ReaderZoneDeps &
+  LeadTaskDeps &
   Pick<Ports, 'store' | 'clock' | 'correlation' | 'queue'> & {
     jira: Pick<
       Jira,
@@ -218,15 +220,20 @@ export function createPanelCalls(deps: Deps) {
       },
     }),
 
-    /** Work offered to the viewer, the earliest deadline first. `more` counts the offers that are not listed. */
+    /** Work offered to the viewer, the earliest deadline first, and what they are asked as a lead. */
     'assignments/offers': call({
       access: 'user',
-      async run(_input, { accountId }): Promise<Answer<{ offers: readonly OfferView[]; more: number }>> {
-        const all = (await queries.loadOffers(accountId))
-          .flatMap((each) => toOffer(each, accountId))
-          .sort((a, b) => a.until - b.until);
-        const first = all.slice(0, LISTED_OFFERS);
-        return answered({ offers: await filterVisible(first), more: all.length - first.length });
+      async run(_input, { accountId }): Promise<Answer<OpenWorkView>> {
+        const [offered, allTasks] = await Promise.all([queries.loadOffers(accountId), loadLeadTasks(deps, accountId)]);
+        const allOffers = offered.flatMap((each) => toOffer(each, accountId)).sort((a, b) => a.until - b.until);
+        const [offers, tasks] = [allOffers.slice(0, LISTED_OFFERS), allTasks.slice(0, LISTED_OFFERS)];
+        const visible = await filterVisible([...offers, ...tasks]);
+        const leadTasks = tasks.map((task) => (visible.includes(task) ? task : hiddenLeadTask(task)));
+        return answered({
+          offers: offers.filter((offer) => visible.includes(offer)),
+          leadTasks: leadTasks.length === 0 ? undefined : leadTasks,
+          more: allOffers.length - offers.length + allTasks.length - tasks.length,
+        });
       },
     }),
 

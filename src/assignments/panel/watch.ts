@@ -1,5 +1,4 @@
 import { createAudit } from '../../base/ledger/audit';
-import type { Ports } from '../../base/ports';
 import { answered } from '../../base/shared/answer';
 import type { AccountId } from '../../base/shared/brand';
 import type { FirstViews, ViewSnapshot } from '../../features/first-views/engine';
@@ -12,8 +11,9 @@ import type { RoutedSpace } from '../schema/table-schema';
 import type { Assignments } from '../store/assignments';
 import type { AssignmentQueries } from '../store/store';
 import type { AssignmentView } from './contract';
+import type { LeadTaskDeps } from './lead-tasks';
 
-type Deps = Pick<Ports, 'store' | 'clock'> & {
+type Deps = LeadTaskDeps & {
   assignments: Pick<Assignments, 'load'>;
   queries: Pick<AssignmentQueries, 'loadOffers'>;
   pools: Pick<Pools, 'list'>;
@@ -66,8 +66,9 @@ export function createWatch(
     },
 
     async loadInboxSnapshot({ accountId }) {
-      const { toOffer } = await import('./view');
-      const content = (await queries.loadOffers(accountId)).flatMap((each) => toOffer(each, accountId));
+      const [{ toOffer }, { loadLeadTasks }] = await Promise.all([import('./view'), import('./lead-tasks')]);
+      const [offered, leadTasks] = await Promise.all([queries.loadOffers(accountId), loadLeadTasks(deps, accountId)]);
+      const content = [...offered.flatMap((each) => toOffer(each, accountId)), ...leadTasks];
       return { content, size: content.length };
     },
   };

@@ -11,17 +11,16 @@ import {
   type OpenTask,
   type Overview,
 } from '../../messaging/core/inbox';
-import type { Notification } from '../../messaging/core/model';
 import type { NotificationStore } from '../../messaging/delivery/store';
 import { joinPhrases, phrase, toSentence } from '../../messaging/templates/phrase';
 import { unknownAccessText, type View } from '../../site/subjects/core/view';
-import { ASSIGNMENT_PREFIX, assignmentId, isAwaited, offerOf, subjectOf } from '../core/assignment';
+import { assignmentId, offerOf, subjectOf } from '../core/assignment';
 import { assignmentView, subjectIn } from '../core/view';
 import type { Pools } from '../definition/pools';
 import { assignmentCardOf, reassignmentLines } from '../notify/card';
 import { ASK_LABEL, askContent } from '../notify/messages/asks';
 import { type WorkContent, withWorkItem } from '../notify/messages/content';
-import { briefEscalationText } from '../notify/messages/lead-questions';
+import { briefEscalationText, NO_ACCESS_REMEDY } from '../notify/messages/lead-questions';
 import { describeWaitingWork } from '../notify/messages/waiting';
 import { ASSIGNMENT_BUTTONS } from '../notify/slack/actions';
 import { buttonsOf } from '../notify/slack/buttons';
@@ -29,7 +28,8 @@ import { WORK_ITEM } from '../notify/words';
 import type { Ask, Assignment } from '../schema/assignment-schema';
 import type { Pool } from '../schema/pool-schema';
 import type { AssignmentQueries } from '../store/store';
-import { BUNDLE_PREFIX, createBundles, membersAt } from './bundles/bundles';
+import { isForLead } from './bundles/bundles';
+import { loadOpenAsks } from './open-asks';
 
 type Deps = Pick<Ports, 'store' | 'clock' | 'correlation'> & {
   queries: Pick<AssignmentQueries, 'loadMany' | 'loadWaiting' | 'loadOffered'>;
@@ -44,17 +44,8 @@ const SHOWN_POOLS = 10;
 export async function loadInboxEntries(deps: Deps, account: AccountId): Promise<InboxEntries> {
   const [rows, pools] = await Promise.all([deps.notifications.loadOpenRequests(account), deps.pools.loadAll()]);
   const ledPools = pools.filter(({ lead }) => lead === account);
-  const bundledIds = await inParallel(MAX_CONCURRENT, recordIdsIn(rows, BUNDLE_PREFIX), (id) =>
-    loadOpenMemberIds(deps, id),
-  );
-  const stored = await deps.queries.loadMany([
-    ...new Set([...recordIdsIn(rows, ASSIGNMENT_PREFIX), ...bundledIds.flat()]),
-  ]);
-  const tasks = stored.flatMap(({ state, submitted }) =>
-    state.asks
-      .filter((ask) => ask.to === account && isAwaited(state, ask))
-      .map((ask) => toEntry(state, ask, clickAtHome(account, submitted))),
-  );
+  const asks = await loadOpenAsks(deps, account, rows);
+  const tasks = asks.map(({ state, ask, submitted }) => toEntry(state, ask, clickAtHome(account, submitted)));
   return { tasks, requests: [], overviews: ledPools.length === 0 ? [] : [() => buildOverview(deps, ledPools)] };
 }
 
@@ -66,22 +57,15 @@ async function buildOverview({ queries }: Deps, pools: readonly Pool[]): Promise
   return { title: 'Your pools', lines: more > 0 ? [...lines, () => `… and ${more} more`] : lines };
 }
 
-const recordIdsIn = (rows: readonly Notification[], prefix: string): readonly string[] => [
-  ...new Set(rows.map(({ record }) => record).filter((id) => id.startsWith(prefix))),
-];
-
-async function loadOpenMemberIds(deps: Deps, id: string): Promise<readonly string[]> {
-  const bundle = await createBundles(deps).records.load(id);
-  return bundle === undefined ? [] : membersAt(bundle.state, 'open').map((member) => member.id);
-}
-
 const toEntry = (assignment: Assignment, ask: Ask, click: OpenTask['click']): InboxCandidate<OpenTask> => ({
   subject: subjectOf(assignment),
-  needsAccess: true,
+  // An offer moves on by itself, but no one else is asked in a lead's place.
+  needsAccess: !isForLead(ask),
   shownWith: (access) => ({ ...toTask(assignmentView(assignment, access), ask), click }),
 });
 
 function linesOf(view: View<Assignment>, { kind, to }: Ask): OpenTask['lines'] {
+  if (view.access === 'no') return [() => NO_ACCESS_REMEDY];
   if (view.access !== 'yes') return [() => unknownAccessText(subjectIn(view))];
   const lines = kind === 'offer' ? reassignmentLines(assignmentCardOf(view, to)) : [briefEscalationText(view)];
   return lines.filter((line) => line.length > 0).map((line) => toSentence(line, formatUtc));

@@ -145,6 +145,16 @@ export function createAssignmentQueries(store: Store) {
   ): Promise<readonly StoredAssignment[]> =>
     (await loadMany(await listIds(list, scope, most))).filter(({ state }) => listOf(state) === list);
 
+  /** Reads from the index alone, for counts that may be slightly out of date. */
+  async function scan(
+    list: AssignmentListName,
+    scope: ReviewScope,
+    most = MAX_LISTED,
+  ): Promise<{ found: readonly Assignment[]; isCut: boolean }> {
+    const rows = await queryRows(queryOf(list, scope), most);
+    return { found: rows.map(({ value }) => assignmentCodec.parse(value).state), isCut: rows.length === most };
+  }
+
   /** Returns a page from the index, which may be slightly out of date. */
   async function loadPage(
     list: AssignmentListName,
@@ -180,6 +190,8 @@ export function createAssignmentQueries(store: Store) {
     listRestingIds,
     loadPage,
     listDue,
+    scanWaiting: () => scan('waiting', {}),
+    scanNotYet: (pool: string) => scan('open', { pool: deferredKey(pool) }, MAX_COUNTED),
     loadWaiting: (pool: string, most?: number): Promise<readonly StoredAssignment[]> =>
       loadList('waiting', { pool }, most),
     /** The index may still list work as waiting that was offered a moment ago. */
@@ -195,11 +207,9 @@ export function createAssignmentQueries(store: Store) {
       return { count: times.length, oldestSince: Math.min(...times), isCut: found.length === MAX_COUNTED };
     },
     async countOverdue(pool: string, now: Instant): Promise<{ count: number; isCut: boolean }> {
-      const found = (await queryRows(queryOf('open', { pool }), MAX_LISTED)).map(({ value }) =>
-        assignmentCodec.parse(value),
-      );
-      const overdue = found.filter(({ state }) => isWatched(state) && dueTimesOf(state).some(({ at }) => at <= now));
-      return { count: overdue.length, isCut: found.length === MAX_LISTED };
+      const { found, isCut } = await scan('open', { pool });
+      const overdue = found.filter((state) => isWatched(state) && dueTimesOf(state).some(({ at }) => at <= now));
+      return { count: overdue.length, isCut };
     },
     loadHeldWork: async (person: AccountId): Promise<readonly StoredAssignment[]> =>
       (await loadList('open', { person })).filter(({ state }) => state.holder?.id === person),

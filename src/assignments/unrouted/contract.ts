@@ -44,3 +44,6 @@ export type UnroutedItem = {
 
 /** The most urgent work items come first. */
 export type UnroutedPreview = { items: readonly UnroutedItem[]; isCut: boolean };
+
+/** Work in one space that a "not yet" `rule` holds back or, without one, that Baton can't open. */
+export type HeldBackView = { space: string; rule?: string; count: number; since: number; isCut: boolean };

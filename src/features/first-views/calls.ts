@@ -1,12 +1,15 @@
 import { type Answer, answered } from '../../base/shared/answer';
 import { accountsIn } from '../../site/people/core/erasure';
-import type { Profiles } from '../../site/people/profiles';
 import type { Viewer } from '../../site/subjects/viewer';
 import { call } from '../call';
+import type { Services } from '../module';
 import type { FirstViews } from './engine';
 
 /** The calls that older front ends use to load the panel and "My work". Current front ends use `watch.ts`. */
-export function createFirstViewCalls(engines: readonly FirstViews[], profiles: Pick<Profiles, 'fetchByIds'>) {
+export function createFirstViewCalls(
+  engines: readonly FirstViews[],
+  { profiles, reads }: Pick<Services, 'profiles' | 'reads'>,
+) {
   async function joinWithNames(parts: readonly (object | undefined)[]): Promise<object> {
     const view: object = Object.assign({}, ...parts);
     const found = await ifAvailable(profiles.fetchByIds(accountsIn(view)));
@@ -25,6 +28,7 @@ export function createFirstViewCalls(engines: readonly FirstViews[], profiles: P
     'inbox/get': call({
       access: 'user',
       async run(_input, viewer): Promise<Answer<object>> {
+        reads.beginView();
         const joined = await joinInboxes(engines, viewer);
         return joined.ok ? answered(await joinWithNames([joined.value])) : joined;
       },

@@ -11,6 +11,6 @@ export const firstViews = (engines: readonly EngineWithFirstViews[]) =>
         import('./watch'),
       ]);
       const views = await Promise.all(engines.map((engine) => engine.firstViews(services)));
-      return [createFirstViewCalls(views, services.profiles), createWatchCalls(views, services)];
+      return [createFirstViewCalls(views, services), createWatchCalls(views, services)];
     },
   }) satisfies Module;

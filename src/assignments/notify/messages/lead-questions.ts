@@ -73,6 +73,9 @@ export const briefEscalationText = (assignment: Assignment): Phrase =>
     ? [`Everyone in ${poolNameOf(assignment)} is busy or not available.`]
     : escalationText(assignment);
 
+/** What a list tells a lead who can't open the work item. */
+export const NO_ACCESS_REMEDY = 'Ask a Jira admin to give you access, or to choose an assignee.';
+
 function remedyText({ escalation, search }: Assignment): string {
   if (search?.cause === 'unattended') return 'Please choose who continues. If it can wait, choose the same assignee.';
   const because = escalation?.because;

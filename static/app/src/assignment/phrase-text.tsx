@@ -14,6 +14,9 @@ export const phraseText = (phrase: Phrase, people: PeopleNames, format = formatI
 export const PhraseText = ({ phrase, people }: { phrase: Phrase; people: PeopleNames }): ReactNode =>
   phraseText(phrase, people);
 
+export const peopleInDetails = (details: readonly Phrase[]): readonly string[] =>
+  details.flat().flatMap((part) => (typeof part === 'object' && 'person' in part ? part.person : []));
+
 export const DetailLines = ({ details, people }: { details: readonly Phrase[]; people: PeopleNames }): ReactNode =>
   details.map((phrase) => (
     <p key={JSON.stringify(phrase)} className="secondary">

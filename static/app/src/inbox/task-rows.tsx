@@ -11,7 +11,7 @@ import { changeIn } from '../approval/turns';
 import { UndoButton } from '../approval/undo-button';
 import { causeText } from '../approval/wait';
 import { showAssignment, useAssignmentMutation } from '../assignment/act';
-import { DetailLines } from '../assignment/phrase-text';
+import { DetailLines, peopleInDetails } from '../assignment/phrase-text';
 import { openDialog } from '../dialog/open-dialog';
 import { type PeopleNames, usePeople } from '../people/people';
 import { approvalTexts } from '../texts/approval';
@@ -122,9 +122,7 @@ function followUpOf({ entry: { task, isHidden }, subject: { kind, url } }: Appro
 
 export function WorkRow({ task, outcome, record }: Props<WorkTask>): ReactElement {
   const { workItemId, key, round, details } = task.offer;
-  const people = usePeople(
-    details.flat().map((part) => (typeof part === 'object' && 'person' in part ? part.person : undefined)),
-  );
+  const people = usePeople(peopleInDetails(details));
   const mutation = useAssignmentMutation(() => record({ badge: { tone: 'good', label: texts.outcomes.accept } }));
   const accept = (): void => mutation.mutate({ action: { type: 'accept' }, workItemId, round });
   const reassign = (): void =>
@@ -157,7 +155,7 @@ export function WorkRow({ task, outcome, record }: Props<WorkTask>): ReactElemen
 
 type ButtonProps = MenuItem & { task: MyWorkTask; shortcut?: string; isBusy: boolean };
 
-const RowButton = ({ task, label, choose, shortcut, isBusy }: ButtonProps): ReactElement => (
+export const RowButton = ({ task, label, choose, shortcut, isBusy }: ButtonProps): ReactElement => (
   <PlainButton
     isCompact
     appearance={shortcut === 'Alt+R' ? 'subtle' : 'default'}
@@ -170,7 +168,7 @@ const RowButton = ({ task, label, choose, shortcut, isBusy }: ButtonProps): Reac
   </PlainButton>
 );
 
-function RowMenu({ task, items }: { task: MyWorkTask; items: readonly MenuItem[] }): ReactElement {
+export function RowMenu({ task, items }: { task: MyWorkTask; items: readonly MenuItem[] }): ReactElement {
   const { kind, url } = task.subject;
   const open = url === '' ? [] : [{ label: texts.open[kind], choose: () => void openTab(url) }];
   return <Menu name={nameOf(task)} items={[...items, ...open]} />;

@@ -1,4 +1,4 @@
-import type { ApprovalView, InboxEntry, InboxView, OfferView } from '../../../../src/app/contract';
+import type { ApprovalView, InboxEntry, InboxView, LeadTaskView, OfferView } from '../../../../src/app/contract';
 import { peopleIn as namedIn } from '../approval/history-text';
 import { ownDecisionBadge } from '../approval/steps';
 import { canApproveAtOnce, fieldsOf, remarkTexts, type ShownDecisionKind, taskNotes } from '../approval/turns';
@@ -10,15 +10,21 @@ import type { MyWorkItem } from './item';
 
 export type ApprovalTask = MyWorkItem & { dueAt?: number; entry: InboxEntry };
 export type WorkTask = MyWorkItem & { dueAt: number; offer: OfferView };
-export type MyWorkTask = ApprovalTask | WorkTask;
+export type LeadTask = MyWorkItem & { dueAt?: undefined; question: LeadTaskView };
+export type MyWorkTask = ApprovalTask | WorkTask | LeadTask;
 
 /** Sorts tasks by due date. Tasks without one are sorted by how long they have waited, longest first. */
-export function tasksIn({ approvals, offers }: InboxView, nameOf: (id: string) => string): readonly MyWorkTask[] {
+export function tasksIn(
+  { approvals, offers, leadTasks = [] }: InboxView,
+  nameOf: (id: string) => string,
+): readonly MyWorkTask[] {
   const oldestFirst = approvals.toSorted((one, other) => one.since - other.since);
   const rankOf = ({ dueAt }: MyWorkTask): number => dueAt ?? Number.MAX_SAFE_INTEGER;
-  return [...offers.map(toWorkTask), ...oldestFirst.map((entry) => toApprovalTask(entry, nameOf))].sort(
-    (one, other) => rankOf(one) - rankOf(other),
-  );
+  return [
+    ...offers.map(toWorkTask),
+    ...leadTasks.map(toLeadTask),
+    ...oldestFirst.map((entry) => toApprovalTask(entry, nameOf)),
+  ].sort((one, other) => rankOf(one) - rankOf(other));
 }
 
 function toApprovalTask(entry: InboxEntry, nameOf: (id: string) => string): ApprovalTask {
@@ -56,6 +62,14 @@ const toWorkTask = (offer: OfferView): WorkTask => ({
   facts: [texts.pool(offer.pool), texts.offered],
   dueAt: offer.until,
   offer,
+});
+
+const toLeadTask = (question: LeadTaskView): LeadTask => ({
+  key: `${question.workItemId} ${question.round}`,
+  kind: 'work',
+  subject: { ...question, kind: 'work-item' },
+  facts: [texts.pool(question.pool), question.suggested === undefined ? texts.assigneeNeeded : texts.suggested],
+  question,
 });
 
 export const peopleIn = ({ approvals }: InboxView): readonly (string | undefined)[] =>

@@ -7,6 +7,7 @@ import type { BulkApproval } from './bulk';
 import styles from './inbox.module.css';
 import { type FilterProps, NoRows } from './inbox-filters';
 import { matches } from './item';
+import { LeadRow } from './lead-row';
 import { SelectionBar } from './selection';
 import { ShortcutList } from './shortcuts';
 import { ApprovalRow, WorkRow } from './task-rows';
@@ -41,6 +42,7 @@ export function ToDo({ tasks, bulk, moreOffers, filter, setFilter }: Props): Rea
   function toRow(row: StableRow<MyWorkTask>): ReactElement {
     const { item } = row;
     const shared = { outcome: tasks.outcomeOf(row), record: (result: TaskResult) => tasks.record(item, result) };
+    if ('question' in item) return <LeadRow key={item.key} {...shared} task={item} />;
     if ('offer' in item) return <WorkRow key={item.key} {...shared} task={item} />;
     return <ApprovalRow key={item.key} {...shared} task={item} people={tasks.people} seen={tasks.seen} bulk={bulk} />;
   }

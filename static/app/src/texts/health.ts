@@ -30,6 +30,14 @@ export const healthTexts = {
     saved: (count: number): string => `${count === 1 ? 'It’s' : 'They’re'} saved, so nobody has to decide again.`,
     waited: (count: number, duration: string): string => `${count === 1 ? 'It' : 'The oldest'} has waited ${duration}.`,
   },
+  heldBack: {
+    title: 'Work that is offered to nobody',
+    work: (count: number, space: string): string => `${plural(count, '# work item', '# work items')} in ${space}`,
+    hidden:
+      'Baton can no longer open this work. Unless it was deleted, add Baton to its security level, or let Baton browse the space.',
+    notYet: (rule: string): string =>
+      `The rule “${rule}” still says not yet. The panel on each work item shows what it needs.`,
+  },
   share: {
     title: 'Bulk work is waiting',
     waiting({ starts, routing, isCut }: ShareView, time: string): string {

@@ -31,7 +31,7 @@ export const inboxTexts = {
   hasOlder: 'Older items aren’t loaded yet.',
   loadMore: 'Load more',
   moreOffers: (count: number) =>
-    plural(count, '# more offer appears as you accept these.', '# more offers appear as you accept these.'),
+    plural(count, '# more work item appears as you handle these.', '# more work items appear as you handle these.'),
   shortcuts: 'Keyboard shortcuts',
   help: '?',
   keys: {
@@ -54,6 +54,8 @@ export const inboxTexts = {
   since: (when: string) => `Since ${when}`,
   decided: (when: string) => `Decided ${when}`,
   offered: 'Offered to you',
+  assigneeNeeded: 'Assignee needed',
+  suggested: 'Assignee suggested',
   forPerson: (name: string) => `For ${name}`,
   waitingFor: (names: readonly string[], others: number) =>
     `Waiting for ${names.join(', ')}${others === 0 ? '' : plural(others, ' and # other', ' and # others')}`,
@@ -66,6 +68,7 @@ export const inboxTexts = {
     restart: 'You requested it again',
     cancel: 'You cancelled it',
     accept: 'You accepted',
+    assign: 'You chose an assignee',
     reassign: 'You reassigned',
   },
 

@@ -38,7 +38,7 @@ import { Reconciliation } from './reconciliation';
 import { SwitchedOff } from './switched-off';
 import { JIRA_IS_DOWN, namesOfDown, toVerdict } from './verdict';
 import { VerdictBox } from './verdict-box';
-import { delayedItems, shareItems } from './waiting-items';
+import { delayedItems, heldBackItems, shareItems } from './waiting-items';
 
 const texts = healthTexts.page;
 
@@ -77,6 +77,7 @@ function Overview({ probed }: { probed: ProductsQuery }): ReactElement {
   const inUse = useBatched('slack/channels-in-use');
   const webhooks = useBatched('webhooks/list');
   const names = useBatched('health/names');
+  const heldBack = useBatched('routing/held-back');
   const permissions = useBatched('health/permissions');
   const emailed = useBatched('notifications/preview-slack', { from, withUnconfirmed: true, withoutTitles: true });
   const retention = useBatched('retention/get');
@@ -93,6 +94,7 @@ function Overview({ probed }: { probed: ProductsQuery }): ReactElement {
     api,
     webhooks,
     names,
+    heldBack,
     inUse,
     retention,
     emailed,
@@ -160,6 +162,7 @@ function Overview({ probed }: { probed: ProductsQuery }): ReactElement {
           items={[...delayedItems(products, now), ...shareItems(answerOf(figures)?.share)]}
         />
         <AttentionList title={healthTexts.attention.title} items={items} />
+        <AttentionList title={healthTexts.heldBack.title} items={heldBackItems(answerOf(heldBack))} />
         {verdict.tone === 'bad' && (isPending || failure !== undefined) && (
           <p className="secondary">{texts.incomplete}</p>
         )}

@@ -1,10 +1,11 @@
 import type { ProductHealth, ShareView } from '../../../../../src/app/contract';
+import type { HeldBackView } from '../../../../../src/assignments/unrouted/contract';
 import { formatDuration } from '../../../../../src/base/shared/format';
 import { healthTexts } from '../../texts/health';
 import { formatInstant, formatTime } from '../../ui/dates';
 import type { AttentionItem } from './attention-item';
 
-const { waiting: texts, share: shareTexts } = healthTexts;
+const { waiting: texts, share: shareTexts, heldBack: heldBackTexts } = healthTexts;
 
 export const delayedItems = (products: readonly ProductHealth[], now: number): AttentionItem[] =>
   (['decision', 'routing'] as const).flatMap((kind) => {
@@ -31,3 +32,14 @@ export function shareItems(share: ShareView | undefined): AttentionItem[] {
   ];
   return [{ id: 'share', title: shareTexts.title, text: sentences.filter(Boolean).join(' '), context: shareTexts.why }];
 }
+
+export const heldBackItems = (groups: readonly HeldBackView[] = []): AttentionItem[] =>
+  groups.map(({ space, rule, count, since, isCut }) => {
+    const counted = heldBackTexts.work(count, space);
+    return {
+      id: `${space} ${rule}`,
+      title: isCut ? texts.atLeast(counted) : counted,
+      text: rule === undefined ? heldBackTexts.hidden : heldBackTexts.notYet(rule),
+      since,
+    };
+  });
