@@ -80,6 +80,12 @@ testDefects([
     change: { calls: forgetting(/"from":"02:00","to":"[^"]+"/g, '"from":"00:00","to":"23:59"') },
   },
   {
+    name: 'leaves the lead’s questions off My work',
+    scenario: { rule: { skills: [SKILL] }, steps: [create] },
+    sign: /ending: .* has no holder \(lacks-skill\)/,
+    change: { calls: misread(/query/, '"topic":"escalation"', '"topic":"assigned"') },
+  },
+  {
     name: 'does not write the assignee',
     scenario: { steps: [create, acceptAtOnce] },
     sign: /the assignee is \w+, and the holder is|has no choice in Jira behind it/,

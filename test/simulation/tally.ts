@@ -39,7 +39,7 @@ import type { WorkEvent, WorkEvidence } from './routing/evidence';
 import { type ApiCall, isRepeat, type Switched } from './routing/log';
 import { confirmationsOf } from './routing/promises/hands';
 import { onCallAt, type ScheduleEvent } from './routing/schedules';
-import { CHANGE_KINDS } from './routing/tally';
+import { CHANGE_KINDS, WORK_ENDING_KINDS } from './routing/tally';
 import type { ScriptCall } from './scripts';
 import { SERIES_KINDS, SPACE_KINDS } from './series-tally';
 import { SILENCE_KINDS } from './silence-tally';
@@ -344,7 +344,13 @@ export const WITH_MONTH = 1 / 3;
 const perAllDays = ([name, least]: Minimum): Minimum => [name, least * WITH_MONTH];
 export const MONTH_KINDS = [...RETENTION_KINDS, EVIDENCED, ...LATER_KINDS].map(perAllDays);
 /** The kinds that ordinary days can produce. The others need a day on a site of its own. */
-export const DAY_KINDS: readonly Minimum[] = [...KINDS, ...MONTH_KINDS, ...RECORD_KINDS, ...ENDING_KINDS];
+export const DAY_KINDS: readonly Minimum[] = [
+  ...KINDS,
+  ...MONTH_KINDS,
+  ...RECORD_KINDS,
+  ...ENDING_KINDS,
+  ...WORK_ENDING_KINDS,
+];
 const ALL: readonly Minimum[] = [
   ...DAY_KINDS,
   ...SHARE_KINDS,
@@ -381,7 +387,7 @@ export const missingIn = (tallies: readonly Tally[], days: number, kinds = ALL):
   });
 
 export const lacksRouting = (tallies: readonly Tally[], days: number): boolean =>
-  missingIn(tallies, days, [...ROUTING_KINDS, perAllDays(RETENTION_KINDS[1])]).length > 0;
+  missingIn(tallies, days, [...ROUTING_KINDS, ...WORK_ENDING_KINDS, perAllDays(RETENTION_KINDS[1])]).length > 0;
 
 /** Counts the matching webhook requests that got this HTTP status. */
 function received(about: RegExp, answer: number): Kind[2] {

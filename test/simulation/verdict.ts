@@ -45,6 +45,7 @@ import { verdictPromises } from './promises/verdicts';
 import { webhookPromises } from './promises/webhooks';
 import { isDue, type Records, recordsIn } from './records';
 import { repeatably } from './repeatable';
+import { withWorkEnding } from './routing/ending';
 import { addWorkToStory, gatherWork, isRepeatedQuestion, type WorkEvidence } from './routing/evidence';
 import { jiraPromises, recordPromises } from './routing/promises/agreement';
 import { choicePromises } from './routing/promises/choices';
@@ -212,7 +213,7 @@ async function playAndCheck(
   stage.story.tell(`the ending, on a copy of the site as it was at rest:\n${ending.story}`);
   broken.push(...ending.broken);
   const tally = new Map([...tallyOf(evidence), ...ending.tally]);
-  if (!playsMonth) return { broken: [...new Set(broken)], tally };
+  if (!playsMonth) return withWorkEnding(day, waitUntilIdle, { broken: [...new Set(broken)], tally });
   const monthFrom = stage.now();
   const month = await passRetention(day);
   // By now, every deadline has passed, and every approval with a validity period has lapsed.
@@ -227,10 +228,10 @@ async function playAndCheck(
     ...headingPromises(overdue),
     ...(await erasurePromises(day)),
   ];
-  return {
+  return withWorkEnding(day, waitUntilIdle, {
     broken: [...new Set([...broken, ...later])],
     tally: new Map([...tally, ...deletionsIn(month), ...laterIn(overdue)]),
-  };
+  });
 }
 
 async function verdictsAtRest(day: Day): Promise<string[]> {
@@ -287,7 +288,9 @@ function longestRestMinutes({ records, work }: Evidence, calmAt: number): number
   const minutesAfterCalm = (at: number): number => Math.max(0, at - calmAt) / 60_000;
   const asking = records.rows.filter(({ progress }) => progress.reason === 'webhook-access-refused');
   const timeouts = work.cases.flatMap(({ events }) =>
-    events.filter((event, index) => event.because === 'timed-out' || isRepeatedQuestion(events, index)),
+    events.filter(
+      (event, index) => event.type === 'reminded' || event.because === 'timed-out' || isRepeatedQuestion(events, index),
+    ),
   );
   return Math.max(
     LONGEST_REST_MINUTES,

@@ -19,7 +19,7 @@ const assignment = z.object({
       to: person.optional(),
       pool: text,
       paging: z.object({ pages: z.array(z.object({ round })) }).optional(),
-      phase: z.object({ type: z.string(), to: person.optional(), round, obstacle: text, why: text }),
+      phase: z.object({ type: z.string(), to: person.optional(), round, obstacle: text, why: text, ruleName: text }),
     })
     .optional(),
   routing: z.object({ poolName: z.string(), ruleName: z.string(), takesBack: z.boolean().optional() }).optional(),

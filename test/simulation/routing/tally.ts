@@ -65,6 +65,12 @@ export const CHANGE_KINDS: readonly Kind[] = [
   ],
 ];
 
+/** `ending.ts` counts these lines, and one for each cause of the work that it leaves on a list. */
+export const WORK_ENDING_KINDS = [
+  ['ending: offer accepted from a list', 2],
+  ['ending: assignee chosen from a lead’s list', 5],
+] as const;
+
 /** Counts audit entries. */
 function events(fits: (event: WorkEvent, each: WorkCase, day: Day) => boolean): Kind[2] {
   return ({ work, day }) => work.cases.flatMap((each) => each.events.filter((event) => fits(event, each, day))).length;
