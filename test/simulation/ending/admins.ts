@@ -58,7 +58,7 @@ async function attendTo(site: Site, admin: Person, entry: AttentionEntry): Promi
   if (visit === undefined) return;
   for (const approver of withoutAccess) {
     if (isColleague(site, approver)) admitPerson(site, admin, approver, place);
-    else if (await chooseAnother(visit, approver)) countAdminRepair(site, 'an approver without a license or access');
+    else if (await chooseAnother(visit, approver)) countAdminRepair(site, 'an approver who has left or has no license');
   }
   await (problem.includes('under People') ? restoreRequester(visit) : unblock(visit));
 }
