@@ -5,6 +5,7 @@ import { may, mayAnswer } from './authority';
 import type { ApprovalCommand } from './command';
 import { isShownToCustomer } from './customer';
 import type { Approval, CommandCaller } from './model';
+import { hasSeatHere } from './steps/foreign-seats';
 
 type CommandOf<T extends ApprovalCommand['type']> = Extract<ApprovalCommand, { type: T }>;
 
@@ -66,7 +67,7 @@ export function needsRole(approval: Approval, command: ApprovalPersonCommand): b
     case 'reassign':
       // Ana needs no role to give her own seat to a colleague. Her role matters for Ben's seat, for an email address,
       // and in an approval that allows outsiders (`sharing`), where it decides if her successor may be one.
-      return command.from !== command.by.id || isExternal(command.to) || approval.sharing !== undefined;
+      return !givesOwnSeat(approval, command) || isExternal(command.to) || approval.sharing !== undefined;
     case 'close-vote':
     case 'add-approver':
     case 'replace':
@@ -79,6 +80,12 @@ export function needsRole(approval: Approval, command: ApprovalPersonCommand): b
     case 'reassign-in-slack':
       return false;
   }
+}
+
+/** A person whom the quorum names may have no seat. */
+function givesOwnSeat(approval: Approval, command: Extract<ApprovalPersonCommand, { type: 'reassign' }>): boolean {
+  const step = approval.steps[command.step];
+  return command.from === command.by.id && step !== undefined && hasSeatHere(approval, step, command.from);
 }
 
 export const asksFirst = (command: ApprovalPersonCommand): boolean =>

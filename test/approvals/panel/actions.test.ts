@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Approval } from '../../../src/approvals/core/model';
+import { editMarkOf } from '../../../src/approvals/core/turns/vouching';
 import { toAccountId } from '../../../src/base/shared/brand';
 import { ADA, BEN, CLEO, decision, definition, RITA, step, vote } from '../../support/builders';
 import { staffing, voteFor } from '../../support/commands';
@@ -50,7 +51,7 @@ describe('an action by a participant', () => {
 
     await api['approvals/act'](RITA_HERE, act({ type: 'resubmit', step: 0, seen: { digest: 'forged', parts: {} } }));
 
-    expect(handled[0]?.what).toEqual({ type: 'resubmit', by: { id: RITA }, step: 0 });
+    expect(handled[0]?.what).toEqual({ type: 'resubmit', by: { id: RITA }, step: 0, editMark: editMarkOf(RETURNED) });
   });
 });
 

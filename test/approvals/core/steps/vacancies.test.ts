@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Quorum, StepDefinition } from '../../../../src/approvals/core/definition';
+import { needsRole } from '../../../../src/approvals/core/person-command';
 import { heldRolesIn, isNeededByDefinition } from '../../../../src/approvals/core/steps/person-references';
 import { staffingOf } from '../../../../src/approvals/core/steps/staffing';
 import {
@@ -110,4 +111,15 @@ it.each([
   expect(played(steps, ...lookups, reassignment(ADA, CLEO), decision(CLEO)).next.status).toBe('approved');
   for (const id of [ADA, BEN, RITA])
     expect(lastAnswer(steps, ...lookups, reassignment(ADA, CLEO, { id }))).toBe('not-an-approver');
+});
+
+it.each([
+  ['needs no role to reassign the seat that she holds', [ADA, BEN], false],
+  ['needs her role to reassign her own part if she has no seat', [BEN], true],
+])('a required person %s', (_, members, expected) => {
+  const { next } = played([groupStep({ quorum: { type: 'named', people: [ADA] } })], staffing(members));
+
+  expect(needsRole(next, { type: 'reassign', by: { id: ADA }, step: 0, from: ADA, to: CLEO, reason: 'Away' })).toBe(
+    expected,
+  );
 });
