@@ -75,6 +75,14 @@ describe('when three hours pass after the upgrade', () => {
     expect(after.mails.slice(before.mails.length)).toEqual([expect.stringContaining('Provisional policy')]);
   });
 
+  it('puts the steps that were already stuck on the owner’s list', async () => {
+    const entries = await site.inbox('ada');
+
+    expect(entries.map(({ subject, task }) => [subject.title, task.type === 'follow-up' && task.turn])).toEqual([
+      ['Corrected page', 'unblock'],
+    ]);
+  });
+
   it('leaves the heading of every other message', () => {
     const others = [...before.messages].filter(([, headline]) => !/Queued answer|Retired page/.test(headline));
 

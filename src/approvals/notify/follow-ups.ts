@@ -20,7 +20,7 @@ import { namedCauseOf, peopleText, type TextWithPeople } from './words/wait-stat
 
 /** Words the items of a person's list that ask for something other than a decision or a new submission. */
 
-export type FollowUp = {
+export type ListedFollowUp = {
   /** Undefined for a fault of delivery, which the approval's record doesn't know of. */
   readonly turn?: TurnTask;
   readonly since: Instant;
@@ -34,7 +34,7 @@ export type FollowUp = {
 };
 
 /** Undefined if the turn isn't on its person's list. */
-export function followUpOfTurn(approval: Approval, turn: ApprovalTurn, step: Step): FollowUp | undefined {
+export function followUpOfTurn(approval: Approval, turn: ApprovalTurn, step: Step): ListedFollowUp | undefined {
   const { task, since, passed } = turn;
   const opening = passed ? passedOnTask(approval, turn) : instructionFor(approval, task);
   if (opening === undefined) return undefined;
@@ -45,7 +45,7 @@ export function followUpOfTurn(approval: Approval, turn: ApprovalTurn, step: Ste
 }
 
 /** `remedy` follows the words that all turns of a kind share, and `text` replaces them. */
-type Details = Partial<Omit<FollowUp, 'turn' | 'since'>> & { readonly remedy?: string };
+type Details = Partial<Omit<ListedFollowUp, 'turn' | 'since'>> & { readonly remedy?: string };
 
 /** Undefined if the step can go on without this turn. */
 function detailsOf(approval: Approval, { task, who, key }: ApprovalTurn, step: Step): Details | undefined {
@@ -108,7 +108,7 @@ function passedOnDetails(approval: Approval, turn: ApprovalTurn, step: Step): De
 }
 
 /** For a notice that the step waits for a person who can't open the subject, or whom Baton couldn't reach. */
-export function followUpOfFault(approval: Approval, notice: Notification, step: Step): FollowUp {
+export function followUpOfFault(approval: Approval, notice: Notification, step: Step): ListedFollowUp {
   const topic = ownTopicOf(notice);
   const isAboutModerator = topic === 'moderator-no-access' || topic === 'moderator-not-reached';
   const isUnreached = topic === 'not-delivered' || topic === 'moderator-not-reached';

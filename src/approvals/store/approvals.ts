@@ -239,10 +239,14 @@ const admitClick = (click: ApprovalClick) => (approval: StoredApproval['state'],
   return ok({ submitted, changes, replaced });
 };
 
+const ID_PREFIX = 'apr-';
+
+export const isApprovalId = (record: string): record is ApprovalId => record.startsWith(ID_PREFIX);
+
 /** Derived from the request, so that a repeated start yields the same approval. */
 export function approvalId(subject: SubjectKey, definition: Pick<Definition, 'id'>, requestId: string): ApprovalId {
   const digest = createHash('sha256').update(JSON.stringify([subjectRef(subject), definition.id, requestId]));
-  return toApprovalId(`apr-${digest.digest('hex').slice(0, 20)}`);
+  return toApprovalId(`${ID_PREFIX}${digest.digest('hex').slice(0, 20)}`);
 }
 
 export type Approvals = ReturnType<typeof createApprovals>;
