@@ -1,7 +1,13 @@
 import type { PersonId } from '../../base/shared/brand';
 import { type Html, html, NOTHING } from '../../base/shared/html';
 import { mailTime } from '../../messaging/templates/mail';
-import { answererOf, MAX_QUESTION_CHARS, type Question, questionsLeft } from '../core/commands/questions';
+import {
+  answererOf,
+  isQuestionDropped,
+  MAX_QUESTION_CHARS,
+  type Question,
+  questionsLeft,
+} from '../core/commands/questions';
 import { customerOf, isForCustomer, publicWordsText } from '../core/customer';
 import { actingRequester } from '../core/steps/stand-in';
 import { deadlineZoneOf } from '../notify/words/due';
@@ -21,9 +27,10 @@ export function ownQuestions(context: ExternalPageContext, person: PersonId): Ht
 function renderQuestionAndAnswer({ approval, nameOf, comments }: ExternalPageContext, question: Question): Html {
   const renderMessage = (who: string, { at, sequence }: Pick<Question, 'at' | 'sequence'>): Html =>
     html`<p class="hint"><bdi>${who}</bdi>, ${mailTime(at, deadlineZoneOf(approval))}</p><p dir="auto">${comments.get(sequence) ?? ''}</p>`;
+  const state = isQuestionDropped(approval, question) ? 'No longer waiting for an answer.' : 'No answer yet.';
   const answer =
     question.answer === undefined
-      ? html`<p class="hint">No answer yet.</p>`
+      ? html`<p class="hint">${state}</p>`
       : renderMessage(nameOf(answererOf(approval, question)), question.answer);
   return html`<div class="content">${renderMessage('You', question)}${answer}</div>`;
 }

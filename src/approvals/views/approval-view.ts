@@ -7,6 +7,7 @@ import { changeText, partName } from '../../site/subjects/core/change-text';
 import type { ContentChange } from '../../site/subjects/core/model';
 import { splitAtPeople, withNames } from '../../site/subjects/core/person-token';
 import { isTrial } from '../core/approval';
+import { isQuestionDropped, type Question } from '../core/commands/questions';
 import { approvedVersionOf, changesUrl } from '../core/content/page-versions';
 import { overdueSince } from '../core/deadlines/overdue';
 import { isDirect } from '../core/direct';
@@ -38,7 +39,15 @@ import { dueDateOf } from '../notify/words/due';
 import { basisText, closingReason, pendingEffectsText } from '../notify/words/status';
 import { missingPeopleText } from '../notify/words/wait-state';
 import { toCardView, toRemarkViews } from './card-view';
-import type { AllowedActionsView, ApprovalView, ApproverView, ChangeView, DecisionView, StepView } from './contract';
+import type {
+  AllowedActionsView,
+  ApprovalView,
+  ApproverView,
+  ChangeView,
+  DecisionView,
+  QuestionView,
+  StepView,
+} from './contract';
 import { toTurnsView } from './turn-view';
 import { asksText, barredText, extraApproversText, leftText, quorumText, tieText, toAwayView } from './words';
 
@@ -100,16 +109,26 @@ export function toApprovalView(approval: Approval, context: ApprovalContext): Ap
       ...(stepContext.stuck === undefined && stuckByEditView(approval, step, viewer)),
       missing: missingPeopleIn(approval, step),
     })),
-    questions: approval.questions?.map(({ sequence: id, by, at, isInternal, answer }) => ({
-      id,
-      by,
-      at,
-      text: context.commentOf(id),
-      isInternal,
-      answer: answer && { by: answer.by, at: answer.at, text: context.commentOf(answer.sequence) },
-    })),
+    questions: approval.questions?.map((question) => toQuestionView(approval, question, context.commentOf)),
     failedActions: context.failedActions,
     may,
+  };
+}
+
+function toQuestionView(
+  approval: Approval,
+  question: Question,
+  commentOf: (sequence: number) => string | undefined,
+): QuestionView {
+  const { sequence: id, by, at, isInternal, answer } = question;
+  return {
+    id,
+    by,
+    at,
+    text: commentOf(id),
+    isInternal,
+    answer: answer && { by: answer.by, at: answer.at, text: commentOf(answer.sequence) },
+    isDropped: isQuestionDropped(approval, question) || undefined,
   };
 }
 

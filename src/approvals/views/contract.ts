@@ -49,6 +49,8 @@ export type QuestionView = {
   /** Set if a colleague asked, and not an external approver or an outsider. */
   isInternal?: boolean;
   answer?: { by?: string; at: number; text?: string };
+  /** Set if it has no answer, and no one is asked for one, such as after its asker has decided. */
+  isDropped?: true;
 };
 
 /** The person is unavailable and has no stand-in. `until` is omitted if they gave no return date. */

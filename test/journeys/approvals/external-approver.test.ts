@@ -15,7 +15,8 @@ import {
 const SUPPLIER = 'signatory@supplier.example';
 
 const mailsTo = (story: Story) => story.sandbox.mail.all().filter(({ to }) => to.address === SUPPLIER);
-const linkTo = (story: Story): string => /https:\S+\/public\/\S+/.exec(mailsTo(story).at(-1)?.text ?? '')?.[0] ?? '';
+const linkIn = (mail?: { text?: string }): string => /https:\S+\/public\/\S+/.exec(mail?.text ?? '')?.[0] ?? '';
+const linkTo = (story: Story): string => linkIn(mailsTo(story).at(-1));
 const supplierStep = async (story: Story) => (await story.approval('ada', place)).steps[0];
 
 async function openApproval(): Promise<Story> {
@@ -285,11 +286,12 @@ describe('a question', () => {
 
   it('reaches a new requester when it is open again after requested changes', async () => {
     const story = await openStory();
-    const asks = { type: 'external', emails: [SUPPLIER] };
+    const asks = { type: 'external', emails: [SUPPLIER, 'auditor@other.example'] };
     await story.define('Offer', [step([], { asks, allow: { requestChanges: true } })]);
     await story.start('Offer', { place });
     await ask(story, 'Is VAT included?');
-    await submit(story, linkTo(story), { decision: 'request-changes', comment: 'Add the total' });
+    const toAuditor = story.sandbox.mail.all().find(({ to }) => to.address.startsWith('auditor'));
+    await submit(story, linkIn(toAuditor), { decision: 'request-changes', comment: 'Add the total' });
     await story.settle(10);
     await replaceRequester(story);
     expect(toAnswer(story, 'ben')).toEqual([]);
@@ -332,6 +334,21 @@ describe('a question', () => {
     expect(JSON.stringify(story.message('ada').blocks)).not.toContain('answer-question');
   });
 
+  it('promises no answer in a later step, on the page or in the panel', async () => {
+    const story = await openStory();
+    const asks = { type: 'external', emails: [SUPPLIER] };
+    await story.define('Offer', [step([], { asks, name: 'Price' }), step([], { asks, name: 'Terms' })]);
+    await story.start('Offer', { place });
+    await ask(story, 'Is VAT included?');
+    expect((await story.approval('ada', place)).questions?.[0]?.isDropped).toBeUndefined();
+
+    await submit(story, linkTo(story), { decision: 'approve' });
+    await story.settle(10);
+
+    expect((await visit(story, linkTo(story))).html).toContain('No longer waiting for an answer.');
+    expect((await story.approval('ada', place)).questions).toMatchObject([{ isDropped: true }]);
+  });
+
   it('is hidden from other external approvers', async () => {
     const story = await openStory();
     await story.define('Bids', [step([], { asks: { type: 'external', emails: [SUPPLIER, 'rival@other.example'] } })]);
@@ -339,7 +356,7 @@ describe('a question', () => {
     const toRival = story.sandbox.mail.all().find(({ to }) => to.address.startsWith('rival'));
     await ask(story, 'Would you take 900?');
 
-    const { html } = await visit(story, /https:\S+\/public\/\S+/.exec(toRival?.text ?? '')?.[0] ?? '');
+    const { html } = await visit(story, linkIn(toRival));
 
     expect(html).toContain('Questions left: 3');
     expect(html).not.toContain('Would you take');

@@ -39,7 +39,7 @@ const WORK: Partial<Record<Task, (visit: Visit, item: Item) => Promise<boolean>>
 /** An approver who has asked a question could decide, but waits for the answer. */
 async function decide({ site, by, place, approval }: Visit, { click }: Item): Promise<boolean> {
   const { id: approvalId, may, questions = [], unreadable } = approval;
-  const awaitsAnswer = questions.some((question) => question.by === by.accountId && question.answer === undefined);
+  const awaitsAnswer = questions.some((each) => each.by === by.accountId && !each.answer && !each.isDropped);
   if (may.decide === undefined || awaitsAnswer || unreadable !== undefined) return false;
   const { step, content: seen, kinds } = may.decide;
   if (click !== undefined) await click();

@@ -56,6 +56,10 @@ export function awaitsAnswer(approval: Approval, question: Question, at?: Instan
   return seatOf(approval, by, { only: index, at: at ?? step.staffedAt }).ok;
 }
 
+/** The question has no answer, and no one is asked for one. */
+export const isQuestionDropped = (approval: Approval, question: Question): boolean =>
+  question.answer === undefined && !awaitsAnswer(approval, question);
+
 export const questionsIn = ({ questions = [] }: Approval, index: number): readonly Question[] =>
   questions.filter(({ step }) => step === index);
 

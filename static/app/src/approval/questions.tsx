@@ -17,7 +17,7 @@ export const Questions = ({
   approval: ApprovalView;
   people: PeopleNames;
 }): ReactNode =>
-  approval.questions?.map(({ id, by, at, text, isInternal, answer }) => (
+  approval.questions?.map(({ id, by, at, text, isInternal, answer, isDropped }) => (
     <section key={id} className="field">
       <p className="subtle">{texts.asked(nameOf(by), formatInstant(at))}</p>
       <blockquote dir="auto">{text}</blockquote>
@@ -29,6 +29,7 @@ export const Questions = ({
           <blockquote dir="auto">{answer.text}</blockquote>
         </>
       )}
+      {isDropped && <p className="subtle">{texts.dropped}</p>}
       {approval.may.answer?.includes(id) && (
         <AnswerForm approvalId={approval.id} question={id} label={isInternal ? texts.internalLabel : texts.label} />
       )}

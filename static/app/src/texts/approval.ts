@@ -107,6 +107,7 @@ export const approvalTexts = {
   questions: {
     asked: (name: string, time: string) => `${name} asked · ${time}`,
     answered: (name: string, time: string) => `${name} answered · ${time}`,
+    dropped: 'No longer waiting for an answer.',
     label: 'Your answer goes to them by email',
     internalLabel: 'Your answer appears here for everyone',
     send: 'Send answer',
