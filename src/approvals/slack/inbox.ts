@@ -148,13 +148,14 @@ export function toTask(waiting: View<WaitingApproval>, account: AccountId): Open
       sections.length > 0 || excerpt !== '' || attachments ? { sections, excerpt, attachments, lines } : undefined,
     blockId: blockIdOfTask(waiting),
     // The Read button shares a row with the others, to stay within App Home's limit on blocks.
-    buttons: (behavior, timeZone) =>
-      card?.offers.decide && waiting.type === 'decide'
-        ? [
-            ...readButtons(subject, waiting.token, card.offers, behavior),
-            ...messageButtons(subject, waiting.token, { ...card.offers, timeZone }, behavior),
-          ]
-        : [...(canDecideInSlack(behavior) ? followUpButtons(waiting) : []), openButton(subject)],
+    buttons(behavior, timeZone) {
+      if (!card?.offers.decide || waiting.type !== 'decide')
+        return [...(canDecideInSlack(behavior) ? followUpButtons(waiting) : []), openButton(subject)];
+      return [
+        ...readButtons(subject, waiting.token, card.offers, behavior),
+        ...messageButtons(subject, waiting.token, { ...card.offers, timeZone }, behavior),
+      ];
+    },
   };
 }
 

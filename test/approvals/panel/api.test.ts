@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { type WaitingApproval } from '../../../src/approvals/notify/inbox';
+import type { WaitingApproval } from '../../../src/approvals/notify/inbox';
 import { InvalidInputError } from '../../../src/base/shared/errors';
 import type { Subject } from '../../../src/site/subjects/core/model';
 import { BEN, CLEO, definition, OLGA, page, RITA, step, vote, workItem } from '../../support/builders';

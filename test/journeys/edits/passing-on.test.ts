@@ -86,15 +86,18 @@ const REASONS = { ada: 'you own the definition', lea: 'you’re one of Baton’s
 describe.each(Object.entries<TurnRow>(TURN_ROWS))('the turn %s', (task, row) => {
   const { people, deeds, label } = row;
 
+  async function expectTold(site: Site, who: Name): Promise<void> {
+    if (row.isSilent) expect(await site.tasks(who)).toEqual(['follow-up']);
+    else expect(site.labels(who)).toContain(label);
+  }
+
   async function openAbandoned(fate: string, when: string): Promise<Site> {
     const site = await openSite(row);
     const played = when === 'before' ? -1 : deeds.length;
     await play(site, deeds.slice(0, played));
     if (when === 'after') {
       await site.wait(2);
-      for (const who of people)
-        if (row.isSilent) expect(await site.tasks(who as Name)).toEqual(['follow-up']);
-        else expect(site.labels(who as Name)).toContain(label);
+      for (const who of people) await expectTold(site, who as Name);
     }
 
     if (fate === 'is deactivated') site.setActive(people, false);

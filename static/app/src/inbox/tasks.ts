@@ -46,7 +46,7 @@ function toApprovalTask(entry: InboxEntry, nameOf: (id: string) => string): Appr
       ...taskNotes(task, nameOf),
       // The due date says if it is overdue, and the other tasks have their own sentence.
       entry.holdUp !== 'overdue' && isAsked && holdUpBadge(entry)?.label,
-      entry.isAccessUnknown ? texts.unknownAccess : entry.isHidden && texts.noAccess,
+      accessNoteOf(entry),
     ],
     note: isAsked ? note && approvalTexts.note(note, noteLabel) : undefined,
     remarks: remarkTexts(remarks, nameOf),
@@ -54,6 +54,9 @@ function toApprovalTask(entry: InboxEntry, nameOf: (id: string) => string): Appr
     entry,
   };
 }
+
+const accessNoteOf = ({ isAccessUnknown, isHidden }: InboxEntry): string | undefined =>
+  isAccessUnknown ? texts.unknownAccess : isHidden && texts.noAccess;
 
 const toWorkTask = (offer: OfferView): WorkTask => ({
   key: `${offer.workItemId} ${offer.round}`,
