@@ -61,7 +61,17 @@ const toEntry = (assignment: Assignment, ask: Ask, click: OpenTask['click']): In
   subject: subjectOf(assignment),
   // An offer moves on by itself, but no one else is asked in a lead's place.
   needsAccess: !isForLead(ask),
-  shownWith: (access) => ({ ...toTask(assignmentView(assignment, access), ask), click }),
+  shownWith(access) {
+    const task = { ...toTask(assignmentView(assignment, access), ask), click };
+    return access === 'no' ? withoutLinks(task) : task;
+  },
+});
+
+/** A link to the work item would reveal its key, so the digest links to the site. */
+const withoutLinks = (task: OpenTask): OpenTask => ({
+  ...task,
+  subject: { ...task.subject, url: new URL(task.subject.url).origin },
+  buttons: () => [],
 });
 
 function linesOf(view: View<Assignment>, { kind, to }: Ask): OpenTask['lines'] {
