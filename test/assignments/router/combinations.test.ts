@@ -45,6 +45,19 @@ it('keeps the rule, lead and time to start if a hand-over to another pool fails'
   expect([desk.told('lea'), desk.told('eva')]).toEqual([[expect.stringMatching(/^Work not started/)], []]);
 });
 
+it('tells the holder of another pool’s rule, although that pool’s rule in shadow mode matched before', async () => {
+  const desk = await givenIncidents();
+  const when = { op: 'is', fact: 'priority', values: ['High'] };
+  await desk.rules([{ name: 'Trial', when, pool: desk.incidents, mode: 'shadow' }, ...desk.table]);
+  const id = await desk.held();
+  await desk.after(desk.setPriority(id, 'High'));
+  expect(desk.eventsOf(id)).not.toContain('misplaced');
+
+  await desk.raise(id);
+
+  expect(desk.buttons('ana')).toContain('hand-over');
+});
+
 it('asks a person who declined routine work again if it became an incident while a "not yet" rule held it', async () => {
   const desk = await givenIncidents();
   await desk.pool({ name: 'Incidents', people: [{ id: ANA }] }, desk.incidents);

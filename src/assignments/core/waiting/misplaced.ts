@@ -68,8 +68,11 @@ function endNeedlessHandOver(
   return isStillForOnCall ? transition : restoreRule(endSearchKeepingHolder(transition));
 }
 
-const takeTimeToStart = (transition: AssignmentTransition, { routing, match }: HeldWork): AssignmentTransition =>
-  set(transition, { routing: { ...routing, startMinutes: match.rule.startMinutes } });
+/** Work that moves up to a rule without a time to start keeps its own, so that it isn't watched less than before. */
+function takeTimeToStart(transition: AssignmentTransition, { routing, match }: HeldWork): AssignmentTransition {
+  const kept = match.index < routing.rule ? routing.startMinutes : undefined;
+  return set(transition, { routing: { ...routing, startMinutes: match.rule.startMinutes ?? kept } });
+}
 
 function updatePlacement(
   transition: AssignmentTransition,
@@ -78,7 +81,7 @@ function updatePlacement(
 ): AssignmentTransition {
   const { holder, match, change, isNewRule } = held;
   if (isInPlace(held, context)) return keepInPlace(transition, held, context);
-  if (match.rule.mode !== 'shadow' && asksOtherPeople(transition.next, held)) {
+  if (match.rule.mode !== 'shadow' && asksOtherPeople(transition.next, held, context)) {
     return handsOverAutomatically(transition.next, held, context)
       ? handOver(transition, holder, change)
       : notifyHolder(transition, held);
@@ -103,8 +106,15 @@ const isOtherOnCallRule = ({ routing, match }: Pick<HeldWork, 'routing' | 'match
   match.rule.strategy === 'on-call' && !(routing.isOnCall && isFormerRule(rules, routing, match));
 
 /** Compares the rule with the one that matched last. */
-function asksOtherPeople({ matched }: Assignment, { holder, routing, match, isNewRule }: HeldWork): boolean {
+function asksOtherPeople(
+  { matched }: Assignment,
+  { holder, routing, match, isNewRule }: HeldWork,
+  { rules }: MatchContext,
+): boolean {
   if (match.rule.pool !== (matched?.pool ?? routing.pool)) return true;
+  // A rule in shadow mode has told no one of its pool.
+  const wasDryRun = matched?.table === rules.version && rules.published.rules[matched.rule ?? -1]?.mode === 'shadow';
+  if (isNewRule && wasDryRun && holder.belongsTo?.pool !== match.rule.pool) return true;
   return isNewRule && (match.rule.strategy === 'on-call' || holder.belongsTo?.isOnCall === true);
 }
 
