@@ -101,7 +101,7 @@ export const passesOf = ({
     // Puts older notices of what holds up an approval on their readers' lists.
     name: 'listed-notices',
     pace: { visits: 50, pauseSeconds: 20 },
-    concerns: ({ status }) => status === 'pending',
+    concerns: (approval) => approval.status === 'pending' && passableTurnsOf(approval).length > 0,
     visit: listNotices,
   },
   {
