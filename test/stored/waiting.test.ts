@@ -52,8 +52,11 @@ async function liftRestriction(title: string): Promise<void> {
   await site.labelPage(idOf(title), ADA, 'other');
 }
 
+/** The commit that wrote this site had no turn to cancel, and that turn leads to no approval. */
+type ReleasedTask = Exclude<TurnTask, 'cancel-needless'>;
+
 /** For each kind of turn: the subject that waits for it, whose turn it is, and how they get it approved. */
-const TURNS: Record<TurnTask, { title: string; who: Reader; finish(title: string): Promise<unknown> }> = {
+const TURNS: Record<ReleasedTask, { title: string; who: Reader; finish(title: string): Promise<unknown> }> = {
   renew: { title: 'Waiting renewal', who: 'eva', finish: (title) => approveAfter(title, site.settle(30)) },
   decide: { title: 'Edited draft', who: 'ben', finish: approve },
   chase: {

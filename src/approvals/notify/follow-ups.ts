@@ -51,12 +51,15 @@ type Details = Partial<Omit<ListedFollowUp, 'turn' | 'since'>> & { readonly reme
 function detailsOf(approval: Approval, { task, who, key }: ApprovalTurn, step: Step): Details | undefined {
   if (task === 'unblock') return stuckDetails(approval, step, who);
   if (task === 'cover-absence') return absenceDetails(approval, step);
-  if (task === 'cancel-replaced') return { action: 'cancel' };
+  if (task === 'cancel-needless') return { action: 'cancel', cause: [needlessText(approval)] };
   if (task === 'lift-hold') return { needsAdmin: approval.subject.kind === 'work-item' };
   if (task === 'replace-outdated' || task === 'revise') return restartDetails(approval, who);
   const asker = task === 'answer' ? questionAt(approval, key)?.by : undefined;
   return asker === undefined ? {} : { action: 'answer', cause: [{ person: asker }, ' is waiting for your answer'] };
 }
+
+const needlessText = ({ listing }: Approval): string =>
+  listing?.replacedBy === undefined ? 'The page was archived' : 'A newer request has replaced it';
 
 /** A step whose escalation failed isn't stuck, because its approvers can still decide. */
 function stuckDetails(approval: Approval, step: Step, reader: PersonId): Details | undefined {
@@ -89,11 +92,19 @@ const askSomeoneElse = ({ definition }: Approval): string =>
 
 function restartDetails(approval: Approval, reader: PersonId): Details {
   const obstacle = obstacleText(approval);
-  if (obstacle !== undefined)
-    return { text: 'Your turn: a new approval is needed, but it can’t start.', cause: [obstacle.replace(/\.$/, '')] };
+  if (obstacle !== undefined) return { ...withoutRestart(approval, reader), cause: [obstacle.replace(/\.$/, '')] };
   if (mayVouch(approval, reader)) return { action: 'vouch' };
   if (isExternal(reader) || !may(approval, { id: reader }, 'restart') || leavesNoApprover(approval, reader)) return {};
   return { action: 'restart' };
+}
+
+/** A request under another definition leaves this one open, so only cancelling ends it. */
+function withoutRestart(approval: Approval, reader: PersonId): Details {
+  const text = 'Your turn: a new approval is needed, but it can’t start.';
+  if (approval.status !== 'pending') return { text };
+  return !isExternal(reader) && may(approval, { id: reader }, 'cancel')
+    ? { text: `${text} If this request can’t go on, cancel it.`, action: 'cancel' }
+    : { text: `${text} If this request can’t go on, an admin can cancel it.`, needsAdmin: true };
 }
 
 /** A stand-in has no right to do the requester's task, so their way out is a new requester. */
@@ -101,9 +112,12 @@ function passedOnDetails(approval: Approval, turn: ApprovalTurn, step: Step): De
   if (turn.passed?.to === 'successor') return {};
   const cause = meantForText(approval, turn);
   if (turn.task === 'lift-hold') return { cause, remedy: HOW_TO_GIVE_ACCESS[approval.subject.kind] };
-  if (turn.task === 'cancel-replaced') return { cause, needsAdmin: true, remedy: 'An admin can cancel it.' };
+  if (turn.task === 'cancel-needless') return { cause, needsAdmin: true, remedy: 'An admin can cancel it.' };
   const stuck = turn.task === 'unblock' ? stuckDetails(approval, step, turn.who) : undefined;
-  const remedy = 'A Jira admin can name someone else in Baton’s settings, under People.';
+  // In a small team, everyone may be an approver, and so unfit to be the requester.
+  const orRestart =
+    approval.status === 'pending' && approval.startObstacle === undefined ? ', or restart the approval' : '';
+  const remedy = `A Jira admin can name someone else in Baton’s settings, under People${orRestart}.`;
   return stuck ?? { cause, remedy, needsAdmin: true };
 }
 

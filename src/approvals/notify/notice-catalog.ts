@@ -332,7 +332,7 @@ export const NOTICE_ENTRIES = {
     reader: 'Definition owner',
     variables: COMMON,
     label: 'Outdated request still open',
-    body: 'A newer request has replaced this one, which nobody can decide on. Cancel it under Approvals, or ask an admin to.',
+    body: 'This request is no longer needed, and nobody can decide on it. Cancel it under Approvals, or ask an admin to.',
     example: OPEN,
   },
   'loop-stopped': {

@@ -293,8 +293,8 @@ const NOTICES = {
     content: withRestart(outdated),
   },
   'still-open': {
-    label: 'an outdated request that a newer one has replaced',
-    ...turnNoticeRules('cancel-replaced'),
+    label: 'an outdated request that is no longer needed',
+    ...turnNoticeRules('cancel-needless'),
     content: (source) => say(source, 'still-open'),
   },
   'not-approved': {

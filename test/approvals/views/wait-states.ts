@@ -151,7 +151,7 @@ export const STATES = [
     approval: { ...after([step()], EDIT), listing: { replacedBy: 'apr-2' } },
     holdUp: 'outdated',
     people: [RITA],
-    toDo: { rita: ['cancel-replaced'] },
+    toDo: { rita: ['cancel-needless'] },
   },
   {
     name: 'the only approver has edited the page',

@@ -113,7 +113,8 @@ describe.each(Object.entries<TurnRow>(TURN_ROWS))('the turn %s', (task, row) => 
     // Baton can't find out who may open a page that is hidden from it.
     const isAccessUnknown = deeds.includes('hide') && fate !== 'is deactivated';
     const passesTo = isAccessUnknown ? 'no one' : row.passesTo;
-    const { steps, turns } = await site.newest('eva');
+    const { steps } = await site.newest('eva');
+    const turns = (await site.approvals('eva'))[deeds.includes('request another') ? 1 : 0]?.turns;
     for (const who of ['ada', 'lea'] as const) {
       expect(JSON.stringify(steps)).not.toContain(accountId(who));
       if (who !== passesTo) {

@@ -67,7 +67,7 @@ export const TURN_ROWS = {
     label: 'Approval outdated',
     passesTo: 'ada',
   },
-  'cancel-replaced': {
+  'cancel-needless': {
     people: ['rita'],
     definition: 'marks',
     deeds: ['request another', 'edit'],

@@ -317,6 +317,10 @@ describe.each(TURNS)('the turn $task of $who, who reads $label,', ({ task, who, 
       const notices = policy.messages(to).filter(({ words }) => !words.includes('changed after a decision was made'));
       expect(notices.filter((each) => each.label === label)).toHaveLength(1);
     }
-    if (task !== 'fault' && policy.messages(who).length === before.length) expect(await policy.tasks(who)).toEqual([]);
+    if (task === 'fault' || policy.messages(who).length !== before.length) return;
+    // An open request that a new one has replaced is left for its requester to cancel.
+    const replaced = (await policy.approvals()).slice(1).filter(({ state }) => state === 'pending');
+    expect(replaced.flatMap(({ turns }) => turns)).toMatchObject(replaced.map(() => ({ task: 'cancel-needless' })));
+    expect(await policy.tasks(who)).toEqual(replaced.map(() => 'follow-up'));
   });
 });

@@ -9,21 +9,23 @@ import type { ApprovalTurn } from './turn';
 
 /** The part of `turnsOf` without which an open approval can't go on: submitting again, and restarting. */
 export function requesterTurnsOf(approval: Approval): readonly ApprovalTurn[] {
-  const { status, outdatedAt, steps, listing } = approval;
+  const { status, outdatedAt, steps } = approval;
   if (status !== 'pending') return [];
   const resubmit = steps.flatMap((step, index) => resubmitTurns(approval, step, index));
-  const isPageArchived = approval.subject.kind === 'page' && approval.subjectClosedAt !== undefined;
-  // An outdated request needs a restart, unless a newer one has replaced it, or its page is archived and so out of use.
-  if (outdatedAt === undefined || listing?.replacedBy !== undefined || isPageArchived) return resubmit;
+  if (outdatedAt === undefined || isNeedless(approval)) return resubmit;
   const restart = { task: 'replace-outdated', step: 0, since: outdatedAt } as const;
   return [...turnsFor(approval, requesterAndPortalOwner(approval), restart), ...resubmit];
 }
 
-/** An outdated request needs no restart once a newer one has replaced it. Its requester finds that on their list. */
-export function replacedTurns(approval: PendingApproval): readonly ApprovalTurn[] {
-  const { outdatedAt: since, listing, ownerStandsIn } = approval;
-  if (since === undefined || listing?.replacedBy === undefined) return [];
-  const turn = { task: 'cancel-replaced', step: 0, since, isSilent: !ownerStandsIn } as const;
+/** A newer request has replaced this one, or its page is archived and so out of use. */
+const isNeedless = ({ listing, subject, subjectClosedAt }: Approval): boolean =>
+  listing?.replacedBy !== undefined || (subject.kind === 'page' && subjectClosedAt !== undefined);
+
+/** An outdated request that needs no restart stays open until it is cancelled. Its requester finds that on their list. */
+export function cancelTurns(approval: PendingApproval): readonly ApprovalTurn[] {
+  const { outdatedAt: since, ownerStandsIn } = approval;
+  if (since === undefined || !isNeedless(approval)) return [];
+  const turn = { task: 'cancel-needless', step: 0, since, isSilent: !ownerStandsIn } as const;
   return turnsFor(approval, [actingRequester(approval)], turn);
 }
 

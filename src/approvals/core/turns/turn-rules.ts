@@ -100,11 +100,11 @@ export const TURN_RULES: Record<TurnTask, TurnRule> = {
       closed: { page: 'the page changed after its approval. Request approval again.' },
     },
   },
-  'cancel-replaced': {
+  'cancel-needless': {
     summary: 'An outdated request is still open',
     passesOn: true,
     hasReminders: false,
-    listed: { open: forBoth('a newer request has replaced this outdated one. Cancel it.') },
+    listed: { open: forBoth('this outdated request is no longer needed. Cancel it.') },
   },
   'replace-expired': { summary: 'The request expired', passesOn: true, hasReminders: false, listed: 'never' },
   'replace-ending': { summary: 'The approval wasn’t renewed', passesOn: true, hasReminders: false, listed: 'never' },

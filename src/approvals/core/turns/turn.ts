@@ -20,8 +20,8 @@ export type TurnTask =
   | 'renew'
   /** Improve an edit that wasn't approved, or take it back. */
   | 'revise'
-  /** Cancel an outdated request that a newer one has replaced. While it is open, it hides the newer one's outcome. */
-  | 'cancel-replaced'
+  /** Cancel an outdated request that a newer one has replaced, or whose page is archived. */
+  | 'cancel-needless'
   /** Request approval again: after an edit, a missed deadline, a renewal that couldn't start, or the validity's end. */
   | 'replace-outdated'
   | 'replace-expired'

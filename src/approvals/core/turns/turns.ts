@@ -5,7 +5,7 @@ import type { Approval, OpenStep, PendingApproval } from '../model';
 import { awaitedIn, awaitsModerator, lastAnswerAt, lastAnswerIn } from '../steps/vote';
 import { closedTurnsOf, problemContactOf } from './closed-turns';
 import { groupPassableTurns, type TurnGroup, withPassedOnTurns } from './passing-on';
-import { replacedTurns, requesterTurnsOf, responseTurns, turnsFor } from './requester-turns';
+import { cancelTurns, requesterTurnsOf, responseTurns, turnsFor } from './requester-turns';
 import type { ApprovalTurn } from './turn';
 import { vouchersFor } from './vouching';
 
@@ -28,7 +28,7 @@ function turnsByRole(approval: Approval): readonly ApprovalTurn[] {
   if (approval.status !== 'pending') return closedTurnsOf(approval);
   return [
     ...requesterTurnsOf(approval),
-    ...replacedTurns(approval),
+    ...cancelTurns(approval),
     ...holdTurns(approval),
     ...approval.steps.flatMap((step, index) => (step.status === 'open' ? stepTurns(approval, step, index) : [])),
     ...questionTurns(approval),

@@ -34,7 +34,7 @@ export type StuckCause = { readonly deactivated: readonly PersonId[] } & (
 /** The turns that an open approval can wait for. */
 export type AwaitedTask = Extract<
   TurnTask,
-  'lift-hold' | 'unblock' | 'replace-outdated' | 'cancel-replaced' | 'resubmit' | 'answer' | 'decide' | 'close-vote'
+  'lift-hold' | 'unblock' | 'replace-outdated' | 'cancel-needless' | 'resubmit' | 'answer' | 'decide' | 'close-vote'
 >;
 
 export type WaitState = {
@@ -71,7 +71,7 @@ const REQUESTER_TASKS: AwaitedTasks = ['replace-outdated', 'resubmit'];
 const AWAITED_TASKS: Record<HoldUp, AwaitedTasks> = {
   'on-hold': ['lift-hold'],
   stuck: ['unblock'],
-  outdated: ['replace-outdated', 'cancel-replaced'],
+  outdated: ['replace-outdated', 'cancel-needless'],
   returned: ['resubmit'],
   question: ['answer'],
   overdue: ['decide', 'close-vote'],

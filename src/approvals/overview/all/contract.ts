@@ -20,7 +20,7 @@ export type RowAction = { needsAdmin: boolean };
 
 export type OpenProgress = WaitView & {
   /** What the people in `waitingFor` are expected to do. */
-  task: 'decide' | 'close-vote' | 'restart' | 'resubmit' | 'answer' | 'unblock' | 'lift-hold' | 'cancel-replaced';
+  task: 'decide' | 'close-vote' | 'restart' | 'resubmit' | 'answer' | 'unblock' | 'lift-hold' | 'cancel-needless';
   /** The steps that are running, by their index. */
   steps: readonly { index: number; name: Step['name'] }[];
   stepCount: number;

@@ -69,7 +69,7 @@ export const allApprovalsTexts = {
     'close-vote': 'Moderator, to close the vote',
     restart: 'Requester, to restart',
     resubmit: 'Requester, to submit again',
-    'cancel-replaced': 'Requester, to cancel',
+    'cancel-needless': 'Requester, to cancel',
     answer: 'To answer a question',
     unblock: 'To get it moving',
     'lift-hold': 'To give Baton access',
