@@ -23,11 +23,21 @@ export function admit(site: Site, by: Person, newcomer: string, place: Place): b
   if (takesAdminToAdmit(site, newcomer, place) && !by.admin) return false;
 
   if (by.admin) administerVault(site, by, place, [newcomer]);
+  if (place.kind === 'work-item') showProject(site, newcomer, place);
   const product = place.kind === 'page' ? confluence : jira;
   if (!canOpen(site, newcomer, place))
     product.restrict(place.id, { users: [...readersOf(site, place), newcomer] }, by.accountId);
   site.story.tell(`${by.name} lets ${newcomer} open ${place.kind} ${place.id}`);
   return true;
+}
+
+function showProject({ sandbox: { jira } }: Site, newcomer: string, { id }: Place): void {
+  const project = jira.directory().projects.find(({ key }) => jira.workItem(id, [])?.key.startsWith(`${key}-`));
+  if (!project?.hiddenFrom?.includes(newcomer)) return;
+  jira.hideProject(
+    project.key,
+    project.hiddenFrom.filter((each) => each !== newcomer),
+  );
 }
 
 /** One space has few readers and no admin. If the page is there, the site's admin takes that permission. */

@@ -2,10 +2,10 @@ import type { AttentionEntry, FoundPlaces, PlaceCheck } from '../../../src/app/c
 import { accepted, type Place } from '../../support/story';
 import { APP } from '../cast';
 import { administerVault, admit, canOpen } from './access';
-import { cancelReplaced } from './colleagues';
+import { cancelDeadEnd } from './colleagues';
 import type { Item, Task } from './lists';
 import { causeOf, chooseAnother, repairSteps } from './repairs';
-import { callOn, isColleague, openPanel, type Person, placeAt, type Site, type Visit } from './site';
+import { act, callOn, isColleague, openPanel, type Person, placeAt, type Site, type Visit } from './site';
 import { count, countAdminRepair } from './tally';
 
 /** What takes an admin's rights. Admins act only on their own list, on Health, and when an item sends its reader to them. */
@@ -15,22 +15,26 @@ export async function workAsAdminOn(site: Site, item: Item): Promise<void> {
   if (await applyAdminRights(site, item)) count(site, `item in ${item.list}: ${item.task}`);
 }
 
-async function applyAdminRights(site: Site, { reader, place, task, open }: Item): Promise<boolean> {
+async function applyAdminRights(site: Site, item: Item): Promise<boolean> {
+  const { reader, place, task, open } = item;
   if (task === 'ask for access')
     return site.colleagues.some((person) => person.admin && admitPerson(site, person, reader.accountId, place));
   if (task === 'admit Baton') return admitBaton(site, reader, place);
   const repair = REPAIRS[task];
   if (repair === undefined || !canOpen(site, reader.accountId, place)) return false;
-  for (const visit of await open()) if (await repair(visit)) return true;
+  if (reader.admin) administerVault(site, reader, place);
+  for (const visit of await open()) if (await repair(visit, item)) return true;
   return false;
 }
 
-const REPAIRS: Partial<Record<Task, (visit: Visit) => Promise<boolean>>> = {
+const REPAIRS: Partial<Record<Task, (visit: Visit, item: Item) => Promise<boolean>>> = {
   unblock,
-  'replace the requester': restoreRequester,
-  async cancel(visit) {
-    const isCancelled = await cancelReplaced(visit);
-    if (isCancelled) countAdminRepair(visit.site, 'a replaced request without its requester');
+  async 'replace the requester'(visit, { text }) {
+    return (await restoreRequester(visit)) || (text.includes('or restart') && restartForLeaver(visit));
+  },
+  async cancel(visit, item) {
+    const isCancelled = await cancelDeadEnd(visit, item);
+    if (isCancelled) countAdminRepair(visit.site, 'a request to cancel without its requester');
     return isCancelled;
   },
 };
@@ -116,4 +120,13 @@ async function restoreRequester({ site, by, place, approval }: Visit): Promise<b
     return true;
   }
   return false;
+}
+
+async function restartForLeaver(visit: Visit): Promise<boolean> {
+  const { site, by, approval } = visit;
+  const waitsForRequester = approval.wait?.waitingFor.includes(by.accountId) && approval.wait.task !== 'decide';
+  if (!by.admin || isColleague(site, approval.requester) || !waitsForRequester || !approval.may.restart) return false;
+  const isRestarted = await act(visit, { type: 'restart', reason: 'The requester has left.' });
+  if (isRestarted) countAdminRepair(site, 'a requester who has left, and whom no one can replace');
+  return isRestarted;
 }

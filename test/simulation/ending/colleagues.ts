@@ -32,7 +32,7 @@ const WORK: Partial<Record<Task, (visit: Visit, item: Item) => Promise<boolean>>
   },
   'request again': requestAgain,
   vouch: requestAgain,
-  cancel: async (visit) => visit.approval.requester === visit.by.accountId && cancelReplaced(visit),
+  cancel: async (visit, item) => visit.approval.requester === visit.by.accountId && cancelDeadEnd(visit, item),
   'admit Baton': async ({ site, by, place }) => !takesAdminToAdmit(site, APP, place) && admit(site, by, APP, place),
 };
 
@@ -63,11 +63,18 @@ async function requestAgain(visit: Visit, { click }: Item): Promise<boolean> {
   return true;
 }
 
-/** Cancelling is a way out only for a request that can't go on, and that a newer one has replaced. */
-export async function cancelReplaced(visit: Visit): Promise<boolean> {
-  const { may, outdated, awaitsRestart, steps } = visit.approval;
+/** Cancelling is a way out only for a request that can't go on, and whose restart is needless or refused. */
+export async function cancelDeadEnd(visit: Visit, { text }: Item): Promise<boolean> {
+  const { id, may, outdated, awaitsRestart, steps, turns, editMark } = visit.approval;
   const isStuck = steps.some(({ deadlock }) => deadlock !== undefined);
-  return may.cancel && (outdated || isStuck) && !awaitsRestart && act(visit, { type: 'cancel' });
+  if (!may.cancel || !(outdated || isStuck)) return false;
+  if (!text.includes('can’t start')) {
+    const isNeedless = turns.some(({ task }) => task === 'cancel-needless') || (!outdated && !awaitsRestart);
+    return isNeedless && act(visit, { type: 'cancel' });
+  }
+  if (await act(visit, { type: 'restart', editMark })) return true;
+  visit.site.unrestartable.add(id);
+  return act(visit, { type: 'cancel' });
 }
 
 /** The requester of a direct request chooses its approvers. */

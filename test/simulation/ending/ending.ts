@@ -6,7 +6,7 @@ import { workOn } from './colleagues';
 import { approvalsOn, isOpen, judgeApprovals, progressOn } from './judge';
 import { type Item, type List, readList } from './lists';
 import { leaveLooseEnd } from './loose-ends';
-import { answerMessages } from './outsiders';
+import { answerMessages, remindExternals } from './outsiders';
 import { openCopy, type Site, type SiteOptions } from './site';
 import { count } from './tally';
 
@@ -23,6 +23,9 @@ const MAX_ROUNDS = 60;
 const LONGEST_MS = 21 * DAY_MS;
 /** The pauses after rounds in which nothing moves. They outlast the weekly read, which finds a missed deletion. */
 const PAUSES_MS = [15 * MINUTE_MS, 2 * HOUR_MS, DAY_MS, 2 * DAY_MS, 5 * DAY_MS, DAY_MS, HOUR_MS];
+
+/** A day has passed by then. */
+const IDLE_ROUNDS_TO_REMIND = 4;
 
 export async function playEnding(snapshot: Snapshot, options: SiteOptions): Promise<Ending> {
   const site = await openCopy(snapshot, options);
@@ -64,6 +67,7 @@ async function playRounds(site: Site): Promise<void> {
   for (let round = 0; round < MAX_ROUNDS && approvalsOn(site).some(isOpen); round += 1) {
     idleRounds = (await playRound(site, lists)) ? 0 : idleRounds + 1;
     if (idleRounds > PAUSES_MS.length || site.sandbox.clock.now() - begunAt > LONGEST_MS) break;
+    if (idleRounds === IDLE_ROUNDS_TO_REMIND) await remindExternals(site);
     await pass(site, PAUSES_MS[idleRounds - 1] ?? MINUTE_MS);
   }
   count(site, 'day with open approvals');

@@ -54,11 +54,13 @@ function judgeEnded(site: Site, approval: Approval, before: readonly Approval[])
   count(site, 'approval that ended');
   count(site, `approval that ended: ${approval.status}${reason}`);
   const earlier = before.find(({ id }) => id === approval.id);
-  if (isGivenUp(site, approval)) return ['was cancelled, although no newer request had replaced it'];
+  if (isGivenUp(site, approval)) return ['was cancelled, although it was needed and could have gone on'];
   return countExpiredSteps(approval) > countExpiredSteps(earlier) ? ['was decided by a deadline'] : [];
 }
 
 function isGivenUp(site: Site, { cancelled, definition, subject, startedAt, id }: Approval): boolean {
+  const isArchived = subject.kind === 'page' && site.sandbox.confluence.page(subject.id)?.status === 'archived';
+  if (isArchived || site.unrestartable.has(id)) return false;
   const isNewer = (other: Approval) =>
     other.id !== id &&
     other.definition.id === definition.id &&

@@ -1,7 +1,10 @@
+import type { ListedApproval } from '../../../src/approvals/views/contract';
 import { actionsOf } from '../../support/slack-reading';
+import { accepted } from '../../support/story';
 import { toPost } from '../outsiders';
 import { COMMENT } from './lists';
 import type { Site } from './site';
+import { act, callOn, openApproval, type Person, placeAt } from './site';
 import { count } from './tally';
 
 /** People without a list use their newest message about each approval, by email or in Slack. */
@@ -9,6 +12,25 @@ export async function answerMessages(site: Site): Promise<void> {
   await followLinks(site);
   await site.sandbox.drain();
   await clickInSlack(site);
+}
+
+/** An email can vanish without a trace. Its requester sees under "Requested by you" who is missing, and reminds them. */
+export async function remindExternals(site: Site): Promise<void> {
+  for (const requester of site.colleagues) {
+    const { rows } = accepted(
+      await callOn<{ rows: readonly ListedApproval[] }>(site, requester, 'my-approvals', 'approvals/requested'),
+    );
+    for (const row of rows.filter(waitsForExternal)) await remind(site, requester, row);
+  }
+}
+
+const waitsForExternal = ({ progress }: ListedApproval): boolean =>
+  progress?.waitingFor.some((id) => id.startsWith('mailto:')) === true;
+
+async function remind(site: Site, requester: Person, { approvalId, subject }: ListedApproval): Promise<void> {
+  for (const visit of await openApproval(site, requester, placeAt(site, subject.url), approvalId))
+    for (const step of visit.approval.may.remind)
+      if (await act(visit, { type: 'remind', step })) count(site, 'reminder to an external approver');
 }
 
 const hasList = ({ colleagues }: Site, address: string | undefined): boolean =>

@@ -38,6 +38,9 @@ async function repair(visit: Visit, shown: StepView, step: number): Promise<bool
 /** Tries one colleague after another, and first those who can open the subject. */
 async function seatColleague(visit: Visit, shown: StepView, step: number): Promise<boolean> {
   const { site, by, place, approval } = visit;
+  // A person whom an approver adds comes on top of the quorum, which doesn't help.
+  const isApprover = shown.approvers.some(({ id, left }) => id === by.accountId && left === undefined);
+  if (isApprover && !by.admin) return false;
   const taken = [...shown.approvers.filter(({ left }) => left === undefined), ...shown.excluded].map(({ id }) => id);
   const candidates = site.colleagues
     .map(({ accountId }) => accountId)
@@ -49,7 +52,7 @@ async function seatColleague(visit: Visit, shown: StepView, step: number): Promi
       admit(site, by, candidate, place);
       const answer = await attempt(visit, action);
       if (answer.ok) return true;
-      if (answer.error.includes('so they can’t decide here')) unfit.add(candidate);
+      if (/so they can’t decide here|hasn’t decided another step/.test(answer.error)) unfit.add(candidate);
     }
   }
   if (unfit.size === candidates.length) site.beyondRepair.set(approval.id, causeOf(shown));

@@ -23,6 +23,8 @@ export type Site = {
   readonly tally: Map<string, number>;
   /** The cause for each approval whose listed repair no colleague was fit for. */
   readonly beyondRepair: Map<string, string>;
+  /** The approvals whose restart was tried and refused. */
+  readonly unrestartable: Set<string>;
   /** Each step to which an admin had to give an approver, as its panel showed it before. */
   readonly staffedByAdmin: { readonly approval: ApprovalView; readonly step: number; readonly place: Place }[];
 };
@@ -43,6 +45,7 @@ export async function openCopy(snapshot: Snapshot, { seed, app }: SiteOptions): 
       .people.filter(({ accountId, active, type }) => active && type !== 'customer' && jira.isLicensed(accountId)),
     tally: new Map(),
     beyondRepair: new Map(),
+    unrestartable: new Set(),
     staffedByAdmin: [],
   };
 }

@@ -148,7 +148,8 @@ function revisionTurnOf(scene: Scene): Turn | undefined {
   const { each, entry, requester } = scene;
   if (wasOvertaken(scene)) return undefined;
   // Nothing is left to request, so the plain outcome is enough.
-  if (hasOpenSuccessor(scene) && noticesTo(each, 'outcome', requester).length > 0) return undefined;
+  const isAskedElsewhere = hasOpenSuccessor(scene) || hasReportedSuccessor(scene);
+  if (isAskedElsewhere && noticesTo(each, 'outcome', requester).length > 0) return undefined;
   const endsAt = nextInSeries(scene, /^(approval\.(started|reopened|shelved)|content\.changed|turns\.changed)$/);
   return { topic: 'not-approved', to: entry.actor === requester ? [] : [requester], endsAt };
 }
@@ -165,6 +166,13 @@ const hasOpenSuccessor = ({ each, cases, entry }: Scene): boolean =>
     .filter(({ plan, kept }) => plan === each.plan && kept.approval.startedAt > each.kept.approval.startedAt)
     .map(({ entries }) => entries.filter(({ at }) => at <= entry.at).map(({ event }) => event.type))
     .some((types) => types.includes('approval.started') && !types.includes('approval.closed'));
+
+/** A newer request had failed before, and it tells the same requester what to do. */
+const hasReportedSuccessor = ({ each, cases, entry, requester }: Scene): boolean =>
+  cases
+    .filter(({ plan, kept }) => plan === each.plan && kept.approval.startedAt > each.kept.approval.startedAt)
+    .filter(({ entries }) => entries.some(({ at, event }) => at <= entry.at && event.type === 'approval.closed'))
+    .some((newer) => noticesTo(newer, 'not-approved', requester).length > 0);
 
 /** An approval's end asks nothing of anyone if its renewal was approved and final before. */
 const wasRenewed = ({ each, cases, entry }: Scene): boolean =>

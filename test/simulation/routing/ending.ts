@@ -21,8 +21,8 @@ type Result = { readonly broken: readonly string[]; readonly tally: Tally };
 type Count = (line: string) => void;
 
 const HOUR_MS = 3_600_000;
-/** People look at different times of three days, so that every shift has its turn. */
-const HOURS_BETWEEN_ROUNDS = [0, 0, 5, 5, 5, 5, 5, 11, 11, 11, 11];
+/** People look at different times of three days, so that every shift has its turn, and again after a weekend. */
+const HOURS_BETWEEN_ROUNDS = [0, 0, 5, 5, 5, 5, 5, 11, 11, 11, 11, 48, 24];
 const INDEX_LAG_MS = 10_000;
 
 const item = z.object({ workItemId: z.string(), round: z.number() });
