@@ -63,7 +63,7 @@ it.each([
 it('lists an outdated page in its editor’s My work, shows them the changed words, and lets them request again', async () => {
   const page = await open({ ...PANEL_STATES.outdated, viewer: 'ben' });
   await page.goto(addressOf('my-approvals', opened.sandbox, 'ben'));
-  await page.getByRole('listitem', { name: 'Return policy' }).getByRole('button', { name: 'Open page' }).waitFor();
+  await page.getByRole('listitem', { name: 'Return policy' }).getByRole('button', { name: 'Request again' }).waitFor();
   await page.goBack();
 
   await textsOf('h2').toEqual(['Changed since version 2 was approved']);

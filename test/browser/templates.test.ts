@@ -81,7 +81,7 @@ it('finds a template’s special case, gives it a separate text for Confluence, 
   const saved = async (): Promise<unknown> =>
     JSON.parse(accepted(await storyOf(sandbox).admin('templates/export')).json).templates;
   await page.goto(`${addressOf('administration', sandbox, 'ada')}#/templates`);
-  await page.getByText('+22 special cases').waitFor();
+  await page.getByText('+23 special cases').waitFor();
   expect(await page.getByRole('row').count()).toBe(1 + 12);
   expect(await page.locator('summary').count()).toBe(1);
   await page.getByRole('searchbox').fill('no such words');
@@ -89,7 +89,7 @@ it('finds a template’s special case, gives it a separate text for Confluence, 
   await page.getByRole('searchbox').fill('');
 
   await press(page, 'Approval request');
-  await press(page, '22 special cases');
+  await press(page, '23 special cases');
   await page.getByRole('menuitem', { name: 'To a delegate' }).press('Enter');
   await page.getByRole('heading', { name: 'Approval request: To a delegate' }).waitFor();
   await page.getByRole('tab', { name: 'Confluence' }).click();

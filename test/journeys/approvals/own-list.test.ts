@@ -110,3 +110,37 @@ it('lets the requester vouch in App Home, only for the edit that it showed, and 
   await story.pressAtHome('ada', 'request-again');
   expect(accepted(await story.decide('ben', 'approve', { place })).state).toBe('approved');
 });
+
+it('offers to cancel an outdated request whose page was archived', async () => {
+  await story.start('Laptop', { by: 'cleo', place: RETURN_POLICY });
+  await story.editPage(RETURN_POLICY.id, PEOPLE.cleo.accountId, { title: 'Old policy' });
+  await story.settle(10);
+  await story.sandbox.confluence.archive(RETURN_POLICY.id, PEOPLE.cleo.accountId);
+  await story.settle(10);
+
+  expect(await tasksOf('cleo')).toMatchObject([{ action: 'cancel', cause: ['The page was archived'] }]);
+});
+
+it('offers to cancel an outdated request that can’t start again', async () => {
+  const { definitionId } = await story.start('Laptop', { by: 'cleo' });
+  await story.editItem(SHOP_1.id, PEOPLE.cleo.accountId, { summary: 'Two laptops' });
+  accepted(await story.admin('definitions/archive', { id: definitionId, archived: true }));
+  await story.settle(10);
+
+  expect(await tasksOf('cleo')).toMatchObject([{ action: 'cancel', text: expect.stringContaining('can’t start') }]);
+});
+
+it('stops calling an outcome outdated once it is undone and approved again', async () => {
+  await story.define('Monitor', [step(['ben'])], { terms: { undoMinutes: 30, changes: { onChange: 'ask-again' } } });
+  await story.start('Monitor', { by: 'cleo' });
+  await story.press('ben', 'approve');
+  await story.editItem(SHOP_1.id, PEOPLE.cleo.accountId, { summary: 'Two monitors' });
+  await story.settle(2);
+  await story.press('ben', 'withdraw');
+  await story.settle(10);
+  await story.press('ben', 'approve');
+  await story.settle(1);
+
+  expect(await story.approval('cleo')).toMatchObject({ state: 'approved', outdated: false });
+  expect(story.headlines('cleo').join()).not.toContain('Approval outdated');
+});

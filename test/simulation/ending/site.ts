@@ -2,6 +2,7 @@ import { openDocuments, type Snapshot } from '../../../sandbox/documents';
 import { createSandbox, type Sandbox, type SandboxOptions } from '../../../sandbox/sandbox';
 import type { Answer, ApprovalAction, ApprovalView, SubjectView } from '../../../src/app/contract';
 import type { Place } from '../../support/story';
+import { OUTSIDERS } from '../cast';
 import { createDayRandom, type Random } from '../random';
 import { createStory, type Story } from '../story';
 
@@ -35,7 +36,8 @@ const SEED_MASK = 0xe2d;
 
 export async function openCopy(snapshot: Snapshot, { seed, app }: SiteOptions): Promise<Site> {
   const sandbox = await createSandbox({ from: withWaitingDeadlines(snapshot), app, log: () => {} });
-  const { jira, clock } = sandbox;
+  const { jira, clock, mail } = sandbox;
+  for (const address of OUTSIDERS) mail.lose({ address, lost: false });
   return {
     sandbox,
     random: createDayRandom(seed ^ SEED_MASK),
