@@ -17,10 +17,17 @@ type Progress = z.output<typeof archivedTask.schema>;
 type Position = Pick<Progress, 'stage' | 'from'>;
 
 /**
- * The stages of the index that can hold an approved approval. A later request that failed needs no visit, because its
- * turns end with those of the approved one.
+ * The stages of the index that can hold an approved approval, or an open one that needs a restart. A later request that
+ * failed needs no visit, because its turns end with those of the approved one.
  */
-const STAGES: readonly IndexedStage[] = ['outdated', 'replaced', 'lapsed', 'approved'];
+const STAGES: readonly IndexedStage[] = [
+  'outdated',
+  'replaced',
+  'lapsed',
+  'approved',
+  'pending-outdated',
+  'pending-outdated-overdue',
+];
 const PAGE_SIZE = 50;
 /**
  * No index lists a definition's approvals, so all are read. The pause leaves the store's capacity to people's calls.
@@ -57,7 +64,8 @@ async function syncBatch(services: ApprovalServices, progress: Progress): Promis
   );
   await inParallel(1, await queries.loadMany(affected.map(({ id }) => id)), async (stored) => {
     // A restored definition's approval stays dormant if its page is archived, which only a read of the page shows.
-    if (!isArchived)
+    // A read also finds out whether an open approval can restart.
+    if (!isArchived || stored.state.status === 'pending')
       return queueKeptTask(services, readTask.of({ type: 'read-subject', approvals: [stored.state.id] }));
     await approvals.note(stored, { type: 'make-dormant' });
     await approvals.queueRelay(stored.state.id);
@@ -71,6 +79,7 @@ async function syncBatch(services: ApprovalServices, progress: Progress): Promis
 }
 
 function needsSync(approval: Approval, isDefinitionArchived: boolean): boolean {
+  if (approval.status === 'pending') return true;
   // A retired approval has a successor that is approved and final.
   if (approval.listing?.isRetired) return false;
   if (!isDefinitionArchived) return approval.isDormant === true;

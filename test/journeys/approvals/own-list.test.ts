@@ -115,7 +115,7 @@ it('offers to cancel an outdated request whose page was archived', async () => {
   await story.start('Laptop', { by: 'cleo', place: RETURN_POLICY });
   await story.editPage(RETURN_POLICY.id, PEOPLE.cleo.accountId, { title: 'Old policy' });
   await story.settle(10);
-  await story.sandbox.confluence.archive(RETURN_POLICY.id, PEOPLE.cleo.accountId);
+  story.sandbox.confluence.archive(RETURN_POLICY.id, true, PEOPLE.cleo.accountId);
   await story.settle(10);
 
   expect(await tasksOf('cleo')).toMatchObject([{ action: 'cancel', cause: ['The page was archived'] }]);
@@ -124,10 +124,16 @@ it('offers to cancel an outdated request whose page was archived', async () => {
 it('offers to cancel an outdated request that can’t start again', async () => {
   const { definitionId } = await story.start('Laptop', { by: 'cleo' });
   await story.editItem(SHOP_1.id, PEOPLE.cleo.accountId, { summary: 'Two laptops' });
+  await story.settle(10);
   accepted(await story.admin('definitions/archive', { id: definitionId, archived: true }));
   await story.settle(10);
 
   expect(await tasksOf('cleo')).toMatchObject([{ action: 'cancel', text: expect.stringContaining('can’t start') }]);
+
+  accepted(await story.admin('definitions/archive', { id: definitionId, archived: false }));
+  await story.settle(10);
+
+  expect(await tasksOf('cleo')).toMatchObject([{ action: 'restart' }]);
 });
 
 it('stops calling an outcome outdated once it is undone and approved again', async () => {

@@ -26,8 +26,7 @@ export async function findStartObstacle(
   const { id, requester, listing, chosen } = approval;
   const found = await findRestartDefinition(deps, approval, requester);
   if (!found.ok && found.error === 'direct-off') return found.error;
-  // Under an archived definition, an edit is no one's turn, but a lapse or an expiry still is.
-  if (!found.ok) return isEnding(approval, deps.clock.now()) ? 'definition-archived' : undefined;
+  if (!found.ok) return hasTurnWhenArchived(approval, deps.clock.now()) ? 'definition-archived' : undefined;
 
   const definition = found.value;
   const failedRequest = chosen && listing?.failed && (await deps.approvals.load(listing.failed.id))?.state;
@@ -52,6 +51,14 @@ function mayNeedSuccessor(approval: Approval, digest: string, at: Instant): bool
   const isNewContent = digest !== currentContent(approval).digest;
   if (status === 'pending') return afterEdit !== undefined || (isNewContent && terms.changes.onChange === 'mark');
   return status === 'approved' && isOutdatedByEdits(approval) && (isNewContent || edited !== undefined);
+}
+
+/** Under an archived definition, an edit is someone's turn only if it outdates an open request. A lapse or an expiry is too. */
+function hasTurnWhenArchived(approval: Approval, at: Instant): boolean {
+  const { status, outdatedAt, terms } = approval;
+  return (
+    isEnding(approval, at) || (status === 'pending' && (outdatedAt !== undefined || terms.changes.onChange === 'mark'))
+  );
 }
 
 /** Whether the approval has lapsed or expired, or is about to. */
