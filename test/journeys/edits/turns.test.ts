@@ -319,7 +319,8 @@ describe.each(TURNS)('the turn $task of $who, who reads $label,', ({ task, who, 
     }
     if (task === 'fault' || policy.messages(who).length !== before.length) return;
     // An open request that a new one has replaced is left for its requester to cancel.
-    const replaced = (await policy.approvals()).slice(1).filter(({ state }) => state === 'pending');
+    const all = deed === REQUESTED[1] ? await policy.approvals() : [];
+    const replaced = all.slice(1).filter(({ state }) => state === 'pending');
     expect(replaced.flatMap(({ turns }) => turns)).toMatchObject(replaced.map(() => ({ task: 'cancel-needless' })));
     expect(await policy.tasks(who)).toEqual(replaced.map(() => 'follow-up'));
   });

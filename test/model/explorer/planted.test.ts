@@ -236,7 +236,10 @@ const PLANTED: readonly Planted[] = [
   {
     fault: 'a restart forgets the former requesters',
     name: 'replacement',
-    core: { carriedOver: (...given) => ({ ...CORE.carriedOver(...given), formerRequesters: undefined }) },
+    core: {
+      carriedOver: (...given) => ({ ...CORE.carriedOver(...given), formerRequesters: undefined }),
+      restartedBy: (...given) => ({ ...CORE.restartedBy(...given), formerRequesters: undefined }),
+    },
     finding: 'Entitled: an excluded person got a seat',
     story: 'rita: start > ada: replace #1 rita to tom > sam: restart #1 > ada: replace #2 ben to rita',
   },
