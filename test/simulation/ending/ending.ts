@@ -54,11 +54,15 @@ export async function addEnding(day: Outcome, snapshot: Snapshot, options: SiteO
   };
 }
 
-async function playRounds(site: Site): Promise<void> {
-  const { colleagues, random } = site;
-  for (const person of colleagues)
+async function leaveLooseEnds(site: Site): Promise<void> {
+  for (const person of site.colleagues)
     for (const item of await readList(site, person, 'My work')) await leaveLooseEnd(site, item);
   await pass(site, MINUTE_MS);
+}
+
+async function playRounds(site: Site): Promise<void> {
+  const { colleagues, random } = site;
+  await leaveLooseEnds(site);
 
   // Each person keeps to one list, so that the other can't make up for what it lacks.
   const lists = colleagues.map(() => random.pick<List>(['My work', 'App Home']));
