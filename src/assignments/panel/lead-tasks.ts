@@ -6,7 +6,7 @@ import { assignmentCardOf } from '../notify/card';
 import { briefEscalationText, NO_ACCESS_REMEDY } from '../notify/messages/lead-questions';
 import { poolNameOf } from '../notify/words';
 import { isForLead } from '../slack/bundles/bundles';
-import { loadOpenAsks, type OpenAsk, type OpenAskDeps } from '../slack/open-asks';
+import { type AwaitedAsk, loadOpenAsks, type OpenAskDeps } from '../slack/open-asks';
 import type { LeadTaskView } from './contract';
 
 export type LeadTaskDeps = OpenAskDeps & { notifications: Pick<NotificationStore, 'loadOpenRequests'> };
@@ -26,9 +26,9 @@ export async function loadLeadTasks(deps: LeadTaskDeps, account: AccountId): Pro
     .map(toLeadTask);
 }
 
-const rankOf = ({ state }: OpenAsk): number => queueRankOf(state.item, state.search?.demand);
+const rankOf = ({ state }: AwaitedAsk): number => queueRankOf(state.item, state.search?.demand);
 
-function toLeadTask({ state, ask }: OpenAsk): LeadTaskView {
+function toLeadTask({ state, ask }: AwaitedAsk): LeadTaskView {
   const { id: workItemId, key, title, url } = subjectOf(state);
   const { brief, change } = assignmentCardOf(state, ask.to);
   return {

@@ -11,7 +11,7 @@ export type OpenAskDeps = Pick<Ports, 'store' | 'clock' | 'correlation'> & {
   queries: Pick<AssignmentQueries, 'loadMany'>;
 };
 
-export type OpenAsk = StoredAssignment & { readonly ask: Ask };
+export type AwaitedAsk = StoredAssignment & { readonly ask: Ask };
 
 const MAX_CONCURRENT = 4;
 
@@ -20,7 +20,7 @@ export async function loadOpenAsks(
   deps: OpenAskDeps,
   account: AccountId,
   rows: readonly Notification[],
-): Promise<readonly OpenAsk[]> {
+): Promise<readonly AwaitedAsk[]> {
   const bundledIds = await inParallel(MAX_CONCURRENT, recordIdsIn(rows, BUNDLE_PREFIX), (id) =>
     loadOpenMemberIds(deps, id),
   );

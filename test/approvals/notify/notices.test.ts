@@ -102,7 +102,7 @@ it.each<[Topic, string, string, Approval, Shown?]>([
   ['approver-no-access', 'Access needed', 'Ben couldn’t open this work item', made(pair), { round: 1 }],
   ['address-ignored', 'Delegate not asked', 'an admin has named that address', made(pair)],
   ['delegate-named', 'Delegate named for you', 'An admin named a delegate to decide for you', made(pair)],
-  ['still-open', 'Outdated request still open', 'A newer request has replaced this one', made(pair)],
+  ['still-open', 'Outdated request still open', 'This request is no longer needed', made(pair)],
   ['loop-stopped', 'Automatic start stopped', '“Release” kept restarting', made(pair)],
 ])(
   'sends the notice "%s" in Slack and by email, with the headline "%s" and the text: %s',
