@@ -3,6 +3,7 @@ import type { Store, StoreRef } from '../../../base/ports';
 import { markOutOfDate } from '../../core/clicked';
 import { isShownInSlack, type Notification, type PlannedNotification } from '../../core/model';
 import type { Snapshot } from '../../core/notifier';
+import { belongsInInbox } from '../../core/obsolete';
 import { type NotificationStore, notificationKey } from '../store';
 
 /**
@@ -73,12 +74,16 @@ export async function syncStateNotices(
     if (isResolved === row.isResolved) continue;
 
     const isBeingSent = row.claim !== undefined;
-    // Delivery updates a notice only if it has `isKept`.
-    const stored = isBeingSent
-      ? undefined
-      : await notifications.replace(markOutOfDate({ ...row, isResolved, isKept: true }));
+    const stored = isBeingSent ? undefined : await notifications.replace(withState(row, isResolved, snapshot));
     if (stored === undefined) unsure.push(row.key);
     else changed.push(stored);
   }
   return { changed, unsure };
+}
+
+function withState(row: Notification, isResolved: true | undefined, snapshot: Snapshot): Notification {
+  // Delivery updates a notice only if it has `isKept`.
+  const next: Notification = { ...row, isResolved, isKept: true };
+  // Without a message to redraw, the row isn't due, so after a crash nothing would take it out of the inbox.
+  return isShownInSlack(row) ? markOutOfDate(next) : { ...next, asks: row.asks && belongsInInbox(next, snapshot) };
 }
