@@ -309,7 +309,7 @@ function requesterRemindedText(approval: Approval, event: EventOf<'requester.rem
 }
 
 function remindedText({ questions }: Approval, { by }: EventOf<'step.reminded'>, step: string): HistoryText {
-  // An asker's reminder may have gone to whoever owed the answer.
+  // An asker's reminder may have gone to the person who owed the answer.
   const whom =
     questions === undefined ? `everyone who hadn’t decided in ${step}` : `those whose turn it was in ${step}`;
   return by.type === 'account' ? [person(by.accountId), ` reminded ${whom}`] : [`Baton reminded ${whom}`];

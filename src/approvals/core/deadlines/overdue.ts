@@ -31,7 +31,7 @@ export function overdueSince({ steps }: Pick<Approval, 'steps'>): Instant | unde
 /**
  * The earliest time for the next overdue reminder, or for the notice that ends them. Their number is limited, so they
  * pause (undefined) while they would be wasted: the subject is done or archived, or no awaited approver or moderator is
- * present. While the approval is outdated, they go to whoever has to restart it.
+ * present. While the approval is outdated, they go to the person who has to restart it.
  */
 export function nextOverdueReminderAt(approval: Approval, step: Step): Instant | undefined {
   if (step.status !== 'open' || step.clock?.onExpiry !== 'wait') return undefined;

@@ -43,7 +43,7 @@ export const passiveEditorsBesides = (approval: Approval, person: AccountId): re
 export const withoutVouching = (editors: readonly PassiveEditor[]): readonly PassiveEditor[] =>
   editors.map(({ id, voucher }) => ({ id, voucher }));
 
-/** The requesters who have really asked, and stay excluded whoever vouches. */
+/** The requesters who have really asked, and stay excluded even after vouching. */
 export function realRequestersOf(approval: Approval): readonly AccountId[] {
   const passive = new Set(passiveEditorsOf(approval).map(({ id }) => id));
   return requestersOf(approval).filter((id) => !passive.has(id));
