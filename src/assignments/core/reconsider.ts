@@ -18,6 +18,7 @@ import { watchAbsentHolder } from './waiting/absent-holder';
 import { endRelief, syncUrgency, watchDueTimes } from './waiting/attend';
 import { applyDeferral, overridesNotYet, poolToNotify } from './waiting/defer';
 import { reviewPlacement } from './waiting/misplaced';
+import { endRestingChoice } from './waiting/resting-offer';
 import { repeatEscalationIfResumed } from './waiting/resumed';
 import { watchStart } from './waiting/start-clock';
 import { adoptStranded, adoptUnderRule, homeRuleOf, standbyRuleOf } from './waiting/stranded';
@@ -152,13 +153,14 @@ export function needsPerson(assignment: Assignment): boolean {
   return postponed === undefined && isUnplaced;
 }
 
-/** Applies any pause, the space's switch, the license, and the rules' modes. None of these depends on people. */
+/** Applies what decides which rule and pools count: any pause, the switches, the license, and an urgent edit. */
 function applySettings(before: AssignmentTransition, facts: RoutingFacts): AssignmentTransition {
   const { rules, isLicensed, pause } = facts;
   const transition = applySpaceSwitch(extendAfterPause(restoreRule(before), pause), rules !== undefined);
   if (rules === undefined || !isRouted(transition.next, facts)) return transition;
   if (transition.next.routing === undefined && !isLicensed) return withdraw(transition, 'not-licensed');
-  return isPaused(transition.next) ? resumeIfRulesAllow(transition, rules, facts.item) : transition;
+  if (isPaused(transition.next)) return resumeIfRulesAllow(transition, rules, facts.item);
+  return endRestingChoice(transition, rules, facts.item);
 }
 
 /** Whether the `STEPS` apply. Work is `postponed` if Jira fails or hides it, or while it waits for the site's share. */

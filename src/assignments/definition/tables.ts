@@ -13,7 +13,7 @@ import type { Vocabulary } from '../../site/subjects/conditions/vocabulary';
 import type { SubjectFacts } from '../../site/subjects/core/model';
 import { withShownIds } from '../../site/subjects/core/naming';
 import { approvalsTestedBy, mapRuleIds } from '../core/choose/match';
-import { fieldsTestedBy } from '../core/choose/tested-fields';
+import { fieldsTestedBy, testedSinceAfter } from '../core/choose/tested-fields';
 import { positionOf } from '../core/switches';
 import {
   poolsOf,
@@ -170,10 +170,12 @@ export function createTables({ store, clock, correlation, jira, vocabulary, pool
       since,
       tableVersion: saved.version,
       savedBy: by,
+      savedAt: saved.savedAt,
       setupId: save.setupId,
       statusMap: table.statusMap,
       testsApprovals: approvals.length > 0 || undefined,
       testedFields: fieldsTestedBy(table.rules),
+      testedSince: testedSinceAfter(existing?.space, table.rules, saved.version),
     };
     const next = { version: (existing?.version ?? 0) + 1, name: project.name, space };
     const event = { type: 'routing-table.saved', space: space.key, version: saved.version, rules: table.rules.length };

@@ -33,11 +33,13 @@ export function openRules({ tables, pools }: RulesDeps) {
       });
       return {
         version: space.tableVersion,
+        savedAt: space.savedAt,
         since: space.since,
         published: toTable(rules),
         switched: toTable(applySwitches(rules, switches)),
         pools: switches.pools,
         testedFields: fieldsTestedBy(rules),
+        testedSince: space.testedSince,
         testsApprovals: approvals.length > 0,
       };
     });

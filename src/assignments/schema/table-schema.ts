@@ -69,6 +69,8 @@ export const routedSpace = z.object({
   since: z.number(),
   tableVersion: z.number(),
   savedBy: z.pipe(z.string(), z.transform(toAccountId)),
+  /** An older row gets it when its rules are next published. */
+  savedAt: z.optional(z.number()),
   /** Identifies the setup that published these rules, so that its repetition is recognized. */
   setupId: z.optional(z.string()),
   /** Overrides the status category, by status id. */
@@ -87,6 +89,8 @@ export const routedSpace = z.object({
   testsApprovals: z.optional(z.boolean()),
   /** The fields that the rules test. An older row gets them with its next daily refresh. */
   testedFields: z.optional(z.array(z.string())),
+  /** For each field in a rule's condition, the version since which it has always been in one. Publishing sets it. */
+  testedSince: z.optional(z.record(z.string(), z.number())),
 });
 
 /** The editable form of a table. */

@@ -87,6 +87,21 @@ describe('held work that an on-call rule of its own pool comes to match', () => 
     expect(desk.asked(id)).toBe('chloe');
   });
 
+  it.each(['held', 'report'] as const)(
+    'doesn’t rest with a chosen colleague who has gone home (%s)',
+    async (create) => {
+      const desk = await givenOnePool();
+      await desk.to('16:55');
+      const id = await desk[create]();
+      await desk.act(id, 'ana', { type: 'reassign', to: BERT, reason: 'Busy' });
+      await desk.to('19:00');
+
+      await desk.raise(id);
+
+      expect(desk.told('chloe')).toEqual([expect.stringMatching(/^Work offered.*you’re on call/)]);
+    },
+  );
+
   it('tells a holder who is on call herself each time', async () => {
     const desk = await givenOnePool({ onCall: ANA });
     const id = await desk.held();
@@ -127,6 +142,34 @@ describe('held work that an on-call rule of its own pool comes to match', () => 
       await desk.to('21:00');
 
       expect(['ana', 'chloe', 'lea'].map((name) => desk.told(name).length)).toEqual([1, 0, 0]);
+    });
+
+    it('wakes no one if a published rule tests another value of a field that was tested before', async () => {
+      const desk = await givenOnePool();
+      const { urgent, billing, routine } = desk.table;
+      const id = await hold(desk);
+      await desk.to('19:00');
+      await desk.after(desk.story.labelItem(id, EVA, { add: 'outage' }));
+
+      await desk.rules([{ ...urgent, when: is('label', 'outage') }, billing, routine]);
+      await desk.story.settle(70);
+
+      expect(desk.told('chloe')).toEqual([]);
+    });
+
+    it('follows an edit whose event is lost, although the rules were published since it was last read', async () => {
+      const desk = await givenOnePool();
+      const { urgent, billing, routine } = desk.table;
+      const id = await hold(desk);
+      await desk.rules([urgent, routine]);
+      await desk.rules([urgent, billing, routine]);
+      await desk.to('19:00');
+      desk.sandbox.faults.add([{ at: UPDATED, kind: 'lost' }]);
+
+      await desk.raise(id);
+      await desk.story.settle(70);
+
+      expect(desk.told('chloe')).not.toEqual([]);
     });
 
     it('follows an edit although the on-call rule has taken the place of its renamed rule', async () => {

@@ -49,6 +49,7 @@ export type Table = {
 /** The rules of a space in which routing is on. */
 export type RulesInForce = {
   readonly version: number;
+  readonly savedAt?: number;
   /** When routing was last turned on. */
   readonly since: number;
   /** The rules as they were saved. They say which pool a work item belongs to. */
@@ -57,6 +58,8 @@ export type RulesInForce = {
   readonly switched: Table;
   readonly pools: Switches['pools'];
   readonly testedFields: readonly string[];
+  /** For each field in a condition, the version since which Baton has followed its edits. */
+  readonly testedSince?: Readonly<Record<string, number>>;
   readonly testsApprovals: boolean;
 };
 

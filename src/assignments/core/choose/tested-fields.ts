@@ -1,3 +1,4 @@
+import { entryOf } from '../../../base/shared/parse';
 import { checksum } from '../../../site/subjects/core/checksum';
 import { factsOf } from '../../../site/subjects/core/condition';
 import { mayAffect, mayChange } from '../../../site/subjects/core/edit';
@@ -5,7 +6,7 @@ import { fieldOf } from '../../../site/subjects/core/fact-fields';
 import type { Edit, SubjectFacts } from '../../../site/subjects/core/model';
 import { isTranslated } from '../../../site/subjects/core/naming';
 import { mayHaveList } from '../../../site/subjects/core/values/list-values';
-import type { RoutingRule } from '../../schema/table-schema';
+import type { RoutedSpace, RoutingRule } from '../../schema/table-schema';
 
 /** A short checksum of each field's value. It shows which field has changed, without storing the work item's content. */
 export type Checksums = Readonly<Record<string, string>>;
@@ -34,6 +35,17 @@ export function fieldsTestedBy(rules: readonly RoutingRule[]): readonly string[]
     .filter(({ mode }) => mode !== 'off')
     .flatMap((rule) => [...conditionFieldsOf(rule), ...demandFieldsOf(rule)]);
   return [...new Set(fields)].filter((field) => field !== 'assignee');
+}
+
+/** The space's `testedSince` once these rules are published as `version`. */
+export function testedSinceAfter(
+  space: RoutedSpace | undefined,
+  rules: readonly RoutingRule[],
+  version: number,
+): RoutedSpace['testedSince'] {
+  const earlier = space?.testedSince ?? Object.fromEntries((space?.testedFields ?? []).map((id) => [id, version - 1]));
+  const fields = rules.filter(({ mode }) => mode !== 'off').flatMap(conditionFieldsOf);
+  return Object.fromEntries(fields.map((field) => [field, entryOf(earlier, field) ?? version]));
 }
 
 /** Whether the edit can make another rule match. */

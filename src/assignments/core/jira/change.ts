@@ -122,7 +122,7 @@ function editOfConditions(
   transition: AssignmentTransition,
   { rules, item, match }: Required<MatchContext> & { match: Match },
 ): AssignmentChange | undefined {
-  const { matched, unmatched, routing, holder } = transition.next;
+  const { matched, routing, holder } = transition.next;
   const former = routing && formerRuleIn(rules, routing);
   const bothRules = [match.rule, former ?? []].flat();
   const tested = [
@@ -130,13 +130,26 @@ function editOfConditions(
     ...(approvalsTestedBy(bothRules).length > 0 ? [APPROVALS] : []),
   ];
   const changed = changedAmong(matched?.checksums, checksumsIn(rules, item));
-  // Baton skips edits that its rules don't test. So under new rules, a checksum can be missing or long outdated, and
-  // only an event shows that the edit came after publishing.
-  const reported = [...(unmatched?.fields ?? []), ...(unmatched?.what === 'approval' ? [APPROVALS] : [])];
-  const mayHaveChanged = (name: string): boolean => changed.includes(name) || matched?.checksums[name] === undefined;
-  const edited = matched?.table === rules.version ? changed : reported.filter(mayHaveChanged);
+  const edited = matched?.table === rules.version ? changed : editedSincePublishing(transition.next, rules, changed);
   const field = edited.find((name) => tested.includes(name) || kindOfChange(name) === holder?.belongsTo?.change.what);
   return field === undefined ? undefined : describeFieldChange(field, transition, item);
+}
+
+/**
+ * Baton skips edits that its rules don't test. So under new rules, a checksum can be missing or long outdated. An event
+ * shows that the edit came after publishing. In case it was lost, a field also counts if the rules have always tested
+ * it, and the work item was updated after publishing.
+ */
+function editedSincePublishing(
+  { matched, unmatched, item }: Assignment,
+  { version, savedAt, testedSince }: RulesInForce,
+  changed: readonly string[],
+): readonly string[] {
+  const reported = [...(unmatched?.fields ?? []), ...(unmatched?.what === 'approval' ? [APPROVALS] : [])];
+  const mayHaveChanged = (name: string): boolean => changed.includes(name) || matched?.checksums[name] === undefined;
+  const wasAlwaysTested = (name: string): boolean => (testedSince?.[name] ?? version) <= (matched?.table ?? 0);
+  const mayHaveLostEvent = reported.length === 0 && savedAt !== undefined && item.updatedAt > savedAt;
+  return mayHaveLostEvent ? changed.filter(wasAlwaysTested) : reported.filter(mayHaveChanged);
 }
 
 const kindOfChange = (field: string): AssignmentChange['what'] => entryOf(CHANGE_BY_FIELD, field) ?? 'other';
