@@ -1,4 +1,4 @@
-import { expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { renderNote } from '../../../src/messaging/blocks/render';
 import type { NotificationPlan, Snapshot } from '../../../src/messaging/core/notifier';
 import { UNTRACKED } from '../../../src/messaging/delivery/failures/outages';
@@ -6,8 +6,9 @@ import { createPreferences } from '../../../src/messaging/delivery/preferences';
 import { createDelivery } from '../../../src/messaging/delivery/sending/deliver';
 import { createEmailSurface } from '../../../src/messaging/delivery/sending/email-surface';
 import { createSlackSurface } from '../../../src/messaging/delivery/sending/slack-surface';
+import { stateNoticeRefs, syncStateNotices } from '../../../src/messaging/delivery/sending/state-notices';
 import { createSubjectSurface } from '../../../src/messaging/delivery/sending/subject-surface';
-import { createNotificationStore } from '../../../src/messaging/delivery/store';
+import { createNotificationStore, notificationKey } from '../../../src/messaging/delivery/store';
 import { DEFAULT_BEHAVIOR } from '../../../src/messaging/workspaces/model';
 import { BEN, personInSlack, personOutsideSlack } from '../../support/builders';
 import { EVERYONE_SEES, fakeClock, fakeLog, fakeQueue, noWait } from '../../support/fake-ports';
@@ -33,6 +34,7 @@ function given(personOf = personInSlack, loadSnapshot: () => Promise<Snapshot | 
     },
     joinChannel: () => Promise.reject(new Error('no channel is joined')),
   };
+  const queue = fakeQueue();
   const notifications = createNotificationStore(store);
   const delivery = createDelivery({
     mail: { isConfigured: async () => true },
@@ -41,7 +43,7 @@ function given(personOf = personInSlack, loadSnapshot: () => Promise<Snapshot | 
     store,
     notifications,
     log: fakeLog(),
-    queue: fakeQueue(),
+    queue,
     wait: noWait,
     access: EVERYONE_SEES,
     preferences: createPreferences({ store }),
@@ -67,7 +69,7 @@ function given(personOf = personInSlack, loadSnapshot: () => Promise<Snapshot | 
     },
   });
 
-  return { sent, delivery };
+  return { sent, delivery, store, queue, notifications };
 }
 
 const TO_BEN: NotificationPlan = { created: [{ kind: 'request', step: 0, round: 0, recipient: BEN }], updated: [] };
@@ -101,4 +103,35 @@ it('uses the mail service to email a message that has no subject', async () => {
   await delivery.notify(saying(1, 'Good morning'), TO_BEN);
 
   expect(sent).toEqual(['ben@lighthouse.example: Good morning']);
+});
+
+describe('an emailed notice that stays in the inbox until its state ends', () => {
+  const notice = { kind: 'notice', step: 0, round: 0, recipient: BEN, topic: 'fault' } as const;
+  const key = notificationKey(RECORD, notice);
+  const reporting = (hasEnded: boolean): Snapshot => ({
+    ...saying(1, 'Something is wrong'),
+    isAwaited: (row) => !('isResolved' in row && row.isResolved),
+    endCheckOf: () => async () => hasEnded,
+  });
+
+  it('is queued again if the delivery fails before it is tracked', async () => {
+    const { delivery, store, queue, sent } = given(personOutsideSlack);
+    vi.spyOn(store, 'setMany').mockRejectedValue(new Error('The store is down'));
+
+    await expect(delivery.notify(reporting(false), { created: [notice], updated: [] })).rejects.toThrow('is down');
+
+    expect(sent).toHaveLength(1);
+    expect(JSON.stringify(queue.tasks)).toContain(key);
+  });
+
+  it('leaves the inbox in the write that notes the end', async () => {
+    const { delivery, store, notifications } = given(personOutsideSlack);
+    await delivery.notify(reporting(false), { created: [notice], updated: [] });
+    expect(await notifications.load(key)).toMatchObject({ asks: true });
+
+    const ended = reporting(true);
+    await syncStateNotices({ store, notifications }, ended, [], await store.getMany(stateNoticeRefs(ended)));
+
+    expect(await notifications.load(key)).toMatchObject({ asks: false, isResolved: true });
+  });
 });

@@ -135,8 +135,7 @@ export function createBatchDelivery(deps: BatchDeliveryDeps) {
       const outsideChannels = plan.filter((planned) => !isInChannel(planned));
       const delivered = await inParallel(MAX_CONCURRENT, outsideChannels, async (planned) => {
         const row = await deliverOne(planned, batchAfterChannels);
-        if (row && !isPosted(rowAtStart(planned)) && needsFollowUp(row, snapshot))
-          retriesOnFailure.set(row.key, clock.now());
+        if (row && needsFollowUp(row, rowAtStart(planned), snapshot)) retriesOnFailure.set(row.key, clock.now());
         return row;
       });
       // A thread has to show its replies in order.
@@ -329,9 +328,13 @@ const isPosted = (row: Notification | undefined): boolean => row?.slack?.posted 
 const hasUnresolvedPerson = (people: People): boolean =>
   [...people.values()].some(({ slack }) => slack.type === 'unresolved');
 
-/** Whether the row is a posted notice that gets an email copy, or that `state-notices.ts` has to track. */
-const needsFollowUp = (row: Notification, { endCheckOf }: Snapshot): boolean =>
-  row.kind === 'notice' && isPosted(row) && (needsCopy(row) || endCheckOf?.(row) !== undefined);
+/** Whether the row is a notice that was just sent, and gets an email copy or has to be tracked by `state-notices.ts`. */
+function needsFollowUp(row: Notification, before: Notification | undefined, { endCheckOf }: Snapshot): boolean {
+  if (row.kind !== 'notice' || isPosted(before)) return false;
+  const reportsState = endCheckOf?.(row) !== undefined;
+  if (isPosted(row)) return reportsState || needsCopy(row);
+  return reportsState && row.asks && row.progress.status !== before?.progress.status;
+}
 
 /** If a row was dropped because of its reader, such as a deactivated account, the engine may notify others instead. */
 async function planForwardedNotices(
