@@ -27,6 +27,8 @@ const STAGES: readonly IndexedStage[] = [
   'approved',
   'pending-outdated',
   'pending-outdated-overdue',
+  'stuck',
+  'stuck-overdue',
 ];
 const PAGE_SIZE = 50;
 /**
@@ -79,7 +81,7 @@ async function syncBatch(services: ApprovalServices, progress: Progress): Promis
 }
 
 function needsSync(approval: Approval, isDefinitionArchived: boolean): boolean {
-  if (approval.status === 'pending') return true;
+  if (approval.status === 'pending') return approval.outdatedAt !== undefined;
   // A retired approval has a successor that is approved and final.
   if (approval.listing?.isRetired) return false;
   if (!isDefinitionArchived) return approval.isDormant === true;

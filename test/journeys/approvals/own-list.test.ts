@@ -136,6 +136,17 @@ it('offers to cancel an outdated request that can’t start again', async () => 
   expect(await tasksOf('cleo')).toMatchObject([{ action: 'restart' }]);
 });
 
+it('offers no restart of a stuck and outdated request once its definition is archived', async () => {
+  story.sandbox.jira.setActive(PEOPLE.ben.accountId, false);
+  const { definitionId } = await story.start('Laptop', { by: 'cleo' });
+  await story.editItem(SHOP_1.id, PEOPLE.cleo.accountId, { summary: 'Two laptops' });
+  await story.settle(10);
+  accepted(await story.admin('definitions/archive', { id: definitionId, archived: true }));
+  await story.settle(10);
+
+  expect(await tasksOf('cleo')).toContainEqual(expect.objectContaining({ action: 'cancel' }));
+});
+
 it('stops calling an outcome outdated once it is undone and approved again', async () => {
   await story.define('Monitor', [step(['ben'])], { terms: { undoMinutes: 30, changes: { onChange: 'ask-again' } } });
   await story.start('Monitor', { by: 'cleo' });
