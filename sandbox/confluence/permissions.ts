@@ -37,6 +37,15 @@ const COLLABORATE = [
 ];
 const ADMINISTER = { key: 'administer', targetType: 'space' };
 
+/** Confluence's 14 space permissions, which a space's admin usually has. */
+export const ALL_OPERATIONS = [
+  ...['read', 'administer', 'delete', 'export', 'restrict_content'].map((key) => ({ key, targetType: 'space' })),
+  ...['page', 'blogpost', 'comment', 'attachment'].flatMap((targetType) =>
+    ['create', 'delete'].map((key) => ({ key, targetType })),
+  ),
+  { key: 'archive', targetType: 'page' },
+];
+
 /** Gives everyone except customers read and write access. Administrators can also administer the space. */
 export function seedPermissions(world: World, spaceId: string): Assignment[] {
   const colleagues = world.people.filter(({ type }) => type !== 'customer');

@@ -1,6 +1,6 @@
 import { showPage } from './api-format';
 import { listOf, listParameter } from './lists';
-import { canSeeSpace, listedPermissions, operationsOf } from './permissions';
+import { ALL_OPERATIONS, canSeeSpace, listedPermissions, operationsOf } from './permissions';
 import { type ConfluenceHandlers, type ConfluenceSite, spaceOf } from './site';
 import { isPage, keysOf, type SpaceRecord } from './store';
 import { isVisible } from './visibility';
@@ -47,7 +47,8 @@ export function spaceHandlers(site: ConfluenceSite) {
     },
     'GET /wiki/api/v2/spaces/{id}/operations': (call) => {
       const space = spaceOf(site, call, call.param('id'));
-      const allowed = operationsOf(call.actor, space, store);
+      const granted = operationsOf(call.actor, space, store);
+      const allowed = granted.some(({ key }) => key === 'administer') ? ALL_OPERATIONS : granted;
       return {
         status: 200,
         body: { operations: allowed.map(({ key, targetType }) => ({ operation: key, targetType })) },

@@ -7,6 +7,8 @@ type OperationSpec = {
   /** Marks a variant that a site can refuse by itself, by its query or body. It stands before the plain operation. */
   readonly variant?: RegExp;
   readonly isWrite?: true;
+  /** An admin's definition or rule says what is written, so a healthy site can refuse even the first attempts. */
+  readonly isConfigured?: true;
   /** Statuses that only say that there is nothing to show or remove. */
   readonly emptyOn?: readonly number[];
   /** Statuses that healthy sites return too, and after which Baton gets its answer in another way. */
@@ -51,9 +53,9 @@ const JIRA = {
   'group-members': { route: 'GET group/member' },
   'add-comment': { route: 'POST issue/*/comment', isWrite: true },
   'set-property': { route: 'PUT issue/*/properties/*', isWrite: true },
-  assign: { route: 'PUT issue/*/assignee', isWrite: true },
-  transition: { route: 'POST issue/*/transitions', isWrite: true },
-  edit: { route: 'PUT issue/*', isWrite: true },
+  assign: { route: 'PUT issue/*/assignee', isWrite: true, isConfigured: true },
+  transition: { route: 'POST issue/*/transitions', isWrite: true, isConfigured: true },
+  edit: { route: 'PUT issue/*', isWrite: true, isConfigured: true },
   notify: { route: 'POST issue/*/notify', isWrite: true },
   'set-app-property': { route: 'PUT app/properties/*', isWrite: true },
 } satisfies Record<string, OperationSpec>;
@@ -89,8 +91,8 @@ const CONFLUENCE = {
   'edit-page-comment': { route: 'PUT footer-comments/*', isWrite: true },
   'add-page-property': { route: 'POST pages/*/properties', isWrite: true },
   'edit-page-property': { route: 'PUT pages/*/properties/*', isWrite: true },
-  'add-page-label': { route: 'POST content/*/label', isWrite: true },
-  'remove-page-label': { route: 'DELETE content/*/label', isWrite: true, emptyOn: [404] },
+  'add-page-label': { route: 'POST content/*/label', isWrite: true, isConfigured: true },
+  'remove-page-label': { route: 'DELETE content/*/label', isWrite: true, isConfigured: true, emptyOn: [404] },
 } satisfies Record<string, OperationSpec>;
 
 export type JiraOperation = keyof typeof JIRA;

@@ -20,7 +20,14 @@ type Entry = TrackRecord[string];
 type Refusals = NonNullable<Entry['refused']>;
 
 /** `target` is missing if the call is about the whole site. */
-export type SeenAnswer = { operation: string; isWrite: boolean; at: Instant; status: number; target?: string };
+export type SeenAnswer = {
+  operation: string;
+  isWrite: boolean;
+  isConfigured?: boolean;
+  at: Instant;
+  status: number;
+  target?: string;
+};
 
 const MANY_TARGETS = 3;
 const LASTING_MS = 30 * MINUTE_MS;
@@ -43,9 +50,9 @@ function afterSuccess(entry: Entry, { isWrite, at }: SeenAnswer): Entry {
   return isFirstWrite || entry.refused !== undefined ? { acceptedAt: at } : entry;
 }
 
-function afterRefusal(entry: Entry, { isWrite, at, status, target }: SeenAnswer): Entry {
+function afterRefusal(entry: Entry, { isWrite, isConfigured, at, status, target }: SeenAnswer): Entry {
   const { acceptedAt } = entry;
-  const isUnprovenWrite = isWrite && acceptedAt === undefined;
+  const isUnprovenWrite = isWrite && !isConfigured && acceptedAt === undefined;
   if (EVERYDAY_STATUSES.includes(status) && !isUnprovenWrite) return entry;
   if (acceptedAt !== undefined && at - acceptedAt < QUIET_MS) return entry;
 

@@ -28,9 +28,9 @@ export function createTracker(
     if (kind !== 'accepted' && kind !== 'refused') return;
 
     const rows = await readRows();
-    const { isWrite = false } = OPERATIONS[operation];
+    const { isWrite = false, isConfigured } = OPERATIONS[operation];
     const target = kind === 'refused' ? targetOf(operation, request) : undefined;
-    const answer = { operation, isWrite, at: clock.now(), status: response.status, target };
+    const answer = { operation, isWrite, isConfigured, at: clock.now(), status: response.status, target };
     const before = known ?? quotaDocument.from(rows).data.operations ?? {};
     known = withAnswer(before, answer);
     if (known === before) return;

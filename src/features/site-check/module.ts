@@ -11,8 +11,6 @@ import type { Module } from '../module';
  * - Calls from the browser cost no REST points.
  * - A work item has its empty fields as `null`, and lacks those that don't apply to it.
  * - Jira logs multi-selects, groups, and Assets as the sandbox does.
- * - Jira's strict validation of a query refuses an option, component, or version that doesn't exist, by name and by ID,
- *   and names it. An edit screen lists their IDs.
  * - Jira has `null` for a deleted account in `user/bulk`, and leaves it out of groups and roles.
  * - Attachment IDs ascend, and `/secure/attachment/<id>/` opens a file.
  * - The addresses that Baton builds for Confluence's files, pages, anchors, and blog posts work.

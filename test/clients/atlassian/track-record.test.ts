@@ -14,6 +14,7 @@ const recordOf = (operation: string, answers: readonly string[], start: TrackRec
     .map(([minute, status, target]) => ({
       operation,
       isWrite: WRITES.includes(operation),
+      isConfigured: OPERATIONS[operation].isConfigured,
       at: Number(minute) * MINUTE_MS,
       status: Number(status),
       target,
@@ -46,6 +47,18 @@ it.each([
   ['a missing scope', ['10 401 a', '40 401 a'], 'failed'],
 ])('judges %s', (_, answers, status) => {
   expect(rowOf(recordOf('add-page-label', answers, allUsed()))).toMatchObject({ status });
+});
+
+it('blames the installation for a write that never worked only if Baton chose what to write', () => {
+  const statusAfter400 = (write: string) => rowOf(recordOf(write, ['10 400 a', '10 400 b', '10 400 c']))?.status;
+
+  expect(WRITES.filter((write) => statusAfter400(write) !== 'failed')).toEqual([
+    'assign',
+    'transition',
+    'edit',
+    'add-page-label',
+    'remove-page-label',
+  ]);
 });
 
 it('reports a read that real work is refused, for a week', () => {

@@ -209,15 +209,15 @@ describe('results', () => {
     expect([await idsWith('failed'), await idsWith('not-checked')]).toEqual([[], ['writes']]);
   });
 
-  it('changes no work item or page, and costs at most 150 REST points', async () => {
+  it('changes no work item or page, and tries every read in one run', async () => {
     addPageInFolder();
     await story.settle(1);
     const content = () => JSON.stringify([story.sandbox.jira.workItems(), story.sandbox.confluence.pages()]);
-    const [before, points] = [content(), story.sandbox.quota.state().usedByThisSite];
-    await run();
+    const before = content();
+    const answer = await run();
 
     expect(content()).toBe(before);
-    expect(story.sandbox.quota.state().usedByThisSite - points).toBeLessThanOrEqual(150);
+    expect(JSON.stringify(answer)).not.toContain('to try the rest');
   });
 
   it('gives an event three minutes to arrive', async () => {

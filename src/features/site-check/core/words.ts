@@ -155,7 +155,7 @@ export const GAPS: Record<Gap, string> = {
   'no-test-call': 'Run the test call in a terminal.',
   'no-earlier-version': 'Edit any page, then check again.',
   'no-confluence-access': 'Confluence doesn’t accept your account. Ask an admin who can use it to run this check.',
-  'cut-short': 'The check reached its limit of time or API points. Select Check this site to try the rest.',
+  'cut-short': 'The check ran out of time. Select Check this site to try the rest.',
   blocked: 'Fix the checks that failed, then check again.',
   'not-used': 'Each kind of change is checked when Baton first makes it.',
   'refused-lately': 'A recent refusal may be an exception. This check fails if the refusals go on.',

@@ -27,9 +27,9 @@ const PRECEDENCE: readonly CallOutcome['type'][] = ['untried', 'answered', 'fall
 export function createRecorder({ store, jiraApi, confluenceApi, clock }: RecorderDeps) {
   const apis = { jira: jiraApi, confluence: confluenceApi };
   const outcomes = new Map<CallKey, CallOutcome>();
-  const sendIfAffordable = createAllowance(clock);
+  const sendIfInTime = createAllowance(clock);
   const sendOnce = lazilyFor((product: Product, as: keyof ProductApi, request: ProductRequest) =>
-    sendIfAffordable(request, apis[product][as]),
+    sendIfInTime(request, apis[product][as]),
   );
   const language = lazily(async (): Promise<string | undefined> => {
     const pinned = await record(({ jira }) => languageDocument.load({ store, jira }));

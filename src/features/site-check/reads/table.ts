@@ -4,20 +4,12 @@ import type { ProductClients } from './recorder';
 import type { Samples } from './samples';
 
 export type SiteRead = (context: ProductClients & Samples & { admin: AccountId }) => Promise<unknown>;
-export type SiteReads = Partial<Record<CallKey, SiteRead>>;
+type SiteReads = Partial<Record<CallKey, SiteRead>>;
 
 /** Pickers skip the entries that they can't read, so a match would cost REST points, and prove nothing more. */
 const NO_MATCH = 'batonsitecheck';
 const LANGUAGE = 'en-US';
 const BY_STATE = 'batonState = approved AND batonStates in (pending, approved) AND batonWork = routed';
-
-/** Atlassian can't be asked for a part of these lists. They go first, while there are points for a long one. */
-export const UNPAGED_READS: SiteReads = {
-  memberships: async ({ jira, ownAccount }) => jira.fetchUserGroups(await ownAccount()),
-  'project-statuses': async ({ jira, workItem }) => jira.fetchStatuses((await workItem()).projectKey),
-  'role-members': ({ jira, role }) => role().then(({ projectId, id }) => jira.fetchRoleActors(projectId, id)),
-  'space-admin-check:user': async ({ confluence, adminPage }) => confluence.administers((await adminPage()).spaceId),
-};
 
 /** The most important come first. The probes and the picking of samples make the reads that are missing here. */
 export const READS: SiteReads = {
@@ -33,6 +25,10 @@ export const READS: SiteReads = {
   'page-state-search': ({ confluence }) => confluence.searchPages({ cql: 'batonPageState = approved', limit: 1 }),
   'confluence-admin-check:user': ({ confluence }) => confluence.isAdmin(),
 
+  memberships: async ({ jira, ownAccount }) => jira.fetchUserGroups(await ownAccount()),
+  'project-statuses': async ({ jira, workItem }) => jira.fetchStatuses((await workItem()).projectKey),
+  'role-members': ({ jira, role }) => role().then(({ projectId, id }) => jira.fetchRoleActors(projectId, id)),
+  'space-admin-check:user': async ({ confluence, adminPage }) => confluence.administers((await adminPage()).spaceId),
   'group-members': async ({ jira, group }) => jira.fetchGroupMembers(await group(), 1),
   viewers: async ({ jira, workItem, admin }) => jira.mayView((await workItem()).key, admin),
   assignees: async ({ jira, workItem, ownAccount }) =>

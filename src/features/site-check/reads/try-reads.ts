@@ -7,7 +7,7 @@ import { isCutShort, settledCalls } from '../core/merge-calls';
 import { type CallOutcome, checkState } from '../state';
 import { type Recorder, untriedAfter } from './recorder';
 import { NoSampleError, type Samples } from './samples';
-import { READS, type SiteRead, type SiteReads, UNPAGED_READS } from './table';
+import { READS, type SiteRead } from './table';
 
 export type ReadDeps = Pick<Services, 'store' | 'clock' | 'realtime'> & { recorder: Recorder; samples: Samples };
 
@@ -31,12 +31,10 @@ export async function tryReads(deps: ReadDeps, admin: AccountId): Promise<void> 
       recorder.note(call, outcome);
     }
   }
-  const tryAll = (reads: SiteReads) =>
-    inParallel(MAX_CONCURRENT, Object.entries(reads) as [CallKey, SiteRead][], tryRead);
 
-  const [realtime] = await Promise.all([tryRealtime(deps), tryAll(UNPAGED_READS)]);
+  const reads = Object.entries(READS) as [CallKey, SiteRead][];
+  const [realtime] = await Promise.all([tryRealtime(deps), inParallel(MAX_CONCURRENT, reads, tryRead)]);
   recorder.note('realtime', realtime);
-  await tryAll(READS);
 }
 
 async function tryRealtime({ realtime, clock }: ReadDeps): Promise<CallOutcome> {
