@@ -22,6 +22,9 @@ const parseBody = z.strictObject({ queries: z.array(z.string().min(1)).min(1) })
 const refusal = z.object({ errorMessages: z.array(z.string()) });
 
 const UNKNOWN_NAME = /does not exist|can not find/;
+/** Atlassian's example has an unknown value under `warnings`, and sites report errors for spaces. So both occur here. */
+const isUnknownOption = (query: string, error: string): boolean =>
+  query.startsWith('cf[') && error.startsWith('The value');
 
 /** Jira allows its largest page size only if the search requests nothing but IDs and keys. */
 const maxPageOf = (fields: readonly string[]): number =>
@@ -102,7 +105,8 @@ export function searchHandlers(site: JiraSite) {
         throw new NotEmulatedError('jira JQL validation other than strict');
       const queries = readJson(call, parseBody).queries.map((query) => {
         const errors = errorsIn(query, call.actor);
-        return errors.length === 0 ? { query } : { query, errors };
+        if (errors.length === 0) return { query };
+        return errors.every((each) => isUnknownOption(query, each)) ? { query, warnings: errors } : { query, errors };
       });
       return { status: 200, body: { queries }, points: 1 };
     },

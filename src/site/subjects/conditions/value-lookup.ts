@@ -91,7 +91,8 @@ export function createValueLookup({ jira, ...ports }: ValueLookupDeps) {
     // An error that doesn't name the value is about something else, such as a field that can't be searched.
     const checksValues = controlErrors.some((error) => error.includes(CONTROL_VALUE));
     if (!checksValues || errors.length !== literals.length) return undefined;
-    return literals.filter((_, index) => (errors[index] ?? []).length > 0);
+    // What Jira also says of the control value, such as a warning about the field, is no objection to this one.
+    return literals.filter((_, index) => errors[index]?.some((error) => !controlErrors.includes(error)));
   }
 
   const findItem = lazilyFor(async (filter: string): Promise<string | undefined> => {
@@ -146,16 +147,17 @@ export function createValueLookup({ jira, ...ports }: ValueLookupDeps) {
     if (jqlName === undefined || (await fetchListField(field)) === undefined) return { current: [], gone: undefined };
     const place = scope.length === 0 ? ANY_ITEM : inSpaces(scope);
     const gone = await fetchGone(wanted);
-    if (gone === undefined) {
-      const hasAll = (found: readonly ListValue[]) => names.every((name) => savedValuesOf([name], found).length > 0);
-      return { current: await searchInUse(field, `${place} AND ${jqlName} is not EMPTY`, [], hasAll), gone };
-    }
-
     // A space without work items has no edit screen to read, but it often shares a field's options with other spaces.
     const offeredHere = await fetchOffered(field, scope);
     const offered = offeredHere.length > 0 ? offeredHere : savedValuesOf(names, await fetchOffered(field, []));
     const nameKeys = new Set(names.map(nameKey));
     const known = offered.filter(({ id, name }) => nameKeys.has(nameKey(name)) || ids.includes(id));
+    if (gone === undefined) {
+      const hasAll = (found: readonly ListValue[]) => names.every((name) => savedValuesOf([name], found).length > 0);
+      const shown = await searchInUse(field, `${place} AND ${jqlName} is not EMPTY`, known.slice(0, MAX_KNOWN), hasAll);
+      return { current: withoutRepeats([...offered, ...shown]), gone };
+    }
+
     const existing = [
       ...names.filter((name) => !gone.names.includes(name)).map(quote),
       ...ids.filter((id) => !gone.ids.includes(id)).map(quoteUnlessId),
