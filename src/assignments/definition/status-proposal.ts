@@ -16,7 +16,10 @@ export function proposeStatusMap(
   project: Pick<Project, 'projectTypeKey'>,
   statuses: readonly ProjectStatus[],
 ): TableDraft['statusMap'] | undefined {
-  const waiting = statuses.filter(({ name, category }) => category !== 'done' && WAITS_FOR_OTHERS.test(name));
+  const waiting = statuses.filter(
+    ({ name, untranslatedName = name, category }) =>
+      category !== 'done' && [name, untranslatedName].some((each) => WAITS_FOR_OTHERS.test(each)),
+  );
   if (!isServiceSpace(project) || waiting.length === 0) return undefined;
   return Object.fromEntries(waiting.map(({ id }) => [id, 'waiting']));
 }

@@ -32,7 +32,12 @@ const project = z.object({
   assigneeType: z.optional(z.string()),
   projectTypeKey: z.optional(z.string()),
 });
-const status = z.object({ id: z.string(), name: z.string(), statusCategory: z.object({ key: z.string() }) });
+const status = z.object({
+  id: z.string(),
+  name: z.string(),
+  untranslatedName: z.nullish(z.string()),
+  statusCategory: z.object({ key: z.string() }),
+});
 const statusesByType = readableEntries(z.object({ statuses: readableEntries(status) }));
 
 /** The maximum number of work items that Jira returns with their fields in one call. */
@@ -53,6 +58,7 @@ export type Project = z.infer<typeof project>;
 export type ProjectStatus = {
   readonly id: string;
   readonly name: string;
+  readonly untranslatedName?: string;
   readonly category: 'new' | 'indeterminate' | 'done';
 };
 
@@ -191,8 +197,9 @@ export function jiraRouting(calls: ProductCalls) {
 }
 
 /** Old sites can have statuses without a category. Such statuses are treated as not started. */
-const toStatus = ({ id, name, statusCategory: { key } }: z.infer<typeof status>): ProjectStatus => ({
+const toStatus = ({ id, name, untranslatedName, statusCategory: { key } }: z.infer<typeof status>): ProjectStatus => ({
   id,
   name,
+  untranslatedName: untranslatedName ?? undefined,
   category: key === 'done' || key === 'indeterminate' ? key : 'new',
 });
