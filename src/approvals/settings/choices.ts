@@ -3,7 +3,7 @@ import { createCache } from '../../base/ledger/cache';
 import type { Clock, Store } from '../../base/ports';
 import { type Answer, answered } from '../../base/shared/answer';
 import { MINUTE_MS } from '../../base/shared/durations';
-import { nameKey, normalizeText } from '../../base/shared/names';
+import { normalizeText, searchKey } from '../../base/shared/names';
 import type { Confluence } from '../../clients/atlassian/confluence/confluence';
 import type { Jira } from '../../clients/atlassian/jira/jira';
 import type { SlackProfileField } from '../../clients/slack/shapes';
@@ -33,6 +33,8 @@ const cachedSpaces = z.object({ choices: z.array(z.object({ id: z.string(), name
 
 const text = z.string().check(z.overwrite(normalizeText), z.maxLength(255, 'must be at most 255 characters'));
 export const searchInput = z.object({ query: text });
+const NUMBER_AND_DATE_TYPES = new Set(['number', 'date', 'datetime']);
+
 const fieldsInput = z.nullish(
   z.object({ projects: z.optional(z.array(text).check(z.maxLength(MAX_KEYS))), withOthers: z.optional(z.boolean()) }),
 );
@@ -74,6 +76,7 @@ export function createChoiceCalls({ store, clock, jira, fieldList, confluence, m
               id,
               name,
               isOneLine,
+              isNumberOrDate: NUMBER_AND_DATE_TYPES.has(type) || undefined,
               people: PEOPLE_FIELD_TYPES.has(type),
               uses,
             })),
@@ -98,8 +101,8 @@ export function createChoiceCalls({ store, clock, jira, fieldList, confluence, m
       access: 'admin',
       input: searchInput,
       async run({ query }, { accountId }): Promise<Answer<readonly NamedChoice[]>> {
-        const wanted = nameKey(query);
-        const fits = (words: string) => nameKey(words).includes(wanted);
+        const wanted = searchKey(query);
+        const fits = (words: string) => searchKey(words).includes(wanted);
         const { choices } = await cache.getOrLoad(`space-choices:${accountId}`, readSpaces);
         const listed = choices.filter(({ id, name }) => fits(id) || fits(name));
         const byKey = SPACE_KEY.test(query) ? (await confluence.listSpaces({ keys: query })).map(toChoiceByKey) : [];

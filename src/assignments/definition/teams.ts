@@ -1,6 +1,6 @@
 import type { AccountId, Instant } from '../../base/shared/brand';
 import { DAY_MS } from '../../base/shared/durations';
-import { nameKey } from '../../base/shared/names';
+import { textKey } from '../../base/shared/names';
 import { type Calendar, loadWorkingTime, type WorkingTime } from '../../base/time/calendar';
 import { NEVER } from '../../base/time/instant';
 import { type Absence, longAbsencesIn } from '../../site/people/core/absence';
@@ -100,7 +100,7 @@ export function teamAt(facts: Facts, at: Instant): Team {
       isWorking: nextAtWork(id) <= at,
       isOnlyOnCall: rota !== undefined && !hoursOf(id)?.hours.length,
       layer: layer === -1 ? undefined : layer,
-      skills: new Set(skills.map(nameKey)),
+      skills: new Set(skills.map(textKey)),
       capacity: capacityOf(pool, people.get(id)),
       share: sharePercent / 100,
       // When the member joined or last came back from an absence, whichever is later.

@@ -1,4 +1,4 @@
-import { nameKey } from '../../base/shared/names';
+import { textKey } from '../../base/shared/names';
 import { loadWorkingTime } from '../../base/time/calendar';
 import { NEVER } from '../../base/time/instant';
 import { absenceAt } from '../../site/people/core/absence';
@@ -27,7 +27,7 @@ export async function buildPoolSummary(
     lead,
     space,
     size: members.length,
-    skills: [...new Map(skills.map((skill) => [nameKey(skill), skill])).values()].sort(),
+    skills: [...new Map(skills.map((skill) => [textKey(skill), skill])).values()].sort(),
     maySee: await routingRights.maySeePool(accountId, pool),
     mayEdit: await routingRights.mayEditPool(accountId, pool),
   };

@@ -21,7 +21,35 @@ export const normalizeText = (text: string): string =>
     .replace(/\s+/g, ' ')
     .trim();
 
-/** Normalizes a name for comparison. */
+/** Normalizes a name for comparison. Stored IDs and email addresses depend on it, so it must never change. */
 export const nameKey = (name: string): string => normalizeText(name).toLowerCase();
 
 export const isSameName = (one: string, other: string): boolean => nameKey(one) === nameKey(other);
+
+const BEYOND_ASCII = /[^\s -~]/;
+
+/** Normalizes a text so that neither width nor capitalization matters: "ＶＰＮ" is "vpn", and "İptal" is "iptal". */
+export function textKey(text: string): string {
+  if (!BEYOND_ASCII.test(text)) return nameKey(text);
+  const visible = nameKey(normalizeUnicode(text, 'NFKC').replace(/\p{Default_Ignorable_Code_Point}/gu, ''));
+  // The way through capitals makes "ß" and "ss" equal. Lowercasing leaves a dot over İ, and a special Σ at a word's end.
+  return normalizeUnicode(visible.toUpperCase().toLowerCase().replaceAll('i\u0307', 'i').replaceAll('ς', 'σ'));
+}
+
+/** All combining marks but the two Japanese sound marks, which make another word: "パス" is not "バス". */
+const ACCENTS = /(?!\u3099|\u309a)\p{M}/gu;
+
+/** Like `textKey`, but also ignores accents. For searches and people's names. */
+export const searchKey = (text: string): string =>
+  normalizeUnicode(normalizeUnicode(textKey(text), 'NFD').replace(ACCENTS, ''));
+
+/** Whether the text has every word of the search, in any order. */
+export function hasWords(text: string, search: string): boolean {
+  const searched = searchKey(text);
+  return searchKey(search)
+    .split(' ')
+    .every((word) => searched.includes(word));
+}
+
+/** The words of a person's name, without punctuation. */
+export const nameWords = (name: string): readonly string[] => searchKey(name).match(/[\p{L}\p{N}]+/gu) ?? [];

@@ -10,7 +10,7 @@ import {
   toSlackUserId,
 } from '../../base/shared/brand';
 import { describeError } from '../../base/shared/errors';
-import { nameKey } from '../../base/shared/names';
+import { textKey } from '../../base/shared/names';
 import type { ProductHome } from '../../site/subjects/homes';
 import { escapeUrl } from '../blocks/elements';
 import { escapeMrkdwn } from '../blocks/limits';
@@ -107,7 +107,7 @@ export function createCommands(deps: Deps): SlackRoute {
       // Short links are case-sensitive, so this is the text as it was typed.
       text: data.text,
     };
-    const texts = await runTyped(nameKey(data.text) || 'list', sender, context);
+    const texts = await runTyped(textKey(data.text) || 'list', sender, context);
     if (texts.length === 0) return answer(200);
     if (clock.now() - context.sentAt < INLINE_MS) return ephemeral(texts);
     const { team, user, responseUrl } = sender;

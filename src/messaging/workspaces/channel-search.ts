@@ -2,7 +2,7 @@ import * as z from 'zod/mini';
 import { createCache } from '../../base/ledger/cache';
 import type { Clock, Store } from '../../base/ports';
 import type { SlackTeamId } from '../../base/shared/brand';
-import { nameKey } from '../../base/shared/names';
+import { textKey } from '../../base/shared/names';
 import type { SlackClient } from '../../clients/slack/client';
 import { type FoundChannel, foundChannelSchema, toFoundChannel } from './channels';
 
@@ -32,10 +32,11 @@ export async function searchChannels(
   const byId = id === undefined ? undefined : await workspace.client.fetchChannel(id);
   if (byId !== undefined) return { channels: toFoundChannel(byId), complete: true };
   const pages = (await loadCachedPages(workspace)) ?? (await fetchAndCachePages(workspace));
-  const wanted = nameKey(text).replace(/^#/, '');
+  const wanted = textKey(text).replace(/^#/, '');
   const channels = pages.flatMap((page) => page.channels);
-  const prefixMatches = channels.filter(({ name }) => name.startsWith(wanted));
-  const otherMatches = channels.filter(({ name }) => !name.startsWith(wanted) && name.includes(wanted));
+  const matches = channels.filter(({ name }) => textKey(name).includes(wanted));
+  const prefixMatches = matches.filter(({ name }) => textKey(name).startsWith(wanted));
+  const otherMatches = matches.filter(({ name }) => !textKey(name).startsWith(wanted));
   const found = [...prefixMatches.sort(byName), ...otherMatches.sort(byName)];
   const complete = pages.at(-1)?.isLast === true && found.length <= MAX_FOUND;
   return { channels: found.slice(0, MAX_FOUND), complete };

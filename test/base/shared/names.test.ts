@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { isSameName, normalizeText } from '../../../src/base/shared/names';
+import { hasWords, isSameName, normalizeText } from '../../../src/base/shared/names';
 
 it.each([
   ['decomposed umlauts, as macOS types them', 'Pru\u0308fung', 'Prüfung'],
@@ -21,4 +21,14 @@ it.each([
 
 it('normalizeText keeps the letters as they were typed', () => {
   expect(normalizeText(' Große\u00a0 Änderung\n')).toBe('Große Änderung');
+});
+
+it.each([
+  ['ＶＰＮの申請', 'vpn', true],
+  ['İptal talebi', 'talebi\u3000iptal', true],
+  ['Prüfung', 'PRUFUNG', true],
+  ['ﾊﾟｽﾜｰﾄﾞ', 'パス', true],
+  ['バス', 'パス', false],
+])('searches "%s" for "%s": %s', (text, search, isFound) => {
+  expect(hasWords(text, search)).toBe(isFound);
 });

@@ -1,5 +1,5 @@
 import type { AccountId, DefinitionId, Instant, PersonId } from '../../../base/shared/brand';
-import { normalizeUnicode } from '../../../base/shared/names';
+import { hasWords } from '../../../base/shared/names';
 import type { SubjectName } from '../../../site/subjects/core/model';
 import { isInSpace } from '../../../site/subjects/core/spaces';
 import type { Approval, Step } from '../../core/model';
@@ -64,14 +64,6 @@ export function parseSpaceRef(ref: string): Space | undefined {
   if (container === undefined) return undefined;
   return product === 'jira' ? { kind: 'work-item', container: container.toUpperCase() } : { kind: 'page', container };
 }
-
-/** Ignores letter case and accents. */
-const fold = (text: string): string => normalizeUnicode(text, 'NFD').replace(/\p{M}/gu, '').toLowerCase();
-
-export const hasWords = (text: string, search: string): boolean =>
-  fold(search)
-    .split(/\s+/)
-    .every((word) => fold(text).includes(word));
 
 export const matchesName = ({ text }: ListFilter, { key, title }: SubjectName): boolean =>
   text === undefined || hasWords(`${key} ${title}`, text);

@@ -1,10 +1,10 @@
 import * as z from 'zod/mini';
 import type { Instant } from '../../../base/shared/brand';
 import { DAY_MS } from '../../../base/shared/durations';
+import { hasWords } from '../../../base/shared/names';
 import type { Approval } from '../../core/model';
 import { listedValidUntil, type RankedStage, rankOf, rankPrefix, tracksSubject } from '../../core/verdict/listing';
 import { definitionId } from '../../views/inputs';
-import { hasWords } from '../search/filter';
 import type { SpaceCount, SpaceRow } from './contract';
 
 /**

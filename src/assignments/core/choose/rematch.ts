@@ -17,7 +17,7 @@ import { hasSkill } from './skills';
  * rules that it came from. A work item has no `routing` while a rule defers it, for example until it is approved.
  */
 
-/** `skillsOf` returns a member's skills, normalized with `nameKey`. */
+/** `skillsOf` returns a member's skills, normalized with `textKey`. */
 export type RematchContext = MatchContext & {
   skillsOf(pool: string, person: AccountId): ReadonlySet<string> | undefined;
 };

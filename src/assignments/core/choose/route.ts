@@ -29,7 +29,7 @@ export type Candidate = {
   readonly isOnlyOnCall?: boolean;
   /** Set while they are on call; 0 is asked first. */
   readonly layer?: number;
-  /** Normalized with `nameKey`. */
+  /** Normalized with `textKey`. */
   readonly skills: ReadonlySet<string>;
   readonly capacity: number;
   /** Their open work items in all pools, not counting the one being routed. */

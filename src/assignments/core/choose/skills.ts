@@ -1,4 +1,4 @@
-import { isSameName, nameKey } from '../../../base/shared/names';
+import { isSameName, textKey } from '../../../base/shared/names';
 import { fieldOf } from '../../../site/subjects/core/fact-fields';
 import type { SubjectFacts } from '../../../site/subjects/core/model';
 import type { ListMapper, MapIds } from '../../../site/subjects/core/naming';
@@ -12,9 +12,9 @@ import type { RoutingRule } from '../../schema/table-schema';
  * either skill qualifies.
  */
 
-/** `own` has a member's skills, normalized with `nameKey`. */
+/** `own` has a member's skills, normalized with `textKey`. */
 export const hasSkill = (own: ReadonlySet<string>, skill: string, formerSkills: Demand['formerSkills'] = []): boolean =>
-  own.has(nameKey(skill)) || formerSkills.some(({ now, was }) => now === skill && own.has(nameKey(was)));
+  own.has(textKey(skill)) || formerSkills.some(({ now, was }) => now === skill && own.has(textKey(was)));
 
 /** The work item's values that members may still have under an earlier name. */
 export function formerSkillsOf(

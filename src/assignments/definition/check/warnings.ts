@@ -4,7 +4,7 @@ import { SKIP_CACHE } from '../../../base/shared/durations';
 import { describeError, PermanentError, TransientError, UnknownOutcomeError } from '../../../base/shared/errors';
 import { list, plural } from '../../../base/shared/format';
 import { lazilyFor } from '../../../base/shared/lazily';
-import { nameKey } from '../../../base/shared/names';
+import { textKey } from '../../../base/shared/names';
 import { dayAndTime } from '../../../base/time/instant';
 import type { Jira } from '../../../clients/atlassian/jira/jira';
 import type { Project, RoutingPermission } from '../../../clients/atlassian/jira/routing';
@@ -281,9 +281,9 @@ function missingSkills({ skills }: RoutingRule, { name, people, active }: PoolWi
   if (skills.length === 0) return [];
   const skillSets = people
     .filter(({ id }) => active.some(({ accountId }) => accountId === id))
-    .map((person) => new Set(person.skills.map(nameKey)));
+    .map((person) => new Set(person.skills.map(textKey)));
   const someoneHasAll = (wanted: Texts): boolean => {
-    const keys = wanted.map(nameKey);
+    const keys = wanted.map(textKey);
     return skillSets.some((skillSet) => keys.every((key) => skillSet.has(key)));
   };
   const unknown = skills.find((skill) => !someoneHasAll([skill]));

@@ -1,5 +1,5 @@
 import type { AccountId } from '../../../base/shared/brand';
-import { nameKey, normalizeUnicode } from '../../../base/shared/names';
+import { hasWords } from '../../../base/shared/names';
 import type { Profile } from '../../../site/people/profiles';
 import type { AccountStatus, AccountView, PlaceCounts } from '../contract';
 import type { Mention } from '../engine';
@@ -68,11 +68,6 @@ export function isAfter(cursor: string, person: NamedAccount): boolean {
   return alphabetically(person, { accountId, name: name.join(' ') || undefined }) > 0;
 }
 
-const withoutAccents = (text: string): string => normalizeUnicode(nameKey(text), 'NFD').replace(/\p{M}/gu, '');
-
 /** Every word must be in the name, in any order and with or without accents. A whole account ID matches too. */
-export function matches({ accountId, name = '' }: NamedAccount, text: string): boolean {
-  const plainName = withoutAccents(name);
-  const words = withoutAccents(text).split(' ');
-  return accountId === text || words.every((word) => plainName.includes(word));
-}
+export const matches = ({ accountId, name = '' }: NamedAccount, text: string): boolean =>
+  accountId === text || hasWords(name, text);

@@ -1,5 +1,5 @@
 import type { AccountId, SlackTeamId } from '../../../base/shared/brand';
-import { nameKey, normalizeUnicode } from '../../../base/shared/names';
+import { nameKey, nameWords } from '../../../base/shared/names';
 import { err, ok, type Result } from '../../../base/shared/result';
 import type { Link, SlackLookup, SlackMember, SlackPair, Trust } from './model';
 
@@ -64,13 +64,6 @@ export function namesMatch(one: string, other: string): boolean {
   const [shorter = [], longer = []] = [nameWords(one), nameWords(other)].sort((a, b) => a.length - b.length);
   return shorter.length > 0 && shorter.every((word) => longer.includes(word));
 }
-
-const nameWords = (name: string): readonly string[] =>
-  normalizeUnicode(name, 'NFD')
-    .replace(/\p{M}/gu, '')
-    .toLowerCase()
-    .split(/[^\p{L}\p{N}]+/u)
-    .filter(Boolean);
 
 export type LinkRefusal = 'slack-user-taken' | 'account-linked';
 

@@ -1,5 +1,5 @@
 import { list } from '../../../base/shared/format';
-import { nameKey } from '../../../base/shared/names';
+import { textKey } from '../../../base/shared/names';
 import { inParallel } from '../../../base/shared/parallel';
 import { type FactCondition, holds, idsNamedBy } from '../core/condition';
 import { fieldOf } from '../core/fact-fields';
@@ -85,9 +85,9 @@ const quoted = (names: readonly string[]): string =>
 
 /** Offers real values, first those that begin like the first unknown one. */
 function offerText([typed = '']: readonly string[], offered: readonly ListValue[]): string {
-  const typedKey = nameKey(typed);
+  const typedKey = textKey(typed);
   const ranked = [...new Set(offered.map(({ name }) => name))]
-    .map((name) => ({ name, likeness: commonPrefixLength(typedKey, nameKey(name)) }))
+    .map((name) => ({ name, likeness: commonPrefixLength(typedKey, textKey(name)) }))
     .sort((one, other) => other.likeness - one.likeness);
   if (ranked.length === 0) return '';
   return ` Choose one that exists, such as ${quoted(ranked.slice(0, MAX_OFFERED).map(({ name }) => name))}.`;

@@ -1,6 +1,6 @@
 import { isFormer, toAccountId } from '../../../base/shared/brand';
 import { fieldTypeOf } from '../../../base/shared/fields';
-import { nameKey } from '../../../base/shared/names';
+import { nameKey, textKey } from '../../../base/shared/names';
 import { fieldOf, missingFact, unknownFact } from './fact-fields';
 import type { SubjectFacts } from './model';
 import { idOfKey, kindOfSpaceFact, type NamedSpaces, namesSpace, SPACE_FACT, type SpaceIds } from './spaces';
@@ -16,7 +16,7 @@ export type Condition =
   | { readonly op: 'all' | 'any'; readonly of: readonly Condition[] }
   | { readonly op: 'not'; readonly of: Condition }
   /**
-   * True if any value of the fact is in `values`, ignoring case, or has a saved ID. `ids` are those of statuses and other
+   * True if any value of the fact is in `values`, ignoring case and width, or has a saved ID. `ids` are those of statuses and other
    * translated values, and `valueIds` those of list values. Spaces go by `spaceIds`.
    */
   | {
@@ -27,19 +27,21 @@ export type Condition =
       readonly valueIds?: readonly ListValue[];
       readonly spaceIds?: SpaceIds;
     }
-  /** True if any value of the fact has one of `values` in it, ignoring case. */
+  /** True if any value of the fact has one of `values` in it, ignoring case and width. */
   | { readonly op: 'contains'; readonly fact: string; readonly values: readonly string[] }
   | { readonly op: 'exists'; readonly fact: string }
   | { readonly op: 'at-least' | 'below'; readonly fact: string; readonly value: number };
 
-/** Returns the values of a fact, normalized with `nameKey` and without blank ones. */
-type FactReader = (fact: string) => readonly string[];
+type KeyOf = (text: string) => string;
+
+/** Returns the values of a fact without blank ones, normalized with `keyOf`, or else with `nameKey`. */
+type FactReader = (fact: string, keyOf?: KeyOf) => readonly string[];
 
 /** Undefined if the result is unknown. */
 export type Outcome = boolean | undefined;
 
-export const outcomeOf = (condition: Condition, facts: SubjectFacts): Outcome =>
-  compile(condition)(createFactReader(facts));
+export const outcomeOf = (condition: Condition, facts: SubjectFacts, keyOf?: KeyOf): Outcome =>
+  compile(condition, keyOf)(createFactReader(facts));
 
 /** A condition whose result is unknown doesn't hold, and neither does its opposite. */
 export const holds = (condition: Condition, facts: SubjectFacts): boolean => outcomeOf(condition, facts) === true;
@@ -65,22 +67,24 @@ export function mentions(condition: Condition, value: string): boolean {
 
 /** Normalizes each fact only once, even if many conditions use it. */
 export function createFactReader(facts: SubjectFacts): FactReader {
-  const prepared = new Map<string, readonly string[]>();
-  return (fact) => {
+  const byKeyOf = new Map<KeyOf, Map<string, readonly string[]>>();
+  return (fact, keyOf = nameKey) => {
+    const prepared = byKeyOf.get(keyOf) ?? new Map<string, readonly string[]>();
     const cached = prepared.get(fact);
     if (cached !== undefined) return cached;
-    const values = Object.hasOwn(facts, fact) ? (facts[fact] ?? []).map(nameKey).filter((value) => value !== '') : [];
-    prepared.set(fact, values);
+    const values = Object.hasOwn(facts, fact) ? (facts[fact] ?? []).map(keyOf).filter((value) => value !== '') : [];
+    byKeyOf.set(keyOf, prepared.set(fact, values));
     return values;
   };
 }
 
-/** Compiles a condition once, so that it can be tested on many subjects. */
-export const compile = (condition: Condition): ((read: FactReader) => Outcome) => combine(condition, compileWithDoubt);
+/** Compiles a condition once, so that it can be tested on many subjects. Texts are equal if `keyOf` makes them so. */
+export const compile = (condition: Condition, keyOf?: KeyOf): ((read: FactReader) => Outcome) =>
+  combine(condition, (comparison) => compileWithDoubt(comparison, keyOf));
 
 /** If a value is in doubt, a match still counts, but a mismatch is unknown. */
-function compileWithDoubt(comparison: FactCondition): (read: FactReader) => Outcome {
-  const matches = compileComparison(comparison);
+function compileWithDoubt(comparison: FactCondition, keyOf?: KeyOf): (read: FactReader) => Outcome {
+  const matches = compileComparison(comparison, keyOf);
   const doubtOf = compileDoubt(comparison);
   // A doubtful value's number may be only its ID, so there even a match proves nothing.
   if (isNumeric(comparison)) return (read) => (doubtOf(read) === undefined ? matches(read) : undefined);
@@ -144,26 +148,23 @@ export function compileDoubt(comparison: FactCondition): (read: FactReader) => D
 
 const isWorkItem = (read: FactReader): boolean => read(SPACE_FACT['work-item']).length > 0;
 
-function compileComparison(condition: FactCondition): (read: FactReader) => boolean {
+function compileComparison(condition: FactCondition, keyOf: KeyOf = textKey): (read: FactReader) => boolean {
   switch (condition.op) {
     case 'is': {
       const spaces = spacesNamedBy(condition);
       if (spaces !== undefined) return inSpaces(spaces);
-      const wanted = new Set(condition.values.map(nameKey));
+      const wanted = new Set(condition.values.map(keyOf));
       const ids = new Set(idsNamedBy(condition));
       const idFact = `id:${condition.fact}`;
       // Any erased person matches any other, because conditions and facts have different placeholders for them.
       const namesErased = condition.values.some(isErased);
       return (read) =>
-        read(condition.fact).some((value) => wanted.has(value) || (namesErased && isErased(value))) ||
+        read(condition.fact, keyOf).some((value) => wanted.has(value) || (namesErased && isErased(value))) ||
         (ids.size > 0 && read(idFact).some((id) => ids.has(id)));
     }
     case 'contains': {
-      const wanted = condition.values.map((value) => withPlainSigma(nameKey(value))).filter((value) => value !== '');
-      return (read) =>
-        read(condition.fact)
-          .map(withPlainSigma)
-          .some((text) => wanted.some((value) => text.includes(value)));
+      const wanted = condition.values.map(keyOf).filter((value) => value !== '');
+      return (read) => read(condition.fact, keyOf).some((text) => wanted.some((value) => text.includes(value)));
     }
     case 'exists':
       return (read) => read(condition.fact).length > 0;
@@ -181,9 +182,6 @@ const inSpaces = (named: NamedSpaces) => (read: FactReader) => {
   const [containerId] = read(`id:${SPACE_FACT[kind]}`);
   return read(SPACE_FACT[kind]).some((container) => namesSpace(named, { kind, container, containerId }));
 };
-
-/** Lowercasing turns Σ into ς at the end of a word, so part of a word wouldn't match the whole word. */
-const withPlainSigma = (text: string): string => text.replaceAll('ς', 'σ');
 
 /** The facts that a condition depends on. */
 export const factsOf = (condition: Condition): readonly string[] => [

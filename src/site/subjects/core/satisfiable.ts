@@ -1,4 +1,4 @@
-import { nameKey } from '../../../base/shared/names';
+import { textKey } from '../../../base/shared/names';
 import type { Condition } from './condition';
 
 /**
@@ -7,7 +7,7 @@ import type { Condition } from './condition';
  */
 
 type Comparison = Exclude<Condition, { of: unknown }>;
-/** A comparison and its required result. `names` are the comparison's values, normalized with `nameKey`. */
+/** A comparison and its required result. `names` are the comparison's values, normalized with `textKey`. */
 type Literal = Comparison & { readonly isTrue: boolean; readonly names: ReadonlySet<string> };
 
 /** A condition whose negations have been pushed down to its comparisons. */
@@ -20,7 +20,7 @@ const SINGLE_VALUED = new Set(['project', 'type', 'status', 'priority', 'space']
 
 export function toFormula(condition: Condition, isTrue = true): Formula {
   if (!('of' in condition)) {
-    return { ...condition, isTrue, names: new Set(condition.op === 'is' ? condition.values.map(nameKey) : []) };
+    return { ...condition, isTrue, names: new Set(condition.op === 'is' ? condition.values.map(textKey) : []) };
   }
   if (condition.op === 'not') return toFormula(condition.of, !isTrue);
   // De Morgan's laws: a negation turns `all` into `any`, and `any` into `all`.
@@ -73,8 +73,8 @@ function areNamesSatisfiable(fact: string, literals: readonly Literal[]): boolea
 /** A text that contains "VPN is down" also contains "VPN". */
 function areTextsSatisfiable(literals: readonly Literal[]): boolean {
   const searches = literals.filter((literal) => literal.op === 'contains');
-  const refused = searches.flatMap(({ isTrue, values }) => (isTrue ? [] : values.map(nameKey)));
-  const fits = (value: string): boolean => !refused.some((text) => nameKey(value).includes(text));
+  const refused = searches.flatMap(({ isTrue, values }) => (isTrue ? [] : values.map(textKey)));
+  const fits = (value: string): boolean => !refused.some((text) => textKey(value).includes(text));
   return searches.every(({ isTrue, values }) => !isTrue || values.some(fits));
 }
 

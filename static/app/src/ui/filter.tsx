@@ -9,6 +9,7 @@ import {
   useRef,
   useState,
 } from 'react';
+import { hasWords } from '../../../../src/base/shared/names';
 import { filterTexts as texts } from '../texts/filter';
 import { itemForKey } from './arrow-keys';
 import styles from './filter.module.css';
@@ -225,8 +226,7 @@ function Options<Value>(props: OptionsProps<Value>): ReactElement {
   );
 }
 
-export const matches = (label: string, text: string): boolean =>
-  label.toLowerCase().includes(text.trim().toLowerCase());
+export const matches = (label: string, text: string): boolean => hasWords(label, text);
 
 const focus = (element: HTMLElement | null): void => element?.focus({ preventScroll: true });
 

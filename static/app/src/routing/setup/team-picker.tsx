@@ -2,6 +2,7 @@ import { AsyncSelect } from '@atlaskit/select';
 import { type ReactElement, useState } from 'react';
 import type { NamedChoice } from '../../../../../src/app/contract';
 import { MINUTE_MS } from '../../../../../src/base/shared/durations';
+import { hasWords } from '../../../../../src/base/shared/names';
 import { ask, queries, readJira } from '../../api';
 import { type FormPart, isWithin } from '../../form/part';
 import { searchPeople } from '../../people/people';
@@ -49,7 +50,7 @@ export function TeamPicker({ part, space, pools }: Props): ReactElement {
     return [
       ...people.map(ofPerson),
       ...(groups.ok ? groups.value : []).map(ofKind('group')),
-      ...pools.filter(({ name }) => name.toLowerCase().includes(text.toLowerCase())).map(ofKind('pool')),
+      ...pools.filter(({ name }) => hasWords(name, text)).map(ofKind('pool')),
     ];
   }
 

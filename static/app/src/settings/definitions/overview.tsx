@@ -1,6 +1,7 @@
 import Button from '@atlaskit/button/new';
 import { type ReactElement, type ReactNode, useMemo, useState } from 'react';
 import type { DefinitionActivity, DefinitionRow } from '../../../../../src/app/contract';
+import { hasWords } from '../../../../../src/base/shared/names';
 import { openModule, useAnswer, useChange, whenAccepted } from '../../api';
 import { useFields } from '../../form/choice-fields';
 import { describeCondition } from '../../form/describe-condition';
@@ -177,11 +178,7 @@ function Rows({
   if (rows.length === 0) return isCached ? <Loading what={texts.what} /> : children;
   const found = rows
     .map(({ item, isListed }) => ({ ...item, archived: isArchive === isListed, isMoved: !isListed }))
-    .filter((each) =>
-      `${each.name} ${each.scope} ${each.space?.name ?? ''}`
-        .toLowerCase()
-        .includes(search?.normalize().trim().toLowerCase() ?? ''),
-    );
+    .filter((each) => hasWords(`${each.name} ${each.scope} ${each.space?.name ?? ''}`, search ?? ''));
 
   const nameOf = ({ id, name, description, archived }: DefinitionRow): ReactElement => (
     <>

@@ -1,4 +1,5 @@
 import type { TemplateView } from '../../../../../src/app/contract';
+import { searchKey } from '../../../../../src/base/shared/names';
 
 type All = readonly TemplateView[];
 
@@ -28,7 +29,7 @@ export function arrange(all: All): { main: All; groups: readonly { name: string;
   };
 }
 
-const searchable = (text: string): string => text.normalize().replaceAll('’', "'").toLowerCase();
+const searchable = (text: string): string => searchKey(text).replaceAll('’', "'");
 
 /** Whether every word of the search is in one of the template's names or texts. A retired text never matches. */
 export function matches(template: TemplateView, search: string, all: All): boolean {
