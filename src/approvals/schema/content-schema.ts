@@ -28,6 +28,11 @@ const fields = optionalLazy(() =>
     atClose: z.optional(fieldValues),
     /** What `changed.sequence` was for those values. It is set and cleared with them. */
     revisionAtClose: optionalNumber,
+    /**
+     * The left-out steps, and the empty fields that they are left out for. Each read sets it while the approval is
+     * pending, so only one that closed before version 0.6 has such steps without it.
+     */
+    leftOut: z.optional(z.array(z.object({ step: index, emptyParts: texts }))),
     /** The facts that stay frozen once the approval is approved. */
     kept: z.record(anyText, texts),
   }),

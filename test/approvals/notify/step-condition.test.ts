@@ -8,6 +8,7 @@ const state = subjectState({
   content: { parts: { amount: '4,800' }, names: { amount: 'Amount' } },
 });
 const LARGE: Condition = { op: 'at-least', fact: 'field:amount', value: 5_000 };
+const LEFT_OUT = { name: 'Legal', status: 'left-out' } as const;
 const LEGAL: Condition = { op: 'is', fact: 'label', values: ['legal', 'gdpr'] };
 
 it.each<[Condition, string]>([
@@ -19,17 +20,17 @@ it.each<[Condition, string]>([
     'Amount is at least 5,000 and (Label is legal or gdpr or Amount is at least 5,000)',
   ],
 ])('describes the condition %j in words', (condition, text) => {
-  expect(stepConditionText(condition, state, false)).toBe(`Only if ${text}.`);
+  expect(stepConditionText(condition, state, { name: 'Legal', status: 'waiting' })).toBe(`Only if ${text}.`);
 });
 
 it('lists the values that cause a step to be skipped', () => {
-  expect(stepConditionText({ op: 'any', of: [LARGE, LEGAL] }, state, true)).toContain(
+  expect(stepConditionText({ op: 'all', of: [LARGE, LEGAL] }, state, LEFT_OUT)).toContain(
     'Skipped for now: Amount is 4,800 and Label is empty.',
   );
 });
 
 it('gives no values for a field that the subject can’t have', () => {
-  expect(stepConditionText({ op: 'is', fact: 'space', values: ['HR'] }, state, true)).toBe(
+  expect(stepConditionText({ op: 'is', fact: 'space', values: ['HR'] }, state, LEFT_OUT)).toBe(
     'Only if Space is HR. Skipped.',
   );
 });

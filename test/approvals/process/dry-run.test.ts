@@ -146,7 +146,7 @@ describe('a dry run', () => {
 
     expect(found[1]).toEqual({
       step: expect.objectContaining({ status: 'left-out' }),
-      condition: 'Only if Label isn’t empty. Skipped for now: Label is empty.',
+      condition: expect.stringMatching(/^Only if Label isn’t empty\. Labels: empty, so .+ isn’t asked\.$/),
       group: 2,
       people: [],
       excluded: [],

@@ -4,6 +4,7 @@ import { isNeeded } from '../../../site/subjects/core/doubts';
 import type { Fingerprint, Subject, SubjectFacts } from '../../../site/subjects/core/model';
 import { toFileList } from '../content/attachments';
 import { readDisplay } from '../content/display';
+import { withLeftOutSteps } from '../content/empty-fields';
 import { readFields } from '../content/field-values';
 import { type FieldSource, fieldsReadBySteps } from '../content/fields';
 import { noteUnchecked } from '../content/unchecked';
@@ -102,7 +103,7 @@ export function start(
     due,
   };
   const started: ApprovalTransition = {
-    next: approval,
+    next: withLeftOutSteps(approval, facts),
     events: [
       { type: 'approval.started', by: requester, automatic, changedBy, comment: note?.comment },
       ...(request.restart ? [{ type: 'approval.restarted', ...request.restart } as const] : []),

@@ -1,13 +1,14 @@
 import type { Instant } from '../../../base/shared/brand';
 import { err, ok, type Result } from '../../../base/shared/result';
-import { type Condition, outcomeOf } from '../../../site/subjects/core/condition';
+import { type Condition } from '../../../site/subjects/core/condition';
 import { isNeeded } from '../../../site/subjects/core/doubts';
 import { mayHaveList } from '../../../site/subjects/core/values/list-values';
 import type { ApprovalCommand, ApprovalRefusal } from '../command';
+import { withLeftOutSteps } from '../content/empty-fields';
 import { fieldChanges } from '../content/field-changes';
 import { fieldValues, readFields } from '../content/field-values';
 import { currentFields, type FieldSource, fieldsReadBySteps } from '../content/fields';
-import { hasLostItsNumber } from '../content/lost-number';
+import { isNowMissing } from '../content/missing-step';
 import { approvedRevision, factsToKeep, withoutOutcomeChanges } from '../content/outcome-changes';
 import { withOutdated } from '../content/outdated';
 import { noteUnchecked } from '../content/unchecked';
@@ -36,20 +37,16 @@ export function syncConditions(
 
   // An approval must not outdate itself, so what its outcome changed, such as a field that it set, is ignored.
   const source = isPending ? command : withoutOutcomeChanges(approval, command);
-  const applies = (when: Condition, index: number) => {
-    // An edit from "50" to "50,000 EUR" leaves no number to compare, and must not get around the step.
-    if (!isPending && hasLostItsNumber(approval, when, source)) return true;
-    // A condition that can't be checked adds its step to a pending approval. An approved one keeps its last result.
-    const keepsLastResult = !isPending && outcomeOf(when, source.facts) === undefined;
-    return keepsLastResult ? approval.missingSteps?.includes(index) : isNeeded(when, source.facts);
-  };
+  const applies = (when: Condition, index: number): boolean =>
+    isPending ? isNeeded(when, source.facts) : isNowMissing(approval, { when, index }, source);
   const needed = approval.steps.flatMap(({ status, when }, index) =>
     status === 'left-out' && when !== undefined && applies(when, index) ? [index] : [],
   );
   const noted = noteFields(approval, source, sequence);
-  const { next, events } = isPending
+  const { next: synced, events } = isPending
     ? andThen(joinSteps(noted.next, needed, source, at), (current) => restartForeignSteps(current, at))
     : noteMissingSteps(noted.next, needed, at);
+  const next = isPending ? withLeftOutSteps(synced, source.facts) : synced;
   return next === approval ? err('unchanged') : ok({ next, events: [...noted.events, ...events] });
 }
 

@@ -11,8 +11,8 @@ import type { Approval, FieldValue } from '../../core/model';
  */
 
 /**
- * Each field's name and a text such as "50,000 (was 500)". An empty field is omitted, unless it had a value before.
- * `earlier` are the values to compare with, by default those at the start or at the approval.
+ * Each field's name and a text such as "50,000 (was 500)". An empty field is omitted, unless it had a value before, or
+ * leaves out a step. `earlier` are the values to compare with, by default those at the start or at the approval.
  */
 export function fieldEntries(
   approval: Approval,
@@ -28,10 +28,23 @@ export function fieldEntries(
     // A field that a condition couldn't find is shown as unknown, so that approvers don't take it to be empty.
     const missing = approval.unchecked?.find(({ part, because }) => part === field.part && because === 'missing');
     if (field.text === '' && missing) return [{ name: missing.name, text: `unknown, check in Jira${was}` }];
-    const remark = goneValueRemark(approval, field);
+    const remark = goneValueRemark(approval, field) + leftOutRemark(approval, field);
     if (field.text === '' && before === undefined && remark === '') return [];
     return [{ name: nameOf(field), text: `${toSingleLine(field.text)}${was}${remark}` }];
   });
+}
+
+function leftOutRemark({ fields, steps, status }: Approval, { part, text }: FieldValue): string {
+  const names = (fields?.leftOut ?? []).flatMap(({ step, emptyParts }) =>
+    emptyParts.includes(part) ? (steps[step]?.name ?? []) : [],
+  );
+  return text === '' && names.length > 0 ? notAskedClause(names, { isPast: status !== 'pending' }) : '';
+}
+
+/** ", so Finance isn’t asked". */
+export function notAskedClause(names: readonly string[], { isPast = false } = {}): string {
+  const [one, several] = isPast ? ['wasn’t', 'weren’t'] : ['isn’t', 'aren’t'];
+  return `, so ${list(names)} ${names.length === 1 ? one : several} asked`;
 }
 
 /** Explains a step that is asked although the field's value doesn't meet its condition. Empty if there is none. */

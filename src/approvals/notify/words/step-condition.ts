@@ -5,21 +5,30 @@ import { doubtsAbout } from '../../../site/subjects/core/doubts';
 import { fieldOf } from '../../../site/subjects/core/fact-fields';
 import type { SubjectState } from '../../../site/subjects/core/model';
 import { formatSeconds, formatValue } from '../../../site/subjects/core/values/format-value';
+import { decisiveEmptyFields } from '../../core/content/empty-fields';
 import { nameOf, toSingleLine } from '../../core/content/field-text';
 import { readValues } from '../../core/content/field-values';
 import { uncheckedText } from '../../core/content/unchecked';
-import type { FieldValue } from '../../core/model';
+import type { FieldValue, Step } from '../../core/model';
 import { isFactOf } from '../../core/scope';
+import { notAskedClause } from './conditions';
 
 /** "Only if Amount is at least 5,000. Skipped for now: Amount is 4,800." The values can contain a `personToken`. */
-export function stepConditionText(when: Condition, state: SubjectState, isSkipped: boolean): string {
+export function stepConditionText(
+  when: Condition,
+  state: SubjectState,
+  { name, status }: Pick<Step, 'name' | 'status'>,
+): string {
   const nameOfFact = (fact: string): string => readValues([fact], state).map(singularNameOf).join();
   const rule = `Only if ${conditionText(when, nameOfFact)}.`;
   const [doubt] = doubtsAbout(when, state.facts);
   if (doubt) return `${rule} Asked anyway, because ${uncheckedText({ ...doubt, name: nameOfFact(doubt.fact) })}.`;
-  if (!isSkipped) return rule;
+  if (status !== 'left-out') return rule;
   const facts = factsOf(when).filter((fact) => isFactOf(state.subject.kind, fact));
-  const values = readValues(facts, state).map((field) => `${singularNameOf(field)} is ${toSingleLine(field.text)}`);
+  const fields = readValues(facts, state);
+  const empty = decisiveEmptyFields(when, fields, state.facts);
+  if (empty.length > 0) return `${rule} ${list(empty.map(nameOf))}: empty${notAskedClause([name])}.`;
+  const values = fields.map((field) => `${singularNameOf(field)} is ${toSingleLine(field.text)}`);
   return values.length === 0 ? `${rule} Skipped.` : `${rule} Skipped for now: ${list([...new Set(values)])}.`;
 }
 
