@@ -116,7 +116,7 @@ async function writeHardwareOrder(page: Page): Promise<void> {
   await addOption(page.getByRole('listitem').filter({ hasText: 'Step 2' }), 'Only if…');
   await pick(page, 'Field', 'Amount');
   await choose(page, 'Comparison', 'is at least');
-  await typeInto(page.getByRole('spinbutton', { name: 'Number' }), '5000');
+  await typeInto(page.getByRole('textbox', { name: 'Number' }), '5000');
   await page.keyboard.press('Escape');
 }
 

@@ -285,7 +285,7 @@ it('shows an open rule within 12 fields, and reaches every setting of a rule', a
     'Explain the choice',
   );
   await button(rule, '30 minutes').press('Enter');
-  await page.getByRole('spinbutton').fill('45');
+  await page.getByRole('textbox').fill('45');
   await page.getByRole('checkbox').press('Space');
   await pickInMenu(page, 'rule 2', 'Change mode');
   await page.keyboard.press('ArrowDown');

@@ -38,7 +38,7 @@ it('lets a space admin set up routing from nothing by keyboard, within the pageâ
   expect(await countOn(page, 'input, [role="switch"], span[role="button"]')).toBeLessThanOrEqual(15);
 
   await activate(page, '10 work items');
-  const capacity = page.getByRole('spinbutton', { name: 'Capacity' });
+  const capacity = page.getByRole('textbox', { name: 'Capacity' });
   await typeInto(capacity, '0');
   await page.keyboard.press('Escape');
   await activate(page, 'Publish');

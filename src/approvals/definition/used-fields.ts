@@ -39,7 +39,12 @@ function fieldsInTerms(terms: Terms): readonly UsedField[] {
   );
   const setByActions = (['onApproved', 'onRejected'] as const).flatMap((outcome) =>
     terms[outcome].flatMap((effect, index) =>
-      effect.type === 'set-field' ? listIfCustom(`terms.${outcome}[${index}].field`, effect.field, 'other') : [],
+      effect.type === 'set-field'
+        ? listIfCustom(`terms.${outcome}[${index}].field`, effect.field, 'other').map((field) => ({
+            ...field,
+            written: effect.value,
+          }))
+        : [],
     ),
   );
   return [...shown, ...watched, ...setByActions];

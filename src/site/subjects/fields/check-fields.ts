@@ -1,4 +1,5 @@
 import { allows, type FieldType, type FieldUse, SLA_TYPE } from '../../../base/shared/fields';
+import { howToWriteNumber, isWritableNumber } from '../../../base/shared/text/numbers';
 import type { Condition, FactCondition } from '../core/condition';
 import { fieldOf } from '../core/fact-fields';
 
@@ -11,6 +12,8 @@ export type UsedField = {
   readonly conditionOf?: string;
   /** The comparison that tests the field, such as "is one of A, B". */
   readonly question?: FactCondition;
+  /** The value that an action writes. */
+  readonly written?: string;
   /** The whole condition, if it belongs to a step. */
   readonly stepCondition?: Condition;
 };
@@ -57,8 +60,8 @@ const UNREADABLE =
 const mayBeAccountId = (value: string): boolean => /^[\w:-]+$/.test(value.trim()) && /[\d:]/.test(value);
 
 /** Why a field of this type can't be used in this way. */
-export function problemWithType({ use, question }: UsedField, type: FieldType): string | undefined {
-  if (use === 'other') return undefined;
+export function problemWithType({ use, question, written = '' }: UsedField, type: FieldType): string | undefined {
+  if (use === 'other') return problemWithNumbers([written], type);
   if (!allows(type, 'test')) return type === SLA_TYPE ? IS_SLA : UNREADABLE;
   return question === undefined || question.op === 'exists' ? undefined : problemWithComparison(question, type);
 }
@@ -68,5 +71,12 @@ function problemWithComparison(question: FactCondition, type: FieldType): string
   const comparesWithNumber = 'value' in question;
   if (type.tested === 'date') return comparesWithNumber ? HOLDS_DATE : undefined;
   const namesAccounts = 'values' in question && question.values.every(mayBeAccountId);
-  return type.tested === 'accounts' && !namesAccounts ? HOLDS_PEOPLE : undefined;
+  return type.tested === 'accounts' && !namesAccounts
+    ? HOLDS_PEOPLE
+    : problemWithNumbers(question.op === 'is' ? question.values : [], type);
+}
+
+function problemWithNumbers(values: readonly string[], { label }: FieldType): string | undefined {
+  const unclear = values.find((value) => /\p{Nd}/u.test(value) && !isWritableNumber(value));
+  return label === 'number' && unclear !== undefined ? `holds a number. ${howToWriteNumber(unclear)}` : undefined;
 }

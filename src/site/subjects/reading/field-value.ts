@@ -85,6 +85,3 @@ export function idOf(value: unknown): string | undefined {
   const { id } = asRecord(value);
   return typeof id === 'string' || typeof id === 'number' ? String(id) : undefined;
 }
-
-/** In much of the world, the text "50.000" means fifty thousand. */
-export const isAmbiguousNumber = (text: string): boolean => /^\s*-?[1-9]\d{0,2}\.\d{3}\s*$/.test(text);

@@ -1,12 +1,13 @@
 import { fieldTypeOf, type LogFormat } from '../../../base/shared/fields';
 import { asRecord } from '../../../base/shared/parse';
+import { isAmbiguousNumber } from '../../../base/shared/text/numbers';
 import type { ChangedField, WorkItem, WorkItemHistory } from '../../../clients/atlassian/jira/work-items';
 import { fieldsOf, isCustomField } from '../core/changelog';
 import { fieldFacts, unknownFact } from '../core/fact-fields';
 import type { PastState, SubjectFacts } from '../core/model';
 import { isComparedById } from '../core/naming';
 import { mayHaveList } from '../core/values/list-values';
-import { isAmbiguousNumber, personOf, textsOf } from './field-value';
+import { personOf, textsOf } from './field-value';
 
 /**
  * Works out a work item's facts, the values that conditions test, as they were before each change in its changelog.

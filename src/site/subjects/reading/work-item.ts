@@ -2,6 +2,7 @@ import { PermanentError } from '../../../base/shared/errors';
 import { fieldTypeOf } from '../../../base/shared/fields';
 import { isSameName } from '../../../base/shared/names';
 import { asRecord } from '../../../base/shared/parse';
+import { isAmbiguousNumber } from '../../../base/shared/text/numbers';
 import type { Jira } from '../../../clients/atlassian/jira/jira';
 import type { WorkItem } from '../../../clients/atlassian/jira/work-items';
 import { withUploads } from '../content/attached-files';
@@ -14,7 +15,7 @@ import { spaceFacts } from '../core/spaces';
 import { mayHaveList } from '../core/values/list-values';
 import { toFieldValue } from '../set-field';
 import { type FieldReading, readField } from './field-formats';
-import { idOf, isAmbiguousNumber, listValuesOf, peopleOf, personOf, textsOf } from './field-value';
+import { idOf, listValuesOf, peopleOf, personOf, textsOf } from './field-value';
 import type { SubjectAdapter } from './subject-adapter';
 import { workItemHistory } from './work-item-history';
 
@@ -103,9 +104,17 @@ export function toWorkItemState({ id, key, fields, names, schema }: WorkItem, ur
     involved: { assignee: personOf(fields.assignee), reporter: personOf(fields.reporter) },
     ...closureOf(fields),
     peopleFields: peopleFieldsOf(fields),
-    content: workItemContent({ fields, names }, new Map(decodedTexts)),
+    content: { ...workItemContent({ fields, names }, new Map(decodedTexts)), valueIds: valueIdsIn(fields) },
   };
 }
+
+const valueIdsIn = (fields: WorkItem['fields']): SubjectState['content']['valueIds'] =>
+  Object.fromEntries(
+    Object.entries(fields).flatMap(([field, value]) => {
+      const ids = mayHaveList(field) ? listValuesOf(value).map(({ id }) => id) : [];
+      return ids.length === 0 ? [] : [[field, ids]];
+    }),
+  );
 
 /** What conditions can test about one field: its texts and ID, and which comparisons would prove nothing. */
 function factsOf(

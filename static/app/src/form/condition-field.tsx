@@ -172,7 +172,6 @@ function Question({ node, place, onChange }: QuestionProps): ReactElement {
         <NumberField
           part={toPart('value', question.value, (value) => onChange({ ...node, question: { ...question, value } }))}
           label={fieldTypeOf(question.fact.replace('field:', ''))?.format === 'seconds' ? texts.seconds : texts.number}
-          min={Number.MIN_SAFE_INTEGER}
         />
       ) : null}
     </div>

@@ -3,11 +3,12 @@ import Textfield from '@atlaskit/textfield';
 import { type ReactElement, useState } from 'react';
 import { formTexts } from '../texts/form';
 import { Field, type Option } from '../ui/field';
-import { type Duration, type NamedUnit, toDuration, toMinutes, type Unit } from './calendar-hours';
+import { type Duration, type NamedUnit, toDuration, toMinutes } from './calendar-hours';
 import { bind } from './fields';
 import styles from './form.module.css';
 import { optionsOf } from './lists';
 import type { FormPart } from './part';
+import { useTypedNumber } from './typed-number';
 
 const texts = formTexts.duration;
 
@@ -34,38 +35,35 @@ export function DurationField({
   dayUnit = 'days',
   units,
 }: DurationProps): ReactElement {
-  const [preferred, setPreferred] = useState<Unit>();
-  const { amount, unit } = toDuration(part.value, dayMinutes, preferred);
-  const [typed, setTyped] = useState(String(amount));
-  const { id: path, error } = bind(part);
+  const [entered, setEntered] = useState<Duration>();
+  // 1.5 hours stay as they were typed, or the next key would go to "90" minutes.
+  const isAsEntered = entered !== undefined && toMinutes(entered, dayMinutes) === part.value;
+  const { amount, unit } = isAsEntered ? entered : toDuration(part.value, dayMinutes, entered?.unit);
+  const { problem, type, inputProps } = useTypedNumber(amount, (typed) => change({ amount: typed, unit }));
+  const error = problem ?? bind(part).error;
 
   function change(duration: Duration) {
-    setPreferred(duration.unit);
+    setEntered(duration);
     part.onChange(toMinutes(duration, dayMinutes));
   }
 
   function changeUnit(named: NamedUnit) {
     const chosen = named === 'workingDays' ? 'days' : named;
     if (units === undefined) return change({ amount, unit: chosen });
-    setPreferred(chosen);
+    setEntered({ amount, unit: chosen });
     units.choose(amount, named);
   }
 
   const offered = units?.offered ?? ['minutes', 'hours', ...(dayMinutes > 0 ? [dayUnit] : [])];
   return (
-    <Field id={path} label={label} hint={hint} error={error}>
+    <Field id={part.path} label={label} hint={hint} error={error}>
       {(ids) => (
         <div className={`${styles.columns} ${styles.duration}`}>
           <Textfield
             {...ids}
-            type="number"
-            min={1}
+            {...inputProps}
             isInvalid={error !== undefined}
-            value={Number(typed) === amount ? typed : String(amount)}
-            onChange={({ currentTarget }) => {
-              setTyped(currentTarget.value);
-              change({ amount: Number(currentTarget.value), unit });
-            }}
+            onChange={({ currentTarget }) => type(currentTarget.value)}
           />
           <Select<Option<NamedUnit>>
             aria-label={texts.unitOf(label)}

@@ -11,6 +11,7 @@ import { TextField } from '../ui/text-field';
 import styles from './form.module.css';
 import { addEnteredTexts, moveItem } from './lists';
 import { enclosingPaths, type FormLocation, type FormPart, items, member, problemAt } from './part';
+import { useTypedNumber } from './typed-number';
 import { useTypedText } from './typed-text';
 
 const texts = formTexts.fields;
@@ -75,26 +76,21 @@ export const TypeField = <T extends { type: string }>({ part, create, ...field }
   />
 );
 
-type NumberProps = Labels & { part: FormPart<number>; min?: number; max?: number; unit?: string };
+type NumberProps = Labels & { part: FormPart<number>; min?: number; unit?: string };
 
 /** Shows 0 as an empty input, so that typing doesn't add to it. */
 export function NumberField({ part, min = 0, unit, ...field }: NumberProps): ReactElement {
-  const shown = part.value === 0 ? '' : String(part.value);
-  const [typed, setTyped] = useState(shown);
+  const { problem, type, inputProps } = useTypedNumber(part.value, part.onChange, String(part.value || ''));
   return (
     <TextField
       {...field}
-      {...bind(part)}
-      type="number"
+      {...inputProps}
+      id={part.path}
+      error={problem ?? bind(part).error}
       width={240}
-      min={min}
-      value={Number(typed) === part.value ? typed : shown}
       placeholder={min > 0 ? undefined : '0'}
       elemAfterInput={unit === undefined ? undefined : <span className={styles.unit}>{unit}</span>}
-      onChange={(text) => {
-        setTyped(text);
-        part.onChange(Number(text));
-      }}
+      onChange={type}
     />
   );
 }

@@ -130,14 +130,7 @@ export function MemberFields({ part, id, skills }: Props & { id: string; skills:
         hint={texts.skillsHint}
         options={skills.map(toOption)}
       />
-      <NumberField
-        part={member(entry, 'sharePercent')}
-        label={texts.share}
-        hint={texts.shareHint}
-        unit="%"
-        min={1}
-        max={100}
-      />
+      <NumberField part={member(entry, 'sharePercent')} label={texts.share} hint={texts.shareHint} unit="%" min={1} />
       <OptionalPart part={member(entry, 'capacity')} label={texts.ownCapacity(capacity)} create={() => capacity}>
         {(own) => <NumberField part={own} label={texts.capacity} unit={texts.capacityUnit} />}
       </OptionalPart>

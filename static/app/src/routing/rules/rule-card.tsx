@@ -10,6 +10,7 @@ import { SentenceCard } from '../../sentence/cards';
 import { ruleModes, rulesTexts, ruleCardTexts as texts } from '../../texts/rules';
 import { formatIsoDate } from '../../ui/dates';
 import { Menu } from '../../ui/menu';
+import { unlessNumberRefused } from '../../ui/refused-number';
 import { Notice } from '../notice';
 import { hasOwnName } from './draft';
 import { RuleSentence } from './rule-sentence';
@@ -49,11 +50,14 @@ export function RuleCard({ view, editor, pools, counts, part, rowKey, index, reo
     { label: texts.duplicate, choose: () => editor.addRule(rule, index + 1) },
     { label: texts.remove, choose: () => editor.replace({ ...draft, rows: draft.rows.toSpliced(index, 1) }) },
   ];
+  const items = [...opening, ...(rulesBelow > 0 ? arranging : [])].map(
+    (item) => item && { ...item, choose: unlessNumberRefused(item.choose) },
+  );
   const tools = (
     <>
       {rule.mode === 'automatic' ? null : <Lozenge>{ruleModes[rule.mode].label}</Lozenge>}
       {counts === undefined || rowKey < 0 ? null : <Count counts={counts} name={rule.name} />}
-      <Menu name={texts.menu(index + 1)} items={[...opening, ...(rulesBelow > 0 ? arranging : [])]} />
+      <Menu name={texts.menu(index + 1)} items={items} />
     </>
   );
   return (

@@ -17,6 +17,7 @@ import { type Opening, OpeningContext } from '../../sentence/setting';
 import { routingSetupTexts as texts } from '../../texts/routing-setup';
 import { formatDate } from '../../ui/dates';
 import { Outcome } from '../../ui/feedback';
+import { unlessNumberRefused } from '../../ui/refused-number';
 import { Switch } from '../../ui/switch';
 import { useVocabulary } from '../rules/vocabulary';
 import { hasPeople, newSetup, type SetupForm, toSetupInput, withOnCall, withoutOnCall } from './draft';
@@ -80,7 +81,7 @@ export function SetUpRouting({ view, pools, chooser }: Props): ReactElement {
   const publishing = (isShadow?: true) => ({
     shouldFitContainer: true,
     isLoading: isPending && variables.isShadow === isShadow,
-    onClick: () => isPending || publish.mutate({ space, setup, isShadow }),
+    onClick: unlessNumberRefused(() => isPending || publish.mutate({ space, setup, isShadow })),
   });
   return (
     <OpeningContext.Provider value={{ target, open }}>

@@ -17,6 +17,7 @@ import { definitionTexts } from '../../texts/definitions';
 import { problemText } from '../../texts/faults';
 import { Outcome } from '../../ui/feedback';
 import { Menu } from '../../ui/menu';
+import { unlessNumberRefused } from '../../ui/refused-number';
 import { TextAreaField } from '../../ui/text-area-field';
 import { DefinitionForm } from './definition-form';
 import styles from './definitions.module.css';
@@ -124,7 +125,7 @@ export function DefinitionEditor({ saved, initial, blanks = [], isImport, back, 
   const isRenaming = editor.target?.path === 'name';
   const more = [
     !isBroken && { label: texts.check, choose: runCheck },
-    { label: texts.editJson, choose: () => goTo(JSON_FIELD) },
+    { label: texts.editJson, choose: unlessNumberRefused(() => goTo(JSON_FIELD)) },
   ];
   return (
     <EditorFrame
@@ -138,7 +139,7 @@ export function DefinitionEditor({ saved, initial, blanks = [], isImport, back, 
           icon={EditIcon}
           appearance="subtle"
           label={texts.rename}
-          onClick={() => (isRenaming ? editor.open(undefined) : goTo('name'))}
+          onClick={unlessNumberRefused(() => (isRenaming ? editor.open(undefined) : goTo('name')))}
         />
       }
       tools={

@@ -67,7 +67,7 @@ export const rejectionsOption = (step: FormPart<StepForm>): OptionalSetting =>
     applies: step.value.vote === undefined,
     create: () => 1,
     words: texts.failsAfter,
-    form: (fail) => <NumberField part={fail} label={texts.rejections} hint={texts.rejectionsHint} min={1} max={100} />,
+    form: (fail) => <NumberField part={fail} label={texts.rejections} hint={texts.rejectionsHint} min={1} />,
   });
 
 function RuleDetails({ part }: { part: FormPart<QuorumRuleForm> }): ReactNode {
@@ -78,7 +78,7 @@ function RuleDetails({ part }: { part: FormPart<QuorumRuleForm> }): ReactNode {
     case 'all-responded':
       return null;
     case 'number':
-      return <NumberField part={member({ ...part, value }, 'pass')} label={texts.number} min={1} max={100} />;
+      return <NumberField part={member({ ...part, value }, 'pass')} label={texts.number} min={1} />;
     case 'percent':
       return (
         <NumberField
@@ -86,7 +86,6 @@ function RuleDetails({ part }: { part: FormPart<QuorumRuleForm> }): ReactNode {
           label={texts.percent}
           hint={texts.percentHint}
           min={1}
-          max={100}
           unit="%"
         />
       );

@@ -8,6 +8,7 @@ import { DragHandle, useReorder } from '../../form/reorder';
 import { SentenceCard, SentenceCards } from '../../sentence/cards';
 import { definitionTexts } from '../../texts/definitions';
 import { Menu } from '../../ui/menu';
+import { unlessNumberRefused } from '../../ui/refused-number';
 import styles from './definitions.module.css';
 import { type EditorDraft, withStepAdded, withStepCopied, withStepMoved, withStepRemoved } from './draft';
 import type { EditorState } from './editor-state';
@@ -29,26 +30,26 @@ export function StepList({ editor: { draft, setDraft, open }, part }: Props): Re
   const defaults = useStepDefaults(draft.form);
   const reorder = useReorder(last, move);
 
-  function change(index: number, after: EditorDraft, text: string): void {
+  const change = unlessNumberRefused((index: number, after: EditorDraft, text: string) => {
     setDraft(after);
     open(undefined);
     setLatest({ text, index, before: draft, after });
-  }
+  });
 
   function move(from: number, to: number): void {
     change(from, withStepMoved(draft, from, to - from), texts.moved(from + 1, to + 1));
   }
 
-  function changeAndOpen(next: EditorDraft, path: string): void {
+  const changeAndOpen = unlessNumberRefused((next: EditorDraft, path: string) => {
     setDraft(next);
     open(path);
-  }
+  });
 
   const menuOf = (index: number): ReactElement => (
     <Menu
       name={texts.numbered(index + 1)}
       items={[
-        { label: texts.rename, choose: () => open(`steps[${index}].name`) },
+        { label: texts.rename, choose: unlessNumberRefused(() => open(`steps[${index}].name`)) },
         index > 0 && { label: texts.up, choose: () => move(index, index - 1) },
         index < last && { label: texts.down, choose: () => move(index, index + 1) },
         !isFull && {

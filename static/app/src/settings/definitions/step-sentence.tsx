@@ -2,6 +2,7 @@ import type { ReactElement } from 'react';
 import { useFields } from '../../form/choice-fields';
 import { ConditionField, useNewCondition } from '../../form/condition-field';
 import { describeCondition } from '../../form/describe-condition';
+import { EmptyFieldHint } from '../../form/empty-field-hint';
 import { bind, ChecksField } from '../../form/fields';
 import { optionsOf } from '../../form/lists';
 import { type FormPart, member } from '../../form/part';
@@ -45,7 +46,12 @@ export function StepSentence({ part, index, form, defaults }: Props): ReactEleme
     label: texts.conditional,
     create: useNewCondition(),
     words: (when) => texts.onlyIf(describeCondition(when, fields)),
-    form: (when) => <ConditionField part={when} label={texts.condition(index + 1)} />,
+    form: (when) => (
+      <>
+        <ConditionField part={when} label={texts.condition(index + 1)} />
+        <EmptyFieldHint part={when} />
+      </>
+    ),
   });
   const options = [
     [

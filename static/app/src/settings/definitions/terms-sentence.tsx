@@ -139,7 +139,7 @@ const undoOption = (minutes: FormPart<number>): OptionalSetting => ({
   label: texts.undo,
   isSet: minutes.value !== 0,
   words: texts.undoWords(minutes.value),
-  form: <NumberField part={minutes} label={texts.undo} hint={texts.undoHint} unit={texts.minutes} max={60} />,
+  form: <NumberField part={minutes} label={texts.undo} hint={texts.undoHint} unit={texts.minutes} />,
   add: () => minutes.onChange(newForm().terms.undoMinutes),
   remove: () => minutes.onChange(0),
 });
