@@ -5,7 +5,7 @@ import type { SubjectState } from '../../site/subjects/core/model';
 import { mayHaveList } from '../../site/subjects/core/values/list-values';
 import { currentFields } from '../core/content/fields';
 import type { SubjectReading } from '../core/fresh';
-import type { Approval } from '../core/model';
+import type { Approval, FieldValue } from '../core/model';
 
 /** What it means for an approval that an admin has deleted an option, a component, or another list value. */
 
@@ -32,7 +32,7 @@ export async function restoreDeletedValues(
   approval: Approval,
   state: SubjectState,
 ): Promise<{ readonly state: SubjectState; readonly restored: readonly string[] }> {
-  const values = approval.status === 'approved' ? currentFields(approval) : [];
+  const values = approval.status === 'approved' ? shownAndWatchedValues(approval) : [];
   const found = await inParallel(1, values, async (value) => {
     const { part, ids = [] } = value;
     const presentIds = state.facts[`id:field:${part}`] ?? [];
@@ -53,4 +53,13 @@ export async function restoreDeletedValues(
     state: { ...state, facts, content: { ...state.content, parts } },
     restored: restored.map(({ part }) => part),
   };
+}
+
+/** A fingerprint from before version 0.6 has no IDs, so there a deletion counts as an edit of a field that is only watched. */
+function shownAndWatchedValues(approval: Approval): readonly FieldValue[] {
+  const shown = currentFields(approval);
+  const watched = Object.entries(approval.basis.parts)
+    .filter(([part]) => !shown.some((value) => value.part === part))
+    .map(([part, { excerpt, valueIds }]) => ({ part, text: excerpt, ids: valueIds }));
+  return [...shown, ...watched];
 }

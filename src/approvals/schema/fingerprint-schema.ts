@@ -20,6 +20,7 @@ export const fingerprint = z.object({
       excerpt: z.string(),
       isUnquoted: optionalTrue,
       included: optionalLazy(() => z.object({ titles: z.array(z.string()), count: z.number() })),
+      valueIds: z.optional(z.array(z.string())),
       passages: z.optional(z.array(z.string())),
     }),
   ),

@@ -215,6 +215,21 @@ describe('a name that exists nowhere', () => {
 });
 
 describe('a deleted value', () => {
+  it('is no edit of a field that is only watched, unlike a value that a person removes', async () => {
+    const story = await openFieldStory();
+    await story.define('Order', [step(['ben'])], watching(COMPONENTS));
+    await story.set(COMPONENTS, [{ name: 'Payments' }, { name: 'Search' }]);
+    await story.start('Order');
+    accepted(await story.decide('ben', 'approve'));
+
+    story.sandbox.jira.deleteValue(COMPONENTS.id, 'Payments');
+    await story.set({ id: 'summary' }, 'Makes Baton read the work item');
+    expect(await story.approval()).toMatchObject({ state: 'approved', outdated: false });
+
+    await story.set(COMPONENTS, []);
+    expect(await story.approval()).toMatchObject({ outdated: true });
+  });
+
   it.each([
     ['option', DEPARTMENT, 'Engineering', MARKETING],
     ['component', COMPONENTS, 'Payments', [{ name: 'Search' }]],
@@ -428,6 +443,20 @@ describe('a value that Baton can’t look up', () => {
     await story.editItem(SHOP_2.id, PEOPLE.dev.accountId, { [MORE_FIELDS.sprint.id]: sprint('Sprint 7') });
     await story.start('Order', { place: SHOP_2 });
     await story.set(MORE_FIELDS.sprint, sprint('Launch'));
+
+    await story.start('Order');
+
+    expect(await story.reachesFinance()).toBe(true);
+  });
+
+  it('gets an option’s ID from the edit screen, so that it can be renamed before its first use', async () => {
+    const story = await openFieldStory();
+    story.sandbox.faults.add([
+      { at: 'jira:POST /rest/api/3/jql/parse', kind: 'server-error', status: 403, times: 100 },
+    ]);
+    await save(story, order(is(DEPARTMENT, 'Warehouse')));
+    story.sandbox.jira.renameValue(DEPARTMENT.id, 'Warehouse', 'Logistics');
+    await story.set(DEPARTMENT, { value: 'Logistics' });
 
     await story.start('Order');
 

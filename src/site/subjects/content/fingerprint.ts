@@ -88,6 +88,7 @@ function toPartFingerprint({ part, hash, text }: HashedPart, content: SubjectCon
     textHash: shortHashOf(text),
     excerpt: excerptOfRichText(partOf(content, part).tree) ?? excerptOf(quotable),
     included: part === 'body' ? content.included : undefined,
+    valueIds: memberOf(content.valueIds, part),
     passages: part === 'labels' ? passagesOf(text) : undefined,
   };
 }

@@ -132,6 +132,8 @@ export type SubjectContent = {
   readonly attachments?: readonly AttachedFile[];
   /** The parts as the product returned them, which the schemes `text` and `formatted-text` hash. */
   readonly sources?: Readonly<Record<string, unknown>>;
+  /** The IDs of each field's options, components, or other list values. */
+  readonly valueIds?: Readonly<Record<string, readonly string[]>>;
   /**
    * The erased accounts that appear in the subject. They stay in the content so that its hash doesn't change, but any
    * text taken from it goes through `withoutErased`.
@@ -172,6 +174,8 @@ export type PartFingerprint = {
   readonly isUnquoted?: true;
   /** Only for a page's body. Like the excerpt, it is shown but not hashed. */
   readonly included?: IncludedPages;
+  /** The IDs of a field's options or components, by which their deletion is told from an edit. Not hashed. */
+  readonly valueIds?: readonly string[];
   /** Only for labels: each is a four-character hash, followed by as much of the label as fits. */
   readonly passages?: readonly string[];
 };
