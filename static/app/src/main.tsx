@@ -1,3 +1,4 @@
+import { ignoreCompositionKeys } from './ui/page-guards';
 import './app.css';
 import { QueryClientProvider, useQuery } from '@tanstack/react-query';
 import type { ComponentType } from 'react';
@@ -83,6 +84,7 @@ function App() {
 const root = document.getElementById('root');
 if (root === null) throw new Error('index.html has no element with the id root');
 
+ignoreCompositionKeys();
 ignoreStrayPresses();
 keepFocus();
 watchActivity(resumePolling);

@@ -3,14 +3,13 @@ import { useEffect } from 'react';
 /** While one of these is open, it handles the key presses. */
 const POPUP = '[role="dialog"], [role="menu"], :is([role="combobox"], [aria-haspopup])[aria-expanded="true"]';
 
-export const isForPopup = ({ isComposing }: KeyboardEvent): boolean =>
-  isComposing || document.querySelector(POPUP) !== null;
+export const isPopupOpen = (): boolean => document.querySelector(POPUP) !== null;
 
 type Actions = { save: () => void; close: () => void };
 
 function actionFor(event: KeyboardEvent, actions: Actions): (() => void) | undefined {
   const { key, ctrlKey, metaKey } = event;
-  if (isForPopup(event)) return undefined;
+  if (isPopupOpen()) return undefined;
   if (key === 'Escape') return actions.close;
   return key === 'Enter' && (ctrlKey || metaKey) ? actions.save : undefined;
 }

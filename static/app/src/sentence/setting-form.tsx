@@ -1,5 +1,5 @@
 import { type ReactElement, useContext, useEffect, useRef } from 'react';
-import { isForPopup } from '../editor/keys';
+import { isPopupOpen } from '../editor/keys';
 import { enclosingPaths } from '../form/part';
 import { sentenceTexts as texts } from '../texts/sentence';
 import { PlainButton } from '../ui/plain-button';
@@ -49,7 +49,7 @@ function focusField(form: HTMLElement, path: string): void {
 function useEscape(close: () => void): void {
   useEffect(() => {
     function handle(event: KeyboardEvent): void {
-      if (event.key !== 'Escape' || isForPopup(event)) return;
+      if (event.key !== 'Escape' || isPopupOpen()) return;
       event.stopPropagation();
       if (!event.repeat) close();
     }

@@ -34,6 +34,20 @@ export function ignoreSecondPress(): void {
   setTimeout(() => style?.removeProperty('pointer-events'), DOUBLE_CLICK_MS);
 }
 
+/** Safari ends a composition before it sends the key, which then has only this code to show for it. */
+const COMPOSITION_KEY_CODE = 229;
+
+/** In an input method, as for Japanese, Enter confirms a word and Escape cancels it. Those keys reach no handler. */
+export function ignoreCompositionKeys(): void {
+  window.addEventListener(
+    'keydown',
+    (event) => {
+      if (event.isComposing || event.keyCode === COMPOSITION_KEY_CODE) event.stopImmediatePropagation();
+    },
+    { capture: true },
+  );
+}
+
 /** The containers that can receive the focus when a control inside them disappears. */
 const FOCUS_CONTAINERS = 'article, li, section, form, [role="tabpanel"], main';
 
