@@ -1,5 +1,6 @@
 import type { AccountId } from '../../base/shared/brand';
 import { type Html, html, NOTHING } from '../../base/shared/html';
+import { shownPieces } from '../../site/subjects/core/comparison/changed-lines';
 import {
   type Block,
   type Cell,
@@ -113,7 +114,7 @@ export function createHtmlWriter(nameOf: (id: AccountId) => string, maxBytes: nu
 
   function renderPassage(change: Passage): Html {
     const caption = captionOf(change) && html`<p class="hint" dir="auto">${renderText(captionOf(change))}</p>`;
-    return html`<div class="change">${caption}<p dir="auto">${renderWithinLimit(withArrowsForward(change.pieces), renderPiece)}</p></div>`;
+    return html`<div class="change">${caption}<p dir="auto">${renderWithinLimit(shownPieces(change), renderPiece)}</p></div>`;
   }
 
   return {
@@ -133,14 +134,6 @@ const withTarget = (words: Html, href: string): Html =>
   isWebLink(href)
     ? html`<a href="${href}" rel="noreferrer" target="_blank">${words}</a>`
     : html`<span title="${href.slice(0, MAX_TOOLTIP_CHARS)}">${words}</span>`;
-
-const RIGHT_TO_LEFT = /^\P{L}*[\p{sc=Arabic}\p{sc=Hebrew}]/u;
-
-/** Browsers don't mirror an arrow, so in right-to-left text it would point from the new words to the old. */
-function withArrowsForward(pieces: readonly Piece[]): readonly Piece[] {
-  if (!RIGHT_TO_LEFT.test(textOfRuns(pieces))) return pieces;
-  return pieces.map((piece) => (piece.text === ' → ' && !piece.mark ? { text: ' ← ' } : piece));
-}
 
 const isNumbered = ({ marker = '' }: Block): boolean => /^\d/.test(marker);
 

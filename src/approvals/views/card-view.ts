@@ -1,5 +1,5 @@
 import { approvedBy, editedByPhrase } from '../../messaging/templates/changes';
-import { plainPassage } from '../../site/subjects/core/comparison/changed-lines';
+import { plainPassage, shownPieces } from '../../site/subjects/core/comparison/changed-lines';
 import { captionOf } from '../../site/subjects/core/document';
 import { splitAtPeople } from '../../site/subjects/core/person-token';
 import { isDecisionOffered, needsComment } from '../core/commands/checks';
@@ -22,9 +22,10 @@ const KINDS: readonly DecisionKind[] = ['approve', 'reject', 'vote', 'request-ch
 export const toCardView = (
   approval: Approval,
   card: ApprovalCard,
-): Pick<ApprovalView, 'note' | 'noteLabel' | 'fields' | 'attachments' | 'includedNote'> => ({
+): Pick<ApprovalView, 'note' | 'noteLabel' | 'addresses' | 'fields' | 'attachments' | 'includedNote'> => ({
   note: card.note,
   noteLabel: card.noteLabel,
+  addresses: card.addresses,
   attachments: card.attachments ?? addedFiles(approval),
   includedNote: card.included?.[0]?.[0],
   fields: approval.fields && fieldTexts(card).map(splitAtPeople),
@@ -97,6 +98,6 @@ export const toSectionView = ({
   sentences: sentences.map(splitAtPeople),
   passages: passages.map((passage) => ({
     caption: splitAtPeople(captionOf(passage)),
-    pieces: passage.pieces.map(({ text, mark }) => ({ text: splitAtPeople(text), mark })),
+    pieces: shownPieces(passage).map(({ text, mark }) => ({ text: splitAtPeople(text), mark })),
   })),
 });

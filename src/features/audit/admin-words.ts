@@ -1,4 +1,5 @@
 import type { ChangeDescriber } from '../../base/ledger/change-log';
+import { arrowFor } from '../../base/shared/text/arrow';
 import { type ReplayEvent, replayEvent } from '../history/replay-log';
 import { toChangeViews } from './changes';
 import type { AuditText, SettingChangeView } from './contract';
@@ -33,6 +34,7 @@ function textOf({ what, person, before, after, arePeople }: SettingChangeView): 
   const toTextPart = (value: string | undefined): AuditText[number] =>
     arePeople && value ? { person: value } : (value ?? '–');
   const label = person === undefined ? [what] : [`${what} (`, { person }, ')'];
-  if (before !== undefined) return [...label, ': ', toTextPart(before), ' → ', toTextPart(after)];
+  if (before !== undefined)
+    return [...label, ': ', toTextPart(before), arrowFor(JSON.stringify([before, after])), toTextPart(after)];
   return after === undefined ? label : [...label, ': ', toTextPart(after)];
 }

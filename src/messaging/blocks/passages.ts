@@ -1,5 +1,6 @@
 import type { RichTextLink, RichTextText } from '@slack/types';
 import type { AccountId } from '../../base/shared/brand';
+import { shownPieces } from '../../site/subjects/core/comparison/changed-lines';
 import { captionOf, isWebLink, type Passage, type Run } from '../../site/subjects/core/document';
 import { withNames } from '../../site/subjects/core/person-token';
 import { stripInvisible } from './limits';
@@ -46,5 +47,5 @@ export function spanElements(spans: readonly Span[], nameOf: NameOf): (RichTextT
 
 export function passageSpans(passage: Passage): readonly Span[] {
   const caption = captionOf(passage);
-  return caption === '' ? passage.pieces : [{ text: `${caption}\n`, mark: 'caption' }, ...passage.pieces];
+  return caption === '' ? shownPieces(passage) : [{ text: `${caption}\n`, mark: 'caption' }, ...shownPieces(passage)];
 }

@@ -3,7 +3,7 @@ import type { ShownFiles } from '../../base/shared/attachments/shown-files';
 import { toPersonId } from '../../base/shared/brand';
 import type { People } from '../../site/people/core/model';
 import type { ChangeSection, NamedEditor } from '../../site/subjects/core/comparison/change-section';
-import { plainPassage } from '../../site/subjects/core/comparison/changed-lines';
+import { plainPassage, shownPieces } from '../../site/subjects/core/comparison/changed-lines';
 import { captionOf, isWebLink, type Passage } from '../../site/subjects/core/document';
 import { splitAtPeople } from '../../site/subjects/core/person-token';
 import { fileLines } from './attachments';
@@ -96,7 +96,7 @@ export function changeLines(sections: readonly ChangeSection[], people: People, 
     const caption = captionOf(passage);
     return [
       ...(caption === '' ? [] : [toLine(caption, { block: 'quote', styles: ['italic'] })]),
-      passage.pieces.flatMap(({ text, mark, href = '' }) =>
+      shownPieces(passage).flatMap(({ text, mark, href = '' }) =>
         toLine(text, { block: 'quote', mark, styles: mark && [STYLES[mark]], url: isWebLink(href) ? href : undefined }),
       ),
       BLANK_LINE,

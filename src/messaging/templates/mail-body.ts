@@ -36,10 +36,12 @@ function indentOf([first]: Line): string {
 
 export const bodyAsHtml = (body: readonly Line[], format: Format): Html[] =>
   paragraphsOf(body).map(({ block, lines }) => {
+    // A caption and the quoted line below it can run in different directions.
+    if (block === 'quote')
+      return html`<blockquote style="${QUOTE_STYLE}">${lines.map((line) => html`<div dir="auto">${toHtml(line, format)}</div>`)}</blockquote>`;
     const lineBreak = block === 'code' ? html`\n` : html`<br>`;
     const inner = lines.flatMap((line, index) => [...(index === 0 ? [] : [lineBreak]), ...toHtml(line, format)]);
-    if (block === 'code') return html`<pre style="${CODE_STYLE}">${inner}</pre>`;
-    return block ? html`<blockquote style="${QUOTE_STYLE}">${inner}</blockquote>` : html`<p>${inner}</p>`;
+    return block === 'code' ? html`<pre style="${CODE_STYLE}">${inner}</pre>` : html`<p>${inner}</p>`;
   });
 
 /** Renders a line as plain text, with each link's address after its label, unless the label is the address. */

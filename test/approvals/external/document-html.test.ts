@@ -70,7 +70,7 @@ describe('a document as HTML', () => {
   it('points from the old words to the new in right-to-left text', () => {
     const { passages } = compare(pageOf('<p>עד 150 יורו ללילה</p>'), pageOf('<p>עד 450 יורו ללילה</p>'));
 
-    expect(createHtmlWriter(nameOf, 1e7).passages(passages).markup).toContain('<del>150</del> ← <ins>450</ins>');
+    expect(createHtmlWriter(nameOf, 1e7).passages(passages).markup).toContain('<del>150</del> » <ins>450</ins>');
   });
 
   it.skipIf(lacksRecordings)('has all the text of every recorded document, and is inert', () => {

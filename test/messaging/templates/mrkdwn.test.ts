@@ -174,7 +174,7 @@ describe('a text with every kind of paragraph', () => {
     expect(bodyAsHtml(inEmail(body), format).map(({ markup }) => markup.replace(/ style="[^"]*"/, ''))).toEqual([
       '<p>⚠️ One<br>@Ben</p>',
       '<p><a href="mailto:it@a.example">IT</a></p>',
-      '<blockquote>@here</blockquote>',
+      '<blockquote><div dir="auto">@here</div></blockquote>',
       '<pre>&lt;b&gt;\n  Water</pre>',
     ]);
   });

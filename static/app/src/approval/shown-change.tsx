@@ -85,7 +85,8 @@ function Section({
       ))}
       {keyed(passages).map(([key, { caption, pieces }]) => (
         <p key={key} dir="auto">
-          <i>{textOf({ text: caption }, people)}</i>
+          {/* With a direction of its own, the caption doesn't decide that of the line. */}
+          <i dir="auto">{textOf({ text: caption }, people)}</i>
           {keyed(pieces).map(([piece, { text, mark }]) => {
             const Tag = TAGS[mark ?? 'kept'];
             return <Tag key={piece}>{textOf({ text }, people)}</Tag>;

@@ -1,3 +1,4 @@
+import { arrowFor } from '../../../../src/base/shared/text/arrow';
 import { plural } from './plural';
 
 export const traceTexts = {
@@ -30,7 +31,7 @@ export const traceTexts = {
   source: (source: string) => `Source: ${source}`,
   happenedAt: (at: string) => `Happened on ${at}; Baton learned of it later`,
   by: (name: string) => `By ${name}`,
-  handOver: (from = 'nobody', to = 'nobody') => `Assignee: ${from} → ${to}`,
+  handOver: (from = 'nobody', to = 'nobody') => `Assignee: ${from}${arrowFor(from + to)}${to}`,
   rule: (name: string, version: number) => `Rule “${name}”, version ${version}`,
   definition: (name: string, version: number) => `Definition “${name}”, version ${version}`,
   pageVersion: (version: number) => `Page version ${version}`,

@@ -1,5 +1,6 @@
+import { ARROW, arrowFor } from '../../../../base/shared/text/arrow';
 import { checksum } from '../checksum';
-import { type ChangedLine, captionOf, type Passage, type Piece } from '../document';
+import { type ChangedLine, captionOf, type Passage, type Piece, textOfRuns } from '../document';
 
 /**
  * The kinds of change, the most important first. A `reversal` changes a word such as "not" or "must". Records store
@@ -18,8 +19,6 @@ export const RANKS = {
 } as const;
 
 export const MAX_EDITS_PER_LINE = 3;
-
-export const ARROW = ' → ';
 
 /**
  * Joins neighboring pieces with the same mark and link. Puts an arrow between removed and added words, because a line
@@ -41,8 +40,19 @@ export function joinPieces(pieces: readonly Piece[]): readonly Piece[] {
 export const withoutLinks = (pieces: readonly Piece[]): readonly Piece[] =>
   joinPieces(pieces.map(({ text, mark }) => ({ text, mark })));
 
+/** The pieces to show. Stored lines always have `ARROW`, which would point backward in right-to-left text. */
+export function shownPieces(passage: Passage): readonly Piece[] {
+  const { pieces } = passage;
+  const arrow = arrowFor(captionOf(passage) + textOfRuns(pieces));
+  return pieces.map((piece, index) =>
+    piece.text === ARROW && !piece.mark && pieces[index - 1]?.mark === 'removed' ? { text: arrow } : piece,
+  );
+}
+
 /** For places without styles: "Hotels: …up to [removed: 150] → [added: 450] euros". */
-export function plainPassage(passage: Passage): string {
+export const plainPassage = (passage: Passage): string => toPlainText({ ...passage, pieces: shownPieces(passage) });
+
+function toPlainText(passage: Passage): string {
   // Under the label "Added" or "Removed", that mark needs no brackets.
   const texts = withoutLinks(passage.pieces).map(({ text, mark }) =>
     mark === undefined || mark === passage.label?.toLowerCase() ? text : bracketed(text, mark),
@@ -51,6 +61,6 @@ export function plainPassage(passage: Passage): string {
 }
 
 /** Identifies a change by its full text. A stored line may be shortened, so it brings that checksum along. */
-export const checksumOfLine = (line: ChangedLine): string => line.sum ?? checksum([plainPassage(line)]);
+export const checksumOfLine = (line: ChangedLine): string => line.sum ?? checksum([toPlainText(line)]);
 
 const bracketed = (text: string, mark: string): string => text.replace(/\S(?:.*\S)?/s, `[${mark}: $&]`);

@@ -1,6 +1,7 @@
+import { ARROW } from '../../../../base/shared/text/arrow';
 import { cutText, firstDifference } from '../cut-text';
 import { type ChangedLine, type Piece, textOfRuns } from '../document';
-import { ARROW, checksumOfLine, joinPieces, MAX_EDITS_PER_LINE, RANKS, withoutLinks } from './changed-lines';
+import { checksumOfLine, joinPieces, MAX_EDITS_PER_LINE, RANKS, withoutLinks } from './changed-lines';
 
 /**
  * Shortens the lines that say what changed, so that they fit into a record and a Slack message. A line is a list of

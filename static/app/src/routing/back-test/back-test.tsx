@@ -2,6 +2,7 @@ import Button from '@atlaskit/button/new';
 import { useQuery } from '@tanstack/react-query';
 import { type ReactElement, useState } from 'react';
 import type { BackTestView, TableInput } from '../../../../../src/assignments/settings/contract';
+import { arrowFor } from '../../../../../src/base/shared/text/arrow';
 import { openTab, query } from '../../api';
 import { type PeopleNames, usePeople } from '../../people/people';
 import { PersonLine } from '../../people/person-line';
@@ -112,7 +113,9 @@ function ChangedItems({ changes, people }: Pick<BackTestView, 'changes'> & { peo
               {title}
             </p>
             <span className="secondary">
-              {nameOf(before)} → {obstacle === undefined ? nameOf(after) : <span className="warning">{obstacle}</span>}
+              {nameOf(before)}
+              {arrowFor(nameOf(before))}
+              {obstacle === undefined ? nameOf(after) : <span className="warning">{obstacle}</span>}
             </span>
             <span className="secondary">{rule === undefined ? texts.noRule : texts.rule(rule + 1)}</span>
           </li>
