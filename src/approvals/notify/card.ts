@@ -10,6 +10,7 @@ import type { Approval, Step } from '../core/model';
 import { fieldsNaming, isOwnRequest, type Seat } from '../core/steps/seat';
 import { questionRemarks, type Remark, type RemarkReader, remarksOf } from './remarks';
 import type { OfferedActions } from './slack/buttons';
+import { colleaguesAddresses } from './words/addresses';
 import { changeFor, earlierFields, noteLabel, type ShownChange } from './words/changed';
 import { fieldEntries } from './words/conditions';
 import { shownFiles } from './words/files';
@@ -33,6 +34,8 @@ type CardReader = RemarkReader & {
 /** One reader's facts and actions for an approval. A surface may shorten it, but keeps the version and the change. */
 export type ApprovalCard = Pick<Review, 'note' | 'noteLabel' | 'noteAt'> & {
   readonly remarks: readonly Remark[];
+  /** The web addresses in the note and the remarks that can be links. */
+  readonly addresses?: readonly string[];
   /** Only a page has a space and a version. A closed approval has the version that was decided on. */
   readonly space?: string;
   readonly version?: number;
@@ -62,7 +65,7 @@ export type CardChanges = Partial<Pick<ApprovalCard, 'change' | 'sections' | 'ow
 export function cardOf(approval: Approval, reader: CardReader): ApprovalCard {
   const { id, outside, seat } = reader;
   const isOutside = readsFromOutside({ recipient: id, outside });
-  const card = basicCard(approval, isOutside);
+  const card = { ...basicCard(approval, isOutside), addresses: colleaguesAddresses(approval, reader.comments) };
   if (id === undefined || seat === undefined) return card;
 
   const { step, approver } = seat;

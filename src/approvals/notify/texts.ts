@@ -49,6 +49,7 @@ import { asLatestRequest, closedLine, openLine } from './slack/line';
 import { renderMessage } from './slack/message';
 import { toSubjectProperties } from './subject/state-property';
 import { trialComment, trialProperties } from './subject/trial-writes';
+import { colleaguesAddresses } from './words/addresses';
 
 /**
  * Renders an approval's notifications for each surface. `messageOf` chooses what a message says, and the functions
@@ -208,7 +209,9 @@ async function prepareMessage(
     company,
     knownName: nameKnownTo(approval, row),
   };
-  const message = isEmail ? withLabeledFacts(messageOf(source), source) : replaceIfShelved(messageOf(source), source);
+  const message = isEmail
+    ? withLabeledFacts(messageOf(source), source)
+    : { ...replaceIfShelved(messageOf(source), source), addresses: colleaguesAddresses(approval, comments ?? remarks) };
   return { message, link, company, contextWithNames: await withNamedPeople(deps.directory, message, context) };
 }
 

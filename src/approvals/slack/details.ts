@@ -11,8 +11,10 @@ import {
   slackDate,
 } from '../../messaging/blocks/elements';
 import { clip, escapeMrkdwn, LIMITS } from '../../messaging/blocks/limits';
+import { withLinks } from '../../messaging/blocks/links';
 import { title } from '../../messaging/bridge/views';
 import { changeBlocks } from '../../messaging/templates/changes';
+import { sectionOf } from '../../messaging/templates/rich-text';
 import type { People } from '../../site/people/core/model';
 import { changeText } from '../../site/subjects/core/change-text';
 import { peopleIn, splitAtPeople } from '../../site/subjects/core/person-token';
@@ -25,6 +27,7 @@ import type { CardChanges } from '../notify/card';
 import { excerptOf } from '../notify/messages/excerpt';
 import { openButton } from '../notify/slack/buttons';
 import { fieldBlocks, namedInFields } from '../notify/slack/fields';
+import { colleaguesAddresses } from '../notify/words/addresses';
 import { noteLabel } from '../notify/words/changed';
 import { withVersion } from '../notify/words/sections';
 import { outcomeLabelOf, VOID_LABEL } from '../notify/words/status';
@@ -69,6 +72,13 @@ export function renderDetails(approval: View<Approval>, timeline: TimelineData, 
   const { definition, subject, requester, startedAt, note, restart, cancellation } = approval;
   const noteHeading = noteLabel(approval, change);
   const notePrefix = noteHeading === undefined ? '' : `${noteHeading}: `;
+  const written = (text: string): KnownBlock => ({
+    type: 'rich_text',
+    elements: withLinks(
+      [sectionOf([{ part: text }], timeline.people, LIMITS.sectionText)],
+      colleaguesAddresses(approval),
+    ),
+  });
   const head = [
     header(`${stateOf(approval, timeline.at)}: ${definition.name}`),
     section(nameOfSubject(subject) || definition.name),
@@ -77,9 +87,9 @@ export function renderDetails(approval: View<Approval>, timeline: TimelineData, 
       ...outcomeFacts(approval, timeline.at),
     ]),
     ...changeBlocks(withVersion(sections, change), timeline.people, excerpt),
-    ...(note === undefined ? [] : [section(`${notePrefix}“${note.comment}”`)]),
-    ...(restart?.reason ? [section(`Reason for restarting: “${restart.reason}”`)] : []),
-    ...(cancellation ? [section(`Reason for cancelling: “${cancellation.reason}”`)] : []),
+    ...(note === undefined ? [] : [written(`${notePrefix}“${note.comment}”`)]),
+    ...(restart?.reason ? [written(`Reason for restarting: “${restart.reason}”`)] : []),
+    ...(cancellation ? [written(`Reason for cancelling: “${cancellation.reason}”`)] : []),
     ...fieldBlocks(approval, timeline.people, change && currentFields(approval)),
     ...(change === undefined ? changesOf(approval, timeline.people) : []),
   ];

@@ -34,9 +34,10 @@ import {
 } from '../core/words';
 import { cardOf } from '../notify/card';
 import { type Remark, reasonsOf, remarksOf } from '../notify/remarks';
+import { colleaguesAddresses } from '../notify/words/addresses';
 import { missingNote } from '../notify/words/conditions';
 import { dueDateOf } from '../notify/words/due';
-import { basisText, closingReason, pendingEffectsText } from '../notify/words/status';
+import { basisText, closingReason, isPassedByVote, pendingEffectsText } from '../notify/words/status';
 import { missingPeopleText } from '../notify/words/wait-state';
 import { toCardView, toRemarkViews } from './card-view';
 import type {
@@ -84,8 +85,10 @@ export function toApprovalView(approval: Approval, context: ApprovalContext): Ap
     isTrial: isTrial(approval) || undefined,
     isDirect: isDirect(approval.definition) || undefined,
     ...toCardView(approval, card),
+    addresses: colleaguesAddresses(approval, { get: context.commentOf }),
     dueOn: approval.due && dateFormatterFor(approval.due.timeZone)(approval.due.at),
     state: approval.status,
+    isPassedByVote: isPassedByVote(approval) || undefined,
     outdated: approval.outdatedAt !== undefined,
     setAside: approval.listing?.setAside,
     ...toTurnsView(approval, viewer),

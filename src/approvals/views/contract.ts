@@ -223,6 +223,10 @@ export type ApprovalView = {
   note?: string;
   /** Set if the note is about earlier content. */
   noteLabel?: string;
+  /** The web addresses that colleagues wrote in notes and comments. Only these are shown as links. */
+  addresses?: readonly string[];
+  /** Set if votes alone passed it, so that it reads "Vote closed" instead of "Approved". */
+  isPassedByVote?: boolean;
   /** The files for a viewer who has to decide, or those that an approved approval doesn't cover. */
   attachments?: ShownFiles;
   /** Tells a viewer who has to decide which included pages Baton doesn't check. */
@@ -339,6 +343,7 @@ export type InboxEntry = {
   fields?: ApprovalView['fields'];
   /** The requester's note. */
   note?: string;
+  addresses?: ApprovalView['addresses'];
   noteLabel?: string;
   attachments?: ShownFiles;
   includedNote?: string;
@@ -397,6 +402,7 @@ export type ListedApproval = Pick<InboxEntry, 'approvalId' | 'definitionName' | 
   progress?: Pick<ApprovalView, 'state' | 'outdated' | 'lapsed' | 'overdueSince'> &
     Partial<WaitView> & {
       isReturned: boolean;
+      isPassedByVote?: boolean;
       isStuck?: true;
       waitingFor: readonly string[];
       /** When the current step opened, or when the approval closed. */
@@ -482,6 +488,7 @@ export type PortalEntry = {
   state: DecidingApproval['state'];
   /** Set while only the service team can move the approval on. */
   isStuck?: boolean;
+  isPassedByVote?: boolean;
   /** What the reporter can reply to. */
   asks?: { id: string; type: 'question' | 'changes'; text: string };
 };

@@ -1,4 +1,5 @@
 import { createHash } from 'node:crypto';
+import { addressesIn } from '../../base/shared/text/addresses';
 import { actions } from '../../messaging/blocks/elements';
 import type { ButtonType } from '../../messaging/bridge/engine';
 import type { Notification } from '../../messaging/core/model';
@@ -21,8 +22,10 @@ export const textsOf = <ButtonId extends string>(
   async slack(context, behavior) {
     const content = reportNamedPeople(await contentOf(context.row, 'slack'), context);
     const buttons = buttonsOf(buttonTable, content, { token: context.row.key, behavior });
+    // Only colleagues can give a reason.
+    const addresses = content.values.reason?.flatMap((part) => (typeof part === 'string' ? addressesIn(part) : []));
     return renderSlackMessage(
-      content,
+      { ...content, addresses },
       await withNamedPeople(directory, content, context),
       buttons.length === 0 ? [] : [actions(buttons)],
     );

@@ -131,13 +131,17 @@ function fitCount(blocks: readonly KnownBlock[]): readonly KnownBlock[] {
   return blocks.filter((block) => !dropped.includes(block));
 }
 
-type TextNode = { readonly type: string; readonly text: string };
+type TextNode = { readonly type: string; readonly text: string; readonly url?: string };
 
 /** Copies the blocks, with `change` applied to each text at any depth. */
 const mapTexts = (blocks: readonly KnownBlock[], change: (node: TextNode) => string): KnownBlock[] =>
   JSON.parse(
-    JSON.stringify(blocks, (_, node) => (typeof node?.text === 'string' ? { ...node, text: change(node) } : node)),
+    JSON.stringify(blocks, (_, node) => (typeof node?.text === 'string' ? withText(node, change(node)) : node)),
   );
+
+/** A link that shows its address stops being one if that is cut. */
+const withText = (node: TextNode, text: string): TextNode =>
+  node.text === node.url && text !== node.text ? { type: 'text', text } : { ...node, text };
 
 function sizesOfTexts(blocks: readonly KnownBlock[]): {
   readonly sizes: readonly number[];

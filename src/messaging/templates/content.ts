@@ -59,6 +59,8 @@ export type MessageContent = Statement & {
   readonly excerpt?: string;
   readonly attachments?: ShownFiles;
   readonly review?: Review;
+  /** The web addresses that colleagues wrote, which become links in Slack. */
+  readonly addresses?: readonly string[];
   readonly list?: readonly { readonly subject: Subject; readonly note: Phrase }[];
   /** Shown as small print in Slack, as separate lines in email, and as bullets in a comment. */
   readonly facts?: readonly (string | Phrase)[];

@@ -7,6 +7,7 @@ import type { Message } from '../../clients/slack/client';
 import type { People } from '../../site/people/core/model';
 import { context, mrkdwn, nameOfSubject, personIn, plain, slackDate } from '../blocks/elements';
 import { clip, escapeMrkdwn, LIMITS } from '../blocks/limits';
+import { withLinks } from '../blocks/links';
 import { type MessageDraft, renderMessage, shareOf } from '../blocks/render';
 import { MAX_FILES_CHARS } from './attachments';
 import { changeLines, changePhrases, MAX_CHANGE_CHARS } from './changes';
@@ -51,11 +52,11 @@ export function draftSlackMessage(
   const composed = compose(content, reading, 'slack');
   const spoken = spokenLines(composed, people);
   const fields = fieldBlocks(composed, people);
-  const list = listElements(composed, people);
+  const list = withLinks(listElements(composed, people), content.addresses);
   // The list normally shares the body's rich text block. Fields come before it and need a block of their own, so with
   // fields the list moves into a further block below them.
   const isListBelowFields = fields.length > 0 && list.length > 0;
-  const text = bodyElements(composed, reading);
+  const text = withLinks(bodyElements(composed, reading), content.addresses);
   const items = isListBelowFields ? [] : list;
   // `briefValues` drop from the body what the list repeats. If nothing is left of it, the list opens the message.
   const isListFirst = content.briefValues !== undefined && composed.body.length === 0;

@@ -1,5 +1,6 @@
 import { filesEnding, type ShownFiles } from '../../../base/shared/attachments/shown-files';
 import { emailOf, isExternal, type PersonId } from '../../../base/shared/brand';
+import { splitAtAddresses } from '../../../base/shared/text/addresses';
 import { calendarDay, dayAndTime } from '../../../base/time/instant';
 import type { ModalParagraph } from '../../../messaging/blocks/parts';
 import { passageSpans, type Span } from '../../../messaging/blocks/passages';
@@ -50,8 +51,10 @@ export function cardParagraphs(
   includedNote: string | undefined,
 ): readonly ModalParagraph[] {
   const { note, remarks, fields, attachments } = card;
+  const linked = (words: string) =>
+    splitAtAddresses(words, card.addresses ?? []).map(({ text, isAddress }) => ({ text, href: isAddress && text }));
   const labeled = (name: string, text: string | undefined): ModalParagraph =>
-    text === undefined ? paragraph({ text: name }) : paragraph(bold(`${name}: `), { text });
+    text === undefined ? paragraph({ text: name }) : paragraph(bold(`${name}: `), ...linked(text));
   const sentences = request
     ? [...request.body.map(partsOf), joinPhrases(request.facts, ' · '), ...request.details]
     : sentencesOf(card);

@@ -103,7 +103,7 @@ export type ReplaceOriginal = (responseUrl: string | undefined, message: Message
 export const createReplaceOriginal =
   (deps: ResponseDeps): ReplaceOriginal =>
   (responseUrl, message) =>
-    respond(deps, responseUrl, { replace_original: true, ...message });
+    respond(deps, responseUrl, { replace_original: true, unfurl_links: false, unfurl_media: false, ...message });
 
 /** Returns an empty string for a URL with credentials, which Slack never sends. */
 function originOf(address: string): string {

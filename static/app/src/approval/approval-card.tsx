@@ -6,6 +6,7 @@ import { useCheckedRights } from '../panel/checked-rights';
 import type { PeopleNames } from '../people/people';
 import { approvalTexts as texts } from '../texts/approval';
 import { Outcome } from '../ui/feedback';
+import { AddressContext } from '../ui/linked-text';
 import { Menu } from '../ui/menu';
 import { PlainButton } from '../ui/plain-button';
 import { Message, Status } from '../ui/status';
@@ -62,39 +63,41 @@ export function ApprovalCard(props: Props): ReactElement {
   // After the outcome, the history has them.
   const showsQuestions = approval.state === 'pending' && approval.questions !== undefined;
   return (
-    <Card
-      id={id}
-      name={cardName}
-      heading={heading}
-      menu={<Menu name={cardName} items={menuItems} loadItems={approval.isUnchecked && checked.check} />}
-    >
-      <Reasons approval={approval} heading={heading} people={people} isEarlier={isEarlier} />
-      <VersionLinks approval={approval} pageVersion={pageVersion} isEarlier={isEarlier} />
-      {notes.map((note) => (
-        <p key={note} className={styles.note}>
-          {note}
-        </p>
-      ))}
-      <div className={styles.turn}>
-        {buttons.map(({ name, label, choose }, index) => (
-          <PlainButton
-            // The key remounts the buttons for each step, so that a second click doesn't decide the next step too.
-            key={`${turn?.step} ${name}`}
-            appearance={isNext && index === 0 ? 'primary' : 'default'}
-            isBusy={mutation.isPending}
-            onClick={choose}
-          >
-            {label}
-          </PlainButton>
+    <AddressContext.Provider value={approval.addresses}>
+      <Card
+        id={id}
+        name={cardName}
+        heading={heading}
+        menu={<Menu name={cardName} items={menuItems} loadItems={approval.isUnchecked && checked.check} />}
+      >
+        <Reasons approval={approval} heading={heading} people={people} isEarlier={isEarlier} />
+        <VersionLinks approval={approval} pageVersion={pageVersion} isEarlier={isEarlier} />
+        {notes.map((note) => (
+          <p key={note} className={styles.note}>
+            {note}
+          </p>
         ))}
-        {decision && <Status {...ownDecisionBadge(decision.kind)} />}
-        <UndoButton approval={approval} mutation={mutation} data-undo />
-      </div>
-      <FailedActions approval={approval} mutation={mutation} />
-      <Outcome change={mutation} what={failureOf(mutation)} />
-      <Suspense>{showsQuestions && <Questions approval={approval} people={people} />}</Suspense>
-      {showsPeople && <Timeline approval={approval} people={people} heading={heading} />}
-    </Card>
+        <div className={styles.turn}>
+          {buttons.map(({ name, label, choose }, index) => (
+            <PlainButton
+              // The key remounts the buttons for each step, so that a second click doesn't decide the next step too.
+              key={`${turn?.step} ${name}`}
+              appearance={isNext && index === 0 ? 'primary' : 'default'}
+              isBusy={mutation.isPending}
+              onClick={choose}
+            >
+              {label}
+            </PlainButton>
+          ))}
+          {decision && <Status {...ownDecisionBadge(decision.kind)} />}
+          <UndoButton approval={approval} mutation={mutation} data-undo />
+        </div>
+        <FailedActions approval={approval} mutation={mutation} />
+        <Outcome change={mutation} what={failureOf(mutation)} />
+        <Suspense>{showsQuestions && <Questions approval={approval} people={people} />}</Suspense>
+        {showsPeople && <Timeline approval={approval} people={people} heading={heading} />}
+      </Card>
+    </AddressContext.Provider>
   );
 }
 

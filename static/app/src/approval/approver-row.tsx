@@ -5,6 +5,7 @@ import { PersonLine } from '../people/person-line';
 import { stepTexts as texts } from '../texts/approval';
 import { formatDay } from '../ui/dates';
 import { type Fact, Facts } from '../ui/facts';
+import { LinkedText } from '../ui/linked-text';
 import { Status } from '../ui/status';
 import styles from './approval.module.css';
 import { approverBadge, awayText, type RowContext } from './steps';
@@ -24,7 +25,11 @@ export function ApproverRow({ approver, step, people, isQuoted, ...context }: Pr
       <PersonLine id={id} people={people} notes={context.isWholeStep ? [step.name] : []} />
       <Status {...approverBadge(approver, step.state, context)} />
       <Facts items={approverFacts(approver, step, people)} />
-      {decision?.comment && !isQuoted ? <blockquote>{decision.comment}</blockquote> : null}
+      {decision?.comment && !isQuoted ? (
+        <blockquote>
+          <LinkedText text={decision.comment} />
+        </blockquote>
+      ) : null}
       {isAwaited(approver, step) && <DeliveryNotice approver={approver} />}
     </li>
   );

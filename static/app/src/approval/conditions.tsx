@@ -2,6 +2,7 @@ import type { ReactElement } from 'react';
 import type { ApprovalView } from '../../../../src/app/contract';
 import type { PeopleNames } from '../people/people';
 import { approvalTexts as texts } from '../texts/approval';
+import { LinkedText } from '../ui/linked-text';
 import { Message } from '../ui/status';
 import styles from './approval.module.css';
 import { fieldsOf } from './turns';
@@ -16,7 +17,7 @@ export function Conditions({ approval, people }: { approval: ApprovalView; peopl
     <>
       {replies.map(({ step, by, text }) => (
         <p key={step} className={styles.reply}>
-          {texts.reply(people.nameOf(by), text)}
+          <LinkedText text={texts.reply(people.nameOf(by), text)} />
         </p>
       ))}
       {lines.size === 0 ? null : (

@@ -4,6 +4,7 @@ import type { PeopleNames } from '../people/people';
 import { approvalTexts } from '../texts/approval';
 import { formatInstant } from '../ui/dates';
 import { Outcome } from '../ui/feedback';
+import { LinkedText } from '../ui/linked-text';
 import { PlainButton } from '../ui/plain-button';
 import { failureOf, showChange, useApprovalMutation } from './change';
 
@@ -20,13 +21,17 @@ export const Questions = ({
   approval.questions?.map(({ id, by, at, text, isInternal, answer, isDropped }) => (
     <section key={id} className="field">
       <p className="subtle">{texts.asked(nameOf(by), formatInstant(at))}</p>
-      <blockquote dir="auto">{text}</blockquote>
+      <blockquote dir="auto">
+        <LinkedText text={text} />
+      </blockquote>
       {answer && (
         <>
           <p className="subtle">
             {texts.answered(nameOf(answer.by ?? approval.standIn ?? approval.requester), formatInstant(answer.at))}
           </p>
-          <blockquote dir="auto">{answer.text}</blockquote>
+          <blockquote dir="auto">
+            <LinkedText text={answer.text} />
+          </blockquote>
         </>
       )}
       {isDropped && <p className="subtle">{texts.dropped}</p>}

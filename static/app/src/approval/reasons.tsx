@@ -2,6 +2,7 @@ import type { ReactElement, ReactNode } from 'react';
 import type { ApprovalView } from '../../../../src/app/contract';
 import type { PeopleNames } from '../people/people';
 import { approvalTexts as texts } from '../texts/approval';
+import { LinkedText } from '../ui/linked-text';
 import { PageLinks } from '../ui/page-links';
 import styles from './approval.module.css';
 import { Conditions } from './conditions';
@@ -26,13 +27,19 @@ export function Reasons(props: Props & { heading: Heading; people: PeopleNames }
         ({ number, item: { by, comment } }) =>
           comment && (
             <blockquote key={number} className={styles.reason} dir="auto">
-              {texts.note(texts.quoted(comment), objections.length > 1 ? people.nameOf(by) : undefined)}
+              <LinkedText
+                text={texts.note(texts.quoted(comment), objections.length > 1 ? people.nameOf(by) : undefined)}
+              />
             </blockquote>
           ),
       )}
       {!isEarlier && <Obstacles approval={approval} />}
       <ShownChange change={may.decide?.change} known={people} />
-      {note && !hasOwnReason && <blockquote className={styles.note}>{texts.note(note, noteLabel)}</blockquote>}
+      {note && !hasOwnReason && (
+        <blockquote className={styles.note}>
+          <LinkedText text={texts.note(note, noteLabel)} />
+        </blockquote>
+      )}
       <Remarks approval={approval} nameOf={people.nameOf} />
       {!isEarlier && (
         <>

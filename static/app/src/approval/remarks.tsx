@@ -1,5 +1,6 @@
 import type { ReactElement } from 'react';
 import type { ApprovalView } from '../../../../src/app/contract';
+import { LinkedText } from '../ui/linked-text';
 import styles from './approval.module.css';
 import { remarkTexts } from './turns';
 
@@ -16,7 +17,7 @@ export function Remarks({ approval, nameOf }: Props): ReactElement {
     <>
       {remarkTexts(shown, nameOf).map((text) => (
         <blockquote key={text} className={styles.note}>
-          {text}
+          <LinkedText text={text} />
         </blockquote>
       ))}
     </>

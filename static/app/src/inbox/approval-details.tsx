@@ -16,6 +16,7 @@ import { usePeople } from '../people/people';
 import { RARELY_RELOADED } from '../polling/polled';
 import { inboxTexts as texts } from '../texts/inbox';
 import { Answered, Outcome } from '../ui/feedback';
+import { AddressContext } from '../ui/linked-text';
 import { Menu } from '../ui/menu';
 import { PlainButton } from '../ui/plain-button';
 import styles from './inbox.module.css';
@@ -46,7 +47,7 @@ function Content({ approval, text, hasUndo }: CallValue<'approvals/get'> & { has
   const isQuoted = approval.may.decide !== undefined && !approval.may.answer?.length;
   const showsQuestions = approval.state === 'pending' && !isQuoted;
   return (
-    <>
+    <AddressContext.Provider value={approval.addresses}>
       {text && <p className={styles.text}>{text}</p>}
       <Obstacles approval={approval} />
       {approval.may.decide ? null : <Remarks approval={approval} nameOf={people.nameOf} />}
@@ -64,6 +65,6 @@ function Content({ approval, text, hasUndo }: CallValue<'approvals/get'> & { has
         <Menu name={approval.definitionName} items={controls.slice(MAX_BUTTONS)} />
       </div>
       <Outcome change={mutation} what={failureOf(mutation)} />
-    </>
+    </AddressContext.Provider>
   );
 }

@@ -4,6 +4,7 @@ import { openTab } from '../api';
 import { titleOf } from '../approval/turns';
 import { inboxTexts as texts } from '../texts/inbox';
 import { Facts } from '../ui/facts';
+import { LinkedText } from '../ui/linked-text';
 import { PlainButton } from '../ui/plain-button';
 import styles from './inbox.module.css';
 import type { MyWorkItem } from './item';
@@ -26,7 +27,7 @@ type Props = {
 };
 
 export function Row({
-  item: { subject, facts, note, remarks = [] },
+  item: { subject, facts, note, remarks = [], addresses },
   checkbox,
   when,
   actions,
@@ -79,7 +80,7 @@ export function Row({
           (text) =>
             text && (
               <blockquote key={text} className={styles.note}>
-                {text}
+                <LinkedText text={text} addresses={addresses} />
               </blockquote>
             ),
         )}

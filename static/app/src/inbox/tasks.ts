@@ -50,6 +50,7 @@ function toApprovalTask(entry: InboxEntry, nameOf: (id: string) => string): Appr
     ],
     note: isAsked ? note && approvalTexts.note(note, noteLabel) : undefined,
     remarks: remarkTexts(remarks, nameOf),
+    addresses: entry.addresses,
     dueAt,
     entry,
   };
