@@ -20,7 +20,7 @@ import { type ExternalPageContext, toNoticePage } from './layout';
 import type { LinkState, OpenLinkState } from './link-state';
 import { type FormResult, renderForm, renderUsed, subjectName } from './page';
 import type { ShownContent } from './shown';
-import { type ExternalNotice, NOTICE, OUTCOME, voidNoticeOf } from './words';
+import { type ExternalNotice, NOTICE, OUTCOME, qualifiedOutcomeOf } from './words';
 
 /** A link with the current state of its approval. */
 export type ExternalVisit = {
@@ -62,7 +62,7 @@ export function createRenderer({ reading, shown, names, fetchSiteTitle, loadComm
       case 'used':
         return renderUsed(linkState, await buildContext(stored), result);
       case 'closed':
-        return renderNoticeWithSummary(voidNoticeOf(stored.state) ?? OUTCOME[linkState.outcome]);
+        return renderNoticeWithSummary(qualifiedOutcomeOf(stored.state) ?? OUTCOME[linkState.outcome]);
       case 'not-found':
       case 'no-longer-asked':
         return toNoticePage(NOTICE[linkState.type], renderTypedText(result.sent));

@@ -2,7 +2,7 @@ import type { ApprovalRefusal } from '../core/command';
 import { MAX_QUESTION_CHARS } from '../core/commands/questions';
 import type { Approval, ApprovalOutcome, DecisionKind } from '../core/model';
 import { voidReasonOf } from '../core/verdict/verdict';
-import { VOID_TEXT } from '../notify/words/status';
+import { isPassedByVote, VOID_TEXT } from '../notify/words/status';
 import type { LinkState } from './link-state';
 
 /** A page without a form: what happened, and what to do next. */
@@ -89,10 +89,14 @@ export const OUTCOME: Record<ApprovalOutcome, ExternalNotice> = {
   cancelled: closedNotice(410, 'was cancelled'),
 };
 
-/** Replaces "It was approved" while the approval doesn't count. */
-export function voidNoticeOf(approval: Approval): ExternalNotice | undefined {
+/** Replaces "It was approved" after a vote, and while the approval doesn't count. */
+export function qualifiedOutcomeOf(approval: Approval): ExternalNotice | undefined {
   const reason = voidReasonOf(approval);
-  return reason && { ...OUTCOME.approved, sentences: [`${VOID_TEXT[reason]} No action needed.`] };
+  if (reason === undefined && !isPassedByVote(approval)) return undefined;
+  return {
+    ...OUTCOME.approved,
+    sentences: [`${reason ? VOID_TEXT[reason] : 'The vote is closed.'} No action needed.`],
+  };
 }
 
 function closedNotice(status: number, verdict: string): ExternalNotice {

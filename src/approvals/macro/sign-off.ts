@@ -6,6 +6,7 @@ import { changesUrl, closingContent, versionUrl } from '../core/content/page-ver
 import type { Approval, ClosedApproval, PendingApproval } from '../core/model';
 import { type WaitState, waitStateOf } from '../core/turns/wait-state';
 import { missingText } from '../notify/words/conditions';
+import { isPassedByVote, passedLabelOf } from '../notify/words/status';
 import { HOLD_UP_LABELS, namedCauseOf, peopleText } from '../notify/words/wait-state';
 import type { AllowedActionsView } from '../views/contract';
 import { allowedActionsOf } from '../views/may-view';
@@ -199,14 +200,19 @@ function approvedVerdict({ approval, version }: PageComparison<ClosedApproval>, 
   const { validUntil, settled, finalAt } = approval;
   const approvedVersion = closingContent(approval).version;
   const notes = version === approvedVersion ? [] : [[`You’re reading version ${version}, which has the same text.`]];
-  if (settled) return { tone: 'good', headline: `Version ${approvedVersion} is approved`, validUntil, notes };
+  if (settled) return { tone: 'good', headline: passedHeadline(approval, 'is'), validUntil, notes };
   // The sweep takes a few minutes to make it final.
-  if (context.at >= finalAt) return { tone: 'waiting', headline: 'Approved, not final yet', notes };
+  if (context.at >= finalAt) return { tone: 'waiting', headline: `${passedLabelOf(approval)}, not final yet`, notes };
   return {
     tone: 'waiting',
-    headline: `Approved, final at ${clockTime(finalAt, context.timeZone)}`,
+    headline: `${passedLabelOf(approval)}, final at ${clockTime(finalAt, context.timeZone)}`,
     notes: [[`Until then, the last decision on version ${approvedVersion} can be undone.`], ...notes],
   };
+}
+
+export function passedHeadline(approval: Approval, verb: 'is' | 'was'): string {
+  const { version } = closingContent(approval);
+  return isPassedByVote(approval) ? `Vote closed on version ${version}` : `Version ${version} ${verb} approved`;
 }
 
 const outdatedCause = (approval: Approval, { hidesPeople }: SignOffContext): string =>
@@ -223,6 +229,7 @@ export function approvedBy(approval: ClosedApproval, { hidesPeople }: SignOffCon
   const { version } = closingContent(approval);
   const people = decidersOf(approval, ['approve']).map((person) => ({ person }));
   const when = [{ day: approval.closedAt }, '.'];
+  if (isPassedByVote(approval)) return [`The vote on version ${version} closed on `, ...when];
   if (hidesPeople || people.length === 0 || people.length > MAX_NAMES)
     return [`Version ${version} was approved on `, ...when];
   return [...listParts(people), ` approved version ${version} on `, ...when];

@@ -17,7 +17,15 @@ import {
 } from '../core/verdict/verdict';
 import { includedSentence } from '../notify/words/included';
 import type { SignOff } from './contract';
-import { approvedBy, baseSignOff, isSameText, type PageComparison, type SignOffContext, toSignOff } from './sign-off';
+import {
+  approvedBy,
+  baseSignOff,
+  isSameText,
+  type PageComparison,
+  passedHeadline,
+  type SignOffContext,
+  toSignOff,
+} from './sign-off';
 
 /** Chooses which of a page's approvals the sign-off macro shows, and in which order. `sign-off.ts` words each one. */
 
@@ -143,7 +151,7 @@ export function toEarlierSignOffs(
   const signOffs = approved
     .filter((compared) => isSameText(compared) && !hasEarlierDecisions(compared.approval))
     .map(({ approval, digest }): SignOff => {
-      const headline = `Version ${closingContent(approval).version} was approved`;
+      const headline = passedHeadline(approval, 'was');
       return { ...baseSignOff(approval, digest), tone: 'quiet', headline, notes: [[note]], links };
     });
   const none = { ...pageStatement(`Version ${version} isn’t approved`, note), links };

@@ -107,10 +107,10 @@ const ENTRIES = {
   reminder: {
     name: 'Reminder',
     reader: 'Approver',
-    variables: [...REQUEST_VARIABLES, 'approver', 'person'],
+    variables: [...REQUEST_VARIABLES, 'approver', 'person', 'options'],
     label: '{{kind}} still needed',
-    body: '{{#person}}{{person}} sent you a reminder. {{/person}}Please decide{{#approver}} for {{approver}}{{/approver}}{{#due}} by {{due}}{{/due}}. Open since {{since}}.',
-    example: DECIDE,
+    body: '{{#person}}{{person}} sent you a reminder. {{/person}}{{#options}}{{options}}? {{/options}}Please decide{{#approver}} for {{approver}}{{/approver}}{{#due}} by {{due}}{{/due}}. Open since {{since}}.',
+    example: { ...DECIDE, without: ['options'] },
   },
   'request-external': {
     name: 'External request',
@@ -319,6 +319,14 @@ const ENTRIES = {
     body: '{{result}}',
     example: { ...OPEN, buttons: ['Open in Jira'], values: { result: 'Approved on Oct 27 by Ben Castle.' } },
   },
+  'news-vote': {
+    name: 'Vote closed, told to others',
+    reader: 'Others who are told, channel',
+    variables: OUTCOME,
+    label: 'Vote closed',
+    body: '{{result}}',
+    example: { ...OPEN, buttons: ['Open in Jira'], values: { result: 'The vote closed on Oct 27.' } },
+  },
   'news-hidden': {
     name: 'Told to others, no longer shown',
     reader: 'Others who are told, channel',
@@ -420,6 +428,7 @@ export const approvalCatalog = defineCatalog('approval', VARIABLES, ENTRIES, {
     'outdated',
   ],
   variants: {
+    news: { 'news-vote': 'A vote' },
     request: {
       'request-automatic': 'Automatic start',
       'request-vote': 'Vote',

@@ -22,6 +22,7 @@ import {
 } from './keys';
 import { type ApprovalMessage, type MessageSource, say } from './messages/message';
 import { decisiveIn } from './messages/outcome';
+import { isPassedByVote, outcomeWordOf } from './words/status';
 
 /**
  * A customer of a service space has only the portal, so Baton talks to them through public comments on their request.
@@ -98,8 +99,8 @@ const CUSTOMER_COMMENTS = {
     content(source) {
       const { approval } = source;
       const people = [...new Set(decisiveIn(approval).map(({ decider }) => decider))];
-      const deciders = people.map((person) => nameInPublic(approval, person));
-      return say(source, 'customer-outcome', { outcome: approval.status, deciders });
+      const deciders = isPassedByVote(approval) ? [] : people.map((person) => nameInPublic(approval, person));
+      return say(source, 'customer-outcome', { outcome: outcomeWordOf(approval), deciders });
     },
     quotedSequences: publicReasonSequences,
   },

@@ -1,9 +1,11 @@
-import type { AccountId, Instant } from '../../base/shared/brand';
+import type { AccountId } from '../../base/shared/brand';
 import { clockTime } from '../../base/time/instant';
 import { resolveReaderZone } from '../../messaging/delivery/reader-zone';
 import type { SubjectKey } from '../../site/subjects/core/model';
+import { type ClosedApproval } from '../core/model';
 import { findArchivedDefinitions } from '../notify/archived';
-import { type Byline, shownFinalAt, toByline, toLozenge } from '../notify/subject/state-property';
+import { type Byline, shownAsProvisional, toByline, toLozenge } from '../notify/subject/state-property';
+import { passedLabelOf } from '../notify/words/status';
 import type { ApprovalServices } from '../services';
 
 /**
@@ -24,8 +26,10 @@ export async function loadLozenge(services: ApprovalServices, subject: SubjectKe
   const approvals = stored.map(({ state }) => state);
   const archived = await findArchivedDefinitions(definitions, approvals);
   const lozenge = toLozenge(approvals, clock.now(), archived);
-  const finalAt = shownFinalAt(approvals, clock.now(), archived);
-  return lozenge && finalAt ? { ...lozenge, label: await buildFinalAtLabel(services, finalAt, reader) } : lozenge;
+  const provisional = shownAsProvisional(approvals, clock.now(), archived);
+  return lozenge && provisional
+    ? { ...lozenge, label: await buildFinalAtLabel(services, provisional, reader) }
+    : lozenge;
 }
 
 /** Runs at every view of a page, so it reads only the store. */
@@ -34,9 +38,13 @@ export async function loadByline(services: ApprovalServices, id: string, reader?
   const approvals = (await loadApprovals({ kind: 'page', id })).map(({ state }) => state);
   const archived = await findArchivedDefinitions(definitions, approvals);
   const byline = toByline(approvals, clock.now(), archived);
-  const finalAt = shownFinalAt(approvals, clock.now(), archived);
-  return finalAt ? { ...byline, title: await buildFinalAtLabel(services, finalAt, reader) } : byline;
+  const provisional = shownAsProvisional(approvals, clock.now(), archived);
+  return provisional ? { ...byline, title: await buildFinalAtLabel(services, provisional, reader) } : byline;
 }
 
-const buildFinalAtLabel = async (services: ApprovalServices, finalAt: Instant, reader?: AccountId): Promise<string> =>
-  `Approved, final at ${clockTime(finalAt, await resolveReaderZone(services, reader, 'cached'))}`;
+const buildFinalAtLabel = async (
+  services: ApprovalServices,
+  approval: ClosedApproval,
+  reader?: AccountId,
+): Promise<string> =>
+  `${passedLabelOf(approval)}, final at ${clockTime(approval.finalAt, await resolveReaderZone(services, reader, 'cached'))}`;

@@ -17,6 +17,7 @@ import { deciderOf } from '../core/steps/steps';
 import { waitStateOf } from '../core/turns/wait-state';
 import { isStuck } from '../core/verdict/listing';
 import { approvalView } from '../notify/hidden';
+import { isPassedByVote } from '../notify/words/status';
 import type { ApprovalQueries } from '../store/store';
 import type { ListedApproval } from '../views/contract';
 import { toWaitView } from '../views/wait-view';
@@ -114,6 +115,7 @@ function toListed(approval: View<Approval>, viewer: Viewer): ListedApproval {
 export function progressOf(approval: Approval): ListedApproval['progress'] {
   const common = {
     state: approval.status,
+    isPassedByVote: isPassedByVote(approval) || undefined,
     outdated: approval.outdatedAt !== undefined,
     overdueSince: overdueSince(approval),
     isReturned: approval.steps.some(({ status }) => status === 'returned'),

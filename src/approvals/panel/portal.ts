@@ -13,6 +13,7 @@ import { type Approval, MAX_COMMENT_CHARS } from '../core/model';
 import type { ApprovalPersonCommand } from '../core/person-command';
 import { waitStateOf } from '../core/turns/wait-state';
 import { type DecidingApproval, decidingApprovalsPerSeries, openAmong, seriesOf } from '../core/verdict/verdict';
+import { isPassedByVote } from '../notify/words/status';
 import type { ApprovalServices } from '../services';
 import { entryRef, parseEntry, type SubjectEntry } from '../store/subject-index';
 import { waitingRef, waitingToStart } from '../store/waiting-row';
@@ -168,7 +169,12 @@ async function buildEntry(
   const [open] = openAmong(seriesOf(approvals, approval));
   const [ask] = open === undefined ? [] : customerAsksOf(open);
   if (open === undefined || ask === undefined)
-    return { name, state, isStuck: awaitsServiceTeam({ approval, state }) || undefined };
+    return {
+      name,
+      state,
+      isPassedByVote: isPassedByVote(approval) || undefined,
+      isStuck: awaitsServiceTeam({ approval, state }) || undefined,
+    };
   const text = (await remarks.loadComments(open.id)).get(ask.sequence) ?? '';
   return { name, state, asks: { id: askIdOf(open, ask), type: ask.type, text } };
 }

@@ -11,6 +11,7 @@ import { actingRequester } from '../core/steps/stand-in';
 import { deadlockCauseText, decidedText, noConsentText, VIA } from '../core/words';
 import { missingText, stepNames, valuesText } from '../notify/words/conditions';
 import { refusalReason } from '../notify/words/refusals';
+import { isPassedByVote } from '../notify/words/status';
 import { approvedLines } from '../store/approved';
 import type { HistoryText, HistoryView } from './contract';
 import { newsInEntries } from './history-lines';
@@ -213,7 +214,7 @@ export function historyText(approval: Approval, event: ApprovalEvent): HistoryTe
     case 'subject.readable':
       return ['Baton had access again'];
     case 'approval.closed':
-      return closedText(event);
+      return closedText(approval, event);
     case 'approval.reopened':
       return reopenedText(event);
     case 'approval.settled':
@@ -320,10 +321,10 @@ const changedText = ({ changes, meaning }: EventOf<'content.changed'>): string =
     ? 'The change to the content was undone'
     : `The content changed: ${changes.map(partName).join(', ')}. ${CHANGED[meaning]}`;
 
-const closedText = ({ by, outcome }: EventOf<'approval.closed'>): HistoryText =>
-  outcome === 'cancelled' && by.type === 'account'
-    ? [person(by.accountId), ' cancelled the approval']
-    : [`The approval ended: ${outcome}`];
+function closedText(approval: Approval, { by, outcome }: EventOf<'approval.closed'>): HistoryText {
+  if (outcome === 'cancelled' && by.type === 'account') return [person(by.accountId), ' cancelled the approval'];
+  return [`The approval ended: ${outcome === 'approved' && isPassedByVote(approval) ? 'vote closed' : outcome}`];
+}
 
 const inPlaceOf = (other: PersonId | undefined): HistoryText => (other === undefined ? [] : [', for ', person(other)]);
 
@@ -338,7 +339,8 @@ function decisionText({ steps }: Approval, event: EventOf<'decision.made'>, step
 function stepClosedText(approval: Approval, event: EventOf<'step.closed'>, step: string): string {
   const vote = approval.steps[event.step]?.vote;
   if (vote !== undefined && event.because === 'quorum') return voteClosedText(vote, event, step);
-  const text = `${step} ${CLOSED[event.status]}${winnerText(approval, event)}, because ${CLOSING_REASONS[event.because]}`;
+  const verb = event.status === 'approved' && approval.steps[event.step]?.vote ? 'was decided' : CLOSED[event.status];
+  const text = `${step} ${verb}${winnerText(approval, event)}, because ${CLOSING_REASONS[event.because]}`;
   return event.noConsent === undefined ? text : `${text}. ${noConsentText(event.noConsent)}`;
 }
 

@@ -185,6 +185,8 @@ export type ListEntry = ListRef & {
   readonly purpose?: string;
   readonly sender?: PersonId;
   readonly reason?: string;
+  /** Set for the news of a vote, so that its list isn't headed "approved". */
+  readonly isVote?: true;
   readonly inPlaceOf?: PersonId;
 };
 

@@ -152,6 +152,15 @@ export const digestCatalog = defineCatalog(
       variables: ['size', 'isOne', 'isAboutPages'],
       ...LIST_OPTIONS,
     },
+    'news-votes': {
+      name: 'List of what was decided, if it has a vote',
+      reader: 'Others who are told',
+      label:
+        '{{size}} {{#isAboutPages}}page{{/isAboutPages}}{{^isAboutPages}}item{{/isAboutPages}}{{#isOne}} is{{/isOne}}{{^isOne}}s are{{/isOne}} decided',
+      body: '',
+      variables: ['size', 'isOne', 'isAboutPages'],
+      ...LIST_OPTIONS,
+    },
     'news-ended': {
       name: 'List of what was approved, once all of it has changed',
       reader: 'Others who are told',
@@ -183,6 +192,7 @@ export const digestCatalog = defineCatalog(
   {
     main: ['daily'],
     variants: {
+      news: { 'news-votes': 'With a vote' },
       requests: { reminders: 'Reminders' },
       renewing: { lapsed: 'No longer valid' },
       'edit-waiting': { 'not-approved': 'Not approved' },

@@ -33,9 +33,12 @@ export function listOpening(
     reason: sharedValue(entries, 'reason'),
     approver: sharedValue(entries, 'inPlaceOf'),
   };
-  const template = left === 0 ? endedTemplateOf({ kind, topic }) : (topic ?? TEMPLATES[kind]);
+  const hasVote = entries.some(({ isVote }) => isVote);
+  const openTemplate = hasVote ? 'news-votes' : (topic ?? TEMPLATES[kind]);
+  const template = left === 0 ? endedTemplateOf({ kind, topic }) : openTemplate;
   // The shared facts may not hold for lines that are hidden or didn't fit, so the text then says which it means.
-  const state = topic === 'news' ? 'approved' : 'open';
+  const newsState = hasVote ? 'valid' : 'approved';
+  const state = topic === 'news' ? newsState : 'open';
   const scope = entries.length < left ? `About the ${entries.length} named below and still ${state}: ` : '';
   const notes = shared.length === 0 ? [] : [phrase`${scope}${shared}`];
   return { ...digestCatalog.say(template, values), notes, isAboutPages };

@@ -52,7 +52,7 @@ const retitle = (title: string, { id } = place) => story.editPage(id, ADA, { tit
 const restrictTo = (...users: string[]) => story.sandbox.confluence.restrict(place.id, { users }, ADA);
 const page = (index: number): Place => ({ kind: 'page', id: pageIdAt(index) });
 
-it('tells of a recorded page once it is final, without its content, and skips those who took part', async () => {
+it('tells of a recorded page once it is final, without its content, and skips those who know', async () => {
   story = await openStory();
   await story.editPage(place.id, ADA, { storage: RECORDED_PAGES[0]?.storage });
   await confirmChannel();
@@ -97,9 +97,66 @@ it('tells of a recorded page once it is final, without its content, and skips th
     ",
     ]
   `);
-  expect(await reasons()).toEqual(twice('hears of its outcome anyway'));
+  expect(await reasons()).toEqual(twice('hears of the outcome in another message'));
   expect(await rows('sent')).toContainEqual(expect.objectContaining({ surface: 'slack-channel', channel: 'releases' }));
   expect(accepted(await story.own('approvals/done', 'cleo'))).toMatchObject({ rows: [] });
+});
+
+it.each([
+  ['decided', ['cleo', 'dev'], { type: 'all' }],
+  ['were released', ['cleo'], { type: 'any' }],
+] as const)('tells approvers who %s in an earlier step, once each', async (_, deciders, quorum) => {
+  await ask({ undoMinutes: 0, tell: { people: [BEN, CLEO, DEV] } }, [
+    step(['cleo', 'dev'], { quorum }),
+    step(['ben'], { name: 'Finance' }),
+  ]);
+  for (const who of deciders) accepted(await story.decide(who, 'approve', { place }));
+  await story.settle(10);
+  const emailCount = story.sandbox.mail.all().length;
+
+  await approve();
+
+  expect([story.messages('ben').length, headings().slice(1)]).toEqual([1, [APPROVED]]);
+  expect(
+    story.sandbox.mail
+      .all()
+      .slice(emailCount)
+      .map(({ subject }) => subject),
+  ).toEqual([expect.stringContaining('Approved')]);
+});
+
+it('names a vote’s options in its reminder, and calls its outcome "approved" nowhere', async () => {
+  await ask({ undoMinutes: 0 }, [step(['ben'], { vote: { options: [{ name: 'Ship' }, { name: 'Postpone' }] } })]);
+  accepted(await story.act('ada', { type: 'remind', step: 0 }, place));
+  expect(wordsOf(story.message('ben'))).toContain('reminder. “Ship” or “Postpone”?');
+
+  accepted(await story.decide('ben', 'vote', { place, options: [1] }));
+  await story.settle(2);
+
+  expect(news()).toEqual(twice('Vote closed: Return policy'));
+  expect(news().join()).not.toMatch(/approved/i);
+  expect(JSON.stringify(story.sandbox.confluence.pages().find(({ id }) => id === place.id))).toContain(
+    'Policy: vote closed',
+  );
+  expect(await story.sandbox.byline(place.id, CLEO)).toMatchObject({ title: 'Vote closed' });
+  expect(await story.approval('ada', place)).toMatchObject({ state: 'approved', isPassedByVote: true });
+});
+
+it('warns the admin and the requester that a channel reads titles', async () => {
+  story = await openStory();
+  await confirmChannel();
+  const definition = { name: 'Policy', steps: [step(['ben'])], terms: TERMS };
+  const warningsFor = async (scope: object) =>
+    accepted(await story.admin('definitions/check', { definition: { ...definition, scope } })).warnings;
+  const definitionId = await story.define('Policy', definition.steps, { terms: TERMS });
+
+  expect(await warningsFor({ type: 'global' })).toMatchObject([
+    { text: expect.stringContaining('#releases reads the titles') },
+  ]);
+  expect(await warningsFor({ type: 'chosen', spaces: ['POL'] })).toBeUndefined();
+  expect(accepted(await story.at(place, 'approvals/preview', 'cleo', { definitionId })).newsNote).toContain(
+    '#releases',
+  );
 });
 
 it('follows edits, archiving, and a rejected restart, and updates only what has changed', async () => {

@@ -116,7 +116,7 @@ export function say(source: MessageSource, type: MessageType, values: Values = {
   };
 }
 
-const SAYS_APPROVED: readonly MessageType[] = ['approved', 'vote-closed', 'channel-outcome', 'news'];
+const SAYS_APPROVED: readonly MessageType[] = ['approved', 'vote-closed', 'channel-outcome', 'news', 'news-vote'];
 
 /**
  * While an approval doesn't count, its outcome is headed with the reason. The catalog doesn't have that template's ID,

@@ -3,7 +3,7 @@ import { effectsOf, expectedEffects } from '../../core/approval';
 import type { Approval, CancelReason, Step } from '../../core/model';
 import { VIA } from '../../core/words';
 import { missingText } from '../words/conditions';
-import { basisText, closingReason } from '../words/status';
+import { basisText, closingReason, outcomeWordOf } from '../words/status';
 import { type ApprovalMessage, decisionPhrase, decisionsIn, type MessageSource, say } from './message';
 import { changedSinceNotes, overruledNotes, removalNotes, stepResult } from './outcome';
 
@@ -33,7 +33,9 @@ export function outcomeComment(source: MessageSource): ApprovalMessage {
 }
 
 const outcomeOf = (approval: Approval): string =>
-  approval.status === 'cancelled' && approval.cancelled !== undefined ? CANCELLED[approval.cancelled] : approval.status;
+  approval.status === 'cancelled' && approval.cancelled !== undefined
+    ? CANCELLED[approval.cancelled]
+    : outcomeWordOf(approval);
 
 function outdatedText(approval: Approval): string {
   const missing = missingText(approval);

@@ -174,7 +174,11 @@ function openingMessage(
 ): ApprovalMessage {
   const { approval, row } = source;
   if (row.kind === 'reminder')
-    return say(source, 'reminder', { approver: principal, person: reminderSenderOf(step, row) });
+    return say(source, 'reminder', {
+      approver: principal,
+      person: reminderSenderOf(step, row),
+      options: step.vote?.options.map(({ name }) => name),
+    });
   if (principal !== undefined) return say(source, 'request-delegate', { approver: principal });
   if (isEscalatedTo(step, approver)) return say(source, 'request-escalated');
   const isReassigned = step.approvers.some(({ left }) => left?.to === reader && left.at >= step.openedAt);

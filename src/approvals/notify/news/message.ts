@@ -8,7 +8,7 @@ import { voidReasonOf } from '../../core/verdict/verdict';
 import { cardOf, pageFactsOf } from '../card';
 import { type ApprovalMessage, listPhrase, type MessageSource, say } from '../messages/message';
 import { changedSinceNotes, decisiveIn, overruledNotes } from '../messages/outcome';
-import { itemOf } from '../words/status';
+import { isPassedByVote, itemOf } from '../words/status';
 
 /** The news reads the same for people and channels. It has no content, changes, or comments, whatever its template. */
 export function newsMessage(source: MessageSource): ApprovalMessage {
@@ -21,10 +21,12 @@ export function newsMessage(source: MessageSource): ApprovalMessage {
   }
 
   const { version } = cardOf(approval, {});
-  const verb = voidReasonOf(approval) === undefined ? 'Approved' : 'It was approved';
+  const isVote = isPassedByVote(approval);
+  const approved = voidReasonOf(approval) === undefined ? 'Approved' : 'It was approved';
+  const verb = isVote ? 'The vote closed' : approved;
   const day = { at: approval.closedAt, slackFormat: '{date_short}' };
   return {
-    ...say(source, 'news', {
+    ...say(source, isVote ? 'news-vote' : 'news', {
       result: phrase`${verb} on ${day}${byApprovers(approval)}.`,
       deciders: [...new Set(approvalsIn(approval).map(({ decider }) => decider))].filter((id) => !isExternal(id)),
     }),

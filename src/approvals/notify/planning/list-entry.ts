@@ -30,6 +30,7 @@ import { dueDayOf } from '../words/due';
 import { passedOnReason } from '../words/passed-on';
 import { NOT_RENEWED, notRenewedText, obstacleText, renewedApprovalOf } from '../words/renewal';
 import { namedEditorsOf } from '../words/sections';
+import { isPassedByVote } from '../words/status';
 
 /**
  * The line that a request, reminder, or notice gets in a list, the one message that replaces many. Undefined if it has
@@ -90,7 +91,7 @@ function samePartsFor(approval: Approval, reader: AccountId): string | undefined
 const toFacts = (...texts: readonly Phrase[]): readonly ListFact[] =>
   texts.filter((text) => text.length > 0).map((text) => ({ text }));
 
-type NoticeLine = Pick<ListEntry, 'topic' | 'purpose' | 'unnamed' | 'facts' | 'dueAt' | 'dueDay'>;
+type NoticeLine = Pick<ListEntry, 'topic' | 'isVote' | 'purpose' | 'unnamed' | 'facts' | 'dueAt' | 'dueDay'>;
 
 function noticeEntryIn(approval: Approval, planned: PlannedNotification, reader: AccountId): ListEntry | undefined {
   // This requester may have only the portal. A single notice is then dropped, but a list would still be sent.
@@ -119,7 +120,12 @@ function topicLine(approval: Approval, planned: PlannedNotification, reader: Acc
 
 function newsLine(approval: Approval, planned: PlannedNotification): NoticeLine | undefined {
   if (obsoleteNewsReason(approval, planned) !== undefined) return undefined;
-  return { topic: 'news', purpose: approval.definition.name, facts: toFacts(...newsFacts(approval)) };
+  return {
+    topic: 'news',
+    isVote: isPassedByVote(approval) || undefined,
+    purpose: approval.definition.name,
+    facts: toFacts(...newsFacts(approval)),
+  };
 }
 
 function stepLine(approval: Approval, step: Step | undefined, topic: string | undefined): NoticeLine | undefined {

@@ -4,6 +4,7 @@ import type { Subject } from '../../../site/subjects/core/model';
 import { hasChangedSinceDecision, isDeleted } from '../../core/approval';
 import { isDirect } from '../../core/direct';
 import type { Approval } from '../../core/model';
+import { type ClosedApproval } from '../../core/model';
 import { tally } from '../../core/steps/quorum';
 import { waitStateOf } from '../../core/turns/wait-state';
 import {
@@ -13,7 +14,7 @@ import {
   openAmong,
   overallVerdictOf,
 } from '../../core/verdict/verdict';
-import { VOID_LABEL } from '../words/status';
+import { passedLabelOf, VOID_LABEL } from '../words/status';
 import { HOLD_UP_LABELS } from '../words/wait-state';
 
 /**
@@ -54,10 +55,8 @@ type StateProperty = {
 /** Jira measures its size limit in characters, and Confluence documents no limit, so Baton counts bytes to be safe. */
 const MAX_BYTES = 32_768;
 
-const LABELS: Record<DecidingApproval['state'], string> = {
+const LABELS: Record<Exclude<State, 'approved'>, string> = {
   pending: HOLD_UP_LABELS.waiting,
-  provisional: 'Approved, not final yet',
-  approved: 'Approved',
   rejected: 'Rejected',
   expired: 'Approval expired',
   cancelled: 'Approval cancelled',
@@ -65,32 +64,33 @@ const LABELS: Record<DecidingApproval['state'], string> = {
   lapsed: VOID_LABEL.lapsed,
 };
 
-/** These labels are for display only. The state in JQL stays the same, because the decisions are still valid. */
-const CHANGED_LABELS: Partial<Record<DecidingApproval['state'], string>> = {
-  pending: 'Waiting, content changed',
-  approved: 'Approved, changed since',
-};
+function labelOf({ state, approval }: DecidingApproval): string {
+  if (state === 'provisional') return `${passedLabelOf(approval)}, not final yet`;
+  return state === 'approved' ? passedLabelOf(approval) : LABELS[state];
+}
 
 const UNCHECKED_LABELS = { page: 'Baton can’t check this page', 'work-item': 'Baton can’t check this work item' };
 
-/** The label for content that has changed since a decision, or may have. */
+/** The label for content that has changed since a decision, or may have. The state in JQL stays the same. */
 function changedLabelOf(verdict: DecidingApproval): string | undefined {
   const { approval, state } = verdict;
   const saysApproved = state === 'approved' || state === 'provisional';
   if (saysApproved && approval.unreadable !== undefined) return UNCHECKED_LABELS[approval.subject.kind];
-  return hasChangedSinceDecision(approval) ? CHANGED_LABELS[state] : undefined;
+  if (!hasChangedSinceDecision(approval)) return undefined;
+  if (state === 'approved') return `${passedLabelOf(approval)}, changed since`;
+  return state === 'pending' ? 'Waiting, content changed' : undefined;
 }
 
-/** When the approval becomes final, if the lozenge and the byline say that it isn't yet. */
-export function shownFinalAt(
+/** The approval of which the lozenge and the byline say that it isn't final yet, until its time has come. */
+export function shownAsProvisional(
   approvals: readonly Approval[],
   at: Instant,
   archived?: ArchivedDefinitionIds,
-): Instant | undefined {
+): ClosedApproval | undefined {
   const verdict = overallVerdictOf(approvals, at, archived);
   if (verdict?.state !== 'provisional' || verdict.approval.status === 'pending' || changedLabelOf(verdict))
     return undefined;
-  return verdict.approval.finalAt > at ? verdict.approval.finalAt : undefined;
+  return verdict.approval.finalAt > at ? verdict.approval : undefined;
 }
 
 /** What holds up an open approval, or else that the content has changed. For display only: JQL has fewer states. */
@@ -120,7 +120,7 @@ export function toLozenge(approvals: readonly Approval[], at: Instant = AS_RECOR
   if (verdict === undefined) return undefined;
   const warning = warningOf(verdict);
   if (warning !== undefined) return { label: warning, type: 'moved' };
-  return { label: LABELS[verdict.state], type: LOZENGE_TYPES[searchStateOf(verdict)] ?? 'default' };
+  return { label: labelOf(verdict), type: LOZENGE_TYPES[searchStateOf(verdict)] ?? 'default' };
 }
 
 export type Byline = { readonly title: string; readonly tooltip: string };
@@ -164,7 +164,7 @@ export const toSubjectProperties = (
 
 function bylineTitleOf(verdict: DecidingApproval): string {
   const warning = warningOf(verdict);
-  if (warning !== undefined || verdict.state !== 'pending') return warning ?? LABELS[verdict.state];
+  if (warning !== undefined || verdict.state !== 'pending') return warning ?? labelOf(verdict);
   const missing = verdict.approval.steps
     .filter(({ status }) => status === 'open')
     .map(tally)

@@ -21,8 +21,16 @@ export const OUTCOME_LABEL: Record<ApprovalOutcome, string> = {
 export const isPassedByVote = ({ status, steps }: Approval): boolean =>
   status === 'approved' && steps.every((step) => step.status !== 'approved' || step.winner !== undefined);
 
+/** What "Approved" is called for this approval. */
+export const passedLabelOf = (approval: Approval): string =>
+  isPassedByVote(approval) ? 'Vote closed' : OUTCOME_LABEL.approved;
+
+/** The outcome within a sentence. */
+export const outcomeWordOf = (approval: Approval): string =>
+  isPassedByVote(approval) ? 'vote closed' : approval.status;
+
 export const outcomeLabelOf = (approval: ClosedApproval): string =>
-  isPassedByVote(approval) ? 'Vote closed' : OUTCOME_LABEL[approval.status];
+  approval.status === 'approved' ? passedLabelOf(approval) : OUTCOME_LABEL[approval.status];
 
 /** "at 4:05 PM", or "as of tomorrow at 4:05 PM". Slack's dates can read "today", so they can't follow "at" or "on". */
 export const whenFinal = ({ finalAt: at, closedAt }: ClosedApproval): Phrase =>

@@ -50,6 +50,8 @@ export type ApprovalRow = {
   closed?: { outcome: ApprovalOutcome; at: number; by: readonly string[]; validUntil?: number; isArchived: boolean };
   /** When a `provisional` approval becomes final. */
   finalAt?: number;
+  /** Set if votes alone passed it, so that it reads "Vote closed" instead of "Approved". */
+  isPassedByVote?: boolean;
   /** Omitted if there is no one to remind. */
   remind?: RowAction;
   /** The seats that can be given to someone else, including those that deactivated people have left. */

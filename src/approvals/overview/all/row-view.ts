@@ -10,6 +10,7 @@ import { type WaitState, waitStateOf } from '../../core/turns/wait-state';
 import { listedSubject, rankedStageOf, spaceRef, stageOf } from '../../core/verdict/listing';
 import { verdictOf } from '../../core/verdict/verdict';
 import { approvedForOther } from '../../notify/words/conditions';
+import { isPassedByVote } from '../../notify/words/status';
 import { toStuckView, toWaitView } from '../../views/wait-view';
 import { isBehind } from '../search/catch-up';
 import type { ApprovalRow, OpenProgress } from './contract';
@@ -43,6 +44,7 @@ export function toApprovalRow(approval: Approval, { subject, viewer, at }: Facts
     requester: approval.requester,
     startedAt: approval.startedAt,
     state,
+    isPassedByVote: isPassedByVote(approval) || undefined,
     ...statusDetailsOf(approval, state),
     change: changeOf(approval, subject.version),
     ...offersOf(approval, viewer, at),

@@ -32,6 +32,8 @@ export type SpaceRow = {
   validUntil?: number | 'never';
   /** When a `provisional` approval becomes final. */
   finalAt?: number;
+  /** Set if votes alone passed it, so that it reads "Vote closed" instead of "Approved". */
+  isPassedByVote?: boolean;
 };
 
 /** Who a definition asks first. `people` are the accounts that it names. */

@@ -7,6 +7,7 @@ import type { Approval, PendingApproval } from '../../core/model';
 import { waitStateOf } from '../../core/turns/wait-state';
 import { type RankedStage, rankedStageOf } from '../../core/verdict/listing';
 import { verdictOf } from '../../core/verdict/verdict';
+import { isPassedByVote } from '../../notify/words/status';
 import { toStuckView, toWaitView } from '../../views/wait-view';
 import type { SpaceRow } from './contract';
 
@@ -29,6 +30,7 @@ export function toSpaceRow(approval: Approval, facts: Facts): SpaceRow | undefin
     page: { id: page.id, title: page.title, url: page.url },
     definition: { id: definition.id, name: definition.name },
     state,
+    isPassedByVote: isPassedByVote(approval) || undefined,
     edit: isEdited ? { by: page.editedBy, at: page.editedAt } : undefined,
     ...(status === 'pending' && openProgressOf(approval)),
     ended: endOf(approval),

@@ -32,7 +32,7 @@ export function headingOf(approval: ApprovalView, reader: HeadingReader, { isEar
 function earlierHeading(approval: ApprovalView, reader: HeadingReader): Heading {
   if (approval.state !== 'approved' || approval.setAside === 'overruled')
     return { ...currentHeading(approval, reader), tone: 'quiet' };
-  const label = texts.wasApproved(approval.approvedVersion?.version);
+  const label = passedTexts(approval).wasApproved(approval.approvedVersion?.version);
   return { tone: 'quiet', label, facts: [requestFact(approval, reader)] };
 }
 
@@ -156,6 +156,8 @@ function objectionsOf(
   return { label: texts[state](subjectOf(named, reader)), named, objections };
 }
 
+const passedTexts = ({ isPassedByVote }: ApprovalView) => (isPassedByVote ? texts.vote : texts);
+
 function approvedHeading(approval: ApprovalView, reader: HeadingReader): Heading {
   const { final, validUntil } = approval;
   const version = approval.approvedVersion?.version;
@@ -169,7 +171,7 @@ function approvedHeading(approval: ApprovalView, reader: HeadingReader): Heading
   }
   if (approval.outdated) {
     const facts = [approversFact(approval, reader)];
-    return { tone: 'warning', label: texts.outdated(version), facts, isAboutChange: true };
+    return { tone: 'warning', label: passedTexts(approval).outdated(version), facts, isAboutChange: true };
   }
   if (approval.unreadable !== undefined) {
     const facts = [approversFact(approval, reader, version)];
@@ -180,12 +182,12 @@ function approvedHeading(approval: ApprovalView, reader: HeadingReader): Heading
   if (final !== undefined)
     return {
       tone: 'waiting',
-      label: texts.provisional(atOrOn(final.at)),
+      label: passedTexts(approval).provisional(atOrOn(final.at)),
       facts: [...winners, versionFact(approval), request],
     };
   return {
     tone: 'good',
-    label: texts.approved(version),
+    label: passedTexts(approval).approved(version),
     facts: [...winners, request, until && approvalTexts.validUntil(until)],
   };
 }

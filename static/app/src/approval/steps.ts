@@ -7,6 +7,7 @@ export const isFinished = (state: StepView['state']): boolean =>
   !['waiting', 'resolving', 'open', 'returned'].includes(state);
 
 export function progressOf({ state, approved, needed, vote }: StepView): string {
+  if (state === 'approved' && vote !== undefined) return texts.voteClosed;
   if (state !== 'open') return texts.states[state];
   return (vote === undefined ? texts.approved : texts.voted)(approved, needed);
 }

@@ -1,6 +1,7 @@
 import type { AcceptedWork, ListedApproval } from '../../../../src/app/contract';
 import { dueText } from '../approval/steps';
 import { causeText, holdUpBadge, peopleInWait } from '../approval/wait';
+import { passedLabel } from '../lists/passed-label';
 import { approvalTexts } from '../texts/approval';
 import { headingTexts } from '../texts/heading';
 import { inboxTexts as texts } from '../texts/inbox';
@@ -27,7 +28,7 @@ function badgeOf(progress: NonNullable<ListedApproval['progress']>): Badge {
   const { state, outdated, lapsed } = progress;
   if (lapsed) return { tone: 'warning', label: approvalTexts.states.lapsed };
   if (outdated && state === 'approved') return { tone: 'warning', label: approvalTexts.states.outdated };
-  return holdUpBadge(progress) ?? { tone: TONES[state], label: approvalTexts.states[state] };
+  return holdUpBadge(progress) ?? { tone: TONES[state], label: passedLabel(progress) ?? approvalTexts.states[state] };
 }
 
 export const peopleIn = ({ requester, decision, progress }: ListedApproval): readonly (string | undefined)[] => [

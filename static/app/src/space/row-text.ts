@@ -1,7 +1,7 @@
 import type { SpaceRow } from '../../../../src/app/contract';
 import { causeText, holdUpBadge, peopleInWait } from '../approval/wait';
-import { finalAtLabel } from '../lists/final-at';
 import { joined, namesOf } from '../lists/names';
+import { passedLabel } from '../lists/passed-label';
 import type { PeopleNames } from '../people/people';
 import { spaceTexts as texts } from '../texts/space';
 import { formatDate, formatIsoDate } from '../ui/dates';
@@ -29,9 +29,9 @@ export const peopleIn = ({ edit, open, ended, approved }: SpaceRow): readonly (s
   ...[peopleInWait(open), ended?.by, approved?.by].flatMap((each) => each ?? []),
 ];
 
-export function badgeOf({ state, open, finalAt }: SpaceRow, people: Names): Badge {
+export function badgeOf({ state, open, finalAt, isPassedByVote }: SpaceRow, people: Names): Badge {
   const names = state === 'waiting' ? namesOf(open?.waitingFor ?? [], people) : '';
-  const label = finalAtLabel({ state, finalAt }) ?? texts.states[state];
+  const label = passedLabel({ state, finalAt, isPassedByVote }) ?? texts.states[state];
   return holdUpBadge(open) ?? { tone: TONES[state], label: names === '' ? label : texts.waitingFor(names) };
 }
 

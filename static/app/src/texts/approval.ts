@@ -156,6 +156,7 @@ export const stepTexts = {
     'left-out': 'Skipped: its condition isn’t met',
   },
   approved: (count: number, needed: number) => `${count} of ${needed} approved`,
+  voteClosed: 'Vote closed',
   voted: (count: number, needed: number) => `${count} of ${needed} voted`,
   asks: (asks: string, quorum: string) => `Asks ${asks}; ${quorum}.`,
   more: (count: number) => plural(count, '# more person', '# more people'),

@@ -30,6 +30,15 @@ export const headingTexts = {
   wasApproved: (version?: number) => (version === undefined ? 'Approved earlier' : `Version ${version} was approved`),
   provisional: (when: string) => `Approved, final ${when}`,
   outdated: (version?: number) => `Changed since ${versionOrIt(version)} was approved`,
+  /** In place of those four, if votes alone passed the approval. */
+  vote: {
+    approved: (version?: number) => (version === undefined ? 'Vote closed' : `Vote closed on version ${version}`),
+    wasApproved: (version?: number) => (version === undefined ? 'Earlier vote' : `Earlier vote on version ${version}`),
+    provisional: (when: string) => `Vote closed, final ${when}`,
+    outdated: (version?: number) => `Changed since the vote${version === undefined ? '' : ` on version ${version}`}`,
+    notFinal: 'Vote closed, not final yet',
+    edited: 'Vote closed, changed since',
+  },
   renews: (when: string) => `Changed, goes to the approvers ${when}`,
   renewsSoon: 'Changed, goes to the approvers soon',
   lapsed: 'The approval is no longer valid',

@@ -1,7 +1,7 @@
 import type { ApprovalRow, OpenProgress } from '../../../../../src/app/contract';
 import { causeText, holdUpBadge, peopleInWait } from '../../approval/wait';
-import { finalAtLabel } from '../../lists/final-at';
 import { joined } from '../../lists/names';
+import { passedLabel } from '../../lists/passed-label';
 import type { PeopleNames } from '../../people/people';
 import { allApprovalsTexts as texts } from '../../texts/all-approvals';
 import { approvalTexts } from '../../texts/approval';
@@ -45,10 +45,13 @@ function dayOf(at: number, now: number, date?: string): string {
 }
 
 /** Shows a warning instead of plain "approved" if the approval still counts but no one approved the current content. */
-export const stateOf = ({ state, open, change, finalAt }: ApprovalRow): Badge =>
+export const stateOf = ({ state, open, change, finalAt, isPassedByVote }: ApprovalRow): Badge =>
   state === 'approved' && change !== undefined
-    ? { tone: 'warning', label: texts.edited }
-    : (holdUpBadge(open) ?? { tone: TONES[state], label: finalAtLabel({ state, finalAt }) ?? texts.states[state] });
+    ? { tone: 'warning', label: passedLabel({ state: 'edited', isPassedByVote }) ?? texts.edited }
+    : (holdUpBadge(open) ?? {
+        tone: TONES[state],
+        label: passedLabel({ state, finalAt, isPassedByVote }) ?? texts.states[state],
+      });
 
 /** Shows the state, or the due date if that is more informative. */
 export function badgeOf(row: ApprovalRow, now: number): Badge {
