@@ -34,4 +34,6 @@ export type DryRun = {
   /** Whether the definition has a start condition, and whether the subject meets it. */
   readonly automatic: { readonly defined: boolean; readonly applies: boolean };
   readonly steps: readonly DryRunStep[];
+  /** Says that a channel will hear of the outcome. */
+  readonly newsNote?: string;
 };

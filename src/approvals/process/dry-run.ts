@@ -1,6 +1,7 @@
 import type { Clock } from '../../base/ports';
 import { type AccountId, accountsAmong, toApprovalId } from '../../base/shared/brand';
 import { inParallel } from '../../base/shared/parallel';
+import { newsNoteOf } from '../../base/shared/steps/told-channel';
 import type { SubjectAccess } from '../../site/subjects/access/access';
 import { CACHED_ONLY } from '../../site/subjects/access/people-lists';
 import { fingerprintOf } from '../../site/subjects/content/fingerprint';
@@ -69,7 +70,7 @@ export function createDryRun({
     const steps = await inParallel(MAX_CONCURRENT, [...approval.steps.keys()], (index) =>
       simulateStep(approval, index, state, groupNumberOf(index)),
     );
-    return { automatic, steps: steps.flatMap((step) => step ?? []) };
+    return { automatic, steps: steps.flatMap((step) => step ?? []), newsNote: newsNoteOf(definition) };
   };
 
   async function simulateStep(
@@ -80,7 +81,7 @@ export function createDryRun({
   ): Promise<DryRunStep | undefined> {
     const step = approval.steps[index];
     if (step === undefined) return undefined;
-    const condition = step.when && stepConditionText(step.when, state, step.status === 'left-out');
+    const condition = step.when && stepConditionText(step.when, state, step);
     const outline = { step, group, condition, delivery: step.delivery ?? approval.terms.delivery };
     const lookup = await approverLookup.lookUp(approval, index, state);
     // A step whose people have yet to be chosen isn't stuck.

@@ -6,6 +6,7 @@ import { type AccountId, type DefinitionId, toDefinitionId } from '../../base/sh
 import { SKIP_CACHE } from '../../base/shared/durations';
 import { CONNECT_CONFLUENCE } from '../../base/shared/known-states';
 import { err, ok, type Result } from '../../base/shared/result';
+import { toldChannelWarnings } from '../../base/shared/steps/told-channel';
 import type { Confluence } from '../../clients/atlassian/confluence/confluence';
 import { refuseOlderVersion } from '../../site/people/newer-version';
 import type { Profiles } from '../../site/people/profiles';
@@ -234,6 +235,7 @@ export function createEditing(deps: EditingDeps) {
     // Maps each text to the ID of what it is about, so that no text appears twice.
     const warnings = new Map([
       ...renewalWarnings(draft).map((text) => [text, 'renew'] as const),
+      ...toldChannelWarnings(draft).map((text) => [text, 'tell'] as const),
       ...(isImport ? approverWarnings(draft, approverFields.faults) : []),
       ...withoutRepeats(problems)
         .filter(({ path }) => !faults.some(({ field }) => field === path))

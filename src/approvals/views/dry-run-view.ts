@@ -53,6 +53,7 @@ export async function buildDryRunView(
     subject: { key, title, url },
     problems: run.refused === undefined ? [] : [refusedText(run.refused, kind)],
     automatic: run.automatic,
+    newsNote: run.newsNote,
     steps: run.steps.flatMap((step) => {
       const preview = previewsByDelivery.get(deliveryKey(step.delivery));
       return preview === undefined ? [] : [toDryStepView(step, preview, subject)];

@@ -62,6 +62,8 @@ export type DryRunView = {
   /** In a preview, the field errors that starting with this input would cause. Each problem is a complete sentence. */
   faults?: readonly { field: string; problem: string }[];
   automatic: { defined: boolean; applies: boolean };
+  /** Says that a channel will hear of the outcome. */
+  newsNote?: string;
   steps: readonly {
     name: string;
     /** Steps with the same number run at the same time. */
@@ -136,7 +138,12 @@ export type TrialSuggestion = {
 };
 
 /** `people` is set if a step can take its approvers from the field. A field without `uses` isn't offered. */
-export type FieldOption = NamedChoice & { people: boolean; isOneLine?: boolean; uses: readonly FieldUse[] };
+export type FieldOption = NamedChoice & {
+  people: boolean;
+  isOneLine?: boolean;
+  isNumberOrDate?: boolean;
+  uses: readonly FieldUse[];
+};
 
 /**
  * Each of the `warnings` has the ID of a Jira field, or the name of an option. They don't prevent saving.

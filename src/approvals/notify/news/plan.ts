@@ -6,10 +6,10 @@ import { isApprovedQuietly, isRenewal, isSameContent } from '../../core/approval
 import { closingContent } from '../../core/content/page-versions';
 import type { ApprovalEvent } from '../../core/event';
 import type { Approval } from '../../core/model';
+import { closingDecisionOf } from '../../core/steps/decisions';
 import { seriesOf, splitByAge, voidReasonOf } from '../../core/verdict/verdict';
 import { CHANNEL_NEWS, newsKey } from '../keys';
-import { seatsInvolving } from '../planning/closing';
-import { isOpened, outcomeReaderOf } from '../planning/event-rules';
+import { outcomeReaderOf } from '../planning/event-rules';
 
 /**
  * The news tells the people and the channel in `terms.tell` that an approval is approved. Its rows are created when the
@@ -51,9 +51,21 @@ export function obsoleteNewsReason(approval: Approval, { recipient }: PlannedNot
   return approval.shelved !== undefined || approval.subjectDeleted ? 'removed-before-sent' : undefined;
 }
 
-/** The requester gets a notice. Approvers and their delegates read the outcome in their request, or in a closing email. */
+/**
+ * The requester gets a notice, and the person who closed the approval saw its outcome. An earlier approver's request is
+ * only edited, which makes no sound.
+ */
 function hearsOfOutcome(approval: Approval, person: PersonId): boolean {
   if (person === outcomeReaderOf(approval) && !isApprovedQuietly(approval)) return true;
-  const seats = approval.steps.filter(isOpened).flatMap((step) => seatsInvolving(step, person));
-  return seats.some(({ left }) => left === undefined);
+  return closingDecisionOf(approval)?.by === person || hasClosedLastVote(approval, person);
 }
+
+const hasClosedLastVote = (approval: Approval, person: PersonId): boolean =>
+  approval.status === 'approved' &&
+  approval.steps.some(
+    (step) =>
+      step.status === 'approved' &&
+      step.closedAt === approval.closedAt &&
+      step.because === 'moderator' &&
+      step.vote?.moderator === person,
+  );

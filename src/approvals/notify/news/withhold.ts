@@ -1,16 +1,18 @@
 import type { Clock } from '../../../base/ports';
 import { range } from '../../../base/shared/range';
-import { channelRequestKey } from '../../../messaging/core/keys';
+import { channelRequestKey, requestKey } from '../../../messaging/core/keys';
 import { isChannelNotice, type Notification, type Reason } from '../../../messaging/core/model';
-import { type NotificationStore, notificationKey } from '../../../messaging/delivery/store';
+import { type Snapshot } from '../../../messaging/core/notifier';
+import { checkGetsClosingEmail } from '../../../messaging/delivery/sending/closing-emails';
+import { notificationKey } from '../../../messaging/delivery/store';
 import type { SubjectKey } from '../../../site/subjects/core/model';
 import type { Approval } from '../../core/model';
 import { roundOf } from '../../core/steps/steps';
 import { seriesOf, verdictOf } from '../../core/verdict/verdict';
+import { seatsInvolving } from '../planning/closing';
 
-type Deps = {
+type Deps = Parameters<typeof checkGetsClosingEmail>[0] & {
   clock: Clock;
-  notifications: Pick<NotificationStore, 'loadAll'>;
   loadApprovals: (subject: SubjectKey) => Promise<readonly { readonly state: Approval }[]>;
 };
 
@@ -18,12 +20,14 @@ type Deps = {
 export async function findReasonToWithholdNews(
   deps: Deps,
   approval: Approval,
+  snapshot: Snapshot,
   row: Notification,
 ): Promise<Reason | undefined> {
   if (row.hidden) return accessReasonOf(approval, row);
   // This post corrects a message that Slack refuses to update.
   if (row.lost !== undefined) return undefined;
   if (isChannelNotice(row) && (await checkAskedInChannel(deps, approval))) return 'channel-hears-anyway';
+  if (await checkOutcomeIsEmailed(deps, approval, snapshot, row)) return 'hears-anyway';
 
   const onSubject = (await deps.loadApprovals(approval.subject)).map(({ state }) => state);
   const { holds, by } = verdictOf(seriesOf(onSubject, approval), deps.clock.now());
@@ -42,4 +46,21 @@ async function checkAskedInChannel({ notifications }: Deps, { id, steps, terms }
   );
   const requests = await notifications.loadAll(keys);
   return requests.some(({ slack }) => slack?.posted !== undefined && slack.channel?.id === terms.tell?.channel?.id);
+}
+
+/** An approver who was asked by email reads the outcome in a closing email, unless they were released before. */
+async function checkOutcomeIsEmailed(
+  deps: Deps,
+  approval: Approval,
+  snapshot: Snapshot,
+  { recipient }: Notification,
+): Promise<boolean> {
+  if (recipient === undefined || approval.status === 'pending') return false;
+  const keys = approval.steps.flatMap((step, index) => {
+    const rounds = seatsInvolving(step, recipient).map(({ round }) => round);
+    const asked = rounds.length === 0 ? [] : range(0, Math.max(...rounds));
+    return asked.map((round) => notificationKey(approval.id, requestKey({ step: index, recipient, round })));
+  });
+  const requests = keys.length === 0 ? [] : await deps.notifications.loadAll(keys);
+  return checkGetsClosingEmail(deps, snapshot, { reader: recipient, requests, since: approval.closedAt });
 }

@@ -1,5 +1,6 @@
 import { accountsAmong, emailOf, isExternal, type PersonId } from '../../../base/shared/brand';
 import { list } from '../../../base/shared/format';
+import { newsNoteOf } from '../../../base/shared/steps/told-channel';
 import { NEVER } from '../../../base/time/instant';
 import { fullNameOf } from '../../../messaging/templates/variables';
 import type { SubjectState } from '../../../site/subjects/core/model';
@@ -56,6 +57,7 @@ export async function loadContent(
     selected: selected && {
       ...selected,
       open: open && { since: open.startedAt, url: subject.url },
+      newsNote: newsNoteOf(selected),
       steps: await describeSteps(deps, selected, admitted),
     },
   };

@@ -35,6 +35,7 @@ export type FormContent = {
   /** Undefined for a direct request. */
   readonly selected?: DefinitionOption & {
     readonly steps: readonly StepLine[];
+    readonly newsNote?: string;
     /** An open approval that uses this definition. */
     readonly open?: { readonly since: number; readonly url: string };
   };
@@ -107,7 +108,7 @@ function directFields({ absences }: FormContent): readonly KnownBlock[] {
 }
 
 function definitionFields(
-  { id, name, steps, open }: NonNullable<FormContent['selected']>,
+  { id, name, steps, open, newsNote }: NonNullable<FormContent['selected']>,
   { definitions: offered, absences }: FormContent,
 ): readonly KnownBlock[] {
   const first = offered.slice(0, MAX_OPTIONS);
@@ -136,6 +137,7 @@ function definitionFields(
       const heading = steps.length > 1 ? numberedStep(index, stepName) : onlyStepHeading;
       return isChosen ? peopleField(index, heading, [text, absences?.get(index)]) : stepBlock(heading, text);
     }),
+    ...context(newsNote ? [plain(newsNote, LABEL_CHARS)] : []),
     noteField(),
   ];
 }

@@ -64,7 +64,7 @@ const REASON_TEXTS: Record<string, string> = {
   overruled: 'A rejection in another approval has overruled this one.',
   'outcome-taken-back': 'The outcome was undone before this could happen.',
 
-  'hears-anyway': 'This person took part in the approval, and hears of its outcome anyway.',
+  'hears-anyway': 'This person made the closing decision, or hears of the outcome in another message.',
   'channel-hears-anyway': 'The approval was requested in this channel, which hears of its outcome anyway.',
   'not-in-force': 'The approval was outdated, overruled, or no longer valid before this could be sent.',
   'verdict-changed': 'The approval had ended, or a newer one had replaced it, before this could be sent.',
@@ -91,7 +91,7 @@ const REASON_TEXTS: Record<string, string> = {
   'subject-closed': 'The work item or page was closed after the approval started.',
   'subject-gone': 'Baton can’t open the work item or page. It may be restricted or deleted.',
   'field-not-editable': 'The field isn’t on the edit screen of this work item.',
-  'not-a-number': 'The field takes a number.',
+  'not-a-number': 'The field takes a number in plain digits, such as 50000 or 1500.50.',
   'no-such-option': 'The field has no such option.',
   'field-not-supported': 'Baton can’t write a field of this type.',
   'outside-space': 'The definition belongs to a space, and the work item or page has left that space.',

@@ -5,7 +5,7 @@ import { closingEmailKey } from '../../core/keys';
 import type { Notification, PlannedNotification } from '../../core/model';
 import { startsWithEmail } from '../../core/next-action';
 import type { Snapshot } from '../../core/notifier';
-import type { NotificationStore } from '../store';
+import { type NotificationStore, notificationKey } from '../store';
 import { needsCopy } from './email-copies';
 
 type Deps = { store: Pick<Store, 'getMany'>; notifications: NotificationStore; mail: Pick<MailApi, 'isConfigured'> };
@@ -33,6 +33,23 @@ export async function planClosingEmails(
     ...(await planMissingEmails(deps, snapshot.record, askedAt)),
     ...(await planForNotices(deps, snapshot, delivered)),
   ];
+}
+
+/** Whether the reader of these requests is about to get a closing email, or has one that dates from `since` or later. */
+export async function checkGetsClosingEmail(
+  deps: Deps,
+  snapshot: Snapshot,
+  { reader, requests, since }: { reader: PersonId; requests: readonly Notification[]; since: Instant },
+): Promise<boolean> {
+  if (!requests.some(isEmailed)) return false;
+  if ((await planClosingEmails(deps, snapshot, requests)).length > 0) return true;
+  for (let emailNumber = 0; ; emailNumber += 1) {
+    const closing = await deps.notifications.load(
+      notificationKey(snapshot.record, closingEmailKey(reader, emailNumber)),
+    );
+    if (closing === undefined) return false;
+    if (closing.createdAt >= since && closing.progress.status !== 'suppressed') return true;
+  }
 }
 
 /**

@@ -5,7 +5,8 @@ export const tellTexts = {
   people: 'People to tell',
   peopleHint: 'Up to 20. They hear only of what they can open.',
   channel: 'Channel to tell',
-  channelHint: 'Restricted work items and pages are never posted.',
+  channelHint:
+    'It reads titles even from spaces that its members can’t open. Work items and pages with their own restrictions are never posted.',
   channelIn: (workspace: string) => `Channel to tell in ${workspace}`,
   noChannel: 'No channel',
   notConnected: 'Baton can tell a channel once the Slack workspace is connected.',

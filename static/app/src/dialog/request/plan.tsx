@@ -88,6 +88,7 @@ function Plan({ request }: Props): ReactElement {
           );
         })}
       </ol>
+      {run?.newsNote && <p className="field secondary">{run.newsNote}</p>}
     </>
   );
 }

@@ -2,6 +2,7 @@ import SectionMessage from '@atlaskit/section-message';
 import { useQuery } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
 import type { Answer, DraftCheck } from '../../../../../src/app/contract';
+import { toldChannelWarnings } from '../../../../../src/base/shared/steps/told-channel';
 import type { Condition } from '../../../../../src/site/subjects/core/condition';
 import { query } from '../../api';
 import { useSource } from '../../form/source';
@@ -26,7 +27,9 @@ export function useWarnings(form: Form, imported: Form | undefined, checked: Ans
   });
   const json = JSON.stringify(form);
   const isUsed = (id: string): boolean => (id === 'renew' ? renewsEdits(form) : json.includes(`${id}"`));
-  return warningsIn(checked ?? atImport).filter(({ id }) => isUsed(id));
+  // The warning about a channel needs no check, so it shows as soon as it applies.
+  const aboutChannel = toldChannelWarnings(form).map((text) => ({ id: 'tell', text }));
+  return [...aboutChannel, ...warningsIn(checked ?? atImport).filter(({ id }) => id !== 'tell' && isUsed(id))];
 }
 
 /** Whether a condition or an action names a value of a Jira field, which can be mistyped. */
