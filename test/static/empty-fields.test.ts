@@ -13,7 +13,7 @@ it.each([
   ['a range', { op: 'all', of: [LARGE, { ...LARGE, op: 'below', value: 9_000 }] }],
   ['each space’s own field', { op: 'any', of: [LARGE, { ...LARGE, fact: 'field:other' }] }],
 ])('lets an empty field meet the comparison of %s, and nothing else', (_, condition) => {
-  const extended = withEmptyAllowed(condition, DATES);
+  const extended = withEmptyAllowed(condition, DATES, () => 'Amount');
 
   expect(holds(extended, { type: ['Bug'] })).toBe(true);
   expect(holds(extended, { type: ['Bug'], 'field:amount': ['40'], 'field:duedate': ['2026-01-05'] })).toBe(false);
@@ -22,4 +22,10 @@ it.each([
 
 it.each([BUG, { op: 'not', of: LARGE }])('offers nothing for %j', (condition) => {
   expect(factsFailingWhenEmpty(condition, DATES)).toEqual([]);
+});
+
+it('lets either of two different fields be empty', () => {
+  const either = { op: 'any', of: [LARGE, { ...LARGE, fact: 'field:discount' }] };
+
+  expect(holds(withEmptyAllowed(either, [], String), { 'field:discount': ['5'] })).toBe(true);
 });

@@ -1,6 +1,5 @@
 import { isSameName } from '../../base/shared/names';
 import { err, ok, type Result } from '../../base/shared/result';
-import { isWritableNumber } from '../../base/shared/text/numbers';
 import { document, lines } from '../../clients/atlassian/adf';
 import type { EditableField } from '../../clients/atlassian/jira/work-item-edits';
 
@@ -28,7 +27,7 @@ function toSingle({ schema, choices = [] }: EditableField, value: string): Resul
     case 'datetime':
       return ok(value);
     case 'number':
-      return isWritableNumber(value) ? ok(Number(value)) : err('not-a-number');
+      return Number.isFinite(Number(value)) ? ok(Number(value)) : err('not-a-number');
     case 'user':
       return ok({ accountId: value });
     case 'group':

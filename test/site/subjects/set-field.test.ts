@@ -44,7 +44,6 @@ describe('toFieldValue()', () => {
   });
 
   it.each([
-    ['a number that can be read in two ways', field({ type: 'number' }), '1.500', 'not-a-number'],
     ['a word in a number field', field({ type: 'number' }), 'many', 'not-a-number'],
     ['an unknown option', field({ type: 'option' }, { choices }), 'Sales', 'no-such-option'],
     ['a value for an option field that has no options', field({ type: 'option' }), 'Sales', 'no-such-option'],

@@ -1,5 +1,6 @@
 import { allows, type FieldType, type FieldUse, SLA_TYPE } from '../../../base/shared/fields';
-import { howToWriteNumber, isWritableNumber } from '../../../base/shared/text/numbers';
+import { textKey } from '../../../base/shared/names';
+import { howToWriteNumber, isWritableNumber, parseTypedNumber } from '../../../base/shared/text/numbers';
 import type { Condition, FactCondition } from '../core/condition';
 import { fieldOf } from '../core/fact-fields';
 
@@ -61,7 +62,7 @@ const mayBeAccountId = (value: string): boolean => /^[\w:-]+$/.test(value.trim()
 
 /** Why a field of this type can't be used in this way. */
 export function problemWithType({ use, question, written = '' }: UsedField, type: FieldType): string | undefined {
-  if (use === 'other') return problemWithNumbers([written], type);
+  if (use === 'other') return problemWithWrite(written, type);
   if (!allows(type, 'test')) return type === SLA_TYPE ? IS_SLA : UNREADABLE;
   return question === undefined || question.op === 'exists' ? undefined : problemWithComparison(question, type);
 }
@@ -71,12 +72,24 @@ function problemWithComparison(question: FactCondition, type: FieldType): string
   const comparesWithNumber = 'value' in question;
   if (type.tested === 'date') return comparesWithNumber ? HOLDS_DATE : undefined;
   const namesAccounts = 'values' in question && question.values.every(mayBeAccountId);
-  return type.tested === 'accounts' && !namesAccounts
-    ? HOLDS_PEOPLE
-    : problemWithNumbers(question.op === 'is' ? question.values : [], type);
+  if (type.tested === 'accounts' && !namesAccounts) return HOLDS_PEOPLE;
+  return question.op === 'is' ? problemWithNumbers(question.values, type) : undefined;
 }
 
-function problemWithNumbers(values: readonly string[], { label }: FieldType): string | undefined {
-  const unclear = values.find((value) => /\p{Nd}/u.test(value) && !isWritableNumber(value));
-  return label === 'number' && unclear !== undefined ? `holds a number. ${howToWriteNumber(unclear)}` : undefined;
+export const HOLDS_NUMBER = 'holds a number';
+
+const typedNumbersIn = (values: readonly string[], { label }: FieldType): readonly string[] =>
+  label === 'number' ? values.filter((value) => /\p{Nd}/u.test(value)) : [];
+
+function problemWithWrite(written: string, type: FieldType): string | undefined {
+  const isClear = typedNumbersIn([written], type).every(isWritableNumber);
+  return isClear ? undefined : `${HOLDS_NUMBER}. ${howToWriteNumber(written)}`;
+}
+
+/** "Is one of" compares text, so it needs a number as Jira spells it: 1500.50 would never match. */
+function problemWithNumbers(values: readonly string[], type: FieldType): string | undefined {
+  const unclear = typedNumbersIn(values, type).find((value) => String(parseTypedNumber(value)) !== textKey(value));
+  return (
+    unclear && `${HOLDS_NUMBER}, which “${unclear}” may not match. Write it as 50000 or 1500.5, or use “is at least”`
+  );
 }

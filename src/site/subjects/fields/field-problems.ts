@@ -5,7 +5,14 @@ import { partName } from '../core/change-text';
 import { isCustomField } from '../core/changelog';
 import { mayHold } from '../core/edit';
 import { type FoundSpace, spaceFacts } from '../core/spaces';
-import { type FieldProblem, problemText, problemWithType, type UsedField, withoutRepeats } from './check-fields';
+import {
+  type FieldProblem,
+  HOLDS_NUMBER,
+  problemText,
+  problemWithType,
+  type UsedField,
+  withoutRepeats,
+} from './check-fields';
 import type { FieldList, ListedField, SpaceName } from './field-list';
 
 /**
@@ -144,9 +151,10 @@ export async function findNewFieldFaults(
   if (draftProblems.length === 0) return [];
   const saved = await loadSaved();
   const savedProblems = saved ? await findRefused(saved) : [];
-  return draftProblems
-    .filter(({ id }) => !savedProblems.some((savedProblem) => savedProblem.id === id))
-    .map(({ path, problem }) => ({ field: path, problem }));
+  // A number that was saved wrongly doesn't excuse another one.
+  const isSaved = ({ id, problem }: FieldProblem): boolean =>
+    savedProblems.some((each) => each.id === id && (each.problem === problem || !problem.startsWith(HOLDS_NUMBER)));
+  return draftProblems.filter((each) => !isSaved(each)).map(({ path, problem }) => ({ field: path, problem }));
 }
 
 /** The problems as sentences, or undefined if there are none. */

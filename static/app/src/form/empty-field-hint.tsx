@@ -18,10 +18,13 @@ export function EmptyFieldHint({ part }: { part: FormPart<Condition> }): ReactNo
   const facts = factsFailingWhenEmpty(part.value, quantities);
   if (facts.length === 0) return null;
 
+  // The list tells namesakes apart, as in "Amount (HR)".
+  const nameInJira = (fact: string): string => nameOfFact(fact, fields).replace(/ \([^()]*\)$/, '');
+
   function allowEmpty(): void {
     // The button is about to disappear.
     focusPath(part.path);
-    part.onChange(withEmptyAllowed(part.value, quantities));
+    part.onChange(withEmptyAllowed(part.value, quantities, nameInJira));
   }
 
   return (

@@ -25,7 +25,11 @@ function factsTestedForValue(condition: Condition): readonly string[] {
 const hasNoValue = (fact: string): Condition => ({ op: 'not', of: { op: 'exists', fact } });
 
 /** Adds "or has no value" to each of those comparisons. */
-export function withEmptyAllowed(whole: Condition, quantities: readonly string[]): Condition {
+export function withEmptyAllowed(
+  whole: Condition,
+  quantities: readonly string[],
+  nameOf: (fact: string) => string,
+): Condition {
   const failing = factsFailingWhenEmpty(whole, quantities);
 
   function extend(condition: Condition): Condition {
@@ -35,12 +39,13 @@ export function withEmptyAllowed(whole: Condition, quantities: readonly string[]
     return { op: 'all', of: condition.of.map(extend) };
   }
 
-  /** Alternatives are often each space's own Amount, of which all but one are always empty. So all must be empty. */
+  /** Of each space's own Amount, all but one are always empty. So fields of one name count only if all are empty. */
   function extendAny(alternatives: readonly Condition[]): Condition {
-    const tests = failing
-      .filter((fact) => alternatives.some((each) => 'fact' in each && each.fact === fact))
-      .map(hasNoValue);
-    const added: readonly Condition[] = tests.length > 1 ? [{ op: 'all', of: tests }] : tests;
+    const facts = failing.filter((fact) => alternatives.some((each) => 'fact' in each && each.fact === fact));
+    const added = [...new Set(facts.map(nameOf))].flatMap((name): readonly Condition[] => {
+      const tests = facts.filter((fact) => nameOf(fact) === name).map(hasNoValue);
+      return tests.length > 1 ? [{ op: 'all', of: tests }] : tests;
+    });
     return { op: 'any', of: [...alternatives.map((each) => ('of' in each ? extend(each) : each)), ...added] };
   }
 
