@@ -146,3 +146,7 @@ export const isOutdatedByEdits = ({ terms }: Approval): boolean =>
 /** Whether the renewal was deferred until the page leaves the archive. */
 export const awaitsUnarchiving = (approval: Approval): boolean =>
   approval.status === 'approved' && approval.notRenewed === 'page-archived' && !isDeleted(approval);
+
+/** Whether votes alone passed the approval. Its status is `approved`, but people chose an option and approved nothing. */
+export const isPassedByVote = ({ status, steps }: Approval): boolean =>
+  status === 'approved' && steps.every((step) => step.status !== 'approved' || step.winner !== undefined);

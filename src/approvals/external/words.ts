@@ -1,8 +1,9 @@
+import { isPassedByVote } from '../core/approval';
 import type { ApprovalRefusal } from '../core/command';
 import { MAX_QUESTION_CHARS } from '../core/commands/questions';
 import type { Approval, ApprovalOutcome, DecisionKind } from '../core/model';
 import { voidReasonOf } from '../core/verdict/verdict';
-import { isPassedByVote, VOID_TEXT } from '../notify/words/status';
+import { VOID_TEXT } from '../notify/words/status';
 import type { LinkState } from './link-state';
 
 /** A page without a form: what happened, and what to do next. */

@@ -1,12 +1,13 @@
 import type { AccountId, Instant } from '../../base/shared/brand';
 import { listParts } from '../../base/shared/format';
 import { clockTime } from '../../base/time/instant';
+import { isPassedByVote } from '../core/approval';
 import { decidersOf, hasEarlierDecisions, isClosingText } from '../core/content/approved-text';
 import { changesUrl, closingContent, versionUrl } from '../core/content/page-versions';
 import type { Approval, ClosedApproval, PendingApproval } from '../core/model';
 import { type WaitState, waitStateOf } from '../core/turns/wait-state';
 import { missingText } from '../notify/words/conditions';
-import { isPassedByVote, passedLabelOf } from '../notify/words/status';
+import { passedLabelOf } from '../notify/words/status';
 import { HOLD_UP_LABELS, namedCauseOf, peopleText } from '../notify/words/wait-state';
 import type { AllowedActionsView } from '../views/contract';
 import { allowedActionsOf } from '../views/may-view';

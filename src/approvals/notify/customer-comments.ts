@@ -5,7 +5,7 @@ import type { PlannedNotification } from '../../messaging/core/model';
 import type { RenderContext } from '../../messaging/core/notifier';
 import { renderComment } from '../../messaging/templates/comment';
 import type { Phrase } from '../../messaging/templates/phrase';
-import { expectedEffects } from '../core/approval';
+import { expectedEffects, isPassedByVote } from '../core/approval';
 import { awaitsAnswer, questionAt } from '../core/commands/questions';
 import { asksCustomerForChanges, isShownToCustomer } from '../core/customer';
 import { type PortalReply, portalReplyIn } from '../core/customer-asks';
@@ -22,7 +22,7 @@ import {
 } from './keys';
 import { type ApprovalMessage, type MessageSource, say } from './messages/message';
 import { decisiveIn } from './messages/outcome';
-import { isPassedByVote, outcomeWordOf } from './words/status';
+import { outcomeWordOf } from './words/status';
 
 /**
  * A customer of a service space has only the portal, so Baton talks to them through public comments on their request.

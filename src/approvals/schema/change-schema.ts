@@ -72,6 +72,8 @@ function baseline() {
     /** The first few who approved, and the number of the rest. */
     by: people,
     others: anyNumber,
+    /** Set if votes alone passed it. */
+    isVote: z.optional(z.literal(true)),
     /** The approvers of a direct request for whom this is the last content that they approved. */
     readers: people,
     /** The files that came after one of its approvers had decided. */

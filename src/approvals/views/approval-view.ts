@@ -6,7 +6,7 @@ import type { Notification } from '../../messaging/core/model';
 import { changeText, partName } from '../../site/subjects/core/change-text';
 import type { ContentChange } from '../../site/subjects/core/model';
 import { splitAtPeople, withNames } from '../../site/subjects/core/person-token';
-import { isTrial } from '../core/approval';
+import { isPassedByVote, isTrial } from '../core/approval';
 import { isQuestionDropped, type Question } from '../core/commands/questions';
 import { approvedVersionOf, changesUrl } from '../core/content/page-versions';
 import { overdueSince } from '../core/deadlines/overdue';
@@ -37,7 +37,7 @@ import { type Remark, reasonsOf, remarksOf } from '../notify/remarks';
 import { colleaguesAddresses } from '../notify/words/addresses';
 import { missingNote } from '../notify/words/conditions';
 import { dueDateOf } from '../notify/words/due';
-import { basisText, closingReason, isPassedByVote, pendingEffectsText } from '../notify/words/status';
+import { basisText, closingReason, pendingEffectsText } from '../notify/words/status';
 import { missingPeopleText } from '../notify/words/wait-state';
 import { toCardView, toRemarkViews } from './card-view';
 import type {

@@ -2,6 +2,7 @@ import * as z from 'zod/mini';
 import type { PersonId } from '../../base/shared/brand';
 import { changeText, partName } from '../../site/subjects/core/change-text';
 import { splitAtPeople } from '../../site/subjects/core/person-token';
+import { isPassedByVote } from '../core/approval';
 import { withoutQuotes } from '../core/content/deleted-versions';
 import { uncheckedText } from '../core/content/unchecked';
 import type { Vote } from '../core/definition';
@@ -9,9 +10,9 @@ import type { ApprovalEvent, HistoryPage } from '../core/event';
 import type { Approval } from '../core/model';
 import { actingRequester } from '../core/steps/stand-in';
 import { deadlockCauseText, decidedText, noConsentText, VIA } from '../core/words';
+import { colleaguesAddresses } from '../notify/words/addresses';
 import { missingText, stepNames, valuesText } from '../notify/words/conditions';
 import { refusalReason } from '../notify/words/refusals';
-import { isPassedByVote } from '../notify/words/status';
 import { approvedLines } from '../store/approved';
 import type { HistoryText, HistoryView } from './contract';
 import { newsInEntries } from './history-lines';
@@ -31,7 +32,9 @@ export function toHistoryView(
   { admin, isVisible }: { admin: boolean; isVisible: boolean },
 ): HistoryView {
   const news = newsInEntries(approval, entries);
+  const remarks = new Map(entries.map(({ sequence, event }) => [sequence, remarkIn(event) ?? '']));
   return {
+    addresses: isVisible ? colleaguesAddresses(approval, remarks) : undefined,
     entries: entries.map(({ sequence, at, correlation, event, approved }, index) => {
       const told = news[index] ?? event;
       return {

@@ -140,6 +140,12 @@ it('names a vote’s options in its reminder, and calls its outcome "approved" n
   );
   expect(await story.sandbox.byline(place.id, CLEO)).toMatchObject({ title: 'Vote closed' });
   expect(await story.approval('ada', place)).toMatchObject({ state: 'approved', isPassedByVote: true });
+
+  await retitle('Returns');
+  accepted(await story.act('ada', { type: 'restart' }, place));
+  await story.settle(1);
+  expect(wordsOf(story.message('ben'))).toContain('Changed since version 1 was voted on');
+  expect([...story.messages('ada'), ...story.messages('ben')].map(wordsOf).join()).not.toMatch(/approved/i);
 });
 
 it('warns the admin and the requester that a channel reads titles', async () => {

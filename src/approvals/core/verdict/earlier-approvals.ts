@@ -1,5 +1,5 @@
 import { type ApprovalId, type PersonId, toPersonId } from '../../../base/shared/brand';
-import { isDeleted, isTrial } from '../approval';
+import { isDeleted, isPassedByVote, isTrial } from '../approval';
 import { decidersOf, hasEarlierDecisions } from '../content/approved-text';
 import { type Baseline, MAX_BASELINES } from '../content/baselines';
 import { fieldChanges } from '../content/field-changes';
@@ -47,6 +47,7 @@ export function earlierApprovals(started: Approval, onSubject: readonly Approval
         policy: approval.terms.changes,
         labels: ownLabels(approval.terms),
         fields: approvedFields(approval),
+        isVote: isPassedByVote(approval) || undefined,
         lateFiles: approval.attachments && lateFilesOf(approval),
       },
     }))

@@ -1,7 +1,7 @@
 import { isExternal, type PersonId } from '../../../base/shared/brand';
 import { oneLine } from '../../../clients/mail/text';
 import { joinPhrases, type Phrase, phrase } from '../../../messaging/templates/phrase';
-import { hasChangedSinceDecision } from '../../core/approval';
+import { hasChangedSinceDecision, isPassedByVote } from '../../core/approval';
 import type { Vote } from '../../core/definition';
 import type { Approval, ClosedApproval, ClosedStep, Step } from '../../core/model';
 import { countsEveryone } from '../../core/steps/quorum';
@@ -13,7 +13,7 @@ import { type VoidReason, voidReasonOf } from '../../core/verdict/verdict';
 import { CHANGED_SINCE, noConsentText } from '../../core/words';
 import { formerHolderOf } from '../card';
 import { missingNote } from '../words/conditions';
-import { closingReason, isPassedByVote, itemOf } from '../words/status';
+import { closingReason, itemOf } from '../words/status';
 import {
   type ApprovalMessage,
   byName,

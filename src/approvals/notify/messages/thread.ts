@@ -1,10 +1,11 @@
 import type { Instant } from '../../../base/shared/brand';
 import { joinPhrases, type Phrase, phrase } from '../../../messaging/templates/phrase';
+import { isPassedByVote } from '../../core/approval';
 import type { Approval, ClosedApproval, Step } from '../../core/model';
 import { closingDecisionOf } from '../../core/steps/decisions';
 import { isEscalatedTo } from '../../core/steps/steps';
 import { type VoidReason, voidReasonOf } from '../../core/verdict/verdict';
-import { countText, hasOnlyApprover, isPassedByVote, OUTCOME_LABEL, VOID_TEXT, whenFinal } from '../words/status';
+import { countText, hasOnlyApprover, OUTCOME_LABEL, VOID_TEXT, whenFinal } from '../words/status';
 import {
   type ApprovalMessage,
   asOf,

@@ -2,13 +2,13 @@ import { isExternal, type PersonId } from '../../../base/shared/brand';
 import { stepLabel } from '../../../base/shared/steps/step-names';
 import { AN_EXTERNAL_APPROVER } from '../../../messaging/blocks/unnamed';
 import { type Phrase, phrase } from '../../../messaging/templates/phrase';
-import { hasChangedSinceDecision } from '../../core/approval';
+import { hasChangedSinceDecision, isPassedByVote } from '../../core/approval';
 import type { Approval, ClosedApproval } from '../../core/model';
 import { voidReasonOf } from '../../core/verdict/verdict';
 import { cardOf, pageFactsOf } from '../card';
 import { type ApprovalMessage, listPhrase, type MessageSource, say } from '../messages/message';
 import { changedSinceNotes, decisiveIn, overruledNotes } from '../messages/outcome';
-import { isPassedByVote, itemOf } from '../words/status';
+import { itemOf } from '../words/status';
 
 /** The news reads the same for people and channels. It has no content, changes, or comments, whatever its template. */
 export function newsMessage(source: MessageSource): ApprovalMessage {

@@ -6,6 +6,7 @@ import { type Phrase, phrase } from '../../../messaging/templates/phrase';
 import { editorsAsReadBy } from '../../../site/subjects/core/comparison/change-section';
 import type { Subject } from '../../../site/subjects/core/model';
 import { hiddenSubject } from '../../../site/subjects/core/view';
+import { isPassedByVote } from '../../core/approval';
 import { openQuestionsOf } from '../../core/commands/questions';
 import { approvedBaselineFor } from '../../core/content/baselines';
 import { isDirect } from '../../core/direct';
@@ -17,6 +18,7 @@ import type { ApprovalTurn } from '../../core/turns/turn';
 import { TURN_RULES } from '../../core/turns/turn-rules';
 import { stuckStepText } from '../../core/words';
 import type { Approval } from '../../schema/approval-schema';
+import { VARIABLES } from '../catalog-parts';
 import { isNews } from '../keys';
 import { unansweredAtDeadlineNotes } from '../messages/open-questions';
 import { approvalResult } from '../messages/outcome';
@@ -30,7 +32,6 @@ import { dueDayOf } from '../words/due';
 import { passedOnReason } from '../words/passed-on';
 import { NOT_RENEWED, notRenewedText, obstacleText, renewedApprovalOf } from '../words/renewal';
 import { namedEditorsOf } from '../words/sections';
-import { isPassedByVote } from '../words/status';
 
 /**
  * The line that a request, reminder, or notice gets in a list, the one message that replaces many. Undefined if it has
@@ -79,7 +80,11 @@ const validityFact = ({ validUntil: at, hasEnded }: NonNullable<ReturnType<typeo
 
 function reminderFacts(step: Step, planned: PlannedNotification): readonly ListFact[] {
   const person = reminderSenderOf(step, planned);
-  return person === undefined ? [] : toFacts(phrase`Reminder from ${{ person }}`);
+  const options = planned.kind === 'reminder' ? step.vote?.options.map(({ name }) => name) : undefined;
+  return toFacts(
+    person ? phrase`Reminder from ${{ person }}` : [],
+    options ? phrase`${VARIABLES.options.toPhrase(options)}?` : [],
+  );
 }
 
 /** The parts that were compared with the last approval, such as "text". */

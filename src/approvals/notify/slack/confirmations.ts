@@ -2,7 +2,7 @@ import { shortNameOf, slackDate } from '../../../messaging/blocks/elements';
 import { escapeMrkdwn } from '../../../messaging/blocks/limits';
 import type { Sentence } from '../../../messaging/core/inbox';
 import { formatPhrase } from '../../../messaging/templates/phrase';
-import { undoableUntil } from '../../core/approval';
+import { isPassedByVote, undoableUntil } from '../../core/approval';
 import { questionAt } from '../../core/commands/questions';
 import { asksCustomerForChanges } from '../../core/customer';
 import { peopleRemindedBy } from '../../core/deadlines/reminding';
@@ -10,7 +10,7 @@ import type { Approval, ClosedApproval, DecisionKind, Step } from '../../core/mo
 import { decisionOf } from '../../core/steps/seat';
 import { voidReasonOf } from '../../core/verdict/verdict';
 import { DECIDED, decidedText } from '../../core/words';
-import { isPassedByVote, VOID_TEXT, whenFinal } from '../words/status';
+import { VOID_TEXT, whenFinal } from '../words/status';
 import { type ClickContext, listNames } from './answers';
 
 type CompletedAction =

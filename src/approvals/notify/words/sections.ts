@@ -191,7 +191,7 @@ export function sinceDecided(
   const { approved, rejected, content } = baseline;
   const earlier = earlierRequestOf(baseline);
   if (earlier === undefined) return undefined;
-  const [decided, noun] = approved ? ['approved', 'approval'] : ['rejected', 'request'];
+  const [decided, noun] = wordsForDecided(baseline);
   const comparableFields = currentFields(approval).filter(({ part }) =>
     earlier.fields.some((field) => field.part === part),
   );
@@ -205,22 +205,23 @@ export function sinceDecided(
   return {
     ...rest,
     heading: isChanged ? `Changed ${since}` : `Same ${parts} as ${decided}`,
-    ...(!isOutside && { approved: approved && approvedAsReadBy(approved, compared.reader), rejectedAt: rejected?.at }),
+    ...(!isOutside && { approved: approvedAsReadBy(approved, compared.reader), rejectedAt: rejected?.at }),
     notes: unwatched.length === 0 ? notes : [...notes, `That ${noun} didn’t cover the ${list(unwatched)}.`],
     editedBy: isChanged ? editedBy(approval, compared) : undefined,
     isUnchanged: !isChanged,
   };
 }
 
-const approvedAsReadBy = (
-  { by, others, at }: NonNullable<Baseline['approved']>,
-  reader: PersonId,
-): ChangeSection['approved'] => ({
-  by: by.filter((each) => each !== reader),
-  others,
-  at,
-  isByReader: by.includes(reader) || undefined,
-});
+function wordsForDecided({ approved }: Baseline): readonly [verb: string, noun: string] {
+  if (approved === undefined) return ['rejected', 'request'];
+  return approved.isVote ? ['voted on', 'vote'] : ['approved', 'approval'];
+}
+
+function approvedAsReadBy(approved: Baseline['approved'], reader: PersonId): ChangeSection['approved'] {
+  if (approved === undefined || approved.isVote) return undefined;
+  const { by, others, at } = approved;
+  return { by: by.filter((each) => each !== reader), others, at, isByReader: by.includes(reader) || undefined };
+}
 
 /** The baseline's changes, plus `fields`: changes to the fields that requests show, which need not be watched. */
 function changesInBaseline(

@@ -2,7 +2,7 @@ import { HOUR_MS } from '../../../base/shared/durations';
 import { plural } from '../../../base/shared/format';
 import { type Phrase, phrase } from '../../../messaging/templates/phrase';
 import type { Effect, Subject } from '../../../site/subjects/core/model';
-import { expectedEffects, olderContentOf } from '../../core/approval';
+import { expectedEffects, isPassedByVote, olderContentOf } from '../../core/approval';
 import type { Approval, ApprovalOutcome, ClosedApproval, ClosedStep, Decision, Step } from '../../core/model';
 import { tally } from '../../core/steps/quorum';
 import { currentApprovers, isUndecided } from '../../core/steps/steps';
@@ -16,10 +16,6 @@ export const OUTCOME_LABEL: Record<ApprovalOutcome, string> = {
   expired: 'Expired',
   cancelled: 'Cancelled',
 };
-
-/** Whether votes alone passed the approval. Its status is `approved`, but people chose an option and approved nothing. */
-export const isPassedByVote = ({ status, steps }: Approval): boolean =>
-  status === 'approved' && steps.every((step) => step.status !== 'approved' || step.winner !== undefined);
 
 /** What "Approved" is called for this approval. */
 export const passedLabelOf = (approval: Approval): string =>

@@ -1,7 +1,7 @@
 import type { AccountId, Instant } from '../../../base/shared/brand';
 import { unquotedChangeText } from '../../../site/subjects/core/change-text';
 import type { Subject } from '../../../site/subjects/core/model';
-import { hasChangedSinceDecision } from '../../core/approval';
+import { hasChangedSinceDecision, isPassedByVote } from '../../core/approval';
 import { decidersOf } from '../../core/content/approved-text';
 import { overdueSince } from '../../core/deadlines/overdue';
 import type { Approval, ApprovalOutcome, ClosedApproval, DecisionKind, PendingApproval } from '../../core/model';
@@ -10,7 +10,6 @@ import { type WaitState, waitStateOf } from '../../core/turns/wait-state';
 import { listedSubject, rankedStageOf, spaceRef, stageOf } from '../../core/verdict/listing';
 import { verdictOf } from '../../core/verdict/verdict';
 import { approvedForOther } from '../../notify/words/conditions';
-import { isPassedByVote } from '../../notify/words/status';
 import { toStuckView, toWaitView } from '../../views/wait-view';
 import { isBehind } from '../search/catch-up';
 import type { ApprovalRow, OpenProgress } from './contract';

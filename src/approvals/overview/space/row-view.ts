@@ -1,13 +1,12 @@
 import type { Instant } from '../../../base/shared/brand';
 import type { ListedPage } from '../../../clients/atlassian/confluence/lists';
-import { currentContent, isDeleted } from '../../core/approval';
+import { currentContent, isDeleted, isPassedByVote } from '../../core/approval';
 import { decidersOf, hasEarlierDecisions, isClosingText } from '../../core/content/approved-text';
 import { approvedVersionOf, changesUrl, closingContent } from '../../core/content/page-versions';
 import type { Approval, PendingApproval } from '../../core/model';
 import { waitStateOf } from '../../core/turns/wait-state';
 import { type RankedStage, rankedStageOf } from '../../core/verdict/listing';
 import { verdictOf } from '../../core/verdict/verdict';
-import { isPassedByVote } from '../../notify/words/status';
 import { toStuckView, toWaitView } from '../../views/wait-view';
 import type { SpaceRow } from './contract';
 
