@@ -2,7 +2,7 @@ import type { AccountId } from '../../base/shared/brand';
 import { clockTime } from '../../base/time/instant';
 import { resolveReaderZone } from '../../messaging/delivery/reader-zone';
 import type { SubjectKey } from '../../site/subjects/core/model';
-import { type ClosedApproval } from '../core/model';
+import type { ClosedApproval } from '../core/model';
 import { findArchivedDefinitions } from '../notify/archived';
 import { type Byline, shownAsProvisional, toByline, toLozenge } from '../notify/subject/state-property';
 import { passedLabelOf } from '../notify/words/status';

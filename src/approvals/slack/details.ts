@@ -11,10 +11,9 @@ import {
   slackDate,
 } from '../../messaging/blocks/elements';
 import { clip, escapeMrkdwn, LIMITS } from '../../messaging/blocks/limits';
-import { withLinks } from '../../messaging/blocks/links';
+import { linkedBlock } from '../../messaging/blocks/links';
 import { title } from '../../messaging/bridge/views';
 import { changeBlocks } from '../../messaging/templates/changes';
-import { sectionOf } from '../../messaging/templates/rich-text';
 import type { People } from '../../site/people/core/model';
 import { changeText } from '../../site/subjects/core/change-text';
 import { peopleIn, splitAtPeople } from '../../site/subjects/core/person-token';
@@ -72,13 +71,8 @@ export function renderDetails(approval: View<Approval>, timeline: TimelineData, 
   const { definition, subject, requester, startedAt, note, restart, cancellation } = approval;
   const noteHeading = noteLabel(approval, change);
   const notePrefix = noteHeading === undefined ? '' : `${noteHeading}: `;
-  const written = (text: string): KnownBlock => ({
-    type: 'rich_text',
-    elements: withLinks(
-      [sectionOf([{ part: text }], timeline.people, LIMITS.sectionText)],
-      colleaguesAddresses(approval),
-    ),
-  });
+  const addresses = colleaguesAddresses(approval, timeline.comments);
+  const written = (words: string): KnownBlock => linkedBlock(words, addresses);
   const head = [
     header(`${stateOf(approval, timeline.at)}: ${definition.name}`),
     section(nameOfSubject(subject) || definition.name),
@@ -99,7 +93,9 @@ export function renderDetails(approval: View<Approval>, timeline: TimelineData, 
     close: label('Close'),
     blocks: [
       ...head,
-      ...timelineOf(approval, { ...timeline, due: approval.due }, MAX_BLOCKS - head.length - 1).map(textBlock),
+      ...timelineOf(approval, { ...timeline, addresses, due: approval.due }, MAX_BLOCKS - head.length - 1).map(
+        textBlock,
+      ),
       { type: 'actions', elements: [openButton(subject)] },
     ],
   };

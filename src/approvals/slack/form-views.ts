@@ -1,6 +1,7 @@
 import type { InputBlock, KnownBlock, ModalView, MrkdwnElement, PlainTextOption } from '@slack/types';
 import { isExternal, type PersonId } from '../../base/shared/brand';
 import { stepFact } from '../../base/shared/steps/step-names';
+import { addressesIn } from '../../base/shared/text/addresses';
 import {
   context,
   label,
@@ -13,6 +14,7 @@ import {
   slackDate,
 } from '../../messaging/blocks/elements';
 import { clip } from '../../messaging/blocks/limits';
+import { linkedBlock } from '../../messaging/blocks/links';
 import { title } from '../../messaging/bridge/views';
 import { changeBlocks } from '../../messaging/templates/changes';
 import type { People } from '../../site/people/core/model';
@@ -218,7 +220,7 @@ export function answerView(
     submit: label('Send answer'),
     close: label('Cancel'),
     blocks: [
-      { type: 'section', text: plain(`“${text}”`, 3_000) },
+      linkedBlock(`“${text}”`, isInternal && addressesIn(text ?? '')),
       { ...commentInput('Your answer', true), hint: plain(hint, 2_000) },
     ],
   };

@@ -4,6 +4,7 @@ import { plural } from '../../base/shared/format';
 import { numberedStep } from '../../base/shared/steps/step-names';
 import { personIn, slackDate } from '../../messaging/blocks/elements';
 import { escapeMrkdwn } from '../../messaging/blocks/limits';
+import { withMrkdwnLinks } from '../../messaging/blocks/links';
 import { capitalizeUnnamedIn } from '../../messaging/blocks/unnamed';
 import type { Delegate } from '../../site/people/core/delegation';
 import type { People } from '../../site/people/core/model';
@@ -19,6 +20,8 @@ import { closingReason, progressText } from '../notify/words/status';
 export type TimelineData = {
   readonly people: People;
   readonly comments: ReadonlyMap<number, string>;
+  /** The web addresses in those comments that can be links. */
+  readonly addresses?: readonly string[];
   readonly at: Instant;
   readonly due?: Approval['due'];
 };
@@ -160,7 +163,7 @@ function approverLine(step: Step, approver: Approver, timeline: TimelineData, co
 function decisionLine(
   step: Step,
   { id, decision }: { readonly id: PersonId; readonly decision: Decision },
-  { people, comments }: TimelineData,
+  { people, comments, addresses = [] }: TimelineData,
   commentChars: number,
 ): string {
   const { by, kind, at, options, commented, sequence } = decision;
@@ -168,7 +171,7 @@ function decisionLine(
   const chosen = options === undefined ? '' : ` ${optionsText(step, options)}`;
   const sentence = `${personIn(people, by ?? id)} ${DECIDED[kind]}${chosen}${onBehalf} ${slackDate(at)}`;
   const comment = commented ? comments.get(sequence) : undefined;
-  if (comment !== undefined) return `${sentence}\n${quoted(comment, commentChars)}`;
+  if (comment !== undefined) return `${sentence}\n${withMrkdwnLinks(quoted(comment, commentChars), addresses)}`;
   return commented ? `${sentence}, with a comment` : sentence;
 }
 

@@ -453,6 +453,7 @@ export type HistoryEntryView = {
 
 /** Oldest first. `next` is the start of the next page, if there is one. */
 export type HistoryView = {
+  addresses?: ApprovalView['addresses'];
   entries: readonly HistoryEntryView[];
   next?: number;
   /** Whether and how people were told, oldest first. Only on the last page. */

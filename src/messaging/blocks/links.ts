@@ -1,5 +1,6 @@
-import type { RichTextBlock, RichTextElement } from '@slack/types';
+import type { KnownBlock, RichTextBlock, RichTextElement } from '@slack/types';
 import { splitAtAddresses } from '../../base/shared/text/addresses';
+import { clip, escapeMrkdwn, LIMITS } from './limits';
 
 type Paragraphs = RichTextBlock['elements'];
 
@@ -27,3 +28,21 @@ function linkElement(element: RichTextElement, addresses: readonly string[]): re
     isAddress ? { type: 'link', url: text, text, style: element.style } : { ...element, text },
   );
 }
+
+/** The same for a text that is already escaped for mrkdwn. */
+export const withMrkdwnLinks = (escaped: string, addresses: readonly string[]): string =>
+  splitAtAddresses(
+    escaped,
+    addresses.map((address) => escapeMrkdwn(address)),
+  )
+    .map(({ text, isAddress }) => (isAddress ? `<${text}>` : text))
+    .join('');
+
+/** A person's words as a block of a view. */
+export const linkedBlock = (words: string, addresses?: readonly string[]): KnownBlock => ({
+  type: 'rich_text',
+  elements: withLinks(
+    [{ type: 'rich_text_section', elements: [{ type: 'text', text: clip(words, LIMITS.sectionText) }] }],
+    addresses,
+  ),
+});

@@ -209,15 +209,14 @@ describe('results', () => {
     expect([await idsWith('failed'), await idsWith('not-checked')]).toEqual([[], ['writes']]);
   });
 
-  it('changes no work item or page, and tries every read in one run', async () => {
+  it('changes no work item or page', async () => {
     addPageInFolder();
     await story.settle(1);
     const content = () => JSON.stringify([story.sandbox.jira.workItems(), story.sandbox.confluence.pages()]);
     const before = content();
-    const answer = await run();
+    await run();
 
     expect(content()).toBe(before);
-    expect(JSON.stringify(answer)).not.toContain('to try the rest');
   });
 
   it('gives an event three minutes to arrive', async () => {

@@ -22,12 +22,15 @@ it('tells the requester and the manager that an empty amount skips Finance, and 
   expect(wordsOf(story.message('ben'))).toContain('empty, so Finance isn’t asked');
   expect(linksIn(story.message('ben'))).toEqual([`"type":"link","url":"${OFFER}","text":"${OFFER}"`]);
 
-  const { questions } = accepted(await story.act('ben', { type: 'ask', step: 0, comment: 'How much?' }));
+  const { questions } = accepted(await story.act('ben', { type: 'ask', step: 0, comment: `Is it ${OFFER}?` }));
+  await story.settle(1);
+  await story.press('ada', 'answer-question');
+  expect(linksIn(story.modal('ada'))).toHaveLength(1);
   accepted(
     await story.act('ada', { type: 'answer', question: questions[0].id, comment: 'See https://files.example/sum' }),
   );
   await story.settle(1);
-  expect(linksIn(story.message('ben'))).toEqual([expect.stringContaining('/sum')]);
+  expect(linksIn(story.message('ben'))).toContainEqual(expect.stringContaining('/sum'));
 });
 
 it('refuses an amount that can be read in two ways, in an action and in a list of values', async () => {
@@ -35,10 +38,15 @@ it('refuses an amount that can be read in two ways, in an action and in a list o
   const amount = await findAmount(story);
   const terms = { onApproved: [{ type: 'set-field', field: amount.id, value: '1.500' }] };
 
-  const { faults } = await story.admin('definitions/save', { definition: order(is(amount, '500,00'), { terms }) });
+  const { faults } = await story.admin('definitions/save', {
+    definition: order(is(amount, '1500.5', '500.00'), { terms }),
+  });
 
   expect(faults.map(({ problem }) => problem)).toEqual([
-    'holds a number. Write plain digits, such as 50000 or 1500.50',
+    expect.stringContaining('“500.00” may not match'),
     'holds a number. 1.500 can be read in two ways. Write 1500 or 1.5',
   ]);
+
+  await story.importDefinition(order(atLeast(amount), { terms }));
+  expect(JSON.stringify(await story.admin('health/names'))).toContain('1.500 can be read in two ways');
 });

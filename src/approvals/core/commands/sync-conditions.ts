@@ -1,6 +1,6 @@
 import type { Instant } from '../../../base/shared/brand';
 import { err, ok, type Result } from '../../../base/shared/result';
-import { type Condition } from '../../../site/subjects/core/condition';
+import type { Condition } from '../../../site/subjects/core/condition';
 import { isNeeded } from '../../../site/subjects/core/doubts';
 import { mayHaveList } from '../../../site/subjects/core/values/list-values';
 import type { ApprovalCommand, ApprovalRefusal } from '../command';

@@ -2,7 +2,7 @@ import type { Clock } from '../../../base/ports';
 import { range } from '../../../base/shared/range';
 import { channelRequestKey, requestKey } from '../../../messaging/core/keys';
 import { isChannelNotice, type Notification, type Reason } from '../../../messaging/core/model';
-import { type Snapshot } from '../../../messaging/core/notifier';
+import type { Snapshot } from '../../../messaging/core/notifier';
 import { checkGetsClosingEmail } from '../../../messaging/delivery/sending/closing-emails';
 import { notificationKey } from '../../../messaging/delivery/store';
 import type { SubjectKey } from '../../../site/subjects/core/model';

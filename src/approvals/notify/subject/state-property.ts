@@ -3,8 +3,7 @@ import { plural } from '../../../base/shared/format';
 import type { Subject } from '../../../site/subjects/core/model';
 import { hasChangedSinceDecision, isDeleted } from '../../core/approval';
 import { isDirect } from '../../core/direct';
-import type { Approval } from '../../core/model';
-import { type ClosedApproval } from '../../core/model';
+import type { Approval, ClosedApproval } from '../../core/model';
 import { tally } from '../../core/steps/quorum';
 import { waitStateOf } from '../../core/turns/wait-state';
 import {

@@ -5,8 +5,9 @@ export type TypedPiece = { readonly text: string; readonly isAddress?: true };
 
 /** Markup such as `<https://…|words>` or `[words](https://…)` stays text as a whole. */
 const NOT_IN_WORD_OR_MARKUP = /(?<![\w@/|<=]|\]\()/;
-/** Japanese puts no space after an address, so it also ends where a particle follows a Latin letter or a digit. */
-const ADDRESS = /https?:\/\/(?:(?!(?<=\w)[ぁ-ん])[^\s<>"`“”„‘’«»、。「」（），！？])+/;
+const ADDRESS = /https?:\/\/(?:(?![,;]https?:|’(?!\w))[^\s<>"`“”„‘«»—、。「」，！？])+/;
+/** Chinese, Japanese, and Korean put no space after an address. Words count as its part only if more of it follows. */
+const WORDS_AFTER = /(?<=\w)[（\u3040-\u30ff\u4e00-\u9fff\uac00-\ud7af][^\w/]*$/;
 const CANDIDATE = new RegExp(NOT_IN_WORD_OR_MARKUP.source + ADDRESS.source, 'gi');
 const SHORTENED_OR_MISLEADING = /…|\.\.\.$|[\\|\p{C}]/u;
 const MAX_CHARS = 2_000;
@@ -27,7 +28,7 @@ export function splitAtAddresses(text: string, allowed: readonly string[]): read
 const findAddresses = (text: string): readonly { address: string; index: number }[] =>
   [...text.matchAll(CANDIDATE)].flatMap(({ 0: candidate, index }) => {
     if (candidate.length > MAX_CHARS || SHORTENED_OR_MISLEADING.test(candidate)) return [];
-    const address = withoutPunctuation(candidate);
+    const address = withoutPunctuation(candidate.replace(WORDS_AFTER, ''));
     return showsItsHost(address) ? [{ address, index }] : [];
   });
 
@@ -37,8 +38,8 @@ function withoutPunctuation(candidate: string): string {
   let end = 0;
   for (let index = 0; index < candidate.length; index += 1) {
     const character = candidate.charAt(index);
-    if ('([{'.includes(character)) depth += 1;
-    if (')]}'.includes(character)) depth -= 1;
+    if ('([{（'.includes(character)) depth += 1;
+    if (')]}）'.includes(character)) depth -= 1;
     if (depth < 0) break;
     if (!".,;:!?'*،؟".includes(character)) end = index + 1;
   }

@@ -5,6 +5,7 @@ import { usePeople } from '../people/people';
 import { approvalHistoryTexts as texts } from '../texts/approval-history';
 import { Loaded, Refusal } from '../ui/feedback';
 import { Fold } from '../ui/fold';
+import { AddressContext, LinkedText } from '../ui/linked-text';
 import { PlainButton } from '../ui/plain-button';
 import { saveFile } from '../ui/save-file';
 import { Instant } from '../ui/time';
@@ -24,7 +25,7 @@ export function History({ approvalId }: { approvalId: string }) {
   return (
     <Loaded query={history} what={texts.loading}>
       {({ pages }) => (
-        <>
+        <AddressContext.Provider value={pages.flatMap((page) => (page.ok && page.value.addresses) || [])}>
           <Entries
             entries={pages.flatMap((page) => (page.ok ? page.value.entries : []))}
             last={pages.flatMap((page) => (page.ok && page.value.next === undefined ? [page.value] : []))[0]}
@@ -35,7 +36,7 @@ export function History({ approvalId }: { approvalId: string }) {
               {texts.more}
             </PlainButton>
           ) : null}
-        </>
+        </AddressContext.Provider>
       )}
     </Loaded>
   );
@@ -59,7 +60,11 @@ function Entries({ entries, last }: { entries: readonly HistoryEntryView[]; last
             </span>
             <div>
               <p>{textOf(entry, people)}</p>
-              {remark === undefined ? null : <blockquote>{remark}</blockquote>}
+              {remark === undefined ? null : (
+                <blockquote>
+                  <LinkedText text={remark} />
+                </blockquote>
+              )}
               <ApprovedValues lines={entry.approved} people={people} />
             </div>
           </li>

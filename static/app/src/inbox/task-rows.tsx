@@ -19,6 +19,7 @@ import { assignmentTexts } from '../texts/assignment';
 import { inboxTexts as texts } from '../texts/inbox';
 import { formatInstant } from '../ui/dates';
 import { Outcome, Refusal } from '../ui/feedback';
+import { LinkedText } from '../ui/linked-text';
 import { Menu, type MenuItem } from '../ui/menu';
 import { OutsideLink } from '../ui/outside-link';
 import { PlainButton } from '../ui/plain-button';
@@ -97,7 +98,11 @@ export function ApprovalRow(
       {...(done ?? { ...waiting, ...followUpOf(task, people) })}
       details={entry.isHidden ? undefined : <ApprovalDetails approvalId={entry.approvalId} />}
     >
-      {entry.task.type === 'resubmit' && entry.task.remark ? <blockquote>{entry.task.remark}</blockquote> : null}
+      {entry.task.type === 'resubmit' && entry.task.remark ? (
+        <blockquote>
+          <LinkedText text={entry.task.remark} addresses={entry.addresses} />
+        </blockquote>
+      ) : null}
       {failure !== undefined && mutation.isIdle ? <Refusal reason={failure} /> : null}
       <Outcome change={mutation} what={failureOf(mutation)} />
     </Row>

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { addressesIn, splitAtAddresses } from '../../../../src/base/shared/text/addresses';
-import { withLinks } from '../../../../src/messaging/blocks/links';
+import { withLinks, withMrkdwnLinks } from '../../../../src/messaging/blocks/links';
 import { renderOneOff } from '../../../../src/messaging/blocks/render';
 
 const OFFER = 'https://files.example/d/q3_offer?tab=2';
@@ -10,6 +10,10 @@ it.each([
   `(see ${OFFER}), please`,
   `“${OFFER}”`,
   `${OFFER}?!`,
+  `${OFFER}—see there`,
+  `‘${OFFER}’`,
+  `（${OFFER}）`,
+  `${OFFER}请查看`,
   `${OFFER}\nThanks`,
   `見積は${OFFER}をご覧ください。`,
 ])('finds the address in %j, and loses no text', (text) => {
@@ -21,6 +25,8 @@ it.each([
 
 it.each([
   'http://intranet:8080',
+  'https://a.example/Q3の見積（最終）.pdf',
+  'https://a.example/l’offre.pdf',
   'https://a.example/wiki/Baton_(running)',
   'HTTPS://A.example/Größe',
   'https://a.example/id_',
@@ -54,4 +60,8 @@ it('unlinks an address that is cut to fit a message', () => {
 
   expect(JSON.stringify(body)).toContain('"link"');
   expect(JSON.stringify(renderOneOff({ body, spoken: [] }))).not.toContain('"link"');
+});
+
+it('links an address in escaped mrkdwn', () => {
+  expect(withMrkdwnLinks(`> See ${OFFER}&amp;page=3.`, [`${OFFER}&page=3`])).toBe(`> See <${OFFER}&amp;page=3>.`);
 });
