@@ -428,7 +428,6 @@ export const approvalCatalog = defineCatalog('approval', VARIABLES, ENTRIES, {
     'outdated',
   ],
   variants: {
-    news: { 'news-vote': 'A vote' },
     request: {
       'request-automatic': 'Automatic start',
       'request-vote': 'Vote',
@@ -442,7 +441,7 @@ export const approvalCatalog = defineCatalog('approval', VARIABLES, ENTRIES, {
       'request-hidden-delegate': 'Delegate without access',
       'request-unconfirmed': 'Access unknown',
     },
-    approved: { news: 'Told to others' },
+    approved: { news: 'Told to others', 'news-vote': 'A vote, told to others' },
     rejected: { 'one-rejection': 'By one of several approvers' },
     outdated: {
       'request-outdated': 'To approvers',
