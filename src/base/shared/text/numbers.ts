@@ -1,3 +1,5 @@
+import { normalizeUnicode } from '../names';
+
 /** People write 1500.50 as "1.500,50", "1,500.50", or "1 500,50". Baton takes only what reads the same to all of them. */
 
 const PLAIN = /^[-+]?(?:\d{1,15}(?:\.\d*)?|\.\d+)$/;
@@ -9,7 +11,7 @@ export const isAmbiguousNumber = (text: string): boolean => /^\s*[-+]?[1-9]\d{0,
 /** Whether a stored text, such as an action's value, stands for exactly one number. */
 export const isWritableNumber = (text: string): boolean => Number.isFinite(Number(text)) && !isAmbiguousNumber(text);
 
-const toHalfWidth = (text: string): string => text.trim().replace(FULL_WIDTH, (sign) => sign.normalize('NFKC'));
+const toHalfWidth = (text: string): string => text.trim().replace(FULL_WIDTH, (sign) => normalizeUnicode(sign, 'NFKC'));
 
 /** Undefined unless the text is plain digits, with at most a sign and a decimal point. */
 export function parseTypedNumber(typed: string): number | undefined {
