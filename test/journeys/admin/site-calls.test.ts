@@ -88,13 +88,9 @@ function refuse(refused: string, status: number, body: object = {}): void {
 }
 
 async function check(): Promise<readonly SiteCheckRow[]> {
-  const { quota, clock } = story.sandbox;
-  clock.advance(1_000);
+  story.sandbox.clock.advance(1_000);
   made = [];
-  const before = quota.state().usedByThisSite;
-  const { checks } = accepted(await story.admin('site-check/run'));
-  expect(quota.state().usedByThisSite - before).toBeLessThanOrEqual(150);
-  return checks;
+  return accepted(await story.admin('site-check/run')).checks;
 }
 
 const CALL_ROWS = ['people', 'page-access', 'jira-reads', 'confluence-reads', 'optional-calls'];
@@ -219,7 +215,7 @@ describe('on a new site', () => {
     expect(notWorking(await check())).toEqual([]);
   });
 
-  it('stays within its points on a large site, and tries the rest in the next check', async () => {
+  it('tries every read of a large site in one check', async () => {
     const extras = Array.from({ length: 480 }, (_, n) => ({
       accountId: `712020:p${n}`,
       name: `Person ${n}`,
@@ -240,7 +236,6 @@ describe('on a new site', () => {
       members.slice(0, 25).map((groupId) => ({ groupId })),
     );
 
-    expect(gapsIn(await check())).toContain('to try the rest');
     expect(notWorking(await check())).toEqual([]);
   });
 
