@@ -23,15 +23,23 @@ export async function findGoneFacts(
   return Object.keys(found).length === 0 ? undefined : found;
 }
 
+type RestoredValues = {
+  readonly state: SubjectState;
+  /** What to compare with the basis. A field that was edited earlier keeps its lost values, so that the edit stays. */
+  readonly content: SubjectState['content'];
+  /** The other fields that lost values. The basis takes them as they are now. */
+  readonly uneditedFields: readonly string[];
+};
+
 /**
  * Jira takes a deleted value out of every work item, and that is no edit of what was approved. So an approved approval
- * goes on seeing the values that a field has lost only in that way. `restored` lists those fields.
+ * goes on seeing the values that a field has lost only in that way.
  */
 export async function restoreDeletedValues(
   { vocabulary }: DeletedValueDeps,
   approval: Approval,
   state: SubjectState,
-): Promise<{ readonly state: SubjectState; readonly restored: readonly string[] }> {
+): Promise<RestoredValues> {
   const values = approval.status === 'approved' ? shownAndWatchedValues(approval) : [];
   const found = await inParallel(1, values, async (value) => {
     const { part, ids = [] } = value;
@@ -41,24 +49,31 @@ export async function restoreDeletedValues(
     return hasOnlyLost && mayHaveList(part) && (await vocabulary.areDeleted(part, lostIds)) ? [value] : [];
   });
   const restored = found.flat();
-  if (restored.length === 0) return { state, restored: [] };
+  if (restored.length === 0) return { state, content: state.content, uneditedFields: [] };
 
   const facts = Object.assign(
     {},
     state.facts,
     ...restored.map(({ part, text, ids }) => fieldFacts(part, text.split('\n'), ids)),
   );
-  const parts = { ...state.content.parts, ...Object.fromEntries(restored.map(({ part, text }) => [part, text])) };
+  const edited = restored.filter(({ part }) => approval.changed?.changes.some((change) => change.part === part));
   return {
-    state: { ...state, facts, content: { ...state.content, parts } },
-    restored: restored.map(({ part }) => part),
+    state: { ...state, facts, content: withValues(state.content, restored) },
+    content: withValues(state.content, edited),
+    uneditedFields: restored.filter((value) => !edited.includes(value)).map(({ part }) => part),
   };
 }
+
+const withValues = (content: SubjectState['content'], values: readonly FieldValue[]): SubjectState['content'] => ({
+  ...content,
+  parts: { ...content.parts, ...Object.fromEntries(values.map(({ part, text }) => [part, text])) },
+  valueIds: { ...content.valueIds, ...Object.fromEntries(values.map(({ part, ids = [] }) => [part, ids])) },
+});
 
 /** A fingerprint from before version 0.6 has no IDs, so there a deletion counts as an edit of a field that is only watched. */
 function shownAndWatchedValues(approval: Approval): readonly FieldValue[] {
   const shown = currentFields(approval);
-  const watched = Object.entries(approval.basis.parts)
+  const watched = Object.entries((approval.changed?.content ?? approval.basis).parts)
     .filter(([part]) => !shown.some((value) => value.part === part))
     .map(([part, { excerpt, valueIds }]) => ({ part, text: excerpt, ids: valueIds }));
   return [...shown, ...watched];

@@ -47,9 +47,10 @@ export async function buildSubjectReading(
     markMissingFields(deps, approval, read),
     findGoneFacts(deps, approval, read),
   ]);
-  const { state, restored } = await restoreDeletedValues(deps, approval, marked);
+  const restored = await restoreDeletedValues(deps, approval, marked);
+  const { state } = restored;
   const { changes } = approval.terms;
-  const content = fingerprintWithSameScheme(approval.basis, marked.content, changes);
+  const content = fingerprintWithSameScheme(approval.basis, restored.content, changes);
   const isMinor = await isMinorEdit(subjects, approval, state, content);
   await catchUpOnErasure(deps, approval, state);
   const checkedVersion = await checkPageVersions(deps, approval, state);
@@ -59,7 +60,7 @@ export async function buildSubjectReading(
     isMinor,
     checkedVersion,
     goneFacts,
-    fieldsWithDeletedValues: restored,
+    fieldsWithDeletedValues: restored.uneditedFields,
     addressKeys: approval.sharing && addressKeysIn(approval, state),
   };
   const reading = await addEditFacts(deps, approval, compared);

@@ -231,6 +231,24 @@ describe('a deleted value', () => {
   });
 
   it.each([
+    ['Search', 'Search'],
+    ['Payments', ''],
+  ])('neither hides nor adds to an edit from Payments to Search, if %s is deleted', async (deleted, after) => {
+    const story = await openFieldStory();
+    await story.define('Order', [step(['ben'])], { terms: { changes: { onChange: 'tell', parts: [COMPONENTS.id] } } });
+    await story.set(COMPONENTS, [{ name: 'Payments' }]);
+    await story.start('Order');
+    await story.set(COMPONENTS, [{ name: 'Search' }]);
+    accepted(await story.decide('ben', 'approve'));
+
+    story.sandbox.jira.deleteValue(COMPONENTS.id, deleted);
+    await story.set({ id: 'summary' }, 'Makes Baton read the work item');
+    await story.set(COMPONENTS, []);
+
+    expect((await story.approval()).changes).toEqual([{ part: 'Components', before: 'Payments', after }]);
+  });
+
+  it.each([
     ['option', DEPARTMENT, 'Engineering', MARKETING],
     ['component', COMPONENTS, 'Payments', [{ name: 'Search' }]],
   ])('asks the step if it was the condition’s only %s, and says why', async (_, field, name, other) => {
@@ -449,11 +467,12 @@ describe('a value that Baton can’t look up', () => {
     expect(await story.reachesFinance()).toBe(true);
   });
 
-  it('gets an option’s ID from the edit screen, so that it can be renamed before its first use', async () => {
+  it.each([
+    ['warns of unknown values', []],
+    ['validates nothing', [{ at: 'jira:POST /rest/api/3/jql/parse', kind: 'server-error', status: 403, times: 100 }]],
+  ])('follows an option that is renamed before its first use, if Jira %s', async (_, faults) => {
     const story = await openFieldStory();
-    story.sandbox.faults.add([
-      { at: 'jira:POST /rest/api/3/jql/parse', kind: 'server-error', status: 403, times: 100 },
-    ]);
+    story.sandbox.faults.add(faults);
     await save(story, order(is(DEPARTMENT, 'Warehouse')));
     story.sandbox.jira.renameValue(DEPARTMENT.id, 'Warehouse', 'Logistics');
     await story.set(DEPARTMENT, { value: 'Logistics' });
