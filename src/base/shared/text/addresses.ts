@@ -5,9 +5,11 @@ export type TypedPiece = { readonly text: string; readonly isAddress?: true };
 
 /** Markup such as `<https://…|words>` or `[words](https://…)` stays text as a whole. */
 const NOT_IN_WORD_OR_MARKUP = /(?<![\w@/|<=]|\]\()/;
-const ADDRESS = /https?:\/\/(?:(?![,;]https?:|’(?!\w))[^\s<>"`“”„‘«»—、。「」，！？])+/;
+const ADDRESS = /https?:\/\/(?:(?![,;]https?:|’(?!\w))[^\s<>"`“”„‘«»—、。「」，！？：；])+/;
 /** Chinese, Japanese, and Korean put no space after an address. Words count as its part only if more of it follows. */
 const WORDS_AFTER = /(?<=\w)[（\u3040-\u30ff\u4e00-\u9fff\uac00-\ud7af][^\w/]*$/;
+/** A bracket, or a Japanese particle other than the two that join nouns. Any other words could be a file's name. */
+const STARTS_AS_PROSE = /^(?![のと])[（\u3040-\u309f]/;
 const CANDIDATE = new RegExp(NOT_IN_WORD_OR_MARKUP.source + ADDRESS.source, 'gi');
 const SHORTENED_OR_MISLEADING = /…|\.\.\.$|[\\|\p{C}]/u;
 const MAX_CHARS = 2_000;
@@ -28,6 +30,8 @@ export function splitAtAddresses(text: string, allowed: readonly string[]): read
 const findAddresses = (text: string): readonly { address: string; index: number }[] =>
   [...text.matchAll(CANDIDATE)].flatMap(({ 0: candidate, index }) => {
     if (candidate.length > MAX_CHARS || SHORTENED_OR_MISLEADING.test(candidate)) return [];
+    const [wordsAfter] = WORDS_AFTER.exec(candidate) ?? [];
+    if (wordsAfter !== undefined && !STARTS_AS_PROSE.test(wordsAfter)) return [];
     const address = withoutPunctuation(candidate.replace(WORDS_AFTER, ''));
     return showsItsHost(address) ? [{ address, index }] : [];
   });

@@ -7,7 +7,7 @@ const HALF_CHARACTER_AT_END = /(?<=.)[\ud800-\udbff]$/;
 
 /** "1 500,50". Its first group has at most three digits, so a year before a number stays a word of its own. */
 const SPACED_AMOUNT =
-  /(?:\b(?:R|EUR|USD|CHF|kr)|(?<![\p{Nd}a-zA-Z]|\p{Nd}[.,:/]))\p{Nd}{1,3}(?:\p{Zs}\p{Nd}{3}){1,6}(?:[.,]\p{Nd}+)?(?!\p{Nd})/u;
+  /(?:\b(?:R|kr|[A-Z]{3})|(?<![\p{Nd}a-zA-Z]|\p{Nd}[.,:/]))\p{Nd}{1,3}(?:\p{Zs}\p{Nd}{3}){1,6}(?:[.,]\p{Nd}+)?(?!\p{Nd})/u;
 const UNITS = '十百千万萬億亿兆십백천만억조';
 const DIGITS = String.raw`(?:[\p{Nd}〇零一二两三四五六七八九](?:[.,．，](?=\p{Nd}))?){1,16}`;
 /** "1万5000", "一万五千", or the Korean "1만 5000". */

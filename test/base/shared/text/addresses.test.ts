@@ -13,7 +13,9 @@ it.each([
   `${OFFER}—see there`,
   `‘${OFFER}’`,
   `（${OFFER}）`,
-  `${OFFER}请查看`,
+  `${OFFER}：見て`,
+  `${OFFER}；ok`,
+  `${OFFER}（最終）`,
   `${OFFER}\nThanks`,
   `見積は${OFFER}をご覧ください。`,
 ])('finds the address in %j, and loses no text', (text) => {
@@ -37,6 +39,10 @@ it.each([
 
 it.each([
   ['a shortened address', 'https://files.example/d/q3_of…'],
+  [
+    'words that may be its end',
+    'https://files.example/d/2026年度予算 https://a.example/Q3の見積 https://a.example/x请查看',
+  ],
   ['Slack’s markup', `<${OFFER}|the offer>`],
   ['Markdown', `[the offer](${OFFER})`],
   ['a name before the host', 'https://bank.example@other.example/'],

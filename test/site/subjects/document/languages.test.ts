@@ -25,6 +25,7 @@ it.each([
   ['手当は#円とします。', '千五百', '千八百'],
   ['手当は#円とします。', '1万 5000', '1万 8000'],
   ['The limit is # a night.', 'R1 500', 'R1 900'],
+  ['The limit is # a night.', 'PLN1 500', 'PLN1 900'],
   ['숙박비는 #원입니다.', '1만 5000', '1만 8000'],
 ])('marks the whole amount in "%s", from %s to %s', (sentence, before, after) => {
   const marks = `[removed: ${before}] → [added: ${after}]`;
