@@ -276,7 +276,7 @@ export type ApprovalView = {
   /** The approved page version, with its URL. */
   approvedVersion?: { version: number; url: string };
   /** For any other approval of a page: the version that was approved before it. */
-  lastApprovedVersion?: { version: number; url: string };
+  lastApprovedVersion?: { version: number; url: string; isVote?: true };
   /** Compares the page with the version that was approved, or that the approvers were asked about before. */
   changesUrl?: string;
   requester: string;
@@ -394,7 +394,10 @@ export type InboxTask =
       needsAdmin?: boolean;
     };
 
-export type ListedApproval = Pick<InboxEntry, 'approvalId' | 'definitionName' | 'subject' | 'requester' | 'note'> & {
+export type ListedApproval = Pick<
+  InboxEntry,
+  'approvalId' | 'definitionName' | 'subject' | 'requester' | 'note' | 'addresses'
+> & {
   startedAt: number;
   /** The viewer's latest decision. */
   decision?: { kind: DecisionKind; at: number; inPlaceOf?: string };

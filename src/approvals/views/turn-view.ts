@@ -22,6 +22,7 @@ type TurnsView = Pick<
 export function toTurnsView(approval: Approval, viewer?: PersonId): TurnsView {
   const { status, subject, unreadable } = approval;
   const version = status === 'approved' ? undefined : lastApprovedVersionOf(approval);
+  const isVote = approval.baselines?.find(({ approved }) => approved !== undefined)?.approved?.isVote;
   const sections = sectionsAsReadBy(shownSections(approval, viewer ?? approval.requester), viewer).map(toSectionView);
   const unreadableAdvice = status === 'pending' ? UNREADABLE : UNCHECKED;
   return {
@@ -32,7 +33,7 @@ export function toTurnsView(approval: Approval, viewer?: PersonId): TurnsView {
     unreadable:
       unreadable && (status === 'pending' || status === 'approved') ? unreadableAdvice[subject.kind] : undefined,
     sections: sections.length === 0 ? undefined : sections,
-    lastApprovedVersion: version === undefined ? undefined : { version, url: versionUrl(subject, version) },
+    lastApprovedVersion: version === undefined ? undefined : { version, url: versionUrl(subject, version), isVote },
   };
 }
 

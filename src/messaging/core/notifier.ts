@@ -185,7 +185,7 @@ export type ListEntry = ListRef & {
   readonly purpose?: string;
   readonly sender?: PersonId;
   readonly reason?: string;
-  /** Set for the news of a vote, so that its list isn't headed "approved". */
+  /** Set for the news or the renewal of a vote, so that its list doesn't say "approved". */
   readonly isVote?: true;
   readonly inPlaceOf?: PersonId;
 };

@@ -72,7 +72,7 @@ function factsOf({ dueAt, dueDay, facts = [] }: ListEntry, now: Instant): readon
  * Undefined unless that is known for every line, because a line without the mark would be taken as unchanged.
  */
 function comparisonSentence(entries: readonly ListEntry[]): string | undefined {
-  if (entries.length < 2) return undefined;
+  if (entries.length < 2 || entries.some(({ isVote }) => isVote)) return undefined;
   const same = entries.filter(({ isChanged }) => !isChanged);
   if (same.length === 0) return 'They all changed since they were approved';
   const parts = sharedValue(same, 'sameParts');

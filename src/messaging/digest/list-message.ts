@@ -33,7 +33,7 @@ export function listOpening(
     reason: sharedValue(entries, 'reason'),
     approver: sharedValue(entries, 'inPlaceOf'),
   };
-  const hasVote = entries.some(({ isVote }) => isVote);
+  const hasVote = topic === 'news' && entries.some(({ isVote }) => isVote);
   const openTemplate = hasVote ? 'news-votes' : (topic ?? TEMPLATES[kind]);
   const template = left === 0 ? endedTemplateOf({ kind, topic }) : openTemplate;
   // The shared facts may not hold for lines that are hidden or didn't fit, so the text then says which it means.

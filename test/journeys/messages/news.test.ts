@@ -145,6 +145,7 @@ it('names a vote’s options in its reminder, and calls its outcome "approved" n
   accepted(await story.act('ada', { type: 'restart' }, place));
   await story.settle(1);
   expect(wordsOf(story.message('ben'))).toContain('Changed since version 1 was voted on');
+  expect((await story.approval('ben', place)).lastApprovedVersion).toMatchObject({ version: 1, isVote: true });
   expect([...story.messages('ada'), ...story.messages('ben')].map(wordsOf).join()).not.toMatch(/approved/i);
 });
 

@@ -62,12 +62,13 @@ function outdatedByMissingSteps(source: MessageSource, missingSteps: readonly nu
 
 function outdatedByEdit(source: MessageSource): ApprovalMessage {
   const { approval } = source;
-  const values = { approvedVersion: isPassedByVote(approval) ? undefined : approval.basis.version };
+  const { version } = approval.basis;
+  const approvedVersion = isPassedByVote(approval) ? undefined : version;
   // The page has its approved text again, but the turn that its edits began (`edited`) is still open.
   const isEditReverted = approval.changed === undefined && approval.edited !== undefined;
   const message = isEditReverted
-    ? say(source, 'text-restored', values)
-    : sayChanged(source, 'outdated-approved', values);
+    ? say(source, 'text-restored', { approvedVersion: version })
+    : sayChanged(source, 'outdated-approved', { approvedVersion });
   // An obstacle that still stands has a note of its own.
   const why = approval.startObstacle === undefined ? notRenewedText(approval) : undefined;
   return why === undefined ? message : { ...message, notes: [[why]] };

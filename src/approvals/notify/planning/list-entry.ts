@@ -64,6 +64,7 @@ function requestEntryIn(approval: Approval, planned: PlannedNotification, reader
     purpose: isDirect(approval.definition) ? undefined : approval.definition.name,
     facts: [...sinceAsked, ...(renewed ? [validityFact(renewed)] : []), ...reminderFacts(step, planned)],
     isChanged: renewed?.isChanged,
+    isVote: renewed && approvedBaselineFor(approval, reader)?.approved?.isVote,
     sameParts: isSame ? samePartsFor(approval, reader) : undefined,
     ...dueIn(approval, step),
     ...originOf(approval, seat.value.approver, planned),

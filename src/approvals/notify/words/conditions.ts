@@ -1,5 +1,6 @@
 import { list } from '../../../base/shared/format';
 import { quotedStepLabel } from '../../../base/shared/steps/step-names';
+import { isPassedByVote } from '../../core/approval';
 import { fieldChanges } from '../../core/content/field-changes';
 import { nameOf, toSingleLine } from '../../core/content/field-text';
 import { currentFields } from '../../core/content/fields';
@@ -21,7 +22,8 @@ export function fieldEntries(
   const fields = currentFields(approval);
   const { atStart = [], atClose } = approval.fields ?? {};
   const changes = fieldChanges(earlier ?? atClose ?? atStart, fields);
-  const then = atClose === undefined ? '' : ' when approved';
+  const atOutcome = isPassedByVote(approval) ? ' at the vote' : ' when approved';
+  const then = atClose === undefined ? '' : atOutcome;
   return fields.flatMap((field) => {
     const before = changes.find(({ part }) => part === field.part)?.before;
     const was = before === undefined ? '' : ` (was ${toSingleLine(before)}${then})`;

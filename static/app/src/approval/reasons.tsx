@@ -72,7 +72,7 @@ export function VersionLinks({ approval, isEarlier, pageVersion }: Props & { pag
   const { approvedVersion: approved, lastApprovedVersion: last, sections, may } = approval;
   const changesUrl = sections?.[0]?.url ?? approval.changesUrl;
   const isLastExplained = sections?.some((section) => section.approved !== undefined);
-  const readLast = isLastExplained ? texts.readVersion : texts.readLastApproved;
+  const readLast = isLastExplained || last?.isVote ? texts.readVersion : texts.readLastApproved;
   const links = [];
   if (changesUrl !== undefined && may.decide === undefined && !isEarlier)
     links.push({ label: texts.compare, url: changesUrl });
