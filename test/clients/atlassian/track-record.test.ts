@@ -61,6 +61,10 @@ it('blames the installation for a write that never worked only if Baton chose wh
   ]);
 });
 
+it.each([401, 403])('still fails a transition that Jira answers with %i', (status) => {
+  expect(rowOf(recordOf('transition', [`10 ${status} a`, `50 ${status} b`]))?.status).toBe('failed');
+});
+
 it('reports a read that real work is refused, for a week', () => {
   const record = recordOf('earlier-page-text', REFUSED_EVERYWHERE);
 
