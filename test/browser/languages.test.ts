@@ -56,6 +56,7 @@ it('lays out a Hebrew change from the right, links an address, and leaves an inp
   await story.settle(20);
   await page.goto(addressOf('approval-context', sandbox, 'ben', { issueKey: 'SHOP-1' }));
 
+  expect(story.mailsTo('dev').at(-1)?.html).toMatch(/dir="auto"[^\n]*150<\/\w+> » /);
   await page.locator('p:dir(rtl)', { hasText: '150 » 450' }).waitFor();
   await page.getByRole('link', { name: 'https://files.example/offer', exact: true }).waitFor();
 

@@ -17,6 +17,7 @@ import { deciderOf } from '../core/steps/steps';
 import { waitStateOf } from '../core/turns/wait-state';
 import { isStuck } from '../core/verdict/listing';
 import { approvalView } from '../notify/hidden';
+import { colleaguesAddresses } from '../notify/words/addresses';
 import type { ApprovalQueries } from '../store/store';
 import type { ListedApproval } from '../views/contract';
 import { toWaitView } from '../views/wait-view';
@@ -105,6 +106,7 @@ function toListed(approval: View<Approval>, viewer: Viewer): ListedApproval {
     subject: toRowSubject(approval.subject, approval.access, viewer),
     requester: approval.requester,
     note: approval.note?.comment,
+    addresses: approval.access === 'yes' ? colleaguesAddresses(approval) : undefined,
     startedAt: approval.startedAt,
     decision: lastDecisionBy(approval, viewer.accountId),
     progress: approval.access === 'yes' ? progressOf(approval) : undefined,

@@ -143,6 +143,7 @@ export function toTask(waiting: View<WaitingApproval>, account: AccountId): Open
       ...lines,
       ...toSentences(attachments ? [filesText(attachments)] : []),
     ],
+    addresses: card?.addresses,
     // Replaces `lines` on surfaces that can format changes, excerpts, and links to files.
     styled:
       sections.length > 0 || excerpt !== '' || attachments ? { sections, excerpt, attachments, lines } : undefined,

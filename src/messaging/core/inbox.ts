@@ -58,6 +58,8 @@ export type OpenTask = OpenItem & {
   readonly instruction?: Sentence;
   /** The changes, the instruction, and what people wrote. */
   readonly lines: readonly Sentence[];
+  /** The web addresses in `lines` that colleagues wrote, which become links in App Home. */
+  readonly addresses?: readonly string[];
   /** Replaces `lines` on a surface with rich text: `sections` has the subject's changes, and `lines` the rest. */
   readonly styled?: {
     readonly sections: readonly ChangeSection[];

@@ -21,6 +21,7 @@ it('tells the requester and the manager that an empty amount skips Finance, and 
     expect(JSON.stringify(shown)).toContain('Amount: empty, so Finance isn’t asked');
   expect(wordsOf(story.message('ben'))).toContain('empty, so Finance isn’t asked');
   expect(linksIn(story.message('ben'))).toEqual([`"type":"link","url":"${OFFER}","text":"${OFFER}"`]);
+  expect(JSON.stringify(story.home('ben'))).toContain(`<${OFFER}>`);
 
   const { questions } = accepted(await story.act('ben', { type: 'ask', step: 0, comment: `Is it ${OFFER}?` }));
   await story.settle(1);
@@ -31,6 +32,18 @@ it('tells the requester and the manager that an empty amount skips Finance, and 
   );
   await story.settle(1);
   expect(linksIn(story.message('ben'))).toContainEqual(expect.stringContaining('/sum'));
+});
+
+it('finds a full-width title in All approvals', async () => {
+  const story = await openFieldStory();
+  await story.set({ id: 'summary' }, 'ＶＰＮの申請');
+  await story.importDefinition(order(atLeast(await findAmount(story))));
+  await story.start('Order');
+  await story.settle(1);
+
+  const { rows } = accepted(await story.own('all/approvals', 'ada', { search: 'vpn' }));
+
+  expect(rows.map(({ subject }) => subject.title)).toEqual(['ＶＰＮの申請']);
 });
 
 it('refuses an amount that can be read in two ways, in an action and in a list of values', async () => {

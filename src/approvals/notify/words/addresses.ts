@@ -18,7 +18,11 @@ export function colleaguesAddresses(
   comments?: Pick<ReadonlyMap<number, string>, 'get'>,
 ): readonly string[] | undefined {
   const { note, restart, cancellation, steps } = approval;
-  const reasons = [restart, cancellation, ...steps.flatMap(({ approvers }) => approvers.map(({ called }) => called))];
+  const reasons = [
+    restart,
+    cancellation,
+    ...steps.flatMap(({ approvers }) => approvers.flatMap(({ called, removal }) => [called, removal])),
+  ];
   const written = [
     ...(note ? [{ by: note.by, text: note.comment }] : []),
     ...reasons.flatMap((each) => (each ? [{ by: each.by, text: each.reason }] : [])),

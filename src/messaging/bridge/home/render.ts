@@ -20,6 +20,7 @@ import {
   slackDate,
 } from '../../blocks/elements';
 import { clip, escapeMrkdwn, LIMITS } from '../../blocks/limits';
+import { withMrkdwnLinks } from '../../blocks/links';
 import type { SlackBehavior } from '../../core/delivery';
 import { EMPTY_INBOX_TEXT, type Inbox, type OpenItem, type OpenTask, type Overview } from '../../core/inbox';
 import type { Preferences } from '../../core/quiet';
@@ -136,8 +137,8 @@ function limitStyledTasks(tasks: readonly OpenTask[]): readonly OpenTask[] {
 
 /** The title and the lines share one block, unless styled changes stand between them. */
 function titleAndBodyBlocks(task: OpenTask, people: People): KnownBlock[] {
-  const { styled } = task;
-  const lines = (styled ?? task).lines.map((line) => sentenceIn(people, line));
+  const { styled, addresses = [] } = task;
+  const lines = (styled ?? task).lines.map((line) => withMrkdwnLinks(sentenceIn(people, line), addresses));
   const changes = styled?.sections ?? [];
   const styledBlocks = changeBlocks(changes, people, styled?.excerpt, styled?.attachments);
   if (lines.length === 0) return [titleBlock(task), ...styledBlocks];

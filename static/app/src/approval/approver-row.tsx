@@ -24,7 +24,7 @@ export function ApproverRow({ approver, step, people, isQuoted, ...context }: Pr
     <li className={styles.approver}>
       <PersonLine id={id} people={people} notes={context.isWholeStep ? [step.name] : []} />
       <Status {...approverBadge(approver, step.state, context)} />
-      <Facts items={approverFacts(approver, step, people)} />
+      <Facts items={approverFacts(approver, step, people)} render={(text) => <LinkedText text={text} />} />
       {decision?.comment && !isQuoted ? (
         <blockquote>
           <LinkedText text={decision.comment} />

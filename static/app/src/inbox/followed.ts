@@ -41,12 +41,14 @@ const commonFields = ({
   approvalId,
   subject,
   note,
+  addresses,
   progress,
 }: ListedApproval): Omit<FollowedItem, 'at' | 'when' | 'facts'> => ({
   key: approvalId,
   kind: 'approval',
   subject,
   note,
+  addresses,
   badge: progress && badgeOf(progress),
   approvalId: progress && approvalId,
 });
