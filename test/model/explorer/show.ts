@@ -32,8 +32,8 @@ function showStep(core: Core, approval: Approval, step: Step, index: number): Sh
   };
 }
 
-/** "Approved, final at 11:10 AM" says that it doesn't hold yet. */
-const saysApproved = (words = ''): boolean => /^Approved(?!, (not )?final)/.test(words);
+/** A vote that holds reads "Vote closed". "Approved, final at 11:10 AM" says that it doesn't hold yet. */
+const saysApproved = (words = ''): boolean => /^(Approved|Vote closed)(?!, (not )?final)/.test(words);
 
 type Subject = {
   readonly all: readonly Approval[];
