@@ -13,6 +13,8 @@ import { createStageReader, type StageReader } from './stage-reader';
 type Limits = {
   /** The position after which to continue. */
   readonly after?: string;
+  /** The last position to read. */
+  readonly until?: string;
   /** The maximum number of 100-row queries, not counting each stage's small first query. */
   readonly maxQueries?: number;
 };
@@ -46,9 +48,10 @@ const needsQuery = ({ unread, reader }: Partition): boolean => unread.length ===
  * they can be a few seconds old.
  */
 export function createScan(store: Pick<Store, 'query'>, filter: ListFilter, limits: Limits = {}): Scan {
-  const { after, maxQueries = MAX_QUERIES } = limits;
+  const { after, until, maxQueries = MAX_QUERIES } = limits;
   const descending = filter.order === 'newest';
-  const range = positionsBetween(filter.from, filter.to);
+  const { from, to } = positionsBetween(filter.from, filter.to);
+  const range = descending ? { from: until ?? from, to } : { from, to: until ?? to };
   const partitions = filter.stages.map(
     (stage): Partition => ({
       reader: createStageReader(store, stage, { ...filter, range, descending, after }),

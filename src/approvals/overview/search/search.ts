@@ -1,4 +1,5 @@
 import type { Store } from '../../../base/ports';
+import type { ApprovalId } from '../../../base/shared/brand';
 import type { SubjectName } from '../../../site/subjects/core/model';
 import type { Approval } from '../../core/model';
 import { positionOf } from '../../core/verdict/listing';
@@ -35,6 +36,8 @@ export type FoundRows<Row> = { readonly found: readonly Row[]; readonly after?: 
 
 const MAX_CHECKED = 125;
 const MAX_BATCH_SIZE = 100;
+/** More than the first scan may use, so that the second always gets as far. */
+const MAX_RESCAN_QUERIES = 24;
 
 /** Finds one page of approvals in the given stages. */
 export function findListed<Shown extends SubjectName>(
@@ -44,6 +47,28 @@ export function findListed<Shown extends SubjectName>(
 ): Promise<FoundRows<Hit<Shown>>> {
   const scan = createScan(deps.store, filter, { after });
   return findPage(scan, (approvals) => confirmListed(deps, filter, approvals, open), limits);
+}
+
+/**
+ * Like `findListed`, for a file that must be complete. A scan reads one stage after another, so it misses an approval
+ * that moves to a stage which it has already read. This scans the page's range again, and adds such approvals at the end.
+ */
+export async function findListedWithoutGaps<Shown extends SubjectName>(
+  deps: Deps,
+  filter: ListFilter,
+  search: Search<Shown>,
+): Promise<FoundRows<Hit<Shown>>> {
+  const checked = new Set<ApprovalId>();
+  const open: SubjectOpener<Shown> = (approvals) => {
+    for (const { id } of approvals) checked.add(id);
+    return search.open(approvals);
+  };
+  const page = await findListed(deps, filter, { ...search, open });
+
+  const range = { after: search.after, until: page.after, maxQueries: MAX_RESCAN_QUERIES };
+  const { approvals } = await createScan(deps.store, filter, range).next(Number.POSITIVE_INFINITY);
+  const missed = approvals.filter(({ id }) => !checked.has(id));
+  return { ...page, found: [...page.found, ...(await confirmListed(deps, filter, missed, search.open))] };
 }
 
 /**

@@ -6,7 +6,7 @@ import {
   parseSpaceRef,
   STATE_STAGES,
 } from '../../../../src/approvals/overview/search/filter';
-import { findListed } from '../../../../src/approvals/overview/search/search';
+import { findListed, findListedWithoutGaps } from '../../../../src/approvals/overview/search/search';
 import { createApprovalQueries } from '../../../../src/approvals/store/store';
 import type { Store } from '../../../../src/base/ports';
 import { ADA, BEN, CLEO, decision, definition, page, RITA, userStep } from '../../../support/builders';
@@ -45,6 +45,31 @@ async function given(count: number, like = (n: number): Approval => (n % 3 === 0
   }
   return { ...lists, asked, find, findAll };
 }
+
+it.each([
+  ['oldest', 50, findListed, 0],
+  ['oldest', 50, findListedWithoutGaps, 1],
+  ['newest', 10, findListedWithoutGaps, 1],
+] as const)(
+  'reads the %s first while approval %i moves to a stage that was read (%#)',
+  async (order, moved, find, times) => {
+    const { store, save } = await given(60, () => PENDING);
+    const query: Store['query'] = async (wanted) => {
+      const rows = await store.query(wanted);
+      // The last stage's first query has been answered, and the waiting ones need a second.
+      if (wanted.partition?.[0] === OPEN.stages.at(-1)) await save(numbered(moved, STUCK, `${moved}`));
+      return rows;
+    };
+    const open = async (approvals: readonly Approval[]) => approvals.map(({ subject }) => subject);
+    const deps = { store: { query }, queries: createApprovalQueries(store) };
+
+    const { found } = await find(deps, { ...OPEN, order }, { limit: 55, open });
+
+    const numbers = found.map(({ approval }) => numberOf(approval));
+    expect(numbers.filter((n) => n === moved)).toHaveLength(times);
+    expect(new Set(numbers).size).toBe(numbers.length);
+  },
+);
 
 describe('findListed', () => {
   it('merges the stages in either sort order, and resumes exactly where each page ended', async () => {
