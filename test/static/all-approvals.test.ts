@@ -71,10 +71,40 @@ describe('the result of a bulk action', () => {
   });
 });
 
-it('gives every reason why an export is incomplete', async () => {
+function givenDownloads(): { download: string } {
   const link = { download: '', click: () => undefined };
   vi.useFakeTimers().stubGlobal('document', { createElement: () => link });
   onTestFinished(() => void vi.useRealTimers().unstubAllGlobals());
+  return link;
+}
+
+it('keeps what an uncapped export has fetched when it must wait, and then goes on to the end', async () => {
+  const link = givenDownloads();
+  const progress = { onProgress: () => undefined, signal: new AbortController().signal };
+  let calls = 0;
+  async function read(cursor = '0') {
+    calls += 1;
+    if (calls === 56) return { ok: false, error: 'Wait.' };
+    const rows = Array.from({ length: 100 }, (_, n) => ({ approvalId: `${cursor}-${n}` }));
+    return { ok: true, value: { rows, cursor: cursor === '59' ? undefined : `${Number(cursor) + 1}` } };
+  }
+  const uncapped = { describe: ({ length }) => `Has ${length}.`, describeRest: () => 'Come back.' };
+
+  const [part] = await Promise.all([
+    saveCsv({ fileName: 'year', read, toLines: async () => [], uncapped }, progress),
+    vi.runAllTimersAsync(),
+  ]);
+  expect([part.value.warning, link.download]).toEqual([
+    `${listTexts.csv.kept(5_500)} Wait. Come back.`,
+    'year-partial.csv',
+  ]);
+
+  const [whole] = await Promise.all([part.value.resume(progress), vi.runAllTimersAsync()]);
+  expect([whole.value, link.download]).toEqual([{ rows: 6_000, note: 'Has 6000.' }, 'year.csv']);
+});
+
+it('gives every reason why an export is incomplete', async () => {
+  const link = givenDownloads();
   const page = { rows: rows(1), cursor: 'more', backfill: { percent: 50 }, warning: 'Jira didn’t answer.' };
 
   const exported = saveCsv(

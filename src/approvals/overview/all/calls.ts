@@ -25,12 +25,13 @@ import {
   type ListInput,
   listInput,
   reassignInput,
+  refusalOfList,
   remindInput,
   rightsInput,
   spacesInput,
   toListFilter,
 } from './inputs';
-import { toApprovalRow } from './row-view';
+import { toApprovalRow, toHiddenRow } from './row-view';
 import { createSiteRowSearch } from './rows';
 
 type Deps = ApprovalServices & { names: ViewerNames };
@@ -65,6 +66,9 @@ function pagingOf({ isExport, cursor, search, isThorough }: ListInput): { size: 
   return { size: LONG_EXPORT_SIZE, check: 'confirm' };
 }
 
+const exportsPeriod = ({ isExport, state, from, to }: ListInput): boolean =>
+  isExport === true && (state === 'all' || from !== undefined || to !== undefined);
+
 /** The calls for All approvals, in Jira and in Confluence. */
 export function createListCalls(deps: Deps) {
   const { clock, store, jira, profiles, definitions, backfill, quota } = deps;
@@ -82,14 +86,15 @@ export function createListCalls(deps: Deps) {
     const visibility = createVisibility(deps, viewer, { spaces, space });
     const filter = toListFilter({ ...input, space: location }, clock.now());
     const { size, check } = pagingOf(input);
-    const search = createSiteRowSearch({
-      ...deps,
-      spaces,
-      visibility: { read: visibility[check] },
-      catchUp: createCatchUp(deps),
-    });
+    const withHidden = await mayListHidden(input, viewer);
+    const search = createSiteRowSearch(
+      { ...deps, spaces, visibility: { read: visibility[check] }, catchUp: createCatchUp(deps) },
+      { withHidden, withoutGaps: exportsPeriod(input) },
+    );
     const page = await search.find(filter, size, after);
-    const rows = page.found.flatMap(
+    const hidden = page.found.filter(({ subject }) => subject.isHidden);
+    const visible = page.found.filter(({ subject }) => !subject.isHidden);
+    const rows = visible.flatMap(
       ({ approval, subject }) => toApprovalRow(approval, { subject, viewer: viewer.accountId, at: clock.now() }) ?? [],
     );
     const hasDeactivatedPeople = rows.some(({ stuck }) => stuck?.deactivated.length);
@@ -100,6 +105,7 @@ export function createListCalls(deps: Deps) {
     ]);
     return {
       rows,
+      hidden: withHidden ? hidden.map(({ approval }) => toHiddenRow(approval)) : undefined,
       cursor: page.after && (await cursors.seal(page.after)),
       isCut: page.isCut,
       counts,
@@ -110,6 +116,10 @@ export function createListCalls(deps: Deps) {
       backfill: backfillView,
     };
   }
+
+  /** Baton doesn't call Jira as a viewer who is in Confluence. */
+  const mayListHidden = async ({ withHidden }: ListInput, { product }: Viewer): Promise<boolean> =>
+    withHidden === true && product !== 'confluence' && (await jira.isAdmin());
 
   /** An export waits while REST points are low. A full pause is left to `list`, as for any other call. */
   async function mustExportWait(): Promise<boolean> {
@@ -141,6 +151,8 @@ export function createListCalls(deps: Deps) {
       access: 'user',
       input: listInput,
       async run(input, viewer): Promise<Answer<ApprovalList>> {
+        const refusal = refusalOfList(input);
+        if (refusal !== undefined) return refusal;
         const after = input.cursor === undefined ? undefined : await cursors.open(input.cursor);
         if (input.cursor !== undefined && after === undefined) return refused(STALE_CURSOR);
         if (input.isExport && (await mustExportWait())) return refused(EXPORT_WAITS);

@@ -58,10 +58,19 @@ export type ApprovalRow = {
   reassign: readonly (RowAction & { from: string })[];
 };
 
+/** An approval of a work item or page that was deleted, or that the viewer can't open. */
+export type HiddenApprovalRow = Pick<ApprovalRow, 'approvalId' | 'definition' | 'startedAt' | 'isPassedByVote'> & {
+  /** How it ended, whatever has happened since. `provisional` is approved, but can still be undone. */
+  outcome?: ApprovalOutcome | 'provisional';
+  closedAt?: number;
+};
+
 export type ListCounts = Record<ListState, Count>;
 
 export type ApprovalList = {
   rows: readonly ApprovalRow[];
+  /** Set only if the call has `withHidden`, is made in Jira, and the viewer is a Jira admin now. */
+  hidden?: readonly HiddenApprovalRow[];
   cursor?: string;
   /** The search stopped at a limit. More rows may match even if none are listed, and the next page may be empty. */
   isCut: boolean;

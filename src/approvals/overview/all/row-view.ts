@@ -12,7 +12,7 @@ import { verdictOf } from '../../core/verdict/verdict';
 import { approvedForOther } from '../../notify/words/conditions';
 import { toStuckView, toWaitView } from '../../views/wait-view';
 import { isBehind } from '../search/catch-up';
-import type { ApprovalRow, OpenProgress } from './contract';
+import type { ApprovalRow, HiddenApprovalRow, OpenProgress } from './contract';
 import { offersOf } from './offers';
 
 /** `subject` must have been read as the viewer. */
@@ -47,6 +47,19 @@ export function toApprovalRow(approval: Approval, { subject, viewer, at }: Facts
     ...statusDetailsOf(approval, state),
     change: changeOf(approval, subject.version),
     ...offersOf(approval, viewer, at),
+  };
+}
+
+/** Says no more than an audit export does. */
+export function toHiddenRow(approval: Approval): HiddenApprovalRow {
+  const { id: approvalId, definition, startedAt } = approval;
+  const row = { approvalId, definition: { id: definition.id, name: definition.name }, startedAt };
+  if (approval.status === 'pending') return row;
+  return {
+    ...row,
+    outcome: approval.status === 'approved' && !approval.settled ? 'provisional' : approval.status,
+    isPassedByVote: isPassedByVote(approval) || undefined,
+    closedAt: approval.closedAt,
   };
 }
 

@@ -8,7 +8,7 @@ import type { ApprovalQueries, StoredApproval } from '../../store/store';
 import { type CatchUp, isBehind } from '../search/catch-up';
 import { type ListFilter, matchesRecord } from '../search/filter';
 import type { ViewedSubject } from '../search/readers';
-import { confirmListed, type FoundRows, findListed, type Hit } from '../search/search';
+import { confirmListed, type FoundRows, findListed, findListedWithoutGaps, type Hit } from '../search/search';
 import type { ViewerSpaces } from '../search/spaces';
 import type { ViewerVisibility } from '../search/visibility';
 
@@ -22,6 +22,15 @@ export type ListRowDeps = {
   catchUp: CatchUp;
 };
 
+type Options = {
+  /** Also finds the approvals of subjects that the viewer can't open. The caller must have checked that they may. */
+  readonly withHidden?: boolean;
+  readonly withoutGaps?: boolean;
+};
+
+/** A hidden subject has only its stored key and title, which the viewer must not get. */
+export type FoundSubject = ViewedSubject & { readonly isHidden?: true };
+
 /** A hidden subject costs no REST points, so a search for a viewer with few spaces can skip many. */
 const MAX_CHECKED = 500;
 /** A search also reads subjects that the viewer can open, only to find that their names don't match. */
@@ -31,15 +40,10 @@ const BY_CURRENT_NAME = 'current:';
 const WORK_ITEM_KEY = /^[a-z]\w*-\d+$/i;
 
 /** Finds the rows that the viewer may see. Create one instance per call. */
-export function createSiteRowSearch({
-  store,
-  queries,
-  loadApprovals,
-  names,
-  spaces,
-  visibility,
-  catchUp,
-}: ListRowDeps) {
+export function createSiteRowSearch(
+  { store, queries, loadApprovals, names, spaces, visibility, catchUp }: ListRowDeps,
+  { withHidden, withoutGaps }: Options = {},
+) {
   const freshById = new Map<ApprovalId, Approval>();
 
   async function loadMany(ids: readonly ApprovalId[]): Promise<readonly StoredApproval[]> {
@@ -50,7 +54,7 @@ export function createSiteRowSearch({
   const deps = { store, queries: { loadMany } };
 
   /** Returns one page of rows, after the position `after`. */
-  async function find(filter: ListFilter, limit: number, after?: string): Promise<FoundRows<Hit<ViewedSubject>>> {
+  async function find(filter: ListFilter, limit: number, after?: string): Promise<FoundRows<Hit<FoundSubject>>> {
     const { text } = filter;
     if (after?.startsWith(BY_CURRENT_NAME))
       return findByCurrentName(filter, limit, after.slice(BY_CURRENT_NAME.length));
@@ -59,7 +63,7 @@ export function createSiteRowSearch({
   }
 
   /** Tries the cheapest way first: the text as a work item's key, then the stored titles, then the current titles. */
-  async function findByText(filter: ListFilter, limit: number, text: string): Promise<FoundRows<Hit<ViewedSubject>>> {
+  async function findByText(filter: ListFilter, limit: number, text: string): Promise<FoundRows<Hit<FoundSubject>>> {
     const foundByKey = WORK_ITEM_KEY.test(text) ? await findByKey(filter, text) : [];
     if (foundByKey.length > 0) return { found: foundByKey, isCut: false };
 
@@ -76,17 +80,18 @@ export function createSiteRowSearch({
   async function readSubjects(
     filter: ListFilter,
     approvals: readonly Approval[],
-  ): Promise<readonly (ViewedSubject | undefined)[]> {
+  ): Promise<readonly (FoundSubject | undefined)[]> {
     const subjects = await visibility.read(approvals.map(listedSubject));
     for (const [index, approval] of approvals.entries()) {
       const subject = subjects[index];
       if (subject !== undefined && hasMissedEvent(approval, subject, filter)) await catchUp(subject);
     }
+    if (withHidden) return approvals.map((approval, index) => subjects[index] ?? hiddenSubjectOf(approval));
     return subjects.map((subject) => (subject?.isElsewhere ? undefined : subject));
   }
 
   /** A complete key finds its work item directly, however far down the list its approvals are. */
-  async function findByKey(filter: ListFilter, key: string): Promise<readonly Hit<ViewedSubject>[]> {
+  async function findByKey(filter: ListFilter, key: string): Promise<readonly Hit<FoundSubject>[]> {
     const subject = await spaces.unlessDenied('jira', names.find(key));
     const direction = filter.order === 'oldest' ? 1 : -1;
     const approvals = (subject === undefined ? [] : await loadApprovals(subject))
@@ -96,9 +101,10 @@ export function createSiteRowSearch({
     return confirmListed(deps, { ...filter, text: undefined }, approvals, (batch) => readSubjects(filter, batch));
   }
 
-  function scan(filter: ListFilter, limit: number, after?: string): Promise<FoundRows<Hit<ViewedSubject>>> {
+  function scan(filter: ListFilter, limit: number, after?: string): Promise<FoundRows<Hit<FoundSubject>>> {
     const isSearch = filter.text !== undefined || filter.trustsNamesOf === 'none';
-    return findListed(deps, filter, {
+    const findRows = withoutGaps ? findListedWithoutGaps : findListed;
+    return findRows(deps, filter, {
       limit,
       after,
       open: (batch) => readSubjects(filter, batch),
@@ -111,7 +117,7 @@ export function createSiteRowSearch({
     filter: ListFilter,
     limit: number,
     after?: string,
-  ): Promise<FoundRows<Hit<ViewedSubject>>> {
+  ): Promise<FoundRows<Hit<FoundSubject>>> {
     const page = await scan({ ...filter, trustsNamesOf: 'none' }, limit, after);
     return { ...page, after: page.after && BY_CURRENT_NAME + page.after };
   }
@@ -119,6 +125,8 @@ export function createSiteRowSearch({
   /** `freshApprovals` returns the approvals that were read by key, which are newer than any index. */
   return { find, freshApprovals: (): readonly Approval[] => [...freshById.values()] };
 }
+
+const hiddenSubjectOf = ({ subject }: Approval): FoundSubject => ({ ...subject, isElsewhere: false, isHidden: true });
 
 function hasMissedEvent(approval: Approval, subject: ViewedSubject, { space }: ListFilter): boolean {
   const { isElsewhere, version = 0 } = subject;

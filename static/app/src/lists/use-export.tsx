@@ -4,32 +4,35 @@ import { announce } from '../api';
 import { listTexts } from '../texts/lists';
 import { Problem, Refusal } from '../ui/feedback';
 import { PlainButton } from '../ui/plain-button';
-import type { Exporter } from './export';
+import type { Exported, Exporter } from './export';
 
 const texts = listTexts.csv;
 
-/** `buttons` go in the heading, and `outcome` below it. */
+/** `buttons` go in the heading, and `outcome` below it. `start` runs another export than `save` in the same place. */
 export function useExport(save: Exporter): {
   buttons: ReactNode;
   outcome: ReactNode;
+  isRunning: boolean;
+  start: (other: Exporter) => void;
 } {
   const [rows, setRows] = useState(0);
   const running = useRef<AbortController>();
   // Abort on unmount: an export uses REST points, so it must not keep running with no way to stop it.
   useEffect(() => () => running.current?.abort(), []);
   const { mutate, isPending, error, data, variables } = useMutation({
-    mutationFn(resume: Exporter | undefined) {
+    mutationFn(other: Exporter | undefined) {
       setRows(0);
       running.current = new AbortController();
-      return (resume ?? save)({ onProgress: setRows, signal: running.current.signal });
+      return (other ?? save)({ onProgress: setRows, signal: running.current.signal });
     },
     onSuccess(answer) {
       if (answer?.ok && answer.value.warning === undefined) announce(texts.done(answer.value.rows));
     },
   });
-  const reason = data?.ok ? data.value.warning : data?.error;
   const resume = data?.ok ? data.value.resume : undefined;
   return {
+    isRunning: isPending,
+    start: mutate,
     buttons: (
       <>
         <span role="status" className="secondary">
@@ -51,9 +54,21 @@ export function useExport(save: Exporter): {
     ),
     outcome:
       error === null ? (
-        reason && <Refusal reason={reason} />
+        <ExportOutcome exported={data} />
       ) : (
         <Problem what={texts.failed} error={error} retry={() => mutate(variables)} />
       ),
   };
+}
+
+function ExportOutcome({ exported }: { exported: Exported }): ReactNode {
+  if (exported === undefined) return null;
+  if (!exported.ok) return <Refusal reason={exported.error} />;
+  const { warning, note } = exported.value;
+  return (
+    <>
+      {warning && <Refusal reason={warning} />}
+      {note && <p>{note}</p>}
+    </>
+  );
 }
