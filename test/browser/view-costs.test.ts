@@ -121,5 +121,18 @@ describe('All approvals', () => {
     expect([whole.name, whole.lines.length]).toEqual(['approvals-open.csv', 151]);
     expect(whole.lines[0]).toContain('"Started at (UTC)"');
     expect(whole.lines[1]).toMatch(/"\d{4}-\d\d-\d\d \d\d:\d\d:\d\d"/);
+
+    await press(page, 'Clear filters');
+    sandbox.jira.delete('SHOP-2', PEOPLE.ada.accountId);
+    await press(page, 'Export a period…');
+    await page.getByLabel('First day').fill('2020-01-01');
+    await page.getByLabel('Last day').fill('2019-12-31');
+    await press(page, 'Export');
+    await page.getByText('Choose a last day that isn’t before the first.').waitFor();
+    await page.getByLabel('Last day').fill('2099-12-31');
+    const period = await download('Export');
+    expect([period.name, period.lines.length]).toEqual(['approvals-2020-01-01-to-2099-12-31.csv', 303]);
+    expect(period.lines.filter((line) => line.startsWith('"","","","Copied","","Approved"'))).toHaveLength(1);
+    await page.getByText(/1 row has no key or title.*only in the audit export/).waitFor();
   }, 120_000);
 });

@@ -154,7 +154,34 @@ export const allApprovalsTexts = {
       'Valid until (UTC)',
       'Link',
       'Approval ID',
-    ],
+    ] as const,
+  },
+  period: {
+    start: 'Export a period…',
+    title: 'Export a period',
+    selects: 'The file has the approvals that closed on these days, and those that started on them and are still open.',
+    firstDay: 'First day',
+    lastDay: 'Last day',
+    timeZone: (zone: string) => `The days are in your time zone, ${zone.replaceAll('_', ' ')}.`,
+    oneDefinition: 'Only the definition in the list’s filter is exported.',
+    oneSpace: 'Only the space in the list’s filter is exported, without deleted or hidden work items and pages.',
+    enterDate: 'Enter a complete date.',
+    reversed: 'Choose a last day that isn’t before the first.',
+    confirm: 'Export',
+    saved: (rows: number) => plural(rows, 'Exported # approval.', 'Exported # approvals.'),
+    hiddenRows: (rows: number) =>
+      rows === 0
+        ? ''
+        : `${plural(rows, '# row has', '# rows have')} no key or title, because the work item or page is deleted or hidden from you.`,
+    onlyVisible:
+      'The file has only the work items and pages that you can open. For all of them, a Jira admin exports the period in Jira, without a Space filter.',
+    deleted: 'Approvals that an admin deleted are only in the audit export.',
+    rightsChanged: 'Your admin rights changed during the export, so some hidden work items and pages have no row.',
+    unchecked: (products: readonly Product[]) =>
+      `Some rows have no key or title, because ${list(products.map((each) => PRODUCTS[each]))} didn’t tell Baton what you can open.`,
+    rest: (day: string) => `To get the rest, select Continue export later, or export the period from ${day}.`,
+    open: 'Open',
+    hiddenDetails: 'Deleted or hidden work item or page. State is how the approval ended, without later changes.',
   },
 };
 

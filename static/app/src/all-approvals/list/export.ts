@@ -1,38 +1,48 @@
-import type { ApprovalRow } from '../../../../../src/app/contract';
+import type { Answer, ApprovalList, ApprovalRow } from '../../../../../src/app/contract';
 import { csvTime } from '../../../../../src/base/shared/csv';
-import { ask, load, loadContext } from '../../api';
+import { ask, type Input, load, loadContext } from '../../api';
 import { type Exported, type ExportProgress, saveCsv } from '../../lists/export';
 import { loadPeople, type PeopleNames } from '../../people/people';
 import { allApprovalsTexts as texts } from '../../texts/all-approvals';
 import { type ListChoices, toListInput } from '../address';
 import { detailsOf, peopleIn, stateOf } from './row-text';
 
-/** Downloads all rows that match the filters. */
-export async function exportRows(choices: ListChoices, progress: ExportProgress): Promise<Exported> {
-  const { siteUrl } = await loadContext();
-  const names: Record<string, string> = {};
+/** Downloads the rows that match the filters. */
+export function exportRows(choices: ListChoices, progress: ExportProgress): Promise<Exported> {
+  const { read, toLines } = createRowSource(toListInput(choices));
   return saveCsv<ApprovalRow>(
-    {
-      fileName: `${texts.csv.fileName}-${choices.state ?? 'open'}`,
-      async read(cursor) {
-        const input = { ...toListInput(choices), cursor, isExport: true };
-        const page = await load(['all/export', input], () => ask('all/approvals', input));
-        if (!page.ok) return page;
-        const { unchecked } = page.value;
-        Object.assign(names, page.value.names);
-        return {
-          ok: true,
-          value: { ...page.value, warning: unchecked.length > 0 ? texts.unchecked(unchecked) : undefined },
-        };
-      },
-      async toLines(rows) {
-        const others = await loadPeople(rows.flatMap(peopleIn).filter((id) => !names[id]));
-        const people = { nameOf: (id: string) => names[id] || others.nameOf(id) };
-        return [texts.csv.columns, ...rows.map((row) => cellsOf(row, people, siteUrl))];
-      },
-    },
+    { fileName: `${texts.csv.fileName}-${choices.state ?? 'open'}`, read, toLines },
     progress,
   );
+}
+
+type RowSource = {
+  read: (cursor: string | undefined) => Promise<Answer<ApprovalList & { warning?: string }>>;
+  /** The header, and a line for each row. */
+  toLines: (rows: readonly ApprovalRow[]) => Promise<readonly (readonly string[])[]>;
+};
+
+/** Reads the pages of one export, and keeps the people's names that come with them. */
+export function createRowSource(filters: Input<'all/approvals'>): RowSource {
+  const names: Record<string, string> = {};
+  return {
+    async read(cursor) {
+      const input = { ...filters, cursor, isExport: true };
+      const page = await load(['all/export', input], () => ask('all/approvals', input));
+      if (!page.ok) return page;
+      const { unchecked, hidden } = page.value;
+      Object.assign(names, page.value.names);
+      const describeUnchecked = hidden === undefined ? texts.unchecked : texts.period.unchecked;
+      const warning = unchecked.length > 0 ? describeUnchecked(unchecked) : undefined;
+      return { ok: true, value: { ...page.value, warning } };
+    },
+    async toLines(rows) {
+      const { siteUrl } = await loadContext();
+      const others = await loadPeople(rows.flatMap(peopleIn).filter((id) => !names[id]));
+      const people = { nameOf: (id: string) => names[id] || others.nameOf(id) };
+      return [texts.csv.columns, ...rows.map((row) => cellsOf(row, people, siteUrl))];
+    },
+  };
 }
 
 function cellsOf(row: ApprovalRow, people: Pick<PeopleNames, 'nameOf'>, siteUrl: string): readonly string[] {
