@@ -7,7 +7,7 @@ import { watchStore } from './load';
 
 const CLICKS = 10;
 const SECONDS = 60;
-const DEFINITION = 'One approver';
+export const ONE_APPROVER = 'One approver';
 const BEN = { team: TEAM, user: PEOPLE.ben.slack };
 
 /** With `hasChange`, the page was edited, and every reader polls for a macro that they loaded before. */
@@ -39,8 +39,8 @@ export async function countReaders(): Promise<readonly Section[]> {
 async function playReaders({ readers, processes, hasMacro, hasChange }: Readers) {
   const story = await openStory({ processes });
   const { sandbox } = story;
-  await story.define(DEFINITION, [step(['ben'])], { terms: { undoMinutes: 0 } });
-  await story.start(DEFINITION, { place: RETURN_POLICY });
+  await story.define(ONE_APPROVER, [step(['ben'])], { terms: { undoMinutes: 0 } });
+  await story.start(ONE_APPROVER, { place: RETURN_POLICY });
   await story.decide('ben', 'approve', { place: RETURN_POLICY });
   const requests = [];
   for (let nth = 0; nth < CLICKS; nth += 1) requests.push(await askBen(story, `Order ${nth}`));
@@ -74,11 +74,12 @@ async function editOpenPage(story: Story) {
   return { version, pageVersion: view?.pageVersion };
 }
 
-async function askBen(story: Story, summary: string) {
+/** Needs the definition `ONE_APPROVER`. Returns Ben's click, to be made later. */
+export async function askBen(story: Story, summary: string) {
   const { jira, slack } = story.sandbox;
   const fields = { project: { key: 'SHOP' }, issuetype: { name: 'Task' }, summary };
   const place = { kind: 'work-item', id: (await jira.create(fields, PEOPLE.ada.accountId)).id } as const;
-  await story.start(DEFINITION, { place });
+  await story.start(ONE_APPROVER, { place });
   await story.settle(2);
   const message = slack
     .open(BEN)

@@ -19,6 +19,7 @@ import { countLongLists } from './long-lists';
 import { countMorning } from './morning';
 import { countNotifications } from './notifications';
 import { countPages } from './pages';
+import { countPeriodExport } from './period-export';
 import { countPortal } from './portal';
 import { countReaders } from './readers';
 import { record } from './recording';
@@ -69,6 +70,7 @@ const named: Record<string, readonly (() => readonly Section[] | Promise<readonl
   idle: [countIdle],
   approved: [countApprovedPages],
   stock: [countAssignedWork, countExport, countSpaceFilter],
+  export: [countPeriodExport],
   load: [countTeamLoad],
   webhooks: [countWebhooks],
   api: [countWebApi],
