@@ -11,7 +11,7 @@ import { createHost, type Host } from './forge/host';
 import { createKvs, type Kvs, parseEntities } from './forge/kvs/kvs';
 import type { Manifest } from './forge/manifest';
 import { createRandom } from './forge/random';
-import { digest, type License, toSite } from './forge/site';
+import { digest, type License, type Site, toSite } from './forge/site';
 import { createJiraTwin, type JiraTwin } from './jira/jira';
 import { createMailApi } from './mail/api';
 import { createMailbox, type Mailbox } from './mail/mailbox';
@@ -24,6 +24,7 @@ export type Parts = {
   seed: number;
   random: () => number;
   signingSecret: string;
+  site: Site;
   host: Host;
   kvs: Kvs;
   quota: Quota;
@@ -119,7 +120,22 @@ export function createParts(deps: PartsDeps, { world, seed }: { world: World; se
   const granted = { domains: egress.domains, fetch: receiver.fetch };
   const host: Host = createHost({ ...deps, site, kvs, quota, products, slack, mailApi, granted });
 
-  return { world, seed, random, signingSecret, host, kvs, quota, jira, confluence, slack, mail, egress, receiver };
+  return {
+    world,
+    seed,
+    random,
+    signingSecret,
+    site,
+    host,
+    kvs,
+    quota,
+    jira,
+    confluence,
+    slack,
+    mail,
+    egress,
+    receiver,
+  };
 }
 
 async function toCall(request: Request) {
