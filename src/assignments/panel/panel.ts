@@ -32,7 +32,7 @@ import { canRetryWrite, toOffer, toView, untrackedAssignment } from './view';
 
 type Deps = ReaderZoneDeps &
   LeadTaskDeps &
-  Pick<Ports, 'store' | 'clock' | 'correlation' | 'queue'> & {
+  Pick<Ports, 'store' | 'clock' | 'correlation' | 'queue' | 'isLicensed'> & {
     jira: Pick<
       Jira,
       'fetchWorkItemAsUser' | 'fetchWorkItemsAsUser' | 'fetchWorkItemRights' | 'isAssignable' | 'mayView'
@@ -106,7 +106,12 @@ export function createPanelCalls(deps: Deps) {
   }
 
   const buildView = async ({ state, stored, actor }: VisibleAssignment): Promise<AssignmentView> =>
-    toView(state, { actor, at: clock.now(), resolved: stored && (await loadLatestChoice(audit, stored)) });
+    toView(state, {
+      actor,
+      at: clock.now(),
+      resolved: stored && (await loadLatestChoice(audit, stored)),
+      isLicensed: await deps.isLicensed(),
+    });
 
   async function explainRefusal(
     refusal: AssignmentRefusal,

@@ -48,6 +48,7 @@ type ViewContext = {
   readonly actor: AssignmentActor;
   readonly at: Instant;
   readonly resolved: AssignmentResolvedEvent | undefined;
+  readonly isLicensed: boolean;
 };
 type Summary = Pick<AssignmentView, 'headline' | 'details' | 'repeatsJira'>;
 
@@ -59,7 +60,8 @@ const SHADOW: Summary = {
   details: [['Routing was in shadow mode, so Baton only recorded its choice.']],
 };
 
-export function toView(state: Assignment, { actor, at, resolved }: ViewContext): AssignmentView {
+export function toView(state: Assignment, context: ViewContext): AssignmentView {
+  const { actor, at, resolved } = context;
   const { holder, search, write, postponed, item, explainedAt } = state;
   const phase = search?.phase;
   const isUntouched = explainedAt === undefined && holder === undefined && search === undefined;
@@ -73,7 +75,7 @@ export function toView(state: Assignment, { actor, at, resolved }: ViewContext):
     offeredTo: offerOf(state)?.to,
     suggested: phase?.type === 'suggested' ? phase.to : undefined,
     round: pageFor(state, actor.by)?.round ?? phaseRound,
-    ...(isShadow ? SHADOW : summaryOf(state, actor)),
+    ...(isShadow ? SHADOW : summaryOf(state, context)),
     problem: problemOf(state),
     canRetry: canRetryWrite(state),
     isBusy: postponed === undefined && (awaitsCreationEvent || phase?.type === 'due' || write?.status === 'owed'),
@@ -90,7 +92,7 @@ function isCurrent({ outcome, to }: AssignmentResolvedEvent, state: Assignment):
   return to === (nomineeOf(state) ?? state.holder?.id);
 }
 
-function summaryOf(state: Assignment, actor: AssignmentActor): Summary {
+function summaryOf(state: Assignment, { actor, isLicensed }: ViewContext): Summary {
   const { closed, search, holder } = state;
   if (closed !== undefined) {
     const details = holder ? [phrase`${{ person: holder.id }} was the assignee.`] : [];
@@ -103,7 +105,7 @@ function summaryOf(state: Assignment, actor: AssignmentActor): Summary {
       details: [...details, ...pagedLines(state, actor), ...reassignmentLines(assignmentCardOf(state, actor.by))],
     };
   }
-  const notes = statusNotes(state);
+  const notes = statusNotes(state, isLicensed);
   if (holder !== undefined) {
     const headline =
       holder.id === actor.by ? ['You’re the assignee'] : phrase`${{ person: holder.id }} is the assignee`;
@@ -114,11 +116,11 @@ function summaryOf(state: Assignment, actor: AssignmentActor): Summary {
   return { headline: ['No assignee'], details, repeatsJira: details.length === 0 };
 }
 
-function statusNotes({ withdrawn, write }: Assignment): readonly Phrase[] {
+function statusNotes(state: Assignment, isLicensed: boolean): readonly Phrase[] {
   const notes: Phrase[] = [];
-  const withdrawalText = withdrawn && WITHDRAWAL_TEXTS[withdrawn];
+  const withdrawalText = withdrawalTextOf(state, isLicensed);
   if (withdrawalText) notes.push([withdrawalText]);
-  if (write?.status === 'owed') notes.push(['Updating Jira…']);
+  if (state.write?.status === 'owed') notes.push(['Updating Jira…']);
   return notes;
 }
 
@@ -219,9 +221,19 @@ function originOf({ id, how, by, since }: Holder): Phrase {
   }
 }
 
+function withdrawalTextOf({ withdrawn, holder }: Assignment, isLicensed: boolean): string | undefined {
+  if (withdrawn === 'not-licensed' && !isLicensed) return LICENSE_ENDED;
+  // Work that has an assignee lost nothing in a lapse that is over.
+  if (withdrawn === 'not-licensed' && holder !== undefined) return undefined;
+  return withdrawn && WITHDRAWAL_TEXTS[withdrawn];
+}
+
+const LICENSE_ENDED = 'Baton’s license has ended, so it routes no new work. A Jira admin can renew it.';
+
+/** These are in the past tense, because an assignment keeps its reason after the obstacle has passed. */
 const WITHDRAWAL_TEXTS: Partial<Record<Withdrawal, string>> = {
-  'no-rule': 'No routing rule is turned on for this work item.',
-  'not-licensed': 'Baton’s license has ended, so it routes no new work. A Jira admin can renew it.',
+  'no-rule': 'No routing rule was turned on for this work item when Baton last looked for an assignee.',
+  'not-licensed': 'Baton didn’t route this work item, because the site had no active license at the time.',
   'not-accepted': 'The hand-over wasn’t accepted.',
   'not-yet': 'A routing rule said not yet, so Baton didn’t look for someone else.',
 };
@@ -268,13 +280,7 @@ function likelyActions(state: Assignment, { by }: AssignmentActor): readonly Ass
  * Offers only what the viewer may do without any rights in Jira, because checking those costs 7 REST points.
  * `isUnchecked` marks the parts in which an admin would get more.
  */
-export function uncheckedView(
-  state: Assignment,
-  by: AccountId,
-  at: Instant,
-  resolved?: AssignmentResolvedEvent,
-): AssignmentView {
-  const context = { at, resolved };
+export function uncheckedView(state: Assignment, by: AccountId, context: Omit<ViewContext, 'actor'>): AssignmentView {
   const plain = toView(state, { ...context, actor: { by } });
   const asAdmin = toView(state, { ...context, actor: { by, isAdmin: true, mayAssign: true } });
   const differsIn = (part: keyof AssignmentView) => JSON.stringify(plain[part]) !== JSON.stringify(asAdmin[part]);

@@ -1,4 +1,5 @@
 import { createAudit } from '../../base/ledger/audit';
+import type { Ports } from '../../base/ports';
 import { answered } from '../../base/shared/answer';
 import type { AccountId } from '../../base/shared/brand';
 import type { FirstViews, ViewSnapshot } from '../../features/first-views/engine';
@@ -13,12 +14,13 @@ import type { AssignmentQueries } from '../store/store';
 import type { AssignmentView } from './contract';
 import type { LeadTaskDeps } from './lead-tasks';
 
-type Deps = LeadTaskDeps & {
-  assignments: Pick<Assignments, 'load'>;
-  queries: Pick<AssignmentQueries, 'loadOffers'>;
-  pools: Pick<Pools, 'list'>;
-  tables: Pick<Tables, 'loadSpace'>;
-};
+type Deps = LeadTaskDeps &
+  Pick<Ports, 'isLicensed'> & {
+    assignments: Pick<Assignments, 'load'>;
+    queries: Pick<AssignmentQueries, 'loadOffers'>;
+    pools: Pick<Pools, 'list'>;
+    tables: Pick<Tables, 'loadSpace'>;
+  };
 
 /**
  * `content` is what a poll compares to notice a change. `space` is set if the work item's space is routed, and `view`
@@ -35,7 +37,7 @@ const BUSY_MS = 15_000;
 export function createWatch(
   deps: Deps,
 ): Pick<FirstViews, 'panelRefs' | 'openPanel' | 'loadPanelSnapshot' | 'loadInboxSnapshot'> {
-  const { clock, assignments, queries, pools, tables } = deps;
+  const { clock, isLicensed, assignments, queries, pools, tables } = deps;
   const audit = createAudit(deps);
 
   async function loadSnapshot(viewer: AccountId, { id, containerId: spaceId }: LocatedSubject): Promise<PanelSnapshot> {
@@ -45,7 +47,9 @@ export function createWatch(
     const [listedPools, stored] = await Promise.all([pools.list(), assignments.load(assignmentId(id))]);
     if (listedPools.length === 0) return NOT_ROUTED;
     const [{ uncheckedView }, { loadLatestChoice }] = await Promise.all([import('./view'), import('./explanation')]);
-    const view = stored && uncheckedView(stored.state, viewer, clock.now(), await loadLatestChoice(audit, stored));
+    const resolved = stored && (await loadLatestChoice(audit, stored));
+    const context = { at: clock.now(), resolved, isLicensed: await isLicensed() };
+    const view = stored && uncheckedView(stored.state, viewer, context);
     return { content: view ?? 'untracked', expiresAt: view?.isBusy ? clock.now() + BUSY_MS : undefined, space, view };
   }
 
@@ -61,7 +65,8 @@ export function createWatch(
       if (space === undefined) return { ...snapshot, part: { assignment: answered(null) } };
       // The space is routed, but Baton has no record of the work item, so the view is built from Jira's fields.
       const { uncheckedView, untrackedAssignment } = await import('./view');
-      const untracked = uncheckedView(untrackedAssignment(opened.workItem, space, clock.now()), accountId, clock.now());
+      const context = { at: clock.now(), resolved: undefined, isLicensed: await isLicensed() };
+      const untracked = uncheckedView(untrackedAssignment(opened.workItem, space, context.at), accountId, context);
       return { ...snapshot, part: { assignment: answered({ ...untracked, isUntracked: true }) } };
     },
 

@@ -23,7 +23,7 @@ import type { RuleCounts } from './contract';
 export type SettingsCaller = { readonly accountId: AccountId };
 
 /** The services that the editors of pools and routing rules share. */
-export type SettingsDeps = Pick<Ports, 'store' | 'clock' | 'ids'> & {
+export type SettingsDeps = Pick<Ports, 'store' | 'clock' | 'ids' | 'isLicensed'> & {
   jira: Pick<
     Jira,
     | 'fetchProject'

@@ -77,7 +77,8 @@ export function createTeamLoadCalls(deps: Deps) {
       found.map(({ state }) => state.item.id),
       ['summary'],
     );
-    const reading = { actor: { by, isAdmin: await routingRights.isAdmin() }, at: clock.now(), resolved: undefined };
+    const actor = { by, isAdmin: await routingRights.isAdmin() };
+    const reading = { actor, at: clock.now(), resolved: undefined, isLicensed: await deps.isLicensed() };
     const waiting = found.flatMap(({ state }): readonly WaitingItem[] => {
       const { id, key, title, url } = subjectOf(state);
       if (state.search === undefined || !visible.some((each) => each.id === id)) return [];

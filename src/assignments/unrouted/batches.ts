@@ -33,7 +33,7 @@ const batch = z.object({
   routed: z.number(),
   /** The total time spent waiting for the site's share, and the end of the latest wait. */
   waited: z.optional(z.object({ ms: z.number(), until: z.number() })),
-  /** Routing was turned off before the batch was finished. */
+  /** Routing was turned off, or the license ended, before the batch was finished. */
   isStopped: z.optional(z.literal(true)),
 });
 type Batch = DeepReadonly<z.output<typeof batch>>;
@@ -47,7 +47,7 @@ const documentOf = (space: string) =>
     attributes: { state: 'batch', space, savedAt: 0 },
   });
 
-type Deps = Pick<Ports, 'store' | 'clock' | 'queue' | 'correlation'> & {
+type Deps = Pick<Ports, 'store' | 'clock' | 'queue' | 'correlation' | 'isLicensed'> & {
   jira: Pick<Jira, 'fetchWorkItems'>;
   quota: Pick<Quota, 'admitBulk' | 'bulkWaitsUntil'>;
   tables: Pick<Tables, 'loadSpace' | 'loadSpaces'>;
@@ -75,7 +75,8 @@ const SHOWN_AFTER_END_MS = 10 * MINUTE_MS;
 const LONGEST_MS = DAY_MS;
 
 /** Routes existing work items on request, one page at a time. Each space has at most one running batch. */
-export function createBatches({ store, clock, queue, correlation, jira, quota, tables, assignments }: Deps): Batches {
+export function createBatches(deps: Deps): Batches {
+  const { store, clock, queue, correlation, isLicensed, jira, quota, tables, assignments } = deps;
   const { records } = assignments;
   const queuePage = (space: string, delaySeconds?: number): Promise<void> =>
     queue.push('commands', batchTask.of({ type: 'route-batch', space }), delaySeconds);
@@ -141,9 +142,9 @@ export function createBatches({ store, clock, queue, correlation, jira, quota, t
     async advance(id) {
       const [{ version, data }, space] = await Promise.all([documentOf(id).load(store), tables.loadSpace(id)]);
       if (data.batch === undefined || !isRunning(data.batch)) return;
-      const isOn = space !== undefined && positionOf(space) === 'on';
-      if (isOn) await admitOrThrow(id, version, data.batch);
-      const advanced: Batch = isOn ? await routePage(space, data.batch) : { ...data.batch, isStopped: true };
+      const canRoute = space !== undefined && positionOf(space) === 'on' && (await isLicensed());
+      if (canRoute) await admitOrThrow(id, version, data.batch);
+      const advanced: Batch = canRoute ? await routePage(space, data.batch) : { ...data.batch, isStopped: true };
       const next = { ...advanced, advancedAt: clock.now() };
       // If another run has finished this page first, that run queues the next one.
       const isSaved = await documentOf(id).save(store, { version, data: { v: 1, batch: next } });

@@ -17,7 +17,7 @@ import { type PreviewDeps, previewRouting } from './preview';
 
 type Deps = FindDeps &
   PreviewDeps &
-  Pick<SettingsDeps, 'routingRights'> & { quota: Pick<Quota, 'lowUntil'>; batches: Batches };
+  Pick<SettingsDeps, 'routingRights' | 'isLicensed'> & { quota: Pick<Quota, 'lowUntil'>; batches: Batches };
 
 /** With `pool`, a call covers only work that the rules route to that pool. */
 const scope = z.object({ space: z.optional(spaceName), pool: z.optional(poolId) });
@@ -35,11 +35,12 @@ const MAX_CONCURRENT = 2;
 
 const NOT_ALLOWED = refused('Only an admin of this space, or the lead of a pool that its rules use, can do this.');
 const NOT_ON = refused('Routing isn’t turned on in this space. Turn it on, then try again.');
+const NO_LICENSE = refused('This site has no active license for Baton. Ask a Jira admin to renew it, then try again.');
 const STILL_RUNNING = refused('Baton is still routing other work items in this space. Try again when it has finished.');
 
 /** Counts the unassigned work that Baton doesn't route, and routes it on request. */
 export function createUnroutedCalls(deps: Deps) {
-  const { tables, pools, routingRights, quota, batches } = deps;
+  const { tables, pools, routingRights, quota, batches, isLicensed } = deps;
 
   async function loadSpaces({ space, pool }: Scope): Promise<readonly RoutedSpace[]> {
     const poolSpaces = pool === undefined ? undefined : (await pools.list()).find(({ id }) => id === pool)?.spaces;
@@ -55,11 +56,12 @@ export function createUnroutedCalls(deps: Deps) {
     return space !== undefined && routingRights.mayEditTable(space);
   }
 
-  /** Refuses callers who may not route in the scope, and spaces in which routing isn't on. */
+  /** Refuses callers who may not route in the scope, spaces in which routing isn't on, and sites without a license. */
   async function findRoutable(input: Scope, caller: SettingsCaller): Promise<Result<RoutableWork, typeof NOT_ALLOWED>> {
     const [space] = await loadSpaces(input);
     if (space === undefined || !(await hasRight('mayEditPool', caller, input))) return err(NOT_ALLOWED);
     if (positionOf(space) !== 'on') return err(NOT_ON);
+    if (!(await isLicensed())) return err(NO_LICENSE);
     const { found, isCut } = await findUnrouted(deps, space, { pool: input.pool, limit: MAX_BATCH });
     const routable = found.filter(({ reason }) => reason === 'routable');
     return ok({ space, items: routable.slice(0, MAX_BATCH), isCut: isCut || routable.length > MAX_BATCH });

@@ -12,7 +12,7 @@ export type BatchView = {
 export type UnroutedCount = {
   /** The space's key. */
   space: string;
-  /** A rule would route these, but they were created while routing was off or in shadow mode. */
+  /** A rule would route these, but they were created while routing was off, in shadow mode, or without a license. */
   routable: number;
   /** A person removed the assignee or ended the search. */
   released: number;
