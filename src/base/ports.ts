@@ -54,6 +54,7 @@ type LeaseDocumentName =
   | 'channel-pace'
   | 'delivery-figures'
   | 'failure-summary'
+  | 'license-alert'
   | 'unknown-values'
   | 'personal-data'
   | 'erased-accounts'

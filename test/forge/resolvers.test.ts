@@ -295,6 +295,7 @@ const ADMIN_CALLS: Record<keyof AdminApi, true> = {
   'health/batch': true,
   'site/usage': true,
   'health/permissions': true,
+  'health/license': true,
   'health/figures': true,
   'mechanism/get': true,
   'mechanism/save': true,

@@ -3,7 +3,14 @@ import { type HealthFacts, toVerdict } from '../../static/app/src/settings/healt
 
 const jira = { product: 'jira', state: 'working', delayed: [] } as const;
 const slack = { service: 'slack', state: 'working' } as const;
-const GOOD: HealthFacts = { services: [slack], products: [jira], checks: [], hasWorkspaces: true, isPaused: false };
+const GOOD: HealthFacts = {
+  services: [slack],
+  products: [jira],
+  checks: [],
+  hasWorkspaces: true,
+  isPaused: false,
+  lacksLicense: false,
+};
 const PARTLY = 'Baton is only partly working';
 const outage = { title: 'Slack hasn’t been reachable', since: 0, remedy: '' };
 
@@ -29,6 +36,13 @@ it.each<[string, Partial<HealthFacts>, string, string]>([
     'Slack, Jira: delayed',
   ],
   ['a pause', { isPaused: true, failure: 'Try again after 11:00.' }, 'Baton is paused', 'Slack, Jira: paused'],
+  ['a missing license', { lacksLicense: true }, 'Baton has no active license', 'Slack, Jira'],
+  [
+    'a missing license during an outage',
+    { lacksLicense: true, services: [{ ...slack, state: 'down', outage }] },
+    'Baton has no active license',
+    'Slack: not working, Jira',
+  ],
   ['a failed read', { failure: 'Try again.' }, 'Baton couldn’t check everything', 'Slack, Jira'],
   [
     'two outages',

@@ -1,5 +1,5 @@
 import * as z from 'zod/mini';
-import type { Host } from '../../base/ports';
+import type { Ports } from '../../base/ports';
 import { type Answer, answered } from '../../base/shared/answer';
 import type { Jira } from '../../clients/atlassian/jira/jira';
 import { SHARED_QUOTA } from '../../clients/atlassian/points';
@@ -9,7 +9,7 @@ import { call } from '../call';
 import type { FiguresView, ProductHealth, ServiceView, ShareView, UnmatchedNamesView, UsageView } from './contract';
 import type { DeliveryHealth } from './delivery-health';
 
-type Deps = Pick<Host, 'clock' | 'store'> & {
+type Deps = Pick<Ports, 'clock' | 'store' | 'isLicensed'> & {
   health: DeliveryHealth;
   ownerCheck: Pick<OwnerCheck, 'checkOwners'>;
   share: () => Promise<ShareView | undefined>;
@@ -21,6 +21,7 @@ type Deps = Pick<Host, 'clock' | 'store'> & {
 export const createHealthCalls = ({
   clock,
   store,
+  isLicensed,
   health,
   ownerCheck,
   jira,
@@ -58,6 +59,9 @@ export const createHealthCalls = ({
     run: async (): Promise<Answer<{ missing: readonly 'Browse users and groups'[] }>> =>
       answered({ missing: (await jira.mayBrowseUsers()) ? [] : ['Browse users and groups' as const] }),
   }),
+
+  /** A copy of Baton that needs no license counts as active. */
+  'health/license': call({ access: 'admin', run: async () => answered({ isActive: await isLicensed() }) }),
 
   'health/figures': call({
     access: 'admin',

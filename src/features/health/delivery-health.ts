@@ -7,6 +7,7 @@ import type { Services } from '../module';
 import { buildWebhookAlert } from '../webhooks/alert';
 import { createFailures } from './failures';
 import { createFigures, type HealthFigures } from './figures';
+import { createLicenseAlert } from './license-alert';
 import { createSlackRefusals, type SlackRefusals } from './refusals';
 import { createServiceChecks, type ServiceChecks } from './service-checks';
 
@@ -29,6 +30,7 @@ export function createDeliveryHealth(services: Services): DeliveryHealth {
   const checks = createServiceChecks({
     ...services,
     refusals,
+    licenseAlert: createLicenseAlert(services),
     prepareAlert: createAlerts({ ...services, outages: slackOutages }),
     contacts: async () => (await workspaceMaintenance.contacts()).accounts,
     zoneOf: (reader) => resolveReaderZone(services, reader, 'find'),

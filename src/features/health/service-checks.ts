@@ -5,7 +5,7 @@ import { dayAndTime } from '../../base/time/instant';
 import { isMissedRequest } from '../../messaging/core/failure';
 import type { Notification } from '../../messaging/core/model';
 import { startsWithEmail } from '../../messaging/core/next-action';
-import type { PrepareAlert, TimedAlert } from '../../messaging/delivery/failures/alerts';
+import type { Alert, PrepareAlert, TimedAlert } from '../../messaging/delivery/failures/alerts';
 import {
   LASTING_MS,
   type Outage,
@@ -16,6 +16,7 @@ import {
 import type { SendAlert } from './alert-fallback';
 import type { OutageView, ServiceView } from './contract';
 import type { Failures } from './failures';
+import type { LicenseAlert } from './license-alert';
 import type { SlackRefusals } from './refusals';
 
 type MonitoredService = {
@@ -32,6 +33,7 @@ type Deps = Pick<Ports, 'clock' | 'log'> & {
   prepareAlert: PrepareAlert;
   failures: Failures;
   refusals: SlackRefusals;
+  licenseAlert: LicenseAlert;
   /** The people who are alerted to the site's problems. */
   contacts: () => Promise<readonly AccountId[]>;
   zoneOf: (reader: AccountId) => Promise<string | undefined>;
@@ -39,7 +41,10 @@ type Deps = Pick<Ports, 'clock' | 'log'> & {
 
 export type ServiceChecks = {
   check(): Promise<readonly ServiceView[]>;
-  /** Alerts the contacts to lasting outages, refusals, failing webhooks and failed notifications, and sends the bundles. */
+  /**
+   * Alerts the contacts to lasting outages, a missing license, refusals, failing webhooks and failed notifications, and
+   * sends the bundles.
+   */
   alert(): Promise<void>;
 };
 
@@ -87,6 +92,7 @@ export function createServiceChecks({
   prepareAlert,
   failures,
   refusals,
+  licenseAlert,
   contacts,
   zoneOf,
 }: Deps): ServiceChecks {
@@ -139,7 +145,9 @@ export function createServiceChecks({
       const sendPrepared = await prepareAlert(to, alert, servicesDown(views));
       return sendPrepared === undefined ? false : sendPrepared();
     };
-    await refusals.alert(async (alert) => failures.alertContacts(await contacts(), alert, send));
+    const alertContacts = async (alert: Alert) => failures.alertContacts(await contacts(), alert, send);
+    await licenseAlert(alertContacts);
+    await refusals.alert(alertContacts);
     await failures.sendBundles(failed, send);
     await failures.sendSummary(failed, contacts, send);
   }

@@ -10,6 +10,9 @@ export const healthTexts = {
     partlyWorking: 'Baton is only partly working',
     paused: 'Baton is paused',
     incomplete: 'Baton couldn’t check everything',
+    noLicense: 'Baton has no active license',
+    renewLicense:
+      'No new approval can start, and no new work is routed. Renew the license under Manage apps. Afterward, request the missing approvals, and ask the leads to route the unassigned work in Team load.',
     delivered: (count: number, isCut: boolean): string =>
       `It delivered ${isCut ? 'at least ' : ''}${count === 0 && !isCut ? 'no messages' : plural(count, '# message', '# messages')} in the last 24 hours.`,
     notResponding: (products: readonly string[]): string =>

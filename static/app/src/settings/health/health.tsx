@@ -79,6 +79,7 @@ function Overview({ probed }: { probed: ProductsQuery }): ReactElement {
   const names = useBatched('health/names');
   const heldBack = useBatched('routing/held-back');
   const permissions = useBatched('health/permissions');
+  const license = useBatched('health/license');
   const emailed = useBatched('notifications/preview-slack', { from, withUnconfirmed: true, withoutTitles: true });
   const retention = useBatched('retention/get');
   const siteCheck = useBatched('site-check/get');
@@ -88,6 +89,7 @@ function Overview({ probed }: { probed: ProductsQuery }): ReactElement {
     siteCheck,
     people,
     permissions,
+    license,
     dead,
     slack,
     mail,
@@ -126,6 +128,7 @@ function Overview({ probed }: { probed: ProductsQuery }): ReactElement {
     day: answerOf(figures)?.day,
     hasWorkspaces: Boolean(answerOf(slack)?.connections.length),
     isPaused: usePause().until !== undefined,
+    lacksLicense: answerOf(license)?.isActive === false,
     failure,
   });
 

@@ -12,6 +12,7 @@ export type HealthFacts = {
   day?: Pick<PeriodView, 'total' | 'isCut'>;
   hasWorkspaces: boolean;
   isPaused: boolean;
+  lacksLicense: boolean;
   /** Set if a read has failed, to the reason. */
   failure?: string;
 };
@@ -49,6 +50,8 @@ export function toVerdict(facts: HealthFacts): HealthVerdict {
     ...services.map((each) => serviceBadge(each, facts)),
     ...products.map((each) => productBadge(each, facts)),
   ];
+  // This comes before outages, because it doesn't end by itself.
+  if (facts.lacksLicense) return { tone: 'bad', title: texts.noLicense, text: texts.renewLicense, badges };
   const down = namesOfDown(products);
   if (down.length > 0)
     return { tone: 'bad', title: texts.notResponding(down), text: texts.keepsTrying(startOfOutage(products)), badges };
