@@ -30,6 +30,7 @@ type Deps = {
    */
   readWorkItem: (key: string, edits: Edits) => Promise<SubjectState | undefined>;
   loadApprovals: (subject: SubjectKey) => Promise<readonly StoredApproval[]>;
+  /** Undefined if the definition is archived or unknown. */
   loadDefinitionName: (definition: DefinitionId) => Promise<string | undefined>;
 };
 
@@ -64,7 +65,11 @@ export function createGate({ now, readWorkItem, loadApprovals, refreshApprovals,
 
   async function explain(state: ClosedState, deciding: Approval | undefined, id: DefinitionId): Promise<GateAnswer> {
     const approval = deciding && !isDeleted(deciding) ? deciding : undefined;
-    const name = approval?.definition.name ?? (await loadDefinitionName(id)) ?? 'chosen for this transition';
+    const name = approval?.definition.name ?? (await loadDefinitionName(id));
+    if (name === undefined)
+      return refuse(
+        'This transition waits for an approval whose definition is archived or doesn’t exist. Ask a Jira admin to choose a definition in its rule.',
+      );
     return refuse(
       `The approval “${name}” ${state === 'outdated' ? outdatedReason(approval) : REASONS[state]}. ${HINT}`,
     );

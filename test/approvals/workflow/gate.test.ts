@@ -12,8 +12,9 @@ async function given() {
     now: engine.clock.now,
     readWorkItem: async () => subjectState(),
     loadApprovals: async () => [await engine.load(id)],
-    refreshApprovals: async (_state, stored) => stored.map(({ state }) => state),
-    loadDefinitionName: async () => 'Release',
+    refreshApprovals: async (_state, stored, wanted) =>
+      stored.map(({ state }) => state).filter((approval) => approval.definition.id === wanted),
+    loadDefinitionName: async (wanted) => (wanted === definition().id ? 'Release' : undefined),
   });
   return { relay: () => engine.relay(id), gate };
 }
@@ -34,4 +35,14 @@ it('reads settings that arrive as a JSON string', async () => {
 
   expect(await gate('OPS-1', JSON.stringify(SETTINGS))).toEqual({ result: true });
   expect(await gate('OPS-1', 'sign-off')).toMatchObject({ errorMessage: expect.stringContaining('no approval defin') });
+});
+
+it('sends people to a Jira admin if the site has no active definition with the rule’s ID', async () => {
+  const { gate, relay } = await given();
+  await relay();
+
+  expect(await gate('OPS-1', { definitionId: 'def-of-another-site' })).toEqual({
+    result: false,
+    errorMessage: expect.stringMatching(/archived or doesn’t exist.*Ask a Jira admin/),
+  });
 });
