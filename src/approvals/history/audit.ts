@@ -8,10 +8,12 @@ import { type ApprovalEvent, approvalEvent } from '../schema/record-schema';
 import { approvedLines, parseApprovedContent } from '../store/approved';
 import { toAuditEntry } from '../store/entries';
 import type { ApprovalQueries, StoredApproval } from '../store/store';
+import { mayLackApprovals, type SubjectIndex } from '../store/subject-index';
 import { historyText, quoteIn, remarkIn } from '../views/history-view';
 
 type Deps = {
   queries: Pick<ApprovalQueries, 'loadMany'>;
+  subjectIndex: Pick<SubjectIndex, 'load'>;
   loadApprovals(subject: SubjectKey): Promise<readonly StoredApproval[]>;
 };
 
@@ -27,12 +29,13 @@ export const approvalAuditWords =
     };
   };
 
-export const createApprovalAudit = ({ loadApprovals }: Deps): EngineAudit => ({
+export const createApprovalAudit = ({ loadApprovals, subjectIndex }: Deps): EngineAudit => ({
   loadAuditedRecords: async (subject) =>
     (await loadApprovals(subject)).map((stored) => ({
       ...stored,
       outbox: stored.outbox.map((entry) => toAuditEntry(stored, entry)),
     })),
+  mayLackRecords: async (subject) => mayLackApprovals(await subjectIndex.load(subject)),
 });
 
 function describe(approval: Approval, entry: AuditEntry): Description | undefined {

@@ -21,6 +21,8 @@ export type SubjectEntry = {
   readonly version: number;
   /** Oldest first. May include an approval whose own record was never stored. */
   readonly approvals: readonly ApprovalId[];
+  /** Whether approvals were dropped from the list. `register` sets it once the list is full. Use `mayLackApprovals`. */
+  readonly hasDropped?: boolean;
   readonly starts: readonly HandledChange[];
   readonly labels?: readonly LabelRecord[];
   /** When someone other than Baton last labeled or moved the page. Confluence keeps no history of these changes. */
@@ -48,6 +50,7 @@ const row = z.object({
   data: z.object({
     v: z.literal(1),
     approvals: z.array(z.pipe(z.string(), z.transform(toApprovalId))),
+    hasDropped: z.optional(z.boolean()),
     labels: z.optional(z.array(z.object({ name: z.string(), state: z.enum(LABEL_STATES), at: z.number() }))),
     touchedAt: z.optional(z.number()),
     reported: z.optional(z.array(reportedChange)),
@@ -96,9 +99,13 @@ export function createSubjectIndex({ store, wait }: { store: Store; wait: Wait }
 
   /** Call this before storing the approval itself. Registering the same approval twice has no effect. */
   async function register(subject: SubjectKey, id: ApprovalId): Promise<void> {
-    await updateEntry(subject, async (entry) =>
-      entry.approvals.includes(id) ? entry : { ...entry, approvals: [...(await makeRoom(entry.approvals)), id] },
-    );
+    await updateEntry(subject, async (entry) => {
+      if (entry.approvals.includes(id)) return entry;
+      const kept = await makeRoom(entry.approvals);
+      const approvals = [...kept, id];
+      if (approvals.length < MAX_SETTLED) return { ...entry, approvals };
+      return { ...entry, approvals, hasDropped: mayLackApprovals(entry) || kept.length < entry.approvals.length };
+    });
   }
 
   /**
@@ -181,6 +188,13 @@ export function createSubjectIndex({ store, wait }: { store: Store; wait: Wait }
 
   return { load, register, noteHandled, noteEnded, noteLabel, noteTouch, noteReported };
 }
+
+/**
+ * Whether the subject may have had approvals that its entry no longer lists. Earlier versions of Baton didn't record
+ * that. But they dropped only from a full list, and each approval that they registered took one write.
+ */
+export const mayLackApprovals = ({ hasDropped, approvals, version }: SubjectEntry): boolean =>
+  hasDropped ?? (approvals.length >= MAX_SETTLED && version > approvals.length);
 
 /** Whether a change is the last handled one, or older than it. */
 export const isHandled = (

@@ -104,7 +104,12 @@ export type ExportView = {
   cutAt?: number;
   /** Events from this time on may be missing, because Baton was still processing some of them. */
   missingFrom?: number;
+  /** Set if the subject may have had more approvals than it lists. The export of a period has the earlier ones. */
+  lacksEarlierApprovals?: boolean;
 };
+
+/** What a file lacks. A complete file has none of these. */
+export type ExportGaps = Pick<ExportView, 'cutAt' | 'missingFrom' | 'lacksEarlierApprovals'>;
 
 /**
  * The file is the `text` of all parts, joined and encoded as UTF-8. `share` is the fraction of the period done so far.

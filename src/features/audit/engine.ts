@@ -36,6 +36,8 @@ export type AuditedRecordType = {
 export type EngineAudit = {
   /** Returns the records on a subject, oldest first. */
   loadAuditedRecords(subject: SubjectKey): Promise<readonly AuditedRecord[]>;
+  /** Whether the subject may have had earlier records than those. Omitted by an engine that never drops any. */
+  mayLackRecords?(subject: SubjectKey): Promise<boolean>;
   /** Lets an export be limited to one pool. */
   readonly pools?: PoolAudit;
 };

@@ -18,7 +18,7 @@ type Deps = {
 
 export type EntryRef = { readonly record: AuditedRecord; readonly sequence: number };
 
-export type AuditReader = Pick<EngineAudit, 'loadAuditedRecords'> & {
+export type AuditReader = Required<Pick<EngineAudit, 'loadAuditedRecords' | 'mayLackRecords'>> & {
   /** Reads by key, so that entries the index doesn't list yet are included. Returns them oldest first. */
   read(refs: readonly EntryRef[]): Promise<readonly AuditEntry[]>;
   /** Turns entries into readable lines, leaving out anything that Jira or Confluence hides from the viewer. */
@@ -37,6 +37,9 @@ const SOURCES: Readonly<Record<string, string>> = {
 export const createReader = ({ audit, names, engines, recordWords, others }: Deps): AuditReader => ({
   loadAuditedRecords: async (subject) =>
     (await Promise.all(engines.map((engine) => engine.loadAuditedRecords(subject)))).flat(),
+
+  mayLackRecords: async (subject) =>
+    (await Promise.all(engines.map((engine) => engine.mayLackRecords?.(subject)))).includes(true),
 
   async read(refs) {
     const records = [...new Set(refs.map(({ record }) => record))];

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Approval } from '../../../src/approvals/core/model';
 import { approvalCodec } from '../../../src/approvals/store/store';
-import { createSubjectIndex } from '../../../src/approvals/store/subject-index';
+import { createSubjectIndex, mayLackApprovals } from '../../../src/approvals/store/subject-index';
 import { toApprovalId, toDefinitionId } from '../../../src/base/shared/brand';
 import { ConflictError, UnreadableError } from '../../../src/base/shared/errors';
 import { page, workItem } from '../../support/builders';
@@ -93,6 +93,33 @@ describe('the subject index', () => {
     expect([approvals.length, approvals[0], approvals.at(-1)]).toEqual([100, 'apr-1', 'apr-100']);
   });
 
+  it('lacks approvals only once it has dropped one, whatever else was written', async () => {
+    const { subjectIndex } = given();
+    for (let n = 0; n < 100; n += 1) await subjectIndex.register(SUBJECT, approval(n));
+    await subjectIndex.noteTouch(SUBJECT, START);
+    expect(mayLackApprovals(await subjectIndex.load(SUBJECT))).toBe(false);
+
+    await subjectIndex.register(SUBJECT, approval(100));
+    await subjectIndex.noteTouch(SUBJECT, START + 1);
+    expect(mayLackApprovals(await subjectIndex.load(SUBJECT))).toBe(true);
+  });
+
+  it.each([
+    { listed: 99, writes: 300, before: false, afterStart: false },
+    { listed: 100, writes: 100, before: false, afterStart: true },
+    { listed: 100, writes: 110, before: true, afterStart: true },
+    { listed: 105, writes: 110, before: true, afterStart: true },
+  ])('judges an older entry with $listed approvals and $writes writes', async ({ listed, writes, ...expected }) => {
+    const { memory, subjectIndex } = given();
+    const approvals = Array.from({ length: listed }, (_, n) => approval(n));
+    memory.seed('subject', 'work-item:10001', { version: writes, data: { v: 1, approvals, matches: [] } });
+
+    const before = mayLackApprovals(await subjectIndex.load(SUBJECT));
+    await subjectIndex.register(SUBJECT, approval(999));
+
+    expect({ before, afterStart: mayLackApprovals(await subjectIndex.load(SUBJECT)) }).toEqual(expected);
+  });
+
   describe('a full subject index', () => {
     const over = (n: number, settled: boolean) =>
       closedApproval({ id: approval(n), settled, finalAt: settled ? START : START + 1 });
@@ -146,6 +173,7 @@ describe('the subject index', () => {
       await subjectIndex.register(SUBJECT, approval(100));
 
       expect((await subjectIndex.load(SUBJECT)).approvals).toHaveLength(101);
+      expect(mayLackApprovals(await subjectIndex.load(SUBJECT))).toBe(false);
     });
   });
 

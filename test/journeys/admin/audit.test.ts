@@ -6,6 +6,7 @@ import type { TracePage } from '../../../src/app/contract';
 import { entriesOf, exported, ticketOf } from '../../support/audit-export';
 import { addOlderEntries, HAND_OVER_REASON, openHandedOver } from '../../support/audited-work';
 import { whileRefused } from '../../support/failed-messages';
+import { fillStore } from '../../support/fill-store';
 import { openHelpDesk } from '../../support/help-desk';
 import { accepted, openStory, PEOPLE, RETURN_POLICY, type Story, step } from '../../support/story';
 import { addWebhook } from '../../support/webhooks';
@@ -251,6 +252,39 @@ describe('an export', () => {
     }
     await story.settle(1);
     expect(await isComplete()).toBe(true);
+  });
+
+  it('says where the earlier approvals are once a page has had more than 100', async () => {
+    const story = await openStory();
+    await story.define('Policy', [step(['ben'])]);
+    const subject = RETURN_POLICY.id;
+    async function approve(): Promise<void> {
+      await story.start('Policy', { place: RETURN_POLICY });
+      accepted(await story.decide('ben', 'approve', { place: RETURN_POLICY }));
+      story.sandbox.clock.advance(3_600_000);
+      await story.settle(1);
+    }
+    await approve();
+    await approve();
+    // Fills the page's list with bare IDs, because 100 real approvals take most of a minute.
+    const key = `page:${subject}`;
+    const entry = Object(story.stored('subject').find((row) => row.key === key)?.value);
+    const approvals = [...entry.data.approvals, ...Array.from({ length: 98 }, (_, n) => `apr-${n}`)];
+    const value = { ...entry, version: 100, data: { ...entry.data, approvals } };
+    await fillStore(story.sandbox, [{ entityName: 'subject', key, value }]);
+    expect(JSON.parse((await exported(story, { format: 'json', subject })).text).complete).toBe(true);
+    await approve();
+    const note = expect.stringContaining('Earlier ones are in the export of a period');
+
+    const json = JSON.parse((await exported(story, { format: 'json', subject })).text);
+
+    expect(json).toMatchObject({ complete: false, lacksEarlierApprovals: true, note });
+    for (const format of ['csv', 'html'] as const)
+      expect(await exported(story, { format, subject })).toMatchObject({ lacksEarlierApprovals: true, text: note });
+    expect(accepted(await story.admin('audit/exports')).rows[0]).toMatchObject({ lacksEarlierApprovals: true });
+    const countStarts = async (scope = {}): Promise<number> =>
+      (await entriesOf(story, scope)).filter(({ event }) => event === 'approval.started').length;
+    expect([await countStarts({ subject }), await countStarts()]).toEqual([2, 3]);
   });
 
   it('refuses a scope that it can’t find, instead of exporting everything', async () => {

@@ -147,13 +147,15 @@ async function writePart(deps: Deps, previous: ExportJob, head = ''): Promise<Ex
     return { text, ticket, entries: job.entries, share: fractionDone(job, lastReadAt), pauseMs: pauseMsAfter(chars) };
   }
 
-  const cutAt = next === undefined ? undefined : lastReadAt;
-  const foot = writer.foot(job.entries, cutAt);
-  const done = await writeReceipt(deps, job, {
-    sha256: hash.update(Buffer.from(foot)).digest('hex'),
-    cutAt,
+  // Checked last, because a new approval can push out an old one while the export runs.
+  const mayLackRecords = job.scope.subject !== undefined && (await deps.reader.mayLackRecords(job.scope.subject));
+  const gaps = {
+    cutAt: next === undefined ? undefined : lastReadAt,
     missingFrom: job.missingFrom,
-  });
+    lacksEarlierApprovals: mayLackRecords || undefined,
+  };
+  const foot = writer.foot(job.entries, gaps);
+  const done = await writeReceipt(deps, job, { sha256: hash.update(Buffer.from(foot)).digest('hex'), ...gaps });
   return { text: text + foot, done };
 }
 

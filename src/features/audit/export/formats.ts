@@ -1,6 +1,6 @@
 import { csvLine } from '../../../base/shared/csv';
 import { type Html, html } from '../../../base/shared/html';
-import type { ExportFormat } from '../contract';
+import type { ExportFormat, ExportGaps } from '../contract';
 import type { ExportJob } from './job';
 import { COLUMNS, type ExportRow } from './rows';
 
@@ -10,23 +10,25 @@ export type ExportHeading = { readonly about?: string; readonly site?: string; r
 type Writer = {
   head(heading: ExportHeading): string;
   row(row: ExportRow, index: number): string;
-  foot(entries: number, cutAt: number | undefined): string;
+  foot(entries: number, gaps: ExportGaps): string;
 };
 
 const iso = (at: number | undefined): string | undefined => (at === undefined ? undefined : new Date(at).toISOString());
 
 /** Explains which events the file lacks. Empty if the file is complete. */
-const gapNote = (cutAt: number | undefined, missingFrom: number | undefined, timeOf = iso): string =>
+const gapNote = ({ cutAt, missingFrom, lacksEarlierApprovals }: ExportGaps, timeOf = iso): string =>
   [
     cutAt !== undefined && `This file is incomplete. It stops at ${timeOf(cutAt)}. Export again from that time.`,
     missingFrom !== undefined &&
       `This file may lack events since ${timeOf(missingFrom)}, which Baton was still processing. Export again in a few minutes.`,
+    lacksEarlierApprovals &&
+      'This file may lack approvals before the latest 100. Earlier ones are in the export of a period: export again without choosing a work item or page.',
   ]
     .filter(Boolean)
     .join(' ');
 
 /** Creates the CSV writer. The file starts with a byte order mark, which Excel needs to recognize UTF-8. */
-function csv({ separator, missingFrom }: ExportJob): Writer {
+function csv({ separator }: ExportJob): Writer {
   const line = (row: Readonly<Record<string, unknown>>): string =>
     csvLine(
       Object.keys(COLUMNS).map((name) => String(row[name] ?? '')),
@@ -35,8 +37,8 @@ function csv({ separator, missingFrom }: ExportJob): Writer {
   return {
     head: () => `\uFEFF${line(COLUMNS)}`,
     row: line,
-    foot(_entries, cutAt) {
-      const text = gapNote(cutAt, missingFrom);
+    foot(_entries, gaps) {
+      const text = gapNote(gaps);
       return text && line({ text });
     },
   };
@@ -45,16 +47,17 @@ function csv({ separator, missingFrom }: ExportJob): Writer {
 /** The members of an object as JSON, without the braces, so that the entries can be written between two sets. */
 const jsonMembers = (value: object): string => JSON.stringify(value, undefined, 2).slice('{\n'.length, -'\n}'.length);
 
-function json({ scope, startedAt, missingFrom }: ExportJob): Writer {
+function json({ scope, startedAt }: ExportJob): Writer {
   return {
     head(heading) {
       const times = { exportedAt: iso(startedAt), from: iso(scope.from), to: iso(scope.to) };
       return `{\n${jsonMembers({ version: 1, ...heading, ...times })},\n  "entries": [`;
     },
     row: (row, index) => `${index === 0 ? '' : ','}\n    ${JSON.stringify(row)}`,
-    foot(_entries, cutAt) {
-      const complete = cutAt === undefined && missingFrom === undefined;
-      return `\n  ],\n${jsonMembers({ complete, cutAt: iso(cutAt), missingFrom: iso(missingFrom) })}\n}\n`;
+    foot(_entries, gaps) {
+      const note = gapNote(gaps) || undefined;
+      const times = { cutAt: iso(gaps.cutAt), missingFrom: iso(gaps.missingFrom) };
+      return `\n  ],\n${jsonMembers({ complete: note === undefined, ...gaps, ...times, note })}\n}\n`;
     },
   };
 }
@@ -65,7 +68,7 @@ h1 { font-size: 15pt } table { border-collapse: collapse; width: 100%; table-lay
 th, td { border-bottom: 1px solid #bbb; padding: 4pt 10pt 4pt 0; text-align: left; vertical-align: top; overflow-wrap: anywhere }
 th:nth-child(2) { width: 38% } th:nth-child(4) { width: 30% } small { display: block; color: #444; font-size: 8pt; white-space: pre-line }`;
 
-function printable({ scope, startedAt, timeZone, missingFrom }: ExportJob): Writer {
+function printable({ scope, startedAt, timeZone }: ExportJob): Writer {
   const { format } = new Intl.DateTimeFormat('en-US', { dateStyle: 'medium', timeStyle: 'long', timeZone });
   const period =
     scope.from === undefined ? `Until ${format(scope.to)}` : `From ${format(scope.from)} to ${format(scope.to)}`;
@@ -93,9 +96,9 @@ function printable({ scope, startedAt, timeZone, missingFrom }: ExportJob): Writ
 <td>${facts(row, 'pool', 'rule', 'ruleVersion', 'contentVersion', 'contentFingerprint', 'correlationId')}</td></tr>
 `.markup;
     },
-    foot: (entries, cutAt) =>
+    foot: (entries, gaps) =>
       html`</tbody></table>
-<p>Entries: ${entries}. <strong>${gapNote(cutAt, missingFrom, format) || 'End of the export.'}</strong></p></body></html>
+<p>Entries: ${entries}. <strong>${gapNote(gaps, format) || 'End of the export.'}</strong></p></body></html>
 `.markup,
   };
 }

@@ -4,7 +4,7 @@ import type { Ports } from '../../../base/ports';
 import { readOrThrow } from '../../../base/shared/parse';
 import { HIDDEN_SUBJECT, type ViewerNames } from '../../../site/subjects/access/viewer-names';
 import { subjectRef } from '../../../site/subjects/core/model';
-import type { ExportView } from '../contract';
+import type { ExportGaps, ExportView } from '../contract';
 import type { EntryDescriber } from '../engine';
 import { toAuditSubject } from '../reader';
 import { type ExportJob, FORMATS, scope } from './job';
@@ -18,6 +18,7 @@ const receipt = z.object({
   sha256: z.string(),
   missingFrom: z.optional(z.number()),
   cutAt: z.optional(z.number()),
+  lacksEarlierApprovals: z.optional(z.boolean()),
 });
 
 export const receiptsInput = z.object({
@@ -33,7 +34,7 @@ const prefixOf = (sha256: string): string => `file-${sha256}-`;
 export async function writeReceipt(
   { store, correlation, clock }: Pick<Ports, 'store' | 'correlation' | 'clock'>,
   job: ExportJob,
-  file: Pick<ExportView, 'sha256' | 'cutAt' | 'missingFrom'>,
+  file: Pick<ExportView, 'sha256'> & ExportGaps,
 ): Promise<ExportView> {
   const event = { type: 'audit.exported', scope: job.scope, format: job.format, entries: job.entries, ...file };
   const entry = {
@@ -76,6 +77,7 @@ function toView(entry: AuditEntry, about?: string): ExportView {
     sha256,
     cutAt,
     missingFrom,
+    lacksEarlierApprovals,
   } = receiptIn(entry);
   return {
     id: entry.record,
@@ -90,6 +92,7 @@ function toView(entry: AuditEntry, about?: string): ExportView {
     sha256,
     cutAt,
     missingFrom,
+    lacksEarlierApprovals,
   };
 }
 

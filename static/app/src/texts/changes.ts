@@ -80,6 +80,8 @@ export const exportTexts = {
   cut: (at: string) => `The file is full, and stops on ${at}.`,
   missing: (at: string) =>
     `The file may lack events since ${at}, which Baton is still processing. Export again in a few minutes.`,
+  lacksEarlier:
+    'The file may lack approvals before the latest 100. Earlier ones are in the export of a period: choose Everything, and export again.',
   rest: 'Export the rest',
   hash: 'SHA-256',
   print: 'Print',

@@ -33,9 +33,12 @@ export async function download(
   return answer.ok ? { ok: false, error: texts.cancelled } : answer;
 }
 
+export const isPartial = ({ cutAt, missingFrom, lacksEarlierApprovals = false }: ExportView): boolean =>
+  cutAt !== undefined || missingFrom !== undefined || lacksEarlierApprovals;
+
 async function save(parts: string[], done: ExportView): Promise<Answer<SavedExport>> {
-  const { at, sha256, cutAt, missingFrom, format } = done;
-  const name = `audit-${new Date(at).toISOString().slice(0, 10)}-${sha256.slice(0, 8)}${cutAt || missingFrom ? '-partial' : ''}.${format}`;
+  const { at, sha256, format } = done;
+  const name = `audit-${new Date(at).toISOString().slice(0, 10)}-${sha256.slice(0, 8)}${isPartial(done) ? '-partial' : ''}.${format}`;
   const file = new File(parts, name, { type: MIME_TYPES[format] });
   if ((await sha256Of(file)) !== sha256) return { ok: false, error: texts.damaged };
   saveBlob(name, file);

@@ -10,7 +10,7 @@ import { Empty, Outcome } from '../../../ui/feedback';
 import { FileButton } from '../../../ui/file-button';
 import { PagedList, Table } from '../../../ui/table';
 import { Instant } from '../../../ui/time';
-import { sha256Of } from './download';
+import { isPartial, sha256Of } from './download';
 import styles from './export.module.css';
 
 type Exports = { rows: readonly ExportView[] };
@@ -97,10 +97,10 @@ function ExportTable({ rows }: Exports): ReactElement {
         },
         {
           title: texts.columns.file,
-          cell: ({ format, entries, cutAt, missingFrom }) => (
+          cell: (row) => (
             <>
-              <p>{texts.file(texts.formats[format], entries)}</p>
-              {(cutAt ?? missingFrom) !== undefined && <p className="warning">{texts.incomplete}</p>}
+              <p>{texts.file(texts.formats[row.format], row.entries)}</p>
+              {isPartial(row) && <p className="warning">{texts.incomplete}</p>}
             </>
           ),
         },

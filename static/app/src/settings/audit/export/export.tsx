@@ -13,7 +13,7 @@ import { SelectField } from '../../../ui/field';
 import { refusalAt } from '../../../ui/refusals';
 import { csvSeparator } from '../../../ui/save-file';
 import { instantOf } from '../../history/address';
-import { type DownloadProgress, download, print, type SavedExport } from './download';
+import { type DownloadProgress, download, isPartial, print, type SavedExport } from './download';
 import { EarlierExports } from './earlier-exports';
 import styles from './export.module.css';
 
@@ -122,13 +122,11 @@ export function Export({ subject, person }: Props): ReactElement {
 }
 
 function SavedFile({ saved, exportFrom }: { saved: SavedExport; exportFrom: (at: number) => void }): ReactElement {
-  const { file, entries, sha256, cutAt, missingFrom, format } = saved;
+  const { file, entries, sha256, cutAt, missingFrom, lacksEarlierApprovals, format } = saved;
   return (
-    <SectionMessage
-      appearance={(cutAt ?? missingFrom) === undefined ? 'success' : 'warning'}
-      title={texts.saved(file.name, entries)}
-    >
+    <SectionMessage appearance={isPartial(saved) ? 'warning' : 'success'} title={texts.saved(file.name, entries)}>
       {missingFrom !== undefined && <p>{texts.missing(formatInstant(missingFrom))}</p>}
+      {lacksEarlierApprovals && <p>{texts.lacksEarlier}</p>}
       {cutAt !== undefined && <p>{texts.cut(formatInstant(cutAt))}</p>}
       <p>
         {texts.hash} <code>{sha256}</code>
