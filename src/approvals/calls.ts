@@ -35,7 +35,7 @@ import { createWithoutAccessCalls } from './settings/without-access';
 import { createDeliveryPreview } from './views/delivery-preview';
 import { createGateCalls } from './workflow/calls';
 
-function createCallDeps(services: ApprovalServices) {
+export function createCallDeps(services: ApprovalServices) {
   const { connections, directory, mail } = services;
   const deliveryTargets = createDeliveryTargets({ connections, clientOf: services.plainClientOf });
   return {

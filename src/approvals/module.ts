@@ -217,10 +217,12 @@ export const approvals = {
     (await import('./history/later-requests')).findLaterRequests(await openApprovals(services), search),
   async sections(services) {
     const { definitionSection, directSection, spacePolicySection } = await import('./settings/site-file');
+    const { createEditing } = await import('./settings/editing');
+    const deps = (await import('./calls')).createCallDeps(await openApprovals(services));
     const calls = await services.once(openCalls);
     return [
       spacePolicySection(calls.spaceDefinitions),
-      definitionSection((await openApprovals(services)).definitions, calls.definitions),
+      definitionSection(deps.definitions, createEditing(deps)),
       directSection(calls.direct),
     ];
   },

@@ -14,7 +14,7 @@ import type { DefinitionState, StoredDefinition } from './definition-codec';
 /**
  * Keeps the names of definitions unique, because searches and scripts rely on them. The index of definitions lags, so
  * each normalized form of a name also has a claim: a row that points to the last definition with that name, and is
- * written together with it.
+ * written together with it. An imported ID has a claim too, because a commit can't check that a row doesn't exist yet.
  */
 
 type Deps = {
@@ -45,20 +45,17 @@ async function buildNameForms(name: string): Promise<readonly string[]> {
 
 const claimSchema = z.object({ v: z.literal(1), holder: z.optional(z.pipe(z.string(), z.transform(toDefinitionId))) });
 
-const claimOn = (form: string) =>
-  defineDocument({
-    entity: 'subject',
-    key: `definitions:name:${createHash('sha256').update(form).digest('hex')}`,
-    schema: claimSchema,
-    initial: { v: 1 },
-  });
+const claimAt = (key: string) => defineDocument({ entity: 'subject', key, schema: claimSchema, initial: { v: 1 } });
+const claimOnName = (form: string) => claimAt(`definitions:name:${createHash('sha256').update(form).digest('hex')}`);
+const claimOnId = (id: DefinitionId) => claimAt(`definitions:id:${id}`);
 
 export function createNameClaims({ store, find, list: queryByState }: Deps) {
   // Each list is read only once per invocation, because any name taken in the meantime has its own row.
   const list = lazilyFor(queryByState);
 
-  async function loadClaims(name: string) {
-    const rows = (await buildNameForms(name)).map(claimOn);
+  const loadClaims = async (name: string) => loadRows((await buildNameForms(name)).map(claimOnName));
+
+  async function loadRows(rows: readonly ReturnType<typeof claimAt>[]) {
     const values = await store.getMany(rows.map(({ ref }) => ref));
     return rows.map((row) => ({ row, ...row.from(values) }));
   }
@@ -129,11 +126,17 @@ export function createNameClaims({ store, find, list: queryByState }: Deps) {
       });
     },
 
-    /** Commits the writes together with the claims. */
-    async commit(claimant: Definition, writes: readonly EntityWrite[]): Promise<'committed' | 'conflict' | 'taken'> {
+    /** Commits the writes together with the claims. With `claimsId`, only the first commit with this ID succeeds. */
+    async commit(
+      claimant: Definition,
+      writes: readonly EntityWrite[],
+      { claimsId = false } = {},
+    ): Promise<'committed' | 'conflict' | 'taken'> {
       const claims = await loadClaims(claimant.name);
       if (await isTaken(claimant, claims)) return 'taken';
-      return (await saveClaims(claims, claimant.id, writes)) ? 'committed' : 'conflict';
+      const idClaims = claimsId ? await loadRows([claimOnId(claimant.id)]) : [];
+      if (idClaims.some(({ data }) => data.holder !== undefined)) return 'conflict';
+      return (await saveClaims([...claims, ...idClaims], claimant.id, writes)) ? 'committed' : 'conflict';
     },
   };
 }

@@ -76,5 +76,3 @@ export function createDefinitionCalls(deps: DefinitionCallDeps) {
     }),
   };
 }
-
-export type DefinitionCalls = ReturnType<typeof createDefinitionCalls>;

@@ -107,6 +107,8 @@ type Target = { readonly space?: OwningSpace; readonly stored?: Definition; read
 /** All active definitions of a site are listed in one row, which a single space must not be able to fill. */
 const MAX_IN_SPACE = 30;
 
+export type Editing = ReturnType<typeof createEditing>;
+
 export function createEditing(deps: EditingDeps) {
   const { definitions, deliveryTargets, spaces, profiles, subjects, vocabulary, dryRun, previewDelivery } = deps;
   const {
@@ -116,7 +118,12 @@ export function createEditing(deps: EditingDeps) {
     confirm: confirmChannels,
   } = createDeliveryCheck({ deliveryTargets });
 
-  async function save(input: z.output<typeof saveInput>, author: Author): Promise<Answer<DefinitionView>> {
+  /** Only the import of a setup passes `newId`. It isn't part of the input, so that no page can choose an ID. */
+  async function save(
+    input: z.output<typeof saveInput>,
+    author: Author,
+    newId?: DefinitionId,
+  ): Promise<Answer<DefinitionView>> {
     const found = await resolveTarget(input, author);
     if (!found.ok) return found.error;
     const target = found.value;
@@ -125,8 +132,8 @@ export function createEditing(deps: EditingDeps) {
     if (!draft.ok) return draft.error;
     const resolved = { ...(await resolveIds(draft.value, target)), id: input.id };
     if (confirmsChannels) await confirmChannels(draft.value, author.accountId);
-    const ownership = { space: target.space, owner: await resolveOwner(target, author) };
-    const saved = await definitions.save(resolved, author.accountId, input.version, ownership);
+    const options = { space: target.space, owner: await resolveOwner(target, author), newId };
+    const saved = await definitions.save(resolved, author.accountId, input.version, options);
     return saved.ok
       ? answered(toDefinitionView({ definition: saved.value, state: 'active' }))
       : describeSaveRefusal(saved.error, resolved.name, target, author.accountId);

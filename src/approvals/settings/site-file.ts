@@ -1,13 +1,22 @@
 import * as z from 'zod/mini';
 import { answered, refused, refusedFor } from '../../base/shared/answer';
+import { type DefinitionId, toDefinitionId } from '../../base/shared/brand';
 import { isSameName } from '../../base/shared/names';
 import { parseOrThrow } from '../../base/shared/parse';
 import { channelNote, type References } from '../../features/site-file/references';
 import { type Section, unwrapAnswer } from '../../features/site-file/section';
 import { settingSection } from '../../features/site-file/setting-section';
 import { withoutIds } from '../../site/subjects/core/naming';
-import type { ApproverSource, DefinitionDraft, StepDefinition, Terms } from '../core/definition';
+import {
+  type ApproverSource,
+  type Definition,
+  type DefinitionDraft,
+  looksLikeId,
+  type StepDefinition,
+  type Terms,
+} from '../core/definition';
 import { mapDefinitionIds } from '../core/definition-ids';
+import { isDirect } from '../core/direct';
 import { type OwningSpace, spaceText } from '../core/owning-space';
 import { checkDirectSettings } from '../definition/check/terms';
 import { checkReservedName } from '../definition/check-definition';
@@ -16,8 +25,8 @@ import { deliveriesOf, withToldChannel } from '../definition/deliveries';
 import { EXTERNAL_NOT_ALLOWED, OUTSIDERS_NOT_ALLOWED } from '../definition/space/check-rights';
 import { fieldUsageOf } from '../definition/used-fields';
 import { FILE_MARK, parseDraft } from '../schema/definition-draft';
-import type { DefinitionCalls } from './definitions';
 import { type DirectCalls, directInput } from './direct';
+import type { Editing } from './editing';
 import { policyInput, type SpaceDefinitionCalls } from './space-definitions';
 
 /**
@@ -29,7 +38,9 @@ import { policyInput, type SpaceDefinitionCalls } from './space-definitions';
 /** A space's ID means nothing on another site, so the file has its key. */
 type SpaceInFile = Pick<OwningSpace, 'product' | 'key'>;
 
-const spaceInFile = z.optional(z.object({ product: z.enum(['jira', 'confluence']), key: z.string() }));
+const spaceInFile = z.optional(
+  z.object({ product: z.enum(['jira', 'confluence']), key: z.string().check(z.maxLength(255)) }),
+);
 
 const contentOf = ({
   description,
@@ -49,13 +60,18 @@ const SPACE_POLICY = 'space-definitions';
 
 /**
  * The site file's section for active definitions. A definition with a missing approver is not imported, because leaving
- * the approver out would change who decides.
+ * the approver out would change who decides. The file has each definition's ID, because workflow rules and scripts
+ * refer to it, and they can outlive an installation.
  */
-export const definitionSection = (definitions: Pick<Definitions, 'list'>, calls: DefinitionCalls): Section => ({
+export const definitionSection = (
+  definitions: Pick<Definitions, 'list' | 'find'>,
+  editing: Pick<Editing, 'check' | 'save'>,
+): Section => ({
   kind: 'definition',
-  items: async () => (await definitions.list()).map((stored) => ({ name: stored.name, value: contentOf(stored) })),
+  items: async () =>
+    (await definitions.list()).map((stored) => ({ name: stored.name, value: { id: stored.id, ...contentOf(stored) } })),
 
-  async plan({ name, value: { space: rawSpace, ...value } }, { caller, references, earlier }) {
+  async plan({ name, value: { id: idInFile, space: rawSpace, ...value } }, { caller, references, earlier }) {
     const space = parseOrThrow(spaceInFile, rawSpace, 'space');
     const draft = parseDraft({ ...FILE_MARK, ...value, name });
     if (!draft.ok) return refusedFor(draft.error);
@@ -65,7 +81,7 @@ export const definitionSection = (definitions: Pick<Definitions, 'list'>, calls:
     const existing = (await definitions.list()).find((stored) => isSameName(stored.name, name));
     if (existing !== undefined && placeText(existing.space) !== placeText(space))
       return refused(`A definition of ${placeText(existing.space)} has this name. Rename one of the two.`);
-    const checked = await calls['definitions/check'](caller, { id: existing?.id, space, definition, isImport: true });
+    const checked = await editing.check({ id: existing?.id, space, definition, isImport: true }, caller);
     if (!checked.ok) return checked;
 
     const { warnings = [] } = checked.value;
@@ -78,6 +94,10 @@ export const definitionSection = (definitions: Pick<Definitions, 'list'>, calls:
       ...checkReservedName(name, existing?.name),
     ];
     if (faults.length > 0) return refusedFor(faults);
+
+    const { newId, notes: idNotes = [] } = await planId(definitions, idInFile, existing);
+    // Unlike the plan's notes, these are shown for an unchanged item too.
+    references.notes.push(...idNotes);
     return answered({
       present: existing && contentOf(existing),
       wanted: contentOf({ ...definition, space }),
@@ -88,16 +108,43 @@ export const definitionSection = (definitions: Pick<Definitions, 'list'>, calls:
       ],
       alsoTurnsOn: await references.listChannelsTurnedOn(deliveriesOf(definition)),
       save: () =>
-        calls['definitions/save'](caller, {
-          id: existing?.id,
-          version: existing?.version,
-          space,
-          definition,
-          isImport: true,
-        }),
+        editing.save(
+          { id: existing?.id, version: existing?.version, space, definition, isImport: true, confirmsChannels: true },
+          caller,
+          newId,
+        ),
     });
   },
 });
+
+type IdPlan = { readonly newId?: DefinitionId; readonly notes?: readonly string[] };
+
+const idNotKept = (reason: string): IdPlan => ({
+  notes: [`${reason} If a workflow rule or a script should use this definition, choose it there again.`],
+});
+
+/** Decides whether a definition gets the ID that it has in the file. Older files have none. */
+async function planId(
+  definitions: Pick<Definitions, 'find'>,
+  idInFile: unknown,
+  existing: Definition | undefined,
+): Promise<IdPlan> {
+  if (idInFile === undefined || idInFile === existing?.id) return {};
+  if (existing !== undefined) return idNotKept('It keeps the ID that it has on this site, but the file has another.');
+  const newId = parseImportableId(idInFile);
+  if (newId === undefined) return idNotKept('It gets a new ID, because the one in the file isn’t valid.');
+  const holder = await definitions.find(newId);
+  if (holder === undefined) return { newId };
+  const holderText = `the ${holder.state} definition “${holder.definition.name}”`;
+  return idNotKept(`It gets a new ID, because ${holderText} has the one in the file.`);
+}
+
+/** Accepts only lowercase, as in Baton's own IDs, so that no two IDs differ only in case. */
+function parseImportableId(value: unknown): DefinitionId | undefined {
+  if (typeof value !== 'string' || !looksLikeId(value) || value !== value.toLowerCase()) return undefined;
+  const id = toDefinitionId(value);
+  return isDirect({ id }) ? undefined : id;
+}
 
 export const spacePolicySection = (calls: SpaceDefinitionCalls): Section =>
   settingSection({

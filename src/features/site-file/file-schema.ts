@@ -55,5 +55,18 @@ function checkItems(items: readonly SiteItem[]): Result<readonly SiteItem[], str
       return err(`“${siteItem.name}” is larger than 400 KB. Remove it from the file.`);
     seen.add(key);
   }
-  return ok(items);
+  const sharedId = describeSharedId(items);
+  return sharedId === undefined ? ok(items) : err(sharedId);
+}
+
+/** Otherwise, the order of the file would decide which of two definitions a workflow rule waits for. */
+function describeSharedId(items: readonly SiteItem[]): string | undefined {
+  const namesById = new Map<string, string>();
+  for (const { kind, name, value } of items) {
+    if (kind !== 'definition' || typeof value.id !== 'string') continue;
+    const other = namesById.get(value.id);
+    if (other !== undefined) return `“${other}” and “${name}” have the same ID. Remove “id” from one of them.`;
+    namesById.set(value.id, name);
+  }
+  return undefined;
 }

@@ -36,6 +36,47 @@ const chosen = (projects: readonly string[], spaces: readonly string[] = []): Sc
   spaces,
 });
 
+describe('saving a new definition with a given ID', () => {
+  const newId = toDefinitionId('def-imported');
+  const saveAs = (name: string, service = definitions) => service.save(draft({ name }), ADA, undefined, { newId });
+
+  it('stores it under that ID', async () => {
+    await saveAs('Release');
+
+    expect(await definitions.load(newId)).toMatchObject({ name: 'Release', version: 1 });
+  });
+
+  it('refuses the ID of an archived definition', async () => {
+    const { id } = await saved({ name: 'Old' });
+    await definitions.archive(id, ADA);
+
+    expect(await definitions.save(draft({ name: 'New' }), ADA, undefined, { newId: id })).toMatchObject({ ok: false });
+    expect(await definitions.find(id)).toMatchObject({ state: 'archived', definition: { name: 'Old' } });
+  });
+
+  it.each(['Release', 'Another name'])('never overwrites “%s”, which is saved at the same moment', async (name) => {
+    // Lets the other save come first at each of this save's calls to the store in turn.
+    for (let position = 1, hasRaced = true; hasRaced; position += 1) {
+      const memory = createMemoryStore({ clock });
+      const deps = { clock, correlation: 'test', ids: fakeIds(), vocabulary: NO_VOCABULARY };
+      const other = createDefinitions({ ...deps, store: memory });
+      const results: Awaited<ReturnType<typeof saveAs>>[] = [];
+      let calls = 0;
+      const interrupted = memory.through(async (_call, effect) => {
+        calls += 1;
+        if (calls === position) results.push(await saveAs(name, other));
+        return effect();
+      });
+
+      results.push(await saveAs('Release', createDefinitions({ ...deps, store: interrupted })));
+
+      const winners = results.flatMap((result) => (result.ok ? [result.value] : []));
+      expect(winners, `call ${position}`).toEqual([await other.load(newId)]);
+      hasRaced = calls >= position;
+    }
+  });
+});
+
 describe('saving', () => {
   it('creates new versions under the same ID', async () => {
     const first = await saved({ name: 'Change' });

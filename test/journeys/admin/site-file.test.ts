@@ -234,6 +234,84 @@ it('puts the same person on call on a new site, even weeks later and with a memb
   expect(rules?.notes).toEqual(['Routing in SHOP is turned on.']);
 });
 
+const FINISH = '21';
+
+it('keeps a workflow rule working on a new site', async () => {
+  const definitionId = await story.define('Sign-off', [step(['ben'])]);
+  await story.settle(1);
+  const items = await ofKinds('definition');
+  await moveToNewSite();
+  const rule = { module: 'approval-gate', configuration: { definitionId } };
+  story.sandbox.jira.setValidators({ project: 'SHOP', transition: FINISH }, [rule]);
+  const finish = () => story.move('SHOP-1', PEOPLE.ada.accountId, FINISH);
+  expect(await finish()).toContain('Ask a Jira admin');
+
+  await importAll(items);
+
+  accepted(await story.onItem('approvals/start', 'ada', { definitionId, requestId: 'request-1' }));
+  accepted(await story.decide('ben', 'approve'));
+  expect(await finish()).toBe('Done');
+});
+
+const withId = (name: string, id: unknown): SiteItem => ({
+  kind: 'definition',
+  name,
+  value: { id, steps: [step(['ben'])] },
+});
+const idOf = async (name: string): Promise<unknown> => (await named(name))?.value.id;
+
+it('gives a definition a new ID if the file’s is invalid, reserved, or in use, and warns of it', async () => {
+  const active = await story.define('Active', [step(['ben'])]);
+  const archived = await story.define('Archived', [step(['ben'])]);
+  accepted(await story.admin('definitions/archive', { id: archived, archived: true }));
+  const invalid = ['', 'def-', 'def-a b', 'def-a#1', `def-${'a'.repeat(77)}`, 'existing-10000', 7, null, {}];
+
+  for (const [index, id] of [active, archived, 'def-direct', 'def-DIRECT', 'trial', ...invalid].entries()) {
+    // Stays under the store's limit of reads per minute.
+    story.sandbox.clock.advance(60_000);
+    const item = withId(`Case ${index}`, id);
+    const view = { outcome: 'new', notes: [expect.stringContaining('It gets a new ID')] };
+    expect(accepted(await story.admin('site/preview', { item })), item.name).toMatchObject(view);
+    expect(await imported(item), item.name).toMatchObject(view);
+    expect([await idOf(item.name)], item.name).toEqual([expect.stringMatching(/^def-[\da-f-]{36}$/)]);
+    expect(await idOf(item.name), item.name).not.toBe(id);
+  }
+  expect(await idOf('Active')).toBe(active);
+});
+
+it('keeps the ID of a definition with the same name, and warns only if the file has another', async () => {
+  expect(await imported(withId('Release', undefined))).toMatchObject({ outcome: 'new', notes: [] });
+  const id = await idOf('Release');
+  const other = withId('Release', 'def-other');
+  const notes = [expect.stringContaining('keeps the ID that it has on this site')];
+
+  for (const inFile of [id, undefined])
+    expect(await imported(withId('Release', inFile))).toMatchObject({ outcome: 'same', notes: [] });
+  expect(accepted(await story.admin('site/preview', { item: other }))).toMatchObject({ outcome: 'same', notes });
+  expect(await imported({ ...other, value: { ...other.value, description: 'New' } })).toMatchObject({
+    outcome: 'changed',
+    notes,
+  });
+  expect(await idOf('Release')).toBe(id);
+});
+
+it('keeps the ID of a space’s definition in a setup, but never that of a single file', async () => {
+  const space = { product: 'jira', key: 'SHOP' };
+  const owned = withId('Owned', 'def-owned');
+  const single = (name: string) => ({
+    newId: 'def-single',
+    isImport: true,
+    definition: JSON.stringify({ baton: 'approval-definition', format: 1, name, ...withId(name, 'def-single').value }),
+  });
+
+  await imported({ ...owned, value: { ...owned.value, space } });
+  const ofSite = accepted(await story.admin('definitions/save', single('Of the site')));
+  const ofSpace = accepted(await story.admin('definitions/save', { ...single('Of the space'), space }));
+
+  expect(await idOf('Owned')).toBe('def-owned');
+  expect([ofSite.id, ofSpace.id]).not.toContain('def-single');
+});
+
 it('leaves a former pool member out of an exported rotation', async () => {
   const { poolId: id } = await schedule();
   const { version, draft } = accepted(await story.admin('pools/get', { id }));

@@ -236,6 +236,14 @@ describe('a definition of a space', () => {
     expect(story.messages('ada').map(({ channel }) => channel)).not.toContain(RELEASES);
   });
 
+  it('never gets the ID in a file that the space’s admin imports', async () => {
+    const definition = JSON.stringify({ baton: 'approval-definition', format: 1, ...review({ id: 'def-wanted' }) });
+
+    const saved = accepted(await shop<DefinitionView>('save', { definition, isImport: true, newId: 'def-wanted' }));
+
+    expect(saved.id).not.toBe('def-wanted');
+  });
+
   it('is restored to its space from a site file, without replacing a site definition', async () => {
     await allowExternal(true);
     const id = await save(policies, { steps: [EXTERNAL] });
