@@ -75,6 +75,17 @@ export const isDeleted = (approval: Approval): boolean =>
 export const awaitsRestore = (approval: Approval): boolean =>
   approval.status === 'cancelled' && approval.cancelled === 'subject-deleted' && !approval.subjectRestored;
 
+/**
+ * Whether the subject was deleted after the outcome, and Baton hasn't seen it since. An older approved record can still
+ * say `subjectDeleted` after a restoration, but isn't dormant then.
+ */
+export const isSubjectGone = ({ subjectDeleted, status, isDormant }: Approval): boolean =>
+  subjectDeleted === true && (status !== 'approved' || isDormant === true);
+
+/** Whether the subject is deleted, or Baton has reported that it can't open it. A dormant approval reports nothing. */
+export const isOutOfReach = (approval: Approval): boolean =>
+  isSubjectGone(approval) || (approval.unreadable !== undefined && !approval.isDormant);
+
 export const TRIAL = toDefinitionId('trial');
 
 /**

@@ -60,7 +60,7 @@ export type StartRequest = CarriedOver & {
 type InternalCommand =
   | Extract<ApprovalCommand, { type: 'plan-prompts' | 'note-requester' | 'give-up-renewal' | 'stop-loop' }>
   | Extract<ApprovalCommand, { type: 'end-edit-renewal' | 'make-dormant' }>
-  /** Only for a cancelled approval, whose subject is back. */
+  /** Only for a closed approval that isn't approved, and whose subject is back. */
   | { readonly type: 'note-access'; readonly isReadable: true }
   | {
       readonly type: 'cancel';

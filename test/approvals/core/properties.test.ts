@@ -331,6 +331,7 @@ const ALL_EVENTS: readonly string[] = [
   'step.reopened',
   'step.staffed',
   'steps.left-out',
+  'turns.changed',
   'step.reminded',
   'step.escalated',
   'step.returned',

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { Definition, StepDefinition } from '../../../src/approvals/core/definition';
 import { APPROVER_LOOKUP_INTERVAL_MS, type RenewalFault } from '../../../src/approvals/core/model';
 import { type ApprovalId, toApprovalId } from '../../../src/base/shared/brand';
-import { TransientError } from '../../../src/base/shared/errors';
+import { PermanentError, TransientError } from '../../../src/base/shared/errors';
 import { fingerprintOf } from '../../../src/site/subjects/content/fingerprint';
 import { rule } from '../../site/people/given-delegations';
 import {
@@ -445,6 +445,12 @@ describe('a renewal', () => {
     return { engine, id };
   }
 
+  async function lapse(engine: Engine, id: ApprovalId): Promise<void> {
+    engine.clock.advance(5 * DAY_MS);
+    await engine.upkeep().run(id);
+    await engine.relay(id);
+  }
+
   it('starts one new approval, however often it runs', async () => {
     const { engine, id } = await givenRenewing();
     expect(await engine.due()).toEqual([id]);
@@ -482,6 +488,12 @@ describe('a renewal', () => {
   it.each<[string, RenewalFault, (engine: Engine) => void]>([
     ['the definition is archived', 'definition-archived', ({ world }) => Object.assign(world, { definitions: [] })],
     ['the subject is gone', 'subject-gone', ({ world }) => Object.assign(world, { subject: undefined })],
+    ['the license has ended', 'not-licensed', ({ world }) => Object.assign(world, { licensed: false })],
+    [
+      'the product refuses the read',
+      'subject-gone',
+      ({ world }) => Object.assign(world, { down: new PermanentError('jira-400') }),
+    ],
     [
       'the subject has left the scope',
       'out-of-scope',
@@ -498,8 +510,9 @@ describe('a renewal', () => {
           definitions: [definition({ ...yearly, steps: [step({ when: { op: 'exists', fact: 'label' } })] })],
         }),
     ],
-  ])('is not started if %s, and the reason is recorded and logged', async (_which, fault, change) => {
+  ])('is not started if %s, says why, and starts at the lapse if that has passed', async (_which, fault, change) => {
     const { engine, id } = await givenRenewing();
+    const unobstructed = { ...engine.world };
     change(engine);
 
     await engine.upkeep().run(id);
@@ -508,6 +521,33 @@ describe('a renewal', () => {
     expect(engine.all()).toEqual([id]);
     expect((await engine.load(id)).state).toMatchObject({ notRenewed: fault });
     expect(engine.log.events()).toContain('renewal-failed');
+
+    Object.assign(engine.world, unobstructed);
+    await lapse(engine, id);
+
+    expect(engine.all()).toHaveLength(2);
+    expect(await engine.stateOf(id)).not.toHaveProperty('notRenewed');
+  });
+
+  it.each<[string, RenewalFault, (engine: Engine) => unknown]>([
+    ['the new obstacle', 'definition-archived', ({ world }) => Object.assign(world, { definitions: [] })],
+    [
+      'the reported obstacle if a person has asked since',
+      'not-licensed',
+      (engine) => engine.start(yearly, 'request-2'),
+    ],
+  ])('is not started at the lapse, and names %s', async (_which, notRenewed, change) => {
+    const { engine, id } = await givenRenewing();
+    engine.world.licensed = false;
+    await engine.upkeep().run(id);
+    await engine.relay(id);
+    engine.world.licensed = true;
+    await change(engine);
+    const before = engine.all();
+
+    await lapse(engine, id);
+
+    expect([engine.all(), await engine.stateOf(id)]).toMatchObject([before, { validity: 'lapsed', notRenewed }]);
   });
 
   it('is not started, and sends no notice, if a newer approval supersedes the old one', async () => {
@@ -537,7 +577,7 @@ describe('a renewal', () => {
     expect((await engine.load(id)).state).not.toHaveProperty('notRenewed');
   });
 
-  it('is not retried after it has failed', async () => {
+  it('is not retried before the lapse after it has failed', async () => {
     const { engine, id } = await givenRenewing();
     engine.world.definitions = [];
     await engine.upkeep().run(id);

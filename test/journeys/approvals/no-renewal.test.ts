@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { accepted, openStory, type Story, step } from '../../support/story';
+import { accepted, openStory, PEOPLE, type Story, step } from '../../support/story';
 
 async function approved(renewDaysBefore?: number): Promise<Story> {
   const story = await openStory();
@@ -56,4 +56,15 @@ it('resolves the notice of a renewal that couldn’t start once a new approval i
   await story.settle(20);
 
   expect(story.headlines('ada')[1]).toMatch(/^Resolved/);
+});
+
+it('says nothing about the renewal and the lapse of a deleted work item', async () => {
+  const story = await approved(0);
+  await story.settle(20);
+  const before = story.messages('ada').length;
+  story.sandbox.jira.delete('SHOP-1', PEOPLE.ada.accountId);
+
+  await story.hours(28);
+
+  expect(story.headlines('ada').slice(before)).toEqual([]);
 });

@@ -468,6 +468,80 @@ describe('an archived page', () => {
   });
 });
 
+describe('a page in the trash', () => {
+  const failures = () =>
+    book.stored('notification').filter(({ value }) => /"status":"dead"/.test(JSON.stringify(value)));
+
+  async function trashUntil(at: number, terms?: object): Promise<void> {
+    await approved(1, terms);
+    book.sandbox.confluence.trash(pageIdAt(0), ada.accountId);
+    await book.settle(3);
+    await pass(RENEWAL_DAY);
+    await pass(at);
+    expect([renewals(), news('ada'), news('ben'), news('cleo'), failures()]).toEqual([0, [], [], [], []]);
+  }
+
+  /** Saving a page that is in the trash only restores it. */
+  async function restore(): Promise<void> {
+    await edit(0);
+    await book.settle(20);
+  }
+
+  it.each([
+    ['before', RENEWAL_DAY + DAY_MS, []],
+    ['after', LAPSE_AT + DAY_MS, ['No longer valid']],
+  ])('asks for nothing, and is renewed when it is restored %s the lapse', async (_when, at, toRequester) => {
+    await trashUntil(at);
+
+    await restore();
+
+    expect([renewals(), news('ben'), news('cleo')]).toEqual([1, ['Approval requested'], toRequester]);
+  });
+
+  it('reports its lapse once it is restored, if it has no renewal', async () => {
+    await trashUntil(LAPSE_AT + DAY_MS, { validity: { days: 7 } });
+
+    await restore();
+
+    expect([renewals(), news('cleo')]).toEqual([0, ['No longer valid']]);
+    expect(JSON.stringify(book.sandbox.confluence.page(pageIdAt(0)))).not.toContain('"state":"approved"');
+  });
+
+  it('is renewed at the next visit if the event of its restoration is lost', async () => {
+    await trashUntil(LAPSE_AT + DAY_MS);
+    book.sandbox.faults.add([{ at: 'event:avi:confluence:restored:page', kind: 'lost' }]);
+    await edit(0);
+    expect(renewals()).toBe(0);
+
+    await book.look(page(0), 'ben');
+    await book.settle(3);
+
+    expect(renewals()).toBe(1);
+  });
+});
+
+it('reports no renewal or lapse of pages that Baton can’t open, and renews one that comes back', async () => {
+  await approved(12, {}, 1);
+  book.sandbox.faults.add([{ at: 'event:avi:confluence:trashed:page', kind: 'lost', times: 12 }]);
+  for (let index = 0; index < 12; index += 1) book.sandbox.confluence.trash(pageIdAt(index), ada.accountId);
+  await book.hours(72);
+  expect([news('ben'), news('cleo')].flat()).toHaveLength(1);
+  markAsRead();
+
+  await pass(RENEWAL_DAY);
+  await book.hours(3);
+  expect([news('ada'), news('ben'), news('cleo')]).toEqual([[], [], []]);
+
+  await pass(LAPSE_AT + HOUR_MS);
+  await book.hours(3);
+  // The pages may only be restricted, and would then still say that they are approved.
+  expect([news('ben'), news('cleo')]).toEqual([[], Array(3).fill('Still marked as approved')]);
+
+  await edit(0);
+  await book.settle(20);
+  expect(renewals()).toBe(1);
+});
+
 describe('the request of a renewal', () => {
   it('says when the approval ends, and that the page is unchanged', async () => {
     await approved(1);

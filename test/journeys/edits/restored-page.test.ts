@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { accountId } from '../../../sandbox/world/world';
-import { type Options, openApproved, PAGE } from './policy';
+import { type Options, openApproved, openPolicy, PAGE } from './policy';
 
 async function openRestored(options: Options) {
   const policy = await openApproved(options);
@@ -27,4 +27,17 @@ it('reopens the approval at an undo once the page is back', async () => {
   const policy = await openRestored({ terms: { undoMinutes: 10 } });
 
   expect(await policy.call('ben', 'approvals/withdraw')).toMatchObject({ state: 'pending' });
+});
+
+it('asks no one to repeat an expired request while its page is in the trash', async () => {
+  const policy = await openPolicy({ step: { deadline: { dueInMinutes: 60 } } });
+  await policy.start();
+  await policy.days(1);
+  policy.sandbox.confluence.trash(PAGE.id, accountId('cleo'));
+  await policy.wait(1);
+  expect(policy.last('rita')?.label).toBe('Resolved');
+
+  await policy.edit('cleo', 150);
+
+  expect((await policy.newest('rita')).turns).toMatchObject([{ task: 'replace-expired' }]);
 });

@@ -8,12 +8,13 @@ import { type Case, type Evidence, nameOf, requestersSince } from './evidence';
  * Requesters and owners get one notice of each event that concerns them, and of each turn that becomes theirs. Faults can
  * hold up a notice until `restedAt`, so a turn that has ended by then may have none.
  */
-export const topicPromises = ({ cases }: Evidence, restedAt: number): string[] =>
+export const topicPromises = ({ cases, day }: Evidence, restedAt: number): string[] =>
   cases.flatMap((each) =>
     each.entries.flatMap((entry) => {
       const faults = requestersSince(each, entry.sequence).map((requester) => {
         const owner = each.plan.direct ? requester : accountOf(each.plan.owner ?? OWNER);
-        const scene = { each, cases, entry, requester, owner };
+        const deletedAt = day.world.gone.get(each.kept.approval.subject.id);
+        const scene = { each, cases, entry, requester, owner, deletedAt };
         return [...newsFaults(scene), ...turnFaults(scene, restedAt)];
       });
       const fewest = faults.find(({ length }) => length === 0) ?? faults[0] ?? [];
@@ -27,6 +28,7 @@ type Scene = {
   readonly entry: StoredEntry;
   readonly requester: string;
   readonly owner: string;
+  readonly deletedAt?: number;
 };
 type Notice = { readonly topic: string; readonly to: readonly string[] };
 type Turn = Notice & { readonly endsAt: number };
@@ -140,8 +142,14 @@ function closedTurnOf(scene: Scene): Turn | undefined {
   // People hear of a renewal only if it couldn't start.
   const isAboutValidity = type === 'approval.lapsed' || (type === 'approval.renewing' && notRenewed !== undefined);
   if (!isAboutValidity || wasRenewed(scene)) return undefined;
-  const endsAt = nextInSeries(scene, /^approval\.(started|settled|shelved)$/);
+  const endsAt = Math.min(nextInSeries(scene, /^approval\.(started|settled|shelved)$/), outOfReachSince(scene));
   return { topic: type.replace('approval.', ''), to: [contactOf(scene)], endsAt };
+}
+
+/** A subject that was deleted, or that stays hidden from Baton, asks for no new approval. */
+function outOfReachSince({ each, deletedAt = NEVER }: Scene): number {
+  const last = each.entries.findLast(({ event }) => /^subject\.(un)?readable$/.test(event.type));
+  return Math.min(deletedAt, last?.event.type === 'subject.unreadable' ? last.at : NEVER);
 }
 
 function revisionTurnOf(scene: Scene): Turn | undefined {

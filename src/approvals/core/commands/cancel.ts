@@ -31,12 +31,12 @@ export function cancel(
 
 /**
  * Records the deletion without changing the outcome, because the product reports a deletion only once and the approval
- * may still be reopened.
+ * may still be reopened, or ask people to act.
  */
 function noteDeletion(approval: ClosedApproval): Result<ApprovalTransition, ApprovalRefusal> {
   const { status, subjectDeleted } = approval;
-  // These outcomes are final at once, so no undo can reopen them.
-  if (status === 'cancelled' || status === 'expired') return err('approval-closed');
+  // No undo can reopen a cancelled approval.
+  if (status === 'cancelled') return err('approval-closed');
   // An approved approval asks people to deal with later edits and lost access. Making it dormant ends those turns.
   const isDormant = status === 'approved' || approval.isDormant;
   const isAlreadyRecorded = subjectDeleted && isDormant === approval.isDormant;

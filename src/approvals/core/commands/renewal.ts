@@ -1,9 +1,10 @@
 import type { Instant } from '../../../base/shared/brand';
 import { err, ok, type Result } from '../../../base/shared/result';
-import { renewalTimeOf, renews } from '../approval';
+import { isDeleted, renewalTimeOf, renews } from '../approval';
 import type { ApprovalCommand, ApprovalRefusal } from '../command';
 import type { ApprovalEvent } from '../event';
-import type { Approval, ClosedApproval, RenewalFault } from '../model';
+import type { Approval, ClosedApproval } from '../model';
+import { isReportedObstacle } from '../renewal-obstacles';
 import type { ApprovalTransition } from '../transition';
 
 /**
@@ -27,22 +28,26 @@ export function renewOrLapse(approval: ClosedApproval, at: Instant): ApprovalTra
   return { next: approval, events: [] };
 }
 
-/**
- * Whether the obstacle to a renewal is temporary. `succeeded` means "has a successor", and that newer approval may be
- * canceled. An archived page may be restored.
- */
-export const isDeferred = (because: RenewalFault | undefined): boolean =>
-  because === 'succeeded' || because === 'page-archived';
-
-/** Records why the renewal did not start. Without `because`, it clears a temporary obstacle. */
+/** Records why the renewal did not start. Without `because`, it clears the obstacle of an earlier attempt. */
 export function noteRenewalResult(
   approval: Approval,
   { because }: Extract<ApprovalCommand, { type: 'give-up-renewal' }>,
 ): Result<ApprovalTransition, ApprovalRefusal> {
   if (approval.status === 'pending') return err('not-closed');
   const { notRenewed, ...rest } = approval;
-  // A permanent obstacle is reported in a notice, so it can't change later.
-  const hasPermanentObstacle = notRenewed !== undefined && !isDeferred(notRenewed);
-  if (notRenewed === because || hasPermanentObstacle) return err('unchanged');
-  return ok({ next: because === undefined ? rest : { ...rest, notRenewed: because }, events: [] });
+  const wasReported = isReportedObstacle(notRenewed);
+  // A person has done what the notice asked for, so it keeps the reason that it gave.
+  const isRequestedByHand = wasReported && because === 'succeeded';
+  if (notRenewed === because || isRequestedByHand) return err('unchanged');
+  const next = because === undefined ? rest : { ...rest, notRenewed: because };
+  // The notice names the obstacle, and only an event updates it.
+  return ok({ next, events: wasReported ? [{ type: 'turns.changed' }] : [] });
+}
+
+/** Has the renewal tried again for a subject that is back, even after the lapse. `noteClosed` handles the archive. */
+export function resumeRenewal(transition: ApprovalTransition): ApprovalTransition {
+  const { next: approval, events } = transition;
+  if (approval.status !== 'approved' || isDeleted(approval) || !isReportedObstacle(approval.notRenewed))
+    return transition;
+  return { next: { ...approval, notRenewed: undefined }, events: [...events, { type: 'approval.renewing' }] };
 }

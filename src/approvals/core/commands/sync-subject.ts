@@ -1,11 +1,12 @@
 import type { Instant } from '../../../base/shared/brand';
 import { err, ok, type Result } from '../../../base/shared/result';
 import { isClosedAfter } from '../../../site/subjects/core/closure';
-import { awaitsRestore, awaitsUnarchiving, isDeleted, tellsOthers } from '../approval';
+import { awaitsRestore, awaitsUnarchiving, isDeleted, isSubjectGone, tellsOthers } from '../approval';
 import type { ApprovalCommand, ApprovalRefusal } from '../command';
 import type { Approval } from '../model';
 import type { ApprovalCommandTime, ApprovalTransition } from '../transition';
 import { reevaluateSteps, SYSTEM } from '../transition';
+import { resumeRenewal } from './renewal';
 import { withoutEndedAbsences } from './sync-people';
 
 /**
@@ -65,11 +66,12 @@ function noteReadable(approval: Approval, at: Instant): Result<ApprovalTransitio
     return ok({ next: { ...readable, subjectRestored: true }, events: [{ type: 'subject.readable' }] });
   // A subject that was deleted after the outcome is back, so its labels and turns matter again.
   const { subjectDeleted, ...present } = readable;
-  if (unreadable === undefined) {
-    if (!subjectDeleted) return err('unchanged');
-    return ok({ next: present, events: tellsOthers(approval) ? [{ type: 'subject.readable' }] : [] });
-  }
-  return ok(reevaluateSteps({ next: present, events: [{ type: 'subject.readable' }] }, { at, by: SYSTEM }));
+  const back: ApprovalTransition = { next: present, events: [{ type: 'subject.readable' }] };
+  if (unreadable !== undefined) return ok(resumeRenewal(reevaluateSteps(back, { at, by: SYSTEM })));
+  if (isSubjectGone(approval)) return ok(resumeRenewal(back));
+  if (!subjectDeleted) return err('unchanged');
+  // An older record, whose subject may have been back for long.
+  return ok(tellsOthers(approval) ? back : { next: present, events: [] });
 }
 
 /** Whether an approved approval has yet to learn that Baton can't read its subject. */

@@ -10,6 +10,7 @@ import {
 } from '../../../site/subjects/core/edit';
 import type { Edit, Subject } from '../../../site/subjects/core/model';
 import { watchedParts } from '../../../site/subjects/core/watched';
+import { isSubjectGone } from '../approval';
 import { lacksConditions } from '../commands/adopt-conditions';
 import { isShownToCustomer } from '../customer';
 import type { Approval, Step } from '../model';
@@ -29,7 +30,7 @@ export function isConcernedBy(approval: Approval, edit: Edit): boolean {
 
   const isRenamed = edit.title !== undefined && edit.title !== subject.title;
   // Any event may mean that the subject is readable again. An older record gets its steps' conditions at a read.
-  const needsReadAnyway = unreadable !== undefined || lacksConditions(approval);
+  const needsReadAnyway = unreadable !== undefined || isSubjectGone(approval) || lacksConditions(approval);
   return isRenamed || needsReadAnyway || mayChange(edit, relevantFields(approval));
 }
 

@@ -1,6 +1,6 @@
 import type { Instant } from '../../../base/shared/brand';
 import { DAY_MS } from '../../../base/shared/durations';
-import { awaitsUnarchiving, lastComparedVersion } from '../approval';
+import { awaitsUnarchiving, isSubjectGone, lastComparedVersion } from '../approval';
 import { checksSeen } from '../content/seen';
 import { APPROVER_LOOKUP_INTERVAL_MS, type Approval, type Step } from '../model';
 import { LOOKUP_DUE } from '../steps/steps';
@@ -68,8 +68,12 @@ export function hasNewerPageVersion(approval: Approval, version: number): boolea
 }
 
 /**
- * Whether a person's visit makes Baton read the subject: it may be readable again, be back from the archive while its
- * renewal waits for that, or have been edited. Without a version, as for a work item, none counts as newer.
+ * Whether a person's visit makes Baton read the subject: it may be readable again, be back from the trash, be back from
+ * the archive while its renewal waits for that, or have been edited. Or an obstacle may have passed. Without a version,
+ * as for a work item, none counts as newer.
  */
 export const needsReadAtVisit = (approval: Approval, pageVersion = 0): boolean =>
-  approval.unreadable !== undefined || awaitsUnarchiving(approval) || hasNewerPageVersion(approval, pageVersion);
+  approval.unreadable !== undefined ||
+  isSubjectGone(approval) ||
+  awaitsUnarchiving(approval) ||
+  hasNewerPageVersion(approval, pageVersion);

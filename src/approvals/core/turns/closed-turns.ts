@@ -1,9 +1,9 @@
 import type { AccountId, Instant, PersonId } from '../../../base/shared/brand';
-import { isDeleted, isRenewal, renewalTimeOf } from '../approval';
-import { isDeferred } from '../commands/renewal';
+import { isDeleted, isOutOfReach, isRenewal, isSubjectGone, renewalTimeOf } from '../approval';
 import { withOwner } from '../customer';
 import type { ApprovalEvent } from '../event';
 import type { Approval, ClosedApproval } from '../model';
+import { isDeferred } from '../renewal-obstacles';
 import { actingRequester } from '../steps/stand-in';
 import {
   awaitsRequest,
@@ -153,7 +153,8 @@ function accessTurns(approval: ClosedApproval): readonly ApprovalTurn[] {
 /** The turns to repeat an expired request. One about an edit (`afterEdit`) is left to `revisionTurns`. */
 function expiryTurns(approval: ClosedApproval): readonly ApprovalTurn[] {
   const { status, afterEdit, listing, closedAt } = approval;
-  if (status !== 'expired' || afterEdit !== undefined || listing?.isRequestedAgain) return [];
+  if (status !== 'expired' || afterEdit !== undefined || listing?.isRequestedAgain || isSubjectGone(approval))
+    return [];
   return turnsFor(approval, withOwner(approval, problemContactOf(approval)), {
     task: 'replace-expired',
     step: 0,
@@ -162,12 +163,16 @@ function expiryTurns(approval: ClosedApproval): readonly ApprovalTurn[] {
 }
 
 /**
- * The turns to request approval again because the renewal couldn't start, or the approval has lapsed. No one has to act
- * if a newer approval has taken over, or the page is archived (`isDeferred` covers both reasons for not renewing).
+ * Whether no one has to act when the validity ends: a newer approval has taken over, the page is archived, or the subject
+ * is out of Baton's reach.
  */
+export const endsQuietly = (approval: ClosedApproval): boolean =>
+  approval.listing?.isRenewed === true || isDeferred(approval.notRenewed) || isOutOfReach(approval);
+
+/** The turns to request approval again because the renewal couldn't start, or the approval has lapsed. */
 function validityTurns(approval: ClosedApproval): readonly ApprovalTurn[] {
   const { validUntil, validity, notRenewed, listing } = approval;
-  if (validUntil === undefined || isDeferred(notRenewed) || listing?.isRenewed) return [];
+  if (validUntil === undefined || endsQuietly(approval)) return [];
   const contact = validityContactOf(approval);
   const turnsAbout = (task: TurnTask, since: Instant): readonly ApprovalTurn[] =>
     turnsFor(approval, withOwner(approval, contact), contactTurn(approval, contact, { task, since }));

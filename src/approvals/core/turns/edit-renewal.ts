@@ -3,6 +3,7 @@ import { HOUR_MS, MINUTE_MS } from '../../../base/shared/durations';
 import { canRenewEdits } from '../../../base/shared/steps/edit-renewal';
 import type { Definition } from '../definition';
 import type { Approval, ClosedApproval, EditRenewalFault, PageEdits, StartObstacle } from '../model';
+import { RENEWAL_OBSTACLES } from '../renewal-obstacles';
 import { awaitsRequest, isShelvedOrDormant, MAX_EDITORS } from './edit-state';
 import { hasTooFewWithout } from './editor-seats';
 
@@ -36,8 +37,7 @@ export function withRenewalTime(
   const { notRenewed, renewAt } = edits;
   // `awaitsRequest` means that an edit has ended the approval, and no one has requested another one since.
   if (!renewsEdits(approval) || !awaitsRequest({ ...approval, edited: edits })) return edits;
-  // After a failure, people were asked to request approval themselves. Only the lack of a member gets another try.
-  if (notRenewed !== undefined && notRenewed.because !== 'no-member') return edits;
+  if (notRenewed !== undefined && RENEWAL_OBSTACLES[notRenewed.because].retry !== 'at-next-edit') return edits;
   const because = faultOfEditors(approval, edits, renewalSteps);
   if (because !== undefined) return { ...edits, renewAt: undefined, notRenewed: { because, at: notRenewed?.at ?? at } };
   // An edit by an app or a guest neither postpones nor cancels a renewal that a member's edit has planned.

@@ -4,10 +4,10 @@ import type { Instant } from '../../../base/shared/brand';
 import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../../base/shared/durations';
 import { type Notification, ownTopicOf } from '../../../messaging/core/model';
 import { isDeleted, isRenewal, renewalTimeOf } from '../../core/approval';
-import { isDeferred } from '../../core/commands/renewal';
 import { nextRequesterCheckAt } from '../../core/deadlines/clock';
 import type { Approval } from '../../core/model';
 import { actingRequester } from '../../core/steps/stand-in';
+import { endsQuietly } from '../../core/turns/closed-turns';
 import { approvalCodec, type StoredApproval } from '../../store/store';
 import { isForwarded } from '../keys';
 import { isHandover } from './turn-notices';
@@ -114,13 +114,9 @@ function isBeingRenewed({ state, outbox }: StoredApproval, now: Instant): boolea
   return (isDue && !isDeleted(state)) || outbox.some(({ event }) => event.type === 'approval.renewing');
 }
 
-/**
- * When the approval lapses, if a notice about that is still to come. None is expected if a newer approval has taken
- * over, or the page is archived (`isRenewed` and `isDeferred`).
- */
+/** When the approval lapses, if a notice about that is still to come. */
 function unreportedLapseOf({ state, outbox }: StoredApproval): Instant | undefined {
-  if (state.status !== 'approved' || state.listing?.isRenewed || isDeferred(state.notRenewed) || isDeleted(state))
-    return undefined;
+  if (state.status !== 'approved' || endsQuietly(state) || isDeleted(state)) return undefined;
   const isReported = state.validity === 'lapsed' && !outbox.some(({ event }) => event.type === 'approval.lapsed');
   return isReported ? undefined : state.validUntil;
 }

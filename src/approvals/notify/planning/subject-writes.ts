@@ -1,5 +1,5 @@
 import type { PlannedNotification } from '../../../messaging/core/model';
-import { awaitsRestore, effectsOf } from '../../core/approval';
+import { awaitsRestore, effectsOf, isSubjectGone } from '../../core/approval';
 import type { ApprovalEvent } from '../../core/event';
 import type { Approval } from '../../core/model';
 import { labelsOf } from '../../core/verdict/label-state';
@@ -7,17 +7,20 @@ import { actionKey, LABELS_WRITE, OUTCOME_COMMENT, PROPERTY_WRITE } from '../key
 
 /** Plans the write of the subject's property and, when the outcome becomes final, its comment and actions. */
 export function subjectUpdates(approval: Approval, events: readonly ApprovalEvent[]): readonly PlannedNotification[] {
-  const isSubjectDeleted = awaitsRestore(approval);
-  if (isSubjectDeleted || needNoWrite(approval, events)) return [];
+  if (awaitsRestore(approval) || needNoWrite(approval, events)) return [];
 
   const hasBecomeFinal = approval.status !== 'pending' && events.some(({ type }) => type === 'approval.settled');
   // Deleting a page cancels its approval without a comment, even if the page is restored before this relay.
   const isRestored = approval.status === 'cancelled' && approval.subjectRestored;
-  if (!hasBecomeFinal || isRestored) return [PROPERTY_WRITE];
+  // The property is written when the subject is back.
+  const property = isSubjectGone(approval) ? [] : [PROPERTY_WRITE];
+  if (!hasBecomeFinal || isRestored) return property;
+  // A page's actions are tried even in the trash, so that an admin can repeat them once it is restored.
+  if (isSubjectGone(approval) && approval.subject.kind === 'work-item') return [];
 
   // Changed content was not approved, so no actions follow.
   const actions = approval.outdatedAt === undefined ? effectsOf(approval) : [];
-  return [PROPERTY_WRITE, OUTCOME_COMMENT, ...actions.map((_, index) => actionKey(index))];
+  return [...property, OUTCOME_COMMENT, ...actions.map((_, index) => actionKey(index))];
 }
 
 /** The labels are first added by actions. After that, every event that changes the state updates them. */
@@ -30,7 +33,12 @@ export function labelUpdates(approval: Approval, events: readonly ApprovalEvent[
 }
 
 /** These events change no verdict. */
-const ONLY_FOR_MESSAGES: readonly ApprovalEvent['type'][] = ['turns.changed', 'step.undo-ended', 'quotes.removed'];
+const VERDICT_NEUTRAL: readonly ApprovalEvent['type'][] = [
+  'turns.changed',
+  'step.undo-ended',
+  'quotes.removed',
+  'approval.renewing',
+];
 
 function needNoWrite({ status }: Approval, events: readonly ApprovalEvent[]): boolean {
   return events.every(({ type }) => {
@@ -38,6 +46,6 @@ function needNoWrite({ status }: Approval, events: readonly ApprovalEvent[]): bo
     if (type === 'subject.unreadable') return status !== 'pending';
     // The approval that overrules this one writes the verdict.
     if (type === 'line.changed') return status !== 'pending';
-    return ONLY_FOR_MESSAGES.includes(type);
+    return VERDICT_NEUTRAL.includes(type);
   });
 }

@@ -126,6 +126,8 @@ function beginsTurn({ task, since }: ApprovalTurn, { at = 0, event }: TimedEvent
   // The `replace-` tasks ask for a new approval, and `revise` asks to improve an edit that wasn't approved.
   if (event.type === 'approval.renewing' && task === 'replace-ending') return true;
   if (event.type === 'approval.lapsed' && task === 'replace-lapsed') return true;
+  // A lapse isn't reported while the subject is out of Baton's reach.
+  if (event.type === 'subject.readable' && task === 'replace-lapsed') return true;
   // After a deadline, this turn can begin a moment before its event is written, so the times below don't match.
   if (event.type === 'approval.closed' && task === 'revise') return true;
   return at <= since;

@@ -1,6 +1,5 @@
 import type { AccountId } from '../../../base/shared/brand';
 import { SKIP_CACHE } from '../../../base/shared/durations';
-import { PermanentError } from '../../../base/shared/errors';
 import type { Quota } from '../../../clients/atlassian/quota';
 import { NEW_WORK_POINTS, nextHour } from '../../../clients/atlassian/share';
 import type { SubjectState } from '../../../site/subjects/core/model';
@@ -18,7 +17,7 @@ import { hasStaleListings } from '../../core/verdict/series';
 import { seriesOf } from '../../core/verdict/verdict';
 import type { StoredApproval } from '../../store/store';
 import type { Process } from '../process';
-import type { RenewalDeps } from '../renewal';
+import { type RenewalDeps, toRenewalFault } from '../renewal';
 import { type MarkDeps, markSeries } from '../series-marks';
 import { type EditorDeps, isMember } from './page-editors';
 
@@ -60,18 +59,13 @@ export async function renewAfterEdit(
   const { stored, state } = await process(current, { reads: true });
   if (!isDue(stored)) return stored;
   if (!awaitsEditRenewal(stored.state)) return endRenewal(stored);
-  const because = state === undefined ? 'subject-gone' : await startRenewal(deps, stored.state, state).catch(toFault);
+  const because =
+    state === undefined ? 'subject-gone' : await startRenewal(deps, stored.state, state).catch(toRenewalFault);
   // `starts: 1` already counts the points of an ordinary start.
   await quota.spend({ starts: 1, points: POINTS_PER_PAGE - NEW_WORK_POINTS.starts });
   if (because !== undefined) deps.log.warn('renewal-failed', { record: stored.id, reason: because });
   // Without the new request in its listing, the approval would ask people to make one.
   return endRenewal(await updateListing(deps, stored), because);
-}
-
-/** A permanent error ends the renewal. Any other is thrown, so that the sweep retries. */
-function toFault(error: unknown): EditRenewalFault {
-  if (error instanceof PermanentError) return 'subject-gone';
-  throw error;
 }
 
 /** Updates the approval's `listing`, its notes about the subject's other approvals, and returns the reloaded record. */

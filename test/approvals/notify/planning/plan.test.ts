@@ -340,15 +340,19 @@ describe('plan, after any sequence of commands', () => {
       { numRuns: 400 },
     );
 
+  const isSubjectDeleted = (approval: Approval) =>
+    approval.subjectDeleted === true || (approval.status === 'cancelled' && approval.cancelled === 'subject-deleted');
+
   it('plans each notification once, and updates the subject unless it is deleted', () => {
     always((rows, approval, news) => {
-      const isDeleted = approval.status === 'cancelled' && approval.cancelled === 'subject-deleted';
+      const isDeleted = isSubjectDeleted(approval);
+      const mayChangeVerdict = news.some(({ event }) => event.type !== 'approval.renewing');
       const hasSettled = !isDeleted && news.some(({ event }) => event.type === 'approval.settled');
       const effects = approval.outdatedAt === undefined ? effectsOf(approval).length : 0;
       const count = (...kinds: readonly string[]) => rows.filter(({ kind }) => kinds.includes(kind)).length;
 
       expect(new Set(rows.map((each) => JSON.stringify(each))).size).toBe(rows.length);
-      expect(count('state-property')).toBe(isDeleted || news.length === 0 ? 0 : 1);
+      expect(count('state-property')).toBe(isDeleted || !mayChangeVerdict ? 0 : 1);
       expect(count('outcome-comment', 'effect')).toBe(hasSettled ? 1 + effects : 0);
     });
   });
