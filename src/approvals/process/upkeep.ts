@@ -16,7 +16,7 @@ import type { ApprovalRefusal } from '../core/command';
 import { assumesSubjectIsReadable } from '../core/commands/sync-subject';
 import { asksCustomerForChanges, unpromptedQuestions } from '../core/customer';
 import { isOnlyRoutineDue, MAX_REQUESTER_REMINDERS, nextRequesterCheckAt } from '../core/deadlines/clock';
-import { isAffectedByEdits, needsReadAtVisit } from '../core/deadlines/due';
+import { hasStartObstacle, isAffectedByEdits, needsReadAtVisit } from '../core/deadlines/due';
 import { endUndoTime, undoEndsAt } from '../core/deadlines/undo-time';
 import type { ApprovalEvent } from '../core/event';
 import type { Approval } from '../core/model';
@@ -108,7 +108,9 @@ export function createApprovalUpkeep(deps: Deps) {
   async function run(id: ApprovalId): Promise<void> {
     const stored = await approvals.load(id);
     if (stored === undefined || (await deferRoutineLookups(stored))) return;
-    const advanced = await advance(stored);
+    // Notices and lists name the obstacle too, and their readers may never open the panel.
+    const reads = hasStartObstacle(stored.state) && isTurnCheckDue(stored.state);
+    const advanced = await advance(stored, { reads });
     const renewed = await renewAfterEdit(deps, process, advanced);
     const { state, outbox } = await endUndoTimeIfDue(renewed);
     if (outbox.length > 0) await approvals.queueRelay(id);
@@ -201,10 +203,12 @@ export function createApprovalUpkeep(deps: Deps) {
     return advance(after, { state: after.submitted?.length ? undefined : state }, runs + 1);
   }
 
+  const isTurnCheckDue = (approval: Approval): boolean =>
+    clock.now() >= (nextRequesterCheckAt(approval) ?? Number.POSITIVE_INFINITY);
+
   /** Notes whether the people whose turn it is can still act. Waiting clicks go first. */
   async function checkTurnsIfDue(stored: StoredApproval): Promise<StoredApproval> {
-    const isDue = clock.now() >= (nextRequesterCheckAt(stored.state) ?? Number.POSITIVE_INFINITY);
-    if (!isDue || stored.submitted?.length) return stored;
+    if (!isTurnCheckDue(stored.state) || stored.submitted?.length) return stored;
     return approvals.note(stored, await checkTurns(deps, stored.state));
   }
 

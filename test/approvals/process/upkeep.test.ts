@@ -550,6 +550,21 @@ describe('a renewal', () => {
     expect([engine.all(), await engine.stateOf(id)]).toMatchObject([before, { validity: 'lapsed', notRenewed }]);
   });
 
+  it('offers a new request at the next visit once the license is back, and starts nothing', async () => {
+    const { engine, id } = await givenRenewing();
+    engine.world.licensed = false;
+    await lapse(engine, id);
+    const stored = await engine.load(id);
+    const state = { ...stored.state, startObstacle: 'not-licensed' } as const;
+    await engine.approvals.records.save({ ...stored, state }, [], engine.clock.now());
+    engine.world.licensed = true;
+
+    const visited = await engine.upkeep().visit(await engine.load(id), RITA);
+    await engine.relay(id);
+
+    expect([visited.state.startObstacle, engine.all()]).toEqual([undefined, [id]]);
+  });
+
   it('is not started, and sends no notice, if a newer approval supersedes the old one', async () => {
     const { engine, id } = await givenRenewing();
     const newer = await engine.start(yearly, 'request-2');

@@ -76,7 +76,7 @@ it.each<[string, (policy: Policy) => unknown]>([
   await expectAdvice(policy, advice);
 });
 
-it('offers no Request again after an expiry if the definition is archived', async () => {
+it('offers no Request again after an expiry while the definition is archived', async () => {
   const policy = await openPolicy({ step: { deadline: { dueInMinutes: 60 } } });
   await policy.start();
   await policy.asAdmin('definitions/archive', { id: policy.definitionId, archived: true });
@@ -84,6 +84,25 @@ it('offers no Request again after an expiry if the definition is archived', asyn
 
   expect(policy.last('rita')?.words).toContain('The definition was archived. Choose another one');
   expect(policy.last('rita')?.buttons).not.toContain('request-again');
+
+  await policy.asAdmin('definitions/archive', { id: policy.definitionId, archived: false });
+  const { may, notRenewed } = await policy.newest('rita');
+  expect([may.restart, notRenewed]).toEqual([true, undefined]);
+});
+
+it('takes an obstacle that has passed out of the notice, even if no one opens the panel', async () => {
+  const policy = await openPolicy();
+  await policy.start('rita', { definitionId: 'def-direct', ...CHOSEN });
+  await policy.decide('ben');
+  await policy.asAdmin('direct/save', { isOn: false });
+  await policy.wait(15);
+  await policy.edit('dev', 950);
+  expect(policy.last('dev')?.words).toContain('turned off');
+
+  await policy.asAdmin('direct/save', { isOn: true });
+  await policy.days(2);
+
+  expect(policy.messages('dev').map(({ buttons }) => buttons.includes('request-again'))).toEqual([true]);
 });
 
 it('offers no Request again on a work item to which no step applies any more', async () => {

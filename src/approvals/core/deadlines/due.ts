@@ -1,6 +1,6 @@
 import type { Instant } from '../../../base/shared/brand';
 import { DAY_MS } from '../../../base/shared/durations';
-import { awaitsUnarchiving, isSubjectGone, lastComparedVersion } from '../approval';
+import { awaitsUnarchiving, isDeleted, isSubjectGone, lastComparedVersion } from '../approval';
 import { checksSeen } from '../content/seen';
 import { APPROVER_LOOKUP_INTERVAL_MS, type Approval, type Step } from '../model';
 import { LOOKUP_DUE } from '../steps/steps';
@@ -76,4 +76,9 @@ export const needsReadAtVisit = (approval: Approval, pageVersion = 0): boolean =
   approval.unreadable !== undefined ||
   isSubjectGone(approval) ||
   awaitsUnarchiving(approval) ||
+  hasStartObstacle(approval) ||
   hasNewerPageVersion(approval, pageVersion);
+
+/** No event says that an obstacle such as a missing license has passed. Only a read of the subject clears it. */
+export const hasStartObstacle = (approval: Approval): boolean =>
+  approval.startObstacle !== undefined && !isDeleted(approval);
