@@ -78,6 +78,7 @@ function SetupComplete({ setup, openSlack }: { setup: Setup; openSlack: (url: st
   return (
     <SectionMessage appearance="success" title={texts.ready.title}>
       <p>{setup.allowsDirect ? texts.ready.direct : texts.ready.text}</p>
+      {usesSlack(setup) && <p>{texts.ready.collaborator}</p>}
       <div className={`actions ${styles.next}`}>
         {usesSlack(setup) && (
           <Button appearance="primary" iconAfter={ExternalIcon} onClick={() => openSlack(slackUrlOf(setup.slack))}>
