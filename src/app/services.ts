@@ -74,7 +74,7 @@ function createProductClients(
   ports: Ports,
   { config, withAppNames, ownerCheck }: Pick<Services, 'config' | 'withAppNames' | 'ownerCheck'>,
 ): Pick<Services, 'jira' | 'confluence' | 'jiraApi' | 'confluenceApi' | 'quota'> {
-  // When Jira says that the caller isn't an admin, the API tokens and webhooks that they own are stopped.
+  // When Jira says that the caller isn't an admin, their API tokens, webhooks, and alerts are stopped.
   const onNoAdmin = lazily(async () => {
     if (ports.caller !== undefined) await ownerCheck.stopGrantsOf(ports.caller);
   });

@@ -55,6 +55,7 @@ type LeaseDocumentName =
   | 'delivery-figures'
   | 'failure-summary'
   | 'license-alert'
+  | 'known-admins'
   | 'unknown-values'
   | 'personal-data'
   | 'erased-accounts'

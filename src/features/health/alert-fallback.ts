@@ -4,7 +4,7 @@ import { describeError } from '../../base/shared/errors';
 import type { Jira } from '../../clients/atlassian/jira/jira';
 import type { Notification } from '../../messaging/core/model';
 import type { Notifier } from '../../messaging/core/notifier';
-import { type Alert, alertMail } from '../../messaging/delivery/failures/alerts';
+import { type Alert, alertMail, type PrepareAlert } from '../../messaging/delivery/failures/alerts';
 import type { SubjectAccess } from '../../site/subjects/access/access';
 import type { Subject } from '../../site/subjects/core/model';
 import { toWorkItemState } from '../../site/subjects/reading/work-item';
@@ -31,7 +31,7 @@ type AlertWithCarrier = { readonly carrier: Subject; readonly alert: Alert };
 const MAX_RECORDS = 10;
 /** Each access check costs REST points, and an unsent message is retried every hour. */
 const MAX_CARRIERS = 3;
-const UNRELATED = 'Jira sends email only about a work item. This one may have nothing to do with the failures.';
+const UNRELATED = 'Jira sends email only about a work item. This one may have nothing to do with this alert.';
 
 export function createAlertFallback({ log, access, jira, loadSnapshot }: AlertFallbackDeps) {
   /** Tries the routes in `send` first, then falls back to Jira. Returns false if none reaches the reader. */
@@ -42,15 +42,28 @@ export function createAlertFallback({ log, access, jira, loadSnapshot }: AlertFa
     findCarrier: () => Promise<AlertWithCarrier | undefined>,
   ): Promise<boolean> {
     if (await send(reader, alert)) return true;
+    const carried = await findCarrier().catch(logFailure);
+    return carried === undefined ? false : sendThroughJira(reader, carried);
+  }
+
+  /** Returns a function that has Jira email the alert, or undefined if no work item can carry it. */
+  async function prepareJiraAlert(reader: AccountId, alert: Alert): ReturnType<PrepareAlert> {
+    const carried = await findAnyCarrier(reader, alert).catch(logFailure);
+    return carried && (() => sendThroughJira(reader, carried));
+  }
+
+  async function sendThroughJira(reader: AccountId, { carrier, alert }: AlertWithCarrier): Promise<boolean> {
     try {
-      const carried = await findCarrier();
-      if (carried === undefined) return false;
-      await jira.notify(carried.carrier.id, reader, alertMail(carried.alert));
+      await jira.notify(carrier.id, reader, alertMail(alert));
       return true;
     } catch (error) {
-      log.warn('alert-not-sent', describeError(error));
+      logFailure(error);
       return false;
     }
+  }
+
+  function logFailure(error: unknown): undefined {
+    log.warn('alert-not-sent', describeError(error));
   }
 
   /** Finds a carrier among the work items that the failures concern. */
@@ -85,5 +98,5 @@ export function createAlertFallback({ log, access, jira, loadSnapshot }: AlertFa
     return undefined;
   }
 
-  return { sendWithFallback, findAffectedCarrier, findAnyCarrier };
+  return { sendWithFallback, prepareJiraAlert, findAffectedCarrier, findAnyCarrier };
 }

@@ -4,6 +4,7 @@ import { type Answer, answered } from '../../base/shared/answer';
 import type { Jira } from '../../clients/atlassian/jira/jira';
 import { SHARED_QUOTA } from '../../clients/atlassian/points';
 import { readUsage } from '../../clients/atlassian/usage';
+import type { WorkspaceMaintenance } from '../../messaging/bridge/workspace-maintenance';
 import type { OwnerCheck } from '../../site/people/former-admins';
 import { call } from '../call';
 import type { FiguresView, ProductHealth, ServiceView, ShareView, UnmatchedNamesView, UsageView } from './contract';
@@ -12,6 +13,7 @@ import type { DeliveryHealth } from './delivery-health';
 type Deps = Pick<Ports, 'clock' | 'store' | 'isLicensed'> & {
   health: DeliveryHealth;
   ownerCheck: Pick<OwnerCheck, 'checkOwners'>;
+  workspaceMaintenance: Pick<WorkspaceMaintenance, 'noteVisit'>;
   share: () => Promise<ShareView | undefined>;
   products: () => Promise<readonly ProductHealth[]>;
   jira: Pick<Jira, 'mayBrowseUsers'>;
@@ -24,18 +26,21 @@ export const createHealthCalls = ({
   isLicensed,
   health,
   ownerCheck,
+  workspaceMaintenance,
   jira,
   unmatchedNames,
   share,
   products,
 }: Deps) => ({
   /**
-   * Also checks that owners are still admins: every settings page makes this call, and only an admin's call can ask
-   * Jira about other admins.
+   * Also checks that owners and contacts are still admins: every settings page makes this call, and only an admin's
+   * call can ask Jira about other admins.
    */
   'health/services': call({
     access: 'admin',
-    async run(): Promise<Answer<readonly ServiceView[]>> {
+    async run(_input, { accountId }): Promise<Answer<readonly ServiceView[]>> {
+      // The visit comes first, because it lists the contacts for the check.
+      await workspaceMaintenance.noteVisit(accountId);
       const [services] = await Promise.all([health.check(), ownerCheck.checkOwners()]);
       return answered(services);
     },

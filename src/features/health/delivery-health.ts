@@ -32,7 +32,7 @@ export function createDeliveryHealth(services: Services): DeliveryHealth {
     refusals,
     licenseAlert: createLicenseAlert(services),
     prepareAlert: createAlerts({ ...services, outages: slackOutages }),
-    contacts: async () => (await workspaceMaintenance.contacts()).accounts,
+    contacts: workspaceMaintenance.fetchAlertReaders,
     zoneOf: (reader) => resolveReaderZone(services, reader, 'find'),
     webhooks: { outages: createOutages(services, 'webhooks'), alert: () => buildWebhookAlert(services) },
     failures: createFailures({

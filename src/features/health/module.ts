@@ -46,6 +46,7 @@ export const health = (engines: readonly EngineWithHealthChecks[]) =>
         checkValuesTask.handledBy(() => checkValues(services, engines)),
       ];
     },
+    grants: async (services) => (await import('../../messaging/workspaces/known-admins')).loadContactGrants(services),
     jobs: [
       {
         name: 'outage-alerts',

@@ -38,7 +38,7 @@ const contact = z.pipe(matching(ACCOUNT_ID, 'must be an account ID'), z.transfor
 /** Creates the calls of the Slack section of the settings page. */
 export function createSlackCalls(deps: SlackCallDeps) {
   const { connections, oauth, whoAmI, clientOf, selfCheck, inboundCheck } = deps;
-  const { connected, checkChannels, contacts } = deps;
+  const { connected, checkChannels, contacts, rememberAdmins } = deps;
   const { view, change, withConnection } = createSlackSettings(deps);
 
   async function connect(botToken: string, signingSecret: string, by: AccountId): Promise<Answer<SlackView>> {
@@ -228,6 +228,7 @@ export function createSlackCalls(deps: SlackCallDeps) {
       }),
       async run({ accounts }, { accountId: by }): Promise<Answer<ContactsView>> {
         await connections.change((secrets) => ok({ ...secrets, contacts: accounts }), by);
+        await rememberAdmins(by);
         return answered(await contacts());
       },
     }),

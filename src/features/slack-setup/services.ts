@@ -56,6 +56,7 @@ export function createSlackSetup(services: Services) {
     inboundCheck,
     connected: workspaceMaintenance.connected,
     contacts: workspaceMaintenance.contacts,
+    rememberAdmins: workspaceMaintenance.rememberAdmins,
     listChannelUses: workspaceMaintenance.listChannelUses,
     checkChannels: workspaceMaintenance.checkChannels,
   });

@@ -35,6 +35,8 @@ export type SlackCallDeps = {
   /** Returns the channels in this workspace that the engines' settings use. */
   listChannelUses: (connection: Connection) => Promise<readonly NamedChannel[]>;
   contacts: () => Promise<Contacts>;
+  /** Notes which of the contacts are admins. Only an admin's call can find out. */
+  rememberAdmins: (caller: AccountId) => Promise<void>;
 };
 
 /** Reads and changes the Slack settings, with the answers that the settings page expects. */

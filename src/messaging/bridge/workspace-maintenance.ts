@@ -1,17 +1,21 @@
 import { createAudit } from '../../base/ledger/audit';
-import type { Ports } from '../../base/ports';
 import type { AccountId, SlackTeamId } from '../../base/shared/brand';
 import { MINUTE_MS } from '../../base/shared/durations';
 import { describeError } from '../../base/shared/errors';
 import { ok } from '../../base/shared/result';
 import type { SlackClient } from '../../clients/slack/client';
-import type { Profiles } from '../../site/people/profiles';
-import { type AlertDeps, createAlerts, lostConnectionAlert } from '../delivery/failures/alerts';
+import {
+  type Alert,
+  type AlertDeps,
+  createAlerts,
+  lostConnectionAlert,
+  type PrepareAlert,
+} from '../delivery/failures/alerts';
 import { createOutages } from '../delivery/failures/outages';
 import { moveChannel } from '../workspaces/changes';
 import { type ChannelUse, createChannelCheck } from '../workspaces/channels-in-use';
 import type { Connection, Connections } from '../workspaces/connections';
-import { type Contacts, findContacts } from '../workspaces/contacts';
+import { type ContactDeps, fetchAlertReaders, findContacts, noteVisit, rememberAdmins } from '../workspaces/contacts';
 import type { ConnectionEvent } from '../workspaces/events';
 import { createConnectionHealth } from '../workspaces/health';
 import { isUsable } from '../workspaces/model';
@@ -19,31 +23,37 @@ import { type LateUpdateDeps, queueLateUpdates, resumeUpdates, searchLateUpdates
 
 type Deps = Omit<AlertDeps, 'outages'> &
   LateUpdateDeps &
-  Pick<Ports, 'log'> & {
+  Omit<ContactDeps, 'audit'> & {
     connections: Connections;
     plainClientOf: (connection: Connection) => SlackClient;
     /** The channels in a workspace that definitions and pools refer to. */
     listChannelUses: (connection: Connection) => Promise<readonly ChannelUse[]>;
-    owners: () => Promise<readonly AccountId[]>;
-    profiles: Pick<Profiles, 'fetchActiveStatus'>;
+    /** The last resort for a person whom neither Slack nor the email service can reach. */
+    prepareJiraAlert: PrepareAlert;
   };
 
 /** Checks Slack connections, alerts administrators to lost ones, and sends missed updates once one is restored. */
 export function createWorkspaceMaintenance(deps: Deps) {
-  const { clock, log, store, connections, plainClientOf, profiles, listChannelUses, owners } = deps;
-  const prepareAlert = createAlerts({ ...deps, outages: createOutages(deps, 'slack') });
-  const audit = createAudit({ store });
+  const { clock, log, store, connections, plainClientOf, listChannelUses, prepareJiraAlert } = deps;
+  const prepareDirectAlert = createAlerts({ ...deps, outages: createOutages(deps, 'slack') });
+  const contactDeps = { ...deps, audit: createAudit({ store }) };
   const health = createConnectionHealth({
     clock,
     log,
     connections,
     clientOf: plainClientOf,
-    findContactAccounts: async () => (await contacts()).accounts,
+    findContactAccounts: () => fetchAlertReaders(contactDeps),
     prepareAlert: (contact, lost) => prepareAlert(contact, lostConnectionAlert(lost)),
   });
 
-  function contacts(): Promise<Contacts> {
-    return findContacts({ connections, audit, profiles, owners });
+  async function prepareAlert(to: AccountId, alert: Alert): ReturnType<PrepareAlert> {
+    return (await prepareDirectAlert(to, alert)) ?? prepareJiraAlert(to, alert);
+  }
+
+  /** Returns whether the alert arrived. */
+  async function sendAlert(to: AccountId, alert: Alert): Promise<boolean> {
+    const send = await prepareAlert(to, alert);
+    return send === undefined ? false : send();
   }
 
   const checkChannels = createChannelCheck({ log, connections, clientOf: plainClientOf, listChannelUses });
@@ -106,7 +116,11 @@ export function createWorkspaceMaintenance(deps: Deps) {
     ...health,
     checkRefusal,
     connected,
-    contacts,
+    contacts: () => findContacts(contactDeps),
+    fetchAlertReaders: () => fetchAlertReaders(contactDeps),
+    noteVisit: (admin: AccountId) => noteVisit(contactDeps, admin),
+    rememberAdmins: (admin: AccountId) => rememberAdmins(contactDeps, admin),
+    sendAlert,
     listChannelUses,
     checkChannels,
     daily,

@@ -1,14 +1,22 @@
 import type { Audit } from '../../base/ledger/audit';
+import type { ChangeLogPorts } from '../../base/ledger/change-log';
+import type { Log } from '../../base/ports';
 import { type AccountId, toAccountId } from '../../base/shared/brand';
+import { DAY_MS, SKIP_CACHE } from '../../base/shared/durations';
+import { describeError } from '../../base/shared/errors';
+import type { Jira } from '../../clients/atlassian/jira/jira';
 import type { Profiles } from '../../site/people/profiles';
 import type { Connections } from './connections';
+import { knownAdmins, lastVisitorsOf, withVisit } from './known-admins';
 
 export const MAX_CONTACTS = 10;
 
 /** `isChosen` is false if no active contact is configured and Baton picked these accounts. */
 export type Contacts = { readonly accounts: readonly AccountId[]; readonly isChosen: boolean };
 
-type Deps = {
+export type ContactDeps = ChangeLogPorts & {
+  log: Log;
+  jira: Pick<Jira, 'isOtherAdmin'>;
   connections: Pick<Connections, 'all'>;
   audit: Pick<Audit, 'loadLatest'>;
   profiles: Pick<Profiles, 'fetchActiveStatus'>;
@@ -21,22 +29,70 @@ const RECENT_CHANGES = 50;
 const ADMIN_CHANGES = ['slack-settings.changed', 'act-trust.changed'];
 
 /**
- * The active people to alert about a lost connection. Jira doesn't tell an app who its administrators are, so if no
- * contact is configured, these are the people who set up Baton.
+ * The people who hear of the site's problems: the chosen contacts, or else the admins who set up Baton, or else those
+ * who last opened its settings. Deactivated people and former admins don't count. `maxAgeMs` is for cached profiles.
  */
-export async function findContacts({ connections, audit, profiles, owners }: Deps): Promise<Contacts> {
-  async function filterActive(accounts: readonly AccountId[]): Promise<readonly AccountId[]> {
-    const active = await profiles.fetchActiveStatus(accounts);
-    return [...new Set(accounts)].filter((account) => active.get(account) === true).slice(0, MAX_CONTACTS);
+export async function findContacts(deps: ContactDeps, maxAgeMs?: number): Promise<Contacts> {
+  const [{ contacts = [] }, { data }] = await Promise.all([deps.connections.all(), knownAdmins.load(deps.store)]);
+  const formerAdmins = data.admins.filter(({ isFormer }) => isFormer).map(({ account }) => account);
+
+  async function filterEligible(accounts: readonly AccountId[]): Promise<readonly AccountId[]> {
+    const remaining = [...new Set(accounts)].filter((account) => !formerAdmins.includes(account));
+    const active = await deps.profiles.fetchActiveStatus(remaining, maxAgeMs);
+    return remaining.filter((account) => active.get(account) === true).slice(0, MAX_CONTACTS);
   }
 
-  const { contacts = [], connections: workspaces } = await connections.all();
-  const chosen = await filterActive(contacts);
+  const chosen = await filterEligible(contacts);
   if (chosen.length > 0) return { accounts: chosen, isChosen: true };
+  const setupAdmins = await filterEligible(await loadSetupAdmins(deps));
+  if (setupAdmins.length > 0) return { accounts: setupAdmins, isChosen: false };
+  return { accounts: await filterEligible(lastVisitorsOf(data.admins)), isChosen: false };
+}
 
+/** The contacts who are active right now. If Jira doesn't say, those who were active within the last day. */
+export async function fetchAlertReaders(deps: ContactDeps): Promise<readonly AccountId[]> {
+  const { accounts } = await findContacts(deps, SKIP_CACHE).catch((error: unknown) => {
+    logUnchecked(deps, error);
+    return findContacts(deps);
+  });
+  return accounts;
+}
+
+/** Remembers an admin who has opened the settings, at most once a day. A failure must not break their page. */
+export async function noteVisit(deps: ContactDeps, visitor: AccountId): Promise<void> {
+  try {
+    const { data } = await knownAdmins.load(deps.store);
+    const { visitedAt = 0, isFormer } = data.admins.find(({ account }) => account === visitor) ?? {};
+    if (isFormer || deps.clock.now() - visitedAt >= DAY_MS) await rememberAdmins(deps, visitor);
+  } catch (error) {
+    logUnchecked(deps, error);
+  }
+}
+
+/**
+ * Remembers the visitor, and which of the possible contacts are admins, so that Baton notices when one loses their
+ * rights. A chosen contact who never was an admin has none to lose. Works only in a call that an admin makes.
+ */
+export async function rememberAdmins(deps: ContactDeps, visitor: AccountId): Promise<void> {
+  const [{ contacts = [] }, { data }] = await Promise.all([deps.connections.all(), knownAdmins.load(deps.store)]);
+  const candidates = [...(await loadSetupAdmins(deps))];
+  for (const contact of new Set(contacts)) {
+    const isKnown = contact === visitor || data.admins.some(({ account }) => account === contact);
+    const hasBeenAdmin = isKnown || (await deps.jira.isOtherAdmin(contact).catch((error) => logUnchecked(deps, error)));
+    if (hasBeenAdmin) candidates.push(contact);
+  }
+  const visit = { visitor, at: deps.clock.now(), candidates };
+  await knownAdmins.update(deps, 'system', ({ admins }) => ({ v: 1, admins: withVisit(admins, visit) }));
+}
+
+/** The people who connected a workspace or saved settings. They were admins when they did. */
+async function loadSetupAdmins({ connections, audit, owners }: ContactDeps): Promise<readonly AccountId[]> {
+  const { connections: workspaces } = await connections.all();
   const { entries } = await audit.loadLatest('settings', RECENT_CHANGES);
   const adminEntries = entries.filter(({ actor, event }) => actor !== 'system' && ADMIN_CHANGES.includes(event.type));
   const installers = workspaces.flatMap(({ installedBy }) => installedBy ?? []);
-  const candidates = [...installers, ...adminEntries.map(({ actor }) => toAccountId(actor)), ...(await owners())];
-  return { accounts: await filterActive(candidates), isChosen: false };
+  return [...installers, ...adminEntries.map(({ actor }) => toAccountId(actor)), ...(await owners())];
 }
+
+const logUnchecked = ({ log }: ContactDeps, error: unknown): undefined =>
+  void log.warn('contacts-not-checked', describeError(error));

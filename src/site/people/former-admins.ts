@@ -4,7 +4,7 @@ import { describeError } from '../../base/shared/errors';
 import { inParallel } from '../../base/shared/parallel';
 import type { Jira } from '../../clients/atlassian/jira/jira';
 
-/** An API token or a webhook. Both act with an admin's rights without the admin being present. */
+/** What rests on an admin's rights without the admin being present: an API token, a webhook, or being a contact. */
 export type Grant = {
   readonly owner: AccountId;
   readonly isStopped: boolean;

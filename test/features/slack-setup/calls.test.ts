@@ -60,6 +60,7 @@ async function givenSettings({
       checkChannels: async () => {},
       listChannelUses: async () => [],
       contacts: async () => ({ accounts: [], isChosen: false }),
+      rememberAdmins: async () => {},
       ...more,
     });
   const call = <Call extends SlackCall>(name: Call, payload: unknown = {}) =>

@@ -1,4 +1,4 @@
-import { afterEach, beforeEach, expect, it } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { accepted, openStory, PEOPLE, type Story, TEAM } from '../../support/story';
 
 const { ada, ben, cleo } = PEOPLE;
@@ -36,4 +36,77 @@ it('refuses more than ten contacts', async () => {
   const answer = await choose(...Array.from({ length: 11 }, (_, nth) => `account-${nth}`));
 
   expect(answer).toMatchObject({ ok: false, error: expect.stringContaining('at most 10 people') });
+});
+
+it('has Jira email the contacts of a lost connection if the site has no email service', async () => {
+  await story.sandbox.close();
+  story = await openStory({ prepare: false });
+  const { world, signingSecret } = story.sandbox;
+  accepted(await story.admin('slack/connect', { botToken: world.workspaces[0]?.app.token, signingSecret }));
+
+  await notifiedOfLostConnection();
+  await story.hours(2);
+
+  expect(story.mailsTo('ada').map(({ text }) => text)).toEqual([expect.stringContaining('can no longer reach')]);
+});
+
+describe('with a second admin', () => {
+  const openHealth = async (who: 'ada' | 'ben' | 'cleo') => accepted(await story.admin('health/services', {}, who));
+  const setAdmin = (who: 'ada' | 'ben' | 'cleo', isAdmin: boolean) =>
+    story.sandbox.jira.setAdmin(PEOPLE[who].accountId, isAdmin);
+
+  beforeEach(() => setAdmin('cleo', true));
+
+  it('notifies the admin who only opened Health as soon as the one who set up Baton is deactivated', async () => {
+    await openHealth('cleo');
+    expect(accepted(await story.admin('slack/contacts')).accounts).toEqual([ada.accountId]);
+
+    story.sandbox.jira.setActive(ada.accountId, false);
+
+    expect(await notifiedOfLostConnection()).toEqual(['cleo@lighthouse.example']);
+  });
+
+  it('leaves out the admin who set up Baton once another admin’s visit shows that she lost her rights', async () => {
+    setAdmin('ada', false);
+    await openHealth('cleo');
+
+    expect(await notifiedOfLostConnection()).toEqual(['cleo@lighthouse.example']);
+  });
+
+  it('leaves out a visitor whom Jira reveals as a former admin in her own call', async () => {
+    setAdmin('ben', true);
+    await openHealth('ben');
+    await openHealth('cleo');
+    setAdmin('cleo', false);
+    await story.own('pools/list', 'cleo');
+    story.sandbox.jira.setActive(ada.accountId, false);
+
+    expect(await notifiedOfLostConnection()).toEqual(['ben@lighthouse.example']);
+  });
+
+  it('leaves out a chosen contact while she is a former admin, and keeps one who never was an admin', async () => {
+    const contactsAfterVisit = async () => {
+      await openHealth('ada');
+      return accepted(await story.admin('slack/contacts')).accounts;
+    };
+    await openHealth('ada');
+    accepted(await choose(ben.accountId, cleo.accountId));
+
+    setAdmin('cleo', false);
+    expect(await contactsAfterVisit()).toEqual([ben.accountId]);
+    await story.hours(25);
+    expect(await contactsAfterVisit()).toEqual([ben.accountId]);
+
+    setAdmin('cleo', true);
+    expect(await contactsAfterVisit()).toEqual([ben.accountId, cleo.accountId]);
+  });
+
+  it('keeps a contact whose rights Jira doesn’t tell', async () => {
+    accepted(await story.admin('slack/contacts'));
+    story.sandbox.faults.add([{ at: 'jira:POST /rest/api/3/permissions/check', kind: 'server-error', times: 99 }]);
+    await openHealth('cleo');
+    story.sandbox.faults.add([{ at: 'jira:GET /rest/api/3/user/bulk', kind: 'server-error', times: 99 }]);
+
+    expect(await notifiedOfLostConnection()).toEqual(['ada@lighthouse.example']);
+  });
 });

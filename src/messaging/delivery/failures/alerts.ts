@@ -50,8 +50,8 @@ export function createOneOffSenders(deps: AlertDeps): OneOffSenders {
 }
 
 /**
- * Reports that delivery itself is failing. Every other message to a person is a notification. `why` is the email footer
- * for readers who aren't being alerted as contacts.
+ * Reports that delivery itself is failing, or that an API token expires. Every other message to a person is a
+ * notification. `why` is the email footer for readers who aren't being alerted as contacts.
  */
 export type Alert = { readonly key: string; readonly subject: string; readonly text: string; readonly why?: string };
 
