@@ -1,8 +1,12 @@
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { START } from '../../sandbox/sandbox';
 import { quotaDocument } from '../../src/clients/atlassian/quota';
+import { createApiTokens } from '../../src/features/web-api/tokens';
+import { knownAdmins } from '../../src/messaging/workspaces/known-admins';
 import { erasedIn } from '../../src/site/people/erased';
+import { fakeClock, fakeIds, fakeLog } from '../support/fake-ports';
 import { openHelpDesk } from '../support/help-desk';
+import { createMemoryStore } from '../support/memory-store';
 import { accepted, PEOPLE, type Story } from '../support/story';
 import { readLines, restore } from './fixtures';
 
@@ -41,6 +45,22 @@ it('shows that a definition missed a start', async () => {
 it('remembers erased accounts and a low quota', () => {
   expect(erasedIn(PEOPLE, values)).toEqual([PEOPLE.ben.accountId]);
   expect(quotaDocument.from(values).data.lowUntil).toBe(1_797_242_400_000);
+});
+
+it('remembers who opened the settings, and who is no longer an admin', () => {
+  expect(knownAdmins.from(values).data.admins).toEqual([
+    { account: PEOPLE.ada.accountId, visitedAt: 1_791_792_000_000 },
+    { account: PEOPLE.dev.accountId, isFormer: true },
+  ]);
+});
+
+it('keeps that someone was warned of a token’s expiry', async () => {
+  const store = createMemoryStore({ clock: fakeClock() });
+  await store.setSecret('api', lines.flatMap((each) => ('secret' in each ? [each.value] : []))[0]);
+
+  const tokens = createApiTokens({ store, clock: fakeClock(), ids: fakeIds(), log: fakeLog() }, []);
+
+  expect(await tokens.list()).toMatchObject([{ name: 'CI', warnedAt: 1_791_792_000_000 }]);
 });
 
 it('runs a task that was kept', async () => {

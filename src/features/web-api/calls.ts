@@ -44,7 +44,7 @@ export function createTokenCalls<Scope extends string>(
     return {
       url,
       now: ports.clock.now(),
-      tokens: allTokens.map((token) => ({
+      tokens: allTokens.map(({ warnedAt: _, ...token }) => ({
         ...token,
         scopes: onlySupported(token.scopes),
         isOrphaned: isStopped(token) || formerAdmins.includes(token.createdBy),

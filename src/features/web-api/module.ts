@@ -32,6 +32,14 @@ export const webApi = <Engine extends EngineWithApi>(engines: readonly Engine[])
       const { createTokenCalls } = await import('./calls');
       return [createTokenCalls(services, await openTokens(services, engines), scopesOf(engines))];
     },
+    jobs: [
+      {
+        name: 'token-expiry',
+        when: 'daily',
+        run: async (services) =>
+          (await import('./expiry')).warnOfExpiringTokens(services, await openTokens(services, engines)),
+      },
+    ],
     grants: async (services) =>
       (await import('./grants')).loadTokenGrants(services, await openTokens(services, engines)),
     secrets: async (services) => [await openTokens(services, engines)],

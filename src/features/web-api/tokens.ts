@@ -33,6 +33,8 @@ const named = z.extend(issued, {
   name: z.string(),
   scopes: z.array(z.string()),
   expiresAt: z.optional(z.number()),
+  /** When someone was warned of `expiresAt`. Set once by the daily job, and never cleared. */
+  warnedAt: z.optional(z.number()),
 });
 /** `isLimited` means limited to what its creator can see. Only tokens issued by an earlier version lack it. */
 const unnamed = z.extend(issued, { isLimited: z.optional(z.literal(true)) });
@@ -68,6 +70,8 @@ export type ApiTokens = {
   revoke(id: string): Promise<ApiToken | undefined>;
   /** Sets `isOrphaned` on all of a creator's tokens, and returns the tokens that changed. */
   setOrphaned(creator: AccountId, isOrphaned: boolean): Promise<readonly ApiToken[]>;
+  /** Notes that someone was warned of a token's expiry. Does nothing if the token has been revoked. */
+  markWarned(id: string): Promise<void>;
   /** Returns the token that matches the Authorization header, even if it has expired. */
   identify(authorization: readonly string[]): Promise<ApiToken | undefined>;
 };
@@ -142,6 +146,12 @@ export function createApiTokens(
         const isUnnamedChanged = changed.some(({ id }) => id === UNNAMED);
         const unnamedToken = current.token && isUnnamedChanged ? { ...current.token, isOrphaned } : current.token;
         return { next: { ...current, token: unnamedToken, named }, result: changed.map(withoutHash) };
+      }),
+
+    markWarned: (id) =>
+      change((current) => {
+        const named = current.named.map((token) => (token.id === id ? { ...token, warnedAt: clock.now() } : token));
+        return { next: { ...current, named }, result: undefined };
       }),
 
     async identify(authorization) {
