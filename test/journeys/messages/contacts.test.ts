@@ -101,6 +101,18 @@ describe('with a second admin', () => {
     expect(await contactsAfterVisit()).toEqual([ben.accountId, cleo.accountId]);
   });
 
+  it('erases a visitor whose account was closed', async () => {
+    const storedDocuments = () => JSON.stringify(story.stored('lease'));
+    await openHealth('cleo');
+    expect(storedDocuments()).toContain(cleo.accountId);
+
+    story.sandbox.closeAccount(cleo.accountId);
+    await story.hours(26);
+
+    expect(storedDocuments()).not.toContain(cleo.accountId);
+    await openHealth('ada');
+  });
+
   it('keeps a contact whose rights Jira doesn’t tell', async () => {
     accepted(await story.admin('slack/contacts'));
     story.sandbox.faults.add([{ at: 'jira:POST /rest/api/3/permissions/check', kind: 'server-error', times: 99 }]);
