@@ -66,7 +66,12 @@ function planPromises(
   const outcomes = ['approved', 'rejected', 'expired', 'cancelled'].flatMap((outcome) => {
     const settled = own.filter(({ kept: { approval } }) => approval.status === outcome && approval.settled);
     const told = range(settled, ({ kind }) => kind === 'outcome-comment');
-    const broken = within(count(`${plan.name}: ${outcome}`), told, `comments on ${plan.name}, ${outcome}`);
+    const votesClosed = outcome === 'approved' ? count(`${plan.name}: vote closed`) : 0;
+    const broken = within(
+      count(`${plan.name}: ${outcome}`) + votesClosed,
+      told,
+      `comments on ${plan.name}, ${outcome}`,
+    );
     const followed = effects(plan.terms.effects ? settled : [], 0, allSeries);
     const isTold = outcome === 'approved' || outcome === 'rejected';
     return [

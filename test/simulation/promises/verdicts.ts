@@ -165,13 +165,15 @@ const rowPromises = (list: string, rows: readonly ListRow[], series: Asked): str
       : [];
   });
 
+const saysThatItHolds = (label = ''): boolean => /^(Approved|Vote closed)/.test(label);
+
 /** The surfaces that go by Baton's records. */
 async function copyPromises(day: Day, place: Place, allSeries: readonly Asked[]): Promise<string[]> {
   const ofProperty = propertyPromises(day, place, allSeries);
   const broken = ofProperty.length > 0 && hasPropertyAwaitingRetry(day, allSeries) ? [] : ofProperty;
   if (place.kind === 'work-item') {
     const lozenge = await askLozenge(day, place);
-    broken.push(...overallPromises('the lozenge', lozenge?.startsWith('Approved') === true, allSeries));
+    broken.push(...overallPromises('the lozenge', saysThatItHolds(lozenge), allSeries));
   }
   const approved = allSeries.filter(({ best }) => best.some(({ end }) => end === 'approved'));
   for (const series of approved) {
@@ -198,7 +200,7 @@ function propertyPromises(day: Day, place: Place, allSeries: readonly Asked[]): 
       series.plan.direct ? [] : compare('the list of the property', series, approved.includes(series.plan.name)),
     ),
     ...overallPromises('the property', state === 'approved', allSeries),
-    ...(place.kind === 'page' ? overallPromises('the byline', title?.startsWith('Approved') === true, allSeries) : []),
+    ...(place.kind === 'page' ? overallPromises('the byline', saysThatItHolds(title), allSeries) : []),
     ...brokenOf({
       'the property names no approval of its subject': shown === undefined,
       'the property lists a direct request': allSeries.some(({ plan }) => plan.direct && approved.includes(plan.name)),
