@@ -39,7 +39,7 @@ export const closing = {
 /**
  * Only for an approved approval whose terms limit its validity. `closeApproval` sets `validUntil` and `validity`
  * together, and an undo drops them. Once the outcome is final, `commands/renewal.ts` advances `validity` and sets
- * `notRenewed`, which a later attempt changes or clears. `core/renewal-obstacles.ts` says when there is one.
+ * `notRenewed`, which a later attempt changes or clears. `core/turns/renewal-obstacles.ts` says when there is one.
  */
 export const limitedValidity = {
   /** When the approval lapses, and the progress of its renewal. */

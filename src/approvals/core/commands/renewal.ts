@@ -4,8 +4,8 @@ import { isDeleted, renewalTimeOf, renews } from '../approval';
 import type { ApprovalCommand, ApprovalRefusal } from '../command';
 import type { ApprovalEvent } from '../event';
 import type { Approval, ClosedApproval } from '../model';
-import { isReportedObstacle } from '../renewal-obstacles';
 import type { ApprovalTransition } from '../transition';
+import { isReportedObstacle } from '../turns/renewal-obstacles';
 
 /**
  * Moves an approval with a limited validity from `valid` to `renewing` to `lapsed`, as those times come. The event

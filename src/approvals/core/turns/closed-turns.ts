@@ -3,7 +3,6 @@ import { isDeleted, isOutOfReach, isRenewal, isSubjectGone, renewalTimeOf } from
 import { withOwner } from '../customer';
 import type { ApprovalEvent } from '../event';
 import type { Approval, ClosedApproval } from '../model';
-import { isDeferred } from '../renewal-obstacles';
 import { actingRequester } from '../steps/stand-in';
 import {
   awaitsRequest,
@@ -13,6 +12,7 @@ import {
   isShelvedOrDormant,
   mayTakeOver,
 } from './edit-state';
+import { isDeferred } from './renewal-obstacles';
 import { requesterAndPortalOwner, requesterTurnsOf, turnsFor } from './requester-turns';
 import type { ApprovalTurn, TurnTask } from './turn';
 import { mayVouch } from './vouching';

@@ -1,4 +1,4 @@
-import type { EditRenewalFault, RenewalFault } from './model';
+import type { EditRenewalFault, RenewalFault } from '../model';
 
 type ObstacleRule = {
   /** Whether people get a notice that names the obstacle, and asks them to request approval themselves. */
