@@ -48,7 +48,7 @@ function addPageInFolder(): void {
 async function useGate(): Promise<void> {
   const validator = { module: 'approval-gate', configuration: { definitionId: 'def-none' } };
   story.sandbox.jira.setValidators({ project: 'SHOP', transition: FINISH }, [validator]);
-  expect(await story.move('SHOP-1', ADA, FINISH)).toContain('was not started');
+  expect(await story.move('SHOP-1', ADA, FINISH)).toContain('Ask a Jira admin');
 }
 
 async function approveInSlack(): Promise<void> {

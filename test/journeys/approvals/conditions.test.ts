@@ -176,7 +176,7 @@ describe('an approved order', () => {
     expect(story.sandbox.jira.workItem('SHOP-1')).toMatchObject({ labels: ['paid'], fields: { [AMOUNT]: 2_000 } });
     expect(await story.approval()).toMatchObject({
       outdated: false,
-      fields: [['Amount: 500'], ['Status: In review']],
+      fields: [['Amount: 500'], ['Status: In review'], ['Labels: empty, so Finance wasn’t asked']],
     });
   });
 });
