@@ -43,6 +43,8 @@ it('cancels the approvals of a deleted project ten at a time, and no others', as
 
 it('searches for the approvals of many archived definitions no faster than for those of one', async () => {
   story = await openWith(200, 'approved');
+  // The scheduled jobs take turns for a quarter of an hour, and would be counted too.
+  await story.settle(15);
   for (const name of ['One', 'Two', 'Three'])
     accepted(
       await story.admin('definitions/archive', { archived: true, id: await story.define(name, [step(['ben'])]) }),
