@@ -40,8 +40,8 @@ export const createHealthCalls = ({
     access: 'admin',
     async run(_input, { accountId }): Promise<Answer<readonly ServiceView[]>> {
       // The visit comes first, because it lists the contacts for the check.
-      await workspaceMaintenance.noteVisit(accountId);
-      const [services] = await Promise.all([health.check(), ownerCheck.checkOwners()]);
+      const withContacts = await workspaceMaintenance.noteVisit(accountId);
+      const [services] = await Promise.all([health.check(), ownerCheck.checkOwners({ withContacts })]);
       return answered(services);
     },
   }),

@@ -55,7 +55,10 @@ export function createSlackSetup(services: Services) {
     selfCheck: createSelfCheck({ clientOf, find: directory.find, reasonText, ids, inboundCheck }),
     inboundCheck,
     connected: workspaceMaintenance.connected,
-    contacts: workspaceMaintenance.contacts,
+    async contacts() {
+      await services.ownerCheck.checkOwners({ withContacts: true });
+      return workspaceMaintenance.contacts();
+    },
     rememberAdmins: workspaceMaintenance.rememberAdmins,
     listChannelUses: workspaceMaintenance.listChannelUses,
     checkChannels: workspaceMaintenance.checkChannels,

@@ -2,7 +2,7 @@ import type { Audit } from '../../base/ledger/audit';
 import type { ChangeLogPorts } from '../../base/ledger/change-log';
 import type { Log } from '../../base/ports';
 import { type AccountId, toAccountId } from '../../base/shared/brand';
-import { DAY_MS, SKIP_CACHE } from '../../base/shared/durations';
+import { MINUTE_MS, SKIP_CACHE } from '../../base/shared/durations';
 import { describeError } from '../../base/shared/errors';
 import type { Jira } from '../../clients/atlassian/jira/jira';
 import type { Profiles } from '../../site/people/profiles';
@@ -26,6 +26,8 @@ export type ContactDeps = ChangeLogPorts & {
 
 const RECENT_CHANGES = 50;
 /** Only admins make these changes. Other entries in the same list may be people changing their own settings. */
+/** The pages that an admin opens within this time count as one visit. */
+const VISIT_MS = 5 * MINUTE_MS;
 const ADMIN_CHANGES = ['slack-settings.changed', 'act-trust.changed'];
 
 /**
@@ -58,14 +60,17 @@ export async function fetchAlertReaders(deps: ContactDeps): Promise<readonly Acc
   return accounts;
 }
 
-/** Remembers an admin who has opened the settings, at most once a day. A failure must not break their page. */
-export async function noteVisit(deps: ContactDeps, visitor: AccountId): Promise<void> {
+/** Remembers an admin who has opened the settings. Returns whether a visit begins. A failure must not break their page. */
+export async function noteVisit(deps: ContactDeps, visitor: AccountId): Promise<boolean> {
   try {
     const { data } = await knownAdmins.load(deps.store);
     const { visitedAt = 0, isFormer } = data.admins.find(({ account }) => account === visitor) ?? {};
-    if (isFormer || deps.clock.now() - visitedAt >= DAY_MS) await rememberAdmins(deps, visitor);
+    const isNewVisit = isFormer || deps.clock.now() - visitedAt >= VISIT_MS;
+    if (isNewVisit) await rememberAdmins(deps, visitor);
+    return isNewVisit;
   } catch (error) {
     logUnchecked(deps, error);
+    return false;
   }
 }
 

@@ -10,12 +10,12 @@ import type { Grant } from '../../site/people/former-admins';
  * whom it has met, and the check in `former-admins.ts` marks those who lose their rights.
  */
 
-/** Each known admin costs a call to Jira on every settings page. */
+/** Each known admin costs a call to Jira at every visit to the settings. */
 const MAX_VISITORS = 5;
 
 const knownAdmin = z.object({
   account: z.pipe(z.string(), z.transform(toAccountId)),
-  /** When they last opened the settings, renewed at most daily. Unset for a possible contact who hasn't. */
+  /** When their last visit to the settings began. Unset for a possible contact who hasn't. */
   visitedAt: z.optional(z.number()),
   /** Set when Jira says that they aren't an admin, and cleared when it says that they are. */
   isFormer: z.optional(z.literal(true)),
@@ -58,6 +58,7 @@ export async function loadContactGrants(ports: ChangeLogPorts): Promise<readonly
   return data.admins.map(({ account, isFormer = false }) => ({
     owner: account,
     isStopped: isFormer,
+    isContact: true,
     async setStopped(shouldStop) {
       const mark = (admin: KnownAdmin): KnownAdmin =>
         admin.account === account ? { ...admin, isFormer: shouldStop || undefined } : admin;

@@ -8,10 +8,12 @@ import type { Jira } from '../../clients/atlassian/jira/jira';
 export type Grant = {
   readonly owner: AccountId;
   readonly isStopped: boolean;
+  /** A contact gets alerts, but no access, so it isn't checked at every opportunity. */
+  readonly isContact?: true;
   setStopped(isStopped: boolean): Promise<void>;
 };
 
-type Deps = RefusedCallDeps & { jira: Pick<Jira, 'isOtherAdmin'> };
+type Deps = RefusedCallDeps & { caller?: AccountId; jira: Pick<Jira, 'isOtherAdmin'> };
 
 const MAX_CONCURRENT = 4;
 
@@ -36,8 +38,9 @@ export function createOwnerCheck(deps: Deps, sources: readonly (() => Promise<re
    * Suspends grants owned by former admins, resumes grants owned by current admins, and returns the former admins. Jira
    * lets only an admin check other people. A web trigger or a queued task can't check anyone.
    */
-  async function checkOwners(): Promise<readonly AccountId[]> {
-    const grants = await listGrants();
+  async function checkOwners({ withContacts = false } = {}): Promise<readonly AccountId[]> {
+    const isDue = ({ isContact, owner }: Grant): boolean => !isContact || (withContacts && owner !== deps.caller);
+    const grants = (await listGrants()).filter(isDue);
     const owners = [...new Set(grants.map(({ owner }) => owner))];
     const isAdmin = new Map(
       await inParallel(MAX_CONCURRENT, owners, async (owner) => [owner, await isStillAdmin(owner)] as const),
