@@ -63,7 +63,8 @@ async function recordingApis() {
     body,
     version: { number: 2 },
   });
-  return [recordingApi(openJira().jira), recordingApi(wiki.confluence)] as const;
+  const appFields = [{ name: 'Baton approval', type: 'a module' }];
+  return [recordingApi(openJira(undefined, { appFields }).jira), recordingApi(wiki.confluence)] as const;
 }
 
 /** One call for each function of the client. A missing one is a compile error. */
@@ -92,6 +93,7 @@ const jiraCalls = (jira: Jira): CallsOf<Jira> => ({
   fetchProperty: () => jira.fetchProperty('10001', 'k'),
   fetchProjectsById: () => jira.fetchProjectsById(['10000']),
   setAppProperty: () => jira.setAppProperty('k', {}),
+  setAppField: () => jira.setAppField('10001', 'customfield_10900', 'Approved'),
   setProperty: () => jira.setProperty('10001', 'k', {}),
   addComment: () => jira.addComment('10001', TEXT, 'm'),
   hasComment: () => jira.hasComment('10001', 'm'),
