@@ -19,7 +19,7 @@ import { operationOf } from '../src/clients/atlassian/operations';
 import { pointsOf } from '../src/clients/atlassian/points';
 import { providerOf } from '../src/clients/mail/mail-api';
 import { MAIL_PROVIDERS } from '../src/clients/mail/mail-settings';
-import { ADA, app, BEN, openConfluence, openJira, person } from './support/atlassian-twins';
+import { ADA, APP_FIELDS, app, BEN, openConfluence, openJira, person } from './support/atlassian-twins';
 
 const manifest = readManifest();
 const raw = z
@@ -63,8 +63,7 @@ async function recordingApis() {
     body,
     version: { number: 2 },
   });
-  const appFields = [{ name: 'Baton approval', type: 'a module' }];
-  return [recordingApi(openJira(undefined, { appFields }).jira), recordingApi(wiki.confluence)] as const;
+  return [recordingApi(openJira(undefined, { appFields: APP_FIELDS }).jira), recordingApi(wiki.confluence)] as const;
 }
 
 /** One call for each function of the client. A missing one is a compile error. */

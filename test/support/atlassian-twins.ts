@@ -84,6 +84,9 @@ function createSite(documents: Documents) {
   return { documents, clock, events, emit, siteUrl: world.site.url };
 }
 
+/** Jira gives it the ID `customfield_10900`. */
+export const APP_FIELDS: readonly AppField[] = [{ name: 'Baton approval', type: 'a module' }];
+
 type JiraOptions = {
   seed?: boolean;
   seeded?: World;
