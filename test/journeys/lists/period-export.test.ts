@@ -25,6 +25,16 @@ it('has each of 6,000 approvals once, while new ones start', async () => {
   expect(ids).toHaveLength(expected.length + 2);
 });
 
+it('doesn’t pass off a space that the viewer can’t see as the end of the list', async () => {
+  const story = await openFilledSite({ approvals: 30, subjects: 3, shape: (_, { pending }) => pending });
+  onTestFinished(() => story.sandbox.close());
+  const { cursor } = await allApprovals(story, { state: 'all' });
+
+  const answer = await story.own('all/approvals', 'ada', { state: 'all', space: 'jira:GONE', cursor });
+
+  expect(answer).toMatchObject({ ok: false, error: 'This list is out of date. Reload the page.' });
+});
+
 describe('a deleted work item, a hidden page, and an open approval', () => {
   let story: Story;
   const EVERYTHING = { state: 'all', withHidden: true, isExport: true, withCounts: false };

@@ -1,6 +1,7 @@
 import { type Answer, answered, refused } from '../../../base/shared/answer';
 import { isExternal, toAccountId, toPersonId } from '../../../base/shared/brand';
 import { SKIP_CACHE } from '../../../base/shared/durations';
+import { StaleCursorError } from '../../../base/shared/errors';
 import { STALE_CURSOR } from '../../../base/shared/known-states';
 import { inParallel } from '../../../base/shared/parallel';
 import { EXPORT_WAITS } from '../../../base/shared/pause';
@@ -45,14 +46,12 @@ const MAX_CONCURRENT = 4;
 
 const LONG_REASON = `Shorten the reason to ${MAX_REASON_CHARS} characters.`;
 
-const emptyList = ({ withCounts }: ListInput, unchecked: ApprovalList['unchecked']): ApprovalList => ({
-  rows: [],
-  isCut: false,
-  counts: withCounts ? countsOf(() => ({ value: 0, isCut: false })) : undefined,
-  names: {},
-  mayReplace: false,
-  unchecked,
-});
+function listOfHiddenSpace({ withCounts, cursor }: ListInput, unchecked: ApprovalList['unchecked']): ApprovalList {
+  // If the viewer has lost the space since the last page, an empty page would pass for the end of the list.
+  if (cursor !== undefined && unchecked.length === 0) throw new StaleCursorError();
+  const counts = withCounts ? countsOf(() => ({ value: 0, isCut: false })) : undefined;
+  return { rows: [], isCut: false, counts, names: {}, mayReplace: false, unchecked };
+}
 
 /**
  * How many rows a call returns, and how it checks the viewer's access. `read` fetches each subject, with its current
@@ -80,7 +79,7 @@ export function createListCalls(deps: Deps) {
     const spaces = createViewerSpaces(deps, viewer);
     const space = input.space && (await spaces.find(input.space));
     // Even a truncated search would reveal that a hidden space has approvals.
-    if (input.space !== undefined && space === undefined) return emptyList(input, spaces.unchecked());
+    if (input.space !== undefined && space === undefined) return listOfHiddenSpace(input, spaces.unchecked());
 
     const location = space && locationOf(space);
     const visibility = createVisibility(deps, viewer, { spaces, space });

@@ -38,8 +38,9 @@ export function createRowSource(filters: Input<'all/approvals'>): RowSource {
     },
     async toLines(rows) {
       const { siteUrl } = await loadContext();
-      const others = await loadPeople(rows.flatMap(peopleIn).filter((id) => !names[id]));
-      const people = { nameOf: (id: string) => names[id] || others.nameOf(id) };
+      const others = await loadPeople(rows.flatMap(peopleIn).filter((id) => !names[id])).catch(() => undefined);
+      // An account ID is better than losing a long export.
+      const people = { nameOf: (id: string) => names[id] || (others?.nameOf(id) ?? id) };
       return [texts.csv.columns, ...rows.map((row) => cellsOf(row, people, siteUrl))];
     },
   };

@@ -59,7 +59,8 @@ export function exportPeriod(
           const coverage = pageKinds.has('with-hidden') ? texts.hiddenRows(hiddenCount) : texts.onlyVisible;
           return [texts.saved(rows.length), coverage, texts.deleted].filter(Boolean).join(' ');
         },
-        describeRest: (rows) => texts.rest(formatDate(rows.reduce((last, row) => Math.max(last, timeOf(row)), 0))),
+        // The last row may have closed since it was listed, so only its start is sure to precede the missing rows.
+        describeRest: (rows) => texts.rest(formatDate(rows.at(-1)?.startedAt ?? period.from)),
       },
     },
     progress,
