@@ -1,5 +1,6 @@
 import { afterEach, expect, it } from 'vitest';
 import { measured } from '../../../bench/usage';
+import { toWorkItemState } from '../../../src/site/subjects/reading/work-item';
 import { wordsOf } from '../../support/slack-reading';
 import { accepted, openStory, PEOPLE, SHOP_1, type Story, step } from '../../support/story';
 
@@ -101,6 +102,31 @@ it('holds up nothing while Jira refuses the write, reports a wrong "Approved", a
   expect(story.messages('ada').map(wordsOf).join()).toContain('the field “Baton approval”');
   await story.settle(30);
   expect(shownOn()).toBe('Approval outdated');
+});
+
+it('follows a requester who is deactivated, and comes back', async () => {
+  story = await openStory();
+  await story.define('Order', [step(['ben'], { allow: { requestChanges: true } })]);
+  await story.start('Order', { by: 'cleo' });
+  accepted(await story.decide('ben', 'request-changes', 'Add the date'));
+  const values = [];
+  for (const isActive of [false, true]) {
+    story.sandbox.jira.setActive(PEOPLE.cleo.accountId, isActive);
+    await story.settle(3 * 24 * 60);
+    values.push(shownOn());
+  }
+
+  expect(values).toEqual(['Approval stuck', 'Changes requested']);
+});
+
+it('is neither content nor a fact of its work item', async () => {
+  await request();
+  const { jira, world } = story.sandbox;
+  const url = `${world.site.url}/rest/api/3/issue/SHOP-1?expand=names,schema`;
+  const item = await (await jira.fetch(new Request(url), { type: 'user', accountId: ADA })).json();
+
+  expect(item.fields[FIELD]).toBe('Waiting for approval');
+  expect(JSON.stringify(toWorkItemState(item, url))).not.toContain('Waiting for approval');
 });
 
 it('can’t be watched, tested, or set by a definition, or written by a person', async () => {
