@@ -156,8 +156,8 @@ function revisionTurnOf(scene: Scene): Turn | undefined {
   const { each, entry, requester } = scene;
   if (wasOvertaken(scene)) return undefined;
   // Nothing is left to request, so the plain outcome is enough.
-  const isAskedElsewhere = hasOpenSuccessor(scene) || hasReportedSuccessor(scene);
-  if (isAskedElsewhere && noticesTo(each, 'outcome', requester).length > 0) return undefined;
+  const hasNothingToRequest = hasOpenSuccessor(scene) || hasReportedSuccessor(scene) || isOnArchivedPage(scene);
+  if (hasNothingToRequest && noticesTo(each, 'outcome', requester).length > 0) return undefined;
   const endsAt = nextInSeries(scene, /^(approval\.(started|reopened|shelved)|content\.changed|turns\.changed)$/);
   return { topic: 'not-approved', to: entry.actor === requester ? [] : [requester], endsAt };
 }
@@ -168,6 +168,11 @@ const wasOvertaken = ({ each, cases, entry }: Scene): boolean =>
     .filter(({ plan, kept }) => plan === each.plan && kept.approval.startedAt > each.kept.approval.startedAt)
     .flatMap(({ entries }) => entries)
     .some(({ at, event }) => at <= entry.at && event.type === 'approval.closed' && event.outcome === 'approved');
+
+const isOnArchivedPage = ({ each, entry }: Scene): boolean =>
+  each.kept.approval.subject.kind === 'page' &&
+  each.entries.slice(0, entry.sequence).findLast(({ event }) => /^subject\.(closed|reopened)$/.test(event.type))?.event
+    .type === 'subject.closed';
 
 const hasOpenSuccessor = ({ each, cases, entry }: Scene): boolean =>
   cases
