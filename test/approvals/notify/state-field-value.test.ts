@@ -1,9 +1,13 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { DIRECT } from '../../../src/approvals/core/direct';
+import { append, eventsOf, startRun } from '../../../src/approvals/core/run';
+import { withEndedTurns } from '../../../src/approvals/core/turns/sync-turns';
+import { PROPERTY_WRITE } from '../../../src/approvals/notify/keys';
+import { subjectUpdates } from '../../../src/approvals/notify/planning/subject-writes';
 import { STATE_FIELD_VALUES, toStateFieldValue } from '../../../src/approvals/notify/subject/state-field-value';
-import { ADA, decision, definition, userStep } from '../../support/builders';
-import { played } from '../../support/running-approvals';
+import { ADA, BEN, decision, definition, userStep } from '../../support/builders';
+import { approvalOf, played } from '../../support/running-approvals';
 
 /** Customers' filters name these. Add to the list, but never change an entry. */
 const RELEASED = [
@@ -49,4 +53,14 @@ it.each([
   [null, { definition: { ...final.definition, id: 'trial' } }],
 ])('is %j for a closed approval with %j', (value, more) => {
   expect(toStateFieldValue([{ ...final, ...more }])).toBe(value);
+});
+
+it('is written when a hold-up ends without an event', () => {
+  const returned = approvalOf({ decisions: [[BEN, 'request-changes']] });
+  const at = returned.startedAt;
+  const stuck = { ...returned, requesterCheck: { at, goneSince: at } };
+  const run = append(startRun({ state: stuck, sequence: 9 }, at), { next: returned, events: [] });
+
+  expect([stuck, returned].map((each) => toStateFieldValue([each]))).toEqual(['Approval stuck', 'Changes requested']);
+  expect(subjectUpdates(returned, eventsOf(withEndedTurns(stuck, run)))).toEqual([PROPERTY_WRITE]);
 });
