@@ -118,8 +118,8 @@ function faultOfStarts(scene: Scene): Fault {
 }
 
 /**
- * If a newer approval has taken its place when a renewal is due, it is due again at the lapse. If its page is archived,
- * it is due when the page leaves the archive.
+ * If a newer approval has taken its place when a renewal is due, or its subject is outside the definition's spaces, it is
+ * due again at the lapse. If its page is archived, it is due when the page leaves the archive.
  */
 function renewalsDue({ setup, which, before, memory, action }: Scene): number[] {
   const { renewDaysBefore: days } = setup;
@@ -139,8 +139,9 @@ function renewalsDue({ setup, which, before, memory, action }: Scene): number[] 
     approval.hasMissedRenewal = (isNeeded && isArchived) || undefined;
     return isNeeded && !isArchived;
   });
+  if (!isInScope(setup, memory)) return [];
   for (const { id } of due) at(memory.approvals, id).hasRenewed = true;
-  return isInScope(setup, memory) ? due.map(({ id }) => id) : [];
+  return due.map(({ id }) => id);
 }
 
 /** The company's midnight is at 10:00 UTC. */
