@@ -27,7 +27,6 @@ export function givenApp() {
     webTriggerUrl: unreachable,
     tenant: unreachable,
     globalPagePath: unreachable,
-    moduleId: unreachable,
   };
   return { app: createApp(ports, readConfig({})), log, queue };
 }
