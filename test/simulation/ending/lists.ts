@@ -40,9 +40,18 @@ const taskIn = (sentence: string): Task => SENTENCES.find(([, words]) => words.t
 
 export const COMMENT = 'Agreed';
 
+/** Many colleagues who read one after another can use up the store's minute. The reader then tries again, as told. */
+async function openMyWork(site: Site, reader: Person) {
+  const open = () => callOn<WatchResponse<InboxView>>(site, reader, 'my-approvals', 'inbox/watch');
+  const answer = await open();
+  if (answer.ok || !answer.error.includes('per-minute limit')) return answer;
+  await site.sandbox.travel(60_000);
+  return open();
+}
+
 /** A person for whom App Home doesn't work, as in a workspace that isn't connected, uses My work. */
 export async function readList(site: Site, reader: Person, preferred: List): Promise<readonly Item[]> {
-  const { view } = accepted(await callOn<WatchResponse<InboxView>>(site, reader, 'my-approvals', 'inbox/watch'));
+  const { view } = accepted(await openMyWork(site, reader));
   if (view === undefined) throw new Error(`My work shows ${reader.name} nothing`);
   // App Home takes far longer to simulate, and must have nothing that My work lacks.
   if (view.approvals.length === 0) return [];
