@@ -545,6 +545,13 @@ modules:
       projectTypes:
         - company-managed
         - team-managed
+  # Keys are unique across all modules, and the property below has `approval-state`.
+  jira:customField:
+    - key: approval-state-field
+      name: Baton approval
+      description: Where the work item’s approval stands. Only Baton sets it.
+      type: string
+      readOnly: true
   jira:entityProperty:
     - key: approval-state
       entityType: issue

@@ -11,7 +11,7 @@ import { createHost, type Host } from './forge/host';
 import { createKvs, type Kvs, parseEntities } from './forge/kvs/kvs';
 import type { Manifest } from './forge/manifest';
 import { createRandom } from './forge/random';
-import { digest, type License, type Site, toSite } from './forge/site';
+import { digest, type License, moduleIdOf, type Site, toSite } from './forge/site';
 import { createJiraTwin, type JiraTwin } from './jira/jira';
 import { createMailApi } from './mail/api';
 import { createMailbox, type Mailbox } from './mail/mailbox';
@@ -81,12 +81,14 @@ export function createParts(deps: PartsDeps, { world, seed }: { world: World; se
     return Object.fromEntries(present.map(([name, key]) => [name, host.webTriggers.urlOf(key)]));
   }
 
+  const site = { ...toSite(world.site, manifest.appId), license: deps.license };
   const mail = createMailbox(shared);
   const jira = createJiraTwin({
     ...shared,
     mailbox: mail,
     emit: (event, properties) => host.event(event, properties),
     indexed: manifest.entityProperties,
+    appFields: manifest.customFields.map(({ key, name }) => ({ name, type: moduleIdOf(site, key) })),
     validate: (call) => host.validate(call),
   });
   const confluence = createConfluenceTwin({
@@ -114,7 +116,6 @@ export function createParts(deps: PartsDeps, { world, seed }: { world: World; se
   const quota = createQuota(deps);
   const products = { jira, confluence };
   const mailApi = createMailApi({ mailbox: mail, documents, clock });
-  const site = { ...toSite(world.site, manifest.appId), license: deps.license };
   const egress = createEgressGrants(deps);
   const receiver = createReceiver(deps);
   const granted = { domains: egress.domains, fetch: receiver.fetch };

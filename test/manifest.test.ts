@@ -19,7 +19,7 @@ import { operationOf } from '../src/clients/atlassian/operations';
 import { pointsOf } from '../src/clients/atlassian/points';
 import { providerOf } from '../src/clients/mail/mail-api';
 import { MAIL_PROVIDERS } from '../src/clients/mail/mail-settings';
-import { ADA, app, BEN, openConfluence, openJira, person } from './support/atlassian-twins';
+import { ADA, APP_FIELDS, app, BEN, openConfluence, openJira, person } from './support/atlassian-twins';
 
 const manifest = readManifest();
 const raw = z
@@ -63,7 +63,7 @@ async function recordingApis() {
     body,
     version: { number: 2 },
   });
-  return [recordingApi(openJira().jira), recordingApi(wiki.confluence)] as const;
+  return [recordingApi(openJira(undefined, { appFields: APP_FIELDS }).jira), recordingApi(wiki.confluence)] as const;
 }
 
 /** One call for each function of the client. A missing one is a compile error. */
@@ -92,6 +92,7 @@ const jiraCalls = (jira: Jira): CallsOf<Jira> => ({
   fetchProperty: () => jira.fetchProperty('10001', 'k'),
   fetchProjectsById: () => jira.fetchProjectsById(['10000']),
   setAppProperty: () => jira.setAppProperty('k', {}),
+  setAppField: () => jira.setAppField('10001', 'customfield_10900', 'Approved'),
   setProperty: () => jira.setProperty('10001', 'k', {}),
   addComment: () => jira.addComment('10001', TEXT, 'm'),
   hasComment: () => jira.hasComment('10001', 'm'),

@@ -38,6 +38,7 @@ export const UI_MODULES: Readonly<Record<string, ModuleLocation>> = {
 const OTHER_MODULES = [
   ...['function', 'webtrigger', 'trigger', 'consumer', 'scheduledTrigger', 'preUninstall'],
   ...[
+    'jira:customField',
     'jira:entityProperty',
     'confluence:contentProperty',
     'jira:workflowValidator',
@@ -86,6 +87,14 @@ const scheduleModule = z.looseObject({
   key,
   function: key,
   interval: z.enum(['fiveMinute', 'hour', 'day', 'week']),
+});
+/** Only a text that the app alone writes, and that Jira draws itself, is emulated. */
+const customFieldModule = z.strictObject({
+  key,
+  name: key,
+  description: key,
+  type: z.literal('string'),
+  readOnly: z.literal(true),
 });
 const entityPropertyModule = z.looseObject({
   key,
@@ -231,6 +240,7 @@ export type Manifest = {
   consumers: readonly ConsumerModule[];
   schedules: readonly ScheduleModule[];
   preUninstall: readonly { key: string; function: string }[];
+  customFields: readonly z.infer<typeof customFieldModule>[];
   entityProperties: readonly EntityPropertyModule[];
   contentProperties: readonly ContentPropertyModule[];
   validators: readonly ValidatorModule[];
@@ -270,6 +280,7 @@ export function parseManifest(text: string): Manifest {
     consumers: of('consumer', consumerModule),
     schedules: of('scheduledTrigger', scheduleModule),
     preUninstall: of('preUninstall', z.strictObject({ key, function: key })),
+    customFields: of('jira:customField', customFieldModule),
     entityProperties: of('jira:entityProperty', entityPropertyModule),
     contentProperties: of('confluence:contentProperty', contentPropertyModule),
     validators: of('jira:workflowValidator', validatorModule),

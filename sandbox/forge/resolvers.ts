@@ -1,6 +1,6 @@
 import { type Functions, messageOf } from './functions';
 import type { Manifest, UiModule } from './manifest';
-import { ENVIRONMENT_TYPE, type Site } from './site';
+import { ENVIRONMENT_TYPE, moduleIdOf, type Site } from './site';
 
 /** `unlicensed` is a guest, or an account without Jira in the portal. */
 export type AccountType = 'licensed' | 'customer' | 'unlicensed' | 'anonymous';
@@ -35,7 +35,7 @@ export function createResolvers({ manifest, site, functions }: Deps) {
       accountType: context?.accountType ?? 'licensed',
       cloudId: site.cloudId,
       ...(context?.siteUrl !== null && { siteUrl: site.url }),
-      localId: `ari:cloud:ecosystem::extension/${site.appId}/${site.environmentId}/static/${module.module ?? module.key}`,
+      localId: moduleIdOf(site, module.module ?? module.key),
       moduleKey: module.module ?? module.key,
       locale: 'en-US',
       timezone: 'UTC',

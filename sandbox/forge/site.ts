@@ -35,3 +35,6 @@ export function installationOf(site: Site) {
 }
 
 export const digest = (text: string): string => createHash('sha256').update(text).digest('hex');
+
+export const moduleIdOf = ({ appId, environmentId }: Site, key: string): string =>
+  `ari:cloud:ecosystem::extension/${appId}/${environmentId}/static/${key}`;

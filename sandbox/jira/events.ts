@@ -93,6 +93,8 @@ export function createJiraEvents({ fields, languages, access, clock, emit }: Dep
       const jiraEventTypeName = assigned ? 'issue_assigned' : moved;
       send('updated:issue', actor, item, { jiraEventTypeName, changelog, ...associatedStatuses(changes) });
     },
+    /** For an app's write of its own field, if it asks for no changelog. */
+    updatedWithoutChangelog: (actor: Actor, item: WorkItemRecord) => send('updated:issue', actor, item),
     /** Sent for new and for edited comments. */
     commented(actor: Actor, item: WorkItemRecord, comment: CommentRecord): void {
       send('commented:issue', actor, item, {

@@ -9,6 +9,7 @@ import type { Mailbox } from '../mail/mailbox';
 import type { EventProperties, ProductEvent, Twin } from '../twin';
 import type { FieldValue, Group, World } from '../world/world';
 import { createJiraAccess } from './access';
+import { appFieldHandlers } from './app-field-values';
 import { attachmentsOf, newAttachment, withAttachments } from './attachments';
 import { type Automations, createAutomations } from './automations';
 import { createBeans } from './beans';
@@ -16,7 +17,9 @@ import { commentHandlers } from './comments';
 import { refuse, tooMany } from './errors';
 import { createJiraEvents } from './events';
 import { fieldHandlers } from './field-lists';
+import type { AppField } from './fields/app-fields';
 import { FLAGGED } from './fields/catalog';
+import { textOf } from './fields/custom-fields';
 import { createFieldRegistry } from './fields/fields';
 import { groupHandlers } from './groups';
 import type { EntityProperty } from './jql/term';
@@ -61,6 +64,8 @@ export type WorkItemView = {
   readers: string[];
   /** Whether Jira shows the app's issue panel on this work item. */
   hasPanel: boolean;
+  /** The values of the app's own fields, by their names. */
+  appFields: Readonly<Record<string, string | null>>;
   comments: { id: string; author: string; created: number; body: unknown; properties: Record<string, unknown> }[];
   properties: Record<string, unknown>;
 };
@@ -118,6 +123,7 @@ type Deps = {
   emit(event: ProductEvent, properties?: EventProperties): void;
   /** The entity properties that the manifest tells Jira to index. */
   indexed?: readonly EntityProperty[];
+  appFields?: readonly AppField[];
   validate?: Validate;
 };
 
@@ -131,6 +137,7 @@ export function createJiraTwin({
   siteUrl,
   emit,
   indexed = [],
+  appFields,
   validate = denyAll,
 }: Deps): JiraTwin {
   const store = createJiraStore({ documents, clock });
@@ -138,7 +145,7 @@ export function createJiraTwin({
   const limits = createLimits({ documents, clock, product: 'jira' });
   const beans = createBeans({ store, people, siteUrl });
   const groups = createGroups(documents, 'jira');
-  const fields = createFieldRegistry({ people, groups, beans, store, clock, siteUrl });
+  const fields = createFieldRegistry({ people, groups, beans, store, clock, siteUrl }, appFields);
   const access = createJiraAccess({ store, groups });
   const languages = createLanguages(documents);
   const events = createJiraEvents({ fields, languages, access, clock, emit });
@@ -156,6 +163,7 @@ export function createJiraTwin({
     ...projectHandlers(site),
     ...roleHandlers(site),
     ...fieldHandlers(site),
+    ...appFieldHandlers(site),
     ...searchHandlers(site),
   };
 
@@ -175,6 +183,7 @@ export function createJiraTwin({
     priority: item.priority,
     labels: item.labels,
     fields: item.custom,
+    appFields: Object.fromEntries(fields.ofApp.map(({ id, name }) => [name, textOf(item.custom[id])])),
     attachments: attachmentsOf(item).map(({ id, filename: name }) => ({ id, name, path: `/secure/attachment/${id}/` })),
     readers: people
       .all(among)

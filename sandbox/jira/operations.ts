@@ -66,6 +66,7 @@ export const JIRA_OPERATIONS = {
   'POST /rest/api/3/search/approximate-count': { ...read, perSecond: 150 },
   // Atlassian doesn't require this scope yet, but has announced that it will.
   'PUT /rest/forge/1/app/properties/{propertyKey}': { scopes: ['write:app-data:jira'] },
+  'PUT /rest/api/3/app/field/{fieldIdOrKey}/value': { scopes: [] },
   // Removed in 2025; old code gets the real error response.
   'GET /rest/api/3/search': read,
   'POST /rest/api/3/search': read,

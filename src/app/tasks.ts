@@ -42,6 +42,8 @@ export function createDispatch(services: Services) {
     async productEvent(payload: unknown): Promise<void> {
       const event = (await import('../site/subjects/events/product-event')).parseSubjectEvent(payload);
       if (event.type === 'unsupported') return log.info('event-ignored', { eventType: event.eventType });
+      const { isStateFieldEvent } = await import('../site/subjects/events/state-field-events');
+      if (await isStateFieldEvent(services, payload)) return;
       const plans = await gather(modules, async (module) => {
         const listener = await module.productEvents?.(services);
         if (!listener) return [];

@@ -275,6 +275,8 @@ export type Ports = {
   readonly webTriggerUrl: (key: WebTriggerKey) => Promise<string>;
   /** The path of Baton's page in a product. For links, use `site/subjects/homes.ts`. */
   readonly globalPagePath: (product: Product) => Promise<string>;
+  /** The ID of one of the app's modules in this environment. Jira reports it as the type of the module's field. */
+  readonly moduleId: (key: string) => Promise<string>;
   /** The person as whom `asUser` calls the products, if there is one. */
   readonly caller?: AccountId;
   /** The caller's account, if the call comes from a module in Confluence. */

@@ -51,6 +51,11 @@ async function globalPagePath(product: Product): Promise<string> {
   return product === 'jira' ? `/jira/apps/${app}` : `/wiki/apps/${app}/approvals`;
 }
 
+async function moduleId(key: string): Promise<string> {
+  const { appAri, environmentAri } = getAppContext();
+  return `ari:cloud:ecosystem::extension/${appAri.appId}/${environmentAri.environmentId}/static/${key}`;
+}
+
 const tenant: Ports['tenant'] = async () => {
   const { installation, environmentType } = getAppContext();
   const cloudId = installation?.contexts.find((each) => each.cloudId)?.cloudId ?? 'unknown';
@@ -85,9 +90,10 @@ export const host = {
   push,
   pushAll,
   globalPagePath,
+  moduleId,
   webTriggerUrl: (key) => webTrigger.getUrl(key),
 } satisfies Pick<
   Ports,
-  'globalPagePath' | 'hasLicensing' | 'isLicensed' | 'reportAccounts' | 'tenant' | 'webTriggerUrl'
+  'globalPagePath' | 'hasLicensing' | 'isLicensed' | 'moduleId' | 'reportAccounts' | 'tenant' | 'webTriggerUrl'
 > &
   Ports['queue'];

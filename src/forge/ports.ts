@@ -27,6 +27,7 @@ export function createForgePorts(correlation: string = randomUUID()): Ports {
     reportAccounts: host.reportAccounts,
     webTriggerUrl: host.webTriggerUrl,
     globalPagePath: host.globalPagePath,
+    moduleId: host.moduleId,
   };
   return ports;
 }

@@ -23,6 +23,7 @@ it('plays “The amount changes”: a late click is refused with the old and new
   await reach('Don’t approve yet');
   await ben.getByText(/^Amount\s*500$/).waitFor();
   await panel.getByText('Amount: 500').waitFor();
+  await page.locator('.work-item').getByText('Baton approval: Waiting for approval').waitFor();
 
   await reach('Ben still sees the old amount');
 

@@ -152,6 +152,7 @@ const TRIMMED = [
   'GET /rest/api/3/resolution',
   'GET /rest/api/3/resolution/search',
   'PUT /rest/forge/1/app/properties/{propertyKey}',
+  'PUT /rest/api/3/app/field/{fieldIdOrKey}/value',
 ];
 /** Operations that have been removed from the API description. */
 const REMOVED = ['GET /rest/api/3/search', 'POST /rest/api/3/search'];

@@ -220,10 +220,14 @@ describe('a product event', () => {
     await story.start('Release approval');
     // Lets the hourly jobs run first, because they would use up the injected faults.
     await story.settle(20);
+    const earlierRuns = runsOf('product-events').length;
     sandbox.faults.add([{ at: 'kvs:batch/get', kind: 'server-error', times: 4 }]);
     sandbox.event('jira', deleted({ id: '10001', key: 'SHOP-1' }));
 
-    const triedAt = () => runsOf('product-events').map(({ startedAt }) => startedAt);
+    const triedAt = () =>
+      runsOf('product-events')
+        .slice(earlierRuns)
+        .map(({ startedAt }) => startedAt);
     await story.settle(60);
 
     const [first = 0, ...later] = triedAt();

@@ -46,6 +46,9 @@ export function propertiesOf({ stage: { sandbox } }: Day, { id }: Place) {
   };
 }
 
+export const fieldOf = ({ stage: { sandbox } }: Day, { id }: Place): string | undefined =>
+  sandbox.jira.workItem(id)?.appFields['Baton approval'] ?? undefined;
+
 export async function askLozenge({ stage: { sandbox } }: Day, { id }: Place): Promise<string | undefined> {
   return (await sandbox.issueStatus(sandbox.jira.workItem(id)?.key ?? '', ADMIN))?.label;
 }

@@ -46,6 +46,7 @@ import { SILENCE_KINDS } from './silence-tally';
 import { isDone } from './slack-log';
 import type { Run } from './stage';
 import { straysIn } from './strays';
+import { fieldOf } from './surfaces';
 import type { Timeline } from './world-log';
 
 export type Minimum = readonly [name: string, least: number, ...unknown[]];
@@ -67,6 +68,7 @@ const APPROVAL_KINDS: readonly Kind[] = [
   ['deleted subject', 2, ({ cases }) => cases.filter(isGone).length],
   ['approval that waits for access', 6, (evidence) => eventsOf(evidence, 'subject.unreadable').length],
   ['approval that goes on after it', 1, (evidence) => eventsOf(evidence, 'subject.readable').length],
+  ['work item with a state in its field', 50, ({ day }) => ITEMS.filter((item) => fieldOf(day, item)).length],
   ['property that waits for access', 5, ({ records }) => records.rows.filter(isPropertyAwaitingRetry).length],
   ['message that hides its subject', 15, ({ messages }) => messages.filter(({ isHidden }) => isHidden).length],
   ['person who was deactivated', 15, ({ day }) => PEOPLE.filter((handle) => wasAway(day, handle)).length],

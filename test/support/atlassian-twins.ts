@@ -2,6 +2,7 @@ import { APP_ACCOUNT } from '../../sandbox/atlassian/people';
 import { createClock } from '../../sandbox/clock';
 import { createConfluenceTwin } from '../../sandbox/confluence/confluence';
 import { type Documents, openDocuments } from '../../sandbox/documents';
+import type { AppField } from '../../sandbox/jira/fields/app-fields';
 import { createJiraTwin } from '../../sandbox/jira/jira';
 import type { EntityProperty } from '../../sandbox/jira/jql/term';
 import type { Validate } from '../../sandbox/jira/workflow';
@@ -83,7 +84,16 @@ function createSite(documents: Documents) {
   return { documents, clock, events, emit, siteUrl: world.site.url };
 }
 
-type JiraOptions = { seed?: boolean; seeded?: World; indexed?: readonly EntityProperty[]; validate?: Validate };
+/** Jira gives it the ID `customfield_10900`. */
+export const APP_FIELDS: readonly AppField[] = [{ name: 'Baton approval', type: 'a module' }];
+
+type JiraOptions = {
+  seed?: boolean;
+  seeded?: World;
+  indexed?: readonly EntityProperty[];
+  appFields?: readonly AppField[];
+  validate?: Validate;
+};
 
 /** Opens the sandbox's Jira, backed by `documents`. With `seed: false`, the existing documents are kept. */
 export function openJira(

@@ -27,6 +27,7 @@ export function givenApp() {
     webTriggerUrl: unreachable,
     tenant: unreachable,
     globalPagePath: unreachable,
+    moduleId: unreachable,
   };
   return { app: createApp(ports, readConfig({})), log, queue };
 }

@@ -1,13 +1,13 @@
 import type { Caller } from '../../sandbox/twin';
 import type { ProductRequest, ProductResponse } from '../../src/base/ports';
 import { createJira } from '../../src/clients/atlassian/jira/jira';
-import { ADA, app, openJira, person } from './atlassian-twins';
+import { ADA, APP_FIELDS, app, openJira, person } from './atlassian-twins';
 
 export type JiraCall = { as: 'app' | 'person'; request: ProductRequest; response: ProductResponse };
 
 /** Connects the app's Jira client to the sandbox's Jira, and records its calls. */
 export function jiraOverTwin(accountId: string = ADA) {
-  const site = openJira();
+  const site = openJira(undefined, { appFields: APP_FIELDS });
   const calls: JiraCall[] = [];
   const sender = (as: JiraCall['as'], caller: Caller) => async (request: ProductRequest) => {
     const { method, path, query = [], body } = request;

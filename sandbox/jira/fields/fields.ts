@@ -3,6 +3,7 @@ import type { ListedField, Project } from '../../world/world';
 import type { Beans } from '../beans';
 import type { Change, WorkItemRecord } from '../records';
 import { type ServiceFieldDeps, serviceFields } from '../service-desk/fields';
+import { type AppField, toAppFields } from './app-fields';
 import { componentsField } from './components';
 import { customFields, type FieldDeps } from './custom-fields';
 import { type Field, notSettable } from './field';
@@ -23,9 +24,10 @@ const ATTACHMENTS: Field = {
   },
 };
 
-export function createFieldRegistry(deps: FieldDeps & ServiceFieldDeps) {
+export function createFieldRegistry(deps: FieldDeps & ServiceFieldDeps, appFields: readonly AppField[] = []) {
   const system = [...systemFields(deps), componentsField(deps), parentField(deps), ...readOnlyFields(deps)];
-  const [custom, service] = [customFields(deps), serviceFields(deps)];
+  const ofApp = toAppFields(appFields);
+  const [custom, service] = [[...customFields(deps), ...ofApp], serviceFields(deps)];
 
   const withValues = (listed: ListedField): Field => ({
     ...listedField(listed),
@@ -50,6 +52,7 @@ export function createFieldRegistry(deps: FieldDeps & ServiceFieldDeps) {
   const all = (): readonly Field[] => fieldsIn(deps.store.projects());
   return {
     all,
+    ofApp,
     /** The fields on the screens of a work item's project. */
     of: (item: WorkItemRecord): readonly Field[] =>
       fieldsIn([deps.store.findProject(item.projectId)]).filter((field) => isInScope(field, item.projectId)),

@@ -21,7 +21,7 @@ const jqlNameOf = (id: string): string => LISTED_AS[id] ?? id.replace(/customfie
 const choices = (list: readonly Choice[]) => list.flatMap(({ id, name }) => [id, name]);
 
 /** The site's fields by lowercase JQL name. */
-export function createFieldTerms({ store, people, groups, access, clock }: JiraSite) {
+export function createFieldTerms({ store, people, groups, access, clock, fields }: JiraSite) {
   const named = (
     field: string,
     values: (item: WorkItemRecord) => readonly string[],
@@ -145,6 +145,14 @@ export function createFieldTerms({ store, people, groups, access, clock }: JiraS
     () => valuesOf(store, REQUEST_TYPE).map(({ id }) => id),
   );
 
+  function ofApp(name: string): Term | undefined {
+    const field = fields.ofApp.find((each) => jqlNameOf(each.id) === name || fold(each.name) === name);
+    return (
+      field &&
+      valueTerm({ type: 'string', name: field.name, read: (item) => [item.custom[field.id] ?? []].flat(), clock })
+    );
+  }
+
   function custom(name: string): Term | undefined {
     const listed = store.listedFields()?.find(({ id }) => jqlNameOf(id) === name);
     if (listed !== undefined) {
@@ -177,6 +185,6 @@ export function createFieldTerms({ store, people, groups, access, clock }: JiraS
 
   return (name: string): Term | undefined => {
     const key = SYNONYMS[name] ?? name;
-    return (Object.hasOwn(system, key) ? system[key] : undefined) ?? custom(name);
+    return (Object.hasOwn(system, key) ? system[key] : undefined) ?? ofApp(name) ?? custom(name);
   };
 }

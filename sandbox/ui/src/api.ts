@@ -79,6 +79,7 @@ const workItem = z.object({
   assignee: z.string().optional(),
   readers: z.array(z.string()).default([]),
   hasPanel: z.boolean().default(true),
+  appFields: z.record(z.string(), z.string().nullable()).default({}),
   comments: z
     .array(
       z.object({

@@ -25,11 +25,16 @@ export type SubjectEntry = {
   readonly hasDropped?: boolean;
   readonly starts: readonly HandledChange[];
   readonly labels?: readonly LabelRecord[];
+  /** What Baton last wrote to the field "Baton approval". Unset if it has never written it. */
+  readonly stateField?: WrittenField;
   /** When someone other than Baton last labeled or moved the page. Confluence keeps no history of these changes. */
   readonly touchedAt?: Instant;
   /** Recent label changes and moves, newest first. Kept only for definitions that have already run on the page. */
   readonly reported?: readonly ReportedChange[];
 };
+
+/** `isUnconfirmed` is set before a write and cleared after it. Meanwhile, the field may have any value. */
+type WrittenField = { readonly value: string | null; readonly isUnconfirmed?: true };
 
 /** The last change that was handled, whether or not it started an approval. All changes before `at` are handled too. */
 type HandledChange = {
@@ -52,6 +57,7 @@ const row = z.object({
     approvals: z.array(z.pipe(z.string(), z.transform(toApprovalId))),
     hasDropped: z.optional(z.boolean()),
     labels: z.optional(z.array(z.object({ name: z.string(), state: z.enum(LABEL_STATES), at: z.number() }))),
+    stateField: z.optional(z.object({ value: z.nullable(z.string()), isUnconfirmed: z.optional(z.literal(true)) })),
     touchedAt: z.optional(z.number()),
     reported: z.optional(z.array(reportedChange)),
     matches: z.array(
@@ -151,6 +157,9 @@ export function createSubjectIndex({ store, wait }: { store: Store; wait: Wait }
     });
   }
 
+  const noteStateField = (subject: SubjectKey, stateField: WrittenField): Promise<void> =>
+    updateEntry(subject, async (entry) => ({ ...entry, stateField }));
+
   const noteTouch = (subject: SubjectKey, at: Instant): Promise<void> =>
     updateEntry(subject, async (entry) => (at > (entry.touchedAt ?? 0) ? { ...entry, touchedAt: at } : entry));
 
@@ -186,7 +195,7 @@ export function createSubjectIndex({ store, wait }: { store: Store; wait: Wait }
     await retryOnConflict(`subject ${key}`, attempt, { attempts: ATTEMPTS, pause });
   }
 
-  return { load, register, noteHandled, noteEnded, noteLabel, noteTouch, noteReported };
+  return { load, register, noteHandled, noteEnded, noteLabel, noteStateField, noteTouch, noteReported };
 }
 
 /**

@@ -75,6 +75,10 @@ const RESTRICTED = { isShown: false, isRestricted: true } as const;
 export const UNKNOWN_TYPE = define('other', NOT_LOGGED, { ...SET_BY_JIRA, tested: false });
 export const SLA_TYPE: FieldType = { ...UNKNOWN_TYPE, label: 'SLA' };
 
+/** The module key of Baton's own field, "Baton approval". */
+export const STATE_FIELD_KEY = 'approval-state-field';
+export const STATE_FIELD_TYPE: FieldType = { ...UNKNOWN_TYPE, label: 'Baton' };
+
 /**
  * Each type with its selectors, separated by spaces. A field is looked up by three kinds of selector, in this order:
  * - `summary` is the ID of a system field.
@@ -154,6 +158,7 @@ export function fieldTypeOf(field: string, schema?: FieldSchema): FieldType | un
   if (schema === undefined) return undefined;
 
   const { custom: customKey = '' } = schema;
+  if (customKey.endsWith(`/static/${STATE_FIELD_KEY}`)) return STATE_FIELD_TYPE;
   const customType = TYPE_BY_SELECTOR.get(`:${customKey.split(':').at(-1)}`);
   if (customType !== undefined) return customType;
 

@@ -57,6 +57,7 @@ const JIRA = {
   transition: { route: 'POST issue/*/transitions', isWrite: true, isConfigured: true },
   edit: { route: 'PUT issue/*', isWrite: true, isConfigured: true },
   notify: { route: 'POST issue/*/notify', isWrite: true },
+  'set-app-field': { route: 'PUT app/field/*/value', isWrite: true },
   'set-app-property': { route: 'PUT app/properties/*', isWrite: true },
 } satisfies Record<string, OperationSpec>;
 

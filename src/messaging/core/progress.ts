@@ -285,10 +285,13 @@ function afterPropertyFailure(row: Notification, reason: Reason, at: Instant): N
  * Notes that the record has a newer state to show. A failed property write is retried immediately. Another failure is
  * reported as new, because the old value may have been correct until now.
  */
-export const withWantedSequence = (row: Notification, wanted: number): Notification =>
-  isPropertyLate(row)
-    ? { ...row, wanted, attempts: 0, retryAt: 0, reported: undefined, isDismissed: undefined }
-    : { ...row, wanted };
+export function withWantedSequence(row: Notification, wanted: number): Notification {
+  if (isPropertyLate(row))
+    return { ...row, wanted, attempts: 0, retryAt: 0, reported: undefined, isDismissed: undefined };
+  // Perhaps only the state field has failed, which must not delay the property.
+  const hasFailedWrite = row.kind === 'state-property' && row.attempts > 0;
+  return hasFailedWrite ? { ...row, wanted, retryAt: 0 } : { ...row, wanted };
+}
 
 /**
  * Whether the pending post replaces a message that can't be updated. It is needed even once the row is obsolete,

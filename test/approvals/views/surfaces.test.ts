@@ -4,6 +4,7 @@ import { toSignOff } from '../../../src/approvals/macro/sign-off';
 import { createInbox } from '../../../src/approvals/notify/inbox';
 import { isAwaited } from '../../../src/approvals/notify/planning/obsolete';
 import { turnNoticesOf } from '../../../src/approvals/notify/planning/turn-notices';
+import { toStateFieldValue } from '../../../src/approvals/notify/subject/state-field-value';
 import { toByline, toLozenge, toSearchProperty } from '../../../src/approvals/notify/subject/state-property';
 import { HOLD_UP_LABELS } from '../../../src/approvals/notify/words/wait-state';
 import { toApprovalRow } from '../../../src/approvals/overview/all/row-view';
@@ -58,6 +59,7 @@ const awaitedIn = (texts: readonly unknown[]) =>
 /** What each surface shows. The lozenge and the byline have room only for the state. */
 const SURFACES = {
   lozenge: (approval) => ({ label: toLozenge([approval], at)?.label }),
+  'Jira’s field': (approval) => ({ label: toStateFieldValue([approval]) }),
   byline: (approval) => ({ label: toByline([approval], at).title }),
   macro(approval) {
     const { headline, notes, rows } = toSignOff({ approval, version: 1, digest: approval.basis.digest }, { at });

@@ -24,6 +24,7 @@ const REASONS: Partial<Record<ProductOperation, string>> = {
   transition: 'Would move real work',
   edit: 'Would change a field or label of real work',
   notify: 'Would send an email',
+  'set-app-field': 'Would show a state on real work, and set off automation rules',
   'set-app-property': 'Would change what the portal shows',
   'edit-page-comment': 'Needs an earlier comment of Baton’s',
   'add-page-label': 'Would label a real page',

@@ -42,6 +42,7 @@ async function send(key = '') {
 async function sendAndApprove(key?: string): Promise<void> {
   accepted(await send(key));
   await story.press('ada', 'approve');
+  expect(story.sandbox.jira.workItem('SHOP-1')?.appFields).toEqual({ 'Baton approval': null });
 }
 
 async function progress() {

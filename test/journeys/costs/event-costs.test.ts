@@ -224,7 +224,9 @@ it('costs no points to handle the edit event for a label that the approval added
 
   const { invocations } = await measured(story.sandbox, () => story.press('ben', 'approve'));
 
-  expect(invocations.filter((each) => each.function === 'product-events')).toMatchObject([{ restPoints: 0 }]);
+  // Jira reports the write of the state field as an edit too.
+  const events = invocations.filter((each) => each.function === 'product-events');
+  expect(events.map(({ restPoints }) => restPoints)).toEqual([0, 0]);
 });
 
 it('reads an edited page whose approval ignores changes only if the title has changed', async () => {

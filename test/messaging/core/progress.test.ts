@@ -360,3 +360,13 @@ it('retries a refused property write for a month, and again when its record chan
   expect(Math.ceil((at - START) / 86_400_000)).toBe(30);
   expect(nextAction(withWantedSequence(row, row.wanted + 1), at)).toEqual(act('property'));
 });
+
+it('writes a newer state at once after a failed attempt, but waits if Jira only asked it to', () => {
+  const claimed = markClaimed(withoutRecipient({ kind: 'state-property' }), 'property', START);
+  const nextAfter = (failed: boolean) => {
+    const row = markFailed(claimed, { type: 'later', dueAt: START + 60_000, failed }, START);
+    return nextAction(withWantedSequence(row, row.wanted + 1), START);
+  };
+
+  expect([nextAfter(true), nextAfter(false)]).toEqual([act('property'), { type: 'nothing' }]);
+});

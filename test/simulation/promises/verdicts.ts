@@ -22,6 +22,7 @@ import {
   askMacro,
   askSpacePage,
   askWebApi,
+  fieldOf,
   type ListRow,
   propertiesOf,
 } from '../surfaces';
@@ -174,6 +175,8 @@ async function copyPromises(day: Day, place: Place, allSeries: readonly Asked[])
   if (place.kind === 'work-item') {
     const lozenge = await askLozenge(day, place);
     broken.push(...overallPromises('the lozenge', saysThatItHolds(lozenge), allSeries));
+    if (!hasPropertyAwaitingRetry(day, allSeries))
+      broken.push(...fieldPromises(fieldOf(day, place), lozenge, allSeries));
   }
   const approved = allSeries.filter(({ best }) => best.some(({ end }) => end === 'approved'));
   for (const series of approved) {
@@ -182,6 +185,28 @@ async function copyPromises(day: Day, place: Place, allSeries: readonly Asked[])
         broken.push(`the automation action and the web API disagree on ${series.plan.name}`);
   }
   return broken;
+}
+
+/** What the field may read where it has other words than the lozenge. */
+const IN_FIELD: readonly (readonly [lozenge: RegExp, field: RegExp])[] = [
+  [/, (not final yet|final at )/, /^Not final yet$/],
+  [/^Approved(, changed since)?$/, /^Direct request accepted$/],
+  [/^Vote closed, changed since$/, /^Vote closed$/],
+  [/^Waiting, content changed$/, /^Waiting for approval$/],
+  [/^Approval no longer valid$/, /^No longer valid$/],
+  // Baton can't write to a work item that it can't read.
+  [/^Baton can’t check/, /./],
+];
+
+function fieldPromises(field: string | undefined, lozenge: string | undefined, all: readonly Asked[]): string[] {
+  if (all.some(isLapsing) || lozenge?.startsWith('Paused')) return [];
+  const agrees =
+    field === lozenge || IN_FIELD.some(([shown, stored]) => shown.test(lozenge ?? '') && stored.test(field ?? ''));
+  return brokenOf({
+    [`the field says ${field}, and the lozenge says ${lozenge}`]: !agrees,
+    'the field says Approved, although no definition’s approval holds':
+      field?.startsWith('Approved') === true && !all.some((series) => !series.plan.direct && mayHold(series)),
+  });
 }
 
 /** A product that refuses a property is asked again at growing intervals. */

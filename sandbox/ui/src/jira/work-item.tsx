@@ -90,6 +90,13 @@ const Content = ({ item, viewerId, nameOf }: Omit<Props, 'items'>) => (
         {nameOf(item.reporter)}
       </p>
     </TestControls>
+    {Object.entries(item.appFields).map(([name, value]) =>
+      value === null ? null : (
+        <p key={name} className="facts">
+          {name}: {value}
+        </p>
+      ),
+    )}
     <WorkItemControls item={item} viewerId={viewerId} />
     {item.hasPanel ? (
       <WorkItemFrame

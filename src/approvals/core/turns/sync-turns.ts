@@ -8,6 +8,7 @@ import { editNewsAfter, quietEditNews } from './edit-news';
 import { withStartObstacle } from './edit-renewal';
 import { recordEditsAfterApproval } from './editors';
 import { turnsOf } from './turns';
+import { type HoldUp, waitStateOf } from './wait-state';
 
 /**
  * Records what a read of the subject means for people: who edited it, whose turns changed, and whether the edit is
@@ -64,13 +65,17 @@ function withOngoingDeadlocks(before: Approval, after: Approval): Approval {
 
 /**
  * Adds `turns.changed` if a turn has ended without any event, such as when an approver is back from an absence. Its
- * notice would otherwise stay open, because only events update notices.
+ * notice would otherwise stay open, because only events update notices. The same goes for a work item's state field.
  */
 export function withEndedTurns(before: Approval, run: ApprovalRun): ApprovalRun {
   if (eventsOf(run).length > 0) return run;
   // A turn to decide has a request instead of a notice.
   const countTurnsWithNotice = (approval: Approval) => turnsOf(approval).filter(({ task }) => task !== 'decide').length;
-  return countTurnsWithNotice(run.approval) < countTurnsWithNotice(before)
+  const hasEndedTurn = countTurnsWithNotice(run.approval) < countTurnsWithNotice(before);
+  return hasEndedTurn || holdUpInField(run.approval) !== holdUpInField(before)
     ? append(run, { next: run.approval, events: [{ type: 'turns.changed' }] })
     : run;
 }
+
+const holdUpInField = (approval: Approval): HoldUp | undefined =>
+  approval.status === 'pending' && approval.subject.kind === 'work-item' ? waitStateOf(approval).holdUp : undefined;

@@ -33,19 +33,16 @@ export function labelUpdates(approval: Approval, events: readonly ApprovalEvent[
 }
 
 /** These events change no verdict. */
-const VERDICT_NEUTRAL: readonly ApprovalEvent['type'][] = [
-  'turns.changed',
-  'step.undo-ended',
-  'quotes.removed',
-  'approval.renewing',
-];
+const VERDICT_NEUTRAL: readonly ApprovalEvent['type'][] = ['step.undo-ended', 'quotes.removed', 'approval.renewing'];
 
-function needNoWrite({ status }: Approval, events: readonly ApprovalEvent[]): boolean {
+function needNoWrite({ status, subject }: Approval, events: readonly ApprovalEvent[]): boolean {
   return events.every(({ type }) => {
     // After the outcome, Baton doesn't try to write to a subject that it can't read.
     if (type === 'subject.unreadable') return status !== 'pending';
     // The approval that overrules this one writes the verdict.
     if (type === 'line.changed') return status !== 'pending';
+    // The field "Baton approval" says what holds an open approval up.
+    if (type === 'turns.changed') return status !== 'pending' || subject.kind !== 'work-item';
     return VERDICT_NEUTRAL.includes(type);
   });
 }

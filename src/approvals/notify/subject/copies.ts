@@ -9,6 +9,7 @@ import type { Subjects } from '../../../site/subjects/subjects';
 import { createApprovalQueries } from '../../store/store';
 import { createSubjectIndex } from '../../store/subject-index';
 import { type LabelDeps, removeInheritedLabels } from './labels';
+import { correctCopiedField, type StateFieldDeps } from './state-field';
 import { toSubjectProperties } from './state-property';
 
 export type CopyDeps = Omit<LabelDeps, 'fetchOwnAccount'> &
@@ -22,7 +23,7 @@ type Origin = { readonly approval: unknown; readonly copyOf?: string };
 
 /** The products copy labels and properties along with the subject, so a copy would otherwise appear approved. */
 export async function correctCopy(deps: CopyDeps, copy: SubjectKey, { approval, copyOf }: Origin): Promise<void> {
-  const { store, log, jira, subjects } = deps;
+  const { store, jira, subjects } = deps;
   const { loadMany } = createApprovalQueries(store);
   const [copiedApproval] = typeof approval === 'string' ? await loadMany([toApprovalId(approval)]) : [];
   // If neither reference names an original, the copy stands for it, and its labels are left alone.
@@ -33,9 +34,7 @@ export async function correctCopy(deps: CopyDeps, copy: SubjectKey, { approval, 
     if (subjectRef(original) !== subjectRef(copy))
       await removeInheritedLabels({ ...deps, fetchOwnAccount: jira.fetchOwnAccount }, copy, original);
   } catch (error) {
-    if (!(error instanceof PermanentError)) throw error;
-    log.warn('copy-not-corrected', { subject: subjectRef(copy), ...describeError(error) });
-    await observeRefusal(deps, 'copy-correction', error);
+    await reportRefusal(deps, copy, error);
   }
   await writeProperties(subjects, copy, async () => {
     const stored = await loadMany((await createSubjectIndex(deps).load(copy)).approvals);
@@ -44,4 +43,16 @@ export async function correctCopy(deps: CopyDeps, copy: SubjectKey, { approval, 
       stored.map(({ state }) => state),
     );
   });
+}
+
+export async function correctFieldOfCopy(deps: CopyDeps & StateFieldDeps, copy: SubjectKey): Promise<void> {
+  if (copy.kind === 'work-item')
+    await correctCopiedField(deps, copy).catch((error) => reportRefusal(deps, copy, error));
+}
+
+/** Throws any other error, so that the event is handled again. */
+async function reportRefusal(deps: CopyDeps, copy: SubjectKey, error: unknown): Promise<void> {
+  if (!(error instanceof PermanentError)) throw error;
+  deps.log.warn('copy-not-corrected', { subject: subjectRef(copy), ...describeError(error) });
+  await observeRefusal(deps, 'copy-correction', error);
 }

@@ -15,20 +15,23 @@ import { seriesOf, verdictOf } from '../../core/verdict/verdict';
 import type { StoredApproval } from '../../store/store';
 import type { SubjectIndex } from '../../store/subject-index';
 import { LABELS } from '../keys';
+import { loadWantedField } from './state-field';
+import { STATE_FIELD_VALUES } from './state-field-value';
 import { PROPERTY, SEARCH_PROPERTY } from './state-property';
 
 /**
- * A mark is a label or property that shows the verdict on the subject. If Baton fails to update one, the subject may go
+ * A mark is a label, property, or field that shows the verdict on the subject. If Baton fails to update one, the subject may go
  * on saying "approved" when it no longer is. This file finds out whether it does, so that people can be warned.
  */
 
-type Deps = Pick<Ports, 'clock'> & {
-  jira: Pick<Jira, 'fetchWorkItems'>;
-  confluence: Pick<Confluence, 'fetchPageProperty'>;
-  notifications: Pick<NotificationStore, 'loadAll'>;
-  subjectIndex: Pick<SubjectIndex, 'load'>;
-  loadApprovals: (subject: SubjectKey) => Promise<readonly StoredApproval[]>;
-};
+type Deps = Pick<Ports, 'clock'> &
+  Parameters<typeof loadWantedField>[0] & {
+    jira: Pick<Jira, 'fetchWorkItems'>;
+    confluence: Pick<Confluence, 'fetchPageProperty'>;
+    notifications: Pick<NotificationStore, 'loadAll'>;
+    subjectIndex: Pick<SubjectIndex, 'load'>;
+    loadApprovals: (subject: SubjectKey) => Promise<readonly StoredApproval[]>;
+  };
 
 type Properties = Readonly<Record<string, unknown>>;
 
@@ -75,7 +78,14 @@ async function describeWrongProperties(
   const isWrong = shown
     ? overstatesApproval(shown, (await texts.properties?.()) ?? {})
     : !verdictOf(series, deps.clock.now()).holds;
-  return isWrong ? FOR_SEARCHES : undefined;
+  return isWrong ? FOR_SEARCHES : describeWrongField(deps, approval.subject);
+}
+
+async function describeWrongField(deps: Deps, subject: SubjectKey): Promise<string | undefined> {
+  if (subject.kind !== 'work-item') return undefined;
+  const { entry, value } = await loadWantedField(deps, subject);
+  const saysApproved = (text?: string | null): boolean => text?.startsWith(STATE_FIELD_VALUES.approved) === true;
+  return saysApproved(entry.stateField?.value) && !saysApproved(value) ? 'the field “Baton approval”' : undefined;
 }
 
 async function describeWrongLabels(

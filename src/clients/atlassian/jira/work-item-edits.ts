@@ -78,6 +78,16 @@ export function jiraWorkItemEdits(calls: ProductCalls) {
       await calls.asApp({ method: 'PUT', path: pathTo(id, 'properties', key), body: value });
     },
 
+    /** Sets one of the app's own fields, without an entry in the work item's history. Null empties it. */
+    async setAppField(id: string, field: string, value: string | null): Promise<void> {
+      await calls.asApp({
+        method: 'PUT',
+        path: ['rest', 'api', '3', 'app', 'field', field, 'value'],
+        query: [['generateChangelog', 'false']],
+        body: { updates: [{ issueIds: [Number(id)], value }] },
+      });
+    },
+
     async setAppProperty(key: string, value: unknown): Promise<void> {
       await calls.asApp({ method: 'PUT', path: ['rest', 'forge', '1', 'app', 'properties', key], body: value });
     },

@@ -121,6 +121,7 @@ const JIRA: Record<JiraOperation, Words> = {
     loss: 'email',
     remedy: 'Turn on outgoing mail in Jira, or add an email service under Slack and email.',
   },
+  'set-app-field': { row: 'writes', action: 'set the field “Baton approval”', loss: 'states' },
   'set-app-property': { row: 'writes', action: 'show Approvals in the portal', loss: 'portal' },
 };
 

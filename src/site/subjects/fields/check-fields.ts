@@ -1,4 +1,4 @@
-import { allows, type FieldType, type FieldUse, SLA_TYPE } from '../../../base/shared/fields';
+import { allows, type FieldType, type FieldUse, SLA_TYPE, STATE_FIELD_TYPE } from '../../../base/shared/fields';
 import { textKey } from '../../../base/shared/names';
 import { howToWriteNumber, isWritableNumber, parseTypedNumber } from '../../../base/shared/text/numbers';
 import type { Condition, FactCondition } from '../core/condition';
@@ -51,6 +51,7 @@ const HOLDS_PEOPLE =
   'holds people, and Baton can’t match their names or email addresses. Use “is one of” with their account IDs';
 const HOLDS_DATE = 'holds a date, which Baton can’t compare with a number. Choose another comparison';
 const IS_SLA = 'is an SLA field, and Baton can’t read its time. Use the priority or the request type instead';
+const IS_STATE = 'only shows the state of approvals, so Baton can’t watch, test, or set it. Choose another field';
 const IS_ASSETS =
   'is an Assets field, so a condition can only ask whether it has a value. To test its objects, copy them to a text field with an automation rule';
 const ONLY_PRESENCE = 'holds only a summary, so a condition can only ask whether it has a value';
@@ -62,6 +63,7 @@ const mayBeAccountId = (value: string): boolean => /^[\w:-]+$/.test(value.trim()
 
 /** Why a field of this type can't be used in this way. */
 export function problemWithType({ use, question, written = '' }: UsedField, type: FieldType): string | undefined {
+  if (type === STATE_FIELD_TYPE) return IS_STATE;
   if (use === 'other') return problemWithWrite(written, type);
   if (!allows(type, 'test')) return type === SLA_TYPE ? IS_SLA : UNREADABLE;
   return question === undefined || question.op === 'exists' ? undefined : problemWithComparison(question, type);

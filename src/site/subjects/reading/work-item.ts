@@ -1,5 +1,5 @@
 import { PermanentError } from '../../../base/shared/errors';
-import { fieldTypeOf } from '../../../base/shared/fields';
+import { fieldTypeOf, STATE_FIELD_TYPE } from '../../../base/shared/fields';
 import { isSameName } from '../../../base/shared/names';
 import { asRecord } from '../../../base/shared/parse';
 import { isAmbiguousNumber } from '../../../base/shared/text/numbers';
@@ -91,7 +91,9 @@ export const workItemUrl = (key: string, siteUrl: string): string =>
   new URL(`/browse/${encodeURIComponent(key)}`, siteUrl).href;
 
 /** The result has no last editor, because Jira doesn't report who last edited a work item. */
-export function toWorkItemState({ id, key, fields, names, schema }: WorkItem, url: string): SubjectState {
+export function toWorkItemState(item: WorkItem, url: string): SubjectState {
+  const { id, key, names, schema } = item;
+  const fields = withoutStateField(item);
   const readings = Object.entries(fields).flatMap(([field, value]) =>
     value === null ? [] : [{ field, ...readField(value, fieldTypeOf(field, schema?.[field])) }],
   );
@@ -107,6 +109,12 @@ export function toWorkItemState({ id, key, fields, names, schema }: WorkItem, ur
     content: { ...workItemContent({ fields, names }, new Map(decodedTexts)), valueIds: valueIdsIn(fields) },
   };
 }
+
+/** Baton writes this field itself. If it counted as content, an approval would outdate itself. */
+const withoutStateField = ({ fields, schema }: WorkItem): WorkItem['fields'] =>
+  Object.fromEntries(
+    Object.entries(fields).filter(([field]) => fieldTypeOf(field, schema?.[field]) !== STATE_FIELD_TYPE),
+  );
 
 const valueIdsIn = (fields: WorkItem['fields']): SubjectState['content']['valueIds'] =>
   Object.fromEntries(

@@ -34,6 +34,12 @@ const CALLS: readonly [name: string, route: string, as: 'app' | 'person', ask: A
     (jira) => jira.addComment('10001', APPROVED, 'marker-1'),
   ],
   ['hasComment', 'GET /rest/api/3/issue/{issueIdOrKey}/comment', 'app', (jira) => jira.hasComment('10001', 'marker-1')],
+  [
+    'setAppField',
+    'PUT /rest/api/3/app/field/{fieldIdOrKey}/value',
+    'app',
+    (jira) => jira.setAppField('10001', 'customfield_10900', 'Approved'),
+  ],
   ['setAppProperty', 'PUT /rest/forge/1/app/properties/{propertyKey}', 'app', (jira) => jira.setAppProperty('k', {})],
   [
     'setProperty',
@@ -235,8 +241,8 @@ const contract = readContract('atlassian/jira-v3.trimmed.openapi.json');
 describe.skipIf(contract === undefined)('the official Jira API description', () => {
   const api = contract === undefined ? undefined : openApi(contract);
 
-  // The trimmed description leaves out the properties of apps.
-  const described = CALLS.filter(([name]) => name !== 'setAppProperty');
+  // The trimmed description leaves out the properties and fields of apps.
+  const described = CALLS.filter(([name]) => name !== 'setAppProperty' && name !== 'setAppField');
 
   it.each(described)('describes the response to %s', async (_name, route, _as, ask) => {
     const { jira, calls } = jiraOverTwin();

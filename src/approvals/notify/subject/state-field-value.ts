@@ -1,0 +1,45 @@
+import type { DefinitionId } from '../../../base/shared/brand';
+import { hasChangedSinceDecision, isPassedByVote } from '../../core/approval';
+import { isDirect } from '../../core/direct';
+import type { Approval } from '../../core/model';
+import { type HoldUp, waitStateOf } from '../../core/turns/wait-state';
+import { AS_RECORDED, type DecidingApproval, overallVerdictOf } from '../../core/verdict/verdict';
+
+type FieldState = HoldUp | Exclude<DecidingApproval['state'], 'pending'> | 'changed' | 'vote' | 'direct';
+
+/**
+ * The values of the field "Baton approval". Customers' filters depend on them, so they share no text with the screens,
+ * and must never change. Only a definition's final approval that holds has the word "Approved".
+ */
+export const STATE_FIELD_VALUES: Readonly<Record<FieldState, string>> = {
+  waiting: 'Waiting for approval',
+  overdue: 'Approval overdue',
+  question: 'Waiting for an answer',
+  returned: 'Changes requested',
+  stuck: 'Approval stuck',
+  'on-hold': 'Approval on hold',
+  outdated: 'Approval outdated',
+  provisional: 'Not final yet',
+  approved: 'Approved',
+  changed: 'Approved, changed since',
+  vote: 'Vote closed',
+  direct: 'Direct request accepted',
+  rejected: 'Rejected',
+  expired: 'Approval expired',
+  cancelled: 'Approval cancelled',
+  lapsed: 'No longer valid',
+};
+
+/** The state that the work item's lozenge shows. Null without an approval. */
+export function toStateFieldValue(approvals: readonly Approval[], archived?: readonly DefinitionId[]): string | null {
+  const verdict = overallVerdictOf(approvals, AS_RECORDED, archived);
+  return verdict === undefined ? null : STATE_FIELD_VALUES[fieldStateOf(verdict)];
+}
+
+function fieldStateOf({ state, approval }: DecidingApproval): FieldState {
+  if (state === 'pending') return approval.status === 'pending' ? waitStateOf(approval).holdUp : 'waiting';
+  if (state !== 'approved') return state;
+  if (isPassedByVote(approval)) return 'vote';
+  if (isDirect(approval.definition)) return 'direct';
+  return hasChangedSinceDecision(approval) ? 'changed' : 'approved';
+}
