@@ -24,7 +24,7 @@ type Rows = ReadonlyMap<string, unknown>;
 
 /**
  * How many events are handled at once ("inline") in each ten-second slot. That allows 150 a minute, but spread out: one
- * that starts an approval uses about 35 of the 1,000 calls that the store allows in a second.
+ * that starts an approval uses nearly 40 of the 1,000 calls that the store allows in a second.
  */
 const INLINE_PER_SLOT = 25;
 const SLOT_MS = 10_000;

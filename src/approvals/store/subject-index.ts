@@ -139,12 +139,13 @@ export function createSubjectIndex({ store, wait }: { store: Store; wait: Wait }
     });
   }
 
-  const noteEnded = (subject: SubjectKey, definition: DefinitionId, at: Instant): Promise<void> =>
-    updateEntry(subject, async (entry) => {
+  async function noteEnded(subject: SubjectKey, definition: DefinitionId, at: Instant): Promise<void> {
+    await updateEntry(subject, async (entry) => {
       const last = entry.starts.find((start) => start.definition === definition);
       if (last === undefined || last.endedAt !== undefined || last.at > at) return entry;
       return { ...entry, starts: entry.starts.map((start) => (start === last ? { ...last, endedAt: at } : start)) };
     });
+  }
 
   /** Keeps the newer record when an older one is written late. */
   async function noteLabel(subject: SubjectKey, label: LabelRecord): Promise<void> {
@@ -157,11 +158,16 @@ export function createSubjectIndex({ store, wait }: { store: Store; wait: Wait }
     });
   }
 
-  const noteStateField = (subject: SubjectKey, stateField: WrittenField): Promise<void> =>
-    updateEntry(subject, async (entry) => ({ ...entry, stateField }));
+  /** Returns the entry as it was stored. `lastRead` saves a read, unless the entry has changed since. */
+  const noteStateField = (
+    subject: SubjectKey,
+    stateField: WrittenField,
+    lastRead: SubjectEntry,
+  ): Promise<SubjectEntry> => updateEntry(subject, async (entry) => ({ ...entry, stateField }), lastRead);
 
-  const noteTouch = (subject: SubjectKey, at: Instant): Promise<void> =>
-    updateEntry(subject, async (entry) => (at > (entry.touchedAt ?? 0) ? { ...entry, touchedAt: at } : entry));
+  async function noteTouch(subject: SubjectKey, at: Instant): Promise<void> {
+    await updateEntry(subject, async (entry) => (at > (entry.touchedAt ?? 0) ? { ...entry, touchedAt: at } : entry));
+  }
 
   /** Reads the entry again after the write, so that the later of two simultaneous events sees both. */
   async function noteReported(subject: SubjectKey, { by: _, ...change }: ReportedChange): Promise<SubjectEntry> {
@@ -180,19 +186,22 @@ export function createSubjectIndex({ store, wait }: { store: Store; wait: Wait }
   async function updateEntry(
     subject: SubjectKey,
     update: (entry: SubjectEntry) => Promise<SubjectEntry>,
-  ): Promise<void> {
+    lastRead?: SubjectEntry,
+  ): Promise<SubjectEntry> {
     const key = subjectRef(subject);
     const pause = (attempt: number) => wait(Math.min(FIRST_WAIT_MS * 2 ** (attempt - 1), LONGEST_WAIT_MS));
-    const attempt = async (): Promise<true | undefined> => {
-      const current = await load(subject);
+    const tryOn = async (current: SubjectEntry): Promise<SubjectEntry | undefined> => {
       const next = await update(current);
-      if (next === current) return true;
+      if (next === current) return current;
       const { version: _, starts, ...rest } = next;
       const data = { ...rest, v: 1, matches: starts };
       const isWritten = await writeNext(store, { entity: 'subject', key, version: current.version }, { data });
-      return isWritten || undefined;
+      return isWritten ? { ...next, version: current.version + 1 } : undefined;
     };
-    await retryOnConflict(`subject ${key}`, attempt, { attempts: ATTEMPTS, pause });
+    const stored = lastRead && (await tryOn(lastRead));
+    return (
+      stored ?? retryOnConflict(`subject ${key}`, async () => tryOn(await load(subject)), { attempts: ATTEMPTS, pause })
+    );
   }
 
   return { load, register, noteHandled, noteEnded, noteLabel, noteStateField, noteTouch, noteReported };

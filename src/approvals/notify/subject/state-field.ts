@@ -1,4 +1,6 @@
+import { isDeepStrictEqual } from 'node:util';
 import type { Ports } from '../../../base/ports';
+import { type ApprovalId, toApprovalId } from '../../../base/shared/brand';
 import { PermanentError, TransientError } from '../../../base/shared/errors';
 import type { Jira } from '../../../clients/atlassian/jira/jira';
 import type { Surfaces } from '../../../messaging/delivery/sending/surfaces';
@@ -36,7 +38,7 @@ export function withStateField<S extends Pick<Surfaces, 'property'>>(surface: S,
     await surface.property(context);
     const { row, snapshot } = context;
     if (snapshot.subject?.kind !== 'work-item') return;
-    const wanted = await loadWantedField(deps, snapshot.subject);
+    const wanted = await loadWantedField(deps, snapshot.subject, [toApprovalId(row.record)]);
     const isRealRequest = wanted.approvals.some((approval) => approval.id === row.record && !isTrial(approval));
     if (!isRealRequest) return;
     // An earlier attempt may have overwritten another approval's newer value.
@@ -51,12 +53,16 @@ export async function correctCopiedField(deps: StateFieldDeps, copy: SubjectKey)
   await syncField(deps, copy, await loadWantedField(deps, copy), isInDoubt);
 }
 
+/** `expected` approvals are read in one call with the entry, because a bulk change has few calls to spare. */
 export async function loadWantedField(
   deps: Pick<StateFieldDeps, 'store' | 'wait' | 'definitions'>,
   subject: SubjectKey,
+  expected: readonly ApprovalId[] = [],
 ): Promise<WantedField> {
-  const entry = await createSubjectIndex(deps).load(subject);
-  const approvals = (await createApprovalQueries(deps.store).loadMany(entry.approvals)).map(({ state }) => state);
+  const { loadMany } = createApprovalQueries(deps.store);
+  const [entry, known] = await Promise.all([createSubjectIndex(deps).load(subject), loadMany(expected)]);
+  const stored = isDeepStrictEqual(entry.approvals, expected) ? known : await loadMany(entry.approvals);
+  const approvals = stored.map(({ state }) => state);
   return {
     entry,
     approvals,
@@ -77,7 +83,7 @@ async function syncField(
     const isInDoubt = wasInDoubt || round > 0 || stateField.isUnconfirmed === true;
     if (!isInDoubt && stateField.value === wanted.value) return;
     await writeField(deps, subject, wanted, isInDoubt);
-    const latest = await loadWantedField(deps, subject);
+    const latest = await loadWantedField(deps, subject, wanted.entry.approvals);
     if (latest.value === wanted.value) return;
     wanted = latest;
   }
@@ -101,9 +107,10 @@ async function writeField(
   const [item] = isInDoubt ? await jira.fetchWorkItems([subject.id], [field]) : [];
   const isUpToDate = item !== undefined && (item.fields[field] ?? null) === value;
   if (isUpToDate && value === null && entry.stateField === undefined) return;
+  let lastRead = entry;
   if (!isUpToDate) {
-    await noteStateField(subject, { value: entry.stateField?.value ?? null, isUnconfirmed: true });
+    lastRead = await noteStateField(subject, { value: entry.stateField?.value ?? null, isUnconfirmed: true }, entry);
     await jira.setAppField(subject.id, field, value);
   }
-  await noteStateField(subject, { value });
+  await noteStateField(subject, { value }, lastRead);
 }
