@@ -26,6 +26,11 @@ testDefects([
     change: { calls: dropped(/\/properties/, /"approved":\[\]/) },
   },
   {
+    name: 'never writes "Approved" to its field',
+    sign: /the field says .*, and the lozenge says Approved/,
+    change: { calls: dropped(/\/app\/field\//, /"value":"Approved/) },
+  },
+  {
     name: 'takes the silence of a person who is away as consent',
     stressesSeries: true,
     often: [spoilSilence],

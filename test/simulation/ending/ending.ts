@@ -3,6 +3,7 @@ import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../../src/base/shared/durations';
 import type { Tally } from '../tally';
 import { workAsAdminOn, workOnHealth } from './admins';
 import { workOn } from './colleagues';
+import { judgeFields } from './fields';
 import { approvalsOn, isOpen, judgeApprovals, progressOn } from './judge';
 import { type Item, type List, readList } from './lists';
 import { leaveLooseEnd } from './loose-ends';
@@ -24,6 +25,9 @@ const LONGEST_MS = 21 * DAY_MS;
 /** The pauses after rounds in which nothing moves. They outlast the weekly read, which finds a missed deletion. */
 const PAUSES_MS = [15 * MINUTE_MS, 2 * HOUR_MS, DAY_MS, 2 * DAY_MS, 5 * DAY_MS, DAY_MS, HOUR_MS];
 
+/** Outlasts the time to undo. */
+const UNTIL_FINAL_MS = HOUR_MS;
+
 /** A day has passed by then. */
 const IDLE_ROUNDS_TO_REMIND = 4;
 
@@ -37,7 +41,9 @@ export async function playEnding(snapshot: Snapshot, options: SiteOptions): Prom
   try {
     const before = approvalsOn(site);
     if (before.some(isOpen)) await playRounds(site);
-    return endingWith(judgeApprovals(site, before));
+    const broken = judgeApprovals(site, before);
+    await pass(site, UNTIL_FINAL_MS);
+    return endingWith([...broken, ...(await judgeFields(site))]);
   } catch (error) {
     return endingWith([`crash: ${error instanceof Error ? error.stack : String(error)}`]);
   } finally {

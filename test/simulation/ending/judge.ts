@@ -5,7 +5,7 @@ import { canOpen } from './access';
 import { isColleague, type Site } from './site';
 import { count } from './tally';
 
-/** Only this part of the ending reads Baton's records. */
+/** Only the judges of the ending read Baton's records. */
 
 type Stored = { readonly sequence: number; readonly approval: Approval };
 

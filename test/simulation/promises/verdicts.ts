@@ -27,6 +27,7 @@ import {
   propertiesOf,
 } from '../surfaces';
 import { isOpenToApp } from '../world-log';
+import { compareFieldWithLozenge } from './state-field';
 
 /** The sweep records a lapse within this time. */
 const SWEEP_MS = 310_000;
@@ -187,26 +188,15 @@ async function copyPromises(day: Day, place: Place, allSeries: readonly Asked[])
   return broken;
 }
 
-/** What the field may read where it has other words than the lozenge. */
-const IN_FIELD: readonly (readonly [lozenge: RegExp, field: RegExp])[] = [
-  [/, (not final yet|final at )/, /^Not final yet$/],
-  [/^Approved(, changed since)?$/, /^Direct request accepted$/],
-  [/^Vote closed, changed since$/, /^Vote closed$/],
-  [/^Waiting, content changed$/, /^Waiting for approval$/],
-  [/^Approval no longer valid$/, /^No longer valid$/],
-  // Baton can't write to a work item that it can't read.
-  [/^Baton can’t check/, /./],
-];
-
 function fieldPromises(field: string | undefined, lozenge: string | undefined, all: readonly Asked[]): string[] {
   if (all.some(isLapsing) || lozenge?.startsWith('Paused')) return [];
-  const agrees =
-    field === lozenge || IN_FIELD.some(([shown, stored]) => shown.test(lozenge ?? '') && stored.test(field ?? ''));
-  return brokenOf({
-    [`the field says ${field}, and the lozenge says ${lozenge}`]: !agrees,
-    'the field says Approved, although no definition’s approval holds':
-      field?.startsWith('Approved') === true && !all.some((series) => !series.plan.direct && mayHold(series)),
-  });
+  return [
+    ...compareFieldWithLozenge(field, lozenge),
+    ...brokenOf({
+      'the field says Approved, although no definition’s approval holds':
+        field?.startsWith('Approved') === true && !all.some((series) => !series.plan.direct && mayHold(series)),
+    }),
+  ];
 }
 
 /** A product that refuses a property is asked again at growing intervals. */
