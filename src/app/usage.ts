@@ -8,7 +8,7 @@ import { byPrefix } from '../messaging/bridge/engine';
 
 /**
  * Atlassian limits an app's REST calls by points per hour, and Health shows what Baton spends them on. Each
- * `openCharged…` function opens an entry point of the app, and charges its calls to one such cause.
+ * `openCharged…` function opens entry points of the app, and charges each one's calls to its cause.
  */
 
 /** Wraps a function so that its REST points are attributed to a cause. */

@@ -13,6 +13,8 @@ export type RequestRefusal<Code extends string = string> = {
   readonly field: string;
   readonly code: Code;
   readonly message: string;
+  /** The requester is among the chosen people. The code is that of any other exclusion. */
+  readonly isOwnRequest?: true;
 };
 
 /** The people chosen for each step, as they were entered. */
@@ -90,8 +92,9 @@ const NO_ONE = { code: 'approvers-missing', message: 'Choose at least one approv
 const NOT_CHOSEN = { code: 'step-not-chosen', message: 'The definition sets the approvers of this step.' };
 const TOO_MANY = { code: 'too-many-people', message: `An approval can have up to ${MAX_PEOPLE} approvers.` };
 const TWICE = { code: 'person-repeated', message: 'Choose each person only once.' };
-export const YOURSELF = {
+const YOURSELF: Problem = {
   code: 'person-excluded',
+  isOwnRequest: true,
   message: 'You can’t approve your own request. Choose someone else.',
 };
 const ADDRESS = {

@@ -1,9 +1,9 @@
 import type { AccountId, Instant, PersonId } from '../../base/shared/brand';
 import type { Delegate } from '../../site/people/core/delegation';
 import type { Fingerprint, InvolvedPeople, Subject, SubjectState } from '../../site/subjects/core/model';
-import type { FieldSource } from './content/fields';
 import type { Workday } from './deadlines/overdue';
 import type { StepDefinition } from './definition';
+import type { FieldSource } from './fields/fields';
 import type {
   Approval,
   CancelReason,

@@ -1,7 +1,7 @@
 import { err, ok, type Result } from '../../base/shared/result';
 import type { ApprovalCommand, ApprovalRefusal } from './command';
 import { adoptConditions } from './commands/adopt-conditions';
-import { cancel, cancelIfDeleted, shelve } from './commands/cancel';
+import { cancel, cancelIfDeleted } from './commands/cancel';
 import { castDecision } from './commands/cast-decision';
 import { closeVote } from './commands/close-vote';
 import { addApprover, reassign, remind } from './commands/manage-approvers';
@@ -13,6 +13,7 @@ import { noteRenewalResult } from './commands/renewal';
 import { replace } from './commands/replace';
 import { planPrompts, resubmit } from './commands/resubmit';
 import { separateDuties } from './commands/separate-duties';
+import { shelve } from './commands/shelve';
 import { staff } from './commands/staff';
 import { syncConditions } from './commands/sync-conditions';
 import { noteRequester, syncAbsences } from './commands/sync-people';

@@ -1,4 +1,5 @@
 import { type AccountId, toApprovalId } from '../../base/shared/brand';
+import { unlessRefused } from '../../base/shared/errors';
 import { lazilyFor } from '../../base/shared/lazily';
 import { inParallel } from '../../base/shared/parallel';
 import type { FoundPage } from '../../clients/atlassian/confluence/search';
@@ -10,7 +11,6 @@ import { start } from '../core/commands/start';
 import type { Definition } from '../core/definition';
 import type { Approval, ExcludedPerson, Step } from '../core/model';
 import { eligibleStaffing } from '../core/steps/eligibility';
-import { unlessRefused } from '../definition/space/spaces';
 import { problemOf } from '../process/dry-run';
 import type { ApprovalServices } from '../services';
 import { dryRunProblemText } from '../views/dry-run-view';

@@ -1,6 +1,6 @@
 import type { AccountId, Instant } from '../../base/shared/brand';
 import { HOUR_MS } from '../../base/shared/durations';
-import { describeError, TransientError, UnreadableError } from '../../base/shared/errors';
+import { describeError, TransientError, UnreadableError, unlessRefused } from '../../base/shared/errors';
 import { holds } from '../../site/subjects/core/condition';
 import type { SubjectFacts } from '../../site/subjects/core/model';
 import { pageFacts } from '../../site/subjects/reading/confluence-page';
@@ -8,7 +8,6 @@ import { join, startCql } from '../core/content/condition-jql';
 import type { Definition } from '../core/definition';
 import type { OwningSpace } from '../core/owning-space';
 import { seriesIdOf, verdictOf } from '../core/verdict/verdict';
-import { unlessRefused } from '../definition/space/spaces';
 import type { ApprovalServices } from '../services';
 import { approvalId } from '../store/approvals';
 import type { StoredApproval } from '../store/store';

@@ -6,7 +6,7 @@ import { runEndKey, runStartedAt } from '../notify/keys';
 import { RUN_PREFIX } from '../notify/starts/ids';
 import { type StartNote, startNoticeHistory, startNoticeSnapshot, startNoticeTopic } from '../notify/starts/notices';
 import type { ApprovalServices } from '../services';
-import { type ExistingRun, isUnderWay, progressOf, runDocumentOf, runIn } from './stored-run';
+import { type ExistingRun, isUnderWay, runDocumentOf, runIn, runProgressOf } from './stored-run';
 
 /**
  * What people read about a run, which starts approvals on a space's existing pages: its lines in the audit log, the
@@ -25,7 +25,7 @@ export const fetchRunNames = async (
 });
 
 const withSeparators = (count: number): string => count.toLocaleString('en-US');
-const totalOf = (run: ExistingRun): string => plural(progressOf(run).total, '# page', '# pages', withSeparators);
+const totalOf = (run: ExistingRun): string => plural(runProgressOf(run).total, '# page', '# pages', withSeparators);
 
 function resultOf(run: ExistingRun, { definition }: Names): string {
   const skipped = run.skipped === 0 ? '' : `, and skipped ${withSeparators(run.skipped)}`;

@@ -52,7 +52,7 @@ export const runIn = (stored: StoredRun): ExistingRun | undefined => ('left' in 
 
 export const isUnderWay = ({ left, isStopped }: ExistingRun): boolean => left.length > 0 && !isStopped;
 
-export function progressOf(run: ExistingRun): ExistingProgress {
+export function runProgressOf(run: ExistingRun): ExistingProgress {
   const { definitionId, left, started, skipped, nextAt, isStopped } = run;
   const counts = { definitionId, total: started + skipped + left.length, started, skipped };
   if (isUnderWay(run)) return { ...counts, state: 'running', nextAt };

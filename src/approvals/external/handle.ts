@@ -1,7 +1,7 @@
 import { describeRefusal } from '../../base/ledger/tracing';
 import type { Log } from '../../base/ports';
 import type { Instant, PersonId } from '../../base/shared/brand';
-import { ConflictError, describeError, PausedError, TransientError } from '../../base/shared/errors';
+import { ConflictError, describeError, PausedError, TransientError, unlessRefused } from '../../base/shared/errors';
 import { NOTHING } from '../../base/shared/html';
 import type { PageAnswer } from '../../base/shared/html-page';
 import { fingerprintWithSameScheme } from '../../site/subjects/content/fingerprint';
@@ -14,7 +14,6 @@ import type { Approval } from '../core/model';
 import type { ApprovalPersonCommand } from '../core/person-command';
 import { hasOutsideSeat } from '../core/steps/outsiders';
 import { principalsOf } from '../core/steps/seat';
-import { unlessRefused } from '../definition/space/spaces';
 import { readToken, toPersonMark } from '../notify/link';
 import { deadlineZoneOf } from '../notify/words/due';
 import type { ApprovalUpkeep } from '../process/upkeep';

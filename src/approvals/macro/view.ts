@@ -10,8 +10,8 @@ import {
   AS_RECORDED,
   decidingApprovalsPerSeries,
   groupBySeries,
-  isAbandoned,
   isCancelledAfterObjection,
+  isSeriesAbandoned,
   seriesIdOf,
   seriesOf,
 } from '../core/verdict/verdict';
@@ -119,7 +119,7 @@ function isLeftOut(
   approvals: readonly Approval[],
 ): boolean {
   const { status, definition } = compared.approval;
-  const isLive = ({ approval }: PageComparison) => !isAbandoned(seriesOf(approvals, approval));
+  const isLive = ({ approval }: PageComparison) => !isSeriesAbandoned(seriesOf(approvals, approval));
   if (!isLive(compared)) {
     // If every series is abandoned, the newest one stays.
     const isNewest = index === 0;

@@ -15,7 +15,7 @@ import {
   passesOnApprover,
 } from '../core/steps/replaceable';
 import { actingRequester, requestersOf } from '../core/steps/stand-in';
-import { isAbandoned } from '../core/turns/passing-on';
+import { isTurnAbandoned } from '../core/turns/passing-on';
 import { passableTurnsOf } from '../core/turns/turns';
 import type { RefusedCall } from '../process/upkeep';
 import type { ApprovalServices } from '../services';
@@ -140,7 +140,7 @@ function resultOf({ code, approval }: RefusedCall, to: AccountId): PlaceResult {
 /** When the approval needs the person. `again` means only if a step starts over. */
 function waitsFor(approval: Approval, person: AccountId): ReplaceablePlace['waits'] {
   const turns = passableTurnsOf(approval).filter(({ people }) => people.includes(person));
-  if (turns.some((turn) => isAbandoned(approval, turn))) return 'stuck';
+  if (turns.some((turn) => isTurnAbandoned(approval, turn))) return 'stuck';
   const needed = neededIn(approval, person);
   const open = needed.filter(({ when }) => when === 'now');
   if (open.length === 0 && turns.length === 0) return needed.some(({ when }) => when === 'again') ? 'again' : 'later';

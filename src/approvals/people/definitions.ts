@@ -1,6 +1,7 @@
 import { retryOnConflict } from '../../base/ledger/document';
 import { type AccountId, toDefinitionId } from '../../base/shared/brand';
 import { SKIP_CACHE } from '../../base/shared/durations';
+import { unlessRefused } from '../../base/shared/errors';
 import { lazilyFor } from '../../base/shared/lazily';
 import { inParallel } from '../../base/shared/parallel';
 import type { PlaceName, ReplacementObstacle } from '../../features/replacement/contract';
@@ -10,7 +11,6 @@ import type { Definition } from '../core/definition';
 import type { OwningSpace } from '../core/owning-space';
 import { rolesInDefinition } from '../core/steps/person-references';
 import { mayBeInTwoSteps, substituteInDefinition, wouldHoldTwoSeats, wouldMissQuorum } from '../core/steps/substitute';
-import { unlessRefused } from '../definition/space/spaces';
 import type { ApprovalServices } from '../services';
 
 const MAX_CONCURRENT = 4;

@@ -1,11 +1,11 @@
 import type { AccountId } from '../../base/shared/brand';
 import { SKIP_CACHE } from '../../base/shared/durations';
+import { unlessRefused } from '../../base/shared/errors';
 import { lazilyFor } from '../../base/shared/lazily';
 import { inParallel } from '../../base/shared/parallel';
 import type { SubjectState } from '../../site/subjects/core/model';
 import type { Approval, Step } from '../core/model';
 import { isReplacedIn } from '../core/steps/succession';
-import { unlessRefused } from '../definition/space/spaces';
 import { emptyStateOf } from '../process/approver-lookup';
 import type { ApprovalServices } from '../services';
 

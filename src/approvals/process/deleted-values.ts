@@ -3,7 +3,7 @@ import type { Vocabulary } from '../../site/subjects/conditions/vocabulary';
 import { fieldFacts } from '../../site/subjects/core/fact-fields';
 import type { SubjectState } from '../../site/subjects/core/model';
 import { mayHaveList } from '../../site/subjects/core/values/list-values';
-import { currentFields } from '../core/content/fields';
+import { currentFields } from '../core/fields/fields';
 import type { SubjectReading } from '../core/fresh';
 import type { Approval, FieldValue } from '../core/model';
 

@@ -7,6 +7,7 @@ import {
   type PersonId,
   toExternalId,
 } from '../../base/shared/brand';
+import { unlessRefused } from '../../base/shared/errors';
 import { checkEmail } from '../../base/shared/shapes';
 import type { Jira } from '../../clients/atlassian/jira/jira';
 import type { Managers } from '../../messaging/workspaces/managers';
@@ -23,7 +24,6 @@ import { addressProblem } from '../core/steps/outsiders';
 import { requestedFor } from '../core/steps/reporter';
 import { barredBy } from '../core/steps/staffing';
 import { currentApprovers } from '../core/steps/steps';
-import { unlessRefused } from '../definition/space/spaces';
 import type { StoredApproval } from '../store/store';
 import { involvedIn } from './involved-people';
 import { fetchEmailAddresses, type Outsiders } from './outsiders';

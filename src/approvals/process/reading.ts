@@ -16,8 +16,8 @@ import { isRichTextPart, shownTreeOf } from '../../site/subjects/earlier/copies'
 import type { ChangedText } from '../../site/subjects/earlier/earlier-content';
 import { currentContent } from '../core/approval';
 import { type BaselineSource, earlierBaselineFor, knownContents } from '../core/content/baselines';
-import { toSingleLine } from '../core/content/field-text';
 import { editsIn } from '../core/content/own-writes';
+import { toSingleLine } from '../core/fields/field-text';
 import type { Approval } from '../core/model';
 import type { Seat } from '../core/steps/seat';
 import { fieldsNaming } from '../core/steps/seat';

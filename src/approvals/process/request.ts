@@ -8,7 +8,7 @@ import { isDate } from '../../base/time/check-calendar';
 import { loadWallClock } from '../../base/time/wall-clock';
 import type { Profiles } from '../../site/people/profiles';
 import type { Subject, SubjectState } from '../../site/subjects/core/model';
-import { accountsChosen, checkChosen, type EnteredChoices, type RequestRefusal, YOURSELF } from '../core/check-request';
+import { accountsChosen, checkChosen, type EnteredChoices, type RequestRefusal } from '../core/check-request';
 import { type Definition, MAX_PEOPLE } from '../core/definition';
 import { directDefinition, isDirect, type MustApprove } from '../core/direct';
 import { type Approval, MAX_COMMENT_CHARS } from '../core/model';
@@ -151,7 +151,7 @@ export async function checkRestart(
   // Requesters can't choose themselves. The exception is a chosen approver who became the requester by editing the
   // page, which `firstRequester` shows. The step says whether they may decide.
   const isEditor = former.firstRequester !== undefined && requester === former.requester && !isDirect(definition);
-  const isExcused = ({ message }: RequestRefusal): boolean => isEditor && message === YOURSELF.message;
+  const isExcused = ({ isOwnRequest }: RequestRefusal): boolean => isEditor && isOwnRequest === true;
   const refusal = checked.value.refusals.find((candidate) => !isExcused(candidate));
   if (refusal === undefined) return ok({ definition, carried });
   return err(`Baton can’t restart with the same approvers, so request a new approval. ${refusal.message}`);

@@ -1,5 +1,5 @@
 import type { Ports } from '../../base/ports';
-import { describeError } from '../../base/shared/errors';
+import { describeError, unlessRefused } from '../../base/shared/errors';
 import { inParallel } from '../../base/shared/parallel';
 import { ok } from '../../base/shared/result';
 import type { Confluence } from '../../clients/atlassian/confluence/confluence';
@@ -16,7 +16,6 @@ import {
 import { MAX_EDITORS } from '../core/turns/edit-state';
 import type { Approvals } from '../store/approvals';
 import type { StoredApproval } from '../store/store';
-import { ignoreRefusal } from './editors/page-writers';
 
 /**
  * When a page version is deleted, Confluence renumbers the later ones, so the numbers in approvals point to other
@@ -47,7 +46,7 @@ export async function checkVersions(
   if (latest === undefined || mostRecent === undefined) return { onPage, checked: latest };
 
   const known = checkedVersionOf(mostRecent);
-  const isDeleted = await isAnyDeleted(deps, mostRecent.subject.id, { known, latest }).catch(ignoreRefusal);
+  const isDeleted = await unlessRefused(isAnyDeleted(deps, mostRecent.subject.id, { known, latest }));
   if (isDeleted === undefined) return { onPage };
   if (!isDeleted) return { onPage, checked: latest };
   const deletion = await readDeletion(deps, mostRecent.subject.id, { known, latest });
@@ -101,7 +100,7 @@ async function readDeletion(
   pageId: string,
   { known, latest }: Pick<VersionDeletion, 'known' | 'latest'>,
 ): Promise<VersionDeletion> {
-  const listed = (await confluence.fetchPageVersions(pageId, MAX_EDITORS).catch(ignoreRefusal)) ?? [];
+  const listed = (await unlessRefused(confluence.fetchPageVersions(pageId, MAX_EDITORS))) ?? [];
   const remaining = [latest, ...listed.map((each) => ({ number: each.number, at: Date.parse(each.createdAt) }))];
   // The known version's number has dropped by one for each deletion. If it isn't listed, it is below all that are.
   const lowestListed = Math.min(...remaining.map(({ number }) => number));

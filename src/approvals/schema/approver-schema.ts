@@ -103,7 +103,7 @@ const origin = {
   formerReporter: z.optional(z.nullable(account)),
 };
 
-/** What lookups found. `commands/merge-approvers.ts` writes these while the step is open. */
+/** What lookups found. `steps/merge-approvers.ts` writes these while the step is open. */
 const lookedUp = {
   /** Who may decide for the approver. Former delegates stay listed, with an `until` in the past. */
   delegates: z.array(z.object({ id: person, until: instant, enteredBy: z.optional(account) })),

@@ -4,6 +4,7 @@ import { type Answer, answered, type Fault, refused, refusedFor } from '../../ba
 import type { Administrator } from '../../base/shared/brand';
 import { type AccountId, type DefinitionId, toDefinitionId } from '../../base/shared/brand';
 import { SKIP_CACHE } from '../../base/shared/durations';
+import { unlessRefused } from '../../base/shared/errors';
 import { CONNECT_CONFLUENCE } from '../../base/shared/known-states';
 import { err, ok, type Result } from '../../base/shared/result';
 import { toldChannelWarnings } from '../../base/shared/steps/told-channel';
@@ -13,7 +14,7 @@ import type { Profiles } from '../../site/people/profiles';
 import type { Vocabulary } from '../../site/subjects/conditions/vocabulary';
 import { SUBJECT_KINDS, type SubjectKey, type SubjectState } from '../../site/subjects/core/model';
 import { namedListValuesIn } from '../../site/subjects/core/naming';
-import { problemText, withoutRepeats } from '../../site/subjects/fields/check-fields';
+import { problemText, withoutRepeatedProblems } from '../../site/subjects/fields/check-fields';
 import type { FieldList } from '../../site/subjects/fields/field-list';
 import { findFieldProblems, findNewFieldFaults } from '../../site/subjects/fields/field-problems';
 import type { Subjects } from '../../site/subjects/subjects';
@@ -25,7 +26,7 @@ import { checkNewToldPeople } from '../definition/check/told-people';
 import type { StoredDefinition } from '../definition/definition-codec';
 import type { Definitions, SaveRefusal } from '../definition/definitions';
 import { checkInSpace, type SpaceAdmin, type SpaceRuleDeps } from '../definition/space/rules';
-import { type Spaces, unlessRefused } from '../definition/space/spaces';
+import type { Spaces } from '../definition/space/spaces';
 import { fieldUsageOf, valueComparisonsOf } from '../definition/used-fields';
 import type { DryRunner } from '../process/dry-run';
 import { archivedTask } from '../store/tasks';
@@ -244,7 +245,7 @@ export function createEditing(deps: EditingDeps) {
       ...renewalWarnings(draft).map((text) => [text, 'renew'] as const),
       ...toldChannelWarnings(draft).map((text) => [text, 'tell'] as const),
       ...(isImport ? approverWarnings(draft, approverFields.faults) : []),
-      ...withoutRepeats(problems)
+      ...withoutRepeatedProblems(problems)
         .filter(({ path }) => !faults.some(({ field }) => field === path))
         .map((problem) => [problemText(problem), problem.id] as const),
     ]);

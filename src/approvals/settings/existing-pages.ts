@@ -8,7 +8,7 @@ import type { OwningSpace } from '../core/owning-space';
 import type { ExistingPreview, ExistingProgress } from '../existing/contract';
 import { previewPages } from '../existing/pages';
 import { createSpaceRun, loadUsableDefinition } from '../existing/runs';
-import { isUnderWay, progressOf } from '../existing/stored-run';
+import { isUnderWay, runProgressOf } from '../existing/stored-run';
 import { refusalText } from '../notify/words/refusals';
 import type { ApprovalServices } from '../services';
 import { definitionId, pageId } from '../views/inputs';
@@ -45,7 +45,7 @@ export function createExistingPageCalls(services: ApprovalServices) {
     if (run === undefined) return null;
     const isJustStopped = isUnderWay(run) && (await checkOrStop(run, space)) === undefined;
     const current = isJustStopped ? await load() : run;
-    return current === undefined ? null : progressOf(current);
+    return current === undefined ? null : runProgressOf(current);
   }
 
   return {
@@ -72,7 +72,7 @@ export function createExistingPageCalls(services: ApprovalServices) {
         if (!definition.ok) return refused(definition.error, 'definitionId');
         if ((await refreshProgress(space))?.state === 'running') return UNDER_WAY;
         const run = await createSpaceRun(services, space.id).start({ ...terms, by, timeZone, left: [...new Set(ids)] });
-        return run === undefined ? UNDER_WAY : answered(progressOf(run));
+        return run === undefined ? UNDER_WAY : answered(runProgressOf(run));
       }),
     }),
 

@@ -18,7 +18,7 @@ import type { People } from '../../site/people/core/model';
 import { changeText } from '../../site/subjects/core/change-text';
 import { peopleIn, splitAtPeople } from '../../site/subjects/core/person-token';
 import type { View } from '../../site/subjects/core/view';
-import { currentFields } from '../core/content/fields';
+import { currentFields } from '../core/fields/fields';
 import type { Approval } from '../core/model';
 import { waitStateOf } from '../core/turns/wait-state';
 import { voidReasonOf } from '../core/verdict/verdict';

@@ -2,7 +2,7 @@ import * as z from 'zod/mini';
 import type { AuditText } from '../../features/audit/contract';
 import { splitAtPeople } from '../../site/subjects/core/person-token';
 import type { ApprovedContent } from '../core/content/approved';
-import { nameOf, toSingleLine } from '../core/content/field-text';
+import { nameOf, toSingleLine } from '../core/fields/field-text';
 
 /**
  * When an approval is approved, its audit entry keeps the values that were approved. This file reads and shows them.

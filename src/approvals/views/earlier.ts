@@ -6,8 +6,8 @@ import { subjectTurnsOf } from '../core/turns/closed-turns';
 import { awaitsEditRenewal } from '../core/turns/edit-renewal';
 import {
   decidingApprovalIn,
-  isAbandoned,
   isCancelledAfterObjection,
+  isSeriesAbandoned,
   overallVerdictOf,
   seriesOf,
   splitByAge,
@@ -44,7 +44,7 @@ function representsSeries(
   successors: readonly Approval[],
   at: Instant,
 ): boolean {
-  if (isAbandoned(series)) return false;
+  if (isSeriesAbandoned(series)) return false;
   const deciding = decidingApprovalIn(series, at);
   if (deciding?.approval !== approval) return isAboutToDecide(approval, series);
   if (deciding.state === 'approved' || deciding.state === 'provisional') return true;

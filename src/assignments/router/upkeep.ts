@@ -170,8 +170,8 @@ export function createRoutingUpkeep(deps: Deps): RoutingUpkeep {
     if (hasPoolChanged) await pushPaced([{ type: 'review-routing', scope }]);
   }
 
-  /** Ignores permanent refusals, which Jira returns if a space or a group is deleted, or hidden from Baton. */
-  async function unlessRefused(task: RoutingTask, work: Promise<void>): Promise<void> {
+  /** Reports a permanent refusal instead of retrying. Jira refuses if a space or a group is deleted, or hidden from Baton. */
+  async function reportIfRefused(task: RoutingTask, work: Promise<void>): Promise<void> {
     try {
       await work;
     } catch (error) {
@@ -207,11 +207,11 @@ export function createRoutingUpkeep(deps: Deps): RoutingUpkeep {
         case 'reconcile':
           return reconcile(task);
         case 'search-space':
-          return unlessRefused(task, search(task));
+          return reportIfRefused(task, search(task));
         case 'search-moved':
-          return unlessRefused(task, searchMoved());
+          return reportIfRefused(task, searchMoved());
         case 'refresh-routing':
-          return unlessRefused(task, refresh(task));
+          return reportIfRefused(task, refresh(task));
       }
     },
 

@@ -70,6 +70,16 @@ export class PermanentError extends Error {
   }
 }
 
+/** Returns undefined if the remote service refuses the call. Still throws on an outage. */
+export async function unlessRefused<T>(call: Promise<T>): Promise<T | undefined> {
+  try {
+    return await call;
+  } catch (error) {
+    if (error instanceof PermanentError) return undefined;
+    throw error;
+  }
+}
+
 /** Confluence is optional: the site doesn't have it, or no admin has connected Baton to it. */
 export class NotConnectedError extends PermanentError {
   constructor() {

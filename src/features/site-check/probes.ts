@@ -2,7 +2,7 @@ import * as z from 'zod/mini';
 import { type AuditEntry, createAudit } from '../../base/ledger/audit';
 import type { AccountId, Instant } from '../../base/shared/brand';
 import { DAY_MS } from '../../base/shared/durations';
-import { PermanentError } from '../../base/shared/errors';
+import { unlessRefused } from '../../base/shared/errors';
 import { asRecord } from '../../base/shared/parse';
 import type { Services } from '../module';
 import { failed, notChecked, works } from './core/results';
@@ -67,8 +67,8 @@ export async function probePageAccess(
 ): Promise<CheckResult> {
   // The admin can open these pages, so each answer should be true. Undefined means that Confluence refused to say.
   const mayRead = (id: string) => record(({ confluence }) => confluence.mayRead(id, admin));
-  const inFolder = await samples.adminPageInFolder().catch(ignoreRefusal);
-  const page = inFolder ?? (await samples.adminPageOutsideFolder().catch(ignoreRefusal));
+  const inFolder = await unlessRefused(samples.adminPageInFolder());
+  const page = inFolder ?? (await unlessRefused(samples.adminPageOutsideFolder()));
   if (page === undefined) return notChecked('no-page');
 
   const answer = await mayRead(page.id);
@@ -79,14 +79,9 @@ export async function probePageAccess(
     return failed(isOnlyInFolders ? 'folders-hidden' : 'checks-refused', clock.now());
   }
   if (inFolder === undefined) return { status: 'works', at: clock.now(), isBelowFolder: false };
-  const restrictions = await record(({ confluence }) => confluence.fetchViewRestrictions(page.id)).catch(ignoreRefusal);
+  const restrictions = await unlessRefused(record(({ confluence }) => confluence.fetchViewRestrictions(page.id)));
   if (restrictions === undefined) return failed('folders-hidden', clock.now());
   return { status: 'works', at: clock.now(), isBelowFolder: true };
-}
-
-function ignoreRefusal(error: unknown): undefined {
-  if (error instanceof PermanentError) return undefined;
-  throw error;
 }
 
 /** Other changes, such as comments and links, update a work item without the event that Baton listens to. */

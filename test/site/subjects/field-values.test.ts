@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { fieldValues } from '../../../src/approvals/core/content/field-values';
+import { fieldValues } from '../../../src/approvals/core/fields/field-values';
 import { demandOf } from '../../../src/assignments/core/choose/match';
 import type { FieldSchema } from '../../../src/base/shared/fields';
 import { changelog, toHistory } from '../../../src/clients/atlassian/jira/work-items';

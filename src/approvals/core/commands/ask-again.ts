@@ -3,12 +3,12 @@ import type { ContentChange, Fingerprint } from '../../../site/subjects/core/mod
 import type { ApprovalEvent } from '../event';
 import type { PendingApproval, Step } from '../model';
 import { withRoundFields } from '../steps/last-round';
+import { withoutExcluded } from '../steps/merge-approvers';
 import { askAfterEditsStop, askLater, askNow, withoutKeptRejections } from '../steps/round';
 import { groupsOf } from '../steps/steps';
 import { moderatorTurnsIn } from '../steps/vote';
 import type { ApprovalTransition } from '../transition';
 import { withoutEditorSeats } from '../turns/editor-seats';
-import { withoutExcluded } from './merge-approvers';
 
 export type ObservedContent = {
   readonly seen: Fingerprint;

@@ -5,7 +5,7 @@ import { may } from '../authority';
 import type { ApprovalCommand, ApprovalRefusal } from '../command';
 import type { Approval, ClosedApproval } from '../model';
 import { type ApprovalTransition, andThen, closeApproval, SYSTEM } from '../transition';
-import { subjectTurnsOf, turnEvents } from '../turns/closed-turns';
+import { turnEvents } from '../turns/closed-turns';
 
 /** `reason` is a code, such as `restarted`, and `comment` is the reason in the person's own words. */
 export function cancel(
@@ -55,24 +55,4 @@ export function cancelIfDeleted(
   if (!result.ok || result.value.next.subjectDeleted === undefined) return result;
   const closure = { outcome: 'cancelled', by: SYSTEM, cancelled: 'subject-deleted' } as const;
   return ok(andThen(result.value, (reopened) => closeApproval(reopened, closure, at)));
-}
-
-/** Archives, deletes or restores (`as: 'none'`) a final approval. Only admins can delete, which is permanent. */
-export function shelve(
-  approval: Approval,
-  { by, as }: Extract<ApprovalCommand, { type: 'shelve' }>,
-  at: Instant,
-): Result<ApprovalTransition, ApprovalRefusal> {
-  if (approval.status === 'pending' || !approval.settled) return err('not-closed');
-  if (!may(approval, by, as === 'deleted' ? 'delete' : 'archive')) return err('not-allowed');
-  const current = approval.shelved?.as ?? 'none';
-  if (current === as || current === 'deleted') return err('unchanged');
-
-  // If a person still has to act on the subject, for example after an edit, shelving ends that turn.
-  const endsTurns = subjectTurnsOf(approval).length > 0 || undefined;
-  const { shelved: _, ...rest } = approval;
-  return ok({
-    next: as === 'none' ? rest : { ...rest, shelved: { as, at, endsTurns } },
-    events: [{ type: 'approval.shelved', as, by: by.id }],
-  });
 }

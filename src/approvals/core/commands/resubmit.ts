@@ -16,6 +16,7 @@ import {
   type ReturnedStep,
 } from '../model';
 import { withRoundFields } from '../steps/last-round';
+import { withoutExcluded } from '../steps/merge-approvers';
 import { askNow } from '../steps/round';
 import { unapprovedEditorsOf } from '../steps/stand-in';
 import { LOOKUP_DUE } from '../steps/steps';
@@ -32,7 +33,6 @@ import { editNewsAfter } from '../turns/edit-news';
 import { withoutEditorSeats } from '../turns/editor-seats';
 import { editMarkOf, withVouching } from '../turns/vouching';
 import { askAgain, changeEvent, type ObservedContent } from './ask-again';
-import { withoutExcluded } from './merge-approvers';
 
 /**
  * "Submit again" after a request for changes: asks the approvers of the returned step about the content in `seen`. If

@@ -7,9 +7,9 @@ import {
   peopleInOtherSteps,
   withDeciders,
 } from '../steps/eligibility';
+import { dropOrBarApprover, staffedEvent, withFormerDelegates } from '../steps/merge-approvers';
 import { isUndecided, LOOKUP_DUE } from '../steps/steps';
 import { type ApprovalTransition, andThen, reevaluateStep, SYSTEM, withStep } from '../transition';
-import { dropOrBarApprover, staffedEvent, withFormerDelegates } from './merge-approvers';
 
 /**
  * Separation of duties. A step can exclude the people who decided in other steps, and a person who takes part in one

@@ -6,6 +6,7 @@ import { exhaustedEvents, isEscalationBlocked, passDueLevels } from '../deadline
 import type { ApprovalEvent } from '../event';
 import type { Approval, Approver, OpenStep, PendingApproval, ResolvingStep, StepClock } from '../model';
 import { eligibleStaffing } from '../steps/eligibility';
+import { mergeApprovers, staffedEvent } from '../steps/merge-approvers';
 import { countSeats, seatsOnOpening } from '../steps/quorum';
 import { withRequestsSent } from '../steps/round';
 import { stepRefusal } from '../steps/seat';
@@ -21,7 +22,6 @@ import {
   withStep,
 } from '../transition';
 import { withoutEditorSeats } from '../turns/editor-seats';
-import { mergeApprovers, staffedEvent } from './merge-approvers';
 
 /**
  * To "staff" a step is to fill in its approvers and delegates from a lookup in Jira or Confluence. Baton does that when

@@ -2,17 +2,15 @@ import type { Instant } from '../../../base/shared/brand';
 import { err, ok, type Result } from '../../../base/shared/result';
 import type { Condition } from '../../../site/subjects/core/condition';
 import { isNeeded } from '../../../site/subjects/core/doubts';
-import { mayHaveList } from '../../../site/subjects/core/values/list-values';
 import type { ApprovalCommand, ApprovalRefusal } from '../command';
-import { withLeftOutSteps } from '../content/empty-fields';
-import { fieldChanges } from '../content/field-changes';
-import { fieldValues, readFields } from '../content/field-values';
-import { currentFields, type FieldSource, fieldsReadBySteps } from '../content/fields';
 import { isNowMissing } from '../content/missing-step';
-import { approvedRevision, factsToKeep, withoutOutcomeChanges } from '../content/outcome-changes';
+import { withoutOutcomeChanges } from '../content/outcome-changes';
 import { withOutdated } from '../content/outdated';
 import { noteUnchecked } from '../content/unchecked';
-import type { Approval, FieldValue, Step } from '../model';
+import { withLeftOutSteps } from '../fields/empty-fields';
+import { type FieldSource, fieldsReadBySteps } from '../fields/fields';
+import { noteFields } from '../fields/note-fields';
+import type { Approval, Step } from '../model';
 import { mustStartOver, resetWithoutForeignSeats, restsOnForeignSeat } from '../steps/foreign-seats';
 import { isForFormerReporter, passedForOtherReporter } from '../steps/reporter';
 import { currentApprovers, endOfGroup, indexesOf, termsOf, toWaitingStep } from '../steps/steps';
@@ -48,52 +46,6 @@ export function syncConditions(
     : noteMissingSteps(noted.next, needed, at);
   const next = isPending ? withLeftOutSteps(synced, source.facts) : synced;
   return next === approval ? err('unchanged') : ok({ next, events: [...noted.events, ...events] });
-}
-
-/**
- * Records the current values of the fields that messages show or conditions test. `atStart` keeps the first values,
- * `changed` has the current ones while they differ, and `atClose` preserves the approved ones after a later change.
- */
-function noteFields(approval: Approval, source: FieldSource, sequence: number): ApprovalTransition {
-  const { fields } = approval;
-  if (fields === undefined) {
-    // The approval has no fields to track, or is an older record that was created without them.
-    const firstRead = readFields(approval, source);
-    if (firstRead === undefined) return { next: approval, events: [] };
-    return { next: { ...approval, fields: { ...firstRead, shownFrom: sequence } }, events: [] };
-  }
-
-  const values = fieldValues(approval, source);
-  const changes = fieldChanges(currentFields(approval), values);
-  // `kept` holds the facts that the outcome itself may change, such as the status. They freeze at approval.
-  const kept = factsToKeep(approval, approval.status === 'pending' ? source.facts : fields.kept);
-  if (changes.length === 0) {
-    const isSame = JSON.stringify(kept) === JSON.stringify(factsToKeep(approval, fields.kept));
-    const next = isSame ? approval : { ...approval, fields: { ...fields, kept } };
-    return { next: withValueIds(next, values), events: [] };
-  }
-  const hasInitialValues = fieldChanges(fields.atStart, values).length === 0;
-  const changed = hasInitialValues ? undefined : { sequence, values };
-  const atClose = approval.status === 'pending' ? undefined : (fields.atClose ?? currentFields(approval));
-  const revisionAtClose = atClose && approvedRevision(approval);
-  return {
-    next: { ...approval, fields: { ...fields, changed, atClose, revisionAtClose, kept }, changedFrom: sequence },
-    events: [{ type: 'fields.changed', changes }],
-  };
-}
-
-/**
- * An older record has only the names of options and the like. With their IDs, a later rename is no change. That
- * concerns only fields whose values may come from a list.
- */
-function withValueIds(approval: Approval, fresh: readonly FieldValue[]): Approval {
-  const { fields } = approval;
-  const freshIds = (part: string) => (mayHaveList(part) ? fresh.find((value) => value.part === part)?.ids : undefined);
-  const stored = currentFields(approval);
-  if (fields === undefined || !stored.some(({ part, ids }) => ids === undefined && freshIds(part))) return approval;
-  const values = stored.map((value) => ({ ...value, ids: value.ids ?? freshIds(value.part) }));
-  const current = fields.changed ? { changed: { ...fields.changed, values } } : { atStart: values };
-  return { ...approval, fields: { ...fields, ...current } };
 }
 
 const isReached = ({ status }: Step): boolean => status !== 'waiting' && status !== 'left-out';

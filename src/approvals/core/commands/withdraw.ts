@@ -4,6 +4,7 @@ import { isApprovedQuietly } from '../approval';
 import type { ApprovalCommand, ApprovalRefusal } from '../command';
 import type { ApprovalEvent } from '../event';
 import type { Approval, ApprovalActor, Approver } from '../model';
+import { dropOrBarApprover } from '../steps/merge-approvers';
 import { exclusionReason, LOOKUP_DUE } from '../steps/steps';
 import { heirOf, withSuccessors } from '../steps/succession';
 import { moderatorTurnsIn } from '../steps/vote';
@@ -18,7 +19,6 @@ import {
 } from '../transition';
 import { actorOf } from './cast-decision';
 import { checkWithdrawal, type FoundDecision } from './checks';
-import { dropOrBarApprover } from './merge-approvers';
 import { reopen, reopenEvents } from './reopen';
 
 /** Undoes a decision. An approver who has been excluded from the step since then can't decide again. */

@@ -1,7 +1,7 @@
 import type { ContentChange } from '../../../site/subjects/core/model';
 import { currentContent } from '../approval';
+import { currentFields } from '../fields/fields';
 import type { Approval, FieldValue } from '../model';
-import { currentFields } from './fields';
 
 type Value = Pick<FieldValue, 'part' | 'name' | 'text'>;
 

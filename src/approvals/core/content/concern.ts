@@ -13,11 +13,11 @@ import { watchedParts } from '../../../site/subjects/core/watched';
 import { isSubjectGone } from '../approval';
 import { lacksConditions } from '../commands/adopt-conditions';
 import { isShownToCustomer } from '../customer';
+import { detailFields } from '../fields/fields';
 import type { Approval, Step } from '../model';
 import { isFactOf } from '../scope';
 import { asksManager } from '../steps/reporter';
 import { isWatchingFiles } from './attachments';
-import { detailFields } from './fields';
 
 /** Tells from an event alone whether an edit can matter, so that most edits cost no read of the subject. */
 

@@ -1,7 +1,7 @@
+import { fieldChanges } from '../fields/field-changes';
+import { readValues } from '../fields/field-values';
+import type { FieldSource } from '../fields/fields';
 import type { Approval, FieldValue } from '../model';
-import { fieldChanges } from './field-changes';
-import { readValues } from './field-values';
-import type { FieldSource } from './fields';
 
 /** The facts that message templates can use in every approval of a work item. */
 const FACTS = ['priority', 'type', 'status', 'field:assignee'];

@@ -1,10 +1,10 @@
 import { nameKey } from '../../../base/shared/names';
 import { type Condition, factsOf, outcomeOf } from '../../../site/subjects/core/condition';
 import { doubtsAbout, isNeeded } from '../../../site/subjects/core/doubts';
+import { fieldChanges } from '../fields/field-changes';
+import { fieldValues } from '../fields/field-values';
+import { currentFields, type FieldSource, partOf } from '../fields/fields';
 import type { Approval, FieldValue } from '../model';
-import { fieldChanges } from './field-changes';
-import { fieldValues } from './field-values';
-import { currentFields, type FieldSource, partOf } from './fields';
 import { approvedFields } from './outcome-changes';
 
 type LeftOutStep = { readonly when: Condition; readonly index: number };

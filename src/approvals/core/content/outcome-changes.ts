@@ -2,7 +2,6 @@ import { isSameName } from '../../../base/shared/names';
 import { unknownFact } from '../../../site/subjects/core/fact-fields';
 import type { SubjectFacts } from '../../../site/subjects/core/model';
 import type { Terms } from '../definition';
-import type { Approval, FieldValue } from '../model';
 import {
   type ApprovalSetup,
   conditionFacts,
@@ -11,7 +10,8 @@ import {
   type FieldSource,
   fieldsRevision,
   partOf,
-} from './fields';
+} from '../fields/fields';
+import type { Approval, FieldValue } from '../model';
 import { writtenFields } from './own-writes';
 
 /**

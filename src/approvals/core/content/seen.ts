@@ -2,9 +2,9 @@ import { splitSeen, withSeenFiles } from '../../../base/shared/attachments/seen-
 import { isExternal, type PersonId } from '../../../base/shared/brand';
 import { watchedMark } from '../../../site/subjects/core/attachments';
 import { currentContent } from '../approval';
+import { detailFields, fieldsRevision } from '../fields/fields';
 import type { Approval, DecisionSurface } from '../model';
 import { isWatchingFiles, listedFilesMark } from './attachments';
-import { detailFields, fieldsRevision } from './fields';
 
 /**
  * A person must decide on the content that they were shown. So each request carries a `seen` mark: the content's

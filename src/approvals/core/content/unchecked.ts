@@ -1,9 +1,9 @@
 import { doubtsAbout } from '../../../site/subjects/core/doubts';
+import { nameOf } from '../fields/field-text';
+import { readValues } from '../fields/field-values';
+import type { FieldSource } from '../fields/fields';
 import type { Approval } from '../model';
 import type { ApprovalTransition } from '../transition';
-import { nameOf } from './field-text';
-import { readValues } from './field-values';
-import type { FieldSource } from './fields';
 
 type Unchecked = NonNullable<Approval['unchecked']>;
 

@@ -1,7 +1,7 @@
 import type { AccountId, Instant, PersonId } from '../../../base/shared/brand';
-import { staffedEvent } from '../commands/merge-approvers';
 import type { ApprovalEvent } from '../event';
 import type { Approval, Approver, OpenStep, PendingApproval } from '../model';
+import { staffedEvent } from '../steps/merge-approvers';
 import { exclusionReason, isRemovedFrom, LOOKUP_DUE } from '../steps/steps';
 import { type ApprovalTransition, reevaluateStep, SYSTEM, withStep } from '../transition';
 

@@ -1,6 +1,6 @@
 import type { ContentChange } from '../../../site/subjects/core/model';
-import { fieldChanges } from '../content/field-changes';
-import { currentFields } from '../content/fields';
+import { fieldChanges } from '../fields/field-changes';
+import { currentFields } from '../fields/fields';
 import type { Approval } from '../model';
 
 /** Records the field values with which a new round starts, and how they differ from the previous round's. */

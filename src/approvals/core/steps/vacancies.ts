@@ -69,14 +69,14 @@ export function reassignableSeat(step: Step, person: PersonId): Approver | undef
  * help, so their part has to be reassigned.
  */
 function requiredButNotAsked(step: Step): readonly PersonId[] {
-  if (!lacksApprovers(step)) return [];
+  if (!isStuckForLackOfPeople(step)) return [];
   const isAccountedFor = (person: PersonId): boolean =>
     step.approvers.some(({ id, left }) => id === person && left?.reason !== 'no-longer-named');
   return requiredBy(step.quorum).filter((person) => !isAccountedFor(person));
 }
 
 /** Whether the step is stuck for lack of people, rather than by a tie or a failed lookup. */
-export function lacksApprovers(step: Step): boolean {
+export function isStuckForLackOfPeople(step: Step): boolean {
   const reason = step.status === 'open' ? step.deadlock?.reason : undefined;
   return reason === 'nobody-to-ask' || reason === 'nobody-active' || reason === 'quorum-out-of-reach';
 }

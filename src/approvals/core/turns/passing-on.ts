@@ -22,7 +22,7 @@ export function withPassedOnTurns(approval: Approval, byRole: readonly ApprovalT
   const turns = withSuccessors(approval, byRole);
   const standIns = approval.requesterCheck?.standIns;
   if (standIns === undefined) return turns;
-  const abandoned = groupPassableTurns(approval, turns).filter((group) => isAbandoned(approval, group));
+  const abandoned = groupPassableTurns(approval, turns).filter((group) => isTurnAbandoned(approval, group));
   return [...turns, ...abandoned.flatMap((group) => standInTurns(group, standIns))];
 }
 
@@ -74,7 +74,7 @@ export const lastCheckOf = ({ requesterCheck }: Approval, person: PersonId): Che
   requesterCheck?.people?.find(({ id }) => id === person);
 
 /** Whether a check during this turn has found that none of its people can act. */
-export const isAbandoned = (approval: Approval, { people, since }: TurnGroup): boolean =>
+export const isTurnAbandoned = (approval: Approval, { people, since }: TurnGroup): boolean =>
   (approval.requesterCheck?.at ?? 0) >= since &&
   people.every((id) => lastCheckOf(approval, id)?.obstacle !== undefined);
 
@@ -85,5 +85,5 @@ export function isChecked(approval: Approval, group: TurnGroup): boolean {
   // An older record's check has no list of people. It counts until the next regular check.
   if (requesterCheck.people === undefined) return true;
   const canAnyoneAct = requesterCheck.people.some(({ id, obstacle }) => !obstacle && group.people.includes(id));
-  return canAnyoneAct || isAbandoned(approval, group);
+  return canAnyoneAct || isTurnAbandoned(approval, group);
 }

@@ -5,7 +5,7 @@ import type { Approval, Step } from '../model';
 import { areEnough, countsEveryone } from '../steps/quorum';
 import { requestersOf, unapprovedEditorsOf } from '../steps/stand-in';
 import { currentApprovers } from '../steps/steps';
-import { lacksApprovers, vacatedIn } from '../steps/vacancies';
+import { isStuckForLackOfPeople, vacatedIn } from '../steps/vacancies';
 import { awaitsRequest, awaitsRevision, contactOf } from './edit-state';
 import { excludesOnlyRequester, hasTooFewWithout, isExcludedForEdit, isObjector } from './editor-seats';
 import { type PassiveEditor, passiveEditorsOf } from './passive-editors';
@@ -18,7 +18,7 @@ import { type PassiveEditor, passiveEditorsOf } from './passive-editors';
 
 /** The approvers whose exclusion for an edit makes this open step stuck. */
 export function blockingEditorsIn(approval: Approval, step: Step): readonly AccountId[] {
-  if (!lacksApprovers(step)) return [];
+  if (!isStuckForLackOfPeople(step)) return [];
   const excluded = [...step.excluded, ...step.approvers.filter(({ barred }) => barred)].map(({ id }) => id);
   const editors = accountsAmong([...new Set(excluded)]).filter((id) => isExcludedForEdit(approval, step, id));
   const others = currentApprovers(step).filter(({ barred }) => !barred);

@@ -2,12 +2,12 @@ import { type ApprovalId, type PersonId, toPersonId } from '../../../base/shared
 import { isDeleted, isPassedByVote, isTrial } from '../approval';
 import { decidersOf, hasEarlierDecisions } from '../content/approved-text';
 import { type Baseline, MAX_BASELINES } from '../content/baselines';
-import { fieldChanges } from '../content/field-changes';
 import { lateFilesOf } from '../content/late-files';
 import { approvedFields, approvedRevision } from '../content/outcome-changes';
 import { ownLabels } from '../content/own-writes';
 import { closingContent } from '../content/page-versions';
 import { isDirect } from '../direct';
+import { fieldChanges } from '../fields/field-changes';
 import type { Approval, ClosedApproval } from '../model';
 import { seriesOf } from './verdict';
 

@@ -1,6 +1,6 @@
 import { isDeleted, isTrial } from '../approval';
-import { currentFields, fieldsRevision } from '../content/fields';
 import { ownLabels } from '../content/own-writes';
+import { currentFields, fieldsRevision } from '../fields/fields';
 import type { Approval, ClosedApproval } from '../model';
 import { currentDecisionsOf } from '../steps/decisions';
 import { rejectionsIn } from '../steps/remarks';

@@ -262,7 +262,7 @@ export const decidingApprovalsPerSeries = (onSubject: readonly Approval[], at: I
     .sort((one, other) => newestFirst(one.approval, other.approval));
 
 /** Whether every approval in the series was cancelled, and no one had objected. */
-export const isAbandoned = (series: readonly Approval[]): boolean =>
+export const isSeriesAbandoned = (series: readonly Approval[]): boolean =>
   series.every((approval) => approval.status === 'cancelled' && !isCancelledAfterObjection(approval));
 
 /**
@@ -278,7 +278,7 @@ export function overallVerdictOf(
   if (open !== undefined) return { approval: open, state: 'pending' };
 
   const all = decidingApprovalsPerSeries(onSubject, at);
-  const notAbandoned = all.filter(({ approval }) => !isAbandoned(seriesOf(onSubject, approval)));
+  const notAbandoned = all.filter(({ approval }) => !isSeriesAbandoned(seriesOf(onSubject, approval)));
   const active = notAbandoned.filter(({ approval }) => !archived.includes(approval.definition.id));
   const [newest, ...others] = [active, notAbandoned, all].find((candidates) => candidates.length > 0) ?? [];
   if (newest?.state !== 'approved' && newest?.state !== 'provisional') return newest;

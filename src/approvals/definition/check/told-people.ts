@@ -1,8 +1,8 @@
 import { SKIP_CACHE } from '../../../base/shared/durations';
+import { unlessRefused } from '../../../base/shared/errors';
 import { checkEach, type DefinitionFaults, faultIf } from '../../../base/shared/faults';
 import type { Profiles } from '../../../site/people/profiles';
 import type { Terms } from '../../core/definition';
-import { unlessRefused } from '../space/spaces';
 
 /**
  * Refuses unknown and deactivated accounts among the people to tell. Those in the `stored` version aren't checked, so

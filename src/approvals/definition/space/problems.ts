@@ -1,10 +1,10 @@
 import type { Ports } from '../../../base/ports';
+import { unlessRefused } from '../../../base/shared/errors';
 import type { Profiles } from '../../../site/people/profiles';
 import type { Definition } from '../../core/definition';
 import { hasExternalApprovers } from '../../core/owning-space';
 import { loadRecentMissedStarts, missedStartText } from './missed-starts';
 import { allowsExternal } from './policy';
-import { unlessRefused } from './spaces';
 
 type Deps = Pick<Ports, 'store' | 'clock'> & { profiles: Pick<Profiles, 'fetchActiveStatus'> };
 

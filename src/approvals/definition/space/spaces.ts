@@ -1,4 +1,4 @@
-import { PermanentError } from '../../../base/shared/errors';
+import { unlessRefused } from '../../../base/shared/errors';
 import { asRecord } from '../../../base/shared/parse';
 import type { Confluence } from '../../../clients/atlassian/confluence/confluence';
 import type { Jira } from '../../../clients/atlassian/jira/jira';
@@ -34,14 +34,4 @@ export function createSpaces({ jira, confluence }: Deps) {
     fetchCurrentSpaceId: ({ kind, id }: SubjectKey): Promise<string | undefined> =>
       unlessRefused(kind === 'page' ? confluence.fetchSpaceId(id) : fetchProjectId(id)),
   };
-}
-
-/** Returns undefined if the product refuses the read. Still throws on an outage. */
-export async function unlessRefused<T>(read: Promise<T>): Promise<T | undefined> {
-  try {
-    return await read;
-  } catch (error) {
-    if (error instanceof PermanentError) return undefined;
-    throw error;
-  }
 }

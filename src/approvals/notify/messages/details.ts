@@ -2,8 +2,8 @@ import type { Notification } from '../../../messaging/core/model';
 import { readsFromOutside } from '../../../messaging/core/stored-access';
 import type { Phrase } from '../../../messaging/templates/phrase';
 import { splitAtPeople } from '../../../site/subjects/core/person-token';
-import { nameOf, toSingleLine } from '../../core/content/field-text';
-import { currentFields } from '../../core/content/fields';
+import { nameOf, toSingleLine } from '../../core/fields/field-text';
+import { currentFields } from '../../core/fields/fields';
 import type { Approval } from '../../core/model';
 
 type Reader = Pick<Notification, 'recipient' | 'hidden' | 'outside'>;

@@ -1,5 +1,6 @@
 import { type AccountId, isExternal, toDefinitionId } from '../../../base/shared/brand';
 import { SKIP_CACHE } from '../../../base/shared/durations';
+import { unlessRefused } from '../../../base/shared/errors';
 import { lazilyFor } from '../../../base/shared/lazily';
 import type { Services } from '../../../features/module';
 import { context, escapeUrl, mrkdwn } from '../../../messaging/blocks/elements';
@@ -14,7 +15,6 @@ import type { Subject } from '../../../site/subjects/core/model';
 import type { Definition } from '../../core/definition';
 import { kindsOf } from '../../core/scope';
 import type { Definitions } from '../../definition/definitions';
-import { unlessRefused } from '../../definition/space/spaces';
 import { nextRoleKey, ROLES, readerRole } from '../keys';
 
 /**

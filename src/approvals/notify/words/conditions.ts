@@ -1,9 +1,9 @@
 import { list } from '../../../base/shared/format';
 import { quotedStepLabel } from '../../../base/shared/steps/step-names';
 import { isPassedByVote } from '../../core/approval';
-import { fieldChanges } from '../../core/content/field-changes';
-import { nameOf, toSingleLine } from '../../core/content/field-text';
-import { currentFields } from '../../core/content/fields';
+import { fieldChanges } from '../../core/fields/field-changes';
+import { nameOf, toSingleLine } from '../../core/fields/field-text';
+import { currentFields } from '../../core/fields/fields';
 import type { Approval, FieldValue } from '../../core/model';
 
 /**

@@ -16,9 +16,9 @@ import { watchedParts } from '../../../site/subjects/core/watched';
 import { currentContent } from '../../core/approval';
 import { type Baseline, baselineBetween, earlierBaselineFor, earlierRequestOf } from '../../core/content/baselines';
 import type { ChangesSinceRequest } from '../../core/content/edit-log';
-import { fieldChanges } from '../../core/content/field-changes';
-import { currentFields } from '../../core/content/fields';
 import { changesUrl, closingContent } from '../../core/content/page-versions';
+import { fieldChanges } from '../../core/fields/field-changes';
+import { currentFields } from '../../core/fields/fields';
 import type { Approval } from '../../core/model';
 import { editorsOf } from '../../core/turns/edit-state';
 import { changeSentences, headingWithVersion, type ShownChange } from './changed';
@@ -70,7 +70,7 @@ export function sectionsFor(
 ): readonly ChangeSection[] {
   if (isOutside) return change?.isSinceAsked ? [headingOnly(change)] : [];
   const { version } = currentContent(approval);
-  const comparisons = withoutRepeats(
+  const comparisons = withoutRepeatedChanges(
     change && sinceAsked(approval, change, { baseline: baselineBetween(approval, change.from), version }),
     sinceLastRequest(approval, id),
   );
@@ -145,7 +145,7 @@ export function wholeSections(
   asked: ChangesSince | undefined,
   approved: ChangesSince | undefined,
 ): { readonly sections: readonly ChangeSection[]; readonly count: number } {
-  const comparisons = withoutRepeats(asked, approved);
+  const comparisons = withoutRepeatedChanges(asked, approved);
   return {
     sections: comparisons.map(({ changes, lines: _, unlisted: __, ...rest }) => ({
       ...rest,
@@ -245,7 +245,10 @@ function changesInBaseline(
 }
 
 /** Returns the sections that exist. A change that is in both is listed only in the first. */
-function withoutRepeats(asked: ChangesSince | undefined, approved: ChangesSince | undefined): readonly ChangesSince[] {
+function withoutRepeatedChanges(
+  asked: ChangesSince | undefined,
+  approved: ChangesSince | undefined,
+): readonly ChangesSince[] {
   if (asked === undefined) return approved === undefined ? [] : [approved];
   if (approved === undefined) return [asked];
 

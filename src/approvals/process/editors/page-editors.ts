@@ -1,5 +1,6 @@
 import type { AccountId } from '../../../base/shared/brand';
 import { isFormer } from '../../../base/shared/brand';
+import { unlessRefused } from '../../../base/shared/errors';
 import { inParallel } from '../../../base/shared/parallel';
 import type { Confluence } from '../../../clients/atlassian/confluence/confluence';
 import { isFileReplaced } from '../../../site/subjects/core/changes';
@@ -14,7 +15,6 @@ import type { Definitions } from '../../definition/definitions';
 import type { ApproverLookup } from '../approver-lookup';
 import {
   fetchVersionWriters,
-  ignoreRefusal,
   joinWriters,
   maskErased,
   NO_WRITERS,
@@ -143,4 +143,4 @@ export const isMember = async (
 ): Promise<boolean> =>
   !isFormer(id) &&
   !(await approverLookup.isGone(id, maxAgeMs)) &&
-  (await confluence.fetchLicense(id).catch(ignoreRefusal)) === 'member';
+  (await unlessRefused(confluence.fetchLicense(id))) === 'member';

@@ -1,6 +1,6 @@
 import type { Store } from '../../../base/ports';
 import type { AccountId } from '../../../base/shared/brand';
-import { PermanentError } from '../../../base/shared/errors';
+import { unlessRefused } from '../../../base/shared/errors';
 import { inParallel } from '../../../base/shared/parallel';
 import type { Confluence } from '../../../clients/atlassian/confluence/confluence';
 import { withoutErased } from '../../../site/people/core/erasure';
@@ -46,7 +46,7 @@ export async function fetchVersionWriters(
   const found = await inParallel(MAX_CONCURRENT, versions, async ({ number, author }): Promise<Writers> => {
     const authors = author === undefined ? [] : [author];
     if (wanted !== 'everyone') return { ids: authors, isComplete: true };
-    const collaborators = await confluence.fetchPageCollaborators(subject.id, number).catch(ignoreRefusal);
+    const collaborators = await unlessRefused(confluence.fetchPageCollaborators(subject.id, number));
     return { ids: [...(collaborators?.ids ?? []), ...authors], isComplete: collaborators?.isComplete ?? false };
   });
   const { ids, isComplete } = joinWriters(found);
@@ -62,7 +62,7 @@ async function fetchSkippedVersions(
   const count = Math.min(latestVersion - knownVersion - 1, MAX_EDITORS);
   if (count <= 0) return [];
   // Ask for two more: the answer starts with the latest version, and perhaps with one that has come since.
-  const versions = (await confluence.fetchPageVersions(pageId, count + 2).catch(ignoreRefusal)) ?? [];
+  const versions = (await unlessRefused(confluence.fetchPageVersions(pageId, count + 2))) ?? [];
   return versions
     .filter(({ number }) => number > knownVersion && number < latestVersion)
     .slice(0, count)
@@ -95,7 +95,3 @@ export async function toAuthors(deps: WriterDeps, { ids, isComplete }: Writers):
 /** Confluence goes on naming a person whom Baton has erased. */
 export const maskErased = async <T>({ store }: WriterDeps, people: readonly T[]): Promise<readonly T[]> =>
   withoutErased(people, erasedIn(people, await store.getMany([ERASED.ref])));
-
-export function ignoreRefusal(error: unknown): undefined {
-  if (!(error instanceof PermanentError)) throw error;
-}

@@ -1,6 +1,6 @@
 import type { Instant } from '../../../base/shared/brand';
 import { currentContent, isOutdatedByEdits } from '../../core/approval';
-import { lacksPeople, YOURSELF } from '../../core/check-request';
+import { lacksPeople } from '../../core/check-request';
 import { start } from '../../core/commands/start';
 import { isExpired } from '../../core/deadlines/due';
 import type { SubjectReading } from '../../core/fresh';
@@ -41,7 +41,7 @@ export async function findStartObstacle(
   if (!started.ok) return started.error;
   const refusal = await deps.approvals.findStartRefusal(definition, state.subject);
   if (refusal !== undefined) return refusal;
-  return checked.value.refusals.some(({ message }) => message !== YOURSELF.message) ? 'unfit-approver' : undefined;
+  return checked.value.refusals.some(({ isOwnRequest }) => !isOwnRequest) ? 'unfit-approver' : undefined;
 }
 
 /** An open request about an edit counts, because it can fail before the page is read again. */

@@ -1,6 +1,6 @@
 import type { AuditEntry } from '../../../base/ledger/audit';
 import type { Instant } from '../../../base/shared/brand';
-import { type MessageDeps, readPage, withoutRepeats } from '../messages/read';
+import { type MessageDeps, readPage, withoutRepeatedEntries } from '../messages/read';
 import { inTimeOrder } from '../reader';
 import type { ExportJob, ListPosition } from './job';
 
@@ -29,7 +29,7 @@ export async function readPeriod(deps: MessageDeps, job: ExportJob) {
   // Forge's cursors aren't stable enough to store, so a part ends with a whole instant, and the next begins after it.
   const lists = { notification: { from: until + 1 }, audit: { from: until + 1 } };
   return {
-    read: withoutRepeats(entries).toSorted(inTimeOrder),
+    read: withoutRepeatedEntries(entries).toSorted(inTimeOrder),
     chars: notifications.chars + auditLog.chars,
     next: Number.isFinite(until) ? { lists } : undefined,
   };

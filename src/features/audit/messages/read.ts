@@ -60,7 +60,7 @@ export async function readMessages(
     chars += page.chars;
     next = page.next ?? positions.shift();
   }
-  return { entries: withoutRepeats(entries), chars, next };
+  return { entries: withoutRepeatedEntries(entries), chars, next };
 }
 
 /** One position for each record and entity, beginning with `from`. If its record isn't listed, all of them remain. */
@@ -94,5 +94,5 @@ async function readFrom(deps: MessageDeps, { record, entity, after, cursor }: Po
 }
 
 /** Keeps the first version of each entry. A message is in both entities if its deletion was interrupted. */
-export const withoutRepeats = (entries: readonly AuditEntry[]): readonly AuditEntry[] =>
+export const withoutRepeatedEntries = (entries: readonly AuditEntry[]): readonly AuditEntry[] =>
   [...new Map(entries.toReversed().map((entry) => [`${entry.record}#${entry.sequence}`, entry])).values()].reverse();

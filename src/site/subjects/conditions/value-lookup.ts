@@ -8,7 +8,7 @@ import { inChunks, inParallel } from '../../../base/shared/parallel';
 import type { Jira } from '../../../clients/atlassian/jira/jira';
 import { jqlNameOf, quote, quoteUnlessId } from '../core/jql';
 import { isTranslated } from '../core/naming';
-import { type GoneValues, type ListValue, savedValuesOf, withoutRepeats } from '../core/values/list-values';
+import { type GoneValues, type ListValue, savedValuesOf, uniqueById } from '../core/values/list-values';
 import { createDailyCache } from '../daily-cache';
 import { listValuesOf } from '../reading/field-value';
 
@@ -58,7 +58,7 @@ export type ValueLookup = ReturnType<typeof createValueLookup>;
 
 export function createValueLookup({ jira, ...ports }: ValueLookupDeps) {
   const cached = createDailyCache(ports);
-  const fetchSiteFields = lazily(() => unlessRefused(jira.fetchFieldsAsApp()));
+  const fetchSiteFields = lazily(() => unlessRefusedOrUnreadable(jira.fetchFieldsAsApp()));
 
   /** Undefined for a field whose values don't come from a list. */
   const fetchListField = lazilyFor(async (id: string): Promise<ListField | undefined> => {
@@ -87,7 +87,7 @@ export function createValueLookup({ jira, ...ports }: ValueLookupDeps) {
 
   async function fetchRefused(jqlName: string, literals: readonly string[]): Promise<readonly string[] | undefined> {
     const queries = [quote(CONTROL_VALUE), ...literals].map((literal) => `${jqlName} = ${literal}`);
-    const [controlErrors = [], ...errors] = (await unlessRefused(jira.fetchQueryErrors(queries))) ?? [];
+    const [controlErrors = [], ...errors] = (await unlessRefusedOrUnreadable(jira.fetchQueryErrors(queries))) ?? [];
     // An error that doesn't name the value is about something else, such as a field that can't be searched.
     const checksValues = controlErrors.some((error) => error.includes(CONTROL_VALUE));
     if (!checksValues || errors.length !== literals.length) return undefined;
@@ -97,9 +97,9 @@ export function createValueLookup({ jira, ...ports }: ValueLookupDeps) {
 
   const findItem = lazilyFor(async (filter: string): Promise<string | undefined> => {
     const search = { jql: `${filter} ORDER BY updated DESC`, fields: ['updated'], limit: 1 };
-    return (await unlessRefused(jira.searchWorkItems(search)))?.items[0]?.id;
+    return (await unlessRefusedOrUnreadable(jira.searchWorkItems(search)))?.items[0]?.id;
   });
-  const fetchEditScreen = lazilyFor((item: string) => unlessRefused(jira.fetchEditableFields(item)));
+  const fetchEditScreen = lazilyFor((item: string) => unlessRefusedOrUnreadable(jira.fetchEditableFields(item)));
 
   /** The values on the edit screen of the latest work item that matches the filter. */
   async function fetchOfferedBy(field: string, filter: string): Promise<readonly ListValue[]> {
@@ -117,7 +117,7 @@ export function createValueLookup({ jira, ...ports }: ValueLookupDeps) {
       // The latest work item may be of a type that lacks the field.
       return offered.length > 0 || !jqlName ? offered : fetchOfferedBy(field, `${place} AND ${jqlName} is not EMPTY`);
     });
-    return withoutRepeats(lists.flat());
+    return uniqueById(lists.flat());
   }
 
   /** Searches again and again for work items that have none of the values found so far. */
@@ -131,8 +131,10 @@ export function createValueLookup({ jira, ...ports }: ValueLookupDeps) {
     for (let searches = 0; searches < MAX_SEARCHES && !isComplete(found); searches += 1) {
       const ids = found.map(({ id }) => quoteUnlessId(id));
       const jql = ids.length === 0 ? filter : `${filter} AND ${jqlNameOf(field)} not in (${ids.join(', ')})`;
-      const page = await unlessRefused(jira.searchWorkItems({ jql, fields: [field], limit: ITEMS_PER_SEARCH }));
-      const values = withoutRepeats([...found, ...listValuesOf(page?.items.map(({ fields }) => fields[field]))]);
+      const page = await unlessRefusedOrUnreadable(
+        jira.searchWorkItems({ jql, fields: [field], limit: ITEMS_PER_SEARCH }),
+      );
+      const values = uniqueById([...found, ...listValuesOf(page?.items.map(({ fields }) => fields[field]))]);
       const hasMore = values.length > found.length && page?.cursor !== undefined;
       found = values;
       if (!hasMore) break;
@@ -155,7 +157,7 @@ export function createValueLookup({ jira, ...ports }: ValueLookupDeps) {
     if (gone === undefined) {
       const hasAll = (found: readonly ListValue[]) => names.every((name) => savedValuesOf([name], found).length > 0);
       const shown = await searchInUse(field, `${place} AND ${jqlName} is not EMPTY`, known.slice(0, MAX_KNOWN), hasAll);
-      return { current: withoutRepeats([...offered, ...shown]), gone };
+      return { current: uniqueById([...offered, ...shown]), gone };
     }
 
     const existing = [
@@ -165,7 +167,7 @@ export function createValueLookup({ jira, ...ports }: ValueLookupDeps) {
     const inUse = await inParallel(MAX_CONCURRENT, inChunks(VALUES_PER_CALL, existing), (literals) =>
       searchInUse(field, `${place} AND ${jqlName} in (${literals.join(', ')})`, known.slice(0, MAX_KNOWN)),
     );
-    return { current: withoutRepeats([...offered, ...inUse.flat()]), gone };
+    return { current: uniqueById([...offered, ...inUse.flat()]), gone };
   });
 
   /** Empty if Jira doesn't list its fields. */
@@ -186,7 +188,7 @@ export const valueCacheKey = (...parts: readonly unknown[]): string =>
   `values:${createHash('sha256').update(JSON.stringify(parts)).digest('hex')}`;
 
 /** A refusal or an odd answer says nothing about a value. */
-async function unlessRefused<T>(read: Promise<T>): Promise<T | undefined> {
+async function unlessRefusedOrUnreadable<T>(read: Promise<T>): Promise<T | undefined> {
   try {
     return await read;
   } catch (error) {

@@ -9,8 +9,8 @@ import {
   mayHaveList,
   type NamedListValues,
   savedValuesOf,
+  uniqueById,
   withFoundIds,
-  withoutRepeats,
 } from './values/list-values';
 
 /**
@@ -166,7 +166,7 @@ export function withShownIds<T>(value: T, mapIds: MapIds<T>, items: readonly Sub
   let hasNewId = false;
   const next = mapListValues(value, mapIds, (named) => {
     const { field } = named;
-    const shown = shownByField.get(field) ?? withoutRepeats(items.flatMap((facts) => listValuesIn(facts, field)));
+    const shown = shownByField.get(field) ?? uniqueById(items.flatMap((facts) => listValuesIn(facts, field)));
     shownByField.set(field, shown);
     const completed = withFoundIds(named, shown);
     hasNewId ||= completed !== named;

@@ -42,7 +42,7 @@ export const problemText = ({ conditionOf, name, problem }: FieldProblem): strin
  * Keeps every problem in a condition, and any other only if it is the first for its field. The editor adds the fields
  * that conditions test to those watched for edits, so one mistake would otherwise be reported twice.
  */
-export function withoutRepeats(problems: readonly FieldProblem[]): readonly FieldProblem[] {
+export function withoutRepeatedProblems(problems: readonly FieldProblem[]): readonly FieldProblem[] {
   const isFirstForField = (problem: FieldProblem): boolean => problems.find(({ id }) => id === problem.id) === problem;
   return problems.filter((problem) => problem.conditionOf !== undefined || isFirstForField(problem));
 }

@@ -11,7 +11,7 @@ import {
   problemText,
   problemWithType,
   type UsedField,
-  withoutRepeats,
+  withoutRepeatedProblems,
 } from './check-fields';
 import type { FieldList, ListedField, SpaceName } from './field-list';
 
@@ -160,5 +160,5 @@ export async function findNewFieldFaults(
 /** The problems as sentences, or undefined if there are none. */
 export async function listFieldWarnings(list: FieldList, usage: FieldUsage): Promise<readonly string[] | undefined> {
   const problems = await findFieldProblems(list, usage);
-  return problems.length === 0 ? undefined : [...new Set(withoutRepeats(problems).map(problemText))];
+  return problems.length === 0 ? undefined : [...new Set(withoutRepeatedProblems(problems).map(problemText))];
 }

@@ -1,7 +1,7 @@
 import * as z from 'zod/mini';
 import { createCache } from '../../../base/ledger/cache';
 import { DAY_MS, SKIP_CACHE } from '../../../base/shared/durations';
-import { PermanentError } from '../../../base/shared/errors';
+import { unlessRefused } from '../../../base/shared/errors';
 import { lazily } from '../../../base/shared/lazily';
 import { isSameName } from '../../../base/shared/names';
 import type { Jira } from '../../../clients/atlassian/jira/jira';
@@ -48,7 +48,8 @@ export function createMarkMissing({ jira, vocabulary, ...ports }: Deps): MarkMis
 
   async function lookUp(ids: readonly string[]): Promise<readonly Listed[]> {
     const cached = await cache.get(ids.map((id) => `field:${id}`));
-    const siteFields = cached.includes(undefined) ? await fetchSiteFields().catch(unlessRefused) : undefined;
+    // Without the list, the work item alone says which fields it can have.
+    const siteFields = cached.includes(undefined) ? await unlessRefused(fetchSiteFields()) : undefined;
     if (siteFields === undefined) return ids.map((id, index) => ({ id, ...cached[index] }));
     const found = ids.map((id) => ({ id, name: siteFields.get(id)?.name, space: siteFields.get(id)?.space }));
     await cache.put(found.map(({ id, ...field }) => [`field:${id}`, field]));
@@ -116,9 +117,3 @@ const nameOf = ({ content }: SubjectState, { id, name }: Listed): string => cont
 /** Includes the field itself. */
 const namesakesOf = (state: SubjectState, field: Listed, fields: readonly Listed[]): readonly Listed[] =>
   fields.filter((candidate) => isSameName(nameOf(state, candidate), nameOf(state, field)));
-
-/** Without the list, the work item alone says which fields it can have. */
-function unlessRefused(error: unknown): undefined {
-  if (error instanceof PermanentError) return undefined;
-  throw error;
-}

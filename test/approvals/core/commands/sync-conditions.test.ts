@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { ApprovalCommand } from '../../../../src/approvals/core/command';
 import { lacksConditions } from '../../../../src/approvals/core/commands/adopt-conditions';
-import { currentFields, fieldsRevision } from '../../../../src/approvals/core/content/fields';
 import type { ChangePolicy, StepDefinition, Terms } from '../../../../src/approvals/core/definition';
+import { currentFields, fieldsRevision } from '../../../../src/approvals/core/fields/fields';
 import type { ApprovalTransition } from '../../../../src/approvals/core/transition';
 import type { Condition } from '../../../../src/site/subjects/core/condition';
 import type { Effect, SubjectFacts } from '../../../../src/site/subjects/core/model';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { fieldChanges } from '../../../../src/approvals/core/content/field-changes';
-import { readValues } from '../../../../src/approvals/core/content/field-values';
+import { fieldChanges } from '../../../../src/approvals/core/fields/field-changes';
+import { readValues } from '../../../../src/approvals/core/fields/field-values';
 import { doc, fieldWith, node, text } from '../../../site/subjects/content/given-content';
 
 const valuesOf = (value: unknown) => readValues(['field:field'], { facts: {}, content: fieldWith(value) });

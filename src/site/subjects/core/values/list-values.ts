@@ -43,12 +43,12 @@ const MAX_SAVED = 500;
 /** Adds the IDs of those `found` values that have one of the names. Returns `named` itself if none is new. */
 export function withFoundIds(named: NamedListValues, found: readonly ListValue[]): NamedListValues {
   const savedIds = new Set(named.saved.map(({ id }) => id));
-  const added = withoutRepeats(savedValuesOf(named.names, found)).filter(({ id }) => !savedIds.has(id));
+  const added = uniqueById(savedValuesOf(named.names, found)).filter(({ id }) => !savedIds.has(id));
   if (added.length === 0 || named.saved.length >= MAX_SAVED) return named;
   return { ...named, saved: [...named.saved, ...added].slice(0, MAX_SAVED) };
 }
 
-export const withoutRepeats = (values: readonly ListValue[]): readonly ListValue[] => [
+export const uniqueById = (values: readonly ListValue[]): readonly ListValue[] => [
   ...new Map(values.map((value) => [value.id, value])).values(),
 ];
 

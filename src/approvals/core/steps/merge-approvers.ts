@@ -3,7 +3,7 @@ import type { Delegate } from '../../../site/people/core/delegation';
 import type { Staffing } from '../command';
 import type { ApprovalEvent } from '../event';
 import type { Approval, Approver, ExcludedPerson, OpenStep, Step } from '../model';
-import { currentApprovers, deciderOf, exclusionReason, isEscalatedTo } from '../steps/steps';
+import { currentApprovers, deciderOf, exclusionReason, isEscalatedTo } from './steps';
 
 /**
  * Merges a lookup's result into a step's approvers. New people are added, and those no longer found are marked as

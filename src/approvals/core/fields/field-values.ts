@@ -5,11 +5,11 @@ import { EXCERPT_CHARS } from '../../../site/subjects/core/model';
 import { withoutCutToken } from '../../../site/subjects/core/person-token';
 import { formatSeconds } from '../../../site/subjects/core/values/format-value';
 import { isDocument } from '../../../site/subjects/core/values/has-value';
+import { factsToKeep } from '../content/outcome-changes';
+import { unstableNames } from '../content/quoted-people';
 import type { Approval, FieldValue } from '../model';
 import { fieldChanges } from './field-changes';
 import { type ApprovalSetup, currentFields, type FieldSource, partOf, shownFacts } from './fields';
-import { factsToKeep } from './outcome-changes';
-import { unstableNames } from './quoted-people';
 
 /**
  * Reads the values that a request shows from its subject, without the personal data of erased people. A "fact" is a
