@@ -98,6 +98,7 @@ const textsOf = (approval: Approval, shown: Shown): Texts =>
     loadFieldNames: async () => ({}),
     directory: { find: async () => new Map() },
     definitions: { find: async () => undefined },
+    loadAddedLabels: async () => [],
     loadPortalReply: async () => undefined,
     loadComments: async () => commentsOf(approval, shown),
     buildDecisionLink: async () => ({ url: DECISION_PAGE, until: START }),

@@ -2,7 +2,7 @@ import type { ApprovalId, PersonId } from '../../base/shared/brand';
 import { lazily } from '../../base/shared/lazily';
 import type { AdfDocument } from '../../clients/atlassian/adf';
 import type { SlackBehavior } from '../../messaging/core/delivery';
-import { CLOSING_EMAIL, type Notification } from '../../messaging/core/model';
+import { CLOSING_EMAIL, type Notification, ownTopicOf } from '../../messaging/core/model';
 import type { ListLine, RenderContext, Texts } from '../../messaging/core/notifier';
 import { accessIn, readsFromOutside } from '../../messaging/core/stored-access';
 import { renderComment, renderMention } from '../../messaging/templates/comment';
@@ -76,6 +76,7 @@ type Deps = {
   fetchOutsiderQuote: (approval: Approval, reader: PersonId) => Promise<Quote | undefined>;
   /** Whether the Slack user of an outsider's message may decide. If not, it must not carry their link. */
   isTrusted: (row: Notification) => Promise<boolean>;
+  loadAddedLabels: (approval: Approval) => Promise<readonly string[]>;
   approvalsOf: (subject: SubjectKey) => Promise<readonly Approval[]>;
 };
 
@@ -205,6 +206,7 @@ async function prepareMessage(
     comments,
     remarks,
     fieldNames,
+    addedLabels: ownTopicOf(row) === 'cannot-check' ? await deps.loadAddedLabels(approval) : undefined,
     isEmail,
     company,
     knownName: nameKnownTo(approval, row),

@@ -89,6 +89,22 @@ it('doesn’t warn of a label that it wasn’t allowed to add, once it loses sig
   expect(await inHealth()).toEqual(['the value for searches']);
 });
 
+it.each([
+  { editors: undefined, isAdded: true },
+  { editors: [ADA], isAdded: false },
+])('names a label in “Baton can’t check this page” only if it was added: $isAdded', async ({ editors, isAdded }) => {
+  await story.define('Lasting', [step(['ben'])], { terms: { ...terms, validity: undefined } });
+  restrict(editors);
+  await story.start('Lasting', { place });
+  await approve();
+  await story.settle(20);
+
+  story.sandbox.confluence.restrict(place.id, { users: [ADA] }, ADA);
+  await story.hours(26);
+
+  expect(told('ada', 'can’t check this page').map((text) => text.includes('the label “ok”'))).toEqual([isAdded]);
+});
+
 it('shows the byline of a page without approvals for one read and no REST points', async () => {
   expect(await byline()).toBe('Approvals');
   expect(story.sandbox.invocations().at(-1)).toMatchObject({ restPoints: 0, kvs: { reads: 1, writes: 0 } });

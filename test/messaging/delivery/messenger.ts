@@ -171,6 +171,7 @@ const textsOf = createTexts({
   loadFieldNames: async () => ({}),
   directory: { find: async () => new Map() },
   definitions: { find: async () => undefined },
+  loadAddedLabels: async () => [],
   loadPortalReply: async () => undefined,
   loadComments: async () => new Map(),
   buildDecisionLink: async ({ row }, recipient) => ({

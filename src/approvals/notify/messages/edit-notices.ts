@@ -91,7 +91,7 @@ export function notApproved(source: MessageSource): ApprovalMessage {
 
 /** Baton can no longer check the subject, so the labels that it put there may be wrong. */
 export function cannotCheck(source: MessageSource): ApprovalMessage {
-  const labels = [...labelsOf(source.approval).keys()];
+  const labels = [...labelsOf(source.approval).keys()].filter((name) => source.addedLabels?.includes(name));
   const noun = labels.length === 1 ? 'label' : 'labels';
   return say(source, 'cannot-check', {
     hiddenItem: source.approval.subject.kind === 'page' ? 'page' : 'work item',

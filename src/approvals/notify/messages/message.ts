@@ -50,6 +50,8 @@ export type MessageSource = {
   /** The same texts, for quoting an earlier comment and the reply to it in a request. */
   readonly remarks?: ReadonlyMap<number, string>;
   readonly fieldNames?: FieldNames;
+  /** The labels that Baton has put on the subject. Set only for the notice that names them. */
+  readonly addedLabels?: readonly string[];
   /**
    * Emails omit other approvers' progress. Mail services recognize a retry by its identical text, and progress can
    * change between attempts.

@@ -38,6 +38,8 @@ export type LabelDeps = Pick<Ports, 'store' | 'clock' | 'log' | 'wait'> & {
   fetchOwnAccount: () => Promise<AccountId>;
 };
 
+type RecordDeps = Pick<LabelDeps, 'clock' | 'notifications'>;
+
 /** Access to a single label on a subject, under a lease that locks out other invocations. */
 type LeasedLabel = {
   /** What Baton last did with the label. */
@@ -88,6 +90,26 @@ export function withLabels<S extends Pick<Surfaces, 'effect' | 'property'>>(surf
 
   return { ...surface, effect, property };
 }
+
+/** Those of the approval's labels that Baton has put on its subject, or may have, and is still in charge of. */
+export async function loadAddedLabels(
+  deps: RecordDeps & Pick<Ports, 'store' | 'wait'>,
+  approval: Approval,
+): Promise<readonly string[]> {
+  const names = [...labelsOf(approval).keys()];
+  if (names.length === 0) return [];
+  const { labels, approvals } = await createSubjectIndex(deps).load(approval.subject);
+  const infer = async (name: string) =>
+    inferRecord(deps, await createApprovalQueries(deps.store).loadMany(approvals), name);
+  const records = await inParallel(
+    1,
+    names,
+    async (name) => labels?.find((label) => label.name === name) ?? infer(name),
+  );
+  return records.filter(mayBeAdded).map(({ name }) => name);
+}
+
+const mayBeAdded = ({ state }: LabelRecord): boolean => state === 'added' || state === 'changing';
 
 /** Removes labels that Baton added but no verdict supports. Returns whether there were any. */
 export async function removeUnfoundedLabels(deps: LabelDeps, onSubject: readonly Approval[]): Promise<boolean> {
@@ -165,7 +187,7 @@ function createLabelLease(deps: LabelDeps) {
         async write(isPresent) {
           // Adding is refused where the approval may no longer act, such as after a move. Removing is always allowed.
           if (isPresent && context) await throwIfRestricted(context);
-          const mayHaveAddedBefore = record.state === 'added' || record.state === 'changing';
+          const mayHaveAddedBefore = mayBeAdded(record);
           // Recorded first, so that a write without a response isn't later mistaken for a person's change.
           record = { name, state: 'changing', at: clock.now() };
           await subjectIndex.noteLabel(subject, record);
@@ -197,7 +219,7 @@ function createLabelLease(deps: LabelDeps) {
 }
 
 /** Earlier versions of Baton didn't record labels, so a label counts as Baton's if the action that adds it ran. */
-async function inferRecord(deps: LabelDeps, stored: readonly StoredApproval[], name: string): Promise<LabelRecord> {
+async function inferRecord(deps: RecordDeps, stored: readonly StoredApproval[], name: string): Promise<LabelRecord> {
   const results = await inParallel(1, stored, async (approval) =>
     (await hasLabelActionRun(deps, approval, name)) ? [approval.state] : [],
   );
@@ -208,7 +230,7 @@ async function inferRecord(deps: LabelDeps, stored: readonly StoredApproval[], n
 }
 
 async function hasLabelActionRun(
-  { notifications }: LabelDeps,
+  { notifications }: RecordDeps,
   { id, state, outbox }: StoredApproval,
   name: string,
 ): Promise<boolean> {

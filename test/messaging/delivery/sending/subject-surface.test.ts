@@ -19,6 +19,7 @@ function given(...states: readonly (readonly Approval[])[]) {
     loadFieldNames: async () => ({}),
     directory: { find: async () => new Map() },
     definitions: { find: async () => undefined },
+    loadAddedLabels: async () => [],
     loadPortalReply: async () => undefined,
     loadComments: async () => new Map(),
     buildDecisionLink: () => Promise.reject(new Error('no email is sent')),
