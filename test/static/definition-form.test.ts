@@ -171,14 +171,27 @@ it.each([
   expect(describeCondition(when, [{ id: 'amount', name: 'Amount' }])).toBe(text);
 });
 
-const asking = (...people: string[]) => step({ asks: { type: 'user', people } });
+const asking = (...people: string[]) => step({ asks: { type: 'user', people }, quorum: { type: 'all' } });
+const threeWith = (quorum: object) => [{ ...asking(...'abc'), quorum }];
 
 it.each([
   ['TOM, then DEV', [asking('tom'), asking('dev')]],
   ['A, B, C, D, and 2 others', [asking(...'abcdef')]],
+  ['A, B, or C', threeWith({ type: 'any' })],
+  ['A, B, or C', threeWith({ type: 'number', pass: 1 })],
+  ['2 of A, B, and C', threeWith({ type: 'number', pass: 2 })],
+  ['2 of A, B, and C', threeWith({ type: 'percent', percent: 50 })],
+  ['A, B, and C', threeWith({ type: 'percent', percent: 100 })],
+  ['A, B, and C', threeWith({ type: 'all-responded' })],
+  ['Some of A, B, and C', threeWith({ type: 'named', people: ['a'] })],
+  ['Some of A, B, and C', threeWith({ type: 'any-of', rules: [{ type: 'all' }, { type: 'named', people: ['a'] }] })],
+  [
+    'a@x.example or b@x.example',
+    [step({ asks: { type: 'external', emails: ['a@x.example', 'b@x.example'] }, quorum: { type: 'any' } })],
+  ],
   ['People the requester chooses', [step({ asks: { type: 'chosen' } })]],
   ['eve@partner.example', [step({ asks: { type: 'external', emails: ['eve@partner.example'] } })]],
-  ['ADA and BEN + the group Finance, then the people in Approvers, and 5 more steps', everything.steps],
+  ['Some of ADA and BEN + the group Finance, then the people in Approvers, and 5 more steps', everything.steps],
 ])('says who approves: %s', (words, flow) => {
   expect(flowWords({ flow }, (id) => id.toUpperCase())).toBe(words);
 });

@@ -31,7 +31,7 @@ export const toDefinitionRow = (stored: StoredDefinition): DefinitionRow => ({
   ...toDefinitionSummary(stored),
   space: stored.definition.space,
   startWhen: stored.definition.startWhen,
-  flow: stored.definition.steps.map(({ asks, together }) => ({ asks, together })),
+  flow: stored.definition.steps.map(({ asks, quorum, together }) => ({ asks, quorum, together })),
 });
 
 const stepQuorumText = ({ quorum, vote, asks }: StepDefinition) =>

@@ -17,7 +17,7 @@ export type DefinitionRow = DefinitionSummary & {
   space?: SpaceOfDefinition;
   startWhen?: DefinitionForm['startWhen'];
   /** Who each step asks. */
-  flow: readonly Pick<DefinitionForm['steps'][number], 'asks' | 'together'>[];
+  flow: readonly Pick<DefinitionForm['steps'][number], 'asks' | 'quorum' | 'together'>[];
 };
 
 export type GateChoice = Pick<DefinitionRow, 'id' | 'name' | 'description' | 'archived' | 'space'>;

@@ -53,7 +53,7 @@ const DIRECT_ROW: DefinitionRow = {
   scope: '',
   automatic: false,
   steps: [],
-  flow: [{ asks: { type: 'chosen' }, together: false }],
+  flow: [{ asks: { type: 'chosen' }, quorum: { type: 'all' }, together: false }],
 };
 
 export function Overview({ create, begin, allowsDirect, ...rows }: Props): ReactElement {

@@ -29,12 +29,41 @@ export const shortList = (names: readonly string[], conjunction: 'and' | 'or' = 
 
 /** Who approves, for a list of definitions: “Tom Okafor, then Dev Ellis”. */
 export function flowWords({ flow }: Pick<DefinitionRow, 'flow'>, nameOf: NameOf): string {
-  const listed = flow.slice(0, MAX_LISTED_STEPS).map(({ asks, together }, index) => {
-    const who = approverWords(asks, nameOf);
+  const listed = flow.slice(0, MAX_LISTED_STEPS).map(({ asks, quorum, together }, index) => {
+    const who = deciderWords(asks, quorum, nameOf);
     if (index > 0) return (together ? texts.meanwhile : texts.next)(who);
     return asks.type === 'external' ? who : capitalize(who);
   });
   return listed.join('') + texts.moreSteps(flow.length - listed.length);
+}
+
+/** Joins a step's names by “and” only if it needs them all. */
+function deciderWords(asks: Approvers, quorum: QuorumForm, nameOf: NameOf): string {
+  const everyone = approverWords(asks, nameOf);
+  if (asks.type !== 'user' && asks.type !== 'external') return everyone;
+  const names = asks.type === 'user' ? asks.people.map(nameOf) : asks.emails;
+  const needed = fewestDeciders(quorum, names.length);
+  if (needed >= names.length) return everyone;
+  if (quorum.type === 'named' || quorum.type === 'any-of') return texts.someOf(everyone);
+  return needed === 1 ? shortList(names, 'or') : texts.countOf(needed, everyone);
+}
+
+function fewestDeciders(quorum: QuorumForm, people: number): number {
+  switch (quorum.type) {
+    case 'any':
+      return 1;
+    case 'all':
+    case 'all-responded':
+      return people;
+    case 'number':
+      return quorum.pass;
+    case 'percent':
+      return Math.ceil((people * quorum.percent) / 100);
+    case 'named':
+      return quorum.people.length;
+    case 'any-of':
+      return Math.min(...quorum.rules.map((rule) => fewestDeciders(rule, people)));
+  }
 }
 
 /** Only the people whom `flowWords` names. */
