@@ -17,10 +17,10 @@ const ROW: NotificationView = {
   approvalId: 'approval-1',
 };
 
-it.each<[string, Partial<NotificationView>]>([
-  ['Comment', { surface: 'comment' }],
-  ['Property', { surface: 'property' }],
-  ['Change', { surface: 'change' }],
+it.each<[string, Partial<NotificationRow>]>([
+  ['Jira', { surface: 'comment', product: 'jira' }],
+  ['Confluence', { surface: 'property', product: 'confluence' }],
+  ['Jira', { surface: 'change', product: 'jira' }],
   ['#team', { surface: 'slack-channel', channel: 'team' }],
   ['Ben Castle', { recipient: 'ben' }],
 ])('names the destination "%s"', (label, row) => {

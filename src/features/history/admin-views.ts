@@ -51,6 +51,7 @@ export function createAdminViews(deps: AdminViewDeps) {
         ...toNotificationView(row, words, details),
         // A row that records why a person wasn't asked is listed as their request.
         kind: row.topic === NOT_ASKED ? 'request' : row.kind,
+        product: engine.productOf(row),
         askedIn: askedIn.get(row.key),
         correlation: row.cause?.correlation,
         // A success resets `attempts`, and keeps the count in `sent`.

@@ -22,13 +22,13 @@ export const shortTypeOf = ({ kind, label = texts.kinds[kind], topic }: Notifica
   topic?.replace(/^./, (first) => first.toUpperCase()) ?? label;
 
 export function recipientLabel(
-  { recipient, surface, channel, webhook }: NotificationView,
+  { recipient, surface, channel, webhook, product = 'unknown' }: NotificationRow,
   nameOf: (id: string) => string,
 ): string {
   if (recipient !== undefined) return nameOf(recipient);
   if (webhook !== undefined) return webhook;
-  if (surface !== 'slack-channel') return texts.surfaces[surface];
-  return channel === undefined ? texts.noChannel : `#${channel}`;
+  if (surface === 'slack-channel') return channel === undefined ? texts.noChannel : `#${channel}`;
+  return product === 'unknown' ? texts.surfaces[surface] : texts.products[product];
 }
 
 /** Describes a message's outcome. A message that may have arrived is never reported as missing. */
