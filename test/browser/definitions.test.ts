@@ -163,13 +163,13 @@ it('joins a definition’s channel when the definition is saved', async () => {
   await page.getByText('Baton is in #shop-floor.').waitFor();
 });
 
-it('links to the Slack page when Slack is not connected', async () => {
+it('links to Get started when Slack is not connected', async () => {
   accepted(await storyOf(opened.sandbox).admin('slack/delete', { teamId: TEAM }));
   const page = await overrideDelivery();
-  await press(page, 'Connect Slack');
+  await press(page, 'Set up Slack');
   await page.getByRole('dialog').getByRole('button', { name: 'Discard changes' }).click();
 
-  await page.getByRole('heading', { name: 'Slack and email' }).waitFor();
+  await page.getByRole('heading', { name: 'Set up Baton' }).waitFor();
 });
 
 it('warns about an unwatched field that a step depends on, and adds it to the default watched fields when picked', async () => {

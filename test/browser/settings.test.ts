@@ -73,7 +73,7 @@ it('asks for the bot token in a revoked workspace’s card if no credentials are
   await workspace.getByRole('button', { name: 'Authorize again' }).click();
   await workspace.getByLabel('Bot token').and(workspace.locator('input')).fill('xoxb-wrong');
   await workspace.getByLabel('Signing secret').fill(sandbox.slack.app().signingSecret);
-  await workspace.getByRole('button', { name: 'Connect Slack' }).click();
+  await workspace.getByRole('button', { name: 'Save token' }).click();
 
   await workspace.getByText('Slack does not accept this token').waitFor();
 });

@@ -39,7 +39,9 @@ it('leads from Team load to blocked work, and from a pool’s warning to the mem
 it('lets the company authorize a revoked workspace again, and add another', async () => {
   opened.sandbox.slack.revoke(TEAM);
   await opened.sandbox.travel(1_000);
-  const page = await open('administration', 'slack');
+  const page = await open('administration', 'people');
+  await page.getByRole('button', { name: 'Authorize again' }).click();
+  await page.getByText('1 of 10 workspaces').waitFor();
   const advice = page.getByText('public distribution');
   const again = await follow(page.getByRole('button', { name: 'Authorize again' }));
   expect(await advice.count()).toBe(0);

@@ -1,15 +1,15 @@
 import { APP_NAME } from '../../base/app-names';
 
-export const RECONNECT = 'Connect the workspace again in Baton’s settings, under Slack and email.';
+export const RECONNECT = 'Select “Authorize again” in Baton’s settings, under Slack and email.';
 const INVITE = `Invite ${APP_NAME} with /invite in the channel, or choose another channel.`;
 const OTHER_CHANNEL = 'Choose another channel, or ask a Slack admin to let apps post in this one.';
 const SLACK_ADMIN = 'Ask a Slack admin to allow Baton to do this.';
 const CREDENTIALS = 'Copy the client ID and the client secret from the Slack app into Baton’s settings again.';
 const START_AGAIN = 'Start connecting again: Slack’s confirmation was used already, or is older than ten minutes.';
 const MANIFEST = 'Update the Slack app with the app manifest from Baton’s settings';
-const CONTENT =
+export const CONTENT =
   'Slack doesn’t accept the message’s content. If you reworded it, reset it under Message templates. Otherwise, contact Baton’s support.';
-const RELINK =
+export const RELINK =
   'Slack has no direct message with this person. Check that their Slack user is active, and check their link in Baton’s settings, under People.';
 const ALLOW_DIRECT = 'Ask a Slack admin to let Baton send direct messages to this person.';
 
@@ -27,17 +27,17 @@ const REMEDIES: Readonly<Record<string, string>> = {
   authorization_not_found: RECONNECT,
   token_expired: 'Token rotation can’t be turned off, so create a new Slack app without it and connect that.',
   not_allowed_token_type: 'Connect the workspace through Slack’s consent page, which gives Baton a bot token.',
-  two_factor_setup_required: 'Set up two-factor authentication in Slack, then connect the workspace again.',
+  two_factor_setup_required: 'Set up two-factor authentication in Slack, then authorize Baton again.',
   enterprise_is_restricted: 'Install the Slack app in one workspace instead of the whole organization.',
   team_not_found: 'Check that the workspace still exists in Slack, and remove its connection if it does not.',
 
-  missing_scope: `${MANIFEST}, then connect the workspace again to grant the new scopes.`,
+  missing_scope: `${MANIFEST}, then select “Authorize again” to grant the new scopes.`,
   no_permission: INVITE,
   accesslimited: 'Ask a Slack admin to add Atlassian’s outgoing addresses to the list of allowed networks.',
   access_denied: SLACK_ADMIN,
   app_access_restricted: `Ask a Slack admin to let this person use the ${APP_NAME} app.`,
   ekm_access_denied: 'Ask a Slack admin to lift the suspension of messages in this channel.',
-  user_email_unverified: 'Confirm your email address in Slack, then connect the workspace again.',
+  user_email_unverified: 'Confirm your email address in Slack, then authorize Baton again.',
 
   channel_not_found: `If the channel is private, invite ${APP_NAME} there with /invite; if it was deleted, choose another channel.`,
   not_in_channel: INVITE,

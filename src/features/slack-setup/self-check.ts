@@ -34,7 +34,7 @@ export type SelfCheck = SlackCheckView & { readonly scopes: readonly string[] | 
 const TRY_AGAIN = 'Baton can’t reach Slack. Try again in a minute.';
 /** The remedy for a refusal that is undocumented or caused by a bug in Baton. */
 const TRY_OR_RECONNECT =
-  'Send the test message once more. If Slack refuses it again, connect the workspace again in Baton’s settings, under Slack and email.';
+  'Send the test message once more. If Slack refuses it again, select “Authorize again” in Baton’s settings, under Slack and email.';
 
 const line = (
   check: SlackCheckLine['check'],

@@ -6,7 +6,6 @@ import type { Administrator, Instant } from '../../base/shared/brand';
 import { parseBoundedJson } from '../../base/shared/size';
 import { clip } from '../../messaging/blocks/limits';
 import { type CustomText, confluenceIdOf, type Wording } from '../../messaging/core/wording';
-import type { OneOffSenders } from '../../messaging/delivery/failures/alerts';
 import { hasLabel, hasSubject, type Template, variablesOf } from '../../messaging/templates/catalog';
 import { lint } from '../../messaging/templates/lint';
 import {
@@ -26,7 +25,7 @@ import type { Subjects } from '../../site/subjects/subjects';
 import { call } from '../call';
 import type { Revision, TemplatePreview, TemplateView, TestResult } from './contract';
 import { EXAMPLE_PAGE, exampleLinesOf, previewOf, type TemplateDraft } from './preview';
-import { sendPreview } from './send-test';
+import { type PreviewDeps, sendPreview } from './send-test';
 
 export type ListedTemplate = Template & { readonly group: string };
 
@@ -38,9 +37,8 @@ const slotsOf = (template: ListedTemplate): readonly Slot[] => [
   ...(template.isForPages ? [{ id: confluenceIdOf(template.id), template, isConfluence: true }] : []),
 ];
 
-type Deps = {
+type Deps = PreviewDeps & {
   clock: Clock;
-  senders: OneOffSenders;
   listed: readonly ListedTemplate[];
   templates: TemplateStore;
   subjects: Pick<Subjects, 'readAsViewer'>;
@@ -66,7 +64,7 @@ const TOO_LARGE = refused(
   `Changed templates can take up to ${MAX_WORDING_BYTES / 1_000} KB in all. Shorten or reset some.`,
 );
 
-export function createTemplateCalls({ clock, listed, templates, subjects, senders, profiles }: Deps) {
+export function createTemplateCalls({ clock, listed, templates, subjects, senders, connections, profiles }: Deps) {
   const viewsOf = (texts: SiteTexts): readonly TemplateView[] =>
     listed.map((template) => toView(template, texts, clock.now()));
   const findSlot = (id: string): Slot | undefined => listed.flatMap(slotsOf).find((slot) => slot.id === id);
@@ -134,7 +132,7 @@ export function createTemplateCalls({ clock, listed, templates, subjects, sender
       input: previewInput,
       async run(input, caller): Promise<Answer<readonly TestResult[]>> {
         const draft = await buildDraft(caller, input);
-        return draft.ok ? answered(await sendPreview(senders, caller.accountId, draft.value)) : draft;
+        return draft.ok ? answered(await sendPreview({ senders, connections }, caller.accountId, draft.value)) : draft;
       },
     }),
 

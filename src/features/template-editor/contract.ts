@@ -42,4 +42,9 @@ export type TemplatePreview = {
   conditions: readonly { name: string; isOn: boolean }[];
 };
 
-export type TestResult = { surface: 'slack' | 'email'; result: 'sent' | 'unreachable' | 'failed' };
+export type TestResult = {
+  surface: 'slack' | 'email';
+  result: 'sent' | 'unreachable' | 'failed';
+  /** Set if the admin is unreachable in Slack, and the site has no workspace or has lost one. */
+  cause?: 'not-set-up' | 'disconnected';
+};

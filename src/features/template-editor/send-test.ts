@@ -4,14 +4,18 @@ import type { OneOffSenders } from '../../messaging/delivery/failures/alerts';
 import type { Send } from '../../messaging/delivery/sending/senders';
 import { renderMail } from '../../messaging/templates/mail';
 import { renderSlackMessage } from '../../messaging/templates/slack';
+import type { Connections } from '../../messaging/workspaces/connections';
+import { type Connection, isUsable } from '../../messaging/workspaces/model';
 import type { TestResult } from './contract';
 import { exampleOf, exampleRowOf, surfacesOf, type TemplateDraft } from './preview';
+
+export type PreviewDeps = { senders: OneOffSenders; connections: Pick<Connections, 'all'> };
 
 const TEST_NOTE = 'This is a test with example values, sent only to you.';
 
 /** Sends a preview to the admin who is editing the template. It has no buttons, because they would do nothing. */
 export function sendPreview(
-  senders: OneOffSenders,
+  { senders, connections }: PreviewDeps,
   to: AccountId,
   { template, text, scene }: TemplateDraft,
 ): Promise<readonly TestResult[]> {
@@ -23,7 +27,18 @@ export function sendPreview(
     email: () => senders.byEmail(to, renderMail(content, reading), 'template'),
   };
   const surfaces = surfacesOf(template).filter((surface) => surface !== 'comment');
-  return Promise.all(surfaces.map(async (surface) => ({ surface, result: await trySend(prepare[surface]()) })));
+  return Promise.all(
+    surfaces.map(async (surface): Promise<TestResult> => {
+      const result = await trySend(prepare[surface]());
+      if (surface !== 'slack' || result !== 'unreachable') return { surface, result };
+      return { surface, result, cause: causeAmong((await connections.all()).connections) };
+    }),
+  );
+}
+
+function causeAmong(workspaces: readonly Connection[]): TestResult['cause'] {
+  if (workspaces.length === 0) return 'not-set-up';
+  return workspaces.every(isUsable) ? undefined : 'disconnected';
 }
 
 async function trySend(prepared: Promise<Send | undefined>): Promise<TestResult['result']> {

@@ -26,7 +26,7 @@ const REFUSED: Record<SlackRefusal, string> = {
   'still-looking': 'Baton is still looking up your account, so nothing was changed. Try again in a minute.',
   'log-in-to-decide':
     'Decisions are made in Jira and Confluence here. Open the work item or page to decide. If you have no account there, use the link in your email.',
-  'not-connected': `Baton is no longer connected to this workspace, so nothing was changed. ${DECIDE_OUTSIDE_SLACK} A Jira admin can connect Slack again.`,
+  'not-connected': `Baton is no longer connected to this workspace, so nothing was changed. ${DECIDE_OUTSIDE_SLACK} A Jira admin can authorize Baton again.`,
   'from-elsewhere': `Only members of Baton’s own workspace can use it in Slack, so nothing was changed. ${DECIDE_OUTSIDE_SLACK}`,
   'is-bot': 'Apps cannot decide, so nothing was changed. Use your own Slack account, or decide in Jira or Confluence.',
   deactivated: `This Slack account is deactivated, so nothing was changed. ${DECIDE_OUTSIDE_SLACK}`,

@@ -44,5 +44,5 @@ export function withDisconnectedReason(person: Person | undefined, names: readon
 
 export const disconnectedText = (reason: Reason): string | undefined =>
   reason.startsWith(DISCONNECTED_PREFIX)
-    ? `Baton was disconnected from ${reason.slice(DISCONNECTED_PREFIX.length)}, and found this person in no other Slack workspace. Connect it again in Baton’s settings, under Slack and email.`
+    ? `Baton was disconnected from ${reason.slice(DISCONNECTED_PREFIX.length)}, and found this person in no other Slack workspace. If it still is, select “Authorize again” in Baton’s settings, under Slack and email.`
     : undefined;

@@ -179,7 +179,7 @@ function unknownWorkspaceText(workspaces: readonly Connection[]): string {
 }
 
 const accessLostText = (name: string) =>
-  `must be a workspace that Baton reaches: its access to ${name} is gone. Authorize it again under Slack and email`;
+  `must be a workspace that Baton reaches: its access to ${name} is gone. Select “Authorize again” under Slack and email`;
 
 const channelMissingText = (name: string) =>
   `must be chosen: ${name} has no default channel either. Choose one here, or for ${name} under Slack and email`;

@@ -149,7 +149,7 @@ it.each(['something_of_2027', 'invalid_arguments'])(
 
     expect(by.token).toMatchObject({
       text: `Slack refuses the token (${code}).`,
-      remedy: expect.stringMatching(/^Send the test message once more\. .*connect the workspace again/),
+      remedy: expect.stringMatching(/^Send the test message once more\. .*“Authorize again”/),
     });
   },
 );

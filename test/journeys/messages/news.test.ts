@@ -240,7 +240,7 @@ it.each<[string, () => unknown, string[]]>([
   ['a restriction', () => restrictTo(ADA, BEN, APP_ACCOUNT.accountId), ['was restricted', 'couldn’t open']],
   ['a move', () => story.sandbox.confluence.move(place.id, ENGINEERING, ADA), ['had left the space']],
   ['a deactivation', () => story.sandbox.jira.setActive(CLEO, false), ['couldn’t open']],
-  ['the channel is turned off', () => story.admin('slack/stop-channel', releases), ['No admin has confirmed']],
+  ['the channel is turned off', () => story.admin('slack/stop-channel', releases), ['No admin had confirmed']],
 ])('says in History who wasn’t told after %s', async (_what, happen, expected) => {
   await ask();
   await story.settle(1);

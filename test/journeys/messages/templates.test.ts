@@ -2,7 +2,7 @@ import { afterEach, expect, it } from 'vitest';
 import { AMOUNT } from '../../../sandbox/world/definitions';
 import { arrange, casesOf, matches } from '../../../static/app/src/settings/template-editor/arrange';
 import { wordsOf } from '../../support/slack-reading';
-import { accepted, openStory, PEOPLE, RETURN_POLICY, SHOP_1, type Story, step } from '../../support/story';
+import { accepted, openStory, PEOPLE, RETURN_POLICY, SHOP_1, type Story, step, TEAM } from '../../support/story';
 import { openWorkStory } from '../../support/work-story';
 
 const id = 'assignment.offer';
@@ -258,6 +258,13 @@ it('sends the admin a test of an unsaved template, and says which delivery metho
     { result: 'failed' },
     { result: 'sent' },
   ]);
+
+  const testInSlack = async () => accepted(await story.admin('templates/test', draft))[0];
+  story.sandbox.slack.revoke(TEAM);
+  await story.settle(1);
+  expect(await testInSlack()).toEqual({ surface: 'slack', result: 'unreachable', cause: 'disconnected' });
+  accepted(await story.admin('slack/delete', { teamId: TEAM }));
+  expect(await testInSlack()).toEqual({ surface: 'slack', result: 'unreachable', cause: 'not-set-up' });
 });
 
 it('lists at most 80 rows, which lead to each text that is still sent exactly once', async () => {

@@ -136,7 +136,7 @@ describe('a delivery target', () => {
       { mode: 'both', channel: RELEASES },
       dead,
       'channel',
-      /invalid_auth.*Connect the workspace again/,
+      /invalid_auth.*“Authorize again”/,
     ],
   ])('cannot be %s', async (_what, delivery, connections, at, problem) => {
     expect(await givenTargets({ connections }).deliveryTargets.inspect(delivery)).toEqual({

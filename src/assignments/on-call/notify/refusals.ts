@@ -39,7 +39,7 @@ const USER_GROUP_PROBLEMS: Readonly<Record<string, string>> = {
   'not-connected': 'Ask a Jira admin to connect Slack in Baton’s settings',
   'no-slack-user': `Baton can’t find the person on call in Slack. Ask them to type ${APP_COMMAND} link there`,
   delayed: 'Slack didn’t answer. Baton tries again in five minutes',
-  missing_scope: 'Ask a Jira admin to update the Slack app’s manifest, connect Slack again, and allow user groups',
+  missing_scope: 'Ask a Jira admin to update the Slack app’s manifest, select “Authorize again”, and allow user groups',
   permission_denied: 'Ask a Slack admin to let all members create and edit user groups',
   handle_already_exists: TAKEN,
   name_already_exists: TAKEN,

@@ -101,5 +101,5 @@ export function createAlerts(deps: AlertDeps): PrepareAlert {
 export const lostConnectionAlert = ({ team, name }: Connection): Alert => ({
   key: `connection-${team}`,
   subject: `Baton is no longer connected to ${name}`,
-  text: `Baton can no longer reach the Slack workspace ${name}. People get email instead. Open Baton’s settings in Jira, and connect it again under Slack and email.`,
+  text: `Baton can no longer reach the Slack workspace ${name}. People get email instead. Open Baton’s settings in Jira, and select “Authorize again” under Slack and email.`,
 });

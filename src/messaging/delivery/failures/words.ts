@@ -2,6 +2,9 @@ import { disconnectedText } from '../../core/failure';
 import type { Reason } from '../../core/model';
 import { mailRefusalText } from './mail-refusals';
 
+/** The codes don't say whether the workspace was never connected, or has lost its access. */
+const CONNECT = 'In Baton’s settings, under Slack and email, connect a workspace or select “Authorize again”.';
+
 /** Baton's own codes, and product codes that an administrator can act on. */
 const REASON_TEXTS: Record<string, string> = {
   'no-email': 'Jira has no email address for this person.',
@@ -16,7 +19,7 @@ const REASON_TEXTS: Record<string, string> = {
   'slack-user-taken':
     'The Slack user with this person’s email address is linked to another account. If that is wrong, remove the link in Baton’s settings, under People.',
   'slack-email-unconfirmed': 'The Slack user hasn’t confirmed this person’s email address.',
-  'not-connected': 'No Slack workspace is connected. Connect one in Baton’s settings, under Slack and email.',
+  'not-connected': `No Slack workspace is connected. ${CONNECT}`,
   'person-not-resolved': 'Baton couldn’t look this person up in Slack.',
   'answer-not-seen': 'Baton got no confirmation. The message may have arrived, so it wasn’t repeated.',
   'too-many-attempts': 'All attempts failed.',
@@ -53,8 +56,7 @@ const REASON_TEXTS: Record<string, string> = {
     'No admin has confirmed that the channel’s members may read titles. Confirm it under Site settings, in Switches.',
   'channel-in-shadow': 'The channel was in shadow mode, so nothing was posted there.',
   'no-channel': 'No channel is chosen. Choose a default channel in Baton’s settings, under Slack and email.',
-  'workspace-not-connected':
-    'The workspace that the definition names isn’t connected. Connect it in Baton’s settings, under Slack and email.',
+  'workspace-not-connected': `The workspace that the definition names isn’t connected. ${CONNECT}`,
   'nobody-left-to-ask': 'No one was left to ask.',
   'not-asked-in-channel': 'The channel has no request to reply to.',
   'message-not-known': 'Baton doesn’t know where the message is in Slack.',

@@ -11,7 +11,6 @@ export function OutageLine({ route }: { route: string }): ReactElement | null {
   const { data } = useQuery({ ...query('health/services'), enabled: route !== 'health' });
   const services = data?.ok ? data.value : [];
   const lacksSlack = services.some(({ service, state }) => service === 'slack' && state === 'not-set-up');
-  const { data: setup } = useQuery({ ...query('setup/get'), enabled: lacksSlack && route !== 'health' });
   if (route === 'health') return null;
 
   const [down, second] = services.filter(({ state }) => state === 'down');
@@ -20,8 +19,16 @@ export function OutageLine({ route }: { route: string }): ReactElement | null {
       <Line appearance="warning" text={texts.down[second ? 'both' : down.service]} link={texts.seeHealth} to="health" />
     );
   }
-  const isUnfinished = lacksSlack && setup?.ok && !setup.value.isEmailOnly;
-  if (!isUnfinished || route === 'get-started' || route === 'slack') return null;
+  return lacksSlack && route !== 'get-started' && route !== 'slack' ? <NoSlackLine /> : null;
+}
+
+/** No workspace works. One that is still listed has lost its access, which takes another repair than a first setup. */
+function NoSlackLine(): ReactElement | null {
+  const { data: setup } = useQuery(query('setup/get'));
+  const { data: slack } = useQuery(query('slack/get'));
+  if (!setup?.ok || !slack?.ok || setup.value.isEmailOnly) return null;
+  if (slack.value.connections.length > 0)
+    return <Line appearance="warning" text={texts.disconnected} link={texts.authorize} to="slack" />;
   return <Line appearance="information" text={texts.notConnected} link={texts.setUp} to="get-started" />;
 }
 

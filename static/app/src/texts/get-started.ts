@@ -25,7 +25,7 @@ export const setupTexts = {
     title: 'Connect your workspace',
     done: (name: string) => `Connected to ${name}`,
     intro: 'Slack asks you to allow Baton. Then come back here.',
-    lost: (name: string) => `Baton no longer has access to ${name}. Connect it again.`,
+    lost: (name: string) => `Baton no longer has access to ${name}.`,
     linked: (name: string) => `You’re ${name} in Slack`,
     missing: (command: string) =>
       `Baton didn’t find you in Slack by your email address. Type ${command} link in Slack, then check again.`,

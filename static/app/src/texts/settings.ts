@@ -19,6 +19,8 @@ export const settingsTexts = {
   seeHealth: 'See Health',
   notConnected: 'Slack isn’t connected, so requests arrive by email.',
   setUp: 'Set up Slack',
+  disconnected: 'Slack is disconnected, so requests arrive by email.',
+  authorize: 'Authorize again',
   cancel: 'Cancel',
   copy: 'Copy',
   copyOf: (label: string) => `Copy ${label}`,

@@ -60,6 +60,11 @@ export const templatesTexts = {
         failed: 'The email service didn’t confirm the test. Try again, or check Health.',
       },
     },
+    noSlack: {
+      'not-set-up': 'Slack isn’t connected, so Baton sent no test there.',
+      disconnected:
+        'Slack is disconnected, so Baton sent no test there. Select “Authorize again” under Slack and email.',
+    },
     history: 'History',
     historyNote: 'Who changed this template',
     whatHistory: 'the history',

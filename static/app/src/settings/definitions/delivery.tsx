@@ -92,7 +92,7 @@ function NotConnected({ part }: { part: FormPart<DeliveryForm> }): ReactElement 
       <p>{texts.notConnected}</p>
       <PartProblem part={part} deep />
       <div className="actions">
-        <Button onClick={() => goTo('slack')}>{texts.connect}</Button>
+        <Button onClick={() => goTo('get-started')}>{texts.connect}</Button>
       </div>
     </>
   );

@@ -34,7 +34,7 @@ export function WorkspaceStep({ setup }: StepProps): ReactElement {
       {!isBusy && (
         <div className="actions">
           <Button appearance="primary" iconAfter={ExternalIcon} onClick={() => begin(lost?.teamId)}>
-            {slackTexts.connect.button}
+            {lost ? slackTexts.workspaces.authorize : slackTexts.connect.button}
           </Button>
         </div>
       )}

@@ -240,7 +240,9 @@ function DefaultCases({
 const TestResults = ({ answer }: { answer: Answer<readonly TestResult[]> | undefined }): ReactNode =>
   answer?.ok && (
     <SectionMessage appearance={answer.value.every(({ result }) => result === 'sent') ? 'success' : 'warning'}>
-      {answer.value.map(({ surface, result }) => texts.tested[surface][result]).join(' ')}
+      {answer.value
+        .map(({ surface, result, cause }) => (cause ? texts.noSlack[cause] : texts.tested[surface][result]))
+        .join(' ')}
     </SectionMessage>
   );
 
