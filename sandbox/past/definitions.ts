@@ -42,7 +42,6 @@ export const PAST_DEFINITIONS = {
   goLive: {
     name: 'Go-live',
     description: 'One of the engineers on duty checks a change before customers see it.',
-    scope: { type: 'chosen', projects: ['SHOP'] },
     steps: [step('Engineers', ['lena', 'raj', 'yuki'])],
     terms: { changes: { onChange: 'mark', files: true } },
   },

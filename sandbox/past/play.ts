@@ -4,6 +4,7 @@ import type { Parts } from '../parts';
 import { planApprovals } from './approvals';
 import { planLena } from './lena';
 import { DAY, workingHoursBefore } from './office-time';
+import { planOpenings } from './openings';
 import { createStage, type Moment } from './stage';
 import { planTravelPolicy } from './travel-policy';
 import { planWork } from './work';
@@ -34,6 +35,7 @@ export async function playPast(sandbox: Sandbox, host: Parts['host'], today: num
     ...planWork(stage),
     ...planLena(stage),
     planTravelPolicy(stage),
+    planOpenings(stage),
     lastSweep,
   ];
 

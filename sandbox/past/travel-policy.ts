@@ -22,13 +22,18 @@ const DEFINITION = {
   terms: { changes: { onChange: 'ask-again', renew: true }, undoMinutes: 0 },
 };
 
-/** Cleo approves version 1 in Confluence before Baton has sent the request, so her Slack stays empty. */
+/**
+ * Cleo approves version 1 in Confluence before Baton has sent the request, so her Slack stays empty. So does Ben's,
+ * because the definition tells him only of later approvals.
+ */
 export function planTravelPolicy(stage: Stage): Moment {
   async function act(): Promise<void> {
     const definitionId = idIn(await stage.asAdmin('definitions/save', { definition: DEFINITION }));
     const approvalId = idIn(await stage.inPanel(PAGE, accountId('dev'), 'approvals/start', { definitionId }));
     stage.clock.advance(READING_TIME_MS);
     await stage.inPanel(PAGE, accountId('cleo'), 'approvals/decide', { approvalId, decision: 'approve' });
+    const terms = { ...DEFINITION.terms, tell: { people: [accountId('ben')] } };
+    await stage.asAdmin('definitions/save', { id: definitionId, version: 1, definition: { ...DEFINITION, terms } });
   }
   return { ago: 2 * DAY, act };
 }

@@ -19,12 +19,12 @@ async function popupOf(open: () => Promise<void>): Promise<Page> {
   return popup;
 }
 
-it('plays “Someone is away” by the ring', async () => {
-  await openChapter(opened.page, 'Someone is away');
+it('plays “A delegate” by the ring', async () => {
+  await openChapter(opened.page, 'A delegate');
 
   await followRing(opened.page);
 
-  await opened.page.getByRole('tab', { name: '✓ Someone is away' }).waitFor();
+  await opened.page.getByRole('tab', { name: '✓ A delegate' }).waitFor();
 });
 
 it('leads through the request and the decisions of “Ask anyone”, which its own story makes without the ring', async () => {
@@ -72,10 +72,10 @@ it('offers to start a chapter again when an early approval has left the ring now
   await page.getByRole('button', { name: 'Start this chapter again' }).waitFor();
 });
 
-it('plays “Set up Baton” by the ring, and then opens Baton in Slack', async () => {
+it('plays “Connect Slack” by the ring, and then opens Baton in Slack', async () => {
   const { page, sandbox } = opened;
   const baton = page.frameLocator('iframe[title="Baton’s settings"]');
-  await openChapter(page, 'Set up Baton');
+  await openChapter(page, 'Connect Slack');
 
   const apps = await popupOf(() => followRing(page, tip('Paste the token')));
   await page.keyboard.insertText(String(await apps.getByText('xoxe.xoxp-').textContent()));

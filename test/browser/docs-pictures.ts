@@ -172,7 +172,6 @@ async function saveThread(stage: Stage): Promise<void> {
   // Dev has no vote, so the picture keeps the requester and the voters apart.
   await story.start('Release date', { by: 'dev' });
   const page = await open(stage, '/', { width: 1500, height: 1105 }, 2);
-  await page.getByRole('button', { name: 'More', exact: true }).click();
   await page.getByRole('tab', { name: 'A vote' }).click();
   const vote = (within: Locator) => within.getByRole('button', { name: /^Vote/ }).press('Enter');
   for (const name of ['Ben Castle', 'Cleo Dale']) {

@@ -21,6 +21,15 @@ it('stays within its budget, and leads through the first chapter by the ring alo
   await page.goto(`${sandbox.url}/`);
   await page.getByText('Start here').waitFor();
   await panel.getByRole('button', { name: 'Change assignee' }).waitFor();
+  expect(await page.getByRole('tablist', { name: 'Chapters' }).getByRole('tab').allTextContents()).toEqual([
+    'Approve a release',
+    'A policy page',
+    'A vote',
+    'A delegate',
+    'Email fallback',
+    'Route a bug',
+    'Connect Slack',
+  ]);
   expect(await wordsOn(page)).toBeLessThanOrEqual(180);
   expect(await countOn(page, 'a[href], button, input, select, textarea, summary')).toBeLessThanOrEqual(20);
   expect(await seriousFaults(page)).toEqual([]);

@@ -44,7 +44,7 @@ it('takes a visitor from a fresh installation to an approval in Slack in 6 click
     .addInitScript('for (const type of ["pointerdown", "paste"]) addEventListener(type, () => countInput(type), true)');
   await page.goto(`${sandbox.url}/`);
   await page.frameLocator('iframe').first().getByRole('button', { name: 'Request approval' }).waitFor();
-  await openChapter(page, 'Set up Baton');
+  await openChapter(page, 'Connect Slack');
   await page.getByRole('button', { name: 'Start with a fresh installation' }).click();
   const baton = page.frameLocator('iframe[title="Baton’s settings"]');
   const button = (name: string): Locator => baton.getByRole('button', { name, exact: true });

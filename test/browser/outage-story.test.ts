@@ -5,10 +5,10 @@ import { followRing, stepOn } from './ring';
 
 const opened = pageForEach({ path: '/' });
 
-it('plays “Slack is down”: Ben gets one email, and the admin sees why', async () => {
+it('plays “Email fallback”: Ben gets one email, and the admin sees why', async () => {
   const { page, sandbox } = opened;
   const settings = page.frameLocator('iframe[title="Baton’s settings"]');
-  await page.getByRole('tab', { name: 'Slack is down' }).click();
+  await page.getByRole('tab', { name: 'Email fallback' }).click();
 
   await followRing(page, stepOn(page, 'Admins see what is down'));
   await settings.getByText('Slack hasn’t been reachable since').first().waitFor();

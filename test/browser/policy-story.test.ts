@@ -11,7 +11,7 @@ const opened = pageForEach({
   open: () => openSandbox({ world: companyWorld, clock: 'running', port: 0 }),
 });
 
-it('plays “A policy page” by the ring: get a past, raise a limit, wait, read the changes, and approve', async () => {
+it('plays “A policy page” by the ring: raise a limit, ask a question, read the changes, approve, and tell Ben', async () => {
   const { page, sandbox } = opened;
   const slack = page.getByRole('region', { name: 'Slack of Cleo Dale' });
   const dialog = slack.getByRole('dialog', { name: 'Read and decide' });
@@ -30,6 +30,8 @@ it('plays “A policy page” by the ring: get a past, raise a limit, wait, read
   expect(await seriousFaults(page)).toEqual([]);
   await followRing(page);
   expect(await dialog.count()).toBe(0);
+  await slack.getByText('Question answered: Travel and expenses').waitFor();
+  await page.getByRole('region', { name: 'Slack of Ben Castle' }).getByText('Approved: Travel and expenses').waitFor();
 });
 
 it('leads back to Cleo if she rejects the edit, and can start the chapter again', async () => {

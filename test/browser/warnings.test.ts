@@ -20,7 +20,7 @@ async function follow(link: Locator): Promise<Page> {
   return popup;
 }
 
-it('leads from Team load to blocked work, and from a pool’s warning to the member’s removal', async () => {
+it('leads from Team load to blocked work, and from a pool’s warning to the member’s removal, and has no warning about correct rules', async () => {
   const page = await open('my-approvals', 'load');
   const search = await follow(page.getByRole('listitem', { name: 'Tom Okafor' }).getByRole('link'));
   await search.getByText(/Split parcels by warehouse.*Flagged/).waitFor();
@@ -34,6 +34,10 @@ it('leads from Team load to blocked work, and from a pool’s warning to the mem
 
   await page.getByRole('listitem', { name: 'Lena Vogt' }).waitFor({ state: 'detached' });
   await warning.waitFor({ state: 'detached' });
+
+  await open('administration', 'routing');
+  await page.getByText('Hardware needs approval').waitFor();
+  expect(await page.getByText('can’t check whether').count()).toBe(0);
 });
 
 it('lets the company authorize a revoked workspace again, and add another', async () => {

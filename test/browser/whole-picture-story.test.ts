@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { companyWorld } from '../../sandbox/world/service-desk';
 import { openSandbox } from '../support/open-sandbox';
-import { pageForEach } from './page';
+import { openChapter, pageForEach } from './page';
 import { followRing, stepOn } from './ring';
 
 const opened = pageForEach({
@@ -17,7 +17,7 @@ it('plays “See the whole picture”, from a company with no history to Tom’s
   const stories = page.getByRole('region', { name: 'Chapters' });
   const baton = page.frameLocator('.jira iframe');
   await page.setViewportSize({ width: 1440, height: 820 });
-  await stories.getByRole('tab', { name: 'See the whole picture' }).click();
+  await openChapter(page, 'See the whole picture');
   await expect.poll(() => stories.getByRole('tab').count()).toBe(6);
   // This pushes Tom's option below the window's edge, so the ring must scroll to it without closing its menu.
   await stories.getByRole('button', { name: 'More' }).click();

@@ -2,10 +2,12 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
+import { OPENINGS } from '../../../sandbox/past/company';
 import { START } from '../../../sandbox/sandbox';
 import { companyWorld } from '../../../sandbox/world/service-desk';
 import { accountId } from '../../../sandbox/world/world';
 import type { UserApi } from '../../../src/app/contract';
+import { initialDraft } from '../../../static/app/src/dialog/request/draft';
 import { accepted, openStory, type Story } from '../../support/story';
 
 const folder = mkdtempSync(join(tmpdir(), 'past-'));
@@ -46,6 +48,17 @@ it('has an approved travel policy', () => {
 
   expect(properties?.['baton-approval']).toMatchObject({ approved: ['Policy review'] });
 });
+
+it.each([{ summary: 'Release checkout 2.4 on Thursday', definition: 'Release approval' }, ...Object.values(OPENINGS)])(
+  'preselects $definition for $summary',
+  async ({ summary, definition }) => {
+    const { id } = story.sandbox.jira.workItems().find((item) => item.summary === summary);
+
+    const draft = initialDraft(await story.look({ kind: 'work-item', id }));
+
+    expect([draft.tab, draft.definition?.name]).toEqual(['definition', definition]);
+  },
+);
 
 it('has two overdue approvals in Finance, both waiting for Dev', async () => {
   const { rows } = await read('all/approvals', { state: 'overdue', space: 'jira:FIN' });

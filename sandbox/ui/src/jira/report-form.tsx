@@ -3,7 +3,7 @@ import { REQUEST_TYPE, REQUEST_TYPES } from '../../../jira/service-desk/catalog'
 import { SERVICE_SPACE } from '../../../world/service-desk';
 import { createWorkItem, useAction } from '../api';
 import { Failure } from '../parts';
-import { hrefOf } from '../places';
+import { hrefOf, useChoices } from '../places';
 
 type Props = { project: string; viewerId: string; onClose: () => void };
 
@@ -14,6 +14,8 @@ const PRIORITIES = ['Highest', 'High', 'Medium', 'Low', 'Lowest'];
 /** Creates a work item as the viewer, and opens it. */
 export function ReportForm({ project, viewerId, onClose }: Props): ReactNode {
   const create = useAction((fields: object) => createWorkItem(fields, viewerId));
+  // That chapter needs an urgent bug.
+  const priority = useChoices().chapter === 'bug' ? 'Highest' : 'Medium';
 
   function submit(event: FormEvent<HTMLFormElement>): void {
     event.preventDefault();
@@ -45,7 +47,7 @@ export function ReportForm({ project, viewerId, onClose }: Props): ReactNode {
         ) : (
           <Choice label="Type" name="type" options={TYPES} initial="Bug" />
         )}
-        <Choice label="Priority" name="priority" options={PRIORITIES} initial="Medium" />
+        <Choice label="Priority" name="priority" options={PRIORITIES} initial={priority} />
         <button type="submit" disabled={create.isPending}>
           Create in {project}
         </button>

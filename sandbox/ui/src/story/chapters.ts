@@ -7,6 +7,7 @@ import { outageChapter } from './outage';
 import { choosing, inJira, sidebarPage, tab, viewingAs } from './paths';
 import { policyChapter } from './policy';
 import {
+  type ApprovalRef,
   approveStep,
   type Chapter,
   hasDecided,
@@ -14,6 +15,7 @@ import {
   isReported,
   messagesTo,
   only,
+  openingOf,
   outcome,
   requestStep,
   type SandboxView,
@@ -36,38 +38,24 @@ export function chaptersOf(sandbox: SandboxView): readonly Chapter[] {
     steps: release(sandbox),
     involves: only('Ben', 'Cleo'),
   };
-  const involves = only('Ada', 'Ben', 'Cleo');
-  const more: readonly Chapter[] = [
-    amountChapter(sandbox),
-    voteChapter(sandbox),
-    {
-      id: 'supplier',
-      title: 'A supplier',
-      href: hrefOf('SHOP-2'),
-      controls: ['mailbox'],
-      steps: supplier(sandbox),
-      involves: only('Cleo'),
-    },
-    { id: 'away', title: 'Someone is away', href: hrefOf('SHOP-2'), steps: away(sandbox), involves },
-  ];
   const bug = bugChapter(sandbox);
-  const setbacks = bug === undefined ? [] : [timeoutChapter(sandbox), faultsChapter(sandbox)];
   const desk = serviceDeskChapters(sandbox);
   // Only the whole company has a past.
   const isWholeCompany = desk.length > 0;
   const policy = isWholeCompany ? policyChapter(sandbox) : undefined;
-  const owner = isWholeCompany ? wholePictureChapter(sandbox) : undefined;
-  const main = [approver, policy, portalChapter(sandbox), bug, askAnyone, owner];
-  // The setup erases all progress, so it comes last.
-  return [
-    ...main,
+  const firstRow = [approver, policy, voteChapter(sandbox), awayChapter(sandbox), outageChapter(sandbox), bug];
+  const more = [
+    portalChapter(sandbox),
+    askAnyone,
+    isWholeCompany ? wholePictureChapter(sandbox) : undefined,
     desk,
-    outageChapter(sandbox),
-    more,
+    amountChapter(sandbox),
+    supplierChapter(sandbox),
     handbookChapter(sandbox),
-    setbacks,
-    setupChapter(sandbox),
-  ].flatMap((each) => each ?? []);
+    bug && [timeoutChapter(sandbox), faultsChapter(sandbox)],
+  ];
+  // The setup erases all progress, so it ends the first row.
+  return [...firstRow, setupChapter(sandbox), ...more].flatMap((each) => each ?? []);
 }
 
 function release(sandbox: SandboxView): Step[] {
@@ -86,6 +74,15 @@ function release(sandbox: SandboxView): Step[] {
     outcome('The Notification History lists every message.', 'Both requests were UPDATED with the outcome.'),
   ];
 }
+
+const supplierChapter = (sandbox: SandboxView): Chapter => ({
+  id: 'supplier',
+  title: 'A supplier',
+  href: hrefOf('SHOP-2'),
+  controls: ['mailbox'],
+  steps: supplier(sandbox),
+  involves: only('Cleo'),
+});
 
 function supplier(sandbox: SandboxView): Step[] {
   const approval = { definition: 'Supplier contract', subject: 'SHOP-2' };
@@ -109,26 +106,43 @@ function supplier(sandbox: SandboxView): Step[] {
   ];
 }
 
-function away(sandbox: SandboxView): Step[] {
-  const approval = { definition: 'Release approval', subject: 'SHOP-2' };
-  const delegated = messagesTo(sandbox, 'Ada', approval);
+function awayChapter(sandbox: SandboxView): Chapter {
+  const opening = openingOf(sandbox, 'away');
+  // In the smallest world, Ada is the only other person in Slack.
+  const delegate = opening === undefined ? 'Ada' : 'Tom';
+  const approval = opening ?? { definition: 'Release approval', subject: 'SHOP-2' };
+  return {
+    id: 'away',
+    title: 'A delegate',
+    href: hrefOf(approval.subject),
+    steps: away(sandbox, approval, delegate),
+    involves: only(delegate, 'Ben', 'Cleo'),
+  };
+}
+
+function away(sandbox: SandboxView, approval: ApprovalRef, delegate: string): Step[] {
+  const delegated = messagesTo(sandbox, delegate, approval);
   return [
     requestStep(sandbox, approval, 'Ada needs Ben’s and Cleo’s approval.'),
     {
       title: 'Ben takes the day off.',
-      hint: 'Choose Ben at “You are”. Under “Baton”, select “Set as away”, and make Ada his delegate for today.',
+      hint: `Choose Ben at “You are”. Under “Baton”, select “Set as away”, and make ${delegate} his delegate for today.`,
       path: [
         viewingAs('Ben'),
         tab('Baton'),
         inJira('Set as away'),
         inJira('End of today'),
-        choosing(inJira(/^Delegate for/), 'Ada Brook'),
+        choosing(inJira(/^Delegate for/), delegate),
         inJira('Save'),
       ],
       done: delegated.length > 0,
     },
-    approveStep(sandbox, approval, 'Ada', 'Baton asks Ada, as Ben’s delegate.'),
+    approveStep(sandbox, approval, delegate, `Baton asks ${delegate}, as Ben’s delegate.`),
     approveStep(sandbox, approval, 'Cleo', 'Only Cleo’s decision is missing.'),
-    outcome('Nothing waited for Ben.', 'The work item says who decided for whom.', isReported(sandbox, approval)),
+    outcome(
+      'Nothing waited for Ben.',
+      'The messages and the work item say who decided for whom.',
+      isReported(sandbox, approval),
+    ),
   ];
 }

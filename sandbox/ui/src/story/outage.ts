@@ -1,22 +1,26 @@
 import { addFaults, clearFaults, SLACK_IS_DOWN, travel } from '../api';
 import { hrefOf } from '../places';
 import { sidebarPage } from './paths';
-import { type Chapter, only, outcome, requestStep, type SandboxView } from './progress';
+import { type Chapter, only, openingOf, outcome, requestStep, type SandboxView } from './progress';
 
-const APPROVAL = { definition: 'Purchase', subject: 'SHOP-2' };
+const WITHOUT_PAST = { definition: 'Purchase', subject: 'SHOP-2' };
 
 /** Shows that no request is lost during a Slack outage. */
 export function outageChapter(sandbox: SandboxView): Chapter {
+  const opening = openingOf(sandbox, 'outage');
+  const approval = opening ?? WITHOUT_PAST;
+  // Ben takes the day off in the chapter before, so this one follows Cleo if she is asked too.
+  const who = opening === undefined ? 'Ben' : 'Cleo';
   const isDown = sandbox.faults.some(({ at }) => at === SLACK_IS_DOWN.at);
   const isEmailed = sandbox.mails.some(
-    ({ to, subject }) => to.name?.startsWith('Ben ') && subject.includes(APPROVAL.subject),
+    ({ to, subject }) => to.name?.startsWith(`${who} `) && subject.includes(approval.subject),
   );
   return {
     id: 'outage',
-    title: 'Slack is down',
-    href: hrefOf(APPROVAL.subject),
+    title: 'Email fallback',
+    href: hrefOf(approval.subject),
     controls: ['mailbox'],
-    involves: only('Ben'),
+    involves: only(who),
     steps: [
       {
         title: 'What if Slack fails?',
@@ -24,15 +28,15 @@ export function outageChapter(sandbox: SandboxView): Chapter {
         action: { label: 'Take Slack down', act: () => addFaults([SLACK_IS_DOWN]) },
         done: isDown || isEmailed,
       },
-      requestStep(sandbox, APPROVAL, 'Ada asks Ben anyway.'),
+      requestStep(sandbox, approval, `Ada asks ${who} anyway.`),
       {
-        title: 'Ben’s Slack stays silent.',
+        title: `${who}’s Slack stays silent.`,
         hint: 'Baton keeps trying for a while.',
         action: { label: 'Wait 15 minutes', act: () => travel(15 * 60_000) },
         done: isEmailed,
       },
       {
-        title: 'Ben got an email instead.',
+        title: `${who} got an email instead.`,
         hint: 'It’s in the mailbox below. In Baton’s settings, open “Health”.',
         path: sidebarPage('Baton’s settings', 'Health'),
         done: isEmailed && sandbox.route.startsWith('health'),
@@ -40,18 +44,18 @@ export function outageChapter(sandbox: SandboxView): Chapter {
       },
       {
         title: 'Admins see what is down, and since when.',
-        hint: 'Open “History” to find out what Ben got.',
+        hint: `Open “History” to find out what ${who} got.`,
         path: sidebarPage('Baton’s settings', 'History'),
         done: isEmailed && sandbox.route.startsWith('history'),
         staysDone: true,
       },
       {
-        title: 'Ben’s row says that he was emailed.',
+        title: `${who}’s row says “Emailed instead”.`,
         hint: 'Now end the outage.',
         action: { label: 'Bring Slack back', act: clearFaults },
         done: isEmailed && !isDown,
       },
-      outcome('No request was lost.', 'New ones go to Slack again, and Ben isn’t asked twice.'),
+      outcome('No request was lost.', `New ones go to Slack again, and ${who} isn’t asked twice.`),
     ],
   };
 }

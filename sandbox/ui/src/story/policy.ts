@@ -2,7 +2,7 @@ import { TRAVEL_POLICY } from '../../../past/company';
 import { travel } from '../api';
 import { hrefOfPage } from '../places';
 import { openDecisions } from '../slack/elements';
-import { approving, editingPage, inJira, inSlack, tab } from './paths';
+import { approving, editingPage, inJira, inSlack, tab, typing } from './paths';
 import {
   type Chapter,
   isApproved,
@@ -10,9 +10,11 @@ import {
   isStarted,
   messagesTo,
   only,
+  openingOf,
   outcome,
   pastStep,
   type SandboxView,
+  SKIP_LIST_WAIT,
   type Step,
 } from './progress';
 
@@ -24,15 +26,17 @@ export function policyChapter(sandbox: SandboxView): Chapter | undefined {
   const page = sandbox.pages.find(({ id }) => id === TRAVEL_POLICY.pageId);
   if (page === undefined) return undefined;
   const href = hrefOfPage(page.id);
-  const involves = only('Cleo');
   const approval = { definition: TRAVEL_POLICY.definition, subject: page.title };
-  const messages = messagesTo(sandbox, 'Cleo', { definition: '', subject: page.id });
+  const aboutPage = (who: string) => messagesTo(sandbox, who, { definition: '', subject: page.id });
+  const hasHeard = (who: string, heading: RegExp): boolean => aboutPage(who).some(({ text }) => heading.test(text));
+  const messages = aboutPage('Cleo');
   const wasAsked = messages.length > 0;
   const isAsked = messages.some(({ blocks }) =>
     openDecisions(blocks).some(({ action_id }) => action_id.startsWith('approve')),
   );
   const isApprovedAgain = wasAsked && isApproved(sandbox, approval);
-  const isReading = sandbox.screens.filter(involves).some(({ views }) => views.length > 0);
+  const isReading = sandbox.screens.filter(only('Cleo')).some(({ views }) => views.length > 0);
+  const isAnswered = hasHeard('Cleo', /^Question answered/);
   const toPage = [tab('Confluence'), { ...inJira(page.title), kind: '.page nav a' }];
 
   const waitForRenewal: Step = {
@@ -65,8 +69,29 @@ export function policyChapter(sandbox: SandboxView): Chapter | undefined {
     },
     wasAsked && !isOutdated(sandbox, approval) ? askAgain : waitForRenewal,
     {
-      title: 'Cleo sees what changed since she approved.',
-      hint: 'Select “Read changes” in her message.',
+      title: 'Cleo sees what changed since she approved, and wonders why.',
+      hint: 'In her message, select “⋯”, and then “Ask a question…”.',
+      path: [
+        typing(inSlack('Cleo', /^Your question/), 'Type her question'),
+        inSlack('Cleo', 'Send question'),
+        inSlack('Cleo', 'More actions', page.title),
+        inSlack('Cleo', 'Ask a question…', page.title),
+      ],
+      done: hasHeard('Ada', /^Question/) || isAnswered || isApprovedAgain,
+    },
+    {
+      title: 'The question goes to Ada, and the approval goes on.',
+      hint: 'Select “Answer…” in Ada’s Slack.',
+      path: [
+        typing(inSlack('Ada', /^Your answer/), 'Type her answer'),
+        inSlack('Ada', 'Send answer'),
+        inSlack('Ada', /^Answer/, page.title),
+      ],
+      done: isAnswered || isApprovedAgain,
+    },
+    {
+      title: 'Cleo has her answer.',
+      hint: 'Select “Read changes” in her request.',
       path: [inSlack('Cleo', /^Read /, page.title)],
       done: isReading || isApprovedAgain,
     },
@@ -83,16 +108,31 @@ export function policyChapter(sandbox: SandboxView): Chapter | undefined {
       done: isApprovedAgain && !isReading,
       staysDone: true,
     },
-    outcome('Cleo approved exactly what she read.', 'She never had to leave Slack.'),
+    ...endingOf(sandbox, hasHeard('Ben', /^Approved/)),
   ];
 
   return {
     id: 'policy',
     title: 'A policy page',
     href,
-    involves,
+    involves: only('Cleo', ...['Ada', 'Ben'].filter((who) => aboutPage(who).length > 0)),
     steps: isStarted(sandbox, approval)
       ? steps
       : [pastStep(sandbox, href, 'This chapter needs a policy that Cleo has approved.'), ...steps],
   };
+}
+
+function endingOf(sandbox: SandboxView, hasNews: boolean): readonly Step[] {
+  const title = 'Cleo approved exactly what she read.';
+  // The past of an earlier version has no openings, and its definition tells no one.
+  if (openingOf(sandbox, 'vote') === undefined) return [outcome(title, 'She never had to leave Slack.')];
+  return [
+    {
+      title,
+      hint: 'The definition also tells Ben, who books the hotels. News waits a minute, in case more follows.',
+      action: SKIP_LIST_WAIT,
+      done: hasNews,
+    },
+    outcome('Ben has the news in his Slack.', 'It says who approved which version.'),
+  ];
 }

@@ -1,3 +1,4 @@
+import { OPENINGS } from '../../../past/company';
 import {
   type ConfluencePage,
   resetWorld,
@@ -5,6 +6,7 @@ import {
   type ShownState,
   type ShownWorkItem,
   type ShownWorld,
+  travel,
 } from '../api';
 import type { TestControl } from '../controls';
 import { hrefOf } from '../places';
@@ -61,6 +63,9 @@ export type SandboxView = Pick<ShownWorld, 'people' | 'projects' | 'workspaces' 
 /** A chapter's last step, in which nothing is left to do. */
 export const outcome = (title: string, hint: string, done = true): Step => ({ title, hint, done });
 
+/** A list is sent once no message has joined it for a minute. */
+export const SKIP_LIST_WAIT: Step['action'] = { label: 'Skip ahead', act: () => travel(70_000) };
+
 /** The first step of a chapter that needs a past which this database lacks. It leads to `href`. */
 export function pastStep({ visit }: SandboxView, href: string, title: string): Step {
   async function act(): Promise<void> {
@@ -101,6 +106,13 @@ export const DIRECT_REQUEST = 'Direct request';
 
 /** Identifies an approval by its definition's name and its subject's key or title. */
 export type ApprovalRef = { definition: string; subject: string };
+
+/** The approval that the company's past has prepared for a chapter. Undefined without that past. */
+export function openingOf({ items }: SandboxView, chapter: keyof typeof OPENINGS): ApprovalRef | undefined {
+  const { summary, definition } = OPENINGS[chapter];
+  const item = items.find((each) => each.summary === summary);
+  return item && { definition, subject: item.key };
+}
 
 /** Messages from Baton about an approval, oldest first; `who` is a first name. */
 export const messagesTo = ({ screens }: SandboxView, who: string, approval: ApprovalRef): ShownMessage[] =>

@@ -20,7 +20,7 @@ export function setupChapter(sandbox: SandboxView): Chapter {
   const tests = items.map(({ key }) => ({ definition: 'Baton test', subject: key }));
   return {
     id: 'setup',
-    title: 'Set up Baton',
+    title: 'Connect Slack',
     href: isReinstalled ? hrefOfSettings('get-started') : undefined,
     involves: ({ user }) => user.name.startsWith('Ada '),
     steps: [

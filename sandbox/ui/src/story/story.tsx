@@ -18,7 +18,6 @@ type Props = {
   children: (chapter: Chapter) => ReactNode;
 };
 
-const MAIN_CHAPTERS = 6;
 const STEP_BUTTON: readonly RingTarget[] = [{ within: '.step', name: /./, kind: '.step > button' }];
 
 /** Opens the chapter that the address names, or else the first, and stays there until the visitor chooses another. */
@@ -41,12 +40,11 @@ export function Story({ sandbox, firstChapter, onReset, children }: Props): Reac
     setChoices({ chapter: id });
   }
 
-  const unfinished = chapters.filter((chapter) => !isFinished(chapter));
-  // The setup removes what the other chapters need, so it's suggested last.
-  const next = unfinished.find(({ id }) => id !== 'setup') ?? unfinished[0];
+  const next = [...chapters.slice(chapters.indexOf(open)), ...chapters].find((chapter) => !isFinished(chapter));
   const onward = next && { label: `Next: ${next.title}`, act: async () => choose(next.id) };
+  const lastOfFirstRow = sandbox.isReinstalled ? chapters.length : chapters.findIndex(({ id }) => id === 'setup');
   const tabs = chapters
-    .filter((chapter, index) => showsAll || index < MAIN_CHAPTERS || chapter === open)
+    .filter((chapter, index) => showsAll || index <= lastOfFirstRow || chapter === open)
     .map((chapter) => ({
       id: chapter.id,
       label: `${isFinished(chapter) ? '✓ ' : ''}${chapter.title}`,

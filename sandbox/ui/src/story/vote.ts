@@ -1,17 +1,20 @@
+import { hrefOf } from '../places';
 import { inSlack } from './paths';
 import {
+  type ApprovalRef,
   type Chapter,
   hasDecided,
   isReported,
   messagesTo,
   only,
+  openingOf,
   outcome,
   requestStep,
   type SandboxView,
   type Step,
 } from './progress';
 
-const APPROVAL = { definition: 'Release date', subject: 'SHOP-1' };
+const WITHOUT_PAST = { definition: 'Release date', subject: 'SHOP-1' };
 
 const VOTERS = [
   { name: 'Ada', news: 'This definition asks in its own channel, #releases, and mentions each voter.' },
@@ -21,38 +24,40 @@ const VOTERS = [
 
 /** In the smaller worlds, and in the databases of earlier versions, the vote is in direct messages. */
 export function voteChapter(sandbox: SandboxView): Chapter {
+  const approval = openingOf(sandbox, 'vote') ?? WITHOUT_PAST;
   const votes = VOTERS.map(({ name, news }): Step => {
-    const thread = threadSeenBy(sandbox, name);
+    const thread = threadSeenBy(sandbox, name, approval);
     const toChannel = thread === undefined ? [] : [inSlack(name, /^# releases/)];
     return {
       title: thread === undefined ? `${name} has a vote.` : news,
       hint: `Select “Vote…” in ${name}’s Slack, and choose a day.`,
       path: [
         ...toChannel,
-        inSlack(name, /^Thursday/, APPROVAL.definition),
-        inSlack(name, /^Vote/, APPROVAL.definition),
+        inSlack(name, /^Thursday/, approval.definition),
+        inSlack(name, /^Vote/, approval.definition),
       ],
-      done: thread?.hasOwnVote || hasDecided(sandbox, name, APPROVAL),
+      done: thread?.hasOwnVote || hasDecided(sandbox, name, approval),
     };
   });
   return {
     id: 'vote',
-    title: 'A vote',
+    title: sandbox.past === undefined ? 'A vote' : 'A vote in a channel',
+    href: hrefOf(approval.subject),
     involves: only(...VOTERS.map(({ name }) => name)),
     steps: [
-      requestStep(sandbox, APPROVAL, 'The team has to pick a day.'),
+      requestStep(sandbox, approval, 'The team has to pick a day.'),
       ...votes,
-      outcome('The votes are in.', 'Slack, the panel, and a comment have the result.', isReported(sandbox, APPROVAL)),
+      outcome('The votes are in.', 'Slack, the panel, and a comment have the result.', isReported(sandbox, approval)),
     ],
   };
 }
 
 /** A channel's post keeps its buttons until everyone has voted, so the replies tell who has. */
-function threadSeenBy(sandbox: SandboxView, name: string): { hasOwnVote: boolean } | undefined {
+function threadSeenBy(sandbox: SandboxView, name: string, approval: ApprovalRef): { hasOwnVote: boolean } | undefined {
   const screen = sandbox.screens.find(only(name));
   if (screen === undefined) return undefined;
   const inChannels = screen.conversations.flatMap(({ kind, messages }) => (kind === 'channel' ? messages : []));
-  const post = messagesTo(sandbox, name, APPROVAL).findLast(
+  const post = messagesTo(sandbox, name, approval).findLast(
     (message) => inChannels.includes(message) && (message.threadTs ?? message.ts) === message.ts,
   );
   if (post === undefined) return undefined;

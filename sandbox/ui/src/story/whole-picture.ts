@@ -1,15 +1,21 @@
 import { FINANCE, STUCK_REQUEST } from '../../../past/company';
 import { accountId } from '../../../world/world';
-import { travel } from '../api';
 import { hrefOf, MY_APPROVALS } from '../places';
 import { choosing, inJira, sidebarPage, tab } from './paths';
-import { type Chapter, messagesTo, only, outcome, pastStep, type SandboxView, type Step } from './progress';
+import {
+  type Chapter,
+  messagesTo,
+  only,
+  outcome,
+  pastStep,
+  type SandboxView,
+  SKIP_LIST_WAIT,
+  type Step,
+} from './progress';
 
 const ALL_APPROVALS = hrefOf(`${MY_APPROVALS}/all`);
 const TO_ALL = sidebarPage('Baton', 'All approvals');
 const TO_LENA = [...sidebarPage('Baton’s settings', 'People'), inJira(/^Lena Vogt/)];
-/** A list is sent once no request has joined it for a minute. */
-const LIST_MS = 70_000;
 
 /** The three questions of the person who is accountable. They need the company's past. */
 export function wholePictureChapter(sandbox: SandboxView): Chapter {
@@ -61,7 +67,7 @@ export function wholePictureChapter(sandbox: SandboxView): Chapter {
     {
       title: 'Tom takes over.',
       hint: 'Baton collects his new requests for a minute.',
-      action: { label: 'Skip ahead', act: () => travel(LIST_MS) },
+      action: SKIP_LIST_WAIT,
       done: isTomAsked,
     },
     outcome('Nothing waits for Lena anymore.', 'Tom has her requests in his Slack, below.'),
