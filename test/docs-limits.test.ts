@@ -138,7 +138,7 @@ const ENFORCED: Readonly<Record<string, readonly number[]>> = {
   "News of approvals in a site's channels": [constant('src/messaging/delivery/channel-pace.ts', 'GAP_MS') / 1_000],
   'Time that such news stays up to date, also for people': [],
   'Updates of such a list': [constant('src/messaging/core/list.ts', 'BETWEEN_UPDATES_MS') / 1_000],
-  'Reminders per step that Baton updates in Slack lists': [
+  'Reminders of one step that stay up to date if they were sent as lines of such a list': [
     constant('src/approvals/notify/planning/reminder-rounds.ts', 'MAX_LISTED_REMINDERS'),
   ],
   'Retries of a new Slack message': [
