@@ -33,8 +33,8 @@ export type SubjectEntry = {
   readonly reported?: readonly ReportedChange[];
 };
 
-/** `isUnconfirmed` is set before a write and cleared after it. Meanwhile, the field may have any value. */
-type WrittenField = { readonly value: string | null; readonly isUnconfirmed?: true };
+/** A writer is in `writers` from before its write until it knows the result. Meanwhile, the field may have any value. */
+type WrittenField = { readonly value: string | null; readonly writers?: readonly string[] };
 
 /** The last change that was handled, whether or not it started an approval. All changes before `at` are handled too. */
 type HandledChange = {
@@ -57,7 +57,7 @@ const row = z.object({
     approvals: z.array(z.pipe(z.string(), z.transform(toApprovalId))),
     hasDropped: z.optional(z.boolean()),
     labels: z.optional(z.array(z.object({ name: z.string(), state: z.enum(LABEL_STATES), at: z.number() }))),
-    stateField: z.optional(z.object({ value: z.nullable(z.string()), isUnconfirmed: z.optional(z.literal(true)) })),
+    stateField: z.optional(z.object({ value: z.nullable(z.string()), writers: z.optional(z.array(z.string())) })),
     touchedAt: z.optional(z.number()),
     reported: z.optional(z.array(reportedChange)),
     matches: z.array(
@@ -139,13 +139,12 @@ export function createSubjectIndex({ store, wait }: { store: Store; wait: Wait }
     });
   }
 
-  async function noteEnded(subject: SubjectKey, definition: DefinitionId, at: Instant): Promise<void> {
-    await updateEntry(subject, async (entry) => {
+  const noteEnded = (subject: SubjectKey, definition: DefinitionId, at: Instant): Promise<void> =>
+    updateEntry(subject, async (entry) => {
       const last = entry.starts.find((start) => start.definition === definition);
       if (last === undefined || last.endedAt !== undefined || last.at > at) return entry;
       return { ...entry, starts: entry.starts.map((start) => (start === last ? { ...last, endedAt: at } : start)) };
     });
-  }
 
   /** Keeps the newer record when an older one is written late. */
   async function noteLabel(subject: SubjectKey, label: LabelRecord): Promise<void> {
@@ -158,16 +157,15 @@ export function createSubjectIndex({ store, wait }: { store: Store; wait: Wait }
     });
   }
 
-  /** Returns the entry as it was stored. `lastRead` saves a read, unless the entry has changed since. */
+  /** Returns the new entry, or undefined if the entry has changed since `lastRead`. */
   const noteStateField = (
     subject: SubjectKey,
-    stateField: WrittenField,
     lastRead: SubjectEntry,
-  ): Promise<SubjectEntry> => updateEntry(subject, async (entry) => ({ ...entry, stateField }), lastRead);
+    stateField: WrittenField,
+  ): Promise<SubjectEntry | undefined> => tryWrite(subject, { ...lastRead, stateField });
 
-  async function noteTouch(subject: SubjectKey, at: Instant): Promise<void> {
-    await updateEntry(subject, async (entry) => (at > (entry.touchedAt ?? 0) ? { ...entry, touchedAt: at } : entry));
-  }
+  const noteTouch = (subject: SubjectKey, at: Instant): Promise<void> =>
+    updateEntry(subject, async (entry) => (at > (entry.touchedAt ?? 0) ? { ...entry, touchedAt: at } : entry));
 
   /** Reads the entry again after the write, so that the later of two simultaneous events sees both. */
   async function noteReported(subject: SubjectKey, { by: _, ...change }: ReportedChange): Promise<SubjectEntry> {
@@ -186,22 +184,26 @@ export function createSubjectIndex({ store, wait }: { store: Store; wait: Wait }
   async function updateEntry(
     subject: SubjectKey,
     update: (entry: SubjectEntry) => Promise<SubjectEntry>,
-    lastRead?: SubjectEntry,
-  ): Promise<SubjectEntry> {
+  ): Promise<void> {
     const key = subjectRef(subject);
     const pause = (attempt: number) => wait(Math.min(FIRST_WAIT_MS * 2 ** (attempt - 1), LONGEST_WAIT_MS));
-    const tryOn = async (current: SubjectEntry): Promise<SubjectEntry | undefined> => {
+    const attempt = async (): Promise<SubjectEntry | undefined> => {
+      const current = await load(subject);
       const next = await update(current);
-      if (next === current) return current;
-      const { version: _, starts, ...rest } = next;
-      const data = { ...rest, v: 1, matches: starts };
-      const isWritten = await writeNext(store, { entity: 'subject', key, version: current.version }, { data });
-      return isWritten ? { ...next, version: current.version + 1 } : undefined;
+      return next === current ? current : tryWrite(subject, next);
     };
-    const stored = lastRead && (await tryOn(lastRead));
-    return (
-      stored ?? retryOnConflict(`subject ${key}`, async () => tryOn(await load(subject)), { attempts: ATTEMPTS, pause })
+    await retryOnConflict(`subject ${key}`, attempt, { attempts: ATTEMPTS, pause });
+  }
+
+  /** Returns the entry with its new version, or undefined if another write came first. */
+  async function tryWrite(subject: SubjectKey, entry: SubjectEntry): Promise<SubjectEntry | undefined> {
+    const { version, starts, ...rest } = entry;
+    const isWritten = await writeNext(
+      store,
+      { ...entryRef(subject), version },
+      { data: { ...rest, v: 1, matches: starts } },
     );
+    return isWritten ? { ...entry, version: version + 1 } : undefined;
   }
 
   return { load, register, noteHandled, noteEnded, noteLabel, noteStateField, noteTouch, noteReported };

@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { Ports } from '../../../base/ports';
 import { type ApprovalId, toApprovalId } from '../../../base/shared/brand';
-import { PermanentError, TransientError } from '../../../base/shared/errors';
+import { PermanentError, TransientError, unlessRefused } from '../../../base/shared/errors';
 import type { Jira } from '../../../clients/atlassian/jira/jira';
 import type { Surfaces } from '../../../messaging/delivery/sending/surfaces';
 import type { SubjectKey } from '../../../site/subjects/core/model';
@@ -30,27 +30,36 @@ type WantedField = {
   readonly value: string | null;
 };
 
-const MAX_ROUNDS = 3;
+/** `writer` is the ID of the approval whose row writes, or `COPY`. It stays the same in a retry. */
+type FieldWrite = { readonly subject: SubjectKey; readonly writer: string };
+
+const COPY = 'copy';
+const MAX_ROUNDS = 4;
 
 /** Writes the field after the property, so that the property never waits for it. If either fails, the row is retried. */
 export function withStateField<S extends Pick<Surfaces, 'property'>>(surface: S, deps: StateFieldDeps): S {
-  const property: Surfaces['property'] = async (context) => {
-    await surface.property(context);
-    const { row, snapshot } = context;
-    if (snapshot.subject?.kind !== 'work-item') return;
-    const wanted = await loadWantedField(deps, snapshot.subject, [toApprovalId(row.record)]);
+  const field: Surfaces['property'] = async ({ row, snapshot: { subject } }) => {
+    if (subject?.kind !== 'work-item') return;
+    const wanted = await loadWantedField(deps, subject, [toApprovalId(row.record)]);
     const isRealRequest = wanted.approvals.some((approval) => approval.id === row.record && !isTrial(approval));
-    if (!isRealRequest) return;
-    // An earlier attempt may have overwritten another approval's newer value.
-    await syncField(deps, snapshot.subject, wanted, row.attempts > 1);
+    if (isRealRequest) await syncField(deps, { subject, writer: row.record }, wanted);
+  };
+  const property: Surfaces['property'] = async (context) => {
+    try {
+      await surface.property(context);
+    } catch (error) {
+      // The property needs the permission to edit the work item, but an app's own field doesn't.
+      if (error instanceof PermanentError && error.code === 'jira-403') await unlessRefused(field(context));
+      throw error;
+    }
+    await field(context);
   };
   return { ...surface, property };
 }
 
 /** Jira can copy the field to a clone, with or without the property. */
 export async function correctCopiedField(deps: StateFieldDeps, copy: SubjectKey): Promise<void> {
-  const isInDoubt = true;
-  await syncField(deps, copy, await loadWantedField(deps, copy), isInDoubt);
+  await syncField(deps, { subject: copy, writer: COPY }, await loadWantedField(deps, copy));
 }
 
 /** `expected` approvals are read in one call with the entry, because a bulk change has few calls to spare. */
@@ -71,46 +80,61 @@ export async function loadWantedField(
 }
 
 /** Several invocations may write at once, and the last write wins. So each one checks afterward that its value is current. */
-async function syncField(
-  deps: StateFieldDeps,
-  subject: SubjectKey,
-  first: WantedField,
-  wasInDoubt: boolean,
-): Promise<void> {
+async function syncField(deps: StateFieldDeps, write: FieldWrite, first: WantedField): Promise<void> {
   let wanted = first;
   for (let round = 0; round < MAX_ROUNDS; round += 1) {
     const { stateField = { value: null } } = wanted.entry;
-    const isInDoubt = wasInDoubt || round > 0 || stateField.isUnconfirmed === true;
+    const isInDoubt = write.writer === COPY || stateField.writers !== undefined;
     if (!isInDoubt && stateField.value === wanted.value) return;
-    await writeField(deps, subject, wanted, isInDoubt);
-    const latest = await loadWantedField(deps, subject, wanted.entry.approvals);
-    if (latest.value === wanted.value) return;
+    const isDone = await tryWriteField(deps, write, wanted, isInDoubt);
+    const latest = await loadWantedField(deps, write.subject, wanted.entry.approvals);
+    if (isDone && latest.value === wanted.value) return;
     wanted = latest;
   }
   throw new TransientError('the state of the subject kept changing');
 }
 
-/** If the remembered value `isInDoubt`, asks Jira whether the field needs the write. */
-async function writeField(
+/**
+ * If the remembered value `isInDoubt`, asks Jira whether the field needs the write. Returns false if the entry has
+ * changed meanwhile, because another write may then have landed after this one.
+ */
+async function tryWriteField(
   deps: StateFieldDeps,
-  subject: SubjectKey,
+  { subject, writer }: FieldWrite,
   { entry, value }: WantedField,
   isInDoubt: boolean,
-): Promise<void> {
+): Promise<boolean> {
   const { jira } = deps;
+  const { stateField } = entry;
   const field = await findStateFieldId(deps, isInDoubt);
-  if (field === undefined && entry.stateField === undefined) return;
+  if (field === undefined && stateField === undefined) return true;
   // The field still has an earlier value, so an admin must hear of this.
   if (field === undefined) throw new PermanentError('jira-404');
 
+  const inJira = isInDoubt ? await fetchValue(deps, subject, field) : undefined;
+  if (inJira === null && value === null && stateField === undefined) return true;
   const { noteStateField } = createSubjectIndex(deps);
-  const [item] = isInDoubt ? await jira.fetchWorkItems([subject.id], [field]) : [];
-  const isUpToDate = item !== undefined && (item.fields[field] ?? null) === value;
-  if (isUpToDate && value === null && entry.stateField === undefined) return;
-  let lastRead = entry;
-  if (!isUpToDate) {
-    lastRead = await noteStateField(subject, { value: entry.stateField?.value ?? null, isUnconfirmed: true }, entry);
-    await jira.setAppField(subject.id, field, value);
-  }
-  await noteStateField(subject, { value }, lastRead);
+  const others = stateField?.writers?.filter((each) => each !== writer) ?? [];
+  const confirmed = others.length === 0 ? { value } : { value, writers: others };
+  const confirm = async (lastRead: SubjectEntry) => (await noteStateField(subject, lastRead, confirmed)) !== undefined;
+  if (inJira === value) return confirm(entry);
+
+  const announced = await noteStateField(subject, entry, {
+    value: inJira ?? stateField?.value ?? null,
+    writers: [...others, writer],
+  });
+  if (announced === undefined) return false;
+  await jira.setAppField(subject.id, field, value);
+  return confirm(announced);
+}
+
+/** Null if the field is empty, and undefined if Jira doesn't return the work item. */
+async function fetchValue(
+  { jira }: StateFieldDeps,
+  { id }: SubjectKey,
+  field: string,
+): Promise<string | null | undefined> {
+  const [item] = await jira.fetchWorkItems([id], [field]);
+  const value = item?.fields[field];
+  return item && (typeof value === 'string' ? value : null);
 }
