@@ -192,7 +192,7 @@ it('lists problems that need an administrator, with a link that works by keyboar
       { timeout: 20_000, interval: 500 },
     )
     .toBe(1);
-  await activate(problem, 'Open Slack settings');
+  await activate(problem, 'Authorize again');
 
   await focusOn(page.getByRole('tabpanel', { name: 'Slack and email' }));
   expect(await tab('Slack and email').getAttribute('aria-selected')).toBe('true');

@@ -43,7 +43,15 @@ export type ConnectionView = {
   defaultChannel?: { id: string; name: string };
 };
 
-export type SlackWarning = { about: string; text: string; remedy: string; since?: number; isAboutClicks?: true };
+export type SlackWarning = {
+  about: string;
+  text: string;
+  remedy: string;
+  since?: number;
+  isAboutClicks?: true;
+  /** Set if authorizing the workspace again repairs it. */
+  needsAuthorization?: true;
+};
 
 export type SlackView = {
   /** `unfinished` is the step of the app's creation that Slack hasn't confirmed. */

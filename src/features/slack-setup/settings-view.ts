@@ -127,7 +127,7 @@ function accessWarnings(connection: Connection, secrets: SlackSecrets): readonly
     ...lostAccess(connection, reconnect),
     ...formerApp(connection, secrets, reconnect),
     ...ungrantedScopes(connection, reconnect),
-  ];
+  ].map((warning) => ({ ...warning, needsAuthorization: true }));
 }
 
 function missingChannel(secrets: SlackSecrets): readonly SlackWarning[] {

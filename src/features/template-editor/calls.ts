@@ -25,7 +25,7 @@ import type { Subjects } from '../../site/subjects/subjects';
 import { call } from '../call';
 import type { Revision, TemplatePreview, TemplateView, TestResult } from './contract';
 import { EXAMPLE_PAGE, exampleLinesOf, previewOf, type TemplateDraft } from './preview';
-import { type PreviewDeps, sendPreview } from './send-test';
+import { sendPreview, type TestMessageDeps } from './send-test';
 
 export type ListedTemplate = Template & { readonly group: string };
 
@@ -37,7 +37,7 @@ const slotsOf = (template: ListedTemplate): readonly Slot[] => [
   ...(template.isForPages ? [{ id: confluenceIdOf(template.id), template, isConfluence: true }] : []),
 ];
 
-type Deps = PreviewDeps & {
+type Deps = TestMessageDeps & {
   clock: Clock;
   listed: readonly ListedTemplate[];
   templates: TemplateStore;

@@ -45,6 +45,6 @@ export type TemplatePreview = {
 export type TestResult = {
   surface: 'slack' | 'email';
   result: 'sent' | 'unreachable' | 'failed';
-  /** Set if the admin is unreachable in Slack, and the site has no workspace or has lost one. */
+  /** Set if the admin is unreachable in Slack because no workspace works. */
   cause?: 'not-set-up' | 'disconnected';
 };

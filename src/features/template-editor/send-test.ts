@@ -9,13 +9,13 @@ import { type Connection, isUsable } from '../../messaging/workspaces/model';
 import type { TestResult } from './contract';
 import { exampleOf, exampleRowOf, surfacesOf, type TemplateDraft } from './preview';
 
-export type PreviewDeps = { senders: OneOffSenders; connections: Pick<Connections, 'all'> };
+export type TestMessageDeps = { senders: OneOffSenders; connections: Pick<Connections, 'all'> };
 
 const TEST_NOTE = 'This is a test with example values, sent only to you.';
 
 /** Sends a preview to the admin who is editing the template. It has no buttons, because they would do nothing. */
 export function sendPreview(
-  { senders, connections }: PreviewDeps,
+  { senders, connections }: TestMessageDeps,
   to: AccountId,
   { template, text, scene }: TemplateDraft,
 ): Promise<readonly TestResult[]> {
@@ -38,7 +38,7 @@ export function sendPreview(
 
 function causeAmong(workspaces: readonly Connection[]): TestResult['cause'] {
   if (workspaces.length === 0) return 'not-set-up';
-  return workspaces.every(isUsable) ? undefined : 'disconnected';
+  return workspaces.some(isUsable) ? undefined : 'disconnected';
 }
 
 async function trySend(prepared: Promise<Send | undefined>): Promise<TestResult['result']> {

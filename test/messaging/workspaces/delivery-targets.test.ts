@@ -100,7 +100,13 @@ describe('a delivery target', () => {
       'workspace',
       /Connect one under Slack and email/,
     ],
-    ['a disconnected workspace', { mode: 'direct', workspace: T1 }, lost, 'workspace', /to Acme is gone\. Authorize/],
+    [
+      'a disconnected workspace',
+      { mode: 'direct', workspace: T1 },
+      lost,
+      'workspace',
+      /to Acme is gone\. Select “Authorize again”/,
+    ],
     ['a channel if Slack is not connected', { mode: 'channel' }, [], 'mode', /not be channel: Slack is not connected/],
     ['a missing channel', { mode: 'both' }, [ACME], 'channel', /Acme has no default channel either\. Choose one here/],
     [

@@ -306,6 +306,7 @@ describe('the warnings', () => {
     expect(warningsOf({ ...of(...[former, present].flatMap((each) => each ?? [])), client }, START)).toEqual([
       {
         about: 'Lighthouse',
+        needsAuthorization: true,
         text: expect.stringContaining('former Slack app'),
         remedy: expect.stringContaining('Authorize again'),
       },

@@ -97,6 +97,8 @@ export const healthTexts = {
       'In Jira’s system settings, under Global permissions, grant the permission to a group that Baton is in.',
     slack: 'Slack',
     openSlack: 'Open Slack settings',
+    authorize: 'Authorize again',
+    setUpSlack: 'Set up Slack',
     noWorkspace: 'No Slack workspace is connected. People get email instead.',
     connectSlack: 'Create the Slack app, and connect a workspace.',
     unconfirmed: 'This channel is off, so people get direct messages instead.',

@@ -159,13 +159,21 @@ function slackItems({ connections, warnings }: NonNullable<Findings['slack']>): 
   const link = { route: 'slack', label: texts.openSlack } as const;
   if (connections.length === 0) {
     const text = texts.noWorkspace;
-    return [{ id: 'slack', title: texts.slack, text, remedy: texts.connectSlack, link }];
+    return [
+      {
+        id: 'slack',
+        title: texts.slack,
+        text,
+        remedy: texts.connectSlack,
+        link: { route: 'get-started', label: texts.setUpSlack },
+      },
+    ];
   }
-  return warnings.map(({ about, ...warning }) => ({
+  return warnings.map(({ about, needsAuthorization, ...warning }) => ({
     ...warning,
     id: `slack ${about} ${warning.text}`,
     title: about,
-    link,
+    link: needsAuthorization ? { ...link, label: texts.authorize } : link,
   }));
 }
 
