@@ -224,6 +224,25 @@ it.each([
   expect(open).toEqual([outcomes[chosen]]);
 });
 
+it.each(['pending', 'sent', 'suppressed'] as const)(
+  'adds no second outcome to the thread that a %s one falls back to',
+  (status) => {
+    const requests = [
+      request({ slack: { ...place, posted: { channel: 'C1', ts: '1.0' } } }),
+      request({ progress: { status: 'suppressed', reason: 'settled-while-sending' } }),
+    ];
+    const outcomes = [0, 1].map((round) => ({ kind: 'channel-outcome', step: 0, round }) as const);
+    const stored = [undefined, notification({ ...outcomes[1], progress: { status, reason: 'not-asked-in-channel' } })];
+
+    const open = selectChannelReplies(
+      outcomes,
+      ({ kind, round }) => (kind === 'channel-request' ? requests : stored)[round],
+    );
+
+    expect(open).toEqual([outcomes[1]]);
+  },
+);
+
 it('reports a decision in the latest request’s thread, unless it was already reported in an earlier round', () => {
   const replies = [0, 1].map((round) => ({ kind: 'channel-outcome', topic: 'decided-1', step: 0, round }) as const);
   const openIfSentIn = (sent?: number) =>

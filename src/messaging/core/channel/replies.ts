@@ -19,8 +19,9 @@ const reportsOutcome = (reply: PlannedNotification): boolean => reply.topic === 
 const parentOf = (reply: PlannedNotification, existing: FindRow): Notification | undefined =>
   existing(channelRequestKey(reply));
 
+/** A stored outcome counts for the thread that it falls back to, or that thread would get a second one. */
 const channelOfReply = (reply: PlannedNotification, existing: FindRow): string | undefined =>
-  postedChannelOf(parentOf(reply, existing));
+  postedChannelOf(existing(reply) === undefined ? parentOf(reply, existing) : threadRequestOf(reply, existing));
 
 /** A reply goes under its parent. If that never arrives, an outcome can go under the request of the round before. */
 function possibleParentsOf(reply: PlannedNotification): readonly PlannedNotification[] {
