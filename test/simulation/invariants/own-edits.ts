@@ -1,5 +1,6 @@
 import { PAGE_OWNER } from '../cast';
 import { REQUEST_AGAIN } from '../slack-message';
+import type { Edit } from '../world-log';
 import { commandsOn } from './commands';
 import { editorsBehind, editsBetween, formerOf, writersOf } from './edits';
 import { type Applied, type Observed, observedOn } from './observed';
@@ -34,12 +35,18 @@ function editorsAt(observed: Observed, at: number): readonly string[] {
   const wasApproved = polls.some((poll) => poll.state === 'approved' && poll.readFrom < at);
   const firstStart = Math.min(...polls.map((poll) => poll.at));
   const isFirst = !wasApproved && !plan.direct && firstStart <= at;
-  if (isFirst) return writersOf(editsBetween(observed, firstStart, at));
+  if (isFirst) return writersOf(onlyChanges(editsBetween(observed, firstStart, at)));
   const whileOpen = changes
     .filter(({ before, after }) => before.state === 'pending' && after.state === 'pending')
-    .flatMap(({ before, after }) => editsBetween(observed, before.at, Math.min(after.readFrom, at)).slice(1));
+    .flatMap(({ before, after }) =>
+      onlyChanges(editsBetween(observed, before.at, Math.min(after.readFrom, at))).slice(1),
+    );
   return [...editorsBehind(observed), ...writersOf(whileOpen)];
 }
+
+/** Publishing the same content again makes no editor. The first edit is kept, because its predecessor is unknown. */
+const onlyChanges = (edits: readonly (Edit | undefined)[]): readonly (Edit | undefined)[] =>
+  edits.filter((edit, index) => index === 0 || edit?.uploader !== undefined || edit?.text !== edits[index - 1]?.text);
 
 /** Everyone who may have restarted the approval that this one follows. */
 export function restartersOf(observed: Observed): readonly string[] {

@@ -123,7 +123,7 @@ function turnOf(scene: Scene): Turn | undefined {
   if (type === 'step.deadlocked' || (type === 'step.escalated' && to === undefined)) {
     const isStillStuck = each.kept.approval.steps[Number(step)]?.deadlock !== undefined;
     const changesAt = isStillStuck ? NEVER : firstLater(({ event }) => (event.step ?? step) === step);
-    return { topic: 'deadlock', to: [caretaker, owner], endsAt: Math.min(changesAt, stepLeaves('open')) };
+    return { topic: 'deadlock', to: unblockersOf(scene), endsAt: Math.min(changesAt, stepLeaves('open')) };
   }
   if (type === 'step.reminders-ended') return { topic: 'overdue', to: [caretaker], endsAt: stepLeaves('open') };
   if (type === 'subject.unreadable' && stateAfter(entry).status === 'pending') {
@@ -131,6 +131,21 @@ function turnOf(scene: Scene): Turn | undefined {
     return { topic: 'no-access', to: [caretaker, owner], endsAt };
   }
   return closedTurnOf(scene);
+}
+
+/** A requester who is asked to vouch for her approvers' edits needs no admin, so the owner isn't told. */
+function unblockersOf(scene: Scene): readonly string[] {
+  const { each, entry, requester, owner } = scene;
+  const { step } = entry.event;
+  const staffed = each.entries.findLast(
+    ({ at, event }) => at <= entry.at && event.type === 'step.staffed' && event.step === step,
+  );
+  const excluded: readonly { id: string; because: string }[] = staffed?.event.excluded ?? [];
+  const lacksEditors =
+    each.kept.approval.afterEdit !== undefined &&
+    each.plan.steps[Number(step)]?.exclude.join() === 'requester' &&
+    excluded.some(({ id, because }) => because === 'requester' && id !== requester);
+  return lacksEditors && noticesTo(each, 'deadlock', requester).length > 0 ? [requester] : [caretakerOf(scene), owner];
 }
 
 function closedTurnOf(scene: Scene): Turn | undefined {
