@@ -29,6 +29,7 @@ export function bugChapter(sandbox: SandboxView): Chapter | undefined {
         asked,
         assignee,
         isPassedOn: state === 'reassigned',
+        wasPassedOn: bug !== undefined && hasFormerHolder(sandbox, bug.key, assignee),
         isHandedOver: CHECKOUT_TEAM.some(({ name }) => textsTo(name).some((text) => text.startsWith('Reassigned'))),
       }),
       {
@@ -43,9 +44,24 @@ export function bugChapter(sandbox: SandboxView): Chapter | undefined {
   };
 }
 
-type Progress = { key?: string; asked?: string; assignee?: string; isPassedOn: boolean; isHandedOver: boolean };
+/** Jira has the next assignee a moment before Slack says so. Until then, only the confirmation of "Reassign…" tells. */
+const hasFormerHolder = ({ screens }: SandboxView, key: string, assignee: string | undefined): boolean =>
+  screens
+    .filter(({ user }) => user.name !== assignee)
+    .flatMap(({ conversations }) => conversations.flatMap(({ messages }) => messages))
+    .some(({ text }) => text.includes(`find someone else for ${key}.`));
 
-function stepsOf(sandbox: SandboxView, { key, asked, assignee, isPassedOn, isHandedOver }: Progress): Step[] {
+type Progress = {
+  key?: string;
+  asked?: string;
+  assignee?: string;
+  isPassedOn: boolean;
+  wasPassedOn: boolean;
+  isHandedOver: boolean;
+};
+
+function stepsOf(sandbox: SandboxView, progress: Progress): Step[] {
+  const { key, asked, assignee, isPassedOn, wasPassedOn, isHandedOver } = progress;
   const [offered, holder] = [asked, assignee].map((name) => name && firstOf(name));
   const accept = offered ? [inSlack(offered, /^Accept/, key)] : [];
   return [
@@ -73,7 +89,7 @@ function stepsOf(sandbox: SandboxView, { key, asked, assignee, isPassedOn, isHan
       title: `${holder ?? 'The assignee'} has no time after all.`,
       hint: `Select “Reassign…” in ${holder ? `${holder}’s` : 'the same'} message, and give a reason.`,
       path: holder ? [typing(inSlack(holder, 'Reason'), 'Type a reason'), inSlack(holder, /^Reassign/, key)] : [],
-      done: isPassedOn || isHandedOver,
+      done: isPassedOn || wasPassedOn || isHandedOver,
     },
     {
       title: 'Baton asks the next person.',
