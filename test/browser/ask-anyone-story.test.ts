@@ -4,7 +4,7 @@ import { withAuthor } from '../../sandbox/world/author';
 import { defaultWorld } from '../../sandbox/world/world';
 import { openSandbox } from '../support/open-sandbox';
 import { accepted, storyOf } from '../support/story';
-import { dialogOn, openChapter, pageForEach } from './page';
+import { dialogOn, pageForEach } from './page';
 import { followRing, stepOn } from './ring';
 
 const MAX_CLICKS = 4;
@@ -27,7 +27,7 @@ it('plays “Ask anyone”: an author without Jira gets a page approved, and the
   const row = page.frameLocator('iframe[title="Approvals in Confluence"]').getByRole('row', { name: 'Remote work' });
   const dialog = dialogOn(page);
   const reach = (step: string) => stepOn(page, step).waitFor();
-  await openChapter(page, 'Ask anyone');
+  await page.getByRole('tab', { name: 'Ask anyone' }).click();
   await page.getByRole('heading', { name: 'Remote work' }).waitFor();
 
   // The browser counts the clicks in every frame that opens from here on, and in the macro.

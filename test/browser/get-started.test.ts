@@ -67,7 +67,7 @@ it('takes a visitor from a fresh installation to an approval in Slack in 6 click
   await page.getByRole('button', { name: /^Approve/ }).click();
 
   await shownByPoll(baton.getByText('3 of 3 done'));
-  await page.getByRole('tab', { name: /^✓.*Set up Baton/ }).waitFor();
+  await page.getByRole('tab', { name: /^✓.*Connect Slack/ }).waitFor();
   expect(inputs.toSorted()).toEqual(['paste', ...Array(6).fill('pointerdown')]);
   expect(await storyOf(sandbox).panel()).toMatchObject({ allowsDirect: true, definitions: [] });
 

@@ -129,7 +129,7 @@ it('builds three steps from nothing by keyboard, within 200 words and 30 fields'
       { name: 'Finance', quorum: { type: 'any' }, allow: { requestChanges: false }, when: { of: [{ value: 5000 }] } },
     ],
   });
-  await page.getByText('Tom Okafor, then the people in Approvers, then Cleo Dale and Dev Ellis').waitFor();
+  await page.getByText('Tom Okafor, then the people in Approvers, then Cleo Dale or Dev Ellis').waitFor();
 });
 
 it('names each wrong value at its words, leads to the first, and keeps what was typed', async () => {

@@ -14,13 +14,10 @@ const PAST_TIMEOUT_MS = 80_000;
 
 it('plays “See the whole picture”, from a company with no history to Tom’s takeover', async () => {
   const { page } = opened;
-  const stories = page.getByRole('region', { name: 'Chapters' });
   const baton = page.frameLocator('.jira iframe');
   await page.setViewportSize({ width: 1440, height: 820 });
+  // The rows of More push Tom's option below the window's edge, so the ring must scroll to it without closing its menu.
   await openChapter(page, 'See the whole picture');
-  await expect.poll(() => stories.getByRole('tab').count()).toBe(6);
-  // This pushes Tom's option below the window's edge, so the ring must scroll to it without closing its menu.
-  await stories.getByRole('button', { name: 'More' }).click();
 
   // Unlike a press, this doesn't wait for the page to come to rest, which takes as long as playing the past.
   await page.getByRole('button', { name: 'Start over with a past' }).last().focus();

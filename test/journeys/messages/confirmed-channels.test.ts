@@ -52,7 +52,7 @@ it('sends a direct message, and records why, after an administrator has turned t
 
   expect(await whereBenIsAsked()).toEqual(['direct']);
   expect(await listed()).toMatchObject([{ name: 'releases', isConfirmed: false }]);
-  expect((await story.history('fallen-back'))[0]?.reason).toContain('Confirm it under Site settings');
+  expect((await story.history('fallen-back'))[0]?.reason).toContain('No admin had confirmed');
 });
 
 it('requires a new confirmation once another company has joined the channel', async () => {
