@@ -16,7 +16,7 @@ import { separateDuties } from './commands/separate-duties';
 import { shelve } from './commands/shelve';
 import { staff } from './commands/staff';
 import { syncConditions } from './commands/sync-conditions';
-import { noteRequester, syncAbsences } from './commands/sync-people';
+import { forgetUnsentAbsenceNotices, noteRequester, syncAbsences } from './commands/sync-people';
 import { syncReporter } from './commands/sync-reporter';
 import { syncSharing } from './commands/sync-sharing';
 import { noteAccess, noteClosed, syncSubject } from './commands/sync-subject';
@@ -38,7 +38,7 @@ export function decide(
   if (!decided.ok) return decided;
   if (approval.status === 'pending' || !approval.settled) {
     // Any command can affect when approvers are able to object, and who is excluded for having decided another step.
-    const next = updateSilencePeriods(approval, decided.value.next, now.at);
+    const next = updateSilencePeriods(approval, forgetUnsentAbsenceNotices(decided.value.next, now.at), now.at);
     const separated = separateDuties(approval, { ...decided.value, next }, now.at);
     return ok(startRestartReminders(approval, endClearedQuestions(approval, separated, now.at)));
   }

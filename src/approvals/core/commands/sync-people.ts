@@ -115,6 +115,18 @@ function notifyRequester(
   return { next: { ...approval, away }, events: [{ type: 'step.unavailable', step: index, people }] };
 }
 
+/**
+ * The lookup before a decision can find an absence in the very step that the decision closes. That notice never goes
+ * out, so a later step that waits for the same person must still send one.
+ */
+export function forgetUnsentAbsenceNotices(approval: Approval, at: Instant): Approval {
+  if (approval.status !== 'pending' || !approval.away?.some(({ toldAt }) => toldAt === at)) return approval;
+  const awaited = approval.steps.flatMap((step) => (step.status === 'open' ? awaitedIn(approval, step) : []));
+  const isUnsent = ({ id, toldAt }: ApproverAbsence) => toldAt === at && !awaited.includes(id);
+  const away = approval.away.map((absence) => (isUnsent(absence) ? { ...absence, toldAt: undefined } : absence));
+  return { ...approval, away };
+}
+
 /** Records who can't take their turn, who stands in for them, and whether the requester is away. */
 export function noteRequester(
   approval: Approval,
