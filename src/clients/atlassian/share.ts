@@ -12,7 +12,7 @@ import { describeError } from '../../base/shared/errors';
  * work has an hourly budget, called its share. Jobs are charged the points that they used. New work, which means
  * automatic starts and newly routed work items, is charged a fixed price, apart from a free allowance each hour.
  *
- * Against the share, a start counts as 14 points, or more if it asks many people, and a routed work item as 8. Together
+ * Against the share, a start counts as 15 points, or more if it asks many people, and a routed work item as 8. Together
  * they take at most four fifths of the share, so that other jobs keep moving. Finding out what is urgent can exceed the
  * share, by a point for each new work item and up to 60 a minute while starts wait.
  */
@@ -21,7 +21,7 @@ import { describeError } from '../../base/shared/errors';
  * What an automatic start with two approvers, and the routing of a work item, take from the share. These are estimates,
  * because later tasks spend most of the points.
  */
-export const NEW_WORK_POINTS = { starts: 14, routing: 8 } as const;
+export const NEW_WORK_POINTS = { starts: 15, routing: 8 } as const;
 export type NewWork = keyof typeof NEW_WORK_POINTS;
 
 /** How many items of new work may begin now. */
