@@ -41,7 +41,7 @@ it('plays “See the whole picture”, from a company with no history to Tom’s
 
   await page.getByRole('switch', { name: 'Test controls' }).click();
   await page.getByRole('tab', { name: 'Work item' }).click();
-  await expect.poll(() => page.getByRole('navigation', { name: 'Work items' }).getByRole('link').count()).toBe(3);
+  await expect.poll(() => page.getByRole('navigation', { name: 'Work items' }).getByRole('link').count()).toBe(5);
   await page.getByLabel('Earlier work items').selectOption('FIN-1');
   await page.getByRole('heading', { name: 'Packing tape for the spring' }).waitFor();
 });
