@@ -14,7 +14,7 @@ const DEFECTS: readonly { name: string; sign: RegExp; tamper: Tamper }[] = [
   {
     name: 'takes a name that exists nowhere for a false condition',
     sign: /approved without its step/,
-    tamper: misread(/\/jql\/parse/, /"errors":/g, '"warnings":'),
+    tamper: misread(/\/jql\/parse/, /"(errors|warnings)":/g, '"unread":'),
   },
 ];
 
