@@ -29,7 +29,7 @@ export function bugChapter(sandbox: SandboxView): Chapter | undefined {
         asked,
         assignee,
         isPassedOn: state === 'reassigned',
-        wasPassedOn: bug !== undefined && hasFormerHolder(sandbox, bug.key, assignee),
+        hasFormerHolder: bug !== undefined && hasSomeoneElseReassigned(sandbox, bug.key, assignee),
         isHandedOver: CHECKOUT_TEAM.some(({ name }) => textsTo(name).some((text) => text.startsWith('Reassigned'))),
       }),
       {
@@ -44,8 +44,8 @@ export function bugChapter(sandbox: SandboxView): Chapter | undefined {
   };
 }
 
-/** Jira has the next assignee a moment before Slack says so. Until then, only the confirmation of "Reassign…" tells. */
-const hasFormerHolder = ({ screens }: SandboxView, key: string, assignee: string | undefined): boolean =>
+/** Jira shows the next assignee a moment before Slack does. In between, only Slack's answer to "Reassign…" shows the handover. */
+const hasSomeoneElseReassigned = ({ screens }: SandboxView, key: string, assignee: string | undefined): boolean =>
   screens
     .filter(({ user }) => user.name !== assignee)
     .flatMap(({ conversations }) => conversations.flatMap(({ messages }) => messages))
@@ -56,12 +56,12 @@ type Progress = {
   asked?: string;
   assignee?: string;
   isPassedOn: boolean;
-  wasPassedOn: boolean;
+  hasFormerHolder: boolean;
   isHandedOver: boolean;
 };
 
 function stepsOf(sandbox: SandboxView, progress: Progress): Step[] {
-  const { key, asked, assignee, isPassedOn, wasPassedOn, isHandedOver } = progress;
+  const { key, asked, assignee, isPassedOn, hasFormerHolder, isHandedOver } = progress;
   const [offered, holder] = [asked, assignee].map((name) => name && firstOf(name));
   const accept = offered ? [inSlack(offered, /^Accept/, key)] : [];
   return [
@@ -89,7 +89,7 @@ function stepsOf(sandbox: SandboxView, progress: Progress): Step[] {
       title: `${holder ?? 'The assignee'} has no time after all.`,
       hint: `Select “Reassign…” in ${holder ? `${holder}’s` : 'the same'} message, and give a reason.`,
       path: holder ? [typing(inSlack(holder, 'Reason'), 'Type a reason'), inSlack(holder, /^Reassign/, key)] : [],
-      done: isPassedOn || wasPassedOn || isHandedOver,
+      done: isPassedOn || hasFormerHolder || isHandedOver,
     },
     {
       title: 'Baton asks the next person.',
