@@ -28,6 +28,8 @@ const decision = z.object({
   isPublic: optionalTrue,
   /** The delegate who decided for the approver. */
   by: z.optional(person),
+  /** Set if the seat had `isEditor` at the time. Consent then counts as an abstention, whatever changes later. */
+  asEditor: optionalTrue,
   /** Indexes of the options voted for. */
   options: z.optional(z.array(index)),
   /** The digest of the content that was decided on, and the page version at that time. */
@@ -117,6 +119,8 @@ const lookedUp = {
    * it, and it can be reassigned. It blocks their decision, so the first lookup that finds them eligible clears it.
    */
   barred: z.optional(exclusion),
+  /** Set while the approver has edited the page, and is asked only so that they can object. */
+  isEditor: optionalTrue,
 };
 
 /**
