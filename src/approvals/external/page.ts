@@ -1,8 +1,10 @@
 import { shortDigest } from '../../base/shared/attachments/seen-files';
+import type { Instant } from '../../base/shared/brand';
 import { type Html, html, NOTHING } from '../../base/shared/html';
 import type { PageAnswer } from '../../base/shared/html-page';
 import { stepLabel } from '../../base/shared/steps/step-names';
 import { mailTime } from '../../messaging/templates/mail';
+import { formatPhrase } from '../../messaging/templates/phrase';
 import type { SubjectName } from '../../site/subjects/core/model';
 import { hasChangedSinceDecision } from '../core/approval';
 import { stepOverdueSince } from '../core/deadlines/overdue';
@@ -11,6 +13,7 @@ import { subjectFromOutside } from '../core/steps/outsiders';
 import { actingRequester } from '../core/steps/stand-in';
 import { voidReasonOf } from '../core/verdict/verdict';
 import { CHANGED_SINCE, decidedText } from '../core/words';
+import { answerNotes } from '../notify/words/answer-notes';
 import { deadlineZoneOf, dueDayOf } from '../notify/words/due';
 import { outcomeLabelOf, VOID_TEXT } from '../notify/words/status';
 import { decisionForm } from './decision-form';
@@ -52,6 +55,7 @@ export function renderForm(
 ${fault?.at === 'form' ? html`<p class="fault" role="alert">${fault.text}</p>` : NOTHING}
 ${isAsked ? html`<p class="done" role="status">Your question is on its way to <bdi>${questionRecipientName(context)}</bdi>. You get the answer by email.</p>` : NOTHING}
 <p>${requester} from <bdi>${company.name}</bdi> needs your ${kind.toLowerCase()}${dueText(approval, open.step)}.${onBehalf}</p>
+${renderAnswerNotes(context, open)}
 ${renderFacts(context, open.step, content?.version)}
 ${content?.markup ?? html`<p class="fault">Baton can’t show the content right now, so you can’t decide yet. Try again later, or ask <bdi>${nameOf(actingRequester(approval))}</bdi>.</p>`}
 ${ownEarlierComment(context, open)}
@@ -64,6 +68,15 @@ ${renderBackground(context, open)}
 ${content === undefined ? NOTHING : decisionForm(open, context, rejected)}
 ${versionFooter(content)}`,
   );
+}
+
+function renderAnswerNotes(
+  { approval, nameOf }: ExternalPageContext,
+  { seat, step, person }: OpenLinkState,
+): readonly Html[] {
+  const format = { text: String, person: nameOf, time: (at: Instant) => mailTime(at, deadlineZoneOf(approval, step)) };
+  const notes = answerNotes(approval, seat, person, { isOutside: true });
+  return notes.map((note) => html`<p><strong>${formatPhrase(note, format)}</strong></p>`);
 }
 
 function dueText(approval: Approval, step: OpenLinkState['step']): string {

@@ -1,4 +1,5 @@
 import { list } from '../../base/shared/format';
+import { versionWith } from '../core/content/page-versions';
 import type { Approval, Approver, Decision, DecisionKind, Step } from '../core/model';
 import { isUndecided } from '../core/steps/steps';
 import { isRunning } from '../core/steps/waiting';
@@ -21,15 +22,21 @@ const MAX_UNDECIDED = 5;
 /** Who decided, and who still has to. A decision on content other than `digest` names its version. */
 export const rowsOf = (approval: Approval, digest: string): readonly SignOffRow[] =>
   approval.steps.flatMap((step) => [
-    ...step.approvers.flatMap((approver) => decisionRow(step, approver, digest)),
+    ...step.approvers.flatMap((approver) => decisionRow(approval, step, approver, digest)),
     ...removedRows(step),
     ...undecidedRows(approval, step),
     ...closingRow(step),
   ]);
 
-function decisionRow(step: Step, { id, decision }: Approver, digest: string): readonly SignOffRow[] {
+function decisionRow(
+  approval: Approval,
+  step: Step,
+  { id, decision }: Approver,
+  digest: string,
+): readonly SignOffRow[] {
   if (decision === undefined) return [];
-  const { by: delegate, at, basis, version } = decision;
+  const { by: delegate, at, basis } = decision;
+  const version = versionWith(approval, { digest: basis, version: decision.version });
   const decidedOn = version === undefined ? 'earlier text' : `version ${version}`;
   const versionSuffix = basis === digest ? '' : ` (${decidedOn})`;
   return [

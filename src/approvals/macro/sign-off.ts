@@ -3,12 +3,15 @@ import { listParts } from '../../base/shared/format';
 import { clockTime } from '../../base/time/instant';
 import { isPassedByVote } from '../core/approval';
 import { decidersOf, hasEarlierDecisions, isClosingText } from '../core/content/approved-text';
-import { changesUrl, closingContent, versionUrl } from '../core/content/page-versions';
+import { changesUrl, closingVersionOf, versionUrl, versionWith } from '../core/content/page-versions';
 import type { Approval, ClosedApproval, PendingApproval } from '../core/model';
+import { seatOf } from '../core/steps/seat';
 import { type WaitState, waitStateOf } from '../core/turns/wait-state';
+import { answerNotes } from '../notify/words/answer-notes';
 import { missingText } from '../notify/words/conditions';
 import { passedLabelOf } from '../notify/words/status';
 import { HOLD_UP_LABELS, namedCauseOf, peopleText } from '../notify/words/wait-state';
+import { withoutTimes } from '../views/card-view';
 import type { AllowedActionsView } from '../views/contract';
 import { allowedActionsOf } from '../views/may-view';
 import type { SignOff, SignOffText } from './contract';
@@ -84,7 +87,8 @@ function pendingVerdict(compared: PageComparison<PendingApproval>, context: Sign
   };
   const common = { ...sinceRequest(compared, context), layout: 'list', action, returned } as const;
   const wait = waitStateOf(approval);
-  const waitNotes = context.hidesPeople ? [] : waitNotesOf(approval, wait);
+  const ownNotes = decide ? viewerNotesOf(approval, context) : [];
+  const waitNotes = context.hidesPeople ? [] : [...waitNotesOf(approval, wait), ...ownNotes];
   if (wait.holdUp === 'waiting') {
     const headline = `Version ${version} ${waitingText(decide)}`;
     return { ...common, tone: 'waiting', headline, notes: [...common.notes, ...waitNotes] };
@@ -105,6 +109,12 @@ function waitNotesOf(approval: Approval, wait: WaitState): readonly SignOffText[
     ...(cause === undefined ? [] : [[...cause, '.']]),
     ...(namesPeople ? [['Waiting for ', ...peopleText(wait.people, 'or'), '.']] : []),
   ];
+}
+
+/** The rows have the due date. */
+function viewerNotesOf(approval: Approval, { viewer, at }: SignOffContext): readonly SignOffText[] {
+  const seat = viewer && seatOf(approval, viewer, { at });
+  return viewer && seat?.ok ? answerNotes(approval, seat.value, viewer, { omitsDate: true }).map(withoutTimes) : [];
 }
 
 const NO_ACTIONS: Partial<AllowedActionsView> = {};
@@ -146,7 +156,7 @@ function closedVerdict(compared: PageComparison<ClosedApproval>, context: SignOf
     case 'approved':
       return shortfallOf(compared, context) ?? approvedVerdict(compared, context);
     case 'rejected':
-      return { ...common, tone: 'bad', headline: `Version ${closingContent(approval).version} was rejected` };
+      return { ...common, tone: 'bad', headline: `${closingName(approval, 'sentence-start')} was rejected` };
     case 'expired':
       return { ...common, tone: 'warning', headline: 'Approval expired' };
     case 'cancelled':
@@ -158,7 +168,7 @@ function closedVerdict(compared: PageComparison<ClosedApproval>, context: SignOf
 function shortfallOf(compared: PageComparison<ClosedApproval>, context: SignOffContext): Verdict | undefined {
   const { approval, version } = compared;
   const { validUntil, validity } = approval;
-  const approvedVersion = closingContent(approval).version;
+  const approvedVersion = closingVersionOf(approval);
   const whoApproved = approvedBy(approval, context);
   const problem = {
     tone: 'warning',
@@ -190,7 +200,7 @@ function shortfallOf(compared: PageComparison<ClosedApproval>, context: SignOffC
       ...problem,
       headline: 'Changed during the approval',
       layout: 'table',
-      links: linksTo(approval, approval.basis.version, version),
+      links: linksTo(approval, versionWith(approval, approval.basis), version),
       notes,
     };
   }
@@ -199,9 +209,9 @@ function shortfallOf(compared: PageComparison<ClosedApproval>, context: SignOffC
 
 function approvedVerdict({ approval, version }: PageComparison<ClosedApproval>, context: SignOffContext): Verdict {
   const { validUntil, settled, finalAt } = approval;
-  const approvedVersion = closingContent(approval).version;
+  const approvedVersion = closingVersionOf(approval) ?? version;
   const notes = version === approvedVersion ? [] : [[`You’re reading version ${version}, which has the same text.`]];
-  if (settled) return { tone: 'good', headline: passedHeadline(approval, 'is'), validUntil, notes };
+  if (settled) return { tone: 'good', headline: passedHeadline(approval, 'is', version), validUntil, notes };
   // The sweep takes a few minutes to make it final.
   if (context.at >= finalAt) return { tone: 'waiting', headline: `${passedLabelOf(approval)}, not final yet`, notes };
   return {
@@ -211,8 +221,9 @@ function approvedVerdict({ approval, version }: PageComparison<ClosedApproval>, 
   };
 }
 
-export function passedHeadline(approval: Approval, verb: 'is' | 'was'): string {
-  const { version } = closingContent(approval);
+/** `shownVersion` has the approved text, and stands in for an approved version whose number is unknown. */
+export function passedHeadline(approval: Approval, verb: 'is' | 'was', shownVersion: number): string {
+  const version = closingVersionOf(approval) ?? shownVersion;
   return isPassedByVote(approval) ? `Vote closed on version ${version}` : `Version ${version} ${verb} approved`;
 }
 
@@ -227,13 +238,19 @@ const notApproved = (version: number, { hasOthers }: SignOffContext): string =>
 
 /** "Ben Castle and Cleo Dale approved version 7 on Nov 3, 2026." It names only people who approved that text. */
 export function approvedBy(approval: ClosedApproval, { hidesPeople }: SignOffContext): SignOffText {
-  const { version } = closingContent(approval);
   const people = decidersOf(approval, ['approve']).map((person) => ({ person }));
   const when = [{ day: approval.closedAt }, '.'];
-  if (isPassedByVote(approval)) return [`The vote on version ${version} closed on `, ...when];
+  if (isPassedByVote(approval)) return [`The vote on ${closingName(approval)} closed on `, ...when];
   if (hidesPeople || people.length === 0 || people.length > MAX_NAMES)
-    return [`Version ${version} was approved on `, ...when];
-  return [...listParts(people), ` approved version ${version} on `, ...when];
+    return [`${closingName(approval, 'sentence-start')} was approved on `, ...when];
+  return [...listParts(people), ` approved ${closingName(approval)} on `, ...when];
+}
+
+/** "version 7", or "a version of this page" if its number is unknown. */
+export function closingName(approval: Approval, position?: 'sentence-start'): string {
+  const version = closingVersionOf(approval);
+  const name = version === undefined ? 'a version of this page' : `version ${version}`;
+  return position === 'sentence-start' ? name.replace(/^./, (letter) => letter.toUpperCase()) : name;
 }
 
 function linksTo({ subject }: Approval, earlier: number | undefined, version: number): SignOff['links'] {

@@ -1,7 +1,7 @@
 import type { IncludedPages } from '../../site/subjects/core/model';
 import { isDeleted } from '../core/approval';
 import { hasEarlierDecisions } from '../core/content/approved-text';
-import { changesUrl, closingContent } from '../core/content/page-versions';
+import { changesUrl, closingContent, closingVersionOf } from '../core/content/page-versions';
 import { isDirect } from '../core/direct';
 import type { Approval, ClosedApproval } from '../core/model';
 import { newestFirst } from '../core/verdict/order';
@@ -20,6 +20,7 @@ import type { SignOff } from './contract';
 import {
   approvedBy,
   baseSignOff,
+  closingName,
   isSameText,
   type PageComparison,
   passedHeadline,
@@ -93,7 +94,7 @@ export function toSignOffs(
   const shown = current.filter((compared, index) => !isLeftOut(compared, current, index, approvals));
   const signOffs = shown.map((compared): SignOff => {
     const earlier = approvedAmong(approvals).find((other) => sharesHistory(other, compared.approval));
-    const lastApproved = earlier && closingContent(earlier).version;
+    const lastApproved = earlier && closingVersionOf(earlier);
     const signOff = isDeleted(compared.approval)
       ? withoutDetails(compared.approval)
       : toSignOff(compared, { ...reader, lastApproved, hasOthers: shown.length > 1 });
@@ -151,7 +152,7 @@ export function toEarlierSignOffs(
   const signOffs = approved
     .filter((compared) => isSameText(compared) && !hasEarlierDecisions(compared.approval))
     .map(({ approval, digest }): SignOff => {
-      const headline = passedHeadline(approval, 'was');
+      const headline = passedHeadline(approval, 'was', version);
       return { ...baseSignOff(approval, digest), tone: 'quiet', headline, notes: [[note]], links };
     });
   const none = { ...pageStatement(`Version ${version} isn’t approved`, note), links };
@@ -169,8 +170,8 @@ export function toUncheckedSignOffs(approvals: readonly Approval[], reader: Sign
     'Confluence doesn’t tell Baton which version is shown here. Open the page to see whether its text is approved.',
   );
   const signOffs = newestPerSeries.map((approval): SignOff => {
-    const { digest, version } = closingContent(approval);
-    const headline = `Sign-offs of version ${version}`;
+    const { digest } = closingContent(approval);
+    const headline = `Sign-offs of ${closingName(approval)}`;
     return { ...baseSignOff(approval, digest), tone: 'quiet', headline, notes: [approvedBy(approval, reader)] };
   });
   const included = newestPerSeries.map(({ basis }) => basis.parts.body?.included).find(Boolean);

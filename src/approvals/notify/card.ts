@@ -5,12 +5,13 @@ import type { Phrase } from '../../messaging/templates/phrase';
 import type { Review } from '../../messaging/templates/review';
 import { type ChangeSection, listsChanges, sectionsAsReadBy } from '../../site/subjects/core/comparison/change-section';
 import { internalQuestionRefusal } from '../core/commands/questions';
-import { closingContent } from '../core/content/page-versions';
+import { closingVersionOf } from '../core/content/page-versions';
 import type { Approval, Step } from '../core/model';
 import { fieldsNaming, isOwnRequest, type Seat } from '../core/steps/seat';
 import { questionRemarks, type Remark, type RemarkReader, remarksOf } from './remarks';
 import type { OfferedActions } from './slack/buttons';
 import { colleaguesAddresses } from './words/addresses';
+import { answerNotes } from './words/answer-notes';
 import { changeFor, earlierFields, noteLabel, type ShownChange } from './words/changed';
 import { fieldEntries } from './words/conditions';
 import { shownFiles } from './words/files';
@@ -55,6 +56,8 @@ export type ApprovalCard = Pick<Review, 'note' | 'noteLabel' | 'noteAt'> & {
   /** The approver whose seat was reassigned to the reader. */
   readonly formerHolder?: PersonId;
   readonly isOwnRequest?: boolean;
+  /** What the reader's answer, or their silence, counts for. */
+  readonly answerNotes: readonly Phrase[];
   /** Determines which buttons the reader gets. */
   readonly offers: OfferedActions;
 };
@@ -91,6 +94,7 @@ export function cardOf(approval: Approval, reader: CardReader): ApprovalCard {
     principal: isOwnSeat ? undefined : approver.id,
     formerHolder: isOwnSeat && formerHolder !== id ? formerHolder : undefined,
     isOwnRequest: isOwnRequest(approval, seat, id),
+    answerNotes: answerNotes(approval, seat, id, { isOutside, isEmail: reader.asOf !== undefined }),
     offers: {
       decide: step,
       reassign: isOwnSeat,
@@ -108,12 +112,13 @@ function basicCard(approval: Approval, isOutside: boolean): ApprovalCard {
   const showsSpace = subject.kind === 'page' && !isOutside;
   return {
     space: showsSpace ? (subject.containerName ?? subject.container) : undefined,
-    version: closingContent(approval).version,
+    version: closingVersionOf(approval),
     note: note?.comment,
     noteLabel: noteLabel(approval, undefined),
     noteAt: note?.carriedFrom,
     sections: [],
     remarks: [],
+    answerNotes: [],
     fields: fieldEntries(approval),
     offers: {},
   };

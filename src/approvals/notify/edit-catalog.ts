@@ -114,7 +114,7 @@ export const EDIT_ENTRIES = {
     reader: 'Editors, contact person',
     variables: [...COMMON, 'approvedVersion'],
     label: 'Approval still needed',
-    body: 'The page reads like version {{approvedVersion}} again, but its last request wasn’t approved. Request approval again.',
+    body: 'The page reads like {{#approvedVersion}}version {{approvedVersion}}{{/approvedVersion}}{{^approvedVersion}}the approved version{{/approvedVersion}} again, but its last request wasn’t approved. Request approval again.',
     example: withButton('Request again'),
   },
   'cannot-check': {

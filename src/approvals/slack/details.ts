@@ -14,6 +14,7 @@ import { clip, escapeMrkdwn, LIMITS } from '../../messaging/blocks/limits';
 import { linkedBlock } from '../../messaging/blocks/links';
 import { title } from '../../messaging/bridge/views';
 import { changeBlocks } from '../../messaging/templates/changes';
+import { formatPhrase } from '../../messaging/templates/phrase';
 import type { People } from '../../site/people/core/model';
 import { changeText } from '../../site/subjects/core/change-text';
 import { peopleIn, splitAtPeople } from '../../site/subjects/core/person-token';
@@ -22,7 +23,7 @@ import { currentFields } from '../core/fields/fields';
 import type { Approval } from '../core/model';
 import { waitStateOf } from '../core/turns/wait-state';
 import { voidReasonOf } from '../core/verdict/verdict';
-import type { CardChanges } from '../notify/card';
+import type { ApprovalCard } from '../notify/card';
 import { excerptOf } from '../notify/messages/excerpt';
 import { openButton } from '../notify/slack/buttons';
 import { fieldBlocks, namedInFields } from '../notify/slack/fields';
@@ -65,8 +66,13 @@ export function peopleInTimeline(approval: Approval): readonly PersonId[] {
 }
 
 /** The "View details" modal: what was requested, what has changed, the timeline of steps, and a link to the subject. */
-export function renderDetails(approval: View<Approval>, timeline: TimelineData, card: CardChanges = {}): ModalView {
-  const { change, sections = [] } = card;
+export function renderDetails(
+  approval: View<Approval>,
+  timeline: TimelineData,
+  card: Partial<ApprovalCard> = {},
+): ModalView {
+  const { change, sections = [], answerNotes = [] } = card;
+  const format = { text: escapeMrkdwn, person: (id: PersonId) => personIn(timeline.people, id), time: slackDate };
   const excerpt = approval.status === 'pending' ? excerptOf(approval, timeline.at, {}, card) : '';
   const { definition, subject, requester, startedAt, note, restart, cancellation } = approval;
   const noteHeading = noteLabel(approval, change);
@@ -80,6 +86,7 @@ export function renderDetails(approval: View<Approval>, timeline: TimelineData, 
       mrkdwn(`Requested by ${personIn(timeline.people, requester)} ${slackDate(startedAt)}`),
       ...outcomeFacts(approval, timeline.at),
     ]),
+    ...answerNotes.map((each) => textBlock(formatPhrase(each, format))),
     ...changeBlocks(withVersion(sections, change), timeline.people, excerpt),
     ...(note === undefined ? [] : [written(`${notePrefix}“${note.comment}”`)]),
     ...(restart?.reason ? [written(`Reason for restarting: “${restart.reason}”`)] : []),

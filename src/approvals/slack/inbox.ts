@@ -46,6 +46,7 @@ import { passedStepNotes } from '../notify/messages/passed-steps';
 import { WHERE_OUTSIDERS_DECIDE } from '../notify/slack/answers';
 import { button, messageButtons, openButton, readButtons, remindButton, restartButton } from '../notify/slack/buttons';
 import { blockIdOf, listBlockId } from '../notify/slack/seen';
+import { answerNotes, type NoteOptions } from '../notify/words/answer-notes';
 import { dueDayOf } from '../notify/words/due';
 import { sectionsToVouchFor, withVersion } from '../notify/words/sections';
 import { hasOnlyApprover, progressText } from '../notify/words/status';
@@ -96,13 +97,24 @@ export function inboxItems(
   };
 }
 
-const toOutsiderTask = (waiting: WaitingApproval, account: AccountId): OpenTask => ({
-  ...toTask(waitingView(waiting, 'no'), account),
-  subject: waiting.approval.subject,
-  instruction: () => WHERE_OUTSIDERS_DECIDE,
-  lines: [() => WHERE_OUTSIDERS_DECIDE],
-  buttons: () => [],
-});
+function toOutsiderTask(waiting: WaitingApproval, account: AccountId): OpenTask {
+  const lines = [() => WHERE_OUTSIDERS_DECIDE, ...answerLines(waiting, account, { isOutside: true, omitsDate: true })];
+  return {
+    ...toTask(waitingView(waiting, 'no'), account),
+    subject: waiting.approval.subject,
+    instruction: inOneLine(lines),
+    lines,
+    buttons: () => [],
+  };
+}
+
+function answerLines(waiting: WaitingApproval, account: AccountId, options: NoteOptions): readonly Sentence[] {
+  if (waiting.type !== 'decide') return [];
+  return answerNotes(waiting.approval, waiting, account, options).map((note) => toSentence(note, slackDate));
+}
+
+const inOneLine = (lines: readonly Sentence[]): Sentence | undefined =>
+  lines.length === 0 ? undefined : (nameOf, quote) => lines.map((line) => line(nameOf, quote)).join(' ');
 
 /** The inbox entry for something that the person has to do. */
 export function toTask(waiting: View<WaitingApproval>, account: AccountId): OpenTask {
@@ -116,8 +128,10 @@ export function toTask(waiting: View<WaitingApproval>, account: AccountId): Open
     ? sectionsToVouchFor(approval, account)
     : withVersion(card?.sections ?? [], card?.change);
   const excerpt = card?.offers.decide ? excerptOf(approval, LONG_AFTER_START, {}, card) : '';
+  const isHidden = waiting.access !== 'yes';
   const lines = [
     ...instructions,
+    ...answerLines(waiting, account, { isHidden }),
     ...(card ? cardLines(approval, card) : []),
     ...(isPaused ? [() => SUBJECT_CLOSED[subject.kind]] : []),
   ];
@@ -137,7 +151,10 @@ export function toTask(waiting: View<WaitingApproval>, account: AccountId): Open
     inPlaceOf: inPlaceOf(waiting, account),
     holdsUp: waiting.type !== 'decide',
     isPaused,
-    instruction: instructions[0],
+    instruction: inOneLine([
+      ...instructions.slice(0, 1),
+      ...answerLines(waiting, account, { isHidden, omitsDate: true }),
+    ]),
     lines: [
       ...changePhrases(sections).map((change) => toSentence(change, slackDate)),
       ...lines,

@@ -8,7 +8,7 @@ import type { ContentChange } from '../../site/subjects/core/model';
 import { splitAtPeople, withNames } from '../../site/subjects/core/person-token';
 import { isPassedByVote, isTrial } from '../core/approval';
 import { isQuestionDropped, type Question } from '../core/commands/questions';
-import { approvedVersionOf, changesUrl } from '../core/content/page-versions';
+import { approvedVersionOf, changesUrl, versionWith } from '../core/content/page-versions';
 import { overdueSince } from '../core/deadlines/overdue';
 import { isDirect } from '../core/direct';
 import type { Approval, Approver, ClosedStep, Decision, Step } from '../core/model';
@@ -99,7 +99,7 @@ export function toApprovalView(approval: Approval, context: ApprovalContext): Ap
     askedAgain: askedAgain && { at: askedAgain.at, changes: askedAgain.changes.map(toChangeView) },
     remarks: toRemarkViews(remarksFor(approval, seat, context)),
     replies: toReplyViews(approval, context),
-    version: basis.version,
+    version: versionWith(approval, basis),
     ...linksView(approval),
     requester: approval.requester,
     standIn: standInOf(approval),
@@ -183,7 +183,8 @@ function linksView(approval: Approval): Pick<ApprovalView, 'approvedVersion' | '
   const approved = approvedVersionOf(approval);
   if (approved !== undefined)
     return { approvedVersion: { version: approved.version, url: approved.url }, changesUrl: approved.changesUrl };
-  const from = changed === undefined ? askedAgain?.fromVersion : basis.version;
+  if (approval.status === 'approved') return {};
+  const from = versionWith(approval, changed === undefined ? { version: askedAgain?.fromVersion } : basis);
   return { changesUrl: changesUrl(subject, from, (changed ?? basis).version) };
 }
 

@@ -42,7 +42,7 @@ export function toRemarkViews(remarks: readonly Remark[]): ApprovalView['remarks
 }
 
 /** A text for the front end holds only words and people, so a time in it becomes "earlier". */
-const withoutTimes = (label: Remark['label']): HistoryText =>
+export const withoutTimes = (label: Remark['label']): HistoryText =>
   label.map((part) => (typeof part === 'string' || 'person' in part ? part : 'earlier'));
 
 /** What the panel, the byline and My work need for the viewer's decision. */
@@ -63,6 +63,7 @@ export function toDecideView(
     ends: card.offers.ends,
     change: toShownChangeView(card),
     isOwnRequest: card.isOwnRequest || undefined,
+    answerNotes: card.answerNotes.length === 0 ? undefined : card.answerNotes,
   };
 }
 

@@ -134,6 +134,8 @@ export type AllowedActionsView = {
     inPlaceOf?: string;
     /** Set if the delegate is also the requester. */
     isOwnRequest?: boolean;
+    /** What the viewer's answer, or their silence, counts for. */
+    answerNotes?: readonly TimedText[];
     /** Set if the approver's last decision was cleared when an earlier step reopened. */
     wasCleared?: boolean;
     change?: ShownChangeView;
@@ -371,6 +373,7 @@ export type InboxTask =
       customer?: CustomerView;
       inPlaceOf?: string;
       isOwnRequest?: boolean;
+      answerNotes?: readonly TimedText[];
       wasCleared?: boolean;
       change?: ShownChangeView;
       ends?: EndedView;
@@ -439,6 +442,8 @@ export type { DelegationView };
 
 /** Text that contains account IDs. The front end looks up the names with the viewer's permissions. */
 export type HistoryText = readonly (string | { readonly person: string })[];
+
+type TimedText = readonly (HistoryText[number] | { readonly at: number })[];
 
 export type HistoryEntryView = {
   sequence: number;

@@ -159,7 +159,7 @@ it.each([1, 2])('goes on ignoring minor edits, and only those, after version %i 
   expect((await policy.newest()).outdated).toBe(true);
 });
 
-it('names no version to restore after Confluence has renumbered them', async () => {
+it('names no version as approved, or to restore, after Confluence has renumbered them', async () => {
   const policy = await openPolicy(RENEWING);
   await policy.edit('cleo', 200);
   await policy.start();
@@ -170,4 +170,26 @@ it('names no version to restore after Confluence has renumbered them', async () 
 
   expect((await policy.decide('ben', 'reject')).lastApprovedVersion).toBeUndefined();
   expect(policy.last('dev')?.words).toContain('Edit the page, or request approval again');
+
+  const shown = [await policy.approvals(), await openMacro(storyOf(policy.sandbox), 'eva')];
+  expect(JSON.stringify(shown)).not.toMatch(
+    /approvedVersion|pageVersion=|selectedPageVersions|version 2 was approved/i,
+  );
+  expect(JSON.stringify(EVERYONE.map(policy.messages))).not.toMatch(/version 2 was approved/i);
+});
+
+it.each([
+  ['an earlier one', 1, undefined, 'approved a version of this page on'],
+  ['that one', 2, undefined, 'approved a version of this page on'],
+  ['a later one', 3, 2, 'approved version 2 on'],
+])('says what is known of the approved version after %s is deleted', async (_, deleted, version, sentence) => {
+  const policy = await openPolicy();
+  await policy.edit('cleo', 200);
+  await policy.start();
+  await policy.decide('ben');
+  for (const limit of [300, 400]) await policy.edit('cleo', limit);
+  deleteVersion(policy, deleted);
+
+  expect((await policy.newest()).approvedVersion?.version).toBe(version);
+  expect(JSON.stringify(await openMacro(storyOf(policy.sandbox), 'eva'))).toContain(sentence);
 });

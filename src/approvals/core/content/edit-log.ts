@@ -1,10 +1,15 @@
 import { isExternal, type PersonId } from '../../../base/shared/brand';
 import type { ContentChange } from '../../../site/subjects/core/model';
+import { watchedParts } from '../../../site/subjects/core/watched';
 import { currentContent } from '../approval';
 import type { ApprovalEvent } from '../event';
+import { fieldChanges } from '../fields/field-changes';
+import { currentFields } from '../fields/fields';
 import type { Approval, Approver, Step } from '../model';
 import { isUndecided } from '../steps/steps';
 import { baselineBetween, digestIn } from './baselines';
+import { approvedFields } from './outcome-changes';
+import { closingContent } from './page-versions';
 import { checksSeen, seenOf } from './seen';
 
 /**
@@ -57,16 +62,17 @@ const wasAskedIn = ({ approvers }: Step, { id }: Approver): boolean =>
   approvers.some((seat) => seat.id === id && !(seat.left && (seat.outside || isExternal(id))));
 
 /**
- * Keeps the latest edits, and a few before them that start at content that someone was asked about. Any other edit is
- * merged into the kept one before it, or dropped if there is none.
+ * Keeps the first edit, which starts at what was requested, the latest ones, and a few that start at content that
+ * someone was asked about. Any other edit is merged into the kept one before it.
  */
 function compactEdits(edits: readonly Edit[], steps: readonly Step[]): readonly Edit[] {
   const asked = new Set(steps.flatMap(({ approvers }) => approvers.map(({ askedAbout }) => askedAbout)));
   const older: Edit[] = [];
   for (const edit of edits.slice(0, -KEPT_EDITS)) {
     const last = older.at(-1);
-    if (asked.has(edit.from) && older.length < KEPT_EDITS) older.push(edit);
-    else if (last) older.splice(-1, 1, { ...last, changes: mergeByPart([...last.changes, ...edit.changes]) });
+    const hasRoom = older.filter(({ from }) => asked.has(from)).length < KEPT_EDITS;
+    if (last === undefined || (asked.has(edit.from) && hasRoom)) older.push(edit);
+    else older.splice(-1, 1, { ...last, changes: mergeByPart([...last.changes, ...edit.changes]) });
   }
   return [...older, ...edits.slice(-KEPT_EDITS)];
 }
@@ -143,6 +149,25 @@ export type ChangesSinceRequest = {
   readonly fromVersion?: number;
   readonly version?: number;
 };
+
+/** How the approved content and fields differ from those at the start. Edits after the outcome are left out. */
+export function changesBeforeOutcome(approval: Approval): ChangesSinceRequest {
+  const { edits = [], fields, terms } = approval;
+  const { digest } = closingContent(approval);
+  const firstLater = edits.findIndex(({ from }) => digestIn(from) === digest);
+  const leading = firstLater === -1 ? edits : edits.slice(0, firstLater);
+
+  // A field that is only shown can change without changing the digest, so its stored values are compared instead.
+  const isOnlyShown = ({ part }: ContentChange) =>
+    !watchedParts(terms.changes.parts).includes(part) && currentFields(approval).some((field) => field.part === part);
+  const logged = mergeByPart(leading.flatMap(({ changes }) => changes));
+  const ofContent = logged.filter((change) => !isOnlyShown(change) && !isChangedBack(change));
+  const ofFields = fieldChanges(fields?.atStart ?? [], approvedFields(approval)).filter(
+    ({ part }) => !ofContent.some((change) => change.part === part),
+  );
+  const [first] = leading;
+  return { changes: [...ofContent, ...ofFields], from: first && digestIn(first.from), fromVersion: first?.fromVersion };
+}
 
 /**
  * The changes that an undecided reader must see before deciding. Without a reader, as in a channel, covers everyone the

@@ -47,24 +47,42 @@ function decidedByDeadline({ steps, basis, baselines = [], edits = [] }: Approva
   return { digest, version: compared?.version ?? edits.find(({ from }) => from.startsWith(digest))?.fromVersion };
 }
 
+/**
+ * The page version that has this content now, or undefined if that is unknown. Deleting a version makes Confluence give
+ * the later numbers to other text, so no link or sentence may take a decided version straight from the record.
+ */
+export function versionWith(
+  approval: Approval,
+  { digest, version, renumbered }: Partial<Pick<Approval['basis'], 'digest' | 'version' | 'renumbered'>>,
+): number | undefined {
+  const { basis, changed, quotesFrom, isApprovedRenumbered } = approval;
+  // A deletion gives these two `renumbered`, which equals their version if only later ones were deleted.
+  const tracked = [basis, changed?.content].find((own) => own?.digest === digest && own?.version === version);
+  if (tracked !== undefined) return (tracked.renumbered ?? version) === version ? version : undefined;
+  const wasAnyDeleted = quotesFrom !== undefined || isApprovedRenumbered || renumbered !== undefined;
+  return wasAnyDeleted ? undefined : version;
+}
+
+/** The page version that has the text of the outcome, if that is known. */
+export const closingVersionOf = (approval: Approval): number | undefined =>
+  versionWith(approval, closingContent(approval));
+
 /** `changesUrl` is set if Baton has seen a later version with different content. */
 export type ApprovedVersion = { readonly version: number; readonly url: string; readonly changesUrl?: string };
 
 /** The page version that was approved, even if the approval is outdated or has lapsed. */
 export function approvedVersionOf(approval: Approval): ApprovedVersion | undefined {
   const { status, subject } = approval;
-  const { version } = closingContent(approval);
+  const version = closingVersionOf(approval);
   if (status !== 'approved' || subject.kind !== 'page' || version === undefined) return undefined;
-  const latest = currentContent(approval).version;
+  const latest = versionWith(approval, currentContent(approval));
   return { version, url: versionUrl(subject, version), changesUrl: changesUrl(subject, version, latest) };
 }
 
-/**
- * The page version approved before this request. `approvedBefore` is set only if edits outdate that approval. Undefined
- * once a version was deleted (`quotesFrom`), because Confluence may have given the number to other text.
- */
+/** The page version approved before this request. `approvedBefore` is set only if edits outdate that approval. */
 export function lastApprovedVersionOf(approval: Approval): number | undefined {
-  const { baselines, approvedBefore, quotesFrom, isApprovedRenumbered } = approval;
-  if (quotesFrom !== undefined || isApprovedRenumbered) return undefined;
-  return approvedBefore ?? baselines?.find(({ approved }) => approved !== undefined)?.content.version;
+  const { baselines, approvedBefore } = approval;
+  if (approvedBefore !== undefined) return versionWith(approval, { version: approvedBefore });
+  const baseline = baselines?.find(({ approved }) => approved !== undefined);
+  return baseline && versionWith(approval, baseline.content);
 }

@@ -8,6 +8,7 @@ import { readerSeat } from '../../core/steps/seat';
 import { isUndecided, roundOf } from '../../core/steps/steps';
 import { awaitsModerator } from '../../core/steps/vote';
 import { lateFileNotes, pastRejectionNotes, restartNotes } from '../remarks';
+import { answerNotesForAll } from '../words/answer-notes';
 import { changeForAll } from '../words/changed';
 import { includedNotes } from '../words/included';
 import { sectionsFor } from '../words/sections';
@@ -79,7 +80,12 @@ function stepMessage(source: MessageSource, step: Step): ApprovalMessage {
   const decide = [...waiting, ...delegates].every(isExternal) ? undefined : step;
   return {
     ...message,
-    notes: [...overdueNotes(source), ...(row.hidden ? [] : backgroundNotes(source)), ...closureNotes(approval)],
+    notes: [
+      ...overdueNotes(source),
+      ...answerNotesForAll(approval, step),
+      ...(row.hidden ? [] : backgroundNotes(source)),
+      ...closureNotes(approval),
+    ],
     offers: { decide, ask: decide !== undefined },
   };
 }

@@ -2,7 +2,7 @@ import { ownTopicOf } from '../../../messaging/core/model';
 import { phrase } from '../../../messaging/templates/phrase';
 import { splitAtPeople } from '../../../site/subjects/core/person-token';
 import { isPassedByVote } from '../../core/approval';
-import { lastApprovedVersionOf } from '../../core/content/page-versions';
+import { closingVersionOf, lastApprovedVersionOf } from '../../core/content/page-versions';
 import { seatOf } from '../../core/steps/seat';
 import { labelsOf } from '../../core/verdict/label-state';
 import { UNCHECKED } from '../../core/words';
@@ -62,7 +62,7 @@ function outdatedByMissingSteps(source: MessageSource, missingSteps: readonly nu
 
 function outdatedByEdit(source: MessageSource): ApprovalMessage {
   const { approval } = source;
-  const { version } = approval.basis;
+  const version = closingVersionOf(approval);
   const approvedVersion = isPassedByVote(approval) ? undefined : version;
   // The page has its approved text again, but the turn that its edits began (`edited`) is still open.
   const isEditReverted = approval.changed === undefined && approval.edited !== undefined;

@@ -13,6 +13,7 @@ import { type VoidReason, voidReasonOf } from '../../core/verdict/verdict';
 import { CHANGED_SINCE, noConsentText } from '../../core/words';
 import { formerHolderOf } from '../card';
 import { missingNote } from '../words/conditions';
+import { sectionsSinceRequest } from '../words/sections';
 import { closingReason, itemOf } from '../words/status';
 import {
   type ApprovalMessage,
@@ -67,11 +68,19 @@ export function outcomeMessage(source: MessageSource, approval: ClosedApproval):
   const label = notes.length === 0 ? 'Reason' : `Reason for ${action}`;
   return {
     ...message,
+    changed: isRequester ? changesForRequester(source) : undefined,
     page: cardIn(source),
     notes,
     quotes: approval.cancellation ? [[`${label}: ${oneLine(approval.cancellation.reason)}`]] : unanswered.quotes,
     ...(soleDecision === undefined ? decisionList(source, approval) : { details: [] }),
   };
+}
+
+/** The requester learns if what was approved isn't what they requested. */
+function changesForRequester({ approval, isEmail = false }: MessageSource): ApprovalMessage['changed'] {
+  const sections = approval.status === 'approved' ? sectionsSinceRequest(approval) : [];
+  // A comment that stands in for an email keeps the heading only if it comes first.
+  return sections.length === 0 ? undefined : { sections, isFirst: isEmail };
 }
 
 /** An approval that doesn't count says why, and lists its decisions and the winners of its votes. */

@@ -10,6 +10,7 @@ import { principalOf, readerSeat, type Seat } from '../../core/steps/seat';
 import { currentApprovers, isEscalatedTo } from '../../core/steps/steps';
 import { type ApprovalCard, cardOf } from '../card';
 import { lateFileNotes, rejectionRemarks, restartNotes } from '../remarks';
+import { answerNotes } from '../words/answer-notes';
 import { closedRequest, closureNotes, isFromReadersLatestRound, noDecisionMessage } from './closed-request';
 import { excerptOf } from './excerpt';
 import {
@@ -53,20 +54,21 @@ function hiddenRequest(source: MessageSource, step: Step, reader: PersonId): App
   const { approval, row, isEmail } = source;
   // An email stands alone in an inbox, so without the title it needs the approval's name.
   const facts = isEmail ? [definitionFact(approval)] : [];
-  const hasSeat = readerSeat(approval, reader, row.step).ok;
-  if (hasSeat && approval.outdatedAt === undefined) {
+  const seat = readerSeat(approval, reader, row.step);
+  if (seat.ok && approval.outdatedAt === undefined) {
     const approver = principalOf(approval, row.step, reader);
     const denied = approver === undefined ? 'request-hidden' : 'request-hidden-delegate';
     const message = row.isAccessUnknown
       ? say(source, 'request-unconfirmed')
       : say(source, denied, { approver, inSlack: !isEmail });
-    return { ...message, facts, offers: { checkAccess: true } };
+    const notes = answerNotes(approval, seat.value, reader, { isHidden: true });
+    return { ...message, notes, facts, offers: { checkAccess: true } };
   }
   const message =
     approval.status === 'pending'
       ? noDecisionMessage(source, step, reader)
       : say(source, approval.status, { result: 'There is nothing for you to do.' });
-  return { ...message, facts, offers: hasSeat ? { checkAccess: true } : message.offers };
+  return { ...message, facts, offers: seat.ok ? { checkAccess: true } : message.offers };
 }
 
 /** The request for a reader who can decide now. The card holds what this reader is shown of the approval. */
@@ -93,6 +95,7 @@ function openRequest(source: MessageSource, seat: Seat, reader: PersonId): Appro
     notes: [
       ...overdueNotes(source),
       ...(message.notes ?? []),
+      ...card.answerNotes,
       ...(card.renewal ? [card.renewal] : []),
       ...(isOutside ? notesForOutside(source, reader) : []),
       ...(formerHolder === undefined ? [] : [phrase`You decide in place of ${{ person: formerHolder }}.`]),

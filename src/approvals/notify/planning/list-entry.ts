@@ -26,6 +26,7 @@ import { isPersonalFor, reminderSenderOf } from '../messages/request';
 import { newsFacts } from '../news/message';
 import { obsoleteNewsReason } from '../news/plan';
 import { turnPassedBy } from '../notices';
+import { answerNotes } from '../words/answer-notes';
 import { changeFor, SINCE_ASKED } from '../words/changed';
 import { comparedParts } from '../words/compared';
 import { dueDayOf } from '../words/due';
@@ -62,7 +63,12 @@ function requestEntryIn(approval: Approval, planned: PlannedNotification, reader
     kind,
     subject: approval.subject,
     purpose: isDirect(approval.definition) ? undefined : approval.definition.name,
-    facts: [...sinceAsked, ...(renewed ? [validityFact(renewed)] : []), ...reminderFacts(step, planned)],
+    facts: [
+      ...sinceAsked,
+      ...(renewed ? [validityFact(renewed)] : []),
+      ...reminderFacts(step, planned),
+      ...toFacts(...answerNotes(approval, seat.value, reader, { omitsDate: true })),
+    ],
     isChanged: renewed?.isChanged,
     isVote: renewed && approvedBaselineFor(approval, reader)?.approved?.isVote,
     sameParts: isSame ? samePartsFor(approval, reader) : undefined,

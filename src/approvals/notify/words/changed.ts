@@ -12,7 +12,7 @@ import { changesSinceLastRound } from '../../core/steps/last-round';
 import type { Seat } from '../../core/steps/seat';
 
 export const SINCE_ASKED = 'Changed since you were asked';
-const SINCE_REQUEST = 'Changed since the request';
+export const SINCE_REQUEST = 'Changed since the request';
 
 /** The change that every surface shows to a person before they decide. */
 export type ShownChange = {

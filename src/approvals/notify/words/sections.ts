@@ -15,13 +15,13 @@ import type { ContentChange } from '../../../site/subjects/core/model';
 import { watchedParts } from '../../../site/subjects/core/watched';
 import { currentContent } from '../../core/approval';
 import { type Baseline, baselineBetween, earlierBaselineFor, earlierRequestOf } from '../../core/content/baselines';
-import type { ChangesSinceRequest } from '../../core/content/edit-log';
-import { changesUrl, closingContent } from '../../core/content/page-versions';
+import { type ChangesSinceRequest, changesBeforeOutcome } from '../../core/content/edit-log';
+import { changesUrl, closingContent, closingVersionOf, versionWith } from '../../core/content/page-versions';
 import { fieldChanges } from '../../core/fields/field-changes';
 import { currentFields } from '../../core/fields/fields';
 import type { Approval } from '../../core/model';
 import { editorsOf } from '../../core/turns/edit-state';
-import { changeSentences, headingWithVersion, type ShownChange } from './changed';
+import { changeSentences, headingWithVersion, type ShownChange, SINCE_REQUEST } from './changed';
 import { comparedParts, partsNotCoveredBy } from './compared';
 
 /**
@@ -93,9 +93,21 @@ export function latestSectionsOf(approval: Approval): readonly ChangeSection[] {
   if (changes.length === 0) return [];
   const { version } = currentContent(approval);
   const baseline = baselineBetween(approval, from);
-  const url = changesUrl(approval.subject, fromVersion, version);
+  const url = changesUrl(approval.subject, versionWith(approval, { digest: from, version: fromVersion }), version);
   const change = { heading: 'What changed', changes, url, isSinceAsked: false };
   return withTopLines(approval, [sinceAsked(approval, change, { baseline, version })]);
+}
+
+/** For the requester's outcome. Empty if what was approved is what they requested. */
+export function sectionsSinceRequest(approval: Approval): readonly ChangeSection[] {
+  const { changes, from, fromVersion } = changesBeforeOutcome(approval);
+  if (changes.length === 0) return [];
+  const version = closingVersionOf(approval);
+  const baseline = baselineBetween(approval, from, closingContent(approval).digest);
+  const url = changesUrl(approval.subject, versionWith(approval, { version: fromVersion }), version);
+  const change = { heading: SINCE_REQUEST, changes, url, isSinceAsked: false };
+  // The record's editors aren't those since the request.
+  return withTopLines(approval, [{ ...sinceAsked(approval, change, { baseline, version }), editedBy: undefined }]);
 }
 
 /** The last editor comes first. */
@@ -199,7 +211,8 @@ export function sinceDecided(
   const { notes, ...rest } = changesInBaseline(approval, compared, isOutside ? [] : fields);
   const unwatched = partsNotCoveredBy(approval, earlier.policy);
   const isChanged = baseline.changes.length + fields.length > 0;
-  const since = `since ${content.version === undefined ? 'it' : `version ${content.version}`} was ${decided}`;
+  const version = versionWith(approval, content);
+  const since = `since ${version === undefined ? 'it' : `version ${version}`} was ${decided}`;
   const parts = comparedParts(approval, earlier.policy);
   if (!isChanged && parts === undefined) return undefined;
   return {

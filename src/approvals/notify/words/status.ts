@@ -3,6 +3,7 @@ import { plural } from '../../../base/shared/format';
 import { type Phrase, phrase } from '../../../messaging/templates/phrase';
 import type { Effect, Subject } from '../../../site/subjects/core/model';
 import { expectedEffects, isPassedByVote, olderContentOf } from '../../core/approval';
+import { versionWith } from '../../core/content/page-versions';
 import type { Approval, ApprovalOutcome, ClosedApproval, ClosedStep, Decision, Step } from '../../core/model';
 import { tally } from '../../core/steps/quorum';
 import { currentApprovers, isUndecided } from '../../core/steps/steps';
@@ -144,7 +145,8 @@ function tieResult({ vote, approvers, winner }: ClosedStep): string | undefined 
 export function basisText(approval: Approval, decision: Decision): string | undefined {
   const older = olderContentOf(approval, decision);
   if (older === undefined) return undefined;
-  return older.version === undefined ? 'about the content before it was changed' : `about version ${older.version}`;
+  const version = versionWith(approval, older);
+  return version === undefined ? 'about the content before it was changed' : `about version ${version}`;
 }
 
 export function actionText(effect: Effect | undefined): string {

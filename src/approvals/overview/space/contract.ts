@@ -28,6 +28,8 @@ export type SpaceRow = {
   ended?: { by: readonly string[]; at: number };
   /** The last approved version in this series, which may come from an earlier approval. */
   approved?: { version: number; url: string; changesUrl?: string; by: readonly string[]; at: number };
+  /** In place of `approved`, if a deleted version has left the approved one's number unknown. */
+  approvedUnnumbered?: { by: readonly string[]; at: number };
   /** Set only if an approval is valid or has lapsed. */
   validUntil?: number | 'never';
   /** When a `provisional` approval becomes final. */

@@ -33,7 +33,7 @@ export function toSpaceRow(approval: Approval, facts: Facts): SpaceRow | undefin
     edit: isEdited ? { by: page.editedBy, at: page.editedAt } : undefined,
     ...(status === 'pending' && openProgressOf(approval)),
     ended: endOf(approval),
-    approved: approvedSummaryOf(status === 'approved' ? approval : earlier, page),
+    ...approvedSummaryOf(status === 'approved' ? approval : earlier, page),
     finalAt: approval.status === 'approved' && !approval.settled ? approval.finalAt : undefined,
     validUntil: validUntilOf(approval, state, facts),
   };
@@ -72,15 +72,16 @@ const endOf = (approval: Approval): SpaceRow['ended'] =>
     ? { by: decidersOf(approval, ['reject']), at: approval.closedAt }
     : undefined;
 
-function approvedSummaryOf(approval: Approval | undefined, page: ListedPage): SpaceRow['approved'] {
-  if (approval?.status !== 'approved' || isDeleted(approval)) return undefined;
+function approvedSummaryOf(
+  approval: Approval | undefined,
+  page: ListedPage,
+): Pick<SpaceRow, 'approved' | 'approvedUnnumbered'> {
+  if (approval?.status !== 'approved' || isDeleted(approval)) return {};
+  const signed = { by: decidersOf(approval, ['approve', 'vote']), at: approval.closedAt };
   const approved = approvedVersionOf(approval);
-  if (approved === undefined) return undefined;
+  if (approved === undefined) return { approvedUnnumbered: signed };
   return {
-    ...approved,
-    changesUrl: changesUrl(approval.subject, approved.version, page.version),
-    by: decidersOf(approval, ['approve', 'vote']),
-    at: approval.closedAt,
+    approved: { ...approved, changesUrl: changesUrl(approval.subject, approved.version, page.version), ...signed },
   };
 }
 

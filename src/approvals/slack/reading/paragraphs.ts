@@ -33,11 +33,18 @@ const textOf = (parts: Phrase, timeZone: string | undefined): string =>
     time: (at, format) => (format === '{date_short}' ? calendarDay : dayAndTime)(at, timeZone),
   });
 
-const sentencesOf = ({ renewal, principal, formerHolder, isOwnRequest }: ApprovalCard): readonly Phrase[] => [
+const sentencesOf = ({
+  renewal,
+  principal,
+  formerHolder,
+  isOwnRequest,
+  answerNotes,
+}: ApprovalCard): readonly Phrase[] => [
   ...(renewal ? [renewal] : []),
   ...(principal ? [phrase`You decide for ${{ person: principal }}.`] : []),
   ...(formerHolder ? [phrase`You decide in place of ${{ person: formerHolder }}.`] : []),
   ...(isOwnRequest ? [['This is your own request.']] : []),
+  ...answerNotes,
 ];
 
 /**

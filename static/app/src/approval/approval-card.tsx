@@ -20,7 +20,7 @@ import { Reasons, VersionLinks } from './reasons';
 import { useSeenContent } from './seen';
 import { ownDecisionBadge } from './steps';
 import { Timeline } from './timeline';
-import { canRequestAgain, decisionBy, findTurn, taskNotes } from './turns';
+import { answerNotesOf, canRequestAgain, decisionBy, findTurn, taskNotes } from './turns';
 import { UndoButton } from './undo-button';
 
 const Questions = lazy(async () => ({ default: (await import('./questions')).Questions }));
@@ -55,7 +55,10 @@ export function ApprovalCard(props: Props): ReactElement {
     ...others.filter(({ name }) => name === 'restart' && !isEarlier && canRequestAgain(approval)),
   ];
   const menuItems = [...answers, ...others].filter((each) => !buttons.includes(each));
-  const notes = turn?.task.type === 'decide' ? taskNotes(turn.task, people.nameOf) : [];
+  const notes =
+    turn?.task.type === 'decide'
+      ? [...taskNotes(turn.task, people.nameOf), ...answerNotesOf(turn.task, people.nameOf)]
+      : [];
   const confirmsDecision = may.withdraw !== undefined && turn === undefined && !heading.named?.includes(viewer);
   const decision = confirmsDecision ? decisionBy(approval, viewer) : undefined;
   // Decisions on earlier content would read as if they were about the change above them.

@@ -175,7 +175,8 @@ function approvedHeading(approval: ApprovalView, reader: HeadingReader): Heading
   }
   if (approval.unreadable !== undefined) {
     const facts = [approversFact(approval, reader, version)];
-    return { tone: 'warning', label: texts.unreadable(version !== undefined), facts, isAboutChange: true };
+    const isPage = version !== undefined || approval.editMark !== undefined;
+    return { tone: 'warning', label: texts.unreadable(isPage), facts, isAboutChange: true };
   }
   if (approval.setAside === 'replaced') return earlierHeading(approval, reader);
   const winners = winnerFacts(approval);

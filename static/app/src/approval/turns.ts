@@ -77,6 +77,15 @@ export function taskNotes(task: InboxTask, nameOf: (id: string) => string): read
   }
 }
 
+/** What the viewer's answer, or their silence, counts for. */
+export function answerNotesOf(task: InboxTask, nameOf: (id: string) => string): readonly string[] {
+  const notes = task.type === 'decide' ? (task.answerNotes ?? []) : [];
+  return notes.map((note) => {
+    const text = note.map((part) => (typeof part === 'object' && 'at' in part ? formatInstant(part.at) : part));
+    return textOf({ text }, { nameOf });
+  });
+}
+
 export const fieldsOf = (
   { fields = [] }: Pick<ApproverTurn, 'fields'>,
   nameOf: (id: string) => string,

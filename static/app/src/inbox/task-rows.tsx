@@ -7,7 +7,7 @@ import { IncludedNote } from '../approval/included-note';
 import type { SeenContent } from '../approval/seen';
 import { ShownChange } from '../approval/shown-change';
 import { dueText } from '../approval/steps';
-import { changeIn } from '../approval/turns';
+import { answerNotesOf, changeIn } from '../approval/turns';
 import { UndoButton } from '../approval/undo-button';
 import { causeText } from '../approval/wait';
 import { showAssignment, useAssignmentMutation } from '../assignment/act';
@@ -75,6 +75,9 @@ export function ApprovalRow(
     ),
     notice: (
       <>
+        {answerNotesOf(entry.task, people.nameOf).map((note) => (
+          <p key={note}>{note}</p>
+        ))}
         <ShownChange change={changeIn(entry.task)} />
         <Files files={entry.attachments} />
         <IncludedNote text={entry.includedNote} />

@@ -28,14 +28,15 @@ export async function exportRows(choices: RowChoices, progress: ExportProgress):
 
 function cellsOf(row: SpaceRow, people: PeopleNames, siteUrl: string): readonly string[] {
   const { page, definition, approved, validUntil } = row;
+  const signed = approved ?? row.approvedUnnumbered;
   return [
     page.title,
     definition.name,
     badgeOf(row, people).label,
     causeOf(row, people),
     String(approved?.version ?? ''),
-    approved?.by.map(people.nameOf).join(', ') ?? '',
-    csvTime(approved?.at),
+    signed?.by.map(people.nameOf).join(', ') ?? '',
+    csvTime(signed?.at),
     validUntil === 'never' ? texts.noEndDate : csvTime(validUntil),
     new URL(page.url, siteUrl).href,
     approved?.url ?? '',

@@ -24,9 +24,15 @@ const TONES: Record<SpaceRow['state'], Tone> = {
   provisional: 'waiting',
 };
 
-export const peopleIn = ({ edit, open, ended, approved }: SpaceRow): readonly (string | undefined)[] => [
+export const peopleIn = ({
+  edit,
+  open,
+  ended,
+  approved,
+  approvedUnnumbered,
+}: SpaceRow): readonly (string | undefined)[] => [
   edit?.by,
-  ...[peopleInWait(open), ended?.by, approved?.by].flatMap((each) => each ?? []),
+  ...[peopleInWait(open), ended?.by, (approved ?? approvedUnnumbered)?.by].flatMap((each) => each ?? []),
 ];
 
 export function badgeOf({ state, open, finalAt, isPassedByVote }: SpaceRow, people: Names): Badge {

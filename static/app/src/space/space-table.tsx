@@ -64,15 +64,17 @@ const StateCell = ({ row, people }: { row: SpaceRow; people: PeopleNames }): Rea
   </div>
 );
 
-const VersionCell = ({ row: { approved }, people }: { row: SpaceRow; people: PeopleNames }): ReactElement =>
-  approved === undefined ? (
-    <span className="secondary">{texts.noneYet}</span>
-  ) : (
+function VersionCell({ row, people }: { row: SpaceRow; people: PeopleNames }): ReactElement {
+  const { approved } = row;
+  const signed = approved ?? row.approvedUnnumbered;
+  if (signed === undefined) return <span className="secondary">{texts.noneYet}</span>;
+  return (
     <>
-      <OutsideLink label={texts.version(approved.version)} url={approved.url} />
-      <p className="subtle">{joined(namesOf(approved.by, people), formatDate(approved.at))}</p>
+      {approved ? <OutsideLink label={texts.version(approved.version)} url={approved.url} /> : texts.unknownVersion}
+      <p className="subtle">{joined(namesOf(signed.by, people), formatDate(signed.at))}</p>
     </>
   );
+}
 
 function DateCell({ row: { validUntil } }: { row: SpaceRow }): ReactNode {
   if (typeof validUntil !== 'number') return <span>{validUntil === undefined ? texts.noDate : texts.noEndDate}</span>;

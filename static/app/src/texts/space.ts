@@ -48,6 +48,7 @@ export const spaceTexts = {
   due: (date: string) => `due ${date}`,
   wasDue: (date: string) => `was due ${date}`,
   noDecision: (date: string) => `No decision by ${date}`,
+  unknownVersion: 'Version unknown',
   noneYet: 'None yet',
   noEndDate: 'No end date',
   noDate: '–',

@@ -1,0 +1,85 @@
+import type { PersonId } from '../../../base/shared/brand';
+import type { Phrase } from '../../../messaging/core/phrase';
+import { phrase } from '../../../messaging/templates/phrase';
+import { awaitsAnswer, questionsIn } from '../../core/commands/questions';
+import type { Approval, OpenStep } from '../../core/model';
+import type { Seat } from '../../core/steps/seat';
+import { isUndecided } from '../../core/steps/steps';
+import { duePhrase } from './due';
+
+/**
+ * Tells a person who is asked what their answer, or their silence, counts for. Every surface that asks takes these
+ * sentences from here, and shows them outside its template.
+ */
+
+export type NoteOptions = {
+  /** For a surface that shows the due date next to the notes. */
+  readonly omitsDate?: boolean;
+  /** An email is never updated, so it ignores obstacles that can pass before the deadline. */
+  readonly isEmail?: boolean;
+  /** Set if the reader's access wasn't confirmed. Their silence counts only if they have access at the deadline. */
+  readonly isHidden?: boolean;
+  readonly isOutside?: boolean;
+};
+
+export function answerNotes(
+  approval: Approval,
+  seat: Seat,
+  reader: PersonId,
+  options: NoteOptions = {},
+): readonly Phrase[] {
+  const { step, approver } = seat;
+  const principal = approver.id === reader ? undefined : { person: approver.id };
+  // Only people who can open the page learn who edited it.
+  const namesEditor = approver.isEditor && !options.isHidden && !options.isOutside;
+  const notes = namesEditor ? [phrase`${principal ?? 'You'} edited this page, so ${editorLimit(step)}.`] : [];
+
+  const due = silenceDeadline(approval, step, options);
+  // A person whose objection failed in this round doesn't count as silent.
+  if (due === undefined || approver.objectedIn === approver.round) return notes;
+  const silence = principal ? phrase`neither you nor ${principal} ${verbOf(step)}s` : `you don’t ${verbOf(step)}`;
+  return [...notes, phrase`If ${silence} by ${due}, ${effectForSeat(approval, seat, options)}.`];
+}
+
+/** For a channel, which has many readers and isn't told who edited. */
+export function answerNotesForAll(approval: Approval, step: OpenStep): readonly Phrase[] {
+  const due = silenceDeadline(approval, step, {});
+  const effect = effectOfSilence(step, hasObstacle(approval, step));
+  const notes = due ? [phrase`If you’re asked and don’t ${verbOf(step)} by ${due}, ${effect}.`] : [];
+  if (!step.approvers.some((approver) => approver.isEditor && isUndecided(approver))) return notes;
+  const ifSilent = due ? ', and your silence leaves the decision to the others' : '';
+  return [...notes, [`If you edited this page, ${editorLimit(step)}${ifSilent}.`]];
+}
+
+const verbOf = ({ vote }: OpenStep): string => (vote === undefined ? 'answer' : 'vote');
+
+const editorLimit = ({ vote }: OpenStep): string =>
+  vote === undefined ? 'it also needs a colleague’s approval' : 'your vote counts only for an option that rejects';
+
+/** Undefined unless silence approves. A round that waits for edits to stop has no date yet. */
+function silenceDeadline(approval: Approval, step: OpenStep, { omitsDate }: NoteOptions): Phrase | undefined {
+  if ((step.clock ?? step.deadline)?.onExpiry !== 'approve') return undefined;
+  const dueAt = omitsDate || step.nextRequest ? undefined : step.clock?.dueAt;
+  return duePhrase(approval, dueAt) ?? ['the deadline'];
+}
+
+function effectForSeat(approval: Approval, { step, approver }: Seat, { isEmail, isHidden }: NoteOptions): string {
+  if (approver.isEditor) return 'the others decide without you';
+  // An escalation's approver is outside the quorum.
+  if (approver.added === 'escalation' && step.vote === undefined) return 'the others’ silence can count as approval';
+  const mayHaveTooLittleTime = approver.called !== undefined || approver.added !== undefined;
+  return effectOfSilence(step, isHidden || mayHaveTooLittleTime || (!isEmail && hasObstacle(approval, step)));
+}
+
+/** Silence is never a vote for an option. */
+function effectOfSilence({ vote }: OpenStep, isUncertain: boolean): string {
+  const approves = isUncertain ? 'that can count as approval' : 'that counts as approval';
+  return vote === undefined ? approves : `the votes cast by then decide. If nobody votes, ${approves}`;
+}
+
+/** Whether something would keep silence from approving if the deadline were now. */
+const hasObstacle = (approval: Approval, step: OpenStep): boolean =>
+  approval.subjectClosedAt !== undefined ||
+  approval.unreadable !== undefined ||
+  step.deadlock !== undefined ||
+  questionsIn(approval, approval.steps.indexOf(step)).some((question) => awaitsAnswer(approval, question));
