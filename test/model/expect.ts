@@ -18,6 +18,7 @@ import {
   canPass,
   definedIn,
   hasObjected,
+  hasSay,
   isFinal,
   isGone,
   isInScope,
@@ -84,11 +85,17 @@ function expectedWithoutRole(target: Target, action: OnApproval): Expected {
   return expectedAnswer(target, target.acted, action);
 }
 
+/** An editor answers only in a seat of their own, and never as a delegate. */
+const isShutOut = ({ step, defined }: Acted, by: Person): boolean =>
+  seatHeldBy(step, by) ? !hasSay(defined, by) : defined.excluded.includes(by);
+
 function expectedQuestion({ memory, approval }: Target, { step, defined }: Acted, by: Person): Expected {
   const seat = seatOf(memory, step, by);
-  if (seat === undefined || seat.answer || defined.excluded.includes(by))
+  if (seat === undefined || seat.answer || isShutOut({ step, defined }, by))
     return { ifAccepted: 'Entitled: a person who cannot decide asked a question' };
-  if (answerersOf(approval).includes(by)) return { ifAccepted: 'Entitled: a person asked themselves a question' };
+  const asksAsEditor = defined.askedEditors.includes(by) && answerersOf(approval).length > 1;
+  if (answerersOf(approval).includes(by) && !asksAsEditor)
+    return { ifAccepted: 'Entitled: a person asked themselves a question' };
   if (countQuestionsOf(approval, by) >= QUESTIONS_PER_PERSON)
     return { ifAccepted: 'Entitled: a person asked too many questions' };
   return { must: true };
@@ -96,6 +103,8 @@ function expectedQuestion({ memory, approval }: Target, { step, defined }: Acted
 
 function expectedReply({ memory, approval }: Target, { step }: Acted, { by, question }: Of<'answer'>): Expected {
   if (!answerersOf(approval).includes(by)) return { ifAccepted: 'Entitled: a person answered for the requester' };
+  if (at(step.questions ?? [], question).by === by)
+    return { ifAccepted: 'Entitled: a person answered their own question' };
   return awaitsAnswer(memory, step, at(step.questions ?? [], question))
     ? { must: true }
     : { ifAccepted: 'Honest: a question got an answer that no one waits for' };
@@ -191,7 +200,8 @@ function without({ memory }: Target, { step, defined }: Acted, from: Person) {
   const rest = withoutSeat(step, from);
   return {
     isLast: !rest.seats.some(
-      ({ who, kind, answer }) => kind === 'own' && (answer !== undefined || !isGone(memory, who)),
+      ({ who, kind, answer }) =>
+        kind === 'own' && !defined.askedEditors.includes(who) && (answer !== undefined || !isGone(memory, who)),
     ),
     isNeeded: canPass(defined, memory, step) && !canPass(defined, memory, rest),
   };
@@ -260,9 +270,9 @@ function expectedReplacement({ setup, approval }: Target, { from, to }: Of<'repl
   if (from !== approval.requester && awaiting.length === 0) return {};
   if (awaiting.some(({ defined }) => defined.excluded.includes(to)))
     return { ifAccepted: 'Entitled: an excluded person got a seat' };
-  const hasSay = (each: Acted) =>
+  const isHeard = (each: Acted) =>
     each.step.status === 'approved' ? seatHeldBy(each.step, to)?.answer : takesPart(each, to);
-  if (steps.some(hasSay)) return { ifAccepted: 'Complete: a successor has a say already' };
+  if (steps.some(isHeard)) return { ifAccepted: 'Complete: a successor has a say already' };
   const isKnown = ({ step, defined }: Acted) =>
     defined.asks.includes(to) ||
     step.seats.some(({ who, heir }) => who === to || heir === to) ||
@@ -299,7 +309,7 @@ function expectedAnswer(target: Target, { step, defined }: Acted, action: OnAppr
   if (lacksAccess(memory, by) && !(seatHeldBy(step, by)?.admitsOutsider && isOpenToOutsiders(setup, memory)))
     return { ifAccepted: 'Entitled: a person without access acted, and is no outsider of the step' };
   if (action.do === 'undo') return expectedUndo(target, { step, defined }, by);
-  if (defined.excluded.includes(by)) return { ifAccepted: 'Entitled: an excluded person decided' };
+  if (isShutOut({ step, defined }, by)) return { ifAccepted: 'Entitled: an excluded person decided' };
   if (defined.forbids?.some((kind) => kind === action.do))
     return { ifAccepted: 'Entitled: a decision counted that the step does not offer' };
   const seat = seatOf(memory, step, by);

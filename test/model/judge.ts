@@ -12,6 +12,7 @@ import {
   type Defined,
   definedIn,
   doubtAbout,
+  hasSay,
   isFinal,
   isInScope,
   isNeeded,
@@ -22,6 +23,7 @@ import {
   seriesIn,
   setupOf,
 } from './memory';
+import { faultOfMissingVoice } from './objections';
 import { hasOpenQuestion } from './questions';
 import { isDecision, isRequest, mayBeSilent, noteAction, noteShown, reachesClock } from './remember';
 import {
@@ -173,7 +175,9 @@ function faultOfGrounds({ setup, which, before, memory, action }: Scene, n: numb
     case undefined:
       return undefined;
     case 'approved':
-      return doubtAbout(setup, memory, { ...approval, outcome: undefined });
+      return (
+        doubtAbout(setup, memory, { ...approval, outcome: undefined }) ?? faultOfMissingVoice(setup, memory, approval)
+      );
     case 'rejected':
       return !isByPeople() && !isDue('reject') && 'Honest: it was rejected without enough rejections';
     case 'expired':
@@ -225,7 +229,7 @@ function faultOfOpenStep(scene: Scene, { approval, step, former, defined, shown 
   const { setup, memory } = scene;
   const awaited = awaitedIn(defined, memory, step);
   if (shown.awaited.some((who) => !seatHeldBy(step, who))) return 'Entitled: a person without a seat is asked';
-  if (shown.awaited.some((who) => defined.excluded.includes(who))) return 'Entitled: an excluded person is asked';
+  if (shown.awaited.some((who) => !hasSay(defined, who))) return 'Entitled: an excluded person is asked';
   if (awaited.some(({ who }) => !shown.awaited.includes(who))) return 'Honest: the holder of a seat is not asked';
   if (former && !mayClear(scene) && awaited.some(({ who }) => seatHeldBy(former, who)?.answer))
     return 'Answered: a decision was lost';
@@ -262,7 +266,12 @@ function faultOfClosedStep({ setup, memory, action }: Scene, { approval, step, f
   const hadWholeRound = step.seats.every((seat) =>
     seat.answer ? seat.answer.kind === 'approve' : isKnownSilent(seat) && seat.had >= step.age,
   );
-  const shouldPass = isBySilence && hadWholeRound && !isHeldUp(setup, memory, approval) && !memory.on.includes('hide');
+  const shouldPass =
+    isBySilence &&
+    hadWholeRound &&
+    step.seats.some(({ who }) => !defined.askedEditors.includes(who)) &&
+    !isHeldUp(setup, memory, approval) &&
+    !memory.on.includes('hide');
   return step.status === 'expired' && shouldPass && 'Honest: a silence of the whole round did not count';
 }
 

@@ -16,6 +16,7 @@ import {
 import { type Actor, countsIn, type Request } from './rights';
 import type { Told } from './series';
 import { followsEditors, type Setup, type StepSetup } from './setups';
+import type { WithEditors } from './step';
 import { type Answer, fails, isConsent, isReachable, passes, type Seat, type Step } from './step';
 import type { Outcome, Switch } from './story';
 
@@ -30,6 +31,8 @@ export type Approval = {
   editors?: readonly Editor[];
   /** If nothing was approved before it, everyone who wrote the version that was first requested, or a later one. */
   firstEditors?: readonly Editor[];
+  /** Those whom an edit had made requesters of the approval that it restarts. */
+  formerEditors?: readonly Person[];
   /** Those who have edited while its outcome could still be undone. */
   lateEditors?: readonly Editor[];
   /** Whether an edit has made someone its requester, or the requester of an approval that it continues. */
@@ -154,7 +157,7 @@ export const isObjection = (answer?: Answer): boolean =>
 export const seatHeldBy = ({ seats }: Step, who: Person): Seat | undefined => seats.find((each) => each.who === who);
 
 /** A step of one approval: with the people whom its requester chose, and those whom it excludes now. */
-export type Defined = StepSetup & { readonly excluded: readonly Person[] };
+export type Defined = WithEditors & { readonly excluded: readonly Person[] };
 
 export function definedIn(setup: Setup, approval: Approval, index: number): Defined {
   const { requester, formerRequesters = [], reporter, chosen, steps } = approval;
@@ -177,8 +180,25 @@ export function definedIn(setup: Setup, approval: Approval, index: number): Defi
     if (other !== index && (excludes.includes('earlier-deciders') || its?.includes('earlier-deciders')))
       excluded.push(...at(steps, other).seats.flatMap(({ answer }) => answer?.by ?? []));
   const manager = managerIn(setupOf(setup, approval), defined, reporter);
-  return { ...defined, asks: chosen ?? (manager ? [manager] : defined.asks), excluded };
+  const askedEditors =
+    excludes.join() === 'requester' && countsEveryone(defined.quorum) ? requestingEditorsOf(setup, approval) : [];
+  return { ...defined, asks: chosen ?? (manager ? [manager] : defined.asks), excluded, askedEditors };
 }
+
+function countsEveryone(rule: StepSetup['quorum']): boolean {
+  if (typeof rule !== 'object') return rule !== 'any';
+  return 'anyOf' in rule ? rule.anyOf.some(countsEveryone) : 'percent' in rule;
+}
+
+export function requestingEditorsOf(setup: Setup, approval: Approval): Person[] {
+  const { requester, editors = [], firstEditors = [], formerEditors = [] } = approval;
+  const all = [...editors, ...formerEditors, ...firstEditors.filter((who) => who !== requester)];
+  return all.length === 0 ? [] : requestersOf(setup, approval).filter((who) => all.includes(who));
+}
+
+/** Whether the step's exclusions let the person answer for themselves. */
+export const hasSay = ({ excluded, askedEditors }: Defined, who: Person): boolean =>
+  !excluded.includes(who) || askedEditors.includes(who);
 
 /** Once an edit has made someone the requester, all editors count as requesters, except a direct request's approvers. */
 export function requestersOf({ isDirect, steps }: Setup, approval: Approval): Person[] {
@@ -190,19 +210,20 @@ export function requestersOf({ isDirect, steps }: Setup, approval: Approval): Pe
 }
 
 /** A named person's seat exists even if they have left. A role or a group has only its active members. */
-export function definedSeats({ asks, from, excluded }: Defined, memory: Memory, { removed }: Step): Seat[] {
+export function definedSeats(defined: Defined, memory: Memory, { removed }: Step): Seat[] {
+  const { asks, from } = defined;
   if (asks === 'field') return [];
   const space = asks === 'role' ? memory.space : undefined;
   const all = asks === 'role' ? ROLE[memory.space] : asks;
-  const people = all.filter((who) => !excluded.includes(who) && !removed?.includes(who));
+  const people = all.filter((who) => hasSay(defined, who) && !removed?.includes(who));
   if (asks !== 'role' && from !== 'group') return people.map((who) => ({ who, named: who, kind: 'own', had: 0 }));
   return people.filter((who) => !isGone(memory, who)).map((who) => ({ who, kind: 'own', space, had: 0 }));
 }
 
 const canDecideIn =
-  ({ excluded }: Defined, memory: Memory) =>
+  (defined: Defined, memory: Memory) =>
   ({ who }: Seat): boolean =>
-    !isGone(memory, who) && !excluded.includes(who);
+    !isGone(memory, who) && hasSay(defined, who);
 
 export const awaitedIn = (defined: Defined, memory: Memory, { seats }: Step): Seat[] =>
   seats.filter(({ answer }) => answer === undefined).filter(canDecideIn(defined, memory));
@@ -290,7 +311,10 @@ export const actorOf = (memory: Memory, id: Person, acted?: Acted): Actor => ({
   hasAccess: !isGone(memory, id) && !lacksAccess(memory, id),
   isJiraAdmin: id === 'ada',
   isSpaceAdmin: id === 'sam' && memory.space === 'OTHER',
-  isApprover: id !== 'eve' && acted?.step.seats.some(({ who, space }) => who === id && countsIn(memory.space, space)),
+  isApprover:
+    id !== 'eve' &&
+    !acted?.defined.askedEditors.includes(id) &&
+    acted?.step.seats.some(({ who, space }) => who === id && countsIn(memory.space, space)),
   isModerator: acted?.defined.vote?.moderator === id,
   isExcluded: acted?.defined.excluded.includes(id),
 });

@@ -72,6 +72,7 @@ const APPROVED = [
 /** Ben is an approver, and Tom corrects the text. */
 const BEN_AND_TOM = [{ by: 'ben' }, { by: 'tom', kind: 'minor' }] as const;
 const SENT_BACK = [{ do: 'edit', by: 'tom', kind: 'minor' }, { do: 'wait' }] as const;
+const APPROVED_BY_BOTH = [...APPROVED, { do: 'approve', n: 0, step: 0, by: 'cleo' }] as const;
 /** Eight edits, each a minute before the renewal, of which none brings back the approved text. */
 const EDITED_FOR_HOURS = (['title', ...Array<'minor'>(7).fill('minor')] as const).flatMap(
   (kind) => [{ do: 'edit', by: 'tom', kind }, { do: 'wait-almost' }] as const,
@@ -97,6 +98,13 @@ const editedPage = (step: Partial<StepSetup>, more: Partial<Narrow> = {}): Narro
   most: 3,
   ...more,
 });
+
+/** Ben and Cleo must both approve Tom's edit, and Ben has edited since he was asked. */
+const askedEditor = (step: Partial<StepSetup>, more: Partial<Narrow>): Narrow =>
+  editedPage(
+    { quorum: 'all', ...step },
+    { opening: [...APPROVED_BY_BOTH, ...SENT_BACK, { do: 'edit', by: 'ben' }], depth: 3, ...more },
+  );
 
 export const NARROW = {
   'beside-direct': {
@@ -360,10 +368,71 @@ export const NARROW = {
   'edited-by-one-of-all': editedPage(
     { quorum: 'all' },
     {
-      opening: [...APPROVED, { do: 'approve', n: 0, step: 0, by: 'cleo' }, ...SENT_BACK],
+      opening: [...APPROVED_BY_BOTH, ...SENT_BACK],
       plays: ['edit', 'approve', 'request-changes', 'resubmit', 'restart'],
     },
   ),
+  'edited-by-objector': editedPage(
+    { quorum: 'all' },
+    {
+      opening: [
+        ...APPROVED_BY_BOTH,
+        ...SENT_BACK,
+        { do: 'reject', n: 1, step: 0, by: 'ben' },
+        { do: 'edit', by: 'ben' },
+      ],
+      plays: ['edit', 'wait', 'approve', 'reject', 'restart'],
+    },
+  ),
+  'edited-and-approved': editedPage(
+    { quorum: 'all' },
+    {
+      opening: [...APPROVED_BY_BOTH, { do: 'edit', by: 'ben' }],
+      plays: ['edit', 'wait', 'approve', 'restart'],
+      depth: 5,
+    },
+  ),
+  'edited-by-all': askedEditor(
+    { fail: undefined },
+    {
+      versions: [{ by: 'cleo', kind: 'spaces' }],
+      plays: ['edit', 'approve', 'reject', 'abstain', 'undo', 'restart'],
+      depth: 4,
+    },
+  ),
+  'edited-and-handed-on': askedEditor(
+    {},
+    {
+      plays: ['approve', 'reject', 'reassign', 'reassign-in-slack', 'add', 'remove'],
+      gifts: [
+        ['ben', 'sam'],
+        ['ada', 'sam'],
+        ['ada', 'ben'],
+        ['cleo', 'tom'],
+      ],
+    },
+  ),
+  'edited-and-delegated': askedEditor(
+    {},
+    {
+      opening: [...APPROVED_BY_BOTH, { do: 'edit', by: 'ben' }, { do: 'wait' }],
+      askers: ['ben'],
+      plays: ['delegate', 'approve', 'reject', 'abstain', 'edit', 'ask', 'answer'],
+    },
+  ),
+  'edited-by-voter': askedEditor(
+    { fail: undefined, vote: { tie: 'first' } },
+    { plays: ['approve', 'reject', 'abstain', 'undo'] },
+  ),
+  'edited-by-silent-approver': askedEditor(
+    { deadline: silent.deadline },
+    {
+      opening: [...APPROVED_BY_BOTH, { do: 'edit', by: 'ben' }, { do: 'restart', n: 0, by: 'ben' }],
+      plays: ['approve', 'abstain', 'away', 'wait'],
+      depth: 4,
+    },
+  ),
+  'edited-by-admin-of-all': editedPage({ asks: ['ada', 'ben'], quorum: 'all' }, BY_ADMIN),
   'edited-in-vain': editedPage(
     { deadline: { after: 240, does: 'expire' } },
     {

@@ -46,16 +46,18 @@ import {
   managerIn,
   reporterOf,
   requestersOf,
+  requestingEditorsOf,
   seatHeldBy,
   seatOf,
   setupOf,
 } from './memory';
+import { noteAssent, noteVoice } from './objections';
 import { endQuestionsOf, hasOpenQuestion, isWaitingForAnswer } from './questions';
 import { isSilenceConsent, type Role } from './rights';
 import { followsEditors, type Setup, type StepSetup } from './setups';
 import type { Seat, Step } from './step';
 import { type Action, type Decision, flip, type Shown, type ShownApproval, type ShownStep, type Switch } from './story';
-import { dropEditorSeats, isTurnToVouch, vouchedBy } from './vouching';
+import { isTurnToVouch, vouchedBy } from './vouching';
 
 /** After an edit, the new request waits for this long. */
 const STILL_MINUTES = 5;
@@ -71,7 +73,9 @@ export function noteAction(setup: Setup, memory: Memory, action: Action, minutes
   memory.now += minutes;
   if (minutes > 0 && action.do !== 'pause')
     for (const approval of memory.approvals) pass(setupOf(setup, approval), memory, approval, minutes);
-  noteEffect('n' in action ? setupOf(setup, at(memory.approvals, action.n)) : setup, memory, action);
+  const ofSeries = 'n' in action ? setupOf(setup, at(memory.approvals, action.n)) : setup;
+  noteEffect(ofSeries, memory, action);
+  noteVoice(ofSeries, memory, action);
   // A start is due from when the definition comes to apply, unless an approval is open, until someone requests one.
   if (!startsByItself(setup, memory) || isRequest(action)) memory.isStartDue = false;
   else if (!didApply) memory.isStartDue = memory.approvals.every(({ outcome }) => outcome !== undefined);
@@ -228,6 +232,7 @@ function noteEditor(
   const writers = [skipped, coWriter, by].filter((who) => who !== undefined);
   noteFirstEditors(memory, writers, kind === 'file');
   if (!setup.ignores?.includes(kind)) noteVersions(setup, memory, writers);
+  admitEditingRequesters(setup, memory);
   if (by === former || kind === 'file') return;
   memory.lastEditor = by;
   for (const approval of memory.approvals.filter((each) => !isFinal(each))) {
@@ -236,6 +241,15 @@ function noteEditor(
     for (const [index, step] of approval.steps.entries())
       admit(definedIn(setup, approval, index), memory, step, former);
   }
+}
+
+/** A requester whom a step names is asked once the request is about their own edit. */
+function admitEditingRequesters(setup: Setup, memory: Memory): void {
+  for (const approval of memory.approvals.filter(({ outcome }) => outcome === undefined))
+    for (const [index, step] of approval.steps.entries()) {
+      const defined = definedIn(setup, approval, index);
+      for (const who of defined.askedEditors) if (!step.replaced?.[who]) admit(defined, memory, step, who);
+    }
 }
 
 function noteResubmitter(setup: Setup, memory: Memory, approval: Approval, by: Person): void {
@@ -314,8 +328,18 @@ function answer(setup: Setup, memory: Memory, action: Answering, kind: Decision)
   const { content, rejections: since } = memory;
   const seat = seatOf(memory, step, action.by);
   if (seat === undefined) return;
-  const isAlone = seat.kind === 'escalation' || (seat.who === 'tom' && isEscalated(at(setup.steps, action.step), step));
-  seat.answer = { kind, option: action.option, by: action.by, content, since, isAlone: isAlone || undefined };
+  const defined = definedIn(setup, at(memory.approvals, action.n), action.step);
+  const isByEditor = defined.askedEditors.includes(seat.who);
+  const isAlone = seat.kind === 'escalation' || (seat.who === 'tom' && !isByEditor && isEscalated(defined, step));
+  seat.answer = {
+    kind,
+    option: action.option,
+    by: action.by,
+    content,
+    since,
+    isByEditor,
+    isAlone: isAlone || undefined,
+  };
   seat.hasUnansweredRequest = false;
   seat[seat.who === action.by ? 'knows' : 'delegateKnows'] = content;
   at(memory.approvals, action.n).undo = undefined;
@@ -489,6 +513,7 @@ type Origin = Pick<
   | 'isEditRenewal'
   | 'isValidityRenewal'
   | 'askers'
+  | 'formerEditors'
   | 'vouched'
   | 'requesterBefore'
 >;
@@ -506,6 +531,7 @@ function originOfRestart(setup: Setup, memory: Memory, action: Extract<Action, {
   return {
     ...origin,
     vouched,
+    formerEditors: requestingEditorsOf(setup, former).filter((who) => who !== by || who !== former.requester),
     formerRequesters: origin.formerRequesters?.filter((who) => !vouched.includes(who)),
     askers: [...new Set([...(continued?.askers ?? []), ...(isAsker ? [by] : [])])],
     requesterBefore: { ...continued?.requesterBefore, ...requesterBefore(vouched, by) },
@@ -551,7 +577,6 @@ function noteApproval(setup: Setup, memory: Memory, seen: Seen): void {
     clearAnswers(memory, step, now);
     passToHeirs(step);
     if (isEdited && startsAnew(setup, defined)) beginRound(memory, step, -STILL_MINUTES);
-    if (beginsRound(setup, step, now, { ...seen, isEdited })) dropEditorSeats(defined, approval, step);
     if (isOpening(step, now, seen)) open(defined, memory, step);
     if (mayStartOver(approval, step, now, seen)) {
       dropForeignSeats(defined, memory, step, now);
@@ -571,9 +596,6 @@ function takesEdit(setup: Setup, memory: Memory, approval: Approval, shown: Show
   const isReturned = shown.steps.some(({ status }) => status === 'returned');
   return !shown.outcome && !isReturned && approval.content !== memory.content && setup.onChange !== 'mark';
 }
-
-const beginsRound = ({ onChange }: Setup, step: Step, now: ShownStep, seen: Seen & { isEdited: boolean }): boolean =>
-  (seen.isEdited && onChange === 'ask-again') || isOpening(step, now, seen);
 
 function endRequests({ seats }: Step, { awaited }: ShownStep): void {
   for (const seat of seats) seat.hasUnansweredRequest &&= awaited.includes(seat.who);
@@ -694,12 +716,15 @@ function followEscalation(defined: StepSetup, step: Step, { awaited }: ShownStep
 }
 
 function noteSilences(setup: Setup, memory: Memory, approval: Approval, index: number): void {
-  const [defined, step] = [at(setup.steps, index), at(approval.steps, index)];
+  const [defined, step] = [definedIn(setup, approval, index), at(approval.steps, index)];
   if (defined.deadline?.does !== 'approve' || !isPastDeadline(memory, defined, step)) return;
   if (hasOpenQuestion(memory, step)) return;
-  for (const seat of step.seats)
-    if (!seat.answer && mayBeSilent(setup, memory, approval, seat) && isSilenceConsent(seat.had, step.age))
-      seat.answer = { kind: 'silence', by: seat.who, content: memory.content, since: step.since };
+  for (const seat of step.seats) {
+    if (seat.answer || !mayBeSilent(setup, memory, approval, seat) || !isSilenceConsent(seat.had, step.age)) continue;
+    const isByEditor = defined.askedEditors.includes(seat.who);
+    seat.answer = { kind: 'silence', by: seat.who, content: memory.content, since: step.since, isByEditor };
+    noteAssent(memory, step, seat.who);
+  }
 }
 
 export const mayBeSilent = (setup: Setup, memory: Memory, approval: Approval, seat: Seat): boolean =>

@@ -11,6 +11,8 @@ export type Answer = {
   /** The number of rejections that came before the decision, or before the silence began. */
   since: number;
   isAlone?: true;
+  /** Set if the seat's holder had edited the page, and no one had vouched for that. */
+  isByEditor?: boolean;
 };
 
 export type Seat = {
@@ -62,6 +64,10 @@ export type Step = {
   /** An address has no seat for now, because of a security level or a move. An admin can give the seat away. */
   keepsSeatForAddress?: true;
   isClosedByHand?: true;
+  /** Under "All of them": the content that each person last consented to, abstained on, or was silent about. */
+  assents?: Partial<Record<Person, { readonly content: Content; readonly isAsDelegate: boolean }>>;
+  /** Under "All of them": those whom a person with that right has replaced or removed. */
+  replaced?: Partial<Record<Person, true>>;
   /** The due date that an admin has set. No round of the step is due before it. */
   extendedTo?: number;
   /** The minutes for which the round has been open since its notification. Negative while that waits. */
@@ -73,7 +79,7 @@ export type Step = {
 /** The answer that counts for a seat. */
 type Reading = (seat: Seat) => Answer['kind'] | undefined;
 
-const asGiven: Reading = ({ answer }) => answer?.kind;
+const asGiven: Reading = ({ answer }) => (answer?.isByEditor && isConsent(answer.kind) ? 'abstain' : answer?.kind);
 export const isConsent = (kind?: Answer['kind']): boolean => kind === 'approve' || kind === 'silence';
 
 function meets(rule: Rule, seats: readonly Seat[], read: Reading): boolean {
@@ -136,7 +142,7 @@ function resultOf(defined: StepSetup, vote: Vote, step: Step, read: Reading): Op
 
 /** Whether the step passes with the answers that `counts` accepts. */
 export function passes(defined: StepSetup, step: Step, counts = (_: Seat) => true): boolean {
-  const read: Reading = (seat) => (counts(seat) ? seat.answer?.kind : undefined);
+  const read: Reading = (seat) => (counts(seat) ? asGiven(seat) : undefined);
   if (step.seats.some((seat) => seat.answer?.isAlone && isConsent(read(seat)))) return true;
   if (defined.vote) return (resultOf(defined, defined.vote, step, read) ?? 'rejecting') !== 'rejecting';
   return hasQuorum(defined, step, read) && !hasEnoughRejections(defined, step);
@@ -145,22 +151,28 @@ export function passes(defined: StepSetup, step: Step, counts = (_: Seat) => tru
 const hasEnoughRejections = ({ fail }: StepSetup, step: Step): boolean =>
   fail !== undefined && ownIn(step).filter(({ answer }) => answer?.kind === 'reject').length >= fail;
 
+/** `askedEditors` are excluded from everything but their own answer. */
+export type WithEditors = StepSetup & { readonly askedEditors: readonly Person[] };
+
+const consentOf = ({ askedEditors }: WithEditors, { who }: Seat): Answer['kind'] =>
+  askedEditors.includes(who) ? 'abstain' : 'approve';
+
 /** Whether the quorum would be met if everyone who can still decide approved. */
-export function isReachable(defined: StepSetup, step: Step, canDecide: (seat: Seat) => boolean): boolean {
+export function isReachable(defined: WithEditors, step: Step, canDecide: (seat: Seat) => boolean): boolean {
   const isUndecided = ({ answer }: Seat) => answer === undefined || answer.kind === 'request-changes';
-  const read: Reading = (seat) => (isUndecided(seat) && canDecide(seat) ? 'approve' : seat.answer?.kind);
+  const read: Reading = (seat) => (isUndecided(seat) && canDecide(seat) ? consentOf(defined, seat) : asGiven(seat));
   return hasQuorum(defined, step, defined.vote ? asVotes(read) : read);
 }
 
 /** Whether people have rejected the step. A quorum that abstentions have put out of reach leaves it stuck. */
-export function fails(defined: StepSetup, step: Step, canDecide: (seat: Seat) => boolean): boolean {
+export function fails(defined: WithEditors, step: Step, canDecide: (seat: Seat) => boolean): boolean {
   const rejects = ({ answer }: Seat) => answer?.kind === 'reject';
   if (step.seats.some((seat) => seat.answer?.isAlone && rejects(seat))) return true;
   if (defined.vote) return resultOf(defined, defined.vote, step, asGiven) === 'rejecting';
   if (step.seats.some((seat) => seat.kind === 'on-top' && rejects(seat))) return true;
   if (defined.fail !== undefined) return hasEnoughRejections(defined, step);
   const own = ownIn(step);
-  const forgiving: Reading = ({ answer }) => (answer?.kind === 'abstain' ? 'abstain' : 'approve');
+  const forgiving: Reading = (seat) => (asGiven(seat) === 'abstain' ? 'abstain' : 'approve');
   const isOutOfReach = () => !isReachable(defined, { ...step, seats: own }, canDecide);
   return own.some(rejects) && isOutOfReach() && meets(defined.quorum, own, forgiving);
 }

@@ -1,8 +1,10 @@
 /** The site around the core: its definition, its subject, and the facts that Baton reads there. */
+
 import { JIRA_ADMIN } from '../../../src/approvals/core/authority';
 import type { Definition, DefinitionDraft } from '../../../src/approvals/core/definition';
 import type { StaffCommand, SubjectReading } from '../../../src/approvals/core/fresh';
 import type { AdminRole, Approval, StepClock } from '../../../src/approvals/core/model';
+import { askedEditorsOf } from '../../../src/approvals/core/steps/asked-editors';
 import { chosenFor } from '../../../src/approvals/core/steps/chosen';
 import { addressProblem, mayBecomeOutsider } from '../../../src/approvals/core/steps/outsiders';
 import { staffingOf } from '../../../src/approvals/core/steps/staffing';
@@ -154,6 +156,7 @@ export function createSite(played: Played, isBeside?: true) {
         requester: approval.requester,
         formerRequesters: approval.formerRequesters,
         editors: approval.editors,
+        askedEditors: askedEditorsOf(approval, step),
         earlierEditors: approval.earlierEditors,
         involved: read(facts).state.involved,
         moderator: step.vote?.moderator,
