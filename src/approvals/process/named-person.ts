@@ -18,6 +18,7 @@ import type { Profiles } from '../../site/people/profiles';
 import type { SubjectAccess } from '../../site/subjects/access/access';
 import type { SubjectKey, SubjectState } from '../../site/subjects/core/model';
 import { APPROVER_LOOKUP_INTERVAL_MS, type Approval, type Step } from '../core/model';
+import { isAskedAsEditor } from '../core/steps/asked-editors';
 import { excludedDeciders } from '../core/steps/eligibility';
 import type { NamingProblem } from '../core/steps/naming-problems';
 import { addressProblem } from '../core/steps/outsiders';
@@ -80,8 +81,9 @@ export function createNamedPeople(deps: Deps) {
     await savePreviousAddressOwner(step, named);
     if (named === undefined) return { problem };
 
+    const excluded = [...barredBy({ ...approval, involved: involvedIn(step, state), exclude }).keys()];
     const barred = [
-      ...barredBy({ ...approval, involved: involvedIn(step, state), exclude }).keys(),
+      ...excluded.filter((id) => id !== named.id || !isAskedAsEditor(approval, step, id)),
       ...excludedDeciders(approval, approval.steps.indexOf(step)),
     ];
     const hasSeat = currentApprovers(step).some(({ id }) => id === named.id);

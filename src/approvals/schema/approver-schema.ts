@@ -47,7 +47,7 @@ const departure = optionalLazy(() =>
     reason: z.enum(['reassigned', 'no-longer-named', 'inactive', 'removed']),
     at: instant,
     to: z.optional(person),
-    /** Set once a new round has begun without the seat of this approver, who had edited the page. */
+    /** Only in older records: the step has kept no seat for this approver, who had edited the page. */
     withSeat: optionalTrue,
   }),
 );

@@ -55,6 +55,11 @@ export const pageEditors = {
    * request. Set at the start, and only if a step excludes editors.
    */
   earlierEditors: optionalLazy(() => z.array(account)),
+  /**
+   * Set by a restart: those whom an edit had made requesters of the restarted approval. If they still are, they keep
+   * their say, even though that edit may since have been approved or undone.
+   */
+  formerEditors: optionalLazy(() => z.array(account)),
   /** Set if `editors` or `earlierEditors` lacks someone. */
   hasUnknownEditors: optionalTrue,
   /** The edits of the page since this approval was approved. */

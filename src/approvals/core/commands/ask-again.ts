@@ -8,7 +8,6 @@ import { askAfterEditsStop, askLater, askNow, withoutKeptRejections } from '../s
 import { groupsOf } from '../steps/steps';
 import { moderatorTurnsIn } from '../steps/vote';
 import type { ApprovalTransition } from '../transition';
-import { withoutEditorSeats } from '../turns/editor-seats';
 
 export type ObservedContent = {
   readonly seen: Fingerprint;
@@ -49,7 +48,7 @@ export function askAgain(
   const steps = approval.steps.map(withoutKeptRejections).map((step, index): Step => {
     if (!firstGroup?.includes(index)) return askLater(step, at);
     if (step.status === 'left-out' || step.status === 'resolving') return step;
-    const eligible = withoutEditorSeats(approval, step, withoutExcluded(approval, step, at));
+    const eligible = withoutExcluded(approval, step, at);
     return when === 'now' ? askNow(eligible, at) : askAfterEditsStop(approval, eligible, at);
   });
   const reopenEvents = steps.flatMap(({ status }, index): ApprovalEvent[] =>

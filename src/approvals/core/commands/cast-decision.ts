@@ -5,6 +5,7 @@ import type { ApprovalCommand, ApprovalRefusal } from '../command';
 import { isForCustomer } from '../customer';
 import type { ApprovalEvent } from '../event';
 import type { ApprovalActor, Decision, DecisionKind, OpenStep, PendingApproval } from '../model';
+import { isAskedAsEditor } from '../steps/asked-editors';
 import { moderatorTurnsIn } from '../steps/vote';
 import { type ApprovalCommandTime, type ApprovalTransition, reevaluateStep, SYSTEM, withStep } from '../transition';
 import { checkDecision, isBlank } from './checks';
@@ -43,6 +44,7 @@ export function castDecision(
     basis: currentContent(approval).digest,
     version,
     by: isDelegate ? by : undefined,
+    asEditor: approver.isEditor || isAskedAsEditor(approval, step, approver.id) || undefined,
     options,
   };
   // A request shows the changes since the content in `askedAbout`. Deciding clears that, unless the approver shares

@@ -9,6 +9,7 @@ import { decisionOf, seatOf } from '../steps/seat';
 import { actingRequester } from '../steps/stand-in';
 import { currentApprovers, deciderOf, isDelegate, isUndecided } from '../steps/steps';
 import type { ApprovalCommandTime, ApprovalTransition } from '../transition';
+import { respondingEditorsOf } from '../turns/edit-state';
 
 /**
  * An approver can ask the requester a question without stopping the step. A question is identified by the `sequence` of
@@ -134,9 +135,21 @@ export function askQuestion(
 /** Why a colleague can't ask, although they have a seat. */
 export function internalQuestionRefusal(approval: Approval, by: PersonId): ApprovalRefusal | undefined {
   if (approval.outdatedAt !== undefined) return 'outdated';
-  if (by === approval.requester || mayAnswer(approval, by)) return 'question-to-self';
+  if (isQuestionToSelf(approval, by)) return 'question-to-self';
   return ownQuestionsLeft(approval, by) > 0 ? undefined : 'no-questions-left';
 }
+
+/** Those who answer questions ask none. An approver who edited may, if the requester or another editor can answer. */
+function isQuestionToSelf(approval: Approval, by: PersonId): boolean {
+  if (!hasEditorSeat(approval, by)) return by === approval.requester || mayAnswer(approval, by);
+  return !hasOtherAnswerer(approval, by);
+}
+
+export const hasOtherAnswerer = (approval: Approval, asker: PersonId): boolean =>
+  [actingRequester(approval), ...respondingEditorsOf(approval)].some((id) => id !== asker);
+
+const hasEditorSeat = ({ steps }: Approval, person: PersonId): boolean =>
+  steps.some(({ approvers }) => approvers.some(({ id, isEditor }) => id === person && isEditor));
 
 function outsideQuestionRefusal(approval: Approval, by: PersonId, step: number): ApprovalRefusal | undefined {
   const isFromOutside = isExternal(by) || hasOutsideSeat(approval, by, step);
@@ -154,6 +167,7 @@ export function answerQuestion(
   if (isExternal(by) || (!isReporterInPortal && !mayAnswer(approval, by, role))) return err('not-allowed');
   const question = questionAt(approval, questionSequence);
   if (question === undefined || !awaitsAnswer(approval, question)) return err('no-answer-needed');
+  if (question.by === by && hasOtherAnswerer(approval, by)) return err('not-allowed');
   if (comment.trim() === '') return err('comment-required');
   if (comment.length > MAX_COMMENT_CHARS) return err('comment-too-long');
   const questions = approval.questions?.map((stored) =>

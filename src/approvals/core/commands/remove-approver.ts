@@ -4,6 +4,7 @@ import { may } from '../authority';
 import type { ApprovalCommand, ApprovalRefusal } from '../command';
 import { type Approver, MAX_REASON_CHARS, type OpenStep, type PendingApproval } from '../model';
 import { objectorsOf } from '../steps/chosen';
+import { answersAsEditor } from '../steps/editor-answers';
 import { countSeats, staysReachable } from '../steps/quorum';
 import { currentApprovers } from '../steps/steps';
 import { heldOrVacatedSeat, vacatedIn } from '../steps/vacancies';
@@ -29,8 +30,9 @@ export function removeApprover(
   if (seat.decision !== undefined) return err('already-decided');
   // A removal must not get around a rejection or a request for changes, even one that a new round has cleared.
   if (objectorsOf(approval).includes(who)) return err('has-objected');
-  // A lack of approvers approves nothing, so one must remain who isn't barred or only required on top of the quorum.
-  const isOtherApprover = ({ id, onTop, barred }: Approver) => id !== who && !onTop && barred === undefined;
+  // A lack of approvers approves nothing, so one must remain whose consent counts toward the quorum.
+  const isOtherApprover = (other: Approver) =>
+    other.id !== who && !other.onTop && other.barred === undefined && !answersAsEditor(other);
   if (!currentApprovers(step).some(isOtherApprover)) return err('last-approver');
   if (reason !== undefined && reason.length > MAX_REASON_CHARS) return err('comment-too-long');
 

@@ -30,7 +30,6 @@ import {
 } from '../transition';
 import { askedAgainBy, resubmitsToNoOne } from '../turns/asking-editors';
 import { editNewsAfter } from '../turns/edit-news';
-import { withoutEditorSeats } from '../turns/editor-seats';
 import { editMarkOf, withVouching } from '../turns/vouching';
 import { askAgain, changeEvent, type ObservedContent } from './ask-again';
 
@@ -119,7 +118,7 @@ function restartReturnedStep(
   const { changed: _, outdatedAt: __, ...upToDate } = withRoundFields(approval);
   const cause = { at, changes, from: approval.basis.digest, fromVersion: approval.basis.version };
   const askedAgain = changes.length === 0 ? undefined : cause;
-  const reopenedStep = askNow(withoutEditorSeats(approval, step, withoutExcluded(approval, step, at)), at);
+  const reopenedStep = askNow(withoutExcluded(approval, step, at), at);
   const replies = repliesAfter(approval, resubmission);
   const resubmitted = { ...upToDate, askedAgain, changedFrom, basis: seen, replies };
   // This is where the other steps pick up edits that the policy ignored.

@@ -5,6 +5,7 @@ import { dueNoEarlier, hasDelegationEnded, nextApproverLookupAt } from '../deadl
 import { exhaustedEvents, isEscalationBlocked, passDueLevels } from '../deadlines/escalate';
 import type { ApprovalEvent } from '../event';
 import type { Approval, Approver, OpenStep, PendingApproval, ResolvingStep, StepClock } from '../model';
+import { countJoinedEditors, withEditorsMarked } from '../steps/asked-editors';
 import { eligibleStaffing } from '../steps/eligibility';
 import { mergeApprovers, staffedEvent } from '../steps/merge-approvers';
 import { countSeats, seatsOnOpening } from '../steps/quorum';
@@ -21,7 +22,6 @@ import {
   withoutDeadlock,
   withStep,
 } from '../transition';
-import { withoutEditorSeats } from '../turns/editor-seats';
 
 /**
  * To "staff" a step is to fill in its approvers and delegates from a lookup in Jira or Confluence. Baton does that when
@@ -46,13 +46,25 @@ export function staff(
   if (step?.status !== 'open') return err('unchanged');
   const areDelayedRequestsDue = step.nextRequest !== undefined && at >= step.nextRequest.at;
   if (areDelayedRequestsDue) return ok(sendDelayedRequests(approval, step, { ...unfiltered, clock }, at));
-  // If the product refused the lookup or answered only in part, the current approvers stay: they may not have left. A
-  // lookup that was due still stores its time, which schedules the next one.
-  if (areApproversHidden(command.staffing.problem) && currentApprovers(step).length > 0) {
-    if (at < nextApproverLookupAt(step)) return err('unchanged');
-    return ok({ next: withStep(approval, command.step, { ...step, staffedAt: at }), events: [] });
-  }
+  if (areApproversHidden(command.staffing.problem) && currentApprovers(step).length > 0)
+    return keepApprovers(approval, step, command.step, at);
   return updateStep(approval, step, command, at);
+}
+
+/**
+ * If the product refused the lookup or answered only in part, the current approvers stay: they may not have left. A
+ * lookup that was due still stores its time, which schedules the next one.
+ */
+function keepApprovers(
+  approval: PendingApproval,
+  step: OpenStep,
+  index: number,
+  at: Instant,
+): Result<ApprovalTransition, ApprovalRefusal> {
+  const marked = withEditorsMarked(approval, step);
+  const events = hasSamePeopleAndClock(step, marked) ? [] : [staffedEvent(index, step, marked)];
+  if (at < nextApproverLookupAt(step) && events.length === 0) return err('unchanged');
+  return ok({ next: withStep(approval, index, { ...marked, staffedAt: at }), events });
 }
 
 /** Starts the clock of a step that is open without one, and leaves its lookup due. */
@@ -89,9 +101,7 @@ function openStep(
 ): ApprovalTransition {
   const open = toOpenStep(step, at);
   const withApprovers = withStaffing(approval, open, command, at);
-  // Editors get no seat now, so a later round must not take one away for them.
-  const { approvers } = withoutEditorSeats(approval, withApprovers, withApprovers.approvers);
-  const staffed = { ...withApprovers, approvers, places: seatsOnOpening(withApprovers) };
+  const staffed = { ...withApprovers, places: seatsOnOpening(withApprovers) };
   const events: ApprovalEvent[] = [
     { type: 'step.opened', step: command.step },
     staffedEvent(command.step, step, staffed),
@@ -119,12 +129,13 @@ function updateStep(
 }
 
 function withStaffing(
-  { subject, passiveEditors = [] }: PendingApproval,
+  approval: PendingApproval,
   step: OpenStep,
   { staffing, clock }: StaffCommand,
   at: Instant,
 ): OpenStep {
-  const staffed = {
+  const { subject, passiveEditors = [] } = approval;
+  const staffed = withEditorsMarked(approval, {
     ...step,
     approvers: withSpace(step, mergeApprovers(step, staffing, at), subject.containerId),
     excluded: staffing.excluded,
@@ -134,13 +145,15 @@ function withStaffing(
     delegatingFrom: staffing.delegatingFrom,
     // A running clock is kept. A new one doesn't start while the requests are delayed.
     clock: step.nextRequest === undefined ? (step.clock ?? clock) : step.clock,
-  };
-  // An editor who is vouched for joins a step that is open. Their seat must count, or leaving again could pass it.
-  const hasSeatedEditor = currentApprovers(staffed).some((seat) => passiveEditors.some(({ id }) => id === seat.id));
+  });
+  // An editor can join a step that is open. Their seat must count, or leaving again could pass it.
+  const hasSeatedEditor = currentApprovers(staffed).some(
+    (seat) => seat.isEditor || passiveEditors.some(({ id }) => id === seat.id),
+  );
   if (step.asks.type !== 'field' && !hasSeatedEditor) return staffed;
   // Anyone who can edit the subject can edit the field, so the number of seats (`places`) may grow but never shrink.
-  const seatsBefore = countSeats(step);
-  return { ...staffed, places: countSeats({ ...staffed, places: seatsBefore }) };
+  const fewestSeats = countSeats(step) + countJoinedEditors(step, staffed);
+  return { ...staffed, places: countSeats({ ...staffed, places: fewestSeats }) };
 }
 
 /**

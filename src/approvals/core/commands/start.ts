@@ -80,6 +80,7 @@ export function start(
     requestedTitle: subject.kind === 'page' && !automatic && follows === undefined ? subject.title : undefined,
     formerRequesters: request.formerRequesters,
     passiveEditors: request.passiveEditors,
+    formerEditors: request.formerEditors,
     firstRequester: request.firstRequester,
     wasRequestedByHand: request.wasRequestedByHand,
     afterEdit: request.afterEdit,

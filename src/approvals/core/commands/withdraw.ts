@@ -4,8 +4,8 @@ import { isApprovedQuietly } from '../approval';
 import type { ApprovalCommand, ApprovalRefusal } from '../command';
 import type { ApprovalEvent } from '../event';
 import type { Approval, ApprovalActor, Approver } from '../model';
-import { dropOrBarApprover } from '../steps/merge-approvers';
-import { exclusionReason, LOOKUP_DUE } from '../steps/steps';
+import { dropIfExcluded } from '../steps/merge-approvers';
+import { LOOKUP_DUE } from '../steps/steps';
 import { heirOf, withSuccessors } from '../steps/succession';
 import { moderatorTurnsIn } from '../steps/vote';
 import {
@@ -31,9 +31,7 @@ export function withdraw(
   if (!found.ok) return found;
 
   const { step, approver } = found.value;
-  const excluded = exclusionReason(approval, step, approver.id);
-  const undecided = withoutDecision(approver);
-  const clearedSeat = excluded === undefined ? undecided : dropOrBarApprover(undecided, excluded, at);
+  const clearedSeat = dropIfExcluded(approval, step, withoutDecision(approver), at);
   return ok(removeDecision(approval, found.value, { clearedSeat, by: actorOf(command.by) }, at));
 }
 

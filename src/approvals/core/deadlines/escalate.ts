@@ -57,6 +57,8 @@ function advanceLevels(approval: PendingApproval, step: OpenStep, at: Instant): 
   const escalations = clock.escalations.with(clock.escalated, { to, at: Math.min(level.at, at) });
   // An immediate lookup finds the person's delegates, and whether their account is active.
   const passed = { ...step, staffedAt: LOOKUP_DUE, clock: { ...clock, escalations, escalated: clock.escalated + 1 } };
+  // An editor goes on being asked, but can't decide alone.
+  if (step.approvers.some(({ id, isEditor }) => id === to && isEditor)) return advanceLevels(approval, passed, at);
   const because = exclusionReason(approval, step, to);
   const after =
     because === undefined
@@ -104,7 +106,7 @@ export function isEscalationBlocked({ clock, approvers }: EscalationState): bool
   if (latestLevel === undefined) return false;
   const cannotDecide = (who: PersonId | undefined): boolean => {
     const approver = approvers.find(({ id }) => id === who);
-    if (approver === undefined || approver.barred !== undefined) return true;
+    if (approver === undefined || approver.barred !== undefined || approver.isEditor) return true;
     const { left } = approver;
     if (left === undefined) return false;
     // A seat that they gave away before this level passed didn't carry its right to decide alone.

@@ -18,7 +18,7 @@ export type RequesterChoices = Pick<Approval, 'chosen' | 'note' | 'due'>;
 
 export type CarriedOver = RequesterChoices &
   Pick<Approval, 'follows' | 'restart' | 'line' | 'formerRequesters' | 'ownerStandsIn' | 'objectors'> &
-  Pick<Approval, 'firstRequester' | 'wasRequestedByHand' | 'afterEdit' | 'passiveEditors'>;
+  Pick<Approval, 'firstRequester' | 'wasRequestedByHand' | 'afterEdit' | 'passiveEditors' | 'formerEditors'>;
 
 export const chosenFor = ({ chosen = [] }: Pick<Approval, 'chosen'>, index: number): readonly AccountId[] =>
   chosen.find(({ step }) => step === index)?.people ?? [];

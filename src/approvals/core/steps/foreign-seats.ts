@@ -18,9 +18,9 @@ const isFromOtherSpace = ({ subject: { containerId } }: Approval, { space }: App
 const isForeign = (approval: Approval, seat: Approver): boolean =>
   isForFormerReporter(seat) || isFromOtherSpace(approval, seat);
 
-/** A person who objected in another space stays listed, but has no rights from that seat. */
+/** A person who objected in another space stays listed, but has no rights from that seat. Nor has an editor. */
 export const hasSeatHere = (approval: Approval, step: Step, person: PersonId): boolean =>
-  currentApprovers(step).some((seat) => seat.id === person && !isForeign(approval, seat));
+  currentApprovers(step).some((seat) => seat.id === person && !seat.isEditor && !isForeign(approval, seat));
 
 /** The seats that don't count here. An objection stands wherever it was made. */
 const foreignSeatsIn = (approval: Approval, step: Step): readonly Approver[] =>

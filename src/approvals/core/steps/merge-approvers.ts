@@ -3,6 +3,7 @@ import type { Delegate } from '../../../site/people/core/delegation';
 import type { Staffing } from '../command';
 import type { ApprovalEvent } from '../event';
 import type { Approval, Approver, ExcludedPerson, OpenStep, Step } from '../model';
+import { isAskedAsEditor, withEditorsMarked } from './asked-editors';
 import { currentApprovers, deciderOf, exclusionReason, isEscalatedTo } from './steps';
 
 /**
@@ -93,11 +94,18 @@ export function dropOrBarApprover(
  * An excluded approver keeps a decision they already made, but loses their seat when the step asks its approvers
  * again.
  */
-export const withoutExcluded = (approval: Pick<Approval, 'requester'>, step: Step, at: Instant): readonly Approver[] =>
-  step.approvers.map((approver) => {
-    const because = approver.left === undefined ? exclusionReason(approval, step, approver.id) : undefined;
-    return because === undefined ? approver : dropOrBarApprover(approver, because, at);
+export const withoutExcluded = (approval: Approval, step: Step, at: Instant): Step =>
+  withEditorsMarked(approval, {
+    ...step,
+    approvers: step.approvers.map((approver) => dropIfExcluded(approval, step, approver, at)),
   });
+
+export function dropIfExcluded(approval: Approval, step: Step, approver: Approver, at: Instant): Approver {
+  if (approver.left !== undefined) return approver;
+  if (isAskedAsEditor(approval, step, approver.id)) return { ...approver, isEditor: true };
+  const because = exclusionReason(approval, step, approver.id);
+  return because === undefined ? approver : dropOrBarApprover(approver, because, at);
+}
 
 /** Former delegates stay listed, so that their messages can say that they may no longer decide. */
 export function withFormerDelegates(

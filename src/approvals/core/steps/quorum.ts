@@ -1,16 +1,17 @@
 import type { PersonId } from '../../../base/shared/brand';
 import type { Quorum, QuorumRule } from '../definition';
 import type { Approver, DecisionKind, StepTerms } from '../model';
+import { hasEditorConsent } from './editor-answers';
 
 /**
  * A quorum says how many approvals a step needs, and `quorum.fail` how many rejections end it. Each seat gives one
  * ballot, even an empty one: `places` is the step's number of seats. Two kinds of approvers are outside the quorum.
  * Those added by an escalation decide alone, and "extra" ones, added by another approver (`onTop`), must agree in
- * addition.
+ * addition. An approver who edited the page is waited for, but their consent counts as an abstention.
  */
 
 /** The fields of a step that are needed to evaluate its quorum. */
-export type QuorumInput = Pick<StepTerms, 'quorum' | 'approvers' | 'places' | 'excluded' | 'barred'>;
+export type QuorumInput = Pick<StepTerms, 'quorum' | 'vote' | 'approvers' | 'places' | 'excluded' | 'barred'>;
 
 /** Counts current approvers, except those added by escalation, who decide alone. */
 export type QuorumTally = {
@@ -30,7 +31,7 @@ export type QuorumResult = 'open' | 'approved' | 'rejected' | 'out-of-reach';
 
 /** `missing` means that the answer is required, but the approver has left or is not allowed to decide. */
 type Answer = 'approved' | 'rejected' | 'abstained' | 'none' | 'missing';
-type Ballot = { readonly id?: PersonId; readonly answer: Answer };
+type Ballot = { readonly id?: PersonId; readonly answer: Answer; readonly isEditor?: true };
 type Counts = Omit<QuorumTally, 'needed'>;
 
 /** The figures that show a step's progress, such as "2 of 3 approvals". */
@@ -60,7 +61,7 @@ export function quorumResultOf(step: QuorumInput): QuorumResult {
 const WORST_FIRST: readonly QuorumResult[] = ['rejected', 'out-of-reach', 'open'];
 
 /** Everyone added by another approver has to approve, vote or abstain. */
-export function extraApproversResult(step: Pick<QuorumInput, 'approvers'>): QuorumResult {
+export function extraApproversResult(step: Pick<QuorumInput, 'vote' | 'approvers'>): QuorumResult {
   const answers = new Set(extraBallots(step).map(({ answer }) => answer));
   if (answers.has('rejected')) return 'rejected';
   if (answers.has('missing')) return 'out-of-reach';
@@ -76,8 +77,11 @@ function resultOfSeats(step: QuorumInput): QuorumResult {
   if (results.has('approved')) return 'approved';
   if (results.has('open')) return 'open';
   if (quorum.fail === undefined) return results.has('rejected') ? 'rejected' : 'out-of-reach';
-  // The step can no longer pass, but may still get enough rejections to fail.
   const { rejected, undecided } = countsOf(ballots);
+  // Editors alone can't pass the step. The requester must learn that now, and not only when they have answered.
+  const awaitsOnlyEditors = ballots.every(({ answer, isEditor }) => answer !== 'none' || isEditor);
+  if (awaitsOnlyEditors && rejected === 0) return 'out-of-reach';
+  // The step can no longer pass, but may still get enough rejections to fail.
   return rejected + undecided >= quorum.fail ? 'open' : 'out-of-reach';
 }
 
@@ -151,7 +155,7 @@ export const countsEveryone = (quorum: Quorum): boolean =>
 
 /** When an approver leaves, their approval is still required: the seat stays empty until someone fills it. */
 function toBallots(step: QuorumInput): readonly Ballot[] {
-  const occupied = seatsIn(step.approvers).map(toBallot);
+  const occupied = seatsIn(step.approvers).map((seat) => toBallot(step, seat));
   const empty = Math.max(0, (step.places ?? formerSeatCount(step)) - occupied.length);
   return [...occupied, ...Array.from({ length: empty }, (): Ballot => ({ answer: 'missing' }))];
 }
@@ -162,9 +166,14 @@ const seatsIn = (approvers: readonly Approver[]): readonly Approver[] =>
 export const extraApprovers = ({ approvers }: Pick<QuorumInput, 'approvers'>): readonly Approver[] =>
   approvers.filter(({ left, onTop }) => left === undefined && onTop);
 
-const extraBallots = (step: Pick<QuorumInput, 'approvers'>): readonly Ballot[] => extraApprovers(step).map(toBallot);
+const extraBallots = (step: Pick<QuorumInput, 'vote' | 'approvers'>): readonly Ballot[] =>
+  extraApprovers(step).map((seat) => toBallot(step, seat));
 
-const toBallot = (approver: Approver): Ballot => ({ id: approver.id, answer: answerOf(approver) });
+const toBallot = (step: Pick<QuorumInput, 'vote'>, seat: Approver): Ballot => ({
+  id: seat.id,
+  answer: hasEditorConsent(step, seat) ? 'abstained' : answerOf(seat),
+  isEditor: seat.isEditor,
+});
 
 export const hasEmptySeat = (step: QuorumInput): boolean => countSeats(step) > seatsIn(step.approvers).length;
 
@@ -222,7 +231,12 @@ const ANSWERS: Readonly<Record<DecisionKind, Answer>> = {
   'request-changes': 'none',
 };
 
-const asApproved = (ballot: Ballot): Ballot => (ballot.answer === 'none' ? { ...ballot, answer: 'approved' } : ballot);
+function asApproved(ballot: Ballot): Ballot {
+  if (ballot.answer !== 'none') return ballot;
+  return { ...ballot, answer: ballot.isEditor ? 'abstained' : 'approved' };
+}
+
 const asFilled = (ballot: Ballot): Ballot => (ballot.answer === 'missing' ? { ...ballot, answer: 'none' } : ballot);
+/** An editor's rejection counts as anyone's, even in a step that their consent couldn't have passed. */
 const withoutRejection = (ballot: Ballot): Ballot =>
-  ballot.answer === 'rejected' ? { ...ballot, answer: 'none' } : ballot;
+  ballot.answer === 'rejected' ? { ...ballot, answer: 'approved' } : ballot;

@@ -3,6 +3,7 @@ import { err, ok, type Result } from '../../../base/shared/result';
 import type { ApprovalRefusal } from '../command';
 import { expiryOf } from '../deadlines/overdue';
 import type { Approval, Approver, OpenStep, Step } from '../model';
+import { isAskedAsEditor } from './asked-editors';
 import { delegateRefusal, excludedDeciders } from './eligibility';
 import { currentApprovers, deciderOf, exclusionReason, isDelegate, isUndecided } from './steps';
 
@@ -79,13 +80,26 @@ function seatIn(
   if (seats.some((seat) => deciderOf(seat) === by)) return err('already-decided');
 
   // A delegate is also refused if they take part in another step, or are an email address that no admin has named.
-  const excluded = exclusionRefusal(approval, step, by) ?? (ownSeat ? undefined : delegateRefusal(approval, index, by));
+  const excluded = ownSeat
+    ? ownSeatRefusal(approval, step, ownSeat)
+    : (exclusionRefusal(approval, step, by) ?? delegateRefusal(approval, index, by));
   if (excluded !== undefined) return err(excluded);
   const undecidedSeats = delegatedSeats.filter(isUndecided);
   const approver = ownSeat ?? undecidedSeats.find(({ id }) => preferred?.includes(id)) ?? undecidedSeats[0];
   if (approver === undefined || approver.decision !== undefined) return err('already-decided');
   const refusal = stepRefusal(step, receivedAt);
   return refusal === undefined ? ok(approver) : err(refusal);
+}
+
+/** An editor may answer in their own seat. A view without content lacks the editors, and has only the seat's mark. */
+function ownSeatRefusal(
+  approval: Approval,
+  step: Step,
+  { id, isEditor, barred }: Approver,
+): ApprovalRefusal | undefined {
+  const refusal = exclusionRefusal(approval, step, id);
+  if (refusal !== 'person-excluded' || barred !== undefined) return refusal;
+  return isEditor || isAskedAsEditor(approval, step, id) ? undefined : refusal;
 }
 
 /** The most specific reason. Baton ends a delegation that becomes forbidden, so a former delegate is told why. */

@@ -34,6 +34,8 @@ export type StaffingContext = Pick<Approval, 'editors' | 'earlierEditors'> & {
   readonly exclude: readonly StepExclusion[];
   readonly requester: AccountId;
   readonly formerRequesters?: readonly AccountId[];
+  /** The requesters who are asked all the same, because they edited the page. They stay barred from all else. */
+  readonly askedEditors?: readonly PersonId[];
   readonly involved: InvolvedPeople;
   readonly delegations: ReadonlyMap<PersonId, readonly DelegationRule[]>;
   readonly definition: DefinitionId;
@@ -57,10 +59,11 @@ export const MAX_LISTED_INACTIVE = 25;
 export function staffingOf({ people }: FoundPeople, context: StaffingContext): Staffing {
   const barred = withBarredAddresses(barredBy(context), people, context);
   const candidates = [...new Map(people.map((person) => [person.id, person])).values()];
-  const asked = candidates.filter(({ id, active }) => active && !barred.has(id)).map(({ id }) => id);
+  const withoutSay = withoutAskedEditors(barred, context);
+  const asked = candidates.filter(({ id, active }) => active && !withoutSay.has(id)).map(({ id }) => id);
   const notAsked = {
     barred: barred.size === 0 ? undefined : [...barred].map(([id, because]) => ({ id, because })),
-    excluded: listExcluded(candidates, barred, context),
+    excluded: listExcluded(candidates, withoutSay, context),
   };
 
   const problem = problemOf({ found: candidates.length, asked: asked.length, room: context.room });
@@ -110,6 +113,14 @@ export function barredBy(
     for (const id of people) if (id !== undefined && !barred.has(id)) barred.set(id, because);
   }
   return barred;
+}
+
+/** An editor whom the step also excludes for another reason, such as being the reporter, stays on the list. */
+function withoutAskedEditors(barred: ExclusionsByPerson, context: StaffingContext): ExclusionsByPerson {
+  const { askedEditors = [], exclude } = context;
+  if (askedEditors.length === 0) return barred;
+  const barredOtherwise = barredBy({ ...context, exclude: exclude.filter((because) => because !== 'requester') });
+  return new Map([...barredOtherwise, ...[...barred].filter(([id]) => !askedEditors.includes(id))]);
 }
 
 /** Also bars each approver or delegate that is a barred person's email address, even as an alias like `ada+x@`. */

@@ -14,6 +14,7 @@ import type {
   StepCloseReason,
   StepTerms,
 } from '../model';
+import { answersAsEditor } from './editor-answers';
 import { countSeats } from './quorum';
 import { requestersOf, unapprovedEditorsOf, type WithEditors } from './stand-in';
 import { withSuccessors } from './succession';
@@ -149,7 +150,7 @@ export const isUndecided = ({ left, decision, barred }: Approver): boolean =>
 
 /**
  * Why a person is not allowed to decide in a step. The approval itself knows its editors and requesters. Everyone else
- * is in the step's lists, which a lookup fills.
+ * is in the step's lists, which a lookup fills. An editor may still give their own answer: see `asked-editors.ts`.
  */
 export function exclusionReason(
   approval: Pick<Approval, 'requester' | 'formerRequesters'> & WithEditors,
@@ -163,13 +164,15 @@ export function exclusionReason(
 }
 
 /** Whether the step had been escalated to the approver by the given time, so that their decision alone closes it. */
-export const isEscalatedTo = (
+export function isEscalatedTo(
   { clock }: Pick<OpenStep, 'clock'>,
-  { id, added }: Approver,
+  approver: Approver,
   asOf: Instant = Number.POSITIVE_INFINITY,
-): boolean =>
-  added === 'escalation' ||
-  clock?.escalations.slice(0, clock.escalated).some(({ to, at }) => to === id && at <= asOf) === true;
+): boolean {
+  if (answersAsEditor(approver)) return false;
+  if (approver.added === 'escalation') return true;
+  return clock?.escalations.slice(0, clock.escalated).some(({ to, at }) => to === approver.id && at <= asOf) === true;
+}
 
 export const countPeople = (approval: Pick<Approval, 'steps'>): number =>
   approval.steps.reduce((sum, step) => sum + step.approvers.length, 0);

@@ -13,13 +13,14 @@ export type VoteResult =
 
 /**
  * Counts the votes for each option. People added by an approver count only toward options that reject. Otherwise, the
- * approver could create a majority by adding people.
+ * approver could create a majority by adding people. The same goes for approvers who edited the page.
  */
 export function countVotes(vote: Vote, approvers: readonly Approver[]): readonly number[] {
   const voters = currentApprovers({ approvers });
+  const fullVoters = voters.filter(({ onTop, decision }) => !onTop && !decision?.asEditor);
   return vote.options.map(
     ({ rejects }, option) =>
-      voters.filter(({ decision, onTop }) => (rejects || !onTop) && chosenBy(decision).has(option)).length,
+      (rejects ? voters : fullVoters).filter(({ decision }) => chosenBy(decision).has(option)).length,
   );
 }
 

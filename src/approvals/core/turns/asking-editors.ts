@@ -1,10 +1,11 @@
 import type { AccountId, PersonId } from '../../../base/shared/brand';
 import { isOutdatedByEdits } from '../approval';
 import type { Approval, Step } from '../model';
+import { excludesOnlyRequester } from '../steps/asked-editors';
 import { areEnough } from '../steps/quorum';
 import { requestersOf, unapprovedEditorsOf } from '../steps/stand-in';
 import { currentApprovers } from '../steps/steps';
-import { excludesOnlyRequester, listedIn } from './editor-seats';
+import { listedIn } from './editor-seats';
 import { countedAsRequesters, passiveEditorsBesides, passiveEditorsOf, realRequestersOf } from './passive-editors';
 
 /**

@@ -1,18 +1,14 @@
 import type { PersonId } from '../../../base/shared/brand';
 import type { StepDefinition } from '../definition';
-import type { Approval, Approver, ExcludedPerson, Step } from '../model';
-import { areEnough, countSeats, countsEveryone } from '../steps/quorum';
+import type { Approval, ExcludedPerson, Step } from '../model';
+import { excludesOnlyRequester } from '../steps/asked-editors';
+import { areEnough } from '../steps/quorum';
 import { unapprovedEditorsOf } from '../steps/stand-in';
-import { exclusionReason, isObjection } from '../steps/steps';
+import { exclusionReason } from '../steps/steps';
 import { latestSuccessorOf } from '../steps/succession';
-import { requiredBy, vacatedIn } from '../steps/vacancies';
 import { passiveEditorsOf } from './passive-editors';
 
-/** What becomes of a step when its approvers edit the page. */
-
-/** `last-editor` excludes all editors anyway, so it then makes no difference who asks again. */
-export const excludesOnlyRequester = ({ exclude }: Pick<Step, 'exclude'>): boolean =>
-  exclude.includes('requester') && !exclude.includes('last-editor');
+/** Which approvers an edit excludes, and whether enough are left. `steps/asked-editors.ts` says who is asked anyway. */
 
 export const isExcludedForEdit = (approval: Approval, step: Step, person: PersonId): boolean =>
   shownReason(approval, person, exclusionReason(approval, step, person)) === 'last-editor';
@@ -38,35 +34,6 @@ export const withShownReasons = (approval: Approval, step: Step): Step => ({
   excluded: step.excluded.map((person) => ({ ...person, because: shownReason(approval, person.id, person.because) })),
   approvers: step.approvers.map((seat) => ({ ...seat, barred: shownReason(approval, seat.id, seat.barred) })),
 });
-
-/**
- * Under a quorum that counts everyone, editors who have left the step take their seats along. This is only for the start
- * of a round, in which no decision stands that could then pass the step. `approvers` are the new round's.
- */
-export function withoutEditorSeats(approval: Approval, step: Step, approvers: readonly Approver[]): Step {
-  const next = { ...step, approvers };
-  if (!excludesOnlyRequester(step) || !countsEveryone(step.quorum)) return next;
-  const leaving = approvers.filter((seat) => maySeatGo(step, seat) && isExcludedForEdit(approval, step, seat.id));
-  if (leaving.length === 0) return next;
-  // The seat of a deactivated approver stays empty.
-  const fewestSeats = countSeats({ ...next, places: 0 }) + vacatedIn(step).length;
-  return {
-    ...step,
-    places: Math.min(countSeats(step), Math.max(countSeats(step) - leaving.length, fewestSeats)),
-    approvers: approvers.map((seat) =>
-      seat.left && leaving.includes(seat) ? { ...seat, left: { ...seat.left, withSeat: true } } : seat,
-    ),
-  };
-}
-
-export const isObjector = (step: Step, { decision, hasObjected, objectedIn }: Approver): boolean =>
-  decision ? isObjection(step, decision) : hasObjected || objectedIn !== undefined;
-
-function maySeatGo(step: Step, seat: Approver): boolean {
-  const { id, left, added } = seat;
-  if (left?.reason !== 'no-longer-named' || left.withSeat || added !== undefined) return false;
-  return !isObjector(step, seat) && !requiredBy(step.quorum).includes(id);
-}
 
 /**
  * Whether a new request would have a step that excludes only the requester, and that is stuck just because these people

@@ -5,6 +5,7 @@ import { closingContent } from '../content/page-versions';
 import { isDirect } from '../direct';
 import type { PageAuthors } from '../fresh';
 import type { Approval } from '../model';
+import { editorsAmongRequesters } from '../steps/asked-editors';
 import type { CarriedOver } from '../steps/chosen';
 import { unapprovedEditorsOf, withRequester } from '../steps/stand-in';
 import { lastApprovedBefore } from '../verdict/after-edit';
@@ -32,8 +33,10 @@ export type NextRequester = CarriedOver & { readonly requester: AccountId };
 export function restartedBy(former: Approval, by: AccountId, hasSeenEdits: boolean): NextRequester {
   const takesOverToVouch = hasSeenEdits && by !== former.requester && mayVouch(former, by);
   const passiveEditors = former.status === 'approved' ? [] : withoutVouching(passiveEditorsOf(former));
+  const formerEditors = editorsAmongRequesters(former).filter((id) => id !== by || id !== former.requester);
   const next = {
     formerRequesters: former.formerRequesters,
+    formerEditors: formerEditors.length === 0 ? undefined : formerEditors,
     passiveEditors: passiveEditors.length === 0 ? undefined : passiveEditors,
     ...(takesOverToVouch ? takenOverBy(former, by) : nextRequesterOf(former, by)),
   };

@@ -1,5 +1,5 @@
 import type { Instant } from '../../../base/shared/brand';
-import { awaitsAnswer } from '../commands/questions';
+import { awaitsAnswer, hasOtherAnswerer } from '../commands/questions';
 import { isEscalationExhausted } from '../deadlines/escalate';
 import type { Approval, OpenStep, PendingApproval } from '../model';
 import { awaitedIn, awaitsModerator, lastAnswerAt, lastAnswerIn } from '../steps/vote';
@@ -118,6 +118,6 @@ const questionTurns = (approval: PendingApproval): readonly ApprovalTurn[] =>
     .filter((question) => awaitsAnswer(approval, question))
     .flatMap(({ step, by, at, sequence, isPublic }) =>
       responseTurns(approval, { task: 'answer', step, since: at, key: sequence }, isPublic === true)
-        // An asker who has since edited the page doesn't share the turn for their own question.
-        .filter(({ who, isShared }) => who !== by || !isShared),
+        // An asker who edited the page has no turn for their own question.
+        .filter(({ who, isShared }) => who !== by || !(isShared || hasOtherAnswerer(approval, by))),
     );

@@ -2,31 +2,36 @@ import { type AccountId, accountsAmong, type PersonId } from '../../../base/shar
 import type { Fingerprint } from '../../../site/subjects/core/model';
 import { currentContent } from '../approval';
 import type { Approval, Step } from '../model';
-import { areEnough, countsEveryone } from '../steps/quorum';
+import { excludesOnlyRequester } from '../steps/asked-editors';
+import { answersAsEditor } from '../steps/editor-answers';
+import { areEnough } from '../steps/quorum';
 import { requestersOf, unapprovedEditorsOf } from '../steps/stand-in';
 import { currentApprovers } from '../steps/steps';
 import { isStuckForLackOfPeople, vacatedIn } from '../steps/vacancies';
 import { awaitsRequest, awaitsRevision, contactOf } from './edit-state';
-import { excludesOnlyRequester, hasTooFewWithout, isExcludedForEdit, isObjector } from './editor-seats';
+import { hasTooFewWithout, isExcludedForEdit } from './editor-seats';
 import { type PassiveEditor, passiveEditorsOf } from './passive-editors';
 
 /**
  * Ben is the only approver of Ann's request about an edit. He fixes a typo, and so counts as a requester. Ann "vouches"
- * for his edit by asking again in person, with the changes in view, and then he is asked. So can a contact person who
+ * for his edit by asking again in person, with the changes in view, and then his consent counts. So can a contact person who
  * didn't edit. A colleague who became the requester after his edit can't, and neither can an admin or a script.
  */
 
-/** The approvers whose exclusion for an edit makes this open step stuck. */
+/** The approvers who can't give the consent that this stuck step needs, because they edited the page. */
 export function blockingEditorsIn(approval: Approval, step: Step): readonly AccountId[] {
   if (!isStuckForLackOfPeople(step)) return [];
-  const excluded = [...step.excluded, ...step.approvers.filter(({ barred }) => barred)].map(({ id }) => id);
-  const editors = accountsAmong([...new Set(excluded)]).filter((id) => isExcludedForEdit(approval, step, id));
-  const others = currentApprovers(step).filter(({ barred }) => !barred);
-  const everyone = [...new Set([...others.map(({ id }) => id), ...editors])];
+  const excluded = [
+    ...step.excluded.filter(({ because }) => because !== 'inactive'),
+    ...step.approvers.filter(({ barred }) => barred !== undefined && barred !== 'inactive'),
+  ].filter(({ id }) => isExcludedForEdit(approval, step, id));
+  const asked = currentApprovers(step).filter(({ barred }) => !barred);
+  const editors = accountsAmong([...new Set([...excluded, ...asked.filter(answersAsEditor)].map(({ id }) => id))]);
+  const everyone = [...new Set([...asked.map(({ id }) => id), ...editors])];
   return areEnough(step.quorum, everyone, vacatedIn(step).length) ? editors : [];
 }
 
-/** Whether too few approvers are left, and this person's asking again would get the editors asked. */
+/** Whether too few approvers are left, and this person's asking again would make the editors' consent count. */
 export function mayVouch(approval: Approval, person: PersonId): boolean {
   const editors = editorsVouchedBy(approval, person);
   if (editors.length === 0 || !needsVouchingFor(approval, editors)) return false;
@@ -87,14 +92,9 @@ export function withVouching<R extends Requesters>(approval: Approval, next: R):
   };
 }
 
-/** Whether a step is stuck without these editors, or would be in its next round. An objector keeps their seat. */
-function areNeeded(approval: Approval, editors: readonly AccountId[], voucher: AccountId): boolean {
-  const keepsSeat = (step: Step) =>
-    countsEveryone(step.quorum) &&
-    step.approvers.some((seat) => editors.some((id) => id === seat.id) && isObjector(step, seat));
-  if (approval.status === 'pending' && approval.steps.some(keepsSeat)) return true;
-  return needsVouchingFor(approval, editors) || hasTooFewWithout(approval, [voucher, ...editors]);
-}
+/** Whether a step is stuck without these editors' consent, or would be in its next round. */
+const areNeeded = (approval: Approval, editors: readonly AccountId[], voucher: AccountId): boolean =>
+  needsVouchingFor(approval, editors) || hasTooFewWithout(approval, [voucher, ...editors]);
 
 /** Identifies the edits that a person has in view, including those that the approval ignores as minor. */
 export const editMarkOf = (approval: Approval): string =>
