@@ -89,7 +89,8 @@ type Scene = {
 
 function faultOfSeries(scene: Scene, verdict: ShownVerdict): Fault {
   for (const { id } of scene.series) {
-    const fault = faultOfRequester(scene, id) || faultOfSteps(scene, id) || faultOfOutcome(scene, id);
+    const fault =
+      faultOfRequester(scene, id) || faultOfVoices(scene, id) || faultOfSteps(scene, id) || faultOfOutcome(scene, id);
     if (fault) return fault;
   }
   return faultOfStarts(scene) || faultOfVerdict(scene, verdict) || faultOfCopies(verdict);
@@ -98,6 +99,12 @@ function faultOfSeries(scene: Scene, verdict: ShownVerdict): Fault {
 const faultOfRequester = ({ memory, shown }: Scene, n: number): Fault =>
   at(shown.approvals, n).requester !== at(memory.approvals, n).requester &&
   'Entitled: a request is in the wrong person’s name';
+
+function faultOfVoices({ setup, before, memory }: Scene, n: number): Fault {
+  const approval = at(memory.approvals, n);
+  const isJustApproved = approval.outcome === 'approved' && before.approvals[n]?.outcome !== 'approved';
+  return isJustApproved && faultOfMissingVoice(setup, memory, approval);
+}
 
 const toldIn = (series: Series<number>, n: number): Told<number> =>
   at(
@@ -175,9 +182,7 @@ function faultOfGrounds({ setup, which, before, memory, action }: Scene, n: numb
     case undefined:
       return undefined;
     case 'approved':
-      return (
-        doubtAbout(setup, memory, { ...approval, outcome: undefined }) ?? faultOfMissingVoice(setup, memory, approval)
-      );
+      return doubtAbout(setup, memory, { ...approval, outcome: undefined });
     case 'rejected':
       return !isByPeople() && !isDue('reject') && 'Honest: it was rejected without enough rejections';
     case 'expired':

@@ -66,11 +66,14 @@ function faultWithPeople(setup: Setup, memory: Memory, page: ShownPage): string 
   if (page.renewsAt !== undefined) return 'Entitled: a renewal is due without an edit that allows it';
   const turn = page.turns.find(({ to }) => to === 'request');
   if (turn === undefined) return 'Followed up: an edited page is no one’s turn';
-  if (page.turns.some(({ to, mayRestart }) => to === 'request' && !mayRestart))
-    return 'Honest: a person may not take their turn';
   const approval = at(memory.approvals, turn.n);
   const people = [...activeMembersAmong(memory, memory.newEditors ?? approval.editors), contactOf(approval)];
   const needsVouching = hasTooFewBesides(setup, memory.editors ?? []);
+  // If only a voucher can ask again, the editors of a failed request take their turn by improving or undoing the edit.
+  const mayRevise = (who: Person) =>
+    needsVouching && approval.outcome !== 'approved' && approval.editors?.includes(who);
+  if (page.turns.some(({ who, to, mayRestart }) => to === 'request' && !mayRestart && !mayRevise(who)))
+    return 'Honest: a person may not take their turn';
   const mayAsk = (who: Person) => !needsVouching || isTurnToVouch(setup, memory, approval, who);
   return people.filter((who) => !costsChosenApprover(setup, memory, who) && mayAsk(who)).every(hasTurn(page, 'request'))
     ? undefined

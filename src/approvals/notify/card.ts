@@ -97,7 +97,7 @@ export function cardOf(approval: Approval, reader: CardReader): ApprovalCard {
     answerNotes: answerNotes(approval, seat, id, { isOutside, isEmail: reader.asOf !== undefined }),
     offers: {
       decide: step,
-      reassign: isOwnSeat,
+      reassign: isOwnSeat && !approver.isEditor,
       ask: !isOutside && internalQuestionRefusal(approval, id) === undefined,
       isChanged: change?.isSinceAsked,
       hasChanges: listsChanges(sections),

@@ -79,6 +79,7 @@ async function renderApproverForm(
   const seat = provisionalSeat(approval, by, { at, index });
   const click = { approval, step: index, by };
   if (!seat.ok) return err(refused(seat.error, click));
+  if (kind === undefined && seat.value.approver.isEditor) return err(refused('not-allowed', click));
   const seen = seenIn(approval, { message, block });
   const isStale = approval.outdatedAt !== undefined || (kind !== undefined && !hasSeen(approval, { by, seen }));
   if (isStale) return err(await buildStaleRefusal(click, { seen, isSlackWaiting }, formContext));

@@ -35,6 +35,16 @@ const askingEveryone = (step: Step): Step =>
     ? { ...step, nextRequest: { ...step.nextRequest, only: undefined } }
     : step;
 
+/** The real core, which takes an editor's seat away just before a colleague decides. */
+const DROPPING_EDITORS = misled(({ run, commands, fresh }) => {
+  if (commands.call?.command.type !== 'decide') return {};
+  const steps = run.approval.steps.map((step) => {
+    const approvers = step.approvers.filter(({ isEditor }) => !isEditor);
+    return { ...step, approvers, places: approvers.length };
+  });
+  return { run: { ...run, approval: { ...run.approval, steps } }, fresh: { ...fresh, lookups: [] } };
+});
+
 const verdictFrom = (change: (series: readonly Approval[]) => readonly Approval[]): Partial<Core> => ({
   verdictOf: (series, at) => CORE.verdictOf(change(series), at),
 });
@@ -303,6 +313,13 @@ const PLANTED: readonly Planted[] = [
     core: { askedAgainBy: (approval) => approval },
     finding: 'Entitled: a person without a seat is asked',
     story: 'rita: start > ada: edit > ada: restart #1',
+  },
+  {
+    fault: 'an editor loses their seat',
+    name: 'edited-by-one-of-all',
+    core: DROPPING_EDITORS,
+    finding: 'Heard: it was approved past a person who had no chance to say no',
+    story: `${APPROVED} > cleo: approve #1 > tom: edit (minor) > wait > ben: edit > cleo: approve #2`,
   },
   {
     fault: 'an app counts as a member',
