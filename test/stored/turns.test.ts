@@ -5,7 +5,7 @@ import { approvalCodec } from '../../src/approvals/store/store';
 import { createNotificationStore } from '../../src/messaging/delivery/store';
 import { readLines } from './fixtures';
 
-const FORMATS = ['site', 'upgrade', 'running', 'busy', 'notices', 'asking'];
+const FORMATS = ['site', 'upgrade', 'running', 'busy', 'notices', 'asking', 'editing'];
 const LATER = Date.parse('2030-01-01');
 
 /** The approvals whose events were all relayed before the upgrade, each with its notices. */

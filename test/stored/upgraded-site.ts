@@ -176,6 +176,25 @@ export const openAskingSite = (): Promise<UpgradedSite<string>> =>
     },
   });
 
+/**
+ * The three `editing` files are a whole site of version 0.6.0 (commit c665bc7dc). Ben and Bert have edited pages that
+ * they approve, and have lost their seats or never got one. Cleo has vouched for one such edit, and is asked to for
+ * another. Silence approves three steps: in 24 minutes, tomorrow, and the day after. A click of Ida's is queued, and
+ * Bert has removed himself as the assignee of routed work.
+ */
+export const openEditingSite = (): Promise<UpgradedSite<string>> =>
+  takeOver({
+    name: 'editing',
+    world: WAITING_WORLD,
+    productsFile: 'editing-products.jsonl',
+    createdAt: START,
+    deployedAt: Date.parse('2026-10-12T18:54:33.000Z'),
+    async restoreSubjects({ sandbox }, deployedAt) {
+      sandbox.clock.advance(deployedAt - sandbox.clock.now());
+      return placesIn('editing-products.jsonl');
+    },
+  });
+
 function placesIn(file: string): (title: string) => Place {
   const places = new Map<unknown, Place>();
   for (const line of readJsonLines(file, sandboxLine)) {
