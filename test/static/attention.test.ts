@@ -164,7 +164,7 @@ it('lists each label or property that wrongly shows a subject as approved, even 
   ];
 
   expect(toItems({ dead: rows }, NOW, nameOf)).toMatchObject([
-    { title: 'OPS-1 is still marked as approved', text: 'Baton couldn’t take back the label “ok”. Not allowed.' },
+    { title: 'OPS-1 may still be marked as approved', text: 'Baton couldn’t take back the label “ok”. Not allowed.' },
     { text: 'Baton couldn’t take back the value for searches. Not allowed.' },
   ]);
 });

@@ -48,6 +48,7 @@ export const VARIABLES = {
   needed: variable.count('How many the step needs', 2),
   isApproved: variable.flag('The approval is approved'),
   isPassedOn: variable.flag('The message was meant for someone else'),
+  isUnseen: variable.flag('Baton can’t open the work item or page'),
   hasRenewal: variable.flag('A renewal has started'),
   isVote: variable.flag('The step is a vote'),
   again: variable.flag('The step asks again'),

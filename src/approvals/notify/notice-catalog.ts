@@ -193,9 +193,9 @@ export const NOTICE_ENTRIES = {
   'wrong-mark': {
     name: 'Still marked as approved',
     reader: 'Requester, definition owner',
-    variables: ['definition', 'requester', 'mark'],
-    label: 'Still marked as approved',
-    body: 'The {{item}} doesn’t count as approved now, but Baton couldn’t take back {{mark}}{{^mark}}what says so{{/mark}}. Tell anyone who relies on that, and ask an admin to check Health in Baton’s settings. Baton keeps trying for a month.',
+    variables: ['definition', 'requester', 'mark', 'isUnseen'],
+    label: '{{#isUnseen}}May still be{{/isUnseen}}{{^isUnseen}}Still{{/isUnseen}} marked as approved',
+    body: 'The {{item}} doesn’t count as approved now, but Baton {{#isUnseen}}can’t check whether it still has{{/isUnseen}}{{^isUnseen}}couldn’t take back{{/isUnseen}} {{mark}}{{^mark}}what says so{{/mark}}. Tell anyone who relies on that, and ask an admin to check Health in Baton’s settings. Baton keeps trying for a month.',
     example: OPEN,
   },
   'address-ignored': {

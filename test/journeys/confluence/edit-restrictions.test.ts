@@ -77,6 +77,24 @@ it.each([
   expect(await inHealth()).toEqual([]);
 });
 
+it('doesn’t claim that a mark is still there while it can’t open the page', async () => {
+  const { confluence } = story.sandbox;
+  await start();
+  await approve();
+  confluence.restrict(place.id, { users: [ADA] }, ADA);
+  await story.unlabelPage(place.id, ADA, 'ok');
+  await story.hours(26);
+
+  expect(told('ada', 'marked as approved').sort()).toEqual([
+    expect.stringMatching(/^May still be marked as approved.*can’t check whether it still has the label “ok”/s),
+    expect.stringMatching(/^May still be marked as approved.*the value for searches/s),
+  ]);
+
+  confluence.restrict(place.id, undefined, ADA);
+  await story.hours(3);
+  expect(told('ada', 'marked as approved')).toEqual([]);
+});
+
 it('doesn’t warn of a label that it wasn’t allowed to add, once it loses sight of the page', async () => {
   restrict([ADA]);
   await start();

@@ -535,7 +535,7 @@ it('reports no renewal or lapse of pages that Baton can’t open, and renews one
   await pass(LAPSE_AT + HOUR_MS);
   await book.hours(3);
   // The pages may only be restricted, and would then still say that they are approved.
-  expect([news('ben'), news('cleo')]).toEqual([[], Array(3).fill('Still marked as approved')]);
+  expect([news('ben'), news('cleo')]).toEqual([[], Array(3).fill('May still be marked as approved')]);
 
   await edit(0);
   await book.settle(20);

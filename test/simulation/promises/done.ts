@@ -68,6 +68,7 @@ const DEMANDS: readonly Demand[] = [
     endsWhen: [wasRequestedAgain, isChangeUndone, isPageArchived, isShelved],
   },
   { to: 'warn of a label', words: /^Still marked as approved:/, endsWhen: [isLabelGone] },
+  { to: 'check a label', words: /^May still be marked as approved:/, endsWhen: [isLabelVisiblyGone] },
 ];
 
 const doneIn = (text: string, notice: Notice): readonly Demand[] =>
@@ -161,4 +162,8 @@ function isPageArchived({ observed }: Notice): boolean {
 
 function isLabelGone({ observed: { day, plan }, firstText }: Notice): boolean {
   return firstText.includes(labelOf(plan)) && !day.world.gone.has(plan.place.id) && !hasLabel(day, plan);
+}
+
+function isLabelVisiblyGone(notice: Notice): boolean {
+  return isLabelGone(notice) && isReadable(notice);
 }

@@ -21,8 +21,14 @@ export function actionFailed(source: MessageSource): ApprovalMessage {
   };
 }
 
-/** Says that a failed write has left a label or property (the "mark") on the subject that wrongly says "approved". */
-export const wrongMark = (source: MessageSource): ApprovalMessage => ({
-  ...say(source, 'wrong-mark', { mark: source.row.failure?.mark }),
-  ...failureLines(source.row.failure),
-});
+/**
+ * Says that a failed write has left a label or property (the "mark") on the subject that wrongly says "approved". If
+ * Baton can't open the subject, it doesn't know that: a person or an unconfirmed write may have removed the mark.
+ */
+export function wrongMark(source: MessageSource): ApprovalMessage {
+  const { failure } = source.row;
+  const isUnseen = failure !== undefined && UNSEEN_SUBJECT_REASONS.includes(failure.reason);
+  return { ...say(source, 'wrong-mark', { mark: failure?.mark, isUnseen }), ...failureLines(failure) };
+}
+
+const UNSEEN_SUBJECT_REASONS: readonly string[] = ['subject-gone', 'jira-404', 'confluence-404'];

@@ -163,7 +163,7 @@ export const healthTexts = {
     undelivered: (count: number): string => plural(count, '# message didn’t arrive', '# messages didn’t arrive'),
     failedChanges: (count: number): string =>
       plural(count, '# change to a work item or page wasn’t made', '# changes to work items or pages weren’t made'),
-    stillMarked: (subject: string): string => `${subject || 'A page'} is still marked as approved`,
+    stillMarked: (subject: string): string => `${subject || 'A page'} may still be marked as approved`,
     notTakenBack: (mark: string, reason = ''): string => `Baton couldn’t take back ${mark}. ${reason}`.trim(),
     fixForMark: 'Baton tries again at least once a day, for a month.',
     retryOrDismiss: 'Fix the cause, then try again or dismiss the failure in History.',
