@@ -53,6 +53,15 @@ export type Staffing = {
 /** The fraction of the round (0 to 1) that each approver had to object. Covers only approvers who got the request. */
 export type TimeToObject = ReadonlyMap<PersonId, number>;
 
+/** What the timers of a step that approves at its deadline need to know. The last two are read only at the deadline. */
+export type TimerFacts = {
+  /** The deadline that a late timer would give. Omitted if the step counts all hours. */
+  readonly extendedDueAt?: Instant;
+  readonly isSlackDown?: boolean;
+  /** When the last call had gone out to all the silent people. Infinity if it still hasn't. */
+  readonly lastCallSentAt?: Instant;
+};
+
 /** A request to change an approval, from a person or from Baton itself. */
 export type ApprovalCommand =
   | {
@@ -211,6 +220,8 @@ export type ApprovalCommand =
       readonly type: 'tick';
       /** For each step whose deadline approves, how long its silent approvers could have objected. */
       readonly reached?: ReadonlyMap<number, TimeToObject>;
+      /** For each step whose deadline approves, if a reminder or that deadline is due. */
+      readonly timers?: ReadonlyMap<number, TimerFacts>;
       /** Set if the read before this tick found changed content. No step is then approved at its deadline. */
       readonly hasChanged?: boolean;
       /** The current day, for each step whose overdue reminder is due. Without it, the reminder stays due. */

@@ -21,6 +21,7 @@ import { syncReporter } from './commands/sync-reporter';
 import { syncSharing } from './commands/sync-sharing';
 import { noteAccess, noteClosed, syncSubject } from './commands/sync-subject';
 import { withdraw } from './commands/withdraw';
+import { trackTimers } from './deadlines/late-timers';
 import { startRestartReminders } from './deadlines/overdue-reminders';
 import { tick } from './deadlines/tick';
 import type { Approval, ClosedApproval, PendingApproval } from './model';
@@ -38,7 +39,8 @@ export function decide(
   if (!decided.ok) return decided;
   if (approval.status === 'pending' || !approval.settled) {
     // Any command can affect when approvers are able to object, and who is excluded for having decided another step.
-    const next = updateSilencePeriods(approval, forgetUnsentAbsenceNotices(decided.value.next, now.at), now.at);
+    const updated = updateSilencePeriods(approval, forgetUnsentAbsenceNotices(decided.value.next, now.at), now.at);
+    const next = trackTimers(approval, updated, now.at);
     const separated = separateDuties(approval, { ...decided.value, next }, now.at);
     return ok(startRestartReminders(approval, endClearedQuestions(approval, separated, now.at)));
   }

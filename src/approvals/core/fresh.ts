@@ -2,7 +2,7 @@ import type { AccountId, Instant, PersonId, SlackUserId } from '../../base/share
 import type { Result } from '../../base/shared/result';
 import type { Fingerprint, SubjectState } from '../../site/subjects/core/model';
 import type { ActorRights } from '../../site/subjects/core/rights';
-import type { ApprovalCommand, ApprovalRefusal } from './command';
+import type { ApprovalCommand, ApprovalRefusal, TimerFacts } from './command';
 import type { Workday } from './deadlines/overdue';
 import type { Readers } from './deadlines/time-to-object';
 import type { StepDefinition } from './definition';
@@ -65,6 +65,7 @@ export type FreshApprovalFacts = {
   readonly chosen: ReadonlyMap<SlackUserId, Result<AccountId, ApprovalRefusal>>;
   /** When the request arrived and who was away, for each step that is past an auto-approving deadline. */
   readonly readers: ReadonlyMap<number, Readers>;
+  readonly timers?: ReadonlyMap<number, TimerFacts>;
   /** The current day, for each step whose overdue reminder is due. */
   readonly workdays?: ReadonlyMap<number, Workday>;
 };

@@ -8,6 +8,7 @@ import type { ApprovalCommand, ApprovalRefusal } from './command';
 import { withAddedFiles } from './content/attachments';
 import { checksSeen, isFromQuote, seenOf } from './content/seen';
 import { isExpired } from './deadlines/due';
+import { hasTimerDue } from './deadlines/late-timers';
 import { noteObjection } from './deadlines/silence';
 import { timeToObject } from './deadlines/time-to-object';
 import { decide } from './decide';
@@ -88,6 +89,7 @@ function doDueWork(
   const tick: ApprovalCommand = {
     type: 'tick',
     reached: timesToObject,
+    timers: fresh.timers,
     hasChanged: wasEdited,
     workdays: fresh.workdays,
   };
@@ -223,8 +225,8 @@ export function doHousekeeping(
 }
 
 /**
- * Runs reminders and approver lookups without reading the subject. Returns undefined if a step would close or an
- * outcome would become final, because that requires fresh facts.
+ * Runs reminders and approver lookups without reading the subject. Returns undefined if a step would close, an
+ * outcome would become final, or a step that approves at its deadline would remind, because those require fresh facts.
  */
 export function runRoutineWork(
   start: ApprovalRun,
@@ -232,7 +234,9 @@ export function runRoutineWork(
   at: Instant,
   workdays?: FreshApprovalFacts['workdays'],
 ): ApprovalRun | undefined {
-  const run = applyAll(applyAll(start, commands), [{ type: 'tick', workdays }], at);
+  const lookedUp = applyAll(start, commands);
+  if (hasTimerDue(lookedUp.approval, at)) return undefined;
+  const run = applyAll(lookedUp, [{ type: 'tick', workdays }], at);
   const closes = eventsOf(run).some(({ type }) => type === 'step.closed' || type === 'approval.settled');
   return closes ? undefined : run;
 }

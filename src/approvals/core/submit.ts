@@ -4,6 +4,7 @@ import { checkDecision, checkReminder, checkWithdrawal } from './commands/checks
 import { answerQuestion, askQuestion } from './commands/questions';
 import { seenInRequest } from './content/seen';
 import { isExpired } from './deadlines/due';
+import { isTooLateToDecide } from './deadlines/overdue';
 import type { ApprovalEvent } from './event';
 import type { Approval } from './model';
 import type { ApprovalClick } from './person-command';
@@ -59,7 +60,8 @@ function replacementRefusal(
 ): ApprovalRefusal | undefined {
   if (receivedAt < waiting.receivedAt) return command.type === 'decide' ? 'replaced' : 'too-late-to-withdraw';
   const step = steps[command.step];
-  return step !== undefined && isExpired(step, receivedAt) ? 'step-expired' : undefined;
+  const isTooLate = command.type === 'decide' ? isTooLateToDecide : isExpired;
+  return step !== undefined && isTooLate(step, receivedAt) ? 'step-expired' : undefined;
 }
 
 /** Whether the click only undoes a waiting decision, leaving no applied decision to withdraw. */

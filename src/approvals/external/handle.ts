@@ -86,11 +86,14 @@ export function createExternalPage(deps: Deps) {
       return toNoticePage(NOTICE.forged, NOTHING);
     }
     if (body.length > MAX_BODY_CHARS) return toNoticePage(TOO_LARGE, NOTHING);
-    const visit = await applyPassedTimeLimits(await loadVisit({ link, token, isHead: method === 'HEAD' }));
+    const loaded = await loadVisit({ link, token, isHead: method === 'HEAD' });
+    // A deadline that has waited must not approve ahead of the very person who comes to decide.
+    const visit = loaded?.linkState.type === 'open' ? loaded : await applyPassedTimeLimits(loaded);
     return respondToVisit(visit, request).catch(async (error: unknown) => {
-      if (!(error instanceof PausedError) || visit === undefined) throw error;
-      // The deadline may pass during the pause, and a person who tried to object wasn't silent.
+      if (visit === undefined) throw error;
+      // The deadline may pass during an outage or a pause, and a person who tried to object wasn't silent.
       if (method === 'POST') await noteRefusedDecision(visit, inputOf(request));
+      if (!(error instanceof PausedError)) throw error;
       const { state } = visit.stored;
       const timeZone = deadlineZoneOf(state, state.steps[link.step]);
       return toNoticePage(pausedNotice(error.until, timeZone), retryForm(inputOf(request)));

@@ -1,7 +1,7 @@
 import { type Instant, isExternal, type PersonId } from '../../base/shared/brand';
 import { isDeleted } from '../core/approval';
 import { isDecisionOffered } from '../core/commands/checks';
-import { keepsWaiting } from '../core/deadlines/overdue';
+import { keepsWaiting, silenceClockOf } from '../core/deadlines/overdue';
 import { decide } from '../core/decide';
 import type { Approval, ApprovalOutcome, Decision, DecisionKind, OpenStep, Step } from '../core/model';
 import { isUnnamedAddress } from '../core/steps/eligibility';
@@ -100,7 +100,9 @@ function undecidedState(
 ): LinkState {
   if (approval.status !== 'pending') return { type: 'closed', outcome: approval.status };
   const isPastExpiry = at >= Math.max(expiresAt, extendedDeadlineOf(approval, stepIndex));
-  if (isPastExpiry && !keepsWaiting(approval, approval.steps[stepIndex])) return { type: 'expired' };
+  // If silence would approve, the link works for as long as the step takes decisions, which `seatOf` checks.
+  const followsStep = keepsWaiting(approval, approval.steps[stepIndex]) || silenceClockOf(approval.steps[stepIndex]);
+  if (isPastExpiry && !followsStep) return { type: 'expired' };
 
   const seat = seatOf(approval, person, { at, only: stepIndex });
   if (!seat.ok) return { type: BLOCKED_BY[seat.error] ?? 'no-longer-asked' };

@@ -81,7 +81,8 @@ type KeptOfStep = {
   deadline: { _: 'dueInMinutes remindBeforeMinutes onExpiry inWorkingDays timeZone'; escalate: 'afterMinutes to' };
   delivery: { _: 'mode workspace'; channel: 'id name' };
   clock: {
-    _: 'dueAt onExpiry remindAt reminded escalated extendedFor';
+    _: 'dueAt onExpiry remindAt reminded escalated extendedFor resumedAt owesTime extensions';
+    lastCall: 'at madeAt number';
     escalations: 'at to';
     gaps: 'from until isStop';
     overdue: 'reminded nextAt restartReminded';

@@ -19,6 +19,7 @@ import { planFailureNotices } from './planning/failure-notices';
 import { withStandIn } from './planning/forwarding';
 import { listEntryIn } from './planning/list-entry';
 import { isAwaited, obsoleteReason } from './planning/obsolete';
+import { isLastCall } from './planning/reminder-rounds';
 import { outcomeReplies } from './planning/replies';
 import { isStale } from './planning/unsent';
 import { hasComments, messageOf, quotesUnansweredQuestions } from './texts';
@@ -65,6 +66,7 @@ export const snapshotOf = (approval: Approval, sequence: number, texts: Texts): 
   isOverFor: (person) => isOverFor(approval, person),
   planFailureNotices: (failed, mark) => withStandIn(approval, planFailureNotices(approval, failed, mark)),
   listEntryOf: (planned) => listEntryIn(approval, planned),
+  isUrgent: (planned) => isLastCall(approval.steps[planned.step], planned),
   deadlineOf: (planned) => deadlineOf(approval, planned),
   timeZoneOf: ({ step }) => deadlineZoneOf(approval, approval.steps[step]),
   start: { startedAt: approval.startedAt, startedClosed: approval.startedClosed },

@@ -10,23 +10,21 @@ import type { SlackPair } from '../../site/people/core/model';
 import { linkOpenedAt } from '../core/deadlines/opened-links';
 import type { Approval, Step } from '../core/model';
 import { isUndecided, readersOf, roundOf } from '../core/steps/steps';
+import { isLastCall } from '../notify/planning/reminder-rounds';
+import type { StoredApproval } from '../store/store';
 
 export type ArrivalDeps = {
   notifications: Pick<NotificationStore, 'loadAll'>;
-  people: { findDeactivated: (users: readonly SlackPair[]) => Promise<readonly SlackPair[]> };
+  people: { findDeactivated: (users: readonly SlackPair[]) => Promise<readonly SlackPair[] | undefined> };
 };
 
-/**
- * When this round's request first reached each undecided approver or delegate of a step. Omits those who haven't
- * received it. A deadline that approves needs this, because silence counts only if a person had time to object.
- */
-export async function loadArrivals(
+export async function loadSentMessages(
   { notifications, people }: ArrivalDeps,
   approval: Approval,
   index: number,
-): Promise<ReadonlyMap<PersonId, Instant>> {
+): Promise<SentMessages> {
   const step = approval.steps[index];
-  if (step?.status !== 'open') return new Map();
+  if (step?.status !== 'open') return { rows: [], deactivated: [] };
 
   const possibleMessages = [
     ...range(0, roundOf(step)).map((round) => channelRequestKey({ step: index, round })),
@@ -36,12 +34,20 @@ export async function loadArrivals(
   // Slack accepts a post to a deactivated user, and the lookup before a post can be a day old.
   const slackUsers = rows.flatMap((row) => slackReaderOf(row) ?? []);
   const deactivated = slackUsers.length === 0 ? [] : await people.findDeactivated(slackUsers);
-  return arrivalsIn(approval, index, { rows, deactivated });
+  return { rows, deactivated: deactivated ?? [], isSlackDown: deactivated === undefined };
 }
 
 /** A step's messages, and those of their readers who are now deactivated in Slack. */
-export type SentMessages = { readonly rows: readonly Notification[]; readonly deactivated: readonly SlackPair[] };
+export type SentMessages = {
+  readonly rows: readonly Notification[];
+  readonly deactivated: readonly SlackPair[];
+  readonly isSlackDown?: boolean;
+};
 
+/**
+ * When this round's request first reached each undecided approver or delegate of a step. Omits those who haven't
+ * received it. A deadline that approves needs this, because silence counts only if a person had time to object.
+ */
 export function arrivalsIn(approval: Approval, index: number, sent: SentMessages): ReadonlyMap<PersonId, Instant> {
   const rows = readableRows(sent);
   // A request also reaches a person through a channel post that mentions them, in the same round or a later one.
@@ -63,6 +69,24 @@ export function arrivalsIn(approval: Approval, index: number, sent: SentMessages
     return times.length === 0 ? [] : [[recipient, Math.min(...times)] as const];
   });
   return new Map(arrivals);
+}
+
+/** When the last call had gone out to all of these people. Infinity if one is still waiting, or failed on every route. */
+export function lastCallSentAt(
+  { state, outbox }: StoredApproval,
+  index: number,
+  { rows }: SentMessages,
+  people: readonly PersonId[],
+): Instant {
+  const awaitsRelay = outbox.some(({ event }) => event.type === 'step.reminded' && event.step === index);
+  const lastCalls = rows.filter((row) => isLastCall(state.steps[index], row));
+  if (awaitsRelay && lastCalls.length === 0) return Number.POSITIVE_INFINITY;
+  const sendTimes = lastCalls
+    .filter(({ recipient, progress }) => progress.status !== 'suppressed' && people.some((id) => id === recipient))
+    // An external approver's link works without the email service, so an email that it didn't confirm is enough.
+    .filter(({ recipient, unanswered }) => !(unanswered && recipient !== undefined && isExternal(recipient)))
+    .map((row) => arrivalOf(row) ?? Number.POSITIVE_INFINITY);
+  return Math.max(0, ...sendTimes);
 }
 
 /** Slack doesn't say since when a user is deactivated, so none of their time there counts. */

@@ -53,6 +53,17 @@ export function newClockOf(time: WorkingTime, approval: Approval, step: Step, no
   return stepClockOf(deadline, afterStart, beforeDue);
 }
 
+/** One working day from now, or the step's own time if that is shorter. Undefined if the step counts all hours. */
+export async function computeExtendedDueAt(approval: Approval, step: Step, at: Instant): Promise<Instant | undefined> {
+  const { deadline } = step;
+  if (deadline === undefined || (!deadline.inWorkingDays && approval.terms.calendar === undefined)) return undefined;
+  const time = await loadWorkingTime();
+  const hours = workingHoursOf(approval, step);
+  const from = firstWorkingMoment(time, hours, Math.floor(at));
+  const afterOwnTime = time.after(deadline.inWorkingDays ? withWholeDays(hours) : hours, from, deadline.dueInMinutes);
+  return Math.min(afterOwnTime, await addWorkday(approval, step, from));
+}
+
 /** The current day, for each step whose overdue reminder is due. Time zones are loaded only if there is such a step. */
 export async function computeWorkdays(approval: Approval, at: Instant): Promise<ReadonlyMap<number, Workday>> {
   const due = [...approval.steps.entries()].filter(

@@ -11,6 +11,8 @@ import type { ApprovalRefusal } from '../core/command';
 import { startClock } from '../core/commands/staff';
 import { isExpired, isLookupDue, isReadDue, needsSubject } from '../core/deadlines/due';
 import { extendDeadlines, mayBeExtended } from '../core/deadlines/extend';
+import { hasTimerDue } from '../core/deadlines/late-timers';
+import { giveUpWaiting } from '../core/deadlines/tick';
 import type { FreshApprovalFacts } from '../core/fresh';
 import type { Step } from '../core/model';
 import { type ApprovalClick, actorIdOf, type DirectCall, isHousekeeping } from '../core/person-command';
@@ -91,6 +93,17 @@ export async function startClocks(deps: ProcessDeps, stored: StoredApproval): Pr
     if (clock !== undefined) run = append(run, startClock(run.approval, index, clock, run.now.at));
   }
   return saveRun(deps, stored, run);
+}
+
+/**
+ * Ends a deadline's wait for a product that still doesn't respond, unless that would overtake a stored click. Returns
+ * undefined if another write got there first.
+ */
+export async function endLongWait(deps: ProcessDeps, stored: StoredApproval): Promise<StoredApproval | undefined> {
+  if (stored.submitted?.length) return stored;
+  const start = startRun(stored, deps.clock.now());
+  const run = append(start, giveUpWaiting(stored.state, start.now.at));
+  return run === start ? stored : saveRun(deps, stored, withEndedTurns(stored.state, run));
 }
 
 async function saveRun({ correlation, approvals }: ProcessDeps, stored: StoredApproval, run: ApprovalRun) {
@@ -200,7 +213,8 @@ export function createProcess(deps: ProcessDeps) {
     at: Instant,
   ): Promise<Plan | undefined> {
     const { state: approval } = stored;
-    if (reads || isReadDue(approval, at) || approval.steps.some((step) => isExpired(step, at))) return undefined;
+    if (reads || isReadDue(approval, at)) return undefined;
+    if (hasTimerDue(approval, at) || approval.steps.some((step) => isExpired(step, at))) return undefined;
     const isDue = (step: Step) =>
       (approval.unreadable === undefined && isLookupDue(step, at)) || (step.status === 'open' && looksUp?.(step));
     const due = [...approval.steps.entries()].filter(([, step]) => isDue(step));

@@ -33,6 +33,7 @@ import { type EditRenewalDeps, renewAfterEdit, updateListing } from './editors/e
 import { readDefinitionState } from './editors/page-editors';
 import {
   createProcess,
+  endLongWait,
   extendForPause,
   type Process,
   type ProcessDeps,
@@ -230,7 +231,8 @@ export function createApprovalUpkeep(deps: Deps) {
     log.warn('upkeep-failed', { record: before.id, ...describeError(error) });
     const loaded = (await approvals.load(before.state.id)) ?? before;
     // This failure may be the first sign of a pause.
-    const stored = await extendLimitsForPause(loaded);
+    const extended = await extendLimitsForPause(loaded);
+    const stored = await approvals.records.retryUntilSaved(extended, (current) => endLongWait(deps, current));
     const firstClickAt = stored.submitted?.[0]?.receivedAt;
     const againAt = retryAt(firstClickAt ?? clock.now(), clock.now(), { error, longestMs: LONGEST_WAIT_MS });
     const requestedWaitEnd = waitEndOf(error, againAt);

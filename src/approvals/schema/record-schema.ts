@@ -189,7 +189,8 @@ export const approvalEvent = z.lazy(() =>
     z.object({ type: z.literal('step.overdue'), ...onStep }),
     /** An overdue step has had all its reminders, so the requester is told. */
     z.object({ type: z.literal('step.reminders-ended'), ...onStep }),
-    z.object({ type: z.literal('step.extended'), ...onStep, dueAt: instant }),
+    /** Without `because`, the cause is a quota pause. */
+    z.object({ type: z.literal('step.extended'), ...onStep, dueAt: instant, because: z.optional(z.literal('outage')) }),
     /** A pause extended the undo window for the decision that closed the step. */
     z.object({ type: z.literal('undo.extended'), ...onStep, until: instant }),
     z.object({ type: z.literal('step.undo-ended'), ...onStep }),

@@ -32,6 +32,7 @@ export const noConsent = z.enum([
   'subject-closed',
   'unreadable',
   'stuck',
+  'outage',
 ]);
 /** Why a step can neither pass nor fail. */
 export const deadlockReason = z.enum([
@@ -53,6 +54,18 @@ export const deadlockReason = z.enum([
   'no-moderator',
 ]);
 
+/** What the clock also has if its deadline approves. A new round begins without them. See `late-timers.ts`. */
+const silenceTimers = {
+  /** Planned anew if the deadline moves. Its tick adds `madeAt`, and the reminder's `number` if it sends one. */
+  lastCall: optionalLazy(() => z.object({ at: instant, madeAt: optionalInstant, number: optionalNumber })),
+  /** Lateness counts from this time at the earliest. Set when timers that had to wait can run again. */
+  resumedAt: optionalInstant,
+  /** Set by a late timer, until the approvers have been given their time. Silence approves nothing while it is set. */
+  owesTime: optionalTrue,
+  /** How often a late timer has moved the deadline. */
+  extensions: optionalNumber,
+};
+
 /**
  * A step's deadline. `remindAt` and `escalations` are in ascending order, and `reminded` and `escalated` count how many
  * of them are done.
@@ -66,6 +79,7 @@ const clock = z.object({
   escalated: anyNumber,
   /** The end of the last pause that extended the deadline. */
   extendedFor: optionalInstant,
+  ...silenceTimers,
   /**
    * The periods when no one could decide, for a step that approves at its deadline. `isStop` means that the clock was
    * stopped too.

@@ -180,7 +180,7 @@ export function historyText(approval: Approval, event: ApprovalEvent): HistoryTe
     case 'step.reminders-ended':
       return [`Baton stopped reminding in ${step} and told `, person(actingRequester(approval))];
     case 'step.extended':
-      return [`${step} got more time, because Atlassian’s hourly API limit had paused Baton`];
+      return [`${step} got more time, because ${EXTENDED_BECAUSE[event.because ?? 'pause']}`];
     case 'undo.extended':
       return ['The time to undo was extended, because Atlassian’s hourly API limit had paused Baton'];
     case 'step.undo-ended':
@@ -305,6 +305,11 @@ function dueDateText(approval: Approval, { due, steps }: EventOf<'due-date.moved
 
 const dateIn = ({ at, timeZone }: NonNullable<Approval['due']>): string =>
   new Intl.DateTimeFormat('en-US', { dateStyle: 'medium', timeZone }).format(at);
+
+const EXTENDED_BECAUSE = {
+  pause: 'Atlassian’s hourly API limit had paused Baton',
+  outage: 'an outage may have kept approvers from deciding',
+};
 
 function requesterRemindedText(approval: Approval, event: EventOf<'requester.reminded'>, step: string): HistoryText {
   if (event.toRestart) return ['The approval still needed a restart when a reminder was due'];

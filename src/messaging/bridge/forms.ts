@@ -47,7 +47,7 @@ type Deps = {
   loadLogger: Targets['loadLogger'];
   requestForm: Pick<RequestForm, 'respond'>;
   engines: readonly Pick<SlackEngine, 'prefix' | 'forms'>[];
-  actionRunner: Pick<ActionRunner, 'act' | 'buildForm' | 'buildOnwardButtons'>;
+  actionRunner: Pick<ActionRunner, 'act' | 'buildForm' | 'buildOnwardButtons' | 'noteFailed'>;
   ownForms: Pick<OwnForms, 'load' | 'submit'>;
   enqueue: Enqueue;
   followUp: FollowUp;
@@ -80,15 +80,24 @@ export function createForms(deps: Deps) {
   async function openForm({ click, connection, deadline }: ModalRequest, name: string): Promise<string | undefined> {
     const { team, user, userTeam, enterprise, token, block } = click;
     const form = click.kind === 'button' || isOwnForm(name) ? name : `${name}${AT_HOME}`;
-    const view = await open(click, connection, loadingView(titleOf(form, token)));
-    if (view === undefined) return CLICK_AGAIN;
-
     const { message, responseUrl } = click.kind === 'button' ? click : {};
-    const loading = { sender: { team, user, userTeam, enterprise }, form, token, view, message, responseUrl, block };
+    const wanted = { sender: { team, user, userTeam, enterprise }, form, token, message, responseUrl, block };
+    const view = await open(click, connection, loadingView(titleOf(form, token)));
+    if (view === undefined) {
+      await noteNotShown(wanted);
+      return CLICK_AGAIN;
+    }
+
+    const loading = { ...wanted, view };
     const needsTask = engineForm(form, token)?.isSlow === true || form.endsWith(AT_HOME) || clock.now() >= deadline;
     const wasFilled = !needsTask && (await tryToFillNow(loading, connection));
     if (!wasFilled) await fillLater(loading, connection);
     return undefined;
+  }
+
+  /** A person who never gets the form behind Reject… has still tried to object. */
+  async function noteNotShown({ form, ...click }: Omit<LoadingForm, 'view'>): Promise<void> {
+    if (!isOwnForm(form)) await actionRunner.noteFailed({ ...click, action: form.replace(AT_HOME, '') });
   }
 
   /** Queues a task that fills the modal. If that fails, replaces the loading message with the answer or an error. */
@@ -98,6 +107,7 @@ export function createForms(deps: Deps) {
     } catch (error) {
       const log = await loadLogger(loading.token);
       log.warn('modal-not-filled', describeError(error));
+      await noteNotShown(loading);
       await fill({ ...loading, said: loading.said ?? NO_FORM }, connection);
     }
   }
@@ -139,8 +149,13 @@ export function createForms(deps: Deps) {
 
   async function show(form: LoadingForm, content: ModalView | undefined, connection: Connection): Promise<void> {
     if (content === undefined) return;
-    const outcome = await update(form, content, connection);
-    if (outcome === 'refused') await update(form, await buildFallbackView(form), connection);
+    const outcome = await update(form, content, connection).catch(async (error: unknown) => {
+      await noteNotShown(form);
+      throw error;
+    });
+    if (outcome !== 'refused') return;
+    await noteNotShown(form);
+    await update(form, await buildFallbackView(form), connection);
   }
 
   async function update(
@@ -201,6 +216,7 @@ export function createForms(deps: Deps) {
     } catch (error) {
       const log = await loadLogger(token);
       log.error('modal-not-filled', { ...describeError(error) });
+      await noteNotShown({ sender, form, token, message, block });
       return textView(title, (await pause.refusal()) ?? NO_FORM);
     }
   }

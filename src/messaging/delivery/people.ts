@@ -68,8 +68,8 @@ export function createPeople(ports: Ports, deps: Deps) {
     takeTurns: lazyDirectory.takeTurns,
   };
 
-  /** Asks Slack now, without the cache. */
-  async function findDeactivated(users: readonly SlackPair[]): Promise<readonly SlackPair[]> {
+  /** Asks Slack now, without the cache. Undefined if Slack doesn't answer. */
+  async function findDeactivated(users: readonly SlackPair[]): Promise<readonly SlackPair[] | undefined> {
     const { createSlackUserSearch } = await import('../../site/people/slack-user-search');
     return createSlackUserSearch({ ...ports, links }).findDeactivated(await workspaces(), users);
   }

@@ -77,9 +77,10 @@ export function createSlackUserSearch({ store, clock, log, links }: Deps) {
     return list;
   }
 
-  /** Returns only those whom Slack reports as deactivated. It leaves out users about whom Slack doesn't answer. */
+  /** Returns those whom Slack reports as deactivated, or undefined after a passing error. A refusal is an answer. */
   async function findDeactivated(workspaces: readonly SearchedWorkspace[], pairs: readonly SlackPair[]) {
     const found = await findById(workspaces, pairs);
+    if ([...found.values()].some((lookup) => lookup === undefined || lookup.type === 'unresolved')) return undefined;
     return pairs.filter((pair) => found.get(slackUserKey(pair)) === DEACTIVATED);
   }
 

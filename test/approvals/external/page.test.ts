@@ -54,7 +54,7 @@ describe('opening the page', () => {
   });
 
   it('works until the new deadline if a pause has moved it', async () => {
-    const deadline = { dueInMinutes: 30, remindBeforeMinutes: [], escalate: [], onExpiry: 'approve' } as const;
+    const deadline = { dueInMinutes: 30, remindBeforeMinutes: [], escalate: [], onExpiry: 'expire' } as const;
     const { open, clock, approvals, id, stored, tokenFor, log } = await givenPage(forBoth({ deadline }));
     const pause = { since: START, until: START + HOUR_MS };
     await upkeepWith({ clock, log, approvals }).run(id);

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { noteOpenedLink } from '../../../src/approvals/core/deadlines/opened-links';
 import type { Approval } from '../../../src/approvals/core/model';
-import { loadArrivals } from '../../../src/approvals/process/arrivals';
+import { arrivalsIn, loadSentMessages } from '../../../src/approvals/process/arrivals';
 import { toSlackTeamId, toSlackUserId } from '../../../src/base/shared/brand';
 import type { Notification } from '../../../src/messaging/core/model';
 import { notificationKey } from '../../../src/messaging/delivery/store';
@@ -43,9 +43,8 @@ async function arrivalsOf(approval: Approval, given: readonly Row[], isDeactivat
   const loadAll = async (keys: readonly string[]) =>
     rows.filter((row) => keys.includes(notificationKey(approval.id, row)));
   const findDeactivated = async (users: readonly SlackPair[]) => (isDeactivated ? users : []);
-  return Object.fromEntries(
-    await loadArrivals({ notifications: { loadAll }, people: { findDeactivated } }, approval, 0),
-  );
+  const messages = await loadSentMessages({ notifications: { loadAll }, people: { findDeactivated } }, approval, 0);
+  return Object.fromEntries(arrivalsIn(approval, 0, messages));
 }
 
 const reached = (rows: readonly Row[], commands: readonly Dated[] = []) =>

@@ -239,8 +239,11 @@ describe('a second click while the first is waiting to be checked', () => {
 
 describe('a deadline that approves automatically', () => {
   it('approves on behalf of an approver who has not responded', async () => {
-    const { clock, sweep, status } = await given(SILENCE_APPROVES);
-    clock.advance(HOUR_MS);
+    const { clock, relay, sweep, status } = await given(SILENCE_APPROVES);
+    clock.advance(HOUR_MS / 2);
+    await sweep();
+    await relay();
+    clock.advance(HOUR_MS / 2);
     await sweep();
 
     expect(await status()).toBe('approved');

@@ -70,7 +70,10 @@ describe('a step that needs a lookup', () => {
     const first = step({ deadline: deadline({ dueInMinutes: 60, onExpiry: 'approve' }) });
     const id = await engine.start(definition({ steps: [first, groupStep()] }));
     await engine.relay(id);
-    engine.clock.advance(3_600_000);
+    engine.clock.advance(1_800_000);
+    await engine.upkeep().run(id);
+    await engine.relay(id);
+    engine.clock.advance(1_800_000);
 
     await engine.upkeep().run(id);
 

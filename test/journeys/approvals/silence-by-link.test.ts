@@ -30,19 +30,19 @@ const linkTo = (address: string): string =>
 const open = async (url: string, method = 'GET'): Promise<string> =>
   (await story.sandbox.webTrigger(url, { method })).text();
 
-async function submit(address: string, fields: Record<string, string>): Promise<void> {
+async function submit(address: string, fields: Record<string, string>, meanwhile?: () => Promise<void>): Promise<void> {
   const form = new URLSearchParams(fields);
   const page = await open(linkTo(address));
   for (const [, name = '', value = ''] of page.matchAll(/type="hidden" name="(\w+)" value="([^"]*)"/g))
     form.set(name, value);
+  await meanwhile?.();
   const headers = { 'content-type': 'application/x-www-form-urlencoded' };
   await story.sandbox.webTrigger(linkTo(address), { method: 'POST', headers, body: form.toString() });
   await story.sandbox.drain();
 }
 
 async function stateAtDeadline(): Promise<string> {
-  await story.hours(1);
-  await story.settle(6);
+  await story.settle(66);
   return (await story.approval()).state;
 }
 const readByAda = (): string => story.messages('ada').map(wordsOf).join('\n');
@@ -143,6 +143,32 @@ describe('the silence of an external approver', () => {
     accepted(await story.act('ada', { type: 'restart' }));
 
     expect(await stateAtDeadline()).toBe('expired');
+  });
+});
+
+describe('an external approver’s rejection after the deadline, which Jira’s outage has held up', () => {
+  const rejection = { decision: 'reject', comment: 'Too expensive.' };
+  async function breakJira(): Promise<void> {
+    story.sandbox.faults.add([{ at: 'jira:*', kind: 'server-error', times: 1_000_000 }]);
+    await story.settle(12);
+  }
+  beforeEach(async () => {
+    await ask([external([KIM])]);
+    await story.settle(55);
+  });
+
+  it('isn’t silence if it fails', async () => {
+    await submit(KIM, rejection, breakJira);
+    story.sandbox.faults.clear();
+
+    expect(await stateAtDeadline()).toBe('expired');
+    expect(readByAda()).toContain('an approver tried to reject');
+  });
+
+  it('counts once Jira is back', async () => {
+    await submit(KIM, rejection, () => breakJira().then(() => story.sandbox.faults.clear()));
+
+    expect((await story.approval()).state).toBe('rejected');
   });
 });
 

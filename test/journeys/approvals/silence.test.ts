@@ -1,4 +1,5 @@
 import { beforeEach, describe, expect, it } from 'vitest';
+import { HOUR_MS } from '../../../src/base/shared/durations';
 import { DEFAULT_SETTINGS } from '../../../src/messaging/workspaces/settings';
 import { wordsOf } from '../../support/slack-reading';
 import {
@@ -33,8 +34,7 @@ async function ask(only: object, terms: object = {}, place = SHOP_1): Promise<vo
   await story.start('Go', { place });
 }
 async function stateAtDeadline(place = SHOP_1): Promise<string> {
-  await story.hours(1);
-  await story.settle(6);
+  await story.settle(66);
   return (await story.approval('ada', place)).state;
 }
 const item = () => story.sandbox.jira.workItem('SHOP-1');
@@ -59,7 +59,9 @@ describe('automatic approval at the deadline', () => {
     ['the email service refuses the email', step([], external), 403],
   ])('is skipped, with an immediate warning to the requester, if %s', async (_name, only, status) => {
     accepted(await story.admin('mail/save', { provider: 'postmark', apiKey: 'wrong', from: 'baton@example.com' }));
-    story.sandbox.faults.add([{ at: 'jira:POST /rest/api/3/issue/{id}/notify', kind: 'server-error', status }]);
+    story.sandbox.faults.add([
+      { at: 'jira:POST /rest/api/3/issue/{id}/notify', kind: 'server-error', status, times: 2 },
+    ]);
 
     await ask({ ...only, deadline });
     expect(story.headlines('ada')).toContain(`Request not delivered: ${SHOP_1_NAME}`);
@@ -67,6 +69,120 @@ describe('automatic approval at the deadline', () => {
     expect(await stateAtDeadline()).toBe('expired');
     expect(story.messages('ada').map(wordsOf).join('\n')).toContain('the request didn’t reach enough approvers');
   });
+});
+
+describe('an outage', () => {
+  const breakDown = (at: string) => story.sandbox.faults.add([{ at, kind: 'server-error', times: 1_000_000 }]);
+  const stateAfter = async (minutes: number) => {
+    story.sandbox.faults.clear();
+    await story.settle(minutes);
+    return (await story.approval()).state;
+  };
+  const REMINDER = `Approval still needed: ${SHOP_1_NAME}`;
+
+  it.each([
+    ['the store, across the deadline', 'kvs:*', 40, 120],
+    ['the store, until just before the deadline', 'kvs:*', 10, 45],
+    ['Jira, until just before the deadline', 'jira:*', 10, 45],
+    ['Slack, across the deadline', 'slack:*', 40, 60],
+  ])('of %s gives the approver a reminder and more time', async (_name, service, from, minutes) => {
+    await ask(step(['ben'], { deadline }));
+    await story.settle(from);
+    const before = story.messages('ben').length;
+    breakDown(service);
+    await story.settle(minutes);
+
+    expect(await stateAfter(20)).toBe('pending');
+    expect(story.headlines('ben').slice(before)).toEqual([REMINDER]);
+    const history = await story.at(SHOP_1, 'approvals/history', 'ada', { approvalId: (await story.approval()).id });
+    expect(JSON.stringify(history)).toContain('got more time, because an outage');
+    expect(await stateAfter(55)).toBe('approved');
+    expect(story.messages('ben')).toHaveLength(before + 2);
+  });
+
+  it.each<[string, () => Promise<unknown>]>([
+    ['in the panel', () => story.decide('ben', 'reject')],
+    ['in Slack', () => story.press('ben', 'reject')],
+  ])('lets the approver reject %s while the deadline waits', async (_name, reject) => {
+    await ask(step(['ben'], { deadline, comment: 'never' }));
+    breakDown('slack:users.info');
+    await story.settle(90);
+    expect(await story.inbox('ben')).toHaveLength(1);
+
+    await reject();
+
+    expect(await stateAfter(0)).toBe('rejected');
+  });
+
+  it('is no reason to wait if the Slack app was removed, because the last call goes by email', async () => {
+    await ask(step(['ben'], { deadline }));
+    story.sandbox.faults.add([{ at: 'slack:*', kind: 'slack-error', error: 'account_inactive', times: 1_000_000 }]);
+    await story.settle(40);
+
+    expect(story.mailsTo('ben').map(({ subject }) => subject)).toEqual([expect.stringContaining('still needed')]);
+    await story.settle(26);
+    expect((await story.approval()).state).toBe('approved');
+  });
+
+  it('gives more time if it keeps the last call from being sent', async () => {
+    await ask(step(['dev'], { deadline }));
+    breakDown('jira:POST /rest/api/3/issue/{id}/notify');
+    await story.settle(55);
+
+    expect(await stateAfter(15)).toBe('pending');
+  });
+
+  it.each(['slack:views.open', 'slack:views.update'])('of %s doesn’t turn Reject… into silence', async (call) => {
+    await ask(step(['ben'], { deadline, comment: 'always' }));
+    breakDown(call);
+
+    await story.press('ben', 'reject-form');
+
+    expect(await stateAtDeadline()).toBe('expired');
+  });
+
+  it.each(['slack:users.info', 'jira:GET /rest/api/3/issue/*'])(
+    'of %s ends the step after three days',
+    async (call) => {
+      await ask(step(['ben'], { deadline }));
+      breakDown(call);
+
+      story.sandbox.clock.advance(73 * HOUR_MS);
+      await story.settle(10);
+
+      expect(story.messages('ada').map(wordsOf).join('\n')).toContain(
+        'an outage may have kept approvers from objecting',
+      );
+    },
+  );
+
+  it('moves Friday’s deadline in working days to Monday', async () => {
+    await ask(
+      step(['ben'], { deadline: { ...deadline, dueInMinutes: 4 * 1_440, inWorkingDays: true, timeZone: 'UTC' } }),
+    );
+    const dueDate = async () => new Date((await story.approval()).steps[0]?.dueAt ?? 0).toUTCString();
+    expect(await dueDate()).toMatch(/^Fri.* 09:00/);
+
+    story.sandbox.clock.advance((4 * 24 + 3) * HOUR_MS);
+    await story.settle(5);
+
+    expect(await dueDate()).toMatch(/^Mon.* 11:0/);
+  });
+});
+
+it('sends each last call by itself, even in quiet hours', async () => {
+  const only = step(['ben'], { deadline: { ...deadline, dueInMinutes: 130, remindBeforeMinutes: [120] } });
+  for (const name of ['A', 'B', 'C', 'D', 'E']) {
+    await story.define(name, [only]);
+    await story.start(name);
+  }
+  await story.openHome('ben');
+  await story.pressAtHome('ben', 'settings');
+  await story.submit('ben', { 'quiet-from': '20:00', 'quiet-to': '09:00' });
+
+  await story.settle(20);
+
+  expect(story.headlines('ben').filter((line) => line?.startsWith('Approval still needed'))).toHaveLength(5);
 });
 
 it.each(['ask-again', 'tell'])(
@@ -77,7 +193,10 @@ it.each(['ask-again', 'tell'])(
 
     await story.editItem('SHOP-1', ADA, { summary: 'Pay 50,000' });
     await story.settle(4);
-    expect(story.requests('ben').map(wordsOf)).toEqual([expect.stringContaining('Changed since you were asked')]);
+    expect(story.messages('ben').map(wordsOf)).toEqual([
+      expect.stringMatching(/^Replaced/),
+      expect.stringContaining('Changed since you were asked'),
+    ]);
 
     await story.settle(2);
     expect(story.headlines('ben').at(-1)).toBe('Approval requested again: SHOP-1 Pay 50,000');

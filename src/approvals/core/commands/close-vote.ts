@@ -6,7 +6,7 @@ import type { Vote } from '../definition';
 import type { CommandCaller, OpenStep, PendingApproval } from '../model';
 import { outcomeOf } from '../steps/evaluate';
 import { extraApproversResult, quorumResultOf } from '../steps/quorum';
-import { exclusionRefusal, stepRefusal } from '../steps/seat';
+import { decisionRefusal, exclusionRefusal } from '../steps/seat';
 import { resultOf } from '../steps/vote';
 import { type ApprovalTransition, closeStep, markDeadlocked } from '../transition';
 
@@ -23,7 +23,7 @@ export function closeVote(
   if (step?.vote?.moderator === undefined || (step.vote.moderator !== by.id && !may(approval, by, 'close-vote')))
     return err('not-the-moderator');
   // This also refuses an open step that is past a deadline which closes it.
-  const refusal = stepRefusal(step, at);
+  const refusal = decisionRefusal(step, at);
   if (step.status !== 'open' || refusal !== undefined) return err(refusal ?? 'step-not-open');
   if (approval.outdatedAt !== undefined) return err('outdated');
 

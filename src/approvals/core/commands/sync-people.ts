@@ -82,7 +82,9 @@ function mergeAbsences(
 /** If the last reminder fell in the absence, the step repeats it. An overdue step starts its reminders over. */
 function withRestartedReminders(step: Step, awaySince: Instant, at: Instant): Step {
   if (step.status !== 'open' || step.clock === undefined) return step;
-  const { overdue, remindAt, reminded } = step.clock;
+  const { overdue, remindAt, reminded, lastCall } = step.clock;
+  if (lastCall?.madeAt !== undefined && lastCall.madeAt >= awaySince)
+    return { ...step, clock: { ...step.clock, lastCall: { at: lastCall.at } } };
   const lastReminderAt = overdue === undefined ? remindAt[reminded - 1] : step.autoRemindedAt;
   if ((lastReminderAt ?? 0) < awaySince) return step;
   const rewound =

@@ -21,6 +21,7 @@ import { editRenewalAt } from '../turns/edit-renewal';
 import { isChecked } from '../turns/passing-on';
 import { isRequesterPresent, latestStartOf, requesterTurnsOf } from '../turns/requester-turns';
 import { passableTurnsOf } from '../turns/turns';
+import { nextReminderAt, withLastCall } from './last-call';
 import { expiryOf, nextOverdueReminderAt } from './overdue';
 
 /**
@@ -44,7 +45,7 @@ export function stepClockOf(
 ): StepClock {
   const opening = after(0);
   const remindAt = [...new Set(remindBeforeMinutes.map(before))].filter((at) => at > opening);
-  return {
+  const clock = {
     dueAt: after(dueInMinutes),
     onExpiry,
     remindAt: remindAt.sort((a, b) => a - b),
@@ -54,6 +55,7 @@ export function stepClockOf(
       .map(({ afterMinutes, to }) => ({ at: after(afterMinutes), to })),
     escalated: 0,
   };
+  return withLastCall(clock, dueInMinutes, opening);
 }
 
 /**
@@ -175,8 +177,8 @@ const delegationStarts = ({ staffedAt, delegatingFrom = 0 }: OpenStep): readonly
 function nextNudgesOf(approval: Approval, step: Step): readonly (Instant | undefined)[] {
   if (step.status === 'returned') return isRequesterPresent(approval) ? [nextReminderOf(step)] : [];
   if (step.status !== 'open' || step.clock === undefined) return [];
-  const { remindAt, reminded, escalations, escalated } = step.clock;
-  return [remindAt[reminded], escalations[escalated]?.at];
+  const { escalations, escalated } = step.clock;
+  return [nextReminderAt(step), escalations[escalated]?.at];
 }
 
 /** Archiving only hides an approval from lists, so unlike a deleted one, it still renews and lapses. */
@@ -254,7 +256,7 @@ function nextSparedReminderTimes(approval: Approval): readonly Instant[] {
   return approval.steps.flatMap((step, index) => {
     const isSpared = approval.outdatedAt !== undefined || questions.some((question) => question.step === index);
     if (!isSpared || step.status !== 'open') return [];
-    return step.clock?.remindAt[step.clock.reminded] ?? nextOverdueReminderAt(approval, step) ?? [];
+    return nextReminderAt(step) ?? nextOverdueReminderAt(approval, step) ?? [];
   });
 }
 

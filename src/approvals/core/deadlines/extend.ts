@@ -6,6 +6,7 @@ import type { Approval, Decision, Step } from '../model';
 import { type ApprovalRun, append } from '../run';
 import { withStep } from '../transition';
 import { isExpired } from './due';
+import { withPauseExcused } from './late-timers';
 import { expiryOf } from './overdue';
 import { withGap } from './time-to-object';
 
@@ -50,7 +51,8 @@ const hasTimeLimit = (step: Step): boolean =>
 
 function extendStep(run: ApprovalRun, { step, index }: { step: Step; index: number }, pause: Pause): ApprovalRun {
   if (step.status !== 'open' || step.clock === undefined) return run;
-  const { clock, openedAt: askedAt } = step;
+  const { openedAt: askedAt } = step;
+  const clock = withPauseExcused(run.approval, step, pause) ?? step.clock;
   // Gives back the time that was left when the pause began, up to an hour. Undefined if the limit already allows that.
   const extendLimit = (dueAt: Instant) => dueAfterPause({ askedAt, dueAt, extendedFor: clock.extendedFor }, pause);
   // Also if the deadline is before `since`: the read that would close the step is often how Baton learns of the pause.
@@ -59,7 +61,10 @@ function extendStep(run: ApprovalRun, { step, index }: { step: Step; index: numb
     const at = n < clock.escalated ? undefined : extendLimit(level.at);
     return at === undefined ? level : { ...level, at };
   });
-  if (dueAt === undefined && escalations.every((level, n) => level === clock.escalations[n])) return run;
+  if (dueAt === undefined && escalations.every((level, n) => level === clock.escalations[n])) {
+    if (clock === step.clock) return run;
+    return append(run, { next: withStep(run.approval, index, { ...step, clock }), events: [] });
+  }
 
   const extended = { ...clock, dueAt: dueAt ?? clock.dueAt, escalations, extendedFor: pause.until };
   // If silence approves the step, the pause must not count as time in which people could have objected.

@@ -1,4 +1,5 @@
 import type { Instant } from '../../../base/shared/brand';
+import { DAY_MS } from '../../../base/shared/durations';
 import type { Approval, Step, StepClock } from '../model';
 import { awaitedIn, isEveryoneAway } from '../steps/vote';
 
@@ -14,6 +15,18 @@ export const keepsWaiting = ({ due }: Pick<Approval, 'due'>, step: Step | undefi
  */
 export const expiryOf = (step: Step): Instant | undefined =>
   step.status === 'open' && step.clock?.onExpiry !== 'wait' && !step.nextRequest ? step.clock?.dueAt : undefined;
+
+/** The clock of an open step whose deadline is set to approve it. */
+export const silenceClockOf = (step: Step | undefined): StepClock | undefined =>
+  step?.status === 'open' && step.clock?.onExpiry === 'approve' && !step.nextRequest ? step.clock : undefined;
+
+const LONGEST_WAIT_MS = 3 * DAY_MS;
+
+/** A deadline that approves may have to wait out an outage, and people can decide for as long as it does. */
+export function isTooLateToDecide(step: Step, at: Instant): boolean {
+  const waitMs = silenceClockOf(step) === undefined ? 0 : LONGEST_WAIT_MS;
+  return at >= (expiryOf(step) ?? Number.POSITIVE_INFINITY) + waitMs;
+}
 
 /** The deadline of an open step that has been marked overdue. */
 export const stepOverdueSince = (step: Step | undefined): Instant | undefined =>

@@ -12,17 +12,18 @@ import type {
   Step,
 } from '../model';
 import { outcomeOf } from '../steps/evaluate';
-import { extraApproversResult, quorumResultOf } from '../steps/quorum';
+import { countsEveryone, extraApproversResult, quorumResultOf } from '../steps/quorum';
 import { currentApprovers, isObjection, isUndecided } from '../steps/steps';
 import { resultOf } from '../steps/vote';
 import { lacksApprovers } from '../transition';
 import { isExpired } from './due';
+import { isTooLateToDecide } from './overdue';
 
-type DeadlineResult =
+export type DeadlineResult =
   | { readonly status: 'expired'; readonly noConsent?: NoConsentReason }
   | { readonly status: 'approved' | 'rejected'; readonly winner?: number };
 
-type Findings = {
+export type Findings = {
   /** For each approver whom the request reached, the share of the round (0 to 1) in which they could object. */
   readonly reached?: TimeToObject;
   /** Whether the latest read found changed content. */
@@ -43,18 +44,42 @@ export function deadlineResult(
 ): DeadlineResult {
   const contentProblem = hasChanged ? 'outdated' : contentObstacle(approval);
   const voteOutcome = contentProblem === undefined ? voteResult(step) : undefined;
-  // A vote can be open although enough people have voted (`approved`): it is tied, or waits for its moderator. If the
-  // last lookup found no approvers, the earlier votes must not decide it.
-  if (voteOutcome !== undefined && !lacksApprovers(step) && quorumResultOf(step) === 'approved') return voteOutcome;
+  if (voteOutcome !== undefined && hasEnoughVotes(step)) return voteOutcome;
 
   const policy = step.clock?.onExpiry;
   if (policy !== 'approve') return { status: policy === 'reject' ? 'rejected' : 'expired' };
-  // A vote with a result no longer needs its quorum, only the consent of the people whom approvers have added.
-  const evaluate = voteOutcome ? extraApproversResult : quorumResultOf;
+  const evaluate = consentCheckOf(step);
   const noConsent = contentProblem ?? obstacleIn(approval, step) ?? missingConsent(step, reached, evaluate);
   if (noConsent !== undefined) return { status: 'expired', noConsent };
   return voteOutcome ?? { status: 'approved' };
 }
+
+/**
+ * A vote can be open although enough people have voted (`approved`): it is tied, or waits for its moderator. If the
+ * last lookup found no approvers, the earlier votes must not decide it.
+ */
+const hasEnoughVotes = (step: OpenStep): boolean => !lacksApprovers(step) && quorumResultOf(step) === 'approved';
+
+/**
+ * A vote with a result no longer needs its quorum, only the consent of the people whom approvers have added. But if its
+ * quorum counts everyone, it isn't approved past voters who couldn't object.
+ */
+function consentCheckOf(step: OpenStep): typeof quorumResultOf {
+  const outcome = voteResult(step);
+  const needsQuorum = outcome === undefined || (outcome.status === 'approved' && countsEveryone(step.quorum));
+  return needsQuorum ? quorumResultOf : extraApproversResult;
+}
+
+/** Whether the deadline would decide the step over people who are silent. A question asked since then doesn't count. */
+export function restsOnSilence(approval: PendingApproval, step: OpenStep, findings: Findings): boolean {
+  if (voteResult(step) !== undefined && hasEnoughVotes(step)) return false;
+  const questions = approval.questions?.filter(({ at }) => !isExpired(step, at));
+  return deadlineResult({ ...approval, questions }, step, findings).status !== 'expired';
+}
+
+/** Whether a failed objection keeps silence from passing the step, however much time the others get. */
+export const isBlockedByObjection = (step: OpenStep): boolean =>
+  missingConsent(step, undefined, consentCheckOf(step)) === 'objection';
 
 function contentObstacle({ outdatedAt, unreadable }: PendingApproval): NoConsentReason | undefined {
   if (unreadable !== undefined) return 'unreadable';
@@ -69,7 +94,7 @@ function obstacleIn(approval: PendingApproval, step: OpenStep): NoConsentReason 
 
 /** A question holds nothing up while its asker has decided or left, nor after a new round has cleared that decision. */
 function hasOpenQuestion(approval: PendingApproval, step: OpenStep): boolean {
-  // From `dueAt` on, no one can decide, so every question would look abandoned.
+  // A tick can run when no one can decide any more, and every question would then look abandoned.
   const lastMoment = step.clock && step.clock.dueAt - 1;
   return questionsIn(approval, approval.steps.indexOf(step)).some((question) =>
     awaitsAnswer(approval, question, lastMoment),
@@ -104,7 +129,9 @@ const isSilent = (approver: Approver): boolean => isUndecided(approver) && appro
 const CONSENT: Decision = { kind: 'approve', at: 0, via: 'api', sequence: 0, commented: false, basis: '' };
 
 function withConsent(step: OpenStep, consents: (approver: Approver) => boolean): OpenStep {
-  const approvers = step.approvers.map((seat) => (consents(seat) ? { ...seat, decision: CONSENT } : seat));
+  const approvers = step.approvers.map((seat) =>
+    consents(seat) ? { ...seat, decision: { ...CONSENT, asEditor: seat.isEditor } } : seat,
+  );
   return { ...step, approvers };
 }
 
@@ -136,7 +163,7 @@ export type DecisionAttempt = {
  */
 export function noteObjection(approval: Approval, attempt: DecisionAttempt, receivedAt: Instant): Approval {
   const counts = (step: Step, index: number) =>
-    index === (attempt.step ?? index) && isObjection(step, attempt) && !isExpired(step, receivedAt);
+    index === (attempt.step ?? index) && isObjection(step, attempt) && !isTooLateToDecide(step, receivedAt);
   const steps = approval.steps.map((step, index) => (counts(step, index) ? withObjection(step, attempt.by) : step));
   return steps.every((step, index) => step === approval.steps[index]) ? approval : { ...approval, steps };
 }

@@ -1,7 +1,7 @@
 import type { Instant, PersonId } from '../../../base/shared/brand';
 import { err, ok, type Result } from '../../../base/shared/result';
 import type { ApprovalRefusal } from '../command';
-import { expiryOf } from '../deadlines/overdue';
+import { expiryOf, isTooLateToDecide } from '../deadlines/overdue';
 import type { Approval, Approver, OpenStep, Step } from '../model';
 import { isAskedAsEditor } from './asked-editors';
 import { delegateRefusal, excludedDeciders } from './eligibility';
@@ -87,7 +87,7 @@ function seatIn(
   const undecidedSeats = delegatedSeats.filter(isUndecided);
   const approver = ownSeat ?? undecidedSeats.find(({ id }) => preferred?.includes(id)) ?? undecidedSeats[0];
   if (approver === undefined || approver.decision !== undefined) return err('already-decided');
-  const refusal = stepRefusal(step, receivedAt);
+  const refusal = decisionRefusal(step, receivedAt);
   return refusal === undefined ? ok(approver) : err(refusal);
 }
 
@@ -143,8 +143,12 @@ export function principalsOf(approval: Approval, index: number, reader: PersonId
   return [...new Set([first, ...others.map(({ id }) => id)])];
 }
 
+/** Like `stepRefusal`, except that people can still decide while a deadline waits. */
+export const decisionRefusal = (step: Step, at: Instant): ApprovalRefusal | undefined =>
+  step.status === 'open' && !isTooLateToDecide(step, at) ? undefined : stepRefusal(step, at);
+
 /**
- * Why a step can't accept any action now. The deadline applies as soon as it passes, even before a tick has closed the
+ * Why a step can't accept an action now. The deadline applies as soon as it passes, even before a tick has closed the
  * step. `expiryOf` is undefined if no deadline is set to close it.
  */
 export function stepRefusal(step: Step, at: Instant): ApprovalRefusal | undefined {

@@ -1,3 +1,4 @@
+import { silenceClockOf } from '../../core/deadlines/overdue';
 import type { Approval } from '../../core/model';
 import { passableTurnsOf } from '../../core/turns/turns';
 import { indexedStageOf, stageOf } from '../../core/verdict/listing';
@@ -19,6 +20,7 @@ type Deps = {
   /** Writes the approval again, so that the sweep finds it when it is due by today's rules. */
   reindex: Pass['visit'];
   listNotices: Pass['visit'];
+  addLastCalls: Pass['visit'];
 };
 
 /** The pass that makes older approvals appear in lists, under the ID of their space. */
@@ -40,6 +42,7 @@ export const passesOf = ({
   addValueIds,
   reindex,
   listNotices,
+  addLastCalls,
 }: Deps): readonly Pass[] => [
   {
     name: LISTS_PASS,
@@ -53,6 +56,13 @@ export const passesOf = ({
       await marks.update(approval.subject, { including: approval.id });
       return isChanged ? 'changed' : undefined;
     },
+  },
+  {
+    // Gives open steps that approve at their deadline a last call. It comes before the passes that can take days.
+    name: 'last-calls',
+    pace: { visits: 100, pauseSeconds: 20 },
+    concerns: ({ steps }) => steps.map(silenceClockOf).some((clock) => clock && clock.lastCall === undefined),
+    visit: addLastCalls,
   },
   {
     // Gives pages the property by which CQL finds their state.

@@ -33,6 +33,7 @@ import { dueDayOf } from '../words/due';
 import { passedOnReason } from '../words/passed-on';
 import { NOT_RENEWED, notRenewedText, obstacleText, renewedApprovalOf } from '../words/renewal';
 import { namedEditorsOf } from '../words/sections';
+import { isLastCall } from './reminder-rounds';
 
 /**
  * The line that a request, reminder, or notice gets in a list, the one message that replaces many. Undefined if it has
@@ -51,7 +52,7 @@ function requestEntryIn(approval: Approval, planned: PlannedNotification, reader
   const seat = readerSeat(approval, reader, planned.step);
   // If the step approves itself at its deadline, the approver must get the whole request, and not just a line.
   const mayJoin = kind === 'reminder' || (kind === 'request' && step?.deadline?.onExpiry !== 'approve');
-  if (!mayJoin) return undefined;
+  if (!mayJoin || isLastCall(step, planned)) return undefined;
   if (step?.status !== 'open' || !seat.ok || approval.outdatedAt !== undefined) return undefined;
 
   const sinceAsked = changeFor(approval, seat.value, reader)?.isSinceAsked ? [CHANGED_SINCE_ASKED] : [];

@@ -12,6 +12,7 @@ import { isNews } from '../keys';
 import { hasNothingToReport } from '../messages/thread';
 import { obsoleteNewsReason } from '../news/plan';
 import { noticeTypeOf } from '../notices';
+import { isLastCall } from './reminder-rounds';
 
 /**
  * Why an unsent notification is no longer needed, or undefined if it still is. The codes are stored, and History turns
@@ -64,14 +65,14 @@ function obsoleteReasonForReader(approval: Approval, planned: PlannedNotificatio
   return seat.error === 'already-decided' ? 'decided-before-sent' : notAskedReason(approval, index, recipient);
 }
 
-/** Whether the reader has a newer request or, in an overdue step, a newer reminder. */
+/** Whether the reader has a newer request or, in an overdue or extended step, a newer reminder. */
 function isSuperseded(step: OpenStep, planned: PlannedNotification, recipient: PersonId): boolean {
   const round = requestRoundOf(planned);
   if (round !== undefined && round < (readersOf(step).get(recipient) ?? 0)) return true;
-  // Daily reminders that an outage held up must not arrive together.
-  return (
-    planned.kind === 'reminder' && stepOverdueSince(step) !== undefined && reminderNumber(planned) < step.reminders
-  );
+  if (planned.kind !== 'reminder' || isLastCall(step, planned)) return false;
+  // Reminders that an outage held up must not arrive together.
+  const mayPileUp = stepOverdueSince(step) !== undefined || step.clock?.extensions !== undefined;
+  return mayPileUp && reminderNumber(planned) < step.reminders;
 }
 
 /** After the subject is closed, only reminders that a person sends by hand are delivered. */

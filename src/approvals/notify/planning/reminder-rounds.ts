@@ -1,10 +1,16 @@
 import { range } from '../../../base/shared/range';
+import { reminderNumber } from '../../../messaging/core/keys';
+import type { PlannedNotification } from '../../../messaging/core/model';
 import { MAX_REMINDERS } from '../../../messaging/core/replaced';
+import { silenceClockOf } from '../../core/deadlines/overdue';
 import type { Step } from '../../core/model';
 
 /** The numbers of the step's reminders that are kept up to date, oldest first. */
 export const recentReminders = ({ reminders = 0 }: Step): readonly number[] =>
   range(Math.max(1, reminders - MAX_REMINDERS + 1), reminders);
+
+export const isLastCall = (step: Step | undefined, planned: PlannedNotification): boolean =>
+  planned.kind === 'reminder' && reminderNumber(planned) === silenceClockOf(step)?.lastCall?.number;
 
 /** Bounds what an event reads if a script reminds again and again. */
 const MAX_LISTED_REMINDERS = 50;

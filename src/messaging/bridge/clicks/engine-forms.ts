@@ -27,6 +27,9 @@ export type FormRequest = {
   readonly responseUrl?: string;
 };
 
+type FailedRequest = Pick<FormRequest, 'sender' | 'token' | 'block' | 'message' | 'action'> &
+  Pick<UserAction, 'entries'>;
+
 type Deps = Pick<RefusalTextDeps, 'log' | 'loadKnownPeople'> & {
   find: Targets['find'];
   progress: Pick<ClickProgress, 'syncCopyAfterForm'>;
@@ -58,6 +61,19 @@ export function createEngineForms({ log, find, loadKnownPeople, progress, identi
     if (actor.isStray && (await permissions.isIdentityTrusted(sender, actor)))
       await progress.syncCopyAfterForm({ responseUrl, shownIn: clickedMessageRef(target, message) });
     return authorizeAndBuild(target, actor, request);
+  }
+
+  /** Tells the engine of a click or a form that has failed, because it may have been an objection. Never throws. */
+  async function noteFailed({ sender, token, block, message, action, entries }: FailedRequest): Promise<void> {
+    try {
+      const target = await find(token, block);
+      const actor = target && (await identifyActor(target, sender, message));
+      if (target === undefined || !actor?.ok) return;
+      const { record, step } = target;
+      await record.noteRefused?.({ action, by: actor.value.by, message: target.message, step, block, entries });
+    } catch (error) {
+      log.warn('failed-click-not-noted', describeError(error));
+    }
   }
 
   async function authorizeAndBuild(
@@ -124,5 +140,5 @@ export function createEngineForms({ log, find, loadKnownPeople, progress, identi
     }
   }
 
-  return { buildForm, buildOnwardButtons };
+  return { buildForm, buildOnwardButtons, noteFailed };
 }

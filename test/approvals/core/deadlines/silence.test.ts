@@ -81,8 +81,13 @@ describe('a step that is approved automatically at its deadline', () => {
   });
 
   it.each<[string, readonly Dated[], object]>([
-    ['is decided by the votes cast if it is a vote', [voteFor(ADA, 0), deadline([])], { ...APPROVED, winner: 0 }],
+    ['is decided by the votes cast if it is a vote', [voteFor(ADA, 0), deadline(THREE)], { ...APPROVED, winner: 0 }],
     ['expires if it is a vote that reached no one', [deadline([])], expired('not-reached')],
+    [
+      'expires if a vote for it would pass a voter who wasn’t reached',
+      [voteFor(ADA, 0), deadline([BEN])],
+      expired('not-reached'),
+    ],
     ['ignores votes on changed content', [voteFor(ADA, 0), deadline(THREE, true)], expired('outdated')],
   ])('%s', (_name, commands, expected) => {
     expect(played([step({ quorum: ALL, vote: vote() })], asked, ...commands).next.steps[0]).toMatchObject(expected);

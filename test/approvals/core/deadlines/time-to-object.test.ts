@@ -16,7 +16,7 @@ import {
   step,
   terms,
 } from '../../../support/builders';
-import { delegate, withdrawal } from '../../../support/commands';
+import { delegate, TICK, withdrawal } from '../../../support/commands';
 import { START } from '../../../support/fake-ports';
 import { oneApproval } from '../../../support/one-approval';
 
@@ -75,7 +75,9 @@ it.each([
 ])(
   'measures the time to object against at least the planned duration after a pause that %s',
   async (_name, pause, arrived, share) => {
-    const { approval } = extendDeadlines(startRun({ state: (await asked()).approval(), sequence: 9 }, START), pause);
+    const story = await asked();
+    if (pause.since > minute(50)) story.at(50).do(TICK);
+    const { approval } = extendDeadlines(startRun({ state: story.approval(), sequence: 9 }, START), pause);
 
     expect(timeToObject(approval, 0, new Map([[ADA, reader(arrived)]])).get(ADA)).toBe(share);
   },
@@ -112,6 +114,8 @@ it('excludes the time when Baton couldn’t read the subject', async () => {
 
 it('doesn’t count time toward the round while the step is returned', async () => {
   const story = (await asked())
+    .at(50)
+    .do(TICK)
     .at(90)
     .do(decision(BEN, 'request-changes', 'More.'))
     .at(5_000)

@@ -81,10 +81,14 @@ it.each<[string, () => Story | Promise<Story>]>([
   [
     'a role’s silence',
     async () => {
-      const story = await inHome([{ ...ROLE, deadline: deadline({ onExpiry: 'approve' }) }])
+      const story = await inHome([{ ...ROLE, deadline: deadline({ dueInMinutes: 60, onExpiry: 'approve' }) }])
         .read(OTHER)
         .lookUp([DEV]);
-      return story.at(9_999).do({ type: 'tick', reached: reachedInTime([DEV]) });
+      return story
+        .at(30)
+        .do({ type: 'tick' })
+        .at(60)
+        .do({ type: 'tick', reached: reachedInTime([DEV]) });
     },
   ],
 ])('an approval by %s counts only while the subject is in that space', async (_name, approve) => {

@@ -116,8 +116,8 @@ describe('a person added by an approver', () => {
   });
 
   it.each([
-    ['approved', [DEV]],
-    ['expired', []],
+    ['approved', [ADA, DEV]],
+    ['expired', [ADA]],
   ])('leaves a vote %s at the deadline if the request reached %j', (status, people) => {
     const steps = [step({ vote: vote(), deadline: deadline({ onExpiry: 'approve' }) })];
     const asked = staffing([ADA, BEN], { clock: stepClock({ onExpiry: 'approve' }) });
