@@ -53,7 +53,9 @@ describe('when no one acts after the upgrade', () => {
       .filter((approval) => approval.status !== 'pending')
       .map(({ id, status, closedAt, outdatedAt }) => ({ id, status, closedAt, outdatedAt }));
   const isRequestToEditor = (line: string) =>
-    LOST_SEATS.some(([title, editor]) => line.startsWith(`${editor}: Approval requested`) && line.endsWith(title));
+    [...LOST_SEATS, ['Unvouched page', 'ben']].some(
+      ([title, editor]) => line.startsWith(`${editor}: Approval requested`) && line.endsWith(title),
+    );
 
   /** Leaves out the requests to editors, which come with their step's next lookup. */
   async function collectMessagesUntil(at: number): Promise<readonly string[]> {
