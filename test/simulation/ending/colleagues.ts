@@ -5,7 +5,10 @@ import { repairSteps } from './repairs';
 import { act, callOn, type Site, type Visit } from './site';
 import { count } from './tally';
 
-/** What people do about an item of their own list without an admin's rights. No one rejects. */
+/** Most approvals need several decisions, and should still reach their last step. */
+const REJECTS = 0.1;
+
+/** What people do about an item of their own list without an admin's rights. */
 export async function workOn(site: Site, item: Item): Promise<void> {
   const { list, reader, place, task, text } = item;
   site.story.tell(`${reader.name} reads "${task}" in ${list}: ${text}`);
@@ -37,13 +40,25 @@ const WORK: Partial<Record<Task, (visit: Visit, item: Item) => Promise<boolean>>
 };
 
 /** An approver who has asked a question could decide, but waits for the answer. */
-async function decide({ site, by, place, approval }: Visit, { click }: Item): Promise<boolean> {
+async function decide(visit: Visit, { click }: Item): Promise<boolean> {
+  const { site, by, place, approval } = visit;
   const { id: approvalId, may, questions = [], unreadable } = approval;
   const awaitsAnswer = questions.some((each) => each.by === by.accountId && !each.answer && !each.isDropped);
   if (may.decide === undefined || awaitsAnswer || unreadable !== undefined) return false;
   const { step, content: seen, kinds } = may.decide;
+  if (kinds.includes('reject') && site.random.chance(REJECTS)) return reject(visit, step, seen);
   if (click !== undefined) await click();
   else await callOn(site, by, place, 'approvals/decide', { approvalId, step, seen, ...consentAmong(kinds) });
+  return true;
+}
+
+async function reject({ site, by, place, approval }: Visit, step: number, seen?: string): Promise<boolean> {
+  const input = { approvalId: approval.id, step, seen, decision: 'reject', comment: 'Too expensive' };
+  const { ok } = await callOn(site, by, place, 'approvals/decide', input);
+  if (!ok) return false;
+  site.rejections.push({ approvalId: approval.id, step });
+  site.story.tell(`${by.name} rejects ${approval.definitionName}`);
+  count(site, 'rejection');
   return true;
 }
 

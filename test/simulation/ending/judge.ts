@@ -54,9 +54,16 @@ function judgeEnded(site: Site, approval: Approval, before: readonly Approval[])
   count(site, 'approval that ended');
   count(site, `approval that ended: ${approval.status}${reason}`);
   const earlier = before.find(({ id }) => id === approval.id);
+  if (approval.status === 'approved' && isVetoed(site, approval)) return ['was approved despite a rejection'];
   if (isGivenUp(site, approval)) return ['was cancelled, although it was needed and could have gone on'];
   return countExpiredSteps(approval) > countExpiredSteps(earlier) ? ['was decided by a deadline'] : [];
 }
+
+const isVetoed = ({ rejections }: Site, { id, steps }: Approval): boolean =>
+  rejections.some(({ approvalId, step }) => approvalId === id && needsEveryone(steps[step]));
+
+/** With a higher `fail`, one rejection leaves the step open for an admin or an escalation. */
+const needsEveryone = (step: Step | undefined): boolean => step?.quorum.type === 'all' && (step.quorum.fail ?? 1) === 1;
 
 function isGivenUp(site: Site, { cancelled, definition, subject, startedAt, id }: Approval): boolean {
   const isArchived = subject.kind === 'page' && site.sandbox.confluence.page(subject.id)?.status === 'archived';

@@ -26,6 +26,8 @@ export type Site = {
   readonly beyondRepair: Map<string, string>;
   /** The approvals whose restart was tried and refused. */
   readonly unrestartable: Set<string>;
+  /** The rejections that Baton has accepted. No one undoes them. */
+  readonly rejections: { readonly approvalId: string; readonly step: number }[];
   /** Each step to which an admin had to give an approver, as its panel showed it before. */
   readonly staffedByAdmin: { readonly approval: ApprovalView; readonly step: number; readonly place: Place }[];
 };
@@ -48,6 +50,7 @@ export async function openCopy(snapshot: Snapshot, { seed, app }: SiteOptions): 
     tally: new Map(),
     beyondRepair: new Map(),
     unrestartable: new Set(),
+    rejections: [],
     staffedByAdmin: [],
   };
 }

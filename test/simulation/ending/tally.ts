@@ -14,6 +14,7 @@ export const ENDING_KINDS = (
     ['item in My work: resubmit', 2],
     ['item in My work: request again', 2],
     ['newest message: decide', 5],
+    ['rejection', 5],
     ['repair by an admin', 5],
     ['field that reads: Approved', 10],
   ] as const
