@@ -31,6 +31,7 @@ export const snapshotOf = (approval: Approval, sequence: number, texts: Texts): 
   sequence,
   subject: approval.subject,
   isMoved: approval.movedFrom !== undefined,
+  hasOutcome: approval.status !== 'pending',
   groupOf(index) {
     const step = approval.steps[index];
     if (step === undefined) return undefined;

@@ -128,6 +128,8 @@ type SnapshotAccess = {
 
 type SnapshotContent = {
   readonly texts: Texts;
+  /** Whether the record has closed. Even a request that a reminder has replaced then shows how. */
+  readonly hasOutcome?: boolean;
   /**
    * A short hash of a message's content. If the engine provides it, events that don't change the message cause no
    * update.

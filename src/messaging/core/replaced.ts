@@ -22,6 +22,15 @@ export const requestRoundOf = ({ kind, round, asking }: Row): number | undefined
 export const replacementOf = ({ replaced, slack }: Row): string | undefined =>
   replaced !== undefined && replaced.ts === slack?.posted?.ts ? replaced.by : undefined;
 
+/**
+ * Whether a replaced message has nothing but its link, and so needs no updates. A request shows the outcome once there
+ * is one, and a message that hides its subject always shows the record's state.
+ */
+export function showsOnlyLink(row: Row, { hasOutcome }: { readonly hasOutcome?: boolean }): boolean {
+  if (replacementOf(row) === undefined || row.hidden) return false;
+  return row.kind === 'reminder' || !hasOutcome;
+}
+
 /** Only this many recent reminders are updated or replaced. */
 export const MAX_REMINDERS = 10;
 

@@ -29,12 +29,16 @@ async function rejectAnother(story: Story): Promise<void> {
 }
 
 /** Follows Ben's request, the channel's post, and Ada's notice of the outcome. */
-async function givenApproved(onChange = 'mark', minutes = 10) {
+async function givenApproved(onChange = 'mark', minutes = 10, { isReminded = false } = {}) {
   const story = await openStory();
   await edit(story, TEXT);
   const terms = { delivery, undoMinutes: 5, changes: { onChange }, validity: { days: 1 } };
   await story.define('Policy', [step(['ben'])], { terms });
   await story.start('Policy', { place });
+  if (isReminded) {
+    accepted(await story.act('ada', { type: 'remind', step: 0 }, place));
+    await story.settle(1);
+  }
   accepted(await story.decide('ben', 'approve', { place, comment: 'Fine.' }));
   await story.settle(minutes);
   const all = () => story.sandbox.slack.messages(TEAM);
@@ -80,6 +84,14 @@ describe.each(Object.entries(CASES))('an approval that is %s', (_, { heading, wh
       });
     await story.sandbox.drain();
     expect(wordsOf(story.modal('ben'))).toContain(`${heading}: Policy`);
+  });
+
+  it('says so in a request that a reminder had replaced, and in that reminder', async () => {
+    const { story, headings } = await givenApproved('mark', 10, { isReminded: true });
+
+    await cause(story);
+
+    expect(headings()).toEqual(Array(4).fill(heading));
   });
 });
 

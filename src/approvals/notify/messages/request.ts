@@ -1,6 +1,6 @@
 import { type Instant, isExternal, type PersonId } from '../../../base/shared/brand';
 import { reminderNumber } from '../../../messaging/core/keys';
-import { replacementOf, requestRoundOf } from '../../../messaging/core/replaced';
+import { replacementOf, requestRoundOf, showsOnlyLink } from '../../../messaging/core/replaced';
 import { readsFromOutside } from '../../../messaging/core/stored-access';
 import { type Phrase, phrase } from '../../../messaging/templates/phrase';
 import { shortComment } from '../../../messaging/templates/variables';
@@ -37,7 +37,7 @@ export function requestMessage(source: MessageSource, step: Step, reader: Person
   if (row.hidden) return hiddenRequest(source, step, reader);
   // The link to a later reminder that has taken over this message's buttons.
   const newer = replacementOf(row);
-  if (newer !== undefined && (approval.status === 'pending' || row.kind === 'reminder')) {
+  if (showsOnlyLink(row, { hasOutcome: approval.status !== 'pending' })) {
     return { ...say(source, 'replaced'), facts: stepFacts(source).slice(0, 1), offers: { newer } };
   }
   const seat = readerSeat(approval, reader, row.step);

@@ -10,7 +10,7 @@ import type { PlannedNotification } from '../../core/model';
 import { mayNeedUpdate } from '../../core/next-action';
 import type { NotificationPlan, Snapshot } from '../../core/notifier';
 import { newNotification } from '../../core/obsolete';
-import { replacementOf } from '../../core/replaced';
+import { showsOnlyLink } from '../../core/replaced';
 import { type DeliveryTask, PER_TASK } from '../due';
 import { createBursts } from '../lists/bursts';
 import { requestRedraw } from '../redraw';
@@ -41,7 +41,7 @@ export function createDelivery(deps: Deps) {
   async function notify(snapshot: Snapshot, { created, updated, mayEndNotices }: NotificationPlan): Promise<void> {
     const { record } = snapshot;
     const forwarded = await planForwardingForErased(snapshot, created);
-    const plan = distinctPlanned([...created, ...forwarded, ...(await findRowsToUpdate(record, updated))]);
+    const plan = distinctPlanned([...created, ...forwarded, ...(await findRowsToUpdate(snapshot, updated))]);
     // Even an empty batch checks whether earlier notices are resolved: see `state-notices.ts`.
     const hasWork = plan.length > 0 || (mayEndNotices && (await hasStateNotices(snapshot)));
     if (!hasWork) return;
@@ -63,9 +63,9 @@ export function createDelivery(deps: Deps) {
   const hasStateNotices = async (snapshot: Snapshot): Promise<boolean> =>
     (await store.getMany(stateNoticeRefs(snapshot))).size > 0;
 
-  /** Keeps the stored rows that may need an update. A message that a reminder has replaced needs none. */
+  /** Keeps the stored rows that may need an update. */
   async function findRowsToUpdate(
-    record: string,
+    { record, hasOutcome }: Snapshot,
     plan: readonly PlannedNotification[],
   ): Promise<readonly PlannedNotification[]> {
     if (plan.length === 0) return [];
@@ -73,7 +73,7 @@ export function createDelivery(deps: Deps) {
     return plan.filter((planned) => {
       const row = existing(planned);
       if (planned.isOnlyForList && row?.listedIn === undefined) return false;
-      return row !== undefined && mayNeedUpdate(row) && replacementOf(row) === undefined;
+      return row !== undefined && mayNeedUpdate(row) && !showsOnlyLink(row, { hasOutcome });
     });
   }
 
