@@ -17,7 +17,7 @@ const expectTurn = async (policy: Policy, task: string, ...people: Name[]) =>
   expect((await policy.newest()).turns).toMatchObject([{ task, who: people.map(accountId) }]);
 
 describe('an approver who edits', () => {
-  it('takes his seat along if all must approve', async () => {
+  it('keeps his no if all must approve, also in the next renewal', async () => {
     const step = { exclude: ['requester'], asks: asking('ben', 'lea'), quorum: { type: 'all' } };
     const policy = await openApproved({ ...RENEWING, step });
     await policy.decide('lea');
@@ -26,10 +26,16 @@ describe('an approver who edits', () => {
     await policy.decide('lea');
     await policy.edit('ben', 201);
     await policy.wait(7);
-    expect(policy.last('ben')?.words).toContain('You edited the page');
+    expect(policy.last('ben')?.words).toContain('You edited this page, so it also needs a colleague’s approval.');
+    expect(await policy.decide('lea')).toMatchObject({ state: 'pending' });
+    expect(await policy.decide('ben', 'reject')).toMatchObject({ state: 'rejected' });
 
-    expect(await policy.decide('lea')).toMatchObject({ state: 'approved' });
-    expect(policy.last('lea')?.words).toMatch(/Decided without .*, who edited the page/);
+    await policy.edit('ben', 202);
+    await policy.edit('dev', 190);
+    await policy.renew();
+    expect(await policy.decide('lea')).toMatchObject({ state: 'pending' });
+    await expectTurn(policy, 'decide', 'ben');
+    expect(await policy.decide('ben')).toMatchObject({ state: 'approved' });
   });
 
   it('is asked once the requester has vouched for the edits that she saw', async () => {
