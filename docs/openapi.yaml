@@ -1046,6 +1046,10 @@ components:
                       description: The names of the options that they voted for.
                       type: array
                       items: { type: string }
+                    hadEdited:
+                      description: The approver had edited the page, so their consent doesn’t count toward the quorum. Their objection does.
+                      type: boolean
+                      const: true
                     commented: { description: The decision has a comment., type: boolean, const: true }
                     comment:
                       description: Such as the reason for a rejection. Only in reads, and only with the scope `approvals:comments`.

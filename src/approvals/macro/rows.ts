@@ -5,6 +5,7 @@ import { isUndecided } from '../core/steps/steps';
 import { isRunning } from '../core/steps/waiting';
 import { waitStateOf } from '../core/turns/wait-state';
 import { dueDateOf } from '../notify/words/due';
+import { hadEditedText } from '../notify/words/had-edited';
 import { closingReason } from '../notify/words/status';
 import type { SignOffRow } from './contract';
 
@@ -39,12 +40,14 @@ function decisionRow(
   const version = versionWith(approval, { digest: basis, version: decision.version });
   const decidedOn = version === undefined ? 'earlier text' : `version ${version}`;
   const versionSuffix = basis === digest ? '' : ` (${decidedOn})`;
+  const hadEdited = hadEditedText(decision);
+  const editSuffix = delegate && hadEdited ? ` for the approver${hadEdited}` : hadEdited;
   return [
     {
       step: step.name,
       person: delegate ?? id,
       inPlaceOf: delegate && id,
-      decision: decisionText(step, decision) + versionSuffix,
+      decision: decisionText(step, decision) + versionSuffix + editSuffix,
       at,
     },
   ];

@@ -96,12 +96,12 @@ type KeptOfStep = {
 type KeptOfApprover = {
   _:
     | 'id round addressIgnored barred outside isUnnamed byAdmin objectedIn hasObjected askedAbout wasCleared space'
-    | 'formerReporter inPlaceOf added onTop';
+    | 'formerReporter inPlaceOf added onTop isEditor';
   delegates: 'id until enteredBy';
   called: 'by reason';
   successor: 'to by reason at';
   decision: {
-    _: 'kind at via sequence commented basis isPublic by options version lastFile';
+    _: 'kind at via sequence commented basis isPublic by options version lastFile asEditor';
     undo: 'until extendedFor';
   };
   earlier: 'at sequence by kind';

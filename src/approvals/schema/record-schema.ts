@@ -59,6 +59,7 @@ export const approvalEvent = z.lazy(() =>
       by: person,
       /** The approver for whom a delegate decided. */
       inPlaceOf: z.optional(person),
+      asEditor: z.optional(z.literal(true)),
       kind: decisionKind,
       via,
       comment: z.optional(z.string()),

@@ -12,6 +12,7 @@ import type { Approval, Approver, Decision, OpenStep, Step } from '../core/model
 import { withShownReasons } from '../core/turns/editor-seats';
 import { DECIDED, EXCLUDED, excludedText } from '../core/words';
 import { dueDayOf } from '../notify/words/due';
+import { hadEditedText } from '../notify/words/had-edited';
 import { closingReason, progressText } from '../notify/words/status';
 
 /** The timeline in the "View details" modal: a heading for each step, and a line for each of its approvers. */
@@ -169,7 +170,9 @@ function decisionLine(
   const { by, kind, at, options, commented, sequence } = decision;
   const onBehalf = by === undefined ? '' : ` for ${personIn(people, id)}`;
   const chosen = options === undefined ? '' : ` ${optionsText(step, options)}`;
-  const sentence = `${personIn(people, by ?? id)} ${DECIDED[kind]}${chosen}${onBehalf} ${slackDate(at)}`;
+  const hadEdited = hadEditedText(decision);
+  const when = hadEdited === '' ? slackDate(at) : `(${slackDate(at)})`;
+  const sentence = `${personIn(people, by ?? id)} ${DECIDED[kind]}${chosen}${onBehalf}${hadEdited} ${when}`;
   const comment = commented ? comments.get(sequence) : undefined;
   if (comment !== undefined) return `${sentence}\n${withMrkdwnLinks(quoted(comment, commentChars), addresses)}`;
   return commented ? `${sentence}, with a comment` : sentence;

@@ -37,7 +37,7 @@ import { type Remark, reasonsOf, remarksOf } from '../notify/remarks';
 import { colleaguesAddresses } from '../notify/words/addresses';
 import { missingNote } from '../notify/words/conditions';
 import { dueDateOf } from '../notify/words/due';
-import { basisText, closingReason, pendingEffectsText } from '../notify/words/status';
+import { basisText, closingReason, pendingEffectsText, shownTally } from '../notify/words/status';
 import { missingPeopleText } from '../notify/words/wait-state';
 import { toCardView, toRemarkViews } from './card-view';
 import type {
@@ -240,7 +240,7 @@ type StepContext = Pick<Approval, 'due'> & {
 };
 
 function toStepView(step: Step, index: number, context: StepContext): StepView {
-  const { approved, needed } = tally(step);
+  const { approved, needed } = shownTally(step);
   const vote = toVoteView(step, context);
   const closedBy = closingReason(step);
   // Extra approvers must approve in addition to the quorum, so they are counted separately.
@@ -270,7 +270,8 @@ function needsAnyOne(step: Step): boolean {
   const { approved, needed } = tally(step);
   const areApproversEqual =
     ['any', 'number', 'percent'].includes(step.quorum.type) && extraApprovers(step).length === 0;
-  return step.status === 'open' && areApproversEqual && needed - approved === 1;
+  const awaitsEditor = step.approvers.some((approver) => approver.isEditor && isUndecided(approver));
+  return step.status === 'open' && areApproversEqual && !awaitsEditor && needed - approved === 1;
 }
 
 function plannedApproverOf({ status, asks, approvers }: Step): PersonId | undefined {
@@ -333,6 +334,7 @@ function toApproverView(
     removal,
     added,
     onTop,
+    hasEdited: decision ? decision.asEditor : approver.isEditor,
     called,
     predecessor: called && predecessorOf(step, id),
   };

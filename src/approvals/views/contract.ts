@@ -69,6 +69,8 @@ export type ApproverView = {
   added?: 'by-hand' | 'escalation';
   /** Set if this person's approval is required in addition to the quorum. */
   onTop?: true;
+  /** Set if this person edited the page, so that their consent isn't enough without a colleague's. */
+  hasEdited?: true;
   /** The person who added this approver, and the reason. */
   called?: { by: string; reason: string };
   /** The person who had this seat before. `hasLeft` is true if they were replaced for being deactivated. */

@@ -12,6 +12,7 @@ import { actingRequester } from '../core/steps/stand-in';
 import { deadlockCauseText, decidedText, noConsentText, VIA } from '../core/words';
 import { colleaguesAddresses } from '../notify/words/addresses';
 import { missingText, stepNames, valuesText } from '../notify/words/conditions';
+import { hadEditedText } from '../notify/words/had-edited';
 import { refusalReason } from '../notify/words/refusals';
 import { approvedLines } from '../store/approved';
 import type { HistoryText, HistoryView } from './contract';
@@ -337,10 +338,12 @@ function closedText(approval: Approval, { by, outcome }: EventOf<'approval.close
 const inPlaceOf = (other: PersonId | undefined): HistoryText => (other === undefined ? [] : [', for ', person(other)]);
 
 function decisionText({ steps }: Approval, event: EventOf<'decision.made'>, step: string): HistoryText {
+  const hadEdited = hadEditedText({ ...event, by: event.inPlaceOf && event.by });
   return [
     person(event.by),
     ` ${decidedText(steps[event.step]?.vote, event)} in ${step}, ${VIA[event.via]}`,
     ...inPlaceOf(event.inPlaceOf),
+    ...(hadEdited === '' ? [] : [hadEdited]),
   ];
 }
 

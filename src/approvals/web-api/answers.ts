@@ -49,6 +49,10 @@ const stepAnswer = z.object({
       decidedBy: z.optional(z.string()),
       decidedAt: z.optional(time),
       options: withDescription(z.optional(z.array(z.string())), 'The names of the options that they voted for.'),
+      hadEdited: withDescription(
+        z.optional(z.literal(true)),
+        'The approver had edited the page, so their consent doesn’t count toward the quorum. Their objection does.',
+      ),
       commented: withDescription(z.optional(z.literal(true)), 'The decision has a comment.'),
       comment: withDescription(
         z.optional(z.string()),
@@ -206,6 +210,7 @@ function toApprover(
     decidedBy: decision.by ?? id,
     decidedAt: toIso(decision.at),
     options: decision.options?.flatMap((option) => vote?.options[option]?.name ?? []),
+    hadEdited: decision.asEditor,
     commented: decision.commented || undefined,
     comment: comments?.get(decision.sequence),
   };

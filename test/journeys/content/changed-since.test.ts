@@ -30,6 +30,7 @@ it('notes that the content has changed since the approval, until the edit is und
   await approve('ben');
   await approve('cleo');
   expect(await polled()).toMatchObject({ state: 'approved', changed: false });
+  expect(wordsOf(story.message('ada'))).toMatch(/^Approved.+Changed since the request.+Pay 900 euros/s);
 
   await retitle('Pay 90,000 euros');
   expect(await polled()).toMatchObject({ state: 'approved', outdated: false, changed: true });

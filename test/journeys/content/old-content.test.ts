@@ -21,7 +21,7 @@ describe('an earlier version of a page', () => {
     story().sandbox.confluence.deleteVersion(id, version);
     await ask();
 
-    expect(request()).toContain('Changed since version 2 was approved');
+    expect(request()).toContain('Changed since it was approved');
     expect(request()).toContain(CANNOT_SHOW);
     expect(request()).not.toMatch(/440 →|Compare in Confluence/);
   });

@@ -61,6 +61,7 @@ export function castDecision(
     via,
     basis: shownDigest,
     version,
+    asEditor: decision.asEditor,
     inPlaceOf: isDelegate ? approver.id : undefined,
     comment,
     options,

@@ -13,7 +13,6 @@ import type { FieldNames } from '../../../site/subjects/reading/field-names';
 import { stepOverdueSince } from '../../core/deadlines/overdue';
 import { isDirect } from '../../core/direct';
 import type { Approval, Step } from '../../core/model';
-import { tally } from '../../core/steps/quorum';
 import type { DecidedApprover } from '../../core/steps/steps';
 import { voidReasonOf } from '../../core/verdict/verdict';
 import { DECIDED, decidedText } from '../../core/words';
@@ -22,7 +21,7 @@ import { approvalCatalog, type MessageType, type Values } from '../catalog';
 import type { OfferedActions } from '../slack/buttons';
 import { duePhrase } from '../words/due';
 import { latestChangesOf, latestSectionsOf } from '../words/sections';
-import { hasOnlyApprover, progressText, tallyText, VOID_LABEL } from '../words/status';
+import { hasOnlyApprover, progressText, shownTally, tallyText, VOID_LABEL } from '../words/status';
 import { detailsFor } from './details';
 
 /**
@@ -95,7 +94,7 @@ export function say(source: MessageSource, type: MessageType, values: Values = {
   const { definition, requester, steps, subject } = approval;
   const step = steps[row.step];
   // An email uses the counts from when it was created, so that a retry has the same text.
-  const counts = step && tally(isEmail && row.createdAt !== undefined ? asOf(step, row.createdAt) : step);
+  const counts = step && shownTally(isEmail && row.createdAt !== undefined ? asOf(step, row.createdAt) : step);
   const common: Values = {
     isVote: step?.vote !== undefined,
     approvals: counts?.approved,

@@ -5,7 +5,7 @@ import { VIA } from '../../core/words';
 import { missingText } from '../words/conditions';
 import { basisText, closingReason, outcomeWordOf } from '../words/status';
 import { type ApprovalMessage, decisionPhrase, decisionsIn, type MessageSource, say } from './message';
-import { changedSinceNotes, overruledNotes, removalNotes, stepResult } from './outcome';
+import { changedSinceNotes, editorConsentNotes, overruledNotes, removalNotes, stepResult } from './outcome';
 
 const CANCELLED: Record<CancelReason, string> = {
   'by-requester': 'cancelled by the requester',
@@ -24,6 +24,7 @@ export function outcomeComment(source: MessageSource): ApprovalMessage {
     ...say(source, 'comment', { outcome: outcomeOf(approval), until }),
     notes: [
       ...removalNotes(approval),
+      ...editorConsentNotes(source),
       ...(approval.outdatedAt === undefined
         ? [...changedSinceNotes(approval), ...skippedTransitionNotes(approval), ...overruledNotes(approval)]
         : [[outdatedText(approval)]]),

@@ -1,5 +1,6 @@
 import { isExternal, type PersonId } from '../../../base/shared/brand';
 import { oneLine } from '../../../clients/mail/text';
+import { readsFromOutside } from '../../../messaging/core/stored-access';
 import { joinPhrases, type Phrase, phrase } from '../../../messaging/templates/phrase';
 import { hasChangedSinceDecision, isPassedByVote } from '../../core/approval';
 import type { Vote } from '../../core/definition';
@@ -14,12 +15,14 @@ import { type VoidReason, voidReasonOf } from '../../core/verdict/verdict';
 import { CHANGED_SINCE, noConsentText } from '../../core/words';
 import { formerHolderOf } from '../card';
 import { missingNote } from '../words/conditions';
+import { hadEditedText } from '../words/had-edited';
 import { sectionsSinceRequest } from '../words/sections';
 import { closingReason, itemOf } from '../words/status';
 import {
   type ApprovalMessage,
   byName,
   decisionLines,
+  decisionPhrase,
   decisionsIn,
   listPhrase,
   type MessageSource,
@@ -63,7 +66,12 @@ export function outcomeMessage(source: MessageSource, approval: ClosedApproval):
   // Other readers may be from other companies, and must not learn each other's addresses.
   const unreached = isRequester ? unreachedNotes(approval, row.recipient) : [];
   const unanswered = unansweredAtDeadline(source);
-  const notes = [...unanswered.notes, ...unreached, ...outcomeNotes(approval, row.recipient)];
+  const notes = [
+    ...unanswered.notes,
+    ...unreached,
+    ...editorConsentNotes(source),
+    ...outcomeNotes(approval, row.recipient),
+  ];
   // Below other notes, a bare "Reason" would seem to explain the last of them.
   const action = approval.cancelled === 'restarted' ? 'restarting' : 'cancelling';
   const label = notes.length === 0 ? 'Reason' : `Reason for ${action}`;
@@ -93,7 +101,7 @@ function voidOutcome(source: MessageSource, approval: ClosedApproval, reason: Vo
   return {
     ...say(source, 'approved', { result: approvalResult({ ...approval, steps: votes }, reader) }),
     page: cardIn(source),
-    notes: [...validity, ...outcomeNotes(approval, reader)],
+    notes: [...validity, ...editorConsentNotes(source), ...outcomeNotes(approval, reader)],
     details: decisionList(source, approval).details,
   };
 }
@@ -175,7 +183,18 @@ export const removalNotes = ({ steps }: Approval, reader?: PersonId): readonly P
     }),
   );
 
-/** Says why a step that counts everyone has passed without some of its approvers. */
+/** "Ben approved, and had edited the page." Channels, and people who can't open the page, aren't told who edited. */
+export function editorConsentNotes({ approval, row }: MessageSource): readonly Phrase[] {
+  if (row.kind === 'channel-request' || row.hidden || readsFromOutside(row)) return [];
+  return decisionsIn(approval.steps).flatMap((entry) => {
+    const hadEdited = hadEditedText(entry.decision);
+    if (hadEdited === '') return [];
+    const limit = entry.step.vote === undefined ? '' : ' That vote counts only for an option that rejects.';
+    return [phrase`${stepPrefix(approval, entry.step)}${decisionPhrase(entry, row.recipient)}${hadEdited}.${limit}`];
+  });
+}
+
+/** In an older record, a step that counts everyone may have passed without the approvers who edited. */
 function editorNotes(approval: Approval, reader: Reader): readonly Phrase[] {
   // Channels aren't told who edited.
   if (reader === undefined) return [];

@@ -5,7 +5,8 @@ import type { Effect, Subject } from '../../../site/subjects/core/model';
 import { expectedEffects, isPassedByVote, olderContentOf } from '../../core/approval';
 import { versionWith } from '../../core/content/page-versions';
 import type { Approval, ApprovalOutcome, ClosedApproval, ClosedStep, Decision, Step } from '../../core/model';
-import { tally } from '../../core/steps/quorum';
+import { hasEditorConsent } from '../../core/steps/editor-answers';
+import { type QuorumTally, tally } from '../../core/steps/quorum';
 import { currentApprovers, isUndecided } from '../../core/steps/steps';
 import { countVotes } from '../../core/steps/vote';
 import type { VoidReason } from '../../core/verdict/verdict';
@@ -51,8 +52,18 @@ export const itemOf = ({ kind }: Subject): string => (kind === 'page' ? 'page' :
 /** Whether one person decides the step alone, so that a count such as "0 of 1" would add nothing. */
 export const hasOnlyApprover = (step: Step): boolean => currentApprovers(step).length === 1 && tally(step).needed <= 1;
 
+/**
+ * The tally as people read it. The quorum counts an editor's consent as an abstention, which would read "0 of 1" next to
+ * "Ben approved". So it is added to both figures, which leaves the number of missing approvals as it is.
+ */
+export function shownTally(step: Step): Omit<QuorumTally, 'abstained'> {
+  const counts = tally(step);
+  const byEditors = currentApprovers(step).filter((approver) => hasEditorConsent(step, approver)).length;
+  return { ...counts, approved: counts.approved + byEditors, needed: counts.needed + byEditors };
+}
+
 export function progressText(step: Step): string {
-  const { approved, needed } = tally(step);
+  const { approved, needed } = shownTally(step);
   if (step.vote !== undefined || step.quorum.type === 'all-responded') return countText(step);
   if (step.quorum.type === 'any-of') return `${countText(step)} so far`;
   return needed === 1 && approved === 0 ? '1 approval needed' : countText(step);
@@ -60,7 +71,7 @@ export function progressText(step: Step): string {
 
 /** The progress as a bare count, for texts that are not updated later. */
 export function countText(step: Step): string {
-  const { approved, needed, responded, people } = tally(step);
+  const { approved, needed, responded, people } = shownTally(step);
   if (step.vote !== undefined) return `${approved} of ${currentApprovers(step).length} voted`;
   if (step.quorum.type === 'all-responded') return `${responded} of ${people} decided`;
   return step.quorum.type === 'any-of' ? approvals(approved) : `${approved} of ${approvals(needed)}`;
