@@ -11,7 +11,8 @@ import { start } from '../../../src/approvals/core/commands/start';
 import { seenOf } from '../../../src/approvals/core/content/seen';
 import { nextRequesterCheckAt, nextTickAt } from '../../../src/approvals/core/deadlines/clock';
 import { isExpired, isLookupDue } from '../../../src/approvals/core/deadlines/due';
-import { expiryOf, keepsWaiting } from '../../../src/approvals/core/deadlines/overdue';
+import { nextReminderAt } from '../../../src/approvals/core/deadlines/last-call';
+import { expiryOf, keepsWaiting, silenceClockOf } from '../../../src/approvals/core/deadlines/overdue';
 import type { Readers } from '../../../src/approvals/core/deadlines/time-to-object';
 import type { FreshApprovalFacts } from '../../../src/approvals/core/fresh';
 import type { Approval, Approver, EditRenewalFault, RenewalFault, Step } from '../../../src/approvals/core/model';
@@ -443,7 +444,7 @@ export function createWorld(played: Played, core: Core) {
     const { state } = at(play.approvals, n);
     const dueAt = expiryOf(at(state.steps, step));
     if (dueAt === undefined || minuteOf(dueAt) !== minuteOf(play.at) + minutesToClock(play)) return undefined;
-    play.at += minutesToClock(play) * MINUTE_MS;
+    liveThrough(play, minutesToClock(play));
     const command = { type: 'decide', by: idOf(by), kind: 'reject', via: 'slack', step, seen: seenOf(state) } as const;
     const click = { id: 'click', correlation: 'click', receivedAt: dueAt - 1, by: idOf(by), command };
     return process(play, n, { click }) && processAll(play, isDueIn(play));
@@ -458,9 +459,24 @@ export function createWorld(played: Played, core: Core) {
     return processAll(play, isDueIn(play));
   }
 
+  /** Lets time pass, and makes the last calls on the way. Skipping one would be an outage. */
+  function liveThrough(play: Play, minutes: number): void {
+    const end = minuteOf(play.at) + minutes;
+    const moveTo = (minute: number) => {
+      play.at += Math.max(0, minute - minuteOf(play.at)) * MINUTE_MS;
+    };
+    const lastCalls = statesOf(play).flatMap(({ steps }) => steps.flatMap((step) => nextReminderAt(step) ?? []));
+    for (const minute of lastCalls.map(minuteOf).sort((one, other) => one - other)) {
+      if (minute >= end) break;
+      moveTo(minute);
+      processAll(play, isDueIn(play));
+    }
+    moveTo(end);
+  }
+
   function wait(play: Play, minutes: number): true | undefined {
     if (minutes <= 0 || minutes === Number.POSITIVE_INFINITY) return undefined;
-    play.at += minutes * MINUTE_MS;
+    liveThrough(play, minutes);
     return processAll(play, isDueIn(play));
   }
 
@@ -621,8 +637,18 @@ const clockOf = (approval: Approval): number =>
 
 const isDueIn = (world: World) => (approval: Approval) => clockOf(approval) <= world.at;
 
+/** A last call decides nothing, so waiting for it would only use up a story's depth. */
+function withoutLastCalls(approval: Approval): Approval {
+  if (!approval.steps.some(silenceClockOf)) return approval;
+  const steps = approval.steps.map((step) => {
+    const clock = silenceClockOf(step);
+    return clock ? { ...step, clock: { ...clock, lastCall: undefined } } : step;
+  });
+  return { ...approval, steps };
+}
+
 /** The end of an absence is too far away to wait for. */
 function minutesToClock(world: World): number {
-  const next = Math.min(...statesOf(world).map(clockOf));
+  const next = Math.min(...statesOf(world).map(withoutLastCalls).map(clockOf));
   return next < ORIGIN + ABSENCE_MS ? minuteOf(next) - minuteOf(world.at) : Number.POSITIVE_INFINITY;
 }
