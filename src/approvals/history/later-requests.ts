@@ -3,6 +3,7 @@ import { list } from '../../base/shared/format';
 import { isUnnamedStep } from '../../base/shared/steps/step-names';
 import type { LaterRequest, LaterRequests, LaterSearch } from '../../features/history/engine';
 import type { Approval, Step } from '../core/model';
+import { isAskedAsEditor } from '../core/steps/asked-editors';
 import { currentApprovers, exclusionReason, groupsOf, isPassed, readersOf } from '../core/steps/steps';
 import type { ApprovalServices } from '../services';
 
@@ -36,7 +37,8 @@ function laterRequestsIn(approval: Approval, person: PersonId | undefined): read
 
   return steps.flatMap((step, index) => {
     const approvers = currentApprovers(step).filter(
-      ({ id }) => matchesSearch(id) && exclusionReason(approval, step, id) === undefined,
+      ({ id }) =>
+        matchesSearch(id) && (exclusionReason(approval, step, id) === undefined || isAskedAsEditor(approval, step, id)),
     );
     if (step.status !== 'waiting') return [];
     if (person !== undefined && approvers.length === 0) return [];

@@ -3,6 +3,7 @@ import { quotedStepLabel } from '../../base/shared/steps/step-names';
 import type { Trail } from '../../messaging/delivery/describe';
 import type { SubjectKey } from '../../site/subjects/core/model';
 import type { Approval, Step } from '../core/model';
+import { isAskedAsEditor } from '../core/steps/asked-editors';
 import { areApproversHidden, exclusionReason, readersOf } from '../core/steps/steps';
 import { shownReason } from '../core/turns/editor-seats';
 import { excludedText } from '../core/words';
@@ -35,7 +36,8 @@ const notesOn = (approval: Approval, person: PersonId): readonly string[] =>
 function whyNotAsked(approval: Approval, step: Step, person: PersonId): string | undefined {
   const because = shownReason(approval, person, exclusionReason(approval, step, person));
   const isCustomer = step.excluded.find(({ id }) => id === person)?.isCustomer;
-  if (because !== undefined) return `This person ${excludedText({ because, isCustomer })}, so they can’t decide.`;
+  if (because !== undefined && !isAskedAsEditor(approval, step, person))
+    return `This person ${excludedText({ because, isCustomer })}, so they can’t decide.`;
   // If another step has asked the person, a step that is for other people needs no explanation.
   const isForOthers = step.approvers.length > 0 && !readersOf(step).has(person);
   if (isForOthers && approval.steps.some((otherStep) => hasOpened(otherStep) && readersOf(otherStep).has(person)))

@@ -194,7 +194,7 @@ function lateFilesFor(approval: Approval, reader: PersonId | undefined): readonl
 function unknownEditorRemarks(approval: Approval, { step }: Seat): readonly Remark[] {
   const { status, hasUnknownEditors, afterEdit } = approval;
   if (status !== 'pending' || !hasUnknownEditors || !(afterEdit || needsEveryEditor(approval))) return [];
-  const advice = excludesEditors(step) ? ' If you edited it, leave the decision to someone else.' : '';
+  const advice = excludesEditors(step) ? ' If you edited it, leave approving it to someone else.' : '';
   return [{ label: [`Baton couldn’t list everyone who edited the page.${advice}`] }];
 }
 

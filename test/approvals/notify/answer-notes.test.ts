@@ -12,7 +12,7 @@ import { inChannel, inMail, inMention, inSlack } from '../../support/approval-me
 import { BEN, CLEO, userStep, vote } from '../../support/builders';
 import { delegate, question, staffing, stepClock } from '../../support/commands';
 import { START } from '../../support/fake-ports';
-import { awaitedOf, DEV, inFull, played, replayed } from '../../support/running-approvals';
+import { approver, awaitedOf, DEV, inFull, played, replayed } from '../../support/running-approvals';
 import { wordsOf } from '../../support/slack-reading';
 
 /** Ben, whose delegate is Dev, and Cleo are asked in a step whose silence approves. */
@@ -68,6 +68,12 @@ it.each([
   ['an approver', asking(), {}, `If you don’t answer ${DUE}, that counts as approval.`],
   ['a delegate', asking(), { recipient: DEV }, `If neither you nor Ben answers ${DUE}, that counts as approval.`],
   ['an editor', asking({ isEditor: true }), {}, `If you don’t answer ${DUE}, the others decide without you.`],
+  [
+    'an editor who is asked alone',
+    asking({}, { approvers: [approver(BEN, { isEditor: true })] }),
+    {},
+    `${DUE}, the approval expires.`,
+  ],
   ['an editor’s delegate', asking({ isEditor: true }), { recipient: DEV }, 'Ben edited this page, so it also needs'],
   [
     'a voter',

@@ -48,6 +48,12 @@ async function stateAtDeadline(): Promise<string> {
 const readByAda = (): string => story.messages('ada').map(wordsOf).join('\n');
 
 describe('the silence of an external approver', () => {
+  it('is announced in the email and behind the link', async () => {
+    await ask([external([KIM])]);
+    for (const text of [mailsTo(KIM)[0]?.text, await open(linkTo(KIM))])
+      expect(text).toMatch(/If you don’t answer by .+ UTC, that counts as approval/);
+  });
+
   it('isn’t consent if the email never arrived, and the requester reads whose it was', async () => {
     await ask([external([TYPO])]);
     expect(story.sandbox.mail.accepted()).toMatchObject([{ to: { address: TYPO }, isLost: true }]);

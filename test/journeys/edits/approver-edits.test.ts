@@ -36,6 +36,8 @@ describe('an approver who edits', () => {
     expect(await policy.decide('lea')).toMatchObject({ state: 'pending' });
     await expectTurn(policy, 'decide', 'ben');
     expect(await policy.decide('ben')).toMatchObject({ state: 'approved' });
+    expect((await policy.newest()).steps[0]?.approvers.map(({ hasEdited }) => hasEdited)).toEqual([true, undefined]);
+    expect(JSON.stringify(await policy.call('ada', 'approvals/history'))).toContain('and had edited the page');
   });
 
   it('is asked once the requester has vouched for the edits that she saw', async () => {

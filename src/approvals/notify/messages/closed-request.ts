@@ -137,7 +137,8 @@ export function withoutOwnDecision(source: MessageSource, step: Step, reader: Pe
   const seatDecision = decisionsIn([step]).find(
     ({ id, delegates }) => id === reader || delegates.some((delegate) => delegate.id === reader),
   );
-  if (seatDecision === undefined && isExcludedForEdit(source.approval, step, reader))
+  const hasEditorSeat = step.approvers.some(({ id, isEditor }) => id === reader && isEditor);
+  if (seatDecision === undefined && !hasEditorSeat && isExcludedForEdit(source.approval, step, reader))
     return say(source, 'removed-editor');
   if (seatDecision === undefined) return say(source, step.status === 'open' ? 'removed' : 'step-closed');
   const approver = seatDecision.decider === seatDecision.id ? undefined : nameFor(reader, seatDecision.id);

@@ -86,6 +86,7 @@ function pausedReason(
 /** Names the rule that excludes the person, if there is one. */
 export function notAskedReason(approval: Approval, index: number, person: PersonId): string {
   const step = approval.steps[index];
+  if (step?.approvers.some(({ id, isEditor }) => id === person && isEditor)) return 'no-longer-asked';
   const because = step && exclusionReason(approval, step, person);
   return because === undefined ? 'no-longer-asked' : `excluded-${because}`;
 }

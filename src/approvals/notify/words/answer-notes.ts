@@ -4,7 +4,7 @@ import { phrase } from '../../../messaging/templates/phrase';
 import { awaitsAnswer, questionsIn } from '../../core/commands/questions';
 import type { Approval, OpenStep } from '../../core/model';
 import type { Seat } from '../../core/steps/seat';
-import { isUndecided } from '../../core/steps/steps';
+import { currentApprovers, isUndecided } from '../../core/steps/steps';
 import { duePhrase } from './due';
 
 /**
@@ -64,7 +64,8 @@ function silenceDeadline(approval: Approval, step: OpenStep, { omitsDate }: Note
 }
 
 function effectForSeat(approval: Approval, { step, approver }: Seat, { isEmail, isHidden }: NoteOptions): string {
-  if (approver.isEditor) return 'the others decide without you';
+  const hasOthers = currentApprovers(step).some(({ isEditor }) => !isEditor);
+  if (approver.isEditor) return hasOthers ? 'the others decide without you' : 'the approval expires';
   // An escalation's approver is outside the quorum.
   if (approver.added === 'escalation' && step.vote === undefined) return 'the others’ silence can count as approval';
   const mayHaveTooLittleTime = approver.called !== undefined || approver.added !== undefined;

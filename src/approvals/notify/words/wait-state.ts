@@ -43,7 +43,7 @@ export function missingPeopleText(cause: StuckCause): TextWithPeople | undefined
   if (deactivated.length > 0)
     return [...peopleText(deactivated), ` ${deactivated.length === 1 ? 'is' : 'are'} deactivated`];
   if (cause.type === 'requester' || cause.editors.length === 0) return undefined;
-  return [...peopleText(cause.editors), ' edited the page, and can’t approve it'];
+  return [...peopleText(cause.editors), ' edited the page, so their approval doesn’t count'];
 }
 
 const MAX_NAMES = 3;
