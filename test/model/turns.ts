@@ -1,6 +1,6 @@
 /** Followed up: a page that was approved is still approved, is on its way back, or is with someone whose turn it is. */
 
-import type { Person } from './company';
+import type { Editor, Person } from './company';
 import {
   activeMembersAmong,
   contactOf,
@@ -70,7 +70,7 @@ function faultWithPeople(setup: Setup, memory: Memory, page: ShownPage): string 
   const people = [...activeMembersAmong(memory, memory.newEditors ?? approval.editors), contactOf(approval)];
   const needsVouching = hasTooFewBesides(setup, memory.editors ?? []);
   // If only a voucher can ask again, the editors of a failed request take their turn by improving or undoing the edit.
-  const mayRevise = (who: Person) =>
+  const mayRevise = (who: Editor) =>
     needsVouching && approval.outcome !== 'approved' && approval.editors?.includes(who);
   if (page.turns.some(({ who, to, mayRestart }) => to === 'request' && !mayRestart && !mayRevise(who)))
     return 'Honest: a person may not take their turn';

@@ -205,12 +205,20 @@ function evaluateStaffing(
   at: Instant,
 ): ApprovalTransition {
   if (problem === undefined) {
-    // The lookup found people, so a step that was stuck for lack of approvers no longer is.
-    const unlocked = lacksApprovers(staffed) ? withoutDeadlock(staffed) : staffed;
+    const unlocked = lacksApprovers(staffed) ? withApproversFound(staffed) : staffed;
     return reevaluateStep(withStep(approval, index, unlocked), index, { at, by: SYSTEM });
   }
   const next = withStep(approval, index, staffed);
   return staffed.approvers.some(isUndecided) ? { next, events: [] } : markDeadlocked(next, index, problem, at);
+}
+
+/** A step that was stuck for lack of approvers no longer is. With only editors, it still is, and that is no news. */
+function withApproversFound(step: OpenStep): OpenStep {
+  const { deadlock } = step;
+  const approvers = currentApprovers(step);
+  const hasOnlyEditors = approvers.length > 0 && approvers.every(({ isEditor }) => isEditor);
+  if (deadlock?.reason !== 'nobody-active' || !hasOnlyEditors) return withoutDeadlock(step);
+  return { ...step, deadlock: { ...deadlock, reason: 'quorum-out-of-reach' } };
 }
 
 const hasSamePeopleAndClock = (before: OpenStep, after: OpenStep) =>
