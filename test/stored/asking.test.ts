@@ -105,7 +105,7 @@ describe('when three hours pass after the upgrade', () => {
   });
 
   it('doesn’t approve by silence while a question is open', async () => {
-    await site.hours(3);
+    await site.settle(180);
 
     expect(await approvalOf('Silent question')).toMatchObject({ state: 'expired' });
   });

@@ -193,7 +193,7 @@ describe('when three hours pass after the upgrade', () => {
 
   it('approves by silence where Slack or an email had the request, or the external approver opens the link', async () => {
     await site.sandbox.webTrigger(linkOf('kim@supplier.example'), { method: 'GET' });
-    await site.hours(2);
+    await site.settle(120);
 
     for (const title of ['Silent in Slack', 'Silent by email', 'Opened link'])
       expect(await approvalOf(title), title).toMatchObject({ state: 'approved' });

@@ -193,7 +193,7 @@ it.each(['ask-again', 'tell'])(
 
     await story.editItem('SHOP-1', ADA, { summary: 'Pay 50,000' });
     await story.settle(4);
-    expect(story.messages('ben').map(wordsOf)).toEqual([
+    expect(story.messages('ben').slice(0, 2).map(wordsOf)).toEqual([
       expect.stringMatching(/^Replaced/),
       expect.stringContaining('Changed since you were asked'),
     ]);

@@ -306,7 +306,7 @@ it('names a delegate, but no external approver, and says that silence approved',
   await webTrigger(url, { method: 'POST', headers, body: form.toString() });
   await drain();
   accepted(await story.decide('dev', 'approve', { place }));
-  await story.hours(2);
+  await story.settle(120);
 
   expect(news().map((text) => text.replace('<@U0BEN0001>', 'Ben Castle'))).toEqual(
     twice('by an external approver and Dev Ellis (for Ben Castle).\nSilence counted as approval in step Veto.'),

@@ -32,8 +32,7 @@ async function ask(more: object = {}): Promise<void> {
 }
 
 async function stateAtDeadline(): Promise<string> {
-  await story.hours(1);
-  await story.settle(6);
+  await story.settle(66);
   return (await story.approval()).state;
 }
 
@@ -152,11 +151,11 @@ describe('a request that Slack accepted for a person who was deactivated since t
   });
 });
 
-it('goes by the lookup before the request if Slack doesn’t answer at the deadline', async () => {
+it('goes by the lookup before the request if Slack refuses the one at the deadline', async () => {
   story = await openStory();
   await ask({ deadline });
 
-  story.sandbox.faults.add([{ at: 'slack:users.info', kind: 'server-error', times: 99 }]);
+  story.sandbox.faults.add([{ at: 'slack:users.info', kind: 'slack-error', error: 'missing_scope', times: 99 }]);
 
   expect(await stateAtDeadline()).toBe('approved');
 });

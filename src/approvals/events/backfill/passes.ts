@@ -58,13 +58,6 @@ export const passesOf = ({
     },
   },
   {
-    // Gives open steps that approve at their deadline a last call. It comes before the passes that can take days.
-    name: 'last-calls',
-    pace: { visits: 100, pauseSeconds: 20 },
-    concerns: ({ steps }) => steps.map(silenceClockOf).some((clock) => clock && clock.lastCall === undefined),
-    visit: addLastCalls,
-  },
-  {
     // Gives pages the property by which CQL finds their state.
     name: 'page-state',
     ...WITH_REST_POINTS,
@@ -113,6 +106,13 @@ export const passesOf = ({
     pace: { visits: 50, pauseSeconds: 20 },
     concerns: (approval) => approval.status === 'pending' && passableTurnsOf(approval).length > 0,
     visit: listNotices,
+  },
+  {
+    // Gives open steps that approve at their deadline a last call. Their next lookup could be too late for that.
+    name: 'last-calls',
+    pace: { visits: 100, pauseSeconds: 20 },
+    concerns: ({ steps }) => steps.map(silenceClockOf).some((clock) => clock && clock.lastCall === undefined),
+    visit: addLastCalls,
   },
   {
     // Lets the conditions and actions of running approvals survive the rename of an option or a component.
