@@ -17,6 +17,7 @@ export const SILENCE_KINDS: readonly Kind[] = [
   ['silence of an external approver that approved', 1, silences((_, { step }) => step.approvers.some(isOutsider))],
   ['silence that approved after an answer', 0.5, silences((observed, passed) => waitsIn(observed, passed).length > 0)],
   ['deadline with an unanswered question', 0.5, expiredByQuestion],
+  ['silence that got more time after an outage', 1, extendedByOutage],
 ];
 
 function lostEmails({ day }: Evidence): number {
@@ -38,6 +39,10 @@ function isOutsider({ id }: { readonly id: string }): boolean {
 function silences(fits: (observed: Observed, passed: Passed) => boolean): Kind[2] {
   return ({ day }) =>
     observedOn(day).flatMap((each) => passedInSilence(each).filter((passed) => fits(each, passed))).length;
+}
+
+function extendedByOutage({ cases }: Evidence): number {
+  return cases.flatMap(({ entries }) => entries).filter(({ event }) => event.because === 'outage').length;
 }
 
 function expiredByQuestion({ cases }: Evidence): number {

@@ -1,5 +1,5 @@
 import { accountOf, PEOPLE } from '../cast';
-import { catchUp, finishOperations } from '../catch-up';
+import { catchUp, finishOperations, liveUntil } from '../catch-up';
 import { makeClick, repeatedClick, send } from '../clicking';
 import { type Day, latestPolls, requestIdOf } from '../day-log';
 import { awaitedIn, decideOnPanel } from '../deciding';
@@ -176,10 +176,10 @@ export const waitForDeadline: Action = {
     const latest = () => latestPolls(day).findLast((each) => each.plan === plan)?.poll;
     if (latest() === undefined) day.asked.push(await startPlan(day, plan));
     await catchUp(day);
-    const left = (latest()?.steps[0]?.dueAt ?? 0) - stage.now();
-    if (left <= LAST_MOMENT_MS) return;
+    const dueAt = latest()?.steps[0]?.dueAt ?? 0;
+    if (dueAt - stage.now() <= LAST_MOMENT_MS) return;
     if (stage.random.chance(0.15)) await toggleClosed(day, plan.place);
-    await stage.jump(left - LAST_MOMENT_MS);
+    await liveUntil(day, dueAt - LAST_MOMENT_MS, dueAt, plan.steps[0]?.deadline);
     const seen = requestsIn(day).find((each) => each.plan === plan.name);
     const action = seen?.choices.findLast(({ id }) => id === 'approve' || id === 'reject')?.id;
     if (seen !== undefined && action !== undefined && stage.random.chance(0.7))

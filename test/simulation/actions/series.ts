@@ -1,5 +1,5 @@
 import { ADMINS } from '../cast';
-import { catchUp, finishOperations } from '../catch-up';
+import { catchUp, finishOperations, liveUntil } from '../catch-up';
 import { makeClick, send } from '../clicking';
 import { type Day, latestPolls } from '../day-log';
 import { actOnPanel, awaitedIn, decideOnPanel, type Known, refreshed, undoOnPanel } from '../deciding';
@@ -115,7 +115,8 @@ export const spoilSilence = onApproval(
     for (const { handle } of how === 'absence' ? seats.slice(0, 3) : [])
       await enterAbsence(day, { handle, later: 0, minutes });
     await catchUp(day);
-    await stage.jump(Math.max(1, dueAt - 10 * MINUTE - stage.now()));
+    const planned = each.plan.steps[each.poll.steps.findIndex((step) => step.dueAt === dueAt)];
+    await liveUntil(day, dueAt - 10 * MINUTE, dueAt, planned?.deadline);
     if (how === 'edit') await editText(day, each.plan.place);
     if (stage.random.chance(0.7)) await catchUp(day);
     await finishOperations(day);

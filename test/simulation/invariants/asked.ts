@@ -24,6 +24,7 @@ export const asked = (observed: Observed): string[] =>
       'of people who were not reached': !wasReached,
       'of people who had too little time':
         wasReached && !hasQuorum(observed, passed, (who) => isSilenceConsent(hadMs(who), dueInMinutes * MINUTE_MS)),
+      'after an outage across its deadline': passed.poll.readFrom - (passed.step.dueAt ?? 0) > 15 * MINUTE_MS,
       'while a question was unanswered': hasUnansweredQuestion(observed, passed),
       'on a closed subject': wasOpen && factsDuring(observed, passed.poll).every(({ isClosed }) => isClosed),
       'on a subject that Baton cannot read': !couldOpen(observed, APP, passed.poll),
