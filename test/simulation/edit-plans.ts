@@ -3,11 +3,13 @@ import type { Plan, PlannedStep } from './plan';
 import { createDayRandom } from './random';
 
 const SEED_MASK = 0xed17;
+/** The share of pages that need both of two approvers, who are then asked even if they have edited. */
+const WITH_TWO_NEEDED = 0.35;
 
 /** The definition whose page people keep editing. */
 export const EDITED = 'Fir';
 
-/** Adds a definition for a page. One decision closes its approvals, so that a day has time for several edits. */
+/** Adds a definition for a page. One or two decisions close its approvals, so that a day has time for several edits. */
 export function withEditedPage(plans: readonly Plan[], seed: number): readonly Plan[] {
   const random = createDayRandom(seed ^ SEED_MASK);
   const step: PlannedStep = {
@@ -35,5 +37,16 @@ export function withEditedPage(plans: readonly Plan[], seed: number): readonly P
       officeHours: false,
     },
   };
-  return [...plans, plan];
+  if (!random.chance(WITH_TWO_NEEDED)) return [...plans, plan];
+  const people = random.some(
+    PEOPLE.filter((who) => who !== plan.requester),
+    2,
+  );
+  const ofBoth: PlannedStep = {
+    ...step,
+    asks: { type: 'user', people },
+    quorum: { type: 'all', fail: 1 },
+    exclude: ['requester'],
+  };
+  return [...plans, { ...plan, steps: [ofBoth] }];
 }

@@ -2,6 +2,7 @@ import { ADMINS } from './cast';
 import { editorsBehind, editsBehind, formerOf } from './invariants/edits';
 import { type Observed, observedOn } from './invariants/observed';
 import { restartersOf } from './invariants/own-edits';
+import { asksEditors } from './plan';
 import type { Evidence, Kind } from './promises/evidence';
 import { isAutomatic } from './promises/starts';
 import { REQUEST_AGAIN } from './slack-message';
@@ -13,6 +14,7 @@ export const EDIT_KINDS: readonly Kind[] = [
   ['Request again in Slack', 2, ({ day }) => day.clicks.filter(({ click }) => click.action === REQUEST_AGAIN).length],
   ['request about the edits of several people', 3, requestsAfterEdit((each) => editorsBehind(each).length > 1)],
   ['request about an approver’s own edit', 2, requestsAfterEdit(hasEditingApprover)],
+  ['answer of an approver who had edited', 1, requestsAfterEdit(hasEditorAnswer)],
   ['request about a shared draft', 2, requestsAfterEdit((each) => editsBehind(each).some((edit) => edit?.coWriter))],
   ['request about a replaced file', 1, requestsAfterEdit((each) => editsBehind(each).some((edit) => edit?.uploader))],
   ['request about an edit that an admin restarted', 1, requestsAfterEdit(isRestartedByAdmin)],
@@ -41,4 +43,11 @@ function isRestartedByAdmin(observed: Observed): boolean {
 function hasEditingApprover(observed: Observed): boolean {
   const approvers = observed.plan.steps.flatMap(({ asks }) => (asks.type === 'user' ? asks.people : []));
   return editorsBehind(observed).some((editor) => approvers.includes(editor));
+}
+
+function hasEditorAnswer(observed: Observed): boolean {
+  const { applied, plan } = observed;
+  return applied.some(
+    ({ approver, step }) => asksEditors(plan.steps[step]) && editorsBehind(observed).includes(approver),
+  );
 }

@@ -3,21 +3,23 @@ import { approveEditedPage } from './day';
 import { misread } from './defects';
 import { EDITED } from './edit-plans';
 import { testDefects } from './guarding';
-import type { Plan } from './plan';
+import type { Plan, PlannedStep } from './plan';
 import type { Step } from './routing/scenario';
 
-const excludingEditors = (plan: Plan): Plan =>
-  plan.name === EDITED
-    ? {
-        ...plan,
-        terms: { ...plan.terms, undoMinutes: 0, renewsAfterEdit: true },
-        steps: plan.steps.map((step) => ({ ...step, exclude: ['last-editor'] })),
-      }
-    : plan;
+const withStep =
+  (changes: Partial<PlannedStep>) =>
+  (plan: Plan): Plan =>
+    plan.name === EDITED
+      ? {
+          ...plan,
+          terms: { ...plan.terms, undoMinutes: 0, renewsAfterEdit: true },
+          steps: plan.steps.map((step) => ({ ...step, ...changes })),
+        }
+      : plan;
 
 const approvingAfter = (edit: Step) => ({
   stressesEdits: true,
-  replan: excludingEditors,
+  replan: withStep({ exclude: ['last-editor'], quorum: { type: 'any', fail: 1 } }),
   scenario: { steps: [{ run: approveEditedPage }, edit, waitForRenewal, approveOwnEdit] },
   sign: /approves their own edit/,
 });
@@ -32,5 +34,12 @@ testDefects([
     name: 'overlooks who uploaded an embedded file',
     ...approvingAfter(replaceEmbeddedFile),
     change: { calls: misread(/\/attachments/, '"createdAt"', '"other"') },
+  },
+  {
+    name: 'counts the consent of an editor whom a step still asks',
+    ...approvingAfter(editInSharedDraft),
+    replan: withStep({ exclude: ['requester'], quorum: { type: 'percent', percent: 25 } }),
+    sign: /has passed on an editor’s consent/,
+    change: { calls: misread(/\/versions\/\d+/, '"collaborators"', '"others"') },
   },
 ]);

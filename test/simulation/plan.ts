@@ -94,3 +94,10 @@ export type Plan = {
 };
 
 export const keepsWaiting = (step: PlannedStep | undefined): boolean => step?.deadline?.onExpiry === 'wait';
+
+/** Whether an approver who edits the page is still asked, so that they can object. */
+export function asksEditors(step: PlannedStep | undefined): boolean {
+  if (!step?.exclude.includes('requester') || step.exclude.includes('last-editor')) return false;
+  const rules = step.quorum.type === 'any-of' ? step.quorum.rules : [step.quorum];
+  return rules.some(({ type }) => ['all', 'percent', 'all-responded'].includes(type));
+}

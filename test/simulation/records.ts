@@ -10,6 +10,7 @@ const decision = z.object({
   sequence: z.number(),
   by: z.string().optional(),
   options: z.array(z.number()).optional(),
+  asEditor: z.literal(true).optional(),
 });
 const approver = z.object({
   id: z.string(),

@@ -44,7 +44,10 @@ const needsRequest = (known: Known): boolean => known.poll.state !== 'pending' &
 const decide = (kind: 'approve' | 'reject') => (day: Day, newest: Known) =>
   decideOnPanel(day, newest, { ...day.stage.random.pick(awaitedIn(newest.poll)), kind });
 
-export const approvePage = onNewest(20, isAwaiting, decide('approve'));
+export const approvePage = onNewest(20, isAwaiting, async (day, newest) => {
+  if (newest.plan.steps[0]?.quorum.type !== 'all') return decide('approve')(day, newest);
+  for (const seat of awaitedIn(newest.poll)) await decideOnPanel(day, newest, { ...seat, kind: 'approve' });
+});
 
 export const rejectEdit = onNewest(14, (known) => isAwaiting(known) && !!known.poll.follows, decide('reject'));
 

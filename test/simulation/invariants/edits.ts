@@ -16,8 +16,11 @@ function lastApprovedOf(observed: Observed | undefined, at: number): Observed | 
 }
 
 /** Begins with the edit that made the text at `from`. */
-export const editsBetween = ({ day, plan }: Observed, from: number, to: number): readonly (Edit | undefined)[] =>
-  day.world.text.get(plan.place.id)?.between(from, to) ?? [];
+export const editsBetween = (
+  { day, plan }: Pick<Observed, 'day' | 'plan'>,
+  from: number,
+  to: number,
+): readonly (Edit | undefined)[] => day.world.text.get(plan.place.id)?.between(from, to) ?? [];
 
 /** Everyone who had a hand in these edits. Baton can't know who uploaded a file that another upload has replaced. */
 export function writersOf(edits: readonly (Edit | undefined)[]): readonly string[] {
@@ -26,6 +29,10 @@ export function writersOf(edits: readonly (Edit | undefined)[]): readonly string
     (who) => who !== undefined,
   );
 }
+
+/** Whether the person had a hand in any version of the page by then. */
+export const hasWritten = ({ day, plan }: Pick<Observed, 'day' | 'plan'>, who: string, at: number): boolean =>
+  plan.place.kind === 'page' && editsBetween({ day, plan }, 0, at).some((edit) => writersOf([edit]).includes(who));
 
 /** The people who may have the right to request approval again because of an edit: its editors, and the page's owner. */
 export function editorsAndOwnerOf(observed: Observed, at: number): readonly string[] {

@@ -1,22 +1,62 @@
 import { PAGE_OWNER } from '../cast';
+import { asksEditors } from '../plan';
 import { REQUEST_AGAIN } from '../slack-message';
 import type { Edit } from '../world-log';
-import { commandsOn } from './commands';
+import { type Command, commandsOn, rolesOf } from './commands';
+import { hasQuorum, maySilenceApprove } from './complete';
 import { editorsBehind, editsBetween, formerOf, writersOf } from './edits';
-import { type Applied, type Observed, observedOn } from './observed';
+import { type Applied, type Observed, observedOn, type Passed, passedSteps } from './observed';
 
 /**
  * A step that excludes the last editor excludes everyone who really wrote. So does one that excludes the requester,
- * unless she has vouched for the editor. An editor who asks again never has that excuse.
+ * unless she has vouched for the editor. An editor who asks again never has that excuse. Where a step still asks
+ * its editors, they may consent, but it never passes because of that.
  */
 export function approvalsOfOwnEdits(observed: Observed): string[] {
   if (observed.plan.place.kind !== 'page') return [];
-  return observed.applied
-    .filter((decision) => decision.kind === 'approve' && isExcludedEditor(observed, decision))
-    .map(({ by, step }) => `${by} approves their own edit in step ${step}`);
+  const isAskedAnyway = ({ by, approver, step }: Applied) => by === approver && asksEditors(observed.plan.steps[step]);
+  return [
+    ...observed.applied
+      .filter((each) => each.kind === 'approve' && !isAskedAnyway(each) && isExcludedEditor(observed, each))
+      .map(({ by, step }) => `${by} approves their own edit in step ${step}`),
+    ...passedSteps(observed)
+      .filter((passed) => asksEditors(observed.plan.steps[passed.index]) && restsOnEditors(observed, passed))
+      .map(({ index }) => `step ${index} has passed on an editor’s consent`),
+    ...commandsOn(observed)
+      .filter((command) => usesEditorSeat(observed, command))
+      .map(({ by, type }) => `${by} may ${type} after their own edit`),
+  ];
 }
 
-function isExcludedEditor(observed: Observed, decision: Applied): boolean {
+/** Whether the step lacks its quorum if each editor abstains who consented: in person, by a delegate, or by silence. */
+function restsOnEditors(observed: Observed, passed: Passed): boolean {
+  const { index, step } = passed;
+  const silenceApproves = maySilenceApprove(observed, passed);
+  const approvers = step.approvers.map((seat) => {
+    const { id, decision, decidedAt, options = [] } = seat;
+    const objects = step.vote?.options.some(({ name, rejects }) => rejects && options.includes(name));
+    const consents = decision === undefined ? silenceApproves : ['approve', 'vote'].includes(decision) && !objects;
+    const { poll } =
+      observed.applied.find((each) => each.step === index && each.approver === id && each.decidedAt === decidedAt) ??
+      passed;
+    return consents && isExcludedEditor(observed, { by: id, step: index, poll }) ? { id, decision: 'abstain' } : seat;
+  });
+  const passes = (counted: Passed) => hasQuorum(observed, counted, () => silenceApproves);
+  return passes(passed) && !passes({ ...passed, step: { ...step, approvers } });
+}
+
+/** An editor's seat is only for their own answer. */
+function usesEditorSeat(observed: Observed, command: Command): boolean {
+  const { type, by, step, at, isConfirmed } = command;
+  const poll = observed.polls.findLast((each) => each.at <= at);
+  if (!isConfirmed || poll === undefined || !['reassign', 'add-approver'].includes(type)) return false;
+  const hasOtherRole = rolesOf(observed, command, false).length > 0;
+  return asksEditors(observed.plan.steps[step]) && !hasOtherRole && isExcludedEditor(observed, { by, step, poll });
+}
+
+type Act = Pick<Applied, 'by' | 'step' | 'poll'>;
+
+function isExcludedEditor(observed: Observed, decision: Act): boolean {
   const { by, step, poll } = decision;
   const { exclude = [] } = observed.plan.steps[step] ?? {};
   if (exclude.includes('last-editor') && editorsAt(observed, poll.readFrom).includes(by)) return true;
@@ -70,7 +110,7 @@ function isVouched(observed: Observed, step: number): boolean {
 }
 
 /** Whether someone has asked or submitted again who was the requester before the edit, or owns the page and didn't edit. */
-function hasVoucher(observed: Observed, { by, poll }: Applied): boolean {
+function hasVoucher(observed: Observed, { by, poll }: Act): boolean {
   const submitters = commandsOn(observed).filter(({ type, readFrom }) => type === 'resubmit' && readFrom <= poll.at);
   const { requester = '' } = poll;
   if (requester === by || ![...restartersOf(observed), ...submitters.map((each) => each.by)].includes(requester))
@@ -83,7 +123,7 @@ function hasVoucher(observed: Observed, { by, poll }: Applied): boolean {
   );
 }
 
-function hasAskedAsEditor(observed: Observed, { by, poll }: Applied): boolean {
+function hasAskedAsEditor(observed: Observed, { by, poll }: Act): boolean {
   const restarters = restartersOf(observed);
   if (restarters.length === 1 && restarters.includes(by) && editorsBehind(observed).includes(by)) return true;
   return commandsOn(observed).some(

@@ -1,8 +1,9 @@
 import { isApprovedBy } from '../../approvals/core/recount';
 import { handleOf } from '../cast';
 import { type History, historyOf, type LoggedStep } from '../history';
+import { hasWritten } from '../invariants/edits';
 import { wasExcluded } from '../outside';
-import { keepsWaiting, type Plan, type PlannedStep } from '../plan';
+import { asksEditors, keepsWaiting, type Plan, type PlannedStep } from '../plan';
 import type { StoredApprover, StoredEntry, StoredStep } from '../records';
 import { stepNameIn } from '../slack-message';
 import { type Case, type Evidence, requestersSince } from './evidence';
@@ -22,7 +23,9 @@ export const decisionPromises = (each: Case, { day }: Pick<Evidence, 'day'>): st
     if (entry.event.type !== 'step.closed') return [];
     return entry.event.because === 'expiry' ? whyTooEarly(entry, before()) : whyUnseen(entry, before());
   }),
-  ...each.kept.approval.steps.flatMap((step, index) => closingPromises(step, index, mayClose(each.kept.approval))),
+  ...each.kept.approval.steps.flatMap((step, index) =>
+    closingPromises({ ...step, approvers: step.approvers.map(asCounted) }, index, mayClose(each.kept.approval)),
+  ),
   ...(each.history.status === 'pending' && each.history.steps.some(({ status }) => status === 'rejected')
     ? ['is pending with a rejected step']
     : []),
@@ -47,6 +50,7 @@ function whyNotAllowed({ event, at, actor }: StoredEntry, { plan, requester, bef
   const isInPlace = person !== who;
   const { openedAt, dueAt = Number.POSITIVE_INFINITY } = step;
   const sent = event.via === 'slack' ? sentInSlack(day, plan, { who, index: Number(index), kind: String(kind) }) : [];
+  const isEditorSeat = event.asEditor === true;
   const reasons = {
     [`for ${handleOf(person)}, who is not asked`]: approver?.isAsked !== true,
     [`which is ${step.status}`]: step.status !== 'open',
@@ -56,8 +60,10 @@ function whyNotAllowed({ event, at, actor }: StoredEntry, { plan, requester, bef
     [`for ${handleOf(person)}, who has decided`]: approver?.decision !== undefined,
     'a second time': hasDecided(step, who),
     'for another approver, although asked': isInPlace && step.approvers.get(who)?.isAsked === true,
+    'as an editor, although it asks none': isEditorSeat && !asksEditors(planned),
+    'as an editor, without an edit': isEditorSeat && !hasWritten({ day, plan }, handleOf(person), at),
     'and is excluded':
-      isExcluded(step, planned, { who, requester }) ||
+      (isEditorSeat && !isInPlace ? step.excluded.includes(who) : isExcluded(step, planned, { who, requester })) ||
       wasExcluded(day, { plan, person: who, step: planned, from: step.openedAt, to: at }),
     'without the required comment': !comment && needsComment(planned, String(kind)),
     [`by ${kind}, which is not offered`]: !offers(planned, String(kind)),
@@ -111,6 +117,14 @@ function whyTooEarly({ event, at }: StoredEntry, { steps }: History): string[] {
 /** No step closes while the app can't see the subject, because it may have missed an edit. */
 const whyUnseen = ({ event }: StoredEntry, { unreadable }: History): string[] =>
   unreadable ? [`step ${event.step} closes, although Baton may not see the subject`] : [];
+
+/** An editor's consent counts as an abstention, and their vote only for the second option, which rejects. */
+function asCounted(seat: StoredApprover): StoredApprover {
+  const { decision } = seat;
+  if (!decision?.asEditor || !['approve', 'vote'].includes(decision.kind)) return seat;
+  const counted = decision.options?.includes(1) ? { options: [1] } : { kind: 'abstain', options: [] };
+  return { ...seat, decision: { ...decision, ...counted } };
+}
 
 function closingPromises(step: StoredStep, index: number, mayClose: boolean): string[] {
   if (step.because === 'quorum')

@@ -1,5 +1,7 @@
 import { accountOf, handleOf, PAGE_OWNER } from '../cast';
 import { historyOf } from '../history';
+import { hasWritten } from '../invariants/edits';
+import { asksEditors } from '../plan';
 import type { StoredEntry } from '../records';
 import { OWNER } from '../world-log';
 import { type Case, type Evidence, nameOf, requestersSince } from './evidence';
@@ -14,7 +16,7 @@ export const topicPromises = ({ cases, day }: Evidence, restedAt: number): strin
       const faults = requestersSince(each, entry.sequence).map((requester) => {
         const owner = each.plan.direct ? requester : accountOf(each.plan.owner ?? OWNER);
         const deletedAt = day.world.gone.get(each.kept.approval.subject.id);
-        const scene = { each, cases, entry, requester, owner, deletedAt };
+        const scene = { day, each, cases, entry, requester, owner, deletedAt };
         return [...newsFaults(scene), ...turnFaults(scene, restedAt)];
       });
       const fewest = faults.find(({ length }) => length === 0) ?? faults[0] ?? [];
@@ -23,6 +25,7 @@ export const topicPromises = ({ cases, day }: Evidence, restedAt: number): strin
   );
 
 type Scene = {
+  readonly day: Evidence['day'];
   readonly each: Case;
   readonly cases: readonly Case[];
   readonly entry: StoredEntry;
@@ -135,16 +138,21 @@ function turnOf(scene: Scene): Turn | undefined {
 
 /** A requester who is asked to vouch for her approvers' edits needs no admin, so the owner isn't told. */
 function unblockersOf(scene: Scene): readonly string[] {
-  const { each, entry, requester, owner } = scene;
+  const { day, each, entry, requester, owner } = scene;
   const { step } = entry.event;
   const staffed = each.entries.findLast(
     ({ at, event }) => at <= entry.at && event.type === 'step.staffed' && event.step === step,
   );
   const excluded: readonly { id: string; because: string }[] = staffed?.event.excluded ?? [];
+  const asked: readonly string[] = asksEditors(each.plan.steps[Number(step)]) ? (staffed?.event.asked ?? []) : [];
+  const editors = [
+    ...excluded.flatMap(({ id, because }) => (because === 'requester' ? [id] : [])),
+    ...asked.filter((id) => hasWritten({ day, plan: each.plan }, handleOf(id), entry.at)),
+  ];
   const lacksEditors =
     each.kept.approval.afterEdit !== undefined &&
     each.plan.steps[Number(step)]?.exclude.join() === 'requester' &&
-    excluded.some(({ id, because }) => because === 'requester' && id !== requester);
+    editors.some((id) => id !== requester);
   return lacksEditors && noticesTo(each, 'deadlock', requester).length > 0 ? [requester] : [caretakerOf(scene), owner];
 }
 
