@@ -48,7 +48,7 @@ const sharedTurnPromises = ({ day, cases }: Evidence): string[] =>
     const { kept, rows = [] } = cases.find((each) => each.kept.key === observed.id) ?? {};
     if (kept?.approval.status !== 'pending') return [];
     const { steps } = kept.approval;
-    if (!steps.some(({ status }) => status === 'returned')) return [];
+    if (!steps.some(({ status }) => status === 'returned') || needsRequester(observed)) return [];
     const approvers = steps.flatMap((step) => step.approvers.flatMap(({ id, decision }) => [id, decision?.by]));
     const told = rows.flatMap(({ topic, recipient }) => (topic === 'changes-requested' ? [recipient] : []));
     const at = day.stage.now();
@@ -57,3 +57,14 @@ const sharedTurnPromises = ({ day, cases }: Evidence): string[] =>
       .filter((editor) => PEOPLE.includes(editor) && ![...approvers, ...told].includes(accountOf(editor)))
       .map((editor) => `edits: ${editor} never heard of the changes requested in ${observed.plan.name}`);
   });
+
+/** If all approvers of a returned step have edited, only the requester can submit again, by vouching for them. */
+function needsRequester(observed: Observed): boolean {
+  const editors = editorsBehind(observed);
+  return (observed.polls.at(-1)?.steps ?? []).some(
+    ({ state, approvers }, index) =>
+      state === 'returned' &&
+      observed.plan.steps[index]?.exclude.join() === 'requester' &&
+      approvers.every(({ id }) => editors.includes(id)),
+  );
+}
