@@ -1,3 +1,4 @@
+import { DAY_MS } from '../../../src/base/shared/durations';
 import { isApprovedBy } from '../../approvals/core/recount';
 import { handleOf } from '../cast';
 import { type History, historyOf, type LoggedStep } from '../history';
@@ -48,7 +49,9 @@ function whyNotAllowed({ event, at, actor }: StoredEntry, { plan, requester, bef
   const person = String(inPlaceOf);
   const approver = step.approvers.get(person);
   const isInPlace = person !== who;
-  const { openedAt, dueAt = Number.POSITIVE_INFINITY } = step;
+  const { openedAt } = step;
+  // People can decide while a deadline that approves waits.
+  const dueAt = (step.dueAt ?? Number.POSITIVE_INFINITY) + (planned.deadline?.onExpiry === 'approve' ? 3 * DAY_MS : 0);
   const sent = event.via === 'slack' ? sentInSlack(day, plan, { who, index: Number(index), kind: String(kind) }) : [];
   const isEditorSeat = event.asEditor === true;
   const reasons = {

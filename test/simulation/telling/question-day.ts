@@ -52,8 +52,7 @@ async function play(day: Day): Promise<void> {
     const answered = random.some(questions, questions.length - random.int(0, 1));
     for (const question of answered) await answer(day, request, question);
     await checkSecrecy(day, request, questions);
-    await day.story.hours(HOURS_TO_DECIDE - 3);
-    await day.story.settle(3 * 60 + 5);
+    await day.story.settle(HOURS_TO_DECIDE * 60);
     checkReminders(day, request, questions);
     if (setting !== 'beside an outsider') await checkSilence(day, request, questions);
     await checkSecrecy(day, request, questions);
