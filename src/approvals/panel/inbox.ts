@@ -23,6 +23,7 @@ import {
   waitingSince,
   waitingView,
 } from '../notify/inbox';
+import { answerNotes } from '../notify/words/answer-notes';
 import { dueDateOf } from '../notify/words/due';
 import { toVoteView } from '../views/approval-view';
 import { toCardView, toDecideView, toRemarkViews } from '../views/card-view';
@@ -125,7 +126,7 @@ function toTask(waiting: View<WaitingApproval>, viewer: AccountId, card: Approva
   switch (waiting.type) {
     case 'decide':
       return card === undefined
-        ? { type: 'decide', kinds: [], explain: [], inPlaceOf: inPlaceOf(waiting, viewer) }
+        ? toHiddenDecision(waiting, viewer)
         : { type: 'decide', ...toDecideView(waiting.approval, waiting, card), vote: toVoteView(waiting.step) };
     case 'close-vote':
       return {
@@ -140,4 +141,15 @@ function toTask(waiting: View<WaitingApproval>, viewer: AccountId, card: Approva
     case 'resubmit':
       return { type: 'resubmit', by: changesAskedBy(waiting), remark: waiting.remark };
   }
+}
+
+function toHiddenDecision(waiting: Extract<WaitingApproval, { type: 'decide' }>, viewer: AccountId): InboxTask {
+  const notes = answerNotes(waiting.approval, waiting, viewer, { isHidden: true });
+  return {
+    type: 'decide',
+    kinds: [],
+    explain: [],
+    inPlaceOf: inPlaceOf(waiting, viewer),
+    answerNotes: notes.length === 0 ? undefined : notes,
+  };
 }

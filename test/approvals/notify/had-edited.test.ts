@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import type { Approval } from '../../../src/approvals/core/model';
+import { approvalTrail } from '../../../src/approvals/history/trail';
 import { rowsOf } from '../../../src/approvals/macro/rows';
 import { renderDetails } from '../../../src/approvals/slack/details';
 import { inChannel, inComment, inMail, inSlack, noticeTo } from '../../support/approval-messages';
@@ -41,4 +42,10 @@ it('tells neither a channel nor a reader without access who edited', () => {
 
 it.each([BEN, CLEO])('counts one more approval to come after that of %s', (first) => {
   expect(wordsOf(inChannel(after(decision(first))))).toContain('1 of 2 approvals');
+});
+
+it('doesn’t tell History that the editor can’t decide', () => {
+  const { next } = played([{ ...userStep([BEN, CLEO]), exclude: ['requester'] }], staffing([BEN, CLEO]));
+  const approval = { ...next, formerRequesters: [BEN], formerEditors: [BEN] };
+  expect(approvalTrail(approval.subject, [approval], BEN).notes).toEqual([]);
 });

@@ -9,6 +9,7 @@ import type {
 import { approvalTexts as texts } from '../texts/approval';
 import { formatInstant } from '../ui/dates';
 import { textOf } from './history-text';
+import { momentText } from './steps';
 
 export type ShownDecisionKind = DecisionView['kind'];
 
@@ -81,7 +82,7 @@ export function taskNotes(task: InboxTask, nameOf: (id: string) => string): read
 export function answerNotesOf(task: InboxTask, nameOf: (id: string) => string): readonly string[] {
   const notes = task.type === 'decide' ? (task.answerNotes ?? []) : [];
   return notes.map((note) => {
-    const text = note.map((part) => (typeof part === 'object' && 'at' in part ? formatInstant(part.at) : part));
+    const text = note.map((part) => (typeof part === 'object' && 'at' in part ? momentText(part.at) : part));
     return textOf({ text }, { nameOf });
   });
 }

@@ -59,6 +59,12 @@ it.each<[string, Approval, number, object]>([
   expect(toSpaceRow(approval, { page: PAGE, at })).toMatchObject(row);
 });
 
+it('names the approvers, but no version, after Confluence has renumbered the approved one', () => {
+  const row = toSpaceRow({ ...approved, basis: { ...approved.basis, renumbered: 0 } }, { page: PAGE, at: START });
+
+  expect([row?.approved, row?.approvedUnnumbered]).toEqual([undefined, { by: [ADA], at: START }]);
+});
+
 it('shows when the earlier approval lapses while its renewal is open, unless it is outdated', () => {
   const renewal = { ...waiting, follows: approved.id };
   const endWith = (earlier: Approval) => toSpaceRow(renewal, { page: PAGE, earlier, at: START })?.validUntil;
