@@ -41,6 +41,10 @@ type DecisionContext = {
   readonly day: Evidence['day'];
 };
 
+/** People can decide while a deadline that approves waits, which is three days at most. */
+const endOfDeciding = (onExpiry: string | undefined, dueAt = Number.POSITIVE_INFINITY): number =>
+  onExpiry === 'approve' ? dueAt + 3 * DAY_MS : dueAt;
+
 function whyNotAllowed({ event, at, actor }: StoredEntry, { plan, requester, before, day }: DecisionContext): string[] {
   const { by = actor, inPlaceOf = by, kind, comment, options, step: index } = event;
   const [step, planned] = [before.steps[Number(index)], plan.steps[Number(index)]];
@@ -50,8 +54,7 @@ function whyNotAllowed({ event, at, actor }: StoredEntry, { plan, requester, bef
   const approver = step.approvers.get(person);
   const isInPlace = person !== who;
   const { openedAt } = step;
-  // People can decide while a deadline that approves waits.
-  const dueAt = (step.dueAt ?? Number.POSITIVE_INFINITY) + (planned.deadline?.onExpiry === 'approve' ? 3 * DAY_MS : 0);
+  const dueAt = endOfDeciding(planned.deadline?.onExpiry, step.dueAt);
   const sent = event.via === 'slack' ? sentInSlack(day, plan, { who, index: Number(index), kind: String(kind) }) : [];
   const isEditorSeat = event.asEditor === true;
   const reasons = {
