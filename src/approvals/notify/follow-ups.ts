@@ -4,6 +4,7 @@ import { may } from '../core/authority';
 import { questionAt } from '../core/commands/questions';
 import { isDirect } from '../core/direct';
 import type { Approval, Step } from '../core/model';
+import { isVetoed } from '../core/steps/quorum';
 import { awaitedIn, isEveryoneAway } from '../core/steps/vote';
 import { leavesNoApprover } from '../core/turns/asking-editors';
 import { lastCheckOf } from '../core/turns/passing-on';
@@ -11,7 +12,7 @@ import type { ApprovalTurn, TurnTask } from '../core/turns/turn';
 import { HOW_TO_GIVE_ACCESS, instructionFor } from '../core/turns/turn-rules';
 import { mayVouch, vouchersFor } from '../core/turns/vouching';
 import { stuckCauseIn } from '../core/turns/wait-state';
-import { editRemedyText, remedyText } from '../core/words';
+import { editRemedyText, remedyText, VETO_REMEDY } from '../core/words';
 import { approverIndex } from './keys';
 import { meantForText, passedOnTask } from './words/passed-on';
 import { obstacleText } from './words/renewal';
@@ -75,6 +76,7 @@ function stuckDetails(approval: Approval, step: Step, reader: PersonId): Details
     return { cause, remedy: editRemedyText(approval, step, reader) };
   if (isDirect(approval.definition) && reader === approval.requester)
     return { cause, remedy: 'Choose someone else under Approvals.' };
+  if (isVetoed(step)) return { cause, remedy: VETO_REMEDY };
   return { cause, needsAdmin: true, remedy: remedyText(stuck.reason, step.asks) };
 }
 

@@ -9,7 +9,7 @@ import { JIRA_ADMIN } from '../core/authority';
 import type { Approval } from '../core/model';
 import { isRunning } from '../core/steps/waiting';
 import { lacksRequester } from '../core/turns/requester-turns';
-import { requesterGoneText, stuckText, UNREADABLE } from '../core/words';
+import { requesterGoneText, stuckStepAdvice, UNREADABLE } from '../core/words';
 import type { MessageHistoryLoader } from '../history/messages';
 import type { ApprovalUpkeep } from '../process/upkeep';
 import type { Approvals } from '../store/approvals';
@@ -138,6 +138,6 @@ function toEntries(approval: Approval, isVisible: boolean): readonly AttentionEn
   return approval.steps.flatMap((step) => {
     if (step.status !== 'open' || step.deadlock === undefined) return [];
     const { reason, since } = step.deadlock;
-    return [{ ...entry, step: step.name, problem: stuckText('This step', reason, step.excluded, step.asks), since }];
+    return [{ ...entry, step: step.name, problem: stuckStepAdvice(step, reason), since }];
   });
 }

@@ -29,7 +29,7 @@ import {
   excludedText,
   requesterGoneText,
   SUBJECT_CLOSED,
-  stuckText,
+  stuckStepAdvice,
   UNREADABLE,
 } from '../core/words';
 import { cardOf } from '../notify/card';
@@ -292,7 +292,7 @@ function runningView(step: Step, stuck: string | undefined): Pick<StepView, 'ope
   return {
     openedAt,
     dueAt: clock?.dueAt,
-    deadlock: stuck ?? (deadlock && stuckText('This step', deadlock.reason, step.excluded, step.asks)),
+    deadlock: stuck ?? (deadlock && stuckStepAdvice(step, deadlock.reason)),
   };
 }
 

@@ -1,7 +1,7 @@
 import { APP } from '../cast';
 import { admit, canOpen, takesAdminToAdmit } from './access';
 import { COMMENT, consentAmong, type Item, type Task } from './lists';
-import { repairSteps } from './repairs';
+import { advisesRestart, repairSteps } from './repairs';
 import { act, callOn, type Site, type Visit } from './site';
 import { count } from './tally';
 
@@ -92,8 +92,12 @@ export async function cancelDeadEnd(visit: Visit, { text }: Item): Promise<boole
   return act(visit, { type: 'cancel' });
 }
 
-/** The requester of a direct request chooses its approvers. */
+/** The requester of a direct request chooses its approvers, and any requester can restart. */
 async function unblock(visit: Visit): Promise<boolean> {
-  const { isDirect, requester } = visit.approval;
-  return isDirect === true && requester === visit.by.accountId && (await repairSteps(visit)).length > 0;
+  const { isDirect, requester, steps } = visit.approval;
+  return (
+    (isDirect === true || steps.some(advisesRestart)) &&
+    requester === visit.by.accountId &&
+    (await repairSteps(visit)).length > 0
+  );
 }

@@ -28,7 +28,10 @@ export async function chooseAnother(visit: Visit, approver: string): Promise<boo
 export const causeOf = (step: StepView | undefined): string =>
   (step?.deadlock ?? '').replace(/\. .*/, '').replace(/^.*? has /, '');
 
+export const advisesRestart = ({ deadlock = '' }: StepView): boolean => deadlock.includes('the requester can restart');
+
 async function repair(visit: Visit, shown: StepView, step: number): Promise<boolean> {
+  if (advisesRestart(shown)) return act(visit, { type: 'restart', editMark: visit.approval.editMark });
   const vote = visit.approval.may.closeVote;
   if (vote?.step === step && /close the vote/i.test(shown.deadlock ?? ''))
     return act(visit, { type: 'close-vote', step, option: vote.tied[0]?.option, seen: vote.content });

@@ -102,6 +102,16 @@ export function staysReachable(before: QuorumInput, after: QuorumInput): boolean
   return canPass(wasReachable ? toBallots(after) : toBallots(after).map(asFilled));
 }
 
+/** Whether a person whom every rule needs has rejected, so that no added approver could pass the step. */
+export function isVetoed(step: QuorumInput): boolean {
+  const rejecters = toBallots(step).flatMap(({ id, answer }) => (answer === 'rejected' ? [id] : []));
+  return rulesOf(step.quorum).every((rule) => {
+    if (rule.type === 'named') return rule.people.some((id) => rejecters.includes(id));
+    const needsEveryone = rule.type === 'all' || (rule.type === 'percent' && rule.percent === 100);
+    return needsEveryone && rejecters.length > 0;
+  });
+}
+
 /** Whether the quorum would be met if these people approved. Empty seats count as in `toBallots`. */
 export function areEnough(quorum: Quorum, people: readonly PersonId[], emptySeats = 0): boolean {
   const approvals = people.map((id): Ballot => ({ id, answer: 'approved' }));

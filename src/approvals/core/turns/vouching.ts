@@ -4,7 +4,7 @@ import { currentContent } from '../approval';
 import type { Approval, Step } from '../model';
 import { excludesOnlyRequester } from '../steps/asked-editors';
 import { answersAsEditor } from '../steps/editor-answers';
-import { areEnough } from '../steps/quorum';
+import { areEnough, isVetoed } from '../steps/quorum';
 import { requestersOf, unapprovedEditorsOf } from '../steps/stand-in';
 import { currentApprovers } from '../steps/steps';
 import { isStuckForLackOfPeople, vacatedIn } from '../steps/vacancies';
@@ -20,7 +20,7 @@ import { type PassiveEditor, passiveEditorsOf } from './passive-editors';
 
 /** The approvers who can't give the consent that this stuck step needs, because they edited the page. */
 export function blockingEditorsIn(approval: Approval, step: Step): readonly AccountId[] {
-  if (!isStuckForLackOfPeople(step)) return [];
+  if (!isStuckForLackOfPeople(step) || isVetoed(step)) return [];
   const excluded = [
     ...step.excluded.filter(({ because }) => because !== 'inactive'),
     ...step.approvers.filter(({ barred }) => barred !== undefined && barred !== 'inactive'),

@@ -5,12 +5,13 @@ import { isEscalationExhausted } from '../../core/deadlines/escalate';
 import { MAX_PEOPLE } from '../../core/definition';
 import type { DeadlockReason, ExcludedPerson, Step } from '../../core/model';
 import { isNamingProblem } from '../../core/steps/naming-problems';
+import { isVetoed } from '../../core/steps/quorum';
 import { exclusionReason } from '../../core/steps/steps';
 import { deactivatedIn } from '../../core/steps/waiting';
 import { shownReason } from '../../core/turns/editor-seats';
 import { blockingEditorsIn, mayVouch } from '../../core/turns/vouching';
 import { keepsEarlier } from '../../core/verdict/follow-up';
-import { CUSTOMERS, deadlockCauseText, editRemedyText, emptyFieldText, REMEDY } from '../../core/words';
+import { CUSTOMERS, deadlockCauseText, editRemedyText, emptyFieldText, REMEDY, VETO_REMEDY } from '../../core/words';
 import { sectionsToVouchFor } from '../words/sections';
 import { type ApprovalMessage, type MessageSource, namesFor, say } from './message';
 import { waitsOnlyForAnswers, withOpenQuestions } from './open-questions';
@@ -63,6 +64,7 @@ function deadlockText({ approval }: MessageSource, step: Step, reason: DeadlockR
   const isOnlyStep = approval.steps.length === 1;
   const subject = isOnlyStep ? 'The request' : `Step ${name}`;
   const ofStep = isOnlyStep ? '' : ` of step ${name}`;
+  if (isVetoed(step)) return `${subject} couldn’t get enough approvals. ${VETO_REMEDY}`;
   if (isNamingProblem(reason) || reason === 'group-deleted')
     return `${subject} had ${deadlockCauseText(reason)}. An admin can ${REMEDY[reason]}.`;
   switch (reason) {

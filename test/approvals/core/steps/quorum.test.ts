@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Quorum, QuorumRule } from '../../../../src/approvals/core/definition';
 import type { Approver, DecisionKind } from '../../../../src/approvals/core/model';
-import { type QuorumResult, quorumResultOf, tally } from '../../../../src/approvals/core/steps/quorum';
+import { isVetoed, type QuorumResult, quorumResultOf, tally } from '../../../../src/approvals/core/steps/quorum';
 import {
   approver,
   approvers,
@@ -289,4 +289,20 @@ describe('the result for any quorum and any decisions', () => {
       }),
     );
   });
+});
+
+it.each([
+  [ALL, true],
+  [percent(100), true],
+  [named(0), true],
+  [named(1), false],
+  [percent(90), false],
+  [ANY, false],
+  [RESPONDED, false],
+  [atLeast(2), false],
+  [anyOf([named(0), atLeast(2)]), false],
+])('knows whether the first person’s rejection is a veto under %j: %s', (quorum, expected) => {
+  const approvers = answering([{ id: personAt(0), round: 0, delegates: [] }], 'reject');
+
+  expect(isVetoed({ quorum, approvers, excluded: [] })).toBe(expected);
 });
