@@ -3,7 +3,7 @@ import { list } from '../../base/shared/format';
 import { isUnnamedStep } from '../../base/shared/steps/step-names';
 import type { LaterRequest, LaterRequests, LaterSearch } from '../../features/history/engine';
 import type { Approval, Step } from '../core/model';
-import { isAskedAsEditor } from '../core/steps/asked-editors';
+import { isAskedAsEditor } from '../core/turns/asked-editors';
 import { currentApprovers, exclusionReason, groupsOf, isPassed, readersOf } from '../core/steps/steps';
 import type { ApprovalServices } from '../services';
 

@@ -3,7 +3,7 @@ import { quotedStepLabel } from '../../base/shared/steps/step-names';
 import type { Trail } from '../../messaging/delivery/describe';
 import type { SubjectKey } from '../../site/subjects/core/model';
 import type { Approval, Step } from '../core/model';
-import { isAskedAsEditor } from '../core/steps/asked-editors';
+import { isAskedAsEditor } from '../core/turns/asked-editors';
 import { areApproversHidden, exclusionReason, readersOf } from '../core/steps/steps';
 import { shownReason } from '../core/turns/editor-seats';
 import { excludedText } from '../core/words';

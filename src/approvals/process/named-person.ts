@@ -18,7 +18,7 @@ import type { Profiles } from '../../site/people/profiles';
 import type { SubjectAccess } from '../../site/subjects/access/access';
 import type { SubjectKey, SubjectState } from '../../site/subjects/core/model';
 import { APPROVER_LOOKUP_INTERVAL_MS, type Approval, type Step } from '../core/model';
-import { isAskedAsEditor } from '../core/steps/asked-editors';
+import { isAskedAsEditor } from '../core/turns/asked-editors';
 import { excludedDeciders } from '../core/steps/eligibility';
 import type { NamingProblem } from '../core/steps/naming-problems';
 import { addressProblem } from '../core/steps/outsiders';

@@ -4,7 +4,7 @@ import { start } from '../../../src/approvals/core/commands/start';
 import { decide } from '../../../src/approvals/core/decide';
 import type { StepDefinition } from '../../../src/approvals/core/definition';
 import type { Approval } from '../../../src/approvals/core/model';
-import { askedEditorsOf } from '../../../src/approvals/core/steps/asked-editors';
+import { askedEditorsOf } from '../../../src/approvals/core/turns/asked-editors';
 import { staffingOf } from '../../../src/approvals/core/steps/staffing';
 import { turnsOf } from '../../../src/approvals/core/turns/turns';
 import { mayVouch } from '../../../src/approvals/core/turns/vouching';

@@ -4,7 +4,7 @@ import { JIRA_ADMIN } from '../../../src/approvals/core/authority';
 import type { Definition, DefinitionDraft } from '../../../src/approvals/core/definition';
 import type { StaffCommand, SubjectReading } from '../../../src/approvals/core/fresh';
 import type { AdminRole, Approval, StepClock } from '../../../src/approvals/core/model';
-import { askedEditorsOf } from '../../../src/approvals/core/steps/asked-editors';
+import { askedEditorsOf } from '../../../src/approvals/core/turns/asked-editors';
 import { chosenFor } from '../../../src/approvals/core/steps/chosen';
 import { addressProblem, mayBecomeOutsider } from '../../../src/approvals/core/steps/outsiders';
 import { staffingOf } from '../../../src/approvals/core/steps/staffing';

@@ -5,7 +5,7 @@ import type { ApprovalCommand, ApprovalRefusal } from '../command';
 import { isForCustomer } from '../customer';
 import type { ApprovalEvent } from '../event';
 import type { ApprovalActor, Decision, DecisionKind, OpenStep, PendingApproval } from '../model';
-import { isAskedAsEditor } from '../steps/asked-editors';
+import { isAskedAsEditor } from '../turns/asked-editors';
 import { moderatorTurnsIn } from '../steps/vote';
 import { type ApprovalCommandTime, type ApprovalTransition, reevaluateStep, SYSTEM, withStep } from '../transition';
 import { checkDecision, isBlank } from './checks';

@@ -5,7 +5,7 @@ import { dueNoEarlier, hasDelegationEnded, nextApproverLookupAt } from '../deadl
 import { exhaustedEvents, isEscalationBlocked, passDueLevels } from '../deadlines/escalate';
 import type { ApprovalEvent } from '../event';
 import type { Approval, Approver, OpenStep, PendingApproval, ResolvingStep, StepClock } from '../model';
-import { countJoinedEditors, withEditorsMarked } from '../steps/asked-editors';
+import { countJoinedEditors, withEditorsMarked } from '../turns/asked-editors';
 import { eligibleStaffing } from '../steps/eligibility';
 import { mergeApprovers, staffedEvent } from '../steps/merge-approvers';
 import { countSeats, seatsOnOpening } from '../steps/quorum';

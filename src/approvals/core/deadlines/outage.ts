@@ -3,7 +3,7 @@ import type { TimerFacts } from '../command';
 import type { OpenStep, PendingApproval, StepClock } from '../model';
 import { extensionMsOf, isTimerDue, lastCallLateSince, timerLateSince, withLateTime } from './late-timers';
 import { isTooLateToDecide, silenceClockOf } from './overdue';
-import { type Findings, isBlockedByObjection, restsOnSilence } from './silence';
+import { type DeadlineFindings, isBlockedByObjection, restsOnSilence } from './silence';
 
 /** Says what an outage changes for a due timer, so that silence never overrules a person who couldn't object. */
 
@@ -16,7 +16,7 @@ type Ruling =
   | { readonly type: 'give-up' };
 
 type TimedStep = { readonly step: OpenStep; readonly clock: StepClock };
-type Facts = Findings & TimerFacts;
+type Facts = DeadlineFindings & TimerFacts;
 
 const MAX_EXTENSIONS = 3;
 

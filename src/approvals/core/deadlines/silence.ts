@@ -23,7 +23,7 @@ export type DeadlineResult =
   | { readonly status: 'expired'; readonly noConsent?: NoConsentReason }
   | { readonly status: 'approved' | 'rejected'; readonly winner?: number };
 
-export type Findings = {
+export type DeadlineFindings = {
   /** For each approver whom the request reached, the share of the round (0 to 1) in which they could object. */
   readonly reached?: TimeToObject;
   /** Whether the latest read found changed content. */
@@ -40,7 +40,7 @@ const MIN_SHARE_OF_ROUND = 1 / 2;
 export function deadlineResult(
   approval: PendingApproval,
   step: OpenStep,
-  { reached, hasChanged }: Findings,
+  { reached, hasChanged }: DeadlineFindings,
 ): DeadlineResult {
   const contentProblem = hasChanged ? 'outdated' : contentObstacle(approval);
   const voteOutcome = contentProblem === undefined ? voteResult(step) : undefined;
@@ -71,7 +71,7 @@ function consentCheckOf(step: OpenStep): typeof quorumResultOf {
 }
 
 /** Whether the deadline would decide the step over people who are silent. A question asked since then doesn't count. */
-export function restsOnSilence(approval: PendingApproval, step: OpenStep, findings: Findings): boolean {
+export function restsOnSilence(approval: PendingApproval, step: OpenStep, findings: DeadlineFindings): boolean {
   if (voteResult(step) !== undefined && hasEnoughVotes(step)) return false;
   const questions = approval.questions?.filter(({ at }) => !isExpired(step, at));
   return deadlineResult({ ...approval, questions }, step, findings).status !== 'expired';
@@ -102,7 +102,7 @@ function hasOpenQuestion(approval: PendingApproval, step: OpenStep): boolean {
 }
 
 /** The positions of the silent approvers whom the request didn't reach, either themselves or through a delegate. */
-export const unreachedIn = ({ approvers }: OpenStep, reached: Findings['reached']): readonly number[] =>
+export const unreachedIn = ({ approvers }: OpenStep, reached: DeadlineFindings['reached']): readonly number[] =>
   approvers.flatMap((seat, position) => (isSilent(seat) && !reached?.has(seat.id) ? [position] : []));
 
 /**
@@ -111,7 +111,7 @@ export const unreachedIn = ({ approvers }: OpenStep, reached: Findings['reached'
  */
 function missingConsent(
   step: OpenStep,
-  reached: Findings['reached'],
+  reached: DeadlineFindings['reached'],
   evaluate: typeof quorumResultOf,
 ): NoConsentReason | undefined {
   const passesWith = (consents: (approver: Approver) => boolean) =>

@@ -3,7 +3,7 @@ import type { Delegate } from '../../../site/people/core/delegation';
 import type { Staffing } from '../command';
 import type { ApprovalEvent } from '../event';
 import type { Approval, Approver, ExcludedPerson, OpenStep, Step } from '../model';
-import { isAskedAsEditor, withEditorsMarked } from './asked-editors';
+import { isAskedAsEditor, withEditorsMarked } from '../turns/asked-editors';
 import { currentApprovers, deciderOf, exclusionReason, isEscalatedTo } from './steps';
 
 /**

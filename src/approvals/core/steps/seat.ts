@@ -3,7 +3,7 @@ import { err, ok, type Result } from '../../../base/shared/result';
 import type { ApprovalRefusal } from '../command';
 import { expiryOf, isTooLateToDecide } from '../deadlines/overdue';
 import type { Approval, Approver, OpenStep, Step } from '../model';
-import { isAskedAsEditor } from './asked-editors';
+import { isAskedAsEditor } from '../turns/asked-editors';
 import { delegateRefusal, excludedDeciders } from './eligibility';
 import { currentApprovers, deciderOf, exclusionReason, isDelegate, isUndecided } from './steps';
 

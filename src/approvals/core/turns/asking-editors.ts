@@ -1,7 +1,7 @@
 import type { AccountId, PersonId } from '../../../base/shared/brand';
 import { isOutdatedByEdits } from '../approval';
 import type { Approval, Step } from '../model';
-import { excludesOnlyRequester } from '../steps/asked-editors';
+import { excludesOnlyRequester } from './asked-editors';
 import { areEnough } from '../steps/quorum';
 import { requestersOf, unapprovedEditorsOf } from '../steps/stand-in';
 import { currentApprovers } from '../steps/steps';

@@ -1,14 +1,14 @@
 import type { PersonId } from '../../../base/shared/brand';
 import type { StepDefinition } from '../definition';
 import type { Approval, ExcludedPerson, Step } from '../model';
-import { excludesOnlyRequester } from '../steps/asked-editors';
+import { excludesOnlyRequester } from './asked-editors';
 import { areEnough } from '../steps/quorum';
 import { unapprovedEditorsOf } from '../steps/stand-in';
 import { exclusionReason } from '../steps/steps';
 import { latestSuccessorOf } from '../steps/succession';
 import { passiveEditorsOf } from './passive-editors';
 
-/** Which approvers an edit excludes, and whether enough are left. `steps/asked-editors.ts` says who is asked anyway. */
+/** Which approvers an edit excludes, and whether enough are left. `asked-editors.ts` says who is asked anyway. */
 
 export const isExcludedForEdit = (approval: Approval, step: Step, person: PersonId): boolean =>
   shownReason(approval, person, exclusionReason(approval, step, person)) === 'last-editor';

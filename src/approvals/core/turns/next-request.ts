@@ -5,7 +5,7 @@ import { closingContent } from '../content/page-versions';
 import { isDirect } from '../direct';
 import type { PageAuthors } from '../fresh';
 import type { Approval } from '../model';
-import { editorsAmongRequesters } from '../steps/asked-editors';
+import { editorsAmongRequesters } from './asked-editors';
 import type { CarriedOver } from '../steps/chosen';
 import { unapprovedEditorsOf, withRequester } from '../steps/stand-in';
 import { lastApprovedBefore } from '../verdict/after-edit';

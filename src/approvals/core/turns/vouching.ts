@@ -2,7 +2,7 @@ import { type AccountId, accountsAmong, type PersonId } from '../../../base/shar
 import type { Fingerprint } from '../../../site/subjects/core/model';
 import { currentContent } from '../approval';
 import type { Approval, Step } from '../model';
-import { excludesOnlyRequester } from '../steps/asked-editors';
+import { excludesOnlyRequester } from './asked-editors';
 import { answersAsEditor } from '../steps/editor-answers';
 import { areEnough, isVetoed } from '../steps/quorum';
 import { requestersOf, unapprovedEditorsOf } from '../steps/stand-in';

@@ -5,7 +5,7 @@ import { joinPhrases, type Phrase, phrase } from '../../../messaging/templates/p
 import { hasChangedSinceDecision, isPassedByVote } from '../../core/approval';
 import type { Vote } from '../../core/definition';
 import type { Approval, ClosedApproval, ClosedStep, Step } from '../../core/model';
-import { excludesOnlyRequester } from '../../core/steps/asked-editors';
+import { excludesOnlyRequester } from '../../core/turns/asked-editors';
 import { countsEveryone } from '../../core/steps/quorum';
 import { actingRequester } from '../../core/steps/stand-in';
 import { isEscalatedTo } from '../../core/steps/steps';
