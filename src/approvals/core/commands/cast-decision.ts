@@ -5,9 +5,9 @@ import type { ApprovalCommand, ApprovalRefusal } from '../command';
 import { isForCustomer } from '../customer';
 import type { ApprovalEvent } from '../event';
 import type { ApprovalActor, Decision, DecisionKind, OpenStep, PendingApproval } from '../model';
-import { isAskedAsEditor } from '../turns/asked-editors';
 import { moderatorTurnsIn } from '../steps/vote';
 import { type ApprovalCommandTime, type ApprovalTransition, reevaluateStep, SYSTEM, withStep } from '../transition';
+import { isAskedAsEditor } from '../turns/asked-editors';
 import { checkDecision, isBlank } from './checks';
 
 type DecideCommand = Extract<ApprovalCommand, { type: 'decide' }>;

@@ -5,7 +5,6 @@ import { dueNoEarlier, hasDelegationEnded, nextApproverLookupAt } from '../deadl
 import { exhaustedEvents, isEscalationBlocked, passDueLevels } from '../deadlines/escalate';
 import type { ApprovalEvent } from '../event';
 import type { Approval, Approver, OpenStep, PendingApproval, ResolvingStep, StepClock } from '../model';
-import { countJoinedEditors, withEditorsMarked } from '../turns/asked-editors';
 import { eligibleStaffing } from '../steps/eligibility';
 import { mergeApprovers, staffedEvent } from '../steps/merge-approvers';
 import { countSeats, seatsOnOpening } from '../steps/quorum';
@@ -22,6 +21,7 @@ import {
   withoutDeadlock,
   withStep,
 } from '../transition';
+import { countJoinedEditors, withEditorsMarked } from '../turns/asked-editors';
 
 /**
  * To "staff" a step is to fill in its approvers and delegates from a lookup in Jira or Confluence. Baton does that when

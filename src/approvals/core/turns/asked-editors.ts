@@ -1,8 +1,8 @@
 import type { AccountId, PersonId } from '../../../base/shared/brand';
 import type { Approval, Approver, Step } from '../model';
-import { passiveEditorsOf } from './passive-editors';
 import { countsEveryone, inactiveCandidates, namesEachPerson } from '../steps/quorum';
 import { requestersOf, unapprovedEditorsOf } from '../steps/stand-in';
+import { passiveEditorsOf } from './passive-editors';
 
 /**
  * An edit never costs an approver their power to say no. If Ben and Cleo must both approve, and Ben fixes a typo, he

@@ -1,10 +1,10 @@
 import type { AccountId, PersonId } from '../../../base/shared/brand';
 import { isOutdatedByEdits } from '../approval';
 import type { Approval, Step } from '../model';
-import { excludesOnlyRequester } from './asked-editors';
 import { areEnough } from '../steps/quorum';
 import { requestersOf, unapprovedEditorsOf } from '../steps/stand-in';
 import { currentApprovers } from '../steps/steps';
+import { excludesOnlyRequester } from './asked-editors';
 import { listedIn } from './editor-seats';
 import { countedAsRequesters, passiveEditorsBesides, passiveEditorsOf, realRequestersOf } from './passive-editors';
 

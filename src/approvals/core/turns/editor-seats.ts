@@ -1,11 +1,11 @@
 import type { PersonId } from '../../../base/shared/brand';
 import type { StepDefinition } from '../definition';
 import type { Approval, ExcludedPerson, Step } from '../model';
-import { excludesOnlyRequester } from './asked-editors';
 import { areEnough } from '../steps/quorum';
 import { unapprovedEditorsOf } from '../steps/stand-in';
 import { exclusionReason } from '../steps/steps';
 import { latestSuccessorOf } from '../steps/succession';
+import { excludesOnlyRequester } from './asked-editors';
 import { passiveEditorsOf } from './passive-editors';
 
 /** Which approvers an edit excludes, and whether enough are left. `asked-editors.ts` says who is asked anyway. */

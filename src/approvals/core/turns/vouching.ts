@@ -2,12 +2,12 @@ import { type AccountId, accountsAmong, type PersonId } from '../../../base/shar
 import type { Fingerprint } from '../../../site/subjects/core/model';
 import { currentContent } from '../approval';
 import type { Approval, Step } from '../model';
-import { excludesOnlyRequester } from './asked-editors';
 import { answersAsEditor } from '../steps/editor-answers';
 import { areEnough, isVetoed } from '../steps/quorum';
 import { requestersOf, unapprovedEditorsOf } from '../steps/stand-in';
 import { currentApprovers } from '../steps/steps';
 import { isStuckForLackOfPeople, vacatedIn } from '../steps/vacancies';
+import { excludesOnlyRequester } from './asked-editors';
 import { awaitsRequest, awaitsRevision, contactOf } from './edit-state';
 import { hasTooFewWithout, isExcludedForEdit } from './editor-seats';
 import { type PassiveEditor, passiveEditorsOf } from './passive-editors';

@@ -5,11 +5,11 @@ import { joinPhrases, type Phrase, phrase } from '../../../messaging/templates/p
 import { hasChangedSinceDecision, isPassedByVote } from '../../core/approval';
 import type { Vote } from '../../core/definition';
 import type { Approval, ClosedApproval, ClosedStep, Step } from '../../core/model';
-import { excludesOnlyRequester } from '../../core/turns/asked-editors';
 import { countsEveryone } from '../../core/steps/quorum';
 import { actingRequester } from '../../core/steps/stand-in';
 import { isEscalatedTo } from '../../core/steps/steps';
 import { countVotes, resultOf } from '../../core/steps/vote';
+import { excludesOnlyRequester } from '../../core/turns/asked-editors';
 import { isExcludedForEdit } from '../../core/turns/editor-seats';
 import { type VoidReason, voidReasonOf } from '../../core/verdict/verdict';
 import { CHANGED_SINCE, noConsentText } from '../../core/words';
