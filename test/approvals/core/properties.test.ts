@@ -6,6 +6,7 @@ import type { Approval, OpenStep, Step } from '../../../src/approvals/core/model
 import { seatOf } from '../../../src/approvals/core/steps/seat';
 import { deciderOf, groupsOf, isDelegate } from '../../../src/approvals/core/steps/steps';
 import { resultOf } from '../../../src/approvals/core/steps/vote';
+import { DAY_MS } from '../../support/builders';
 import { START } from '../../support/fake-ports';
 import { someDefinition, someHistory } from './arbitraries';
 import { isApprovedBy } from './recount';
@@ -75,13 +76,14 @@ describe('the person who decides', () => {
     });
   });
 
-  it('decides before the deadline, on content that is not outdated', () => {
+  it('decides before the deadline, or while one that approves waits, on content that is not outdated', () => {
     eachTurn(({ before, command, at, answer, events }) => {
       if (command.type !== 'decide' || answer !== 'accepted') return;
       const step = decidedIn(before, events);
 
       expect(before.outdatedAt).toBeUndefined();
-      expect(step?.status === 'open' && (step.clock === undefined || at < step.clock.dueAt)).toBe(true);
+      const waitMs = step?.clock?.onExpiry === 'approve' ? 3 * DAY_MS : 0;
+      expect(step?.status === 'open' && (step.clock === undefined || at < step.clock.dueAt + waitMs)).toBe(true);
     });
   });
 });
@@ -334,6 +336,7 @@ const ALL_EVENTS: readonly string[] = [
   'turns.changed',
   'step.reminded',
   'step.escalated',
+  'step.extended',
   'step.returned',
   'step.resubmitted',
   'step.deadlocked: nobody-to-ask',

@@ -140,7 +140,8 @@ describe('a form behind a button', () => {
 
       await click(press('reject-form'));
 
-      expect(did).toEqual(['secret', 'open view', 'reply']);
+      // The read is for noting that the person tried to object.
+      expect(did).toEqual(['secret', 'open view', 'read', 'reply']);
       expect(told).toEqual([expect.stringContaining('Try again')]);
     },
   );
@@ -150,7 +151,7 @@ describe('a form behind a button', () => {
 
     await click({ ...press('reject-form'), trigger_id: undefined });
 
-    expect(did).toEqual(['secret', 'reply']);
+    expect(did).toEqual(['secret', 'read', 'reply']);
   });
 
   it.each<[string, Setting, string]>([

@@ -83,7 +83,9 @@ function tickStep(approval: PendingApproval, index: number, command: Tick, at: I
     case 'give-up':
       return expire(approval, { index, step }, { result: GIVEN_UP }, at);
     case 'extend':
-      return extendAndRemind(approval, { index, step }, ruling.clock, at);
+      return andThen(extendAndRemind(approval, { index, step }, ruling.clock, at), (current) =>
+        escalateAndRemind(current, index, command, at),
+      );
     case 'go-on': {
       if (isExpired(step, at))
         return expire(approval, { index, step }, { ...findings, result: deadlineResult(approval, step, findings) }, at);
