@@ -100,10 +100,12 @@ const faultOfRequester = ({ memory, shown }: Scene, n: number): Fault =>
   at(shown.approvals, n).requester !== at(memory.approvals, n).requester &&
   'Entitled: a request is in the wrong person’s name';
 
-function faultOfVoices({ setup, before, memory }: Scene, n: number): Fault {
+function faultOfVoices(scene: Scene, n: number): Fault {
+  const { setup, before, memory, action } = scene;
   const approval = at(memory.approvals, n);
-  const isJustApproved = approval.outcome === 'approved' && before.approvals[n]?.outcome !== 'approved';
-  return isJustApproved && faultOfMissingVoice(setup, memory, approval);
+  if (approval.outcome !== 'approved' || before.approvals[n]?.outcome === 'approved') return undefined;
+  // At a deadline, the step's own fault says more about the silence.
+  return (reachesClock(action) && faultOfSteps(scene, n)) || faultOfMissingVoice(setup, memory, approval);
 }
 
 const toldIn = (series: Series<number>, n: number): Told<number> =>

@@ -549,6 +549,7 @@ export const NARROW = {
     plays: [...DECIDE, 'upgrade', 'edit', 'undo', 'wait'],
     depth: 6,
   },
+  'late-click': { ...deadline({ after: 240, does: 'expire' }), plays: ['start', 'late-click', 'edit', 'wait-almost'] },
   calendar: deadline({ after: 600, does: 'approve', counts: 'working-hours' }),
   'working-days': deadline({ after: 7_200, does: 'expire', counts: 'working-days' }),
   'rejection-label': {

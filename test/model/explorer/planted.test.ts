@@ -187,7 +187,7 @@ const PLANTED: readonly Planted[] = [
   },
   {
     fault: 'a click counts from when it is handled',
-    name: 'silence-tell',
+    name: 'late-click',
     core: misled(({ commands, fresh }) => ({
       commands: { ...commands, clicks: commands.clicks.map((click) => ({ ...click, receivedAt: fresh.at })) },
     })),
