@@ -51,7 +51,8 @@ it.each([
   await story.settle(20);
 
   expect((await story.approval()).state).toBe(state);
-  expect([story.headlines('ben'), story.headlines('ada')]).toEqual([[headline], [headline]]);
+  const lastCalls = onExpiry === 'approve' ? [headline] : [];
+  expect([story.headlines('ben'), story.headlines('ada')]).toEqual([[headline, ...lastCalls], [headline]]);
   expect(choicesOf(story.message('ben'))).toEqual([]);
 });
 
