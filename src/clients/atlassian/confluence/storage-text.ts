@@ -7,11 +7,12 @@ const INLINE =
 const TASK_IDS = /<ac:task-(id|uuid)>[^<]*<\/ac:task-\1>/g;
 /**
  * Matches a comment, CDATA (group 1), a tag (name and attributes in groups 2 and 3), text (group 4), or a stray `<`.
+ * Confluence stores well-formed XML, so each of them ends, and no text is scanned twice.
  */
 const PARTS = /<!--[\s\S]*?-->|<!\[CDATA\[([\s\S]*?)\]\]>|<\/?([\w:-]+)((?:"[^"]*"|'[^']*'|[^"'>])*)>|([^<]+)|</g;
 /** A private-use character that marks line breaks until the text is assembled. */
 const BREAK = '\uE000';
-const ATTRIBUTE = /([\w:-]+)\s*=\s*(?:"([^"]*)"|'([^']*)')/g;
+const ATTRIBUTE = /(?<![\w:-])([\w:-]+)\s*=\s*(?:"([^"]*)"|'([^']*)')/g;
 /** Attributes that identify a link, file, person, macro or date. */
 const MEANINGFUL_ATTRIBUTES =
   /^(?:href|src|datetime|ac:name|ac:alt|ac:anchor|ac:emoji-fallback|ri:(?:account-id|content-title|space-key|filename|value|posting-day|content-id))$/;

@@ -56,7 +56,8 @@ function oversizedContent({ title, body, version, attachments }: ConfluencePage,
   };
 }
 
-const INNERMOST_EXTENSION = /<ac:adf-extension\b[^>]*>(?:(?!<\/?ac:adf-extension\b).)*<\/ac:adf-extension>/gs;
+/** A code block can repeat the start of this tag, so the pattern never scans past the start of its own next match. */
+const INNERMOST_EXTENSION = /<ac:adf-extension\b[^<>]*>(?:(?!<\/?ac:adf-extension\b).)*<\/ac:adf-extension>/gs;
 
 /**
  * Removes Baton's own macro from the raw body. The text schemes (see `fingerprint.ts`) hash that instead of the tree,

@@ -14,7 +14,7 @@ const CUT_TOKEN = /\[~[\w:-]{0,140}$/;
 export const withoutCutToken = (text: string): string => text.replace(CUT_TOKEN, '');
 
 /** Undoes the space that Baton puts before "~" in text that was typed to look like a token. Only for comparing. */
-export const withoutTokenGuards = (text: string): string => text.replace(/ +~/g, '~');
+export const withoutTokenGuards = (text: string): string => text.replace(/(?<! ) +~/g, '~');
 
 /** Splits the text into strings and people. The result can be used as a `Phrase` in messages. */
 export const splitAtPeople = (text: string): readonly (string | { readonly person: AccountId })[] =>

@@ -106,7 +106,10 @@ const DEVELOPMENT_NOUNS = new Map([
 /** Returns texts such as "2 pull requests (open)". The value is a printed Java map, whose last entry is JSON. */
 function readDevelopment(value: unknown): FieldReading | undefined {
   if (value === '{}') return { texts: [], shown: '' };
-  const [, json = ''] = /\bjson=(\{.*)\}$/s.exec(String(value)) ?? [];
+  const text = String(value);
+  // Without the closing brace, the pattern would scan to the end from each `json={`.
+  if (!text.endsWith('}')) return undefined;
+  const [, json = ''] = /\bjson=(\{.*)\}$/s.exec(text) ?? [];
   const { summary, errors } = asRecord(asRecord(parseJson(json)).cachedValue);
   if (summary === undefined) return undefined;
   const counts = Object.entries(asRecord(summary)).sort(([kindA], [kindB]) => (kindA < kindB ? -1 : 1));

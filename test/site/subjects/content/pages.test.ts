@@ -155,6 +155,21 @@ describe('the content of a page', () => {
     expect(pageWith(body, plan(3)).parts.body).toBe(expected);
   });
 
+  // A pattern that scans to the end from each piece would take minutes.
+  it.each(['<ac:adf-extension ', '<ac:adf-extension>', '<ac:task-id>', '<!-- ', '<![CDATA[', '<a "'])(
+    'is read by every scheme with a code block of 2 MB that repeats %s',
+    (piece) => {
+      const code = `<![CDATA[${piece.repeat(1_990_000 / piece.length)}]]>`;
+      const content = pageWith(macro('code', `<ac:plain-text-body>${code}</ac:plain-text-body>`));
+      const digestBy = (scheme, read) =>
+        fingerprintWithSameScheme({ digest: '', parts: {}, scheme }, read, policyOf()).digest;
+
+      expect(content.isTooLarge).toBeUndefined();
+      for (const scheme of SCHEMES)
+        expect(digestBy(scheme, content)).not.toBe(digestBy(scheme, pageWith(macro('code'))));
+    },
+  );
+
   // Quadratic work would exceed the time limit, and recursion would overflow the stack.
   it.each(['<ul><li>a', '<tr><td>a', '<em>a', '<sup>a', '<u>a</u>', '<x></y>'])(
     'is read with %s repeated 30,000 times',
