@@ -116,7 +116,9 @@ export function createListDelivery(deps: CollectorDeps & { log: Log; wait: Wait 
   ): Promise<Result<SentList, Failure>> {
     const rows = members.map(({ row }) => row);
     const key = `list-${hashOf(rows.map(({ key }) => key))}`;
-    const message = { key, createdAt: clock.now(), claim: rows[0]?.claim, rateLimits: 'not-counted' } as const;
+    const createdAt = Math.min(...rows.map((row) => row.createdAt));
+    // What causes one reader's list often causes many others.
+    const message = { key, createdAt, claim: rows[0]?.claim, rateLimits: 'not-counted', isBulk: true } as const;
     let mayHaveArrived = false;
 
     for (let attempts = 1; ; attempts += 1) {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { RetryDecision } from '../../../src/base/ledger/judge';
-import { addJitter } from '../../../src/messaging/core/jitter';
+import { addJitter, type WaitingMessage } from '../../../src/messaging/core/jitter';
 import type { Operation } from '../../../src/messaging/core/model';
 import { notification } from '../../support/builders';
 import { START } from '../../support/fake-ports';
@@ -56,6 +56,24 @@ describe('messages that Slack or the mail service defers', () => {
     const digest = { ...mail('digest:000000000000000000800000', 'post'), rateLimits: 'not-counted' as const };
 
     expect(addJitter(digest, { verdict: asked(at), isRateLimited: true }, at)).toMatchObject({ dueAt: at + 31_000 });
+  });
+
+  it.each<[string, Partial<WaitingMessage>, number]>([
+    ['a single one', {}, 1_000],
+    ['a single one, for the second time', { rateLimits: 1 }, 31_000],
+    ['a single one, for the tenth time', { rateLimits: 9 }, 151_000],
+    ['an old one', { createdAt: START - 3_600_000 }, 151_000],
+    ['one of many', { isBulk: true }, 31_000],
+    ['one of many, for the second time', { isBulk: true, rateLimits: 1 }, 151_000],
+    ['a list', { isBulk: true, rateLimits: 'not-counted' }, 31_000],
+    ['an urgent one, however old', { isUrgent: true, isBulk: true, createdAt: START - 3_600_000 }, 1_000],
+    ['an urgent one, for the second time', { isUrgent: true, rateLimits: 1 }, 6_000],
+    ['an urgent one, for the tenth time', { isUrgent: true, rateLimits: 9 }, 31_000],
+  ])('are spread by the kind of email that hit a rate limit: %s', (_kind, traits, dueMs) => {
+    const email = { ...mail('apr-1:000000000000000000800000'), ...traits };
+    const verdict = addJitter(email, { verdict: asked(START), isRateLimited: true }, START);
+
+    expect(verdict).toMatchObject({ dueAt: START + dueMs });
   });
 
   it('are the only deliveries that get jitter', () => {

@@ -289,6 +289,7 @@ export function createBatchDelivery(deps: BatchDeliveryDeps) {
       reader: {
         wording: wordingIn(values, log),
         timeZone: readerPreferences?.timeZone ?? defaultZoneOf(planned, batch),
+        isBulk: batch.isBulk,
         address: createAddresser(planned, batch, readerPreferences?.mechanism),
         quietUntil: quietUntilOf(planned, snapshot, readerPreferences),
         heldUntil: (latestRow, doing, at) => heldUntil(latestRow, doing, { at, people: peopleFor(planned) }),

@@ -45,6 +45,8 @@ export type RowToDeliver = {
 type Reader = {
   readonly wording?: Wording;
   readonly timeZone?: string;
+  /** Whether many other readers are being notified at the same time. */
+  readonly isBulk?: boolean;
   /** Adds the recipient's address to the row, if it is known. */
   readonly address: (row: Notification, at: Instant) => Notification;
   /** The end of the reader's quiet hours. It delays only a new message's first attempt. */
@@ -190,7 +192,7 @@ export function createRowDelivery(deps: RowDeliveryDeps) {
         timeZone: reader.timeZone,
         afterArrival: (work) => followUps.push(work),
       });
-      const result = await causedBy(latestCorrelation(row), () => sendOnce(deps, context));
+      const result = await causedBy(latestCorrelation(row), () => sendOnce(deps, context, reader.isBulk));
       const repeats = attempts - row.attempts;
       if (result.type !== 'failed') {
         const finished = await storeSentOrDropped(row, snapshot, result, { repeats, stamp });

@@ -46,7 +46,7 @@ export type SendResult =
  * Makes one attempt at the operation that a notification's row is claimed for (`row.claim.doing`), after checking that
  * its readers may see the subject. A failure is returned, not thrown. `deliver-row.ts` stores the result.
  */
-export async function sendOnce(deps: SendOnceDeps, context: DeliveryContext): Promise<SendResult> {
+export async function sendOnce(deps: SendOnceDeps, context: DeliveryContext, isBulk = false): Promise<SendResult> {
   const { clock, log } = deps;
   const { row, snapshot } = context;
   const doing = row.claim?.doing;
@@ -54,7 +54,8 @@ export async function sendOnce(deps: SendOnceDeps, context: DeliveryContext): Pr
   // The result of the access check is stored even after a failure, because the message may have arrived.
   let storedAccess = earlierAccess;
 
-  const result = await attempt(clock, row, async (): Promise<SendResult> => {
+  const message = { ...row, isBulk, isUrgent: snapshot.isUrgent?.(row) };
+  const result = await attempt(clock, message, async (): Promise<SendResult> => {
     if (isTooLateToRepeat(row, clock.now())) throw new UnknownOutcomeError('mail-unanswered');
     if (!addsOnlyClickProgress(row, snapshot)) storedAccess = await checkAccess(deps, context);
 
