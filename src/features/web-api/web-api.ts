@@ -42,7 +42,8 @@ const NO_KEY = fail(
 const ERROR_WAIT_MS = 1_000;
 const OUTAGE_WAIT_MS = 30_000;
 
-function retryAfter(error: unknown, otherwiseMs: number): Record<string, string> {
+function retryAfter(error: unknown): Record<string, string> {
+  const otherwiseMs = knownStateOf(error)?.isTemporary ? OUTAGE_WAIT_MS : ERROR_WAIT_MS;
   const waitMs = error instanceof TransientError ? error.retryAfterMs : undefined;
   return { 'retry-after': String(Math.ceil((waitMs ?? otherwiseMs) / 1_000)) };
 }
@@ -124,14 +125,11 @@ export function createWebApi(
     const cause = knownStateOf(error);
     if (error instanceof PausedError || !cause?.isTemporary) throw error;
     log.error('api-failed', describeError(error));
-    return toReply(
-      fail(503, 'unavailable', `${cause.text} Send the same request again.`),
-      retryAfter(error, OUTAGE_WAIT_MS),
-    );
+    return toReply(fail(503, 'unavailable', `${cause.text} Send the same request again.`), retryAfter(error));
   }
 
   function replyToError(error: unknown): ApiReply {
-    const headers = retryAfter(error, ERROR_WAIT_MS);
+    const headers = retryAfter(error);
     if (error instanceof PausedError) {
       const message = `${pausedUntilText(clockTimeInUtc(error.until))} Send the same request again then.`;
       return toReply(fail(503, 'paused', message), headers);

@@ -138,6 +138,20 @@ describe('an answer about one approval or subject', () => {
   });
 });
 
+it('tells a POST to wait as long as a GET while Jira is down', async () => {
+  await approve();
+  story.sandbox.faults.add([{ at: 'jira:*', kind: 'server-error', times: 100 }]);
+  const headers = { Authorization: `Bearer ${api.secret}`, 'Idempotency-Key': 'in-outage' };
+  const body = JSON.stringify({ definition: 'Release approval', subject: { kind: 'work-item', key: 'SHOP-2' } });
+
+  const responses = [
+    await story.sandbox.webTrigger(`${api.url}/v1/approvals?workItem=SHOP-1`, { method: 'GET', headers }),
+    await story.sandbox.webTrigger(`${api.url}/v1/approvals`, { method: 'POST', headers, body }),
+  ];
+
+  expect(responses.map((each) => `${each.status} ${each.headers.get('retry-after')}`)).toEqual(['503 30', '500 30']);
+});
+
 it('closes the gate for a start that waits behind a bulk change', async () => {
   await approve({ more: { startWhen: LEGAL } });
   await beginBulkChange();
