@@ -2,9 +2,13 @@ import type { Ports } from '../../base/ports';
 import type { AccountId } from '../../base/shared/brand';
 import { describeError } from '../../base/shared/errors';
 import type { Jira } from '../../clients/atlassian/jira/jira';
-import type { Notification } from '../../messaging/core/model';
 import type { Notifier } from '../../messaging/core/notifier';
-import { type Alert, alertMail, type PrepareAlert } from '../../messaging/delivery/failures/alerts';
+import {
+  type AffectedRecord,
+  type Alert,
+  alertMail,
+  type PrepareAlert,
+} from '../../messaging/delivery/failures/alerts';
 import type { SubjectAccess } from '../../site/subjects/access/access';
 import type { Subject } from '../../site/subjects/core/model';
 import { toWorkItemState } from '../../site/subjects/reading/work-item';
@@ -20,11 +24,6 @@ export type AlertFallbackDeps = Pick<Ports, 'log'> & {
   loadSnapshot: Notifier['snapshot'];
 };
 
-/** Returns false if neither Slack nor the email service reaches the person. */
-export type SendAlert = (to: AccountId, alert: Alert) => Promise<boolean>;
-
-type AffectedRecord = Pick<Notification, 'record' | 'subjectKey'>;
-
 /** An alert, plus the work item that Jira's email is sent through. */
 type AlertWithCarrier = { readonly carrier: Subject; readonly alert: Alert };
 
@@ -34,21 +33,9 @@ const MAX_CARRIERS = 3;
 const UNRELATED = 'Jira sends email only about a work item. This one may have nothing to do with this alert.';
 
 export function createAlertFallback({ log, access, jira, loadSnapshot }: AlertFallbackDeps) {
-  /** Tries the routes in `send` first, then falls back to Jira. Returns false if none reaches the reader. */
-  async function sendWithFallback(
-    reader: AccountId,
-    alert: Alert,
-    send: SendAlert,
-    findCarrier: () => Promise<AlertWithCarrier | undefined>,
-  ): Promise<boolean> {
-    if (await send(reader, alert)) return true;
-    const carried = await findCarrier().catch(logFailure);
-    return carried === undefined ? false : sendThroughJira(reader, carried);
-  }
-
   /** Returns a function that has Jira email the alert, or undefined if no work item can carry it. */
   async function prepareJiraAlert(reader: AccountId, alert: Alert): ReturnType<PrepareAlert> {
-    const carried = await findAnyCarrier(reader, alert).catch(logFailure);
+    const carried = await findCarrier(reader, alert).catch(logFailure);
     return carried && (() => sendThroughJira(reader, carried));
   }
 
@@ -64,6 +51,12 @@ export function createAlertFallback({ log, access, jira, loadSnapshot }: AlertFa
 
   function logFailure(error: unknown): undefined {
     log.warn('alert-not-sent', describeError(error));
+  }
+
+  async function findCarrier(reader: AccountId, alert: Alert): Promise<AlertWithCarrier | undefined> {
+    const { affected = [], orAny = true } = alert.carriers ?? {};
+    const carried = await findAffectedCarrier(reader, alert, affected);
+    return carried === undefined && orAny ? findAnyCarrier(reader, alert) : carried;
   }
 
   /** Finds a carrier among the work items that the failures concern. */
@@ -98,5 +91,5 @@ export function createAlertFallback({ log, access, jira, loadSnapshot }: AlertFa
     return undefined;
   }
 
-  return { sendWithFallback, prepareJiraAlert, findAffectedCarrier, findAnyCarrier };
+  return { prepareJiraAlert };
 }

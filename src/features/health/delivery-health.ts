@@ -5,6 +5,7 @@ import type { Connection } from '../../messaging/workspaces/connections';
 import { isUsable } from '../../messaging/workspaces/model';
 import type { Services } from '../module';
 import { buildWebhookAlert } from '../webhooks/alert';
+import { createAlertFallback } from './alert-fallback';
 import { createFailures } from './failures';
 import { createFigures, type HealthFigures } from './figures';
 import { createLicenseAlert } from './license-alert';
@@ -27,18 +28,17 @@ export function createDeliveryHealth(services: Services): DeliveryHealth {
   }
 
   const refusals = createSlackRefusals({ ...services, outages: slackOutages, loadUsableConnections });
+  const { loadSnapshot } = services.delivery;
+  const { prepareJiraAlert } = createAlertFallback({ ...services, loadSnapshot });
   const checks = createServiceChecks({
     ...services,
     refusals,
     licenseAlert: createLicenseAlert(services),
-    prepareAlert: createAlerts({ ...services, outages: slackOutages }),
+    prepareAlert: createAlerts({ ...services, outages: slackOutages, prepareJiraAlert }),
     contacts: workspaceMaintenance.fetchAlertReaders,
     zoneOf: (reader) => resolveReaderZone(services, reader, 'find'),
     webhooks: { outages: createOutages(services, 'webhooks'), alert: () => buildWebhookAlert(services) },
-    failures: createFailures({
-      ...services,
-      loadSnapshot: services.delivery.loadSnapshot,
-    }),
+    failures: createFailures({ ...services, loadSnapshot }),
     services: {
       slack: {
         outages: { ...slackOutages, loadCurrent: loadSlackOutage },

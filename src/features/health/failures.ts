@@ -11,21 +11,21 @@ import type { Notification } from '../../messaging/core/model';
 import type { Alert } from '../../messaging/delivery/failures/alerts';
 import { loadRefusedWrites } from '../../messaging/delivery/failures/refused-writes';
 import type { NotificationStore } from '../../messaging/delivery/store';
-import { type AlertFallbackDeps, createAlertFallback, type SendAlert } from './alert-fallback';
+import type { AlertFallbackDeps } from './alert-fallback';
 import { failureBundleAlert, failureSummaryAlert } from './failure-words';
 
 /**
  * Reports failed notifications in bulk. Requesters, owners, and leads whose individual notice was held back (a row
  * lists them in `reported.held`) get one hourly bundle. The site's contacts get a daily summary.
- *
- * If neither Slack nor the email service reaches a reader, `sendWithFallback` has Jira email them. Jira sends email
- * only about a work item that the reader can open, the "carrier". An affected carrier is one that the failures concern.
  */
 
-type Deps = AlertFallbackDeps &
+type Deps = Omit<AlertFallbackDeps, 'jira'> &
   Pick<Ports, 'store' | 'clock'> & {
     notifications: Pick<NotificationStore, 'parse' | 'loadAll' | 'replace'>;
   };
+
+/** Returns whether the alert arrived. */
+export type SendAlert = (to: AccountId, alert: Alert) => Promise<boolean>;
 
 export type Failures = {
   /** The first page of the rows that failed recently, newest first. */
@@ -34,14 +34,8 @@ export type Failures = {
   loadReportable(): Promise<readonly Notification[]>;
   /** Sends each person one message covering the failures that weren't reported individually. */
   sendBundles(failed: readonly Notification[], send: SendAlert): Promise<void>;
-  /** Falls back to Jira's email. Returns whether the alert reached any of the contacts. */
-  alertContacts(contacts: readonly AccountId[], alert: Alert, send: SendAlert): Promise<boolean>;
   /** Sends the contacts the failures since the last summary, at most once a day. */
-  sendSummary(
-    failed: readonly Notification[],
-    contacts: () => Promise<readonly AccountId[]>,
-    send: SendAlert,
-  ): Promise<void>;
+  sendSummary(failed: readonly Notification[], alertContacts: (alert: Alert) => Promise<boolean>): Promise<void>;
 };
 
 const RECENT_MS = 7 * DAY_MS;
@@ -64,7 +58,6 @@ const lastSummary = defineDocument({
 /** Finds failures in the stored notifications, so that an outage doesn't make every delivery write to one row. */
 export function createFailures(deps: Deps): Failures {
   const { store, clock, log, notifications, access, loadSnapshot } = deps;
-  const { sendWithFallback, findAffectedCarrier, findAnyCarrier } = createAlertFallback(deps);
 
   async function loadByStatus(status: 'dead' | 'pending', from: Instant, maxPages: number) {
     const range = { from, to: clock.now() };
@@ -107,7 +100,7 @@ export function createFailures(deps: Deps): Failures {
     const records = [...new Set(held.map(({ record }) => record))];
     const names = await listVisibleNames(reader, records);
     const alert = failureBundleAlert(held, names, records.length);
-    const hasArrived = await sendWithFallback(reader, alert, send, () => findAffectedCarrier(reader, alert, held));
+    const hasArrived = await send(reader, { ...alert, carriers: { affected: held, orAny: false } });
     if (!hasArrived) return;
 
     for (const { reported, ...row } of held) {
@@ -125,14 +118,7 @@ export function createFailures(deps: Deps): Failures {
       return loadFailedSince(from, MAX_PAGES, clock.now() - PROPERTY_AGE_MS);
     },
 
-    async alertContacts(contacts, alert, send) {
-      const arrived = await Promise.all(
-        contacts.map((to) => sendWithFallback(to, alert, send, () => findAnyCarrier(to, alert))),
-      );
-      return arrived.includes(true);
-    },
-
-    async sendSummary(failed, contacts, send) {
+    async sendSummary(failed, alertContacts) {
       // The changes of assignee that Jira refused are stored apart from the notifications.
       const refused = await loadRefusedWrites(store);
       if (failed.length + refused.length === 0) return;
@@ -146,16 +132,9 @@ export function createFailures(deps: Deps): Failures {
       if (affected.length === 0 || isTooSoon) return;
 
       const summary = failureSummaryAlert(newFailures, newRefusals.length);
-      const alertContact = (to: AccountId) =>
-        sendWithFallback(
-          to,
-          summary,
-          send,
-          async () => (await findAffectedCarrier(to, summary, affected)) ?? findAnyCarrier(to, summary),
-        );
       // Stored after sending, because a repeated summary is better than none.
-      const arrived = await Promise.all((await contacts()).map(alertContact));
-      if (arrived.includes(true)) await lastSummary.save(store, { version, data: { v: 1, until } });
+      const hasArrived = await alertContacts({ ...summary, carriers: { affected, orAny: true } });
+      if (hasArrived) await lastSummary.save(store, { version, data: { v: 1, until } });
     },
 
     async sendBundles(failed, send) {

@@ -7,15 +7,16 @@ import type { Notification } from '../../messaging/core/model';
 import { startsWithEmail } from '../../messaging/core/next-action';
 import type { Alert, PrepareAlert, TimedAlert } from '../../messaging/delivery/failures/alerts';
 import {
+  isStale,
   LASTING_MS,
+  needsAdmin,
   type Outage,
   type Outages,
   SERVICES,
   type Service,
 } from '../../messaging/delivery/failures/outages';
-import type { SendAlert } from './alert-fallback';
 import type { OutageView, ServiceView } from './contract';
-import type { Failures } from './failures';
+import type { Failures, SendAlert } from './failures';
 import type { LicenseAlert } from './license-alert';
 import type { SlackRefusals } from './refusals';
 
@@ -28,7 +29,7 @@ type MonitoredService = {
 
 type Deps = Pick<Ports, 'clock' | 'log'> & {
   services: Record<Service, MonitoredService>;
-  webhooks: { outages: Pick<Outages, 'claimAlert'>; alert: () => Promise<TimedAlert | undefined> };
+  webhooks: { outages: Pick<Outages, 'alertDaily'>; alert: () => Promise<TimedAlert | undefined> };
   /** Returns a function that sends the alert, or undefined if no working service reaches the person. */
   prepareAlert: PrepareAlert;
   failures: Failures;
@@ -66,7 +67,7 @@ const UNREACHABLE: Record<Service, OutageText> = {
   },
 };
 
-/** These errors don't go away by themselves, so a single failure counts as an outage. */
+/** With these reasons, a single failure counts as an outage. */
 const REFUSED: Readonly<Record<string, OutageText>> = {
   'mail-key-refused': {
     title: 'Your email service has refused the API key',
@@ -74,8 +75,7 @@ const REFUSED: Readonly<Record<string, OutageText>> = {
   },
   'slack-stalled': {
     title: 'Slack hasn’t accepted messages',
-    remedy:
-      'Slack keeps asking Baton to wait, so people get email instead. This ends when Slack accepts a new message.',
+    remedy: 'Slack keeps asking Baton to wait, so people get email instead. There is nothing you need to do.',
   },
   'mail-plan-used': {
     title: 'The plan of your email service has been used up',
@@ -107,7 +107,7 @@ export function createServiceChecks({
   async function checkService(service: Service, failed: readonly Notification[]): Promise<ServiceView> {
     if (!(await services[service].isSetUp())) return { service, state: 'not-set-up' };
     const outage = await recheckOutage(services[service]);
-    if (outage === undefined) {
+    if (outage === undefined || isStale(outage, clock.now())) {
       const unreached = countUnreached(service, failed);
       return unreached === 0 ? { service, state: 'working' } : { service, state: 'unsure', unreached };
     }
@@ -123,33 +123,25 @@ export function createServiceChecks({
     return { ...view, state: view.state === 'down' ? 'down' : 'unsure', refusals: slackRefusals };
   }
 
-  /**
-   * Alerts the contacts at most once a day, which `claimAlert` ensures. It claims only if a contact can be reached, so
-   * that a later run can try again.
-   */
-  async function sendAlert(
-    alertForZone: TimedAlert,
-    outages: Pick<Outages, 'claimAlert'>,
-    views: readonly ServiceView[],
-  ): Promise<void> {
-    const prepared = await Promise.all(
-      (await contacts()).map(async (to) => prepareAlert(to, alertForZone(await zoneOf(to)), servicesDown(views))),
-    );
-    const sends = prepared.filter((send) => send !== undefined);
-    if (sends.length === 0 || !(await outages.claimAlert())) return;
-    for (const send of sends) await send();
+  /** Time that has passed since the last failure doesn't count, because the service may have worked. */
+  async function hasLasted({ outages }: MonitoredService): Promise<boolean> {
+    const outage = await outages.loadCurrent();
+    if (outage === undefined) return false;
+    const knownUntil = needsAdmin(outage) ? clock.now() : outage.lastAt;
+    return knownUntil - outage.since >= LASTING_MS;
   }
 
-  async function reportFailures(failed: readonly Notification[], views: readonly ServiceView[]): Promise<void> {
+  function createSenders(down: readonly Service[]) {
     const send: SendAlert = async (to, alert) => {
-      const sendPrepared = await prepareAlert(to, alert, servicesDown(views));
+      const sendPrepared = await prepareAlert(to, alert, down);
       return sendPrepared === undefined ? false : sendPrepared();
     };
-    const alertContacts = async (alert: Alert) => failures.alertContacts(await contacts(), alert, send);
-    await licenseAlert(alertContacts);
-    await refusals.alert(alertContacts);
-    await failures.sendBundles(failed, send);
-    await failures.sendSummary(failed, contacts, send);
+    /** Returns whether the alert reached any of them. */
+    async function alertContacts(alert: Alert | TimedAlert): Promise<boolean> {
+      const sendTo = async (to: AccountId) => send(to, typeof alert === 'function' ? alert(await zoneOf(to)) : alert);
+      return (await Promise.all((await contacts()).map(sendTo))).includes(true);
+    }
+    return { send, alertContacts };
   }
 
   const checkServices = (failed: readonly Notification[]): Promise<readonly ServiceView[]> =>
@@ -160,13 +152,17 @@ export function createServiceChecks({
     async alert() {
       const failed = await failures.loadReportable();
       const views = await checkServices(failed);
+      const { send, alertContacts } = createSenders(servicesDown(views));
       for (const { service, outage } of views) {
-        if (outage !== undefined && clock.now() - outage.since >= LASTING_MS)
-          await sendAlert(toAlert(service, outage), services[service].outages, views);
+        if (outage !== undefined && (await hasLasted(services[service])))
+          await services[service].outages.alertDaily(() => alertContacts(toAlert(service, outage)));
       }
       const webhookAlert = await webhooks.alert();
-      if (webhookAlert !== undefined) await sendAlert(webhookAlert, webhooks.outages, views);
-      await reportFailures(failed, views);
+      if (webhookAlert !== undefined) await webhooks.outages.alertDaily(() => alertContacts(webhookAlert));
+      await licenseAlert(alertContacts);
+      await refusals.alert(alertContacts);
+      await failures.sendBundles(failed, send);
+      await failures.sendSummary(failed, alertContacts);
     },
   };
 }

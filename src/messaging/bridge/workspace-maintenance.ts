@@ -34,8 +34,8 @@ type Deps = Omit<AlertDeps, 'outages'> &
 
 /** Checks Slack connections, alerts administrators to lost ones, and sends missed updates once one is restored. */
 export function createWorkspaceMaintenance(deps: Deps) {
-  const { clock, log, store, connections, plainClientOf, listChannelUses, prepareJiraAlert } = deps;
-  const prepareDirectAlert = createAlerts({ ...deps, outages: createOutages(deps, 'slack') });
+  const { clock, log, store, connections, plainClientOf, listChannelUses } = deps;
+  const prepareAlert = createAlerts({ ...deps, outages: createOutages(deps, 'slack') });
   const contactDeps = { ...deps, audit: createAudit({ store }) };
   const health = createConnectionHealth({
     clock,
@@ -45,10 +45,6 @@ export function createWorkspaceMaintenance(deps: Deps) {
     findContactAccounts: () => fetchAlertReaders(contactDeps),
     prepareAlert: (contact, lost) => prepareAlert(contact, lostConnectionAlert(lost)),
   });
-
-  async function prepareAlert(to: AccountId, alert: Alert): ReturnType<PrepareAlert> {
-    return (await prepareDirectAlert(to, alert)) ?? prepareJiraAlert(to, alert);
-  }
 
   /** Returns whether the alert arrived. */
   async function sendAlert(to: AccountId, alert: Alert): Promise<boolean> {

@@ -1,6 +1,6 @@
 import { stallEndsAt } from '../../base/ledger/judge';
 import type { Instant } from '../../base/shared/brand';
-import { MINUTE_MS } from '../../base/shared/durations';
+import { HOUR_MS, MINUTE_MS } from '../../base/shared/durations';
 import { isChannelNotice, type Notification, type Reason } from './model';
 import { giveUpRoute } from './progress';
 
@@ -17,10 +17,13 @@ export type Stall = { readonly since: Instant; readonly until: Instant; readonly
 const UNTIL_LAG_MS = MINUTE_MS;
 const SINCE_LAG_MS = 10_000;
 
+/** A service counts as down for this long after its last failure, unless Baton learns more. */
+export const EVIDENCE_LASTS_MS = HOUR_MS;
+
 /** Starts or extends the stall when Slack asks Baton to wait for `waitMs`. */
 export function stallAfterRefusal(stall: Stall | undefined, at: Instant, waitMs: number): Stall {
   const until = at + waitMs;
-  if (stall === undefined) return { since: at, until };
+  if (stall === undefined || at - stall.until >= EVIDENCE_LASTS_MS) return { since: at, until };
   const isCloseEnough = until - stall.until < UNTIL_LAG_MS;
   return isCloseEnough ? stall : { ...stall, until };
 }

@@ -32,6 +32,29 @@ it('shows a Slack outage for as long as it lasts, and emails the contacts once a
   expect([day.total.fallenBack, week.total.fallenBack]).toEqual([0, 1]);
 });
 
+it('has Jira email the contacts about Slack if the site has no email service', async () => {
+  const { kvs, world, faults } = story.sandbox;
+  await kvs.handle(world.site.installationId, '/api/v1/secret/delete', { key: 'mail' });
+  faults.add([{ at: 'slack:*', kind: 'server-error', times: 999 }]);
+  await story.start('Launch');
+  await story.hours(2);
+
+  expect((await services())[1]?.state).toBe('not-set-up');
+  expect(alerts()).toMatchObject([{ to: { accountId: PEOPLE.ada.accountId } }]);
+});
+
+it('ends a short outage of the email service without another email, and alerts no one', async () => {
+  story.sandbox.faults.add([{ at: 'egress:api.*', kind: 'server-error', times: 999 }]);
+  await story.admin('mail/test');
+  await story.settle(10);
+  await story.admin('mail/test');
+  story.sandbox.faults.clear();
+  expect((await services())[1]?.state).toBe('down');
+  await story.hours(2);
+
+  expect([(await services())[1]?.state, story.headlines('ada')]).toEqual(['working', []]);
+});
+
 it('detects an outage that began before the recipient was looked up', async () => {
   story.sandbox.faults.add([{ at: 'slack:*', kind: 'server-error', times: 999 }]);
   await story.start('Launch');

@@ -66,10 +66,10 @@ describe('while Slack asks Baton to wait and accepts nothing', () => {
     expect([received(), (await slackHealth())?.state]).toEqual([{ posts: 0, emails: 1 }, 'down']);
   });
 
-  it('shows an outage for 30 hours, until Slack accepts a post', async () => {
+  it('shows an outage until Slack accepts a post', async () => {
     const since = story.sandbox.clock.now();
     await startWith({ at: POST, kind: 'rate-limited', retryAfterSeconds: 30, times: ALWAYS });
-    await story.hours(30);
+    await story.settle(30);
     expect(await slackHealth()).toMatchObject({ state: 'down', outage: { since } });
     expect(received()).toEqual({ posts: 0, emails: 1 });
 
@@ -77,6 +77,14 @@ describe('while Slack asks Baton to wait and accepts nothing', () => {
     await story.decide('ben', 'approve');
     await story.settle(10);
     expect(await slackHealth()).toEqual({ service: 'slack', state: 'working' });
+  });
+
+  it('ends the outage an hour after Slack last asked Baton to wait', async () => {
+    await startWith({ at: POST, kind: 'rate-limited', retryAfterSeconds: 30, times: ALWAYS });
+    await story.settle(70);
+    expect((await slackHealth())?.state).toBe('down');
+    await story.settle(10);
+    expect((await slackHealth())?.state).toBe('working');
   });
 });
 

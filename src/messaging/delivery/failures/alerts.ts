@@ -5,6 +5,7 @@ import type { Mail } from '../../../clients/mail/mail-api';
 import type { Message } from '../../../clients/slack/client';
 import type { Directory } from '../../../site/people/directory';
 import { renderNote } from '../../blocks/render';
+import type { Notification } from '../../core/model';
 import { frameMail, paragraph } from '../../templates/mail-frame';
 import type { Connection } from '../../workspaces/connections';
 import { isUsable } from '../../workspaces/model';
@@ -53,7 +54,16 @@ export function createOneOffSenders(deps: AlertDeps): OneOffSenders {
  * Reports that delivery itself is failing, or that an API token expires. Every other message to a person is a
  * notification. `why` is the email footer for readers who aren't being alerted as contacts.
  */
-export type Alert = { readonly key: string; readonly subject: string; readonly text: string; readonly why?: string };
+export type Alert = {
+  readonly key: string;
+  readonly subject: string;
+  readonly text: string;
+  readonly why?: string;
+  /** Jira sends email only about a work item. It tries the `affected` ones, and then any other if `orAny` is set. */
+  readonly carriers?: { readonly affected: readonly AffectedRecord[]; readonly orAny: boolean };
+};
+
+export type AffectedRecord = Pick<Notification, 'record' | 'subjectKey'>;
 
 /** An alert that names a time, and so is written for each reader. */
 export type TimedAlert = (timeZone: string | undefined) => Alert;
@@ -75,8 +85,8 @@ export const alertMail = ({ subject, text, why = WHY_CONTACT }: Alert): Mail =>
     footer: { text: why },
   });
 
-/** Tries the email service, and then Slack. A service that is `down` is left out. */
-export function createAlerts(deps: AlertDeps): PrepareAlert {
+/** The way of every alert: the email service, then Slack, and then Jira's email. A service that is `down` is left out. */
+export function createAlerts(deps: AlertDeps & { prepareJiraAlert: PrepareAlert }): PrepareAlert {
   const { byEmail, inSlack } = createOneOffSenders(deps);
 
   function logFailure(error: unknown): undefined {
@@ -94,7 +104,13 @@ export function createAlerts(deps: AlertDeps): PrepareAlert {
       down.includes('slack') ? undefined : inSlack(to, renderNote(alert.text)).catch(logFailure),
     ]);
     const routes = prepared.filter((send) => send !== undefined);
-    return routes.length === 0 ? undefined : () => sendByAny(routes);
+    if (routes.length === 0) return deps.prepareJiraAlert(to, alert);
+    return async () => {
+      if (await sendByAny(routes)) return true;
+      // Prepared only now, because the search for a work item costs REST points.
+      const sendThroughJira = await deps.prepareJiraAlert(to, alert);
+      return sendThroughJira === undefined ? false : sendThroughJira();
+    };
   };
 }
 

@@ -6,8 +6,9 @@ import type { Ports, StoreRef } from '../../../base/ports';
 import type { Instant, SlackTeamId } from '../../../base/shared/brand';
 import { DAY_MS } from '../../../base/shared/durations';
 import { describeError, PermanentError, TransientError, UnknownOutcomeError } from '../../../base/shared/errors';
+import { knownStateOf } from '../../../base/shared/known-states';
 import { PacedError } from '../../../clients/slack/rate-pacing';
-import { isOngoing, STALLED, type Stall, stallAfterPost, stallAfterRefusal } from '../../core/stall';
+import { EVIDENCE_LASTS_MS, isOngoing, STALLED, type Stall, stallAfterPost, stallAfterRefusal } from '../../core/stall';
 import {
   afterAcceptance,
   afterRefusal,
@@ -19,7 +20,7 @@ import {
 
 /**
  * Tracks the health of a service in one stored document, which holds three kinds of trouble:
- * - An outage: the service doesn't answer, or refuses its key. Any success ends it.
+ * - An outage: the service doesn't answer, or refuses its key. Any success ends it. See also `isStale`.
  * - A stall: a Slack workspace keeps asking Baton to wait. It counts as an outage once a message gives up waiting.
  * - A shared refusal: Slack rejects messages for a cause that will hit others too. See `slack-refusals.ts`.
  */
@@ -76,8 +77,8 @@ export type Outages = {
   noteGivenUp(team: SlackTeamId | undefined, createdAt: Instant): Promise<void>;
   /** Returns the outage for the first of these workspaces where a stall has turned into an outage. */
   loadStallOutage(teams: readonly SlackTeamId[]): Promise<Outage | undefined>;
-  /** Returns true at most once a day. When it does, the caller must alert the admins. */
-  claimAlert(): Promise<boolean>;
+  /** Calls `send`, unless an alert has arrived within a day. `send` returns whether it reached anyone. */
+  alertDaily(send: () => Promise<boolean>): Promise<void>;
 };
 
 /** For test messages, which neither start nor end an outage. */
@@ -88,6 +89,13 @@ export const UNTRACKED: Pick<Outages, 'watch' | 'watchRefusals'> = {
 
 /** Admins are alerted to outages that last this long. */
 export const LASTING_MS = 30 * 60_000;
+
+/** A refused key and a used-up plan don't go away by themselves. */
+export const needsAdmin = ({ reason }: Outage): boolean => reason === 'mail-key-refused' || reason === 'mail-plan-used';
+
+/** Whether the last failure is too old to say that the service is still down. */
+export const isStale = (outage: Outage, now: Instant): boolean =>
+  !needsAdmin(outage) && now - outage.lastAt >= EVIDENCE_LASTS_MS;
 
 /** Limits a burst of failures to one write a minute. */
 const WRITE_EVERY_MS = 60_000;
@@ -156,8 +164,11 @@ export function createOutages(
 
   function addFailure(before: Outage | undefined, reason: string): Outage {
     const at = clock.now();
-    const isNoted = before?.reason === reason && at - before.lastAt < WRITE_EVERY_MS;
-    return isNoted ? before : { since: before?.since ?? at, lastAt: at, reason };
+    // A gap in Slack's failures means nothing, because the hourly probe would have ended the outage.
+    const isNew = before === undefined || (service === 'mail' && isStale(before, at));
+    if (isNew) return { since: at, lastAt: at, reason };
+    const isNoted = before.reason === reason && at - before.lastAt < WRITE_EVERY_MS;
+    return isNoted ? before : { since: before.since, lastAt: at, reason };
   }
 
   async function noteFailure(error: unknown, postingTo?: SlackTeamId): Promise<void> {
@@ -204,8 +215,13 @@ export function createOutages(
     noteGivenUp: (team, createdAt) => tryToRecord((before) => withStallsAsOutages(before, team, createdAt)),
     async loadStallOutage(teams) {
       const { data } = await load();
-      const since = teams.map((team) => data.stalls?.[team]?.outageSince).find((start) => start !== undefined);
-      return since === undefined ? undefined : { since, lastAt: clock.now(), reason: STALLED };
+      const now = clock.now();
+      return teams
+        .flatMap((team) => data.stalls?.[team] ?? [])
+        .flatMap(({ outageSince: since, until }) =>
+          since === undefined ? [] : [{ since, lastAt: Math.min(until, now), reason: STALLED }],
+        )
+        .find((outage) => !isStale(outage, now));
     },
     async watch(call, postingTo) {
       try {
@@ -234,11 +250,12 @@ export function createOutages(
     changeRefusals,
     loadRefusals: async () => (await load()).data.refusals ?? [],
     loadCurrent: async () => (await load()).data.outage,
-    async claimAlert() {
-      const stored = await load();
-      const sinceLastAlertMs = clock.now() - (stored.data.toldAt ?? 0);
-      if (sinceLastAlertMs < DAY_MS) return false;
-      return write(stored, { toldAt: clock.now() });
+    async alertDaily(send) {
+      const at = clock.now();
+      const { toldAt = 0 } = (await load()).data;
+      if (at - toldAt < DAY_MS || !(await send())) return;
+      // Stored after sending, because a repeated alert is better than none.
+      await retryOnConflict(ref.key, async () => ((await write(await load(), { toldAt: at })) ? true : undefined));
     },
   };
 }
@@ -262,6 +279,8 @@ const waitAskedBy = (error: unknown): number | undefined =>
 
 /** A single rate limit or the rejection of one message is not an outage. */
 function outageReasonOf(error: unknown): string | undefined {
+  // A call can also fail in Forge's store, before it reaches the service.
+  if (knownStateOf(error) !== undefined) return undefined;
   if (error instanceof PermanentError) return error.code === 'mail-key-refused' ? error.code : undefined;
   const isUnanswered = error instanceof TransientError || error instanceof UnknownOutcomeError;
   return isUnanswered && !isRateLimit(error) ? error.message : undefined;

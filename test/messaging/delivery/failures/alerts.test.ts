@@ -9,10 +9,11 @@ import { connection } from '../../workspaces/given-connections';
 
 const ALERT = { key: 'outage', subject: 'Something is down', text: 'Check it.' };
 
-type Given = { readonly failing?: readonly Service[]; readonly down?: readonly Service[] };
+type Route = Service | 'jira';
+type Given = { readonly failing?: readonly Route[]; readonly down?: readonly Service[] };
 
 async function sendAlert({ failing = [], down }: Given) {
-  const tried: Service[] = [];
+  const tried: Route[] = [];
   async function call(service: Service): Promise<void> {
     tried.push(service);
     if (failing.includes(service)) throw new TransientError('unreachable');
@@ -28,17 +29,22 @@ async function sendAlert({ failing = [], down }: Given) {
     outages: { watch: (send) => send(), watchRefusals: (_sent, send) => send() },
     jira: { fetchEmails: async () => new Map([[ADA, 'ada@lighthouse.example']]) },
     mail: { isConfigured: async () => true, send: () => call('mail') },
+    prepareJiraAlert: async () => async () => {
+      tried.push('jira');
+      return !failing.includes('jira');
+    },
   });
   const hasArrived = await (await prepare(ADA, ALERT, down))?.();
   return { tried, hasArrived };
 }
 
-it.each<[string, Given, readonly Service[], boolean | undefined]>([
+it.each<[string, Given, readonly Route[], boolean]>([
   ['sends only an email if that works', {}, ['mail'], true],
   ['falls back to Slack if the email fails', { failing: ['mail'] }, ['mail', 'slack'], true],
-  ['reports that the alert didn’t arrive if both fail', { failing: ['mail', 'slack'] }, ['mail', 'slack'], false],
+  ['falls back to Jira if both fail', { failing: ['mail', 'slack'] }, ['mail', 'slack', 'jira'], true],
+  ['reports that nothing arrived', { failing: ['mail', 'slack', 'jira'] }, ['mail', 'slack', 'jira'], false],
   ['skips an email service that is down', { down: ['mail'] }, ['slack'], true],
-  ['has no route if both are down', { down: ['mail', 'slack'] }, [], undefined],
+  ['goes straight to Jira if both are down', { down: ['mail', 'slack'] }, ['jira'], true],
 ])('%s', async (_what, given, tried, hasArrived) => {
   expect(await sendAlert(given)).toEqual({ tried, hasArrived });
 });
