@@ -1,5 +1,8 @@
 import { createRelay } from '../base/ledger/relay';
 import { causedBy, pendingCorrelation } from '../base/ledger/tracing';
+import type { PersonId } from '../base/shared/brand';
+import { lazily } from '../base/shared/lazily';
+import { alongside } from '../base/shared/parallel';
 import type { ApprovalListener } from '../features/approval-facts';
 import { createPublisher } from '../features/webhooks/publish';
 import { WEBHOOKS } from '../features/webhooks/store';
@@ -30,6 +33,7 @@ import { claimUncheckedNotices } from './notify/planning/unchecked-notices';
 import { excludedRecipientsIn } from './notify/planning/unsent';
 import { notePagesInUse } from './notify/subject/page-properties';
 import { approvalPublication } from './notify/webhook-events';
+import { loadUnreached } from './process/arrivals';
 import { cancelOverruledOrUndone } from './process/overruling';
 import { hasUnannouncedMarks, markSeries } from './process/series-marks';
 import type { ApprovalServices } from './services';
@@ -66,7 +70,11 @@ type Audience = {
   /** Other modules that follow verdicts, such as routing. */
   readonly listeners: readonly ApprovalListener[];
   readonly notify: Notify;
-  snapshot(stored: StoredApproval, read?: ApprovalServices['loadApprovals']): Snapshot;
+  snapshot(
+    stored: StoredApproval,
+    read?: ApprovalServices['loadApprovals'],
+    readUnreached?: () => Promise<readonly PersonId[]>,
+  ): Snapshot;
 };
 
 export function createApprovalRelay(services: ApprovalServices, { listeners, notify, snapshot }: Audience) {
@@ -88,8 +96,11 @@ export function createApprovalRelay(services: ApprovalServices, { listeners, not
       lastRead = await loadApprovals(subject);
       return lastRead;
     };
-    const currentSnapshot = withCause(stored.outbox, snapshot(stored, loadAndRemember));
-    const messageCount = await notifyPeople(stored, outbox, currentSnapshot);
+    const loadUnreachedOnce = lazily(() => loadUnreached(services, approval));
+    const currentSnapshot = withCause(stored.outbox, snapshot(stored, loadAndRemember, loadUnreachedOnce));
+    // The outcome needs the rows of the requests. Asking now shares the call in which delivery reads them.
+    const earlyRead = hasEvent(outbox, 'approval.closed') ? loadUnreachedOnce() : undefined;
+    const messageCount = await alongside(notifyPeople(stored, outbox, currentSnapshot), earlyRead);
 
     const onSubject = lastRead ?? (await loadAndRemember());
     const verdict = scriptVerdictOf(approval, statesOf(onSubject), clock.now());

@@ -94,6 +94,7 @@ export function inComment(approval: Approval, people: People = EVERYONE): AdfDoc
 
 const textsOf = (approval: Approval, shown: Shown): Texts =>
   createTexts({
+    loadUnreached: async () => [],
     fetchSiteTitle: async () => undefined,
     loadFieldNames: async () => ({}),
     directory: { find: async () => new Map() },

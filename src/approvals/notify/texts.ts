@@ -77,6 +77,7 @@ type Deps = {
   /** Whether the Slack user of an outsider's message may decide. If not, it must not carry their link. */
   isTrusted: (row: Notification) => Promise<boolean>;
   loadAddedLabels: (approval: Approval) => Promise<readonly string[]>;
+  loadUnreached: () => Promise<readonly PersonId[]>;
   approvalsOf: (subject: SubjectKey) => Promise<readonly Approval[]>;
 };
 
@@ -207,6 +208,7 @@ async function prepareMessage(
     remarks,
     fieldNames,
     addedLabels: ownTopicOf(row) === 'cannot-check' ? await deps.loadAddedLabels(approval) : undefined,
+    unreached: announcesOutcome(row) && !row.hidden ? await deps.loadUnreached() : undefined,
     isEmail,
     company,
     knownName: nameKnownTo(approval, row),
@@ -216,6 +218,9 @@ async function prepareMessage(
     : { ...replaceIfShelved(messageOf(source), source), addresses: colleaguesAddresses(approval, comments ?? remarks) };
   return { message, link, company, contextWithNames: await withNamedPeople(deps.directory, message, context) };
 }
+
+const announcesOutcome = (row: Notification): boolean =>
+  ownTopicOf(row) === 'outcome' || ownTopicOf(row) === 'not-approved';
 
 const viewFor = (approval: Approval, row: Notification): View<Approval> =>
   approvalView(redactIfOutside(approval, row), accessIn(row));

@@ -1,6 +1,13 @@
 import { type Instant, isExternal, type PersonId } from '../../base/shared/brand';
+import { MINUTE_MS } from '../../base/shared/durations';
 import { range } from '../../base/shared/range';
-import { arrivalOf, mentionsRecipientOf, slackReaderOf } from '../../messaging/core/arrival';
+import {
+  arrivalOf,
+  firstSentAt,
+  isLeftToChannel,
+  mentionsRecipientOf,
+  slackReaderOf,
+} from '../../messaging/core/arrival';
 import { channelRequestKey, emailCopyKey, reminderKey, requestKey, slackCopyKey } from '../../messaging/core/keys';
 import type { Notification, PlannedNotification } from '../../messaging/core/model';
 import { MAX_REMINDERS, requestRoundOf } from '../../messaging/core/replaced';
@@ -8,7 +15,7 @@ import { type NotificationStore, notificationKey } from '../../messaging/deliver
 import { isSamePair } from '../../site/people/core/identity';
 import type { SlackPair } from '../../site/people/core/model';
 import { linkOpenedAt } from '../core/deadlines/opened-links';
-import type { Approval, Step } from '../core/model';
+import type { Approval, ClosedStep, Step } from '../core/model';
 import { isUndecided, readersOf, roundOf } from '../core/steps/steps';
 import { isLastCall } from '../notify/planning/reminder-rounds';
 import type { StoredApproval } from '../store/store';
@@ -88,6 +95,53 @@ export function lastCallSentAt(
     .map((row) => arrivalOf(row) ?? Number.POSITIVE_INFINITY);
   return Math.max(0, ...sendTimes);
 }
+
+/** A healthy request can take this long, as in a large step. If a colleague decides sooner, nothing went wrong. */
+const USUAL_DELIVERY_MS = 5 * MINUTE_MS;
+
+/** The undecided approvers whose step ended before its request had reached them or a delegate. */
+export async function loadUnreached(
+  { notifications }: Pick<ArrivalDeps, 'notifications'>,
+  approval: Approval,
+): Promise<readonly PersonId[]> {
+  const load: LoadRows = async (messages) =>
+    messages.length === 0
+      ? []
+      : notifications.loadAll(messages.map((message) => notificationKey(approval.id, message)));
+  const byStep = await Promise.all(
+    approval.steps.map(async (step, index) => ('closedAt' in step ? loadUnreachedInStep(load, step, index) : [])),
+  );
+  return byStep.flat();
+}
+
+type LoadRows = (messages: readonly PlannedNotification[]) => Promise<readonly Notification[]>;
+
+async function loadUnreachedInStep(load: LoadRows, step: ClosedStep, index: number): Promise<readonly PersonId[]> {
+  const isByDeadline = step.because === 'expiry';
+  // After an outage, a request can arrive between the deadline and the run that closes the step.
+  const endedAt = isByDeadline ? (step.clock?.dueAt ?? step.closedAt) : step.closedAt;
+  const readers = undecidedReadersOf(step);
+  const requests = await load(readers.map((reader) => requestKey({ step: index, ...reader })));
+  const unsent = requests.filter((row) => firstSentAt(row, []) > endedAt && (isByDeadline || isHeldUp(row, endedAt)));
+  if (unsent.length === 0) return [];
+
+  const others = await load([
+    ...range(0, roundOf(step)).map((round) => channelRequestKey({ step: index, round })),
+    ...readers
+      .filter(({ recipient }) => unsent.some((row) => row.recipient === recipient))
+      .flatMap((reader) => messagesTo(reader, index, step.reminders)),
+  ]);
+  const sinceRoundOf = ({ round }: Notification) => others.filter((row) => (requestRoundOf(row) ?? row.round) >= round);
+  const unreached = unsent.filter((row) => firstSentAt(row, sinceRoundOf(row)) > endedAt).map((row) => row.recipient);
+  return step.approvers
+    .filter(isUndecided)
+    .filter((seat) => [seat, ...seat.delegates].every(({ id }) => unreached.includes(id)))
+    .map(({ id }) => id);
+}
+
+/** Whether an unsent request should have gone out by this time. */
+const isHeldUp = (request: Notification, at: Instant): boolean =>
+  at - request.createdAt > USUAL_DELIVERY_MS && request.waitsFor !== 'quiet-hours' && !isLeftToChannel(request);
 
 /** Slack doesn't say since when a user is deactivated, so none of their time there counts. */
 const readableRows = ({ rows, deactivated }: SentMessages): readonly Notification[] =>

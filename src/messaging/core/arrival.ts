@@ -1,12 +1,12 @@
 import type { Instant } from '../../base/shared/brand';
 import type { SlackPair } from '../../site/people/core/model';
-import { SAME_BATCH_MS } from './channel/membership';
+import { SAME_BATCH_MS, TOLD_IN_CHANNEL } from './channel/membership';
 import { LINKED_SINCE } from './misdelivered';
 import { isShownInSlack, type Notification } from './model';
 
 /**
- * Works out from the stored notifications when a request reached its reader, for `approvals/process/arrivals.ts`. A
- * message that hides its subject counts only from the update that reveals it.
+ * Works out from the stored notifications when a request reached its reader. For silence, a message that hides its
+ * subject counts only from the update that reveals it.
  */
 
 /** When Slack, a product or the email service accepted the message with its subject visible. Undefined if none has. */
@@ -14,6 +14,21 @@ export function arrivalOf(row: Notification): Instant | undefined {
   if (row.hidden || !isAccepted(row)) return undefined;
   return Math.max(sendTimeOf(row), row.revealedAt ?? 0);
 }
+
+/**
+ * When a request first went out to its reader, even with its subject hidden. `others` are the other messages of its
+ * step: copies, reminders, and posts in a channel. Infinity if none did.
+ */
+export function firstSentAt(request: Notification, others: readonly Notification[]): Instant {
+  const isForReader = (row: Notification): boolean =>
+    row.kind === 'channel-request'
+      ? isLeftToChannel(request) || mentionsRecipientOf(row, request)
+      : row.recipient === request.recipient;
+  return Math.min(...[request, ...others.filter(isForReader)].filter(isAccepted).map(sendTimeOf));
+}
+
+export const isLeftToChannel = ({ progress }: Notification): boolean =>
+  progress.status === 'suppressed' && progress.reason === TOLD_IN_CHANNEL;
 
 /** Older rows have no send time, and neither does a post that was confirmed only by a click. */
 const sendTimeOf = ({ sent, createdAt }: Notification): Instant => sent?.at ?? createdAt;

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { noteOpenedLink } from '../../../src/approvals/core/deadlines/opened-links';
-import type { Approval } from '../../../src/approvals/core/model';
-import { arrivalsIn, loadSentMessages } from '../../../src/approvals/process/arrivals';
+import type { Approval, ClosedStep } from '../../../src/approvals/core/model';
+import { arrivalsIn, loadSentMessages, loadUnreached } from '../../../src/approvals/process/arrivals';
 import { toSlackTeamId, toSlackUserId } from '../../../src/base/shared/brand';
 import type { Notification } from '../../../src/messaging/core/model';
 import { notificationKey } from '../../../src/messaging/delivery/store';
@@ -126,4 +126,44 @@ it.each<[string, readonly Row[], object]>([
   ['a delegate’s own message', [{ ...SENT, recipient: CLEO }], { [CLEO]: START }],
 ])('takes the time of arrival from %s', async (_name, rows, arrivals) => {
   expect(await reached(rows)).toEqual(arrivals);
+});
+
+/** The step's deadline is `LATER`, and it closes an hour after that. Rows are for Ben, unless they say otherwise. */
+function unreachedAfter(ending: Partial<ClosedStep>, given: readonly Row[]) {
+  const open = played([userStep([ADA, BEN])], asked).next;
+  const closed = {
+    status: 'expired',
+    closedAt: LATER + HOUR_MS,
+    clock: { ...clock, dueAt: LATER },
+    ...ending,
+  } as const;
+  const approval = { ...open, steps: open.steps.map((step) => ({ ...step, ...closed })) };
+  const rows = given.map((each) => notification({ recipient: BEN, ...each }));
+  const loadAll = async (keys: readonly string[]) => rows.filter((row) => keys.includes(notificationKey(open.id, row)));
+  return loadUnreached({ notifications: { loadAll } }, approval);
+}
+
+it.each<Partial<ClosedStep>>([
+  { status: 'expired', because: 'expiry' },
+  { status: 'approved', because: 'expiry' },
+  { status: 'rejected', because: 'expiry' },
+  { status: 'approved', because: 'quorum' },
+  { status: 'rejected', because: 'escalation' },
+  { status: 'approved', because: 'moderator' },
+  { status: 'approved', because: 'admin' },
+  { status: 'skipped' },
+])('names an approver only if their request was unsent when the step ended as %j', async (ending) => {
+  expect([await unreachedAfter(ending, [{}]), await unreachedAfter(ending, [SENT])]).toEqual([[BEN], []]);
+});
+
+it.each<[string, ClosedStep['because'], readonly Row[], readonly string[]]>([
+  ['a colleague decided quickly', 'quorum', [{ createdAt: LATER + HOUR_MS - 1_000 }], []],
+  ['a colleague decided during quiet hours', 'quorum', [{ waitsFor: 'quiet-hours' }], []],
+  ['the request came after the deadline', 'expiry', [{ ...SENT, sent: { ...sent, at: LATER + 1 } }], [BEN]],
+  ['a channel was asked', 'expiry', [IN_CHANNEL, POST], []],
+  ['the copy arrived', 'expiry', [{}, { ...SENT, isCopy: true }], []],
+  ['a delegate was reached', 'expiry', [{ recipient: ADA }, { ...SENT, recipient: CLEO }], []],
+  ['the delegate wasn’t reached either', 'expiry', [{ recipient: ADA }, { recipient: CLEO }], [ADA]],
+])('finds who wasn’t asked in time if %s', async (_title, because, rows, expected) => {
+  expect(await unreachedAfter({ because }, rows)).toEqual(expected);
 });

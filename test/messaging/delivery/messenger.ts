@@ -167,6 +167,7 @@ export const inDelivery = ({ approval, sequence }: Snapshot) => toSnapshot(appro
 /** Builds a snapshot with the approval's real texts and no comments. */
 export const snapshotWithTexts = (approval: Approval) => toSnapshot(approval, 2, textsOf(approval, 2));
 const textsOf = createTexts({
+  loadUnreached: async () => [],
   fetchSiteTitle: async () => undefined,
   loadFieldNames: async () => ({}),
   directory: { find: async () => new Map() },

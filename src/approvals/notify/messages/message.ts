@@ -51,6 +51,8 @@ export type MessageSource = {
   readonly fieldNames?: FieldNames;
   /** The labels that Baton has put on the subject. Set only for the notice that names them. */
   readonly addedLabels?: readonly string[];
+  /** The approvers whose step ended before its request had arrived. Set only for the notices of an outcome. */
+  readonly unreached?: readonly PersonId[];
   /**
    * Emails omit other approvers' progress. Mail services recognize a retry by its identical text, and progress can
    * change between attempts.

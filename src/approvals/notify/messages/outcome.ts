@@ -64,7 +64,7 @@ export function outcomeMessage(source: MessageSource, approval: ClosedApproval):
     isRequester,
   });
   // Other readers may be from other companies, and must not learn each other's addresses.
-  const unreached = isRequester ? unreachedNotes(approval, row.recipient) : [];
+  const unreached = isRequester ? unreachedNotes(approval, source) : [];
   const unanswered = unansweredAtDeadline(source);
   const notes = [
     ...unanswered.notes,
@@ -106,15 +106,17 @@ function voidOutcome(source: MessageSource, approval: ClosedApproval, reason: Vo
   };
 }
 
-/** Names the approvers whose silence couldn't count, so that the requester can reach them before a restart. */
-function unreachedNotes({ steps }: ClosedApproval, reader: Reader): readonly Phrase[] {
-  const people = steps.flatMap((step) => {
+/** Names the approvers whose silence couldn't count, or who weren't asked in time, so that the requester can reach them. */
+function unreachedNotes({ steps }: ClosedApproval, { row, unreached = [] }: MessageSource): readonly Phrase[] {
+  const silent = steps.flatMap((step) => {
     const positions = step.status === 'expired' ? (step.unreached ?? []) : [];
     return positions.flatMap((position) => step.approvers[position]?.id ?? []);
   });
+  const people = [...silent, ...unreached];
   if (people.length === 0) return [];
-  const why = people.some(isExternal) ? ' An external approver counts as reached only after they open their link.' : '';
-  return [phrase`Baton has no sign that the request reached ${byName(namesFor(reader, people))}.${why}`];
+  const when = silent.length === 0 ? ' in time' : '';
+  const why = silent.some(isExternal) ? ' An external approver counts as reached only after they open their link.' : '';
+  return [phrase`Baton has no sign that the request reached ${byName(namesFor(row.recipient, people))}${when}.${why}`];
 }
 
 /** Caveats about the result, including what has happened since, because an outcome can be sent late. */

@@ -15,6 +15,7 @@ function given(...states: readonly (readonly Approval[])[]) {
   const surface = createSubjectSurface({ comment: write, putProperty: write, apply: write });
   let reads = 0;
   const textsOf = createTexts({
+    loadUnreached: async () => [],
     fetchSiteTitle: async () => undefined,
     loadFieldNames: async () => ({}),
     directory: { find: async () => new Map() },
