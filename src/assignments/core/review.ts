@@ -1,4 +1,5 @@
 import type { AccountId, Instant } from '../../base/shared/brand';
+import { MINUTE_MS } from '../../base/shared/durations';
 import type { Absence } from '../../site/people/core/absence';
 import type { Assignment, Holder, WriteRefusal } from '../schema/assignment-schema';
 import { hasPendingWrite, isPaused, isStarted, type Offer, outlastsDeadline } from './assignment';
@@ -44,6 +45,8 @@ export type Roster = {
   readonly holderCheck?: HolderCheck;
   /** The holder of the parent work item, if the rule prefers them. Loads omit a parent that waits for a customer. */
   readonly parentHolder?: AccountId;
+  /** Set if the expired offer didn't reach its person: it is `late`, as after an outage, or `failed` on every route. */
+  readonly undelivered?: 'late' | 'failed';
 };
 
 /** A cached profile can be this old, so a more recent manual assignment is trusted over it. */
@@ -78,15 +81,24 @@ function reviewNominee(transition: AssignmentTransition, roster: Roster): Assign
   }
   if (transition.at < phase.until)
     return watchShift(transition, routing && roster.teams.get(routing.pool), roster.teams);
-  if (phase.type === 'offered') return timeOut(transition, phase);
+  if (phase.type === 'offered') return timeOut(transition, phase, roster);
   // The lead didn't confirm the suggestion in time. With `unconfirmed`, the search makes offers from now on.
   const lapsed = setSearch(transition, { phase: { type: 'due' }, unconfirmed: who });
   return emit(lapsed, { type: 'assignment.withdrawn', because: 'unconfirmed' });
 }
 
-function timeOut(transition: AssignmentTransition, offer: Offer): AssignmentTransition {
-  const missed = reject(transition, { who: offer.to, because: 'timed-out' });
-  return outlastsDeadline(transition.next) ? keepOfferOpenAsPage(missed, offer) : markTimedOut(missed, offer.round);
+function timeOut(transition: AssignmentTransition, offer: Offer, { undelivered }: Roster): AssignmentTransition {
+  const rejection = { who: offer.to, because: 'timed-out', isUndelivered: undelivered && true } as const;
+  if (outlastsDeadline(transition.next)) return keepOfferOpenAsPage(reject(transition, rejection), offer);
+
+  // A person whose offer was late can be asked again, but only once in a round, so that the search reaches the lead.
+  const interrupted = transition.next.search?.interrupted ?? [];
+  const canBeAskedAgain = undelivered === 'late' && !interrupted.some(({ who }) => who === offer.to);
+  if (!canBeAskedAgain) return markTimedOut(reject(transition, rejection), offer.round);
+
+  const wholeTime = { who: offer.to, minutesLeft: Math.ceil((offer.until - offer.at) / MINUTE_MS) };
+  const ended = setSearch(transition, { phase: { type: 'due' }, interrupted: [...interrupted, wholeTime] });
+  return markTimedOut(emit(ended, { type: 'assignment.rejected', ...rejection }), offer.round);
 }
 
 /** The open question to the lead, unless it is about the holder's absence, which one about a departure replaces. */

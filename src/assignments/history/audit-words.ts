@@ -105,6 +105,7 @@ export function sentenceOf(event: AssignmentEvent): AuditText {
     case 'assignment.accepted':
       return [named(event.by), ' accepted'];
     case 'assignment.rejected':
+      if (event.isUndelivered) return ['The offer didn’t reach ', named(event.who), ' in time'];
       return [named(event.who), ` ${REJECTED[event.because]}`];
     case 'assignment.reassigned':
       return reassigned(event);

@@ -12,6 +12,7 @@ import type { AssignmentTransition } from '../core/transition';
 import { toItemFacts } from '../events/item';
 import type { StoredAssignment } from '../store/store';
 import { checkHolders } from './holders';
+import { checkOfferDelivery } from './offer-delivery';
 import type { RouterRun } from './run';
 import type { SyncedAssignment } from './sync';
 
@@ -101,5 +102,6 @@ async function buildRoster(
     away: new Set(people.filter(({ isAway }) => isAway).map(({ id }) => id)),
     leaves: new Map(people.map(({ id, leave }) => [id, leave])),
     hiddenFrom,
+    undelivered: await checkOfferDelivery(run, transition.next),
   };
 }

@@ -1,12 +1,13 @@
 import { retryAt } from '../../base/ledger/judge';
 import type { Ports } from '../../base/ports';
 import type { AccountId } from '../../base/shared/brand';
-import { DAY_MS } from '../../base/shared/durations';
-import { describeError } from '../../base/shared/errors';
+import { DAY_MS, MINUTE_MS } from '../../base/shared/durations';
+import { describeError, TransientError } from '../../base/shared/errors';
 import { lazily, lazilyFor } from '../../base/shared/lazily';
 import type { Jira } from '../../clients/atlassian/jira/jira';
 import type { Quota } from '../../clients/atlassian/quota';
 import type { ApprovalFacts } from '../../features/approval-facts';
+import type { NotificationStore } from '../../messaging/delivery/store';
 import type { AccessDiagnosis } from '../../site/subjects/access/access';
 import { logFieldsOf, subjectOf } from '../core/assignment';
 import { markHidden } from '../core/jira/observe';
@@ -39,6 +40,7 @@ export type RouterDeps = FreshFactsDeps &
     >;
     quota: Pick<Quota, 'loadLastPause' | 'loadRoom' | 'spend'>;
     access: AccessDiagnosis;
+    notifications: Pick<NotificationStore, 'loadAll'>;
     approvalFacts: Pick<ApprovalFacts, 'on'>;
     assignments: Pick<Assignments, 'records'>;
     queries: AssignmentQueries;
@@ -50,6 +52,8 @@ export type RouterDeps = FreshFactsDeps &
 
 /** No Jira call starts after this long, so that the run finishes before its lease expires. */
 const WORK_MS = 12_000;
+/** Short enough for urgent work to reach someone within five minutes of an outage's end. */
+const URGENT_RETRY_MS = 4 * MINUTE_MS;
 
 /** The context that all steps of one router run share. It caches lookups, and all decisions are made as of `at`. */
 export function openRun(deps: RouterDeps, holderChecks: HolderChecks = new Map()) {
@@ -89,13 +93,20 @@ export function openRun(deps: RouterDeps, holderChecks: HolderChecks = new Map()
     /** Postpones only the work item that failed, so that it doesn't hold up the others. */
     postpone(transition: AssignmentTransition, error: unknown, since = at): AssignmentTransition {
       log.warn('routing-postponed', { ...logFieldsOf(transition.next), ...describeError(error) });
-      const until = retryAt(since, clock.now(), { error });
+      const longestMs = error instanceof TransientError && mayBeUrgent(transition.next) ? URGENT_RETRY_MS : undefined;
+      const until = retryAt(since, clock.now(), { error, longestMs });
       return set(transition, { postponed: { isHidden: transition.next.postponed?.isHidden, since, until } });
     },
   };
 }
 
 export type RouterRun = ReturnType<typeof openRun>;
+
+/** On-call work, work whose offer is open or due, and edited work, which only a read can show to be urgent. */
+function mayBeUrgent({ routing, search, unmatched }: Assignment): boolean {
+  if (routing?.isOnCall || unmatched !== undefined) return true;
+  return search?.phase.type === 'due' || search?.phase.type === 'offered';
+}
 
 /** Caches failures too, so that hundreds of work items don't each repeat a call that Jira has just refused. */
 function cacheWithFailures<A extends readonly string[], T>(

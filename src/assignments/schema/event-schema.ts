@@ -95,6 +95,8 @@ export const assignmentEvent = z.discriminatedUnion('type', [
     who: account,
     because: z.enum(['declined', 'timed-out', 'away', 'off-shift', ...DEPARTURES]),
     shiftEndedAt: z.optional(instant),
+    /** Only with `timed-out`: the offer didn't reach the person in time, so they didn't miss it. */
+    isUndelivered: z.optional(z.literal(true)),
     by: maybeAccount,
     reason: maybeText,
     refusal,

@@ -16,7 +16,8 @@ type Deps<S, E, C> = { readonly records: Records<S, E, C>; readonly clock: Clock
 /** `delayed` are the clicks that are postponed for the first time. */
 type DelayResult<S, E, C> = { readonly stored: StoredRecord<S, E, C>; readonly delayed: readonly Submission<C>[] };
 
-const LONGEST_PAUSE_MS = 5 * 60_000;
+/** Short enough for declined work to reach the next person within five minutes of an outage's end. */
+const LONGEST_PAUSE_MS = 4 * 60_000;
 
 /**
  * Marks pending clicks as delayed, so that each message is redrawn only once. Clicks and deadlines are on hold until

@@ -53,6 +53,7 @@ export const workEvent = z.object({
   who: person.optional(),
   cause: text,
   because: text,
+  isUndelivered: z.boolean().optional(),
   outcome: text,
   how: text,
   why: text,

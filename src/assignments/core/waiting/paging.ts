@@ -164,7 +164,9 @@ function sharedRepeatTime(
 function repeatToLead(transition: AssignmentTransition, paging: Paging, run: PagingRun): AssignmentTransition {
   const { escalation } = transition.next;
   const { since, leadAt } = paging;
-  if (escalation === undefined || transition.at >= since + DAY_MS) return setPaging(transition, { leadAt: undefined });
+  // A repeat that an outage held up still goes out after the day has ended.
+  const isOver = Math.min(leadAt ?? transition.at, transition.at) >= since + DAY_MS;
+  if (escalation === undefined || isOver) return setPaging(transition, { leadAt: undefined });
   const everyMs = transition.at + repeatGapMs(paging) < since + PAGE_EVERYONE_MS ? repeatGapMs(paging) : LEAD_GAP_MS;
   const rescheduled = setPaging(transition, { leadAt: ifBefore(since + DAY_MS, transition.at + everyMs) });
   if (transition.events.some(({ type }) => type === 'assignment.escalated')) return rescheduled;

@@ -126,6 +126,7 @@ function countsOf(
   if ('because' in event && endsOffer(event) && BLAMELESS_CAUSES.includes(event.because))
     return [{ measure: 'moved', offer }];
   if (event.type !== 'assignment.rejected') return [];
+  if (event.isUndelivered) return [{ measure: 'moved', offer }];
   if (event.because === 'declined') return [{ measure: 'declined', offer }];
   return event.because === 'timed-out' ? [{ measure: 'missed', offer }] : [];
 }

@@ -84,7 +84,8 @@ const personPromises = ({ each, to, at, round }: Choice, day: Day): string[] =>
     'who is deactivated or may not see it': !sightsOf(day, each, to, at - LAG_MS, at).includes(true),
     'who is away': isAway(day, to, at - LAG_MS, at),
     'who has had their turn in this round': round.some(
-      ({ type, who, sequence }) => type === 'rejected' && who === to && !isInterruption(each.events, sequence - 1),
+      ({ type, who, sequence, isUndelivered }) =>
+        type === 'rejected' && who === to && !isUndelivered && !isInterruption(each.events, sequence - 1),
     ),
   });
 
