@@ -129,7 +129,7 @@ async function loadUnreachedInStep(load: LoadRows, step: ClosedStep, index: numb
     ...range(0, roundOf(step)).map((round) => channelRequestKey({ step: index, round })),
     ...readers
       .filter(({ recipient }) => unsent.some((row) => row.recipient === recipient))
-      .flatMap((reader) => messagesTo(reader, index, step.reminders)),
+      .flatMap((reader) => messagesTo(reader, index, step.reminders ?? 0)),
   ]);
   const sinceRoundOf = ({ round }: Notification) => others.filter((row) => (requestRoundOf(row) ?? row.round) >= round);
   const unreached = unsent.filter((row) => firstSentAt(row, sinceRoundOf(row)) > endedAt).map((row) => row.recipient);
