@@ -1,10 +1,10 @@
 import api, { assumeTrustedRoute, NeedsAuthenticationError } from '@forge/api';
 import { currentCorrelation } from '../base/ledger/tracing';
-import type { ProductApi, ProductRequest, ProductResponse } from '../base/ports';
-import { TransientError } from '../base/shared/errors';
+import type { Product, ProductApi, ProductRequest, ProductResponse } from '../base/ports';
+import { UnavailableError } from '../base/shared/errors';
 import { parseJson } from '../base/shared/http-answer';
 
-const PRODUCTS = { requestJira: 'jira', requestConfluence: 'confluence' };
+const PRODUCTS = { requestJira: 'jira', requestConfluence: 'confluence' } as const;
 
 /** Calls a product's REST API through Forge. `send` names the Forge function that sends the requests. */
 export const createForgeProduct = (send: keyof typeof PRODUCTS, correlation: string): ProductApi => ({
@@ -18,7 +18,7 @@ export const needsConsent = (error: unknown): boolean => error instanceof NeedsA
 type Send = ReturnType<typeof api.asApp>['requestJira'];
 
 async function call(
-  product: string,
+  product: Product,
   send: Send,
   { method, path, query, body, language }: ProductRequest,
   correlation: string,
@@ -44,7 +44,7 @@ async function call(
     };
   } catch (error) {
     if (needsConsent(error)) throw error;
-    throw new TransientError(`${product} ${method} was not answered`, { cause: error });
+    throw new UnavailableError(product, `${product} ${method} was not answered`, { cause: error });
   }
 }
 

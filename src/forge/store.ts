@@ -11,7 +11,13 @@ import {
   type StoreRef,
   type Wait,
 } from '../base/ports';
-import { KeyNotReadError, PermanentError, StaleCursorError, TransientError } from '../base/shared/errors';
+import {
+  KeyNotReadError,
+  PermanentError,
+  StaleCursorError,
+  TransientError,
+  UnavailableError,
+} from '../base/shared/errors';
 import { inChunks, inParallel } from '../base/shared/parallel';
 
 /** https://developer.atlassian.com/platform/forge/runtime-reference/storage-api-batch/ */
@@ -93,7 +99,7 @@ async function setMany(
   await inParallel(MAX_CONCURRENT, toBatches(entries), async (chunk) => {
     const { failedKeys } = await guarded(() => kvs.batchSet(chunk.map(({ key, value }) => ({ key, value, options }))));
     const [failed] = failedKeys;
-    if (failed !== undefined) throw new TransientError(`batch set: ${failed.error.code}`);
+    if (failed !== undefined) throw new UnavailableError('store', `batch set: ${failed.error.code}`);
   });
 }
 
@@ -184,7 +190,7 @@ function toFault(error: unknown): Error {
   const status = statusOf(error);
   const code = `store: ${codeOf(error) ?? 'unreachable'}`;
   if (status === 429) return new TransientError(code, { cause: error, retryAfterMs: RETRY_AFTER_MS });
-  if (status === undefined || status >= 500) return new TransientError(code, { cause: error });
+  if (status === undefined || status >= 500) return new UnavailableError('store', code, { cause: error });
   return new PermanentError(code, { cause: error });
 }
 

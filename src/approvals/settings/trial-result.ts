@@ -1,6 +1,7 @@
 import { CONNECT_CONFLUENCE } from '../../base/shared/known-states';
 import type { Notification } from '../../messaging/core/model';
 import { NOT_SEEN, TOO_MANY } from '../../messaging/core/next-action';
+import { hasWaitedInVain } from '../../messaging/core/waiting';
 import type { Subject } from '../../site/subjects/core/model';
 import type { Approval, Decision } from '../core/model';
 
@@ -62,7 +63,7 @@ function describeFailedWrite(kind: Kind, write: Write, row: Notification | undef
   if (row?.progress.status !== 'dead') return undefined;
   const { reason } = row.progress;
   const product = PRODUCTS[kind];
-  const isOutage = reason === TOO_MANY || reason === NOT_SEEN;
+  const isOutage = reason === TOO_MANY || reason === NOT_SEEN || hasWaitedInVain(reason);
   if (!isOutage) return `${product} refused ${WRITE_NAMES[write]}. ${adviceFor(kind, write, reason)}`;
   // After a long outage, Baton goes on trying to write a property, but not a comment.
   if (write === 'property') return undefined;

@@ -5,8 +5,11 @@ import { PausedError, PermanentError, TransientError, UnknownOutcomeError } from
 export type RetryDecision =
   /** Retry immediately, in this invocation. */
   | { readonly type: 'again' }
-  /** `failed` is false if the remote service asked us to wait, which does not count as an attempt. */
-  | { readonly type: 'later'; readonly dueAt: Instant; readonly failed: boolean }
+  /**
+   * `failed` is false if the remote service asked us to wait, which does not count as an attempt. Neither does a
+   * message's wait for a service that is down, whose reason is in `waitsFor`.
+   */
+  | { readonly type: 'later'; readonly dueAt: Instant; readonly failed: boolean; readonly waitsFor?: string }
   | { readonly type: 'give-up'; readonly reason: string }
   /** The call may have succeeded, so it must not be repeated. */
   | { readonly type: 'unknown' };
@@ -43,7 +46,11 @@ export function judge(error: unknown, attempts: number, now: Instant, { isPost =
 }
 
 /** Whether the remote service asked for a delay, rather than failing. */
-export const isAskedToWait = (decision: RetryDecision): boolean => decision.type === 'later' && !decision.failed;
+export const isAskedToWait = (decision: RetryDecision): boolean =>
+  decision.type === 'later' && !decision.failed && !isOutageWait(decision);
+
+export const isOutageWait = (decision: RetryDecision): boolean =>
+  decision.type === 'later' && decision.waitsFor !== undefined;
 
 function judgePost(attempts: number, now: Instant): RetryDecision {
   if (attempts > POST.retries) return { type: 'give-up', reason: POST_FAILED };

@@ -35,8 +35,21 @@ export class TransientError extends Error {
   }
 }
 
+/** Jira, Confluence or Forge's store gave no answer, or a server error. A write may still have taken effect. */
+export class UnavailableError extends TransientError {
+  readonly service: 'jira' | 'confluence' | 'store';
+  constructor(service: UnavailableError['service'], code: string, options?: ErrorOptions & { retryAfterMs?: number }) {
+    super(code, options);
+    this.service = service;
+  }
+}
+
 /** The store answered a batch, but couldn't read one of its keys. */
-export class KeyNotReadError extends TransientError {}
+export class KeyNotReadError extends UnavailableError {
+  constructor(code: string) {
+    super('store', code);
+  }
+}
 
 /** The request had no effect, so even one that must not arrive twice can be repeated. */
 export class NotSentError extends TransientError {}

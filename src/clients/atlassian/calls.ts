@@ -4,6 +4,7 @@ import {
   NotSentError,
   PermanentError,
   TransientError,
+  UnavailableError,
   UnknownOutcomeError,
 } from '../../base/shared/errors';
 
@@ -97,7 +98,8 @@ export function throwIfFailed(response: ProductResponse, product: Product, what:
   if (status === 429)
     throw new TransientError(code, { retryAfterMs: (retryAfterSeconds ?? DEFAULT_WAIT_SECONDS) * 1_000 });
   if (isTransient(response)) {
-    throw new TransientError(code, retryAfterSeconds === undefined ? {} : { retryAfterMs: retryAfterSeconds * 1_000 });
+    const delay = retryAfterSeconds === undefined ? {} : { retryAfterMs: retryAfterSeconds * 1_000 };
+    throw status >= 500 ? new UnavailableError(product, code, delay) : new TransientError(code, delay);
   }
   if (product === 'confluence' && isNotConnected(response)) throw new NotConnectedError();
   throw new PermanentError(`${product}-${status}`, { explanation: messagesIn(response.body).join(' ') });

@@ -5,6 +5,7 @@ import { isSlackCode, quoteRefusal } from '../../messaging/core/explanation';
 import { isChannelNotice, isShownInSlack, type Notification } from '../../messaging/core/model';
 import { startsWithEmail } from '../../messaging/core/next-action';
 import { isSlackFailure } from '../../messaging/core/replay';
+import { waitsForService } from '../../messaging/core/waiting';
 import type { NotificationDetails } from '../../messaging/delivery/describe';
 import type { NoticeView, NotificationView } from './contract';
 
@@ -159,13 +160,22 @@ const OUTAGE_REASONS = [POST_FAILED, 'too-many-attempts'];
 const isEmailedInOutage = ({ progress, slack }: Notification): boolean =>
   progress.status === 'fallen-back' && OUTAGE_REASONS.includes(progress.reason) && slack?.channel === undefined;
 
+function updateProblemOf(row: Notification, explain: (code: string) => string): string | undefined {
+  const { progress, waitsFor } = row;
+  if (progress.status === 'dead' && isShownInSlack(row)) {
+    return `The message was sent, but couldn’t be updated. ${explain(progress.reason)}`;
+  }
+  const isDelivered = progress.status === 'sent' || progress.status === 'updated';
+  return isDelivered && waitsFor && waitsForService(row) ? `An update is waiting. ${explain(waitsFor)}` : undefined;
+}
+
 function reasonOf(row: Notification, words: ReasonTexts): string | undefined {
   const { progress, directly, waitsFor, mailRefused, unanswered, recipient } = row;
   // Slack's error codes need other words for a direct message than for a channel.
   const explain = (code: string): string => words.reason(recipient === undefined ? code : asDirect(code));
-  if (progress.status === 'dead' && isShownInSlack(row)) {
-    return `The message was sent, but couldn’t be updated. ${explain(progress.reason)}`;
-  }
+  const updateProblem = updateProblemOf(row, explain);
+  if (updateProblem !== undefined) return updateProblem;
+
   const finalReason = 'reason' in progress ? explain(progress.reason) : '';
   const isEmailUnconfirmed = mailRefused !== undefined && unanswered;
   if (isEmailUnconfirmed) return `${UNCONFIRMED_EMAIL} ${finalReason}`.trim();

@@ -238,6 +238,10 @@ type RowAttempts = {
   readonly retryAt: Instant;
   /** Why the row is waiting for `retryAt`. */
   readonly waitsFor?: Reason;
+  /** Since when Jira, Confluence or the store has failed every try. Any other result clears it. */
+  readonly waitingSince?: Instant;
+  /** Set for good by such a try. `attempts` doesn't count it, but it may have written a comment. */
+  readonly wasInterrupted?: true;
   /** `retries` and `rateLimits` are totals over the row's lifetime. */
   readonly retries?: number;
   readonly rateLimits?: number;

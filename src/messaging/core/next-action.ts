@@ -10,6 +10,7 @@ import {
   type Reason,
   SLACK_COPY,
 } from './model';
+import { hasWaitedInVain } from './waiting';
 
 /**
  * Reads from a notification's row what to do next, and when. A pending row needs its first delivery, and a delivered
@@ -58,7 +59,8 @@ export const TOO_MANY: Reason = 'too-many-attempts';
 /** An update can hit a revoked token before Slack's revocation event arrives. */
 const DISCONNECTED: readonly Reason[] = ['not-connected', 'token_revoked', 'account_inactive'];
 /** With these reasons, updates can't succeed until an administrator reconnects the workspace or a long outage ends. */
-export const UNREACHABLE: readonly Reason[] = [...DISCONNECTED, TOO_MANY];
+export const isUnreachable = (reason: Reason): boolean =>
+  DISCONNECTED.includes(reason) || reason === TOO_MANY || hasWaitedInVain(reason);
 /**
  * Products don't report when Baton regains access to a subject, so writing its property is retried for about a month.
  */
@@ -83,9 +85,9 @@ export function nextDueAt(row: Notification): Instant | undefined {
 export const isPropertyLate = ({ kind, progress }: Notification): boolean =>
   kind === 'state-property' && progress.status === 'dead';
 
-/** Whether the message was posted, but Slack was unreachable when it needed an update. */
+/** Whether the message was posted, but a service was unreachable when it needed an update. */
 export const isUpdateLate = (row: Notification): boolean =>
-  row.progress.status === 'dead' && UNREACHABLE.includes(row.progress.reason) && isShownInSlack(row);
+  row.progress.status === 'dead' && isUnreachable(row.progress.reason) && isShownInSlack(row);
 
 /** Whether the row has a message or a line to keep current. An unconfirmed list counts, since it may have arrived. */
 const hasMessageToUpdate = (row: Notification): boolean =>

@@ -12,6 +12,7 @@ import type { Effect, Subject } from '../../site/subjects/core/model';
 import type { Delivery, SlackBehavior } from './delivery';
 import type { ListRef, Notification, NotificationCause, PlannedNotification, Reason } from './model';
 import type { Phrase } from './phrase';
+import type { Urgency } from './waiting';
 import type { Wording } from './wording';
 
 /**
@@ -102,6 +103,11 @@ type SnapshotTiming = {
    */
   findRestOfDayWait?(row: Notification): Promise<Instant | undefined>;
 };
+
+export const urgencyOf = (snapshot: Snapshot, planned: PlannedNotification): Urgency => ({
+  isUrgent: snapshot.isUrgent?.(planned),
+  respondBy: (snapshot.respondBy ?? snapshot.deadlineOf)?.(planned),
+});
 
 /** Who may be shown the subject. */
 type SnapshotAccess = {

@@ -20,14 +20,15 @@ import {
   isEmailOnly,
   isPropertyLate,
   isToExternal,
+  isUnreachable,
   isUpdateLate,
   JIRA_FORBIDS,
   NOT_SEEN,
   PROPERTY_RETRY,
   startsWithEmail,
   TOO_MANY,
-  UNREACHABLE,
 } from './next-action';
+import { hasWaitedInVain, waitsForService } from './waiting';
 
 /**
  * How a notification's row changes during delivery. It gets a route (`withRoute`, `withSlackUser`), is claimed for one
@@ -160,7 +161,7 @@ export function markDelivered(
 ): Notification {
   if (row.claim?.doing === 'retract') return markRetracted(row);
   if (row.claim?.doing === 'direct' && isChannelNotice(row)) return suppress(row, IN_SHADOW);
-  const { claim: _, isOwedInSlack: __, ...unclaimed } = row;
+  const { claim: _, isOwedInSlack: __, waitingSince: ___, ...unclaimed } = row;
   // A "late" row is dead, but its update or property was still being retried.
   const hasCaughtUp = isUpdateLate(row) || isPropertyLate(row);
   const progress: DeliveryProgress = hasCaughtUp ? { status: 'updated' } : deliveredProgress(row.progress);
@@ -171,7 +172,7 @@ export function markDelivered(
  * Applies the verdict from `ledger/judge` after a failed attempt. `isAwaited` is whether the reader can still respond.
  */
 export function markFailed(
-  row: Notification,
+  { waitingSince, ...row }: Notification,
   verdict: Exclude<RetryDecision, { type: 'again' }>,
   at: Instant,
   isAwaited = row.asks,
@@ -179,12 +180,7 @@ export function markFailed(
   const { claim, ...unclaimed } = row;
   switch (verdict.type) {
     case 'later':
-      // Being asked to wait is no failure, so it takes back the attempt that the claim counted.
-      return {
-        ...unclaimed,
-        retryAt: verdict.dueAt,
-        attempts: verdict.failed ? unclaimed.attempts : unclaimed.attempts - 1,
-      };
+      return retryLater(unclaimed, verdict, waitingSince ?? at);
     case 'give-up':
       if (isHarmlessRefusal(row, verdict.reason)) return suppress(row, verdict.reason);
       // An update is safe to repeat, so it is retried for longer than a post.
@@ -196,6 +192,16 @@ export function markFailed(
         ? giveUpRoute(row, NOT_SEEN, at, isAwaited)
         : scheduleRepeat(row, at);
   }
+}
+
+function retryLater(
+  row: Notification,
+  { dueAt, failed, waitsFor }: Extract<RetryDecision, { type: 'later' }>,
+  waitingSince: Instant,
+): Notification {
+  // Waiting is no failure, so it takes back the attempt that the claim counted.
+  const delayed = { ...row, retryAt: dueAt, attempts: failed ? row.attempts : row.attempts - 1 };
+  return waitsFor === undefined ? delayed : { ...delayed, waitsFor, waitingSince, wasInterrupted: true };
 }
 
 /** Jira can email about a list of work items only if the reader can open one of them. */
@@ -242,6 +248,8 @@ export function giveUpRoute(row: Notification, reason: Reason, at: Instant, isAw
 
 function afterFirstRouteFailure(row: Notification, reason: Reason, at: Instant): Notification {
   if (row.kind === 'channel-request') return fallBackToDirect(row, reason, at);
+  // A person's other route needs the same answers. A list still has to hand its lines back to their rows.
+  if (hasWaitedInVain(reason) && row.kind !== 'list') return { ...row, progress: { status: 'dead', reason } };
   if (startsWithEmail(row)) return afterEmailFailure(row, reason, at);
   const hasSingleRoute = row.recipient === undefined || isToExternal(row);
   if (hasSingleRoute) return { ...row, progress: { status: 'dead', reason } };
@@ -263,7 +271,7 @@ function afterEmailFailure(row: Notification, reason: Reason, at: Instant): Noti
 function afterUpdateFailure(row: Notification, reason: Reason, at: Instant, isAwaited: boolean): Notification {
   const dead: Notification = { ...row, attempts: 0, retryAt: 0, progress: { status: 'dead', reason } };
   if (row.slack?.posted === undefined || (DELETED.includes(reason) && !isAwaited)) return dead;
-  if (UNREACHABLE.includes(reason)) return { ...dead, retryAt: WHEN_CONNECTED };
+  if (isUnreachable(reason)) return { ...dead, retryAt: WHEN_CONNECTED };
 
   const { posted, ...place } = row.slack;
   const lost = [...(row.lost ?? []), posted];
@@ -289,8 +297,10 @@ export function withWantedSequence(row: Notification, wanted: number): Notificat
   if (isPropertyLate(row))
     return { ...row, wanted, attempts: 0, retryAt: 0, reported: undefined, isDismissed: undefined };
   // Perhaps only the state field has failed, which must not delay the property.
-  const hasFailedWrite = row.kind === 'state-property' && row.attempts > 0;
-  return hasFailedWrite ? { ...row, wanted, retryAt: 0 } : { ...row, wanted };
+  const hasFailedWrite = row.kind === 'state-property' && (row.attempts > 0 || waitsForService(row));
+  // A new event suggests that the outage is over.
+  const hasWaitingUpdate = row.progress.status !== 'pending' && waitsForService(row);
+  return hasFailedWrite || hasWaitingUpdate ? { ...row, wanted, retryAt: 0 } : { ...row, wanted };
 }
 
 /**
@@ -313,7 +323,7 @@ export function reopenDeadRequest(row: Notification): Notification {
 const wasPosted = ({ slack, lost }: Notification): boolean => slack?.posted !== undefined || lost !== undefined;
 
 export function suppress(row: Notification, reason: Reason): Notification {
-  const { claim: _, ...unclaimed } = row;
+  const { claim: _, waitingSince: __, ...unclaimed } = row;
   const fallback = row.progress.status === 'pending' ? row.progress.fallback : undefined;
   return { ...unclaimed, progress: { status: 'suppressed', reason, fallback } };
 }

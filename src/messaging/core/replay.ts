@@ -6,6 +6,7 @@ import { NOT_SEEN, startsWithEmail } from './next-action';
 import type { Snapshot } from './notifier';
 import { MAX_REPLACED } from './progress';
 import { STALLED } from './stall';
+import { hasWaitedInVain } from './waiting';
 
 /**
  * An admin can have a notification sent again in two ways. A failed one starts over (`findReplayObstacle`,
@@ -53,7 +54,7 @@ function mayHaveArrived(row: Notification, { reason, fallback }: { reason: Reaso
   const isUnconfirmed = row.unanswered || reason === NOT_SEEN || fallback === NOT_SEEN;
   if (isUnconfirmed) return true;
   // A person's row that began in Slack normally says in `fallback` how its post ended.
-  const lacksPostResult = fallback === undefined && !startsWithEmail(row);
+  const lacksPostResult = fallback === undefined && !startsWithEmail(row) && !hasWaitedInVain(reason);
   return lacksPostResult && mayHideAnAttempt(row);
 }
 

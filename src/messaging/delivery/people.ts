@@ -51,7 +51,7 @@ export function createPeople(ports: Ports, deps: Deps) {
 
   const lazyDirectory = onDemand(async () => {
     const { createDirectory } = await import('../../site/people/directory');
-    const { complete, find, takeTurns } = createDirectory({
+    const { complete, find, takeTurns, throwIfUnavailable } = createDirectory({
       ...ports,
       jira,
       profiles,
@@ -59,13 +59,14 @@ export function createPeople(ports: Ports, deps: Deps) {
       workspaces,
       pendingRecipients,
     });
-    return { complete, find, takeTurns };
+    return { complete, find, takeTurns, throwIfUnavailable };
   });
   const directory: Directory = {
     refs: cache.refs,
     complete: lazyDirectory.complete,
     find: lazyDirectory.find,
     takeTurns: lazyDirectory.takeTurns,
+    throwIfUnavailable: lazyDirectory.throwIfUnavailable,
   };
 
   /** Asks Slack now, without the cache. Undefined if Slack doesn't answer. */

@@ -19,6 +19,7 @@ const digestPlan = z.object({ at: z.string(), days: z.array(z.number()) });
 const digestRun = z.object({
   since: z.number(),
   attempts: z.number(),
+  waitsFor: z.optional(z.string()),
   retryAt: z.number(),
   route: z.optional(z.enum(['email', 'email-first'])),
   mail: z.optional(z.string()),

@@ -105,6 +105,8 @@ const data = z.lazy(() =>
     attempts: anyNumber,
     retryAt: anyNumber,
     waitsFor: z.optional(reason),
+    waitingSince: optionalNumber,
+    wasInterrupted: optionalTrue,
     listTries: optionalNumber,
     goesAlone: optionalTrue,
     list: optionalLazy(() => z.object({ size: anyNumber, posted: z.optional(posted) })),

@@ -89,7 +89,9 @@ export function createDigests(deps: DigestDeps) {
     const { since, claim } = digest.run;
     const message = { key: digestKey(account, since), createdAt: since, claim, rateLimits: 'not-counted' } as const;
     for (let { attempts } = digest.run; ; attempts += 1) {
-      const result = await attempt(clock, { ...message, attempts }, () => send(account, timeZone, digest));
+      const result = await attempt(clock, { ...message, attempts, waitingSince: since }, () =>
+        send(account, timeZone, digest),
+      );
       if (result.ok) return result.value;
 
       const { error, at } = result.error;

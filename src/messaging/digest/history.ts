@@ -6,7 +6,9 @@ import type { DeliveryProgress, Notification } from '../core/model';
 import { DIGEST_RECORD } from '../core/model';
 import { NOT_SEEN } from '../core/next-action';
 import type { Preferences } from '../core/quiet';
+import { hasWaitedInVain } from '../core/waiting';
 import type { DescribedRow, NotificationDetails } from '../delivery/describe';
+import { createReasonText } from '../delivery/failures/words';
 import { plainText } from '../delivery/history/plain-text';
 import { toTranscript } from '../delivery/history/transcript';
 import { notificationKey } from '../delivery/store';
@@ -66,6 +68,7 @@ function progressOf({ status, reason, mail = NOT_SEEN }: DigestOutcome): Deliver
       return { status: 'suppressed', reason: status };
     case 'not-seen':
     case 'not-sent':
+      if (reason !== undefined && hasWaitedInVain(reason)) return { status: 'dead', reason };
       return reason === DEACTIVATED
         ? { status: 'suppressed', reason }
         : { status: 'dead', reason: mail, fallback: reason };
@@ -87,6 +90,8 @@ export const describeDigestRows = (rows: readonly DescribedRow[]): ReadonlyMap<s
     ),
   );
 
+const reasonText = createReasonText(() => undefined);
+
 /** Explains to an admin why a day has no digest in the history. */
 export function digestNote({ digest, timeZone }: Partial<Preferences> = {}): string {
   switch (digest?.status) {
@@ -97,6 +102,7 @@ export function digestNote({ digest, timeZone }: Partial<Preferences> = {}): str
       return 'The digest is paused, because Baton couldn’t reach this person. It resumes when they save it again.';
     case 'planned': {
       const plan = `This person chose: ${planText(digest.plan)} (${timeZone}).`;
+      if (digest.run?.waitsFor) return `${plan} A digest is waiting. ${reasonText(digest.run.waitsFor)}`;
       return digest.run === undefined
         ? plan
         : `${plan} A digest is waiting for another attempt, or for their quiet hours to end.`;

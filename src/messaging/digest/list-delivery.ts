@@ -1,8 +1,8 @@
 import { createHash } from 'node:crypto';
-import { isAskedToWait, type RetryDecision } from '../../base/ledger/judge';
+import type { RetryDecision } from '../../base/ledger/judge';
 import type { Log, Wait } from '../../base/ports';
 import type { Instant } from '../../base/shared/brand';
-import { describeError } from '../../base/shared/errors';
+import { describeError, UnavailableError } from '../../base/shared/errors';
 import { inParallel } from '../../base/shared/parallel';
 import { err, type Result } from '../../base/shared/result';
 import { UnansweredMailError } from '../../clients/mail/mail-api';
@@ -43,14 +43,14 @@ type StoredMember = {
   readonly toSync?: Notification;
 };
 
-type Failure = Exclude<RetryDecision, { type: 'again' }>;
+type Failure = Exclude<RetryDecision, { type: 'again' }> & { readonly error?: unknown };
 /** `toEmail` has the rows that now need an email: copies, or the fallback of an unconfirmed post. */
 type RouteResult = { readonly toEmail: readonly ListMember[]; readonly againAt?: Instant };
 
 /** Sends a reader's waiting rows as one list. Each row is claimed and gets its outcome, as if it had gone alone. */
 export function createListDelivery(deps: CollectorDeps & { log: Log; wait: Wait }, list: ListRef, reader: ListReader) {
   const { clock, log } = deps;
-  const { collect, changeWaiting, sendSingly, queueDelivery } = createCollector(deps);
+  const { collect, changeWaiting, sendSingly, queueDelivery, waitForService } = createCollector(deps);
   const storeOutcome = createOutcomeStorage(deps);
   const listRows = createListRows(deps);
 
@@ -131,7 +131,7 @@ export function createListDelivery(deps: CollectorDeps & { log: Log; wait: Wait 
       // An unconfirmed email is retried only here, under the same key. A later list can have other rows and thus
       // another key, so the email service wouldn't recognize it as a repeat.
       mayHaveArrived ||= error instanceof UnansweredMailError;
-      if (verdict.type !== 'again') return err(mayHaveArrived ? { type: 'unknown' } : verdict);
+      if (verdict.type !== 'again') return err(mayHaveArrived ? { type: 'unknown' } : { ...verdict, error });
     }
   }
 
@@ -160,6 +160,11 @@ export function createListDelivery(deps: CollectorDeps & { log: Log; wait: Wait 
       const row = await storeOutcome(member, (latest) => afterFailure(latest, failure, clock.now()));
       return row === undefined ? [] : [{ ...member, row }];
     });
+    const { error } = failure;
+    if (error instanceof UnavailableError) {
+      await waitForService(stored.flat().map((member) => ({ ...member, outage: error })));
+      return { toEmail: [] };
+    }
     const isStillWaiting = ({ row }: ListMember): boolean => awaitsList(row, clock.now());
 
     const released = stored.flat().filter((member) => !isStillWaiting(member));
@@ -195,7 +200,7 @@ function afterFailure(row: Notification, failure: Failure, at: Instant): Notific
       return releaseFromList(unclaimed, at);
     case 'later':
       // Both wait for the next list, but only a real failure uses up one of the row's tries.
-      return isAskedToWait(failure) ? { ...unclaimed, waitsFor: 'list' } : holdForList(unclaimed, at);
+      return failure.failed ? holdForList(unclaimed, at) : { ...unclaimed, waitsFor: 'list' };
     case 'unknown': {
       const failed = markFailed(row, failure, at);
       const fallsBackToEmail = row.claim?.doing === 'post' && failed.progress.status === 'pending';

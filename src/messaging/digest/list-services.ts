@@ -41,7 +41,8 @@ async function openReader(deps: Deps, list: ListRef): Promise<ListReader> {
   outages.learn(values);
   const readerSettings = preferences.of(reader, values);
   const route = routeFor(readerSettings?.mechanism, (await connections.all()).mechanism);
-  const person = (await directory.find([reader])).get(reader);
+  const found = await directory.find([reader]);
+  const person = found.get(reader);
 
   /** The list as an email shows it. A post draws its own lines, and uses this content only for History's text. */
   async function compose(members: readonly ListMember[]): Promise<[MessageContent, ReaderContext]> {
@@ -49,11 +50,14 @@ async function openReader(deps: Deps, list: ListRef): Promise<ListReader> {
     const deadlineZone = members.map(({ row, snapshot }) => snapshot.timeZoneOf?.(row)).find(Boolean);
     const timeZone = readerSettings?.timeZone ?? person?.timeZone ?? deadlineZone;
     const content = listContent(list, [...entryByRecord.values()], { at: clock.now(), timeZone });
+    const named = accountsNamed(partsIn(content));
+    const people = await directory.find(named);
+    await directory.throwIfUnavailable(named, people);
     return [
       content,
       {
         row: { recipient: reader, createdAt: clock.now() },
-        people: await directory.find(accountsNamed(partsIn(content))),
+        people,
         wording: wordingIn(values, log),
         timeZone,
       },
@@ -65,6 +69,7 @@ async function openReader(deps: Deps, list: ListRef): Promise<ListReader> {
     address: (row) => withSlackUser(withRoute(row, route), person),
 
     async post(members, record) {
+      await directory.throwIfUnavailable([reader], found);
       const slackUser = requireSlackUser(person);
       const [content, reading] = await compose(members);
       const appId = await resolveAppId(deps, slackUser.team);

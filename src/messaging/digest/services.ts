@@ -63,6 +63,9 @@ export async function sendDigests(deps: DigestServices, accounts: readonly Accou
     const opensJira = seesWorkItem || tasks.length === 0;
     const home = await homes.resolveHome(account, opensJira ? 'work-item' : undefined);
     const namedAccounts = accountsAmong(peopleIn(groups.flatMap((group) => group.tasks)));
+    const accounts = [...new Set([account, ...namedAccounts])];
+    const people = await directory.find(accounts);
+    await directory.throwIfUnavailable(accounts, people);
     return {
       account,
       at,
@@ -70,7 +73,7 @@ export async function sendDigests(deps: DigestServices, accounts: readonly Accou
       tasks,
       groups,
       requests: inbox.requests.filter(({ waitsForOthers, isPaused }) => waitsForOthers && !isPaused),
-      people: await directory.find([...new Set([account, ...namedAccounts])]),
+      people,
       pageUrl: home.url,
       isWithoutJira: home.product === 'confluence',
       wording: await wording(),

@@ -85,6 +85,9 @@ const REASONS: Readonly<Record<Reason, string>> = {
   'answer-not-seen': 'Slack didn’t answer, so a message may be there too.',
   'post-failed': 'Slack wasn’t reachable.',
   'slack-stalled': 'Slack wasn’t accepting messages.',
+  'no-answer-from-jira': 'Jira didn’t respond for three days.',
+  'no-answer-from-confluence': 'Confluence didn’t respond for three days.',
+  'no-answer-from-store': 'Forge’s storage didn’t respond for three days.',
   'too-many-attempts': 'All attempts failed.',
 };
 

@@ -1,7 +1,7 @@
 import { createLease } from '../../base/ledger/lease';
 import type { Clock, Log, Store, Wait } from '../../base/ports';
 import type { AccountId, SlackTeamId } from '../../base/shared/brand';
-import { ConflictError, describeError, TransientError } from '../../base/shared/errors';
+import { ConflictError, describeError, TransientError, UnavailableError } from '../../base/shared/errors';
 import { inChunks } from '../../base/shared/parallel';
 import { firstKnownZone } from '../../base/time/instant';
 import type { Jira } from '../../clients/atlassian/jira/jira';
@@ -64,6 +64,8 @@ export function createDirectory(deps: Deps) {
   let takesTurns = false;
   /** People whose lookup failed in a turn. Each message that names them would otherwise wait for another turn. */
   const unanswered = new Set<AccountId>();
+  /** People whose lookup failed in this invocation because Jira or the store was down. */
+  const outages = new Map<AccountId, UnavailableError>();
   /** Kept for this invocation only. */
   const emails = new Map<AccountId, string>();
   /** The workspaces that have refused a lookup in this invocation, as for a revoked token. */
@@ -115,9 +117,17 @@ export function createDirectory(deps: Deps) {
       if (rateLimited.length === 0 || wasBulkSearch) return found;
       return new Map([...found, ...(await retryWithMemberList(rateLimited, order))]);
     } catch (error) {
-      log.warn('people-lookup-failed', { people: ids.length, ...describeError(error) });
-      return error instanceof TransientError ? toUnresolved(ids, error.retryAfterMs) : NO_PEOPLE;
+      return noteFailedLookup(ids, error);
     }
+  }
+
+  function noteFailedLookup(ids: readonly AccountId[], error: unknown): People {
+    log.warn('people-lookup-failed', { people: ids.length, ...describeError(error) });
+    if (error instanceof UnavailableError) {
+      for (const id of ids) outages.set(id, error);
+      return NO_PEOPLE;
+    }
+    return error instanceof TransientError ? toUnresolved(ids, error.retryAfterMs) : NO_PEOPLE;
   }
 
   /**
@@ -261,6 +271,11 @@ export function createDirectory(deps: Deps) {
   return {
     refs: cache.refs,
     complete,
+    /** Throws if one of these people is missing from `found` because Jira or the store was down, and not Slack. */
+    async throwIfUnavailable(ids: readonly AccountId[], found: People): Promise<void> {
+      const missing = ids.find((id) => !found.has(id) && outages.has(id));
+      if (missing !== undefined) throw outages.get(missing);
+    },
     /** For bulk work: the later lookups of this invocation wait for their turn, and can throw `NoTurnError`. */
     async takeTurns(): Promise<void> {
       takesTurns = true;

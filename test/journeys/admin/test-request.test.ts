@@ -86,10 +86,10 @@ describe.each([
   });
 });
 
-it('asks for another try once an outage has outlasted the attempts to comment', async () => {
+it('asks for another try once an outage has outlasted the comment’s wait', async () => {
   story.sandbox.faults.add([{ at: 'jira:POST /rest/api/3/issue/{id}/comment', kind: 'server-error', times: 99 }]);
   await sendAndApprove('SHOP-1');
-  await story.settle(10);
+  await story.hours(73);
   expect((await progress())?.problems).toEqual([expect.stringContaining('once Jira is back')]);
 });
 

@@ -4,6 +4,7 @@ import type { Instant } from '../../../base/shared/brand';
 import type { DeliveryRoute } from '../mechanism';
 import type { Reason } from '../model';
 import { NOT_SEEN } from '../next-action';
+import { hasWaitedInVain } from '../waiting';
 
 /**
  * The states of one person's daily digest, which `messaging/digest/digests.ts` stores and acts on. A due digest starts
@@ -28,6 +29,8 @@ export type DigestRun = {
   readonly since: Instant;
   readonly attempts: number;
   readonly retryAt: Instant;
+  /** Set while the run waits for a service that is down. */
+  readonly waitsFor?: Reason;
   /**
    * Set while the digest goes by email because the reader prefers that. A reader who chose "both" gets it only in
    * Slack.
@@ -91,7 +94,7 @@ export function nextDigestStep(
   const isAttemptDue = run !== undefined && run.retryAt <= at;
   if (!isAttemptDue) return current === digest ? { type: 'nothing' } : { type: 'store', digest: current };
   if (quietUntil !== undefined && quietUntil > at && !isInProgress(run)) {
-    return { type: 'store', digest: { ...current, run: { ...run, retryAt: quietUntil } } };
+    return { type: 'store', digest: { ...current, run: { ...run, retryAt: quietUntil, waitsFor: undefined } } };
   }
   const claim = takeClaim(operationOf(run), at);
   return { type: 'act', digest: { ...current, run: { ...run, attempts: run.attempts + 1, claim } } };
@@ -140,11 +143,13 @@ export function markDigestFailed(
     case 'later': {
       // Being asked to wait is no failure, so it takes back the attempt that the claim counted.
       const attempts = verdict.failed ? run.attempts : run.attempts - 1;
-      return { ...digest, run: { ...run, retryAt: verdict.dueAt, attempts } };
+      return { ...digest, run: { ...run, retryAt: verdict.dueAt, attempts, waitsFor: verdict.waitsFor } };
     }
     case 'unknown':
       return giveUpRoute(digest, NOT_SEEN, at);
     case 'give-up':
+      if (hasWaitedInVain(verdict.reason))
+        return finishDigest(digest, { at, status: 'not-sent', reason: verdict.reason });
       return giveUpRoute(digest, verdict.reason, at);
   }
 }

@@ -2,20 +2,21 @@ import { retryOnConflict } from '../../../base/ledger/document';
 import { causedBy } from '../../../base/ledger/tracing';
 import type { Clock, TaskQueue } from '../../../base/ports';
 import type { Instant } from '../../../base/shared/brand';
-import { DAY_MS } from '../../../base/shared/durations';
-import { TransientError } from '../../../base/shared/errors';
+import { DAY_MS, MAX_DELAY_SECONDS } from '../../../base/shared/durations';
+import { TransientError, UnavailableError } from '../../../base/shared/errors';
 import { inParallel } from '../../../base/shared/parallel';
 import type { SubjectAccess } from '../../../site/subjects/access/access';
 import type { Access } from '../../../site/subjects/core/access';
 import { type ListRef, MAX_SINGLE_MESSAGES, type Notification } from '../../core/model';
-import type { ListEntry, Notifier, Snapshot } from '../../core/notifier';
+import { type ListEntry, type Notifier, type Snapshot, urgencyOf } from '../../core/notifier';
 import { markClaimed } from '../../core/progress';
 import { unlessNearDeadline } from '../../core/quiet';
 import { toStoredAccess } from '../../core/stored-access';
+import { judgeOutage } from '../../core/waiting';
 import { toDeliveryTasks } from '../due';
 import { checkReadersAccess } from '../hiding/hide-subject';
 import type { NotificationStore } from '../store';
-import { awaitsList, holdForRestOfDay, listEntryOf, releaseFromList } from './rows';
+import { awaitsList, holdDuringOutage, holdForRestOfDay, listEntryOf, releaseFromList } from './rows';
 
 export type CollectorDeps = {
   clock: Clock;
@@ -33,8 +34,11 @@ export type ListMember = {
   readonly readerAccess: Access;
 };
 
-/** A row joins the list, needs a message of its own, waits for quiet hours to end, or is left for the next list. */
-type RowCheck = ListMember | 'alone' | 'quiet' | 'unchecked';
+/** A row that needs an answer from a service that is down. */
+type BlockedRow = Pick<ListMember, 'row' | 'snapshot'> & { readonly outage: UnavailableError };
+
+/** A row joins the list, waits for a service, goes alone, waits for quiet hours to end, or is left for the next list. */
+type RowCheck = ListMember | BlockedRow | 'alone' | 'quiet' | 'unchecked';
 
 export const ROWS_AT_ONCE = 8;
 /** Checking stops at either limit, so that the rest of the task's 55 seconds is enough to send the list. */
@@ -60,8 +64,10 @@ export function createCollector({ clock, queue, notifications, access, loadSnaps
     const results = await checkUntil(at + CHECK_LIMITS.ms, waiting.slice(0, CHECK_LIMITS.rows), quietUntil);
     await sendSingly(waiting.filter((_, index) => results[index] === 'alone'));
     await queueDelivery(waiting.filter((_, index) => results[index] === 'quiet'));
+    const checked = results.filter((result) => typeof result === 'object');
+    await waitForService(checked.filter((result) => 'outage' in result));
     return {
-      members: results.filter((result) => typeof result === 'object'),
+      members: checked.filter((result) => 'entry' in result),
       hasMore: waiting.length > CHECK_LIMITS.rows || results.includes('unchecked'),
     };
   }
@@ -86,8 +92,8 @@ export function createCollector({ clock, queue, notifications, access, loadSnaps
   }
 
   /**
-   * Checks rows until the time is up. An error fails the task, unless it is temporary and enough rows came before it.
-   * Then the list goes out with those, because starting over would repeat each check, and meet the same rate limit.
+   * Checks rows until the time is up. Any error but an outage fails the task, unless it is temporary and enough rows
+   * came before it. Then the list goes out with those, because starting over would meet the same rate limit.
    */
   function checkUntil(
     end: Instant,
@@ -115,6 +121,13 @@ export function createCollector({ clock, queue, notifications, access, loadSnaps
     const isFallback = row.progress.status === 'pending' && row.progress.fallback !== undefined;
     if (!isFallback && unlessNearDeadline(quietUntil, snapshot.deadlineOf?.(row)) !== undefined) return 'quiet';
 
+    return checkReader(row, snapshot, entry).catch((error: unknown) => {
+      if (error instanceof UnavailableError) return { row, snapshot, outage: error };
+      throw error;
+    });
+  }
+
+  async function checkReader(row: Notification, snapshot: Snapshot, entry: ListEntry): Promise<RowCheck> {
     // This claim isn't stored. It makes the access check treat the row as a new message.
     const asNew = markClaimed(row, 'post', clock.now());
     const readerAccess = await causedBy(row.cause?.correlation, () => checkReadersAccess(access, asNew, snapshot));
@@ -145,6 +158,21 @@ export function createCollector({ clock, queue, notifications, access, loadSnaps
     return stored;
   }
 
+  /** Of the rows that are due together, one gets a task. It starts the next list, which takes the others along. */
+  async function waitForService(blocked: readonly BlockedRow[]): Promise<void> {
+    const at = clock.now();
+    const held = await inParallel(ROWS_AT_ONCE, blocked, ({ row, snapshot, outage }) => {
+      const verdict = judgeOutage(outage, { ...row, ...urgencyOf(snapshot, row) }, at);
+      return changeWaiting(row, (latestRow) => holdDuringOutage(latestRow, verdict, at));
+    });
+    const byDueTime = new Map(held.filter((row) => row !== undefined).map((row) => [row.retryAt, row]));
+    const tasks = [...byDueTime.values()].map(({ record, key, retryAt }) => ({
+      task: { record, rows: [key] },
+      delaySeconds: Math.min(MAX_DELAY_SECONDS, Math.ceil((retryAt - at) / 1_000)),
+    }));
+    await queue.pushAll('delivery', tasks);
+  }
+
   /** Sends each row as a message of its own. After `queueDelivery` alone, a row could still join a later list. */
   async function sendSingly(rows: readonly Notification[]): Promise<void> {
     await inParallel(ROWS_AT_ONCE, rows, (row) =>
@@ -159,7 +187,7 @@ export function createCollector({ clock, queue, notifications, access, loadSnaps
       toDeliveryTasks(rows).map((task) => ({ task })),
     );
 
-  return { collect, changeWaiting, sendSingly, queueDelivery };
+  return { collect, changeWaiting, sendSingly, queueDelivery, waitForService };
 }
 
 /** The line as its reader may see it. Undefined if it can't be in their list. */

@@ -3,6 +3,7 @@ import { MINUTE_MS } from '../../../base/shared/durations';
 import type { Notification } from '../../core/model';
 import type { ListEntry, Snapshot } from '../../core/notifier';
 import { isUnsent } from '../../core/quiet';
+import { type OutageVerdict, waitsForService } from '../../core/waiting';
 
 /**
  * The rules for when a notification's row may wait for a list, one message that replaces many.
@@ -54,11 +55,27 @@ export const holdForRestOfDay = (row: Notification, until: Instant): Notificatio
   listTries: undefined,
 });
 
+/**
+ * Keeps the row for a later list while a service is down, which uses up none of its tries. At the end of the wait,
+ * ordinary delivery stores the failure.
+ */
+export function holdDuringOutage(row: Notification, verdict: OutageVerdict, at: Instant): Notification {
+  if (verdict.type === 'give-up') return releaseFromList(row, at);
+  return {
+    ...row,
+    waitsFor: verdict.waitsFor,
+    waitingSince: row.waitingSince ?? at,
+    retryAt: verdict.dueAt,
+    listTries: 1,
+  };
+}
+
 /** Whether the next list may take the row. */
 export function awaitsList(row: Notification, at: Instant): boolean {
   const isBeingSent = row.claim !== undefined;
   if (!isUnsent(row) || isBeingSent) return false;
-  if (row.waitsFor === 'quiet-hours') return row.retryAt <= at;
+  const isHeldByOutage = waitsForService(row) && row.listTries !== undefined && !row.goesAlone;
+  if (row.waitsFor === 'quiet-hours' || isHeldByOutage) return row.retryAt <= at;
   return row.waitsFor === 'list' || row.waitsFor === 'rest-of-day';
 }
 

@@ -1,16 +1,18 @@
 import { isRateLimit, judge } from '../../../base/ledger/judge';
 import type { Clock } from '../../../base/ports';
 import type { Instant } from '../../../base/shared/brand';
+import { UnavailableError } from '../../../base/shared/errors';
 import { err, ok, type Result } from '../../../base/shared/result';
 import { addJitter, type WaitingMessage } from '../../core/jitter';
 import type { DeliveryFailure } from '../../core/trace';
+import { judgeOutage, type Urgency } from '../../core/waiting';
 
 type FailedAttempt = DeliveryFailure & { readonly error: unknown; readonly at: Instant };
 
 /** Tries once to send a notification or digest. If that fails, decides whether and when to retry, with jitter. */
 export async function attempt<T>(
   clock: Clock,
-  message: WaitingMessage & { readonly attempts: number },
+  message: WaitingMessage & Urgency & { readonly attempts: number; readonly waitingSince?: Instant },
   send: () => Promise<T>,
 ): Promise<Result<T, FailedAttempt>> {
   try {
@@ -19,6 +21,10 @@ export async function attempt<T>(
     const at = clock.now();
     const isRateLimited = isRateLimit(error);
     const judged = judge(error, message.attempts, at, { isPost: message.claim?.doing === 'post' });
+    const mayBeBrief = judged.type === 'again' && message.waitingSince === undefined;
+    if (error instanceof UnavailableError && !mayBeBrief)
+      return err({ error, at, verdict: judgeOutage(error, message, at), isRateLimited });
+
     const verdict = addJitter(message, { verdict: judged, isRateLimited }, at);
     return err({ error, at, verdict, isRateLimited });
   }

@@ -1,5 +1,5 @@
 import type { DocumentStore } from '../../../base/ledger/document';
-import { isAskedToWait, type RetryDecision } from '../../../base/ledger/judge';
+import { isAskedToWait, isOutageWait, type RetryDecision } from '../../../base/ledger/judge';
 import { causedBy } from '../../../base/ledger/tracing';
 import type { Wait } from '../../../base/ports';
 import type { Instant } from '../../../base/shared/brand';
@@ -218,7 +218,7 @@ export function createRowDelivery(deps: RowDeliveryDeps) {
     const stored = await storeOutcome({ row, snapshot }, (latestRow) => {
       const withFailure = {
         ...withRetryCounts(latestRow, repeats, failure),
-        attempts: row.attempts + repeats,
+        attempts: isOutageWait(verdict) ? row.attempts : row.attempts + repeats,
         ...storedAccess,
         waitsFor,
         explanation,

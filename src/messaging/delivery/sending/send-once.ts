@@ -1,17 +1,19 @@
 import type { RetryDecision } from '../../../base/ledger/judge';
 import type { Clock, Log } from '../../../base/ports';
-import type { Instant } from '../../../base/shared/brand';
+import type { AccountId, Instant } from '../../../base/shared/brand';
 import { describeError, UnknownOutcomeError } from '../../../base/shared/errors';
 import { UnansweredMailError, waitReasonOf } from '../../../clients/mail/mail-api';
 import { MaybePostedError } from '../../../clients/slack/errors';
+import type { Directory } from '../../../site/people/directory';
 import type { SubjectAccess } from '../../../site/subjects/access/access';
 import { IN_SHADOW } from '../../core/delivery';
 import { explanationOf } from '../../core/explanation';
 import { isChannelNotice, type Notification, type Reason, type SlackMessage } from '../../core/model';
 import { isTooLateToRepeat } from '../../core/next-action';
-import { clicksOn, type Snapshot } from '../../core/notifier';
+import { clicksOn, type Snapshot, urgencyOf } from '../../core/notifier';
 import { accessIn, type StoredAccess, toStoredAccess } from '../../core/stored-access';
 import { checkReadersAccess, isAccessFresh } from '../hiding/hide-subject';
+import { readerAccountOf } from './addressing';
 import { attempt } from './attempt';
 import type { DeliveryContext, Surfaces } from './surfaces';
 
@@ -20,6 +22,7 @@ export type SendOnceDeps = {
   log: Log;
   surfaces: Surfaces;
   access: SubjectAccess;
+  directory: Partial<Pick<Directory, 'throwIfUnavailable'>>;
   /** Notifies the people of a step whose channel cannot be used. */
   sendDirectly: (context: DeliveryContext) => Promise<void>;
 };
@@ -54,7 +57,7 @@ export async function sendOnce(deps: SendOnceDeps, context: DeliveryContext, isB
   // The result of the access check is stored even after a failure, because the message may have arrived.
   let storedAccess = earlierAccess;
 
-  const message = { ...row, isBulk, isUrgent: snapshot.isUrgent?.(row) };
+  const message = { ...row, isBulk, ...urgencyOf(snapshot, row) };
   const result = await attempt(clock, message, async (): Promise<SendResult> => {
     if (isTooLateToRepeat(row, clock.now())) throw new UnknownOutcomeError('mail-unanswered');
     if (!addsOnlyClickProgress(row, snapshot)) storedAccess = await checkAccess(deps, context);
@@ -62,6 +65,7 @@ export async function sendOnce(deps: SendOnceDeps, context: DeliveryContext, isB
     const reason = await findReasonNotToSend({ ...row, ...storedAccess }, snapshot);
     if (reason) return { type: 'dropped', reason };
 
+    await deps.directory.throwIfUnavailable?.(accountsNeededFor(context), context.people);
     const slack = await runOperation(deps, { ...context, row: { ...row, ...storedAccess } });
     return { type: 'arrived', slack, storedAccess };
   });
@@ -92,6 +96,15 @@ export async function sendOnce(deps: SendOnceDeps, context: DeliveryContext, isB
   };
 }
 
+/** A new text waits for the names in it. An urgent one needs only its reader's Slack user, and an update no one. */
+function accountsNeededFor({ row, snapshot }: DeliveryContext): readonly AccountId[] {
+  const doing = row.claim?.doing;
+  if (doing !== 'post' && doing !== 'email' && doing !== 'comment') return [];
+  if (!snapshot.isUrgent?.(row)) return snapshot.accountsIn([row]);
+  const reader = readerAccountOf(row);
+  return doing === 'post' && row.slack === undefined && reader !== undefined ? [reader] : [];
+}
+
 async function findReasonNotToSend(row: Notification, snapshot: Snapshot): Promise<Reason | undefined> {
   const doing = row.claim?.doing;
   const isShadowNotice = doing === 'direct' && isChannelNotice(row);
@@ -118,7 +131,8 @@ function addsOnlyClickProgress(row: Notification, snapshot: Snapshot): boolean {
 async function checkAccess({ clock, access }: SendOnceDeps, { row, snapshot }: DeliveryContext): Promise<StoredAccess> {
   const checkOutsider = snapshot.outsiderCheckOf?.(row);
   if (checkOutsider) return toStoredAccess(await checkOutsider());
-  const hasEngineJustChecked = isAccessFresh(snapshot.accessSeenAt?.(row), clock.now());
+  // An email through Jira can't be repeated after a server error, so the check has to find an outage first.
+  const hasEngineJustChecked = row.claim?.doing !== 'email' && isAccessFresh(snapshot.accessSeenAt?.(row), clock.now());
   return toStoredAccess(hasEngineJustChecked ? 'yes' : await checkReadersAccess(access, row, snapshot));
 }
 

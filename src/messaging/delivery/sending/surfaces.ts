@@ -33,7 +33,7 @@ export function requirePart<T>(part: T | undefined): T {
 }
 
 /** Identifies a comment that an earlier, unconfirmed attempt may already have written. */
-export const markerOf = ({ key, attempts, replayed }: Notification) => ({
+export const markerOf = ({ key, attempts, replayed, wasInterrupted }: Notification) => ({
   marker: key,
-  mayExist: attempts > 1 || replayed !== undefined,
+  mayExist: attempts > 1 || replayed !== undefined || wasInterrupted === true,
 });
