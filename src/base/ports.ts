@@ -65,7 +65,7 @@ type LeaseDocumentName =
   | `address:${string}`
   | `kept-task:${string}`
   | `review:${string}`
-  | `outage:${'slack' | 'mail' | 'webhooks'}`;
+  | `outage:${'slack' | 'mail' | 'webhooks' | 'jira' | 'confluence'}`;
 
 /** Where a document is stored (`ledger/define-document.ts`). */
 export type DocumentRef =

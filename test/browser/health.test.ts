@@ -1,10 +1,12 @@
 import { expect, it } from 'vitest';
 import { APP_ACCOUNT } from '../../sandbox/atlassian/people';
+import { MINUTE_MS } from '../../src/base/shared/durations';
 import { JIRA_DOWN, JIRA_MOSTLY_DOWN } from '../support/jira-outage';
-import { PEOPLE, SHOP_1_NAME, SHOP_2, step, storyOf } from '../support/story';
+import { PEOPLE, RETURN_POLICY, SHOP_1_NAME, SHOP_2, step, storyOf } from '../support/story';
 import { seriousFaults } from './axe';
 import { activate, button, pressOn, typeInto } from './keys';
-import { addressOf, focusOn, pageForEach } from './page';
+import { addressOf, focusOn, holdCall, pageForEach } from './page';
+import { atRest } from './rest';
 
 const opened = pageForEach();
 
@@ -42,6 +44,7 @@ it('shows what waits for Jira, and only the outage while Jira can’t confirm th
   await story.settle(2);
   const headings = () => page.getByRole('tabpanel').getByRole('heading').allTextContents();
 
+  await page.clock.install();
   await page.goto(`${addressOf('administration', sandbox, 'ada')}#/health`);
   await page.getByText('Jira: no answer').waitFor();
   await expect.poll(headings).toEqual(['Jira isn’t responding', 'Waiting until Jira is back', '1 decision']);
@@ -49,14 +52,42 @@ it('shows what waits for Jira, and only the outage while Jira can’t confirm th
 
   sandbox.faults.clear();
   sandbox.faults.add([JIRA_DOWN]);
-  await activate(page, 'Refresh');
+  await page.clock.fastForward(MINUTE_MS);
   await page.getByText('once Jira can confirm that you’re an admin').waitFor();
   await expect.poll(headings).toEqual(['Jira isn’t responding']);
 
   sandbox.faults.clear();
   await story.settle(6);
-  await activate(page, 'Refresh');
+  await page.clock.fastForward(MINUTE_MS);
   await page.getByText('Baton is working').waitFor();
+});
+
+it('refreshes History and its warning while a message waits, and then stops', async () => {
+  const { page, sandbox } = opened;
+  const story = storyOf(sandbox);
+  await story.define('Launch', [step(['ben'])]);
+  sandbox.faults.add([{ at: 'slack:chat.postMessage', kind: 'rate-limited', retryAfterSeconds: 600 }]);
+  await story.start('Launch', { place: RETURN_POLICY });
+  sandbox.faults.add([{ ...JIRA_DOWN, at: 'confluence:*' }]);
+  await story.settle(12);
+
+  await page.clock.install();
+  await page.goto(`${addressOf('administration', sandbox, 'ada')}#/history`);
+  const line = page.getByText('Some messages are waiting because Confluence didn’t respond.');
+  await line.waitFor();
+  await page.getByRole('row', { name: /title not available.*WAITING for Confluence/ }).waitFor();
+
+  sandbox.faults.clear();
+  await story.settle(6);
+  await page.clock.fastForward(MINUTE_MS);
+  await line.waitFor({ state: 'detached' });
+  await page.getByRole('row', { name: /Ben Castle.*SENT/ }).waitFor();
+
+  await atRest(page);
+  const held = [await holdCall(page, 'health/services'), await holdCall(page, 'notifications/view')];
+  await page.clock.fastForward(2 * MINUTE_MS);
+  await atRest(page);
+  expect(held.map(({ count }) => count())).toEqual([0, 0]);
 });
 
 it('resends requests in Slack that were emailed during an outage', async () => {

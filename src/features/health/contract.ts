@@ -16,10 +16,12 @@ export type ServiceView = {
   unreached?: number;
   /** Omitted if there are none. Otherwise the state is never `working`. */
   refusals?: readonly SlackRefusalView[];
+  /** The products that messages wait for, if any. It is the same for both services, and says nothing about them. */
+  waitsFor?: readonly ProductHealth['product'][];
 };
 
 /** Work that Baton has stored, and that waits after a failed attempt. `since` is when the oldest began to wait. */
-export type DelayedView = { kind: 'decision' | 'routing'; count: number; since: number; isCut: boolean };
+export type DelayedView = { kind: 'decision' | 'routing' | 'message'; count: number; since: number; isCut: boolean };
 
 export type ProductHealth = {
   product: 'jira' | 'confluence';

@@ -27,11 +27,13 @@ type Deps = Omit<AlertFallbackDeps, 'jira'> &
 /** Returns whether the alert arrived. */
 export type SendAlert = (to: AccountId, alert: Alert) => Promise<boolean>;
 
+type UnsentRows = Readonly<Record<'failed' | 'pending', readonly Notification[]>>;
+
 export type Failures = {
-  /** The first page of the rows that failed recently, newest first. */
-  loadRecent(): Promise<readonly Notification[]>;
+  /** The first page of the recent rows, newest first. */
+  loadRecent(): Promise<UnsentRows>;
   /** Recent failures, plus older ones that were never summarized because Baton couldn't run or send a summary. */
-  loadReportable(): Promise<readonly Notification[]>;
+  loadReportable(): Promise<UnsentRows>;
   /** Sends each person one message covering the failures that weren't reported individually. */
   sendBundles(failed: readonly Notification[], send: SendAlert): Promise<void>;
   /** Sends the contacts the failures since the last summary, at most once a day. */
@@ -71,15 +73,16 @@ export function createFailures(deps: Deps): Failures {
   }
 
   /** Lists rows created or reported since `from`, searching only rows created since `oldest`. */
-  async function loadFailedSince(from: Instant, maxPages: number, oldest = from): Promise<readonly Notification[]> {
+  async function loadUnsentSince(from: Instant, maxPages: number, oldest = from): Promise<UnsentRows> {
     const [dead, pending] = await Promise.all([
       loadByStatus('dead', Math.min(from, oldest), maxPages),
       // A pending email counts as failed while the plan of the email service is used up.
       loadByStatus('pending', from, maxPages),
     ]);
-    return [...dead, ...pending].filter(
+    const failed = [...dead, ...pending].filter(
       (row) => isMissed(row) && !row.isDismissed && (row.reported?.at ?? row.createdAt) >= from,
     );
+    return { failed, pending };
   }
 
   async function listVisibleNames(reader: AccountId, records: readonly string[]): Promise<readonly string[]> {
@@ -112,10 +115,10 @@ export function createFailures(deps: Deps): Failures {
   }
 
   return {
-    loadRecent: () => loadFailedSince(clock.now() - RECENT_MS, FIRST_PAGE_ONLY),
+    loadRecent: () => loadUnsentSince(clock.now() - RECENT_MS, FIRST_PAGE_ONLY),
     async loadReportable() {
       const from = Math.min(clock.now() - RECENT_MS, (await lastSummary.load(store)).data.until);
-      return loadFailedSince(from, MAX_PAGES, clock.now() - PROPERTY_AGE_MS);
+      return loadUnsentSince(from, MAX_PAGES, clock.now() - PROPERTY_AGE_MS);
     },
 
     async sendSummary(failed, alertContacts) {

@@ -10,6 +10,11 @@ async function checkValues(services: Services, engines: readonly EngineWithHealt
   await (await import('./unknown-values')).reportUnknownValues(services, settings);
 }
 
+async function sendAlerts(services: Services, engines: readonly EngineWithHealthChecks[]): Promise<void> {
+  const { alertToProductOutages } = await import('./products');
+  await (await openHealth(services)).alert((alertContacts) => alertToProductOutages(services, engines, alertContacts));
+}
+
 /** Reports outages, delivery figures, and settings that can't work. */
 export const health = (engines: readonly EngineWithHealthChecks[]) =>
   ({
@@ -52,7 +57,7 @@ export const health = (engines: readonly EngineWithHealthChecks[]) =>
         name: 'outage-alerts',
         when: 'hourly',
         isAwaited: true,
-        run: async (services) => (await openHealth(services)).alert(),
+        run: (services) => sendAlerts(services, engines),
       },
       { name: 'delivery-figures', when: 'hourly', run: async (services) => (await openHealth(services)).update() },
       {

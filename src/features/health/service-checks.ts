@@ -2,9 +2,10 @@ import type { Ports } from '../../base/ports';
 import type { AccountId } from '../../base/shared/brand';
 import { describeError } from '../../base/shared/errors';
 import { dayAndTime } from '../../base/time/instant';
-import { isMissedRequest } from '../../messaging/core/failure';
+import { detailsOf, isMissedRequest } from '../../messaging/core/failure';
 import type { Notification } from '../../messaging/core/model';
 import { startsWithEmail } from '../../messaging/core/next-action';
+import { hasWaitedInVain } from '../../messaging/core/waiting';
 import type { Alert, PrepareAlert, TimedAlert } from '../../messaging/delivery/failures/alerts';
 import {
   isStale,
@@ -19,6 +20,7 @@ import type { OutageView, ServiceView } from './contract';
 import type { Failures, SendAlert } from './failures';
 import type { LicenseAlert } from './license-alert';
 import type { SlackRefusals } from './refusals';
+import { PRODUCTS, waitingMessagesIn } from './waiting-messages';
 
 type MonitoredService = {
   outages: Outages;
@@ -40,13 +42,16 @@ type Deps = Pick<Ports, 'clock' | 'log'> & {
   zoneOf: (reader: AccountId) => Promise<string | undefined>;
 };
 
+/** Returns whether the alert reached any of them. */
+export type AlertContacts = (alert: Alert | TimedAlert) => Promise<boolean>;
+
 export type ServiceChecks = {
   check(): Promise<readonly ServiceView[]>;
   /**
    * Alerts the contacts to lasting outages, a missing license, refusals, failing webhooks and failed notifications, and
    * sends the bundles.
    */
-  alert(): Promise<void>;
+  alert(alertToProducts: (alertContacts: AlertContacts) => Promise<void>): Promise<void>;
 };
 
 /** Longer than the pause between two delivery attempts, because a probe may succeed while messages still fail. */
@@ -136,7 +141,6 @@ export function createServiceChecks({
       const sendPrepared = await prepareAlert(to, alert, down);
       return sendPrepared === undefined ? false : sendPrepared();
     };
-    /** Returns whether the alert reached any of them. */
     async function alertContacts(alert: Alert | TimedAlert): Promise<boolean> {
       const sendTo = async (to: AccountId) => send(to, typeof alert === 'function' ? alert(await zoneOf(to)) : alert);
       return (await Promise.all((await contacts()).map(sendTo))).includes(true);
@@ -148,15 +152,22 @@ export function createServiceChecks({
     Promise.all(SERVICES.map(async (service) => addRefusals(await checkService(service, failed))));
 
   return {
-    check: async () => checkServices(await failures.loadRecent()),
-    async alert() {
-      const failed = await failures.loadReportable();
+    async check() {
+      const { failed, pending } = await failures.loadRecent();
+      const views = await checkServices(failed);
+      const waiting = waitingMessagesIn(pending);
+      const waitsFor = PRODUCTS.filter((each) => waiting.some(({ product }) => product === each));
+      return waitsFor.length === 0 ? views : views.map((view) => ({ ...view, waitsFor }));
+    },
+    async alert(alertToProducts) {
+      const { failed } = await failures.loadReportable();
       const views = await checkServices(failed);
       const { send, alertContacts } = createSenders(servicesDown(views));
       for (const { service, outage } of views) {
         if (outage !== undefined && (await hasLasted(services[service])))
           await services[service].outages.alertDaily(() => alertContacts(toAlert(service, outage)));
       }
+      await alertToProducts(alertContacts);
       const webhookAlert = await webhooks.alert();
       if (webhookAlert !== undefined) await webhooks.outages.alertDaily(() => alertContacts(webhookAlert));
       await licenseAlert(alertContacts);
@@ -179,7 +190,8 @@ const servicesDown = (views: readonly ServiceView[]): readonly Service[] =>
 
 /** Counts the people whose open request failed on every route. One that began as an email isn't held against Slack. */
 function countUnreached(service: Service, failed: readonly Notification[]): number {
-  const missed = failed.filter((row) => isMissedRequest(row) && (service === 'mail' || !startsWithEmail(row)));
+  const failedOnRoute = failed.filter((row) => !hasWaitedInVain(detailsOf(row).reason));
+  const missed = failedOnRoute.filter((row) => isMissedRequest(row) && (service === 'mail' || !startsWithEmail(row)));
   return new Set(missed.map(({ recipient }) => recipient)).size;
 }
 

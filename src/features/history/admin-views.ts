@@ -53,6 +53,7 @@ export function createAdminViews(deps: AdminViewDeps) {
         kind: row.topic === NOT_ASKED ? 'request' : row.kind,
         product: engine.productOf(row),
         askedIn: askedIn.get(row.key),
+        waitsFor: awaitedServiceOf(row),
         correlation: row.cause?.correlation,
         // A success resets `attempts`, and keeps the count in `sent`.
         attempts: row.attempts || (row.sent?.attempts ?? 0),
@@ -157,6 +158,11 @@ async function loadAskingChannels(
   const channelByPost = new Map(posts.map(({ key, slack }) => [key, slack?.channel?.name]));
   return new Map(asked.map((row) => [row.key, channelByPost.get(postKeyOf(row))]));
 }
+
+const awaitedServiceOf = ({ waitsFor, waitingSince }: Notification): NotificationRow['waitsFor'] =>
+  waitingSince === undefined
+    ? undefined
+    : (['jira', 'confluence', 'store'] as const).find((service) => waitsFor === `waits-for-${service}`);
 
 const hasServiceMessage = ({ explanation, slackExplanation }: Notification): boolean =>
   (explanation ?? slackExplanation) !== undefined;

@@ -74,6 +74,8 @@ export type NotificationRow = NotificationView & {
   lookUp?: { kind: 'work-item' | 'page'; id: string };
   /** The name of the channel whose post asked this person, so that they needed no message of their own. */
   askedIn?: string;
+  /** The service whose outage holds up the message, or its update. */
+  waitsFor?: 'jira' | 'confluence' | 'store';
   /** The product of the work item or page. It is `unknown` for a notice that names only a definition. */
   product?: 'jira' | 'confluence' | 'unknown';
   /** The correlation ID of the event that caused the notification. */

@@ -103,7 +103,8 @@ const WRITE_EVERY_MS = 60_000;
 /** Records when a service goes down and when it recovers. Nothing is written while the service is healthy. */
 export function createOutages(
   { store, clock, log }: Pick<Ports, 'store' | 'clock' | 'log'>,
-  service: Service | 'webhooks',
+  /** Webhooks and the products use only `alertDaily`. */
+  service: Service | 'webhooks' | 'jira' | 'confluence',
 ): Outages {
   const document = defineDocument({ entity: 'lease', key: `outage:${service}`, schema, initial: { v: 1 } });
   const { ref } = document;

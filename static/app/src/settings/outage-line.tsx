@@ -5,14 +5,22 @@ import { query } from '../api';
 import styles from '../frame/frame.module.css';
 import { useNavigation } from '../frame/navigation';
 import { settingsTexts as texts } from '../texts/settings';
+import { isDisrupted, useRefreshWhile } from './refresh';
 
 /** Jira's sidebar can't show a badge on Health, so every page shows a warning when messages aren't being delivered. */
 export function OutageLine({ route }: { route: string }): ReactElement | null {
   const { data } = useQuery({ ...query('health/services'), enabled: route !== 'health' });
+  useRefreshWhile(route !== 'health' && isDisrupted(data), ['health/services']);
   const services = data?.ok ? data.value : [];
   const lacksSlack = services.some(({ service, state }) => service === 'slack' && state === 'not-set-up');
   if (route === 'health') return null;
 
+  // This comes first, because a message that waits doesn't arrive by email either.
+  const [product, otherProduct] = services[0]?.waitsFor ?? [];
+  if (product !== undefined) {
+    const text = texts.waitingFor[otherProduct ? 'both' : product];
+    return <Line appearance="warning" text={text} link={texts.seeHealth} to="health" />;
+  }
   const [down, second] = services.filter(({ state }) => state === 'down');
   if (down !== undefined) {
     return (

@@ -29,6 +29,7 @@ export const healthTexts = {
         : `Waiting until ${list(products)} ${products.length === 1 ? 'is' : 'are'} back`,
     decision: (count: number): string => plural(count, '# decision', '# decisions'),
     routing: (count: number): string => plural(count, '# work item to route', '# work items to route'),
+    message: (count: number): string => plural(count, '# message', '# messages'),
     atLeast: (counted: string): string => `At least ${counted}`,
     saved: (count: number): string => `${count === 1 ? 'It’s' : 'They’re'} saved, so nobody has to decide again.`,
     waited: (count: number, duration: string): string => `${count === 1 ? 'It' : 'The oldest'} has waited ${duration}.`,

@@ -139,6 +139,10 @@ export const historyTexts = {
   },
 
   table: {
+    unreadPage: 'A page (title not available)',
+    waitsFor: (service: string, isUpdate: boolean): string =>
+      isUpdate ? `An update waits for ${service}` : `for ${service}`,
+    services: { jira: 'Jira', confluence: 'Confluence', store: 'Forge’s storage' },
     message: 'Message',
     to: 'Recipient',
     time: 'Time',

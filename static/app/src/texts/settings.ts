@@ -16,6 +16,11 @@ export const settingsTexts = {
     mail: 'The email service isn’t working, so some emails are delayed.',
     both: 'Slack and the email service aren’t working, so some requests are delayed.',
   },
+  waitingFor: {
+    jira: 'Some messages are waiting because Jira didn’t respond.',
+    confluence: 'Some messages are waiting because Confluence didn’t respond.',
+    both: 'Some messages are waiting because Jira and Confluence didn’t respond.',
+  },
   seeHealth: 'See Health',
   notConnected: 'Slack isn’t connected, so requests arrive by email.',
   setUp: 'Set up Slack',

@@ -14,7 +14,7 @@ export const siteSettingsTexts = {
     notSaved: 'Couldn’t save the contacts',
     onlyJira:
       'Without Slack or an email service, a summary of failures reaches only people who can open an affected work item, because Jira has to send it. If only pages are affected, no one gets it: check History, or set up one of the two.',
-    lead: 'Once a day, Baton tells these people about failed messages and actions, and about outages of Slack or your email service.',
+    lead: 'Once a day, Baton tells these people about failed messages and actions, and about long outages.',
   },
 
   retention: {

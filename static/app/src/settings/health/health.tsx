@@ -8,9 +8,10 @@ import type {
   ListedNotification,
   PeopleAttention,
   ProductHealth,
+  ServiceView,
 } from '../../../../../src/app/contract';
 import { productDownIn } from '../../../../../src/base/shared/known-states';
-import type { CallValue } from '../../api';
+import type { CallName, CallValue } from '../../api';
 import { HeadingActions } from '../../frame/page-heading';
 import { inactiveAmong, usePeople } from '../../people/people';
 import { RARELY_RELOADED } from '../../polling/polled';
@@ -25,6 +26,7 @@ import { usePause } from '../../ui/pause-notice';
 import { usePages } from '../../ui/table';
 import { useNow } from '../../ui/time';
 import { lookUpTitles } from '../history/titles';
+import { isDisrupted, useRefreshWhile } from '../refresh';
 import { RECENT_MS, toItems } from './attention-items';
 import { AttentionList } from './attention-list';
 import { askBatched, useBatched } from './batched';
@@ -41,6 +43,14 @@ import { VerdictBox } from './verdict-box';
 import { delayedItems, heldBackItems, shareItems } from './waiting-items';
 
 const texts = healthTexts.page;
+
+const CHANGED_BY_OUTAGES: readonly CallName[] = [
+  'health/products',
+  'health/services',
+  'health/figures',
+  'notifications/list',
+  'notifications/preview-slack',
+];
 
 export function Health(): ReactElement {
   const products = useProducts();
@@ -117,6 +127,7 @@ function Overview({ probed }: { probed: ProductsQuery }): ReactElement {
   );
   const products = (answerOf(probed) ?? []).map((each) => withErrors(each, errors));
   const down = namesOfDown(products);
+  useRefreshWhile(isUnsettled(products, services.data), CHANGED_BY_OUTAGES);
   const isPending = queries.some(({ isFetched }) => !isFetched);
   // In an outage, the verdict doesn't wait for the retries of other reads.
   const isLoading = isPending && down.length === 0;
@@ -188,6 +199,10 @@ function Overview({ probed }: { probed: ProductsQuery }): ReactElement {
     </>
   );
 }
+
+const isUnsettled = (products: readonly ProductHealth[], services?: Answer<readonly ServiceView[]>): boolean =>
+  isDisrupted(services) ||
+  products.some(({ state, delayed }) => ['down', 'unsure'].includes(state) || delayed.length > 0);
 
 const StoreLimit = ({ minutes }: { minutes?: number }): ReactElement | null =>
   minutes === undefined ? null : <p className="secondary">{healthTexts.storeLimit(minutes)}</p>;

@@ -27,10 +27,10 @@ async function loadProducts(): Promise<Products> {
 const isOutage = (products: Products | undefined): boolean =>
   products === null || (products?.ok === true && products.value.some(({ state }) => state === 'down'));
 
-/** Keeps asking during an outage, so that the page notices its end. */
+/** Keeps asking while Jira answers nothing. In any other outage, the overview is shown, and refreshes this. */
 export const useProducts = (): ProductsQuery =>
   useQuery({
     queryKey: ['health/products'],
     queryFn: loadProducts,
-    ...polled<Products>(({ data }) => isOutage(data) && POLL_MS),
+    ...polled<Products>(({ data }) => data === null && POLL_MS),
   });

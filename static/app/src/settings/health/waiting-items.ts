@@ -8,7 +8,7 @@ import type { AttentionItem } from './attention-item';
 const { waiting: texts, share: shareTexts, heldBack: heldBackTexts } = healthTexts;
 
 export const delayedItems = (products: readonly ProductHealth[], now: number): AttentionItem[] =>
-  (['decision', 'routing'] as const).flatMap((kind) => {
+  (['decision', 'routing', 'message'] as const).flatMap((kind) => {
     const own = products.flatMap(({ delayed }) => delayed).filter((each) => each.kind === kind);
     if (own.length === 0) return [];
     const count = own.reduce((sum, each) => sum + each.count, 0);

@@ -123,6 +123,9 @@ const Result = ({ row }: { row: NotificationRow }): ReactElement => (
       <Status tone={TONES[resultOf(row)]} label={historyTexts.row.results[resultOf(row)]} />
     )}
     {row.status === 'fallen-back' ? <p className="subtle">{fallbackOf(row)}</p> : null}
+    {row.waitsFor && (
+      <p className="subtle">{texts.waitsFor(texts.services[row.waitsFor], resultOf(row) !== 'pending')}</p>
+    )}
     {row.isDismissed ? <p className="subtle">{texts.dismissed}</p> : null}
   </>
 );

@@ -1,13 +1,15 @@
 import Button from '@atlaskit/button/new';
-import { useMutation } from '@tanstack/react-query';
+import { useMutation, useQuery } from '@tanstack/react-query';
 import { type ReactElement, useEffect, useRef, useState } from 'react';
-import type { MessagesPage, NotificationFilter, SubjectMatch } from '../../../../../src/app/contract';
+import type { MessagesPage, NotificationFilter, NotificationRow, SubjectMatch } from '../../../../../src/app/contract';
+import { query } from '../../api';
 import { HeadingActions } from '../../frame/page-heading';
 import { isExternal } from '../../people/person';
 import { historyTexts } from '../../texts/history';
 import { Empty, Loaded, Outcome } from '../../ui/feedback';
 import { Menu } from '../../ui/menu';
 import { usePages } from '../../ui/table';
+import { isDisrupted, useRefreshWhile } from '../refresh';
 import { type ChoiceProps, toFilter } from './address';
 import { saveCsv } from './export';
 import styles from './history.module.css';
@@ -31,6 +33,10 @@ export function Notifications({ choices, change, subject }: ChoiceProps & { subj
     // The table stays while its order changes, so that its header keeps the focus.
     ([, earlier]) => earlier === search,
   );
+  // The page's `OutageLine` makes this call.
+  const { data: services } = useQuery({ ...query('health/services'), enabled: false });
+  const hasWaitingRows = list.data?.pages.some((page) => page.ok && page.value.rows.some(isWaiting));
+  useRefreshWhile(hasWaitingRows || isDisrupted(services), ['notifications/view', 'notifications/get']);
   const saving = useMutation({ mutationFn: saveCsv });
   const [dialog, setDialog] = useState<'failed' | 'emailed' | 'closed'>();
   const first = list.data?.pages[0];
@@ -81,6 +87,9 @@ export function Notifications({ choices, change, subject }: ChoiceProps & { subj
     </>
   );
 }
+
+const isWaiting = ({ status, waitsFor }: NotificationRow): boolean =>
+  status === 'pending' || status === 'sending' || waitsFor !== undefined;
 
 type ResultsProps = {
   list: ReturnType<typeof usePages<MessagesPage>>;

@@ -1,6 +1,8 @@
 import type { Answer, MessagesPage, NotificationRow } from '../../../../../src/app/contract';
+import { productDownIn } from '../../../../../src/base/shared/known-states';
 import { inChunks } from '../../../../../src/base/shared/parallel';
 import { ask, type Input, readConfluence, readJira } from '../../api';
+import { historyTexts } from '../../texts/history';
 
 type Kind = NonNullable<NotificationRow['lookUp']>['kind'];
 type Untitled = Pick<NotificationRow, 'lookUp'>;
@@ -48,6 +50,10 @@ async function withTitles(rows: readonly NotificationRow[]): Promise<readonly No
   });
 }
 
+/** History has to open while Confluence is down, because it says which messages wait for it. */
+const withoutPageTitle = (row: NotificationRow): NotificationRow =>
+  row.lookUp?.kind === 'page' ? { ...row, lookUp: undefined, subject: historyTexts.table.unreadPage } : row;
+
 /** The page reads the titles itself, which costs no REST points. If that fails, the app reads them. */
 export async function searchWithTitles(
   call: 'notifications/search' | 'notifications/view',
@@ -55,8 +61,13 @@ export async function searchWithTitles(
 ): Promise<Answer<MessagesPage>> {
   const page = await ask(call, { ...search, withoutTitles: true });
   if (!page.ok) return page;
-  return withTitles(page.value.rows).then(
-    (rows) => ({ ...page, value: { ...page.value, rows } }),
-    () => ask(call, search),
-  );
+  const withRows = (rows: readonly NotificationRow[]) => ({ ...page, value: { ...page.value, rows } });
+  try {
+    return await withTitles(page.value.rows).then(withRows, () => ask(call, search));
+  } catch (error) {
+    const isConfluenceDown = error instanceof Error && productDownIn(error.message) === 'confluence';
+    // An export must be complete.
+    if (!isConfluenceDown || call === 'notifications/search') throw error;
+    return withRows(await withTitles(page.value.rows.map(withoutPageTitle)));
+  }
 }
