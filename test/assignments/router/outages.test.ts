@@ -2,8 +2,9 @@ import { describe, expect, it } from 'vitest';
 import type { Fault } from '../../../sandbox/faults';
 import type { PeriodFigures } from '../../../src/assignments/team-load/contract';
 import { HOUR_MS } from '../../support/builders';
-import { berlin } from '../../support/help-desk';
+import { berlin, slackUser } from '../../support/help-desk';
 import { JIRA_DOWN } from '../../support/jira-outage';
+import { actionsOf } from '../../support/slack-reading';
 import { accepted, RELEASES, TEAM } from '../../support/story';
 import { ANA, givenDesk } from './given-desk';
 import { givenShifts, SATURDAY } from './given-shifts';
@@ -44,10 +45,7 @@ describe('an offer that runs out', () => {
     expect(ids.flatMap((id) => endingsOf(desk, id))).toEqual(Array(count).fill('missed'));
   });
 
-  it.each([
-    [1, 'accept'],
-    [6, 'accept-all'],
-  ])('is made again if Jira went down before it was sent, for %i work items', async (count, accept) => {
+  it.each([1, 6])('is made again if Jira went down before it was sent, for %i work items', async (count) => {
     const desk = await givenAna();
     desk.sandbox.faults.add([NO_RELAY]);
     const ids = await desk.reportMany(count);
@@ -56,7 +54,12 @@ describe('an offer that runs out', () => {
     desk.sandbox.faults.add([JIRA_DOWN]);
     await sitOut(desk, 0);
 
-    await desk.press('ana', accept);
+    // The first offer of a burst goes alone, and the others form a bundle.
+    for (const { channel, ts, blocks } of desk.messages('ana')) {
+      const actionId = actionsOf({ blocks }).find((id) => id.startsWith('accept'));
+      if (actionId)
+        await desk.after(desk.sandbox.slack.click({ team: TEAM, channel, ts, user: slackUser('ana'), actionId }));
+    }
 
     expect(ids.flatMap((id) => endingsOf(desk, id))).toEqual(Array(count).fill('undelivered'));
     expect([ids.map(desk.assignee), desk.told('lea')]).toEqual([Array(count).fill('ana'), []]);
