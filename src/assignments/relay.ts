@@ -51,7 +51,7 @@ export function createAssignmentNotifier(deps: Deps): Notifier {
   const records = createRecords({ store, clock, codec: assignmentCodec });
   const answersByClick = new Map<string, Promise<void>>();
   const loadPool = lazilyFor(pools.load);
-  const buildSnapshot = createSnapshots({ directory, audit: createAudit(deps), loadPool, load: records.load });
+  const buildSnapshot = createSnapshots({ ...deps, directory, audit: createAudit(deps), loadPool, load: records.load });
 
   /** Loads all records of a task in one read, and returns the function that relays one of them. */
   async function prepareRelay(ids: readonly string[]): Promise<(id: string) => Promise<void>> {

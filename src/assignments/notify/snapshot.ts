@@ -1,5 +1,7 @@
 import type { Audit } from '../../base/ledger/audit';
-import { type AccountId, isExternal } from '../../base/shared/brand';
+import type { Clock } from '../../base/ports';
+import { type AccountId, type Instant, isExternal } from '../../base/shared/brand';
+import { TransientError } from '../../base/shared/errors';
 import { readOrThrow } from '../../base/shared/parse';
 import type { AdfDocument } from '../../clients/atlassian/adf';
 import type { Delivery } from '../../messaging/core/delivery';
@@ -15,6 +17,7 @@ import {
   logFieldsOf,
   misplacementOf,
   offerOf,
+  outlastsDeadline,
   spaceKeyOf,
   subjectOf,
 } from '../core/assignment';
@@ -44,6 +47,7 @@ import { choiceReasonTextsInRound } from './words';
  */
 
 type Deps = {
+  clock: Clock;
   directory: Pick<Directory, 'find'>;
   audit: Pick<Audit, 'read'>;
   loadPool: Pools['load'];
@@ -52,6 +56,7 @@ type Deps = {
 
 /** Creates the snapshots from which delivery renders an assignment's messages. */
 export function createSnapshots({
+  clock,
   directory,
   audit,
   loadPool,
@@ -118,6 +123,12 @@ export function createSnapshots({
       submitted: stored.submitted,
       logFields: logFieldsOf(state),
       subject: subjectOf(state),
+      async findReasonToWithhold(row) {
+        // It waits and isn't suppressed, because the router extends an offer after a quota pause.
+        if (isExpiredOffer(state, row, clock.now()))
+          throw new TransientError('offer-expired', { retryAfterMs: ROUTER_WAIT_MS });
+        return undefined;
+      },
       groupOf(step) {
         const round = askRoundOf({ step });
         const asks = state.asks.filter((ask) => ask.round === round);
@@ -139,6 +150,7 @@ export function createSnapshots({
   };
 }
 
+const ROUTER_WAIT_MS = 60_000;
 const DIRECT: Delivery = { mode: 'direct' };
 
 const isRequest = ({ kind }: PlannedNotification): boolean => kind === 'request' || kind === 'channel-request';
@@ -178,6 +190,14 @@ const deliveryRulesOf = (state: Assignment): Omit<Snapshot, 'record' | 'sequence
   contentHash: (row) =>
     isRequest(row) ? contentHash(withWorkItem(assignmentView(state, 'yes'), askStatementOf(state, row))) : undefined,
 });
+
+/** After an outage, delivery can get to an offer before the router has ended it. */
+function isExpiredOffer(assignment: Assignment, row: PlannedNotification, at: Instant): boolean {
+  const offer = offerOf(assignment);
+  if (!isRequest(row) || offer === undefined || offer.round !== row.round) return false;
+  const staysOpen = outlastsDeadline(assignment) || assignment.postponed?.isHidden;
+  return offer.until <= at && !staysOpen;
+}
 
 function isObsolete(assignment: Assignment, row: PlannedNotification): boolean {
   if (row.kind === 'notice') return noticeTypeOf(row)?.isObsolete(assignment, row) ?? true;

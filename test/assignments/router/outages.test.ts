@@ -65,6 +65,21 @@ describe('an offer that runs out', () => {
     expect([ids.map(desk.assignee), desk.told('lea')]).toEqual([Array(count).fill('ana'), []]);
   });
 
+  it('isn’t sent while the router has yet to end it', async () => {
+    const desk = await givenAna();
+    desk.sandbox.faults.add([NO_RELAY]);
+    await desk.report();
+    desk.sandbox.faults.clear();
+    desk.sandbox.faults.add([{ ...NO_RELAY, at: 'queue:deliver:commands' }]);
+    desk.sandbox.clock.advance(HOUR_MS);
+    await desk.story.settle(1);
+    expect(desk.told('ana')).toEqual([]);
+
+    desk.sandbox.faults.clear();
+    await desk.story.settle(6);
+    expect(desk.told('ana')).toHaveLength(1);
+  });
+
   it('goes to the lead if it is late twice', async () => {
     const desk = await givenAna();
     desk.sandbox.faults.add([NO_RELAY]);
