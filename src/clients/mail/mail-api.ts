@@ -116,6 +116,15 @@ export const waitReasonOf = (error: unknown): string | undefined =>
 /** The email may have been sent. Only a prompt retry with the same service is safe. */
 export class UnansweredMailError extends TransientError {}
 
+/** Whether the email service may have sent the email without confirming it, whether or not a retry is safe. */
+export const isMailUnanswered = (error: unknown): boolean =>
+  error instanceof UnansweredMailError || (error instanceof UnknownOutcomeError && error.message.startsWith('mail-'));
+
+export const MAIL_NOT_REACHED = 'mail-not-reached';
+
+export const isMailServiceDown = (error: unknown): boolean =>
+  isMailUnanswered(error) || (error instanceof TransientError && error.message === MAIL_NOT_REACHED);
+
 /** Returns an error if the code means that the service has already received a request with this idempotency key. */
 function duplicateError(errorCode: string | undefined): Error | undefined {
   if (errorCode === 'concurrent_idempotent_requests') return new UnansweredMailError(errorCode);
@@ -151,7 +160,7 @@ export async function callMailService(call: HttpCall): Promise<MailAnswer> {
   } catch (error) {
     const cause = redactError(error);
     throw neverSent(error)
-      ? new TransientError('mail-not-reached', { cause })
+      ? new TransientError(MAIL_NOT_REACHED, { cause })
       : new UnknownOutcomeError('mail-unanswered', { cause });
   }
 }

@@ -22,6 +22,7 @@ const ADVICE: Readonly<Record<Reason, string>> = {
   'excluded-inactive': 'To have someone else asked, replace this person under People.',
   'answer-not-seen': ASK_ADVICE,
   'too-many-attempts': 'Check Slack and the email service under Health.',
+  'mail-not-reached': 'Check the email service under Health.',
   'post-failed': 'Check Slack under Health.',
   'slack-stalled': 'Check Slack under Health.',
   'webhook-withheld':

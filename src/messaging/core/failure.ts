@@ -1,6 +1,7 @@
 import { list } from '../../base/shared/format';
 import type { Person } from '../../site/people/core/model';
 import { type FailureDetails, hasFailed, type Notification, type Reason, SLACK_COPY } from './model';
+import { NOT_SEEN } from './next-action';
 
 /**
  * Whether the row failed and was its reader's only message. A failed copy, by email (`isCopy`) or in Slack, doesn't
@@ -24,9 +25,13 @@ export function detailsOf({
   progress,
   waitsFor,
   mailRefused,
+  unanswered,
   explanation,
 }: Notification): FailureDetails {
-  const reason = progress.status === 'dead' ? progress.reason : (waitsFor ?? '');
+  const stored = progress.status === 'dead' ? progress.reason : (waitsFor ?? '');
+  // `NOT_SEEN` names no service. With `mailRefused`, the last route was Slack.
+  const isMailServiceSilent = stored === NOT_SEEN && unanswered && mailRefused === undefined;
+  const reason = isMailServiceSilent ? 'mail-unanswered' : stored;
   const fallback = 'fallback' in progress ? progress.fallback : undefined;
   return { round, recipient, reason, fallback: fallback ?? mailRefused, explanation };
 }

@@ -175,5 +175,5 @@ function updateOperation(row: Notification): Operation | undefined {
 const SAFE_TO_REPEAT_MS = 23 * HOUR_MS;
 
 /** Whether an email that may have been sent could arrive twice if it were sent again now. */
-export const isTooLateToRepeat = ({ unanswered, claim, createdAt }: Notification, at: Instant): boolean =>
-  unanswered === true && claim?.doing === 'email' && at - createdAt > SAFE_TO_REPEAT_MS;
+export const isTooLateToRepeat = ({ unanswered, claim, createdAt, replayed }: Notification, at: Instant): boolean =>
+  unanswered === true && claim?.doing === 'email' && at - (replayed?.at ?? createdAt) > SAFE_TO_REPEAT_MS;

@@ -2,7 +2,7 @@ import { APP_NAME } from '../../base/app-names';
 import type { AccountId, Instant } from '../../base/shared/brand';
 import { DEACTIVATED, type Digest, type DigestOutcome } from '../core/digest/digest';
 import { endedDigestKey } from '../core/keys';
-import type { DeliveryProgress, Notification } from '../core/model';
+import type { DeliveryProgress, Notification, Reason } from '../core/model';
 import { DIGEST_RECORD } from '../core/model';
 import { NOT_SEEN } from '../core/next-action';
 import type { Preferences } from '../core/quiet';
@@ -71,9 +71,12 @@ function progressOf({ status, reason, mail = NOT_SEEN }: DigestOutcome): Deliver
       if (reason !== undefined && hasWaitedInVain(reason)) return { status: 'dead', reason };
       return reason === DEACTIVATED
         ? { status: 'suppressed', reason }
-        : { status: 'dead', reason: mail, fallback: reason };
+        : { status: 'dead', reason: toRowReason(mail), fallback: reason };
   }
 }
+
+/** In a row, `no-mail-api` says that the reader has no account. */
+const toRowReason = (mail: Reason): Reason => (mail === 'no-mail-api' ? 'needs-mail-api' : mail);
 
 /**
  * The digest's opening text. The list is left out, because an admin may not be allowed to see its work items and pages.

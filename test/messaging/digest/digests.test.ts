@@ -8,6 +8,7 @@ import type { QuietHours } from '../../../src/messaging/core/quiet';
 import { createPreferences } from '../../../src/messaging/delivery/preferences';
 import { type DigestContent, groupedByDue } from '../../../src/messaging/digest/content';
 import { createDigests } from '../../../src/messaging/digest/digests';
+import { toDigestRow } from '../../../src/messaging/digest/history';
 import { createOwnSettings } from '../../../src/messaging/digest/settings';
 import { BEN } from '../../support/builders';
 import { fakeClock, fakeLog, START } from '../../support/fake-ports';
@@ -300,7 +301,11 @@ describe('a digest that cannot be posted', () => {
 
     await run();
 
-    expect(await stored()).toMatchObject({ status: 'planned', last: { status: 'not-seen' } });
+    const after = await stored();
+    expect(after).toMatchObject({ status: 'planned', last: { status: 'not-seen' } });
+    expect(after && toDigestRow(BEN, { before: undefined, after })?.progress).toMatchObject({
+      reason: 'needs-mail-api',
+    });
   });
 });
 

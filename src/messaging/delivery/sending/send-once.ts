@@ -2,7 +2,7 @@ import type { RetryDecision } from '../../../base/ledger/judge';
 import type { Clock, Log } from '../../../base/ports';
 import type { AccountId, Instant } from '../../../base/shared/brand';
 import { describeError, UnknownOutcomeError } from '../../../base/shared/errors';
-import { UnansweredMailError, waitReasonOf } from '../../../clients/mail/mail-api';
+import { isMailUnanswered, waitReasonOf } from '../../../clients/mail/mail-api';
 import { MaybePostedError } from '../../../clients/slack/errors';
 import type { Directory } from '../../../site/people/directory';
 import type { SubjectAccess } from '../../../site/subjects/access/access';
@@ -90,7 +90,7 @@ export async function sendOnce(deps: SendOnceDeps, context: DeliveryContext, isB
     storedAccess: keepsEarlierAccess ? earlierAccess : storedAccess,
     waitsFor: waitReasonOf(error),
     explanation: explanationOf(error),
-    unanswered: error instanceof UnansweredMailError || undefined,
+    unanswered: isMailUnanswered(error) || undefined,
     isRateLimited,
     mayHaveCopy: error instanceof MaybePostedError || undefined,
   };

@@ -1,7 +1,9 @@
 import { expect, it } from 'vitest';
-import { TransientError } from '../../../../src/base/shared/errors';
+import { TransientError, UnavailableError, UnknownOutcomeError } from '../../../../src/base/shared/errors';
 import { UnansweredMailError } from '../../../../src/clients/mail/mail-api';
 import { toNotificationView } from '../../../../src/features/history/view';
+import { detailsOf } from '../../../../src/messaging/core/failure';
+import { causeText } from '../../../../src/messaging/delivery/failures/failure-text';
 import { createReasonText } from '../../../../src/messaging/delivery/failures/words';
 import { ADA, personOutsideSlack } from '../../../support/builders';
 import { givenMessenger, MADE, snapshotOf } from '../messenger';
@@ -45,4 +47,43 @@ it.each([
   await wake(ADA);
 
   expect([tries, (await rowOf(ADA))?.progress.status]).toEqual([expectedTries, status]);
+});
+
+it.each([
+  ['can’t be reached', new TransientError('mail-not-reached'), true],
+  ['fails every attempt', new UnansweredMailError('mail-503'), true],
+  ['fails an email that can’t be repeated', new UnknownOutcomeError('mail-503'), true],
+  ['wasn’t used', new UnknownOutcomeError('jira notify'), false],
+])('blames the right service if the email service %s', async (_, error, isBlamed) => {
+  const snapshot = snapshotOf([ADA]);
+  function email(): void {
+    throw error;
+  }
+  const { notify, rowOf, clock, wake } = givenMessenger({ snapshot, personOf: personOutsideSlack, answers: { email } });
+  await notify(snapshot, [MADE]);
+  for (let retry = 0; retry < 8; retry += 1) {
+    clock.advance(600_000);
+    await wake(ADA);
+  }
+
+  const row = await rowOf(ADA);
+  expect(row?.progress.status).toBe('dead');
+  expect(row && causeText(detailsOf(row)).includes('The email service')).toBe(isBlamed);
+});
+
+it.each([
+  [0, 3],
+  [5_000, 1],
+])('lets an email wait if Confluence fails after %i ms, with %i tries at once', async (ms, expectedTries) => {
+  const snapshot = snapshotOf([ADA]);
+  let tries = 0;
+  function email(): void {
+    tries += 1;
+    clock.advance(ms);
+    throw new UnavailableError('confluence', 'no answer');
+  }
+  const { notify, rowOf, clock } = givenMessenger({ snapshot, personOf: personOutsideSlack, answers: { email } });
+  await notify(snapshot, [MADE]);
+
+  expect([tries, (await rowOf(ADA))?.waitsFor]).toEqual([expectedTries, 'waits-for-confluence']);
 });
