@@ -2,8 +2,10 @@ import { APP, handleOf, personOf } from '../cast';
 import type { SentClick } from '../clicking';
 import { isInDialog } from '../clicking';
 import { type History, historyOf } from '../history';
+import { editorsBehind } from '../invariants/edits';
+import { observedOn } from '../invariants/observed';
 import { type Asked, isFault } from '../panel';
-import { keepsWaiting } from '../plan';
+import { asksEditors, keepsWaiting } from '../plan';
 import type { StoredEntry } from '../records';
 import { mayHaveHitFault, type Operation } from '../scheduler';
 import { kindOfChoice } from '../slack-message';
@@ -13,7 +15,7 @@ import { type Case, type Evidence, nameOf, requestersSince } from './evidence';
 /** An approver who may decide is not refused, unless a fault occurred. */
 export const refusalPromises = (evidence: Evidence): string[] =>
   [...refusedClicks(evidence), ...refusedLater(evidence), ...refusedAnswers(evidence)].flatMap((attempt) =>
-    mayDecideThroughout(attempt)
+    mayDecideThroughout(attempt, isEditorToAsk(evidence, attempt))
       ? [`refusals: ${nameOf(attempt.each)}: ${attempt.operation.name} was told "${attempt.told}"`]
       : [],
   );
@@ -147,12 +149,19 @@ function isOutOfReach(
 /** The longest an invocation may take. */
 const STORING_MS = 60_000;
 
-function mayDecideThroughout(attempt: Attempt): boolean {
+/** Whether the request is about the person's edit, in a step that still asks its editors. */
+function isEditorToAsk({ day }: Evidence, { each, step, person }: Attempt): boolean {
+  const observed = observedOn(day).find(({ id }) => id === each.kept.approval.id);
+  if (observed === undefined || !asksEditors(each.plan.steps[step])) return false;
+  return editorsBehind(observed).includes(handleOf(person));
+}
+
+function mayDecideThroughout(attempt: Attempt, isEditor: boolean): boolean {
   const { each, from, to } = attempt;
   const last = each.entries.filter(({ at }) => at <= to).length;
   if (from === 0 || each.entries.slice(from, last).some((entry) => isAskedAgain(entry, attempt))) return false;
   return Array.from({ length: last - from + 1 }, (_, n) => from + n).every((count) =>
-    mayDecide(historyOf(each, each.entries.slice(0, count)), attempt),
+    mayDecide(historyOf(each, each.entries.slice(0, count)), attempt, isEditor),
   );
 }
 
@@ -174,7 +183,7 @@ const SUPERSEDING_EVENT_TYPES = [
   'step.staffed',
 ];
 
-function mayDecide({ status, outdated, steps }: History, attempt: Attempt): boolean {
+function mayDecide({ status, outdated, steps }: History, attempt: Attempt, isEditor: boolean): boolean {
   const { each, person, step: index, kind, comment, to } = attempt;
   const [step, planned] = [steps[index], each.plan.steps[index]];
   const approver = step?.approvers.get(person);
@@ -183,6 +192,10 @@ function mayDecide({ status, outdated, steps }: History, attempt: Attempt): bool
   const isInTime = keepsWaiting(planned) || step.dueAt === undefined || to < step.dueAt;
   const isSilent = approver.decision === undefined && !hasDecided(step, person);
   const isOffered = offers(planned, kind) && (comment || !needsComment(planned, kind));
-  const isBarred = requestersSince(each, 0).some((requester) => isExcluded(step, planned, { who: person, requester }));
+  // An editor may answer in their own seat even as the requester. An escalation gives them none.
+  const isBarred =
+    isEditor && !approver.isEscalated
+      ? step.excluded.includes(person)
+      : requestersSince(each, 0).some((requester) => isExcluded(step, planned, { who: person, requester }));
   return isOpen && isInTime && isSilent && isOffered && !isBarred;
 }
