@@ -7,11 +7,13 @@ import { EDIT_KINDS } from './edit-tally';
 import { ENDING } from './ending/tally';
 import { judgeExistingDay } from './existing-day';
 import { BURST_KINDS } from './message-tally';
+import { judgeOutageDay, OUTAGE_EVERY } from './outage/day';
 import { OVERSIGHT_KINDS, POOL_KINDS } from './oversight/tally';
 import {
   DESK_KINDS,
   EXISTING_KINDS,
   NEWS_KINDS,
+  OUTAGE_KINDS,
   QUESTION_KINDS,
   SHARE_KINDS,
   START_KINDS,
@@ -196,6 +198,7 @@ function testSeeds(seeds: readonly number[], tallyDays?: number): void {
       [VALUE_KINDS, judgeValuesDay, VALUES_EVERY, EXTRA_DAYS_BY_CHANCE],
       [QUESTION_KINDS, judgeQuestionDay, QUESTIONS_EVERY, EXTRA_DAYS_BY_CHANCE],
       [NEWS_KINDS, judgeNewsDay, NEWS_EVERY, EXTRA_DAYS_BY_CHANCE],
+      [OUTAGE_KINDS, judgeOutageDay, OUTAGE_EVERY, EXTRA_DAYS_BY_CHANCE],
     ] as const) {
       const missing = () => missingIn(tallies, days, kinds);
       for (let more = 0; missing().length > 0 && more < most; more += 1) {
@@ -229,6 +232,9 @@ function testSeeds(seeds: readonly number[], tallyDays?: number): void {
   );
   it.for(seeds.filter((seed) => seed % NEWS_EVERY === 0))('tells others only what is true on day %i', (seed) =>
     playOnOwnSite(judgeNewsDay, seed),
+  );
+  it.for(seeds.filter((seed) => seed % OUTAGE_EVERY === 0))('outlasts a long outage on day %i', (seed) =>
+    playOnOwnSite(judgeOutageDay, seed),
   );
   it.for(seeds)('keeps every promise on day %i', (seed) => play(seed, MISSING?.split(';')));
   if (tallyDays === undefined) return;

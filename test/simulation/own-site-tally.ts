@@ -75,3 +75,17 @@ export const NEWS_KINDS = [
   ['approval that didn’t hold long enough to be news', 6],
   ['news that stopped being true', 6],
 ] as const;
+export const OUTAGE_KINDS = [
+  ['long outage of Jira', 2],
+  ['long outage of Confluence', 2],
+  ['long outage of Slack', 2],
+  ['long outage of the email service', 1],
+  ['long outage of the store', 2],
+  ['long outage on a site without an email service', 4],
+  ['approval’s message that waited for an outage', 20],
+  ['offer that waited for an outage', 5],
+  ['digest that waited for an outage', 3],
+  ['message that an outage made needless', 10],
+  ['message whose every route was down', 1],
+  ['alert about a long outage', 2],
+] as const;

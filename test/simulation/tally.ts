@@ -17,6 +17,7 @@ import {
   DESK_KINDS,
   EXISTING_KINDS,
   NEWS_KINDS,
+  OUTAGE_KINDS,
   QUESTION_KINDS,
   SHARE_KINDS,
   START_KINDS,
@@ -363,6 +364,7 @@ const ALL: readonly Minimum[] = [
   ...VALUE_KINDS,
   ...QUESTION_KINDS,
   ...NEWS_KINDS,
+  ...OUTAGE_KINDS,
 ];
 
 /** How often each kind happened, by name. */

@@ -1,0 +1,111 @@
+import type { FaultKind } from '../../../sandbox/faults';
+import type { SandboxOptions } from '../../../sandbox/model';
+import { checkRecordsIn } from '../legal-records';
+import { createDayRandom } from '../random';
+import { repeatably } from '../repeatable';
+import type { Outcome } from '../telling/site';
+import { acceptOffers, arrangeMessages, assignWhatIsLeft, type DueMessage } from './messages';
+import { CATCH_UP_MINUTES, checkAlerts, checkAllClear, checkArrival, checkDoubts, checkFailures } from './promises';
+import { type Day, openOutageSite, READERS, type Service, type Situation } from './site';
+
+/** One service is down for 20 minutes to a day, while messages about approvals, offers, and a digest fall due. */
+
+/** Every fifth day also has a long outage. */
+export const OUTAGE_EVERY = 5;
+
+/** These take turns, so that days 45 to 65 have each service. */
+const SITUATIONS: readonly [Situation, ...Situation[]] = [
+  { down: 'Jira', hasMailService: true },
+  { down: 'Slack', hasMailService: false },
+  { down: 'Confluence', hasMailService: false },
+  { down: 'the store', hasMailService: true },
+  { down: 'the email service', hasMailService: true },
+  { down: 'Jira', hasMailService: false },
+  { down: 'Slack', hasMailService: true },
+  { down: 'Confluence', hasMailService: true },
+  { down: 'the store', hasMailService: false },
+];
+const CALLS: Record<Service, string> = {
+  Jira: 'jira:*',
+  Confluence: 'confluence:*',
+  Slack: 'slack:*',
+  'the email service': 'egress:*',
+  'the store': 'kvs:*',
+};
+const FAULTS: readonly FaultKind[] = [{ kind: 'server-error' }, { kind: 'timeout', effect: 'before' }];
+/** Only Resend recognizes a repeated email, so only it gets retries. */
+const PROVIDERS = ['resend', 'postmark'];
+const SHORTEST_MINUTES = 20;
+const LENGTHS_IN_MINUTES = [SHORTEST_MINUTES, 50, 150, 4 * 60, 9 * 60, 24 * 60];
+const READING_EVERY_MINUTES = 2;
+/** Alerts repeat daily, so one that doesn't end shows in this time. */
+const AFTERMATH_MINUTES = 27 * 60;
+
+export const judgeOutageDay = (seed: number, app?: SandboxOptions['app']): Promise<Outcome> =>
+  repeatably(seed, async () => {
+    const random = createDayRandom(seed);
+    const situation = SITUATIONS[Math.floor(seed / OUTAGE_EVERY) % SITUATIONS.length] ?? SITUATIONS[0];
+    const [minutes, fault] = [random.pick(LENGTHS_IN_MINUTES), random.pick(FAULTS)];
+    // Hana gets the digest, which needs Slack or an email service.
+    const withoutSlack = random.some(READERS, 5).filter((name) => situation.hasMailService || name !== 'hana');
+    const desk = await openOutageSite(situation, withoutSlack, { seed, app, provider: random.pick(PROVIDERS) });
+    const records = checkRecordsIn(desk.sandbox);
+    const broken = new Set<string>();
+    const tally = new Map<string, number>();
+    const day: Day = {
+      ...desk,
+      ...situation,
+      random,
+      withoutSlack,
+      count: (kind) => tally.set(kind, (tally.get(kind) ?? 0) + 1),
+      promise: (isKept, otherwise) =>
+        isKept || broken.add(`${minutes} minutes without ${situation.down} (${fault.kind}): ${otherwise}`),
+    };
+    await play(day, minutes, fault).finally(() => desk.sandbox.close());
+    return records.addTo({ broken: [...broken], tally });
+  });
+
+async function play(day: Day, minutes: number, fault: FaultKind): Promise<void> {
+  const { clock, faults } = day.sandbox;
+  day.count(`long outage of ${day.down}`);
+  if (!day.hasMailService) day.count('long outage on a site without an email service');
+  const messages = await arrangeMessages(day);
+  for (const { justBefore } of messages) await justBefore?.();
+
+  const from = clock.now();
+  faults.add([{ ...fault, at: CALLS[day.down], times: Number.MAX_SAFE_INTEGER }]);
+  await liveThrough(day, messages, SHORTEST_MINUTES);
+  await skip(day, minutes - SHORTEST_MINUTES);
+  faults.clear();
+  const outage = { from, until: clock.now() };
+  clock.advance(1);
+
+  for (const { justAfter } of messages) await justAfter?.();
+  // A look at Health probes Slack, whose alerts have to end without that help.
+  if (day.down !== 'Slack') await checkDoubts(day);
+  await liveThrough(day, messages, CATCH_UP_MINUTES);
+  await assignWhatIsLeft(day, messages);
+  await skip(day, AFTERMATH_MINUTES);
+
+  const failedFor = await checkFailures(day);
+  for (const message of messages) checkArrival(day, message, outage, failedFor);
+  checkAlerts(day, outage);
+  await checkAllClear(day, failedFor);
+}
+
+async function liveThrough(day: Day, messages: readonly DueMessage[], minutes: number): Promise<void> {
+  const end = day.sandbox.clock.now() + minutes * 60_000;
+  while (day.sandbox.clock.now() < end) {
+    await day.story.settle(READING_EVERY_MINUTES);
+    await acceptOffers(day, messages);
+  }
+}
+
+/** Lets time pass in steps that double, because a sweep every five minutes would make the day slow. */
+async function skip({ sandbox, story }: Day, minutes: number): Promise<void> {
+  const end = sandbox.clock.now() + minutes * 60_000;
+  for (let stepMs = 30 * 60_000; sandbox.clock.now() < end; stepMs *= 2) {
+    sandbox.clock.advance(Math.min(stepMs, end - sandbox.clock.now()));
+    await story.settle(1);
+  }
+}
