@@ -9,6 +9,7 @@ import { countPermissionLists } from './confluence';
 import { countDailyCheck } from './daily-check';
 import { raceDecide } from './decide';
 import { countRealEdits } from './edits';
+import { countEmails } from './emails';
 import { countExistingPages } from './existing';
 import { countHundred } from './hundred';
 import { countIdle } from './idle';
@@ -30,6 +31,7 @@ import { countBulkEdit } from './site/bulk-edit';
 import { countBulkLabel } from './site/bulk-label';
 import { countBulkRenewal } from './site/bulk-renewal';
 import { countLargeSite } from './site/large';
+import { countOutage } from './site/outage';
 import { countSite } from './site/report';
 import { countSpace } from './space';
 import { countAssignedWork, countExport, countSpaceFilter } from './stock';
@@ -60,6 +62,7 @@ const named: Record<string, readonly (() => readonly Section[] | Promise<readonl
   hour: [countSite],
   bulk: [countBulkEdit],
   large: [() => countLargeSite(size)],
+  outage: [countOutage, countEmails],
   check: [() => countDailyCheck(size)],
   paging: [countLongLists],
   share: [countBulkLabel],
