@@ -30,6 +30,7 @@ import { MAX_FILE_BYTES, MAX_ITEMS } from '../src/features/site-file/file-schema
 import { KEY_FORMAT } from '../src/features/web-api/idempotency';
 import { MAX_TOKENS } from '../src/features/web-api/tokens';
 import { MAX_LINES as LIST_LINES } from '../src/messaging/core/list';
+import { LONGEST_OUTAGE_MS, OUTAGE_PAUSE_MS } from '../src/messaging/core/waiting';
 import { MAX_QUOTE_CHARS } from '../src/messaging/templates/slack';
 import { MAX_CONNECTIONS } from '../src/messaging/workspaces/model';
 import { MAX_DELEGATES, MAX_RULES as MAX_PERIODS } from '../src/site/people/core/delegation';
@@ -147,6 +148,8 @@ const ENFORCED: Readonly<Record<string, readonly number[]>> = {
     constant('src/base/ledger/judge.ts', 'POST.longestDelayMs') / 1_000,
   ],
   'Attempts at any other delivery': [constant('src/base/ledger/judge.ts', 'MAX_ATTEMPTS')],
+  "Wait for Jira, Confluence, or Forge's storage, which uses up no attempts": [LONGEST_OUTAGE_MS / DAY_MS],
+  'Time between tries during that wait': [OUTAGE_PAUSE_MS.ordinary / MINUTE_MS, OUTAGE_PAUSE_MS.urgent / MINUTE_MS],
   'Wait for a workspace that accepts no new message': [
     constant('src/base/ledger/judge.ts', 'POST.longestStallMs') / MINUTE_MS,
   ],

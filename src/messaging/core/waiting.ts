@@ -15,8 +15,8 @@ export type OutageVerdict =
 /** `respondBy` is when the reader's time ends. */
 export type Urgency = { readonly isUrgent?: boolean; readonly respondBy?: Instant };
 
-const LONGEST_WAIT_MS = 3 * DAY_MS;
-const LONGEST_PAUSE_MS = { urgent: 2 * MINUTE_MS, ordinary: 15 * MINUTE_MS };
+export const LONGEST_OUTAGE_MS = 3 * DAY_MS;
+export const OUTAGE_PAUSE_MS = { urgent: 2 * MINUTE_MS, ordinary: 15 * MINUTE_MS };
 
 /** The stored reasons are these prefixes, followed by the service. */
 const WAITS_FOR = 'waits-for-';
@@ -29,10 +29,10 @@ export function judgeOutage(
   at: Instant,
 ): OutageVerdict {
   const since = waitingSince ?? at;
-  if (at - since >= LONGEST_WAIT_MS) return { type: 'give-up', reason: `${NO_ANSWER_FROM}${service}` };
+  if (at - since >= LONGEST_OUTAGE_MS) return { type: 'give-up', reason: `${NO_ANSWER_FROM}${service}` };
 
   const isTimeShort = respondBy !== undefined && at < respondBy && respondBy <= at + HOUR_MS;
-  const longestMs = LONGEST_PAUSE_MS[isUrgent || isTimeShort ? 'urgent' : 'ordinary'];
+  const longestMs = OUTAGE_PAUSE_MS[isUrgent || isTimeShort ? 'urgent' : 'ordinary'];
   const dueAt = Math.max(retryAt(since, at, { longestMs }), at + retryAfterMs);
   return { type: 'later', dueAt, failed: false, waitsFor: `${WAITS_FOR}${service}` };
 }
