@@ -70,6 +70,10 @@ it('refreshes History and its warning while a message waits, and then stops', as
   await story.start('Launch', { place: RETURN_POLICY });
   sandbox.faults.add([{ ...JIRA_DOWN, at: 'confluence:*' }]);
   await story.settle(12);
+  // The sandbox's faults don't affect what the page itself reads.
+  await page.route('**/__bridge*', (route) =>
+    route.request().postData()?.includes('/wiki/api/v2/pages') ? route.fulfill({ json: {} }) : route.continue(),
+  );
 
   await page.clock.install();
   await page.goto(`${addressOf('administration', sandbox, 'ada')}#/history`);
