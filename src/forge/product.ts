@@ -2,9 +2,12 @@ import api, { assumeTrustedRoute, NeedsAuthenticationError } from '@forge/api';
 import { currentCorrelation } from '../base/ledger/tracing';
 import type { Product, ProductApi, ProductRequest, ProductResponse } from '../base/ports';
 import { UnavailableError } from '../base/shared/errors';
-import { parseJson } from '../base/shared/http-answer';
+import { parseJson, withDeadline } from '../base/shared/http-answer';
 
 const PRODUCTS = { requestJira: 'jira', requestConfluence: 'confluence' } as const;
+
+/** If a hanging call outlasted its function, a message that was never sent would look like an unconfirmed one. */
+const TIMEOUT_MS = 20_000;
 
 /** Calls a product's REST API through Forge. `send` names the Forge function that sends the requests. */
 export const createForgeProduct = (send: keyof typeof PRODUCTS, correlation: string): ProductApi => ({
@@ -32,8 +35,9 @@ async function call(
   };
   const init = { method, headers, body: body === undefined ? undefined : JSON.stringify(body) };
   try {
-    const response = await send(assumeTrustedRoute(toPath(path, query)), init);
-    const text = await response.text();
+    const signal = AbortSignal.timeout(TIMEOUT_MS);
+    const response = await withDeadline(signal, send(assumeTrustedRoute(toPath(path, query)), init));
+    const text = await withDeadline(signal, response.text());
     const json = parseJson(text);
     const retryAfter = Number(response.headers.get('retry-after') ?? Number.NaN);
     return {

@@ -1,4 +1,4 @@
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import type { ProductRequest } from '../../src/base/ports';
 import { TransientError } from '../../src/base/shared/errors';
 
@@ -111,4 +111,11 @@ describe('a response', () => {
 
     await expect(jira.asApp(REQUEST)).rejects.toThrow(TransientError);
   });
+});
+
+it('takes a call that hangs for an outage', async () => {
+  const { jira } = await given(() => new Promise(() => undefined));
+  vi.spyOn(AbortSignal, 'timeout').mockReturnValue(AbortSignal.abort());
+
+  await expect(jira.asApp(REQUEST)).rejects.toMatchObject({ service: 'jira' });
 });

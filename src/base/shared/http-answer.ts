@@ -18,7 +18,7 @@ export async function readAnswer({ http, url, init, signal }: HttpCall, maxBytes
 }
 
 /** Rejects when the signal aborts, because some network implementations do not abort reading the response body. */
-function withDeadline<T>(signal: AbortSignal, work: Promise<T>): Promise<T> {
+export function withDeadline<T>(signal: AbortSignal, work: Promise<T>): Promise<T> {
   return new Promise((resolve, reject) => {
     const end = () => reject(signal.reason);
     if (signal.aborted) end();
