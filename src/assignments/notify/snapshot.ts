@@ -1,7 +1,6 @@
 import type { Audit } from '../../base/ledger/audit';
 import type { Clock } from '../../base/ports';
-import { type AccountId, type Instant, isExternal } from '../../base/shared/brand';
-import { TransientError } from '../../base/shared/errors';
+import { type AccountId, isExternal } from '../../base/shared/brand';
 import { readOrThrow } from '../../base/shared/parse';
 import type { AdfDocument } from '../../clients/atlassian/adf';
 import type { Delivery } from '../../messaging/core/delivery';
@@ -17,7 +16,6 @@ import {
   logFieldsOf,
   misplacementOf,
   offerOf,
-  outlastsDeadline,
   spaceKeyOf,
   subjectOf,
 } from '../core/assignment';
@@ -28,6 +26,7 @@ import { type AssignmentEvent, assignmentEvent } from '../schema/event-schema';
 import type { StoredAssignment } from '../store/store';
 import { accessSeenAt, isHeld, isUrgent } from './ask-rules';
 import { workCatalog } from './catalog';
+import { isExpiredOffer, waitForRouter } from './expired-offer';
 import { askRoundOf, eventSequence } from './keys';
 import { askContent, assignedEmail } from './messages/asks';
 import { hiddenWorkContent, type WorkContent, withWorkItem } from './messages/content';
@@ -124,9 +123,7 @@ export function createSnapshots({
       logFields: logFieldsOf(state),
       subject: subjectOf(state),
       async findReasonToWithhold(row) {
-        // It waits and isn't suppressed, because the router extends an offer after a quota pause.
-        if (isExpiredOffer(state, row, clock.now()))
-          throw new TransientError('offer-expired', { retryAfterMs: ROUTER_WAIT_MS });
+        if (isRequest(row) && isExpiredOffer(state, row.round, clock.now())) waitForRouter();
         return undefined;
       },
       groupOf(step) {
@@ -150,7 +147,6 @@ export function createSnapshots({
   };
 }
 
-const ROUTER_WAIT_MS = 60_000;
 const DIRECT: Delivery = { mode: 'direct' };
 
 const isRequest = ({ kind }: PlannedNotification): boolean => kind === 'request' || kind === 'channel-request';
@@ -190,14 +186,6 @@ const deliveryRulesOf = (state: Assignment): Omit<Snapshot, 'record' | 'sequence
   contentHash: (row) =>
     isRequest(row) ? contentHash(withWorkItem(assignmentView(state, 'yes'), askStatementOf(state, row))) : undefined,
 });
-
-/** After an outage, delivery can get to an offer before the router has ended it. */
-function isExpiredOffer(assignment: Assignment, row: PlannedNotification, at: Instant): boolean {
-  const offer = offerOf(assignment);
-  if (!isRequest(row) || offer === undefined || offer.round !== row.round) return false;
-  const staysOpen = outlastsDeadline(assignment) || assignment.postponed?.isHidden;
-  return offer.until <= at && !staysOpen;
-}
 
 function isObsolete(assignment: Assignment, row: PlannedNotification): boolean {
   if (row.kind === 'notice') return noticeTypeOf(row)?.isObsolete(assignment, row) ?? true;

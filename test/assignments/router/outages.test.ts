@@ -65,10 +65,11 @@ describe('an offer that runs out', () => {
     expect([ids.map(desk.assignee), desk.told('lea')]).toEqual([Array(count).fill('ana'), []]);
   });
 
-  it('isn’t sent while the router has yet to end it', async () => {
+  it.each([1, 6])('isn’t sent while the router has yet to end it, for %i work items', async (count) => {
     const desk = await givenAna();
     desk.sandbox.faults.add([NO_RELAY]);
-    await desk.report();
+    await desk.reportMany(count);
+    await desk.story.settle(2);
     desk.sandbox.faults.clear();
     desk.sandbox.faults.add([{ ...NO_RELAY, at: 'queue:deliver:commands' }]);
     desk.sandbox.clock.advance(HOUR_MS);

@@ -4,6 +4,7 @@ import { CLOSING_EMAIL, type Notification } from '../../../messaging/core/model'
 import type { Notifier, Notify, Snapshot } from '../../../messaging/core/notifier';
 import { withCause } from '../../../messaging/core/trace';
 import type { Directory } from '../../../site/people/directory';
+import { isExpiredOffer, waitForRouter } from '../../notify/expired-offer';
 import { bundleMessageKey } from '../../notify/keys';
 import { notReached } from '../../notify/messages/notice';
 import { planFailureNotices } from '../../notify/planning/failure-notices';
@@ -52,6 +53,10 @@ export function createBundleNotifier(deps: Deps): BundleNotifier {
         const isNeeded = topic === CLOSING_EMAIL ? hasEndedUnanswered : isWorthSending;
         return isNeeded ? undefined : 'settled-before-sent';
       },
+      async findReasonToWithhold({ kind }) {
+        if (kind !== 'notice' && (await hasExpiredOffer(stored))) waitForRouter();
+        return undefined;
+      },
       isOverFor: () => hasEndedUnanswered,
       isAwaited: ({ kind }) => isOpen && kind !== 'notice',
       async planFailureNotices(failed) {
@@ -66,6 +71,15 @@ export function createBundleNotifier(deps: Deps): BundleNotifier {
       accountsIn: (rows) => [...new Set([state.to, ...accountsAmong(rows.map(({ recipient }) => recipient))])],
       texts: textsOf(directory, BUNDLE_BUTTONS, (row) => buildContent(stored, row)),
     };
+  }
+
+  async function hasExpiredOffer({ id, state }: StoredBundle): Promise<boolean> {
+    const at = deps.clock.now();
+    if (state.respondBy === undefined || at < state.respondBy) return false;
+    const members = await loadUntilListIsFull(store, state);
+    return members.some(({ state: member }) =>
+      member.asks.some(({ bundle, round }) => bundle === id && isExpiredOffer(member, round, at)),
+    );
   }
 
   async function buildContent(stored: StoredBundle, row: Notification): Promise<ReturnType<typeof bundleContent>> {
