@@ -82,7 +82,7 @@ describe('the person who decides', () => {
       const step = decidedIn(before, events);
 
       expect(before.outdatedAt).toBeUndefined();
-      const waitMs = step?.clock?.onExpiry === 'approve' ? 3 * DAY_MS : 0;
+      const waitMs = step?.status === 'open' && step.clock?.onExpiry === 'approve' ? 3 * DAY_MS : 0;
       expect(step?.status === 'open' && (step.clock === undefined || at < step.clock.dueAt + waitMs)).toBe(true);
     });
   });
