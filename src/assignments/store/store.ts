@@ -47,6 +47,8 @@ const NONE = 'none';
  */
 const PAGED = { from: -1e15, to: -1 };
 export const RESTING = { from: -1, to: 0 };
+/** In the `open` list, where nothing rests, this sort key marks work that is out of sight. */
+const OUT_OF_SIGHT = { from: 0, to: 0 };
 const MAX_LISTED = 1_000;
 const MAX_COUNTED = 300;
 
@@ -87,10 +89,15 @@ export const nextLookAt = ({
 }: Pick<StoredAssignment, 'state' | 'submitted' | 'pausedUntil'>): Instant =>
   submitted.length > 0 ? (pausedUntil ?? IMMEDIATELY) : (dueAt(state) ?? NEVER);
 
+/** Routed work without a search that is hidden from Baton. It can lose its holder unnoticed. */
+const isOutOfSight = ({ postponed, routing, search, withdrawn }: Assignment): boolean =>
+  postponed?.isHidden === true && routing !== undefined && search === undefined && withdrawn !== 'turned-off';
+
 function sortKeyOf(state: Assignment): number {
   const isPaged = pagesIn(state).length > 0;
   if (isOfferedOffDuty(state)) return isPaged ? RESTING.from : RESTING.to;
   if (state.closed !== undefined) return state.closed.at;
+  if (isOutOfSight(state)) return OUT_OF_SIGHT.from;
   const rank = queueRankOf(state.item, state.search?.demand);
   return isPaged ? PAGED.from + rank : rank;
 }
@@ -150,8 +157,9 @@ export function createAssignmentQueries(store: Store) {
     list: AssignmentListName,
     scope: ReviewScope,
     most = MAX_LISTED,
+    range?: EntityQuery['range'],
   ): Promise<{ found: readonly Assignment[]; isCut: boolean }> {
-    const rows = await queryRows(queryOf(list, scope), most);
+    const rows = await queryRows({ ...queryOf(list, scope), range }, most);
     return { found: rows.map(({ value }) => assignmentCodec.parse(value).state), isCut: rows.length === most };
   }
 
@@ -191,6 +199,7 @@ export function createAssignmentQueries(store: Store) {
     loadPage,
     listDue,
     scanWaiting: () => scan('waiting', {}),
+    scanOutOfSight: () => scan('open', {}, MAX_COUNTED, OUT_OF_SIGHT),
     scanNotYet: (pool: string) => scan('open', { pool: deferredKey(pool) }, MAX_COUNTED),
     loadWaiting: (pool: string, most?: number): Promise<readonly StoredAssignment[]> =>
       loadList('waiting', { pool }, most),

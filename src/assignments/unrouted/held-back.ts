@@ -7,22 +7,26 @@ import type { Assignment } from '../schema/assignment-schema';
 import type { AssignmentQueries } from '../store/store';
 import type { HeldBackView } from './contract';
 
-type Deps = { pools: Pick<Pools, 'list'>; queries: Pick<AssignmentQueries, 'scanWaiting' | 'scanNotYet'> };
+type Deps = {
+  pools: Pick<Pools, 'list'>;
+  queries: Pick<AssignmentQueries, 'scanWaiting' | 'scanOutOfSight' | 'scanNotYet'>;
+};
 
 const MAX_CONCURRENT = 4;
 
 export const createHeldBackCall = ({ pools, queries }: Deps) => ({
-  /** Counts for Health the work that needs an assignee, but that Baton can ask no one about. It names no work item. */
+  /** Counts for Health the work that may need an assignee, but that Baton can ask no one about. It names no work item. */
   'routing/held-back': call({
     access: 'admin',
     async run(): Promise<Answer<readonly HeldBackView[]>> {
       const listed = await pools.list();
       if (listed.length === 0) return answered([]);
-      const [waiting, deferred] = await Promise.all([
+      const [waiting, outOfSight, deferred] = await Promise.all([
         queries.scanWaiting(),
+        queries.scanOutOfSight(),
         inParallel(MAX_CONCURRENT, listed, ({ id }) => queries.scanNotYet(id)),
       ]);
-      return answered([waiting, ...deferred].flatMap(heldBackIn).reduce(addToGroup, []));
+      return answered([waiting, outOfSight, ...deferred].flatMap(heldBackIn).reduce(addToGroup, []));
     },
   }),
 });

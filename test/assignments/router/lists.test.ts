@@ -58,6 +58,19 @@ describe('Health', () => {
     expect(await heldBackIn(desk)).toEqual([{ space: 'SHOP', count: 1, since: expect.any(Number), isCut: false }]);
   });
 
+  it('counts held work while Baton can’t see whether it still has an assignee', async () => {
+    const desk = await givenDesk();
+    const id = await desk.held();
+    await desk.after(desk.jira.restrict(id, { users: [EVA] }, EVA));
+    await desk.story.hours(25);
+    expect(await heldBackIn(desk)).toMatchObject([{ space: 'SHOP', count: 1 }]);
+
+    await desk.after(desk.jira.restrict(id, undefined, EVA));
+    await desk.story.settle(1);
+
+    expect(await heldBackIn(desk)).toEqual([]);
+  });
+
   it('counts the work that a rule has held back for a working day', async () => {
     const desk = await givenDesk();
     const when = { op: 'is', fact: 'priority', values: ['Medium'] };
