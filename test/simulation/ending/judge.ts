@@ -39,14 +39,25 @@ function judgeOpen(site: Site, approval: Approval): readonly string[] {
   return [];
 }
 
-/** A step that stays stuck although people were added to it needs something else, unless it counts heads or votes. */
+/** A step that stays stuck although people were added to it needs something else, unless it is tied or still short. */
 function lacksPeople(step: Step): boolean {
   if (step.status !== 'open' || step.deadlock === undefined) return false;
   return (
-    step.quorum.type === 'number' ||
-    step.deadlock.reason === 'tie' ||
-    step.approvers.every(({ added }) => added !== 'by-hand')
+    isShortOfPeople(step) || step.deadlock.reason === 'tie' || step.approvers.every(({ added }) => added !== 'by-hand')
   );
+}
+
+/** Whether a rule counts heads, or needs a seat that no one can answer for. Filling a seat doesn't lift a rejection. */
+function isShortOfPeople({ quorum, approvers, places = 0 }: Step): boolean {
+  const seated = approvers.filter(
+    ({ left, barred, decision, onTop, added }) => !left && (decision || !barred) && !onTop && added !== 'escalation',
+  );
+  const rejecters = seated.filter(({ decision }) => decision?.kind === 'reject').map(({ id }) => id);
+  const isSeated = (person: string): boolean => seated.some(({ id }) => id === person);
+  return (quorum.type === 'any-of' ? quorum.rules : [quorum]).some((rule) => {
+    if (rule.type === 'named') return !rule.people.every(isSeated) && !rule.people.some((id) => rejecters.includes(id));
+    return rule.type === 'number' || (rule.type !== 'any' && seated.length < places && rejecters.length === 0);
+  });
 }
 
 function judgeEnded(site: Site, approval: Approval, before: readonly Approval[]): readonly string[] {
