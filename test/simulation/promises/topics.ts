@@ -136,7 +136,10 @@ function turnOf(scene: Scene): Turn | undefined {
   return closedTurnOf(scene);
 }
 
-/** A requester who is asked to vouch for her approvers' edits needs no admin, so the owner isn't told. */
+/**
+ * Whoever is asked to vouch for the approvers' edits needs no admin, so the definition's owner isn't told. If a colleague
+ * has asked again since those edits, vouching stays with the requester of that time.
+ */
 function unblockersOf(scene: Scene): readonly string[] {
   const { day, each, entry, requester, owner } = scene;
   const { step } = entry.event;
@@ -153,7 +156,18 @@ function unblockersOf(scene: Scene): readonly string[] {
     each.kept.approval.afterEdit !== undefined &&
     each.plan.steps[Number(step)]?.exclude.join() === 'requester' &&
     editors.some((id) => id !== requester);
-  return lacksEditors && noticesTo(each, 'deadlock', requester).length > 0 ? [requester] : [caretakerOf(scene), owner];
+  const vouchers = [requester, ...earlierRequestersOf(scene)].filter(
+    (id) => editors.some((editor) => editor !== id) && noticesTo(each, 'deadlock', id).length > 0,
+  );
+  return lacksEditors && vouchers.length > 0 ? vouchers : [caretakerOf(scene), owner];
+}
+
+/** The requesters of the requests that led to this one, back to the last that was approved. */
+function earlierRequestersOf({ each, cases }: Pick<Scene, 'each' | 'cases'>): readonly string[] {
+  const earlier = cases.find(({ kept }) => kept.key === each.kept.approval.follows);
+  if (earlier === undefined) return [];
+  const { requester, status } = earlier.kept.approval;
+  return [requester, ...(status === 'approved' ? [] : earlierRequestersOf({ each: earlier, cases }))];
 }
 
 function closedTurnOf(scene: Scene): Turn | undefined {
