@@ -142,7 +142,10 @@ it.each(Object.entries(rewrites))('loses no data when rewriting any stored %s', 
     // Every write recalculates when the record is next due.
     const { dueAt, ...lasting } = value;
     const { v: _format, ...data } = Object(value.data);
-    expect(stored(), key).toMatchObject({ ...lasting, data, version: Number(value.version) + 1 });
+    // Held work that is hidden from Baton gets the sort key by which Health finds it.
+    const { postponed, routing, search } = Object(data.assignment);
+    const sortKey = postponed?.isHidden && routing && !search ? { since: 0 } : {};
+    expect(stored(), key).toMatchObject({ ...lasting, ...sortKey, data, version: Number(value.version) + 1 });
     expect(typeof Object(stored()).dueAt, key).toBe(typeof dueAt);
   }
 });
