@@ -9,6 +9,7 @@ const ASSUMPTIONS = {
   roles: { check: 'people', label: 'Baton may not read the roles of a space' },
   addresses: { check: 'people', label: 'Jira withholds email addresses' },
   names: { check: 'names', label: 'People get other names of statuses than Baton' },
+  'app-field': { check: 'state-field', label: 'Jira doesn’t list the field “Baton approval”' },
   'page-access': { check: 'page-access', label: 'Confluence refuses permission checks' },
   folders: { check: 'page-access', label: 'Confluence hides the restrictions of folders' },
   'transition-edits': { check: 'transition-edits', label: 'Workflow rules aren’t told of edits' },

@@ -10,8 +10,10 @@ export function fieldHandlers(site: JiraSite) {
   const { fields, store, beans, access } = site;
   return {
     'GET /rest/api/3/field': ({ actor }) => {
+      const offScreen = store.listsAppFields() ? [] : fields.ofApp.map(({ id }) => id);
       const visible = fields
         .all()
+        .filter(({ id }) => !offScreen.includes(id) && !store.isUnlistedFor(id, actor.accountId))
         .filter(({ scope }) => scope === undefined || access.canBrowse(actor, scope.project.id));
       return { status: 200, body: visible.map(details) };
     },

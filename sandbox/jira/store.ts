@@ -60,6 +60,7 @@ export function createJiraStore({ documents, clock }: { documents: Documents; cl
   const stale = documents.collection<StaleVersion>('jira:stale');
   const planned = documents.collection<PlannedEdit>('jira:planned-edit');
   const listed = documents.collection<readonly ListedField[]>('jira:listed-fields');
+  const unlisted = documents.collection<readonly string[]>('jira:unlisted-field');
   const values = documents.collection<readonly ListValue[]>('jira:field-values');
 
   const find = (idOrKey: string) => items.get(idOrKey) ?? items.get(ids.get(idOrKey.toUpperCase()) ?? '');
@@ -177,6 +178,9 @@ export function createJiraStore({ documents, clock }: { documents: Documents; cl
     /** Returns the same list until it changes. */
     listedFields: () => listed.get('all'),
     setListedFields: (fields: readonly ListedField[]) => listed.put('all', fields),
+    listsAppFields: (): boolean => !isBroken('app-field'),
+    isUnlistedFor: (field: string, account: string) => unlisted.get(field)?.includes(account) === true,
+    setUnlistedFor: (field: string, accounts: readonly string[]) => unlisted.put(field, accounts),
     /** Undefined until an admin has changed the field's values. */
     valuesOf: (field: string) => values.get(field),
     setValues: (field: string, list: readonly ListValue[]) => values.put(field, list),
@@ -226,6 +230,7 @@ export function createJiraStore({ documents, clock }: { documents: Documents; cl
         places,
         planned,
         listed,
+        unlisted,
         values,
       ]) {
         collection.clear();

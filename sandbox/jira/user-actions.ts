@@ -47,6 +47,8 @@ export type JiraUserActions = ValueActions & {
   deleteProject(project: string, by: string): void;
   /** Deletes one of the world's `fields`, without an event. */
   deleteField(id: string): void;
+  /** Leaves a field out of these accounts' list, as if it were on no screen. It still works on work items and in JQL. */
+  unlistField(id: string, accounts: readonly string[]): void;
 };
 
 export function createUserActions(site: JiraSite): JiraUserActions {
@@ -145,6 +147,7 @@ export function createUserActions(site: JiraSite): JiraUserActions {
         if (item.projectId === project.id) store.put({ ...item, key: item.key.replace(project.key, key) });
       events.project('updated', actor, renamed);
     },
+    unlistField: (id, accounts) => void store.setUnlistedFor(id, accounts),
     deleteField: (id) => store.setListedFields(store.listedFields()?.filter((field) => field.id !== id) ?? []),
     deleteProject(idOrKey, by) {
       const [project, actor] = [projectOf(idOrKey), actorOf(by)];

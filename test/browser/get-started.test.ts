@@ -208,7 +208,7 @@ it('sets up a definition if direct requests are off, and takes only two steps wi
   expect(started.steps[0]?.approvers).toMatchObject([{ id: PEOPLE.ben.accountId }]);
 });
 
-it('leads on to a page, names its refused write, and waits through an outage', async () => {
+it('promises pages once Confluence is connected, leads on to one, names its refused write, and waits through an outage', async () => {
   await opened.page.clock.install();
   const { page, sandbox } = opened;
   const at = 'confluence:POST /wiki/api/v2/footer-comments';
@@ -217,9 +217,16 @@ it('leads on to a page, names its refused write, and waits through an outage', a
     await shownByPoll(page.getByText('Select Approve in Slack.'));
     await storyOf(sandbox).press('ada', 'approve');
   }
+  sandbox.confluence.setConnection('disconnected');
   await page.goto(`${addressOf('administration', sandbox, 'ada')}#/get-started`);
   await page.locator('input[value="SHOP-1"]').waitFor();
   await sendAndApprove('Send test request');
+  await shownByPoll(page.getByText('Baton isn’t connected to Confluence. A site admin can connect it'));
+  await page.getByText('open a work item, select').waitFor();
+
+  sandbox.confluence.setConnection('connected');
+  await page.evaluate(`dispatchEvent(new Event('visibilitychange'))`);
+  await page.getByText('open a work item or page, select').waitFor();
   await shownByPoll(page.getByText('so test a page too'));
   await activate(page, 'Test a page');
   await page.locator('input[value*="/wiki/"]').waitFor();

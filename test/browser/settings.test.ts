@@ -143,6 +143,7 @@ it('requires a default channel before channel delivery can be saved, and tests S
   await form.waitFor();
   expect(await form.getByLabel('Action buttons').isChecked()).toBe(false);
   expect(await form.getByRole('radio', { name: 'Both' }).isChecked()).toBe(true);
+  await form.getByText('Direct requests always go by direct message.').waitFor();
 });
 
 it('previews a file of linked accounts, imports it by keyboard, and lists people who can’t be reached in Slack', async () => {

@@ -30,6 +30,11 @@ async function open(route: string, theme = 'light'): Promise<Page> {
   return page;
 }
 
+async function openChecked(): Promise<Page> {
+  await storyOf(opened.sandbox).admin('site-check/run');
+  return open('health/site-check');
+}
+
 describe('the tab', () => {
   it('starts with no results, then shows progress, and lists failures first', async () => {
     opened.sandbox.assumptions.set('users', true);
@@ -37,7 +42,7 @@ describe('the tab', () => {
     await page.getByRole('tab', { name: 'Site check' }).click();
     await page.getByRole('heading', { name: 'This site hasn’t been checked yet' }).waitFor();
     await expect.poll(() => page.url()).toMatch(/#\/health\/site-check$/);
-    expect(new Set(await statesIn(page))).toEqual(new Set(['Not checked']));
+    expect([await statesIn(page), await button(page, 'Copy report').count()]).toEqual([[], 0]);
 
     await Promise.all([page.getByRole('progressbar').waitFor(), activate(page, 'Check this site')]);
 
@@ -90,7 +95,7 @@ describe('the tab', () => {
   });
 
   it('shows the result of the test link without another check', async () => {
-    const page = await open('health/site-check');
+    const page = await openChecked();
 
     const [tab] = await Promise.all([page.context().waitForEvent('page'), activate(page, 'Open test link')]);
     await tab.getByRole('button').click();
@@ -100,7 +105,7 @@ describe('the tab', () => {
   });
 
   it('shows the result of the test call, and can repeat the test', async () => {
-    const page = await open('health/site-check');
+    const page = await openChecked();
     async function runCommand(): Promise<void> {
       const command = await page.getByLabel('Test call', { exact: true }).inputValue();
       const [url = '', body, ...headers] = (command.match(/'[^']*'/g) ?? []).map((part) => part.slice(1, -1)).reverse();
@@ -137,7 +142,7 @@ describe('the tab', () => {
   });
 
   it('copies the report', async () => {
-    const page = await open('health/site-check');
+    const page = await openChecked();
     await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
 
     await activate(page, 'Copy report');
@@ -147,7 +152,7 @@ describe('the tab', () => {
   });
 
   it('shows the report if the frame may not use the clipboard', async () => {
-    const page = await open('health/site-check');
+    const page = await openChecked();
     await page.evaluate(`navigator.clipboard.writeText = () => Promise.reject(new Error('denied')); undefined`);
 
     await activate(page, 'Copy report');

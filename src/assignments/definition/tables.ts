@@ -9,6 +9,7 @@ import { type DeepReadonly, readOrThrow } from '../../base/shared/parse';
 import { err, ok, type Result } from '../../base/shared/result';
 import type { Jira } from '../../clients/atlassian/jira/jira';
 import type { Project } from '../../clients/atlassian/jira/routing';
+import { confirmDeletedFields } from '../../site/subjects/conditions/deleted-fields';
 import type { Vocabulary } from '../../site/subjects/conditions/vocabulary';
 import type { SubjectFacts } from '../../site/subjects/core/model';
 import { withShownIds } from '../../site/subjects/core/naming';
@@ -93,9 +94,14 @@ export type Tables = {
   addShownIds(space: CurrentRules, items: readonly SubjectFacts[]): Promise<void>;
 };
 
+type RoutingFields = Awaited<ReturnType<Jira['fetchRoutingFields']>>;
+
 type Deps = Pick<Ports, 'store' | 'clock' | 'correlation'> &
   RuleValueDeps & {
-    jira: Pick<Jira, 'fetchProject' | 'fetchStatuses' | 'fetchPriorities' | 'fetchRoutingFields' | 'fetchSiteUrl'>;
+    jira: Pick<
+      Jira,
+      'fetchProject' | 'fetchStatuses' | 'fetchPriorities' | 'fetchRoutingFields' | 'fetchSiteUrl' | 'fetchQueryErrors'
+    >;
     vocabulary: Pick<Vocabulary, 'resolve' | 'refreshSpaces'>;
   };
 
@@ -128,10 +134,8 @@ export function createTables({ store, clock, correlation, jira, vocabulary, pool
 
   async function fetchSpaceFacts(project: Project): Promise<SpaceFacts> {
     const { id, key } = project;
-    const [statuses, [siteUrl, priorities, { flagField, slaFields }]] = await Promise.all([
-      jira.fetchStatuses(id),
-      fetchSiteFacts(),
-    ]);
+    const [statuses, [siteUrl, priorities, listed]] = await Promise.all([jira.fetchStatuses(id), fetchSiteFacts()]);
+    const { flagField, slaFields } = await addUnlistedFields(id, listed);
     const doneStatuses = statuses.filter(({ category }) => category === 'done').map((each) => each.id);
     return {
       id,
@@ -142,6 +146,17 @@ export function createTables({ store, clock, correlation, jira, vocabulary, pool
       priorityIds: priorities.map((priority) => priority.id),
       flagField,
       slaFields: isServiceSpace(project) ? slaFields : undefined,
+    };
+  }
+
+  /** Keeps the fields that the space already uses, and that still exist although Jira has stopped listing them. */
+  async function addUnlistedFields(projectId: string, listed: RoutingFields): Promise<RoutingFields> {
+    const known = (await find(projectId))?.space;
+    const unlistedSlas = known?.slaFields?.filter((id) => !listed.slaFields.includes(id)) ?? [];
+    const deleted = await confirmDeletedFields(jira, unlistedSlas, 'asApp');
+    return {
+      flagField: listed.flagField ?? known?.flagField,
+      slaFields: [...listed.slaFields, ...unlistedSlas.filter((id) => !deleted.includes(id))],
     };
   }
 

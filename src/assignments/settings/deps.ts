@@ -29,6 +29,7 @@ export type SettingsDeps = Pick<Ports, 'store' | 'clock' | 'ids' | 'isLicensed'>
     | 'fetchProject'
     | 'fetchStatuses'
     | 'fetchFields'
+    | 'fetchQueryErrors'
     | 'searchWorkItems'
     | 'mayBrowse'
     | 'isBrowsedAsWhole'

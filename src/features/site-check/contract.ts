@@ -1,6 +1,7 @@
 export type SiteCheckId =
   | 'people'
   | 'names'
+  | 'state-field'
   | 'page-access'
   | 'jira-reads'
   | 'confluence-reads'

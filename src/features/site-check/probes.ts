@@ -4,13 +4,17 @@ import type { AccountId, Instant } from '../../base/shared/brand';
 import { DAY_MS } from '../../base/shared/durations';
 import { unlessRefused } from '../../base/shared/errors';
 import { asRecord } from '../../base/shared/parse';
+import { refreshStateFieldId } from '../../site/subjects/fields/state-field-id';
 import type { Services } from '../module';
 import { failed, notChecked, works } from './core/results';
 import type { Recorder } from './reads/recorder';
 import { NAMED_FIELDS, type Samples } from './reads/samples';
 import type { CheckResult, SiteFault } from './state';
 
-export type ProbeDeps = Pick<Services, 'jira' | 'store' | 'clock'> & { recorder: Recorder; samples: Samples };
+export type ProbeDeps = Pick<Services, 'jira' | 'store' | 'clock' | 'moduleId'> & {
+  recorder: Recorder;
+  samples: Samples;
+};
 
 /**
  * Tests that Baton can look up users, groups, roles, and email addresses. Without an admin, it looks up its own
@@ -39,6 +43,18 @@ export async function probePeople(
   if (admin !== undefined && !emails.has(admin)) return fail('address-missing');
   // Undefined means that the site has no group or space to test with.
   return mayReadGroups && mayReadRoles ? works(clock.now()) : notChecked('no-space');
+}
+
+/** Looks for the field "Baton approval" anew, and keeps its ID. Jira may list it to an admin, but not to Baton. */
+export async function probeStateField(deps: ProbeDeps, admin: AccountId | undefined): Promise<CheckResult | undefined> {
+  const { recorder, clock } = deps;
+  const forApp = await recorder.record(({ jira }) => jira.fetchFieldsAsApp());
+  const forAdmin = admin === undefined ? [] : await recorder.record(({ jira }) => jira.fetchFields());
+  const { id, isListed } = await refreshStateFieldId(deps, [...forApp, ...forAdmin]);
+  if (isListed) return works(clock.now());
+  // The daily run lacks the admin's list, so it keeps the last result for a field that was found before.
+  if (admin === undefined && id !== undefined) return undefined;
+  return failed('field-unlisted', clock.now());
 }
 
 const named = z.object({ id: z.string(), name: z.string() });

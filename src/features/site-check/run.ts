@@ -7,7 +7,14 @@ import type { Services } from '../module';
 import { mergeRun, type ProbeGap, type SiteCheckRun } from './core/merge-run';
 import { loadObservations, type SiteFactsDeps } from './facts';
 import { probeIndex } from './index-probe';
-import { fetchRecentJiraChanges, findLastSlackClick, probeNames, probePageAccess, probePeople } from './probes';
+import {
+  fetchRecentJiraChanges,
+  findLastSlackClick,
+  probeNames,
+  probePageAccess,
+  probePeople,
+  probeStateField,
+} from './probes';
 import { createRecorder, type RecorderDeps } from './reads/recorder';
 import { createSamples } from './reads/samples';
 import { tryReads } from './reads/try-reads';
@@ -16,7 +23,7 @@ import { probeTask, validationTask } from './tasks';
 
 export type RunDeps = RecorderDeps &
   SiteFactsDeps &
-  Pick<Services, 'jira' | 'realtime' | 'queue' | 'wait' | 'log' | 'ids' | 'correlation'>;
+  Pick<Services, 'jira' | 'realtime' | 'queue' | 'wait' | 'log' | 'ids' | 'correlation' | 'moduleId'>;
 
 /**
  * Runs the probes and stores their results. Only an admin's run tries every read, and acts as a person. In the daily
@@ -30,27 +37,29 @@ export async function runSiteCheck(services: RunDeps, admin?: AccountId): Promis
   const startedAt = clock.now();
   const { attempt, errors, gapOf } = createAttempts(deps);
 
-  const [people, names, pageAccess, index, jiraChanges, confluenceAnswer, click, taskQueuedAt] = await Promise.all([
-    attempt('people', () => probePeople(deps, admin)),
-    admin && attempt('names', () => probeNames(deps)),
-    admin && attempt('page-access', () => probePageAccess(deps, admin)),
-    attempt('index', () => probeIndex(deps)),
-    attempt('jira-events', () => fetchRecentJiraChanges(deps)),
-    attempt('confluence-events', async () => ({ pages: await samples.recentPages() })),
-    attempt('slack', () => findLastSlackClick(deps)),
-    attempt('tasks', async () => {
-      await queue.push('commands', probeTask.of({ type: 'site-check', queuedAt: startedAt }));
-      return startedAt;
-    }),
-    admin && attempt('reads', () => tryReads(deps, admin)),
-  ]);
+  const [people, names, field, pageAccess, index, jiraChanges, confluenceAnswer, click, taskQueuedAt] =
+    await Promise.all([
+      attempt('people', () => probePeople(deps, admin)),
+      admin && attempt('names', () => probeNames(deps)),
+      attempt('state-field', () => probeStateField(deps, admin)),
+      admin && attempt('page-access', () => probePageAccess(deps, admin)),
+      attempt('index', () => probeIndex(deps)),
+      attempt('jira-events', () => fetchRecentJiraChanges(deps)),
+      attempt('confluence-events', async () => ({ pages: await samples.recentPages() })),
+      attempt('slack', () => findLastSlackClick(deps)),
+      attempt('tasks', async () => {
+        await queue.push('commands', probeTask.of({ type: 'site-check', queuedAt: startedAt }));
+        return startedAt;
+      }),
+      admin && attempt('reads', () => tryReads(deps, admin)),
+    ]);
   const observed = await loadObservations(deps);
   const hasSlack = (await deps.connections.all()).connections.some(isUsable);
 
   const run: SiteCheckRun = {
     startedAt,
     isByAdmin: admin !== undefined,
-    results: { people, names, 'page-access': pageAccess, index },
+    results: { people, names, 'state-field': field, 'page-access': pageAccess, index },
     calls: Object.fromEntries(recorder.outcomes),
     gapOf,
     errors,

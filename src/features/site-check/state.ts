@@ -8,6 +8,7 @@ const fault = z.enum([
   'addresses-refused',
   'address-missing',
   'names-differ',
+  'field-unlisted',
   'checks-refused',
   'checks-wrong',
   'folders-hidden',
@@ -85,7 +86,7 @@ const result = z.discriminatedUnion('status', [
 ]);
 
 /** The checks whose results are stored. The others are worked out from observations whenever they are read. */
-const tested = z.enum(['people', 'names', 'page-access', 'index', 'slack-messages', 'links', 'api']);
+const tested = z.enum(['people', 'names', 'state-field', 'page-access', 'index', 'slack-messages', 'links', 'api']);
 const product = z.enum(['jira', 'confluence']);
 
 const schema = z.object({

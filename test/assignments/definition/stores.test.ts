@@ -35,12 +35,15 @@ async function givenPool() {
   };
   const deps = { clock, jira, store: createMemoryStore({ clock, lagMs: DAY_MS }), ids: fakeIds(), correlation: 'test' };
   const pools = createPools(deps);
+  const openTables = () => createTables({ ...deps, vocabulary: NO_VOCABULARY });
   await pools.save({ draft, members: site.group, by: ADA });
   return {
     clock,
     site,
+    jira,
     pools,
-    tables: createTables({ ...deps, vocabulary: NO_VOCABULARY }),
+    tables: openTables(),
+    openTables,
     assignable: createAssignabilityCheck(deps),
   };
 }
@@ -108,4 +111,19 @@ describe('the result of checking whether a person is assignable', () => {
     await assignable.filterAssignable('SHOP', [ADA]);
     expect(site.asked).toEqual([ADA]);
   });
+});
+
+it('keeps a space’s flag and SLA fields when Jira stops listing them, but not a deleted SLA', async () => {
+  const { tables, jira, openTables } = await givenPool();
+  const project = { ...FIRST_SAVE.project, projectTypeKey: 'service_desk' };
+  const [flagField, working, unsearchable, deleted] = [1, 2, 3, 4].map((number) => `customfield_${number}`);
+  const { fetchRoutingFields } = jira;
+  jira.fetchRoutingFields = async () => ({ flagField, slaFields: [working, unsearchable, deleted] });
+  await tables.save({ ...FIRST_SAVE, project });
+  const errors = [['cf[999999999] fehlt'], [], ['cf[3] ist nicht durchsuchbar'], ['cf[4] fehlt']];
+  Object.assign(jira, { fetchRoutingFields, fetchQueryErrors: async () => errors });
+
+  const saved = await openTables().save({ ...FIRST_SAVE, project, opened: 1 });
+
+  expect(saved).toMatchObject({ value: { space: { flagField, slaFields: [working, unsearchable] } } });
 });

@@ -346,7 +346,7 @@ describe('delivery settings', () => {
     expect(await call('slack/save-settings', { ...direct, delivery })).toMatchObject({
       ok: false,
       field: 'delivery',
-      error: expect.stringMatching(/default channel .* under Workspaces/),
+      error: expect.stringMatching(/default channel .* below/),
     });
     expect(valueOfAnswer(await call('slack/get')).settings.delivery).toBe('direct');
   });

@@ -98,6 +98,7 @@ const FAULTS: Record<Assumption, string> = {
   roles: 'roles-hidden',
   addresses: 'addresses-refused',
   names: 'names-differ',
+  'app-field': 'field-unlisted',
   'page-access': 'checks-refused',
   folders: 'folders-hidden',
   'transition-edits': 'edits-missing',
@@ -189,6 +190,7 @@ describe('results', () => {
     expect(await idsWith('works')).toEqual([
       'people',
       'names',
+      'state-field',
       'page-access',
       'jira-reads',
       'index',
@@ -343,7 +345,15 @@ describe('outages', () => {
       status: 'not-checked',
       how: expect.stringContaining('didn’t answer'),
     });
-    expect(await idsWith('works')).toEqual(['names', 'page-access', 'jira-reads', 'index', 'tasks', 'optional-calls']);
+    expect(await idsWith('works')).toEqual([
+      'names',
+      'state-field',
+      'page-access',
+      'jira-reads',
+      'index',
+      'tasks',
+      'optional-calls',
+    ]);
     expect(await report()).toContain('Not finished: people (TransientError, 502)');
   });
 

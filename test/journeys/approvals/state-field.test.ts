@@ -1,6 +1,7 @@
 import { afterEach, expect, it } from 'vitest';
 import { measured } from '../../../bench/usage';
 import { toWorkItemState } from '../../../src/site/subjects/reading/work-item';
+import { APP_ID } from '../../support/atlassian-twins';
 import { wordsOf } from '../../support/slack-reading';
 import { accepted, openStory, PEOPLE, SHOP_1, type Story, step } from '../../support/story';
 
@@ -155,4 +156,18 @@ it('can’t be watched, tested, or set by a definition, or written by a person',
     body,
   });
   expect((await story.sandbox.jira.fetch(write, { type: 'user', accountId: ADA })).status).toBe(403);
+});
+
+it('says how to add a field that Jira doesn’t list, and fills it once the admin’s check has found it', async () => {
+  story = await openStory();
+  await story.sandbox.reinstall();
+  const check = async () => accepted(await story.admin('site-check/run')).checks.find(({ id }) => id === 'state-field');
+  story.sandbox.jira.unlistField(FIELD, [APP_ID, ADA]);
+  await story.define('Order', [step(['ben'])], { terms: { undoMinutes: 0 } });
+  await story.start('Order');
+  expect(await check()).toMatchObject({ status: 'failed', remedy: expect.stringContaining('screen') });
+
+  story.sandbox.jira.unlistField(FIELD, [APP_ID]);
+  expect(await check()).toMatchObject({ status: 'works' });
+  await approve();
 });

@@ -2,6 +2,7 @@ import { describe, expect, it, onTestFinished } from 'vitest';
 import { openDocuments } from '../../../sandbox/documents';
 import { createJiraStore } from '../../../sandbox/jira/store';
 import { MORE_FIELDS } from '../../../sandbox/world/fields';
+import { APP_ID } from '../../support/atlassian-twins';
 import { is, not, openFieldStory, order } from '../../support/field-story';
 import { forgetMember } from '../../support/fill-store';
 import { COMPONENTS, DEPARTMENT, LIST_KINDS, setUpList } from '../../support/list-values';
@@ -338,6 +339,20 @@ it('tells the owner once that a start condition tests a deleted field', async ()
   await story.hours(50);
 
   expect(notices(story)).toEqual([expect.stringContaining(`“Order” names the field ${MORE_FIELDS.quote.id}, which`)]);
+});
+
+it('warns of no field that works, although Jira doesn’t list it', async () => {
+  const story = await openFieldStory();
+  const definition = order(is(DEPARTMENT, 'Engineering'));
+  await save(story, definition);
+  await story.define('Campaign', [step(['ben'])], { startWhen: is(DEPARTMENT, 'Marketing') });
+  story.sandbox.jira.unlistField(DEPARTMENT.id, [APP_ID, PEOPLE.ada.accountId]);
+  await skipDays(story, 2);
+  await story.set(DEPARTMENT, ENGINEERING);
+
+  expect(accepted(await story.admin('health/names'))).toEqual([]);
+  expect((await warningsAbout(story, definition)) ?? []).toEqual([]);
+  await expectFinanceOnlyForShop1(story);
 });
 
 describe('values of several spaces', () => {

@@ -39,6 +39,14 @@ it('takes no namesake for the field, and asks again after an hour', async () => 
   expect([await findStateFieldId(deps, false), deps.requests.length]).toEqual([undefined, 2]);
 });
 
+it('keeps a known ID when Jira stops listing the field', async () => {
+  const deps = given();
+  await findStateFieldId(deps, false);
+  deps.clock.advance(3_600_000);
+
+  expect(await findStateFieldId({ ...deps, jira: given(NAMESAKES).jira }, true)).toBe('customfield_3');
+});
+
 const edited = (...ids: readonly string[]) => ({ changelog: { items: ids.map((fieldId) => ({ fieldId })) } });
 
 it.each([

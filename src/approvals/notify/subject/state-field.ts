@@ -107,6 +107,7 @@ async function tryWriteField(
   const { jira } = deps;
   const { stateField } = entry;
   const field = await findStateFieldId(deps, isInDoubt);
+  // The site check reports this once, instead of a failure for each approval.
   if (field === undefined && stateField === undefined) return true;
   // The field still has an earlier value, so an admin must hear of this.
   if (field === undefined) throw new PermanentError('jira-404');

@@ -74,8 +74,8 @@ export function endlessWaits(rules: readonly RoutingRule[]): readonly RoutingWar
   });
 }
 
-/** The values and fields that exist in a space. `fields` are IDs. */
-type SpaceVocabulary = { readonly dictionary: Dictionary; readonly fields: readonly string[] };
+/** The values that exist in a space, and the IDs of the rules' fields that don't. */
+type SpaceVocabulary = { readonly dictionary: Dictionary; readonly deletedFields: readonly string[] };
 
 /** Values and custom fields that were mistyped, renamed or deleted. */
 export function unknownNames(rules: readonly RoutingRule[], vocabulary: SpaceVocabulary): readonly RoutingWarning[] {
@@ -100,7 +100,7 @@ const unknownIn = (condition: Condition, vocabulary: SpaceVocabulary): readonly 
   ...factsOf(condition).flatMap((fact) => unknownField(fact, vocabulary)),
 ];
 
-function unknownField(fact: string, { fields }: SpaceVocabulary): readonly string[] {
+function unknownField(fact: string, { deletedFields }: SpaceVocabulary): readonly string[] {
   const id = /^field:(customfield_\d+)$/.exec(fact)?.[1];
-  return id === undefined || fields.includes(id) ? [] : [`field ${id}`];
+  return id !== undefined && deletedFields.includes(id) ? [`field ${id}`] : [];
 }

@@ -11,7 +11,9 @@ import type { Project, RoutingPermission } from '../../../clients/atlassian/jira
 import { type ReaderZoneDeps, resolveReaderZone } from '../../../messaging/delivery/reader-zone';
 import type { Directory } from '../../../site/people/directory';
 import type { Profile, Profiles } from '../../../site/people/profiles';
+import { confirmDeletedFields } from '../../../site/subjects/conditions/deleted-fields';
 import type { Vocabulary } from '../../../site/subjects/conditions/vocabulary';
+import { isCustomField } from '../../../site/subjects/core/changelog';
 import { comparisonsIn } from '../../../site/subjects/core/condition';
 import { fieldsIn } from '../../../site/subjects/core/naming';
 import { mapRuleIds } from '../../core/choose/match';
@@ -23,10 +25,11 @@ import type { AssignabilityCheck } from '../assignable';
 import type { Pools } from '../pools';
 import type { Tables } from '../tables';
 import { endlessWaits, unknownNames, unreachableRules } from './conditions';
+import { fieldUsageOf } from './references';
 
 type Deps = ReaderZoneDeps &
   Pick<Ports, 'clock' | 'log' | 'store'> & {
-    jira: Pick<Jira, 'fetchMissingPermissions' | 'fetchStatuses' | 'fetchFields'>;
+    jira: Pick<Jira, 'fetchMissingPermissions' | 'fetchStatuses' | 'fetchFields' | 'fetchQueryErrors'>;
     vocabulary: Pick<Vocabulary, 'fetchDraftDictionary' | 'checkValues'>;
     profiles: Pick<Profiles, 'fetchByIds'>;
     directory: Pick<Directory, 'find'>;
@@ -140,6 +143,8 @@ export function createWarnings(deps: Deps): RoutingWarnings {
       deps.vocabulary.fetchDraftDictionary(fieldsIn(rules, mapRuleIds)),
       jira.fetchFields(),
     ]);
+    const usedIds = fieldUsageOf(space, rules).used.map(({ id }) => id);
+    const unlisted = usedIds.filter((id) => isCustomField(id) && !fields.some((field) => field.id === id));
     const permissions = `${plural(missing.length, 'permission', 'permissions')} ${list(missing.map((each) => PERMISSIONS[each]))}`;
     const hasLostStatus = Object.keys(statusMap).some((id) => !statuses.some((each) => each.id === id));
     // Only a rule with `takesBack` replaces an assignee that Jira has set.
@@ -154,7 +159,7 @@ export function createWarnings(deps: Deps): RoutingWarnings {
       ...warningsOn('statusMap', textIf(hasLostStatus, lostStatusText)),
       ...unknownNames(rules, {
         dictionary: dictionary.filter(({ field, id }) => field !== 'status' || statuses.some((each) => each.id === id)),
-        fields: fields.map(({ id }) => id),
+        deletedFields: await confirmDeletedFields(jira, unlisted, 'asUser'),
       }),
     ];
   }

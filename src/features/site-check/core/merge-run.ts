@@ -64,6 +64,7 @@ function mergeResults(stored: StoredSiteCheck['results'], run: SiteCheckRun): St
     ...stored,
     people: keepsAddressFault ? stored.people : latest('people'),
     names: latest('names'),
+    'state-field': latest('state-field'),
     'page-access': latest('page-access'),
     index: latest('index'),
   });

@@ -37,6 +37,7 @@ export function resultsOf(facts: SiteFacts): Record<SiteCheckId, CheckResult> {
   return {
     people: judge('people', results.people ?? notChecked('not-run')),
     names: results.names ?? needsAdmin,
+    'state-field': results['state-field'] ?? notChecked('not-run'),
     'page-access': ifConfluenceConnected(judge('page-access', results['page-access'])),
     'jira-reads': judge('jira-reads'),
     'confluence-reads': ifConfluenceConnected(judge('confluence-reads')),

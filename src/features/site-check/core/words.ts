@@ -5,6 +5,7 @@ import type { Gap, SiteFault } from '../state';
 export const TITLES: Record<SiteCheckId, string> = {
   people: 'Looking up people in Jira',
   names: 'Reading the same names as people',
+  'state-field': 'Finding the field “Baton approval”',
   'page-access': 'Checking who can open a page',
   'jira-reads': 'Reading from Jira',
   'confluence-reads': 'Reading from Confluence',
@@ -61,6 +62,12 @@ export const FAULTS: Record<
   'names-differ': {
     effect: 'Conditions that were saved by the name of a status, type, or priority may not match.',
     remedy: 'Give Baton and your admins the same language in Jira, then save those definitions and rules again.',
+  },
+  'field-unlisted': {
+    effect: 'Approvals work, but Jira doesn’t list this field, so its column in searches may stay empty.',
+    remedy:
+      'Add the field to a screen, and to your spaces’ field schemes. In a team-managed space, add it to the work types. Then run the site check again.',
+    link: { label: 'Open Jira’s fields', url: '/secure/admin/ViewCustomFields.jspa' },
   },
   'checks-refused': {
     effect:

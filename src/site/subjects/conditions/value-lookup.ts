@@ -11,6 +11,7 @@ import { isTranslated } from '../core/naming';
 import { type GoneValues, type ListValue, savedValuesOf, uniqueById } from '../core/values/list-values';
 import { createDailyCache } from '../daily-cache';
 import { listValuesOf } from '../reading/field-value';
+import { confirmDeletedFields } from './deleted-fields';
 
 /**
  * Asks Jira about the values of a field's list. Listing a field's options takes a scope that would let Baton change the
@@ -173,7 +174,9 @@ export function createValueLookup({ jira, ...ports }: ValueLookupDeps) {
   /** Empty if Jira doesn't list its fields. */
   async function fetchDeletedFields(ids: readonly string[]): Promise<readonly string[]> {
     const listed = ids.length === 0 ? undefined : await fetchSiteFields();
-    return listed === undefined ? [] : ids.filter((id) => !listed.some((field) => field.id === id));
+    if (listed === undefined) return [];
+    const unlisted = ids.filter((id) => !listed.some((field) => field.id === id));
+    return confirmDeletedFields(jira, unlisted, 'asApp');
   }
 
   return { fetchDeletedFields, fetchListField, fetchGone, fetchOffered, find };

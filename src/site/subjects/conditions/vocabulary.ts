@@ -52,7 +52,7 @@ type Deps = SpaceClients &
 export type Vocabulary = Omit<ValueIds, 'findUnmatchedValues'> &
   GoneValueCheck & {
     checkValues: CheckValues;
-    /** The IDs of the custom fields that a condition tests, but that Jira no longer lists. */
+    /** The IDs of the custom fields that a condition tests, but that Jira no longer has. */
     findDeletedFields(condition: Condition | undefined): Promise<readonly string[]>;
     /** Looks up the names in lists that are at most a day old, and adds the IDs it finds to the saved IDs. */
     resolve<T>(saved: T, mapIds: MapIds<T>, owner: AccountId): Promise<T>;

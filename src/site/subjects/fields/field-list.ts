@@ -6,10 +6,11 @@ import { nameKey } from '../../../base/shared/names';
 import { inParallel } from '../../../base/shared/parallel';
 import type { Jira } from '../../../clients/atlassian/jira/jira';
 import type { Field } from '../../../clients/atlassian/jira/pickers';
+import { confirmDeletedFields } from '../conditions/deleted-fields';
 import type { FoundSpace } from '../core/spaces';
 
 type Deps = Parameters<typeof createCache>[0] & {
-  jira: Pick<Jira, 'fetchFields' | 'fetchProject' | 'fetchProjectsById'>;
+  jira: Pick<Jira, 'fetchFields' | 'fetchProject' | 'fetchProjectsById' | 'fetchQueryErrors'>;
 };
 
 /** A draft or an imported file has only the key. */
@@ -24,6 +25,8 @@ export type ListedField = Field & { readonly ownIn: readonly string[] };
 /** The fields that the current person can see, and the spaces that own some of them. */
 export type FieldList = {
   fetchAll(): Promise<ReadonlyMap<string, ListedField>>;
+  /** Of the custom fields that `fetchAll` lacks, returns those that are deleted, or hidden from the person. */
+  confirmDeleted(unlistedIds: readonly string[]): Promise<readonly string[]>;
   /** Looks up the spaces that have no ID. Has undefined for one that is deleted or hidden from Baton. */
   findSpaces(spaces: readonly SpaceName[]): Promise<readonly (FoundSpace | undefined)[]>;
   /** The keys of spaces by their IDs. They can be a day old, so they are only for display. */
@@ -49,6 +52,7 @@ export function createFieldList({ jira, ...ports }: Deps): FieldList {
         fields.map((field) => [field.id, { ...field, ownIn: spaceIdsByFieldName.get(nameKey(field.name)) ?? [] }]),
       );
     }),
+    confirmDeleted: (unlistedIds) => confirmDeletedFields(jira, unlistedIds, 'asUser'),
     findSpaces: (spaces) =>
       inParallel(MAX_CONCURRENT, spaces, async ({ id, key }) => (id ? { id, key } : findSpace(key))),
     async fetchSpaceKeys(ids) {

@@ -32,6 +32,7 @@ type Context = {
   /** The spaces that the definition or the rules apply to. */
   readonly chosenSpaces: readonly FoundSpace[];
   readonly spaceKeysById: ReadonlyMap<string, string>;
+  readonly deletedIds: readonly string[];
 };
 
 const UNLOGGED =
@@ -54,9 +55,11 @@ export async function findFieldProblems(
   const chosenSpaces = foundSpaces.map((space) => space ?? ANY_OTHER);
   const owningSpaceIds = references.flatMap(({ field }) => field?.space ?? []);
   const spaceKeysById = await list.fetchSpaceKeys(owningSpaceIds);
+  const unlisted = references.filter(({ id, field }) => isCustomField(id) && field === undefined);
+  const deletedIds = await list.confirmDeleted(unlisted.map(({ id }) => id));
 
   return references.flatMap((reference) => {
-    const finding = checkReference(reference, { references, chosenSpaces, spaceKeysById });
+    const finding = checkReference(reference, { references, chosenSpaces, spaceKeysById, deletedIds });
     if (finding === undefined) return [];
     const { path, id, conditionOf, field } = reference;
     return [{ path, id, conditionOf, name: field?.name ?? partName({ part: id }), ...finding }];
@@ -64,8 +67,9 @@ export async function findFieldProblems(
 }
 
 function checkReference(reference: Reference, context: Context): Finding | undefined {
+  if (context.deletedIds.includes(reference.id)) return { problem: GONE, isRefused: false };
   const type = typeOf(reference);
-  if (type === undefined) return isCustomField(reference.id) ? { problem: GONE, isRefused: false } : undefined;
+  if (type === undefined) return undefined;
   const typeProblem = problemWithType(reference, type);
   if (typeProblem !== undefined) return { problem: typeProblem, isRefused: true };
   const spaceFinding = checkSiteField(reference, context) ?? checkSpaceField(reference, context);

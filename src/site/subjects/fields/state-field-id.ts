@@ -4,6 +4,7 @@ import type { Ports } from '../../../base/ports';
 import { DAY_MS, HOUR_MS } from '../../../base/shared/durations';
 import { STATE_FIELD_KEY } from '../../../base/shared/fields';
 import type { Jira } from '../../../clients/atlassian/jira/jira';
+import type { Field } from '../../../clients/atlassian/jira/pickers';
 
 /**
  * Jira gives the field "Baton approval" another ID on each site. Its name proves nothing, because an admin or another
@@ -17,15 +18,24 @@ const KEY = 'state-field';
 const entry = z.object({ id: z.optional(z.string()) });
 const cacheOf = (deps: CacheDeps) => createCache(deps, entry, 300 * DAY_MS);
 
-/** Undefined if Jira doesn't list the field. Then, or if the ID `isInDoubt`, Baton asks again at most hourly. */
+/** Undefined if Jira has never listed the field. Then, or if the ID `isInDoubt`, Baton asks again at most hourly. */
 export async function findStateFieldId(deps: StateFieldIdDeps, isInDoubt: boolean): Promise<string | undefined> {
   const knownId = isInDoubt ? undefined : await loadStateFieldId(deps);
   if (knownId !== undefined) return knownId;
-  async function lookUp(): Promise<{ id?: string }> {
-    const type = await deps.moduleId(STATE_FIELD_KEY);
-    return { id: (await deps.jira.fetchFieldsAsApp()).find(({ schema }) => schema.custom === type)?.id };
-  }
-  return (await cacheOf(deps).getOrLoad(KEY, lookUp, HOUR_MS)).id;
+  const [recent] = await cacheOf(deps).get([KEY], HOUR_MS);
+  return recent ? recent.id : (await refreshStateFieldId(deps, await deps.jira.fetchFieldsAsApp())).id;
+}
+
+/** Jira's list leaves out a field that is on no screen, so a known ID stays if `listed` lacks it. */
+export async function refreshStateFieldId(
+  deps: Omit<StateFieldIdDeps, 'jira'>,
+  listed: readonly Field[],
+): Promise<{ readonly id: string | undefined; readonly isListed: boolean }> {
+  const type = await deps.moduleId(STATE_FIELD_KEY);
+  const listedId = listed.find(({ schema }) => schema.custom === type)?.id;
+  const id = listedId ?? (await loadStateFieldId(deps));
+  await cacheOf(deps).put([[KEY, { id }]]);
+  return { id, isListed: listedId !== undefined };
 }
 
 /** Never asks Jira. */

@@ -86,6 +86,8 @@ export const setupTexts = {
     title: 'Baton is ready',
     text: 'Anyone can now open a work item and select Request approval.',
     direct: 'Anyone can now open a work item or page, select Request approval, and choose who approves.',
+    directInJira: 'Anyone can now open a work item, select Request approval, and choose who approves.',
+    noPages: 'Pages can’t be approved yet.',
     collaborator:
       'Add a second collaborator to your Slack app, under Collaborators at api.slack.com/apps. Slack may deactivate an app whose collaborators have all left.',
     slack: 'Open Baton in Slack',

@@ -129,6 +129,7 @@ export const slackTexts = {
       },
     },
     sendTo: 'Send requests to',
+    modeScope: 'This applies to definitions. Direct requests always go by direct message.',
     modes: {
       direct: { label: 'Direct message', about: 'Each person gets their own message.' },
       channel: { label: 'Channel', about: 'One message for all. People outside the channel get their own.' },

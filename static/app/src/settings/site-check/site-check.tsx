@@ -1,5 +1,6 @@
 import Button from '@atlaskit/button/new';
 import type { ReactElement, ReactNode } from 'react';
+import type { SiteCheckRow, SiteCheckView } from '../../../../../src/app/contract';
 import { siteCheckTexts as texts } from '../../texts/site-check';
 import { Answered, Outcome } from '../../ui/feedback';
 import { CopyField } from '../copy-field';
@@ -12,6 +13,10 @@ import type { SiteCheckState } from './use-site-check';
 
 type Props = { check: SiteCheckState; report: SiteCheckReport };
 
+/** Real work can fail a check before the first run, and Health's overview then links here. */
+const shownChecks = ({ checkedAt, checks }: SiteCheckView): readonly SiteCheckRow[] =>
+  checkedAt === undefined ? checks.filter(({ status }) => status === 'failed') : checks;
+
 /** The buttons beside the page's heading. */
 export function SiteCheckActions({ check: { view, run }, report }: Props): ReactNode {
   if (view === undefined) return null;
@@ -21,9 +26,11 @@ export function SiteCheckActions({ check: { view, run }, report }: Props): React
   }
   return (
     <>
-      <Button isLoading={report.request.isPending} onClick={report.copy}>
-        {texts.report.copy}
-      </Button>
+      {shownChecks(view).length > 0 && (
+        <Button isLoading={report.request.isPending} onClick={report.copy}>
+          {texts.report.copy}
+        </Button>
+      )}
       <Button appearance="primary" isLoading={run.isPending} onClick={start}>
         {texts.run}
       </Button>
@@ -41,7 +48,7 @@ export const SiteCheck = ({ check: { results, run, isRunning }, report }: Props)
         <div className={styles.columns}>
           <section aria-label={texts.title}>
             <Summary view={view} isRunning={isRunning} />
-            <CheckList checks={view.checks} />
+            {shownChecks(view).length > 0 && <CheckList checks={shownChecks(view)} />}
           </section>
           <Usage />
         </div>

@@ -45,6 +45,7 @@ export function Behavior({ slack }: { slack: SlackView }) {
               onChange={(delivery) => setDraft({ ...draft, delivery })}
             />
             {explainsMode && <p className="subtle">{texts.modes[draft.delivery].about}</p>}
+            {draft.delivery !== 'direct' && <p className="subtle">{texts.modeScope}</p>}
           </div>
           {connections.map((each) => (
             <DefaultChannel key={each.teamId} connection={each} isOnly={connections.length === 1} />
