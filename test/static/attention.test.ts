@@ -56,6 +56,14 @@ describe('the attention list', () => {
     expect(toItems({}, NOW, nameOf)).toEqual([]);
   });
 
+  it.each([
+    ['slack', 1],
+    ['both', 1],
+    ['email', 0],
+  ] as const)('misses a workspace on a site that uses %s in %i rows', (usual, rows) => {
+    expect(itemsOf({ slack: { connections: [], warnings: [] }, mechanism: { usual } })).toHaveLength(rows);
+  });
+
   it('reports a former admin’s token until the token expires', () => {
     expect(itemsOf(tokenFor(100, true))).toMatchObject([{ title: expect.stringContaining('no longer an admin') }]);
     expect(itemsOf(tokenFor(-100, true))).toEqual([]);

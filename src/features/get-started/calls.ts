@@ -4,7 +4,9 @@ import type { ChangeLogPorts } from '../../base/ledger/change-log';
 import { type Answer, answered, refused } from '../../base/shared/answer';
 import type { AccountId, Administrator } from '../../base/shared/brand';
 import { PermanentError, TransientError } from '../../base/shared/errors';
+import { ok } from '../../base/shared/result';
 import type { Connections } from '../../messaging/workspaces/connections';
+import { chooseEmailOnly, endEmailOnly, hasChosenEmailOnly } from '../../messaging/workspaces/email-only';
 import { isUsable } from '../../messaging/workspaces/model';
 import type { SlackMember, SlackPair } from '../../site/people/core/model';
 import type { Directory } from '../../site/people/directory';
@@ -16,7 +18,7 @@ import type { ClientVerdict, OwnSlackView, SetupChoices } from './contract';
 import { loadProgress, saveProgress } from './progress';
 
 type Deps = ChangeLogPorts & {
-  connections: Pick<Connections, 'all'>;
+  connections: Pick<Connections, 'all' | 'change'>;
   slack: Pick<SlackCalls, 'slack/contacts'>;
   checkClient: CheckClient;
   people: {
@@ -30,12 +32,16 @@ const choicesInput = z.partial(z.object({ isDeliveryChosen: z.boolean(), isEmail
 const credential = z.string().check(z.trim(), z.maxLength(200, 'must be at most 200 characters'));
 const clientInput = z.object({ clientId: credential, clientSecret: credential });
 
-const toChoices = ({ isDeliveryChosen, isEmailOnly }: SetupChoices): Answer<SetupChoices> =>
-  answered({ isDeliveryChosen, isEmailOnly });
-
 /** Creates the calls of the "Get started" page. */
 export function createSetupCalls(deps: Deps) {
   const { store, connections, slack, checkClient, people } = deps;
+
+  async function loadChoices(): Promise<Answer<SetupChoices>> {
+    const [progress, secrets] = await Promise.all([loadProgress(store), connections.all()]);
+    const isEmailOnly = hasChosenEmailOnly(secrets);
+    const wasEmailOnly = progress.isEmailOnly && !isEmailOnly;
+    return answered({ isDeliveryChosen: progress.isDeliveryChosen, isEmailOnly, wasEmailOnly });
+  }
 
   /** Returns the Slack user who approved the installation of the Slack app that this account began. */
   async function findInstaller(account: AccountId): Promise<SlackPair | undefined> {
@@ -68,13 +74,20 @@ export function createSetupCalls(deps: Deps) {
   return {
     'setup/get': call({
       access: 'admin',
-      run: async () => toChoices(await loadProgress(store)),
+      run: loadChoices,
     }),
 
     'setup/choose': call({
       access: 'admin',
       input: choicesInput,
-      run: async (input, { accountId }) => toChoices(await saveProgress(deps, accountId, input)),
+      async run(input, { accountId }): Promise<Answer<SetupChoices>> {
+        if (input.isEmailOnly !== undefined) {
+          const change = input.isEmailOnly ? chooseEmailOnly : endEmailOnly;
+          await connections.change((secrets) => ok(change(secrets)), accountId);
+        }
+        await saveProgress(deps, accountId, input);
+        return loadChoices();
+      },
     }),
 
     /** Checks the client ID and secret with Slack, without storing them. */

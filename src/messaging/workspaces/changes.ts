@@ -2,6 +2,7 @@ import type { SlackTeamId } from '../../base/shared/brand';
 import { err, ok, type Result } from '../../base/shared/result';
 import { DEFAULT_POLICY } from '../core/mechanism';
 import { withConfirmedChannel, withoutChannel } from './confirmed-channels';
+import { endEmailOnly } from './email-only';
 import {
   type Channel,
   type Connection,
@@ -26,7 +27,8 @@ type ChangeResult = Result<SlackSecrets, ChangeRefusal>;
  * Reconnecting a workspace keeps its name, position and channel. Workspace IDs are unique across organizations, so a
  * workspace keeps its ID when it joins an organization.
  */
-export function connectWorkspace(secrets: SlackSecrets, installed: InstallationDetails): ChangeResult {
+export function connectWorkspace(stored: SlackSecrets, installed: InstallationDetails): ChangeResult {
+  const secrets = endEmailOnly(stored);
   const { connections } = secrets;
   const existing = connections.find(({ team }) => team === installed.team);
   if (existing !== undefined) return ok(replaceConnection(secrets, existing, reconnect(existing, installed)));

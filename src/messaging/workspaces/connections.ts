@@ -5,6 +5,7 @@ import type { AccountId, Instant, SlackTeamId } from '../../base/shared/brand';
 import { describeError, PermanentError } from '../../base/shared/errors';
 import { lazily } from '../../base/shared/lazily';
 import type { Result } from '../../base/shared/result';
+import { loadEarlierEmailChoice } from './email-only';
 import {
   type Connection,
   defaultConnectionOf,
@@ -30,7 +31,8 @@ type Deps = { store: Store; clock: Clock; log: Log; correlation: string };
  */
 export function createConnections({ store, clock, log, correlation }: Deps) {
   const withLease = createLease({ store, clock, log });
-  const read = async (): Promise<SlackSecrets> => parseSecrets(await store.getSecret(KEY));
+  const read = async (): Promise<SlackSecrets> =>
+    loadEarlierEmailChoice(store, parseSecrets(await store.getSecret(KEY)));
   let loadCached = lazily(read);
 
   const all = (): Promise<SlackSecrets> => loadCached();

@@ -69,10 +69,16 @@ const connection = z.object({
  * `switchedAt` is set when connecting the first workspace makes Slack the default, until an admin confirms or undoes
  * the switch.
  */
-const mechanism = z.object({
+const policy = {
   usual: z.enum(MECHANISMS),
   allowed: z.array(z.enum(MECHANISMS)),
   switchedAt: optionalNumber,
+};
+
+const mechanism = z.object({
+  ...policy,
+  /** Set by "Use email only". Undoing that choice or connecting a workspace brings back the `former` mechanism. */
+  untilSlack: z.optional(z.object({ former: z.optional(z.object(policy)) })),
 });
 
 /** The most recent changes. The next change writes them to the audit log again, in case the first write failed. */

@@ -1,7 +1,7 @@
 import { expect, it, onTestFinished } from 'vitest';
 import { defaultWorld } from '../../../sandbox/world/world';
 import { openApi } from '../../support/api-client';
-import { accepted, openStory, PEOPLE, SHOP_1_NAME, type Story, step, TEAM } from '../../support/story';
+import { accepted, openStory, PEOPLE, SHOP_1, SHOP_1_NAME, SHOP_2, type Story, step, TEAM } from '../../support/story';
 import { addWebhook, eventsAt } from '../../support/webhooks';
 
 /** Dev is a second admin, whose email address Slack doesn't know. */
@@ -98,3 +98,34 @@ it.each([
     expect(accepted(await admin('slack/attempt', begun))).toEqual({ ...ready, unverified });
   },
 );
+
+it('counts an email as sent only while “Use email only” is chosen, and offers the others to Slack later', async () => {
+  const { sandbox, admin, define, start, history } = await open();
+  await sandbox.reinstall();
+  await define('Go', [step(['ben'])]);
+  for (const [isEmailOnly, place] of [
+    [true, SHOP_1],
+    [false, SHOP_2],
+  ] as const) {
+    expect(accepted(await admin('setup/choose', { isEmailOnly }))).toMatchObject({ isEmailOnly });
+    await start('Go', { place });
+    await sandbox.travel(60_000);
+  }
+  expect((await history()).filter(({ kind }) => kind === 'approval-request')).toMatchObject([
+    { subject: 'SHOP-2', status: 'fallen-back' },
+    { subject: 'SHOP-1', status: 'sent', surface: 'email' },
+  ]);
+
+  accepted(await admin('setup/choose', { isEmailOnly: true }));
+  accepted(await admin('slack/create-app', { name: 'Baton', command: '/baton', token: 'xoxe.xoxp-1-made-up' }));
+  const begun = accepted(await admin('slack/begin'));
+  const back = sandbox.slack.authorize(begun.url, { team: TEAM, user: PEOPLE.ada.slack, allow: true });
+  await sandbox.webTrigger(back, { method: 'GET' });
+  accepted(await admin('slack/claim', begun));
+
+  expect(accepted(await admin('setup/get'))).toMatchObject({ isEmailOnly: false, wasEmailOnly: true });
+  expect(accepted(await admin('mechanism/get'))).toMatchObject({ usual: 'slack', isJustSwitched: true });
+  expect(accepted(await admin('notifications/preview-slack')).rows).toMatchObject([
+    { subject: expect.stringContaining('SHOP-2') },
+  ]);
+});

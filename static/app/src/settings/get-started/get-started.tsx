@@ -60,7 +60,7 @@ export function GetStarted(): ReactElement {
         <div className={layout.stack}>
           <SetupSteps setup={setup} />
           {done === steps.length && <SetupComplete setup={setup} openSlack={openSlack} />}
-          {setup.choices.isEmailOnly && <SwitchedToSlack slack={setup.slack} />}
+          {setup.choices.wasEmailOnly && <SwitchedToSlack slack={setup.slack} />}
           {!isConnected(setup.slack) && <Alternatives setup={setup} setByHand={setByHand} />}
           <FirstCheck expectsEvent={expectsEvent} />
         </div>
@@ -100,7 +100,7 @@ function Alternatives({ setup, setByHand }: AlternativesProps): ReactElement {
   const { isByHand } = setup;
   const { isEmailOnly } = setup.choices;
   const needsApp = stepsOf(setup).some(({ id, isDone }) => id === 'app' && !isDone);
-  const choose = useChange('setup/choose', { updates: 'setup/get' });
+  const choose = useChange('setup/choose', { updates: 'setup/get', outdates: ['mechanism/get'] });
   return (
     <div className={styles.otherWays}>
       {needsApp && (

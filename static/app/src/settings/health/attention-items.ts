@@ -4,6 +4,7 @@ import type {
   ChannelUseView,
   ListedNotification,
   MailView,
+  MechanismPolicy,
   PeopleAttention,
   RetentionView,
   ServiceView,
@@ -35,6 +36,7 @@ export type Findings = {
   shutOut?: readonly AttentionEntry[];
   people?: PeopleAttention;
   slack?: Pick<SlackView, 'connections' | 'warnings'>;
+  mechanism?: Pick<MechanismPolicy, 'usual'>;
   channels?: readonly ChannelUseView[];
   mail?: MailView;
   siteChecks?: readonly SiteCheckRow[];
@@ -64,6 +66,7 @@ export const toItems = (
     shutOut = [],
     people = NO_PEOPLE,
     slack,
+    mechanism,
     channels = [],
     webhooks = [],
     names = [],
@@ -80,7 +83,7 @@ export const toItems = (
   ...(canSendToSlack(services) ? emailedItems(emailed) : []),
   ...siteChecks.flatMap(failedCheckItems),
   ...missingPermissions.filter((name) => !namesPermission(siteChecks, name)).map(permissionItem),
-  ...(slack === undefined ? [] : slackItems(slack)),
+  ...(slack === undefined ? [] : slackItems(slack, mechanism)),
   ...channels.filter(({ isConfirmed, isShadow }) => !isConfirmed && !isShadow).map(channelItem),
   ...(mail === undefined ? [] : mailItems(mail, now)),
   ...webhooks.flatMap(webhookItems),
@@ -155,9 +158,13 @@ const permissionItem = (name: string): AttentionItem => ({
   remedy: texts.grantPermission,
 });
 
-function slackItems({ connections, warnings }: NonNullable<Findings['slack']>): AttentionItem[] {
+function slackItems(
+  { connections, warnings }: NonNullable<Findings['slack']>,
+  mechanism: Findings['mechanism'],
+): AttentionItem[] {
   const link = { route: 'slack', label: texts.openSlack } as const;
   if (connections.length === 0) {
+    if (mechanism?.usual === 'email') return [];
     const text = texts.noWorkspace;
     return [
       {

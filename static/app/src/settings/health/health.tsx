@@ -84,6 +84,7 @@ function Overview({ probed }: { probed: ProductsQuery }): ReactElement {
   const people = useQuery({ queryKey: ['people/attention'], queryFn: loadPeopleAttention, ...RARELY_RELOADED });
   const dead = useBatched('notifications/list', { status: 'dead' });
   const [slack, mail, api] = [useBatched('slack/get'), useBatched('mail/get'), useBatched('api/get')];
+  const mechanism = useBatched('mechanism/get');
   const inUse = useBatched('slack/channels-in-use');
   const webhooks = useBatched('webhooks/list');
   const names = useBatched('health/names');
@@ -102,6 +103,7 @@ function Overview({ probed }: { probed: ProductsQuery }): ReactElement {
     license,
     dead,
     slack,
+    mechanism,
     mail,
     api,
     webhooks,
@@ -154,6 +156,7 @@ function Overview({ probed }: { probed: ProductsQuery }): ReactElement {
       people: answerOf(people),
       siteChecks: answerOf(siteCheck)?.checks,
       slack: answerOf(slack),
+      mechanism: answerOf(mechanism),
       channels,
       webhooks: answerOf(webhooks)?.webhooks,
       names: answerOf(names),
