@@ -92,6 +92,8 @@ it('shows each error next to its field, keeps all input, and lists the request b
   await add('Approvers', 'Ada');
   await expectRefusal(picker(), 'You can’t approve your own request.');
   await pressKeys(page, 'Backspace');
+  expect(await due.inputValue()).not.toBe('');
+  await due.clear();
   await due.pressSequentially('12');
   await expectRefusal(due, 'Enter a complete date');
   await due.fill(dayIn(-2));

@@ -82,7 +82,6 @@ it('builds three steps from nothing by keyboard, within 200 words and 30 fields'
 
   await activate(page, 'nobody yet');
   await pick(page, 'People', 'Tom');
-  await addOption(card('Step 1'), 'Deadline');
   await activate(page, 'Add step');
   expect(await select('Ask', 'People in a field')).toEqual([
     ...['People', 'A group', 'A role in the space'],

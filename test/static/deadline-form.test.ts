@@ -1,14 +1,15 @@
 import { expect, it } from 'vitest';
 import { localZone } from '../../static/app/src/form/calendar-hours';
-import { newDeadline, withDueIn, withLocalZones } from '../../static/app/src/settings/definitions/deadline-form';
+import { withDueIn, withLocalZones } from '../../static/app/src/settings/definitions/deadline-form';
 import type { DeadlineForm } from '../../static/app/src/settings/definitions/form';
+import { newDeadline, newForm } from '../../static/app/src/settings/definitions/form';
 import { deadlineWords } from '../../static/app/src/settings/definitions/words';
 import { form, step } from './definition-forms';
 
 const OLD: DeadlineForm = { dueInMinutes: 960, remindBeforeMinutes: [480, 60], escalate: [], onExpiry: 'expire' };
 
 it('suggests a two-working-day deadline that keeps waiting once it passes', () => {
-  expect(newDeadline()).toMatchObject({ dueInMinutes: 2_880, inWorkingDays: true, onExpiry: 'wait' });
+  expect(newForm().steps[0]?.deadline).toMatchObject({ dueInMinutes: 2_880, inWorkingDays: true, onExpiry: 'wait' });
 });
 
 it.each([

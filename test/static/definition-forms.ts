@@ -1,7 +1,12 @@
 import type { Condition } from '../../src/site/subjects/core/condition';
 import { type Form, newForm, newStep, type StepForm } from '../../static/app/src/settings/definitions/form';
 
-export const step = (more: Partial<StepForm> = {}): StepForm => ({ ...newStep(), name: 'Review', ...more });
+export const step = (more: Partial<StepForm> = {}): StepForm => ({
+  ...newStep(),
+  name: 'Review',
+  deadline: undefined,
+  ...more,
+});
 
 export const form = (...steps: StepForm[]): Form => ({ ...newForm(), name: 'Release', steps });
 

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { DefinitionSummary, DryRunView, SubjectView } from '../../src/app/contract';
 import { DIRECT } from '../../src/approvals/core/direct';
+import { proposedDueDate } from '../../src/base/shared/steps/proposed-due-date';
 import { approvalName } from '../../static/app/src/approval/approvals';
 import {
   checkDraft,
@@ -118,9 +119,28 @@ describe('the draft of a request', () => {
     ['a person on the other tab', { ...WITH_BEN, tab: 'definition' }, true],
     ['half a name', withPicked(EMPTY, 0, { typed: 'Be' }), true],
     ['a note', { ...EMPTY, note: 'Hi' }, true],
+    ['a cleared date', { ...EMPTY, dueOn: '' }, false],
+    ['another date', { ...EMPTY, dueOn: '2020-01-06' }, true],
     ['half a date', { ...EMPTY, dueOn: null }, true],
   ])('detects whether closing would discard %s', (_name, draft, wouldLose) => {
     expect(hasEntries(draft)).toBe(wouldLose);
+  });
+});
+
+describe('the proposed due date', () => {
+  it.each([
+    ['2026-10-12T09:00Z', 'UTC', '2026-10-15'],
+    ['2026-10-14T09:00Z', 'UTC', '2026-10-19'],
+    ['2026-10-17T09:00Z', 'UTC', '2026-10-21'],
+    ['2026-10-13T20:00Z', 'Asia/Tokyo', '2026-10-19'],
+    ['2026-10-14T02:00Z', 'America/Denver', '2026-10-16'],
+  ])('is three working days after %s in %s', (now, timeZone, date) => {
+    expect(proposedDueDate(Date.parse(now), timeZone)).toBe(date);
+  });
+
+  it('is sent unless the requester clears it', () => {
+    expect(toRequest(WITH_BEN, [0], 'UTC').dueOn).toBe(EMPTY.proposedDueOn);
+    expect(toRequest({ ...WITH_BEN, dueOn: '' }, [0], 'UTC').dueOn).toBeUndefined();
   });
 });
 

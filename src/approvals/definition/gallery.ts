@@ -34,6 +34,8 @@ const step = (name: string, asks: ApproverSource, more: Partial<StepDefinition> 
   allow: { requestChanges: true, abstain: false },
   comment: 'on-reject',
   exclude: ['requester'],
+  // Only a step with a deadline reminds its approvers.
+  deadline: workingDays(3),
   ...more,
 });
 
@@ -243,7 +245,7 @@ const acceptance: GalleryEntry = {
   },
 };
 
-/** Without a deadline, an editor would never hear that an approver doesn't answer. */
+/** Pages are often reviewed many at a time. */
 const POLICY_DEADLINE = workingDays(10);
 
 const policyPage: GalleryEntry = {
@@ -286,7 +288,13 @@ const pageReview: GalleryEntry = {
     description: 'The page’s owner, every year.',
     scope: { type: 'chosen', projects: [], spaces: [] },
     // The person who starts the review of a space often owns some of its pages.
-    steps: [step('Owner', { type: 'page-owner' }, { exclude: [], allow: { requestChanges: false, abstain: false } })],
+    steps: [
+      step(
+        'Owner',
+        { type: 'page-owner' },
+        { exclude: [], allow: { requestChanges: false, abstain: false }, deadline: POLICY_DEADLINE },
+      ),
+    ],
     terms: terms('tell', { validity: { days: 365, renewDaysBefore: 30 } }),
   },
 };

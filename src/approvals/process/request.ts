@@ -4,6 +4,7 @@ import { DAY_MS, MINUTE_MS } from '../../base/shared/durations';
 import { PermanentError } from '../../base/shared/errors';
 import { normalizeText } from '../../base/shared/names';
 import { err, ok, type Result } from '../../base/shared/result';
+import { proposedDueDate } from '../../base/shared/steps/proposed-due-date';
 import { isDate } from '../../base/time/check-calendar';
 import { loadWallClock } from '../../base/time/wall-clock';
 import type { Profiles } from '../../site/people/profiles';
@@ -226,6 +227,13 @@ export async function parseDueDate(
   const at = clock.endOfDate(timeZone, on) - MINUTE_MS;
   if (at + MINUTE_MS <= now) return err('Choose today or a later date.');
   return at - now > MAX_DUE_MS ? err('Choose a date within a year.') : ok({ at, timeZone });
+}
+
+/** The due date for a restart whose earlier one has passed. A request without a due date gets none. */
+export async function renewDueDate({ due }: Approval, now: Instant): Promise<RequesterChoices['due']> {
+  if (due === undefined) return undefined;
+  const renewed = await parseDueDate({ dueOn: proposedDueDate(now, due.timeZone), timeZone: due.timeZone }, now);
+  return renewed.ok ? renewed.value : undefined;
 }
 
 const parseRequestedDueDate = async (input: RequestInput, now: Instant): ReturnType<typeof parseDueDate> =>

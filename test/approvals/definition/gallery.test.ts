@@ -45,6 +45,10 @@ function faultsOf(draft: DefinitionDraft): readonly DefinitionFault[] {
 }
 
 describe.each(GALLERY.map((entry) => [entry.title, entry] as const))('%s', (_title, { about, blanks, draft }) => {
+  it('reminds people in every step', () => {
+    expect(draft.steps.filter(({ deadline }) => deadline === undefined)).toEqual([]);
+  });
+
   it('is valid after its blanks are filled in', () => {
     expect(faultsOf(filled(draft, blanks))).toEqual([]);
   });

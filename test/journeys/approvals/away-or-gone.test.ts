@@ -115,6 +115,8 @@ describe('a person who is away', () => {
 
   it.each([
     ['ends before the due date', 2, 4, 0],
+    ['lasts two days, with the proposed due date', 2, 3, 1],
+    ['lasts half a day, with the proposed due date', 0.5, 3, 0],
     ['lasts half a day, without a due date', 0.5, undefined, 0],
     ['lasts two days, without a due date', 2, undefined, 1],
   ])('is reported only when needed: the absence %s', async (_title, away, due, count) => {

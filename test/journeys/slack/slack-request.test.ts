@@ -92,6 +92,28 @@ describe('/baton request', () => {
     ]);
   });
 
+  it('proposes a due date, which a restart renews once it has passed', async () => {
+    await story.command('ada', 'request SHOP-1');
+    await story.submit('ada', ASK_BOTH);
+    expect((await story.approval()).dueOn).toBe('2026-10-15');
+
+    story.sandbox.clock.advance(7 * 86_400_000);
+    expect(accepted(await story.act('ada', { type: 'restart' })).dueOn).toBe('2026-10-22');
+  });
+
+  it('leaves a cleared due date empty through a refusal, a refill, and a restart', async () => {
+    await story.define('Launch', [step(['ben'])]);
+    await story.command('ada', 'request SHOP-1');
+    await submitLate({ 'chosen.0': [ada.slack], dueOn: null });
+    await story.sandbox.drain();
+    await choose('mode', 'definition');
+    await choose('mode', 'people');
+    await story.submit('ada', ASK_BOTH);
+
+    expect((await story.approval()).dueOn).toBeUndefined();
+    expect(accepted(await story.act('ada', { type: 'restart' })).dueOn).toBeUndefined();
+  });
+
   it('starts nothing once an admin requires sign-in, even from a form that is already open', async () => {
     await story.command('ada', 'request SHOP-1');
     const settings = { actWithoutLogin: false, actionButtons: true, delivery: 'direct', commentsInChannels: false };

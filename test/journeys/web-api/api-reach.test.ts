@@ -189,6 +189,16 @@ describe('direct requests', () => {
     expect(accepted(await story.decide('cleo', 'approve'))).toMatchObject({ state: 'approved' });
   });
 
+  it('gives a script’s restart no new due date', async () => {
+    await turn(true);
+    const { approval } = await api.post('/v1/direct-requests', { ...request, dueOn: '2026-10-13' });
+    story.sandbox.clock.advance(3 * 86_400_000);
+    await api.post(`/v1/approvals/${approval.approval}/restart`, {});
+    await story.sandbox.drain();
+
+    expect((await story.panel()).approvals.map(({ dueOn }) => dueOn)).toEqual([undefined, '2026-10-13']);
+  });
+
   it('explains invalid input, and refuses direct requests while they are turned off', async () => {
     await turn(true);
     const wrong = [{ approvers: [] }, { approvers: [ADA] }, { dueOn: '2001-01-01' }, { timeZone: 'Mars/Base' }];

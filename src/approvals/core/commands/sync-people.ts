@@ -1,5 +1,7 @@
 import type { Instant, PersonId } from '../../../base/shared/brand';
 import { err, ok, type Result } from '../../../base/shared/result';
+import { proposedDueDate } from '../../../base/shared/steps/proposed-due-date';
+import { dateFormatterFor } from '../../../base/time/dates';
 import type { ApprovalCommand, ApprovalRefusal, Staffing } from '../command';
 import type { ApprovalEvent } from '../event';
 import type { Approval, PendingApproval, Step } from '../model';
@@ -92,7 +94,14 @@ function withRestartedReminders(step: Step, awaySince: Instant, at: Instant): St
   return { ...step, clock: { ...step.clock, ...rewound } };
 }
 
-/** Notifies once per absence that lasts past the due date, or longer than a working day if no due date is coming up. */
+/** Whether a direct request has no more time than Baton proposes. Such a date doesn't say that the requester can wait. */
+const hasEarlyDueDate = ({ due, startedAt }: Approval): boolean =>
+  due !== undefined && dateFormatterFor(due.timeZone)(due.at) <= proposedDueDate(startedAt, due.timeZone);
+
+/**
+ * Notifies once per absence that lasts past the due date. If that date is early, or none is coming up, an absence of
+ * more than a working day is enough.
+ */
 function notifyRequester(
   approval: PendingApproval,
   index: number,
@@ -103,7 +112,8 @@ function notifyRequester(
   // `workdayEnd` is one working day from now. The lookup sets it only if someone is away.
   if (step?.status !== 'open' || workdayEnd === undefined) return { next: approval, events: [] };
   const { dueAt = at } = step.clock ?? {};
-  const neededBy = dueAt > at ? dueAt : workdayEnd;
+  const latest = dueAt > at ? dueAt : workdayEnd;
+  const neededBy = hasEarlyDueDate(approval) ? Math.min(latest, workdayEnd) : latest;
   // `awayUntil` is undefined if the person is present, or a delegate can act for them.
   const isBackTooLate = (id: PersonId) => (awayUntil(approval, id, step) ?? 0) > neededBy;
   const isUnreported = (id: PersonId) =>

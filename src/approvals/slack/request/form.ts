@@ -8,6 +8,8 @@ import { parseJson } from '../../../base/shared/http-answer';
 import { failureText } from '../../../base/shared/known-states';
 import { inParallel } from '../../../base/shared/parallel';
 import { err, type Result } from '../../../base/shared/result';
+import { proposedDueDate } from '../../../base/shared/steps/proposed-due-date';
+import { firstKnownZone } from '../../../base/time/instant';
 import { chargeTo } from '../../../clients/atlassian/usage';
 import type { SlackClient } from '../../../clients/slack/client';
 import { escapeMrkdwn } from '../../../messaging/blocks/limits';
@@ -134,8 +136,18 @@ export function createRequestForm(services: ApprovalServices) {
     return formView(
       formBlocks({ ...content, absences: await describeAbsences(services, steps, reader) }),
       state,
-      draft,
+      content.selected === undefined ? await withProposedDueDate(draft, reader.timeZone) : draft,
     );
+  }
+
+  /** A date that the person has cleared is an entry too, so it stays cleared. */
+  async function withProposedDueDate(
+    draft: SlackRequestDraft,
+    fetchTimeZone: () => Promise<string | undefined>,
+  ): Promise<SlackRequestDraft> {
+    if (FIELD.dueOn in draft) return draft;
+    const date = proposedDueDate(clock.now(), firstKnownZone(await fetchTimeZone()) ?? 'UTC');
+    return { ...draft, [FIELD.dueOn]: { chosen: [], date } };
   }
 
   /** The steps with the people chosen so far. Invalid choices are reported when the form is submitted. */

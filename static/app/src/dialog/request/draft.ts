@@ -1,4 +1,6 @@
 import type { DefinitionSummary, SubjectView } from '../../../../../src/app/contract';
+import { proposedDueDate } from '../../../../../src/base/shared/steps/proposed-due-date';
+import { localZone } from '../../form/calendar-hours';
 import type { ShownPerson } from '../../people/person';
 import { requestTexts as texts } from '../../texts/request';
 
@@ -18,6 +20,7 @@ export type RequestDraft = {
   note: string;
   /** `YYYY-MM-DD`, empty for no date, or null while the date is incomplete. */
   dueOn: string | null;
+  proposedDueOn: string;
 };
 
 /** Error messages, keyed by the field names used in the app's refusals. */
@@ -34,13 +37,15 @@ export function initialDraft({ approvals, definitions, allowsDirect }: SubjectVi
     .flatMap(({ definitionId }) => definitions.filter(({ id }) => id === definitionId));
   const ofSpace = wanted === DIRECT ? [] : definitions.filter(({ namesSpaces }) => namesSpaces);
   const likely = ofSpace.length > 0 ? ofSpace : definitions;
+  const proposedDueOn = proposedDueDate(Date.now(), localZone());
   return {
     tab: allowsDirect && used === undefined && ofSpace.length === 0 ? 'people' : 'definition',
     definition: used ?? (likely.length === 1 ? likely[0] : undefined),
     picked: {},
     mustApprove: 'everyone',
     note: '',
-    dueOn: '',
+    dueOn: proposedDueOn,
+    proposedDueOn,
   };
 }
 
@@ -66,9 +71,9 @@ export const chosenIn = (draft: RequestDraft): Chosen =>
     people.length === 0 ? [] : [{ step: Number(step), people: people.map(({ accountId }) => accountId) }],
   );
 
-export const hasEntries = ({ picked, note, dueOn }: RequestDraft): boolean =>
+export const hasEntries = ({ picked, note, dueOn, proposedDueOn }: RequestDraft): boolean =>
   note.trim() !== '' ||
-  dueOn !== '' ||
+  (dueOn !== '' && dueOn !== proposedDueOn) ||
   Object.values(picked)
     .flatMap((steps) => Object.values(steps))
     .some(({ people, typed }) => people.length > 0 || typed.trim() !== '');

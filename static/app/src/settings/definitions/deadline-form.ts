@@ -1,15 +1,6 @@
 import { localZone, type NamedUnit, toMinutes, WHOLE_DAY_MINUTES } from '../../form/calendar-hours';
 import type { DeadlineForm, Form } from './form';
 
-export const newDeadline = (): DeadlineForm => ({
-  dueInMinutes: 2 * WHOLE_DAY_MINUTES,
-  remindBeforeMinutes: [],
-  escalate: [],
-  onExpiry: 'wait',
-  inWorkingDays: true,
-  timeZone: localZone(),
-});
-
 /** Whether Baton has to know the working days for this deadline. */
 const usesWorkingDays = ({ onExpiry, inWorkingDays }: DeadlineForm): boolean =>
   onExpiry === 'wait' || inWorkingDays === true;

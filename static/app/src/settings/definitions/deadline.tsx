@@ -12,8 +12,9 @@ import { optionsOf } from '../../form/lists';
 import { type FormPart, member } from '../../form/part';
 import { type OptionalSetting, optional, repeated } from '../../sentence/setting';
 import { definitionTexts } from '../../texts/definitions';
-import { dayOf, newDeadline, withDueIn, withLocalZone } from './deadline-form';
+import { dayOf, withDueIn, withLocalZone } from './deadline-form';
 import type { Approvers, DeadlineForm, TermsForm } from './form';
+import { newDeadline } from './form';
 import { deadlineWords, durationWords } from './words';
 
 const texts = definitionTexts.deadline;

@@ -1,5 +1,6 @@
 import type { DefinitionForm, SpaceOfDefinition } from '../../../../../src/app/contract';
 import { defaultStepName } from '../../../../../src/base/shared/steps/step-names';
+import { localZone, WHOLE_DAY_MINUTES } from '../../form/calendar-hours';
 
 export type Form = DefinitionForm;
 export type StepForm = Form['steps'][number];
@@ -13,6 +14,15 @@ export type ScopeForm = Form['scope'];
 export type TermsForm = Form['terms'];
 export type EffectForm = TermsForm['onApproved'][number];
 
+export const newDeadline = (): DeadlineForm => ({
+  dueInMinutes: 2 * WHOLE_DAY_MINUTES,
+  remindBeforeMinutes: [],
+  escalate: [],
+  onExpiry: 'wait',
+  inWorkingDays: true,
+  timeZone: localZone(),
+});
+
 export const newStep = (): StepForm => ({
   name: defaultStepName(0),
   together: false,
@@ -21,6 +31,7 @@ export const newStep = (): StepForm => ({
   allow: { requestChanges: true, abstain: false },
   comment: 'on-reject',
   exclude: ['requester'],
+  deadline: newDeadline(),
 });
 
 export const newForm = (): Form => ({

@@ -1,0 +1,17 @@
+import type { Instant } from '../brand';
+
+const WORKING_DAYS = 3;
+const SUNDAY = 0;
+const SATURDAY = 6;
+
+/** The due date that Baton proposes for a direct request, as `YYYY-MM-DD`. Without one, nobody would be reminded. */
+export function proposedDueDate(now: Instant, timeZone: string): string {
+  // The Swedish locale formats dates like ISO 8601.
+  const day = new Date(new Intl.DateTimeFormat('sv-SE', { timeZone }).format(now));
+  let daysLeft = WORKING_DAYS;
+  while (daysLeft > 0) {
+    day.setUTCDate(day.getUTCDate() + 1);
+    if (day.getUTCDay() !== SATURDAY && day.getUTCDay() !== SUNDAY) daysLeft -= 1;
+  }
+  return day.toISOString().slice(0, 10);
+}
