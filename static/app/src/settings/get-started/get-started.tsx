@@ -1,8 +1,10 @@
 import Button from '@atlaskit/button/new';
 import ExternalIcon from '@atlaskit/icon/core/link-external';
 import SectionMessage from '@atlaskit/section-message';
+import { useQuery } from '@tanstack/react-query';
 import { type ReactElement, useState } from 'react';
-import { openTab, outdate, useAnswer, useChange } from '../../api';
+import { CONNECT_CONFLUENCE } from '../../../../../src/base/shared/known-states';
+import { openTab, outdate, query, useAnswer, useChange } from '../../api';
 import { AppLink } from '../../frame/app-link';
 import { to } from '../../frame/destinations';
 import { PageHeading } from '../../frame/page-heading';
@@ -75,9 +77,21 @@ export function GetStarted(): ReactElement {
 }
 
 function SetupComplete({ setup, openSlack }: { setup: Setup; openSlack: (url: string) => void }): ReactElement {
+  const { data } = useQuery({
+    ...query('trial/suggest'),
+    // The admin connects Confluence in another tab.
+    refetchOnWindowFocus: ({ state }) => state.data?.ok === true && !state.data.value.hasConfluence,
+  });
+  const hasConfluence = data?.ok ? data.value.hasConfluence : undefined;
+  const directText = hasConfluence ? texts.ready.direct : texts.ready.directInJira;
   return (
     <SectionMessage appearance="success" title={texts.ready.title}>
-      <p>{setup.allowsDirect ? texts.ready.direct : texts.ready.text}</p>
+      <p>{setup.allowsDirect ? directText : texts.ready.text}</p>
+      {hasConfluence === false && (
+        <p>
+          {texts.ready.noPages} {CONNECT_CONFLUENCE}
+        </p>
+      )}
       {usesSlack(setup) && <p>{texts.ready.collaborator}</p>}
       <div className={`actions ${styles.next}`}>
         {usesSlack(setup) && (
