@@ -3,6 +3,7 @@ import type { AccountId } from '../base/shared/brand';
 import { REASONS } from '../features/history/reasons';
 import { isEmailSite, mechanismFor } from '../messaging/core/mechanism';
 import { createPreferences } from '../messaging/delivery/preferences';
+import { createExternalLookup } from '../messaging/delivery/sending/external-readers';
 import { createTemplateStore } from '../messaging/templates/store';
 import { createDeliveryTargets } from '../messaging/workspaces/delivery-targets';
 import { createMissingSubjectAccessCheck } from '../site/subjects/access/jira-from-confluence';
@@ -56,6 +57,7 @@ export function createCallDeps(services: ApprovalServices) {
       findEmailReaders: (accounts) => findEmailReaders(services, accounts),
       targetOf: deliveryTargets.describe,
       find: directory.find,
+      findExternal: createExternalLookup(services, 'ask'),
       reachesExternals: mail.isConfigured,
     }),
   };

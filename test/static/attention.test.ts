@@ -98,7 +98,7 @@ describe('the attention list', () => {
     [
       'reports a missing email service that four definitions need',
       { mail: { configured: false, neededBy: ['A', 'B', 'C', 'D'] } },
-      'are asked in “A”, “B”, “C” and 1 more, and nothing reaches them.',
+      'are asked in “A”, “B”, “C” and 1 more. Only those who can’t decide in Slack need an email service.',
     ],
     [
       'reports an email service key that is 90 days old',
@@ -112,6 +112,7 @@ describe('the attention list', () => {
       'BEN and CLEO missed messages',
     ],
     ['ignores an undelivered message from a week ago', { dead: [dead('ben', NOW - 7 * DAY_MS)] }, undefined],
+    ['ignores a failed copy of a Slack message', { dead: [{ ...dead('ben'), isCopy: true }] }, undefined],
     ['ignores an undelivered message without a recipient', { dead: [dead(undefined)] }, undefined],
     [
       'announces the first deletion under the retention policy',

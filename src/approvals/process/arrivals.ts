@@ -165,7 +165,8 @@ function messagesTo({ recipient, round }: Reader, step: number, reminders: numbe
   const numbers = range(Math.max(1, reminders - MAX_REMINDERS + 1), reminders);
   return [
     request,
-    isExternal(recipient) ? slackCopyKey(request) : emailCopyKey(request),
+    emailCopyKey(request),
+    ...(isExternal(recipient) ? [slackCopyKey(request)] : []),
     ...numbers.map((number) => reminderKey({ step, recipient, number })),
   ];
 }

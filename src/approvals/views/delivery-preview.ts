@@ -1,5 +1,15 @@
-import { type AccountId, accountsAmong, isExternal, type PersonId, type SlackTeamId } from '../../base/shared/brand';
+import {
+  type AccountId,
+  accountsAmong,
+  emailOf,
+  isExternal,
+  type PersonId,
+  type SlackTeamId,
+} from '../../base/shared/brand';
+import { PermanentError, TransientError } from '../../base/shared/errors';
+import { inParallel } from '../../base/shared/parallel';
 import type { Delivery, DeliveryMode } from '../../messaging/core/delivery';
+import type { ExternalLookup } from '../../messaging/delivery/sending/external-readers';
 import type { DeliveryTarget, DeliveryTargets } from '../../messaging/workspaces/delivery-targets';
 import type { SlackLookup } from '../../site/people/core/model';
 import type { Directory } from '../../site/people/directory';
@@ -12,8 +22,12 @@ type ContactMethod = 'slack-message' | 'slack-channel' | 'email' | 'nobody';
  * reached.
  */
 export type DeliveryPreview = { readonly where: string; readonly to: ReadonlyMap<PersonId, ContactMethod> };
-/** If `delivery` is undefined, the site's setting applies. */
-export type PreviewDelivery = (people: readonly PersonId[], delivery: Delivery | undefined) => Promise<DeliveryPreview>;
+/** If `delivery` is undefined, the site's setting applies. `externalApprovers` may be guests in Slack. */
+export type PreviewDelivery = (
+  people: readonly PersonId[],
+  delivery: Delivery | undefined,
+  externalApprovers?: readonly PersonId[],
+) => Promise<DeliveryPreview>;
 
 type Deps = {
   siteMode: () => Promise<DeliveryMode>;
@@ -21,9 +35,12 @@ type Deps = {
   findEmailReaders: (accounts: readonly AccountId[]) => Promise<readonly AccountId[]>;
   targetOf: DeliveryTargets['describe'];
   find: Directory['find'];
-  /** Whether a mail service is configured, which is the only way to reach people without an account. */
+  findExternal: ExternalLookup;
+  /** Whether a mail service is configured. Otherwise, only Slack reaches people without an account. */
   reachesExternals: () => Promise<boolean>;
 };
+
+const MAX_CONCURRENT = 4;
 
 /** Previews delivery for a dry run. It looks people up but sends nothing. */
 export function createDeliveryPreview({
@@ -32,9 +49,10 @@ export function createDeliveryPreview({
   findEmailReaders,
   targetOf,
   find,
+  findExternal,
   reachesExternals,
 }: Deps): PreviewDelivery {
-  return async function previewDelivery(people, delivery) {
+  return async function previewDelivery(people, delivery, externalApprovers = []) {
     const usesEmail = await isEmailSite();
     const settings: Delivery = usesEmail ? { mode: 'direct' } : (delivery ?? { mode: await siteMode() });
     const accounts = accountsAmong(people);
@@ -45,17 +63,38 @@ export function createDeliveryPreview({
       reachesExternals(),
       findEmailReaders(accounts),
     ]);
+    const externalMethods = await inParallel(MAX_CONCURRENT, people.filter(isExternal), async (id) => {
+      const method = hasMailService
+        ? 'email'
+        : await findMethodWithoutMail(findExternal, emailOf(id), !externalApprovers.includes(id));
+      return [id, method] as const;
+    });
     const channelTeam =
       settings.mode === 'channel' && target.channel !== undefined ? target.workspace?.team : undefined;
-    const contactMethodOf = (id: PersonId): ContactMethod => {
-      if (isExternal(id)) return hasMailService ? 'email' : 'nobody';
-      return emailReaders.includes(id) ? 'email' : slackContactMethod(directoryEntries.get(id)?.slack, channelTeam);
-    };
+    const contactMethodOf = (id: AccountId): ContactMethod =>
+      emailReaders.includes(id) ? 'email' : slackContactMethod(directoryEntries.get(id)?.slack, channelTeam);
     return {
       where: usesEmail ? 'email' : whereText(settings, target),
-      to: new Map(people.map((id) => [id, contactMethodOf(id)])),
+      to: new Map<PersonId, ContactMethod>([
+        ...accounts.map((id) => [id, contactMethodOf(id)] as const),
+        ...externalMethods,
+      ]),
     };
   };
+}
+
+async function findMethodWithoutMail(
+  findExternal: ExternalLookup,
+  email: string,
+  isMemberNeeded: boolean,
+): Promise<ContactMethod> {
+  try {
+    return (await findExternal(email, isMemberNeeded)) === undefined ? 'nobody' : 'slack-message';
+  } catch (error) {
+    // A request that started now wouldn't find the person either.
+    if (error instanceof TransientError || error instanceof PermanentError) return 'nobody';
+    throw error;
+  }
 }
 
 function slackContactMethod(slack: SlackLookup | undefined, channelTeam: SlackTeamId | undefined): ContactMethod {

@@ -46,7 +46,8 @@ export async function buildDryRunView(
   const deliveries = new Map(run.steps.map(({ delivery }) => [deliveryKey(delivery), delivery]));
   const previews = await inParallel(MAX_CONCURRENT, [...deliveries], async ([settingsKey, delivery]) => {
     const sameDelivery = run.steps.filter((step) => deliveryKey(step.delivery) === settingsKey);
-    return [settingsKey, await previewDelivery(peopleOf(sameDelivery), delivery)] as const;
+    const externalApprovers = peopleOf(sameDelivery.filter(({ step }) => step.asks.type === 'external'));
+    return [settingsKey, await previewDelivery(peopleOf(sameDelivery), delivery, externalApprovers)] as const;
   });
   const previewsByDelivery = new Map(previews);
   return {
@@ -76,6 +77,7 @@ function toDryStepView(
   { where, to }: DeliveryPreview,
   subject: Subject,
 ): DryRunView['steps'][number] {
+  const whereExternal = people.some(({ id }) => to.get(id) === 'slack-message') ? 'direct message' : 'email';
   const approverCount = people.length === 0 ? {} : { people: people.length };
   return {
     name: step.name,
@@ -85,7 +87,7 @@ function toDryStepView(
     condition: condition === undefined ? undefined : splitAtPeople(condition),
     terms: { quorum: step.quorum, deadline: step.deadline },
     asks: asksText(step.asks),
-    where: step.asks.type === 'external' ? 'email' : where,
+    where: step.asks.type === 'external' ? whereExternal : where,
     quorum: quorumText(step.quorum, { vote: step.vote !== undefined, ...approverCount }),
     people: people.map(({ id, delegates, awayUntil }) => ({
       id,

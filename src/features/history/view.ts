@@ -56,6 +56,7 @@ export function toNotificationView(
         : words.reason(details.reason),
     isBypassed: isBypassed(row) || undefined,
     isMention: isMention(row) || undefined,
+    isCopy: row.isCopy,
     isDismissed: row.isDismissed,
     wrongMark: row.progress.status === 'dead' ? row.reported?.mark : undefined,
     attempts: row.attempts,

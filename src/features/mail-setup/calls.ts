@@ -16,7 +16,7 @@ type Deps = {
 
 export function createMailCalls({ mail, listNeedingMail, logChange }: Deps) {
   return {
-    /** Returns the email settings. People without an account can be notified only through an email service. */
+    /** Returns the email settings. Outside Slack, people without an account need an email service. */
     'mail/get': call({
       access: 'admin',
       async run(): Promise<Answer<MailView>> {

@@ -40,7 +40,7 @@ export function emailCopyKey(original: PlannedNotification): PlannedNotification
   return { kind, step, recipient, round, topic, isKept, isHandover, failure, isCopy: true };
 }
 
-/** A person without an account is asked by email, and gets this copy if Baton finds their address in Slack. */
+/** Where people can't decide in Slack, a person without an account is asked by email, and gets this copy there. */
 export const slackCopyKey = (request: PlannedNotification): PlannedNotification => ({ ...request, topic: SLACK_COPY });
 
 /** A person's closing emails are numbered from 0. */

@@ -164,7 +164,7 @@ export type FailureDetails = {
   readonly mark?: string;
 };
 
-/** The topic of the Slack request that a person without an account gets in addition to the email. */
+/** The topic of the Slack request that a person without an account gets if only the email lets them decide. */
 export const SLACK_COPY = 'slack-copy';
 /** The topic of the notice telling a person who was asked by email that they no longer need to act. */
 export const CLOSING_EMAIL = 'closing-email';
@@ -178,6 +178,9 @@ export const NOT_ASKED = 'not-asked';
 
 /** The reason stored on a webhook event when the webhook's owner can't open the subject. */
 export const WITHHELD: Reason = 'webhook-withheld';
+
+/** The reason stored on the email copy of a Slack message if the site has no email service to send it. */
+export const NO_EMAIL_COPY: Reason = 'no-email-copy';
 
 /** When an event happened, and in which invocation. */
 export type NotificationCause = { readonly at: Instant; readonly correlation: string };

@@ -43,12 +43,12 @@ const FIRST_OPERATION: Record<Notification['kind'], Operation | undefined> = {
   list: 'post',
 };
 
-/** A row for a person without an account has a single route: email, or Slack if it is the Slack copy. */
-export const isToExternal = ({ recipient }: Notification): boolean => recipient !== undefined && isExternal(recipient);
+const isToExternal = ({ recipient }: Notification): boolean => recipient !== undefined && isExternal(recipient);
 export const isEmailOnly = ({ isCopy, topic }: Notification): boolean => isCopy || topic === CLOSING_EMAIL;
 
 export function startsWithEmail(row: Notification): boolean {
-  if (isToExternal(row)) return row.topic !== SLACK_COPY;
+  // A person without an account chooses no route. Their row has `slack` if Baton has found their address there.
+  if (isToExternal(row)) return row.slack === undefined && row.topic !== SLACK_COPY;
   return isEmailOnly(row) || row.route === 'email' || row.route === 'email-first';
 }
 

@@ -5,7 +5,7 @@ import type { AccountId, Instant, PersonId } from '../../base/shared/brand';
 import type { AdfDocument } from '../../clients/atlassian/adf';
 import type { Mail } from '../../clients/mail/mail-api';
 import type { Message } from '../../clients/slack/client';
-import type { People } from '../../site/people/core/model';
+import type { People, SlackPair } from '../../site/people/core/model';
 import type { ReaderAccess } from '../../site/subjects/core/access';
 import type { Start } from '../../site/subjects/core/closure';
 import type { Effect, Subject } from '../../site/subjects/core/model';
@@ -128,6 +128,8 @@ type SnapshotAccess = {
   outsiderCheckOf?(
     planned: Pick<PlannedNotification, 'kind' | 'topic' | 'step' | 'recipient'>,
   ): (() => Promise<ReaderAccess>) | undefined;
+  /** The Slack user through whom a reader without an account can respond. Throws if Slack doesn't answer. */
+  findSlackUserByEmail?(email: string, isMemberNeeded: boolean): Promise<SlackPair | undefined>;
   /** The notice to send, once, if the reader of this request cannot open the subject. */
   accessNoticeFor?(request: PlannedNotification): PlannedNotification | undefined;
 };

@@ -12,14 +12,15 @@ import {
   CLOSING_EMAIL,
   type DeliveryProgress,
   isChannelNotice,
+  NO_EMAIL_COPY,
   type Notification,
   type Operation,
   type Reason,
+  SLACK_COPY,
 } from './model';
 import {
   isEmailOnly,
   isPropertyLate,
-  isToExternal,
   isUnreachable,
   isUpdateLate,
   JIRA_FORBIDS,
@@ -77,6 +78,10 @@ export function withRoute(row: Notification, route: DeliveryRoute | undefined): 
   const canChooseRoute = isPendingOnFirstRoute(row) && !isEmailOnly(row) && !wasTried(row);
   return canChooseRoute && row.route !== route ? { ...row, route } : row;
 }
+
+/** Whether no route has been chosen or tried for the row yet. */
+export const isUnaddressed = (row: Notification): boolean =>
+  isPendingOnFirstRoute(row) && !wasTried(row) && row.slack === undefined && row.waitsFor === undefined;
 
 const isPendingOnFirstRoute = ({ progress }: Notification): boolean =>
   progress.status === 'pending' && progress.fallback === undefined;
@@ -251,7 +256,7 @@ function afterFirstRouteFailure(row: Notification, reason: Reason, at: Instant):
   // A person's other route needs the same answers. A list still has to hand its lines back to their rows.
   if (hasWaitedInVain(reason) && row.kind !== 'list') return { ...row, progress: { status: 'dead', reason } };
   if (startsWithEmail(row)) return afterEmailFailure(row, reason, at);
-  const hasSingleRoute = row.recipient === undefined || isToExternal(row);
+  const hasSingleRoute = row.recipient === undefined || row.topic === SLACK_COPY;
   if (hasSingleRoute) return { ...row, progress: { status: 'dead', reason } };
   return { ...row, attempts: 0, retryAt: at, progress: fallBackToEmail(row, reason) };
 }
@@ -262,6 +267,7 @@ const fallBackToEmail = ({ mailRefused, unanswered }: Notification, reason: Reas
 
 /** Falls back to Slack if the site allows it, even if the email may have arrived. */
 function afterEmailFailure(row: Notification, reason: Reason, at: Instant): Notification {
+  if (row.isCopy && reason === 'no-mail-api') return suppress(row, NO_EMAIL_COPY);
   if (row.route !== 'email-first') return { ...row, progress: { status: 'dead', reason } };
   const unanswered = reason === NOT_SEEN || row.unanswered;
   return { ...row, route: undefined, mailRefused: reason, unanswered, attempts: 0, retryAt: at };

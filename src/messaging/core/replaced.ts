@@ -1,4 +1,5 @@
-import { reminderKey, reminderNumber, requestKey } from './keys';
+import { isExternal } from '../../base/shared/brand';
+import { reminderKey, reminderNumber, requestKey, slackCopyKey } from './keys';
 import type { Notification, PlannedNotification } from './model';
 
 /**
@@ -42,7 +43,9 @@ export function messagesBefore(reminder: Notification): readonly PlannedNotifica
   const reminders = Array.from({ length: Math.min(earlierCount, MAX_REMINDERS) }, (_, index) =>
     reminderKey({ step, recipient, number: earlierCount - index }),
   );
-  return [requestKey({ step, recipient, round: asking }), ...reminders];
+  const request = requestKey({ step, recipient, round: asking });
+  const copies = recipient !== undefined && isExternal(recipient) ? [slackCopyKey(request)] : [];
+  return [request, ...copies, ...reminders];
 }
 
 /** Whether the message is idle, is in the reminder's conversation and round, and hasn't been replaced yet. */

@@ -27,9 +27,16 @@ function given({ site = 'direct' as DeliveryMode, place = RELEASES as object, ma
       preferred.push(prefer);
       return new Map([inTeam(ADA, T1), inTeam(BEN, T2)]);
     },
+    // Eve is a guest in Slack.
+    findExternal: async (_email, isMemberNeeded) =>
+      isMemberNeeded ? undefined : { team: T1, user: toSlackUserId('U9') },
     reachesExternals: async () => mails,
   });
-  return { preferred, ways: (delivery?: Delivery) => previewDelivery([ADA, BEN, CLEO, EVE], delivery) };
+  return {
+    preferred,
+    previewDelivery,
+    ways: (delivery?: Delivery) => previewDelivery([ADA, BEN, CLEO, EVE], delivery),
+  };
 }
 
 it.each<[string, Delivery | undefined, object, string]>([
@@ -60,7 +67,11 @@ it.each<[DeliveryMode, readonly string[]]>([
   expect([...(await given().ways({ mode })).to.values()]).toEqual(ways);
 });
 
-it('cannot reach external approvers without an email service', async () => {
+it('reaches an external approver in Slack without an email service', async () => {
+  expect((await given({ mails: false }).previewDelivery([EVE], undefined, [EVE])).to.get(EVE)).toBe('slack-message');
+});
+
+it('cannot reach an outsider who is no member in Slack without an email service', async () => {
   expect((await given({ mails: false }).ways()).to.get(EVE)).toBe('nobody');
 });
 

@@ -210,8 +210,10 @@ describe.each(['olga', 'uma', 'pat'] as const)('the outsider %s', (name) => {
   it('is asked directly, and cannot decide in the channel', async () => {
     const asked = await askOutsider(name, { later: [step(['cleo'], { together: true })], terms: IN_CHANNEL });
     const inChannel = asked.messages(name).filter(({ channel }) => channel === RELEASES);
-    expect(inChannel).not.toEqual([]);
-    for (const each of inChannel) expect(await asked.click('approve', each)).not.toContain('You approved');
+    // The post of a step that asks only addresses offers no decision.
+    const withButtons = inChannel.filter((each) => actionsOf(each).includes('approve'));
+    expect([inChannel.length, withButtons.length]).toEqual([2, name === 'pat' ? 1 : 2]);
+    for (const each of withButtons) expect(await asked.click('approve', each)).not.toContain('You approved');
     expect(choicesOf(asked.message())).toEqual(['approve', 'reject']);
   });
 

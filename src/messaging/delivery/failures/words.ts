@@ -84,8 +84,9 @@ const REASON_TEXTS: Record<string, string> = {
   'email-site': 'This site sends its messages by email, so nothing is posted in channels.',
   'channel-pace': 'The message waits for others, so that Baton stays within Slack’s limit for a channel.',
 
+  'no-email-copy': 'This person got the message in Slack. The site had no email service for a copy.',
   'no-mail-api':
-    'People without an account need an email service. Choose one in Baton’s settings, under Slack and email.',
+    'Outside Slack, people without an account need an email service. Choose one in Baton’s settings, under Slack and email.',
   'needs-mail-api':
     'Jira sends email only about a work item. Choose an email service in Baton’s settings, under Slack and email.',
   'mail-key-refused':

@@ -1,5 +1,5 @@
 import { type AccountId, type Instant, isExternal } from '../../../base/shared/brand';
-import type { People } from '../../../site/people/core/model';
+import type { People, SlackPair } from '../../../site/people/core/model';
 import { withAudience } from '../../core/channel/membership';
 import { withNoticeChannel } from '../../core/channel/notices';
 import { threadRequestOf, withThread } from '../../core/channel/replies';
@@ -10,7 +10,7 @@ import { channelRequestKey } from '../../core/keys';
 import { type Mechanism, routeFor } from '../../core/mechanism';
 import { type Audience, isChannelNotice, type Notification, type PlannedNotification } from '../../core/model';
 import type { Snapshot } from '../../core/notifier';
-import { withRoute, withSlackUser } from '../../core/progress';
+import { isUnaddressed, withRoute, withSlackUser } from '../../core/progress';
 import { notificationKey } from '../store';
 
 /** What a batch knows about where its notifications can go. */
@@ -22,6 +22,8 @@ export type AddressingFacts = {
   readonly existing: FindRow;
   /** Which of the people asked are members of the channel, by the key of the channel request. */
   readonly audiences: ReadonlyMap<string, Audience>;
+  /** The Slack users of the readers without an account, by the key of their new message. */
+  readonly externalsInSlack: ReadonlyMap<string, SlackPair>;
 };
 
 /**
@@ -39,6 +41,9 @@ export function createAddresser(
     return (row, at) => withAudience(withChannel(row, destination, at), audienceOf(planned, facts));
   if (planned.kind === 'channel-outcome') return (row) => withThread(row, threadRequestOf(planned, existing));
   if (isChannelNotice(planned)) return (row) => withNoticeChannel(row, snapshot.noticeChannel ?? {}, site);
+
+  const slack = facts.externalsInSlack.get(notificationKey(snapshot.record, planned));
+  if (slack !== undefined) return (row) => (isUnaddressed(row) ? { ...row, slack } : row);
 
   const account = readerAccountOf(planned);
   const person =

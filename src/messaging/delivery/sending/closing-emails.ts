@@ -1,10 +1,11 @@
 import type { Store } from '../../../base/ports';
 import { type Instant, isExternal, type PersonId } from '../../../base/shared/brand';
 import type { MailApi } from '../../../clients/mail/mail-api';
-import { closingEmailKey } from '../../core/keys';
-import type { Notification, PlannedNotification } from '../../core/model';
-import { startsWithEmail } from '../../core/next-action';
+import { closingEmailKey, emailCopyKey } from '../../core/keys';
+import { NO_EMAIL_COPY, type Notification, type PlannedNotification } from '../../core/model';
+import { NOT_SEEN, startsWithEmail } from '../../core/next-action';
 import type { Snapshot } from '../../core/notifier';
+import { readsFromOutside } from '../../core/stored-access';
 import { type NotificationStore, notificationKey } from '../store';
 import { needsCopy } from './email-copies';
 
@@ -27,6 +28,7 @@ export async function planClosingEmails(
     if (row?.recipient === undefined || row.kind !== 'request' || !isEmailed(row)) continue;
     if (!snapshot.isOverFor?.(row.recipient, row)) continue;
     if (needsMailService(row, row.recipient, snapshot) && !(await deps.mail.isConfigured())) continue;
+    if (await checkWasOnlyInSlack(deps, row)) continue;
     askedAt.set(row.recipient, Math.max(row.createdAt, askedAt.get(row.recipient) ?? 0));
   }
   return [
@@ -53,11 +55,21 @@ export async function checkGetsClosingEmail(
 }
 
 /**
- * Whether this account can be emailed only through an email service. Without one, it got no email to close: a request
+ * Whether this person can be emailed only through an email service. Without one, it got no email to close: a request
  * about a page was a mention in a comment, which the outcome replaces, and Jira doesn't email outsiders.
  */
 const needsMailService = (row: Notification, recipient: PersonId, { subject }: Snapshot): boolean =>
-  !isExternal(recipient) && (subject?.kind === 'page' || row.outside === true);
+  isExternal(recipient) || subject?.kind === 'page' || row.outside === true;
+
+/** Whether a reader from outside got the request in Slack, and its email copy is known not to have gone out. */
+async function checkWasOnlyInSlack({ notifications }: Deps, request: Notification): Promise<boolean> {
+  if (!readsFromOutside(request) || !needsCopy(request)) return false;
+  const copy = await notifications.load(notificationKey(request.record, emailCopyKey(request)));
+  if (copy === undefined || copy.unanswered) return false;
+  const { progress } = copy;
+  if (progress.status === 'dead') return progress.reason !== NOT_SEEN;
+  return progress.status === 'suppressed' && progress.reason === NO_EMAIL_COPY;
+}
 
 /** A notice that asks for something stands alone, so each one gets its own closing email. */
 async function planForNotices(

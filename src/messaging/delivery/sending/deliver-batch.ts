@@ -34,6 +34,7 @@ import { type AudienceDeps, fetchAudiences } from './audiences';
 import { planClosingEmails } from './closing-emails';
 import { createRowDelivery, type RowDeliveryDeps } from './deliver-row';
 import { needsCopy, planEmailCopies } from './email-copies';
+import { findExternalsInSlack } from './external-readers';
 import { replaceEarlier } from './replace-earlier';
 import { stateNoticeRefs, syncStateNotices } from './state-notices';
 
@@ -113,9 +114,10 @@ export function createBatchDelivery(deps: BatchDeliveryDeps) {
     const startedAt = clock.now();
     const site = await deps.site();
     const { values, peopleFor } = await loadBatchData(snapshot, plan, site);
-    const startDeadline = Math.max(startedAt + START_WINDOW_MS, clock.now() + MIN_START_WINDOW_MS);
     const rowAtStart = notifications.existing(record, values);
-    const facts = { snapshot, site, peopleFor, existing: rowAtStart };
+    const externalsInSlack = await findExternalsInSlack(deps, snapshot, plan, rowAtStart);
+    const startDeadline = Math.max(startedAt + START_WINDOW_MS, clock.now() + MIN_START_WINDOW_MS);
+    const facts = { snapshot, site, peopleFor, externalsInSlack, existing: rowAtStart };
     const isDeliverable = (planned: PlannedNotification): boolean => mayCreate || rowAtStart(planned) !== undefined;
 
     const channelRequests = selectChannelRequests(snapshot, plan, facts).filter(isDeliverable);

@@ -2,6 +2,7 @@ import type { Store } from '../../../base/ports';
 import { emailCopyKey } from '../../core/keys';
 import { type Notification, type PlannedNotification, SLACK_COPY } from '../../core/model';
 import { startsWithEmail } from '../../core/next-action';
+import { readsFromOutside } from '../../core/stored-access';
 import type { NotificationStore } from '../store';
 
 type Deps = { store: Pick<Store, 'getMany'>; notifications: NotificationStore };
@@ -22,7 +23,7 @@ export async function planEmailCopies(
   return copies.filter((copy) => existing(copy) === undefined);
 }
 
-/** A delivered message gets a copy if its route is both Slack and email, or if an outsider needs the email's link. */
+/** A delivered message gets a copy if its route is both Slack and email, or if its reader is from outside. */
 export function needsCopy(row: Notification): boolean {
   const { status } = row.progress;
   if (status !== 'sent' && status !== 'updated') return false;
@@ -36,5 +37,5 @@ export function needsCopy(row: Notification): boolean {
 
   // A Slack copy goes to a person without an account, whose email has a row of its own.
   const hasEmailAlready = row.topic === SLACK_COPY || startsWithEmail(row);
-  return row.outside === true && !hasEmailAlready;
+  return readsFromOutside(row) && !hasEmailAlready;
 }

@@ -8,6 +8,7 @@ import type { PlannedNotification } from '../../core/model';
 import type { Notify, Snapshot } from '../../core/notifier';
 import { newNotification } from '../../core/obsolete';
 import { type NotificationStore, notificationKey } from '../store';
+import { LOOKUP_MS } from './external-readers';
 
 type Deps = Pick<Ports, 'clock' | 'log' | 'store'> & {
   notifications: NotificationStore;
@@ -15,10 +16,11 @@ type Deps = Pick<Ports, 'clock' | 'log' | 'store'> & {
 };
 
 const MAX_CONCURRENT = 4;
-/** Lookups delay the emails, so no new lookup starts after this long. */
-const LOOKUP_MS = 5_000;
 
-/** People without an account are asked by email. Those who are in a connected workspace get the request there too. */
+/**
+ * Where people can't decide in Slack, those without an account are asked by email. If they are in a connected workspace,
+ * a copy there points to it. Earlier versions sent such copies on every site.
+ */
 export function withSlackCopies(
   notify: Notify,
   { clock, log, store, notifications, findSlackUserByEmail }: Deps,

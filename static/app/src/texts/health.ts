@@ -160,7 +160,7 @@ export const healthTexts = {
     renewToken: 'Create a new token for the scripts that use it, then revoke this one.',
     openApi: 'Open API settings',
     mailNeeded: (definitions: readonly string[]): string =>
-      `People without an Atlassian account are asked in ${listNames(definitions)}, and nothing reaches them.`,
+      `People without an Atlassian account are asked in ${listNames(definitions)}. Only those who can’t decide in Slack need an email service.`,
     undelivered: (count: number): string => plural(count, '# message didn’t arrive', '# messages didn’t arrive'),
     failedChanges: (count: number): string =>
       plural(count, '# change to a work item or page wasn’t made', '# changes to work items or pages weren’t made'),

@@ -1,7 +1,8 @@
 export const mailTexts = {
   title: 'Email service',
   what: 'the email service',
-  optional: 'Needed only for approvers without an Atlassian account. Jira and Confluence tell everyone else.',
+  optional:
+    'Needed only for approvers with neither an Atlassian account nor Slack. Jira and Confluence tell everyone else.',
   sends: (service: string, from: string) => `From ${from}, through ${service}`,
   none: 'Not set up',
   add: 'Add email service',

@@ -212,7 +212,8 @@ function undeliveredItems(
   nameOf: (id: string) => string,
 ): AttentionItem[] {
   const recent = dead.filter(
-    ({ createdAt, recipient, isDismissed }) => recipient !== undefined && !isDismissed && now - createdAt < RECENT_MS,
+    ({ createdAt, recipient, isCopy, isDismissed }) =>
+      recipient !== undefined && !isCopy && !isDismissed && now - createdAt < RECENT_MS,
   );
   if (recent.length === 0) return [];
   const people = [...new Set(recent.flatMap(({ recipient }) => recipient ?? []))].map(nameOf);
