@@ -1,3 +1,4 @@
+import { appendFile, readFile } from 'node:fs/promises';
 import { createRequire } from 'node:module';
 import react from '@vitejs/plugin-react';
 import { defineConfig, type Plugin } from 'vite';
@@ -20,12 +21,25 @@ const designTokens = (): Plugin => ({
   },
 });
 
+/** The libraries' licenses require their notices in every copy. */
+const NOTICES = 'third-party-licenses.txt';
+
+/** Atlaskit's notices only link to the Apache license, which asks for its whole text. Baton has the same license. */
+const apacheLicense = (): Plugin => ({
+  name: 'apache-license',
+  async writeBundle({ dir }) {
+    const text = await readFile(new URL('../../LICENSE', import.meta.url), 'utf8');
+    await appendFile(`${dir}/${NOTICES}`, `\n## Apache-2.0\n\n${text}`);
+  },
+});
+
 // Forge serves the bundle under its own path, so all URLs in the bundle are relative.
 export default defineConfig({
   base: './',
-  plugins: [react(), designTokens(), forgetImports()],
+  plugins: [react(), designTokens(), forgetImports(), apacheLicense()],
   build: {
     target: 'es2022',
+    license: { fileName: NOTICES },
     chunkSizeWarningLimit: 900,
     rolldownOptions: {
       output: {
