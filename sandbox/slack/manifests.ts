@@ -12,8 +12,10 @@ import type { SlackStore } from './store';
 
 type Deps = { store: SlackStore; limit: Limit; app: App; events: Pick<Events, 'verify'> };
 
+export const SET_ICON = 'apps.icon.set';
+
 /** Methods that require a configuration token. */
-export const CONFIGURATION_METHODS: readonly string[] = ['apps.manifest.create', 'apps.manifest.update'];
+export const CONFIGURATION_METHODS: readonly string[] = ['apps.manifest.create', 'apps.manifest.update', SET_ICON];
 
 /** https://docs.slack.dev/reference/app-manifest */
 const manifestSchema = z.object({
@@ -39,6 +41,16 @@ function readManifest(args: Arguments): SlackManifest {
   throw new SlackRefusal('invalid_manifest', { errors });
 }
 
+/** Slack takes a square of 512 to 2,000 pixels. Its error codes for other pictures aren't known. */
+async function acceptIcon({ file }: Arguments): Promise<Json> {
+  if (!(file instanceof Blob)) throw new NotEmulatedError('slack icon without a file');
+  const bytes = Buffer.from(await file.arrayBuffer());
+  if (bytes.toString('latin1', 0, 4) !== '\x89PNG') throw new NotEmulatedError('slack icon that is not a PNG');
+  const [width, height] = [bytes.readUInt32BE(16), bytes.readUInt32BE(20)];
+  if (width !== height || width < 512 || width > 2_000) throw new NotEmulatedError('slack icon of another size');
+  return {};
+}
+
 /** The sandbox has one app, so a creation applies the manifest to it and returns its credentials. */
 export function createManifests({ store, limit, app, events }: Deps) {
   /** Sources differ on whether Slack verifies the events URL when a manifest is saved. The sandbox does. */
@@ -62,9 +74,10 @@ export function createManifests({ store, limit, app, events }: Deps) {
       throw new SlackRefusal(store.byToken(token) === undefined ? 'invalid_auth' : 'not_allowed_token_type');
     }
     limit(method, PER_MINUTE.tier1);
-    const isUpdate = method === 'apps.manifest.update';
+    const isUpdate = method !== 'apps.manifest.create';
     const appId = store.workspaces.all()[0]?.app.appId;
     if (isUpdate && textOf(args, 'app_id') !== appId) throw new SlackRefusal('app_not_found');
+    if (method === SET_ICON) return acceptIcon(args);
     const manifest = readManifest(args);
     await apply(manifest);
     if (isUpdate) return { app_id: appId, permissions_updated: false };

@@ -7,7 +7,7 @@ import { type Arguments, readArguments, textOf } from './arguments';
 import type { Events } from './events';
 import type { Installs } from './installs';
 import { isSlackMethod } from './known-methods';
-import { CONFIGURATION_METHODS, createManifests } from './manifests';
+import { CONFIGURATION_METHODS, createManifests, SET_ICON } from './manifests';
 import { METHODS, type Method } from './methods';
 import type { Json } from './model';
 import { createExchange } from './oauth';
@@ -42,7 +42,8 @@ export function createWebApi(deps: Deps): (method: string, request: Request) => 
       return toResponse({ ok: true, ...exchangeCode(request, await readArguments(request, false)) });
     }
     if (CONFIGURATION_METHODS.includes(method)) {
-      const args = await readArguments(request, true);
+      const isUpload = method === SET_ICON && request.headers.get('content-type')?.startsWith('multipart/form-data');
+      const args = isUpload ? Object.fromEntries(await request.formData()) : await readArguments(request, true);
       return toResponse({ ok: true, ...(await configureApp(method, tokenOf(request, args), args)) });
     }
     if (method === 'blocks.validate') {

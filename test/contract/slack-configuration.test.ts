@@ -39,8 +39,8 @@ const keysOf = (value: object = {}): readonly string[] =>
     .sort();
 
 describe.skipIf(contract === undefined)('Slack’s configuration methods', () => {
-  it('are all emulated', () => {
-    expect(Object.keys(methods)).toEqual(CONFIGURATION_METHODS);
+  it('are all emulated, and only apps.icon.set has no contract', () => {
+    expect([...Object.keys(methods), 'apps.icon.set']).toEqual(CONFIGURATION_METHODS);
   });
 
   it.each([CREATE, UPDATE])('Baton calls %s with its required arguments, and reads its example', async (method) => {

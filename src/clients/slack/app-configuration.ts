@@ -30,6 +30,16 @@ export async function updateSlackApp(web: SlackWeb, token: string, appId: string
   await createCall(web, { token })('apps.manifest.update', args, 'repeatable');
 }
 
+/** Short, because an admin is waiting, and the app works without an icon. */
+const ICON_TIMEOUT_MS = 2_000;
+
+/** A manifest can't hold an icon. https://docs.slack.dev/reference/methods/apps.icon.set */
+export async function setSlackAppIcon(web: SlackWeb, token: string, appId: string, pngBase64: string): Promise<void> {
+  // Slack's client uploads a buffer as a file, under its `name`.
+  const file = Object.assign(Buffer.from(pngBase64, 'base64'), { name: 'icon.png' });
+  await createCall(web, { token })('apps.icon.set', { app_id: appId, file }, 'repeatable', ICON_TIMEOUT_MS);
+}
+
 /** Returns the ID of the app to which a bot token belongs. */
 export async function findAppId(web: SlackWeb, token: string): Promise<string> {
   const call = createCall(web, { token });

@@ -2,12 +2,19 @@ import * as z from 'zod/mini';
 import { type AppNames, DEFAULT_NAMES } from '../../base/app-names';
 import { type Answer, answered, type RefusedAnswer } from '../../base/shared/answer';
 import type { AccountId, Instant } from '../../base/shared/brand';
-import { UnknownOutcomeError } from '../../base/shared/errors';
+import { describeError, UnknownOutcomeError } from '../../base/shared/errors';
 import { err, ok, type Result } from '../../base/shared/result';
-import { type CreatedSlackApp, createSlackApp, findAppId, updateSlackApp } from '../../clients/slack/app-configuration';
+import {
+  type CreatedSlackApp,
+  createSlackApp,
+  findAppId,
+  setSlackAppIcon,
+  updateSlackApp,
+} from '../../clients/slack/app-configuration';
 import { applyAppCredentials, hasApp, isOfFormerApp } from '../../messaging/workspaces/credentials';
 import { isUsable, type SlackSecrets } from '../../messaging/workspaces/model';
 import { call } from '../call';
+import { APP_ICON_BASE64 } from './app-icon';
 import { appManifest, withoutEvents } from './app-manifest';
 import { APP_EXISTS, APP_UNKNOWN, JUST_REQUESTED, refuseOtherToken, toAppRefusal, UNCONFIRMED } from './app-refusals';
 import type { SlackView } from './contract';
@@ -50,7 +57,7 @@ function withCreatedApp(secrets: SlackSecrets, app: CreatedSlackApp, at: Instant
  * of its owner's apps, so it is never stored, queued, or logged.
  */
 export function createAppCalls(deps: SlackCallDeps) {
-  const { web, connections, addresses, wait } = deps;
+  const { web, connections, addresses, wait, log } = deps;
   const { view, change } = createSlackSettings(deps);
 
   /** Waits for concurrent changes instead of failing, because Slack returns a new app's credentials only once. */
@@ -75,8 +82,15 @@ export function createAppCalls(deps: SlackCallDeps) {
       return toAppRefusal(error);
     }
     await changeWithRetry((secrets, at) => withCreatedApp(secrets, app, at), by);
-    return update(token, names, by);
+    const [answer] = await Promise.all([update(token, names, by), trySetIcon(token, app.appId)]);
+    return answer;
   }
+
+  /** Only a new app gets the icon, so that an update keeps one that the company chose. */
+  const trySetIcon = (token: string, appId: string): Promise<void> =>
+    setSlackAppIcon(web, token, appId, APP_ICON_BASE64).catch((error: unknown) =>
+      log.warn('slack-icon-not-set', describeError(error)),
+    );
 
   async function update(token: string, appNames: AppNames, by: AccountId): Promise<Answer<SlackView>> {
     const appId = await findOwnAppId();

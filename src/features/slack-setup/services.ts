@@ -45,6 +45,7 @@ export function createSlackSetup(services: Services) {
   const calls = createSlackCalls({
     store,
     clock,
+    log,
     wait: services.wait,
     web,
     connections,

@@ -1,4 +1,4 @@
-import type { Clock, Store } from '../../base/ports';
+import type { Clock, Log, Store } from '../../base/ports';
 import { type Answer, answered } from '../../base/shared/answer';
 import type { AccountId, Instant, SlackTeamId } from '../../base/shared/brand';
 import type { Result } from '../../base/shared/result';
@@ -18,6 +18,7 @@ import { type NamedChannel, toSlackView } from './settings-view';
 export type SlackCallDeps = {
   store: Store;
   clock: Clock;
+  log: Log;
   wait: OAuthDeps['wait'];
   web: SlackWeb;
   connections: Connections;

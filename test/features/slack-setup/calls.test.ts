@@ -11,7 +11,7 @@ import { createInboundCheck } from '../../../src/messaging/workspaces/inbound-ch
 import { DEFAULT_SETTINGS } from '../../../src/messaging/workspaces/settings';
 import { AMY, installed, SIGNING, team } from '../../messaging/workspaces/given-connections';
 import { ADA, CLIENT_ID, CLIENT_SECRET } from '../../sandbox/slack/given-slack';
-import { fakeIds } from '../../support/fake-ports';
+import { fakeIds, fakeLog } from '../../support/fake-ports';
 import { givenOAuth } from './given-oauth';
 
 const ADMIN = { accountId: AMY, siteUrl: 'https://lighthouse.example' };
@@ -39,6 +39,7 @@ async function givenSettings({
   const inboundCheck = createInboundCheck(given);
   const api = () =>
     createSlackCalls({
+      log: fakeLog(),
       store: given.store,
       clock: given.clock,
       wait: async () => {},

@@ -6,6 +6,7 @@ const NAMES = { name: 'Okay EU', command: '/eu' };
 const INPUT = { ...NAMES, token: 'xoxe.xoxp-1-secret' };
 const CREATE = 'apps.manifest.create';
 const UPDATE = 'apps.manifest.update';
+const ICON = 'apps.icon.set';
 
 async function open({ isFresh = true } = {}): Promise<Story> {
   const story = await openStory();
@@ -18,7 +19,7 @@ const refusal = (words: string): object => ({ ok: false, error: expect.stringCon
 const slackError = (error: string): FaultKind => ({ kind: 'slack-error', error });
 
 describe('creating the Slack app', () => {
-  it('stores its credentials, adds its events, and keeps the token nowhere', async () => {
+  it('stores its credentials, adds its events and icon, and keeps the token nowhere', async () => {
     const { sandbox, admin } = await open();
     const spies = (['info', 'warn', 'error'] as const).map((level) => vi.spyOn(console, level));
     onTestFinished(() => void vi.restoreAllMocks());
@@ -35,7 +36,25 @@ describe('creating the Slack app', () => {
     const logs = spies.map(({ mock }) => mock.calls);
     const kept = JSON.stringify([view, logs, sandbox.state(), sandbox.kvs.dump(sandbox.world.site.installationId)]);
     expect(kept).not.toContain(INPUT.token);
+    expect(sandbox.slack.counts()[ICON]).toBe(1);
+    expect(kept).not.toContain('slack-icon-not-set');
   });
+
+  it.each<FaultKind>([slackError('unknown_method'), { kind: 'timeout' }])(
+    'finishes without the icon after a $kind',
+    async (fault) => {
+      const { sandbox, admin } = await open();
+      const warn = vi.spyOn(console, 'warn');
+      onTestFinished(() => warn.mockRestore());
+      sandbox.faults.add([{ at: `slack:${ICON}`, effect: 'before', ...fault }]);
+
+      const { app, warnings } = accepted(await admin('slack/create-app', INPUT));
+
+      expect({ app, warnings }).toEqual({ app: { ...NAMES, exists: true }, warnings: [] });
+      expect(JSON.stringify(warn.mock.calls)).toContain('slack-icon-not-set');
+      expect(JSON.stringify(warn.mock.calls)).not.toContain(INPUT.token);
+    },
+  );
 
   it('refuses other tokens and invalid names without asking Slack', async () => {
     const { sandbox, admin } = await open();
