@@ -17,6 +17,8 @@ export type PersonView = {
   by?: string;
   /** The reason why this person can't be reached in Slack. With a link, that its user is deactivated. */
   reason?: string;
+  /** In another workspace of its organization, the Slack user is linked to another account. */
+  isLinkedTwice?: boolean;
 };
 
 /** The minimum trust level required to act from Slack. */

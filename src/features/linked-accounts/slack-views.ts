@@ -1,6 +1,6 @@
 import type { AccountId } from '../../base/shared/brand';
 import { slackUserKey } from '../../site/people/core/identity';
-import type { SlackPair } from '../../site/people/core/model';
+import type { Link, SlackPair } from '../../site/people/core/model';
 import type { Directory } from '../../site/people/directory';
 import type { Links } from '../../site/people/links';
 import type { SlackNames } from '../../site/people/slack-names';
@@ -9,7 +9,7 @@ import type { PersonView } from './contract';
 
 export type SlackViewDeps = {
   people: {
-    links: Pick<Links, 'loadByAccounts'>;
+    links: Pick<Links, 'loadByAccounts' | 'loadByUsers'>;
     directory: Pick<Directory, 'find'>;
     /** Returns the names that admins gave to the workspaces, by ID. */
     workspaceNames: () => Promise<ReadonlyMap<string, string>>;
@@ -34,11 +34,18 @@ export const createSlackViews =
     const matchedTeams = [...directoryEntries.values()].flatMap(({ slack }) =>
       slack.type === 'user' ? [slack.team] : [],
     );
-    const names = await slackNames(new Set([...linkedTeams, ...matchedTeams]));
+    const [names, linksByUser] = await Promise.all([
+      slackNames(new Set([...linkedTeams, ...matchedTeams])),
+      links.loadByUsers([...storedLinks.values()]),
+    ]);
     const slackOf = (pair: SlackPair) => ({
       user: names.get(slackUserKey(pair)) ?? pair.user,
       workspace: workspaces.get(pair.team) ?? pair.team,
     });
+    const isLinkedTwice = (link: Link): true | undefined => {
+      const { account } = linksByUser.get(slackUserKey(link)) ?? link;
+      return account !== link.account || undefined;
+    };
 
     return (accountId) => {
       const slack = directoryEntries.get(accountId)?.slack;
@@ -48,7 +55,16 @@ export const createSlackViews =
         const { trust, since, by } = link;
         const isDeactivated = slack?.type === 'none' && slack.reason === 'slack-deactivated';
         const reason = isDeactivated ? words.reason(slack.reason) : undefined;
-        return { accountId, state: 'linked', slack: slackOf(link), trust, since, by, reason };
+        return {
+          accountId,
+          state: 'linked',
+          slack: slackOf(link),
+          trust,
+          since,
+          by,
+          reason,
+          isLinkedTwice: isLinkedTwice(link),
+        };
       }
       switch (slack?.type) {
         case 'user':

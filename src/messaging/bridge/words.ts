@@ -31,6 +31,8 @@ const REFUSED: Record<SlackRefusal, string> = {
   'is-bot': 'Apps cannot decide, so nothing was changed. Use your own Slack account, or decide in Jira or Confluence.',
   deactivated: `This Slack account is deactivated, so nothing was changed. ${DECIDE_OUTSIDE_SLACK}`,
   'linked-elsewhere': `This message was meant for someone else, so nothing was changed. Type \`${APP_COMMAND} link\` in any channel to link your own account, or decide in Jira or Confluence.`,
+  'linked-twice':
+    'Your Slack user is linked to two Atlassian accounts, so nothing was changed. Ask a Jira admin to remove one link under People, or decide in Jira or Confluence.',
   'address-not-trusted':
     'Baton can’t accept your decision from this Slack account, so nothing was changed. Use the link in your email.',
   'link-not-trusted': `Only people with a linked account can act from Slack, so nothing was changed. Type \`${APP_COMMAND} link\` in any channel to link yours, or decide in Jira or Confluence.`,

@@ -28,6 +28,7 @@ export function createPeople(ports: Ports, deps: Deps) {
     (await import('./slack-lookups')).createSlackLookups(ports, deps),
   );
   const pendingRecipients = () => loadPendingRecipients(notifications);
+  const knownWorkspaces = async () => (await connections.all()).connections;
   const cache = createPersonCache(ports);
   const { profiles, scheduleRelink, codes } = lazyServices(LAZY_SERVICES, (): object => services);
   const links = onDemand(async () => {
@@ -35,6 +36,7 @@ export function createPeople(ports: Ports, deps: Deps) {
     return createLinks({
       ...ports,
       scheduleRelink,
+      knownWorkspaces,
       forget: async (ids, pairs) => {
         const { connections: all } = await connections.all();
         await cache.forget(
@@ -138,6 +140,7 @@ export function createPeople(ports: Ports, deps: Deps) {
       cache,
       find: directory.find,
       emailMatcher,
+      knownWorkspaces,
       setting: createActTrustStore(ports),
     });
   });

@@ -30,7 +30,7 @@ export function createSlackLookups(ports: Ports, { connections, clientOf, pacing
     const { connections: all } = await connections.all();
     const usable = all.filter(isUsable).sort((one, other) => Number(other.isDefault) - Number(one.isDefault));
     return usable.map((connection) => {
-      const { team } = connection;
+      const { team, enterprise } = connection;
       const { listUsers, fetchUser, fetchUserByEmail } = clientOf(connection);
       // Baton never posts to a person it can't look up, so a failed lookup may be the only sign of an outage.
       const noteAndRethrow = async (error: unknown): Promise<never> => {
@@ -40,6 +40,7 @@ export function createSlackLookups(ports: Ports, { connections, clientOf, pacing
       };
       return {
         team,
+        enterprise,
         listUsers,
         fetchUser: (user: SlackUserId) => fetchUser(user).catch(noteAndRethrow),
         fetchUserQuickly: (user: SlackUserId) => fetchUser(user, TIMEOUT_MS.modal),
@@ -58,7 +59,11 @@ export function createSlackLookups(ports: Ports, { connections, clientOf, pacing
 
   /** The workspaces for identifying the person behind a click, with the quick lookup of `fetchMember`. */
   const workspacesAtClick = async () =>
-    (await workspaces()).map(({ team }) => ({ team, fetchUser: (user: SlackUserId) => fetchMember({ team, user }) }));
+    (await workspaces()).map(({ team, enterprise }) => ({
+      team,
+      enterprise,
+      fetchUser: (user: SlackUserId) => fetchMember({ team, user }),
+    }));
 
   /** Returns undefined if Slack doesn't answer, because the person can still be asked by email. */
   async function fetchNameInSlack(email: string): Promise<string | undefined> {

@@ -5,7 +5,7 @@ import { ConflictError, describeError, TransientError, UnavailableError } from '
 import { inChunks } from '../../base/shared/parallel';
 import { firstKnownZone } from '../../base/time/instant';
 import type { Jira } from '../../clients/atlassian/jira/jira';
-import { slackUserKey } from './core/identity';
+import { aliasesOf, isSomeoneElse, slackUserKey } from './core/identity';
 import type { People, Person, SlackLookup } from './core/model';
 import type { Links } from './links';
 import { createLookupTurns } from './lookup-turns';
@@ -177,7 +177,10 @@ export function createDirectory(deps: Deps) {
     const newLinks = await loadLinkedUsers(unlinked, workspaces);
     const people = ids.flatMap((accountId): Person[] => {
       const link = linked.get(accountId) ?? newLinks.get(accountId);
-      const chosen = chooseLookup(link, matched.get(accountId) ?? preferredMatches.get(accountId), prefer);
+      const chosen = chooseLookup(link, matched.get(accountId) ?? preferredMatches.get(accountId), {
+        prefer,
+        workspaces,
+      });
       // A link says who the person is in Slack, but not whether that user is still active.
       const isEarlierLink = link !== undefined && chosen === linked.get(accountId);
       const slack = isEarlierLink ? linkedUsers.get(slackUserKey(link)) : chosen;
@@ -305,11 +308,12 @@ function toSearchOrder(workspaces: readonly SearchedWorkspace[], prefer: SlackTe
 function chooseLookup(
   link: LinkedUser | undefined,
   match: SlackLookup | undefined,
-  prefer: SlackTeamId | undefined,
+  { prefer, workspaces }: Omit<SearchOrder, 'isDefault'>,
 ): SlackLookup | undefined {
   if (link === undefined) return match;
   if (prefer === undefined || link.team === prefer) return link;
-  return match?.type === 'user' && match.team === prefer ? match : link;
+  if (match?.type !== 'user' || match.team !== prefer) return link;
+  return isSomeoneElse(match, aliasesOf(link, workspaces)) ? link : match;
 }
 
 /** Whether Slack gave a definite answer that may be cached. */

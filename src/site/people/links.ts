@@ -7,8 +7,8 @@ import { type AccountId, toAccountId, toSlackTeamId, toSlackUserId } from '../..
 import { inChunks, inParallel } from '../../base/shared/parallel';
 import { readOrThrow } from '../../base/shared/parse';
 import { err, ok, type Result } from '../../base/shared/result';
-import { decideLink, isSamePair, type LinkRefusal, slackUserKey } from './core/identity';
-import type { Link, SlackPair } from './core/model';
+import { aliasesOf, decideLink, isSamePair, type LinkRefusal, slackUserKey } from './core/identity';
+import type { KnownWorkspace, Link, SlackPair } from './core/model';
 import { relinkedTask } from './tasks';
 
 /**
@@ -48,7 +48,16 @@ export function parseEnd(key: string, value: unknown): LinkEnd {
 }
 
 /** Whether a link was removed from this side. Also true if a link was started but never completed. */
-export const wasUnlinked = ({ version, link }: LinkEnd): boolean => version > 0 && link === undefined;
+const wasUnlinked = ({ version, link }: LinkEnd): boolean => version > 0 && link === undefined;
+
+/** What the ends of a Slack user's aliases say together. An account has one link, so two links name two accounts. */
+export function parseUserEnds(
+  aliases: readonly SlackPair[],
+  values: ReadonlyMap<string, unknown>,
+): { readonly links: readonly Link[]; readonly wasUnlinked: boolean } {
+  const ends = aliases.map(userKey).map((key) => parseEnd(key, values.get(key)));
+  return { links: ends.flatMap(({ link }) => link ?? []), wasUnlinked: ends.some(wasUnlinked) };
+}
 
 /** Removing a link leaves an empty record behind, which only shows that a link once existed. */
 export function toEndWrite({ key, version }: LinkEnd, next: Link | undefined): Required<EntityWrite> {
@@ -64,6 +73,7 @@ type Deps = {
   /** Drops cached data about these people. */
   forget: (ids: readonly AccountId[], pairs: readonly SlackPair[]) => Promise<void>;
   scheduleRelink: ScheduleRelink;
+  knownWorkspaces: () => Promise<readonly KnownWorkspace[]>;
 };
 
 const PAGE_SIZE = 100;
@@ -72,7 +82,7 @@ const PAGE_SIZE = 100;
  * Manages links between accounts and Slack users. Both sides are written in one commit, so neither can end up with two
  * links.
  */
-export function createLinks({ store, clock, correlation, forget, scheduleRelink }: Deps) {
+export function createLinks({ store, clock, correlation, forget, scheduleRelink, knownWorkspaces }: Deps) {
   async function loadEnds(keys: readonly string[]): Promise<readonly LinkEnd[]> {
     const values = await store.getMany(keys.map(linkRef));
     return keys.map((key) => parseEnd(key, values.get(key)));
@@ -87,10 +97,17 @@ export function createLinks({ store, clock, correlation, forget, scheduleRelink 
     return parseEnd(userKey(pair), await store.getEntity('link', userKey(pair))).link;
   }
 
-  /** Keyed by `workspace:user`. */
+  /** Keyed by `workspace:user`. Of two links, it returns the one from another workspace, which reveals the conflict. */
   async function loadByUsers(pairs: readonly SlackPair[]): Promise<ReadonlyMap<string, Link>> {
-    const ends = await loadEnds([...new Set(pairs.map(userKey))]);
-    return new Map(ends.flatMap(({ link }) => (link === undefined ? [] : [[slackUserKey(link), link] as const])));
+    const workspaces = await knownWorkspaces();
+    const keys = new Set(pairs.flatMap((pair) => aliasesOf(pair, workspaces)).map(userKey));
+    const values = await store.getMany([...keys].map(linkRef));
+    return new Map(
+      pairs.flatMap((pair) => {
+        const link = parseUserEnds(aliasesOf(pair, workspaces), values).links.at(-1);
+        return link === undefined ? [] : [[slackUserKey(pair), link] as const];
+      }),
+    );
   }
 
   async function link(wanted: Omit<Link, 'since'>) {
@@ -102,8 +119,12 @@ export function createLinks({ store, clock, correlation, forget, scheduleRelink 
   async function tryToLink(
     wanted: Omit<Link, 'since'>,
   ): Promise<Result<{ readonly link: Link; readonly changed: boolean }, LinkRefusal> | undefined> {
-    const [accountEnd, userEnd] = bothEnds(await loadEnds([accountKey(wanted.account), userKey(wanted)]));
-    const decided = decideLink({ ofAccount: accountEnd.link, ofUser: userEnd.link }, wanted);
+    const aliases = aliasesOf(wanted, await knownWorkspaces());
+    const stored = await loadEnds([accountKey(wanted.account), ...aliases.map(userKey)]);
+    const [accountEnd, userEnd] = bothEnds(stored);
+    const userLinks = stored.slice(1).flatMap(({ link }) => link ?? []);
+    const ofUser = userLinks.find(({ account }) => account !== wanted.account) ?? userLinks[0];
+    const decided = decideLink({ ofAccount: accountEnd.link, ofUser }, wanted);
     if (!decided.ok) return decided;
     if (decided.value === 'unchanged' && accountEnd.link !== undefined)
       return ok({ link: accountEnd.link, changed: false });
@@ -165,7 +186,9 @@ export function createLinks({ store, clock, correlation, forget, scheduleRelink 
     if ((await store.commit([...writes, toAuditWrite(entry)])) === 'conflict') return false;
 
     const links = ends.flatMap(({ end, next }) => [end.link ?? [], next ?? []].flat());
-    const pairs = [...new Map(links.map((link) => [userKey(link), link])).values()];
+    const workspaces = await knownWorkspaces();
+    const aliases = links.flatMap((link) => aliasesOf(link, workspaces));
+    const pairs = [...new Map(aliases.map((alias) => [userKey(alias), alias])).values()];
     await forget([...new Set(links.map((link) => link.account))], pairs);
     return true;
   }

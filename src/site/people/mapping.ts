@@ -8,6 +8,7 @@ import {
   type CheckedMappingRow,
   checkRows,
   type FileRefusal,
+  type LinkLookup,
   type MappingRow,
   type MappingVerdict,
   type ResolvedRow,
@@ -70,10 +71,11 @@ export function createMapping({ jira, profiles, links, scheduleRelink, workspace
         ),
       ),
     ]);
-    return checkRows(resolvedRows, {
+    const existing: LinkLookup = {
       ofAccount: (account) => ofAccounts.get(account),
       ofUser: ({ team, user }) => ofUsers.get(`${team}:${user}`),
-    });
+    };
+    return checkRows(resolvedRows, existing, await workspaces());
   }
 
   /** Imports the rows that `check` accepts. Links that changed in the meantime are reported per row. */

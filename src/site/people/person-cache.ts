@@ -9,7 +9,7 @@ import {
   toSlackTeamId,
   toSlackUserId,
 } from '../../base/shared/brand';
-import { isSamePair } from './core/identity';
+import { isSomeoneElse } from './core/identity';
 import type { Person, SlackPair } from './core/model';
 
 /**
@@ -141,21 +141,20 @@ export function createPersonCache({ store, clock }: { store: Pick<Store, 'getMan
 
   /**
    * Returns the account matched to a Slack user by email, unless that account is now known to have a different Slack
-   * user. Load `values` with `refOfUser`.
+   * user. Load `values` with `refOfUser` for each alias.
    */
   async function loadMatchedAccount(
-    pair: SlackPair,
+    aliases: readonly SlackPair[],
     values: ReadonlyMap<string, unknown>,
   ): Promise<AccountId | undefined> {
-    const found = cachedAccount.safeParse(values.get(matchKey(pair)));
-    if (!found.success || found.data.expiresAt <= clock.now()) return undefined;
-    const { account } = found.data;
+    const matches = aliases.flatMap((pair) => cachedAccount.safeParse(values.get(matchKey(pair))).data ?? []);
+    const account = matches.find(({ expiresAt }) => expiresAt > clock.now())?.account;
+    if (account === undefined) return undefined;
     const personEntry = cachedPerson.safeParse((await store.getMany(refs([account]))).get(personKey(account)));
     if (!personEntry.success || personEntry.data.expiresAt <= clock.now()) return account;
     const currentUser = personEntry.data.pair;
     if (currentUser === undefined) return undefined;
-    // A person can have users in several workspaces.
-    return currentUser.team !== pair.team || isSamePair(currentUser, pair) ? account : undefined;
+    return isSomeoneElse(currentUser, aliases) ? undefined : account;
   }
 
   /** The last account matched to a Slack user, even if expired. Look it up again before trusting it. */

@@ -1,12 +1,11 @@
 import type { SlackTeamId, SlackUserId } from '../../base/shared/brand';
 import { mismatchOf, normalizeEmail } from './core/identity';
-import type { SlackMember } from './core/model';
+import type { KnownWorkspace, SlackMember } from './core/model';
 
 type Page = { readonly items: readonly SlackMember[]; readonly cursor: string | undefined };
 
 /** A Slack workspace to look up people in. Its methods throw if Slack does not answer. */
-export type SearchedWorkspace = {
-  readonly team: SlackTeamId;
+export type SearchedWorkspace = KnownWorkspace & {
   /** Returns how much longer lookups by email are rate limited, or 0 if they are allowed now. */
   waitMs(): Promise<number>;
   fetchUserByEmail(email: string): Promise<SlackMember | undefined>;

@@ -7,10 +7,10 @@ import { type AccountId, emailOf, isExternal, type PersonId } from '../../base/s
 import { PermanentError, TransientError } from '../../base/shared/errors';
 import { err, ok, type Result } from '../../base/shared/result';
 import type { AccountSearch } from './account-search';
-import { isSamePair, mismatchOf, normalizeEmail, trustBetween } from './core/identity';
-import { type Link, type SlackPair, TRUSTS, type Trust } from './core/model';
+import { aliasesOf, isSameSlackUser, mismatchOf, normalizeEmail, trustBetween } from './core/identity';
+import { type KnownWorkspace, type Link, type SlackPair, TRUSTS, type Trust } from './core/model';
 import type { Directory } from './directory';
-import { accountKey, linkRef, parseEnd, userKey, wasUnlinked } from './links';
+import { accountKey, linkRef, parseEnd, parseUserEnds, userKey } from './links';
 import type { PersonCache } from './person-cache';
 import type { SearchedWorkspace } from './slack-members';
 
@@ -27,7 +27,12 @@ const MAX_LOOKUPS = 10;
  * How well a person has been identified, and the trust levels at which the settings let them act. `trust` is undefined
  * if the Slack user is not the account's owner.
  */
-type ActingTrust = { readonly trust: Trust | undefined; readonly mayAct: readonly Trust[] };
+type ActingTrust = {
+  readonly trust: Trust | undefined;
+  readonly mayAct: readonly Trust[];
+  /** The Slack user has links to different accounts in two workspaces of an organization. */
+  readonly isLinkedTwice?: true;
+};
 
 /** `still-looking` means that Jira or Slack has not answered yet. */
 type FoundAccount = Result<{ readonly account: AccountId; readonly link?: Link }, 'not-linked' | 'still-looking'>;
@@ -41,20 +46,23 @@ type Deps = {
   find: Directory['find'];
   emailMatcher: EmailMatcher;
   setting: Pick<ActTrustStore, 'ref' | 'mayAct'>;
+  knownWorkspaces: () => Promise<readonly KnownWorkspace[]>;
 };
 
 /** Identifies the person behind an action in Slack. */
-export function createSlackIdentity({ store, cache, find, emailMatcher, setting }: Deps) {
+export function createSlackIdentity({ store, cache, find, emailMatcher, setting, knownWorkspaces }: Deps) {
   /** The latest wait that Slack or Jira has asked for in this invocation. */
   let retryAfterMs: number | undefined;
 
   /** Tries the Slack user's link, then their cached match, and then a search. */
   async function findAccount(pair: SlackPair, among: readonly AccountId[] = []): Promise<FoundAccount> {
-    const key = userKey(pair);
-    const values = await store.getMany([linkRef(key), cache.refOfUser(pair)]);
-    const userEnd = parseEnd(key, values.get(key));
-    if (userEnd.link !== undefined) return ok({ account: userEnd.link.account, link: userEnd.link });
-    const cachedAccount = wasUnlinked(userEnd) ? undefined : await cache.loadMatchedAccount(pair, values);
+    const aliases = aliasesOf(pair, await knownWorkspaces());
+    const values = await store.getMany(aliases.flatMap((alias) => [linkRef(userKey(alias)), cache.refOfUser(alias)]));
+    const { links, wasUnlinked } = parseUserEnds(aliases, values);
+    if (links.length > 1) return err('not-linked');
+    const [link] = links;
+    if (link !== undefined) return ok({ account: link.account, link });
+    const cachedAccount = wasUnlinked ? undefined : await cache.loadMatchedAccount(aliases, values);
     return cachedAccount === undefined ? searchAccount(pair, values, among) : ok({ account: cachedAccount });
   }
 
@@ -83,7 +91,10 @@ export function createSlackIdentity({ store, cache, find, emailMatcher, setting 
   async function searchAmong(pair: SlackPair, candidates: readonly AccountId[]): Promise<FoundAccount> {
     if (candidates.length === 0 || candidates.length > MAX_LOOKUPS) return err('not-linked');
     const people = await find(candidates, pair.team);
-    const found = [...people.values()].find(({ slack }) => slack.type === 'user' && isSamePair(slack, pair));
+    const workspaces = await knownWorkspaces();
+    const found = [...people.values()].find(
+      ({ slack }) => slack.type === 'user' && isSameSlackUser(slack, pair, workspaces),
+    );
     if (found !== undefined) return ok({ account: found.accountId });
     for (const { slack } of people.values()) if (slack.type === 'unresolved') retryAfterMs = slack.retryAfterMs;
     const areAllAnswered = candidates.every((id) => (people.get(id)?.slack.type ?? 'unresolved') !== 'unresolved');
@@ -137,15 +148,16 @@ export function createSlackIdentity({ store, cache, find, emailMatcher, setting 
       };
     }
     const accountRowKey = accountKey(account);
-    const userRowKey = userKey(pair);
-    const values = await store.getMany([setting.ref, linkRef(accountRowKey), linkRef(userRowKey)]);
-    const userEnd = parseEnd(userRowKey, values.get(userRowKey));
-    const trust = trustBetween(account, pair, {
-      ofAccount: parseEnd(accountRowKey, values.get(accountRowKey)).link,
-      ofUser: userEnd.link,
-      wasUnlinked: wasUnlinked(userEnd),
-    });
+    const aliases = aliasesOf(pair, await knownWorkspaces());
+    const values = await store.getMany([setting.ref, linkRef(accountRowKey), ...aliases.map(userKey).map(linkRef)]);
     const mayAct = setting.mayAct(values);
+    const { links, wasUnlinked } = parseUserEnds(aliases, values);
+    if (links.length > 1) return { trust: undefined, mayAct, isLinkedTwice: true };
+    const trust = trustBetween(account, aliases, {
+      ofAccount: parseEnd(accountRowKey, values.get(accountRowKey)).link,
+      ofUser: links[0],
+      wasUnlinked,
+    });
     if (trust !== 'address-only') return { trust, mayAct };
     // The Slack user's link was removed, so only their current email can confirm the account.
     return { trust: (await emailMatcher.matches(account, pair)) ? 'email-match' : undefined, mayAct };
@@ -210,7 +222,7 @@ export type ActTrustStore = ReturnType<typeof createActTrustStore>;
 type EmailMatcherDeps = {
   /** Searches as the app, because people who click in Slack are not signed in to Jira. */
   jira: AccountSearch;
-  workspaces: () => Promise<readonly Pick<SearchedWorkspace, 'team' | 'fetchUser'>[]>;
+  workspaces: () => Promise<readonly Pick<SearchedWorkspace, 'team' | 'enterprise' | 'fetchUser'>[]>;
 };
 
 /** Matches accounts and Slack users by their current email, ignoring all caches. */
@@ -220,9 +232,11 @@ export function createEmailMatcher({ jira, workspaces }: EmailMatcherDeps) {
     team,
     user,
   }: SlackPair): Promise<{ email: string; name: string | undefined } | undefined> {
-    const workspace = (await workspaces()).find((candidate) => candidate.team === team);
+    const connected = await workspaces();
+    const workspace = connected.find((candidate) => candidate.team === team);
     const member = await workspace?.fetchUser(user);
-    const isPerson = member !== undefined && mismatchOf(member, team) === undefined;
+    const aliases = aliasesOf({ team, user }, connected);
+    const isPerson = member !== undefined && aliases.some((alias) => mismatchOf(member, alias.team) === undefined);
     if (!isPerson || member.email === undefined) return undefined;
     return { email: normalizeEmail(member.email), name: member.fullName };
   }

@@ -47,6 +47,7 @@ function given({ links = [], recipients = [], people = [], judged = ok([]) }: Op
           const page = pageOf(links, cursor);
           return { links: page.items, cursor: page.cursor };
         },
+        loadByUsers: async () => new Map(),
         loadByAccounts: async () => linked,
         async unlink(account, by) {
           const link = linked.get(account);

@@ -88,6 +88,39 @@ it.each([
   expect(story.sandbox.slack.messages(RETAIL).map(wordsOf)).toContainEqual(expect.stringContaining(text));
 });
 
+it('knows a linked person in every workspace of an organization', async () => {
+  const { accountId, slack: user } = PEOPLE.ben;
+  const ben = { userId: user, name: 'Ben Castle', email: 'castle@shops.example' };
+  const workspaces = defaultWorld.workspaces.slice(0, 2).map((each) => ({
+    ...each,
+    enterprise: { id: 'E0LIGHT01', name: 'Lighthouse' },
+    members: [...each.members.filter(({ userId }) => userId !== user), ben],
+  }));
+  const story = await openRetail({ world: { ...defaultWorld, workspaces } });
+  const { sandbox } = story;
+  const inRetail = { team: RETAIL, channel: 'C0TILLS01', user };
+  accepted(await story.admin('people/link', { accountId, slackUser: user }));
+  accepted(await story.admin('people/save-settings', { actTrust: 'admin' }));
+  await story.define('Ship it', [step(['ben'])]);
+  await story.start('Ship it');
+
+  sandbox.slack.join(inRetail);
+  await sandbox.slack.command({ ...inRetail, command: '/baton', text: 'list' });
+  sandbox.slack.home(inRetail);
+  await sandbox.drain();
+  expect(sandbox.slack.messages(RETAIL).map(wordsOf).join()).toContain('SHOP-1');
+  expect(JSON.stringify(sandbox.slack.open(inRetail).home)).toContain('SHOP-1');
+
+  const { channel, ts } = story.message('ben');
+  const { body } = sandbox.slack.requestOfClick({ team: TEAM, channel, ts, user, actionId: 'approve' });
+  const payload = JSON.parse(new URLSearchParams(body).get('payload') ?? '');
+  const click = sandbox.slack.sign({ ...payload, team: { id: RETAIL } });
+  await sandbox.webTrigger(click.url, click);
+  await story.settle(1);
+  expect(story.property()).toMatchObject({ state: 'approved' });
+  expect(choicesOf(story.message('ben'))).not.toContain('approve');
+});
+
 it('verifies with a test message that clicks in Slack reach Baton', async () => {
   const story = await openStory();
   const { check, lines } = accepted(await story.admin('slack/check', { teamId: TEAM }));

@@ -27,6 +27,8 @@ export const member = (email: string, more: Partial<SlackMember> = {}): SlackMem
 
 export type Setting = {
   teams?: readonly string[];
+  /** The organization of all workspaces. */
+  enterprise?: string;
   /** Accounts without an email in Jira. */
   withoutEmail?: readonly AccountId[];
   /** Emails that differ from the default. */
@@ -92,6 +94,7 @@ export function givenDirectory(first: Setting = {}) {
       member(emailOf(id), { ...setting.members?.get(id), ...setting.membersIn?.[team] });
     return {
       team: toSlackTeamId(team),
+      enterprise: setting.enterprise,
       waitMs: async () => Math.max(pausedUntil - clock.now(), 0),
       async fetchUserByEmail(email) {
         asked.slack.push(email);

@@ -1,5 +1,5 @@
 import { type AccountId, type SlackUserId, toSlackTeamId, toSlackUserId } from '../../../src/base/shared/brand';
-import type { People, SlackMember, SlackPair } from '../../../src/site/people/core/model';
+import type { KnownWorkspace, People, SlackMember, SlackPair } from '../../../src/site/people/core/model';
 import type { Directory } from '../../../src/site/people/directory';
 import { createLinkCodes } from '../../../src/site/people/link-codes';
 import { createLinks, createRelinkScheduler } from '../../../src/site/people/links';
@@ -19,7 +19,14 @@ const memberWith = (id: SlackUserId, email: string | undefined): SlackMember | u
   email === undefined ? undefined : member(email, { id });
 
 /** Creates the link, code and trust services on one shared store. */
-export function givenLinks({ find }: { find?: Directory['find'] } = {}) {
+export function givenLinks({
+  find,
+  workspaces = [],
+}: {
+  find?: Directory['find'];
+  workspaces?: readonly KnownWorkspace[];
+} = {}) {
+  const knownWorkspaces = async () => workspaces;
   const clock = fakeClock();
   const store = createMemoryStore({ clock });
   const queue = fakeQueue();
@@ -28,7 +35,7 @@ export function givenLinks({ find }: { find?: Directory['find'] } = {}) {
   const ids = { next: (prefix: string) => `${prefix}-${++made}` };
   const cache = createPersonCache({ store, clock });
   const forget = (ids: readonly AccountId[], pairs: readonly SlackPair[]) => cache.forget(ids, pairs, [T1]);
-  const links = createLinks({ store, clock, correlation: 'c-1', forget, scheduleRelink });
+  const links = createLinks({ store, clock, correlation: 'c-1', forget, scheduleRelink, knownWorkspaces });
   /** Slack users that are found by email. */
   const present = new Map<AccountId, SlackPair>();
   const findPresent = async (ids: readonly AccountId[]): Promise<People> =>
@@ -53,7 +60,14 @@ export function givenLinks({ find }: { find?: Directory['find'] } = {}) {
     },
     workspaces: async () => [{ team: T1, fetchUser: async (user) => memberWith(user, addresses.ofUser.get(user)) }],
   });
-  const trust = createSlackIdentity({ store, cache, find: find ?? findPresent, emailMatcher, setting });
+  const trust = createSlackIdentity({
+    store,
+    cache,
+    find: find ?? findPresent,
+    emailMatcher,
+    setting,
+    knownWorkspaces,
+  });
   const codes = createLinkCodes({ store, clock, ids, links });
 
   return {

@@ -99,6 +99,7 @@ describe('a link', () => {
       clock,
       correlation: 'c-1',
       forget: async () => {},
+      knownWorkspaces: async () => [],
       scheduleRelink: createRelinkScheduler({ store, clock, queue, log: fakeLog() }),
     });
 

@@ -62,12 +62,12 @@ export async function admit(
 }
 
 async function resolveSenderAccount(deps: Deps, sender: SlackOrigin): Promise<Result<AccountId, string>> {
-  const { clientOf, people } = deps;
+  const { clientOf, connections, people } = deps;
   const { resolveLink, resolveAccount, checkTrust } = people.trust;
   const found = await resolveAccount(sender.team, sender.user);
   if (!found.ok && found.error === 'still-looking') return throwLookupFailure(deps, sender);
   if (!found.ok) return err(NOT_LINKED);
-  const trusted = await createSenders({ clientOf, resolveLink, resolveAccount, checkTrust }).verifyMatch(
+  const trusted = await createSenders({ clientOf, connections, resolveLink, resolveAccount, checkTrust }).verifyMatch(
     sender,
     found.value,
   );

@@ -13,7 +13,7 @@ export type ClickActor = {
   readonly by: PersonId;
   /** The clicked message's location, which has to be stored because Slack's response to posting it was lost. */
   readonly messageToRepair?: SlackMessage;
-  /** For a click in a channel, the workspace in which the account was found. */
+  /** The workspace that a direct message was sent through or, in a channel, in which the account was found. */
   readonly identifiedIn?: SlackTeamId;
   /**
    * Set for a click on a stray copy: a post that arrived despite an HTTP 5xx from Slack, and that Baton has repeated.
@@ -40,7 +40,7 @@ type ClickSource = { readonly sender: SlackOrigin; readonly message: SlackMessag
  * or for another person. Forms and App Home have no message, so they also accept the person's linked account. In a
  * channel, only the linked account identifies the person.
  */
-export function createIdentifyActor(senders: Pick<Senders, 'resolveLink' | 'findAskedAccount'>) {
+export function createIdentifyActor(senders: Pick<Senders, 'resolveLink' | 'findAskedAccount' | 'isSameUser'>) {
   return async function identifyActor(
     { list, message: tokenRow, record }: Pick<ClickTarget, 'list' | 'message' | 'record'>,
     sender: SlackOrigin,
@@ -88,12 +88,27 @@ export function createIdentifyActor(senders: Pick<Senders, 'resolveLink' | 'find
       : identifyInDirectMessage(slack, recipient, { sender, message });
   }
 
+  async function identifyInDirectMessage(
+    slack: DirectMessage | undefined,
+    by: PersonId,
+    { sender, message }: { sender: SlackOrigin; message: SlackMessageRef },
+  ): Promise<Result<ClickActor, SlackRefusal>> {
+    if (slack === undefined) return err('message-unknown');
+    const isInRecipientsWorkspace = await senders.isSameUser(slack, { team: sender.team, user: slack.user });
+    if (!isInRecipientsWorkspace) return err('message-unknown');
+    const { posted } = slack;
+    if (posted !== undefined && !isSameMessage(posted, message)) return err('message-unknown');
+    if (slack.user !== sender.user) return err('not-your-message');
+    const actor = { by, identifiedIn: slack.team };
+    return ok(posted === undefined ? { ...actor, messageToRepair: { ...slack, posted: message } } : actor);
+  }
+
   async function identifyWithoutMessage(
     slack: DirectMessage | undefined,
     by: PersonId,
     sender: SlackOrigin,
   ): Promise<Result<ClickActor, SlackRefusal>> {
-    if (slack?.team === sender.team && slack.user === sender.user) return ok({ by });
+    if (slack !== undefined && (await senders.isSameUser(slack, sender))) return ok({ by, identifiedIn: slack.team });
     const match = await identifyByLink(sender);
     return match.ok && match.value.by === by ? match : err('not-your-message');
   }
@@ -119,18 +134,6 @@ export function createIdentifyActor(senders: Pick<Senders, 'resolveLink' | 'find
     const revealsLocation = slack.posted === undefined && message !== undefined;
     return ok(revealsLocation ? { ...actor, messageToRepair: { ...slack, posted: message } } : actor);
   }
-}
-
-function identifyInDirectMessage(
-  slack: DirectMessage | undefined,
-  by: PersonId,
-  { sender, message }: { sender: SlackOrigin; message: SlackMessageRef },
-): Result<ClickActor, SlackRefusal> {
-  if (slack === undefined || slack.team !== sender.team) return err('message-unknown');
-  const { posted } = slack;
-  if (posted !== undefined && !isSameMessage(posted, message)) return err('message-unknown');
-  if (slack.user !== sender.user) return err('not-your-message');
-  return ok(posted === undefined ? { by, messageToRepair: { ...slack, posted: message } } : { by });
 }
 
 /** Whether the click came from this message. Always true for a form submission, which has no message to compare. */

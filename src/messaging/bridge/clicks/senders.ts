@@ -3,6 +3,9 @@ import { err, ok, type Result } from '../../../base/shared/result';
 import type { SlackClient } from '../../../clients/slack/client';
 import type { SlackPerson } from '../../../clients/slack/shapes';
 import { TIMEOUT_MS } from '../../../clients/slack/timeouts';
+import { isSamePair, isSameSlackUser } from '../../../site/people/core/identity';
+import type { SlackPair } from '../../../site/people/core/model';
+import type { Connections } from '../../workspaces/connections';
 import { type Connection, isUsable } from '../../workspaces/model';
 import type { SlackOrigin } from '../requests/parse';
 
@@ -24,13 +27,18 @@ export type SenderRefusal =
   | 'is-bot'
   | 'deactivated'
   | 'link-not-trusted'
+  | 'linked-twice'
   | 'linked-elsewhere';
 
 /**
  * `trust` is undefined if the account or the Slack user is linked to someone else. `mayAct` has the levels that the
  * site accepts.
  */
-type ActingTrust = { readonly trust: RequiredTrust | undefined; readonly mayAct: readonly RequiredTrust[] };
+type ActingTrust = {
+  readonly trust: RequiredTrust | undefined;
+  readonly mayAct: readonly RequiredTrust[];
+  readonly isLinkedTwice?: true;
+};
 
 export type PayloadCheck = { readonly connection: Connection; readonly isCertain: boolean };
 
@@ -76,10 +84,19 @@ export function checkPerson(
  * Returns the workspaces in which Baton may know the person. People in a shared channel can come from another connected
  * workspace; within an organization, they may be known in either.
  */
-const workspacesOf = ({ team, userTeam = team, enterprise }: SlackOrigin): readonly SlackTeamId[] =>
-  enterprise === undefined || userTeam === team ? [userTeam] : [team, userTeam];
+async function loadSenderWorkspaces(
+  connections: Deps['connections'],
+  { team, userTeam = team, enterprise }: SlackOrigin,
+): Promise<readonly SlackTeamId[]> {
+  if (enterprise === undefined || userTeam === team) return [userTeam];
+  const [host, own] = await Promise.all([connections.findByTeam(team), connections.findByTeam(userTeam)]);
+  // A workspace that isn't connected has no links, so it would contradict no match.
+  if (own === undefined) return [team];
+  return own.enterprise === host?.enterprise ? [team, userTeam] : [userTeam];
+}
 
 type Deps = {
+  connections: Pick<Connections, 'all' | 'findByTeam'>;
   clientOf: (connection: Connection) => Pick<SlackClient, 'fetchUser'>;
   resolveLink: (team: Connection['team'], user: SlackUserId) => Promise<LinkedAccount | undefined>;
   /** Returns the account whether or not it may act. `among` lists the accounts to search if no link is stored. */
@@ -92,7 +109,7 @@ type Deps = {
 };
 
 /** Calls Slack only if the payload is not conclusive. */
-export function createSenders({ clientOf, resolveLink, resolveAccount, checkTrust }: Deps) {
+export function createSenders({ connections: stored, clientOf, resolveLink, resolveAccount, checkTrust }: Deps) {
   async function check(
     sender: SlackOrigin,
     connections: readonly Connection[],
@@ -113,9 +130,9 @@ export function createSenders({ clientOf, resolveLink, resolveAccount, checkTrus
    * match.
    */
   function verifyMatch(sender: SlackOrigin, account: PersonId): Promise<Result<true, SenderRefusal>> {
-    return tryInWorkspaces(sender, async (team) => {
-      const { trust, mayAct } = await checkTrust(account, team, sender.user);
-      if (trust === undefined) return err('linked-elsewhere');
+    return tryInWorkspaces(stored, sender, async (team) => {
+      const { trust, mayAct, isLinkedTwice } = await checkTrust(account, team, sender.user);
+      if (trust === undefined) return err(isLinkedTwice ? 'linked-twice' : 'linked-elsewhere');
       return mayAct.includes(trust) ? ok(true) : err('link-not-trusted');
     });
   }
@@ -125,20 +142,25 @@ export function createSenders({ clientOf, resolveLink, resolveAccount, checkTrus
    * matched.
    */
   const findAskedAccount = (sender: SlackOrigin, among: readonly AccountId[]) =>
-    tryInWorkspaces(sender, async (team) => {
+    tryInWorkspaces(stored, sender, async (team) => {
       const found = await resolveAccount(team, sender.user, among);
       return found.ok ? ok({ account: found.value, team }) : found;
     });
 
-  return { check, verifyMatch, resolveLink, resolveAccount, findAskedAccount };
+  /** In an organization, Slack can report a request under any of the person's workspaces. */
+  const isSameUser = async (one: SlackPair, other: SlackPair): Promise<boolean> =>
+    isSamePair(one, other) || isSameSlackUser(one, other, (await stored.all()).connections);
+
+  return { check, isSameUser, verifyMatch, resolveLink, resolveAccount, findAskedAccount };
 }
 
 /** Tries `ask` in each of the sender's workspaces. Returns the first success, or else the last refusal. */
 async function tryInWorkspaces<T, R>(
+  connections: Deps['connections'],
   sender: SlackOrigin,
   ask: (team: SlackTeamId) => Promise<Result<T, R>>,
 ): Promise<Result<T, R>> {
-  const [first = sender.team, second] = workspacesOf(sender);
+  const [first = sender.team, second] = await loadSenderWorkspaces(connections, sender);
   const found = await ask(first);
   return found.ok || second === undefined ? found : ask(second);
 }

@@ -1,7 +1,7 @@
 import type { AccountId, SlackTeamId } from '../../../base/shared/brand';
 import { nameKey, nameWords } from '../../../base/shared/names';
 import { err, ok, type Result } from '../../../base/shared/result';
-import type { Link, SlackLookup, SlackMember, SlackPair, Trust } from './model';
+import type { KnownWorkspace, Link, SlackLookup, SlackMember, SlackPair, Trust } from './model';
 
 /**
  * The rules for whether an Atlassian account and a Slack user are the same person. They are matched by email, unless a
@@ -79,7 +79,9 @@ export function decideLink(
 ): Result<'link' | 'unchanged', LinkRefusal> {
   if (ofUser !== undefined && ofUser.account !== wanted.account) return err('slack-user-taken');
   if (ofAccount === undefined) return ok('link');
-  if (!isSamePair(ofAccount, wanted)) return wanted.trust === 'verified' ? ok('link') : err('account-linked');
+  if (!isSamePair(ofAccount, wanted) && wanted.trust === 'verified') return ok('link');
+  const isSameUser = ofUser !== undefined || isSamePair(ofAccount, wanted);
+  if (!isSameUser) return err('account-linked');
   const raisesTrust = ofAccount.trust === 'admin' && wanted.trust === 'verified';
   return ok(raisesTrust ? 'link' : 'unchanged');
 }
@@ -88,6 +90,24 @@ export type CodeRefusal = 'no-such-code' | 'too-many-tries' | LinkRefusal;
 
 export const isSamePair = (one: SlackPair, other: SlackPair): boolean =>
   one.team === other.team && one.user === other.user;
+
+/**
+ * Every pair that names this Slack user, beginning with the given one. Within an organization, a user ID names the same
+ * person in each workspace. Anywhere else, the same ID is someone else.
+ */
+export function aliasesOf({ team, user }: SlackPair, workspaces: readonly KnownWorkspace[]): readonly SlackPair[] {
+  const organization = workspaces.find((workspace) => workspace.team === team)?.enterprise;
+  if (!organization) return [{ team, user }];
+  const others = workspaces.filter((workspace) => workspace.enterprise === organization && workspace.team !== team);
+  return [{ team, user }, ...others.map((other) => ({ team: other.team, user }))];
+}
+
+export const isSameSlackUser = (one: SlackPair, other: SlackPair, workspaces: readonly KnownWorkspace[]): boolean =>
+  aliasesOf(one, workspaces).some((alias) => isSamePair(alias, other));
+
+/** One person can have users in several workspaces, but only one in each workspace or organization. */
+export const isSomeoneElse = (other: SlackPair, aliases: readonly SlackPair[]): boolean =>
+  aliases.some(({ team, user }) => team === other.team && user !== other.user);
 
 /** `wasUnlinked` is true if the Slack user had a link that was removed. */
 export type LinkFacts = ExistingLinks & { readonly wasUnlinked: boolean };
@@ -99,11 +119,11 @@ export type LinkFacts = ExistingLinks & { readonly wasUnlinked: boolean };
  */
 export function trustBetween(
   account: AccountId,
-  pair: SlackPair,
+  aliases: readonly SlackPair[],
   { ofAccount, ofUser, wasUnlinked }: LinkFacts,
 ): Trust | 'address-only' | undefined {
   if (ofUser !== undefined) return ofUser.account === account ? ofUser.trust : undefined;
-  const isLinkedToOtherUserHere = ofAccount !== undefined && ofAccount.team === pair.team;
+  const isLinkedToOtherUserHere = ofAccount !== undefined && aliases.some(({ team }) => team === ofAccount.team);
   if (isLinkedToOtherUserHere) return undefined;
   return wasUnlinked ? 'address-only' : 'email-match';
 }

@@ -1,7 +1,7 @@
 import { type AccountId, type SlackTeamId, type SlackUserId, toSlackUserId } from '../../../base/shared/brand';
 import type { Result } from '../../../base/shared/result';
-import { decideLink, linkMismatchOf, type Mismatch } from './identity';
-import type { Link, SlackMember, SlackPair } from './model';
+import { aliasesOf, decideLink, linkMismatchOf, type Mismatch, slackUserKey } from './identity';
+import type { KnownWorkspace, Link, SlackMember, SlackPair } from './model';
 
 /** Decides what each line of an admin's CSV import does. A line links one Atlassian account to one Slack user. */
 
@@ -74,7 +74,11 @@ export type LinkLookup = {
 };
 
 /** Decides what to do with each row. Of two conflicting rows, the first wins. */
-export function checkRows(rows: readonly ResolvedRow[], links: LinkLookup): ReadonlyMap<MappingRow, MappingVerdict> {
+export function checkRows(
+  rows: readonly ResolvedRow[],
+  links: LinkLookup,
+  workspaces: readonly KnownWorkspace[],
+): ReadonlyMap<MappingRow, MappingVerdict> {
   const seenAccounts = new Set<AccountId>();
   const seenUsers = new Set<string>();
   const check = ({ row, account, slack }: ResolvedRow): MappingVerdict => {
@@ -85,11 +89,12 @@ export function checkRows(rows: readonly ResolvedRow[], links: LinkLookup): Read
     const { team, member } = slack.value;
     const mismatch = linkMismatchOf(member, team);
     if (mismatch !== undefined) return refused(mismatch);
-    const user = `${team}:${member.id}`;
-    if (seenAccounts.has(account.value) || seenUsers.has(user)) return refused('duplicate');
+    const pair = { team, user: member.id };
+    const isUserSeen = aliasesOf(pair, workspaces).some((alias) => seenUsers.has(slackUserKey(alias)));
+    if (seenAccounts.has(account.value) || isUserSeen) return refused('duplicate');
     seenAccounts.add(account.value);
-    seenUsers.add(user);
-    return checkPair(account.value, { team, user: member.id }, links);
+    seenUsers.add(slackUserKey(pair));
+    return checkPair(account.value, pair, links);
   };
   return new Map(rows.map((resolved) => [resolved.row, check(resolved)]));
 }

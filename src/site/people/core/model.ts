@@ -20,6 +20,9 @@ export type People = ReadonlyMap<AccountId, Person>;
 /** Slack user ids are only unique within a workspace. */
 export type SlackPair = { readonly team: SlackTeamId; readonly user: SlackUserId };
 
+/** A stored connection. `enterprise` is the ID of its organization in Enterprise Grid. */
+export type KnownWorkspace = { readonly team: SlackTeamId; readonly enterprise?: string | undefined };
+
 /** How Baton knows that an account and a Slack user are the same person, strongest evidence first. */
 export const TRUSTS = ['verified', 'admin', 'email-match'] as const;
 export type Trust = (typeof TRUSTS)[number];

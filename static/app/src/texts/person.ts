@@ -201,6 +201,8 @@ export const personTexts = {
     linked: (user: string, workspace: string): string => `Linked to @${user} in ${workspace}`,
     deactivated: (user: string, workspace: string): string =>
       `Linked to @${user}, who is deactivated in ${workspace}. Gets email instead`,
+    linkedTwice: (user: string): string =>
+      `@${user} is also linked to another account, and can’t act for either. Remove the wrong link`,
     matched: (user: string, workspace: string): string => `Matched to @${user} in ${workspace}`,
     none: 'Gets email instead',
     byEmail: 'Baton matched the two accounts by their email address.',

@@ -7,6 +7,7 @@ export const accountTexts = {
   user: (user: string, workspace: string) => `@${user} in ${workspace}`,
   unreachable: 'Gets email instead',
   unknown: 'Not known right now',
+  linkedTwice: 'Conflicting links',
   notLinked: 'Not linked',
   remove: 'Remove link',
   removed: 'Link removed',

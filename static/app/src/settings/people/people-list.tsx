@@ -117,7 +117,8 @@ const COLUMNS: readonly Column<PeopleRow>[] = [
 ];
 
 function SlackUser(row: PeopleRow): ReactElement {
-  const { state, slack, reason } = row.slack;
+  const { state, slack, reason, isLinkedTwice } = row.slack;
+  if (isLinkedTwice) return <Status tone="warning" label={accountTexts.linkedTwice} />;
   if (slack !== undefined && reason === undefined)
     return <span className="secondary">{accountTexts.user(slack.user, slack.workspace)}</span>;
   if (state === 'not-known') return <Status tone="quiet" label={accountTexts.unknown} />;

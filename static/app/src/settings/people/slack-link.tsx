@@ -18,7 +18,8 @@ import { PERSON_READS } from './reads';
 
 const texts = personTexts.slack;
 
-function noteOn({ status, slack: { state, slack, reason } }: PersonPageView): string {
+function noteOn({ status, slack: { state, slack, reason, isLinkedTwice } }: PersonPageView): string {
+  if (slack !== undefined && isLinkedTwice) return texts.linkedTwice(slack.user);
   if (slack !== undefined && reason !== undefined) return texts.deactivated(slack.user, slack.workspace);
   if (slack !== undefined) return (state === 'linked' ? texts.linked : texts.matched)(slack.user, slack.workspace);
   if (state === 'not-known') return accountTexts.unknown;
