@@ -28,7 +28,7 @@ const REFUSALS = {
     'This is not the signing secret that Baton has. Changing it here would break the buttons in connected workspaces. Use the token of the same Slack app; if the app or its secret is new, enter that under Credentials first.',
     'signingSecret',
   ],
-  'no-default-channel': ['Choose a default channel for the default workspace below, then save again.', 'delivery'],
+  'no-default-channel': ['Choose a default channel for the default workspace first, under Delivery.', 'delivery'],
   'channel-needed': [
     'People are asked in this channel by default. Choose another one, or have people asked in direct messages first, under Delivery mode.',
     'channel',

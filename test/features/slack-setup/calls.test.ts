@@ -347,7 +347,7 @@ describe('delivery settings', () => {
     expect(await call('slack/save-settings', { ...direct, delivery })).toMatchObject({
       ok: false,
       field: 'delivery',
-      error: expect.stringMatching(/default channel .* below/),
+      error: expect.stringMatching(/default channel .* under Delivery/),
     });
     expect(valueOfAnswer(await call('slack/get')).settings.delivery).toBe('direct');
   });

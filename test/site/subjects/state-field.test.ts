@@ -30,11 +30,11 @@ it('finds the field of this installation whatever its name, and asks Jira once',
   expect(deps.requests).toHaveLength(1);
 });
 
-it('takes no namesake for the field, and asks again after an hour', async () => {
+it('takes no namesake for the field, and asks again after a minute', async () => {
   const deps = given(NAMESAKES);
   await findStateFieldId(deps, false);
   await findStateFieldId(deps, false);
-  deps.clock.advance(3_600_000);
+  deps.clock.advance(60_000);
 
   expect([await findStateFieldId(deps, false), deps.requests.length]).toEqual([undefined, 2]);
 });

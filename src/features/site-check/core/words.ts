@@ -154,7 +154,8 @@ export const GAPS: Record<Gap, string> = {
   'no-confluence-event': 'Edit any page, then check again. Changes can take 3 minutes to arrive.',
   'task-waiting': 'Waiting for a test task. This can take 2 minutes.',
   'no-routing': 'Create a work item in a space that has routing turned on, then check again.',
-  'no-slack': 'Slack isn’t connected. Under Slack and email, connect a workspace or select “Authorize again”.',
+  'no-slack':
+    'Slack isn’t connected. To use it, connect a workspace or select “Authorize again” under Slack and email.',
   'no-click': 'Send a test message under Slack and email, and select its button.',
   'no-slack-answer': 'Slack didn’t check the messages. Check again later.',
   'no-slack-event': `Open ${APP_NAME}’s Home tab in Slack. If this stays, turn on Event Subscriptions in the Slack app, and verify its request URL.`,

@@ -1,7 +1,7 @@
 import * as z from 'zod/mini';
 import { createCache } from '../../../base/ledger/cache';
 import type { Ports } from '../../../base/ports';
-import { DAY_MS, HOUR_MS } from '../../../base/shared/durations';
+import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../../base/shared/durations';
 import { STATE_FIELD_KEY } from '../../../base/shared/fields';
 import type { Jira } from '../../../clients/atlassian/jira/jira';
 import type { Field } from '../../../clients/atlassian/jira/pickers';
@@ -18,11 +18,11 @@ const KEY = 'state-field';
 const entry = z.object({ id: z.optional(z.string()) });
 const cacheOf = (deps: CacheDeps) => createCache(deps, entry, 300 * DAY_MS);
 
-/** Undefined if Jira has never listed the field. Then, or if the ID `isInDoubt`, Baton asks again at most hourly. */
+/** Undefined if Jira has never listed the field. Baton then asks again after a minute, and hourly if the ID `isInDoubt`. */
 export async function findStateFieldId(deps: StateFieldIdDeps, isInDoubt: boolean): Promise<string | undefined> {
-  const knownId = isInDoubt ? undefined : await loadStateFieldId(deps);
-  if (knownId !== undefined) return knownId;
-  const [recent] = await cacheOf(deps).get([KEY], HOUR_MS);
+  const knownId = await loadStateFieldId(deps);
+  if (knownId !== undefined && !isInDoubt) return knownId;
+  const [recent] = await cacheOf(deps).get([KEY], knownId === undefined ? MINUTE_MS : HOUR_MS);
   return recent ? recent.id : (await refreshStateFieldId(deps, await deps.jira.fetchFieldsAsApp())).id;
 }
 
