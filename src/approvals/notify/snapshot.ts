@@ -18,6 +18,7 @@ import { isOverFor } from './planning/closing';
 import { planFailureNotices } from './planning/failure-notices';
 import { withStandIn } from './planning/forwarding';
 import { listEntryIn } from './planning/list-entry';
+import { mentionStateOf, reminderGroupOf } from './planning/mentions';
 import { isAwaited, obsoleteReason } from './planning/obsolete';
 import { isLastCall } from './planning/reminder-rounds';
 import { outcomeReplies } from './planning/replies';
@@ -41,6 +42,8 @@ export const snapshotOf = (approval: Approval, sequence: number, texts: Texts): 
   noticeChannel: { workspace: approval.terms.delivery?.workspace, channel: approval.terms.tell?.channel },
   contentHash: (planned) => (isNews(planned) ? newsStateOf(approval) : undefined),
   obsoleteReason: (planned) => obsoleteReason(approval, planned),
+  mentionStateOf: (row) => mentionStateOf(approval, row),
+  reminderGroupOf: (row) => reminderGroupOf(approval, row),
   isStale: (planned) => isStale(approval, planned),
   endCheckOf: (planned) => noticeTypeOf(planned)?.end?.(approval),
   isAwaited: (planned) => isAwaited(approval, planned),

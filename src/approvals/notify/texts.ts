@@ -45,6 +45,7 @@ import { threadReply } from './messages/thread';
 import { newsMessage } from './news/message';
 import { noticeMessage, noticeTypeOf } from './notices';
 import { listEntryIn } from './planning/list-entry';
+import { hasMentionEnded } from './planning/mentions';
 import { asLatestRequest, closedLine, openLine } from './slack/line';
 import { renderMessage } from './slack/message';
 import { toSubjectProperties } from './subject/state-property';
@@ -170,6 +171,8 @@ function renderPageMention(approval: Approval, context: RenderContext): string {
   const message = messageOf({ approval: viewFor(approval, context.row), row: context.row, isEmail: true });
   const callToAction = message.offers?.decide === undefined ? '' : ' Decide under Approvals, below the title.';
   const name = isDirect(approval.definition) ? '' : `${approval.definition.name}: `;
+  if (context.row.isRewordOwed && hasMentionEnded(approval, context.row))
+    return `${name}This message no longer applies. For the current state, see Approvals, below the title.`;
   // The brief wording relies on a list of decisions below it, which a mention lacks.
   return `${name}${renderMention({ ...message, briefValues: undefined }, context)}${callToAction}`;
 }

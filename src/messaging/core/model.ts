@@ -62,9 +62,19 @@ export type ListLines = Omit<ListRef, 'reader'> & {
 /**
  * The operations that a row can be claimed for. If a claim expires, the operation determines whether a retry is safe.
  * `retract` takes back a message to the wrong user. `direct` replaces a failed channel request or list with direct
- * messages.
+ * messages. `reword` edits a mention in a page's comment.
  */
-export const OPERATIONS = ['post', 'update', 'retract', 'email', 'direct', 'comment', 'property', 'effect'] as const;
+export const OPERATIONS = [
+  'post',
+  'update',
+  'retract',
+  'email',
+  'direct',
+  'comment',
+  'property',
+  'effect',
+  'reword',
+] as const;
 export type Operation = (typeof OPERATIONS)[number];
 
 /** `posted` is set once Slack has confirmed the post, or a click has revealed the message's location. */
@@ -182,6 +192,9 @@ export const WITHHELD: Reason = 'webhook-withheld';
 /** The reason stored on the email copy of a Slack message if the site has no email service to send it. */
 export const NO_EMAIL_COPY: Reason = 'no-email-copy';
 
+/** The reason of a reminder that would repeat an earlier one in a page's comments. */
+export const REMINDED_IN_COMMENT: Reason = 'reminded-in-comment';
+
 /** When an event happened, and in which invocation. */
 export type NotificationCause = { readonly at: Instant; readonly correlation: string };
 
@@ -284,6 +297,9 @@ type RowContent = {
   /** The text that would have been posted if the channel were not in shadow mode. */
   readonly shadow?: Transcript;
   readonly updatedAt?: Instant;
+  /** Only for a mention in a comment: the state that its words show, or will show once `isRewordOwed` is cleared. */
+  readonly mentionState?: string;
+  readonly isRewordOwed?: true;
 };
 
 /** The row's current message in Slack, and those that came before it. */

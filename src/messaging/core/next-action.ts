@@ -102,7 +102,7 @@ function pendingOperation(row: Notification): Operation | undefined {
   if (row.misdelivered) return 'retract';
   // An admin has asked for an emailed request to be posted in Slack too.
   if (row.isOwedInSlack) return 'post';
-  return operationForStatus(row);
+  return operationForStatus(row) ?? (row.isRewordOwed ? 'reword' : undefined);
 }
 
 function operationForStatus(row: Notification): Operation | undefined {
@@ -159,6 +159,7 @@ export const isNoticeHeldBack = ({ progress }: Notification): boolean =>
  */
 export function mayNeedUpdate(row: Notification): boolean {
   if (row.asks || isCommentHeldBack(row) || isNoticeHeldBack(row) || row.lost !== undefined) return true;
+  if (row.sent?.isMention) return true;
   const { status } = row.progress;
   if (status === 'fallen-back') return hasMessageToUpdate(row);
   return row.slack !== undefined && isKeptUpToDate(row) && ['pending', 'sent', 'updated'].includes(status);

@@ -143,6 +143,10 @@ type SnapshotContent = {
    * update.
    */
   contentHash?(planned: PlannedNotification): string | undefined;
+  /** A mention in a comment is reworded whenever this value changes. Undefined leaves the comment as it is. */
+  mentionStateOf?(row: Notification): string | undefined;
+  /** Names what a reminder repeats. Such reminders share one comment, which mentions each reader once. */
+  reminderGroupOf?(row: Notification): string | undefined;
   /** Whether the subject has changed since the message was drawn, even without an event. */
   hasUnshownContent?(row: Pick<Notification, 'recipient' | 'shown'>): boolean;
 };

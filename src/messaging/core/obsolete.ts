@@ -1,7 +1,7 @@
 import type { Instant } from '../../base/shared/brand';
 import { TOLD_IN_CHANNEL } from './channel/membership';
 import { DEACTIVATED } from './digest/digest';
-import { NO_EMAIL_COPY, type Notification, type PlannedNotification, type Reason } from './model';
+import { NO_EMAIL_COPY, type Notification, type PlannedNotification, REMINDED_IN_COMMENT, type Reason } from './model';
 import { isCommentHeldBack, isNoticeHeldBack } from './next-action';
 import type { Snapshot } from './notifier';
 import { replacesLost, revive, suppress } from './progress';
@@ -75,7 +75,8 @@ function shouldRevive(row: Notification, suppressedFor: Reason, snapshot: Snapsh
   if (isNoticeHeldBack(row)) return snapshot.sequence >= row.wanted && snapshot.obsoleteReason(row) === undefined;
   const mustBeSentOnce = row.failure !== undefined || isCommentHeldBack(row);
   const isNeeded = snapshot.isAwaited(row) || (mustBeSentOnce && isDueAgain(row, snapshot));
-  const staysSuppressed = [TOLD_IN_CHANNEL, NO_EMAIL_COPY].includes(suppressedFor) || isReaderDropped(suppressedFor);
+  const staysSuppressed =
+    [TOLD_IN_CHANNEL, NO_EMAIL_COPY, REMINDED_IN_COMMENT].includes(suppressedFor) || isReaderDropped(suppressedFor);
   return isNeeded && !staysSuppressed;
 }
 

@@ -165,12 +165,18 @@ export function markDelivered(
   { shown, asks, slack, hidden, digest }: Pick<Notification, 'shown' | 'asks' | 'slack' | 'hidden' | 'digest'>,
 ): Notification {
   if (row.claim?.doing === 'retract') return markRetracted(row);
+  if (row.claim?.doing === 'reword') return endRewording(row);
   if (row.claim?.doing === 'direct' && isChannelNotice(row)) return suppress(row, IN_SHADOW);
   const { claim: _, isOwedInSlack: __, waitingSince: ___, ...unclaimed } = row;
   // A "late" row is dead, but its update or property was still being retried.
   const hasCaughtUp = isUpdateLate(row) || isPropertyLate(row);
   const progress: DeliveryProgress = hasCaughtUp ? { status: 'updated' } : deliveredProgress(row.progress);
   return { ...unclaimed, shown, asks, attempts: 0, retryAt: 0, progress, slack: slack ?? row.slack, hidden, digest };
+}
+
+/** The mention has reached its reader, so the row keeps its status however the edit went. */
+function endRewording({ claim: _, isRewordOwed: __, waitingSince: ___, ...row }: Notification): Notification {
+  return { ...row, attempts: 0, retryAt: 0 };
 }
 
 /**
@@ -189,7 +195,7 @@ export function markFailed(
     case 'give-up':
       if (isHarmlessRefusal(row, verdict.reason)) return suppress(row, verdict.reason);
       // An update is safe to repeat, so it is retried for longer than a post.
-      return claim?.doing === 'update' && verdict.reason === TOO_MANY
+      return (claim?.doing === 'update' || claim?.doing === 'reword') && verdict.reason === TOO_MANY
         ? scheduleRepeat(row, at)
         : giveUpRoute(row, verdict.reason, at, isAwaited);
     case 'unknown':
@@ -235,6 +241,7 @@ function scheduleRepeat(row: Notification, at: Instant): Notification {
  */
 export function giveUpRoute(row: Notification, reason: Reason, at: Instant, isAwaited = row.asks): Notification {
   if (row.claim?.doing === 'retract') return markRetracted(row);
+  if (row.claim?.doing === 'reword') return endRewording(row);
   if (row.isOwedInSlack) return keepEmail(row, reason);
 
   const { claim, ...unclaimed } = row;

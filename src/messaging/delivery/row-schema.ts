@@ -148,6 +148,8 @@ const data = z.lazy(() =>
     revealedAt: optionalNumber,
     unanswered: optionalTrue,
     isOwedInSlack: optionalTrue,
+    mentionState: z.optional(z.string()),
+    isRewordOwed: optionalTrue,
     isDismissed: optionalTrue,
     replayed: z.optional(z.object({ at: anyNumber, by: anyText })),
   }),

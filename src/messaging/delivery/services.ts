@@ -20,7 +20,7 @@ import { createPreferences } from './preferences';
 import { createCopyContent } from './sending/clicked-copies';
 import { createDelivery } from './sending/deliver';
 import type { Pauses } from './sending/deliver-batch';
-import { createEmailSurface } from './sending/email-surface';
+import { createEmailSurface, createRewordSurface } from './sending/email-surface';
 import { createLinkTo, createSlackSurface } from './sending/slack-surface';
 import { createSubjectSurface } from './sending/subject-surface';
 import type { DeliveryContext, Surfaces } from './sending/surfaces';
@@ -105,6 +105,7 @@ export function createDeliveryServices(
       ...slack,
       update: updateMessageAndList,
       email: async (context) => email({ ...context, pagePath: await resolvePagePath(context) }),
+      reword: createRewordSurface(subjects),
       ...subjectSurface,
       effect: async (context) => (await loadSurfaces(context.row.record)).effect(context),
       property: async (context) => (await loadSurfaces(context.row.record)).property(context),

@@ -1,7 +1,12 @@
 import type { AccountId } from '../../base/shared/brand';
-import { PermanentError } from '../../base/shared/errors';
+import { PermanentError, TransientError } from '../../base/shared/errors';
 import { type AdfDocument, document, mention, paragraph, text } from '../../clients/atlassian/adf';
-import { markerLink, type PageComment } from '../../clients/atlassian/confluence/comments';
+import {
+  hasMarkerLink,
+  markerLink,
+  mentionedInBlock,
+  type PageComment,
+} from '../../clients/atlassian/confluence/comments';
 import type { Confluence } from '../../clients/atlassian/confluence/confluence';
 import type { Subject } from './core/model';
 
@@ -11,8 +16,14 @@ import type { Subject } from './core/model';
  */
 type Markers = { readonly marker: string; readonly record: string };
 
+type Mention = { readonly account: string; readonly words: string };
+
 type SharedComments = {
   mention(page: Subject, account: AccountId, words: string, markers: Markers): Promise<void>;
+  /** Writes nothing, and returns false, if another notification has mentioned the person in the shared comment. */
+  mentionOnce(page: Subject, account: AccountId, words: string, markers: Markers): Promise<boolean>;
+  /** Replaces the words of a mention, unless its comment was deleted or now shows the outcome. */
+  reword(page: Subject, words: string, marker: string): Promise<void>;
   /** Replaces the requests with their outcome. */
   conclude(page: Subject, outcome: AdfDocument, markers: Markers): Promise<void>;
 };
@@ -25,7 +36,7 @@ export function createSharedComments(confluence: Confluence): SharedComments {
   let lastWrite: Promise<unknown> = Promise.resolve();
 
   /** Runs writes one at a time. Notifications are sent in parallel, and each would otherwise create its own comment. */
-  function serialized(write: () => Promise<void>): Promise<void> {
+  function serialized<T>(write: () => Promise<T>): Promise<T> {
     const next = lastWrite.then(write, write);
     lastWrite = next;
     return next;
@@ -42,16 +53,44 @@ export function createSharedComments(confluence: Confluence): SharedComments {
     }
   }
 
+  async function addMention(
+    page: Subject,
+    shared: PageComment | undefined,
+    { account, words, marker, record }: Mention & Markers,
+  ): Promise<void> {
+    const marked = markedLine(page, { account, words }, marker);
+    if (shared === undefined) return confluence.addPageComment(page, document(marked), record);
+    const isNewlyMentioned = !shared.mentioned.includes(account);
+    if (isNewlyMentioned && (await tryToEdit(shared, [marked, ...shared.blocks]))) return;
+    await confluence.addPageComment(page, document(paragraph(...lineOf({ account, words }))), marker);
+  }
+
   return {
-    mention: (page, account, words, { marker, record }) =>
+    mention: (page, account, words, markers) =>
+      serialized(async () =>
+        addMention(page, await confluence.findPageComment(page.id, markers.record), { account, words, ...markers }),
+      ),
+
+    mentionOnce: (page, account, words, markers) =>
       serialized(async () => {
-        const line = [mention(account), ...text(` ${words} `)];
-        const marked = paragraph(...line, markerLink('Open page', page, marker));
-        const shared = await confluence.findPageComment(page.id, record);
-        if (shared === undefined) return confluence.addPageComment(page, document(marked), record);
-        const isNewlyMentioned = !shared.mentioned.includes(account);
-        if (isNewlyMentioned && (await tryToEdit(shared, [marked, ...shared.blocks]))) return;
-        await confluence.addPageComment(page, document(paragraph(...line)), marker);
+        const shared = await confluence.findPageComment(page.id, markers.record);
+        if (shared?.mentioned.includes(account)) return hasMarkerLink(shared.blocks, markers.marker);
+        await addMention(page, shared, { account, words, ...markers });
+        return true;
+      }),
+
+    reword: (page, words, marker) =>
+      serialized(async () => {
+        const comment = await confluence.findPageComment(page.id, marker);
+        if (comment === undefined) return;
+        const blocks = comment.blocks.map((block) => {
+          const [account] = mentionedInBlock(block);
+          if (account === undefined) return block;
+          if (hasMarkerLink(block, marker)) return markedLine(page, { account, words }, marker);
+          // A separate comment has one mention, and its marker in the line below.
+          return comment.mentioned.length === 1 ? paragraph(...lineOf({ account, words })) : block;
+        });
+        if (!(await tryToEdit(comment, blocks))) throw new TransientError('comment-changed');
       }),
 
     conclude: (page, outcome, { marker, record }) =>
@@ -71,3 +110,8 @@ export function createSharedComments(confluence: Confluence): SharedComments {
       }),
   };
 }
+
+const lineOf = ({ account, words }: Mention) => [mention(account), ...text(` ${words} `)];
+
+const markedLine = (page: Subject, line: Mention, marker: string) =>
+  paragraph(...lineOf(line), markerLink('Open page', page, marker));

@@ -204,6 +204,8 @@ export function createSubjects({ store, jira, confluence }: Deps) {
     setLabel,
     apply,
     mention,
+    mentionOnce: sharedComments.mentionOnce,
+    rewordMention: sharedComments.reword,
   };
 }
 

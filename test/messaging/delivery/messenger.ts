@@ -122,6 +122,7 @@ export function givenMessenger({
       },
       update: (context) => call('update', context),
       draft: async () => undefined,
+      reword: (context) => call('reword', context),
       retract: (context) => call('retract', context),
       email: (context) => call('email', context),
       comment: (context) => call('comment', context).then(() => void calls.push(mayExist(context))),

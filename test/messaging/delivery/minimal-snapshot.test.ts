@@ -64,7 +64,7 @@ function given(personOf = personInSlack, loadSnapshot: () => Promise<Snapshot | 
       email: createEmailSurface({
         jira: { notify: async () => {}, fetchEmails: async () => new Map([[BEN, 'ben@lighthouse.example']]) },
         mail: { isConfigured: async () => true, send: async ({ to, text }) => void sent.push(`${to}: ${text}`) },
-        subjects: { mention: async () => {} },
+        subjects: { mention: async () => {}, mentionOnce: async () => true },
       }),
     },
   });

@@ -119,7 +119,7 @@ async function send(template: Template, subject: Subject, after?: CustomText): P
           fetchEmails: async () => new Map([[BEN, 'ben@lighthouse.example']]),
         },
         mail: { isConfigured: async () => true, send: email },
-        subjects: { mention: unused },
+        subjects: { mention: unused, mentionOnce: unused },
       }),
     },
   }).notify(snapshotOf(template, subject), { created: PLANNED, updated: [] });

@@ -44,20 +44,15 @@ export function confluenceComments(calls: ProductCalls) {
         limit: COMMENT_PAGE_SIZE,
       }),
     );
-    // The quote ends the link's URL in the JSON, so that the marker `a1` doesn't match `a12`.
-    const linkEnding = `${toFragment(marker)}"`;
     const { results } = readOrThrow(comments, body, 'confluence comments');
-    const found = results.find((comment) => comment.body.atlas_doc_format?.value.includes(linkEnding));
+    const found = results.find((comment) => comment.body.atlas_doc_format?.value.includes(linkEndingOf(marker)));
     if (found?.body.atlas_doc_format === undefined) return undefined;
     const { content: blocks } = readOrThrow(
       commentBody,
       parseJson(found.body.atlas_doc_format.value),
       'confluence comment',
     );
-    const mentioned = blocks
-      .flatMap((block) => inlineNodes.safeParse(block).data?.content ?? [])
-      .flatMap(({ type, attrs }) => (type === 'mention' ? (attrs?.id ?? []) : []));
-    return { id: found.id, version: found.version.number, blocks, mentioned };
+    return { id: found.id, version: found.version.number, blocks, mentioned: blocks.flatMap(mentionedInBlock) };
   }
 
   return {
@@ -91,6 +86,17 @@ export function confluenceComments(calls: ProductCalls) {
 
 export const markerLink = (label: string, page: { readonly url: string }, marker: string): AdfInline =>
   link(label, `${page.url}${toFragment(marker)}`);
+
+export const mentionedInBlock = (block: unknown): readonly string[] =>
+  (inlineNodes.safeParse(block).data?.content ?? []).flatMap(({ type, attrs }) =>
+    type === 'mention' ? (attrs?.id ?? []) : [],
+  );
+
+export const hasMarkerLink = (block: unknown, marker: string): boolean =>
+  JSON.stringify(block).includes(linkEndingOf(marker));
+
+/** The quote ends the link's URL in the JSON, so that the marker `a1` doesn't match `a12`. */
+const linkEndingOf = (marker: string): string => `${toFragment(marker)}"`;
 
 /** Keeps only characters that no editor re-encodes. */
 const toFragment = (marker: string) => `#baton-${marker.replace(/[^\w.-]/g, '.')}`;

@@ -52,6 +52,8 @@ const REASON_TEXTS: Record<string, string> = {
   'excluded-last-editor': 'This person edited the page, and the step excludes its editors.',
   'excluded-earlier-deciders': 'This person decided another step, and the two steps need different people.',
   'excluded-inactive': 'This person had no active account.',
+  'reminded-in-comment':
+    'A comment on the page has already reminded this person. Further reminders need Slack or an email service.',
   'told-in-channel': 'This person was asked in the channel.',
   'not-in-channel': 'Slack didn’t list this person as a member of the channel.',
   'not-mentioned': 'The message in the channel didn’t mention this person.',

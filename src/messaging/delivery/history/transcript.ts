@@ -12,7 +12,7 @@ export const MAX_TRANSCRIPT_BYTES = 1_500;
 type Recording = {
   readonly context: DeliveryContext;
   /** The fields to store in the history after a successful attempt. */
-  stamp(at: Instant): Pick<Notification, 'sent' | 'shadow' | 'updatedAt'>;
+  stamp(at: Instant): Pick<Notification, 'sent' | 'shadow' | 'updatedAt' | 'mentionState'>;
 };
 
 /**
@@ -22,6 +22,8 @@ type Recording = {
 export function recordTranscript(context: DeliveryContext): Recording {
   const { row, snapshot } = context;
   if (row.claim?.doing === 'update') return { context, stamp: (at) => ({ updatedAt: at }) };
+  const stampMention = () => ({ mentionState: snapshot.mentionStateOf?.(row) });
+  if (row.claim?.doing === 'reword') return { context, stamp: stampMention };
   const { slack, email, mention, comment, publicComment } = snapshot.texts;
   const people = [...context.people.values()];
   let transcript: Transcript | undefined;
@@ -64,7 +66,11 @@ export function recordTranscript(context: DeliveryContext): Recording {
       if (row.isOwedInSlack) return {};
       // This operation renders a text only for a channel in shadow mode: what would have been posted there.
       if (row.claim?.doing === 'direct') return { shadow: transcript };
-      return { sent: { ...transcript, at, attempts: row.attempts }, updatedAt: undefined };
+      return {
+        sent: { ...transcript, at, attempts: row.attempts },
+        updatedAt: undefined,
+        ...(transcript.isMention && stampMention()),
+      };
     },
   };
 }

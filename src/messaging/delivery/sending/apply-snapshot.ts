@@ -21,7 +21,15 @@ export function applySnapshot(stored: Notification, snapshot: Snapshot): Notific
   const asks = sequence >= row.wanted ? belongsInInbox(row, snapshot) : row.asks;
   if (asks && !row.asks) next = reopenDeadRequest(next);
   if (asks !== row.asks) next = { ...next, asks };
-  return suppressIfObsolete(next, snapshot);
+  return suppressIfObsolete(withMentionState(next, snapshot), snapshot);
+}
+
+/** Makes a mention in a comment due if its words are no longer true. Otherwise returns the same row. */
+export function withMentionState(row: Notification, snapshot: Snapshot): Notification {
+  if (!row.sent?.isMention || snapshot.sequence < row.wanted) return row;
+  const mentionState = snapshot.mentionStateOf?.(row);
+  if (mentionState === undefined || mentionState === row.mentionState) return row;
+  return { ...row, mentionState, isRewordOwed: true, wanted: snapshot.sequence };
 }
 
 /** A message that says "Saving your decision…" needs a redraw once no click on it is waiting any more. */

@@ -36,7 +36,7 @@ import { createRowDelivery, type RowDeliveryDeps } from './deliver-row';
 import { needsCopy, planEmailCopies } from './email-copies';
 import { findExternalsInSlack } from './external-readers';
 import { replaceEarlier } from './replace-earlier';
-import { stateNoticeRefs, syncStateNotices } from './state-notices';
+import { isNoticeInComment, stateNoticeRefs, syncStateNotices } from './state-notices';
 
 /**
  * Sends or updates the notifications of one record, and then those that result from them, such as email copies and
@@ -334,6 +334,7 @@ const hasUnresolvedPerson = (people: People): boolean =>
 /** Whether the row is a notice that was just sent, and gets an email copy or has to be tracked by `state-notices.ts`. */
 function needsFollowUp(row: Notification, before: Notification | undefined, { endCheckOf }: Snapshot): boolean {
   if (row.kind !== 'notice' || isPosted(before)) return false;
+  if (isNoticeInComment(row)) return before?.sent === undefined;
   const reportsState = endCheckOf?.(row) !== undefined;
   if (isPosted(row)) return reportsState || needsCopy(row);
   return reportsState && row.asks && row.progress.status !== before?.progress.status;

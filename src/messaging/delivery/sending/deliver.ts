@@ -72,7 +72,7 @@ export function createDelivery(deps: Deps) {
     const existing = notifications.existing(record, await store.getMany(notifications.refsTo(record, plan)));
     return plan.filter((planned) => {
       const row = existing(planned);
-      if (planned.isOnlyForList && row?.listedIn === undefined) return false;
+      if (planned.isOnlyForList && row?.listedIn === undefined && !row?.sent?.isMention) return false;
       return row !== undefined && mayNeedUpdate(row) && !showsOnlyLink(row, { hasOutcome });
     });
   }

@@ -1,6 +1,7 @@
 import { type AccountId, isExternal, type PersonId } from '../../../base/shared/brand';
 import { PermanentError } from '../../../base/shared/errors';
 import type { Subjects } from '../../../site/subjects/subjects';
+import { REMINDED_IN_COMMENT } from '../../core/model';
 import { accessIn } from '../../core/stored-access';
 import { createEmailSender, type EmailSenderDeps } from './senders';
 import { type DeliveryContext, markerOf, requirePart, type Surfaces } from './surfaces';
@@ -13,7 +14,7 @@ export function createEmailSurface({
   jira,
   mail,
   subjects,
-}: EmailSenderDeps & { subjects: Pick<Subjects, 'mention'> }): Surfaces['email'] {
+}: EmailSenderDeps & { subjects: Pick<Subjects, 'mention' | 'mentionOnce'> }): Surfaces['email'] {
   const { sendEmail, sendThroughJira } = createEmailSender({ jira, mail });
 
   return async function email(context) {
@@ -46,13 +47,16 @@ export function createEmailSurface({
   /** Apps can't send email through Confluence, but Confluence does notify people mentioned in a comment. */
   async function sendAboutPage(context: DeliveryContext, recipient: AccountId): Promise<void> {
     const { snapshot, row } = context;
-    if (!(await mail.isConfigured())) {
-      return subjects.mention(requirePart(snapshot.subject), recipient, requirePart(snapshot.texts.mention)(context), {
-        ...markerOf(row),
-        record: row.record,
-      });
-    }
-    await sendThroughService(context, recipient);
+    if (await mail.isConfigured()) return sendThroughService(context, recipient);
+
+    const page = requirePart(snapshot.subject);
+    const words = requirePart(snapshot.texts.mention)(context);
+    const group = snapshot.reminderGroupOf?.(row);
+    if (group === undefined) return subjects.mention(page, recipient, words, { ...markerOf(row), record: row.record });
+    // Confluence doesn't notify a person who can't open the page, so that mention mustn't use up their reminder.
+    const record = `${row.record}-${group}${row.hidden ? '-unseen' : ''}`;
+    const isMentioned = await subjects.mentionOnce(page, recipient, words, { marker: row.key, record });
+    if (!isMentioned) throw new PermanentError(REMINDED_IN_COMMENT);
   }
 
   async function sendThroughService(context: DeliveryContext, to: PersonId): Promise<void> {
@@ -60,3 +64,10 @@ export function createEmailSurface({
     await sendEmail(to, await snapshot.texts.email(context), { key: row.key });
   }
 }
+
+export const createRewordSurface =
+  (subjects: Pick<Subjects, 'rewordMention'>): Surfaces['reword'] =>
+  (context) => {
+    const { subject, texts } = context.snapshot;
+    return subjects.rewordMention(requirePart(subject), requirePart(texts.mention)(context), context.row.key);
+  };

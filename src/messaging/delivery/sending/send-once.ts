@@ -8,7 +8,13 @@ import type { Directory } from '../../../site/people/directory';
 import type { SubjectAccess } from '../../../site/subjects/access/access';
 import { IN_SHADOW } from '../../core/delivery';
 import { explanationOf } from '../../core/explanation';
-import { isChannelNotice, type Notification, type Reason, type SlackMessage } from '../../core/model';
+import {
+  isChannelNotice,
+  type Notification,
+  REMINDED_IN_COMMENT,
+  type Reason,
+  type SlackMessage,
+} from '../../core/model';
 import { isTooLateToRepeat } from '../../core/next-action';
 import { clicksOn, type Snapshot, urgencyOf } from '../../core/notifier';
 import { accessIn, type StoredAccess, toStoredAccess } from '../../core/stored-access';
@@ -60,7 +66,8 @@ export async function sendOnce(deps: SendOnceDeps, context: DeliveryContext, isB
   const message = { ...row, isBulk, ...urgencyOf(snapshot, row) };
   const result = await attempt(clock, message, async (): Promise<SendResult> => {
     if (isTooLateToRepeat(row, clock.now())) throw new UnknownOutcomeError('mail-unanswered');
-    if (!addsOnlyClickProgress(row, snapshot)) storedAccess = await checkAccess(deps, context);
+    // A comment is read only by those who can open its page.
+    if (doing !== 'reword' && !addsOnlyClickProgress(row, snapshot)) storedAccess = await checkAccess(deps, context);
 
     const reason = await findReasonNotToSend({ ...row, ...storedAccess }, snapshot);
     if (reason) return { type: 'dropped', reason };
@@ -72,6 +79,8 @@ export async function sendOnce(deps: SendOnceDeps, context: DeliveryContext, isB
   if (result.ok) return result.value;
 
   const { error, verdict, at, isRateLimited } = result.error;
+  if (verdict.type === 'give-up' && verdict.reason === REMINDED_IN_COMMENT)
+    return { type: 'dropped', reason: verdict.reason };
   log.warn('delivery-failed', {
     notification: row.key,
     ...snapshot.logFields,

@@ -5,6 +5,7 @@ import { isShownInSlack, type Notification, type PlannedNotification } from '../
 import type { Snapshot } from '../../core/notifier';
 import { belongsInInbox } from '../../core/obsolete';
 import { type NotificationStore, notificationKey } from '../store';
+import { withMentionState } from './apply-snapshot';
 
 /**
  * Some notices report a state that can end, such as a step that is stuck. When it ends or comes back, the notice is
@@ -53,7 +54,7 @@ export async function syncStateNotices(
   const { record, endCheckOf } = snapshot;
   const tracked = storedKeys.safeParse(values.get(trackingKey(record))).data ?? [];
   const isVisibleStateNotice = (row: Notification): boolean =>
-    (isShownInSlack(row) || row.asks) && endCheckOf?.(row) !== undefined;
+    ((isShownInSlack(row) || row.asks) && endCheckOf?.(row) !== undefined) || isNoticeInComment(row);
   const added = delivered.flatMap((row) =>
     row && isVisibleStateNotice(row) && !tracked.includes(row.key) ? [row.key] : [],
   );
@@ -71,17 +72,23 @@ export async function syncStateNotices(
   for (const row of notices.filter(({ wanted }) => wanted <= snapshot.sequence)) {
     const hasStateEnded = endCheckOf?.(row);
     const isResolved = (await hasStateEnded?.(row, loadRows)) || undefined;
-    if (isResolved === row.isResolved) continue;
+    const next = withMentionState(withState(row, isResolved, snapshot), snapshot);
+    if (next === row) continue;
 
     const isBeingSent = row.claim !== undefined;
-    const stored = isBeingSent ? undefined : await notifications.replace(withState(row, isResolved, snapshot));
+    const stored = isBeingSent ? undefined : await notifications.replace(next);
     if (stored === undefined) unsure.push(row.key);
     else changed.push(stored);
   }
   return { changed, unsure };
 }
 
+/** Any notice in a page's comment is tracked, because all of the page's readers go on seeing it. */
+export const isNoticeInComment = ({ kind, mentionState }: Notification): boolean =>
+  kind === 'notice' && mentionState !== undefined;
+
 function withState(row: Notification, isResolved: true | undefined, snapshot: Snapshot): Notification {
+  if (isResolved === row.isResolved) return row;
   // Delivery updates a notice only if it has `isKept`.
   const next: Notification = { ...row, isResolved, isKept: true };
   // Without a message to redraw, the row isn't due, so after a crash nothing would take it out of the inbox.

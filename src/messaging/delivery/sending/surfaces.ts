@@ -21,6 +21,8 @@ export type Surfaces = {
   retract(context: DeliveryContext): Promise<void>;
   email(context: DeliveryContext): Promise<void>;
   comment(context: DeliveryContext): Promise<void>;
+  /** Edits the mention that stood in for an email. */
+  reword(context: DeliveryContext): Promise<void>;
   /** Writes the entity properties that make the subject searchable. */
   property(context: DeliveryContext): Promise<void>;
   /** Runs an action on the subject, such as a transition or a label. */

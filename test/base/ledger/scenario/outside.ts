@@ -82,6 +82,7 @@ export function createOutsideSurfaces(outside: Outside, chance: Chance, turn: ()
         message.shown = telling.snapshot.sequence;
         message.asks = hasButtons(telling);
       }),
+    reword: async () => undefined,
     retract: (telling) =>
       call(telling, () => {
         messageOf(telling).asks = false;

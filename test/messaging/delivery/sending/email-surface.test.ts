@@ -36,6 +36,7 @@ function given(response: ProductResponse = { status: 204, body: undefined }, con
       },
     },
     subjects: {
+      mentionOnce: async () => true,
       async mention(...said) {
         mentions.push(said);
       },
@@ -158,7 +159,7 @@ it('has an unknown outcome if Jira does not respond', async () => {
   const email = createEmailSurface({
     jira,
     mail,
-    subjects: { mention: async () => {} },
+    subjects: { mention: async () => {}, mentionOnce: async () => true },
   });
 
   expect(await outcomeOf(email(contextOf()))).toBeInstanceOf(UnknownOutcomeError);
