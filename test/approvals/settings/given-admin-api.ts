@@ -70,6 +70,7 @@ export function givenAdmin(scenario: Scenario = {}) {
     fieldList: {
       fetchAll: async () => new Map(FIELDS.map((each) => [each.id, { ...each, ownIn: [] }])),
       findSpaces: async () => [],
+      confirmDeleted: async (ids) => ids,
       fetchSpaceKeys: async () => new Map(),
     },
     subjects: {
