@@ -1,4 +1,4 @@
-import type { Sandbox } from '../../sandbox/sandbox';
+import type { Sandbox, SandboxOptions } from '../../sandbox/sandbox';
 import type { SlackMessage } from '../../sandbox/slack/model';
 import { accountId, defaultWorld, person, slackUserId, type World } from '../../sandbox/world/world';
 import type { Answer } from '../../src/app/contract';
@@ -37,8 +37,8 @@ export type Company = ReturnType<typeof companyIn>;
 export type Scene = readonly [time: string, play: () => Promise<unknown>];
 
 /** Opens a sandbox, which the caller has to close. `content` has the spaces, pages, groups, and further people that the story needs. */
-export async function createCompany(content: Partial<World>): Promise<Company> {
-  const sandbox = await openSandbox({ world: worldWith(content) });
+export async function createCompany(content: Partial<World>, options: SandboxOptions = {}): Promise<Company> {
+  const sandbox = await openSandbox({ world: companyWorldWith(content), ...options });
   return companyIn(sandbox);
 }
 
@@ -46,7 +46,7 @@ export async function createCompany(content: Partial<World>): Promise<Company> {
 export const copyCompany = async ({ sandbox, countRequests }: Company): Promise<Company> =>
   companyIn(await openSandbox({ from: sandbox.snapshot() }), countRequests());
 
-function worldWith({ people: others = [], ...content }: Partial<World>): World {
+export function companyWorldWith({ people: others = [], ...content }: Partial<World>): World {
   const people = Object.entries(NAMES).map(([who, name]) => person(who, name, { admin: who === 'ada' }));
   const members = Object.entries(NAMES).map(([who, name]) => ({
     userId: slackUserId(who),

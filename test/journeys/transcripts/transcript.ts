@@ -19,7 +19,7 @@ export async function expectTranscripts(company: Company, folder: string, reader
 }
 
 /** What a person did and got. Of the channel, it has only the first line of each post that mentions them. */
-function readAs(company: Company, who: Name): readonly Entry[] {
+export function readAs(company: Company, who: Name): readonly Entry[] {
   const { conversations, names } = company.slackOf(who);
   const messages = conversations.flatMap(({ kind, messages }) =>
     messages.flatMap((message): Entry[] => {
@@ -31,8 +31,9 @@ function readAs(company: Company, who: Name): readonly Entry[] {
       return [{ at, heading: 'Mention in the channel', body, notifies: true }];
     }),
   );
-  const emails = company.sandbox.mail
-    .all()
+  const { mail } = company.sandbox;
+  // Without an email service, a mention in a comment takes the place of an email about a page.
+  const emails = [...mail.all(), ...mail.ofProducts().filter(({ via }) => via === 'confluence-mention')]
     // Jira sends to an account, and an email service to an address.
     .filter(({ to }) => to.accountId === accountId(who) || to.address === person(who, who).email)
     .map(({ at, subject, text }) => ({ at, heading: `Email: ${subject}`, body: withoutLinks(text), notifies: true }));
@@ -94,8 +95,8 @@ function print(entries: readonly Entry[]): string {
 }
 
 /** Opens a sandbox for one long story. */
-export async function openCompany(content: Parameters<typeof createCompany>[0]): Promise<Company> {
-  const company = await createCompany(content);
+export async function openCompany(...setUp: Parameters<typeof createCompany>): Promise<Company> {
+  const company = await createCompany(...setUp);
   onTestFinished(() => company.sandbox.close());
   return company;
 }

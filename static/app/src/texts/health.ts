@@ -109,7 +109,7 @@ export const healthTexts = {
     openMail: 'Open email settings',
     oldKey: 'Its key is older than 90 days.',
     replaceKey: 'Create a new one at the email service, and enter it in Baton.',
-    chooseMail: 'Choose an email service, and enter its key.',
+    chooseMail: 'If there are any, choose an email service, and enter its key.',
     openFailed: 'See and resend',
     openHistory: 'Open History',
     definition: (name: string): string => `The definition “${name}”`,
