@@ -14,7 +14,7 @@ import { restartsOnce } from '../core/verdict/follow-up';
 import type { RefusalReason } from '../notify/words/refusals';
 import { type EditorPreviewDeps, previewEditors } from '../process/editors/starting-editors';
 import { resolveCommandRole } from '../process/read-fresh';
-import { checkRestart, type RequestDeps, renewDueDate } from '../process/request';
+import { checkRestart, chooseRestartDueDate, type RequestDeps } from '../process/request';
 import type { Roles } from '../process/roles';
 import type { ApprovalUpkeep } from '../process/upkeep';
 import { type Approvals, approvalId, type StartRequest } from '../store/approvals';
@@ -100,7 +100,7 @@ export async function restart(
 
   const { correlation, token } = cause;
   // A script gets no date that it didn't ask for.
-  const due = carried.due ?? (token === undefined ? await renewDueDate(approval, clock.now()) : undefined);
+  const due = await chooseRestartDueDate(approval, carried, { now: clock.now(), renews: token === undefined });
   const begun = await approvals.begin(
     definition,
     {

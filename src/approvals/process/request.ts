@@ -229,9 +229,14 @@ export async function parseDueDate(
   return at - now > MAX_DUE_MS ? err('Choose a date within a year.') : ok({ at, timeZone });
 }
 
-/** The due date for a restart whose earlier one has passed. A request without a due date gets none. */
-export async function renewDueDate({ due }: Approval, now: Instant): Promise<RequesterChoices['due']> {
-  if (due === undefined) return undefined;
+/** If a restart drops the due date, `renews` gives it the proposed one. A request without a due date gets none. */
+export async function chooseRestartDueDate(
+  { due }: Approval,
+  carried: RequesterChoices,
+  { now, renews }: { now: Instant; renews: boolean },
+): Promise<RequesterChoices['due']> {
+  const isDropped = due !== undefined && carried.due === undefined;
+  if (!isDropped || !renews) return carried.due;
   const renewed = await parseDueDate({ dueOn: proposedDueDate(now, due.timeZone), timeZone: due.timeZone }, now);
   return renewed.ok ? renewed.value : undefined;
 }

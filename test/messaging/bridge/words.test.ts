@@ -8,6 +8,7 @@ const WAYS: Record<SlackRefusal, RegExp> = {
   'not-connected': OUTSIDE_SLACK,
   deactivated: OUTSIDE_SLACK,
   'is-bot': /Use your own Slack account/,
+  'linked-twice': /remove one link/,
   'not-your-message': /open the work item or page/,
   'message-unknown': /Open the work item or page/,
   'message-replaced': /newer message/,

@@ -1,7 +1,6 @@
 import type { Instant, PersonId } from '../../../base/shared/brand';
 import { err, ok, type Result } from '../../../base/shared/result';
-import { proposedDueDate } from '../../../base/shared/steps/proposed-due-date';
-import { dateFormatterFor } from '../../../base/time/dates';
+import { isWithinProposedTime } from '../../../base/shared/steps/proposed-due-date';
 import type { ApprovalCommand, ApprovalRefusal, Staffing } from '../command';
 import type { ApprovalEvent } from '../event';
 import type { Approval, PendingApproval, Step } from '../model';
@@ -96,7 +95,7 @@ function withRestartedReminders(step: Step, awaySince: Instant, at: Instant): St
 
 /** Whether a direct request has no more time than Baton proposes. Such a date doesn't say that the requester can wait. */
 const hasEarlyDueDate = ({ due, startedAt }: Approval): boolean =>
-  due !== undefined && dateFormatterFor(due.timeZone)(due.at) <= proposedDueDate(startedAt, due.timeZone);
+  due !== undefined && isWithinProposedTime(startedAt, due);
 
 /**
  * Notifies once per absence that lasts past the due date. If that date is early, or none is coming up, an absence of
