@@ -9,7 +9,10 @@
 export type KeptOfAssignment = {
   _: 'siteUrl asked counted wasRouted wasDeferred isRenamed isAccessUnknown targets withdrawn explainedAt';
   /** The view replaces the title. */
-  item: 'id key title space createdAt updatedAt progress assignee status isFlagged security';
+  item: {
+    _: 'id key title space createdAt updatedAt progress assignee status isFlagged security';
+    display: 'priority type at';
+  };
   asks: {
     _: 'kind round to bundle isBackup isAnswered isAccepted declinedAt isShiftOver isTimedOut isPage isRepeated pool';
     endedBy: 'what at priority';

@@ -34,6 +34,8 @@ const item = z.object({
   isFlagged: flag,
   /** The id of its security level. */
   security: maybeText,
+  /** For message templates only, as of Jira's time `at`. Each read sets it, and so does an event that changes it. */
+  display: z.optional(z.object({ priority: maybeText, type: maybeText, at: instant })),
 });
 
 /**
