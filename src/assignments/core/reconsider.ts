@@ -17,6 +17,7 @@ import { type AssignmentTransition, emit, recheckHolder, restoreRule, set, setSe
 import { watchAbsentHolder } from './waiting/absent-holder';
 import { endRelief, syncUrgency, watchDueTimes } from './waiting/attend';
 import { applyDeferral, overridesNotYet, poolToNotify } from './waiting/defer';
+import { watchEmptied } from './waiting/emptied';
 import { reviewPlacement } from './waiting/misplaced';
 import { endRestingChoice } from './waiting/resting-offer';
 import { repeatEscalationIfResumed } from './waiting/resumed';
@@ -61,6 +62,7 @@ const STEPS: readonly ((transition: AssignmentTransition, context: RoutingContex
   rematchWithSkills, // Ends an offer or suggestion that no longer fits the work item or the rules.
   reviewPlacement, // Applies a new rule to held work, and may tell the holder or hand it over.
   syncLeads, // Copies the pool's lead and stand-ins, so it precedes the steps that ask them.
+  watchEmptied, // Asks the lead or the person on call about work whose assignee was removed in Jira.
   reviewNomineeAndHolder, // Ends an expired offer or suggestion, and takes work from people who can't keep it.
   applyDeferral, // Holds the search back while a rule says to wait, such as for an approval.
   watchStart, // Runs the holder's time to start, and sends its reminders.

@@ -60,7 +60,7 @@ const reason = z.optional(z.string());
 const workItemId = z.optional(z.string().check(z.regex(/^\d{1,18}$/, 'must be the id of a work item')));
 const actInput = z.object({
   action: z.discriminatedUnion('type', [
-    z.object({ type: z.enum(['accept', 'hand-over', 'route-again']) }),
+    z.object({ type: z.enum(['accept', 'hand-over', 'route-again', 'leave-unassigned']) }),
     z.object({ type: z.literal('reassign'), to, pool: z.optional(z.string()), reason }),
     z.object({ type: z.literal('assign'), to, reason }),
     z.object({ type: z.literal('take-over'), reason }),
