@@ -61,5 +61,7 @@ export const REFUSALS = [
   'no-access',
   'access-unknown',
   'left-pool',
+  /** The chosen pool is off or in shadow mode. */
+  'pool-off',
 ] as const;
 export type AssignmentRefusal = (typeof REFUSALS)[number];

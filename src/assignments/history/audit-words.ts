@@ -34,6 +34,7 @@ const REFUSED: Record<EventOf<'refused'>['because'], string> = {
   'no-access': 'they couldn’t open the work item',
   'access-unknown': 'Jira didn’t confirm their access',
   'left-pool': 'they had left the pool',
+  'pool-off': 'the chosen pool was off or in shadow mode',
 };
 const REJECTED: Record<EventOf<'rejected'>['because'], string> = {
   declined: 'declined',
