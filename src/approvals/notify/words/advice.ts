@@ -51,10 +51,14 @@ export function adviceOnFix(approval: Approval, reader: PersonId | undefined, fi
 }
 
 /** The owner saved the definition as an admin. That of a direct request is only its requester. */
-export function whichAdminToAsk(approval: Approval, reader: PersonId): TextWithPeople | undefined {
+export function knownAdminFor(approval: Approval, reader: PersonId): AccountId | undefined {
   const { owner } = approval.definition;
-  if (isDirect(approval.definition) || owner === reader || !isAvailableToAsk(approval, owner)) return undefined;
-  return ['Ask ', { person: owner }, ', who owns the definition, or another admin.'];
+  return isDirect(approval.definition) || owner === reader || !isAvailableToAsk(approval, owner) ? undefined : owner;
+}
+
+export function whichAdminToAsk(approval: Approval, reader: PersonId): TextWithPeople | undefined {
+  const person = knownAdminFor(approval, reader);
+  return person && ['Ask ', { person }, ', who owns the definition, or another admin.'];
 }
 
 /** For a reader who has no Request again. A successor has no rights in the old approval, but can start a new one. */
