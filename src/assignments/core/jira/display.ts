@@ -8,7 +8,9 @@ export function noteDisplayEdit(
   { fields = [], facts }: Edit,
   at: Instant,
 ): AssignmentTransition | undefined {
-  const { item, closed } = transition.next;
+  const { item, closed, routing } = transition.next;
+  // No message is about work that was never routed, and routing it takes a read.
+  if (routing === undefined) return undefined;
   const priority = fields.includes('priority') ? facts?.priority?.[0] : undefined;
   const type = fields.includes('issuetype') ? facts?.type?.[0] : undefined;
   if (priority === undefined && type === undefined) return undefined;
