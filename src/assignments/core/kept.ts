@@ -9,10 +9,7 @@
 export type KeptOfAssignment = {
   _: 'siteUrl asked counted wasRouted wasDeferred isRenamed isAccessUnknown targets withdrawn explainedAt';
   /** The view replaces the title. */
-  item: {
-    _: 'id key title space createdAt updatedAt progress assignee status isFlagged security';
-    display: 'priority type at';
-  };
+  item: 'id key title space createdAt updatedAt progress assignee status isFlagged security';
   asks: {
     _: 'kind round to bundle isBackup isAnswered isAccepted declinedAt isShiftOver isTimedOut isPage isRepeated pool';
     endedBy: 'what at priority';
@@ -24,7 +21,7 @@ export type KeptOfAssignment = {
   escalation: 'round to because departure';
   attention: KeptOfBrief | 'reprioritizedAt resumedAt warned handled';
   write: 'status since replaces retryAt correlation';
-  released: KeptOfRelease;
+  released: 'at by wasUnassigned';
   closed: 'at by isDeleted';
   unread: { _: 'by isFound transitionAt overwritten notBefore'; assigned: 'at to by' };
   matched: 'table rule checksums pool';
@@ -54,13 +51,11 @@ type KeptOfSearch = {
   waited: 'ruleName until approvals';
   paging: { _: 'since widenAt leadAt'; routing: KeptOfRouting; pages: 'to round why pool askedAt repeatAt' };
   askedIn: 'pool isOnCall';
-  release: KeptOfRelease;
+  release: 'at by';
   interrupted: 'who minutesLeft';
   gone: 'who because';
   change: 'what at priority';
 };
-
-type KeptOfRelease = 'at by wasUnassigned isInJira wasForOnCall escalateAt';
 
 type KeptOfRouting =
   | 'table rule ruleName pool poolName lead standIns standInsChangeAt isOnCall takesBack comments startMinutes'

@@ -10,7 +10,6 @@ import { partName } from '../../../site/subjects/core/change-text';
 import { sectionsAsReadBy } from '../../../site/subjects/core/comparison/change-section';
 import type { ContentChange } from '../../../site/subjects/core/model';
 import type { FieldNames } from '../../../site/subjects/reading/field-names';
-import { closingVersionOf } from '../../core/content/page-versions';
 import { stepOverdueSince } from '../../core/deadlines/overdue';
 import { isDirect } from '../../core/direct';
 import type { Approval, Step } from '../../core/model';
@@ -110,7 +109,7 @@ export function say(source: MessageSource, type: MessageType, values: Values = {
     overdueSince: duePhrase(approval, overdueSince),
     since: step?.status === 'open' ? step.openedAt : undefined,
   };
-  const version = closingVersionOf(approval);
+  const { version } = approval.basis;
   const fieldValues = { ...detailsFor(approval, row), version: version === undefined ? undefined : [`${version}`] };
   return {
     ...statementOf(approval, type, { ...common, ...values }),

@@ -1,7 +1,6 @@
 import { entryOf } from '../../../base/shared/parse';
 import type { Assignment, AssignmentChange, Routing } from '../../schema/assignment-schema';
 import type { RoutingRule } from '../../schema/table-schema';
-import { isEmptied } from '../assignment';
 import { approvalsTestedBy, type ItemFacts, type Match, type RulesInForce } from '../choose/match';
 import { isPassedOn } from '../choose/resolve';
 import {
@@ -37,11 +36,10 @@ const CHANGE_BY_FIELD: Readonly<Record<string, AssignmentChange['what']>> = {
 };
 
 /** Whether a change of the work item's facts can affect the assignment. */
-export function dependsOnFacts(assignment: Assignment): boolean {
-  const { closed, withdrawn, routing, search, holder } = assignment;
+export function dependsOnFacts({ closed, withdrawn, routing, search, holder }: Assignment): boolean {
   if (closed !== undefined || withdrawn === 'turned-off') return false;
   const isHeldUnderRule = routing !== undefined && holder !== undefined;
-  return withdrawn === 'shadow' || search !== undefined || isHeldUnderRule || isEmptied(assignment);
+  return withdrawn === 'shadow' || search !== undefined || isHeldUnderRule;
 }
 
 /** Makes the router read the work item and match it again. */

@@ -42,8 +42,10 @@ export function Nothing({ title, text, clear, searchFurther }: NothingProps): Re
     </div>
   );
   return (
-    <Empty title={title} action={actions}>
-      {text}
-    </Empty>
+    <div role="status">
+      <Empty title={title} action={actions}>
+        {text}
+      </Empty>
+    </div>
   );
 }

@@ -8,21 +8,16 @@ const texts = formTexts.sentence;
 
 const MAX_VALUES = 4;
 
-type Quote = (name: string) => string;
+/** Describes a condition as part of a sentence: `Work type is Bug and (Priority is High or Label is vip)`. */
+export const describeCondition = (condition: Condition, fields: readonly NamedChoice[]): string =>
+  describe(toGroup(condition, ''), fields, false);
 
-/** Describes a condition as part of a sentence: `Work type is “Bug” and (Priority is “High” or Label is “vip”)`. */
-export const describeCondition = (
-  condition: Condition,
-  fields: readonly NamedChoice[],
-  quote: Quote = texts.quoted,
-): string => describe(toGroup(condition, ''), fields, quote, false);
-
-function describe(node: Node, fields: readonly NamedChoice[], quote: Quote, isNested: boolean): string {
-  if (node.type === 'question') return describeQuestion(node, subjectOf(node.question.fact, fields), quote);
+function describe(node: Node, fields: readonly NamedChoice[], isNested: boolean): string {
+  if (node.type === 'question') return describeQuestion(node, subjectOf(node.question.fact, fields));
   const { kind, of } = node;
   const hasSeveral = of.length > 1;
   const text = of
-    .map((each) => describe(each, fields, quote, hasSeveral || isNested))
+    .map((each) => describe(each, fields, hasSeveral || isNested))
     .join(kind === 'all' || kind === 'not-all' ? texts.and : texts.or);
   if (kind === 'none' || kind === 'not-all') return texts.not(text);
   return isNested && hasSeveral ? `(${text})` : text;
@@ -32,12 +27,11 @@ function describe(node: Node, fields: readonly NamedChoice[], quote: Quote, isNe
 const subjectOf = (fact: string, fields: readonly NamedChoice[]): string =>
   fact === 'label' ? texts.label : nameOfFact(fact, fields);
 
-function describeQuestion({ negated, question }: QuestionNode, fact: string, quote: Quote): string {
-  if (isApprovalFact(question.fact))
-    return texts.approved(fact === formTexts.condition.unknownApproval ? fact : quote(fact), negated);
+function describeQuestion({ negated, question }: QuestionNode, fact: string): string {
+  if (isApprovalFact(question.fact)) return texts.approved(fact, negated);
   switch (question.op) {
     case 'is':
-      return texts.is(fact, negated, listValues(question.values.map(quote)) || '…');
+      return texts.is(fact, negated, listValues(question.values) || '…');
     case 'contains':
       return texts.contains(fact, negated, listValues(question.values.map(texts.quoted)) || '…');
     case 'exists':

@@ -217,9 +217,11 @@ function Options<Value>(props: OptionsProps<Value>): ReactElement {
           </button>
         ))}
       </div>
-      <p className={footer ? 'subtle' : 'visually-hidden'} role="status">
-        {footer || texts.results(shown.length)}
-      </p>
+      {footer && (
+        <p className="subtle" role="status">
+          {footer}
+        </p>
+      )}
     </div>
   );
 }
