@@ -12,7 +12,7 @@ const PATIENCE = { timeout: 180_000, interval: 250 };
 /** Runs the script of `npm run dev` in a copy of the checkout, which the test can edit. */
 function startInCopy() {
   const folder = mkdtempSync(join(tmpdir(), 'baton-dev-'));
-  for (const name of ['src', 'sandbox', 'static', 'docs', 'manifest.yml', 'package.json', 'tsconfig.json'])
+  for (const name of ['src', 'sandbox', 'static', 'docs', 'LICENSE', 'manifest.yml', 'package.json', 'tsconfig.json'])
     cpSync(join(ROOT, name), join(folder, name), { recursive: true, filter: (path) => basename(path) !== 'dist' });
   symlinkSync(join(ROOT, 'node_modules'), join(folder, 'node_modules'));
   const env = { PATH: process.env.PATH, PORT: '0', NO_COLOR: '1' };
