@@ -736,7 +736,7 @@ paths:
         "404": { $ref: "#/components/responses/Failure", description: "`no-assignment`, `no-pool`" }
         "409":
           $ref: "#/components/responses/Failure"
-          description: "`closed`, `not-routed`, `same-person`, `not-assignable`"
+          description: "`closed`, `not-routed`, `same-person`, `not-assignable`, `pool-off`"
         default: { $ref: "#/components/responses/Failure" }
   /v1/assignments/{assignment}/release:
     post:

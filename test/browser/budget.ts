@@ -2,10 +2,12 @@ import type { Page } from 'playwright-core';
 
 const sum = (counts: readonly number[]): number => counts.reduce((all, each) => all + each, 0);
 
+/** Only screen readers get the result of a search. */
+const VISIBLE_TEXT = `document.body?.innerText.replace(document.getElementById('search-result')?.textContent ?? '', '') ?? ''`;
+
 /** Counts the words in the page and its frames, including those below the window. */
 export async function wordsOn(page: Page): Promise<number> {
-  // biome-ignore lint/performance/useDomNodeTextContent: only visible words count.
-  const texts = await Promise.all(page.frames().map((frame) => frame.locator('body').innerText()));
+  const texts = await Promise.all(page.frames().map((frame) => frame.evaluate<string>(VISIBLE_TEXT)));
   return sum(texts.map((text) => text.split(/\s+/).filter((word) => /[\p{L}\p{N}]/u.test(word)).length));
 }
 

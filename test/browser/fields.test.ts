@@ -49,7 +49,7 @@ it('stops a mistyped value once before saving, and Health then lists it', async 
   const { page, sandbox } = opened;
   const { open, savedCondition } = await editOrder(is(DEPARTMENT, 'Engineering'));
   await open();
-  await page.getByRole('button', { name: /Department is Engineering/ }).click();
+  await page.getByRole('button', { name: /Department is “Engineering”/ }).click();
   await page.getByRole('combobox', { name: 'Values' }).fill('Markting');
   await page.keyboard.press('Enter');
 
@@ -69,7 +69,7 @@ it('shows a renamed value by its new name, and saves it without a warning', asyn
   const { open, savedCondition } = await editOrder(is(DEPARTMENT, 'Engineering'));
   sandbox.jira.renameValue(DEPARTMENT.id, 'Engineering', 'Research');
   await open();
-  await page.getByRole('button', { name: /Department is Research/ }).click();
+  await page.getByRole('button', { name: /Department is “Research”/ }).click();
   await page.getByRole('combobox', { name: 'Values' }).fill('Marketing');
   await page.keyboard.press('Enter');
 

@@ -3,13 +3,11 @@ import { storyOf } from '../support/story';
 import { pageForEach } from './page';
 import { followRing, stepOn } from './ring';
 
-// Playwright also tries to install its clock in the mailbox's frame, which runs no scripts.
-const opened = pageForEach({ path: '/', allowed: /^Blocked script execution in 'about:srcdoc'/ });
+const opened = pageForEach({ path: '/' });
 
 it('plays “Email fallback”: Ben gets one email, and the admin sees why', async () => {
   const { page, sandbox } = opened;
   const settings = page.frameLocator('iframe[title="Baton’s settings"]');
-  await page.clock.install();
   await page.getByRole('tab', { name: 'Email fallback' }).click();
 
   await followRing(page, stepOn(page, 'Admins see what is down'));
@@ -20,10 +18,12 @@ it('plays “Email fallback”: Ben gets one email, and the admin sees why', asy
   await warning.waitFor();
   await followRing(page);
 
-  const story = storyOf(sandbox);
-  await story.settle(2);
-  await page.clock.fastForward(60_000);
   await warning.waitFor({ state: 'detached' });
+  await settings.getByRole('row', { name: /Ben Castle.*Emailed instead/ }).waitFor();
+  await page.getByRole('button', { name: 'Health', exact: true }).click();
+  await settings.getByText('Baton is working').waitFor();
+
+  const story = storyOf(sandbox);
   await story.hours(1);
   expect([story.mailsTo('ben').length, story.messages('ben').length]).toEqual([1, 0]);
 });

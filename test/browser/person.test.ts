@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { PEOPLE, step, storyOf } from '../support/story';
 import { seriousFaults } from './axe';
 import { activate, pressOn } from './keys';
-import { addressOf, choose, pageForEach, press } from './page';
+import { addressOf, choose, dialogOn, pageForEach, press } from './page';
 
 const opened = pageForEach();
 
@@ -36,4 +36,44 @@ it('finds a deactivated person, reassigns their approval, and names a delegate f
   await choose(page, 'Delegate for approvals', 'Ben');
   await press(page, 'Save');
   await page.getByText('Entered by Ada').waitFor();
+});
+
+it('tells the requester of a stuck approval whom to ask, and lets that admin repair it in My work', async () => {
+  const { page, sandbox } = opened;
+  const story = storyOf(sandbox);
+  await story.define('Launch', [step(['ben']), step(['dev'], { name: 'Finance' })]);
+  await story.start('Launch', { by: 'cleo' });
+  sandbox.jira.setActive(PEOPLE.dev.accountId, false);
+  await story.decide('ben', 'approve');
+  await story.settle(10);
+  const row = page.getByRole('listitem', { name: 'SHOP-1' });
+
+  await page.goto(addressOf('my-approvals', sandbox, 'cleo'));
+  await row.getByText('Ask Ada Brook, who owns the definition').waitFor();
+  await pressOn(row.locator('[data-title]'));
+  await row.getByRole('button', { name: 'History' }).waitFor();
+  expect(await row.getByText(/deactivated|active account|No longer asked/).count()).toBe(1);
+  expect(await row.getByRole('button', { name: /Restart|Show options/ }).count()).toBe(0);
+
+  await page.goto(addressOf('my-approvals', sandbox, 'ada'));
+  await row.getByText('You can add an approver').waitFor();
+  await press(page, 'Add an approver SHOP-1');
+  await choose(dialogOn(page), 'New approver', 'Ada');
+  await dialogOn(page).getByLabel('Reason').fill('Dev has left.');
+  await press(dialogOn(page), 'Add an approver');
+  await expect.poll(() => story.inbox('cleo')).toEqual([]);
+});
+
+it('lets the requester restart in My work if a rejection has left the step stuck', async () => {
+  const { page, sandbox } = opened;
+  const story = storyOf(sandbox);
+  await story.define('Launch', [step(['ben', 'dev'], { quorum: { type: 'all', fail: 2 } })]);
+  await story.start('Launch', { by: 'cleo' });
+  await story.decide('ben', 'reject', { comment: 'Too early.' });
+  await story.decide('dev', 'approve');
+
+  await page.goto(addressOf('my-approvals', sandbox, 'cleo'));
+  await press(page, 'Restart SHOP-1');
+  await pressOn(dialogOn(page).getByRole('button', { name: /^Restart/ }));
+  await page.getByText('You requested it again').waitFor();
 });

@@ -31,7 +31,7 @@ it('lets a space admin set up routing from nothing by keyboard, within the page�
   await page.keyboard.press('Escape');
   for (const name of ['Ada', 'release-managers']) await pick(page, PICKER, name);
   await pressOn(page.getByRole('switch'), 'Space');
-  await page.getByText('If Priority is Highest, ask the person on call.').waitFor();
+  await page.getByText('If Priority is “Highest”, ask the person on call.').waitFor();
   await page.getByRole('list', { name: 'First turns' }).getByText('Cleo Dale').waitFor();
   await page.getByText('3 of the last 3 work items').waitFor();
   expect(await wordsOn(page)).toBeLessThanOrEqual(200);

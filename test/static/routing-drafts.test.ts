@@ -29,18 +29,27 @@ const HIGH = is('priority', 'High');
 
 describe('a condition', () => {
   it.each<[string, Condition]>([
-    ['Work type is Bug or Task', is('type', 'Bug', 'Task')],
-    ['Work type is not Bug', { op: 'not', of: BUG }],
-    ['Label is a, b, c, d, or 2 others', is('label', ...'abcdef')],
+    ['Work type is “Bug” or “Task”', is('type', 'Bug', 'Task')],
+    ['Work type is not “Bug”', { op: 'not', of: BUG }],
+    ['Label is “a”, “b”, “c”, “d”, or 2 others', is('label', ...'abcdef')],
+    [
+      'Request Type is “Request new hardware” and “Hardware request” isn’t approved',
+      { op: 'all', of: [is('field:request', 'Request new hardware'), { op: 'not', of: is('approval:1', 'approved') }] },
+    ],
     ['Cost has no value', { op: 'not', of: { op: 'exists', fact: 'field:cost' } }],
     ['Cost is not below 5', { op: 'not', of: { op: 'below', fact: 'field:cost', value: 5 } }],
     [
-      'Work type is Bug and (Priority is High or Label is vip)',
+      'Work type is “Bug” and (Priority is “High” or Label is “vip”)',
       { op: 'all', of: [BUG, { op: 'any', of: [HIGH, is('label', 'vip')] }] },
     ],
-    ['not (Work type is Bug and Priority is High)', { op: 'not', of: { op: 'all', of: [BUG, HIGH] } }],
+    ['not (Work type is “Bug” and Priority is “High”)', { op: 'not', of: { op: 'all', of: [BUG, HIGH] } }],
   ])('is described as “%s”', (text, condition) => {
-    expect(describeCondition(condition, [{ id: 'cost', name: 'Cost' }])).toBe(text);
+    const names = [
+      { id: 'cost', name: 'Cost' },
+      { id: 'request', name: 'Request Type' },
+      { id: 'approval:1', name: 'Hardware request' },
+    ];
+    expect(describeCondition(condition, names)).toBe(text);
   });
 });
 

@@ -116,6 +116,15 @@ describe('when no one acts after the upgrade', () => {
     expect(openRequestsTo('ben', 'Silent page')).toHaveLength(1);
   });
 
+  it('has put the work with the emptied assignee on its lead’s list, without a message', async () => {
+    const request = { module: 'my-approvals', functionKey: 'assignments/offers', accountId: account('ada') };
+
+    expect(await site.sandbox.invoke({ ...request, payload: {} })).toMatchObject({
+      value: { leadTasks: [{ title: 'Given back', canLeaveUnassigned: true }] },
+    });
+    expect(allMessages().filter(({ line }) => line.includes('Assignee needed'))).toEqual([]);
+  });
+
   it('has moved no deadline, changed no outcome, and left the emptied assignee empty', () => {
     for (const [title, dueAt] of Object.entries(DEADLINES))
       expect(newestOn(title)?.steps, title).toMatchObject([{ clock: { dueAt } }]);

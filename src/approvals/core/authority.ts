@@ -7,6 +7,7 @@ import type { AdminRole, Approval, CommandCaller } from './model';
 import { inScope } from './scope';
 import { actingRequester, requestersOf } from './steps/stand-in';
 import { hasNoSeat } from './steps/vacancies';
+import { leavesNoApprover } from './turns/asking-editors';
 import { isRespondingEditor, mayTakeOver } from './turns/edit-state';
 import { mayVouch } from './turns/vouching';
 
@@ -47,6 +48,10 @@ export const JIRA_ADMIN: AdminRole = { type: 'jira-admin' };
 
 export const may = (approval: Approval, by: CommandCaller, power: Power, step?: number): boolean =>
   roleWith(approval, by, power, step) !== undefined;
+
+/** Whether the caller may restart, and a restart by them would leave each step an approver. */
+export const mayRestart = (approval: Approval, by: CommandCaller): boolean =>
+  may(approval, by, 'restart') && (mayVouch(approval, by.id) || !leavesNoApprover(approval, by.id));
 
 /** The caller's most privileged role that has this power. */
 const roleWith = (approval: Approval, by: CommandCaller, power: Power, step?: number): Role | undefined =>

@@ -18,7 +18,7 @@ export type ExternalPageContext = {
   readonly comments: ReadonlyMap<number, string>;
 };
 
-/** System colors follow the reader's dark or high-contrast mode. */
+/** System colors follow the reader's dark or high-contrast mode. Screen readers get hidden words for `del` and `ins`. */
 const STYLE = `
 :root{color-scheme:light dark}
 *{box-sizing:border-box}
@@ -54,7 +54,10 @@ blockquote:has(>:first-child:dir(rtl)){direction:rtl}
 .yellow{background:#e2b20330}
 .red,del{background:#e2483d26}
 .green,ins{background:#22a06b2b}
-del,ins{unicode-bidi:isolate}
+del,ins{unicode-bidi:isolate;position:relative}
+:is(del,ins)::before,:is(del,ins)::after{content:"]";position:absolute;width:1px;height:1px;overflow:hidden;clip-path:inset(50%);white-space:nowrap}
+del::before{content:"[removed: "}
+ins::before{content:"[added: "}
 del{color:light-dark(#ae2e24,#fd9891)}
 ins{color:light-dark(#1a6343,#7ee2b8);font-weight:700;text-decoration:none}
 .absent{opacity:.75}
@@ -82,7 +85,7 @@ input{width:1.25rem;height:1.25rem;flex:none;margin:.15rem 0 0}
 textarea{width:100%;font:inherit;padding:.5rem;min-height:4rem}
 .buttons{display:flex;flex-wrap:wrap;gap:.75rem;margin:1rem 0}
 button{font:inherit;font-weight:600;padding:.65rem 1.25rem;min-height:2.75rem;border:2px solid currentColor;border-radius:.4rem;background:Canvas;color:CanvasText;cursor:pointer}
-button[value=approve]{background:CanvasText;border-color:CanvasText;color:Canvas}
+button[value=approve]{background:CanvasText;border-color:CanvasText;color:Canvas;forced-color-adjust:none}
 button:focus-visible,textarea:focus-visible,input:focus-visible,summary:focus-visible{outline:3px solid LinkText;outline-offset:2px}
 `;
 

@@ -143,6 +143,7 @@ const ENTRIES = {
     variables: [...COMMON, 'kind'],
     label: '{{kind}} requested',
     body: 'Baton can’t confirm your access. Decide in {{product}}.',
+    example: { reader: 'unconfirmed' },
   },
   'request-hidden-delegate': {
     name: 'Request to a delegate, without access',

@@ -103,7 +103,7 @@ export const EDIT_ENTRIES = {
     reader: 'Editors, contact person',
     variables: [...COMMON, 'result', 'comment', 'approvedVersion'],
     label: 'Not approved',
-    body: '{{result}}{{#comment}} “{{comment}}”{{/comment}}\nEdit the page, or {{#approvedVersion}}restore version {{approvedVersion}}{{/approvedVersion}}{{^approvedVersion}}request approval again{{/approvedVersion}}.',
+    body: '{{result}}{{#comment}} “{{comment}}”{{/comment}}\nEdit the page, or {{#approvedVersion}}restore version {{approvedVersion}}{{/approvedVersion}}{{^approvedVersion}}restore the approved text{{/approvedVersion}}.',
     example: {
       ...withButton('Request again'),
       values: { result: 'Rejected by Ben Castle.', comment: 'The return period is too short.' },

@@ -61,6 +61,7 @@ import { isOverFor, seatsInvolving } from './planning/closing';
 import { ENDS, isTurnOver } from './planning/notice-ends';
 import type { Topic } from './topics';
 import { passedOn, passedTurnOf, turnNoticeRules } from './turn-notice';
+import { knownAdminFor } from './words/advice';
 
 /**
  * Lists every type of notice: its text (`content`), whom it `asks` to act, when it needn't be sent (`isObsolete`), and
@@ -83,6 +84,18 @@ const isSubjectDeleted: NoticePredicate = (approval) =>
 const withStepName =
   (content: NoticeRenderer): NoticeRenderer =>
   (source, step) => ({ ...content(source, step), facts: stepFacts(source).slice(0, 1) });
+
+/** For a text that gives asking an admin as one way out. */
+const withAdminName =
+  (content: NoticeRenderer): NoticeRenderer =>
+  (source, step) => {
+    const { approval, row } = source;
+    const message = content(source, step);
+    const person = row.recipient && !row.hidden ? knownAdminFor(approval, row.recipient) : undefined;
+    if (person === undefined) return message;
+    const note = phrase`If you need an admin, ask ${{ person }}, who owns the definition.`;
+    return { ...message, notes: [...(message.notes ?? []), note] };
+  };
 
 /** Returns the approver that an access notice is about, or undefined if the notice covers the whole step. */
 function approverIn({ steps }: Approval, notice: PlannedNotification): Approver | undefined {
@@ -180,14 +193,14 @@ const NOTICES = {
     label: 'an overdue step',
     ...turnNoticeRules('chase'),
     quotes: 'open-questions',
-    content: withStepName(overdue),
+    content: withAdminName(withStepName(overdue)),
   },
   unavailable: {
     label: 'an approver who isn’t available',
     ...turnNoticeRules('cover-absence'),
     hasDeadline: true,
     quotes: 'open-questions',
-    content: withStepName(unavailable),
+    content: withAdminName(withStepName(unavailable)),
   },
   'no-access': {
     label: 'a work item or page that Baton can’t open',
@@ -385,7 +398,7 @@ export function noticeMessage(source: MessageSource, step: Step): ApprovalMessag
   const about = subjectOrName(type, source);
   if (row.isResolved) return { ...(endedEditNotice(source) ?? resolved(source)), about };
 
-  const content = type.content(source, step);
+  const content = (type.holdsUpStep ? withAdminName(type.content) : type.content)(source, step);
   const message = { ...content, offers: { remind: offersRemind(type, source, step), ...content.offers }, about };
   return isForRequester(type, source) ? withStandInNote(approval, message) : message;
 }

@@ -1,5 +1,6 @@
 import { type Answer, answered } from '../../base/shared/answer';
 import type { AccountId, Instant } from '../../base/shared/brand';
+import { TransientError } from '../../base/shared/errors';
 import { inParallel } from '../../base/shared/parallel';
 import { call } from '../../features/call';
 import type { InboxSnapshot } from '../../features/first-views/engine';
@@ -23,13 +24,14 @@ import {
   waitingSince,
   waitingView,
 } from '../notify/inbox';
+import { addressedToFixer, whichAdminToAsk } from '../notify/words/advice';
 import { answerNotes } from '../notify/words/answer-notes';
 import { dueDateOf } from '../notify/words/due';
 import { toVoteView } from '../views/approval-view';
 import { toCardView, toDecideView, toRemarkViews } from '../views/card-view';
 import type { InboxEntry, InboxTask } from '../views/contract';
 import { viewExpiryOf } from '../views/expiry';
-import { tiedOptions } from '../views/may-view';
+import { mayApplyFix, tiedOptions } from '../views/may-view';
 import type { PanelContext } from './present';
 import { toRowSubject } from './viewer';
 
@@ -41,10 +43,24 @@ export function createInboxCalls({
   names,
   polledAccess,
   accessToUnread,
-}: Pick<PanelContext, 'loadInbox' | 'names' | 'polledAccess' | 'accessToUnread'>) {
+  roles,
+  clock,
+}: Pick<PanelContext, 'roles' | 'clock' | 'loadInbox' | 'names' | 'polledAccess' | 'accessToUnread'>) {
   async function checkAccessAsViewer(subjects: readonly Subject[]): Promise<readonly boolean[]> {
     const visible = await names.fetchVisible(subjects);
     return subjects.map((subject) => visible.has(subjectRef(subject)));
+  }
+
+  /** Looks up the viewer's role only for a fix that takes one. If that fails for now, the list goes without the button. */
+  async function canFix(waiting: WaitingApproval, { accountId: id }: Viewer): Promise<boolean> {
+    if (waiting.type !== 'follow-up' || waiting.fix === undefined) return false;
+    const { approval, fix, index: step } = waiting;
+    if (mayApplyFix(approval, { id }, { fix, step }, clock.now())) return true;
+    const role = await roles.fetchViewerRole(approval, approval.subject).catch((error: unknown) => {
+      if (!(error instanceof TransientError)) throw error;
+      return undefined;
+    });
+    return mayApplyFix(approval, { id, role }, { fix, step }, clock.now());
   }
 
   return {
@@ -63,7 +79,9 @@ export function createInboxCalls({
         const views = await inParallel(MAX_CONCURRENT, [...waiting.entries()], async ([index, task]) =>
           waitingView(task, isVisible[index] ? 'yes' : await accessToUnread(viewer, task.approval.subject)),
         );
-        return answered(views.map((task) => toEntry(task, viewer)));
+        return answered(
+          await inParallel(MAX_CONCURRENT, views, async (task) => toEntry(task, viewer, await canFix(task, viewer))),
+        );
       },
     }),
   };
@@ -95,7 +113,7 @@ export function toInboxSnapshot({ waiting, started }: ApprovalInbox, viewer: Vie
   return { content, size: waiting.length + started.length, expiresAt: viewExpiryOf(approvals, at) };
 }
 
-function toEntry(waiting: View<WaitingApproval>, viewer: Viewer): InboxEntry {
+function toEntry(waiting: View<WaitingApproval>, viewer: Viewer, hasFix = false): InboxEntry {
   const { approval, index, step } = waiting;
   const dueAt = dueOf(waiting);
   const card = cardOfTask(waiting, viewer.accountId);
@@ -117,12 +135,17 @@ function toEntry(waiting: View<WaitingApproval>, viewer: Viewer): InboxEntry {
     remarks: card && toRemarkViews(card.remarks),
     formerHolder: card?.formerHolder,
     holdUp: holdUpOfTask(waiting),
-    task: toTask(waiting, viewer.accountId, card),
+    task: toTask(waiting, viewer.accountId, card, hasFix),
     dueOn: dueDateOf(approval, dueAt),
   };
 }
 
-function toTask(waiting: View<WaitingApproval>, viewer: AccountId, card: ApprovalCard | undefined): InboxTask {
+function toTask(
+  waiting: View<WaitingApproval>,
+  viewer: AccountId,
+  card: ApprovalCard | undefined,
+  hasFix: boolean,
+): InboxTask {
   switch (waiting.type) {
     case 'decide':
       return card === undefined
@@ -135,8 +158,10 @@ function toTask(waiting: View<WaitingApproval>, viewer: AccountId, card: Approva
         content: waiting.access === 'yes' ? seenOf(waiting.approval) : undefined,
       };
     case 'follow-up': {
-      const { type, text, cause, turn, action, needsAdmin, approval } = waiting;
-      return { type, text, cause, turn, action, needsAdmin, keepsEarlier: keepsEarlier(approval) || undefined };
+      const { type, text, cause, turn, action, needsAdmin, fix, advice, approval } = waiting;
+      const task = { type, text, cause, turn, action, needsAdmin, keepsEarlier: keepsEarlier(approval) || undefined };
+      if (hasFix) return { ...task, text: addressedToFixer(text), fix };
+      return { ...task, advice: fix === undefined ? advice : whichAdminToAsk(approval, viewer) };
     }
     case 'resubmit':
       return { type: 'resubmit', by: changesAskedBy(waiting), remark: waiting.remark };

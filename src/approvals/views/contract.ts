@@ -397,6 +397,10 @@ export type InboxTask =
       /** Set if an earlier approval still counts, which a restart would end. */
       keepsEarlier?: true;
       needsAdmin?: boolean;
+      /** The control that gets the approval moving, if the viewer may use it. */
+      fix?: 'add-approver' | 'reassign' | 'close-vote' | 'restart' | 'cancel';
+      /** A sentence on whom to ask, or where to go, if the row has no button that helps. */
+      advice?: HistoryText;
     };
 
 export type ListedApproval = Pick<

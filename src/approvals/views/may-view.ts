@@ -1,6 +1,6 @@
 import { type Instant, type PersonId, toAccountId, toExternalId } from '../../base/shared/brand';
 import { undoableUntil } from '../core/approval';
-import { JIRA_ADMIN, may } from '../core/authority';
+import { JIRA_ADMIN, may, mayRestart } from '../core/authority';
 import type { ApprovalCommand, ApprovalRefusal } from '../core/command';
 import { seenOf } from '../core/content/seen';
 import { isForCustomer } from '../core/customer';
@@ -10,9 +10,8 @@ import { seatOf } from '../core/steps/seat';
 import { deciderOf } from '../core/steps/steps';
 import { reassignableIn } from '../core/steps/vacancies';
 import { resultOf } from '../core/steps/vote';
-import { leavesNoApprover } from '../core/turns/asking-editors';
-import { mayVouch } from '../core/turns/vouching';
 import { cardOf } from '../notify/card';
+import { FIXES, type Fix } from '../notify/words/advice';
 import { toDecideView } from './card-view';
 import type { AllowedActionsView, TiedOption } from './contract';
 
@@ -64,10 +63,7 @@ export function allowedActionsOf(approval: Approval, by: CommandCaller, at: Inst
       accepts({ type: 'add-approver', by, step: index, who: EXTERNAL_PLACEHOLDER, ...VALID_INPUT }),
     ),
     cancel: accepts({ type: 'cancel', by }),
-    restart:
-      may(approval, by, 'restart') &&
-      (mayVouch(approval, by.id) || !leavesNoApprover(approval, by.id)) &&
-      approval.startObstacle === undefined,
+    restart: mayRestart(approval, by) && approval.startObstacle === undefined,
     archive: approval.status !== 'pending' && accepts({ type: 'shelve', by, as: 'archived' }),
     unarchive: accepts({ type: 'shelve', by, as: 'none' }),
     delete: accepts({ type: 'shelve', by, as: 'deleted' }),
@@ -86,6 +82,25 @@ export function allowedActionsWithoutRole(
   const plain = allowedActionsOf(approval, { id }, at);
   const asJiraAdmin = allowedActionsOf(approval, { id, role: JIRA_ADMIN }, at);
   return { plain, dependsOnRole: JSON.stringify(plain) !== JSON.stringify(asJiraAdmin) };
+}
+
+/** Takes a role, because a person whom an approver adds comes on top of the quorum, and so doesn't help. */
+export function mayApplyFix(
+  approval: Approval,
+  by: CommandCaller,
+  { fix, step }: { fix: Fix; step: number },
+  at: Instant,
+): boolean {
+  if (!may(approval, by, FIXES[fix].power, step)) return false;
+  const { addTo, reassign, closeVote, restart, cancel } = allowedActionsOf(approval, by, at);
+  const isAccepted: Record<Fix, boolean> = {
+    'add-approver': addTo.includes(step),
+    reassign: reassign.some((seat) => seat.step === step),
+    'close-vote': closeVote?.step === step,
+    restart,
+    cancel,
+  };
+  return isAccepted[fix];
 }
 
 type CommandPredicate = (command: ApprovalCommand) => boolean;

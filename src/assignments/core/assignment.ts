@@ -111,6 +111,17 @@ export const canMoveWithoutConsent = (assignment: Assignment): boolean =>
 export const isPaused = ({ routing, withdrawn }: Assignment): boolean =>
   routing !== undefined && (withdrawn === 'shadow' || withdrawn === 'no-rule');
 
+/** Whether a person removed the assignee of routed work in Jira, and no one has decided yet what becomes of it. */
+export function isEmptied({ released, routing, write, withdrawn }: Assignment): boolean {
+  if (released === undefined || routing === undefined || withdrawn === 'turned-off') return false;
+  // An older record doesn't say where it happened, but a release through Baton always comes with a write.
+  return released.isInJira ?? write === undefined;
+}
+
+/** The question about work that was emptied before the upgrade is only on the lead's lists, so that it wakes no one. */
+export const isOnlyListed = ({ escalation, released }: Assignment, round: number): boolean =>
+  escalation?.round === round && escalation.because === 'emptied' && !released?.isInJira;
+
 export function stateOf(assignment: Assignment): State {
   const { closed, holder } = assignment;
   if (closed !== undefined) return 'closed';

@@ -34,6 +34,8 @@ export type AssignmentCommand = AssignmentActor & { readonly round?: number } & 
     /** Requests routing. Applies only if the work item has no holder and no search in progress. */
     | { readonly type: 'request' }
     | { readonly type: 'decline'; readonly reason?: string }
+    /** Releases work whose assignee was removed in Jira. Unlike `release`, it never takes work from anyone. */
+    | { readonly type: 'leave-unassigned' }
     /** Leaves the work item unassigned until a person asks for routing. */
     | { readonly type: 'release'; readonly reason?: string }
   );
@@ -59,5 +61,7 @@ export const REFUSALS = [
   'no-access',
   'access-unknown',
   'left-pool',
+  /** The chosen pool is off or in shadow mode. */
+  'pool-off',
 ] as const;
 export type AssignmentRefusal = (typeof REFUSALS)[number];

@@ -3,6 +3,7 @@ import { err, ok, type Result } from '../../base/shared/result';
 import type { Assignment, Page } from '../schema/assignment-schema';
 import {
   isAwaited,
+  isEmptied,
   isOfferedTo,
   isPaused,
   isStandingEscalation,
@@ -82,6 +83,8 @@ function apply(transition: AssignmentTransition, command: AssignmentCommand, rea
         : ok(transition);
     case 'decline':
       return declineOffer(transition, { ...command, reason });
+    case 'leave-unassigned':
+      return isEmptied(transition.next) ? release(transition, { ...command, type: 'release' }) : err('too-late');
     case 'release':
       return release(transition, { ...command, reason });
   }
@@ -260,7 +263,8 @@ function release(transition: AssignmentTransition, command: CommandOf<'release'>
   const { holder, search } = transition.next;
   if (hasLostRights(transition.next, command)) return err('left-pool');
   if (holder?.id !== by && !isInCharge(transition.next, command)) return err(refusalForOthers(transition.next));
-  if (holder === undefined && search === undefined && !isPaused(transition.next)) return ok(transition);
+  const isIdle = (holder ?? search) === undefined && !isPaused(transition.next) && !isEmptied(transition.next);
+  if (isIdle) return ok(transition);
   if (isStarted(transition.next) && reason === undefined) return err('reason-required');
   const wasUnassigned = (holder ?? transition.next.item.assignee) === undefined || undefined;
   const released = set(setHolderWithPendingWrite(endSearch(transition), undefined), {

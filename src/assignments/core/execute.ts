@@ -2,7 +2,7 @@ import type { AccountId, Instant } from '../../base/shared/brand';
 import { err, type Result } from '../../base/shared/result';
 import type { VerifiedActor } from '../../site/subjects/core/rights';
 import type { Assignment } from '../schema/assignment-schema';
-import { isOfferedTo, offerOf, outlastsDeadline, pageFor } from './assignment';
+import { isOfferedTo, misplacementOf, offerOf, outlastsDeadline, pageFor } from './assignment';
 import type { Departure } from './codes';
 import type { AssignmentCommand, AssignmentRefusal } from './command';
 import { decide } from './decide';
@@ -13,7 +13,12 @@ export type CheckedCommand = {
   readonly command: AssignmentCommand;
   readonly receivedAt: Instant;
   readonly actor: Result<
-    { readonly verified: VerifiedActor<AccountId>; readonly isLead: boolean; readonly hasLeftPool: boolean },
+    {
+      readonly verified: VerifiedActor<AccountId>;
+      readonly isLead: boolean;
+      readonly hasLeftPool: boolean;
+      readonly isChosenPoolOff: boolean;
+    },
     AssignmentRefusal
   >;
 };
@@ -50,8 +55,9 @@ function applyOrRefuse(
 ): Result<AssignmentTransition, AssignmentRefusal> {
   // Jira can't confirm access to a deleted work item.
   if (!actor.ok) return assignment.closed?.isDeleted ? err('closed') : actor;
-  const { verified, ...poolRoles } = actor.value;
+  const { verified, isChosenPoolOff, ...poolRoles } = actor.value;
   const decided = decide(assignment, { ...command, ...poolRoles, by: verified.id }, now);
+  if (decided.ok && isChosenPoolOff) return err('pool-off');
   const isLate =
     command.type === 'accept' &&
     !outlastsDeadline(assignment) &&
@@ -63,6 +69,13 @@ function applyOrRefuse(
 export function isDeclining(assignment: Assignment, command: AssignmentCommand): boolean {
   if (command.type !== 'reassign') return command.type === 'decline';
   return isOfferedTo(assignment, command.by) && command.to === undefined && command.pool === undefined;
+}
+
+/** The pool to which the command passes the work, if it chooses one. */
+export function chosenPoolOf(assignment: Assignment, command: AssignmentCommand): string | undefined {
+  if (command.type === 'reassign') return command.pool;
+  const misplaced = command.type === 'hand-over' ? misplacementOf(assignment) : undefined;
+  return misplaced?.isOwnPool ? undefined : misplaced?.pool;
 }
 
 /** The pool from which the person was chosen for the offer or the work item. Undefined if they were chosen by name. */

@@ -9,7 +9,10 @@
 export type KeptOfAssignment = {
   _: 'siteUrl asked counted wasRouted wasDeferred isRenamed isAccessUnknown targets withdrawn explainedAt';
   /** The view replaces the title. */
-  item: 'id key title space createdAt updatedAt progress assignee status isFlagged security';
+  item: {
+    _: 'id key title space createdAt updatedAt progress assignee status isFlagged security';
+    display: 'priority type at';
+  };
   asks: {
     _: 'kind round to bundle isBackup isAnswered isAccepted declinedAt isShiftOver isTimedOut isPage isRepeated pool';
     endedBy: 'what at priority';
@@ -21,7 +24,7 @@ export type KeptOfAssignment = {
   escalation: 'round to because departure';
   attention: KeptOfBrief | 'reprioritizedAt resumedAt warned handled';
   write: 'status since replaces retryAt correlation';
-  released: 'at by wasUnassigned';
+  released: KeptOfRelease;
   closed: 'at by isDeleted';
   unread: { _: 'by isFound transitionAt overwritten notBefore'; assigned: 'at to by' };
   matched: 'table rule checksums pool';
@@ -51,11 +54,13 @@ type KeptOfSearch = {
   waited: 'ruleName until approvals';
   paging: { _: 'since widenAt leadAt'; routing: KeptOfRouting; pages: 'to round why pool askedAt repeatAt' };
   askedIn: 'pool isOnCall';
-  release: 'at by';
+  release: KeptOfRelease;
   interrupted: 'who minutesLeft';
   gone: 'who because';
   change: 'what at priority';
 };
+
+type KeptOfRelease = 'at by wasUnassigned isInJira wasForOnCall escalateAt';
 
 type KeptOfRouting =
   | 'table rule ruleName pool poolName lead standIns standInsChangeAt isOnCall takesBack comments startMinutes'

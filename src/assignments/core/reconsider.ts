@@ -12,11 +12,12 @@ import type { Workers } from './choose/team';
 import { changeOf, markMatched } from './jira/change';
 import { applySpaceSwitch, resumeIfRulesAllow } from './resume';
 import { type Roster, reviewNomineeAndHolder } from './review';
-import { poolPosition } from './switches';
+import { canGetNewWork } from './switches';
 import { type AssignmentTransition, emit, recheckHolder, restoreRule, set, setSearch, withdraw } from './transition';
 import { watchAbsentHolder } from './waiting/absent-holder';
 import { endRelief, syncUrgency, watchDueTimes } from './waiting/attend';
 import { applyDeferral, overridesNotYet, poolToNotify } from './waiting/defer';
+import { watchEmptied } from './waiting/emptied';
 import { reviewPlacement } from './waiting/misplaced';
 import { endRestingChoice } from './waiting/resting-offer';
 import { repeatEscalationIfResumed } from './waiting/resumed';
@@ -61,6 +62,7 @@ const STEPS: readonly ((transition: AssignmentTransition, context: RoutingContex
   rematchWithSkills, // Ends an offer or suggestion that no longer fits the work item or the rules.
   reviewPlacement, // Applies a new rule to held work, and may tell the holder or hand it over.
   syncLeads, // Copies the pool's lead and stand-ins, so it precedes the steps that ask them.
+  watchEmptied, // Asks the lead or the person on call about work whose assignee was removed in Jira.
   reviewNomineeAndHolder, // Ends an expired offer or suggestion, and takes work from people who can't keep it.
   applyDeferral, // Holds the search back while a rule says to wait, such as for an approval.
   watchStart, // Runs the holder's time to start, and sends its reminders.
@@ -86,11 +88,12 @@ export function reconsider(before: AssignmentTransition, facts: RoutingFacts, ro
     return { transition: withReadRequested, roster: NO_ROSTER };
   }
 
-  const match = matchOf(prepared.next, facts);
+  const match = withSwitchedFallback(matchOf(prepared.next, facts), rules);
   const context = { ...facts, ...roster, rules, match, notYet: notYetIn(facts) };
   const afterSteps = STEPS.reduce((current, step) => step(current, context), prepared);
   const transition = updateEscalation(afterSteps, prepared, context);
   if (wasNamedPersonAsked(transition.next)) return reconsider(dropNamedPerson(transition), facts, roster);
+  if (isPassedToSwitchedPool(transition.next, context)) return reconsider(dropChosenPool(transition), facts, roster);
   // Without a match, the search stays due, so that the router's next pass reads the work item.
   if (match === undefined || !needsPerson(transition.next)) {
     const repeatsOnCallOffers = transition.next.search?.paging !== undefined;
@@ -125,8 +128,9 @@ export function rosterRequestFor(transition: AssignmentTransition, facts: Routin
   const { routing, holder, search } = assignment;
   const match = matchOf(assignment, facts);
   const rule = match?.rule;
-  // If a person who was chosen by name doesn't take the work, the rules choose again in the same run.
-  const ruleAfterNamedPerson = (search?.to && facts.item && facts.rules?.switched.match(facts.item)?.rule) || undefined;
+  // If a person or pool that was chosen by name doesn't take the work, the rules choose again in the same run.
+  const ruleAfterChoice =
+    ((search?.to ?? search?.pool) && facts.item && facts.rules?.switched.match(facts.item)?.rule) || undefined;
   return {
     pools: uniqueDefined([
       routing?.pool,
@@ -138,8 +142,8 @@ export function rosterRequestFor(transition: AssignmentTransition, facts: Routin
       search?.pool,
       rule?.pool,
       rule?.fallbackPool,
-      ruleAfterNamedPerson?.pool,
-      ruleAfterNamedPerson?.fallbackPool,
+      ruleAfterChoice?.pool,
+      ruleAfterChoice?.fallbackPool,
       poolToNotify(assignment, notYetIn(facts)),
     ]),
     people: uniqueDefined([holder?.id, nomineeOf(assignment), search?.to]),
@@ -170,7 +174,7 @@ const isRouted = ({ closed, postponed, routing, search }: Assignment, { rules }:
 /**
  * The rule that matches now or, if the work item wasn't read, the one that matched last. It normally comes from
  * `switched`: the rules under the switches (off, shadow, or on) of the space and its pools. If Ben passes his work on,
- * it keeps its rule for the round and is offered regardless of the switches, so it uses `published`: the saved rules.
+ * it keeps its rule for the round even if a switch has stopped that rule, so it uses `published`: the saved rules.
  */
 function matchOf(assignment: Assignment, { rules, item }: RoutingFacts): Match | undefined {
   const { search } = assignment;
@@ -186,6 +190,12 @@ function matchOf(assignment: Assignment, { rules, item }: RoutingFacts): Match |
   // A hand-over goes ahead despite a "not yet" rule, under the rule that would apply after the wait.
   return overridesNotYet(assignment) ? table.notYet(item)?.next : undefined;
 }
+
+/** A published rule can name a fallback pool that gets no new work. */
+const withSwitchedFallback = (match: Match | undefined, { pools }: RulesInForce): Match | undefined =>
+  match === undefined || canGetNewWork(pools, match.rule.fallbackPool)
+    ? match
+    : { ...match, rule: { ...match.rule, fallbackPool: undefined } };
 
 /** The match that the search has stored, unless the rules have changed since, or its rule is off. */
 function lastMatchOf({ search, routing }: Assignment, table: Table, version: number): Match | undefined {
@@ -225,7 +235,22 @@ function leaveSwitchedPool(transition: AssignmentTransition, { rules, match }: R
   const { search } = transition.next;
   if (search === undefined || match === undefined || !needsPerson(transition.next) || isPassedOn(search))
     return transition;
-  return poolPosition(rules.pools, search.pool) === 'on' ? transition : setSearch(transition, { pool: undefined });
+  return canGetNewWork(rules.pools, search.pool) ? transition : setSearch(transition, { pool: undefined });
+}
+
+/** Whether work that a person passed on is about to be offered in a pool that doesn't hold it, and gets no new work. */
+function isPassedToSwitchedPool(assignment: Assignment, { rules, match, teams }: RoutingContext): boolean {
+  const { search, holder } = assignment;
+  if (search === undefined || search.to !== undefined || !isPassedOn(search) || !needsPerson(assignment)) return false;
+  const pool = search.pool !== undefined && teams.has(search.pool) ? search.pool : match?.rule.pool;
+  const isHoldersPool = pool === holder?.pool || pool === holder?.heldUnder?.routing.pool;
+  return !isHoldersPool && !canGetNewWork(rules.pools, pool);
+}
+
+/** A hand-over ends, and its holder is told. Other work goes back to the rules. */
+function dropChosenPool(transition: AssignmentTransition): AssignmentTransition {
+  if (transition.next.search?.cause === 'hand-over') return withdraw(transition, 'not-accepted');
+  return setSearch(transition, { pool: undefined });
 }
 
 function stopWithoutRule(

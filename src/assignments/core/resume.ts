@@ -10,14 +10,14 @@ import { type AssignmentTransition, recheckHolder, set, startSearch, withdraw } 
 
 /** Where routing is off, offers are withdrawn and work does not count as load. */
 export function applySpaceSwitch(transition: AssignmentTransition, isOn: boolean): AssignmentTransition {
-  const { withdrawn, search, closed, holder, escalation } = transition.next;
+  const { withdrawn, search, closed, holder, escalation, released } = transition.next;
   const wasOn = withdrawn !== 'turned-off';
   if (closed !== undefined || isOn === wasOn) return transition;
   if (isOn) return resume(transition);
   const hasButtons = search !== undefined || escalation !== undefined || holder?.round !== undefined;
   const wasDeferred = deferralOf(transition.next) && true;
   return hasButtons
-    ? withdraw(set(transition, { wasDeferred }), 'turned-off')
+    ? set(withdraw(transition, 'turned-off'), { wasDeferred, released })
     : set(transition, { withdrawn: 'turned-off' });
 }
 

@@ -15,6 +15,10 @@ export function positionOf({ isOn, isShadow }: Pick<RoutedSpace, 'isOn' | 'isSha
 export const poolPosition = (pools: Switches['pools'], id: string | undefined): SwitchPosition =>
   pools.find((each) => each.id === id)?.position ?? 'on';
 
+/** Every way of passing work to a pool asks this. Its members can still be named, and hand over among themselves. */
+export const canGetNewWork = (pools: Switches['pools'], id: string | undefined): boolean =>
+  poolPosition(pools, id) === 'on';
+
 /**
  * The effective rules, at their original indexes. The most restrictive of the space's switch, the pool's switch and the
  * rule's mode applies.
@@ -26,6 +30,6 @@ export const applySwitches = (rules: readonly RoutingRule[], { space, pools }: S
     return {
       ...rule,
       mode,
-      fallbackPool: poolPosition(pools, rule.fallbackPool) === 'on' ? rule.fallbackPool : undefined,
+      fallbackPool: canGetNewWork(pools, rule.fallbackPool) ? rule.fallbackPool : undefined,
     };
   });

@@ -10,6 +10,7 @@ import type { Edit } from '../../site/subjects/core/model';
 import { assignmentId } from '../core/assignment';
 import { fieldsTestedBy, mayChangeDemand, mayChangeRule, SHOWN_FIELDS } from '../core/choose/tested-fields';
 import { dependsOnFacts, markUnmatched } from '../core/jira/change';
+import { noteDisplayEdit } from '../core/jira/display';
 import { close } from '../core/jira/observe';
 import { applyReport, createFromReport, type ItemReport, scheduleSlaRead } from '../core/jira/report';
 import { type AssignmentCommandTime, type AssignmentTransition, begin } from '../core/transition';
@@ -112,11 +113,9 @@ export function createIntake(deps: Deps): Intake {
     const isRelevantEdit = isEditEvent && editsMatter && (await needsMatch(edit, assignment, space));
     const isUnrelated = !isRelevantEdit && !mayChange(edit, RECORD_FIELDS);
     const editedFields = space?.testedFields?.filter((field) => edit.fields?.includes(field));
-    const update = updateFromReport(
-      { ...toReport(event, space), isUnrelated, editedFields },
-      space,
-      () => isRelevantEdit,
-    );
+    const report = { ...toReport(event, space), isUnrelated, editedFields };
+    const reported = updateFromReport(report, space, () => isRelevantEdit);
+    const update = withDisplayEdit(reported, edit, report);
     return isEditEvent && space?.slaFields?.length ? withSlaRead(update, edit) : update;
   }
 
@@ -192,6 +191,14 @@ const updateFromReport = (
     const latest = applied ?? transition;
     const mustMatchAgain = dependsOnEdits(latest.next, space) && hasRelevantEdit(latest.next);
     return mustMatchAgain ? markUnmatched(latest, { at: report.item.updatedAt, fields: report.editedFields }) : applied;
+  },
+});
+
+const withDisplayEdit = ({ create, change }: Update, edit: Edit, { item }: ItemReport): Update => ({
+  create,
+  change(transition) {
+    const changed = change(transition);
+    return noteDisplayEdit(changed ?? transition, edit, item.updatedAt) ?? changed;
   },
 });
 

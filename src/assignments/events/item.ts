@@ -100,6 +100,11 @@ export function toItem(workItem: WorkItem, space: RoutedSpace | undefined, store
     assignee: isErased ? storedItem?.assignee : personOf(fields.assignee),
     isFlagged: textsOf(fields[space?.flagField ?? '']).length > 0 || undefined,
     security: idOf(fields.security),
+    display: {
+      priority: textsOf(fields.priority)[0],
+      type: textsOf(fields.issuetype)[0],
+      at: instantOf(fields.updated),
+    },
   };
 }
 

@@ -34,6 +34,7 @@ const REFUSED: Record<EventOf<'refused'>['because'], string> = {
   'no-access': 'they couldn’t open the work item',
   'access-unknown': 'Jira didn’t confirm their access',
   'left-pool': 'they had left the pool',
+  'pool-off': 'the chosen pool was off or in shadow mode',
 };
 const REJECTED: Record<EventOf<'rejected'>['because'], string> = {
   declined: 'declined',
@@ -54,6 +55,7 @@ const ESCALATED: Record<EventOf<'escalated'>['because'], string> = {
   'no-members': 'no member could take the work item',
   'holder-gone': 'the assignee couldn’t continue',
   'holder-away': 'the assignee wasn’t available',
+  emptied: 'the assignee was removed in Jira',
 };
 type NonBlockingReason = 'unconfirmed' | 'changed' | 'lead-changed' | 'holder-back' | 'kept';
 const WITHDRAWN: Record<Exclude<EventOf<'withdrawn'>['because'], NonBlockingReason>, string> = {
@@ -193,6 +195,7 @@ function requested({ cause, by, to, change }: EventOf<'requested'>): AuditText {
     changed: [`Baton routed the work item again${change ? `, because ${changeClause(change)}` : ''}`],
     'holder-gone': ['Baton looked for a new assignee'],
     unattended: ['The assignee wasn’t available in time, so Baton looked for someone to take over'],
+    emptied: ['The unassigned work item was now for the person on call, so Baton routed it again'],
     'new-round': ['No one had accepted or decided, so Baton began a new round'],
     'take-back': ['The rule takes back changes made in Jira, so Baton routed the work item again'],
   };

@@ -42,7 +42,7 @@ function whatChangedText(assignment: Assignment, reader: AccountId | undefined):
   if (search === undefined) return [];
   const sentences: Phrase[] = [];
   if (search.cause === 'reopened') sentences.push([REOPENED]);
-  const isReassignment = search.cause === 'hand-over' || holder !== undefined;
+  const isReassignment = search.cause === 'hand-over' || search.cause === 'emptied' || holder !== undefined;
   if (isReassignment && search.change !== undefined) {
     sentences.push([`${changeText(search.change, { showsValues: reader !== undefined })}.`]);
   }

@@ -6,6 +6,7 @@ import type { AdfDocument } from '../../clients/atlassian/adf';
 import type { Delivery } from '../../messaging/core/delivery';
 import { CLOSING_EMAIL, type Notification, type PlannedNotification } from '../../messaging/core/model';
 import type { RenderContext, Snapshot } from '../../messaging/core/notifier';
+import { ONLY_LISTED } from '../../messaging/core/obsolete';
 import { accessIn } from '../../messaging/core/stored-access';
 import { renderComment } from '../../messaging/templates/comment';
 import type { Directory } from '../../site/people/directory';
@@ -13,6 +14,7 @@ import type { View } from '../../site/subjects/core/view';
 import {
   canSkipAccessCheck,
   isAwaited,
+  isOnlyListed,
   logFieldsOf,
   misplacementOf,
   offerOf,
@@ -159,7 +161,10 @@ const readerOf = ({ recipient }: PlannedNotification): AccountId | undefined =>
 
 const deliveryRulesOf = (state: Assignment): Omit<Snapshot, 'record' | 'sequence' | 'groupOf' | 'texts'> => ({
   isAwaited: (row) => isRequest(row) && isAwaited(state, row),
-  obsoleteReason: (row) => (isObsolete(state, row) ? 'settled-before-sent' : undefined),
+  obsoleteReason(row) {
+    if (isRequest(row) && isOnlyListed(state, row.round)) return ONLY_LISTED;
+    return isObsolete(state, row) ? 'settled-before-sent' : undefined;
+  },
   endCheckOf(row) {
     if (!noticeTypeOf(row)?.ends) return undefined;
     // A resolved notice stays resolved. If its problem comes back, that gets a new notice.

@@ -135,6 +135,8 @@ export function refusalText(refusal: AssignmentRefusal, assignment: Assignment, 
       return ['You can’t open this work item, so your decision doesn’t count. Ask an admin of the space for access.'];
     case 'access-unknown':
       return ['Baton can’t confirm your access. Decide in Jira.'];
+    case 'pool-off':
+      return [`That pool is off or in shadow mode, and gets no new work. Reassign ${key} to a person or another pool.`];
     case 'left-pool':
       return [
         `You’re no longer in the pool that chose you for ${key}, so your decision doesn’t count. Ask the pool’s lead.`,

@@ -10,6 +10,8 @@ export type AssignmentAction =
   | { type: 'take-over'; reason?: string }
   /** Passes the work item on to the pool that it now belongs to. */
   | { type: 'hand-over' }
+  /** Confirms that work whose assignee was removed in Jira needs no new one. */
+  | { type: 'leave-unassigned' }
   | { type: 'route-again' };
 
 export type { Phrase };
@@ -72,10 +74,11 @@ export type OfferView = {
 
 /** Work for which the viewer, as a lead, has to choose or confirm an assignee. `details` ends with the cause. */
 export type LeadTaskView = Omit<OfferView, 'until'> & {
-  /** When Baton began to look for an assignee. */
+  /** When Baton began to look for an assignee, or the last one was removed. */
   since?: number;
   suggested?: string;
   needsReason?: boolean;
+  canLeaveUnassigned?: boolean;
   /** The viewer can't open the work item, so the task doesn't name it, and has no actions. */
   isHidden?: boolean;
 };

@@ -1,7 +1,7 @@
 import type { AccountId } from '../../base/shared/brand';
 import type { NotificationStore } from '../../messaging/delivery/store';
 import { hiddenTitle } from '../../site/subjects/core/view';
-import { isOfferedTo, isStarted, nomineeOf, queueRankOf, subjectOf } from '../core/assignment';
+import { isEmptied, isOfferedTo, isStarted, nomineeOf, queueRankOf, subjectOf } from '../core/assignment';
 import { assignmentCardOf } from '../notify/card';
 import { briefEscalationText, NO_ACCESS_REMEDY } from '../notify/messages/lead-questions';
 import { poolNameOf } from '../notify/words';
@@ -38,9 +38,10 @@ function toLeadTask({ state, ask }: AwaitedAsk): LeadTaskView {
     url,
     pool: poolNameOf(state),
     round: ask.round,
-    since: state.search?.since,
+    since: state.search?.since ?? state.released?.at,
     suggested: ask.kind === 'suggestion' ? nomineeOf(state) : undefined,
     needsReason: isStarted(state),
+    canLeaveUnassigned: isEmptied(state) || undefined,
     details: [...brief, change, briefEscalationText(state)].filter((line) => line.length > 0),
   };
 }

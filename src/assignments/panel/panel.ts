@@ -17,6 +17,7 @@ import { assignmentId, spaceKeyOf, subjectOf } from '../core/assignment';
 import { isUsableIn } from '../core/choose/usable';
 import type { AssignmentActor, AssignmentCommand, AssignmentRefusal } from '../core/command';
 import { refusalOf } from '../core/decide';
+import { canGetNewWork } from '../core/switches';
 import type { Pools } from '../definition/pools';
 import type { Tables } from '../definition/tables';
 import { poolNameOf, refusalText } from '../notify/words';
@@ -60,7 +61,7 @@ const reason = z.optional(z.string());
 const workItemId = z.optional(z.string().check(z.regex(/^\d{1,18}$/, 'must be the id of a work item')));
 const actInput = z.object({
   action: z.discriminatedUnion('type', [
-    z.object({ type: z.enum(['accept', 'hand-over', 'route-again']) }),
+    z.object({ type: z.enum(['accept', 'hand-over', 'route-again', 'leave-unassigned']) }),
     z.object({ type: z.literal('reassign'), to, pool: z.optional(z.string()), reason }),
     z.object({ type: z.literal('assign'), to, reason }),
     z.object({ type: z.literal('take-over'), reason }),
@@ -218,7 +219,7 @@ export function createPanelCalls(deps: Deps) {
         const found = hasSpacePools ? await findVisible(viewer, input.workItemId) : undefined;
         return answered(
           listed
-            .filter((pool) => isUsableIn(pool, found?.state.item.space))
+            .filter((pool) => isUsableIn(pool, found?.state.item.space) && canGetNewWork(listed, pool.id))
             .map(({ id, name }) => ({ id, name }))
             .sort((a, b) => a.name.localeCompare(b.name, 'en')),
         );

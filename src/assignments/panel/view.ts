@@ -270,9 +270,9 @@ function likelyActions(state: Assignment, { by }: AssignmentActor): readonly Ass
   if (isOfferedTo(state, by)) return escalation ? ['accept', 'reassign', 'assign'] : ['accept', 'reassign'];
   if (holder?.id === by) return ['hand-over', 'reassign', 'assign'];
   if (search?.phase.type === 'deferred') return ['take-over', 'assign'];
+  if (holder === undefined && search === undefined) return ['route-again', 'take-over', 'assign', 'leave-unassigned'];
   if (escalation !== undefined || search?.phase.type === 'suggested')
     return ['assign', 'take-over', 'reassign', 'route-again'];
-  if (holder === undefined && search === undefined) return ['route-again', 'take-over', 'assign'];
   return ['hand-over', 'take-over', 'assign', 'reassign', 'route-again'];
 }
 

@@ -1,5 +1,5 @@
 import { inChunks, inParallel } from '../../base/shared/parallel';
-import { asksSince } from '../core/assignment';
+import { asksSince, isOnlyListed } from '../core/assignment';
 import { set } from '../core/transition';
 import type { Ask } from '../schema/assignment-schema';
 import { MAX_BUNDLE_MEMBERS, SINGLE_ASKS } from '../slack/bundles/bundles';
@@ -49,7 +49,8 @@ export async function bundleAsks(run: RouterRun, steps: readonly StoredStep[]): 
 
 function newAsksOf({ stored, transition }: StoredStep): readonly NewAsk[] {
   const { asks, routing, search } = transition.next;
-  return asksSince(asks, stored.sequence + 1).map((ask) => ({
+  const toSend = asksSince(asks, stored.sequence + 1).filter(({ round }) => !isOnlyListed(transition.next, round));
+  return toSend.map((ask) => ({
     id: stored.id,
     ask,
     isOnCall: routing?.isOnCall,

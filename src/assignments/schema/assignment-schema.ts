@@ -3,7 +3,7 @@ import type { DeepReadonly } from '../../base/shared/parse';
 import { OBSTACLES, PROGRESSES } from '../core/codes';
 import { account, change, departure, flag, instant, maybeAccount, maybeText, why } from './common-schema';
 import { brief, type demand, routing, type sla } from './routing-schema';
-import { search } from './search-schema';
+import { release, search } from './search-schema';
 
 /**
  * An assignment as it is stored. Start with `assignment` at the end: `item` mirrors the work item, `holder` has it now,
@@ -34,6 +34,8 @@ const item = z.object({
   isFlagged: flag,
   /** The id of its security level. */
   security: maybeText,
+  /** For message templates only, as of Jira's time `at`. Each read sets it, and so does an event that changes it. */
+  display: z.optional(z.object({ priority: maybeText, type: maybeText, at: instant })),
 });
 
 /**
@@ -102,11 +104,11 @@ const holder = z.object({
   heldUnder: z.optional(z.object({ routing, explainedAt: z.optional(z.number()) })),
 });
 
-/** Asks the lead for an assignee, because the work item is waiting, or its holder has left or is away. */
+/** Asks the lead for an assignee, because the work item is waiting, or its holder has left, is away, or was removed. */
 export const escalation = z.object({
   round: z.number(),
   to: account,
-  because: z.enum([...OBSTACLES, 'holder-gone', 'holder-away']),
+  because: z.enum([...OBSTACLES, 'holder-gone', 'holder-away', 'emptied']),
   departure: z.optional(departure),
 });
 
@@ -225,13 +227,13 @@ const matching = {
 /**
  * The search for a holder, or why it ended without one. `endSearch` clears all but `asked`, which the next search
  * replaces. A `search` excludes `released` and `withdrawn`. An `escalation` needs no search, because it can be about an
- * absent holder.
+ * absent or removed holder.
  */
 const searching = {
   search: z.optional(search),
   escalation: z.optional(escalation),
-  /** A person removed the assignee or ended the search. A new search clears this, `withdrawn`, and `escalation`. */
-  released: z.optional(z.object({ at: instant, by: maybeAccount, wasUnassigned: flag })),
+  /** A new search clears this, `withdrawn`, and `escalation`. */
+  released: z.optional(release),
   withdrawn: z.optional(withdrawal),
   /** The people whom the search skips, such as those who declined or missed their offer. */
   asked: z.array(account),

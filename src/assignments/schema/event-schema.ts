@@ -24,7 +24,7 @@ const candidate = z.tuple([account, z.number(), z.number(), z.optional(z.enum(EX
 
 /** The command sent by a button or a form in Slack. */
 export const clickCommand = z.object({
-  type: z.enum(['accept', 'reassign', 'assign', 'take-over', 'hand-over']),
+  type: z.enum(['accept', 'reassign', 'assign', 'take-over', 'hand-over', 'leave-unassigned']),
   by: account,
   round: z.number(),
   to: maybeAccount,

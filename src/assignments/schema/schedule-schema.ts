@@ -89,7 +89,8 @@ const notice = z.discriminatedUnion('topic', [
   z.object({
     ...addressed,
     topic: z.literal('shifts-changed'),
-    changes: z.array(z.object({ ...span.shape, person: maybeAccount })),
+    /** With `isBackup`, `person` is the reader if they become a backup, and undefined if they no longer are one. */
+    changes: z.array(z.object({ ...span.shape, person: maybeAccount, isBackup: z.optional(z.literal(true)) })),
     more: z.number(),
   }),
   z.object({ ...addressed, topic: z.literal('gap'), standsInFor: z.optional(account) }),
@@ -125,7 +126,7 @@ const schedule = z.object({
   onCall: z.optional(z.object({ id, person: account, until: z.optional(instant), next: maybeAccount })),
   /** When the latest shifts ended, which tells whether a shift repeats yesterday's. */
   recentShifts: z.optional(z.array(z.object({ person: account, until: instant }))),
-  /** The turns that have begun, or that their people were told of by the working day before. */
+  /** The turns that need no reminder any more. Undefined in a schedule from before there were reminders. */
   knownTurns: z.optional(z.array(turn)),
   /** The shifts that messages have named since the last review. */
   announced: z.optional(z.array(shift)),

@@ -67,7 +67,8 @@ const phase = z.discriminatedUnion('type', [
 /**
  * Why a search for a holder began. `asked`: routing was requested or resumed, or an offer was passed on. `hand-over`: a
  * person passes held work on. `changed`: another pool's rule matches now. `unattended`: the holder is off duty when the
- * work needs attention. `take-back`: a rule that `takesBack` overrules a choice that was made in Jira.
+ * work needs attention. `take-back`: a rule that `takesBack` overrules a choice that was made in Jira. `emptied`:
+ * work whose assignee was removed in Jira is now for the person on call.
  */
 export const cause = z.enum([
   'created',
@@ -79,6 +80,7 @@ export const cause = z.enum([
   'take-back',
   'changed',
   'unattended',
+  'emptied',
 ]);
 /** A reason is passed on with the work item, so its author may differ from the actor. Older records have no author. */
 export const authoredReasonShape = { reason: maybeText, writtenBy: maybeAccount };
@@ -112,6 +114,19 @@ const paging = z.object({
   leadAt: z.optional(instant),
 });
 
+/** A person removed the assignee or ended the search. The last three members are for `core/waiting/emptied.ts`. */
+export const release = z.object({
+  at: instant,
+  by: maybeAccount,
+  wasUnassigned: flag,
+  /** They did so in Jira, not through Baton. Older records don't have it. */
+  isInJira: flag,
+  /** The work had come to be for the person on call, who hadn't taken it over yet. */
+  wasForOnCall: flag,
+  /** When the lead is asked. The router sets it at its first look. */
+  escalateAt: z.optional(instant),
+});
+
 /** The search for a new holder. */
 export const search = z.object({
   cause,
@@ -129,7 +144,7 @@ export const search = z.object({
   /** The previous holder, who gets the work item back if they can take it. */
   formerHolder: maybeAccount,
   /** Holds `released` as a `take-back` search begins. It is restored if the matching rule doesn't take work back. */
-  release: z.optional(z.object({ at: instant, by: maybeAccount })),
+  release: z.optional(release),
   /** The suggested person, if the lead didn't decide in time. From then on, the search makes offers. */
   unconfirmed: maybeAccount,
   /** The people in `asked` whose offer ended without an answer. */

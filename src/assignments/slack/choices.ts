@@ -6,6 +6,7 @@ import type { Profiles } from '../../site/people/profiles';
 import { spaceKeyOf } from '../core/assignment';
 import type { Team } from '../core/choose/team';
 import { isUsableIn } from '../core/choose/usable';
+import { canGetNewWork } from '../core/switches';
 import type { Pools } from '../definition/pools';
 import type { Teams } from '../definition/teams';
 import type { Assignment } from '../schema/assignment-schema';
@@ -40,7 +41,7 @@ export async function buildDestinationOptions(
   const [people, pools] = await Promise.all([listColleagues(deps, assignments), deps.pools.list()]);
   const usable = pools.filter((pool) => assignments.every(({ item }) => isUsableIn(pool, item.space)));
   const otherPools = usable
-    .filter(({ id }) => assignments.some(({ routing }) => routing?.pool !== id))
+    .filter(({ id }) => canGetNewWork(pools, id) && assignments.some(({ routing }) => routing?.pool !== id))
     .slice(0, MAX_CHOICES);
   return [
     ...people

@@ -38,6 +38,7 @@ const COMMAND_TYPES: Record<Source, QueuedCommand['type'] | 'as-chosen'> = {
   reassign: 'reassign',
   'take-over': 'take-over',
   'hand-over': 'hand-over',
+  'leave-unassigned': 'leave-unassigned',
   choose: 'as-chosen',
 };
 

@@ -103,7 +103,7 @@ export const assignmentEndpoints = {
     errors: {
       400: ['reason-required', ...PERSON_ERRORS],
       404: ['no-assignment', 'no-pool'],
-      409: [...ENDED, 'same-person', 'not-assignable'],
+      409: [...ENDED, 'same-person', 'not-assignable', 'pool-off'],
     },
   },
   releaseAssignment: {

@@ -41,6 +41,12 @@ export const FAILURES: Record<Code, ApiOutcome<never>> = {
     'person',
   ),
   'left-pool': fail(409, 'left-pool', 'This person is no longer in the pool.', 'person'),
+  'pool-off': fail(
+    409,
+    'pool-off',
+    'This pool is off or in shadow mode, and gets no new work. Choose another one.',
+    'pool',
+  ),
   'not-asked': fail(409, 'not-asked', 'The offer is for someone else. Read the assignment again.', 'person'),
   'not-allowed': fail(403, 'not-allowed', 'Only the assignee, the pool’s lead or an admin can do this.'),
   'in-progress': fail(409, 'in-progress', 'The work is in progress. Reassign it with a reason instead.'),

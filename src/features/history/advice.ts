@@ -1,3 +1,5 @@
+import { APP_NAME } from '../../base/app-names';
+import { asDirect } from '../../clients/slack/remedies';
 import type { DeliveryRoute } from '../../messaging/core/mechanism';
 import type { Notification, Reason } from '../../messaging/core/model';
 import { isShownInSlack } from '../../messaging/core/model';
@@ -27,6 +29,7 @@ const ADVICE: Readonly<Record<Reason, string>> = {
   'slack-stalled': 'Check Slack under Health.',
   'webhook-withheld':
     'To send it, give that admin access, or have one with access save the webhook. Then select Resend.',
+  channel_not_found: `If the channel still exists, invite ${APP_NAME} there with /invite. Otherwise, choose another channel.`,
   'channel-in-shadow':
     'To post there, turn the channel on under Site settings, in Switches. Restricted work items and pages never go to a channel.',
   'told-in-channel': 'Under What happened, select Related messages to see the message in the channel.',
@@ -64,5 +67,6 @@ export function adviceFor(row: Notification, missingPost?: MissingPost): string 
   // An emailed message needs no advice if its post to Slack is unconfirmed, on its way, or there.
   const mayBeInSlack = progress.reason === NOT_SEEN || row.isOwedInSlack || isShownInSlack(row);
   if (progress.status === 'fallen-back' && mayBeInSlack) return undefined;
-  return ADVICE[progress.reason] ?? (progress.reason.startsWith('excluded-') ? EXCLUSION_ADVICE : undefined);
+  const reason = row.recipient === undefined ? progress.reason : asDirect(progress.reason);
+  return ADVICE[reason] ?? (reason.startsWith('excluded-') ? EXCLUSION_ADVICE : undefined);
 }

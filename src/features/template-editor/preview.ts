@@ -102,7 +102,9 @@ export function exampleLinesOf(template: Template, wording: Wording, at: Instant
 export function exampleRowOf({ only, example }: Template): ReaderContext['row'] {
   if (only === 'channel' || only === 'reply') return {};
   if (example?.reader === 'external') return { recipient: toExternalId('supplier@example.com') };
-  return { recipient: toAccountId('reader'), hidden: example?.reader === 'hidden' || undefined };
+  const recipient = toAccountId('reader');
+  if (example?.reader === 'unconfirmed') return { recipient, hidden: true, isAccessUnknown: true };
+  return { recipient, hidden: example?.reader === 'hidden' || undefined };
 }
 
 export function surfacesOf({ only }: Template): readonly MessagePreview['surface'][] {

@@ -76,7 +76,8 @@ function shouldRevive(row: Notification, suppressedFor: Reason, snapshot: Snapsh
   const mustBeSentOnce = row.failure !== undefined || isCommentHeldBack(row);
   const isNeeded = snapshot.isAwaited(row) || (mustBeSentOnce && isDueAgain(row, snapshot));
   const staysSuppressed =
-    [TOLD_IN_CHANNEL, NO_EMAIL_COPY, REMINDED_IN_COMMENT].includes(suppressedFor) || isReaderDropped(suppressedFor);
+    [TOLD_IN_CHANNEL, NO_EMAIL_COPY, REMINDED_IN_COMMENT, ONLY_LISTED].includes(suppressedFor) ||
+    isReaderDropped(suppressedFor);
   return isNeeded && !staysSuppressed;
 }
 
@@ -86,6 +87,9 @@ export function isDueAgain(row: Notification, snapshot: Snapshot): boolean {
   const wasDropped = progress.status === 'suppressed' && progress.reason === 'settled-before-sent';
   return wasDropped && snapshot.obsoleteReason(row) === undefined;
 }
+
+/** The reason of a request that is on its reader's lists, but gets no message. */
+export const ONLY_LISTED: Reason = 'only-listed';
 
 export const ONLY_PORTAL: Reason = 'only-portal';
 export const NO_ACCESS: Reason = 'access-not-confirmed';

@@ -31,7 +31,7 @@ type Entry<Name> = TemplateText & {
   readonly example?: {
     readonly about?: string;
     /** Set if the message's readers see less than an account with access does. */
-    readonly reader?: 'external' | 'hidden';
+    readonly reader?: 'external' | 'hidden' | 'unconfirmed';
     /** Overrides example values that wouldn't suit this message. */
     readonly values?: Readonly<Record<string, string>>;
     /** The variables that are off until the admin turns them on. */

@@ -9,6 +9,7 @@ const TAGS: Record<Style, string> = { bold: 'strong', italic: 'em', strike: 's',
 
 /** Inline, because email clients drop style sheets. */
 const CODE_STYLE = 'padding:12px;border:1px solid #dcdfe4;white-space:pre-wrap;overflow-wrap:anywhere';
+const HIDDEN_STYLE = 'display:inline-block;width:1px;height:1px;overflow:hidden';
 
 /** The lines of a plain-text email. Quotes start with `>`, and code is indented. */
 export const bodyAsText = (body: readonly Line[], format: Format): string[] =>
@@ -56,8 +57,13 @@ export function toText(line: Line, format: Format): string {
 
 const toHtml = (line: Line, format: Format): readonly Html[] =>
   formatParts(partsOf(line), format).map((words, index) => {
-    const { styles = [], url } = line[index] ?? {};
+    const { styles = [], url, mark } = line[index] ?? {};
     const text = html`${words}`;
     const styled = styles.reduce((inner, style) => html`<${TAGS[style]}>${inner}</${TAGS[style]}>`, text);
-    return url === undefined ? styled : html`<a href="${url}">${styled}</a>`;
+    const linked = url === undefined ? styled : html`<a href="${url}">${styled}</a>`;
+    if (mark === undefined || words.trim() === '') return linked;
+    return html`${forScreenReaders(`[${mark}: `)}${linked}${forScreenReaders(']')}`;
   });
+
+/** With a direction of their own, these words don't decide that of the line. */
+const forScreenReaders = (words: string): Html => html`<span dir="ltr" style="${HIDDEN_STYLE}">${words}</span>`;

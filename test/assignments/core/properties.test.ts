@@ -5,12 +5,14 @@ import type { Team } from '../../../src/assignments/core/choose/team';
 import { PROGRESSES, STRATEGIES } from '../../../src/assignments/core/codes';
 import { contextsOf } from '../../../src/assignments/core/context';
 import { decide } from '../../../src/assignments/core/decide';
+import type { MatchContext } from '../../../src/assignments/core/jira/change';
 import { confirmWrite, observe } from '../../../src/assignments/core/jira/observe';
 import { needsPerson } from '../../../src/assignments/core/reconsider';
 import { reviewNomineeAndHolder } from '../../../src/assignments/core/review';
 import { compareJobs, decideJobs } from '../../../src/assignments/core/step';
 import { type AssignmentTransition, begin, startSearch } from '../../../src/assignments/core/transition';
 import { dueAt } from '../../../src/assignments/core/waiting/due';
+import { watchEmptied } from '../../../src/assignments/core/waiting/emptied';
 import { repeatEscalationIfResumed } from '../../../src/assignments/core/waiting/resumed';
 import { holdingsOf } from '../../../src/assignments/history/holdings';
 import type { Assignment } from '../../../src/assignments/schema/assignment-schema';
@@ -86,6 +88,8 @@ function play({ rule: draft, actions }: Story): readonly Moment[] {
     rule: ruleSchema.parse({ name: 'All', pool: 'support', ...draft }),
     demand: { urgency: 0, skills: ['German'] },
   };
+  // A read of a work item whose rule never changes.
+  const read = { item: {}, rules: { version: 1, published: { rules: [match.rule] } } } as unknown as MatchContext;
   const moments: Moment[] = [];
   const workers = new Map<AccountId, Worker>();
   const all = Array.from({ length: ITEMS }, (_, n) =>
@@ -114,6 +118,7 @@ function play({ rule: draft, actions }: Story): readonly Moment[] {
       .map((_, n) => open(n))
       .map((t) => (t.next.unread ? observe(t, t.next.item) : t))
       .map((t) => (hasPendingWrite(t.next) ? confirmWrite(t) : t))
+      .map((t) => watchEmptied(t, { ...roster, ...read }))
       .map((t) => (t.next.closed ? t : repeatEscalationIfResumed(reviewNomineeAndHolder(t, roster))))
       .map((transition) => ({ transition, roster, match: needsPerson(transition.next) ? match : undefined }));
     for (const step of decideJobs(jobs.sort(compareJobs), workers)) {

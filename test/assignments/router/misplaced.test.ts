@@ -46,6 +46,19 @@ describe('accepted work that now belongs to another pool', () => {
     expect(desk.asked(id)).toBe('chloe');
   });
 
+  it('passes no work to that pool once it is off, and says why', async () => {
+    const desk = await givenIncidents();
+    const id = await desk.held();
+    await desk.raise(id);
+    await desk.after(desk.story.admin('pools/switch', { id: desk.incidents, position: 'off' }));
+    const error = expect.stringContaining('gets no new work');
+
+    expect(await desk.press('ana', 'hand-over')).toEqual(error);
+    for (const action of [{ type: 'hand-over' }, { type: 'reassign', pool: desk.incidents, reason: 'Theirs' }] as const)
+      expect(await desk.act(id, 'ana', action)).toMatchObject({ error });
+    expect(desk.told('chloe')).toEqual([]);
+  });
+
   it('gives the change as the reason for a hand-over, and quotes no one', async () => {
     const desk = await givenIncidents();
     const id = await desk.held();

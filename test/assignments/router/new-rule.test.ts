@@ -1,4 +1,8 @@
 import { describe, expect, it } from 'vitest';
+import { isEmptied } from '../../../src/assignments/core/assignment';
+import { applySpaceSwitch } from '../../../src/assignments/core/resume';
+import { begin } from '../../../src/assignments/core/transition';
+import type { OpenWorkView } from '../../../src/assignments/panel/contract';
 import { berlin, OFFICE_HOURS, read } from '../../support/help-desk';
 import { accepted } from '../../support/story';
 import { ACCEPT, ANA, BERT, CHLOE, EVA, givenDesk } from './given-desk';
@@ -52,6 +56,91 @@ const WAYS: Record<string, (desk: Desk) => Promise<string>> = {
     await desk.act(id, 'bert', ACCEPT);
   }),
 };
+
+describe('work whose assignee is removed in Jira', () => {
+  const LEAVE = { type: 'leave-unassigned' } as const;
+
+  async function givenEmptied(hold = (desk: Desk) => desk.held()) {
+    const desk = await givenOnePool({ urgent: { needsAcceptance: false }, routine: { acceptMinutes: 30 } });
+    const id = await hold(desk);
+    await desk.after(desk.jira.assign(id, undefined, ANA));
+    async function listed() {
+      const { leadTasks = [] } = accepted(await desk.call<OpenWorkView>('lea', 'assignments/offers'));
+      return leadTasks.map(({ details }) => read(details.at(-1)));
+    }
+    return { desk, id, listed };
+  }
+
+  it.each(Object.entries({ accepted: undefined, started }))(
+    'goes on the lead’s list after the time to accept if it was %s',
+    async (_how, hold) => {
+      const { desk, id, listed } = await givenEmptied(hold);
+      await desk.to('13:25');
+      expect(await listed()).toEqual([]);
+
+      await desk.to('13:40');
+
+      expect(await listed()).toEqual(['ana removed the assignee.']);
+      expect(desk.told('lea')).toEqual([expect.stringContaining('Assignee needed')]);
+      expect([desk.asked(id), desk.assignee(id)]).toEqual([undefined, undefined]);
+    },
+  );
+
+  it('stays unassigned for good if the lead says so', async () => {
+    const { desk, id, listed } = await givenEmptied();
+    await desk.to('13:40');
+    expect(await desk.act(id, 'ana', LEAVE)).toMatchObject({ ok: false });
+
+    expect(await desk.press('lea', 'leave-unassigned')).toMatch(/^You left SHOP-\d+ unassigned/);
+    await desk.raise(id);
+    await desk.to('15:00');
+
+    expect([await listed(), desk.buttons('lea'), desk.asked(id)]).toEqual([[], [], undefined]);
+  });
+
+  it('leaves the list once someone takes it, and stays with them if the lead’s page is outdated', async () => {
+    const { desk, id, listed } = await givenEmptied();
+    await desk.to('13:40');
+
+    await desk.after(desk.jira.assign(id, BERT, BERT));
+
+    expect(await desk.act(id, 'lea', LEAVE)).toMatchObject({ ok: false });
+    expect([await listed(), desk.assignee(id)]).toEqual([[], 'bert']);
+  });
+
+  it.each(['13:10', '19:00'])('is offered to the person on call if it becomes urgent at %s', async (time) => {
+    const { desk, id } = await givenEmptied();
+    await desk.to(time);
+
+    await desk.raise(id);
+
+    expect([desk.asked(id), desk.assignee(id)]).toEqual(['chloe', undefined]);
+  });
+
+  it('is offered to the person on call if it became urgent just before', async () => {
+    const { desk, id } = await givenEmptied(heldAnd((held, heldId) => held.raise(heldId)));
+
+    expect(desk.asked(id)).toBe('chloe');
+  });
+
+  it('wakes no one when an on-call rule is published for it', async () => {
+    const { desk, id } = await givenEmptied();
+
+    await desk.rules([{ ...desk.table.urgent, when: undefined }]);
+    await desk.to('13:40');
+
+    expect(desk.asked(id)).toBeUndefined();
+  });
+
+  it('is not routed when its space is turned off and on', async () => {
+    const { desk, id } = await givenEmptied();
+    await desk.to('13:40');
+
+    const off = applySpaceSwitch(begin(desk.state(id), { at: 0, sequence: 99 }), false);
+
+    expect(isEmptied(applySpaceSwitch(off, true).next)).toBe(true);
+  });
+});
 
 describe('held work that an on-call rule of its own pool comes to match', () => {
   it.each(Object.entries({ ...WAYS, started }))('reaches the person on call if it was %s', async (_how, hold) => {

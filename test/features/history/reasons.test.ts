@@ -1,5 +1,7 @@
 import { expect, it } from 'vitest';
+import { adviceFor } from '../../../src/features/history/advice';
 import { PAST_REASONS, REASONS } from '../../../src/features/history/reasons';
+import { BEN, notification } from '../../support/builders';
 
 it.each([
   ['is_archived', /^The channel was archived at the time\.$/],
@@ -28,4 +30,13 @@ it.each([
   'disconnected:Acme',
 ])('names the button “Authorize again” as the repair of %s', (code) => {
   expect(REASONS.reason(code)).toContain('“Authorize again”');
+});
+
+it('advises an invitation if Slack can’t find a channel, but not for a direct message', () => {
+  const row = notification({ progress: { status: 'dead', reason: 'channel_not_found' } });
+
+  expect(adviceFor({ ...row, recipient: undefined })).toMatch(
+    /^If the channel still exists, invite .+ there with \/invite/,
+  );
+  expect(adviceFor({ ...row, recipient: BEN })).toBeUndefined();
 });

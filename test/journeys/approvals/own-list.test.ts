@@ -58,7 +58,14 @@ it('lists a stuck step for the requester and the definition’s owner, until an 
 
   const cause = [{ person: PEOPLE.ben.accountId }, ' is deactivated'];
   const task = { cause, needsAdmin: true, text: expect.stringContaining('An admin can add an approver') };
-  expect([await tasksOf('cleo'), await tasksOf('ada')]).toMatchObject([[task], [task]]);
+  expect([await tasksOf('cleo'), await tasksOf('ada')]).toMatchObject([
+    [{ ...task, advice: expect.arrayContaining([{ person: PEOPLE.ada.accountId }]) }],
+    [{ ...task, text: expect.stringContaining('You can add an approver'), fix: 'add-approver' }],
+  ]);
+  expect((await tasksOf('cleo'))[0]?.fix).toBeUndefined();
+  for (const shown of [story.message('cleo'), await story.openHome('cleo')])
+    expect(wordsOf(shown)).toMatch(/Ask .*(ADA|Ada).*, who owns the definition/);
+  expect(wordsOf(story.message('ada'))).toContain('select Add an approver under Approvals');
   expect(wordsOf(story.message('cleo'))).toMatch(/(BEN|Ben).* was deactivated/);
   const [{ approvalId }] = await story.inbox('ada');
   expect(accepted(await story.own('approvals/get', 'ada', { approvalId })).approval.may.addTo).toEqual([0]);
@@ -69,6 +76,29 @@ it('lists a stuck step for the requester and the definition’s owner, until an 
   await story.settle(2);
   expect([await tasksOf('cleo'), await tasksOf('ada')]).toEqual([[], []]);
   expect(story.stored('notification').filter(({ value }) => value.inbox === 'open')).toHaveLength(1);
+});
+
+it('offers the requester a restart if a needed approver’s rejection has left the step stuck', async () => {
+  await story.define('Desk', [step(['ben', 'dev'], { quorum: { type: 'all', fail: 2 } })]);
+  await story.start('Desk', { by: 'cleo' });
+  accepted(await story.decide('ben', 'reject', { comment: 'Too large.' }));
+  accepted(await story.decide('dev', 'approve'));
+  await story.settle(1);
+
+  expect(await tasksOf('cleo')).toMatchObject([{ fix: 'restart', text: expect.stringContaining('you can restart') }]);
+  expect(wordsOf(await story.openHome('cleo'))).toContain('Select Restart under Approvals.');
+});
+
+it('offers to reassign the seat of a leaver whom the quorum names', async () => {
+  const from = PEOPLE.ben.accountId;
+  await story.define('Desk', [step(['ben'], { quorum: { type: 'named', people: [from] } })]);
+  story.sandbox.jira.setActive(from, false);
+  await story.start('Desk', { by: 'cleo' });
+  await story.settle(1);
+  expect(await tasksOf('ada')).toMatchObject([{ fix: 'reassign' }]);
+
+  accepted(await story.act('ada', { type: 'reassign', step: 0, from, to: PEOPLE.dev.accountId, reason: 'Has left.' }));
+  expect(await tasksOf('ada')).toEqual([]);
 });
 
 it('lists an approver without access, until the requester gives it and sends a reminder', async () => {

@@ -168,6 +168,21 @@ describe('a schedule', () => {
     expect(told()).toEqual([expect.stringContaining('This message is out of date.')]);
   });
 
+  it.each([
+    ['09:00', 1],
+    ['11:00', 1],
+    ['16:00', 0],
+  ])('sends a new backup from %s on %i messages in quiet hours that end at 14:00', async (handOver, count) => {
+    const told = () => story.slackOf('tom').filter((words) => words.includes('You’re a backup from'));
+    accepted(await story.call('tom', 'quiet-hours/save', { from: '06:00', to: '14:00', timeZone: 'UTC' }));
+
+    accepted(await save([DAILY, { people: [TOM, BEN], start: '2026-10-12', handOver }]));
+    expect(told()).toHaveLength(count);
+
+    await story.hours(6);
+    expect(told()).toEqual([expect.stringContaining(`10-19 ${handOver}`)]);
+  });
+
   it('shows an absence as a gap, and reveals the reason only to the lead', async () => {
     await story.command('cleo', 'away until wednesday');
     await story.settle(1);

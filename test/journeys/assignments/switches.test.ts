@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import type { SwitchTarget } from '../../../src/app/contract';
 import { parseSiteFile } from '../../../src/features/site-file/file-schema';
+import { openApi } from '../../support/api-client';
 import { accepted, openStory, PEOPLE } from '../../support/story';
 import { openWorkStory, type WorkStory } from '../../support/work-story';
 
@@ -149,6 +150,56 @@ it('lets the members of a pool that is off hand over their work', async () => {
   await story.answer('ben', 'reassign', { reason: 'Busy' });
 
   expect(story.read('cleo')).toEqual([offered('SHOP-3')]);
+});
+
+it.each(['off', 'shadow'])('passes no work to a pool that is %s, except to a member by name', async (position) => {
+  const shop = await givenShop();
+  const pool = shop.backup.id;
+  const api = await openApi(shop);
+  await shop.report();
+  await shop.answer('ben', 'reassign');
+  await turn(shop, shop.backup, position);
+
+  await shop.submit('ben', { who: `pool:${pool}` });
+  await shop.settle(1);
+  await shop.answer('ben', 'reassign');
+  expect(JSON.stringify(shop.modal('ben'))).not.toContain(pool);
+  expect(accepted(await shop.call('ben', 'assignments/pools', {}))).toMatchObject([{ name: 'Support' }]);
+  expect((await api.post('/v1/assignments/SHOP-3/reassign', { pool: 'Backup' })).outcome).toBe('409 pool-off');
+  expect((await api.get('/v1/assignments?pool=Backup')).outcome).toBe('200');
+  expect(shop.read('cleo')).toEqual([]);
+
+  await api.post('/v1/assignments/SHOP-3/reassign', { to: CLEO });
+  await shop.settle(1);
+  expect(shop.read('cleo')).toEqual([offered('SHOP-3')]);
+});
+
+it('passes no hand-over to a fallback pool that is off', async () => {
+  const shop = await givenShop();
+  await shop.report();
+  await shop.answer('ben', 'accept');
+  await turn(shop, shop.backup, 'off');
+
+  await shop.answer('ben', 'reassign', { reason: 'Busy' });
+
+  expect([shop.read('cleo'), shop.read('ben').at(-1)]).toEqual([[], expect.stringContaining('stayed with you')]);
+});
+
+it.each([
+  ['an offer', 'ada', 'Nobody in Support accepted'],
+  ['accepted work', 'ben', 'stayed with you'],
+] as const)('passes no waiting work to a pool that was turned off since: %s', async (what, reader, text) => {
+  const shop = await givenShop({ hasFallback: false });
+  await shop.command('cleo', 'away until friday');
+  await shop.report();
+  if (what === 'accepted work') await shop.answer('ben', 'accept');
+  await shop.answer('ben', 'reassign', { who: `pool:${shop.backup.id}`, reason: 'Theirs' });
+
+  await turn(shop, shop.backup, 'off');
+  await shop.command('cleo', 'back');
+  await shop.settle(1);
+
+  expect([shop.read('cleo'), shop.read(reader).at(-1)]).toEqual([[], expect.stringContaining(text)]);
 });
 
 it('publishes the first rules in shadow mode on request', async () => {

@@ -87,6 +87,12 @@ async function misplaced(): Promise<void> {
   await story.settle(1);
 }
 
+async function emptied(): Promise<void> {
+  await reported({ needsAcceptance: false, acceptMinutes: 5 })(1);
+  await story.editItem('SHOP-3', BEN, { assignee: null });
+  await story.settle(12);
+}
+
 const reason = 'Busy';
 const toCleo = { who: `person:${CLEO}` };
 /** A token acts as an admin, who doesn't have to be a member of the pool. */
@@ -166,6 +172,13 @@ const ON_ASSIGNMENTS: Record<AssignmentCommand['type'], readonly [Case, ...Case[
       by: 'ben',
       arrange: misplaced,
       senders: { Slack: inSlack('hand-over'), Jira: panel({ type: 'hand-over' }) },
+    },
+  ],
+  'leave-unassigned': [
+    {
+      by: 'cleo',
+      arrange: emptied,
+      senders: { Slack: inSlack('leave-unassigned'), Jira: panel({ type: 'leave-unassigned' }) },
     },
   ],
   'route-again': [

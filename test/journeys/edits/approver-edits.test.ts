@@ -89,6 +89,19 @@ describe('an approver who edits', () => {
     await expectTurn(policy, 'decide', 'ben');
   });
 
+  it('reads who can request approval again after his edit wasn’t approved', async () => {
+    const policy = await openRenewal();
+    await policy.edit('ben', 950);
+    await policy.act('dev', 'cancel');
+    await policy.wait(7);
+
+    const advice = expect.arrayContaining([{ person: accountId('dev') }]);
+    expect(await policy.list('ben')).toMatchObject([
+      { task: { text: expect.stringContaining('someone else'), advice } },
+    ]);
+    expect(policy.last('ben')?.words).toMatch(/Ask .* to request it again/);
+  });
+
   it('starts no renewal that would be stuck', async () => {
     const policy = await openApproved(ONLY_BEN);
     await policy.edit('ben', 950);

@@ -169,7 +169,7 @@ it('names no version as approved, or to restore, after Confluence has renumbered
   await policy.renew();
 
   expect((await policy.decide('ben', 'reject')).lastApprovedVersion).toBeUndefined();
-  expect(policy.last('dev')?.words).toContain('Edit the page, or request approval again');
+  expect(policy.last('dev')?.words).toContain('Edit the page, or restore the approved text');
 
   const shown = [await policy.approvals(), await openMacro(storyOf(policy.sandbox), 'eva')];
   expect(JSON.stringify(shown)).not.toMatch(

@@ -193,6 +193,9 @@ it('lets Replace everywhere hand over the turn of a closed approval, whose reque
 
   expect(site.last('eva')?.words).toMatch(/Not approved.*an admin chose you to take over/s);
   expect([await site.tasks('eva'), await site.tasks('ada')]).toEqual([['follow-up'], []]);
+  const advice = 'Select Request approval under Approvals.';
+  expect(site.last('eva')?.words).toContain(advice);
+  expect(await site.list('eva')).toMatchObject([{ task: { advice: [advice] } }]);
   expect(await find()).not.toContain(id);
   expect(await site.newest()).toMatchObject({ state: 'rejected', requester: accountId('dev') });
   await site.start('eva');

@@ -90,6 +90,7 @@ function policyIn(company: Company, { definition, definitionId }: SavedDefinitio
     last: (who: Name) => messages(who).at(-1),
     states: async () => (await approvals()).map(({ state }) => state),
     byline: async () => (await sandbox.byline(PAGE.id, accountId('cleo'))).title,
+    list: (who: Name) => company.inMyWork<InboxEntry[]>(who, 'approvals/inbox'),
     tasks: async (who: Name) =>
       (await company.inMyWork<InboxEntry[]>(who, 'approvals/inbox')).map(({ task }) => task.type),
     decide: (who: Name, decision = 'approve', more: object = {}) =>

@@ -122,12 +122,43 @@ it('exports and imports a Confluence template, even if it equals the default', a
   expect(await story.admin('templates/save', { id: `${id}@confluence`, text })).toMatchObject({ field: 'id' });
 });
 
-it('fills in the work item’s priority and type in an offer', async () => {
+it('fills in the work item’s priority and type in an offer, and the current ones later', async () => {
   const work = await openWorkStory({ members: ['ben'] });
   story = work;
-  accepted(await story.admin('templates/save', { id, text: { label: 'Neu', body: '({{priority}}/{{type}})' } }));
+  for (const id of ['assignment.offer', 'assignment.accepted', 'assignment.reassigned'])
+    accepted(await story.admin('templates/save', { id, text: { label: 'Neu', body: '({{priority}}/{{type}})' } }));
   await work.report(1);
   expect(work.read('ben')[0]).toMatch(/\(\w+\/Bug\)/);
+  await work.answer('ben', 'accept');
+  expect(work.read('ben')[0]).toMatch(/\(\w+\/Bug\)/);
+
+  await story.editItem('SHOP-3', PEOPLE.ada.accountId, { priority: { name: 'Lowest' }, issuetype: { name: 'Task' } });
+  await story.settle(1);
+  await story.editItem('SHOP-3', PEOPLE.ada.accountId, { assignee: { accountId: PEOPLE.dev.accountId } });
+  await story.settle(6);
+  expect(work.read('ben').at(-1)).toContain('(Lowest/Task)');
+});
+
+it('fills in the current priority in a reminder, and in the news for others', async () => {
+  story = await openStory();
+  const { ada, cleo, dev } = PEOPLE;
+  const text = { label: 'Note', body: 'It is {{priority}}, with {{assignee}}.' };
+  for (const id of ['approval.reminder', 'approval.news']) accepted(await story.admin('templates/save', { id, text }));
+  await story.editItem('SHOP-1', ada.accountId, { priority: { name: 'Low' }, assignee: { accountId: dev.accountId } });
+  const deadline = { dueInMinutes: 180, remindBeforeMinutes: [60] };
+  await story.define('Order', [step(['ben'], { deadline })], {
+    terms: { undoMinutes: 0, tell: { people: [cleo.accountId] } },
+  });
+  await story.start('Order');
+  await story.settle(10);
+
+  await story.editItem('SHOP-1', ada.accountId, { priority: { name: 'Highest' } });
+  await story.settle(120);
+  expect(story.message('ben').text).toContain('It is Highest, with Dev Ellis.');
+
+  await story.press('ben', 'approve');
+  await story.settle(2);
+  expect(story.message('cleo').text).toContain('It is Highest, with Dev Ellis.');
 });
 
 it('fills in the subject’s fields, counts and names in a German template', async () => {

@@ -4,6 +4,7 @@ import { type RichTextInline, richText } from '../../../sandbox/slack/rich-text'
 import { formatUtc } from '../../../src/base/time/instant';
 import { previewOf } from '../../../src/features/template-editor/preview';
 import { plainText } from '../../../src/messaging/delivery/history/plain-text';
+import { changeLines } from '../../../src/messaging/templates/changes';
 import { renderComment, renderMention } from '../../../src/messaging/templates/comment';
 import { compose } from '../../../src/messaging/templates/content';
 import { renderMail } from '../../../src/messaging/templates/mail';
@@ -234,3 +235,11 @@ it.each(['*a ', '<@', '`a', 'a_', ':a', 'https://(', 'www.-', '<https://a|', 'a@
     expect(process.cpuUsage(before).user).toBeLessThan(1_000_000);
   },
 );
+
+it.each(['removed', 'added'] as const)('tells a screen reader which words of an email were %s', (mark) => {
+  const pieces = [{ text: 'Parking is ' }, { text: 'not', mark }, { text: ' paid' }];
+  const section = { heading: 'What changed', sentences: [], passages: [{ rank: 0, pieces }], notes: [] };
+  const paragraphs = bodyAsHtml(changeLines([section], new Map()), format);
+
+  expect(paragraphs.map(({ markup }) => markup.replace(/<.*?>/g, ''))).toContain(`Parking is [${mark}: not] paid`);
+});

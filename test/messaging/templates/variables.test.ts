@@ -63,6 +63,7 @@ describe('field variables', () => {
 
 it.each([
   ['request', ['(High) (1)', '(High) (1)']],
+  ['request-unconfirmed', ['() ()', '() ()']],
   ['request-external', ['() (1)', '() (1)']],
 ] as const)(
   'previews the %s template with only the values that its reader would see in Slack and email',

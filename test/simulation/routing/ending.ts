@@ -3,12 +3,14 @@ import { APP, accountOf, handleOf, isAdmin } from '../cast';
 import type { Day } from '../day-log';
 import { present } from '../happening';
 import { ask, call } from '../panel';
+import { recordsIn } from '../records';
 import { answer } from '../settings';
 import type { Tally } from '../tally';
 import { isOpen } from './editing';
+import { gatherWork, isReleased } from './evidence';
 import { type LiveTicket, liveTickets } from './log';
 import { isAway } from './people';
-import { type StoredAssignment, workRecordsIn } from './records';
+import type { StoredAssignment } from './records';
 import { poolNamed, rulesDuring, spaceAt } from './rules';
 
 /**
@@ -125,17 +127,17 @@ async function finishWork(day: Day): Promise<void> {
 type LeftWork = { readonly ticket: LiveTicket; readonly kept: StoredAssignment };
 
 function leftWorkOf(day: Day): readonly LeftWork[] {
-  const { assignments } = workRecordsIn(day.stage.sandbox);
+  const unreleased = gatherWork(day, recordsIn(day.stage.sandbox)).cases.filter((each) => !isReleased(each));
   return liveTickets(day).flatMap((ticket) => {
-    const kept = assignments.find(({ item: { id } }) => id === ticket.id);
+    const kept = unreleased.find(({ id }) => id === ticket.id)?.kept;
     if (kept === undefined || !isRouted(kept) || waitsForDryRun(day, { ticket, kept })) return [];
     return isOpen(ticket) && !hasAbleHolder(day, ticket) ? [{ ticket, kept }] : [];
   });
 }
 
-/** A person can take work out of routing, by releasing it or with a switch. Other promises check that someone did. */
-const isRouted = ({ routing, search, released, withdrawn = '' }: StoredAssignment): boolean =>
-  (routing ?? search) !== undefined && !released && !['turned-off', 'shadow', 'no-rule'].includes(withdrawn);
+/** A person can take work out of routing with a switch. Other promises check that someone did. */
+const isRouted = ({ routing, search, withdrawn = '' }: StoredAssignment): boolean =>
+  (routing ?? search) !== undefined && !['turned-off', 'shadow', 'no-rule'].includes(withdrawn);
 
 /** Whether the work waits under "not yet" for a rule that is off or in shadow mode, which would ask no one either. */
 function waitsForDryRun(day: Day, { ticket, kept }: LeftWork): boolean {

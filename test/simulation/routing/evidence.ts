@@ -81,6 +81,11 @@ export function isRepeatedQuestion(events: readonly WorkEvent[], index: number):
 export const requestIn = (events: readonly WorkEvent[]): WorkEvent | undefined =>
   events.findLast(({ type, cause }) => type === 'requested' && cause !== 'new-round');
 
+/** Whether the last word on the work was a release through Baton. Emptying the assignee in Jira is none. */
+export const isReleased = ({ events }: WorkCase): boolean =>
+  events.findLast(({ type }) => ['released', 'overridden', 'requested', 'reassigned'].includes(type))?.type ===
+  'released';
+
 const KEEPS_OFFER = [
   'started',
   'blocked',

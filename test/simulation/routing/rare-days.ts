@@ -7,7 +7,7 @@ import { acceptAtOnce, declineAtOnce, press, pressStale } from './actions/answer
 import { decideApproval, requestApproval } from './actions/approvals';
 import { customerReplies, deactivateOnCall, endShift, raiseHeld } from './actions/attention';
 import { writeLate } from './actions/drift';
-import { close, move, remove, sendBack, startAccepted, startOffered, tamper } from './actions/jira';
+import { close, emptyAssignee, move, remove, sendBack, startAccepted, startOffered, tamper } from './actions/jira';
 import { addOverride, removeOverride } from './actions/schedules';
 import { writeByApi } from './actions/scripts';
 import { leaveOrJoin, spaceInShadow, spaceOff } from './actions/teams';
@@ -125,6 +125,7 @@ const RARE_DAYS: readonly RareDay[] = [
     steps: [requestAndDecide, accept],
   },
   { lines: ['release by a script', 'idempotency key of another request'], steps: [create, accept, releaseByApi] },
+  { lines: ['lead asked about an emptied assignee'], steps: [create, accept, ifPossible(emptyAssignee)] },
   { lines: ['repair after a late write'], steps: [create, accept, ifPossible(writeLate), ifPossible(writeLate)] },
   { lines: ['moved work item'], hasSecondSpace: true, steps: [create, create, ifPossible(move), ifPossible(move)] },
   { lines: ['work whose routing was turned off'], steps: [create, create, spaceOff] },

@@ -31,6 +31,7 @@ export const CHANGE_KINDS: readonly Kind[] = [
     ({ day }) => day.routing.absences.filter(({ from, savedAt }) => from > savedAt).length,
   ],
   ['lead told of an absent holder', 4, events(({ because }) => because === 'holder-away')],
+  ['lead asked about an emptied assignee', 1, events(({ because }) => because === 'emptied')],
   ['held work that waits for a customer', 1, events(({ isWaiting }) => isWaiting === true)],
   ['choice for work that arrived in progress', 5, events(hasArrivedInProgress)],
   ['wait before assigning', 1, events(({ type, until }) => type === 'deferred' && until !== undefined)],

@@ -1,5 +1,5 @@
 import { addFaults, clearFaults, SLACK_IS_DOWN, travel } from '../api';
-import { hrefOf } from '../places';
+import { hrefOf, hrefOfSettings } from '../places';
 import { sidebarPage } from './paths';
 import { type Chapter, only, openingOf, outcome, requestStep, type SandboxView } from './progress';
 
@@ -52,10 +52,17 @@ export function outageChapter(sandbox: SandboxView): Chapter {
       {
         title: `${who}’s row says “Emailed instead”.`,
         hint: 'Now end the outage.',
-        action: { label: 'Bring Slack back', act: clearFaults },
+        action: { label: 'Bring Slack back', act: () => endOutage(sandbox) },
         done: isEmailed && !isDown,
       },
       outcome('No request was lost.', `New ones go to Slack again, and ${who} isn’t asked twice.`),
     ],
   };
+}
+
+/** Opening the settings two minutes after the last failure makes Baton test Slack, which ends its warning. */
+async function endOutage({ visit }: SandboxView): Promise<void> {
+  await clearFaults();
+  await travel(2 * 60_000);
+  visit(hrefOfSettings('history'), 'Ada');
 }

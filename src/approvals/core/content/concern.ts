@@ -18,6 +18,7 @@ import type { Approval, Step } from '../model';
 import { isFactOf } from '../scope';
 import { asksManager } from '../steps/reporter';
 import { isWatchingFiles } from './attachments';
+import { DISPLAY_FIELDS } from './display';
 
 /** Tells from an event alone whether an edit can matter, so that most edits cost no read of the subject. */
 
@@ -42,6 +43,7 @@ const relevantFields = (approval: Approval): readonly string[] => [
   ...(tracksReporter(approval) ? ['reporter'] : []),
   ...watchedFields(approval),
   ...detailFields(approval),
+  ...(approval.status === 'pending' ? DISPLAY_FIELDS : []),
   // An open request lists the files, even if a change of them doesn't count as an edit.
   ...(approval.status === 'pending' || isWatchingFiles(approval) ? ['attachment'] : []),
   ...approval.steps.flatMap(({ when }) => (when === undefined ? [] : fieldsReadBy(when))),

@@ -1,10 +1,12 @@
 import { fieldChanges } from '../fields/field-changes';
 import { readValues } from '../fields/field-values';
-import type { FieldSource } from '../fields/fields';
+import { type FieldSource, partOf } from '../fields/fields';
 import type { Approval, FieldValue } from '../model';
 
 /** The facts that message templates can use in every approval of a work item. */
 const FACTS = ['priority', 'type', 'status', 'field:assignee'];
+
+export const DISPLAY_FIELDS: readonly string[] = FACTS.map(partOf);
 
 const valuesIn = (source: FieldSource): readonly FieldValue[] =>
   readValues(FACTS, source).flatMap(({ part, text, ids }) => (text === '' ? [] : [{ part, text, ids }]));

@@ -10,6 +10,7 @@ import { partName } from '../../../site/subjects/core/change-text';
 import { sectionsAsReadBy } from '../../../site/subjects/core/comparison/change-section';
 import type { ContentChange } from '../../../site/subjects/core/model';
 import type { FieldNames } from '../../../site/subjects/reading/field-names';
+import { closingVersionOf } from '../../core/content/page-versions';
 import { stepOverdueSince } from '../../core/deadlines/overdue';
 import { isDirect } from '../../core/direct';
 import type { Approval, Step } from '../../core/model';
@@ -109,7 +110,7 @@ export function say(source: MessageSource, type: MessageType, values: Values = {
     overdueSince: duePhrase(approval, overdueSince),
     since: step?.status === 'open' ? step.openedAt : undefined,
   };
-  const { version } = approval.basis;
+  const version = closingVersionOf(approval);
   const fieldValues = { ...detailsFor(approval, row), version: version === undefined ? undefined : [`${version}`] };
   return {
     ...statementOf(approval, type, { ...common, ...values }),

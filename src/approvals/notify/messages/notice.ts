@@ -5,7 +5,7 @@ import { type Phrase, phrase } from '../../../messaging/templates/phrase';
 import type { StepDoubt } from '../../../site/subjects/core/doubts';
 import type { Effect, Subject } from '../../../site/subjects/core/model';
 import { expectedEffects } from '../../core/approval';
-import { may } from '../../core/authority';
+import { mayRestart } from '../../core/authority';
 import { answererOf, awaitsAnswer, type Question, questionAt } from '../../core/commands/questions';
 import { uncheckedText } from '../../core/content/unchecked';
 import { customerOf, isShownToCustomer } from '../../core/customer';
@@ -26,6 +26,7 @@ import { keepsEarlier, needsNewApproval } from '../../core/verdict/follow-up';
 import { voidReasonOf } from '../../core/verdict/verdict';
 import type { Values } from '../catalog';
 import { absenceReportedAt, eventSequence, isForwarded } from '../keys';
+import { adviceWithoutRestart } from '../words/advice';
 import { passedOnNote } from '../words/passed-on';
 import { NOT_RENEWED, obstacleText } from '../words/renewal';
 import { type ApprovalMessage, definitionFact, listPhrase, type MessageSource, namesFor, say } from './message';
@@ -302,11 +303,19 @@ export const withRestart =
     const { approval, row } = source;
     if (approval.startObstacle !== undefined) return withObstacleNote(source, content(source));
     const id = row.recipient;
-    const isOffered =
-      id !== undefined && !isExternal(id) && needsNewApproval(approval) && may(approval, { id }, 'restart');
+    const message = content(source);
+    if (id === undefined || isExternal(id) || !needsNewApproval(approval)) return message;
+    if (!mayRestart(approval, { id })) return withAdviceNote(source, message);
     const restart = { endsEarlier: keepsEarlier(approval), isEarly: row.topic === 'edit-waiting' };
-    return { ...content(source), ...(isOffered && { offers: { restart } }) };
+    return { ...message, offers: { restart } };
   };
+
+function withAdviceNote({ approval, row }: MessageSource, message: ApprovalMessage): ApprovalMessage {
+  // No one has to ask for a renewal that Baton is about to start.
+  const turn = turnsOf(approval).find(({ who, task }) => who === row.recipient && task !== 'renew');
+  const advice = turn && !row.hidden ? adviceWithoutRestart(approval, turn) : undefined;
+  return advice === undefined ? message : { ...message, notes: [...(message.notes ?? []), advice] };
+}
 
 function withObstacleNote({ approval, row }: MessageSource, message: ApprovalMessage): ApprovalMessage {
   const advice = row.hidden ? undefined : obstacleText(approval);

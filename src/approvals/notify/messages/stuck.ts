@@ -9,9 +9,10 @@ import { isVetoed } from '../../core/steps/quorum';
 import { exclusionReason } from '../../core/steps/steps';
 import { deactivatedIn } from '../../core/steps/waiting';
 import { shownReason } from '../../core/turns/editor-seats';
-import { blockingEditorsIn, mayVouch } from '../../core/turns/vouching';
+import { blockingEditorsIn, mayVouch, vouchersFor } from '../../core/turns/vouching';
 import { keepsEarlier } from '../../core/verdict/follow-up';
 import { CUSTOMERS, deadlockCauseText, editRemedyText, emptyFieldText, REMEDY, VETO_REMEDY } from '../../core/words';
+import { adviceOnFix, askToRequestAgain, fixOfStuckStep, isAvailableToAsk } from '../words/advice';
 import { sectionsToVouchFor } from '../words/sections';
 import { type ApprovalMessage, type MessageSource, namesFor, say } from './message';
 import { waitsOnlyForAnswers, withOpenQuestions } from './open-questions';
@@ -24,7 +25,10 @@ export function deadlock(source: MessageSource, step: Step): ApprovalMessage {
   if (editors.length > 0) return stuckByEdit(source, step, editors);
   if (step.deadlock !== undefined) {
     const problem = deadlockText(source, step, step.deadlock.reason);
-    return { ...say(source, 'stuck', { problem }), notes: deactivatedNotes(source, step) };
+    return {
+      ...say(source, 'stuck', { problem }),
+      notes: [...deactivatedNotes(source, step), ...adviceNotes(source, step)],
+    };
   }
   const person = isEscalationExhausted(step) ? step.clock?.escalations.at(-1)?.to : undefined;
   if (person === undefined) return say(source, 'unstuck');
@@ -41,10 +45,18 @@ function stuckByEdit(source: MessageSource, step: Step, editors: readonly Person
   const remedy = editRemedyText(approval, step, reader);
   const problem = phrase`Too few approvers are left, because ${namesFor(reader, editors)} edited the page. ${remedy}`;
   const message = say(source, 'stuck', { problem });
-  if (reader === undefined || !mayVouch(approval, reader)) return message;
+  if (reader === undefined || !mayVouch(approval, reader)) return { ...message, notes: adviceNotes(source, step) };
   const sections = sectionsToVouchFor(approval, reader);
   const restart = approval.startObstacle === undefined ? { endsEarlier: keepsEarlier(approval) } : undefined;
   return { ...message, changed: { sections, isFirst: false }, offers: { restart, remind: false } };
+}
+
+function adviceNotes({ approval, row }: MessageSource, step: Step): readonly Phrase[] {
+  if (row.hidden || step.status !== 'open' || step.deadlock === undefined) return [];
+  const vouchers = vouchersFor(approval, step).filter((id) => isAvailableToAsk(approval, id));
+  if (vouchers.length > 0 && approval.startObstacle === undefined) return [askToRequestAgain(vouchers)];
+  const advice = adviceOnFix(approval, row.recipient, fixOfStuckStep(approval, step, step.deadlock.reason));
+  return advice === undefined ? [] : [advice];
 }
 
 function deactivatedNotes({ row }: MessageSource, step: Step): readonly Phrase[] {

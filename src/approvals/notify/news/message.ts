@@ -10,10 +10,10 @@ import { type ApprovalMessage, listPhrase, type MessageSource, say } from '../me
 import { changedSinceNotes, decisiveIn, overruledNotes } from '../messages/outcome';
 import { itemOf } from '../words/status';
 
-/** The news reads the same for people and channels. It has no content, changes, or comments, whatever its template. */
+/** The news for people and channels. It has no excerpt, changes, or comments, whatever its template. */
 export function newsMessage(source: MessageSource): ApprovalMessage {
   const { approval, row } = source;
-  const linkOnly = { fieldValues: undefined, offers: { isLinkOnly: true } } as const;
+  const linkOnly = { offers: { isLinkOnly: true } } as const;
   if (approval.status !== 'approved' || approval.subjectDeleted || row.hidden) {
     const why = approval.subjectDeleted ? 'was deleted' : 'may have been restricted, moved, or deleted';
     const result = [`The ${itemOf(approval.subject)} ${why}.`];
@@ -31,7 +31,6 @@ export function newsMessage(source: MessageSource): ApprovalMessage {
       deciders: [...new Set(approvalsIn(approval).map(({ decider }) => decider))].filter((id) => !isExternal(id)),
     }),
     ...linkOnly,
-    fieldValues: { version: version === undefined ? undefined : [`${version}`] },
     page: { version },
     notes: [
       ...stepNotes(approval),

@@ -188,7 +188,9 @@ function askPool(transition: AssignmentTransition, attempt: SearchAttempt): Reso
   if (chosen.why === 'before') return assign(transition, attempt, choice, chosen);
   if (chosen.id === transition.next.holder?.id) return { ...assign(transition, attempt, choice, chosen), turn };
   // If the holder is off duty, work that they accepted, started, or were chosen for stays until a colleague agrees.
-  const needsConsent = attempt.search.cause === 'unattended' && !canMoveWithoutConsent(transition.next);
+  // So does an assignee field that a person emptied.
+  const { cause } = attempt.search;
+  const needsConsent = cause === 'emptied' || (cause === 'unattended' && !canMoveWithoutConsent(transition.next));
   const hasSuggestionLapsed = attempt.search.unconfirmed !== undefined;
   if (needsConsent || hasSuggestionLapsed) return { ...offer(transition, attempt, choice, chosen), turn };
   if (modeOf(attempt) === 'suggest') return { ...suggest(transition, attempt, choice, chosen), turn };

@@ -121,7 +121,8 @@ export function override(
   { by, at = transition.at }: Choice = {},
 ): AssignmentTransition {
   const { holder, item } = transition.next;
-  const released = item.assignee === undefined ? { at: transition.at, by } : undefined;
+  const removal = { at: transition.at, by, isInJira: true, wasForOnCall: holder?.belongsTo?.isOnCall } as const;
+  const released = item.assignee === undefined ? removal : undefined;
   // Work that was assigned during a rule's short wait hasn't been matched yet. An empty `unread` has it read again.
   const isUnmatched = released === undefined && deferralOf(transition.next)?.until !== undefined;
   const adopted = set(endSearch(adoptJiraAssignee(transition, by)), {

@@ -20,8 +20,8 @@ import { changeNotices, withNotices } from './notices';
 import { withAnnounced } from './reminders';
 import { canLeave, isScheduled, withoutTurns, withReplaced, wouldServeTwice } from './replace';
 import { reviewSchedule } from './review';
-import { SHOWN_DAYS } from './rotation';
-import { daysFrom, overlap } from './spans';
+import { hasShifts } from './rotation';
+import { overlap } from './spans';
 import { answerSwap, endSwaps, isOpen, outdateSwaps, requestSwap } from './swaps';
 
 /**
@@ -53,7 +53,8 @@ export function decideScheduleCommand(
   context: ScheduleContext,
 ): ScheduleResult {
   if (!('by' in command)) return apply(schedule, command, context);
-  const applied = apply({ ...schedule, reviewAt: context.at }, command, context);
+  const knownTurns = hasShifts(schedule) ? schedule.knownTurns : [];
+  const applied = apply({ ...schedule, knownTurns, reviewAt: context.at }, command, context);
   return applied.ok ? ok(withAnnounced(applied.value, context.sequence)) : applied;
 }
 
@@ -241,7 +242,6 @@ type Edit = {
 
 /** Notifies the people whose shifts an edit changes, and ends the swap requests that it makes outdated. */
 function finishEdit(before: Schedule, { next, event, span }: Edit, context: ScheduleContext): ScheduleChange {
-  const notifiedSpan = span ?? daysFrom(context.at, SHOWN_DAYS);
-  const notices = changeNotices(before, next, { by: event.by, span: notifiedSpan }, context);
+  const notices = changeNotices(before, next, { by: event.by, span }, context);
   return outdateSwaps(before, { next: withNotices(next, notices), events: [event] }, context);
 }

@@ -18,8 +18,8 @@ import { contains, daysFrom, joinBy, overlap } from './spans';
 import { isOnDuty, LONGEST_BREAK_MS, turnsIn } from './turns';
 
 /**
- * Reminds people of an on-call turn (their shifts in a row) once, on the working day before it. The schedule's
- * `knownTurns` need no reminder any more: they have begun, or a message has named them.
+ * Reminds people of an on-call turn (their shifts in a row) once, on the working day before it, or at once if they get
+ * it later. The schedule's `knownTurns` need no reminder any more, because a message has named them.
  */
 
 type Reminder = Extract<ScheduleNotice, { topic: 'shift-ahead' }>;
@@ -40,7 +40,11 @@ export function remindOfTurns(
   const alreadyKnown = (schedule.knownTurns ?? []).flatMap(
     (stored) => turns.find((turn) => isSameTurn(stored, turn)) ?? [],
   );
-  const knownTurns = new Set([...alreadyKnown, ...turns.filter(({ from }) => from <= at)]);
+  const running = turns.filter(({ from }) => from <= at);
+  // `announceShift` tells the person on call, but not that they are a backup. An upgrade announces no running turn.
+  const started =
+    schedule.knownTurns === undefined ? running : running.filter((turn) => !hasBackupShift(turn, coverage));
+  const knownTurns = new Set([...alreadyKnown, ...started]);
   const newTurns = turns.filter((turn) => !knownTurns.has(turn));
 
   let change: ScheduleChange = { next: schedule, events: [] };
@@ -60,6 +64,9 @@ export function remindOfTurns(
   }
   return { ...change, next: { ...change.next, knownTurns: [...knownTurns] } };
 }
+
+const hasBackupShift = (turn: OnCallTurn, coverage: readonly CoverageSpan[]): boolean =>
+  coverage.some((span) => overlap(span, turn) && span.backups.includes(turn.person));
 
 /** Splits the turns that are due for a reminder. The `announced` ones were just named in a message about a change. */
 function dueAmong(
@@ -153,7 +160,7 @@ function withShifts(reminder: Omit<Reminder, 'shifts'>, coverage: readonly Cover
 export function withAnnounced({ next, events }: ScheduleChange, sequence: number): ScheduleChange {
   const changed = next.notices.flatMap((notice) => {
     if (notice.topic !== 'shifts-changed' || notice.id < sequence) return [];
-    return notice.changes.flatMap(({ person, ...span }) => (person === notice.to ? [{ ...span, person }] : []));
+    return notice.changes.flatMap(({ person, from, until }) => (person === notice.to ? [{ from, until, person }] : []));
   });
   const swapped = events.flatMap((event) =>
     event.type === 'swap.ended' ? next.overrides.filter(({ id }) => id === event.swap.id) : [],

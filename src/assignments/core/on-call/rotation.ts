@@ -17,7 +17,7 @@ export type Rota = {
   gaps(from: Instant, to: Instant): readonly TimeSpan[];
 };
 
-/** How far ahead people see a schedule and are notified of changes to its rotation. */
+/** How far ahead people see a schedule. They are notified of changes at least this far ahead. */
 export const SHOWN_DAYS = 28;
 /** Longer than the longest turn. */
 export const LOOKAHEAD_DAYS = 35;

@@ -1,7 +1,7 @@
 import type { AccountId, Instant } from '../../../base/shared/brand';
 import { NEVER } from '../../../base/time/instant';
 import type { Assignment } from '../../schema/assignment-schema';
-import { hasBegun, isLoadCurrent, isPaused, waitsForOthers } from '../assignment';
+import { hasBegun, isEmptied, isLoadCurrent, isPaused, waitsForOthers } from '../assignment';
 
 /**
  * Two kinds of time: when the router must next look at an assignment (`dueAt`), and the deadlines that its holder has
@@ -110,9 +110,10 @@ export function isWatched(assignment: Assignment): boolean {
   return search === undefined || search.cause === 'unattended';
 }
 
-/** When the holder's attention is checked, or an on-call question is repeated. Both need a read from Jira. */
+/** When held or emptied work is checked, or an on-call question is repeated. Each needs a read from Jira. */
 export function followUpAt(assignment: Assignment): Instant | undefined {
-  const { holder, search } = assignment;
+  const { holder, search, released, escalation } = assignment;
+  if (isEmptied(assignment) && escalation === undefined) return released?.escalateAt ?? IMMEDIATELY;
   const { pages = [], widenAt, leadAt } = search?.paging ?? {};
   const times = [
     isWatched(assignment) ? holder?.lookAt : undefined,

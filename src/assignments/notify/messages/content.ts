@@ -25,8 +25,9 @@ export type WorkContent<ButtonId extends string = AssignmentButtonId> = MessageC
 export function withWorkItem(assignment: View<Assignment>, statement: WorkContent): WorkContent {
   const subject = subjectIn(assignment);
   const link = assignment.closed?.isDeleted ? undefined : { url: subject.url, name: subject.key || subject.title };
-  const { assignee } = assignment.item;
-  const { priority, type } = briefOf(assignment) ?? {};
+  const { assignee, display } = assignment.item;
+  // An offer's text agrees with its small print. Older records have no `display`.
+  const { priority, type } = assignment.search?.demand?.brief ?? display ?? briefOf(assignment) ?? {};
   const fieldValues = {
     priority: phrase`${priority ?? ''}`,
     type: phrase`${type ?? ''}`,

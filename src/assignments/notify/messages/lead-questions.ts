@@ -1,6 +1,6 @@
 import type { AccountId } from '../../../base/shared/brand';
 import { type Phrase, phrase } from '../../../messaging/templates/phrase';
-import { isStarted } from '../../core/assignment';
+import { isEmptied, isStarted } from '../../core/assignment';
 import type { Ask, Assignment } from '../../schema/assignment-schema';
 import { assignmentCardOf } from '../card';
 import { workCatalog } from '../catalog';
@@ -33,7 +33,8 @@ export function questionToLead(assignment: Assignment, kind: Ask['kind'], reader
     noneAccepted: assignment.escalation?.because === 'not-accepted',
   });
   const facts = problemNamesPool(assignment) ? brief : [...brief, pool];
-  return { ...statement, facts, named, notes, buttons: ['assign', 'take-over'] };
+  const leave = isEmptied(assignment) ? (['leave-unassigned'] as const) : [];
+  return { ...statement, facts, named, notes, buttons: ['assign', 'take-over', ...leave] };
 }
 
 /** What an escalation says while Baton searches again, and nobody holds the work. */
@@ -43,8 +44,10 @@ export function standingQuestion(assignment: Assignment, reader: AccountId | und
   return { ...statement, facts: [...brief, poolNameOf(assignment)], named, buttons: ['assign', 'take-over'] };
 }
 
-const problemNamesPool = ({ escalation }: Assignment): boolean =>
-  escalation?.because === 'holder-gone' ? escalation.departure === 'left-pool' : escalation?.because !== 'holder-away';
+function problemNamesPool({ escalation }: Assignment): boolean {
+  if (escalation?.because === 'holder-gone') return escalation.departure === 'left-pool';
+  return escalation?.because !== 'holder-away' && escalation?.because !== 'emptied';
+}
 
 const standInNotes = ({ routing }: Assignment): readonly Phrase[] =>
   routing?.standIns === undefined
@@ -58,6 +61,7 @@ function escalationText(assignment: Assignment): Phrase {
   if (phase?.type === 'suggested')
     return phrase`Baton suggests ${{ person: phase.to }} because ${choiceReasonTextsInRound(assignment, phase.why, phase.round).they}.`;
   if (escalation === undefined) return [];
+  if (escalation.because === 'emptied') return statusText(assignment, undefined);
   if (escalation.because === 'holder-away') {
     const work = isStarted(assignment) ? 'has this work in progress' : 'hasn’t started this work';
     return phrase`${holder ? { person: holder.id } : 'The assignee'} isn’t available for a day or more, and ${work}.`;
@@ -81,6 +85,7 @@ function remedyText({ escalation, search }: Assignment): string {
   const because = escalation?.because;
   if (because === 'unavailable') return 'Baton keeps trying, or you can choose an assignee.';
   if (because === 'holder-away') return 'Please choose who continues, unless it can wait.';
+  if (because === 'emptied') return 'Please choose an assignee, or leave this work item unassigned.';
   if (because === 'holder-gone') return 'Please choose who continues.';
   return `Please choose an assignee${because === 'not-accepted' ? '' : ', or update the pool'}.`;
 }

@@ -30,6 +30,7 @@ export const ASSIGNMENT_BUTTONS = {
   'choose-other': { label: 'Choose someone else…', action: opensForm('assign') },
   'take-over': { label: 'Take over…', action: opensForm('take-over') },
   'hand-over': { label: 'Hand over', action: COMMAND },
+  'leave-unassigned': { label: 'Leave unassigned', action: COMMAND },
 } satisfies ButtonTable<AssignmentFormId>;
 export type AssignmentButtonId = keyof typeof ASSIGNMENT_BUTTONS;
 

@@ -25,6 +25,8 @@ function doneText({ type, to }: ClickCommand, name: string): Phrase {
       return phrase`You assigned ${name} ${to ? phrase`to ${{ person: to }}` : 'as suggested'}.`;
     case 'hand-over':
       return [`You asked Baton to hand ${name} over.`];
+    case 'leave-unassigned':
+      return [`You left ${name} unassigned.`];
     case 'take-over':
       return [`You took over ${name}.`];
   }

@@ -123,6 +123,19 @@ const NOTICES: Record<ScheduleTopic, NoticeType> = {
   },
 };
 
+/**
+ * When a shift begins that the reader may know of only from this notice. Quiet hours must not hold the notice beyond
+ * that time, because a backup gets no message when their shift starts.
+ */
+export function newDutyStartOf({ notices, swaps }: Schedule, row: PlannedNotification): Instant | undefined {
+  if (row.topic === 'swap-outcome')
+    return swaps.find(({ id, status }) => id === swapIdOf(row) && status === 'accepted')?.inReturn?.from;
+  const notice = notices.find(({ id, to }) => id === scheduleNoticeId(row) && to === row.recipient);
+  if (notice?.topic === 'shift-ahead') return notice.shifts.find(({ isBackup }) => isBackup)?.from;
+  if (notice?.topic !== 'shifts-changed') return undefined;
+  return notice.changes.find(({ person, isBackup }) => isBackup && person === notice.to)?.from;
+}
+
 const UNANSWERED: readonly ShiftSwap['status'][] = ['cancelled', 'expired', 'outdated'];
 
 /** A person who accepted or declined a swap knows how it ended, so they get no closing email. */

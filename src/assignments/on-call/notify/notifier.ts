@@ -4,6 +4,7 @@ import { createRelay } from '../../../base/ledger/relay';
 import type { Ports } from '../../../base/ports';
 import { toAccountId } from '../../../base/shared/brand';
 import { lazily } from '../../../base/shared/lazily';
+import { NEVER } from '../../../base/time/instant';
 import type { LateAnswers } from '../../../messaging/bridge/clicks/late-answers';
 import type { PlannedNotification } from '../../../messaging/core/model';
 import type { NotificationPlan, Notifier, Notify, Snapshot } from '../../../messaging/core/notifier';
@@ -23,7 +24,7 @@ import { buildGoingAwayContent } from '../absence/message';
 import { isEdit, toScheduleAuditEntry } from '../history';
 import type { ScheduleChanges } from '../schedule-changes';
 import type { UserGroups } from '../slack/user-groups';
-import { closingEmailFor, scheduleNoticeTypeOf } from './notices';
+import { closingEmailFor, newDutyStartOf, scheduleNoticeTypeOf } from './notices';
 import { REFUSALS } from './refusals';
 import { OUTDATED_CONTENT, type ScheduleContent } from './words';
 
@@ -83,7 +84,9 @@ export function createScheduleNotifier(deps: Deps): Notifier {
       obsoleteReason: (planned) => (isObsolete(planned) ? 'settled-before-sent' : undefined),
       isAwaited,
       closingEmailFor: (notice) => closingEmailFor(state, notice),
-      isUrgent: (planned) => scheduleNoticeTypeOf(planned)?.isUrgent === true,
+      isUrgent: (planned) =>
+        scheduleNoticeTypeOf(planned)?.isUrgent === true || (newDutyStartOf(state, planned) ?? NEVER) <= at,
+      deadlineOf: (planned) => newDutyStartOf(state, planned),
       accountsIn: (all) => all.flatMap(({ recipient }) => recipient ?? []).map(toAccountId),
       texts: textsOf(deps.directory, SCHEDULE_BUTTONS, buildContent),
     };

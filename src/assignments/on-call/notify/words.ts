@@ -35,7 +35,10 @@ export function shiftsChanged({
   more,
   to,
 }: Extract<ScheduleNotice, { topic: 'shifts-changed' }>): ScheduleContent {
-  const lines = changes.map(({ person, ...span }) => phrase`${whoIs(person, to)} on call from ${during(span)}.`);
+  const lines = changes.map(
+    ({ person, isBackup, ...span }) =>
+      phrase`${whoIs(person, to)} ${isBackup ? 'a backup' : 'on call'} from ${during(span)}.`,
+  );
   return say('shifts-changed', { changes: joinPhrases(lines, '\n'), more: countOrEmpty(more) });
 }
 

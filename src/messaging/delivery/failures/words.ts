@@ -54,6 +54,8 @@ const REASON_TEXTS: Record<string, string> = {
   'excluded-inactive': 'This person had no active account.',
   'reminded-in-comment':
     'A comment on the page has already reminded this person. Further reminders need Slack or an email service.',
+  'only-listed':
+    'This work was already waiting when Baton was upgraded, so it was listed in My work without a message.',
   'told-in-channel': 'This person was asked in the channel.',
   'not-in-channel': 'Slack didn’t list this person as a member of the channel.',
   'not-mentioned': 'The message in the channel didn’t mention this person.',

@@ -42,10 +42,8 @@ export function Nothing({ title, text, clear, searchFurther }: NothingProps): Re
     </div>
   );
   return (
-    <div role="status">
-      <Empty title={title} action={actions}>
-        {text}
-      </Empty>
-    </div>
+    <Empty title={title} action={actions}>
+      {text}
+    </Empty>
   );
 }

@@ -10,7 +10,7 @@ import { useRenderAt } from '../ui/time';
 import styles from './approval.module.css';
 import { ApproverRow, hasDetails } from './approver-row';
 import { type Heading, needsOwnDueDate } from './heading';
-import { textOf } from './history-text';
+import { peopleIn, textOf } from './history-text';
 import { ExcludedPeople, FoldedList, StepGroups } from './step-lists';
 import {
   awayText,
@@ -95,6 +95,9 @@ const formerApprovers = ({ state, approvers }: StepView): readonly ApproverView[
 
 const excludedFrom = ({ state, excluded }: StepView): StepView['excluded'] => (isFinished(state) ? [] : excluded);
 
+const namedInWarning = ({ missing = [] }: StepView, { unreadable }: ApprovalView): readonly string[] =>
+  unreadable === undefined ? peopleIn({ text: missing }) : [];
+
 const objects = ({ decision }: ApproverView): boolean =>
   decision?.kind === 'reject' || decision?.kind === 'request-changes';
 
@@ -104,7 +107,9 @@ const hasObjection = ({ state, approvers }: StepView): boolean => state === 'rej
 function Step({ step, isNext, approval, people, heading }: Props & { step: StepView; isNext: boolean }): ReactElement {
   const { name, state, vote, dueAt, deadlock } = step;
   const listed = listedApprovers(step);
-  const former = formerApprovers(step);
+  const inWarning = namedInWarning(step, approval);
+  const isUnexplained = ({ id }: { id: string }): boolean => !inWarning.includes(id);
+  const former = formerApprovers(step).filter(isUnexplained);
   const isOnlyStep = approval.steps.length === 1;
   const isOneRow = !isOnlyStep && fitsOneRow(step);
   const hasTitle = !isOnlyStep && !isOneRow;
@@ -160,7 +165,7 @@ function Step({ step, isNext, approval, people, heading }: Props & { step: StepV
           <ul className={styles.approvers}>{former.map(toRow)}</ul>
         </Fold>
       )}
-      <ExcludedPeople excluded={excludedFrom(step)} people={people} />
+      <ExcludedPeople excluded={excludedFrom(step).filter(isUnexplained)} people={people} />
     </div>
   );
 }

@@ -42,6 +42,7 @@ export function useAssignmentControls(
     switch (type) {
       case 'accept':
       case 'hand-over':
+      case 'leave-unassigned':
         return [direct(type)];
       case 'route-again':
         return [isUnassigned ? direct(type, texts.find) : direct(type)];

@@ -8,16 +8,21 @@ const texts = formTexts.sentence;
 
 const MAX_VALUES = 4;
 
-/** Describes a condition as part of a sentence: `Work type is Bug and (Priority is High or Label is vip)`. */
-export const describeCondition = (condition: Condition, fields: readonly NamedChoice[]): string =>
-  describe(toGroup(condition, ''), fields, false);
+type Quote = (name: string) => string;
 
-function describe(node: Node, fields: readonly NamedChoice[], isNested: boolean): string {
-  if (node.type === 'question') return describeQuestion(node, subjectOf(node.question.fact, fields));
+/** Describes a condition as part of a sentence: `Work type is “Bug” and (Priority is “High” or Label is “vip”)`. */
+export const describeCondition = (
+  condition: Condition,
+  fields: readonly NamedChoice[],
+  quote: Quote = texts.quoted,
+): string => describe(toGroup(condition, ''), fields, quote, false);
+
+function describe(node: Node, fields: readonly NamedChoice[], quote: Quote, isNested: boolean): string {
+  if (node.type === 'question') return describeQuestion(node, subjectOf(node.question.fact, fields), quote);
   const { kind, of } = node;
   const hasSeveral = of.length > 1;
   const text = of
-    .map((each) => describe(each, fields, hasSeveral || isNested))
+    .map((each) => describe(each, fields, quote, hasSeveral || isNested))
     .join(kind === 'all' || kind === 'not-all' ? texts.and : texts.or);
   if (kind === 'none' || kind === 'not-all') return texts.not(text);
   return isNested && hasSeveral ? `(${text})` : text;
@@ -27,11 +32,12 @@ function describe(node: Node, fields: readonly NamedChoice[], isNested: boolean)
 const subjectOf = (fact: string, fields: readonly NamedChoice[]): string =>
   fact === 'label' ? texts.label : nameOfFact(fact, fields);
 
-function describeQuestion({ negated, question }: QuestionNode, fact: string): string {
-  if (isApprovalFact(question.fact)) return texts.approved(fact, negated);
+function describeQuestion({ negated, question }: QuestionNode, fact: string, quote: Quote): string {
+  if (isApprovalFact(question.fact))
+    return texts.approved(fact === formTexts.condition.unknownApproval ? fact : quote(fact), negated);
   switch (question.op) {
     case 'is':
-      return texts.is(fact, negated, listValues(question.values) || '…');
+      return texts.is(fact, negated, listValues(question.values.map(quote)) || '…');
     case 'contains':
       return texts.contains(fact, negated, listValues(question.values.map(texts.quoted)) || '…');
     case 'exists':

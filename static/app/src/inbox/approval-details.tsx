@@ -23,26 +23,39 @@ import styles from './inbox.module.css';
 
 const MAX_BUTTONS = 2;
 
+type Options = {
+  hasUndo?: boolean;
+  /** The stuck step whose cause and remedy the row already gives. */
+  omitsWarningOf?: number;
+};
+
 /**
  * Shows the content to approve and the approval's progress, so that the viewer doesn't have to open the work item or
  * page.
  */
-export function ApprovalDetails({ approvalId, hasUndo }: { approvalId: string; hasUndo?: boolean }): ReactElement {
+export function ApprovalDetails({ approvalId, ...options }: { approvalId: string } & Options): ReactElement {
   const details = useQuery({ ...query('approvals/get', { approvalId }), ...RARELY_RELOADED });
   return (
     <div className={styles.details}>
       <Answered query={details} what={texts.details}>
-        {(value) => <Content {...value} hasUndo={hasUndo} />}
+        {(value) => <Content {...value} {...options} />}
       </Answered>
     </div>
   );
 }
 
-function Content({ approval, text, hasUndo }: CallValue<'approvals/get'> & { hasUndo?: boolean }): ReactElement {
+function Content({ approval, text, hasUndo, omitsWarningOf }: CallValue<'approvals/get'> & Options): ReactElement {
   const people = usePeople(peopleIn([approval]));
   const { mutation, forApproval } = useControls(people, showChange);
   const isNextStep = ({ name }: Control): boolean => name === 'restart' && canRequestAgain(approval);
   const controls = forApproval(approval).toSorted((one, other) => Number(isNextStep(other)) - Number(isNextStep(one)));
+  // A restart would get most stuck approvals stuck again. Where it helps, the row has the button.
+  const isFutile = (control: Control): boolean =>
+    control.name === 'restart' && approval.wait?.holdUp === 'stuck' && !isNextStep(control);
+  const buttons = controls.slice(0, MAX_BUTTONS).filter((control) => !isFutile(control));
+  const steps = approval.steps.map((step, index) =>
+    index === omitsWarningOf ? { ...step, deadlock: undefined } : step,
+  );
   // An approver's row already quotes the questions.
   const isQuoted = approval.may.decide !== undefined && !approval.may.answer?.length;
   const showsQuestions = approval.state === 'pending' && !isQuoted;
@@ -54,15 +67,15 @@ function Content({ approval, text, hasUndo }: CallValue<'approvals/get'> & { has
       <Conditions approval={approval} people={people} />
       <ChangeSections approval={approval} />
       {showsQuestions && <Questions approval={approval} people={people} />}
-      <Timeline approval={approval} people={people} />
+      <Timeline approval={{ ...approval, steps }} people={people} />
       <div className="actions">
-        {controls.slice(0, MAX_BUTTONS).map(({ label, choose }) => (
+        {buttons.map(({ label, choose }) => (
           <PlainButton key={label} isCompact isBusy={mutation.isPending} onClick={choose}>
             {label}
           </PlainButton>
         ))}
         {hasUndo ? <UndoButton approval={approval} mutation={mutation} aria-keyshortcuts="Alt+U" /> : null}
-        <Menu name={approval.definitionName} items={controls.slice(MAX_BUTTONS)} />
+        <Menu name={approval.definitionName} items={controls.filter((control) => !buttons.includes(control))} />
       </div>
       <Outcome change={mutation} what={failureOf(mutation)} />
     </AddressContext.Provider>

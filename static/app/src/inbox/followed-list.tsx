@@ -5,6 +5,7 @@ import { usePeople } from '../people/people';
 import { inboxTexts as texts } from '../texts/inbox';
 import { Loaded, Refusal } from '../ui/feedback';
 import { PlainButton } from '../ui/plain-button';
+import { ResultCount } from '../ui/search-result';
 import { Status } from '../ui/status';
 import { usePages } from '../ui/table';
 import { ApprovalDetails } from './approval-details';
@@ -47,6 +48,7 @@ export function FollowedList({ list, ...bar }: FilterBarProps & { list: List }):
       <Loaded query={query} what={texts.loading}>
         {() => (
           <>
+            <ResultCount search={filter} count={matching.length} mayHaveMore={query.hasNextPage} />
             {isEmpty ? (
               <NoRows list={list} isFiltered={items.length > 0} setFilter={setFilter} />
             ) : (

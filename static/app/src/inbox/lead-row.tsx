@@ -16,10 +16,14 @@ type Props = { task: LeadTask; outcome: TaskResult | undefined; record: (result:
 
 /** Asks a lead to choose an assignee, or to confirm the one whom Baton suggests. */
 export function LeadRow({ task, outcome, record }: Props): ReactElement {
-  const { workItemId, key, round, since, suggested, needsReason, isHidden, details } = task.question;
+  const { workItemId, key, round, since, suggested, needsReason, canLeaveUnassigned, isHidden, details } =
+    task.question;
   const people = usePeople(peopleInDetails(details));
   const recordChoice = (): void => record({ badge: { tone: 'good', label: texts.outcomes.assign } });
-  const mutation = useAssignmentMutation(recordChoice);
+  const mutation = useAssignmentMutation(({ holder }) =>
+    holder === undefined ? record({ badge: { tone: 'quiet', label: assignmentTexts.leftUnassigned } }) : recordChoice(),
+  );
+  const leave = (): void => mutation.mutate({ action: { type: 'leave-unassigned' }, workItemId, round });
   const confirm = (): void => mutation.mutate({ action: { type: 'assign' }, workItemId, round });
   const choose = (): void =>
     openDialog('assignment', { type: 'assign', round, needsReason, workItem: { id: workItemId, key } }, (view) =>
@@ -29,7 +33,10 @@ export function LeadRow({ task, outcome, record }: Props): ReactElement {
 
   const canConfirm = suggested !== undefined && !needsReason;
   const button = { label: assignmentTexts.actions.assign, choose: canConfirm ? confirm : choose };
-  const others = canConfirm ? [{ label: assignmentTexts.chooseOther, choose }] : [];
+  const others = [
+    ...(canConfirm ? [{ label: assignmentTexts.chooseOther, choose }] : []),
+    ...(canLeaveUnassigned ? [{ label: assignmentTexts.actions['leave-unassigned'], choose: leave }] : []),
+  ];
   return (
     <Row
       item={task}

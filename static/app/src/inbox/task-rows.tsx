@@ -1,8 +1,10 @@
 import type { ReactElement } from 'react';
-import { openTab, outdate } from '../api';
+import type { ApprovalView, InboxEntry } from '../../../../src/app/contract';
+import { openTab, outdate, useChange } from '../api';
 import { failureOf } from '../approval/change';
 import { type Control, useControls } from '../approval/controls';
 import { Files } from '../approval/files';
+import { textOf } from '../approval/history-text';
 import { IncludedNote } from '../approval/included-note';
 import type { SeenContent } from '../approval/seen';
 import { ShownChange } from '../approval/shown-change';
@@ -53,16 +55,17 @@ export function ApprovalRow(
 ): ReactElement {
   const { task, outcome, record, people, seen, bulk } = props;
   const { entry } = task;
-  const { mutation, forTurn } = useControls(people, (change) => {
+  const { mutation, forTurn, forApproval } = useControls(people, (change) => {
     if (change !== undefined) record(resultOf(change));
     bulk.forget(task);
     void outdate(change === undefined ? ['inbox/watch', 'approvals/get'] : ['approvals/get']);
   });
   useRenderAt(entry.dueAt);
   const controls = forTurn(entry, seen);
+  const fix = useFix(entry, forApproval);
   const failure = bulk.failures[task.key];
   const { badge, approval } = outcome ?? {};
-  const isBusy = mutation.isPending || bulk.isSending(task);
+  const isBusy = mutation.isPending || fix.loading.isPending || bulk.isSending(task);
   const waiting = {
     checkbox: isSelectable(task) && (
       <SelectBox
@@ -84,11 +87,9 @@ export function ApprovalRow(
       </>
     ),
     when: entry.dueAt === undefined ? texts.since(formatInstant(entry.since)) : dueText(entry.dueAt, entry.dueOn),
-    actions: controls
-      .filter(isButton)
-      .map((each) => (
-        <RowButton key={each.name} {...each} task={task} shortcut={SHORTCUTS[each.name]} isBusy={isBusy} />
-      )),
+    actions: [...fix.controls, ...controls.filter(isButton)].map((each) => (
+      <RowButton key={each.name} {...each} task={task} shortcut={SHORTCUTS[each.name]} isBusy={isBusy} />
+    )),
     end: <RowMenu task={task} items={controls.filter((each) => !isButton(each))} />,
   };
   const done = badge && {
@@ -99,7 +100,11 @@ export function ApprovalRow(
     <Row
       item={task}
       {...(done ?? { ...waiting, ...followUpOf(task, people) })}
-      details={entry.isHidden ? undefined : <ApprovalDetails approvalId={entry.approvalId} />}
+      details={
+        entry.isHidden ? undefined : (
+          <ApprovalDetails approvalId={entry.approvalId} omitsWarningOf={stuckStepOf(entry)} />
+        )
+      }
     >
       {entry.task.type === 'resubmit' && entry.task.remark ? (
         <blockquote>
@@ -107,9 +112,27 @@ export function ApprovalRow(
         </blockquote>
       ) : null}
       {failure !== undefined && mutation.isIdle ? <Refusal reason={failure} /> : null}
+      <Outcome change={fix.loading} what={texts.detailsFailed} />
       <Outcome change={mutation} what={failureOf(mutation)} />
     </Row>
   );
+}
+
+const stuckStepOf = ({ task, step }: InboxEntry): number | undefined =>
+  task.type === 'follow-up' && task.turn === 'unblock' ? step : undefined;
+
+/** The dialog of a fix needs the whole approval, so its button loads that first. */
+function useFix({ approvalId, task }: InboxEntry, controlsOf: (approval: ApprovalView) => readonly Control[]) {
+  const loading = useChange('approvals/get', { isRead: true });
+  const name = task.type === 'follow-up' ? task.fix : undefined;
+  function open(approval: ApprovalView): void {
+    const control = controlsOf(approval).find((each) => each.name === name);
+    if (control) control.choose();
+    else void outdate(['inbox/watch']);
+  }
+  const choose = (): void =>
+    loading.mutate({ approvalId }, { onSuccess: (answer) => answer.ok && open(answer.value.approval) });
+  return { loading, controls: name ? [{ name, label: approvalTexts.buttons[name], choose }] : [] };
 }
 
 /** Says what to do and why. Without a button of its own, the row leads to its details, or else to the subject. */
@@ -120,11 +143,14 @@ function followUpOf({ entry: { task, isHidden }, subject: { kind, url } }: Appro
     <div>
       <p>{task.text}</p>
       {cause && <p className="subtle">{approvalTexts.sentence(cause)}</p>}
+      {task.advice && <p>{textOf({ text: task.advice }, people)}</p>}
     </div>
   );
   if (task.action === 'restart' || task.action === 'cancel') return { notice };
-  const isDoneInDetails = !isHidden && task.turn !== 'lift-hold' && task.turn !== 'allow-check';
+  // After a fault of delivery, which is no turn, the details have the reminder.
+  const isDoneInDetails = !isHidden && (task.action !== undefined || task.turn === undefined);
   if (isDoneInDetails) return { notice, unfoldLabel: texts.unfold[task.action ?? 'other'] };
+  if (task.fix) return { notice };
   return { notice, actions: url !== '' && <OutsideLink label={texts.open[kind]} url={url} /> };
 }
 

@@ -81,7 +81,7 @@ export const peopleIn = ({ approvals }: InboxView): readonly (string | undefined
     ...remarks.map(({ by }) => by),
     formerHolder,
     ...fields.flatMap((text) => namedIn({ text })),
-    ...(task.type === 'follow-up' ? peopleInWait(task) : []),
+    ...(task.type === 'follow-up' ? [...peopleInWait(task), ...namedIn({ text: task.advice ?? [] })] : []),
     requester,
     task.type === 'decide' ? task.inPlaceOf : undefined,
     task.type === 'resubmit' ? task.by : undefined,
@@ -119,9 +119,10 @@ export function resultOf({
   type: keyof typeof approvalTexts.done;
   approval: ApprovalView;
 }): TaskResult {
-  if (type === 'resubmit' || type === 'close-vote' || type === 'restart' || type === 'cancel')
-    return { badge: { tone: 'good', label: texts.outcomes[type] } };
+  if (hasOutcomeText(type)) return { badge: { tone: 'good', label: texts.outcomes[type] } };
   return isDecision(type) ? { approval, badge: ownDecisionBadge(type) } : {};
 }
+
+const hasOutcomeText = (type: string): type is keyof typeof texts.outcomes => type in texts.outcomes;
 
 const isDecision = (type: string): type is ShownDecisionKind => type in approvalTexts.youDecided;

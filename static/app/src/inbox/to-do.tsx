@@ -1,6 +1,7 @@
 import { type ReactElement, useRef, useState } from 'react';
 import { inboxTexts as texts } from '../texts/inbox';
 import { PlainButton } from '../ui/plain-button';
+import { ResultCount } from '../ui/search-result';
 import { SelectBox } from '../ui/selection';
 import { type StableRow, useStableOrder } from '../ui/stable-order';
 import type { BulkApproval } from './bulk';
@@ -25,7 +26,14 @@ export function ToDo({ tasks, bulk, moreOffers, filter, setFilter }: Props): Rea
   const [from, setFrom] = useState(0);
   const top = useRef<HTMLDivElement>(null);
   const matching = rows.filter(({ item }) => matches(item, filter));
-  if (matching.length === 0) return <NoRows list="to-do" isFiltered={rows.length > 0} setFilter={setFilter} />;
+  const result = <ResultCount search={filter} count={matching.length} />;
+  if (matching.length === 0)
+    return (
+      <>
+        {result}
+        <NoRows list="to-do" isFiltered={rows.length > 0} setFilter={setFilter} />
+      </>
+    );
 
   const page = matching.slice(from, from + PAGE_SIZE);
   const groupIn = ({ item }: StableRow<MyWorkTask>): TaskGroup => groups.get(item.key) ?? 'new';
@@ -67,6 +75,7 @@ export function ToDo({ tasks, bulk, moreOffers, filter, setFilter }: Props): Rea
 
   return (
     <div ref={top} className={styles.list} tabIndex={-1}>
+      {result}
       {[...new Set(page.map(groupIn))].map(toSection)}
       <footer className={styles.footer}>
         {moreOffers === 0 ? null : <p>{texts.moreOffers(moreOffers)}</p>}

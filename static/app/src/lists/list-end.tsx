@@ -4,10 +4,15 @@ import type { Answer } from '../../../../src/app/contract';
 import { listTexts as texts } from '../texts/lists';
 import { Refusal } from '../ui/feedback';
 import { PlainButton } from '../ui/plain-button';
+import { ResultCount } from '../ui/search-result';
 import styles from './lists.module.css';
 
 type Props = {
   list: UseInfiniteQueryResult<InfiniteData<Answer<{ isCut: boolean }>>>;
+  search: unknown;
+  count: number;
+  /** Set if rows may be missing even after the last page. */
+  isIncomplete?: boolean;
   /** Says that the search stopped at a limit. */
   notSearched: string;
   /** Says how many rows are shown. */
@@ -17,16 +22,28 @@ type Props = {
 };
 
 /** The list footer: the reason for a refusal, a button to load more, or the empty state. */
-export function ListEnd({ list, notSearched, shown, empty }: Props): ReactNode {
+export function ListEnd({ list, search, count, isIncomplete, notSearched, shown, empty }: Props): ReactNode {
   const last = list.data?.pages.at(-1);
   if (last?.ok === false) return <Refusal reason={last.error} />;
-  if (!list.hasNextPage && shown === undefined) return empty;
+  const result = (
+    <ResultCount
+      search={[search, list.data?.pages.length]}
+      count={count}
+      mayHaveMore={list.hasNextPage || isIncomplete}
+    />
+  );
+  if (!list.hasNextPage && shown === undefined)
+    return (
+      <>
+        {result}
+        {empty}
+      </>
+    );
   const isCut = list.hasNextPage && last?.value.isCut;
   return (
     <section className={styles.end}>
-      <span role="status" className="secondary">
-        {isCut ? notSearched : shown}
-      </span>
+      {result}
+      <span className="secondary">{isCut ? notSearched : shown}</span>
       {list.hasNextPage ? (
         <PlainButton
           appearance={isCut ? undefined : 'subtle'}

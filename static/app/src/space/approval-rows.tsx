@@ -32,6 +32,9 @@ export function ApprovalRows(props: Props): ReactElement {
             {rows.length === 0 ? null : <SpaceTable rows={rows} onRequested={reloadAfterRequest} />}
             <ListEnd
               list={list}
+              search={choices}
+              count={rows.length}
+              isIncomplete={backfill !== undefined}
               notSearched={texts.notSearched}
               empty={isEmpty && <NoRows isFiltered={isFiltered} open={open} />}
             />

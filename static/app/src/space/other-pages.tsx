@@ -54,6 +54,8 @@ export function OtherPages({ search, onSearch, onRequested }: Props): ReactEleme
             <ListEnd
               notSearched={texts.notSearched}
               list={list}
+              search={search}
+              count={pages.length}
               empty={pages.length === 0 && <Empty title={title}>{text}</Empty>}
             />
           </>

@@ -2,8 +2,9 @@ import type { ReactElement } from 'react';
 import type { PeriodFigures, RoutingFigures } from '../../../../src/assignments/team-load/contract';
 import { countedOffers } from '../../../../src/base/shared/counted-offers';
 import { teamLoadTexts } from '../texts/team-load';
-import { ColumnChart, Legend, type Series } from '../ui/column-chart';
+import { ColumnChart, describeRow, Legend, type Series } from '../ui/column-chart';
 import { formatInstant } from '../ui/dates';
+import { SearchResult } from '../ui/search-result';
 import { formatChartDate, formatSeconds } from './format';
 import styles from './team-load.module.css';
 
@@ -21,6 +22,7 @@ function answerOf(figures: RoutingFigures): string {
 /** Whether the team accepts its offers in time. */
 export const Speed = ({ total, days, countedUntil }: PeriodFigures): ReactElement => (
   <section className={`card ${styles.card} ${styles.speed}`} aria-label={texts.title}>
+    <SearchResult search={days.length} text={describeRow(SERIES, total).join(', ')} />
     <header>
       <h2>{answerOf(total)}</h2>
       {total.toAccept && <p className="secondary">{texts.half(formatSeconds(total.toAccept.medianSeconds, 'long'))}</p>}

@@ -31,7 +31,9 @@ export function ColumnChart<Row>({ label, rows, nameOf, series, formatPeak = for
         {rows.map((row) => (
           <div key={nameOf(row)} title={[nameOf(row), ...describeRow(series, row)].join('\n')}>
             {partsOf(row).map(({ color, size }) =>
-              size > 0 ? <span key={color} style={{ background: color, height: `${(100 * size) / most}%` }} /> : null,
+              size > 0 ? (
+                <span key={color} className="swatch" style={{ background: color, height: `${(100 * size) / most}%` }} />
+              ) : null,
             )}
           </div>
         ))}
@@ -55,7 +57,7 @@ export const Legend = <Row,>({ series, total }: { series: readonly Series<Row>[]
   <ul className={styles.legend}>
     {series.map(({ title, color, value }) => (
       <li key={title}>
-        <span style={{ background: color }} />
+        <span className="swatch" style={{ background: color }} />
         {title} {total === undefined ? null : <strong>{formatNumber(value(total) ?? 0)}</strong>}
       </li>
     ))}

@@ -217,11 +217,9 @@ function Options<Value>(props: OptionsProps<Value>): ReactElement {
           </button>
         ))}
       </div>
-      {footer && (
-        <p className="subtle" role="status">
-          {footer}
-        </p>
-      )}
+      <p className={footer ? 'subtle' : 'visually-hidden'} role="status">
+        {footer || texts.results(shown.length)}
+      </p>
     </div>
   );
 }

@@ -1,14 +1,17 @@
 import { describe, expect, it } from 'vitest';
+import { isConcernedBy } from '../../../../src/approvals/core/content/concern';
 import { withDisplay } from '../../../../src/approvals/core/content/display';
 import { seenOf } from '../../../../src/approvals/core/content/seen';
 import type { Approval } from '../../../../src/approvals/core/model';
 import { approvalView, hasUnshownContent } from '../../../../src/approvals/notify/hidden';
 import { detailsFor } from '../../../../src/approvals/notify/messages/details';
+import { messageOf } from '../../../../src/approvals/notify/texts';
+import { TOPICS } from '../../../../src/approvals/notify/topics';
 import { toExternalId } from '../../../../src/base/shared/brand';
 import { personToken } from '../../../../src/site/subjects/core/person-token';
 import { inChannel, inMail, inSlack } from '../../../support/approval-messages';
 import { ADA, BEN, definition, terms, userStep } from '../../../support/builders';
-import { startedApproval } from '../../../support/running-approvals';
+import { closedApproval, inFull, pendingApproval, startedApproval } from '../../../support/running-approvals';
 import { wordsOf } from '../../../support/slack-reading';
 
 const facts = { priority: ['High'], type: ['Task'], status: ['Open'], 'field:amount': ['4800'] };
@@ -46,6 +49,21 @@ describe('display values', () => {
   it('are refreshed when the subject is read, without changing what counts as seen', () => {
     expect(detailsFor(edited, { recipient: BEN }).priority).toBeUndefined();
     expect(seenOf(edited)).toBe(seenOf(approval));
+  });
+
+  it.each(['priority', 'issuetype', 'status', 'assignee'])('are read again after an edit of %s', (field) => {
+    expect(isConcernedBy(pendingApproval(), { fields: [field] })).toBe(true);
+    expect(isConcernedBy(pendingApproval(), { fields: ['labels'] })).toBe(false);
+  });
+
+  it('cost no read once the approval is closed', () => {
+    expect(isConcernedBy(closedApproval(), { fields: ['priority', 'issuetype'] })).toBe(false);
+  });
+
+  it.each(Object.keys(TOPICS))('reach the template of the notice "%s"', (topic) => {
+    const approved = inFull(closedApproval({ display: approval.display, fields: approval.fields }));
+    const row = { kind: 'notice', step: 0, round: 0, recipient: BEN, topic } as const;
+    expect(messageOf({ approval: approved, row }).fieldValues).toMatchObject(detailsFor(approval, row));
   });
 
   it('need no write if they are unchanged', () => {

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { noteDisplayEdit } from '../../../../src/assignments/core/jira/display';
 import { observe } from '../../../../src/assignments/core/jira/observe';
 import { applyReport } from '../../../../src/assignments/core/jira/report';
 import { begin } from '../../../../src/assignments/core/transition';
@@ -86,4 +87,16 @@ describe('unstarted work that is back in its status in progress when Baton next 
 
     expect(observe(reported ?? t, read).events.some(({ type }) => type === 'assignment.started')).toBe(hasStarted);
   });
+});
+
+it.each([
+  ['a new priority', 'priority', NOW + 1, { priority: 'Highest', type: 'Bug', at: NOW + 1 }],
+  ['a new work type', 'issuetype', NOW + 1, { priority: 'Low', type: 'Task', at: NOW + 1 }],
+  ['nothing from an edit of another field', 'labels', NOW + 1, undefined],
+  ['nothing from a late event', 'priority', NOW - 1, undefined],
+])('notes %s for templates', (_, field, at, expected) => {
+  const known = assignment({ item: item({ display: { priority: 'Low', type: 'Bug', at: NOW } }) });
+  const edit = { fields: [field], facts: { priority: ['Highest'], type: ['Task'] } };
+
+  expect(noteDisplayEdit(begin(known, { at: NOW, sequence: 7 }), edit, at)?.next.item.display).toEqual(expected);
 });

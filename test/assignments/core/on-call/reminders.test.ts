@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { ScheduleNotice } from '../../../../src/assignments/schema/schedule-schema';
-import type { AccountId } from '../../../../src/base/shared/brand';
+import { type AccountId, toAccountId } from '../../../../src/base/shared/brand';
 import { HOUR_MS } from '../../../../src/base/shared/durations';
 import { type Calendar, loadWorkingTime } from '../../../../src/base/time/calendar';
 import { NEVER } from '../../../../src/base/time/instant';
@@ -130,6 +130,7 @@ describe('a reminder', () => {
   it('goes only to those whose turn is near, in a schedule from before there were reminders', () => {
     const schedule = new GivenSchedule([layer(), layer({ people: [LEO] })]);
     schedule.review('2027-02-05T09:00');
+    schedule.state = { ...schedule.state, knownTurns: undefined };
     schedule.hours = { time: workingTime, of: () => OFFICE };
 
     expect(play(schedule, '08T12')).toEqual(['05T12 jon 08T00-15T00']);
@@ -187,5 +188,138 @@ describe('the start of a shift', () => {
     schedule.absences.set(IDA, [span('2027-02-03', '2027-02-05')]);
 
     expect(play(schedule, '05T12', 'shift-started')).toEqual(['03T09 leo', '04T09 leo', '05T09 ida']);
+  });
+});
+
+/** What an action and the next day's reviews tell people. A changed shift is shown with the person who has it now. */
+function toldOf(schedule: GivenSchedule, act: (schedule: GivenSchedule) => unknown): readonly string[] {
+  const { sequence } = schedule;
+  act(schedule);
+  schedule.run({ type: 'review' });
+  play(schedule, '03T12');
+  const added = schedule.state.notices.filter(({ id }) => id > sequence);
+  return added.map((notice) => {
+    if (notice.topic !== 'shifts-changed') return `${notice.to}: ${textOf(notice) || notice.topic}`;
+    const changes = notice.changes.map(
+      ({ person = 'not', isBackup, from, until }) =>
+        `${person} ${isBackup ? 'backup ' : ''}${short(from)}-${short(until)}`,
+    );
+    return `${notice.to}: ${changes.join(', ')}`;
+  });
+}
+
+describe('a running turn', () => {
+  const FIRST = layer({ people: [IDA] });
+  const backups = (...people: readonly AccountId[]): LayerInput => layer({ people });
+  const LAYERS = [FIRST, backups(KIM, JON)];
+  const REST = span('2027-02-02T12:00', '2027-02-08');
+  const LEOS = { ...REST, person: LEO };
+  const LEO_BACKS_UP = 'leo: backup 02T12-08T00';
+  const KIM_IS_FREE = 'kim: not backup 02T12-08T00';
+  const LEO_RELIEVES_IDA = ['ida: leo 02T12-08T00', 'leo: shift-started'];
+
+  function swap(schedule: GivenSchedule): void {
+    schedule.run({ type: 'request-swap', by: KIM, to: LEO, span: REST });
+    schedule.run({ type: 'answer-swap', by: LEO, id: schedule.sequence, answer: 'accepted' });
+  }
+
+  it.each<[string, (schedule: GivenSchedule) => unknown, readonly string[]]>([
+    ['a save that changes nothing', (schedule) => schedule.save(LAYERS), []],
+    [
+      'a new backup',
+      (schedule) => schedule.save([FIRST, { ...backups(LEO, JON), current: LEO }]),
+      [KIM_IS_FREE, LEO_BACKS_UP],
+    ],
+    ['a new layer', (schedule) => schedule.save([...LAYERS, backups(LEO, LEAD)]), [LEO_BACKS_UP]],
+    ['a removed layer', (schedule) => schedule.save([FIRST]), [KIM_IS_FREE]],
+    [
+      'a longer turn',
+      (schedule) => schedule.save([FIRST, { ...backups(KIM, JON), every: 2 }]),
+      ['kim: kim backup 08T00-15T00'],
+    ],
+    [
+      'a replacement',
+      (schedule) => schedule.run({ type: 'replace-person', by: LEAD, from: KIM, to: LEO, reason: 'Left' }),
+      [KIM_IS_FREE, LEO_BACKS_UP],
+    ],
+    ['an override', (schedule) => schedule.run({ type: 'override', by: LEAD, shift: LEOS }), LEO_RELIEVES_IDA],
+    [
+      'an imported swap',
+      (schedule) => schedule.run({ type: 'import-overrides', by: LEAD, overrides: [{ ...LEOS, replaces: KIM }] }),
+      [KIM_IS_FREE, LEO_BACKS_UP],
+    ],
+    [
+      'an imported shift',
+      (schedule) => schedule.run({ type: 'import', by: LEAD, shifts: [LEOS] }),
+      ['ida: ida backup 02T12-08T00', 'leo: shift-started'],
+    ],
+    ['a swap, which has its own messages', swap, []],
+    ['a colleague’s absence', (schedule) => schedule.absences.set(IDA, [REST]), ['kim: shift-started']],
+    ['a colleague’s departure', (schedule) => schedule.members.delete(IDA), ['kim: shift-started']],
+  ])('is named once to each person who gets or loses it by %s', (_, act, expected) => {
+    expect(toldOf(given(LAYERS), act)).toEqual(expected);
+  });
+
+  it.each<[string, (schedule: GivenSchedule) => unknown, (schedule: GivenSchedule) => unknown]>([
+    ['returns early', (schedule) => schedule.absences.set(KIM, [REST]), (schedule) => schedule.absences.clear()],
+    ['is a member again', (schedule) => schedule.members.delete(KIM), (schedule) => schedule.members.add(KIM)],
+    [
+      'has a swap undone',
+      swap,
+      (schedule) => schedule.run({ type: 'remove-override', by: LEO, id: schedule.state.swaps[0]?.id ?? 0 }),
+    ],
+  ])('is named again to a backup who %s', (_, lose, regain) => {
+    const schedule = given(LAYERS);
+    lose(schedule);
+    schedule.run({ type: 'review' });
+
+    expect(toldOf(schedule, regain)).toEqual(['kim: backup 02T12-08T00']);
+  });
+
+  it('is named to the backup of a new schedule', () => {
+    expect(standing(given(LAYERS))).toEqual(['backup 02T12-08T00']);
+  });
+
+  it('is named in full to a new backup who begins by stepping in', () => {
+    const schedule = given([FIRST]);
+    schedule.absences.set(IDA, [span('2027-02-02', '2027-02-04')]);
+
+    expect(toldOf(schedule, (schedule) => schedule.save(LAYERS))).toContain('kim: 02T12-04T00, backup 04T00-08T00');
+  });
+
+  it('isn’t named if an earlier version stored it as known', () => {
+    const schedule = given(LAYERS);
+    schedule.state = { ...schedule.state, notices: [] };
+
+    expect(play(schedule, '04T12')).toEqual([]);
+  });
+});
+
+describe('a notice about changed shifts', () => {
+  it.each([
+    [5, {}],
+    [5, WEEKDAYS],
+    [12, {}],
+  ])('names the next turn of each of %i people, with the hours %j', (count, hours) => {
+    const others = Array.from({ length: count - 1 }, (_, index) => toAccountId(`member-${index}`));
+    const schedule = given([layer({ ...hours, people: [IDA, ...others] })]);
+    for (const person of others) schedule.members.add(person);
+
+    schedule.save([layer({ ...hours, people: [IDA, LEO, ...others] })]);
+
+    const changes = schedule.notices.filter((notice) => notice.topic === 'shifts-changed');
+    const weeks = [LEO, ...others, IDA].map((reader) => {
+      const own = changes.find(({ to }) => to === reader)?.changes.find(({ person }) => person === reader);
+      return own && Math.floor((own.from - time('2027-02-08')) / (7 * 24 * HOUR_MS));
+    });
+    expect(weeks).toEqual(changes.map((_, index) => index));
+  });
+
+  it('doesn’t go to a person whose next turn stays', () => {
+    const schedule = given([layer({ people: [IDA, JON, KIM, LEO] })]);
+
+    schedule.save([layer({ people: [IDA, JON, KIM, LEO, LEAD] })]);
+
+    expect(schedule.notices.map(({ to }) => to)).toEqual([IDA]);
   });
 });

@@ -1,6 +1,6 @@
 import { ADMIN, APP, handleOf } from '../../cast';
 import type { Day } from '../../day-log';
-import { inEachCase, LAG_MS, type WorkCase, type WorkEvidence } from '../evidence';
+import { inEachCase, isReleased, LAG_MS, type WorkCase, type WorkEvidence } from '../evidence';
 import { isAway, isOnLeave, isPresent, workingMinutes } from '../people';
 import { type PlannedRule, STATUS } from '../plan';
 import { poolNamed, ruleAt, ruleNamed, spaceAt } from '../rules';
@@ -54,7 +54,7 @@ function lateIn(work: WorkEvidence, each: WorkCase, calmAt: number): string | un
 function isCovered(day: Day, each: WorkCase, rule: PlannedRule): boolean {
   const { kept, shown, events, edits, isOld, isAskedFor } = each;
   const now = day.stage.now();
-  if (!shown?.readers.includes(APP) || shown.statusCategory === 'done' || kept?.released) return false;
+  if (!shown?.readers.includes(APP) || shown.statusCategory === 'done' || isReleased(each)) return false;
   const switches = [spaceAt(day, each, now), poolNamed(day, rule.pool)];
   if (rule.pool === undefined || rule.mode === 'shadow' || switches.some((one) => one?.position.at(now) !== 'on'))
     return false;

@@ -162,6 +162,10 @@ function manualPromise(each: WorkCase, day: Day): string[] {
 function mayReplace(event: WorkEvent, { at, choice }: Edit, each: WorkCase, day: Day): boolean {
   const { type, cause, ruleName } = event;
   if (type === 'accepted' && requestIn(each.events.slice(0, event.sequence))?.cause === 'unattended') return true;
+  // Work without an assignee is offered once it is for the person on call, but goes to no one who hasn't accepted.
+  const since = each.events.slice(0, event.sequence).filter((earlier) => earlier.at >= at);
+  const wasForOnCall = since.some((earlier) => ruleNamed(day, earlier.ruleName)?.strategy === 'on-call');
+  if (type === 'accepted' && choice?.to === undefined && wasForOnCall) return true;
   if (cause === 'holder-gone') return sightsOf(day, each, choice?.to ?? '', at - LAG_MS, event.at).includes(false);
   const rule = day.routing.spaces.flatMap(({ rules }) => rules).find(({ name }) => name === ruleName);
   return rule?.takesBack === true || (isCommand(event) && ['requested', 'reassigned', 'released'].includes(type));

@@ -32,9 +32,14 @@ function entryPromises(event: WorkEvent, { events }: WorkCase, day: Day): string
   const request = events
     .slice(0, sequence)
     .findLast(({ type, cause }) => type === 'requested' && cause !== 'new-round');
-  // A hand-over results in an offer even in shadow mode.
+  // Work that a person passes on is offered even if its rule or space is in shadow mode, but not in a new pool that is.
   const isPassedOn = request?.cause === 'hand-over' || (request?.by && (request.to ?? request.pool)) !== undefined;
+  const pool = day.routing.pools.find(({ name }) => name === event.poolName);
+  const isPoolOff = pool?.position.between(at - LAG_MS, at).includes('on') === false;
+  const isNewToPool = !events.some((each) => each.sequence < (request?.sequence ?? 0) && each.poolName === pool?.name);
   return brokenOf({
+    [`entry ${sequence} passes work to a pool that is not on`]:
+      isChoice(event) && isPassedOn && event.why !== 'named' && isPoolOff && isNewToPool,
     [`entry ${sequence} is ${outcome}, although a switch is not on`]:
       isChoice(event) && !isPassedOn && positions.some((each) => !each.includes('on')),
     [`entry ${sequence} is in shadow mode without a cause`]:

@@ -46,6 +46,9 @@ export function ApprovalList({ choices, open }: Props): ReactElement {
             {rows.length === 0 ? null : <ApprovalTable {...{ choices, open, list, people, bulk }} />}
             <ListEnd
               list={pages}
+              search={choices}
+              count={rows.length}
+              isIncomplete={isIncomplete(list)}
               notSearched={texts.notSearched(rows.length)}
               shown={shownOf(list, choices)}
               empty={<NoRows choices={choices} open={open} list={list} />}

@@ -7,6 +7,7 @@ import { allApprovalsTexts } from '../../texts/all-approvals';
 import { stepTimesTexts as texts } from '../../texts/step-times';
 import { Answered, Refusal } from '../../ui/feedback';
 import { Filter, FilterBar } from '../../ui/filter';
+import { ResultCount } from '../../ui/search-result';
 import { DEFAULT_DAYS, OTHER_DAYS, type TimeChoices } from '../address';
 import { CountedInConfluence, Nothing, Unchecked } from '../notices';
 import { ScopeFilters } from '../scope-filters';
@@ -44,6 +45,7 @@ export function Times({ choices, open }: Props): ReactElement {
         />
       </FilterBar>
       <Unchecked products={view?.unchecked ?? []} isRetrying={times.isRefetching} retry={reload} />
+      {view && <ResultCount search={choices} count={rowsOf(view).length} />}
       {cut && <Refusal reason={cut} />}
       <Answered query={times} what={texts.what}>
         {(loaded) => <Report view={loaded} choices={choices} open={open} />}

@@ -92,8 +92,11 @@ export function countChanges(published: TableInput, draft: TableForm): number {
 
 const MAX_NAME_CHARS = 80;
 
+/** Adds no quotation marks, because texts quote the whole name, and saved names are compared with this one. */
 export const nameAfter = (condition: Condition, fields: readonly NamedChoice[]): string =>
-  describeCondition(condition, fields).slice(0, MAX_NAME_CHARS).trim();
+  describeCondition(condition, fields, (name) => name)
+    .slice(0, MAX_NAME_CHARS)
+    .trim();
 
 /** False if the name only repeats the condition. */
 export const hasOwnName = ({ name, when }: RuleInput, fields: readonly NamedChoice[]): boolean =>

@@ -19,6 +19,7 @@ import { Fold } from '../../ui/fold';
 import { Menu } from '../../ui/menu';
 import { saveFile } from '../../ui/save-file';
 import { SearchField } from '../../ui/search-field';
+import { ResultCount } from '../../ui/search-result';
 import { useStableOrder } from '../../ui/stable-order';
 import { Status } from '../../ui/status';
 import { type Column, Table } from '../../ui/table';
@@ -228,7 +229,8 @@ function Rows({
           },
         ]}
       />
-      {found.length === 0 ? <p role="status">{texts.noMatch}</p> : null}
+      {found.length === 0 ? <p>{texts.noMatch}</p> : null}
+      {search === undefined ? null : <ResultCount search={search} count={found.length} />}
     </div>
   );
 }

@@ -2,10 +2,11 @@ import { type ReactElement, useState } from 'react';
 import type { Counts, FiguresView, PeriodView } from '../../../../../src/app/contract';
 import { formatDuration } from '../../../../../src/base/shared/format';
 import { healthTexts } from '../../texts/health';
-import { ColumnChart, Legend, type Series } from '../../ui/column-chart';
+import { ColumnChart, describeRow, Legend, type Series } from '../../ui/column-chart';
 import { formatInstant } from '../../ui/dates';
 import { Fold } from '../../ui/fold';
 import { formatNumber } from '../../ui/locale';
+import { SearchResult } from '../../ui/search-result';
 import { SegmentedField } from '../../ui/segmented-field';
 import { Table } from '../../ui/table';
 import { Instant } from '../../ui/time';
@@ -37,6 +38,7 @@ export function Figures({ figures }: { figures: FiguresView }): ReactElement {
           onChange={setPeriod}
         />
       </div>
+      <SearchResult search={period} text={describeRow(SERIES, view.total).join(', ')} />
       {busy.length === 0 ? (
         <p className="subtle">{texts.none[period]}</p>
       ) : (

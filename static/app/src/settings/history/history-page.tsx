@@ -5,6 +5,7 @@ import { to } from '../../frame/destinations';
 import { useNavigation } from '../../frame/navigation';
 import { historyTexts } from '../../texts/history';
 import { Empty } from '../../ui/feedback';
+import { ResultCount } from '../../ui/search-result';
 import { Tabs } from '../../ui/tab-list';
 import { Export } from '../audit/export/export';
 import { Trace } from '../audit/trace/trace';
@@ -78,6 +79,7 @@ const OnlyInTimeline = ({ correlation }: { correlation: string }): ReactElement 
     title={searchTexts.onlyInTimeline}
     action={<AppLink to={to.history('timeline', { q: correlation })}>{searchTexts.openTimeline}</AppLink>}
   >
+    <ResultCount search={correlation} count={0} />
     {searchTexts.onlyInTimelineHint}
   </Empty>
 );
@@ -87,6 +89,7 @@ const OnlyInMessages = ({ channel }: { channel: string }): ReactElement => (
     title={searchTexts.onlyInMessages}
     action={<AppLink to={to.history('messages', { q: `#${channel}` })}>{searchTexts.openMessages}</AppLink>}
   >
+    <ResultCount search={channel} count={0} />
     {searchTexts.onlyInMessagesHint}
   </Empty>
 );

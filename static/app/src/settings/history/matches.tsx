@@ -4,6 +4,7 @@ import type { Answer, PeopleMatches, SubjectMatch } from '../../../../../src/app
 import { query } from '../../api';
 import { historyTexts } from '../../texts/history';
 import { Answered, Empty, Loading } from '../../ui/feedback';
+import { ResultCount } from '../../ui/search-result';
 import { channelIn, type HistorySearch } from './address';
 import {
   channelsNamed,
@@ -65,6 +66,11 @@ function Lookup({ text, search, findsChannels, choose, correct, children }: Prop
     return <Loading what={texts.what} />;
   return (
     <>
+      <ResultCount
+        search={text}
+        count={candidates.length}
+        mayHaveMore={[found, named].some((each) => each === undefined || each.isCut)}
+      />
       {candidates.length > 0 ? <Candidates candidates={candidates} choose={choose} /> : null}
       <Answered query={subjects} what={texts.whatPages}>
         {({ isCut }) => (isCut || named?.isCut ? <p className="subtle">{texts.more}</p> : null)}

@@ -8,6 +8,7 @@ import { isExternal } from '../../people/person';
 import { historyTexts } from '../../texts/history';
 import { Empty, Loaded, Outcome } from '../../ui/feedback';
 import { Menu } from '../../ui/menu';
+import { ResultCount } from '../../ui/search-result';
 import { usePages } from '../../ui/table';
 import { isDisrupted, useRefreshWhile } from '../refresh';
 import { type ChoiceProps, toFilter } from './address';
@@ -109,6 +110,11 @@ function Results({ list, filter, subjectName, reverse }: ResultsProps): ReactEle
     .sort((one, other) => (one.createdAt - other.createdAt) * (filter.order === 'oldest' ? 1 : -1));
   return (
     <>
+      <ResultCount
+        search={[filter, pages.length]}
+        count={Math.min(rows.length, limit)}
+        mayHaveMore={list.hasNextPage || rows.length > limit}
+      />
       {first.later && <Later {...first.later} person={filter.person} />}
       {last.notes.length === 0 ? null : (
         <section className={`card ${styles.notes}`}>

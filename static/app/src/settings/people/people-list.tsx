@@ -15,6 +15,7 @@ import { accountTexts } from '../../texts/slack-accounts';
 import { Empty, Loaded, Refusal } from '../../ui/feedback';
 import { FilterBar, SearchFilter } from '../../ui/filter';
 import { PlainButton } from '../../ui/plain-button';
+import { ResultCount } from '../../ui/search-result';
 import { Status } from '../../ui/status';
 import { type Column, Table, usePages } from '../../ui/table';
 import { EraseAddress } from './erase-address';
@@ -52,7 +53,14 @@ export function PeopleList({ params }: { params: Params }): ReactElement {
             if (refusal?.ok === false) return <Refusal reason={refusal.error} />;
             const found = pages.flatMap((page) => (page.ok ? [page.value] : []));
             return (
-              <Found pages={found} clear={text === '' && filter === undefined ? undefined : () => goTo('people')} />
+              <>
+                <ResultCount
+                  search={[text, filter]}
+                  count={found.flatMap(({ rows }) => rows).length}
+                  mayHaveMore={list.hasNextPage}
+                />
+                <Found pages={found} clear={text === '' && filter === undefined ? undefined : () => goTo('people')} />
+              </>
             );
           }}
         </Loaded>

@@ -4,6 +4,7 @@ import type { TemplateView } from '../../../../../src/app/contract';
 import { templatesTexts } from '../../texts/templates';
 import { Empty } from '../../ui/feedback';
 import { Fold } from '../../ui/fold';
+import { ResultCount } from '../../ui/search-result';
 import { Table } from '../../ui/table';
 import { arrange, casesOf, isEdited, matches } from './arrange';
 import styles from './templates.module.css';
@@ -19,8 +20,16 @@ export function TemplateList({ all, search, open }: Props & { search: string }):
   const { main, groups } = arrange(all);
   if (search.trim() !== '') {
     const found = [...new Set([...main, ...all])].filter((each) => matches(each, search, all));
-    if (found.length === 0) return <Empty title={texts.noneFound}>{texts.tryFewer}</Empty>;
-    return <Rows rows={found} all={all} open={open} />;
+    return (
+      <>
+        <ResultCount search={search} count={found.length} />
+        {found.length === 0 ? (
+          <Empty title={texts.noneFound}>{texts.tryFewer}</Empty>
+        ) : (
+          <Rows rows={found} all={all} open={open} />
+        )}
+      </>
+    );
   }
   const others = groups.flatMap(({ templates }) => templates).flatMap((each) => [each, ...casesOf(each, all)]);
   return (

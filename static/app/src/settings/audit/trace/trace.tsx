@@ -9,6 +9,7 @@ import { usePeople } from '../../../people/people';
 import { traceTexts as texts } from '../../../texts/changes';
 import { Empty, Loaded, Refusal } from '../../../ui/feedback';
 import { Menu } from '../../../ui/menu';
+import { ResultCount } from '../../../ui/search-result';
 import { usePages } from '../../../ui/table';
 import { Holders } from './holders';
 import { Path, peopleOf } from './path';
@@ -75,11 +76,20 @@ function Pages({
   const chains = chainsOf(pages).filter(
     ({ steps }) => person === undefined || steps.flatMap(peopleOf).includes(person),
   );
+  const result = (
+    <ResultCount search={[query, person]} count={chains.length + holdings.length} mayHaveMore={cursor !== undefined} />
+  );
   if (chains.length === 0 && holdings.length === 0 && cursor === undefined)
-    return <Empty title={texts.empty(subject?.name)}>{texts.emptyHint}</Empty>;
+    return (
+      <Empty title={texts.empty(subject?.name)}>
+        {result}
+        {texts.emptyHint}
+      </Empty>
+    );
   if (subject === undefined) {
     return (
       <div className={styles.result}>
+        {result}
         <h2>{'person' in query ? nameOf(query.person) : texts.correlation(query.text)}</h2>
         <Path title={texts.newestFirst} chains={[...chains].reverse()} namesSubjects showsIds={showsIds} />
       </div>
@@ -87,6 +97,7 @@ function Pages({
   }
   return (
     <div className={styles.result}>
+      {result}
       <div className="card-title">
         <h2>{subject.name}</h2>
         <Button onClick={() => goTo(to.history('export', { q: subject.query }).route)}>{texts.export}</Button>
