@@ -54,9 +54,10 @@ it('lays out a Hebrew change from the right, links an address, and leaves an inp
   accepted(await story.decide('dev', 'approve'));
   await describe(450);
   await story.settle(20);
-  await page.goto(addressOf('approval-context', sandbox, 'ben', { issueKey: 'SHOP-1' }));
 
-  expect(story.mailsTo('dev').at(-1)?.html).toMatch(/dir="auto"[^\n]*150<\/\w+> » /);
+  await page.setContent(story.mailsTo('dev').at(-1)?.html ?? '');
+  await page.locator('[dir=auto]:dir(rtl)', { hasText: '[removed: 150] » [added: 450]' }).waitFor();
+  await page.goto(addressOf('approval-context', sandbox, 'ben', { issueKey: 'SHOP-1' }));
   await page.locator('p:dir(rtl)', { hasText: '150 » 450' }).waitFor();
   await page.getByRole('link', { name: 'https://files.example/offer', exact: true }).waitFor();
 

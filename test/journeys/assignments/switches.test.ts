@@ -164,9 +164,9 @@ it.each(['off', 'shadow'])('passes no work to a pool that is %s, except to a mem
   await shop.settle(1);
   await shop.answer('ben', 'reassign');
   expect(JSON.stringify(shop.modal('ben'))).not.toContain(pool);
-  expect(accepted(await shop.call('ben', 'assignments/pools', {}))).toMatchObject([{ name: 'Support' }]);
+  expect(accepted(await shop.own('assignments/pools', 'ben'))).toMatchObject([{ name: 'Support' }]);
   expect((await api.post('/v1/assignments/SHOP-3/reassign', { pool: 'Backup' })).outcome).toBe('409 pool-off');
-  expect((await api.get('/v1/assignments?pool=Backup')).outcome).toBe('200');
+  expect((await api.get('/v1/assignments?list=open&pool=Backup')).outcome).toBe('200');
   expect(shop.read('cleo')).toEqual([]);
 
   await api.post('/v1/assignments/SHOP-3/reassign', { to: CLEO });
@@ -182,7 +182,7 @@ it('passes no hand-over to a fallback pool that is off', async () => {
 
   await shop.answer('ben', 'reassign', { reason: 'Busy' });
 
-  expect([shop.read('cleo'), shop.read('ben').at(-1)]).toEqual([[], expect.stringContaining('stayed with you')]);
+  expect([shop.read('cleo'), shop.read('ada')]).toEqual([[], [expect.stringContaining('Assignee needed')]]);
 });
 
 it.each([

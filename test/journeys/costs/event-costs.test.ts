@@ -187,7 +187,7 @@ describe('an edit of a work item with a pending approval', () => {
 
   it.each([
     { labels: ['frontend'] },
-    { customfield_10103: 4_800 },
+    { customfield_10102: { name: 'release-managers' } },
     { customfield_10101: [{ accountId: ben.accountId }] },
   ])('costs no points if the approval ignores the field: %j', async (fields) => {
     expect(await edit(await pending(), fields)).toBe(0);
