@@ -30,12 +30,13 @@ async function open(name: string): Promise<void> {
   expect.soft(await opened.page.evaluate('document.documentElement.scrollWidth'), name).toBeLessThanOrEqual(640);
 }
 
-const styleOf = (elements: Locator, property: string): Promise<string> =>
+const styleOf = (elements: Locator, property: string, pseudo?: string): Promise<string> =>
   elements
     .first()
     .evaluate(
-      (element, name) => element.ownerDocument.defaultView?.getComputedStyle(element).getPropertyValue(name) ?? '',
-      property,
+      (element, [name, part]) =>
+        element.ownerDocument.defaultView?.getComputedStyle(element, part).getPropertyValue(name) ?? '',
+      [property, pseudo] as const,
     );
 
 /** Ignores opacity, which forced colors keep: white on white looks the same at any opacity. */
@@ -73,6 +74,14 @@ it('shows choices, edges, charts, and whole rows in high contrast at 200% zoom',
   await open('administration/slack');
   await expectDistinct('background-color', 'label:has([type=radio]:checked)', 'body');
 
+  await open('my-approvals/settings');
+  const dot = await styleOf(page.getByRole('radio', { checked: true }), 'background-color', '::after');
+  expect.soft(dot).toBe(await styleOf(page.locator('body'), 'color'));
+
+  await open('administration/approvals');
+  const primary = page.getByRole('button', { name: 'Create definition' });
+  expect.soft(await styleOf(primary, 'outline-style')).toBe('solid');
+
   await open('my-approvals/load');
   await expectDistinct('background-color', 'li [role=img] > span[style*=background]', 'body');
 
@@ -80,6 +89,8 @@ it('shows choices, edges, charts, and whole rows in high contrast at 200% zoom',
   await page.getByRole('link', { name: 'Checkout' }).press('Enter');
   await page.getByRole('tab', { name: 'On call' }).press('Enter');
   await expectDistinct('border-top-color', '[aria-current=time]', 'ol button[aria-current=false]');
+  const week = await page.locator('ol:has([aria-current=time])').boundingBox();
+  expect.soft((week?.x ?? 0) + (week?.width ?? 640)).toBeLessThan(640);
 
   await open('administration/routing');
   await page.getByRole('combobox').first().press('ArrowDown');
