@@ -83,3 +83,18 @@ it('shows a lead how often work was accepted in time, and routes existing work a
   await page.getByText('Baton routed 1 work item in SHOP.').waitFor();
   await page.getByRole('button', { name: 'Assign SHOP-2' }).waitFor();
 });
+
+it('asks the lead in My work about work whose assignee was removed, and lets her leave it unassigned', async () => {
+  const { page, sandbox } = opened;
+  const id = await desk.report();
+  const holder = desk.asked(id) ?? '';
+  await desk.act(id, holder, { type: 'accept' });
+  await desk.after(sandbox.jira.assign(id, undefined, account(holder)));
+  await sandbox.travel(35 * 60_000);
+
+  await page.goto(`${sandbox.url}/apps/my-approvals/?accountId=${account('lea')}`);
+  await page.getByText('removed the assignee.').waitFor();
+  await pickInMenu(page, 'SHOP-8', 'Leave unassigned');
+
+  await page.getByText('You left it unassigned').waitFor();
+});
