@@ -55,6 +55,11 @@ it('tells the requester of a stuck approval whom to ask, and lets that admin rep
   expect(await row.getByText(/deactivated|active account|No longer asked/).count()).toBe(1);
   expect(await row.getByRole('button', { name: /Restart|Show options/ }).count()).toBe(0);
 
+  await page.goto(addressOf('approval-context', sandbox, 'cleo', { issueKey: 'SHOP-1' }));
+  await page.getByText('Ask Ada Brook, who owns the definition').waitFor();
+  await page.goto(addressOf('approval-context', sandbox, 'ada', { issueKey: 'SHOP-1' }));
+  await page.getByRole('button', { name: 'Add an approver' }).waitFor();
+
   await page.goto(addressOf('my-approvals', sandbox, 'ada'));
   await row.getByText('You can add an approver').waitFor();
   await press(page, 'Add an approver SHOP-1');
@@ -76,4 +81,19 @@ it('lets the requester restart in My work if a rejection has left the step stuck
   await press(page, 'Restart SHOP-1');
   await pressOn(dialogOn(page).getByRole('button', { name: /^Restart/ }));
   await page.getByText('You requested it again').waitFor();
+});
+
+it('leads the stand-in of a requester who has left from My work to the replacement', async () => {
+  const { page, sandbox } = opened;
+  const story = storyOf(sandbox);
+  await story.define('Launch', [step(['ben'], { allow: { requestChanges: true, abstain: false } })]);
+  await story.start('Launch', { by: 'cleo' });
+  sandbox.jira.setActive(PEOPLE.cleo.accountId, false);
+  await story.decide('ben', 'request-changes', { comment: 'Name the date.' });
+  await story.hours(25);
+
+  await page.goto(addressOf('my-approvals', sandbox, 'ada'));
+  await page.getByText('You can name someone else').waitFor();
+  const link = page.getByRole('link', { name: 'Replace Cleo Dale' });
+  expect(await link.getAttribute('href')).toMatch(/people\/.*cleo.*\/replace$/);
 });

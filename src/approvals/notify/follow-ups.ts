@@ -8,7 +8,7 @@ import { isVetoed } from '../core/steps/quorum';
 import { awaitedIn, awaitsModerator, isEveryoneAway } from '../core/steps/vote';
 import type { ApprovalTurn, TurnTask } from '../core/turns/turn';
 import { HOW_TO_GIVE_ACCESS, instructionFor } from '../core/turns/turn-rules';
-import { mayVouch, vouchersFor } from '../core/turns/vouching';
+import { mayVouch } from '../core/turns/vouching';
 import { stuckCauseIn } from '../core/turns/wait-state';
 import { editRemedyText, remedyText, VETO_REMEDY } from '../core/words';
 import { approverIndex } from './keys';
@@ -16,9 +16,9 @@ import {
   adviceOnFix,
   adviceWithoutRestart,
   askToRequestAgain,
+  availableVouchers,
   type Fix,
   fixOfStuckStep,
-  isAvailableToAsk,
 } from './words/advice';
 import { meantForText, passedOnTask } from './words/passed-on';
 import { obstacleText } from './words/renewal';
@@ -40,6 +40,8 @@ export type ListedFollowUp = {
   readonly needsAdmin?: boolean;
   /** The button that helps if there is no `action`. The reader may lack the right to use it. */
   readonly fix?: Fix;
+  /** The person who can't act, and whom a Jira admin can replace everywhere. */
+  readonly toReplace?: PersonId;
   /** A sentence that names that button, or whom to ask. Only for a reader who can open the subject. */
   readonly advice?: TextWithPeople;
 };
@@ -83,8 +85,8 @@ function stuckDetails(approval: Approval, step: Step, reader: PersonId): Details
     return { cause, action: 'cancel', remedy: 'A newer request has replaced it, so you can cancel it.' };
   if (stuck.editors.length > 0 && approval.startObstacle === undefined && mayVouch(approval, reader))
     return { cause, action: 'vouch', remedy: 'Read the changes. If you agree with them, request approval again.' };
-  const vouchers = vouchersFor(approval, step).filter((id) => isAvailableToAsk(approval, id));
-  if (vouchers.length > 0 && approval.startObstacle === undefined)
+  const vouchers = availableVouchers(approval, step);
+  if (vouchers.length > 0)
     return { cause, remedy: editRemedyText(approval, step, reader), advice: askToRequestAgain(vouchers) };
   const fix = fixOfStuckStep(approval, step, stuck.reason);
   if (isVetoed(step)) return { cause, fix, remedy: VETO_REMEDY };
@@ -144,7 +146,7 @@ function passedOnDetails(approval: Approval, turn: ApprovalTurn, step: Step): De
   const orRestart =
     approval.status === 'pending' && approval.startObstacle === undefined ? ', or restart the approval' : '';
   const remedy = `A Jira admin can name someone else in Baton’s settings, under People${orRestart}.`;
-  return stuck ?? { cause, remedy, needsAdmin: true };
+  return stuck ?? { cause, remedy, needsAdmin: true, toReplace: turn.passed?.from };
 }
 
 /** For a notice that the step waits for a person who can't open the subject, or whom Baton couldn't reach. */

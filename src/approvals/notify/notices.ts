@@ -12,6 +12,7 @@ import { isUndecided } from '../core/steps/steps';
 import { requesterAndPortalOwner } from '../core/turns/requester-turns';
 import type { ApprovalTurn, TurnTask } from '../core/turns/turn';
 import { approverIndex, eventSequence, isForwarded } from './keys';
+import { withAdminName } from './messages/admin-name';
 import { withoutOwnDecision } from './messages/closed-request';
 import {
   askedAgain,
@@ -61,7 +62,6 @@ import { isOverFor, seatsInvolving } from './planning/closing';
 import { ENDS, isTurnOver } from './planning/notice-ends';
 import type { Topic } from './topics';
 import { passedOn, passedTurnOf, turnNoticeRules } from './turn-notice';
-import { knownAdminFor } from './words/advice';
 
 /**
  * Lists every type of notice: its text (`content`), whom it `asks` to act, when it needn't be sent (`isObsolete`), and
@@ -85,17 +85,10 @@ const withStepName =
   (content: NoticeRenderer): NoticeRenderer =>
   (source, step) => ({ ...content(source, step), facts: stepFacts(source).slice(0, 1) });
 
-/** For a text that gives asking an admin as one way out. */
-const withAdminName =
+const namingAdmin =
   (content: NoticeRenderer): NoticeRenderer =>
-  (source, step) => {
-    const { approval, row } = source;
-    const message = content(source, step);
-    const person = row.recipient && !row.hidden ? knownAdminFor(approval, row.recipient) : undefined;
-    if (person === undefined) return message;
-    const note = phrase`If you need an admin, ask ${{ person }}, who owns the definition.`;
-    return { ...message, notes: [...(message.notes ?? []), note] };
-  };
+  (source, step) =>
+    withAdminName(source, content(source, step));
 
 /** Returns the approver that an access notice is about, or undefined if the notice covers the whole step. */
 function approverIn({ steps }: Approval, notice: PlannedNotification): Approver | undefined {
@@ -193,14 +186,14 @@ const NOTICES = {
     label: 'an overdue step',
     ...turnNoticeRules('chase'),
     quotes: 'open-questions',
-    content: withAdminName(withStepName(overdue)),
+    content: namingAdmin(withStepName(overdue)),
   },
   unavailable: {
     label: 'an approver who isn’t available',
     ...turnNoticeRules('cover-absence'),
     hasDeadline: true,
     quotes: 'open-questions',
-    content: withAdminName(withStepName(unavailable)),
+    content: namingAdmin(withStepName(unavailable)),
   },
   'no-access': {
     label: 'a work item or page that Baton can’t open',
@@ -398,7 +391,7 @@ export function noticeMessage(source: MessageSource, step: Step): ApprovalMessag
   const about = subjectOrName(type, source);
   if (row.isResolved) return { ...(endedEditNotice(source) ?? resolved(source)), about };
 
-  const content = (type.holdsUpStep ? withAdminName(type.content) : type.content)(source, step);
+  const content = (type.holdsUpStep ? namingAdmin(type.content) : type.content)(source, step);
   const message = { ...content, offers: { remind: offersRemind(type, source, step), ...content.offers }, about };
   return isForRequester(type, source) ? withStandInNote(approval, message) : message;
 }

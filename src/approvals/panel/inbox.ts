@@ -7,8 +7,10 @@ import type { InboxSnapshot } from '../../features/first-views/engine';
 import { type Subject, subjectRef } from '../../site/subjects/core/model';
 import type { View } from '../../site/subjects/core/view';
 import type { Viewer } from '../../site/subjects/viewer';
+import { may } from '../core/authority';
 import { seenOf } from '../core/content/seen';
 import { isDirect } from '../core/direct';
+import type { CommandCaller } from '../core/model';
 import { rejectionsIn, remarksBefore } from '../core/steps/remarks';
 import { earlierApprovalsKey } from '../core/verdict/earlier-approvals';
 import { keepsEarlier } from '../core/verdict/follow-up';
@@ -53,14 +55,16 @@ export function createInboxCalls({
 
   /** Looks up the viewer's role only for a fix that takes one. If that fails for now, the list goes without the button. */
   async function canFix(waiting: WaitingApproval, { accountId: id }: Viewer): Promise<boolean> {
-    if (waiting.type !== 'follow-up' || waiting.fix === undefined) return false;
+    if (waiting.type !== 'follow-up' || (waiting.fix ?? waiting.toReplace) === undefined) return false;
     const { approval, fix, index: step } = waiting;
-    if (mayApplyFix(approval, { id }, { fix, step }, clock.now())) return true;
+    const isAllowed = (by: CommandCaller): boolean =>
+      fix === undefined ? may(approval, by, 'replace') : mayApplyFix(approval, by, { fix, step }, clock.now());
+    if (isAllowed({ id })) return true;
     const role = await roles.fetchViewerRole(approval, approval.subject).catch((error: unknown) => {
       if (!(error instanceof TransientError)) throw error;
       return undefined;
     });
-    return mayApplyFix(approval, { id, role }, { fix, step }, clock.now());
+    return isAllowed({ id, role });
   }
 
   return {
@@ -158,9 +162,9 @@ function toTask(
         content: waiting.access === 'yes' ? seenOf(waiting.approval) : undefined,
       };
     case 'follow-up': {
-      const { type, text, cause, turn, action, needsAdmin, fix, advice, approval } = waiting;
+      const { type, text, cause, turn, action, needsAdmin, fix, toReplace, advice, approval } = waiting;
       const task = { type, text, cause, turn, action, needsAdmin, keepsEarlier: keepsEarlier(approval) || undefined };
-      if (hasFix) return { ...task, text: addressedToFixer(text), fix };
+      if (hasFix) return { ...task, text: addressedToFixer(text), fix, toReplace };
       return { ...task, advice: fix === undefined ? advice : whichAdminToAsk(approval, viewer) };
     }
     case 'resubmit':

@@ -56,6 +56,7 @@ function createPresentation({
         at,
         may,
         viewer,
+        role,
         failedActions,
         words,
         noticeOf,

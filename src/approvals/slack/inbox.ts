@@ -153,6 +153,7 @@ export function toTask(waiting: View<WaitingApproval>, account: AccountId): Open
     isPaused,
     instruction: inOneLine([
       ...instructions.slice(0, 1),
+      ...(waiting.type === 'follow-up' && waiting.advice ? [toSentence(waiting.advice, slackDate)] : []),
       ...answerLines(waiting, account, { isHidden, omitsDate: true }),
     ]),
     lines: [

@@ -1,4 +1,4 @@
-import type { Instant, PersonId } from '../../base/shared/brand';
+import type { AccountId, Instant, PersonId } from '../../base/shared/brand';
 import { DEACTIVATED_REASON } from '../../base/shared/replacement-limits';
 import { dateFormatterFor } from '../../base/time/dates';
 import { type ReasonTexts, toNoticeView } from '../../features/history/view';
@@ -11,7 +11,7 @@ import { isQuestionDropped, type Question } from '../core/commands/questions';
 import { approvedVersionOf, changesUrl, versionWith } from '../core/content/page-versions';
 import { overdueSince } from '../core/deadlines/overdue';
 import { isDirect } from '../core/direct';
-import type { Approval, Approver, ClosedStep, Decision, Step } from '../core/model';
+import type { AdminRole, Approval, Approver, ClosedStep, Decision, Step } from '../core/model';
 import { extraApprovers, tally } from '../core/steps/quorum';
 import { type Seat, seatOf } from '../core/steps/seat';
 import { awayUntil } from '../core/steps/stand-in';
@@ -23,15 +23,7 @@ import { lacksRequester } from '../core/turns/requester-turns';
 import { editMarkOf, mayVouch } from '../core/turns/vouching';
 import { stuckCauseIn, waitStateOf } from '../core/turns/wait-state';
 import { keepsEarlier, needsNewApproval } from '../core/verdict/follow-up';
-import {
-  editCauseText,
-  editRemedyText,
-  excludedText,
-  requesterGoneText,
-  SUBJECT_CLOSED,
-  stuckStepAdvice,
-  UNREADABLE,
-} from '../core/words';
+import { excludedText, requesterGoneText, SUBJECT_CLOSED, UNREADABLE } from '../core/words';
 import { cardOf } from '../notify/card';
 import { type Remark, reasonsOf, remarksOf } from '../notify/remarks';
 import { colleaguesAddresses } from '../notify/words/addresses';
@@ -49,6 +41,7 @@ import type {
   QuestionView,
   StepView,
 } from './contract';
+import { toStuckView } from './stuck-view';
 import { toTurnsView } from './turn-view';
 import { asksText, barredText, extraApproversText, leftText, quorumText, tieText, toAwayView } from './words';
 
@@ -58,7 +51,9 @@ import { asksText, barredText, extraApproversText, leftText, quorumText, tieText
 
 export type ApprovalContext = Omit<StepContext, 'aboutOf' | 'awayUntil' | 'stuck'> & {
   readonly may: AllowedActionsView;
-  readonly viewer?: PersonId;
+  readonly viewer?: AccountId;
+  /** The viewer's role, if it has been looked up. */
+  readonly role?: AdminRole;
   readonly failedActions?: ApprovalView['failedActions'];
 };
 
@@ -109,7 +104,7 @@ export function toApprovalView(approval: Approval, context: ApprovalContext): Ap
     ...closedView(approval, context.at),
     steps: approval.steps.map((step, index) => ({
       ...toStepView(withShownReasons(approval, step), index, stepContext),
-      ...(stepContext.stuck === undefined && stuckByEditView(approval, step, viewer)),
+      ...toStuckView(approval, index, context),
       missing: missingPeopleIn(approval, step),
     })),
     questions: approval.questions?.map((question) => toQuestionView(approval, question, context.commentOf)),
@@ -145,11 +140,6 @@ function decidingSeatOf(approval: Approval, { viewer, may, at }: ApprovalContext
 function pausedText(approval: Approval): string | undefined {
   const isPaused = approval.status === 'pending' && approval.subjectClosedAt !== undefined;
   return isPaused ? SUBJECT_CLOSED[approval.subject.kind] : undefined;
-}
-
-function stuckByEditView(approval: Approval, step: Step, viewer?: PersonId): Pick<StepView, 'deadlock'> {
-  const cause = editCauseText(approval, step);
-  return cause === undefined ? {} : { deadlock: `This step has ${cause}. ${editRemedyText(approval, step, viewer)}` };
 }
 
 function missingPeopleIn(approval: Approval, step: Step): StepView['missing'] {
@@ -288,12 +278,7 @@ const neverAsked = ({ approvers, excluded }: Step): Step['excluded'] => {
 function runningView(step: Step, stuck: string | undefined): Pick<StepView, 'openedAt' | 'dueAt' | 'deadlock'> {
   if (step.status === 'resolving' || step.status === 'returned') return { deadlock: stuck };
   if (step.status !== 'open') return {};
-  const { openedAt, clock, deadlock } = step;
-  return {
-    openedAt,
-    dueAt: clock?.dueAt,
-    deadlock: stuck ?? (deadlock && stuckStepAdvice(step, deadlock.reason)),
-  };
+  return { openedAt: step.openedAt, dueAt: step.clock?.dueAt, deadlock: stuck };
 }
 
 export function toVoteView(step: Step, context?: Pick<StepContext, 'awayUntil'>): StepView['vote'] {

@@ -77,6 +77,8 @@ export type ApproverView = {
   predecessor?: { id: string; hasLeft: boolean };
 };
 
+type Fix = 'add-approver' | 'reassign' | 'close-vote' | 'restart' | 'cancel';
+
 export type StepView = {
   name: string;
   /** Whether it runs in parallel with the previous step. */
@@ -113,6 +115,9 @@ export type StepView = {
   dueOn?: string;
   /** Why the step is stuck, and what to do. */
   deadlock?: string;
+  /** The control that gets a stuck step moving, if the viewer may use it. Otherwise, `advice` says whom to ask. */
+  fix?: Fix;
+  advice?: HistoryText;
   /** Names the leavers or editors without whom the step is stuck, without a period. */
   missing?: HistoryText;
   /** Why the step closed. Not set if it closed by reaching its quorum. */
@@ -398,7 +403,9 @@ export type InboxTask =
       keepsEarlier?: true;
       needsAdmin?: boolean;
       /** The control that gets the approval moving, if the viewer may use it. */
-      fix?: 'add-approver' | 'reassign' | 'close-vote' | 'restart' | 'cancel';
+      fix?: Fix;
+      /** The person whose turn it was, if the viewer may replace them everywhere. */
+      toReplace?: string;
       /** A sentence on whom to ask, or where to go, if the row has no button that helps. */
       advice?: HistoryText;
     };

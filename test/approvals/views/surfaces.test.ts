@@ -1,4 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
+import { JIRA_ADMIN } from '../../../src/approvals/core/authority';
 import { TURN_RULES } from '../../../src/approvals/core/turns/turn-rules';
 import { toSignOff } from '../../../src/approvals/macro/sign-off';
 import { createInbox } from '../../../src/approvals/notify/inbox';
@@ -21,6 +22,7 @@ import { headingOf } from '../../../static/app/src/approval/heading';
 import { textOf } from '../../../static/app/src/approval/history-text';
 import { toRequested } from '../../../static/app/src/inbox/followed';
 import { badgeOf, causeOf } from '../../../static/app/src/space/row-text';
+import { inMail, inSlack } from '../../support/approval-messages';
 import { ADA, BEN, CLEO, DAY_MS, notification, OLGA, RITA } from '../../support/builders';
 import { fakeClock, START } from '../../support/fake-ports';
 import { DEV, inFull, storedOf } from '../../support/running-approvals';
@@ -112,6 +114,28 @@ function loadInbox(approval, account) {
   })(account);
 }
 
+/** The warnings in the panel, with the button that goes with each. */
+function warningsFor(approval, by) {
+  const context = { at, viewer: by.id, role: by.role, noticeOf: () => undefined, commentOf: () => undefined };
+  const { steps } = toApprovalView(approval, { ...context, may: allowedActionsOf(approval, by, at) });
+  return steps
+    .filter(({ deadlock }) => deadlock !== undefined)
+    .map(({ deadlock, advice = [], fix }) => ({ text: `${deadlock} ${textOf({ text: advice }, NAMES)}`.trim(), fix }));
+}
+
+it.each([
+  ['a vote is tied', 'add-approver'],
+  ['a needed approver has left', 'add-approver'],
+  ['the moderator has left', 'close-vote'],
+])('gives an admin the button in the panel if %s, and an approver none', (name, fix) => {
+  const { approval } = STATES.find((state) => state.name === name);
+
+  expect(warningsFor(approval, { id: DEV, role: JIRA_ADMIN })).toEqual([
+    { text: expect.stringContaining('You can'), fix },
+  ]);
+  expect(warningsFor(approval, { id: BEN })).toEqual([{ text: expect.stringContaining('Ask olga'), fix: undefined }]);
+});
+
 const BUTTONS = { answer: ['answer-question', 'open'], 'replace-outdated': ['request-again', 'open'] };
 
 describe.each(STATES)('if $name', ({ approval, holdUp, cause = '', people, toDo, buttons: ownButtons }) => {
@@ -142,6 +166,27 @@ describe.each(STATES)('if $name', ({ approval, holdUp, cause = '', people, toDo,
       expect(atHome.map((task) => taskText(task, account, { text: String, person: String, time: String }))).toEqual(
         turns.map(() => expect.stringMatching(/Your turn: |passed to you.*A Jira admin can/)),
       );
+    }
+  });
+
+  it('advice that mentions an admin names one, or goes to one, on every surface', async () => {
+    const atAdmin = /\badmin\b/;
+    for (const account of EVERYONE.filter((each) => each !== OLGA)) {
+      const inbox = await loadInbox(approval, account);
+      const rows = toInboxSnapshot(inbox, { accountId: account }, at).content;
+      const atHome = inboxItems(inbox, account).tasks.map(({ shownWith }) => shownWith('yes'));
+      const notices = turnNoticesOf(approval).flatMap(({ notice }) => (notice.recipient === account ? [notice] : []));
+      const texts = [
+        ...rows.map(({ task }) => `${task.text} ${textOf({ text: task.advice ?? [] }, NAMES)}`),
+        ...atHome.map(({ lines }) => lines.map((line) => line(String, String)).join(' ')),
+        ...atHome.map((task) => taskText(task, account, { text: String, person: String, time: String })),
+        ...notices.map((notice) => JSON.stringify(inSlack(approval, notice).blocks)),
+        ...(await Promise.all(notices.map(async (notice) => (await inMail(approval, notice)).text))),
+        ...warningsFor(approval, { id: account }).map(({ text }) => text),
+      ];
+      const unnamed = texts.filter((text) => atAdmin.test(text) && !/, who owns the definition/.test(text));
+
+      expect(unnamed).toEqual([]);
     }
   });
 

@@ -179,6 +179,19 @@ export const STATES = [
     toDo: { rita: ['unblock'], olga: ['unblock'] },
   },
   {
+    name: 'the moderator has left',
+    approval: after(
+      [step({ vote: vote({ moderator: CLEO }) })],
+      voteFor(ADA, 0),
+      voteFor(BEN, 0),
+      staffing([ADA, BEN], { excluded: [inactive(CLEO)] }),
+    ),
+    holdUp: 'stuck',
+    cause: 'a moderator without an active account',
+    people: [RITA, OLGA],
+    toDo: { rita: ['unblock'], olga: ['unblock'] },
+  },
+  {
     name: 'a needed approver has left',
     approval: after([step()], ADA_LEAVES),
     holdUp: 'stuck',

@@ -3,6 +3,7 @@ import { failureLines } from '../../../messaging/delivery/failures/failure-text'
 import { effectsOf } from '../../core/approval';
 import { actionIndex } from '../keys';
 import { actionText } from '../words/status';
+import { withAdminName } from './admin-name';
 import { type ApprovalMessage, type MessageSource, say } from './message';
 
 /** `approver` is undefined if the notice covers a whole step. */
@@ -14,11 +15,13 @@ export const notDelivered = (source: MessageSource, approver: PersonId | undefin
 export function actionFailed(source: MessageSource): ApprovalMessage {
   const { approval, row, isEmail } = source;
   const effect = row.failure && effectsOf(approval)[actionIndex(row.failure)];
-  return {
+  const message = {
     ...say(source, 'action-failed', { action: actionText(effect), inSlack: !isEmail }),
     ...failureLines(row.failure),
     offers: { retry: true },
   };
+  // An email has no Try again, and says to ask an admin instead.
+  return isEmail ? withAdminName(source, message) : message;
 }
 
 /**

@@ -9,11 +9,12 @@ import { isVetoed } from '../../core/steps/quorum';
 import { exclusionReason } from '../../core/steps/steps';
 import { deactivatedIn } from '../../core/steps/waiting';
 import { shownReason } from '../../core/turns/editor-seats';
-import { blockingEditorsIn, mayVouch, vouchersFor } from '../../core/turns/vouching';
+import { blockingEditorsIn, mayVouch } from '../../core/turns/vouching';
 import { keepsEarlier } from '../../core/verdict/follow-up';
 import { CUSTOMERS, deadlockCauseText, editRemedyText, emptyFieldText, REMEDY, VETO_REMEDY } from '../../core/words';
-import { adviceOnFix, askToRequestAgain, fixOfStuckStep, isAvailableToAsk } from '../words/advice';
+import { adviceOnFix, askToRequestAgain, availableVouchers, fixOfStuckStep } from '../words/advice';
 import { sectionsToVouchFor } from '../words/sections';
+import { withAdminName } from './admin-name';
 import { type ApprovalMessage, type MessageSource, namesFor, say } from './message';
 import { waitsOnlyForAnswers, withOpenQuestions } from './open-questions';
 import { quoted, tiedOptionNames } from './outcome';
@@ -35,7 +36,7 @@ export function deadlock(source: MessageSource, step: Step): ApprovalMessage {
   const because = exclusionReason(source.approval, step, person);
   const why = because && EXCLUDED[shownReason(source.approval, person, because)];
   const type = waitsOnlyForAnswers(source, step) ? 'escalation-failed-unanswered' : 'escalation-failed';
-  return withOpenQuestions(source, say(source, type, { person, why }));
+  return withOpenQuestions(source, withAdminName(source, say(source, type, { person, why })));
 }
 
 /** A reader who can vouch gets the button, and all changes since the page was approved. */
@@ -53,8 +54,8 @@ function stuckByEdit(source: MessageSource, step: Step, editors: readonly Person
 
 function adviceNotes({ approval, row }: MessageSource, step: Step): readonly Phrase[] {
   if (row.hidden || step.status !== 'open' || step.deadlock === undefined) return [];
-  const vouchers = vouchersFor(approval, step).filter((id) => isAvailableToAsk(approval, id));
-  if (vouchers.length > 0 && approval.startObstacle === undefined) return [askToRequestAgain(vouchers)];
+  const vouchers = availableVouchers(approval, step);
+  if (vouchers.length > 0) return [askToRequestAgain(vouchers)];
   const advice = adviceOnFix(approval, row.recipient, fixOfStuckStep(approval, step, step.deadlock.reason));
   return advice === undefined ? [] : [advice];
 }

@@ -10,6 +10,7 @@ import { contactOf } from '../../core/turns/edit-state';
 import { lastCheckOf } from '../../core/turns/passing-on';
 import { passiveEditorsOf } from '../../core/turns/passive-editors';
 import type { ApprovalTurn } from '../../core/turns/turn';
+import { vouchersFor } from '../../core/turns/vouching';
 import { peopleText, type TextWithPeople } from './wait-state';
 
 /**
@@ -40,6 +41,12 @@ export function fixOfStuckStep(approval: Approval, step: Step, reason: DeadlockR
   const prefersSeat = reason !== 'tie' && (needsSameSeat || isVacancyInRun);
   return prefersSeat && reassignableIn(step).length > 0 ? 'reassign' : 'add-approver';
 }
+
+/** The people who can get a step moving by vouching for an approver's edit. While there is one, no admin is needed. */
+export const availableVouchers = (approval: Approval, step: Step): readonly AccountId[] =>
+  approval.startObstacle === undefined
+    ? vouchersFor(approval, step).filter((id) => isAvailableToAsk(approval, id))
+    : [];
 
 export function adviceOnFix(approval: Approval, reader: PersonId | undefined, fix?: Fix): TextWithPeople | undefined {
   if (reader === undefined || isExternal(reader)) return undefined;
@@ -77,14 +84,14 @@ export const askToRequestAgain = (people: readonly AccountId[]): TextWithPeople 
   ' to request it again.',
 ];
 
-export const isAvailableToAsk = (approval: Approval, person: PersonId): boolean =>
+const isAvailableToAsk = (approval: Approval, person: PersonId): boolean =>
   lastCheckOf(approval, person)?.obstacle === undefined &&
   !approval.steps.some((step) => deactivatedIn(step).includes(person));
 
 /** Rewords a remedy for a reader who has its button. */
 export const addressedToFixer = (text: string): string =>
   text
-    .replace('An admin can', 'You can')
+    .replace(/(An|A Jira) admin can/, 'You can')
     .replace('an admin can', 'you can')
     .replace('the requester can restart', 'you can restart')
     .replace('ask an admin to ', '');

@@ -14,7 +14,7 @@ import { useRenderAt } from '../ui/time';
 import styles from './approval.module.css';
 import { approvalName } from './approvals';
 import { type AppliedChange, type ApprovalMutation, failureOf } from './change';
-import { useControls } from './controls';
+import { type Control, useControls } from './controls';
 import { headingOf } from './heading';
 import { Reasons, VersionLinks } from './reasons';
 import { useSeenContent } from './seen';
@@ -41,7 +41,9 @@ export function ApprovalCard(props: Props): ReactElement {
   const { approval, people, viewer, pageVersion, isNext, isEarlier, onChange } = props;
   const { id, steps, may } = approval;
   const { mutation, forTurn, forApproval } = useControls(people, onChange);
-  const checked = useCheckedRights(query('approvals/get', { approvalId: id }), approval);
+  const atOnce = waitsForRepairBy(viewer, approval);
+  const checked = useCheckedRights(query('approvals/get', { approvalId: id }), approval, { atOnce });
+  const withRights = checked.value?.approval ?? approval;
   const turn = findTurn(approval);
   const seen = useSeenContent(turn === undefined ? [] : [turn]);
   useRenderAt(approval.renewsAt, ...steps.map(({ dueAt }) => dueAt));
@@ -49,11 +51,10 @@ export function ApprovalCard(props: Props): ReactElement {
   const cardName = approvalName(approval, people.nameOf);
   const heading = headingOf(approval, { viewer, nameOf: people.nameOf }, { isEarlier });
   const answers = turn === undefined ? [] : forTurn(turn, seen);
-  const others = forApproval(approval, checked.value?.approval.may);
-  const buttons = [
-    ...answers.filter(({ name }) => name !== 'comment'),
-    ...others.filter(({ name }) => name === 'restart' && !isEarlier && canRequestAgain(approval)),
-  ];
+  const others = forApproval(approval, withRights.may);
+  const isNextStep = ({ name }: Control): boolean =>
+    (name === 'restart' && !isEarlier && canRequestAgain(approval)) || withRights.steps.some(({ fix }) => fix === name);
+  const buttons = [...answers.filter(({ name }) => name !== 'comment'), ...others.filter(isNextStep)];
   const menuItems = [...answers, ...others].filter((each) => !buttons.includes(each));
   const notes =
     turn?.task.type === 'decide'
@@ -98,11 +99,17 @@ export function ApprovalCard(props: Props): ReactElement {
         <FailedActions approval={approval} mutation={mutation} />
         <Outcome change={mutation} what={failureOf(mutation)} />
         <Suspense>{showsQuestions && <Questions approval={approval} people={people} />}</Suspense>
-        {showsPeople && <Timeline approval={approval} people={people} heading={heading} />}
+        {showsPeople && (
+          <Timeline approval={{ ...approval, steps: withRights.steps }} people={people} heading={heading} />
+        )}
       </Card>
     </AddressContext.Provider>
   );
 }
+
+/** Only a check of the viewer's rights tells whether they have the button that repairs it. */
+const waitsForRepairBy = (viewer: string, { isUnchecked, wait }: ApprovalView): boolean =>
+  isUnchecked === true && wait?.holdUp === 'stuck' && wait.waitingFor.includes(viewer);
 
 const FailedActions = ({ approval, mutation }: { approval: ApprovalView; mutation: ApprovalMutation }): ReactNode =>
   approval.failedActions?.map(({ index, text, canRetry }) => (

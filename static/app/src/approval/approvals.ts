@@ -24,7 +24,8 @@ export const peopleIn = (approvals: readonly ApprovalView[]): (string | undefine
       requester,
       standIn,
       may.decide?.inPlaceOf,
-      ...steps.flatMap(({ approvers, excluded, vote }) => [
+      ...steps.flatMap(({ approvers, excluded, vote, advice = [] }) => [
+        ...namedIn({ text: advice }),
         ...approvers.flatMap(({ id, decision, delegates, called, removal }) => [
           id,
           called?.by,

@@ -147,6 +147,7 @@ function Step({ step, isNext, approval, people, heading }: Props & { step: StepV
       {deadlock !== undefined && approval.unreadable === undefined && (
         <Message tone="warning" title={step.missing && textOf({ text: step.missing }, people)}>
           <p>{deadlock}</p>
+          {step.advice && <p>{textOf({ text: step.advice }, people)}</p>}
         </Message>
       )}
       {vote === undefined ? null : (

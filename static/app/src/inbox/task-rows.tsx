@@ -15,6 +15,8 @@ import { causeText } from '../approval/wait';
 import { showAssignment, useAssignmentMutation } from '../assignment/act';
 import { DetailLines, peopleInDetails } from '../assignment/phrase-text';
 import { openDialog } from '../dialog/open-dialog';
+import { AppLink } from '../frame/app-link';
+import { to } from '../frame/destinations';
 import { type PeopleNames, usePeople } from '../people/people';
 import { approvalTexts } from '../texts/approval';
 import { assignmentTexts } from '../texts/assignment';
@@ -151,6 +153,10 @@ function followUpOf({ entry: { task, isHidden }, subject: { kind, url } }: Appro
   const isDoneInDetails = !isHidden && (task.action !== undefined || task.turn === undefined);
   if (isDoneInDetails) return { notice, unfoldLabel: texts.unfold[task.action ?? 'other'] };
   if (task.fix) return { notice };
+  if (task.toReplace) {
+    const label = texts.replace(people.nameOf(task.toReplace));
+    return { notice, actions: <AppLink to={to.replace(task.toReplace)}>{label}</AppLink> };
+  }
   return { notice, actions: url !== '' && <OutsideLink label={texts.open[kind]} url={url} /> };
 }
 

@@ -11,15 +11,16 @@ export type CheckedRights<T> = {
 };
 
 /**
- * Checking a viewer's rights costs REST points, so the panel waits until they open something that needs them. The
- * result is discarded when `shown` changes.
+ * Checking a viewer's rights costs REST points, so the panel waits until they open something that needs them,
+ * unless `atOnce` is set. The result is discarded when `shown` changes.
  */
 export function useCheckedRights<T>(
   read: { queryKey: readonly unknown[]; queryFn: () => Promise<Answer<T>> },
   shown: object,
+  { atOnce = false } = {},
 ): CheckedRights<T> {
   const options = { ...read, queryKey: [...read.queryKey, shown], retry: false };
-  const { data } = useQuery({ ...options, enabled: false });
+  const { data } = useQuery({ ...options, enabled: atOnce, staleTime: Number.POSITIVE_INFINITY });
   async function check(): Promise<boolean> {
     const staleTime = data?.ok ? 5 * MINUTE_MS : 0;
     const [result] = await Promise.allSettled([queries.fetchQuery({ ...options, staleTime })]);

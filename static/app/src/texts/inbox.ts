@@ -49,6 +49,7 @@ export const inboxTexts = {
   actionOn: (action: string, name: string) => `${action} ${name}`,
   open: { 'work-item': 'Open work item', page: 'Open page' },
   unfold: { answer: 'Answer', vouch: 'Read changes', other: 'Show options' },
+  replace: (name: string) => `Replace ${name}`,
   details: 'the details',
   detailsFailed: 'Couldn’t load the approval',
   pool: (name: string) => `${name} pool`,

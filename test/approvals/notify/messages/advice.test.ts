@@ -5,6 +5,13 @@ import { inFull, startedApproval } from '../../../support/running-approvals';
 
 const approval = inFull(startedApproval(definition({ owner: ADA, steps: [userStep([BEN])] })).next);
 
+it('names an admin in the email about a failed action, which has no button to try again', () => {
+  const row = { kind: 'notice', step: 0, round: 0, recipient: BEN, topic: 'action-failed' } as const;
+  const notesOf = (isEmail: boolean) => JSON.stringify(messageOf({ approval, row, isEmail }).notes ?? []);
+
+  expect([notesOf(true).includes(ADA), notesOf(false).includes(ADA)]).toEqual([true, false]);
+});
+
 describe.each([
   'overdue',
   'unavailable',

@@ -1,0 +1,43 @@
+import type { AccountId, Instant } from '../../base/shared/brand';
+import type { AdminRole, Approval } from '../core/model';
+import { lacksRequester } from '../core/turns/requester-turns';
+import { editCauseText, editRemedyText, stuckStepAdvice } from '../core/words';
+import {
+  addressedToFixer,
+  askToRequestAgain,
+  availableVouchers,
+  fixOfStuckStep,
+  whichAdminToAsk,
+} from '../notify/words/advice';
+import type { StepView } from './contract';
+import { mayApplyFix } from './may-view';
+
+type Viewer = { readonly viewer?: AccountId; readonly role?: AdminRole; readonly at: Instant };
+
+/** The warning of a stuck step: its cause, and either the viewer's own button or the person to ask. */
+export function toStuckView(
+  approval: Approval,
+  index: number,
+  { viewer, role, at }: Viewer,
+): Pick<StepView, 'deadlock' | 'fix' | 'advice'> {
+  const step = approval.steps[index];
+  if (approval.unreadable !== undefined) return {};
+  if (lacksRequester(approval)) return { advice: viewer && whichAdminToAsk(approval, viewer) };
+  if (step?.status !== 'open' || step.deadlock === undefined) return {};
+  const editCause = editCauseText(approval, step);
+  const deadlock =
+    editCause === undefined
+      ? stuckStepAdvice(step, step.deadlock.reason)
+      : `This step has ${editCause}. ${editRemedyText(approval, step, viewer)}`;
+  if (viewer === undefined) return { deadlock };
+
+  const vouchers = availableVouchers(approval, step);
+  // A voucher has Request again.
+  if (vouchers.some((id) => id === viewer)) return { deadlock };
+  if (vouchers.length > 0) return { deadlock, advice: askToRequestAgain(vouchers) };
+
+  const fix = fixOfStuckStep(approval, step, step.deadlock.reason);
+  if (fix !== undefined && mayApplyFix(approval, { id: viewer, role }, { fix, step: index }, at))
+    return { deadlock: addressedToFixer(deadlock), fix };
+  return { deadlock, advice: whichAdminToAsk(approval, viewer) };
+}
