@@ -114,9 +114,11 @@ describe.each(Object.entries<TurnRow>(TURN_ROWS))('the turn %s', (task, row) => 
     const isAccessUnknown = deeds.includes('hide') && fate !== 'is deactivated';
     const passesTo = isAccessUnknown ? 'no one' : row.passesTo;
     const { steps } = await site.newest('eva');
+    // A warning's advice names the admin to ask, who gets no place in a step by that.
+    const seats = JSON.stringify(steps, (name, value) => (name === 'advice' ? undefined : value));
     const turns = (await site.approvals('eva'))[deeds.includes('request another') ? 1 : 0]?.turns;
     for (const who of ['ada', 'lea'] as const) {
-      expect(JSON.stringify(steps)).not.toContain(accountId(who));
+      expect(seats).not.toContain(accountId(who));
       if (who !== passesTo) {
         expect(site.passedTo(who)).toEqual([]);
         continue;
