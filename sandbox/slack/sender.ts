@@ -1,11 +1,13 @@
 import { createHmac } from 'node:crypto';
 import type { SandboxClock } from '../clock';
 import type { App } from './app-settings';
+import type { Listeners } from './listeners';
 import type { InteractionOutcome, Json, SignedRequest } from './model';
 
 type Deps = {
   clock: SandboxClock;
   app: App;
+  listeners: Pick<Listeners, 'tell'>;
   deliver(request: Request): Promise<Response>;
 };
 
@@ -21,7 +23,7 @@ const FORM = 'application/x-www-form-urlencoded';
 export type Sender = ReturnType<typeof createSender>;
 
 /** Signs and sends requests to the app: https://docs.slack.dev/authentication/verifying-requests-from-slack */
-export function createSender({ clock, app, deliver }: Deps) {
+export function createSender({ clock, app, listeners, deliver }: Deps) {
   function sign(url: string, type: string, body: string, more: Record<string, string> = {}): SignedRequest {
     const timestamp = String(Math.floor(clock.now() / 1000));
     const { signingSecret } = app.now();
@@ -43,6 +45,7 @@ export function createSender({ clock, app, deliver }: Deps) {
     const sentAt = clock.now();
     try {
       const response = await deliver(new Request(url, { method: 'POST', headers, body }));
+      await listeners.tell('answer', response);
       const answer = await response.text();
       const { status } = response;
       return { kind: 'answered', status, headers: response.headers, body: answer, elapsedMs: clock.now() - sentAt };

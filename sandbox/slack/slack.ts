@@ -12,6 +12,7 @@ import { createEvents } from './events';
 import { createForms } from './forms';
 import { createHome } from './home';
 import { createInstalls } from './installs';
+import { createListeners } from './listeners';
 import type { Json, SignedRequest, SlackMessage } from './model';
 import { distributionPage, newAppPage, toPage } from './pages';
 import { createPayloads } from './payloads';
@@ -45,7 +46,8 @@ export function createSlackTwin(deps: Deps): SlackTwin {
   const { documents, clock } = deps;
   const store = createStore(documents, clock);
   const app = createAppSettings({ ...deps, store });
-  const sender = createSender({ ...deps, app });
+  const listeners = createListeners();
+  const sender = createSender({ ...deps, app, listeners });
   const events = createEvents({ ...deps, store, app, sender });
   const installs = createInstalls({ store, clock, events });
   const assumptions = openAssumptions(documents);
@@ -68,6 +70,7 @@ export function createSlackTwin(deps: Deps): SlackTwin {
 
   async function route(request: Request): Promise<Response> {
     const { hostname, pathname } = new URL(request.url);
+    await listeners.tell(pathname, request);
     if (hostname === 'api.slack.com' && pathname.startsWith('/apps')) return toPage(answerAppPage(request));
     if (/^\/(actions|commands|app)\//.test(pathname)) return await responseUrls(request);
     if (pathname === '/oauth/v2/authorize') return await consent.answer(request);
@@ -122,6 +125,7 @@ export function createSlackTwin(deps: Deps): SlackTwin {
     takeEvent: events.take,
     nextEventAt: events.nextDueAt,
     deliverEvents: events.deliverAll,
+    listen: listeners.add,
     counts: () => Object.fromEntries(store.counts.entries()),
   };
 }

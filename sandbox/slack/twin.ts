@@ -5,6 +5,7 @@ import type { Decision } from './consent';
 import type { Submission, ViewClosing } from './forms';
 import type { HomeVisit } from './home';
 import type { UninstallOrder } from './installs';
+import type { ReceivedFromApp } from './listeners';
 import type { InteractionOutcome, Json, SignedRequest, SlackMessage, SlackScreen, SlackView } from './model';
 import type { AppSettings } from './records';
 import type { Member } from './store';
@@ -81,6 +82,8 @@ export type SlackTwin = {
   nextEventAt(): number | undefined;
   /** Delivers all due events and returns how many there were. Also waits for deliveries that others have begun. */
   deliverEvents(): Promise<number>;
+  /** Calls `listener` with all that the app sends to Slack from now on. */
+  listen(listener: (received: ReceivedFromApp) => void): void;
   /** Number of calls by method. `response_url`: uses of response URLs. `ratelimited`: calls over the limit. */
   counts(): Record<string, number>;
 };
