@@ -197,7 +197,8 @@ export const approvals = {
   async inbox(services, account) {
     const { inboxItems } = await import('./slack/inbox');
     const { loadInbox, outsiders } = await openApprovals(services);
-    return inboxItems(await loadInbox(account), account, outsiders);
+    const [inbox, { settings }] = await Promise.all([loadInbox(account), services.connections.all()]);
+    return inboxItems(inbox, account, outsiders, settings);
   },
   templates: async () => ({ Approvals: (await import('./notify/catalog')).approvalCatalog }),
   slackExamples: async ({ clock }) => (await import('./slack/examples')).approvalExamples(clock.now()),

@@ -18,6 +18,7 @@ import { type AccountId, type ApprovalId, toAccountId } from '../../src/base/sha
 import { TransientError } from '../../src/base/shared/errors';
 import type { Notification } from '../../src/messaging/core/model';
 import { notificationKey } from '../../src/messaging/delivery/store';
+import { DEFAULT_SETTINGS } from '../../src/messaging/workspaces/settings';
 import type { DelegationRule } from '../../src/site/people/core/delegation';
 import { createRights } from '../../src/site/subjects/access/rights';
 import type { Access } from '../../src/site/subjects/core/access';
@@ -113,6 +114,7 @@ export function givenEngine(first: Partial<World> = {}, around: StoreInterceptor
   const told: string[] = [];
   const answers = createClickAnswers({
     clock,
+    connections: { all: async () => ({ settings: DEFAULT_SETTINGS }) },
     bridge: {
       answers: {
         showDelay: async () => void told.push('(shows the delay)'),

@@ -418,6 +418,7 @@ const ENTRIES = {
 export const approvalCatalog = defineCatalog('approval', VARIABLES, ENTRIES, {
   isForPages: true,
   fields: ['priority', 'type', 'status', 'assignee', 'version', 'details'],
+  followsTitlesOnly: true,
   main: [
     'request',
     'request-again',

@@ -126,6 +126,49 @@ export type KeptForOutside = {
   attachments: 'mark count';
 };
 
+/** What Slack still gets with "Titles only". Unlike a reader without access, it may have what people wrote. */
+export type KeptWithTitlesOnly = Omit<KeptOfApproval, ReworkedForTitlesOnly> & {
+  _: KeptOfApproval['_'] | 'requestedTitle';
+  basis: KeptOfContent;
+  changed: { _: 'at digest version'; changes: KeptOfChange; content: KeptOfContent };
+  askedAgain: { _: 'at from fromVersion'; changes: KeptOfChange };
+  edits: { _: 'from fromVersion'; changes: KeptOfChange };
+  baselines: {
+    _: 'to read isVerified count';
+    content: KeptOfContent;
+    changes: KeptOfChange;
+    approved: KeptOfEarlierRequest & { _: 'id at by others isVote readers'; lateFiles: 'after id' };
+    rejected: KeptOfEarlierRequest & { _: 'id at' };
+  };
+  fields: {
+    _: 'shownFrom revisionAtClose';
+    atStart: KeptOfField;
+    changed: { _: 'sequence'; values: KeptOfField };
+    round: { values: KeptOfField; changes: KeptOfChange };
+    atClose: KeptOfField;
+    leftOut: 'step emptyParts';
+  };
+  attachments: KeptOfFiles;
+  addedFiles: KeptOfFiles;
+  nameAtClose: 'key title';
+  note: KeptWhole;
+  restart: 'by reason';
+  cancellation: 'by reason';
+  editors: KeptWhole;
+  earlierEditors: KeptWhole;
+  passiveEditors: KeptWhole;
+  formerEditors: KeptWhole;
+  editNews: 'at sequence from approvers';
+  edited: KeptWhole;
+};
+
+type ReworkedForTitlesOnly = '_' | 'basis' | 'changed' | 'askedAgain' | 'fields' | 'restart' | 'editNews' | 'edited';
+type KeptOfContent = KeptOfBasis & { parts: { _: 'hash name'; included: 'count' } };
+type KeptOfChange = 'part name extent';
+type KeptOfField = 'part name';
+type KeptOfFiles = { _: 'mark count'; named: 'id' };
+type KeptOfEarlierRequest = { policy: KeptOfApproval['terms']['changes']; fields: KeptOfField };
+
 /** A task's `step` and `approver` don't pass through `approvalView`. The `click` is the reader's own. */
 export type KeptOfWaiting = {
   _: 'type index token since text turn needsAdmin';

@@ -4,6 +4,7 @@ import { stepLabel } from '../../base/shared/steps/step-names';
 import { NEVER } from '../../base/time/instant';
 import { type Phrase, phrase } from '../../messaging/templates/phrase';
 import type { Review } from '../../messaging/templates/review';
+import { isWithheld } from '../../site/subjects/core/withheld';
 import { answererOf, internalQuestionsOf } from '../core/commands/questions';
 import { approvedBaselineFor } from '../core/content/baselines';
 import {
@@ -173,6 +174,7 @@ function lateFileRemarks(approval: Approval, reader: PersonId | undefined): read
     const names = new Set(files.filter(({ after }) => after === person).map(({ name }) => shortFileName(name)));
     const whose = person === reader ? 'your' : phrase`${{ person }}’s`;
     const by = person === reader ? undefined : person;
+    if ([...names].some(isWithheld)) return { by, label: phrase`A file was added after ${whose} approval.` };
     return { by, label: phrase`Added after ${whose} approval`, value: [...names].join(', '), isWhole: true };
   });
 }

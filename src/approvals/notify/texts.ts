@@ -48,6 +48,7 @@ import { listEntryIn } from './planning/list-entry';
 import { hasMentionEnded } from './planning/mentions';
 import { asLatestRequest, closedLine, openLine } from './slack/line';
 import { renderMessage } from './slack/message';
+import { type SlackView, slackView } from './slack/view';
 import { toSubjectProperties } from './subject/state-property';
 import { trialComment, trialProperties } from './subject/trial-writes';
 import { colleaguesAddresses } from './words/addresses';
@@ -95,6 +96,10 @@ type Comments = ReadonlyMap<number, string>;
 /** `contextWithNames` also has the people whom the message names. */
 type PreparedMessage = ExternalMailOptions & { message: ApprovalMessage; contextWithNames: RenderContext };
 
+type Surface =
+  | { readonly isEmail: true; readonly view: View<Approval>; readonly behavior?: undefined }
+  | { readonly isEmail: false; readonly view: SlackView<Approval>; readonly behavior: SlackBehavior };
+
 export const createTexts =
   (deps: Deps) =>
   (approval: Approval, sequence: number): Texts => {
@@ -123,14 +128,18 @@ async function renderForSlack(
   behavior: SlackBehavior,
 ): ReturnType<Texts['slack']> {
   const { deps, approval, sequence } = rendering;
-  const { row } = context;
-  const { message, contextWithNames, link } = await prepareMessage(rendering, context, {
-    isEmail: false,
-    commentsInChannels: behavior.commentsInChannels,
-  });
-  const quote = message.offers?.decide && (await fetchQuoteIfOutsider(rendering, context));
+  const row = rowForSlack(context.row, behavior);
+  const view = slackViewFor(approval, row, behavior);
+  const { message, contextWithNames, link } = await prepareMessage(
+    rendering,
+    { ...context, row },
+    { isEmail: false, view, behavior },
+  );
+  // Without a quote, an outsider reads and decides behind their link.
+  const mayQuote = message.offers?.decide !== undefined && !behavior.titlesOnly;
+  const quote = mayQuote ? await fetchQuoteIfOutsider(rendering, context) : undefined;
   const isDistrusted = row.outside && !(await deps.isTrusted(row));
-  const { subject, listing } = viewFor(approval, row);
+  const { subject, listing } = view;
   return renderMessage({ ...message, excerpt: quote ?? message.excerpt }, contextWithNames, {
     subject,
     sequence,
@@ -148,8 +157,8 @@ async function renderListLine(
   behavior: SlackBehavior,
 ): Promise<ListLine> {
   const { approval } = rendering;
-  const row = asLatestRequest(approval, context.row);
-  const view = viewFor(approval, row);
+  const row = rowForSlack(asLatestRequest(approval, context.row), behavior);
+  const view = slackViewFor(approval, row, behavior);
   const openEntry = row.isResolved ? undefined : listEntryIn(approval, context.row);
   if (openEntry !== undefined && !row.hidden) return openLine(view.subject, row, behavior);
   if (openEntry?.unnamed !== undefined) return openLine(openEntry.unnamed, row, behavior);
@@ -159,8 +168,11 @@ async function renderListLine(
 }
 
 async function renderEmail(rendering: Rendering, context: RenderContext): ReturnType<Texts['email']> {
-  const { message, contextWithNames, link, company } = await prepareMessage(rendering, context, { isEmail: true });
   const view = viewFor(rendering.approval, context.row);
+  const { message, contextWithNames, link, company } = await prepareMessage(rendering, context, {
+    isEmail: true,
+    view,
+  });
   // Only readers from outside are told which company asks.
   if (company === undefined) return renderColleagueMail(view, message, contextWithNames);
   return renderExternalMail(view, message, contextWithNames, { company, link });
@@ -195,17 +207,17 @@ async function renderPublicComment(
 async function prepareMessage(
   rendering: Rendering,
   context: RenderContext,
-  { isEmail, commentsInChannels }: { isEmail: boolean; commentsInChannels?: boolean },
+  { isEmail, view, behavior }: Surface,
 ): Promise<PreparedMessage> {
   const { deps, approval, loadCommentsOnce } = rendering;
   const { row } = context;
   // Both are the same texts: `comments` for showing decisions, and `remarks` for a reader who has yet to decide.
-  const comments = await loadShownComments(rendering, row, commentsInChannels);
+  const comments = await loadShownComments(rendering, row, behavior?.commentsInChannels);
   const remarks = showsRemarks(approval, row) ? await loadCommentsOnce() : undefined;
   const fieldNames = row.recipient !== undefined && needsFieldNames(approval) ? await deps.loadFieldNames() : undefined;
   const { link, company } = await buildExternalOptions(rendering, row);
   const source = {
-    approval: viewFor(approval, row),
+    approval: view,
     row,
     comments,
     remarks,
@@ -213,6 +225,7 @@ async function prepareMessage(
     addedLabels: ownTopicOf(row) === 'cannot-check' ? await deps.loadAddedLabels(approval) : undefined,
     unreached: announcesOutcome(row) && !row.hidden ? await deps.loadUnreached() : undefined,
     isEmail,
+    isTitlesOnly: behavior?.titlesOnly,
     company,
     knownName: nameKnownTo(approval, row),
   };
@@ -227,6 +240,13 @@ const announcesOutcome = (row: Notification): boolean =>
 
 const viewFor = (approval: Approval, row: Notification): View<Approval> =>
   approvalView(redactIfOutside(approval, row), accessIn(row));
+
+const slackViewFor = (approval: Approval, row: Notification, behavior: SlackBehavior): SlackView<Approval> =>
+  slackView(viewFor(approval, row), behavior);
+
+/** Jira's own words for a failed action can quote a field's value. The Approvals panel still has them. */
+const rowForSlack = (row: Notification, { titlesOnly }: SlackBehavior): Notification =>
+  titlesOnly && row.failure ? { ...row, failure: { ...row.failure, explanation: undefined } } : row;
 
 async function loadShownComments(
   { approval, loadCommentsOnce }: Rendering,

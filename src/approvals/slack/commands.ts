@@ -13,7 +13,7 @@ import { readersOf, roundOf } from '../core/steps/steps';
 import { eventSequence } from '../notify/keys';
 import type { BUTTONS, FORMS } from '../notify/slack/actions';
 import { COMMENT, OPTIONS, PERSON, REASON, refused, SECOND_STEP } from '../notify/slack/answers';
-import { bookmarkIn, isPublicForm, questionInForm, seenIn } from '../notify/slack/seen';
+import { bookmarkIn, isPublicForm, NO_TEXT, questionInForm, seenIn } from '../notify/slack/seen';
 import { DECISION_KINDS, type SlackCommand, slackCommand } from '../schema/submission-schema';
 
 /**
@@ -172,6 +172,7 @@ function channelDecision(
 
 function decision(approval: Approval, action: UserAction, kind: DecisionKind, round?: number): SlackCommand {
   const { by, step: index, entries } = action;
+  const { digest = NO_TEXT } = bookmarkIn(action) ?? {};
   return {
     type: 'decide',
     by,
@@ -180,7 +181,7 @@ function decision(approval: Approval, action: UserAction, kind: DecisionKind, ro
     step: index,
     round,
     seen: seenIn(approval, action),
-    read: bookmarkIn(action)?.digest,
+    read: digest === NO_TEXT ? undefined : digest,
     comment: entries?.get(COMMENT)?.text,
     isPublic: isPublicForm(action.seen) || undefined,
     options: kind === 'vote' ? optionsIn(action) : undefined,

@@ -18,7 +18,6 @@ import { formatPhrase } from '../../messaging/templates/phrase';
 import type { People } from '../../site/people/core/model';
 import { changeText } from '../../site/subjects/core/change-text';
 import { peopleIn, splitAtPeople } from '../../site/subjects/core/person-token';
-import type { View } from '../../site/subjects/core/view';
 import { currentFields } from '../core/fields/fields';
 import type { Approval } from '../core/model';
 import { waitStateOf } from '../core/turns/wait-state';
@@ -27,6 +26,7 @@ import type { ApprovalCard } from '../notify/card';
 import { excerptOf } from '../notify/messages/excerpt';
 import { openButton } from '../notify/slack/buttons';
 import { fieldBlocks, namedInFields } from '../notify/slack/fields';
+import type { SlackView } from '../notify/slack/view';
 import { colleaguesAddresses } from '../notify/words/addresses';
 import { noteLabel } from '../notify/words/changed';
 import { withVersion } from '../notify/words/sections';
@@ -67,7 +67,7 @@ export function peopleInTimeline(approval: Approval): readonly PersonId[] {
 
 /** The "View details" modal: what was requested, what has changed, the timeline of steps, and a link to the subject. */
 export function renderDetails(
-  approval: View<Approval>,
+  approval: SlackView<Approval>,
   timeline: TimelineData,
   card: Partial<ApprovalCard> = {},
 ): ModalView {

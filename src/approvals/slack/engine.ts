@@ -3,6 +3,7 @@ import type { ClickedRow, Receipt } from '../../base/ledger/submission';
 import { type AccountId, type ApprovalId, accountsAmong, isExternal } from '../../base/shared/brand';
 import { err, ok } from '../../base/shared/result';
 import type { ClickOutcome, SlackClicks, SlackRecord, UserAction } from '../../messaging/bridge/engine';
+import type { Connections } from '../../messaging/workspaces/connections';
 import type { SubjectAccess } from '../../site/subjects/access/access';
 import { SEEN_EARLIER } from '../core/content/seen';
 import type { Approval } from '../core/model';
@@ -25,6 +26,7 @@ type Deps = DialogServices & {
   approvals: Pick<Approvals, 'load' | 'submit' | 'queueCheck'>;
   upkeep: Pick<ApprovalUpkeep, 'extendLimitsForPause'>;
   access: Pick<SubjectAccess, 'fetchAccess'>;
+  connections: Pick<Connections, 'all'>;
   /** Loads the comment texts, keyed by the sequence number of their decision or question. */
   loadComments: (id: ApprovalId) => Promise<ReadonlyMap<number, string>>;
   retryAction: (approval: Approval, queued: unknown) => Promise<ClickOutcome>;
@@ -111,7 +113,8 @@ export function createApprovalClicks(deps: Deps): SlackClicks {
         if (attempt !== undefined) await approvals.noteRefused(stored, attempt, readAt);
       },
       async buildForm(action, findPeople) {
-        const context = { at: clock.now(), findPeople, loadComments, access };
+        const { settings: policy } = await deps.connections.all();
+        const context = { at: clock.now(), findPeople, loadComments, access, policy };
         const opensDialog = Object.hasOwn(READING_FORMS, action.action);
         const isFromDialog = bookmarkIn(action) !== undefined;
         // A question doesn't depend on what its asker has read, so its form needs no fresh content.

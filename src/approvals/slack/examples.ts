@@ -14,6 +14,7 @@ import { cardOf } from '../notify/card';
 import { approvalView } from '../notify/hidden';
 import { waitingView } from '../notify/inbox';
 import { reviewButton } from '../notify/slack/buttons';
+import { type SlackView, slackTaskView, slackView } from '../notify/slack/view';
 import { DECISION_KINDS } from '../schema/submission-schema';
 import { renderDetails } from './details';
 import { answerView, questionView, reassignForm, renderDecisionForm } from './form-views';
@@ -63,7 +64,7 @@ function approvalWith(step: OpenStep): Approval {
 /** Every kind of view, filled with a made-up approval, for the site check. */
 export async function approvalExamples(at: Instant): Promise<readonly SlackExample[]> {
   const step = openStep(at);
-  const approval = approvalView(approvalWith(step), 'yes');
+  const approval = slackView(approvalView(approvalWith(step), 'yes'), DEFAULT_SETTINGS);
   const vote = { options: [{ name: 'No', rejects: true }], choice: 'single', tie: 'first' } as const;
   const seat = { index: 0, step: { ...step, vote }, approver };
   const decisions = DECISION_KINDS.map(async (kind) => ({
@@ -118,11 +119,10 @@ function requestForm(selected: FormContent['selected']): SlackExample {
 }
 
 /** The Home tab also has the buttons of a request. */
-function lists(approval: Approval, step: OpenStep, at: Instant): readonly SlackExample[] {
-  const tasks = [
-    toTask(waitingView({ type: 'decide', approval, index: 0, step, approver, token: approval.id }, 'yes'), account),
-  ];
-  const inbox = { tasks, requests: [toRequest(approvalView(approval, 'yes'))] };
+function lists(approval: SlackView<Approval>, step: OpenStep, at: Instant): readonly SlackExample[] {
+  const waiting = waitingView({ type: 'decide', approval, index: 0, step, approver, token: approval.id }, 'yes');
+  const tasks = [toTask(slackTaskView(waiting, DEFAULT_SETTINGS), account)];
+  const inbox = { tasks, requests: [toRequest(approval)] };
   const reader = { account, at, people };
   const settings = { delegations: [], preferences: undefined, behavior: DEFAULT_SETTINGS };
   const digest = renderDigest({

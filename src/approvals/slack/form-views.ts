@@ -18,7 +18,6 @@ import { linkedBlock } from '../../messaging/blocks/links';
 import { title } from '../../messaging/bridge/views';
 import { changeBlocks } from '../../messaging/templates/changes';
 import type { People } from '../../site/people/core/model';
-import type { View } from '../../site/subjects/core/view';
 import { needsComment } from '../core/commands/checks';
 import { MAX_QUESTION_CHARS, type Question } from '../core/commands/questions';
 import { customerOf, isForCustomer, publicWordsText } from '../core/customer';
@@ -33,6 +32,7 @@ import { FORMS } from '../notify/slack/actions';
 import { COMMENT, OPTIONS, PERSON, REASON, SECOND_STEP } from '../notify/slack/answers';
 import { endsText } from '../notify/slack/buttons';
 import { fieldBlocks, namedInChanges, namedInFields } from '../notify/slack/fields';
+import type { SlackView } from '../notify/slack/view';
 import {
   CONFIRM_TITLE,
   CONFIRM_VOTE_TITLE,
@@ -57,7 +57,7 @@ const COMMENT_LABEL: Record<DecisionKind, string> = {
 };
 
 export async function renderDecisionForm(
-  approval: View<Approval>,
+  approval: SlackView<Approval>,
   seat: Seat,
   { kind, by, change, sections = [] }: { kind: DecisionKind; by: PersonId } & CardChanges,
   findPeople: (ids: readonly PersonId[]) => Promise<People>,
@@ -165,7 +165,7 @@ const SECOND_STEP_INPUT: InputBlock = {
   element: { type: 'checkboxes', action_id: SECOND_STEP, options: [{ text: label('Reassign anyway'), value: 'yes' }] },
 };
 
-export const reassignForm = ({ subject, steps }: View<Approval>): ModalView => ({
+export const reassignForm = ({ subject, steps }: SlackView<Approval>): ModalView => ({
   type: 'modal',
   title: title(FORMS['reassign-approval'].title),
   submit: label('Reassign'),
@@ -187,7 +187,7 @@ export const reassignForm = ({ subject, steps }: View<Approval>): ModalView => (
   ],
 });
 
-export function questionView(approval: View<Approval>): ModalView {
+export function questionView(approval: SlackView<Approval>): ModalView {
   const { subject, access } = approval;
   const hints = [
     ...(isForCustomer(approval, 'ask') ? [publicWordsText(undefined, 'question')] : []),
@@ -210,7 +210,7 @@ const readersText = ({ subject }: Approval): string =>
 
 export function answerView(
   text: string | undefined,
-  approval: Approval,
+  approval: SlackView<Approval>,
   { isInternal }: Pick<Question, 'isInternal'>,
 ): ModalView {
   const hint = isInternal ? readersText(approval) : 'It goes by email to someone outside your company.';

@@ -26,16 +26,19 @@ import type { FormId } from '../notify/slack/actions';
 import { type ClickContext, refused } from '../notify/slack/answers';
 import { namedInChanges } from '../notify/slack/fields';
 import { answerFormMetadata, formMetadata, seenIn } from '../notify/slack/seen';
+import { type SlackContentPolicy, type SlackView, slackView } from '../notify/slack/view';
 import { peopleInTimeline, renderDetails } from './details';
 import { answerView, questionView, reassignForm, renderDecisionForm } from './form-views';
 
 /**
- * Decides whether a person may open a form, and what it may show them. A `View<Approval>` is the approval without what
- * its reader may not see. `form-views.ts` and `details.ts` draw the forms.
+ * Decides whether a person may open a form, and what it may show them. A `SlackView` is the approval without what its
+ * reader may not see, or Slack may not get. `form-views.ts` and `details.ts` draw the forms.
  */
 
 export type FormContext = {
   readonly at: Instant;
+  /** The site's setting at the time of the click, whatever it was when the button was drawn. */
+  readonly policy: SlackContentPolicy;
   readonly findPeople: (ids: readonly PersonId[]) => Promise<People>;
   readonly access: Pick<SubjectAccess, 'fetchAccess'>;
   readonly loadComments: (id: ApprovalId) => Promise<ReadonlyMap<number, string>>;
@@ -75,7 +78,7 @@ async function renderApproverForm(
   formContext: FormContext,
   kind?: DecisionKind,
 ): Promise<Result<ModalView, RefusedClick>> {
-  const { at, findPeople } = formContext;
+  const { at, findPeople, policy } = formContext;
   const seat = provisionalSeat(approval, by, { at, index });
   const click = { approval, step: index, by };
   if (!seat.ok) return err(refused(seat.error, click));
@@ -85,8 +88,8 @@ async function renderApproverForm(
   if (isStale) return err(await buildStaleRefusal(click, { seen, isSlackWaiting }, formContext));
   // A form from a message shows no more than that message did. In App Home or the dialog, access is checked now.
   const readerView = isAtHome
-    ? await resolveReaderView(approval, by, formContext.access)
-    : viewAsShownIn(approval, message);
+    ? await resolveReaderView(approval, by, formContext)
+    : slackView(viewAsShownIn(approval, message), policy);
   if (kind === undefined) return ok(reassignForm(readerView));
   const isOutside = readsFromOutside({ recipient: by, outside: message?.outside });
   // A channel message doesn't quote changes, so it doesn't prove that the person may see them.
@@ -102,15 +105,15 @@ async function renderApproverForm(
 /** Refuses a decision on changed content. It lists the changes only if the person's access is confirmed. */
 async function buildStaleRefusal(
   click: ClickContext,
-  { seen, isSlackWaiting }: Pick<UserAction, 'seen' | 'isSlackWaiting'>,
-  { access }: FormContext,
+  { seen, isSlackWaiting }: { readonly seen: string; readonly isSlackWaiting?: boolean },
+  formContext: FormContext,
 ): Promise<RefusedClick> {
   const { approval, by } = click;
   const code = approval.outdatedAt === undefined ? 'content-changed' : 'outdated';
   // There is no time to check access while Slack waits. `isTemporary` makes a queued task try again.
   if (isSlackWaiting) return { ...refused(code, click), isTemporary: true };
-  const view = await resolveReaderView(approval, by, access);
-  return refused(code, view.access === 'yes' ? { ...click, seen } : click);
+  const view = await resolveReaderView(approval, by, formContext);
+  return refused(code, view.access === 'yes' ? { ...click, since: { seen, view } } : click);
 }
 
 /** The person's seat in the step, judged leniently, because their decision gets the full check when it is submitted. */
@@ -132,13 +135,14 @@ function provisionalSeat(
 async function resolveReaderView(
   approval: Approval,
   reader: PersonId,
-  access: FormContext['access'],
-): Promise<View<Approval>> {
-  if (isExternal(reader)) return approvalView(approval, 'no');
+  { access, policy }: Pick<FormContext, 'access' | 'policy'>,
+): Promise<SlackView<Approval>> {
+  if (isExternal(reader)) return slackView(approvalView(approval, 'no'), policy);
   const { subject, requester, steps } = approval;
   const hasOwnRole = requester === reader || steps.some(({ approvers }) => approvers.some(({ id }) => id === reader));
   const principals = hasOwnRole ? [] : steps.flatMap((_, index) => principalsOf(approval, index, reader));
-  return approvalView(approval, await fetchReaderAccess(withFailFast(access), subject, reader, principals));
+  const readerAccess = await fetchReaderAccess(withFailFast(access), subject, reader, principals);
+  return slackView(approvalView(approval, readerAccess), policy);
 }
 
 const accessRefusal = ({ access, subject }: View<Approval>): RefusedClick =>
@@ -150,25 +154,26 @@ const accessRefusal = ({ access, subject }: View<Approval>): RefusedClick =>
 export async function checkDetailsAccess(
   approval: Approval,
   { by, message }: Pick<UserAction, 'by' | 'message'>,
-  access: FormContext['access'],
-): Promise<Result<View<Approval>, RefusedClick>> {
+  formContext: Pick<FormContext, 'access' | 'policy'>,
+): Promise<Result<SlackView<Approval>, RefusedClick>> {
   if (isDeleted(approval)) return err(refused('not-found'));
   if (message?.recipient === undefined && !isParticipant(approval, by)) return err(refused('not-involved'));
-  const view = await resolveReaderView(approval, by, access);
+  const view = await resolveReaderView(approval, by, formContext);
   return view.access === 'yes' ? ok(view) : err(accessRefusal(view));
 }
 
 async function renderDetailsForm(
   approval: Approval,
   { by, message }: Pick<UserAction, 'by' | 'message'>,
-  { at, findPeople, loadComments, access }: FormContext,
+  formContext: FormContext,
 ): Promise<Result<ModalView, RefusedClick>> {
-  const allowed = await checkDetailsAccess(approval, { by, message }, access);
+  const { at, findPeople, loadComments } = formContext;
+  const allowed = await checkDetailsAccess(approval, { by, message }, formContext);
   if (!allowed.ok) return allowed;
   const view = allowed.value;
   const seat = seatOf(approval, by, { at });
   const card = cardOf(view, { id: by, seat: seat.ok && approval.outdatedAt === undefined ? seat.value : undefined });
-  const named = [...new Set([...peopleInTimeline(approval), ...namedInChanges(card.sections)])];
+  const named = [...new Set([...peopleInTimeline(view), ...namedInChanges(card.sections)])];
   const [people, comments] = await Promise.all([findPeople(named), loadComments(approval.id)]);
   return ok(renderDetails(view, { people, comments, at }, card));
 }
@@ -177,13 +182,13 @@ async function renderDetailsForm(
 async function renderQuestionForm(
   approval: Approval,
   { by, message, step: index }: UserAction,
-  { at }: FormContext,
+  { at, policy }: FormContext,
 ): Promise<Result<ModalView, RefusedClick>> {
   const seat = provisionalSeat(approval, by, { at, index });
   const refusal = seat.ok ? internalQuestionRefusal(approval, by) : seat.error;
   if (refusal !== undefined) return err(refused(refusal, { approval, step: index, by }));
   return ok({
-    ...questionView(viewAsShownIn(approval, message)),
+    ...questionView(slackView(viewAsShownIn(approval, message), policy)),
     private_metadata: formMetadata('', isForCustomer(approval, 'ask')),
   });
 }
@@ -191,15 +196,15 @@ async function renderQuestionForm(
 async function renderAnswerForm(
   approval: Approval,
   { by, message }: Pick<UserAction, 'by' | 'message'>,
-  { loadComments, access }: FormContext,
+  formContext: FormContext,
 ): Promise<Result<ModalView, RefusedClick>> {
   // A message about all open questions takes them one at a time, oldest first.
   const question =
     message?.topic === 'question' ? questionAt(approval, eventSequence(message)) : questionsOwedBy(approval, by)[0];
   if (question === undefined || !awaitsAnswer(approval, question)) return err(refused('no-answer-needed'));
-  const view = await resolveReaderView(approval, by, access);
+  const view = await resolveReaderView(approval, by, formContext);
   if (view.access !== 'yes') return err(accessRefusal(view));
-  const text = (await loadComments(approval.id)).get(question.sequence);
+  const text = (await formContext.loadComments(approval.id)).get(question.sequence);
   return ok({ ...answerView(text, view, question), private_metadata: answerFormMetadata(question.sequence) });
 }
 

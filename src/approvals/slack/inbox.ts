@@ -46,6 +46,7 @@ import { passedStepNotes } from '../notify/messages/passed-steps';
 import { WHERE_OUTSIDERS_DECIDE } from '../notify/slack/answers';
 import { button, messageButtons, openButton, readButtons, remindButton, restartButton } from '../notify/slack/buttons';
 import { blockIdOf, listBlockId } from '../notify/slack/seen';
+import { type SlackContentPolicy, type SlackView, slackTaskView, slackView } from '../notify/slack/view';
 import { answerNotes, type NoteOptions } from '../notify/words/answer-notes';
 import { dueDayOf } from '../notify/words/due';
 import { sectionsToVouchFor, withVersion } from '../notify/words/sections';
@@ -67,6 +68,7 @@ export function inboxItems(
   { waiting, started }: ApprovalInbox,
   account: AccountId,
   outsiders: Pick<Outsiders, 'fetchAccess'>,
+  policy: SlackContentPolicy,
 ): InboxEntries {
   // A request that waits for its requester is already listed as a task, so don't list it twice.
   const tasked = new Set(waiting.flatMap(({ type, approval }) => (type === 'decide' ? [] : [approval.id])));
@@ -77,14 +79,17 @@ export function inboxItems(
       subject: task.approval.subject,
       needsAccess: task.type !== 'decide' && isPortalRequest(task.approval) && task.approval.requester === account,
       principals: task.type === 'decide' ? principalsOf(task.approval, task.index, account) : undefined,
-      shownWith: (access) => ({ ...toTask(waitingView(task, access), account), click: task.click }),
+      shownWith: (access) => ({
+        ...toTask(slackTaskView(waitingView(task, access), policy), account),
+        click: task.click,
+      }),
       async shownOutside() {
         if (task.type !== 'decide' || !hasOutsideSeat(task.approval, account, task.index)) return undefined;
         if (hasLostSeat(task.approval, account)) return undefined;
         const access = await outsiders.fetchAccess(task.approval, account).catch((error: unknown) => {
           if (!(error instanceof TransientError)) throw error;
         });
-        return access === 'outside' ? toOutsiderTask(task, account) : undefined;
+        return access === 'outside' ? toOutsiderTask(task, account, policy) : undefined;
       },
     })),
     requests: started
@@ -92,15 +97,15 @@ export function inboxItems(
       .map((approval) => ({
         subject: approval.subject,
         needsAccess: isPortalRequest(approval),
-        shownWith: (access) => toRequest(approvalView(approval, access)),
+        shownWith: (access) => toRequest(slackView(approvalView(approval, access), policy)),
       })),
   };
 }
 
-function toOutsiderTask(waiting: WaitingApproval, account: AccountId): OpenTask {
+function toOutsiderTask(waiting: WaitingApproval, account: AccountId, policy: SlackContentPolicy): OpenTask {
   const lines = [() => WHERE_OUTSIDERS_DECIDE, ...answerLines(waiting, account, { isOutside: true, omitsDate: true })];
   return {
-    ...toTask(waitingView(waiting, 'no'), account),
+    ...toTask(slackTaskView(waitingView(waiting, 'no'), policy), account),
     subject: waiting.approval.subject,
     instruction: inOneLine(lines),
     lines,
@@ -117,7 +122,7 @@ const inOneLine = (lines: readonly Sentence[]): Sentence | undefined =>
   lines.length === 0 ? undefined : (nameOf, quote) => lines.map((line) => line(nameOf, quote)).join(' ');
 
 /** The inbox entry for something that the person has to do. */
-export function toTask(waiting: View<WaitingApproval>, account: AccountId): OpenTask {
+export function toTask(waiting: SlackView<WaitingApproval>, account: AccountId): OpenTask {
   const { approval, step } = waiting;
   const { subject, requester } = approval;
   const instructions = instructionsOf(waiting);
@@ -234,7 +239,7 @@ const toSentences = (lines: readonly string[]): readonly Sentence[] =>
   lines.filter((line) => line !== '').map((line) => toSentence(splitAtPeople(line), slackDate));
 
 /** The inbox entry for a person's own request. It shows the first step in which they could remind someone. */
-export function toRequest(approval: View<Approval>): OwnRequest {
+export function toRequest(approval: SlackView<Approval>): OwnRequest {
   const { id, subject, steps, requester } = approval;
   const index = steps.findIndex(
     (step, each) => step.approvers.some(isUndecided) && canRemindIn(approval, each, requester),

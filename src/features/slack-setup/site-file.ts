@@ -2,6 +2,7 @@ import * as z from 'zod/mini';
 import { type Answer, answered } from '../../base/shared/answer';
 import type { Administrator } from '../../base/shared/brand';
 import { parseOrThrow } from '../../base/shared/parse';
+import { canDecideInSlack } from '../../messaging/core/delivery';
 import { requiredSettings, settingsWithDefaults } from '../../messaging/workspaces/settings';
 import { channelNote } from '../site-file/references';
 import { type Section, unwrapAnswer } from '../site-file/section';
@@ -19,6 +20,18 @@ const messageSettings = z.object({
   channel: z.optional(z.object({ id: z.string(), name: z.string() })),
 });
 type MessageSettings = z.output<typeof messageSettings>;
+
+/** What the imported settings allow. */
+const settingNotes = (present: MessageSettings, imported: MessageSettings): readonly string[] => [
+  canDecideInSlack(imported) ? 'People can decide in Slack.' : 'People decide only in Jira and Confluence.',
+  ...titlesOnlyNotes(present, imported),
+  ...(imported.commentsInChannels ? ['Everyone in a channel can read approvers’ comments.'] : []),
+];
+
+function titlesOnlyNotes(present: MessageSettings, imported: MessageSettings): readonly string[] {
+  if (imported.titlesOnly) return ['Slack gets only the titles of approvals, and none of their content.'];
+  return present.titlesOnly ? ['Titles only stays on. An import never turns it off.'] : [];
+}
 
 /** Exports and imports the message settings and the default workspace's default channel, as part of the site file. */
 export function slackSection(calls: SlackCalls): Section {
@@ -43,6 +56,8 @@ export function slackSection(calls: SlackCalls): Section {
       // Without such a channel, the site keeps its default channel, and people get direct messages.
       const wanted = {
         ...imported,
+        // A file from another site, or from before the setting, must not let content into Slack.
+        titlesOnly: present.titlesOnly || imported.titlesOnly,
         delivery: channel ? imported.delivery : 'direct',
         channel: channel ?? present.channel,
       };
@@ -53,15 +68,10 @@ export function slackSection(calls: SlackCalls): Section {
         }
         return calls['slack/save-settings'](caller, wanted);
       }
-      const buttonsNote =
-        imported.actionButtons && imported.actWithoutLogin
-          ? 'People can decide in Slack.'
-          : 'People decide only in Jira and Confluence.';
-      const commentNotes = imported.commentsInChannels ? ['Everyone in a channel can read approvers’ comments.'] : [];
       return answered({
         present,
         wanted,
-        notes: [buttonsNote, ...commentNotes, ...(channel ? [channelNote(channel)] : [])],
+        notes: [...settingNotes(present, imported), ...(channel ? [channelNote(channel)] : [])],
         alsoTurnsOn: await references.listChannelsTurnedOn([defaultDelivery]),
         save,
       });

@@ -69,6 +69,9 @@ export function createTemplateCalls({ clock, listed, templates, subjects, sender
     listed.map((template) => toView(template, texts, clock.now()));
   const findSlot = (id: string): Slot | undefined => listed.flatMap(slotsOf).find((slot) => slot.id === id);
 
+  const followsTitlesOnly = async (template: Template): Promise<boolean> =>
+    template.followsTitlesOnly === true && (await connections.all()).settings.titlesOnly;
+
   async function buildDraft(
     { siteUrl }: Administrator,
     input: z.output<typeof previewInput>,
@@ -83,10 +86,11 @@ export function createTemplateCalls({ clock, listed, templates, subjects, sender
     if (subject && !found) return refused('This work item or page doesn’t exist, or you can’t open it.', 'subject');
     const excerpt = found && clip(found.text, EXCERPT_CHARS);
     const exampleSubject = isConfluence ? EXAMPLE_PAGE : undefined;
+    const isTitlesOnly = await followsTitlesOnly(template);
     return answered({
       template,
       text,
-      scene: { at: clock.now(), subject: found?.subject ?? exampleSubject, excerpt, shown },
+      scene: { at: clock.now(), subject: found?.subject ?? exampleSubject, excerpt, shown, isTitlesOnly },
     });
   }
 

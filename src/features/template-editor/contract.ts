@@ -32,6 +32,8 @@ export type MessagePreview = {
   body: readonly (readonly TextRun[])[];
   excerpt: string;
   facts: readonly string[];
+  /** Set if the setting "Titles only" keeps the excerpt and the fields' values out of this message. */
+  isTitlesOnly?: boolean;
   /** The labels of the Slack buttons, or of the link in an email. */
   actions: readonly string[];
 };

@@ -39,6 +39,8 @@ type PreviewContext = {
   readonly at: Instant;
   readonly subject?: Subject;
   readonly excerpt?: string;
+  /** Set if the site's setting "Titles only" applies to the template. */
+  readonly isTitlesOnly?: boolean;
   /** The variables that the admin turned on or off. */
   readonly shown?: Readonly<Record<string, boolean>>;
 };
@@ -77,6 +79,16 @@ export function exampleOf(
     excerpt: hasExcerpt ? excerpt : undefined,
   };
 }
+
+/** With "Titles only", Slack gets neither the excerpt nor a field's value. A page's version is no content. */
+export const exampleOn = (
+  surface: MessagePreview['surface'],
+  example: MessageContent,
+  { isTitlesOnly }: PreviewContext,
+): MessageContent =>
+  isTitlesOnly && surface === 'slack'
+    ? { ...example, excerpt: undefined, fieldValues: { version: example.fieldValues?.version } }
+    : example;
 
 /** A full hour about a day from now, and a different one for each variable. */
 const exampleTime = (now: Instant, variableIndex: number): Instant =>
@@ -122,7 +134,8 @@ export function previewOf({ template, text, scene }: TemplateDraft): TemplatePre
   const sources = [text.label, text.body, text.email?.label, text.email?.body];
   return {
     messages: surfacesOf(template).map((surface) => {
-      const { headline, body, excerpt, facts } = compose(content, { row, wording: { [id]: text } }, surface);
+      const shown = exampleOn(surface, content, scene);
+      const { headline, body, excerpt, facts } = compose(shown, { row, wording: { [id]: text } }, surface);
       return {
         surface,
         headline: formatPhrase(headline, format),
@@ -131,6 +144,7 @@ export function previewOf({ template, text, scene }: TemplateDraft): TemplatePre
         ),
         excerpt,
         facts: facts.map((fact) => formatPhrase(fact, format)),
+        ...(shown !== content && { isTitlesOnly: true }),
         actions: actions[surface].map((action) =>
           action.replace('Jira', productOf(scene.subject ?? exampleSubjectOf(template))),
         ),

@@ -7,7 +7,7 @@ import { renderSlackMessage } from '../../messaging/templates/slack';
 import type { Connections } from '../../messaging/workspaces/connections';
 import { type Connection, isUsable } from '../../messaging/workspaces/model';
 import type { TestResult } from './contract';
-import { exampleOf, exampleRowOf, surfacesOf, type TemplateDraft } from './preview';
+import { exampleOf, exampleOn, exampleRowOf, surfacesOf, type TemplateDraft } from './preview';
 
 export type TestMessageDeps = { senders: OneOffSenders; connections: Pick<Connections, 'all'> };
 
@@ -23,7 +23,7 @@ export function sendPreview(
   const content = { ...example, facts: [...(example.facts ?? []), TEST_NOTE] };
   const reading = { row: exampleRowOf(template), people: new Map(), wording: { [template.id]: text } };
   const prepare = {
-    slack: () => senders.inSlack(to, renderSlackMessage(content, reading)),
+    slack: () => senders.inSlack(to, renderSlackMessage(exampleOn('slack', content, scene), reading)),
     email: () => senders.byEmail(to, renderMail(content, reading), 'template'),
   };
   const surfaces = surfacesOf(template).filter((surface) => surface !== 'comment');

@@ -80,6 +80,8 @@ export type SlackBehavior = {
   readonly actWithoutLogin: boolean;
   /** If off, messages only link to the approval. */
   readonly actionButtons: boolean;
+  /** If on, Slack gets no description, page text, field value, or file name of an approval. */
+  readonly titlesOnly?: boolean;
   /** If on, channels see the comments on decisions. */
   readonly commentsInChannels?: boolean;
 };

@@ -50,6 +50,7 @@ export type Template = Omit<Entry<string>, 'variables'> & {
   readonly id: string;
   readonly variables: Readonly<Record<string, Variable>>;
   readonly fields?: readonly FieldVariable[];
+  readonly followsTitlesOnly?: boolean;
   /** The variants and end states that the editor shows under this message. */
   readonly cases?: readonly (SpecialCase & { readonly isEndState: boolean })[];
   /** Set for a main message, which the editor lists first. Its `cases` are only the variants. */
@@ -67,6 +68,8 @@ type Listing<Type extends string> = {
   readonly isForPages?: boolean;
   /** The field values that the engine supplies with each message about a subject. */
   readonly fields?: readonly FieldVariable[];
+  /** Whether the setting "Titles only" keeps the excerpt and those values out of Slack. */
+  readonly followsTitlesOnly?: boolean;
   /** The messages that the editor lists first, in its order. */
   readonly main?: readonly Type[];
   /** What is sent instead of a message in one situation. */
@@ -95,7 +98,7 @@ export function defineCatalog<V extends Variables, Type extends string>(
   prefix: string,
   variables: V,
   entries: Readonly<Record<Type, Entry<NoInfer<keyof V & string>>>>,
-  { isForPages, fields, main = [], variants = {}, endStates = {} }: Listing<NoInfer<Type>> = {},
+  { isForPages, fields, followsTitlesOnly, main = [], variants = {}, endStates = {} }: Listing<NoInfer<Type>> = {},
 ): TemplateCatalog<Type, V> {
   function casesIn(names: CaseNames<Type>, type: string): readonly SpecialCase[] {
     const caseNames = new Map(Object.entries<object | undefined>(names)).get(type) ?? {};
@@ -120,6 +123,7 @@ export function defineCatalog<V extends Variables, Type extends string>(
     follows: entry.follows && `${prefix}.${entry.follows}`,
     isForPages: entry.isForPages ?? isForPages,
     fields,
+    followsTitlesOnly,
     variables: Object.fromEntries(Object.entries(variables).filter(([name]) => entry.variables.includes(name))),
   });
 

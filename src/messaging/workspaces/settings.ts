@@ -24,6 +24,8 @@ export const SLACK_SETTINGS = {
   actWithoutLogin: setting({ schema: z.boolean(), default: true, label: 'Actions without login' }),
   /** If off, messages only link to the approval. */
   actionButtons: setting({ schema: z.boolean(), default: true, label: 'Action buttons' }),
+  /** If on, Slack gets no description, page text, field value, or file name of an approval. */
+  titlesOnly: setting({ schema: z.boolean(), default: false, label: 'Titles only' }),
   /** If on, a channel's request shows the comments on the decisions once its step is closed. */
   commentsInChannels: setting({ schema: z.boolean(), default: false, label: 'Comments in channels' }),
   /** The default for definitions. */

@@ -10,9 +10,10 @@ const changed = {
 };
 
 it.each([
-  [1, true],
-  [120, false],
-])('after %i seconds, a refusal quotes the changes: %s', async (seconds, isQuoted) => {
+  [1, false, true],
+  [120, false, false],
+  [1, true, false],
+])('after %i seconds, with Titles only %s, a refusal quotes the changes: %s', async (seconds, titlesOnly, isQuoted) => {
   const told: string[] = [];
   const unused = () => Promise.reject(new Error('only refusals are expected'));
   const answers = createClickAnswers({
@@ -23,6 +24,7 @@ it.each([
         refuse: async (_click, { text }) => void told.push(text(String, String)),
       },
     },
+    connections: { all: async () => ({ settings: { titlesOnly } }) },
     clock: fakeClock(START + seconds * 1_000),
   });
   const submission = { by: BEN, command: { type: 'decide', kind: 'approve', step: 0, seen: 'earlier' } };

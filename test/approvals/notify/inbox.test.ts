@@ -96,7 +96,7 @@ describe('inbox', () => {
 it('hides the subject and offers no decision if the reader has no access', async () => {
   const inbox = await given(BEN, { approval: approvalOf() })(BEN);
 
-  const task = inboxItems(inbox, BEN).tasks[0]?.shownWith('no');
+  const task = inboxItems(inbox, BEN, undefined, DEFAULT_BEHAVIOR).tasks[0]?.shownWith('no');
   expect(task?.subject).toMatchObject({ key: '', title: 'a work item you can’t open' });
   expect(task?.buttons(DEFAULT_BEHAVIOR).map(({ action_id }) => action_id)).toEqual(['open']);
 });
@@ -113,7 +113,7 @@ it.each([
   }));
   const inbox = await given(BEN, { approval: { ...asked, steps } })(BEN);
 
-  const [task] = inboxItems(inbox, BEN, { fetchAccess: async () => 'outside' }).tasks;
+  const [task] = inboxItems(inbox, BEN, { fetchAccess: async () => 'outside' }, DEFAULT_BEHAVIOR).tasks;
 
   expect((await task?.shownOutside?.()) !== undefined).toBe(isShown);
 });

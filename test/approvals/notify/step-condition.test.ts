@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { stepConditionText } from '../../../src/approvals/notify/words/step-condition';
+import { stepConditionText, stepConditionWithoutValues } from '../../../src/approvals/notify/words/step-condition';
 import type { Condition } from '../../../src/site/subjects/core/condition';
 import { subjectState } from '../../support/builders';
 
@@ -33,4 +33,11 @@ it('gives no values for a field that the subject can’t have', () => {
   expect(stepConditionText({ op: 'is', fact: 'space', values: ['HR'] }, state, LEFT_OUT)).toBe(
     'Only if Space is HR. Skipped.',
   );
+});
+
+it.each([
+  ['left-out', 'Depends on Amount and Label. Skipped for now.'],
+  ['waiting', 'Depends on Amount and Label.'],
+])('names only the fields of a %s step for a site that keeps values out of Slack', (status, text) => {
+  expect(stepConditionWithoutValues({ op: 'all', of: [LARGE, LEGAL, LARGE] }, state, { status })).toBe(text);
 });

@@ -157,7 +157,9 @@ describe.each(STATES)('if $name', ({ approval, holdUp, cause = '', people, toDo,
       const turns = toDo[account] ?? [];
       const inbox = await loadInbox(approval, account);
       const { content } = toInboxSnapshot(inbox, { accountId: account }, at);
-      const atHome = inboxItems(inbox, account).tasks.map(({ shownWith }) => shownWith('yes'));
+      const atHome = inboxItems(inbox, account, undefined, DEFAULT_BEHAVIOR).tasks.map(({ shownWith }) =>
+        shownWith('yes'),
+      );
 
       expect(content.map(({ task }) => task.turn ?? task.type)).toEqual(turns);
       expect(atHome.map(({ buttons }) => buttons(DEFAULT_BEHAVIOR).map(({ action_id }) => action_id))).toEqual(
@@ -174,7 +176,9 @@ describe.each(STATES)('if $name', ({ approval, holdUp, cause = '', people, toDo,
     for (const account of EVERYONE.filter((each) => each !== OLGA)) {
       const inbox = await loadInbox(approval, account);
       const rows = toInboxSnapshot(inbox, { accountId: account }, at).content;
-      const atHome = inboxItems(inbox, account).tasks.map(({ shownWith }) => shownWith('yes'));
+      const atHome = inboxItems(inbox, account, undefined, DEFAULT_BEHAVIOR).tasks.map(({ shownWith }) =>
+        shownWith('yes'),
+      );
       const notices = turnNoticesOf(approval).flatMap(({ notice }) => (notice.recipient === account ? [notice] : []));
       const texts = [
         ...rows.map(({ task }) => `${task.text} ${textOf({ text: task.advice ?? [] }, NAMES)}`),
@@ -192,7 +196,7 @@ describe.each(STATES)('if $name', ({ approval, holdUp, cause = '', people, toDo,
 
   it('a guest, and a requester without access, read no one’s name', async () => {
     const { notes } = toSignOff({ approval, version: 1, digest: '' }, { at, hidesPeople: true });
-    const { tasks, requests } = inboxItems(await loadInbox(approval, RITA), RITA);
+    const { tasks, requests } = inboxItems(await loadInbox(approval, RITA), RITA, undefined, DEFAULT_BEHAVIOR);
     const items = [...tasks, ...requests].map(({ shownWith }) => shownWith('no'));
     const texts = items.flatMap((item) => item.lines ?? item.waitingFor ?? []).map((line) => line(String, String));
 

@@ -234,7 +234,9 @@ export function givenBridge(setting: Setting = {}) {
     remarks: { loadChangeRequestComment: async () => undefined, loadComments: async () => new Map() },
   });
   const noDialog = () => Promise.reject(new Error('the journeys test the dialog'));
+  const connections = { all: async () => ({ settings: setting.behavior ?? DEFAULT_BEHAVIOR }) };
   const clicks = createApprovalClicks({
+    connections,
     upkeep: { readAndRefresh: noDialog, extendLimitsForPause: async (record) => record },
     reading: { read: noDialog },
     directory: { find: noDialog },
@@ -268,7 +270,7 @@ export function givenBridge(setting: Setting = {}) {
 
   const isKnownIn = (at: Connection['team']) => at === (setting.knownOnlyIn ?? at);
   const inbox = async (account: AccountId) =>
-    inboxItems(await inboxOf(account), account, { fetchAccess: async () => 'no' });
+    inboxItems(await inboxOf(account), account, { fetchAccess: async () => 'no' }, DEFAULT_BEHAVIOR);
   const approvals = { ...approvalButtons, ...clicks, entity: approvalCodec.entity, inbox };
   const engines = [approvals, ...(setting.engines ?? [])];
   const notifications: TargetDeps['notifications'] = {
@@ -422,7 +424,7 @@ export function givenBridge(setting: Setting = {}) {
   };
   /** Processes the stored clicks as the relay does when the facts are unchanged. */
   async function check() {
-    const answers = createClickAnswers({ bridge, clock });
+    const answers = createClickAnswers({ bridge, clock, connections });
     for (const each of waiting.splice(0)) {
       if (each.command.type === 'reassign-in-slack') throw new Error('no approval is reassigned');
       const now = { at: clock.now(), sequence: present.sequence + 1 };

@@ -2,6 +2,7 @@ import { expect, it } from 'vitest';
 import { inboxItems, toTask } from '../../../src/approvals/slack/inbox';
 import type { OpenTask } from '../../../src/messaging/core/inbox';
 import { createInboxLoader } from '../../../src/messaging/delivery/inbox';
+import { DEFAULT_BEHAVIOR } from '../../../src/messaging/workspaces/model';
 import { BEN } from '../../support/builders';
 import { EVERYONE_SEES, START } from '../../support/fake-ports';
 import { approvalOf, awaitedOf } from '../../support/running-approvals';
@@ -12,6 +13,8 @@ const task = (title: string, more: Partial<OpenTask>): OpenTask => ({
   title,
   ...more,
 });
+
+const entriesOf = (waiting) => inboxItems({ waiting, started: [] }, BEN, undefined, DEFAULT_BEHAVIOR);
 
 it('lists the most urgent tasks of all engines first', async () => {
   const engines = [
@@ -37,7 +40,7 @@ it('lists the most urgent tasks of all engines first', async () => {
 it('checks access only for the listed tasks, and hides the titles of the rest', async () => {
   const waiting = Array.from({ length: 200 }, (_, n) => awaitedOf(approvalOf({ subject: { id: `${n}` } })));
   const asked: string[] = [];
-  const inboxOf = createInboxLoader([{ inbox: async () => inboxItems({ waiting, started: [] }, BEN) }], {
+  const inboxOf = createInboxLoader([{ inbox: async () => entriesOf(waiting) }], {
     async fetchAccess({ id }) {
       asked.push(id);
       return 'yes';
@@ -52,7 +55,7 @@ it('checks access only for the listed tasks, and hides the titles of the rest', 
 
 it('omits work that the person can’t open, and checks access for the task that replaces it', async () => {
   const waiting = ['1', '2', '3'].map((id) => awaitedOf(approvalOf({ subject: { id, title: `Item ${id}` } })));
-  const entries = inboxItems({ waiting, started: [] }, BEN).tasks.map((each) => ({ ...each, needsAccess: true }));
+  const entries = entriesOf(waiting).tasks.map((each) => ({ ...each, needsAccess: true }));
   const inboxOf = createInboxLoader([{ inbox: async () => ({ tasks: entries, requests: [] }) }], {
     fetchAccess: async ({ id }) => (id === '1' ? 'no' : 'yes'),
   });

@@ -91,9 +91,10 @@ function stepMessage(source: MessageSource, step: Step): ApprovalMessage {
 }
 
 /** The post may be all that an approver reads. It says what has happened so far, but quotes no one. */
-function backgroundNotes({ approval, row }: MessageSource): readonly Phrase[] {
+function backgroundNotes({ approval, row, isTitlesOnly }: MessageSource): readonly Phrase[] {
   const otherSteps = approval.steps.filter((_, index) => index !== row.step);
-  const note = `The request has a note, which you see when you read the ${itemOf(approval.subject)}.`;
+  const where = isTitlesOnly ? 'under View details' : `when you read the ${itemOf(approval.subject)}`;
+  const note = `The request has a note, which you see ${where}.`;
   return [
     ...pastRejectionNotes(approval, row.step),
     ...restartNotes(approval),

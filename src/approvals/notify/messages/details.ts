@@ -2,6 +2,7 @@ import type { Notification } from '../../../messaging/core/model';
 import { readsFromOutside } from '../../../messaging/core/stored-access';
 import type { Phrase } from '../../../messaging/templates/phrase';
 import { splitAtPeople } from '../../../site/subjects/core/person-token';
+import { isWithheld } from '../../../site/subjects/core/withheld';
 import { nameOf, toSingleLine } from '../../core/fields/field-text';
 import { currentFields } from '../../core/fields/fields';
 import type { Approval } from '../../core/model';
@@ -32,7 +33,7 @@ export function detailsFor(approval: Approval, reader: Reader): Details {
   };
   return {
     fields: currentFields(approval)
-      .filter(({ text }) => text !== '')
+      .filter(({ text }) => text !== '' && !isWithheld(text))
       .map((field) => ({ id: field.part, name: nameOf(field), value: toPhrase(field.text) })),
     priority: displayed('priority'),
     type: displayed('issuetype'),

@@ -2,7 +2,7 @@ import type { PersonId } from '../../../base/shared/brand';
 import { failureLines } from '../../../messaging/delivery/failures/failure-text';
 import { effectsOf } from '../../core/approval';
 import { actionIndex } from '../keys';
-import { actionText } from '../words/status';
+import { actionText, itemOf } from '../words/status';
 import { withAdminName } from './admin-name';
 import { type ApprovalMessage, type MessageSource, say } from './message';
 
@@ -13,11 +13,13 @@ export const notDelivered = (source: MessageSource, approver: PersonId | undefin
 });
 
 export function actionFailed(source: MessageSource): ApprovalMessage {
-  const { approval, row, isEmail } = source;
+  const { approval, row, isEmail, isTitlesOnly } = source;
+  const { notes, quotes } = failureLines(row.failure);
   const effect = row.failure && effectsOf(approval)[actionIndex(row.failure)];
   const message = {
     ...say(source, 'action-failed', { action: actionText(effect), inSlack: !isEmail }),
-    ...failureLines(row.failure),
+    notes: isTitlesOnly ? [...notes, [`For details, see Approvals on the ${itemOf(approval.subject)}.`]] : notes,
+    quotes,
     offers: { retry: true },
   };
   // An email has no Try again, and says to ask an admin instead.

@@ -50,6 +50,8 @@ export type MessageSource = {
   /** The same texts, for quoting an earlier comment and the reply to it in a request. */
   readonly remarks?: ReadonlyMap<number, string>;
   readonly fieldNames?: FieldNames;
+  /** Set for Slack, if the site keeps content out of it. The message then says where else to look. */
+  readonly isTitlesOnly?: boolean;
   /** The labels that Baton has put on the subject. Set only for the notice that names them. */
   readonly addedLabels?: readonly string[];
   /** The approvers whose step ended before its request had arrived. Set only for the notices of an outcome. */

@@ -13,6 +13,7 @@ import { deciderOf, isUndecided } from '../../core/steps/steps';
 import { DECISION_LABEL } from '../../core/verdict/labels';
 import { DECIDED } from '../../core/words';
 import { changesText, refusalText, staleText } from '../words/refusals';
+import type { SlackView } from './view';
 
 /**
  * What Baton answers when it refuses a click in Slack. A `Sentence` is a function that returns the text once it is
@@ -38,15 +39,13 @@ function refusedText(refusal: ClickRefusal): string {
   return refusal === 'details-hidden' ? NO_ACCESS : refusalText(refusal, 'this item');
 }
 
-/**
- * `by` is the person who clicked. `seen` identifies the content they saw, and is set only after their access has been
- * confirmed.
- */
+/** `by` is the person who clicked. */
 export type ClickContext = {
   readonly approval: Approval;
   readonly step: number;
   readonly by: PersonId;
-  readonly seen?: string;
+  /** With this, a refusal names the changes since the content `seen`. Set it only for a person with confirmed access. */
+  readonly since?: { readonly seen: string; readonly view: SlackView<Approval> };
 };
 type NameOf = (id: PersonId) => string;
 
@@ -146,8 +145,7 @@ const DETAILED_TEXTS: Partial<Record<ClickRefusal, (click: ClickContext) => Sent
     ({ approval }) =>
     () =>
       `${refusedText('access-unknown')} Decide in ${productOf(approval.subject)}.`,
-  'content-changed': ({ approval, seen }) =>
-    seen === undefined ? undefined : () => escapeMrkdwn(staleText(approval, seen), MAX_CHANGE_CHARS),
+  'content-changed': ({ since }) => since && (() => escapeMrkdwn(staleText(since.view, since.seen), MAX_CHANGE_CHARS)),
   'step-not-open': (click) => () => `${refusedText('step-not-open')}${changesFor(click)}`,
   'asked-anew': (click) => () => `${refusedText('asked-anew')}${changesFor(click)}`,
   outdated: (click) => (nameOf) => {
@@ -158,8 +156,8 @@ const DETAILED_TEXTS: Partial<Record<ClickRefusal, (click: ClickContext) => Sent
 
 const MAX_CHANGE_CHARS = 2_000;
 
-const changesFor = ({ approval, seen }: ClickContext): string =>
-  seen === undefined ? '' : ` ${escapeMrkdwn(changesText(approval, seen), MAX_CHANGE_CHARS)}`.trimEnd();
+const changesFor = ({ since }: ClickContext): string =>
+  since === undefined ? '' : ` ${escapeMrkdwn(changesText(since.view, since.seen), MAX_CHANGE_CHARS)}`.trimEnd();
 
 function inStep(
   { approval, step: index }: ClickContext,

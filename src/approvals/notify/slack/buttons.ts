@@ -126,14 +126,14 @@ const menuIfAny = (buttons: readonly Button[]): ActionsBlock['elements'] =>
 export const decisionButtons = (subject: Subject, token: string, offers: OfferedActions): ActionsBlock['elements'] =>
   messageButtons(subject, token, { ...offers, outside: true });
 
-/** The button that opens the dialog, if the reader could decide there. */
+/** The button that opens the dialog, if the reader could decide there, and the site lets Slack have the text. */
 export function readButtons(
   subject: Subject,
   token: string,
   { decide, hasChanges }: OfferedActions,
   behavior: SlackBehavior,
 ): Button[] {
-  if (decide === undefined || !canDecideInSlack(behavior)) return [];
+  if (decide === undefined || !canDecideInSlack(behavior) || behavior.titlesOnly) return [];
   const text = `${BUTTONS.read.label} ${hasChanges ? 'changes' : itemOf(subject)}`;
   return [{ ...button('read', token, `${text}: ${shortNameOf(subject)}`), text: label(text) }];
 }

@@ -9,11 +9,16 @@ import type { ChangeSection } from '../../../site/subjects/core/comparison/chang
 import { peopleIn, withNames } from '../../../site/subjects/core/person-token';
 import type { Approval, FieldValue } from '../../core/model';
 import { fieldLines, missingNote } from '../words/conditions';
+import type { SlackView } from './view';
 
 export const namedInFields = (approval: Approval): readonly AccountId[] => fieldLines(approval).flatMap(peopleIn);
 
 /** Renders the field values that requests show, for a form or the details modal. */
-export function fieldBlocks(approval: Approval, people: People, earlier?: readonly FieldValue[]): KnownBlock[] {
+export function fieldBlocks(
+  approval: SlackView<Approval>,
+  people: People,
+  earlier?: readonly FieldValue[],
+): KnownBlock[] {
   const lines = [missingNote(approval) ?? [], fieldLines(approval, earlier)].flat();
   const text = withNames(lines.join('\n'), (id) => nameIn(people, id));
   return text === '' ? [] : [{ type: 'section', text: plain(text, LIMITS.sectionText) }];

@@ -43,6 +43,9 @@ export type Bookmark = {
   readonly seen: string;
 };
 
+/** The `digest` of a dialog that shows no text. */
+export const NO_TEXT = '';
+
 export const dialogBlockId = (row: string, { side, part, digest, seen }: Bookmark): string =>
   blockIdOf(`dialog:${row}:${side}:${part}:${digest}`, seen);
 

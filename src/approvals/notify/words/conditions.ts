@@ -1,5 +1,6 @@
 import { list } from '../../../base/shared/format';
 import { quotedStepLabel } from '../../../base/shared/steps/step-names';
+import { isWithheld } from '../../../site/subjects/core/withheld';
 import { isPassedByVote } from '../../core/approval';
 import { fieldChanges } from '../../core/fields/field-changes';
 import { nameOf, toSingleLine } from '../../core/fields/field-text';
@@ -11,14 +12,13 @@ import type { Approval, FieldValue } from '../../core/model';
  * need after a change. Field values can contain a `personToken`, which the caller replaces with a name.
  */
 
+type FieldEntry = { readonly name: string; readonly text: string };
+
 /**
  * Each field's name and a text such as "50,000 (was 500)". An empty field is omitted, unless it had a value before, or
  * leaves out a step. `earlier` are the values to compare with, by default those at the start or at the approval.
  */
-export function fieldEntries(
-  approval: Approval,
-  earlier?: readonly FieldValue[],
-): readonly { readonly name: string; readonly text: string }[] {
+export function fieldEntries(approval: Approval, earlier?: readonly FieldValue[]): readonly FieldEntry[] {
   const fields = currentFields(approval);
   const { atStart = [], atClose } = approval.fields ?? {};
   const changes = fieldChanges(earlier ?? atClose ?? atStart, fields);
@@ -26,14 +26,26 @@ export function fieldEntries(
   const then = atClose === undefined ? '' : atOutcome;
   return fields.flatMap((field) => {
     const before = changes.find(({ part }) => part === field.part)?.before;
-    const was = before === undefined ? '' : ` (was ${toSingleLine(before)}${then})`;
+    const was = earlierValueRemark(before, then);
     // A field that a condition couldn't find is shown as unknown, so that approvers don't take it to be empty.
     const missing = approval.unchecked?.find(({ part, because }) => part === field.part && because === 'missing');
     if (field.text === '' && missing) return [{ name: missing.name, text: `unknown, check in Jira${was}` }];
     const remark = goneValueRemark(approval, field) + leftOutRemark(approval, field);
     if (field.text === '' && before === undefined && remark === '') return [];
+    if (isWithheld(field.text)) return withheldEntries(field, before !== undefined, remark);
     return [{ name: nameOf(field), text: `${toSingleLine(field.text)}${was}${remark}` }];
   });
+}
+
+function earlierValueRemark(before: string | undefined, when: string): string {
+  if (before === undefined) return '';
+  return isWithheld(before) ? ' (changed)' : ` (was ${toSingleLine(before)}${when})`;
+}
+
+/** A field whose value may not be shown is listed only with a warning: "Amount: changed". */
+function withheldEntries(field: FieldValue, isChanged: boolean, remark: string): readonly FieldEntry[] {
+  if (!isChanged && remark === '') return [];
+  return [{ name: nameOf(field), text: `${isChanged ? 'changed' : 'see Jira'}${remark}` }];
 }
 
 function leftOutRemark({ fields, steps, status }: Approval, { part, text }: FieldValue): string {

@@ -1,5 +1,6 @@
 import type { ShownFiles } from '../../../base/shared/attachments/shown-files';
 import { ATTACHMENTS } from '../../../site/subjects/core/attachments';
+import { isWithheld } from '../../../site/subjects/core/withheld';
 import type { FileList } from '../../core/content/attachments';
 import type { Approval } from '../../core/model';
 
@@ -28,11 +29,9 @@ export function shortFileName(name: string): string {
 }
 
 /** The address that Jira gives an app works only for the app. This one asks a person to log in. */
-const withLinks = (label: string, { named, count }: FileList, site: string): ShownFiles => ({
-  label,
-  links: named.map(({ id, name }) => ({
-    name: shortFileName(name),
-    url: new URL(`/secure/attachment/${id}/`, site).href,
-  })),
-  more: count - named.length,
-});
+function withLinks(label: string, { named, count }: FileList, site: string): ShownFiles {
+  const links = named
+    .filter(({ name }) => !isWithheld(name))
+    .map(({ id, name }) => ({ name: shortFileName(name), url: new URL(`/secure/attachment/${id}/`, site).href }));
+  return { label, links, more: count - links.length };
+}

@@ -32,6 +32,18 @@ export function stepConditionText(
   return values.length === 0 ? `${rule} Skipped.` : `${rule} Skipped for now: ${list([...new Set(values)])}.`;
 }
 
+/** "Depends on Amount. Skipped for now." The rule's own values are left out too: with the result, they tell the field's. */
+export function stepConditionWithoutValues(
+  when: Condition,
+  state: SubjectState,
+  { status }: Pick<Step, 'status'>,
+): string {
+  const names = new Set(readValues(factsOf(when), state).map(singularNameOf));
+  const rule = `Depends on ${list([...names])}.`;
+  if (doubtsAbout(when, state.facts).length > 0) return `${rule} Asked anyway, because Baton can’t check that.`;
+  return status === 'left-out' ? `${rule} Skipped for now.` : rule;
+}
+
 const singularNameOf = (field: FieldValue): string => (field.part === 'labels' ? 'Label' : nameOf(field));
 
 function conditionText(condition: Condition, nameOfFact: (fact: string) => string, isNegated = false): string {

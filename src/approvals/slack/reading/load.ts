@@ -17,13 +17,16 @@ import type { SubjectState } from '../../../site/subjects/core/model';
 import { hasSeen, seenInRequest } from '../../core/content/seen';
 import type { Approval } from '../../core/model';
 import { type Seat, seatOf } from '../../core/steps/seat';
-import { cardOf } from '../../notify/card';
+import { type ApprovalCard, cardOf } from '../../notify/card';
+import { approvalView } from '../../notify/hidden';
 import { requestMessage } from '../../notify/messages/request';
 import { showsRemarks } from '../../notify/messages/review';
 import { refused } from '../../notify/slack/answers';
 import { asLatestRequest } from '../../notify/slack/line';
-import { type Bookmark, bookmarkIn, formMetadata, isPublicForm, seenIn } from '../../notify/slack/seen';
+import { type Bookmark, bookmarkIn, formMetadata, isPublicForm, NO_TEXT, seenIn } from '../../notify/slack/seen';
+import { type SlackView, slackView } from '../../notify/slack/view';
 import { itemOf } from '../../notify/words/status';
+import type { Reading } from '../../process/reading';
 import type { ApprovalServices } from '../../services';
 import type { StoredApproval } from '../../store/store';
 import { attemptIn } from '../commands';
@@ -36,6 +39,9 @@ import { type DialogContent, type DialogPosition, dialogPart, namedInDialog, ren
  * Loads the "Read and decide" dialog, a modal in which an approver pages through the subject's text or its changes, and
  * then decides. Every click checks access and reads the subject again. The buttons carry a bookmark, which says where
  * the reader is and which content they saw.
+ *
+ * With the site's setting "Titles only", the dialog has the request and its buttons, and points to the product for the
+ * text. Lists of requests lead to it, and so do the Read buttons of earlier messages.
  */
 
 export type DialogServices = Pick<Ports, 'store' | 'clock' | 'correlation'> & {
@@ -52,7 +58,7 @@ export async function loadDialog(
   stored: StoredApproval,
   click: UserAction,
 ): Promise<Result<ModalView, RefusedClick>> {
-  const allowed = await checkDetailsAccess(stored.state, click, deps.access);
+  const allowed = await checkDetailsAccess(stored.state, click, deps);
   if (!allowed.ok) return allowed;
   const current = await deps.upkeep.readAndRefresh(stored).catch((error: unknown) => {
     if (!(error instanceof TransientError)) throw error;
@@ -69,14 +75,14 @@ export async function loadDialog(
   if (decisionAttempt !== undefined) {
     const { digest } = fingerprintWithSameScheme(approval.basis, current.state.content, approval.terms.changes);
     const hasReadCurrentContent =
-      digest === bookmarkIn(click)?.digest && hasSeen(approval, { by: click.by, seen: seenIn(approval, click) });
+      isSameText(bookmarkIn(click), digest) && hasSeen(approval, { by: click.by, seen: seenIn(approval, click) });
     if (hasReadCurrentContent) {
       const form = await buildForm(approval, click, deps);
       return form.ok ? ok(withBookmark(form.value, click)) : form;
     }
     await deps.approvals.noteRefused(current.stored, decisionAttempt, deps.at);
   }
-  const content = await buildContent(deps, approval, current.state, click);
+  const content = await buildContent(deps, slackView(approvalView(approval, 'yes'), deps.policy), current.state, click);
   const part = dialogPart(content, positionAfter(click, content));
   const view = ok(renderDialog(content, part, await findAccounts(deps, namedInDialog(content, part))));
   return content.refusal === undefined ? view : addOnwardButtons(view, approval, click, deps);
@@ -106,7 +112,7 @@ const findAccounts = ({ directory }: Deps, ids: readonly PersonId[]): Promise<Pe
 
 async function buildContent(
   deps: Deps,
-  approval: Approval,
+  approval: SlackView<Approval>,
   subjectState: SubjectState,
   { by, step, message, rest }: UserAction,
 ): Promise<DialogContent> {
@@ -115,18 +121,20 @@ async function buildContent(
   const outdated = approval.outdatedAt === undefined ? undefined : 'outdated';
   const refusal = seatResult.ok ? outdated : seatResult.error;
   const [reading, comments, [reader]] = await Promise.all([
-    deps.reading.read(approval, subjectState, { id: by, seat }),
+    deps.policy.titlesOnly ? undefined : deps.reading.read(approval, subjectState, { id: by, seat }),
     showsRemarks(approval, { recipient: by, step }) ? deps.loadComments(approval.id) : undefined,
     findAccounts(deps, [by]).then((people) => people.values()),
   ]);
   const timeZone = firstKnownZone(reader?.timeZone);
   const left = rest && countLeft(rest, approval, refusal === undefined);
+  const card = cardOf(approval, { id: by, seat, comments, maxComments: Number.POSITIVE_INFINITY });
   const content = {
     subject: subjectState.subject,
     version: subjectState.content.version,
     isTooLarge: subjectState.content.isTooLarge,
-    reading,
-    card: cardOf(approval, { id: by, seat, comments, maxComments: Number.POSITIVE_INFINITY }),
+    isTitlesOnly: reading === undefined,
+    reading: reading ?? readingWithoutText(card),
+    card,
     request: seat && message?.listedIn !== undefined ? await composeRequest(deps, approval, seat, message) : undefined,
     token: message?.key ?? partToken(approval.id, step),
     seen: seenInRequest(approval),
@@ -136,10 +144,23 @@ async function buildContent(
   return { ...content, ...withSmallPrint(approval, content, { id: by, timeZone, left }) };
 }
 
+/** The warnings of a request, which are all that the dialog may say of the content. */
+const readingWithoutText = ({ sections, included }: ApprovalCard): Reading => ({
+  digest: NO_TEXT,
+  text: [],
+  sections,
+  included: included?.flat()[0],
+  count: 0,
+});
+
+/** Without the text on either side, only `seen` tells whether the content has changed, as for a message's buttons. */
+const isSameText = (bookmark: Bookmark | undefined, digest: string): boolean =>
+  bookmark !== undefined && (bookmark.digest === digest || [bookmark.digest, digest].includes(NO_TEXT));
+
 /** The full text of a request that was only a line in a list. It isn't hidden, because access was just confirmed. */
 async function composeRequest(
   deps: Deps,
-  approval: Approval,
+  approval: SlackView<Approval>,
   { step }: Seat,
   listed: Notification,
 ): Promise<ComposedMessage | undefined> {
@@ -163,7 +184,7 @@ function positionAfter(click: UserAction, { seen, reading }: DialogContent): Dia
   const bookmark = bookmarkIn(click);
   if (bookmark === undefined) return start;
   const move = entryOf(MOVES, click.action);
-  const hasChanged = bookmark.seen !== seen || bookmark.digest !== reading.digest;
+  const hasChanged = bookmark.seen !== seen || !isSameText(bookmark, reading.digest);
   if (move && !hasChanged) return move(bookmark);
   // A click that gets here and isn't a move was a decision that has been refused.
   return { ...start, hasChanged, isUnsaved: move === undefined };

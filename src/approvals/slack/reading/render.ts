@@ -54,6 +54,8 @@ export type DialogContent = {
   readonly subject: Subject;
   readonly version?: number;
   readonly isTooLarge?: boolean;
+  /** Set if the site keeps the text out of Slack. `reading` then only says which parts changed. */
+  readonly isTitlesOnly?: boolean;
   readonly reading: Reading;
   readonly card: ApprovalCard;
   /** Set if the request is only a line of a list, so that the dialog has to say all that it would. */
@@ -78,9 +80,13 @@ type DialogPart = Part & Omit<DialogPosition, 'part'>;
 const DIVIDER: ModalParagraph = { type: 'divider', spans: [] };
 const SMALL_PRINT_CHARS = 2_000;
 
+/** Sections that list no changes, such as "Same text as approved", have no side of their own. */
+const hasChangesSide = ({ reading, isTitlesOnly }: DialogContent): boolean =>
+  !isTitlesOnly && listsChanges(reading.sections);
+
 /** Falls back to the start of the text if there are no changes. */
 export function dialogPart(content: DialogContent, { part, ...wanted }: DialogPosition): DialogPart {
-  const side = listsChanges(content.reading.sections) ? wanted.side : 'text';
+  const side = hasChangesSide(content) ? wanted.side : 'text';
   return { ...wanted, side, ...partAt(paragraphsOf(content, side), side === wanted.side ? part : 0) };
 }
 
@@ -93,8 +99,7 @@ function* paragraphsOf(content: DialogContent, side: Bookmark['side']): Generato
     yield* changeParagraphs(content);
     return;
   }
-  // Sections that list no changes, such as "Same text as approved", have no side of their own.
-  if (!listsChanges(reading.sections)) yield* changeParagraphs(content);
+  if (!hasChangesSide(content)) yield* changeParagraphs(content);
   yield DIVIDER;
   yield* textParagraphs(content);
 }
@@ -103,7 +108,11 @@ function* changeParagraphs({ reading, timeZone }: DialogContent): Generator<Moda
   for (const section of reading.sections) yield* sectionParagraphs(section, timeZone);
 }
 
-function textParagraphs({ subject, reading, isTooLarge }: DialogContent): Iterable<ModalParagraph> {
+function textParagraphs({ subject, reading, isTooLarge, isTitlesOnly }: DialogContent): Iterable<ModalParagraph> {
+  if (isTitlesOnly) {
+    const link = { text: `Read the ${itemOf(subject)} in ${productOf(subject)}`, href: subject.url };
+    return [paragraph({ text: 'An admin keeps the content out of Slack. ' }, link, { text: '.' })];
+  }
   if (isTooLarge) return [paragraph({ text: 'This page is too large to show here. Read it in Confluence.' })];
   if (reading.text.length === 0)
     return [paragraph({ text: `This ${itemOf(subject)} has no text to approve.`, mark: 'caption' })];
@@ -173,9 +182,10 @@ function smallPrint(
   return context(text === '' ? [link] : [plain(`${text} ·`, SMALL_PRINT_CHARS), link]);
 }
 
-function sideButtons({ reading, token }: DialogContent, side: Bookmark['side']): ActionsBlock['elements'] {
+function sideButtons(content: DialogContent, side: Bookmark['side']): ActionsBlock['elements'] {
+  const { reading, token } = content;
   if (side === 'changes') return [button('read-text', token)];
-  if (!listsChanges(reading.sections)) return [];
+  if (!hasChangesSide(content)) return [];
   const changes = button('read-changes', token);
   return [reading.count === 0 ? changes : { ...changes, text: label(`${changes.text.text} (${reading.count})`) }];
 }

@@ -11,13 +11,14 @@ import type { DryRunStep } from '../../core/dry-run';
 import { needsPeople } from '../../core/steps/chosen';
 import { newestFirst } from '../../core/verdict/order';
 import { openAmong } from '../../core/verdict/verdict';
+import { stepConditionWithoutValues } from '../../notify/words/step-condition';
 import type { ApprovalServices } from '../../services';
 import { dryRunProblemText } from '../../views/dry-run-view';
 import { asksText, dueText, quorumText } from '../../views/words';
 import type { AccessibleSubject } from './checks';
 import type { FormContent, StepLine } from './view';
 
-type Deps = Pick<ApprovalServices, 'definitions' | 'loadApprovals' | 'dryRun' | 'profiles'>;
+type Deps = Pick<ApprovalServices, 'definitions' | 'loadApprovals' | 'dryRun' | 'profiles' | 'connections'>;
 
 type Reader = { readonly timeZone: () => Promise<string | undefined> };
 
@@ -73,8 +74,8 @@ async function describeSteps(
   definition: Definition,
   admitted: AccessibleSubject & Reader,
 ): Promise<readonly StepLine[]> {
-  const { state, requester } = admitted;
-  const { steps } = await deps.dryRun(definition, state, requester);
+  const { state } = admitted;
+  const steps = await dryRunForSlack(deps, definition, admitted);
   const named = steps.flatMap(({ people, cannotOpen = [], condition = '' }) => [
     ...people.slice(0, MAX_NAMED).map(({ id }) => id),
     ...cannotOpen.slice(0, MAX_NAMED),
@@ -93,6 +94,23 @@ async function describeSteps(
     ];
     return { name: step.name, isChosen, text: lines.filter(Boolean).join('\n') || 'Skipped for now.' };
   });
+}
+
+/** No approval exists yet to take a `SlackView` of. Of a dry run's steps, only the conditions quote the subject. */
+async function dryRunForSlack(
+  deps: Deps,
+  definition: Definition,
+  { state, requester }: AccessibleSubject,
+): Promise<readonly DryRunStep[]> {
+  const [{ steps }, { settings }] = await Promise.all([
+    deps.dryRun(definition, state, requester),
+    deps.connections.all(),
+  ]);
+  if (!settings.titlesOnly) return steps;
+  return steps.map((each) => ({
+    ...each,
+    condition: each.step.when && stepConditionWithoutValues(each.step.when, state, each.step),
+  }));
 }
 
 /** Lists who is unavailable in each step and when they return. Never includes the reason. */

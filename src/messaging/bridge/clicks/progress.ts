@@ -10,6 +10,8 @@ import type { Log, TaskQueue } from '../../../base/ports';
 import { describeError } from '../../../base/shared/errors';
 import type { SlackClient } from '../../../clients/slack/client';
 import { progressBlock, withProgress } from '../../blocks/click-progress';
+import { maySendBack } from '../../blocks/titles-only';
+import type { SlackBehavior } from '../../core/delivery';
 import type { WaitingClick } from '../../core/notifier';
 import { recordOfToken } from '../../delivery/due';
 import type { CopyContent, CopyReplacement } from '../../delivery/sending/clicked-copies';
@@ -32,6 +34,7 @@ import { REPLACED } from '../words';
 
 export type ClickProgressDeps = {
   log: Log;
+  behavior: () => Promise<SlackBehavior>;
   queue: Pick<TaskQueue, 'push'>;
   enqueue: Enqueue;
   replaceOriginal: ReplaceOriginal;
@@ -71,6 +74,7 @@ const LATE_UPDATE_SECONDS = 30;
 
 export function createClickProgress({
   log,
+  behavior,
   queue,
   enqueue,
   replaceOriginal,
@@ -100,6 +104,7 @@ export function createClickProgress({
     stored: WaitingClick,
     { click, connection, isShared }: ProgressScreen,
   ): Promise<'done' | 'may-arrive-late'> {
+    if (!maySendBack(click.shown?.blocks ?? [], await behavior())) return 'done';
     if (click.kind === 'home-button') {
       // Slack refuses a late update of App Home, because the view's hash no longer matches.
       await showAtHome(stored, click, connection);

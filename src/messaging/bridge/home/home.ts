@@ -5,6 +5,7 @@ import { describeError, PermanentError } from '../../../base/shared/errors';
 import type { SlackClient } from '../../../clients/slack/client';
 import type { DelegationRule } from '../../../site/people/core/delegation';
 import { BACK, DIGEST, DIGEST_FORM, END_DELEGATION, REFRESH, SETTINGS, SETTINGS_FORM } from '../../blocks/actions';
+import { markIfTitlesOnly } from '../../blocks/titles-only';
 import type { SlackBehavior } from '../../core/delivery';
 import { type Inbox, type InboxLoader, namedIn, peopleIn } from '../../core/inbox';
 import { createOutages } from '../../delivery/failures/outages';
@@ -60,7 +61,7 @@ export function createHome(deps: AppHomeDeps) {
     try {
       await createOutages(deps, 'slack').watchRefusals({ team, surface: 'home' }, () =>
         publishUntilCurrent(clientOf(connection), user, async (loadPeople) =>
-          renderHome(await buildContent({ team, user }, loadPeople, reply)),
+          markIfTitlesOnly(renderHome(await buildContent({ team, user }, loadPeople, reply)), await behavior()),
         ),
       );
     } catch (error) {

@@ -5,6 +5,7 @@ import type { Message, SlackClient, SlackMessageRef } from '../../../clients/sla
 import { delayText, withProgress } from '../../blocks/click-progress';
 import { peopleInWorkspace } from '../../blocks/elements';
 import { renderNote } from '../../blocks/render';
+import { markIfTitlesOnly } from '../../blocks/titles-only';
 import type { SlackBehavior } from '../../core/delivery';
 import type { Notification, SlackMessage } from '../../core/model';
 import { clicksOn } from '../../core/notifier';
@@ -29,8 +30,15 @@ export function createSlackSurface({
   ...deps
 }: SlackSenderDeps & { behavior: () => Promise<SlackBehavior>; quota: Pick<Quota, 'pausedUntil'> }): SlackSurface {
   const { loadClient, sendDirect } = createSlackSender(deps);
-  const renderFor = async ({ snapshot, ...rendering }: DeliveryContext, team: SlackTeamId | undefined) =>
-    snapshot.texts.slack({ ...rendering, people: peopleInWorkspace(team, rendering.people) }, await behavior());
+
+  async function renderFor(
+    { snapshot, ...rendering }: DeliveryContext,
+    team: SlackTeamId | undefined,
+  ): Promise<Message> {
+    const settings = await behavior();
+    const people = peopleInWorkspace(team, rendering.people);
+    return markIfTitlesOnly(await snapshot.texts.slack({ ...rendering, people }, settings), settings);
+  }
 
   async function withClickProgress(message: Message, { row, snapshot }: DeliveryContext): Promise<Message> {
     const clicks = clicksOn(snapshot, row);

@@ -1,6 +1,7 @@
 import { ATTACHMENT, ATTACHMENTS } from './attachments';
 import type { ContentChange } from './model';
 import { peopleIn } from './person-token';
+import { isWithheld } from './withheld';
 
 /** The parts that contain prose, with the names to show for them regardless of the site's language. */
 const PROSE = new Map([
@@ -33,7 +34,12 @@ function quotingText(change: ContentChange): string {
   if (isListOfWatchedFiles) return FILE_CHANGED;
   const changed = unquotedChangeText(change);
   if (extent === 'structure') return `${changed}, but reads the same. Check its layout, links, and embedded items.`;
+  return [change.before, change.after].some(isWithheld) ? `${changed}.` : withValues(changed, change);
+}
 
+/** Adds the earlier and the later value to the words `changed`. */
+function withValues(changed: string, change: ContentChange): string {
+  const { part, extent } = change;
   const needsQuoteMarks =
     isProse(part) || extent !== undefined || !isShortValue(change.before) || !isShortValue(change.after);
   const before = toOneLine(change.before, needsQuoteMarks);

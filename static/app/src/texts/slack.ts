@@ -119,6 +119,10 @@ export const slackTexts = {
         label: 'Action buttons',
         note: 'Messages have Approve and Reject, not just a link.',
       },
+      titlesOnly: {
+        label: 'Titles only',
+        note: 'Slack gets no descriptions, page text, field values, or file names of approvals. It still gets titles, notes, comments, questions, and personal links. Earlier messages change only when Baton updates them. Email and webhooks don’t change. Baton ensures that approvers decide on the current version, not that they read it.',
+      },
       actWithoutLogin: {
         label: 'Actions without login',
         note: 'A click decides in Slack, without opening Jira or Confluence.',

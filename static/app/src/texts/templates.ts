@@ -103,6 +103,7 @@ export const templatesTexts = {
     subject: 'Preview with a work item or page',
     placeholder: 'Key or link',
     examples: 'People, times and other details are examples.',
+    titlesOnly: 'Titles only is on, so Slack gets no description or field value.',
     lastValid: 'The preview shows your last text without errors.',
     optional: 'Optional parts in the preview',
     emailSubject: 'Subject:',

@@ -95,7 +95,7 @@ export function PreviewPane({
 }
 
 function Message({
-  message: { surface, headline, body, excerpt, facts, actions },
+  message: { surface, headline, body, excerpt, facts, actions, isTitlesOnly },
 }: {
   message: MessagePreview;
 }): ReactElement {
@@ -121,6 +121,7 @@ function Message({
           </p>
         )}
       </div>
+      {isTitlesOnly ? <p className="field subtle">{texts.titlesOnly}</p> : null}
     </section>
   );
 }
