@@ -122,4 +122,10 @@ testDefects([
     sign: /comments: \w+ gets a comment, which the site forbids/,
     change: { calls: forgetting('"commentsInChannels":false', '"commentsInChannels":true') },
   },
+  {
+    name: 'sends content to Slack although the site has Titles only',
+    stressesMessages: true,
+    sign: /titles only: Slack gets/,
+    change: { calls: forgetting('"titlesOnly":true', '"titlesOnly":false') },
+  },
 ]);

@@ -34,6 +34,7 @@ import { clicksNeedingAnswer } from './promises/one-answer';
 import { refusedClicks } from './promises/refusals';
 import { changesWithheld, removedTextsShown } from './promises/removed-text';
 import { isAutomatic } from './promises/starts';
+import { callsWithTitlesOnly, warningsWithTitlesOnly } from './promises/titles-only';
 import { isPropertyAwaitingRetry, type StoredEntry, type StoredRow } from './records';
 import { REQUEST_KINDS } from './request-tally';
 import type { WorkEvent, WorkEvidence } from './routing/evidence';
@@ -65,6 +66,8 @@ const APPROVAL_KINDS: readonly Kind[] = [
   ['refused automation rule', 10, ({ day }) => day.calls.filter(isRefusedRule).length],
   ['start by a label', 8, ({ cases }) => cases.filter((each) => isAutomatic(each) && !isRepeated(each)).length],
   ['changed content', 15, (evidence) => eventsOf(evidence, 'content.changed').length],
+  ['call to Slack with Titles only', 500, callsWithTitlesOnly],
+  ['warning of a change with Titles only', 10, warningsWithTitlesOnly],
   ['new list of attachments', 4, (evidence) => eventsOf(evidence, 'attachments.listed').length],
   ['deleted subject', 2, ({ cases }) => cases.filter(isGone).length],
   ['approval that waits for access', 6, (evidence) => eventsOf(evidence, 'subject.unreadable').length],

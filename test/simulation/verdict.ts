@@ -40,6 +40,7 @@ import { failedIn, replayAll } from './promises/replay';
 import { passRetention } from './promises/retention';
 import { startPromises } from './promises/starts';
 import { subjectPromises } from './promises/subjects';
+import { titlesOnlyPromises } from './promises/titles-only';
 import { topicPromises } from './promises/topics';
 import { verdictPromises } from './promises/verdicts';
 import { webhookPromises } from './promises/webhooks';
@@ -192,6 +193,7 @@ async function playAndCheck(
     ...detailPromises(evidence),
     ...removedTextPromises(evidence),
     ...commentPromises(evidence),
+    ...titlesOnlyPromises(evidence),
     ...afterOutagePromises(evidence),
     ...channelPromises(evidence),
     ...unrepaired.map(({ plan, step, handle }) => `messages: ${plan} ${step} to ${handle}: a click did not repair it`),
