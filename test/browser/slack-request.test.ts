@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
+import { PEOPLE, RETURN_POLICY, step, storyOf } from '../support/story';
 import { seriousFaults } from './axe';
-import { pageForEach } from './page';
+import { addressOf, pageForEach } from './page';
 
 const opened = pageForEach({ testControls: true, path: '/' });
 
@@ -30,4 +31,28 @@ it('requests approval from Slack, and keeps the input when the first attempt is 
 
   await form.getByText('Baton is asking Ben Castle and Cleo Dale').waitFor();
   await slackOf('Ben Castle').getByText('Legal has read it.').waitFor();
+});
+
+it('keeps a changed page out of Slack with Titles only, where it can still be approved', async () => {
+  const { page, sandbox } = opened;
+  await page.goto(`${addressOf('administration', sandbox, 'ada')}#/slack`);
+  const story = storyOf(sandbox);
+  await page.getByLabel('Titles only').check();
+  await page.getByRole('button', { name: 'Save', exact: true }).click();
+  await page.getByText('Message settings saved').waitFor();
+
+  await story.define('Policy', [step(['ben'])], { terms: { changes: { onChange: 'tell' } } });
+  await story.start('Policy', { place: RETURN_POLICY });
+  await story.editPage(RETURN_POLICY.id, PEOPLE.ada.accountId, { text: 'We take back a pangolin.' });
+  await page.goto(sandbox.url ?? '');
+  await page.getByRole('button', { name: 'Show everyone' }).click();
+  const ben = slackOf('Ben Castle');
+  await ben.getByText('The text changed.').first().waitFor();
+  expect(await ben.textContent()).not.toMatch(/pangolin|Read (page|changes)/);
+  await ben.getByRole('button', { name: 'Approve', exact: true }).click();
+  await ben
+    .getByRole('dialog', { name: 'Approve the changed version?' })
+    .getByRole('button', { name: 'Approve' })
+    .click();
+  await ben.getByText('Approved: Return policy').waitFor();
 });

@@ -515,3 +515,23 @@ it('never turns on a channel with people from other companies', async () => {
   ]);
   expect(await channels()).toMatchObject([{ isShadow: true, isConfirmed: false }]);
 });
+
+it('carries Titles only, never turns it off, and has each change in the audit log', async () => {
+  const isOn = async () => accepted(await story.admin('slack/get')).settings.titlesOnly;
+  const off = await named('Message settings');
+  const { titlesOnly: _, ...older } = off.value;
+  await imported({ ...off, value: { ...older, titlesOnly: true } });
+  expect((await named('Message settings')).value.titlesOnly).toBe(true);
+
+  for (const value of [off.value, older]) {
+    const answer = await imported({ ...off, value: { ...value, actionButtons: value === older } });
+    expect(JSON.stringify(answer)).toContain('Titles only stays on');
+  }
+  accepted(
+    await story.admin('slack/save-settings', { actionButtons: true, actWithoutLogin: true, delivery: 'direct' }),
+  );
+  expect(await isOn()).toBe(true);
+  accepted(await story.admin('slack/save-settings', { titlesOnly: false }));
+  expect(await isOn()).toBe(false);
+  expect(JSON.stringify(accepted(await story.admin('settings/history')).rows).match(/Titles only/g)).toHaveLength(2);
+});
