@@ -27,7 +27,7 @@ const PAUSE_SECONDS = 10;
 export function cancelInDeletedProject(deps: Deps, progress: Progress): Promise<void> {
   const { store, queries, changes, baselines } = deps;
   const { project, projectId = project, queuedAt } = progress;
-  return runChainStep(deps, { kind: 'deleted-project', id: projectId, queuedAt, isKept: true }, async () => {
+  return runChainStep(deps, { kind: 'deleted-project', id: projectId, queuedAt, isStored: true }, async () => {
     const { found, next } = await findPortion(store, progress);
     // The index lags, and a work item may have been moved just before the deletion.
     const stored = await queries.loadMany(found.map(({ id }) => id));

@@ -162,8 +162,8 @@ function turnOf(waiting: WaitingWork): string {
 
 /** A row takes the turns of the person who caused its first start, or else its last event. */
 export function withLane(waiting: WaitingWork, by: AccountId | undefined): WaitingWork {
-  const isKept = by === undefined || waiting.starts.length > 0;
-  const lane = isKept ? waiting.lane : createHash('sha256').update(by).digest('hex').slice(0, 8);
+  const staysInLane = by === undefined || waiting.starts.length > 0;
+  const lane = staysInLane ? waiting.lane : createHash('sha256').update(by).digest('hex').slice(0, 8);
   return { ...waiting, lane, restsUntil: undefined };
 }
 

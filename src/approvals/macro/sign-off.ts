@@ -1,5 +1,6 @@
 import type { AccountId, Instant } from '../../base/shared/brand';
 import { listParts } from '../../base/shared/format';
+import { peopleText } from '../../base/shared/text/with-people';
 import { clockTime } from '../../base/time/instant';
 import { isPassedByVote } from '../core/approval';
 import { decidersOf, hasEarlierDecisions, isClosingText } from '../core/content/approved-text';
@@ -10,7 +11,7 @@ import { type WaitState, waitStateOf } from '../core/turns/wait-state';
 import { answerNotes } from '../notify/words/answer-notes';
 import { missingText } from '../notify/words/conditions';
 import { passedLabelOf } from '../notify/words/status';
-import { HOLD_UP_LABELS, namedCauseOf, peopleText } from '../notify/words/wait-state';
+import { HOLD_UP_LABELS, namedCauseOf } from '../notify/words/wait-state';
 import { withoutTimes } from '../views/card-view';
 import type { AllowedActionsView } from '../views/contract';
 import { allowedActionsOf } from '../views/may-view';
@@ -107,7 +108,7 @@ function waitNotesOf(approval: Approval, wait: WaitState): readonly SignOffText[
   const namesPeople = wait.task !== 'decide' && wait.people.length > 0;
   return [
     ...(cause === undefined ? [] : [[...cause, '.']]),
-    ...(namesPeople ? [['Waiting for ', ...peopleText(wait.people, 'or'), '.']] : []),
+    ...(namesPeople ? [['Waiting for ', ...peopleText(wait.people, { conjunction: 'or' }), '.']] : []),
   ];
 }
 

@@ -1,4 +1,5 @@
 import { type Instant, isExternal, type PersonId } from '../../base/shared/brand';
+import { peopleText, type TextWithPeople } from '../../base/shared/text/with-people';
 import { type Notification, ownTopicOf } from '../../messaging/core/model';
 import { may, mayRestart } from '../core/authority';
 import { questionAt } from '../core/commands/questions';
@@ -23,7 +24,7 @@ import {
 import { meantForText, passedOnTask } from './words/passed-on';
 import { obstacleText } from './words/renewal';
 import { itemOf } from './words/status';
-import { namedCauseOf, peopleText, type TextWithPeople } from './words/wait-state';
+import { namedCauseOf } from './words/wait-state';
 
 /** Words the items of a person's list that ask for something other than a decision or a new submission. */
 

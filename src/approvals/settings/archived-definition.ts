@@ -41,7 +41,7 @@ const MAX_WITHOUT_PAUSE = 10;
 /** Runs one task of the chain that begins when a definition is archived or restored. */
 export function syncArchiving(services: ApprovalServices, progress: Progress): Promise<void> {
   const { definition, changedAt = 0, queuedAt } = progress;
-  const step = { kind: 'archived', id: `${definition}:${changedAt}`, queuedAt, isKept: true };
+  const step = { kind: 'archived', id: `${definition}:${changedAt}`, queuedAt, isStored: true };
   return runChainStep(services, step, async () => {
     const next = await syncBatch(services, progress);
     if (next === undefined) return undefined;

@@ -1,5 +1,5 @@
 import * as z from 'zod/mini';
-import type { AuditText } from '../../features/audit/contract';
+import type { TextWithPeople } from '../../base/shared/text/with-people';
 import { splitAtPeople } from '../../site/subjects/core/person-token';
 import type { ApprovedContent } from '../core/content/approved';
 import { nameOf, toSingleLine } from '../core/fields/field-text';
@@ -23,7 +23,7 @@ export const parseApprovedContent = (context: unknown): ApprovedContent | undefi
   context === undefined ? undefined : auditContext.safeParse(context).data?.approved;
 
 /** One line for each value. Only for readers who can open the subject. */
-export function approvedLines({ version, isUnwatched, values, omitted }: ApprovedContent): readonly AuditText[] {
+export function approvedLines({ version, isUnwatched, values, omitted }: ApprovedContent): readonly TextWithPeople[] {
   const note = isUnwatched ? ' at the start. The definition ignores edits' : '';
   return [
     ...(version === undefined ? [] : [`Page version: ${version}${note}`]),

@@ -1,3 +1,4 @@
+import type { TextWithPeople } from '../../base/shared/text/with-people';
 import { approvedBy, editedByPhrase } from '../../messaging/templates/changes';
 import { plainPassage, shownPieces } from '../../site/subjects/core/comparison/changed-lines';
 import { captionOf } from '../../site/subjects/core/document';
@@ -10,7 +11,7 @@ import type { Seat } from '../core/steps/seat';
 import { type ApprovalCard, fieldTexts } from '../notify/card';
 import type { Remark } from '../notify/remarks';
 import { addedFiles } from '../notify/words/files';
-import type { AllowedActionsView, ApprovalView, ChangeSectionView, HistoryText, ShownChangeView } from './contract';
+import type { AllowedActionsView, ApprovalView, ChangeSectionView, ShownChangeView } from './contract';
 
 /**
  * A card (`notify/card.ts`) holds what one reader is shown about an approval. These functions convert it for the front
@@ -42,7 +43,7 @@ export function toRemarkViews(remarks: readonly Remark[]): ApprovalView['remarks
 }
 
 /** A text for the front end holds only words and people, so a time in it becomes "earlier". */
-export const withoutTimes = (label: Remark['label']): HistoryText =>
+export const withoutTimes = (label: Remark['label']): TextWithPeople =>
   label.map((part) => (typeof part === 'string' || 'person' in part ? part : 'earlier'));
 
 /** What the panel, the byline and My work need for the viewer's decision. */

@@ -1,4 +1,5 @@
 import type { ShownFiles } from '../../base/shared/attachments/shown-files';
+import type { TextWithPeople } from '../../base/shared/text/with-people';
 import type { NoticeView } from '../../features/history/contract';
 import type { DelegationView } from '../../site/people/core/delegation-view';
 import type { UnknownAccessReason } from '../../site/subjects/core/access';
@@ -117,9 +118,9 @@ export type StepView = {
   deadlock?: string;
   /** The control that gets a stuck step moving, if the viewer may use it. Otherwise, `advice` says whom to ask. */
   fix?: Fix;
-  advice?: HistoryText;
+  advice?: TextWithPeople;
   /** Names the leavers or editors without whom the step is stuck, without a period. */
-  missing?: HistoryText;
+  missing?: TextWithPeople;
   /** Why the step closed. Not set if it closed by reaching its quorum. */
   closedBy?: string;
 };
@@ -177,18 +178,21 @@ export type AllowedActionsView = {
  * `text` describes a change that `before` and `after` alone don't explain. In `before` and `after`, people appear as
  * account IDs.
  */
-export type ChangeView = { part: string; before: string; after: string; text?: HistoryText };
+export type ChangeView = { part: string; before: string; after: string; text?: TextWithPeople };
 
 /** What changed since one baseline. */
 export type ChangeSectionView = {
   heading: string;
-  approved?: { by: HistoryText; at: number };
+  approved?: { by: TextWithPeople; at: number };
   rejectedAt?: number;
   /** Such as "Last edited by Eva Stone, and earlier by Dev Ellis". */
-  editedBy?: HistoryText;
+  editedBy?: TextWithPeople;
   url?: string;
-  sentences: readonly HistoryText[];
-  passages: readonly { caption: HistoryText; pieces: readonly { text: HistoryText; mark?: 'removed' | 'added' }[] }[];
+  sentences: readonly TextWithPeople[];
+  passages: readonly {
+    caption: TextWithPeople;
+    pieces: readonly { text: TextWithPeople; mark?: 'removed' | 'added' }[];
+  }[];
   notes: readonly string[];
   isUnchanged?: boolean;
 };
@@ -196,7 +200,7 @@ export type ChangeSectionView = {
 /** What the viewer must be shown before they decide. `heading` and `sentences` are `sections` without styles. */
 export type ShownChangeView = {
   heading: string;
-  sentences: readonly HistoryText[];
+  sentences: readonly TextWithPeople[];
   /** Confluence's comparison of the two versions of a page. */
   url?: string;
   version?: number;
@@ -212,7 +216,7 @@ export type TurnView = { task: TurnTask; who: readonly string[]; step: number; s
 export type WaitView = {
   holdUp: HoldUp;
   /** Why it is on hold or stuck, as a sentence without a period. */
-  cause?: HistoryText;
+  cause?: TextWithPeople;
   /** Whom it waits for. In a list, each approver is followed by their delegates. */
   waitingFor: readonly string[];
   dueAt?: number;
@@ -264,7 +268,7 @@ export type ApprovalView = {
   /** The missed deadline of an open step that keeps waiting. */
   overdueSince?: number;
   /** The detail fields and the fields used by conditions, each with its name and value. */
-  fields?: readonly HistoryText[];
+  fields?: readonly TextWithPeople[];
   /** Names the steps that have become required since the request was approved. */
   missing?: string;
   /** Changes since the approval was started or decided. */
@@ -277,7 +281,7 @@ export type ApprovalView = {
    * Why the approval was restarted or cancelled and, for a viewer who is asked, the comments of earlier steps and rounds.
    * `by` is omitted for the viewer's own. If `text` is empty, `label` is a sentence. `at` follows the label.
    */
-  remarks?: readonly { by?: string; label: HistoryText; at?: number; text: string }[];
+  remarks?: readonly { by?: string; label: TextWithPeople; at?: number; text: string }[];
   /** The notes entered with "Submit again", for the open steps. */
   replies?: readonly { step: number; by: string; text: string }[];
   /** The version of the page that is up for approval. */
@@ -394,7 +398,7 @@ export type InboxTask =
   | {
       type: 'follow-up';
       text: string;
-      cause?: HistoryText;
+      cause?: TextWithPeople;
       /** Omitted if it is about an approver whom Baton can't reach, or who has no access. */
       turn?: TurnTask;
       /** What the viewer can do from the list. To `vouch` is to restart after reading an approver's changes. */
@@ -407,7 +411,7 @@ export type InboxTask =
       /** The person whose turn it was, if the viewer may replace them everywhere. */
       toReplace?: string;
       /** A sentence on whom to ask, or where to go, if the row has no button that helps. */
-      advice?: HistoryText;
+      advice?: TextWithPeople;
     };
 
 export type ListedApproval = Pick<
@@ -453,21 +457,18 @@ export type ApprovalAction =
 
 export type { DelegationView };
 
-/** Text that contains account IDs. The front end looks up the names with the viewer's permissions. */
-export type HistoryText = readonly (string | { readonly person: string })[];
-
-type TimedText = readonly (HistoryText[number] | { readonly at: number })[];
+type TimedText = readonly (TextWithPeople[number] | { readonly at: number })[];
 
 export type HistoryEntryView = {
   sequence: number;
   at: number;
-  text: HistoryText;
+  text: TextWithPeople;
   /** The entry is only for the export, because it tells a reader nothing new. */
   isTechnical?: boolean;
   /** The comment or reason that a person gave with the event. */
   remark?: string;
   /** The approved values of a work item, or the approved version of a page, with one line for each. */
-  approved?: readonly HistoryText[];
+  approved?: readonly TextWithPeople[];
   /** The correlation ID in the log, for administrators only. */
   correlation?: string;
 };
@@ -478,7 +479,7 @@ export type HistoryView = {
   entries: readonly HistoryEntryView[];
   next?: number;
   /** Whether and how people were told, oldest first. Only on the last page. */
-  messages?: readonly { id: string; at: number; text: HistoryText }[];
+  messages?: readonly { id: string; at: number; text: TextWithPeople }[];
   areMessagesCut?: boolean;
 };
 

@@ -1,10 +1,11 @@
 import type { Fault, Plain } from '../../base/shared/answer';
 import type { FieldUse } from '../../base/shared/fields';
+import type { TextWithPeople } from '../../base/shared/text/with-people';
 import type { NoticeView } from '../../features/history/contract';
 import type { DefinitionDraft, StepDefinition } from '../core/definition';
 import type { DecisionSurface } from '../core/model';
 import type { OwningSpace } from '../core/owning-space';
-import type { AwayView, DefinitionSummary, HistoryText } from './contract';
+import type { AwayView, DefinitionSummary } from './contract';
 
 /** A definition as it is exported, imported and edited. A new one has no `id`. */
 export type DefinitionForm = Plain<Omit<DefinitionDraft, 'id'>>;
@@ -72,7 +73,7 @@ export type DryRunView = {
     /** Set if the requester has to choose the approvers, which is also the case while the step is skipped. */
     isChosen?: true;
     /** Such as `Only if Amount is at least 5,000. Skipped for now: Amount is 4,800.` */
-    condition?: HistoryText;
+    condition?: TextWithPeople;
     /** The quorum and the deadline as set in the definition. */
     terms?: Plain<Pick<StepDefinition, 'quorum' | 'deadline'>>;
     asks: string;

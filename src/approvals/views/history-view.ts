@@ -1,5 +1,6 @@
 import * as z from 'zod/mini';
 import type { PersonId } from '../../base/shared/brand';
+import type { TextWithPeople } from '../../base/shared/text/with-people';
 import { changeText, partName } from '../../site/subjects/core/change-text';
 import { splitAtPeople } from '../../site/subjects/core/person-token';
 import { isPassedByVote } from '../core/approval';
@@ -15,7 +16,7 @@ import { missingText, stepNames, valuesText } from '../notify/words/conditions';
 import { hadEditedText } from '../notify/words/had-edited';
 import { refusalReason } from '../notify/words/refusals';
 import { approvedLines } from '../store/approved';
-import type { HistoryText, HistoryView } from './contract';
+import type { HistoryView } from './contract';
 import { newsInEntries } from './history-lines';
 import { approvalId } from './inputs';
 
@@ -52,7 +53,7 @@ export function toHistoryView(
   };
 }
 
-function textWithQuote(approval: Approval, event: ApprovalEvent, sequence: number): HistoryText {
+function textWithQuote(approval: Approval, event: ApprovalEvent, sequence: number): TextWithPeople {
   // The quotes of a change already name the parts that changed.
   if (event.type === 'content.changed' && event.changes.length > 0)
     return splitAtPeople([...quotedChanges(approval, event, sequence), CHANGED[event.meaning]].join(' '));
@@ -101,10 +102,10 @@ const CHANGED: Record<EventOf<'content.changed'>['meaning'], string> = {
 };
 
 const person = (id: PersonId) => ({ person: id });
-const people = (ids: readonly PersonId[]): HistoryText =>
+const people = (ids: readonly PersonId[]): TextWithPeople =>
   ids.flatMap((id, index) => (index === 0 ? [person(id)] : [', ', person(id)]));
 
-export function historyText(approval: Approval, event: ApprovalEvent): HistoryText {
+export function historyText(approval: Approval, event: ApprovalEvent): TextWithPeople {
   const step = 'step' in event ? `“${approval.steps[event.step]?.name ?? event.step + 1}”` : '';
   switch (event.type) {
     case 'approval.started':
@@ -271,7 +272,7 @@ function conditionsText(approval: Approval, { type, steps }: ConditionEvent): st
 }
 
 /** Values quoted from the subject, to append to an event's text. Only for readers who can open the subject. */
-export function quoteIn(approval: Approval, event: ApprovalEvent, sequence: number): HistoryText {
+export function quoteIn(approval: Approval, event: ApprovalEvent, sequence: number): TextWithPeople {
   if (event.type === 'content.changed')
     return quotedChanges(approval, event, sequence).flatMap((sentence) => splitAtPeople(` ${sentence}`));
   if (event.type === 'fields.changed') return splitAtPeople(`. ${event.changes.map(changeText).join(' ')}`);
@@ -285,15 +286,15 @@ const quotedChanges = (
   sequence: number,
 ): readonly string[] => (sequence < quotesFrom ? withoutQuotes(changes) : changes).map((change) => changeText(change));
 
-function reopenedText({ by, because }: EventOf<'approval.reopened'>): HistoryText {
+function reopenedText({ by, because }: EventOf<'approval.reopened'>): TextWithPeople {
   if (because === undefined) return ['The approval opened again, because ', person(by), ' undid a decision'];
   const what = because === 'unreadable' ? ' couldn’t be checked yet' : ' was removed';
   return ['The approval opened again, because the decision of ', person(by), what];
 }
 
-function startedText({ by, automatic, changedBy }: EventOf<'approval.started'>): HistoryText {
+function startedText({ by, automatic, changedBy }: EventOf<'approval.started'>): TextWithPeople {
   if (!automatic) return [person(by), ' started the approval'];
-  const after: HistoryText =
+  const after: TextWithPeople =
     changedBy === undefined || changedBy === by ? [] : [', after a change by ', person(changedBy)];
   return ['The approval started automatically, for ', person(by), ...after];
 }
@@ -312,13 +313,13 @@ const EXTENDED_BECAUSE = {
   outage: 'an outage may have kept approvers from deciding',
 };
 
-function requesterRemindedText(approval: Approval, event: EventOf<'requester.reminded'>, step: string): HistoryText {
+function requesterRemindedText(approval: Approval, event: EventOf<'requester.reminded'>, step: string): TextWithPeople {
   if (event.toRestart) return ['The approval still needed a restart when a reminder was due'];
   if (event.question !== undefined) return [`The customer hadn’t answered a question in ${step} after a working day`];
   return [person(actingRequester(approval)), ` was reminded of the changes for ${step}`];
 }
 
-function remindedText({ questions }: Approval, { by }: EventOf<'step.reminded'>, step: string): HistoryText {
+function remindedText({ questions }: Approval, { by }: EventOf<'step.reminded'>, step: string): TextWithPeople {
   // An asker's reminder may have gone to the person who owed the answer.
   const whom =
     questions === undefined ? `everyone who hadn’t decided in ${step}` : `those whose turn it was in ${step}`;
@@ -330,14 +331,15 @@ const changedText = ({ changes, meaning }: EventOf<'content.changed'>): string =
     ? 'The change to the content was undone'
     : `The content changed: ${changes.map(partName).join(', ')}. ${CHANGED[meaning]}`;
 
-function closedText(approval: Approval, { by, outcome }: EventOf<'approval.closed'>): HistoryText {
+function closedText(approval: Approval, { by, outcome }: EventOf<'approval.closed'>): TextWithPeople {
   if (outcome === 'cancelled' && by.type === 'account') return [person(by.accountId), ' cancelled the approval'];
   return [`The approval ended: ${outcome === 'approved' && isPassedByVote(approval) ? 'vote closed' : outcome}`];
 }
 
-const inPlaceOf = (other: PersonId | undefined): HistoryText => (other === undefined ? [] : [', for ', person(other)]);
+const inPlaceOf = (other: PersonId | undefined): TextWithPeople =>
+  other === undefined ? [] : [', for ', person(other)];
 
-function decisionText({ steps }: Approval, event: EventOf<'decision.made'>, step: string): HistoryText {
+function decisionText({ steps }: Approval, event: EventOf<'decision.made'>, step: string): TextWithPeople {
   const hadEdited = hadEditedText({ ...event, by: event.inPlaceOf && event.by });
   return [
     person(event.by),
@@ -376,15 +378,18 @@ function replacedIn(
   return `${asRequester ? ' as the requester and' : ''} in ${stepNames(approval, steps)}, from now on`;
 }
 
-const askedText = (asked: readonly PersonId[], step: string): HistoryText => [`Asked in ${step}: `, ...people(asked)];
+const askedText = (asked: readonly PersonId[], step: string): TextWithPeople => [
+  `Asked in ${step}: `,
+  ...people(asked),
+];
 
-const openedText = ({ asked = [] }: EventOf<'step.opened'>, step: string): HistoryText =>
+const openedText = ({ asked = [] }: EventOf<'step.opened'>, step: string): TextWithPeople =>
   asked.length === 0 ? [`${step} opened`] : askedText(asked, step);
 
-function staffedText({ asked, left }: EventOf<'step.staffed'>, step: string): HistoryText {
+function staffedText({ asked, left }: EventOf<'step.staffed'>, step: string): TextWithPeople {
   if (asked.length + left.length === 0) return [`The approvers and deadline of ${step} were refreshed`];
   if (left.length === 0) return askedText(asked, step);
-  const leftText: HistoryText = [`No longer asked in ${step}: `, ...people(left)];
+  const leftText: TextWithPeople = [`No longer asked in ${step}: `, ...people(left)];
   return asked.length === 0 ? leftText : [...askedText(asked, step), '. ', ...leftText];
 }
 

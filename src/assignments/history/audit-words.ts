@@ -1,4 +1,4 @@
-import type { AuditText } from '../../features/audit/contract';
+import type { TextWithPeople } from '../../base/shared/text/with-people';
 import type { ChoiceReason } from '../core/codes';
 import { changeClause, placementText } from '../notify/change-words';
 import { theApprovals } from '../notify/deferral-words';
@@ -6,7 +6,7 @@ import type { AssignmentEvent } from '../schema/event-schema';
 
 type EventOf<Name extends string> = Extract<AssignmentEvent, { type: `assignment.${Name}` }>;
 
-const named = (person: string | undefined, otherwise = 'Someone'): AuditText[number] =>
+const named = (person: string | undefined, otherwise = 'Someone'): TextWithPeople[number] =>
   person === undefined ? otherwise : { person };
 
 const CHOSEN: Record<ChoiceReason, string> = {
@@ -78,7 +78,7 @@ const REPAIRED: Record<EventOf<'repaired'>['cause'], string> = {
 };
 
 /** Describes an event for the audit log, without including any work item content. */
-export function sentenceOf(event: AssignmentEvent): AuditText {
+export function sentenceOf(event: AssignmentEvent): TextWithPeople {
   switch (event.type) {
     case 'assignment.requested':
       return requested(event);
@@ -154,13 +154,13 @@ export function sentenceOf(event: AssignmentEvent): AuditText {
   }
 }
 
-const warned = ({ to, ruleName }: EventOf<'warned'>): AuditText => [
+const warned = ({ to, ruleName }: EventOf<'warned'>): TextWithPeople => [
   'Baton told ',
   named(to),
   ruleName === undefined ? ' that an SLA was at risk' : ` that the rule “${ruleName}” still kept the work item waiting`,
 ];
 
-const paged = ({ to, isFirst }: EventOf<'paged'>): AuditText => [
+const paged = ({ to, isFirst }: EventOf<'paged'>): TextWithPeople => [
   'No one had accepted, so Baton asked ',
   named(to),
   isFirst ? ' too, who is in the rotation' : ' again',
@@ -173,7 +173,7 @@ function progressed({ type, isWaiting, wasWaiting }: Extract<AssignmentEvent, { 
   return type === 'assignment.blocked' ? ' marked the work as blocked' : ' moved the work back to do';
 }
 
-function escalated({ to, others = [], standsInFor, because }: EventOf<'escalated'>): AuditText {
+function escalated({ to, others = [], standsInFor, because }: EventOf<'escalated'>): TextWithPeople {
   return [
     'Baton asked ',
     named(to),
@@ -184,9 +184,9 @@ function escalated({ to, others = [], standsInFor, because }: EventOf<'escalated
   ];
 }
 
-function requested({ cause, by, to, change }: EventOf<'requested'>): AuditText {
+function requested({ cause, by, to, change }: EventOf<'requested'>): TextWithPeople {
   const target = to === undefined ? [] : [' to ', named(to)];
-  const texts: Record<typeof cause, AuditText> = {
+  const texts: Record<typeof cause, TextWithPeople> = {
     created: ['Baton received the new work item'],
     reopened: [named(by), ' reopened the work item'],
     moved: [named(by), ' moved the work item to another space'],
@@ -210,7 +210,7 @@ function deferred({ ruleName, table, until, approvals }: EventOf<'deferred'>): s
     : `${rule} made the work item wait for ${theApprovals(approvals)}`;
 }
 
-function resolved({ occasions, outcome, to, why, isBackup, poolName }: EventOf<'resolved'>): AuditText {
+function resolved({ occasions, outcome, to, why, isBackup, poolName }: EventOf<'resolved'>): TextWithPeople {
   if (outcome === 'waiting' || why === undefined) return [`No member of ${poolName} could take the work item`];
   const verbs = {
     offered: 'Baton offered the work item to ',
@@ -222,7 +222,7 @@ function resolved({ occasions, outcome, to, why, isBackup, poolName }: EventOf<'
   return [verbs[outcome], named(to), `, because ${isBackup ? 'they were the backup' : CHOSEN[why]}${cover}`];
 }
 
-function reassigned({ from, to, how, by }: EventOf<'reassigned'>): AuditText {
+function reassigned({ from, to, how, by }: EventOf<'reassigned'>): TextWithPeople {
   const origin = from === undefined ? [] : [' from ', named(from)];
   if (how === 'chosen') return [named(by), ` ${from ? 're' : ''}assigned the work item`, ...origin, ' to ', named(to)];
   if (how === 'taken-over') return [named(to), ' took over', ...origin];
@@ -230,13 +230,13 @@ function reassigned({ from, to, how, by }: EventOf<'reassigned'>): AuditText {
   return [`The work item ${how === 'taken-back' ? 'was taken back and went' : 'went'}`, ...origin, ' to ', named(to)];
 }
 
-export const ruleSentenceOf = ({ ruleName, table, poolName }: EventOf<'resolved'>): AuditText => [
+export const ruleSentenceOf = ({ ruleName, table, poolName }: EventOf<'resolved'>): TextWithPeople => [
   `The rule “${ruleName}” (version ${table}) applied, with the pool ${poolName}`,
 ];
 
-export const foundInJira = (person: string): AuditText => [named(person), ' was already the assignee in Jira'];
+export const foundInJira = (person: string): TextWithPeople => [named(person), ' was already the assignee in Jira'];
 
-function withdrawalText({ because }: EventOf<'withdrawn'>): AuditText {
+function withdrawalText({ because }: EventOf<'withdrawn'>): TextWithPeople {
   if (because === 'changed') return ['Baton withdrew its choice, because it no longer fit the work item'];
   if (because === 'lead-changed')
     return ['Baton withdrew its suggestion, because someone else now decides for the pool'];

@@ -1,5 +1,6 @@
 import type { Instant } from '../../base/shared/brand';
-import type { AuditText, Holding } from '../../features/audit/contract';
+import type { TextWithPeople } from '../../base/shared/text/with-people';
+import type { Holding } from '../../features/audit/contract';
 import { activeHolderOf } from '../core/context';
 import { quoted } from '../notify/words';
 import type { Assignment } from '../schema/assignment-schema';
@@ -66,13 +67,13 @@ const isPartOfSearch = ({ type }: AssignmentEvent): boolean =>
 const withSearchStep = (holding: Holding, event: AssignmentEvent): Holding =>
   holding.person === undefined ? { ...holding, reasons: [...holding.reasons, sentenceWithReason(event)] } : holding;
 
-const sentenceWithReason = (event: AssignmentEvent): AuditText =>
+const sentenceWithReason = (event: AssignmentEvent): TextWithPeople =>
   'reason' in event && event.reason !== undefined
     ? [...sentenceOf(event), `:${quoted(event.reason)}`]
     : sentenceOf(event);
 
 /** Explains why the person got the work item. The last event in `log` is the one that gave it to them. */
-function reasonsFor(person: string, log: readonly LoggedEvent[]): readonly AuditText[] {
+function reasonsFor(person: string, log: readonly LoggedEvent[]): readonly TextWithPeople[] {
   const events = log.map(({ event }) => event);
   const last = events.at(-1);
   if (last?.type === 'assignment.overridden') return [sentenceOf(last)];
@@ -94,9 +95,9 @@ function reasonsForChoice(
   events: readonly AssignmentEvent[],
   choice: Extract<AssignmentEvent, { type: 'assignment.resolved' }>,
   last: AssignmentEvent,
-): readonly AuditText[] {
+): readonly TextWithPeople[] {
   const request = events.findLast((event) => event.type === 'assignment.requested');
-  const reasons: AuditText[] = [];
+  const reasons: TextWithPeople[] = [];
   if (request !== undefined && request.cause !== 'created') reasons.push(sentenceWithReason(request));
   if (choice.why !== 'named') reasons.push(ruleSentenceOf(choice));
   reasons.push(sentenceOf(choice));

@@ -2,8 +2,8 @@ import * as z from 'zod/mini';
 import { type AuditEntry, toEntry } from '../../base/ledger/audit';
 import type { ChangeDescriber } from '../../base/ledger/change-log';
 import type { OutboxEntry } from '../../base/ledger/record';
+import type { TextWithPeople } from '../../base/shared/text/with-people';
 import { formatUtc } from '../../base/time/instant';
-import type { AuditText } from '../../features/audit/contract';
 import type { EntryDescriber } from '../../features/audit/engine';
 import type { RecordHistory } from '../../messaging/delivery/describe';
 import { poolIdOf } from '../core/on-call/id';
@@ -83,7 +83,7 @@ export const describeScheduleEntry: EntryDescriber = (entry) => {
   return { kind: 'event', text: [`On call in ${pool}: `, ...sentence], pool };
 };
 
-function sentenceOf(event: ScheduleEvent): AuditText | undefined {
+function sentenceOf(event: ScheduleEvent): TextWithPeople | undefined {
   if (event.type === 'shift.started') return [{ person: event.who }, ' began a shift'];
   if (event.type === 'reminder.sent') return ['Baton reminded ', { person: event.who }, ' of a shift'];
   if (event.type === 'reminder.corrected') return ['Baton corrected its reminder to ', { person: event.who }];

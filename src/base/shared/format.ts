@@ -5,7 +5,7 @@ import { DAY_MS, HOUR_MS, MINUTE_MS } from './durations';
 export const plural = (count: number, one: string, other: string, format: (count: number) => string = String): string =>
   (count === 1 ? one : other).replace('#', format(count));
 
-type ListStyle = {
+export type ListStyle = {
   readonly conjunction?: 'and' | 'or';
   /** "A, B, and C" (the default) rather than "A, B and C". */
   readonly serialComma?: boolean;
@@ -22,6 +22,14 @@ export function listParts<T>(
     const isLast = index === items.length - 1;
     return [isLast ? beforeLast : ', ', item];
   });
+}
+
+const MAX_LISTED = 3;
+
+/** "A, B, C, and 4 others". One item over the limit is still named, to avoid "1 others". */
+export function shortListParts<T>(items: readonly T[], style?: ListStyle, most = MAX_LISTED): readonly (T | string)[] {
+  const isTooLong = items.length > most + 1;
+  return listParts(isTooLong ? [...items.slice(0, most), `${items.length - most} others`] : items, style);
 }
 
 export const list = (items: readonly string[], style?: ListStyle): string => listParts(items, style).join('');

@@ -1,8 +1,9 @@
 import type { ChangeDescriber } from '../../base/ledger/change-log';
 import { arrowFor } from '../../base/shared/text/arrow';
+import type { TextWithPeople } from '../../base/shared/text/with-people';
 import { type ReplayEvent, replayEvent } from '../history/replay-log';
 import { toChangeViews } from './changes';
-import type { AuditText, SettingChangeView } from './contract';
+import type { SettingChangeView } from './contract';
 import type { EntryDescriber } from './engine';
 
 /** Describes the entry that an admin leaves by resending a message or retrying an action. */
@@ -13,7 +14,7 @@ export const describeReplay: EntryDescriber = ({ actor, event }) => {
   return { kind: 'replay', on: data.on, text: [{ person: actor }, ' resent ', ...describeTarget(data)] };
 };
 
-function describeTarget({ to, channel, webhook, toSlack }: ReplayEvent): AuditText {
+function describeTarget({ to, channel, webhook, toSlack }: ReplayEvent): TextWithPeople {
   if (webhook !== undefined) return [`the event ${webhook.type} to the webhook “${webhook.name}”`];
   if (to !== undefined) return [toSlack ? 'an emailed request in Slack to ' : 'a message to ', { person: to }];
   return [channel === undefined ? 'a comment' : `a reply to #${channel}`];
@@ -30,8 +31,8 @@ export const createSettingsDescriber =
   };
 
 /** For example, "Retention of notifications: 30 days → 90 days". */
-function textOf({ what, person, before, after, arePeople }: SettingChangeView): AuditText {
-  const toTextPart = (value: string | undefined): AuditText[number] =>
+function textOf({ what, person, before, after, arePeople }: SettingChangeView): TextWithPeople {
+  const toTextPart = (value: string | undefined): TextWithPeople[number] =>
     arePeople && value ? { person: value } : (value ?? '–');
   const label = person === undefined ? [what] : [`${what} (`, { person }, ')'];
   if (before !== undefined)

@@ -1,6 +1,5 @@
+import type { TextWithPeople } from '../../base/shared/text/with-people';
 import type { NotificationRow } from '../history/contract';
-
-export type AuditText = readonly (string | { readonly person: string })[];
 
 /** `query` is the search text for tracing this subject. Omitted if the viewer can't open the subject. */
 export type AuditSubject = { name: string; query?: string };
@@ -20,11 +19,11 @@ export type AuditLine = {
   kind: 'event' | 'write' | 'repair' | 'setting' | 'export' | 'replay' | 'message';
   correlation: string;
   subject?: AuditSubject;
-  text: AuditText;
+  text: TextWithPeople;
   /** Text that a person wrote, such as a comment or a reason. */
   remark?: string;
   /** The facts that a choice was based on. */
-  grounds?: readonly AuditText[];
+  grounds?: readonly TextWithPeople[];
   /** Omitted if the actor was Baton, or if Jira didn't identify the actor. */
   actor?: string;
   /** Where the action was taken. */
@@ -40,7 +39,7 @@ export type AuditLine = {
   /** The content that was decided on. Only pages have a version. */
   content?: { fingerprint: string; version?: number };
   /** The approved values of a work item, or the approved version of a page, with one line for each. */
-  approved?: readonly AuditText[];
+  approved?: readonly TextWithPeople[];
   /** Set only for messages. `to` is omitted for channel posts. */
   delivery?: { to?: string; result: string; sentAt?: number };
 };
@@ -51,7 +50,7 @@ export type Holding = {
   from: number;
   until?: number;
   isClosed?: boolean;
-  reasons: readonly AuditText[];
+  reasons: readonly TextWithPeople[];
 };
 
 export type TracePage = {

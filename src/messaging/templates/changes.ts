@@ -1,6 +1,7 @@
 import type { KnownBlock } from '@slack/types';
 import type { ShownFiles } from '../../base/shared/attachments/shown-files';
 import { toPersonId } from '../../base/shared/brand';
+import type { TextWithPeople } from '../../base/shared/text/with-people';
 import type { People } from '../../site/people/core/model';
 import type { ChangeSection, NamedEditor } from '../../site/subjects/core/comparison/change-section';
 import { plainPassage, shownPieces } from '../../site/subjects/core/comparison/changed-lines';
@@ -26,12 +27,10 @@ const BLANK_LINE: Line = [];
 
 type Approved = NonNullable<ChangeSection['approved']>;
 
-type NamingText = readonly (string | { readonly person: string })[];
-
-const toName = (person: NamedEditor): NamingText[number] => (person === 'you' ? person : { person });
+const toName = (person: NamedEditor): TextWithPeople[number] => (person === 'you' ? person : { person });
 
 /** " by Ben, Cleo and 2 others" */
-function byPeople(people: readonly NamedEditor[], others: number, hasReader = false): NamingText {
+function byPeople(people: readonly NamedEditor[], others: number, hasReader = false): TextWithPeople {
   const othersText = others === 1 ? '1 other' : `${others} others`;
   const names = [...(hasReader ? ['you'] : []), ...people.map(toName), ...(others === 0 ? [] : [othersText])];
   function separatorBefore(index: number): string {
@@ -41,13 +40,13 @@ function byPeople(people: readonly NamedEditor[], others: number, hasReader = fa
   return names.flatMap((name, index) => [separatorBefore(index), name]);
 }
 
-export const approvedBy = ({ by, others = 0, isByReader }: Approved): NamingText =>
+export const approvedBy = ({ by, others = 0, isByReader }: Approved): TextWithPeople =>
   isByReader && by.length + others === 0 ? ['You approved it'] : ['Approved', ...byPeople(by, others, isByReader)];
 
 const MAX_EARLIER_EDITORS = 4;
 
 /** "Last edited by Eva, and earlier by Dev". Empty without editors. */
-export function editedByPhrase([last, ...earlier]: readonly NamedEditor[]): NamingText {
+export function editedByPhrase([last, ...earlier]: readonly NamedEditor[]): TextWithPeople {
   if (last === undefined) return [];
   const rest = byPeople(earlier.slice(0, MAX_EARLIER_EDITORS), earlier.slice(MAX_EARLIER_EDITORS).length);
   return ['Last edited by ', toName(last), ...(rest.length === 0 ? [] : [', and earlier', ...rest])];

@@ -1,5 +1,11 @@
 import type { EditRenewalFault, RenewalFault } from '../model';
 
+/**
+ * A renewal is an approval that Baton starts by itself: before the last one stops being valid, or after its page was
+ * edited. This file says what happens if it can't start, for example because the definition was archived: whether
+ * people are asked to request approval themselves, and when Baton tries again.
+ */
+
 type ObstacleRule = {
   /** Whether people get a notice that names the obstacle, and asks them to request approval themselves. */
   readonly isReported: boolean;

@@ -1,5 +1,5 @@
 import type { Instant, PersonId } from '../../../base/shared/brand';
-import { listParts } from '../../../base/shared/format';
+import { shortListParts } from '../../../base/shared/format';
 import { stepLabel } from '../../../base/shared/steps/step-names';
 import type { Notification, PlannedNotification } from '../../../messaging/core/model';
 import { readsFromOutside } from '../../../messaging/core/stored-access';
@@ -150,13 +150,9 @@ export function stepFacts({ approval, row, isEmail }: MessageSource): readonly s
   return 'closedAt' in step ? [name, ...tallyText(step)] : [name];
 }
 
-const MAX_LISTED = 3;
-
 /** "A, B and C", or "A, B, C and 4 others". */
-export function listPhrase(all: readonly Phrase[], most = MAX_LISTED): Phrase {
-  const shown = all.length > most + 1 ? [...all.slice(0, most), [`${all.length - most} others`]] : all;
-  return listParts(shown, { serialComma: false }).flat();
-}
+export const listPhrase = (all: readonly Phrase[], most?: number): Phrase =>
+  shortListParts(all, { serialComma: false }, most).flat();
 
 export const nameFor = (reader: PersonId | undefined, person: PersonId, you = 'you'): Phrase =>
   person === reader ? [you] : [{ person }];

@@ -1,5 +1,6 @@
 import { APP_COMMAND } from '../../../base/app-names';
 import { isExternal, type PersonId } from '../../../base/shared/brand';
+import { peopleText } from '../../../base/shared/text/with-people';
 import { productOf, slackDate } from '../../../messaging/blocks/elements';
 import { escapeMrkdwn } from '../../../messaging/blocks/limits';
 import { AN_EXTERNAL_APPROVER } from '../../../messaging/blocks/unnamed';
@@ -56,14 +57,10 @@ export const SECOND_STEP = 'second-step';
 export const PERSON = 'person';
 export const REASON = 'reason';
 
-const MAX_NAMES = 2;
-
-export function listNames(ids: readonly PersonId[], nameOf: NameOf): string {
-  const names = ids.slice(0, MAX_NAMES).map(nameOf);
-  const more = ids.length - names.length;
-  if (more > 0) return `${names.join(', ')} and ${more} more`;
-  return names.join(' and ');
-}
+export const namesInSlack = (ids: readonly PersonId[], nameOf: NameOf): string =>
+  peopleText(ids, { serialComma: false })
+    .map((part) => (typeof part === 'string' ? part : nameOf(part.person)))
+    .join('');
 
 /** Refusals that apply to every reader of a channel message. */
 const FOR_EVERYONE: ReadonlySet<ClickRefusal> = new Set([
@@ -226,7 +223,7 @@ function leftText(step: Step, by: PersonId): Sentence | undefined {
 function notApproverText(step: Step): Sentence {
   const asked = step.approvers.filter(isUndecided).map(({ id }) => id);
   return (nameOf) => {
-    const who = listNames(asked, nameOf);
+    const who = namesInSlack(asked, nameOf);
     const askedSentence = who === '' ? '' : ` Baton asked ${who}.`;
     return `You’re not an approver here.${askedSentence} Wrong account? Type \`${APP_COMMAND} link\` in any channel.`;
   };

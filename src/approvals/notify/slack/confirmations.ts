@@ -11,7 +11,7 @@ import { decisionOf } from '../../core/steps/seat';
 import { voidReasonOf } from '../../core/verdict/verdict';
 import { DECIDED, decidedText } from '../../core/words';
 import { VOID_TEXT, whenFinal } from '../words/status';
-import { type ClickContext, listNames } from './answers';
+import { type ClickContext, namesInSlack } from './answers';
 
 type CompletedAction =
   | { readonly type: 'withdraw' }
@@ -41,7 +41,7 @@ export function doneText(done: CompletedAction, context: AnswerContext): Sentenc
   switch (done.type) {
     case 'remind':
       return (nameOf) =>
-        `Reminder sent to ${listNames(peopleRemindedBy(approval, step, by), nameOf) || 'the other approvers'} about ${name}.`;
+        `Reminder sent to ${namesInSlack(peopleRemindedBy(approval, step, by), nameOf) || 'the other approvers'} about ${name}.`;
     case 'reassign-in-slack':
       return () => `You reassigned ${name} to <@${done.user}>.`;
     case 'ask':

@@ -30,7 +30,10 @@ export const STATE_FIELD_VALUES: Readonly<Record<FieldState, string>> = {
   lapsed: 'No longer valid',
 };
 
-/** The state that the work item's lozenge shows. Null without an approval. */
+/**
+ * The value of the field Baton approval. Null without an approval. It usually matches the lozenge, but names an approved
+ * direct request, and knows only what is recorded: the lozenge also says if Baton can't check the work item now.
+ */
 export function toStateFieldValue(approvals: readonly Approval[], archived?: readonly DefinitionId[]): string | null {
   const verdict = overallVerdictOf(approvals, AS_RECORDED, archived);
   return verdict === undefined ? null : STATE_FIELD_VALUES[fieldStateOf(verdict)];

@@ -1,4 +1,5 @@
 import { type AccountId, isExternal, type PersonId } from '../../../base/shared/brand';
+import { peopleText, type TextWithPeople } from '../../../base/shared/text/with-people';
 import { may, mayRestart, type Power } from '../../core/authority';
 import { isDirect } from '../../core/direct';
 import type { Approval, DeadlockReason, Step } from '../../core/model';
@@ -11,7 +12,6 @@ import { lastCheckOf } from '../../core/turns/passing-on';
 import { passiveEditorsOf } from '../../core/turns/passive-editors';
 import type { ApprovalTurn } from '../../core/turns/turn';
 import { vouchersFor } from '../../core/turns/vouching';
-import { peopleText, type TextWithPeople } from './wait-state';
 
 /**
  * Advice names the button that helps, or a person to ask. The record doesn't say who is an admin today, or whose notice
@@ -80,7 +80,7 @@ export function adviceWithoutRestart(approval: Approval, { who, passed }: Approv
 
 export const askToRequestAgain = (people: readonly AccountId[]): TextWithPeople => [
   'Ask ',
-  ...peopleText(people, 'or'),
+  ...peopleText(people, { conjunction: 'or' }),
   ' to request it again.',
 ];
 

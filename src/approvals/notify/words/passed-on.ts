@@ -1,11 +1,11 @@
 import type { PersonId } from '../../../base/shared/brand';
+import type { TextWithPeople } from '../../../base/shared/text/with-people';
 import { type Phrase, phrase } from '../../../messaging/templates/phrase';
 import type { Approval } from '../../core/model';
 import { isPortalRequest } from '../../core/steps/stand-in';
 import { lastCheckOf } from '../../core/turns/passing-on';
 import type { ApprovalTurn } from '../../core/turns/turn';
 import { TURN_RULES } from '../../core/turns/turn-rules';
-import type { TextWithPeople } from './wait-state';
 
 /** What a person reads about a turn that was meant for someone else. */
 

@@ -1,12 +1,9 @@
-import type { PersonId } from '../../../base/shared/brand';
-import { listParts } from '../../../base/shared/format';
+import { peopleText, type TextWithPeople } from '../../../base/shared/text/with-people';
 import type { Approval } from '../../core/model';
 import type { HoldUp, StuckCause, WaitState } from '../../core/turns/wait-state';
 import { stuckStepText } from '../../core/words';
 
 /** The words for where an open approval stands. Each surface formats the people in them in its own way. */
-
-export type TextWithPeople = readonly (string | { readonly person: string })[];
 
 export const HOLD_UP_LABELS: Record<HoldUp, string> = {
   'on-hold': 'Approval on hold',
@@ -44,12 +41,4 @@ export function missingPeopleText(cause: StuckCause): TextWithPeople | undefined
     return [...peopleText(deactivated), ` ${deactivated.length === 1 ? 'is' : 'are'} deactivated`];
   if (cause.type === 'requester' || cause.editors.length === 0) return undefined;
   return [...peopleText(cause.editors), ' edited the page, so their approval doesn’t count'];
-}
-
-const MAX_NAMES = 3;
-
-export function peopleText(people: readonly PersonId[], conjunction?: 'and' | 'or'): TextWithPeople {
-  const named = people.length > MAX_NAMES + 1 ? people.slice(0, MAX_NAMES) : people;
-  const others = named === people ? [] : [`${people.length - named.length} others`];
-  return listParts([...named.map((person) => ({ person })), ...others], { conjunction });
 }

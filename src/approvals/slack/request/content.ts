@@ -1,5 +1,5 @@
 import { accountsAmong, emailOf, isExternal, type PersonId } from '../../../base/shared/brand';
-import { list } from '../../../base/shared/format';
+import { shortListParts } from '../../../base/shared/format';
 import { newsNoteOf } from '../../../base/shared/steps/told-channel';
 import { NEVER } from '../../../base/time/instant';
 import { fullNameOf } from '../../../messaging/templates/variables';
@@ -143,9 +143,7 @@ export async function fetchNameLookup({ profiles }: Pick<Deps, 'profiles'>, ids:
 
 /** "A, B and C", or the first few and "4 others". */
 export function namesText(ids: readonly PersonId[], nameOf: NameOf, conjunction: 'and' | 'or' = 'and'): string {
-  const shown = ids.length > MAX_NAMED ? ids.slice(0, MAX_NAMED - 1) : ids;
-  const rest = shown === ids ? [] : [`${ids.length - shown.length} others`];
-  return list([...shown.map(nameOf), ...rest], { conjunction, serialComma: false });
+  return shortListParts(ids.map(nameOf), { conjunction, serialComma: false }, MAX_NAMED - 1).join('');
 }
 
 function askedText({ step, people, problem, cannotOpen = [] }: DryRunStep, nameOf: NameOf): string {

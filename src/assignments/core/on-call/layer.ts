@@ -24,7 +24,7 @@ export function dutyDayOf(zone: Zone, handOver: string, at: Instant): number {
 }
 
 /** Turns are calculated directly rather than iterated, so an old layer costs no more than a new one. */
-export function turnsOf(layer: Layer, holidays: readonly string[], zone: Zone): Turns {
+export function turnsOfLayer(layer: Layer, holidays: readonly string[], zone: Zone): Turns {
   const { people, handOver, end = handOver, days, every } = layer;
   const start = toDay(layer.start);
   const isDutyWeekday = (day: number): boolean => day >= start && days.includes(weekdayOf(day));
@@ -71,7 +71,7 @@ const rotated = <T>(list: readonly T[], by: number): readonly T[] => [
 
 /** A layer's people, starting with the person who has the current turn. */
 export const lineUpOf = (layer: Layer, { holidays }: Rotation, zone: Zone, at: Instant): readonly AccountId[] =>
-  rotated(layer.people, turnsOf(layer, holidays, zone).turnAt(at));
+  rotated(layer.people, turnsOfLayer(layer, holidays, zone).turnAt(at));
 
 /**
  * Returns the rotation to store for a draft. In each running layer, the current turn stays with its person, or goes to
@@ -91,7 +91,7 @@ export function continueRotation(before: Rotation, draft: RotationDraft, zones: 
     if (personOnCall === undefined) return layer;
 
     // Turns are counted from the layer's start, so the list is rotated until the current turn falls on that person.
-    const turn = turnsOf(layer, draft.holidays, zone).turnAt(at);
+    const turn = turnsOfLayer(layer, draft.holidays, zone).turnAt(at);
     return { ...layer, people: rotated(layer.people, layer.people.indexOf(personOnCall) - turn) };
   });
   return { ...draft, layers };

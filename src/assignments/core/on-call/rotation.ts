@@ -2,7 +2,7 @@ import type { AccountId, Instant } from '../../../base/shared/brand';
 import { NEVER } from '../../../base/time/instant';
 import type { Zone } from '../../../base/time/zone';
 import type { Override, Schedule, TimeSpan } from '../../schema/schedule-schema';
-import { turnsOf } from './layer';
+import { turnsOfLayer } from './layer';
 import { contains, daysFrom, edgesOf, joinBy, spanOf } from './spans';
 
 /** `people` are in the order in which they are asked. `override` is the override that put the first of them there. */
@@ -32,7 +32,7 @@ export const byPrecedence = <T extends TimeSpan>(shifts: readonly T[]): readonly
 /** Imported shifts come first, and then the layers in their order. Overrides replace people in the resulting list. */
 export function toRota({ layers, holidays, imported: shifts, overrides }: Schedule, zone: Zone): Rota {
   const imported = byPrecedence(shifts);
-  const turns = layers.map((layer) => turnsOf(layer, holidays, zone));
+  const turns = layers.map((layer) => turnsOfLayer(layer, holidays, zone));
   const edges = edgesOf([...imported, ...overrides]).toSorted((a, b) => a - b);
 
   /** The returned duty ends at the next possible change. */

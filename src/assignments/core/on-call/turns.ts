@@ -3,7 +3,7 @@ import { DAY_MS } from '../../../base/shared/durations';
 import type { Zone } from '../../../base/time/zone';
 import type { Layer, OnCallTurn, Schedule, Shift, TimeSpan } from '../../schema/schedule-schema';
 import type { CoverageSpan } from './coverage';
-import { turnsOf } from './layer';
+import { turnsOfLayer } from './layer';
 import { overlap } from './spans';
 
 /** Longer than a long weekend, and shorter than the pause between two weekends. */
@@ -46,7 +46,7 @@ function seriesIn(schedule: Schedule, zone: Zone, span: TimeSpan): ReadonlyMap<s
 }
 
 function shiftsOf(layer: Layer, holidays: readonly string[], zone: Zone, span: TimeSpan): readonly Shift[] {
-  const { dutyAt } = turnsOf(layer, holidays, zone);
+  const { dutyAt } = turnsOfLayer(layer, holidays, zone);
   const shifts: Shift[] = [];
   for (let { from } = span; from < span.until; ) {
     const { person, until } = dutyAt(from);

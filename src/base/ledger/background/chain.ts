@@ -10,7 +10,7 @@ type ChainStep = {
   /** When the previous step queued this one. A step without it begins the chain again. */
   readonly queuedAt?: Instant;
   /** Set this unless a schedule begins the chain again, and queue the first step with `queueKeptTask`. */
-  readonly isKept?: boolean;
+  readonly isStored?: boolean;
 };
 
 type NextStep = { readonly task: (queuedAt: Instant) => CommandTask; readonly pauseSeconds: number };
@@ -28,7 +28,7 @@ const TTL_SECONDS = (7 * DAY_MS) / 1_000;
  */
 export async function runChainStep(
   ports: KeptTaskPorts,
-  { kind, id = '', queuedAt, isKept }: ChainStep,
+  { kind, id = '', queuedAt, isStored }: ChainStep,
   work: () => Promise<NextStep | undefined>,
 ): Promise<void> {
   const { store, clock, queue } = ports;
@@ -47,7 +47,7 @@ export async function runChainStep(
   const waitSeconds = Math.max(0, Math.ceil((lastTurnAt - now) / 1_000));
   const delaySeconds = Math.min(waitSeconds + next.pauseSeconds, MAX_DELAY_SECONDS);
   // The task is queued first. Otherwise, the retry of a failed push would count as a duplicate.
-  if (isKept) await queueKeptTask(ports, next.task(now), delaySeconds);
+  if (isStored) await queueKeptTask(ports, next.task(now), delaySeconds);
   else await queue.push('commands', next.task(now), delaySeconds);
   await store.setMany(
     [

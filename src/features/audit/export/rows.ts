@@ -1,6 +1,7 @@
 import { type AccountId, emailOf, isExternal, isFormer, toPersonId } from '../../../base/shared/brand';
+import type { TextWithPeople } from '../../../base/shared/text/with-people';
 import type { Profiles } from '../../../site/people/profiles';
-import type { AuditLine, AuditText } from '../contract';
+import type { AuditLine } from '../contract';
 
 /** Maps each field of a JSON entry to its CSV column heading. */
 export const COLUMNS = {
@@ -56,7 +57,7 @@ export async function fetchNames(profiles: Pick<Profiles, 'fetchByIds'>, ids: re
   };
 }
 
-const toText = (text: AuditText, nameOf: NameOf): string =>
+const toText = (text: TextWithPeople, nameOf: NameOf): string =>
   text.map((part) => (typeof part === 'string' ? part : nameOf(part.person))).join('');
 
 export const toRow = (line: AuditLine, nameOf: NameOf): ExportRow => ({

@@ -1,9 +1,9 @@
 import { list } from '../../../base/shared/format';
+import type { TextWithPeople } from '../../../base/shared/text/with-people';
 import { asDirect } from '../../../clients/slack/remedies';
 import type { NotificationDetails, RecordHistory } from '../../../messaging/delivery/describe';
 import { type Evidence, evidenceIn } from '../../../messaging/delivery/history/evidence';
 import { PAST_REASONS } from '../../history/reasons';
-import type { AuditText } from '../contract';
 import type { DescriberFor, Description } from '../engine';
 
 const KINDS: Record<Evidence['kind'], string> = {
@@ -68,7 +68,7 @@ function describe(evidence: Evidence, details: NotificationDetails = {}): Descri
   };
 }
 
-function readerOf({ to, channel }: Evidence): AuditText[number] {
+function readerOf({ to, channel }: Evidence): TextWithPeople[number] {
   if (to !== undefined) return { person: to };
   return channel === undefined ? 'the channel' : `#${channel}`;
 }

@@ -325,7 +325,7 @@ describe('the reply to a refused click', () => {
 
     await click();
 
-    expect(told[0]).toContain('Baton asked a colleague, a colleague and 2 more.');
+    expect(told[0]).toContain('Baton asked a colleague, a colleague, a colleague and a colleague.');
     expect(log.events()).toContain('names-not-read');
   });
 
