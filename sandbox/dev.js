@@ -10,11 +10,13 @@ process.env.NODE_ENV = 'production';
 const RESTART_FOLDER = '.sandbox/restart';
 
 mkdirSync(RESTART_FOLDER, { recursive: true });
+console.log('Building the sandbox and Baton’s pages…');
 await Promise.all([
   buildOnSave('sandbox', requestRestart),
   buildOnSave('static/app', () => console.log('Baton’s pages have changed. Reload the browser.')),
   buildOnSave('sandbox/ui', () => console.log('The sandbox’s page has changed. Reload the browser.')),
 ]);
+console.log('Starting the sandbox. A new one first plays its company’s past…');
 serve();
 
 /** Resolves after the first good build. Vite prints the error of a failed one, and leaves the last good one in place. */

@@ -94,7 +94,7 @@ function slackUsersOf({ sandbox }: Site, { email }: Person): readonly { team: st
     .workspaces()
     .flatMap(({ teamId, authorized, members }) =>
       members
-        .filter((each) => authorized && each.email === email && !each.deleted)
+        .filter((each) => authorized && each.email === email && !each.deactivated)
         .map(({ userId }) => ({ team: teamId, user: userId })),
     );
 }

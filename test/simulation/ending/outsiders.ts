@@ -60,7 +60,7 @@ async function clickInSlack(site: Site): Promise<void> {
   const leavers = site.sandbox.jira.directory().people.flatMap(({ active, email }) => (active ? [] : [email]));
   for (const { teamId: team, members } of slack.workspaces().filter(({ authorized }) => authorized)) {
     const outsiders = members.filter(
-      ({ email, deleted }) => !deleted && !hasList(site, email) && !leavers.includes(email),
+      ({ email, deactivated }) => !deactivated && !hasList(site, email) && !leavers.includes(email),
     );
     for (const { userId: user, name } of outsiders) {
       const direct = slack
