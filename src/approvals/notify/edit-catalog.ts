@@ -58,7 +58,7 @@ export const EDIT_ENTRIES = {
   },
   'outdated-approved': {
     name: 'Outdated after the approval',
-    reader: 'Editors, contact person',
+    reader: 'Editors, requester or page owner',
     variables: [...COMMON, 'changes', 'approvedVersion'],
     label: 'Approval outdated',
     body: `{{#approvedVersion}}The page changed after version {{approvedVersion}} was approved.{{/approvedVersion}}{{^approvedVersion}}${CHANGED} after the approval.{{/approvedVersion}} Request approval again for the new version.`,
@@ -82,7 +82,7 @@ export const EDIT_ENTRIES = {
   },
   'sent-for-approval': {
     name: 'Edit sent for approval',
-    reader: 'Editors, contact person',
+    reader: 'Editors, requester or page owner',
     variables: COMMON,
     label: 'Sent for approval',
     body: MORE_MAY_FOLLOW,
@@ -91,7 +91,7 @@ export const EDIT_ENTRIES = {
   },
   'edit-resolved': {
     name: 'Notice about an edit, resolved',
-    reader: 'Editors, contact person',
+    reader: 'Editors, requester or page owner',
     variables: COMMON,
     label: 'Resolved',
     body: MORE_MAY_FOLLOW,
@@ -100,7 +100,7 @@ export const EDIT_ENTRIES = {
   },
   'not-approved': {
     name: 'Edit not approved',
-    reader: 'Editors, contact person',
+    reader: 'Editors, requester or page owner',
     variables: [...COMMON, 'result', 'comment', 'approvedVersion'],
     label: 'Not approved',
     body: '{{result}}{{#comment}} “{{comment}}”{{/comment}}\nEdit the page, or {{#approvedVersion}}restore version {{approvedVersion}}{{/approvedVersion}}{{^approvedVersion}}restore the approved text{{/approvedVersion}}.',
@@ -111,7 +111,7 @@ export const EDIT_ENTRIES = {
   },
   'text-restored': {
     name: 'Approved text restored',
-    reader: 'Editors, contact person',
+    reader: 'Editors, requester or page owner',
     variables: [...COMMON, 'approvedVersion'],
     label: 'Approval still needed',
     body: 'The page reads like {{#approvedVersion}}version {{approvedVersion}}{{/approvedVersion}}{{^approvedVersion}}the approved version{{/approvedVersion}} again, but its last request wasn’t approved. Request approval again.',

@@ -31,8 +31,8 @@ export const STATE_FIELD_VALUES: Readonly<Record<FieldState, string>> = {
 };
 
 /**
- * The value of the field Baton approval. Null without an approval. It usually matches the lozenge, but names an approved
- * direct request, and knows only what is recorded: the lozenge also says if Baton can't check the work item now.
+ * The value of the field Baton approval. Null without an approval. Unlike the lozenge, the field has its own value for
+ * an approved direct request, and keeps its last value while Baton can't open the work item to write it.
  */
 export function toStateFieldValue(approvals: readonly Approval[], archived?: readonly DefinitionId[]): string | null {
   const verdict = overallVerdictOf(approvals, AS_RECORDED, archived);

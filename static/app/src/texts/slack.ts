@@ -117,7 +117,7 @@ export const slackTexts = {
     switches: {
       actionButtons: {
         label: 'Action buttons',
-        note: 'Messages have Approve and Reject, not just a link.',
+        note: 'Messages have buttons such as Approve and Reject. Without them, they still show the content.',
       },
       titlesOnly: {
         label: 'Titles only',
