@@ -168,7 +168,7 @@ const ENFORCED: Readonly<Record<string, readonly number[]>> = {
     constant('src/features/audit/export/export.ts', 'MAX_ENTRIES.html'),
   ],
   'Approved values': [EXCERPT_CHARS, constant('src/approvals/core/content/approved.ts', 'MAX_CHARS')],
-  "Messages with several offers, in one work item's timeline or export": [
+  "Messages that offer several work items at once, in the timeline or export of one of them": [
     constant('src/assignments/core/transition.ts', 'KEPT_ROUNDS'),
   ],
 
@@ -209,8 +209,8 @@ const ENFORCED: Readonly<Record<string, readonly number[]>> = {
 
 const PLATFORM_LIMITS = ['Requests per minute', "Forge's store", 'Invocations of Baton, clicks in Slack included'];
 
-const rows = read('docs/reference/limits.md')
-  .split('\n\n')
+const rows = ['docs/reference/limits.md', 'docs/engineers/limits.md']
+  .flatMap((page) => read(page).split('\n\n'))
   .flatMap((block) => block.match(/^\|.*/gm)?.slice(2) ?? [])
   .map((line) => {
     const [, what = '', ...cells] = line.replace(/[*`]/g, '').split('|');

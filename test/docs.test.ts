@@ -50,7 +50,7 @@ it('explains exactly the warnings and errors that Baton logs', () => {
   // In src/forge/handlers.ts, `report` is `log.warn` or `log.error`, depending on the error.
   const logCall = /(?<=\b(?:log\.warn|log\.error|report)\(\s*')[\w-]+/g;
   const logged = globSync('src/**/*.ts').flatMap((file) => read(file).match(logCall) ?? []);
-  const [, section = ''] = read('docs/reference/log-events.md').split('## Warnings and errors in the logs');
+  const [, section = ''] = read('docs/engineers/log-events.md').split('## Warnings and errors in the logs');
   const firstCells = section.match(/^\| `[^|]+/gm) ?? [];
   const listed = firstCells.flatMap((cell) => cell.match(/[\w-]+/g) ?? []);
 

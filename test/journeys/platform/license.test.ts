@@ -7,7 +7,7 @@ import { read } from '../../support/help-desk';
 import { accepted, openStory, PEOPLE } from '../../support/story';
 
 const AS_SHIPPED = readFileSync('manifest.yml', 'utf8');
-/** The one change that docs/guides/set-up.md asks for before a listing. */
+/** The one change that docs/guides/deploy.md asks for before a listing. */
 const FOR_MARKETPLACE = AS_SHIPPED.replace('licensing:\n    enabled: false', 'licensing:\n    enabled: true');
 
 const STARTED = { outcome: 'succeeded', output: { state: 'pending' } };

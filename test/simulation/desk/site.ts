@@ -33,7 +33,7 @@ export type DeskRequest = {
   appointed: Set<Visitor>;
   /**
    * Deactivated while they had the seat. If they are named anew, Baton asks their address: see
-   * docs/reference/limits.md.
+   * docs/engineers/limits.md.
    */
   leavers: Set<Visitor>;
   isRestricted: boolean;

@@ -51,7 +51,7 @@ function unanswered(day: Day, all: readonly Observed[], sent: SentClick): string
   }).map((text) => `${operation.name}, which ${text}`);
 }
 
-/** A deadline can't see a click that the store hasn't taken, and the person is told so (docs/reference/limits.md). */
+/** A deadline can't see a click that the store hasn't taken, and the person is told so (docs/engineers/limits.md). */
 const wasWarned = ({ operation }: SentClick): boolean => operation.replies.some((text) => NOT_SAVED.test(text));
 
 const EXPIRED = /Too late: the (deadline|approval expired)/;

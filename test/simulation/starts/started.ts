@@ -88,7 +88,7 @@ function checkSpell(day: StartDay, series: Series, spell: Spell, own: readonly L
   }).map((text) => `${text} (due since ${new Date(spell.from).toISOString()})`);
 }
 
-/** "A lost start on an older page" in docs/reference/limits.md. */
+/** "A lost start on an older page" in docs/engineers/limits.md. */
 const isBeyondSearch = (day: StartDay, { subject }: Series, { fate, from }: Spell, own: readonly Listed[]): boolean =>
   fate === 'lost' &&
   subject.kind === 'page' &&
