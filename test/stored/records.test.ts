@@ -35,7 +35,7 @@ import { membersWithoutExample } from './members';
  * and `notices.jsonl` by 5bcd8685, as were a shift's reminder and an offer's closing email in `records.jsonl`.
  * Commit bdcd8190 wrote `waiting.jsonl`, and `more-records.jsonl` was selected from its runs to cover what those lack.
  * `members.jsonl` comes from runs of version 0.5.0. From its line 66 on, members that no run wrote were added by hand.
- * Commit 8699ac95a wrote `asking.jsonl`, and version 0.6.0 `editing.jsonl`.
+ * Commit 8699ac95a wrote `asking.jsonl`, version 0.6.0 `editing.jsonl`, and version 0.7.0 `titles.jsonl`.
  */
 const lines: readonly Line[] = [
   'records.jsonl',
@@ -50,6 +50,7 @@ const lines: readonly Line[] = [
   'members.jsonl',
   'asking.jsonl',
   'editing.jsonl',
+  'titles.jsonl',
 ].flatMap(readLines);
 
 /** Opens the record with the current code and writes it back. */

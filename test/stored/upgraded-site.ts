@@ -195,6 +195,25 @@ export const openEditingSite = (): Promise<UpgradedSite<string>> =>
     },
   });
 
+/**
+ * The three `titles` files are a whole site of version 0.7.0, with Titles only and without an email service. "Earlier
+ * order" was requested before that switch. Ben has approved a page that he edited, an outage has moved a deadline, and a
+ * last call is made. The assignees of two routed work items were removed, and Lea has left one of them unassigned. A
+ * mention of Dev waits to be reworded, and a click of Ben's is queued.
+ */
+export const openTitlesSite = (): Promise<UpgradedSite<string>> =>
+  takeOver({
+    name: 'titles',
+    world: WAITING_WORLD,
+    productsFile: 'titles-products.jsonl',
+    createdAt: START,
+    deployedAt: Date.parse('2026-10-12T15:50:06.000Z'),
+    async restoreSubjects({ sandbox }, deployedAt) {
+      sandbox.clock.advance(deployedAt - sandbox.clock.now());
+      return placesIn('titles-products.jsonl');
+    },
+  });
+
 function placesIn(file: string): (title: string) => Place {
   const places = new Map<unknown, Place>();
   for (const line of readJsonLines(file, sandboxLine)) {
