@@ -18,8 +18,8 @@ const texts = slackTexts.messages;
 type Key = keyof SlackSettings;
 type SwitchKey = { [K in Key]: SlackSettings[K] extends boolean ? K : never }[Key];
 
-/** The text of each on/off setting. The switches appear in this order. */
-const SWITCHES: Record<SwitchKey, { label: string; note: string }> = texts.switches;
+/** The text of each on/off setting. The switches appear in this order. `whileOn` follows the note of one that is on. */
+const SWITCHES: Record<SwitchKey, { label: string; note: string; whileOn?: string }> = texts.switches;
 
 /** The settings for what Slack messages offer, and for where approvers are asked by default. */
 export function Behavior({ slack }: { slack: SlackView }) {
@@ -62,7 +62,7 @@ export function Behavior({ slack }: { slack: SlackView }) {
               isOn={draft[key]}
               onChange={(isOn) => setDraft({ ...draft, [key]: isOn })}
             >
-              {SWITCHES[key].note}
+              {SWITCHES[key].note} {draft[key] && SWITCHES[key].whileOn}
             </Switch>
           ))}
         </div>
