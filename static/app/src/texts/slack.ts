@@ -117,13 +117,13 @@ export const slackTexts = {
     switches: {
       actionButtons: {
         label: 'Action buttons',
-        note: 'Without buttons, messages still show the content.',
+        note: 'Without buttons, messages still show content.',
       },
       titlesOnly: {
         label: 'Titles only',
-        note: 'Slack gets no descriptions, page text, field values, or file names.',
+        note: 'Keeps approvals’ content out of Slack.',
         whileOn:
-          'It still gets titles, notes, comments, questions, and personal links. Earlier messages change only when Baton updates them. Email and webhooks don’t change. Baton ensures that approvers decide on the current version, not that they read it.',
+          'Slack gets no descriptions, page text, field values, or file names. It still gets titles, notes, comments, questions, and personal links. Earlier messages change only when Baton updates them. Email and webhooks don’t change. Baton ensures that approvers decide on the current version, not that they read it.',
       },
       actWithoutLogin: {
         label: 'Actions without login',
