@@ -168,7 +168,7 @@ const ENFORCED: Readonly<Record<string, readonly number[]>> = {
     constant('src/features/audit/export/export.ts', 'MAX_ENTRIES.html'),
   ],
   'Approved values': [EXCERPT_CHARS, constant('src/approvals/core/content/approved.ts', 'MAX_CHARS')],
-  "Messages that offer several work items at once, in the timeline or export of one of them": [
+  'Messages that offer several work items at once, in the timeline or export of one of them': [
     constant('src/assignments/core/transition.ts', 'KEPT_ROUNDS'),
   ],
 
