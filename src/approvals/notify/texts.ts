@@ -185,8 +185,10 @@ function renderPageMention(approval: Approval, context: RenderContext): string {
   const name = isDirect(approval.definition) ? '' : `${approval.definition.name}: `;
   if (context.row.isRewordOwed && hasMentionEnded(approval, context.row))
     return `${name}This message no longer applies. For the current state, see Approvals, below the title.`;
+  // A mention has no heading, and only an expiry's text doesn't name its outcome.
+  const outcome = message.template.id === 'approval.expired' ? 'The approval has expired. ' : '';
   // The brief wording relies on a list of decisions below it, which a mention lacks.
-  return `${name}${renderMention({ ...message, briefValues: undefined }, context)}${callToAction}`;
+  return `${name}${outcome}${renderMention({ ...message, briefValues: undefined }, context)}${callToAction}`;
 }
 
 async function renderPublicComment(

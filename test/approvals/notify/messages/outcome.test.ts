@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import type { Vote } from '../../../../src/approvals/core/definition';
 import type { Approval } from '../../../../src/approvals/core/model';
 import { closingReason } from '../../../../src/approvals/notify/words/status';
-import { inComment, inMail, inSlack, noticeTo } from '../../../support/approval-messages';
+import { inComment, inMail, inMention, inSlack, noticeTo } from '../../../support/approval-messages';
 import { ADA, ALL, BEN, CLEO, decision, HOUR_MS, step, userStep, vote } from '../../../support/builders';
 import { reachedInTime, staffing, stepClock, TICK, voteClosing, voteFor } from '../../../support/commands';
 import { START } from '../../../support/fake-ports';
@@ -91,6 +91,9 @@ it.each<[string, string, Approval]>([
   const { subject, text } = await inMail(approval, noticeTo('outcome'));
 
   expect([subject.split(':')[0], text.split('\n\n')[1]]).toEqual([label, body]);
+  // A mention on a page has no heading, so its text has to name the outcome.
+  const named = { Approved: /approved/i, Rejected: /reject/i, Expired: /expired/, 'Vote closed': /won|wins|chose/ };
+  expect(inMention(approval, noticeTo('outcome'))).toMatch(named[label]);
 });
 
 it('says in the comment that the step was approved automatically at its deadline', () => {
