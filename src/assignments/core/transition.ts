@@ -135,9 +135,21 @@ export function startSearch(
   const started = set(endSearch(isHandOver ? rememberRule(transition) : transition), {
     asked: skipped,
     attention: replacesRelief ? { ...transition.next.attention, handled: undefined } : transition.next.attention,
-    search: { ...request, missed, since: transition.at, phase: { type: 'due' } },
+    search: {
+      ...request,
+      missed,
+      leadDueAt: leadDueAtOf(transition.next),
+      since: transition.at,
+      phase: { type: 'due' },
+    },
   });
   return emit(started, { type: 'assignment.requested', key: transition.next.item.key, ...request });
+}
+
+/** When the lead is to hear that the work item waits, unless they have heard already. */
+export function leadDueAtOf({ search, escalation }: Pick<Assignment, 'search' | 'escalation'>): Instant | undefined {
+  if (escalation !== undefined) return undefined;
+  return search?.phase.type === 'waiting' ? search.phase.escalateAt : search?.leadDueAt;
 }
 
 /** A hand-over can overwrite `routing`, so the holder's rule is saved in `heldUnder` for `restoreRule`. */

@@ -149,6 +149,8 @@ export const search = z.object({
   unconfirmed: maybeAccount,
   /** The people in `asked` whose offer ended without an answer. */
   missed: z.optional(z.array(account)),
+  /** When the search that this one replaced would have asked the lead. Kept until the first choice. */
+  leadDueAt: z.optional(instant),
   /** How many times the people in `missed` have been asked again. */
   newRounds: z.optional(z.number()),
   /**

@@ -10,6 +10,7 @@ import {
   assignHolder,
   endSearchKeepingHolder,
   escalate,
+  leadDueAtOf,
   reject,
   set,
   setSearch,
@@ -148,6 +149,7 @@ function storeRouting(transition: AssignmentTransition, attempt: SearchAttempt):
   return setSearch(set(transition, { routing, escalation: haveSameLeads(former, team) ? escalation : undefined }), {
     demand,
     release: undefined,
+    leadDueAt: undefined,
     hiddenFrom: hidden.length === 0 ? undefined : hidden,
     cause: search.cause === 'created' && holder !== undefined ? 'take-back' : search.cause,
     phase: isSameRule ? search.phase : { type: 'due' },
@@ -340,9 +342,9 @@ function leadDueAt(transition: AssignmentTransition, { search: before, team }: S
   if (escalation !== undefined) return undefined;
   if (beginsNewRound(transition) || search?.cause === 'unattended') return transition.at;
   if (search?.phase.type === 'waiting') return search.phase.escalateAt;
-  // The wait goes on in the fallback pool, whose lead may have other hours.
-  const formerWait = before.isFallback && before.phase.type === 'waiting' ? before.phase : undefined;
-  return formerWait && Math.max(formerWait.escalateAt, nextAtWork(team, team.lead));
+  // The wait goes on in a new search, or under another rule or pool, whose lead may have other hours.
+  const formerTime = leadDueAtOf({ search: before });
+  return formerTime && Math.max(formerTime, nextAtWork(team, team.lead));
 }
 
 const canFallBackTo = (fallback: Team | undefined, { team, rule }: SearchAttempt): boolean =>
