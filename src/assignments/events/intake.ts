@@ -15,7 +15,7 @@ import { close } from '../core/jira/observe';
 import { applyReport, createFromReport, type ItemReport, scheduleSlaRead } from '../core/jira/report';
 import { type AssignmentCommandTime, type AssignmentTransition, begin } from '../core/transition';
 import { dueAt } from '../core/waiting/due';
-import { isHeldOutsideRules } from '../core/waiting/stranded';
+import { isStranded } from '../core/waiting/stranded';
 import { parseSpace, spaceRef } from '../definition/space-row';
 import type { Tables } from '../definition/tables';
 import type { Assignment } from '../schema/assignment-schema';
@@ -177,7 +177,7 @@ function markApprovalChanged(
 
 /** Edits matter for open work that Baton routes, and for work that arrived with an assignee while routing was on. */
 const dependsOnEdits = (assignment: Assignment, space: RoutedSpace | undefined): boolean =>
-  dependsOnFacts(assignment) || (space?.isOn === true && isHeldOutsideRules(assignment, space.since));
+  dependsOnFacts(assignment) || (space?.isOn === true && isStranded(assignment, space.since));
 
 const updateFromReport = (
   report: ItemReport,
@@ -189,7 +189,9 @@ const updateFromReport = (
     const applied = applyReport(transition, report);
     // Even an outdated report counts as an edit, because a newer event about another field says nothing about this one.
     const latest = applied ?? transition;
-    const mustMatchAgain = dependsOnEdits(latest.next, space) && hasRelevantEdit(latest.next);
+    // Work without a rule needs one once its assignee is removed, because the rule names the lead who hears of it.
+    const needsRule = latest.next.routing === undefined && latest.next.released !== transition.next.released;
+    const mustMatchAgain = dependsOnEdits(latest.next, space) && (needsRule || hasRelevantEdit(latest.next));
     return mustMatchAgain ? markUnmatched(latest, { at: report.item.updatedAt, fields: report.editedFields }) : applied;
   },
 });

@@ -10,7 +10,8 @@ import { watchAbsentHolder } from './absent-holder';
 
 /**
  * Work that arrived with an assignee is "stranded": no rule was applied, so it has no pool and no lead. A rule "adopts"
- * it only once there is something to watch, such as an SLA, because that costs a write to Jira.
+ * it only once there is something to watch, such as an SLA, because that costs a write to Jira. It also adopts work
+ * whose assignee a person has removed, so that a lead hears of it.
  */
 
 type Facts = { readonly rules?: RulesInForce; readonly isLicensed: boolean; readonly item?: ItemFacts };
@@ -19,10 +20,16 @@ type Facts = { readonly rules?: RulesInForce; readonly isLicensed: boolean; read
 export const isHeldOutsideRules = ({ holder, routing, search, closed, item }: Assignment, since: number): boolean =>
   holder !== undefined && (routing ?? search ?? closed) === undefined && item.createdAt >= since;
 
+/** Whether the work item is held outside the rules, or was until a person removed its assignee in Jira. */
+export function isStranded(assignment: Assignment, since: number): boolean {
+  const { holder, released, routing, search, closed, item } = assignment;
+  if (holder !== undefined) return isHeldOutsideRules(assignment, since);
+  return released?.isInJira === true && (routing ?? search ?? closed) === undefined && item.createdAt >= since;
+}
+
 /** The rule whose pool would take over stranded work. Undefined unless the work item was just read. */
 export function standbyRuleOf(assignment: Assignment, { rules, isLicensed, item }: Facts): Match | undefined {
-  if (!rules || !item || !isLicensed || assignment.postponed || !isHeldOutsideRules(assignment, rules.since))
-    return undefined;
+  if (!rules || !item || !isLicensed || assignment.postponed || !isStranded(assignment, rules.since)) return undefined;
   const match = rules.switched.match(item);
   return match?.rule.mode === 'shadow' ? undefined : match;
 }
@@ -60,13 +67,27 @@ const setsDueTime = ({ rule }: Match, assignment: Assignment): boolean =>
 /** Adopts stranded work if it needs watching. Otherwise, only stores its facts, to recognize the next change. */
 export function adoptStranded(transition: AssignmentTransition, facts: Facts, roster: Roster): AssignmentTransition {
   const { rules, item } = facts;
-  if (!rules || transition.next.postponed || !isHeldOutsideRules(transition.next, rules.since)) return transition;
+  if (!rules || transition.next.postponed || !isStranded(transition.next, rules.since)) return transition;
+  if (transition.next.holder === undefined) return adoptEmptied(transition, { ...facts, rules }, roster);
   const match = standbyRuleOf(transition.next, facts);
   if (match === undefined) return markMatched(transition, { rules, item, match });
   const home = homeRuleOf(transition, facts, match);
   const adoptingRule = { ...(home ?? match), table: rules.version, isFormer: home !== undefined };
   const adopted = adoptUnderRule(transition, adoptingRule, roster);
   return adopted.next.routing === undefined ? markMatched(transition, { rules, item, match }) : adopted;
+}
+
+/** Gives the work a pool and a lead, so that `watchEmptied` takes over. */
+function adoptEmptied(
+  transition: AssignmentTransition,
+  facts: Facts & { readonly rules: RulesInForce },
+  { teams }: Roster,
+): AssignmentTransition {
+  const { rules, item } = facts;
+  const match = standbyRuleOf(transition.next, facts);
+  const team = match && teams.get(match.rule.pool);
+  if (match === undefined || team === undefined) return markMatched(transition, { rules, item, match });
+  return set(transition, { routing: routingOf(rules.version, match, team) });
 }
 
 /** A time to start applies only to newly assigned work, so adding one to a rule doesn't remind existing holders. */
