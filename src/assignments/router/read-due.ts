@@ -100,9 +100,12 @@ async function mayHaveNewSla(run: RouterRun, item: AssignedItem, search: HolderS
   return Boolean(space?.slaFields?.length);
 }
 
-/** Whether the rule that matched is from another version of the rules, or its pool has been switched off. */
-async function isRuleOutdated(run: RouterRun, { routing, item }: Assignment): Promise<boolean> {
+/** Whether the applied rule is from another version of the rules, its pool is off, or a skipped rule's pool is on again. */
+async function isRuleOutdated(run: RouterRun, { routing, matched, search, item }: Assignment): Promise<boolean> {
   const { space } = await run.loadTable(item.space);
   if (routing?.table !== space?.tableVersion) return true;
-  return poolPosition(await run.listPools(), routing?.pool) === 'off';
+  const pools = await run.listPools();
+  if (poolPosition(pools, routing?.pool) === 'off') return true;
+  const wasSkipped = matched?.rule !== undefined && matched.rule !== routing?.rule && !(search && isPassedOn(search));
+  return wasSkipped && poolPosition(pools, matched.pool) === 'on';
 }

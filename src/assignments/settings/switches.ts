@@ -57,7 +57,8 @@ export function createSwitchCalls(deps: SwitchDeps) {
         if (!(await pools.setSwitch(pool, position, accountId)))
           return refused('This pool was archived. Reload the page.');
         await assignments.queueReview({ pool });
-        for (const space of await findSpacesThatDefer(deps, pool)) await assignments.queueReview({ space });
+        for (const space of await findSpacesToReview(deps, pool, position === 'on'))
+          await assignments.queueReview({ space });
         return answered(null);
       },
     }),
@@ -67,11 +68,16 @@ export function createSwitchCalls(deps: SwitchDeps) {
 export type SwitchCalls = ReturnType<typeof createSwitchCalls>;
 
 /**
- * Finds the spaces that use the pool and have a "not yet" rule. The work that such a rule holds back belongs to no
- * pool, so reviewing the pool would miss it.
+ * Finds the spaces with work that reviewing the pool would miss. Work that a "not yet" rule holds back belongs to no
+ * pool. Work that arrived while the pool was off may wait in a later rule's pool.
  */
-async function findSpacesThatDefer({ pools, tables }: SwitchDeps, pool: string): Promise<readonly string[]> {
+async function findSpacesToReview(
+  { pools, tables }: SwitchDeps,
+  pool: string,
+  isOn: boolean,
+): Promise<readonly string[]> {
   const spaceIds = (await pools.list()).find((each) => each.id === pool)?.spaces ?? [];
+  if (isOn) return spaceIds;
   const found = await inParallel(1, spaceIds, async (spaceId) => {
     const space = await tables.loadSpace(spaceId);
     const saved = space && (await tables.loadVersion(spaceId, space.tableVersion));

@@ -71,7 +71,7 @@ describe('work whose assignee is removed in Jira', () => {
     return { desk, id, listed };
   }
 
-  it.each(Object.entries({ accepted: undefined, started }))(
+  it.each(Object.entries({ ...WAYS, started }))(
     'goes on the lead’s list after the time to accept if it was %s',
     async (_how, hold) => {
       const { desk, id, listed } = await givenEmptied(hold);
@@ -117,6 +117,14 @@ describe('work whose assignee is removed in Jira', () => {
     expect([desk.asked(id), desk.assignee(id)]).toEqual(['chloe', undefined]);
   });
 
+  it('is offered to the person on call if it came with its assignee, and becomes urgent', async () => {
+    const { desk, id } = await givenEmptied(WAYS['created with an assignee']);
+
+    await desk.raise(id);
+
+    expect([desk.asked(id), desk.assignee(id)]).toEqual(['chloe', undefined]);
+  });
+
   it('is offered to the person on call if it became urgent just before', async () => {
     const { desk, id } = await givenEmptied(heldAnd((held, heldId) => held.raise(heldId)));
 
@@ -139,6 +147,45 @@ describe('work whose assignee is removed in Jira', () => {
     const off = applySpaceSwitch(begin(desk.state(id), { at: 0, sequence: 99 }), false);
 
     expect(isEmptied(applySpaceSwitch(off, true).next)).toBe(true);
+  });
+});
+
+describe('work that waits because everyone is full', () => {
+  const RESTARTS: Record<string, (desk: Awaited<ReturnType<typeof givenDesk>>, id: string) => Promise<unknown>> = {
+    'someone routes it again': (desk, id) => desk.act(id, 'eva', { type: 'route-again' }),
+    'new rules are published': (desk) => desk.rules([{ name: 'Renamed', pool: desk.poolId, acceptMinutes: 30 }]),
+  };
+
+  it.each(Object.entries(RESTARTS))('reaches the lead on time if %s meanwhile', async (_how, restart) => {
+    const pool = { people: [{ id: ANA, capacity: 1 }], hours: OFFICE_HOURS };
+    const desk = await givenDesk({ startAt: berlin(FRIDAY, '13:00'), pool });
+    await desk.rules([{ pool: desk.poolId, acceptMinutes: 30 }]);
+    await desk.held();
+    const id = await desk.report();
+    await desk.until(berlin(FRIDAY, '13:25'));
+
+    await restart(desk, id);
+    await desk.until(berlin(FRIDAY, '13:28'));
+    expect(desk.told('lea')).toEqual([]);
+    await desk.until(berlin(FRIDAY, '13:40'));
+
+    expect(desk.told('lea')).toEqual([expect.stringContaining('Assignee needed')]);
+  });
+
+  it('returns to its own pool when that is switched on again', async () => {
+    const desk = await givenDesk({ pool: { people: [{ id: ANA, capacity: 1 }] } });
+    const billing = await desk.pool({ name: 'Billing', people: [{ id: EVA }] });
+    await desk.rules([{ name: 'Billing', when: is('label', 'billing'), pool: billing }, { pool: desk.poolId }]);
+    await desk.held();
+    const turn = (position: string) => desk.after(desk.story.admin('pools/switch', { id: billing, position }));
+    await turn('off');
+    const id = await desk.report({ labels: ['billing'] });
+    await desk.story.hours(0.4);
+    expect(desk.asked(id)).toBeUndefined();
+
+    await turn('on');
+
+    expect(desk.asked(id)).toBe('eva');
   });
 });
 
