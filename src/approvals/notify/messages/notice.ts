@@ -252,8 +252,9 @@ export function unavailable(source: MessageSource): ApprovalMessage {
         ? phrase`${{ person }}: Not available.`
         : phrase`${{ person }}: Not available, back on ${{ at, slackFormat: '{date_short}' }}.`,
     );
+  // The names begin a sentence, so a stand-in who is among them is named too.
   const waiting = namesFor(
-    row.recipient,
+    undefined,
     absences.map(({ id }) => id),
   );
   const message = say(source, 'unavailable', { waiting, isDirect: isDirect(approval.definition) });
