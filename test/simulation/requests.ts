@@ -62,7 +62,7 @@ function toDirect({ place, requester }: Plan, random: Random): Plan {
 }
 
 const WHY_EMAILED =
-  /because (you(’re asked to decide| were asked to decide| requested the approval| (own|edited) the page)|the person it was meant for)/;
+  /because (you(’re asked to decide| were asked to decide| requested the approval| (own|edited) the page)|the person it was meant for)|This was meant for /;
 
 /** An email names its approval's definition, unless that is the built-in one. */
 export function isEmailAbout(plan: string, text: string, plans: readonly Plan[]): boolean {

@@ -30,6 +30,7 @@ const UNTIL_FINAL_MS = HOUR_MS;
 
 /** A day has passed by then. */
 const IDLE_ROUNDS_TO_REMIND = 4;
+const LONGEST_UNREMINDED_MS = 4 * DAY_MS;
 
 export async function playEnding(snapshot: Snapshot, options: SiteOptions): Promise<Ending> {
   const site = await openCopy(snapshot, options);
@@ -74,10 +75,16 @@ async function playRounds(site: Site): Promise<void> {
   const lists = colleagues.map(() => random.pick<List>(['My work', 'App Home']));
   const begunAt = site.sandbox.clock.now();
   let idleRounds = 0;
+  let remindedAt = begunAt;
   for (let round = 0; round < MAX_ROUNDS && approvalsOn(site).some(isOpen); round += 1) {
     idleRounds = (await playRound(site, lists)) ? 0 : idleRounds + 1;
     if (idleRounds > PAUSES_MS.length || site.sandbox.clock.now() - begunAt > LONGEST_MS) break;
-    if (idleRounds === IDLE_ROUNDS_TO_REMIND) await remindExternals(site);
+    // Another approval's renewals can keep the site from ever being idle for that long.
+    const isLongAgo = site.sandbox.clock.now() - remindedAt > LONGEST_UNREMINDED_MS;
+    if (idleRounds === IDLE_ROUNDS_TO_REMIND || isLongAgo) {
+      await remindExternals(site);
+      remindedAt = site.sandbox.clock.now();
+    }
     await pass(site, PAUSES_MS[idleRounds - 1] ?? MINUTE_MS);
   }
   count(site, 'day with open approvals');

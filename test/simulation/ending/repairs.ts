@@ -28,7 +28,8 @@ export async function chooseAnother(visit: Visit, approver: string): Promise<boo
 export const causeOf = (step: StepView | undefined): string =>
   (step?.deadlock ?? '').replace(/\. .*/, '').replace(/^.*? has /, '');
 
-export const advisesRestart = ({ deadlock = '' }: StepView): boolean => deadlock.includes('the requester can restart');
+export const advisesRestart = ({ deadlock = '' }: StepView): boolean =>
+  /(the requester|you) can restart/.test(deadlock);
 
 async function repair(visit: Visit, shown: StepView, step: number): Promise<boolean> {
   if (advisesRestart(shown)) return act(visit, { type: 'restart', editMark: visit.approval.editMark });

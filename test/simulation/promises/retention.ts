@@ -19,8 +19,8 @@ export async function passRetention({
   const before = recordsIn(sandbox);
   const { assignments } = workRecordsIn(sandbox);
   const postsBefore = TEAMS.map((team) => sandbox.slack.messages(team).length);
-  // The second daily run finds the approvals that lapsed during the first.
-  for (const ms of [KEPT_MS + DAY_MS, DAY_MS, 60_000]) {
+  // The later daily runs find the approvals that lapsed meanwhile. One that is due for renewal takes a day longer.
+  for (const ms of [KEPT_MS + DAY_MS, DAY_MS, DAY_MS, 60_000]) {
     sandbox.clock.advance(ms);
     await sandbox.drain();
   }

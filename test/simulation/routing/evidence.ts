@@ -67,7 +67,7 @@ export const isChoice = ({ outcome = '' }: WorkEvent): boolean =>
 export function isInterruption(events: readonly WorkEvent[], index: number): boolean {
   const { type, because = '', who } = events[index] ?? {};
   if (type !== 'rejected' || !['off-shift', 'away'].includes(because)) return false;
-  const choice = events.slice(0, index).findLast((each) => each.to === who);
+  const choice = events.slice(0, index).findLast((each) => each.to === who && each.type !== 'page-ended');
   return choice !== undefined && isChoice(choice) && choice.why !== 'named';
 }
 
