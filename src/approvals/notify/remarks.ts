@@ -4,7 +4,7 @@ import { stepLabel } from '../../base/shared/steps/step-names';
 import { NEVER } from '../../base/time/instant';
 import { type Phrase, phrase } from '../../messaging/templates/phrase';
 import type { Review } from '../../messaging/templates/review';
-import { isWithheld } from '../../site/subjects/core/withheld';
+import { isWithheld } from '../../site/subjects/core/values/withheld';
 import { answererOf, internalQuestionsOf } from '../core/commands/questions';
 import { approvedBaselineFor } from '../core/content/baselines';
 import {

@@ -48,7 +48,7 @@ import { listEntryIn } from './planning/list-entry';
 import { hasMentionEnded } from './planning/mentions';
 import { asLatestRequest, closedLine, openLine } from './slack/line';
 import { renderMessage } from './slack/message';
-import { type SlackView, slackView } from './slack/view';
+import { slackView, type ViewForSlack } from './slack/view';
 import { toSubjectProperties } from './subject/state-property';
 import { trialComment, trialProperties } from './subject/trial-writes';
 import { colleaguesAddresses } from './words/addresses';
@@ -98,7 +98,7 @@ type PreparedMessage = ExternalMailOptions & { message: ApprovalMessage; context
 
 type Surface =
   | { readonly isEmail: true; readonly view: View<Approval>; readonly behavior?: undefined }
-  | { readonly isEmail: false; readonly view: SlackView<Approval>; readonly behavior: SlackBehavior };
+  | { readonly isEmail: false; readonly view: ViewForSlack<Approval>; readonly behavior: SlackBehavior };
 
 export const createTexts =
   (deps: Deps) =>
@@ -243,7 +243,7 @@ const announcesOutcome = (row: Notification): boolean =>
 const viewFor = (approval: Approval, row: Notification): View<Approval> =>
   approvalView(redactIfOutside(approval, row), accessIn(row));
 
-const slackViewFor = (approval: Approval, row: Notification, behavior: SlackBehavior): SlackView<Approval> =>
+const slackViewFor = (approval: Approval, row: Notification, behavior: SlackBehavior): ViewForSlack<Approval> =>
   slackView(viewFor(approval, row), behavior);
 
 /** Jira's own words for a failed action can quote a field's value. The Approvals panel still has them. */

@@ -26,7 +26,7 @@ import type { ApprovalCard } from '../notify/card';
 import { excerptOf } from '../notify/messages/excerpt';
 import { openButton } from '../notify/slack/buttons';
 import { fieldBlocks, namedInFields } from '../notify/slack/fields';
-import type { SlackView } from '../notify/slack/view';
+import type { ViewForSlack } from '../notify/slack/view';
 import { colleaguesAddresses } from '../notify/words/addresses';
 import { noteLabel } from '../notify/words/changed';
 import { withVersion } from '../notify/words/sections';
@@ -67,7 +67,7 @@ export function peopleInTimeline(approval: Approval): readonly PersonId[] {
 
 /** The "View details" modal: what was requested, what has changed, the timeline of steps, and a link to the subject. */
 export function renderDetails(
-  approval: SlackView<Approval>,
+  approval: ViewForSlack<Approval>,
   timeline: TimelineData,
   card: Partial<ApprovalCard> = {},
 ): ModalView {

@@ -14,7 +14,7 @@ import { cardOf } from '../notify/card';
 import { approvalView } from '../notify/hidden';
 import { waitingView } from '../notify/inbox';
 import { reviewButton } from '../notify/slack/buttons';
-import { type SlackView, slackTaskView, slackView } from '../notify/slack/view';
+import { slackTaskView, slackView, type ViewForSlack } from '../notify/slack/view';
 import { DECISION_KINDS } from '../schema/submission-schema';
 import { renderDetails } from './details';
 import { answerView, questionView, reassignForm, renderDecisionForm } from './form-views';
@@ -119,7 +119,7 @@ function requestForm(selected: FormContent['selected']): SlackExample {
 }
 
 /** The Home tab also has the buttons of a request. */
-function lists(approval: SlackView<Approval>, step: OpenStep, at: Instant): readonly SlackExample[] {
+function lists(approval: ViewForSlack<Approval>, step: OpenStep, at: Instant): readonly SlackExample[] {
   const waiting = waitingView({ type: 'decide', approval, index: 0, step, approver, token: approval.id }, 'yes');
   const tasks = [toTask(slackTaskView(waiting, DEFAULT_SETTINGS), account)];
   const inbox = { tasks, requests: [toRequest(approval)] };

@@ -32,7 +32,7 @@ import { FORMS } from '../notify/slack/actions';
 import { COMMENT, OPTIONS, PERSON, REASON, SECOND_STEP } from '../notify/slack/answers';
 import { endsText } from '../notify/slack/buttons';
 import { fieldBlocks, namedInChanges, namedInFields } from '../notify/slack/fields';
-import type { SlackView } from '../notify/slack/view';
+import type { ViewForSlack } from '../notify/slack/view';
 import {
   CONFIRM_TITLE,
   CONFIRM_VOTE_TITLE,
@@ -57,7 +57,7 @@ const COMMENT_LABEL: Record<DecisionKind, string> = {
 };
 
 export async function renderDecisionForm(
-  approval: SlackView<Approval>,
+  approval: ViewForSlack<Approval>,
   seat: Seat,
   { kind, by, change, sections = [] }: { kind: DecisionKind; by: PersonId } & CardChanges,
   findPeople: (ids: readonly PersonId[]) => Promise<People>,
@@ -165,7 +165,7 @@ const SECOND_STEP_INPUT: InputBlock = {
   element: { type: 'checkboxes', action_id: SECOND_STEP, options: [{ text: label('Reassign anyway'), value: 'yes' }] },
 };
 
-export const reassignForm = ({ subject, steps }: SlackView<Approval>): ModalView => ({
+export const reassignForm = ({ subject, steps }: ViewForSlack<Approval>): ModalView => ({
   type: 'modal',
   title: title(FORMS['reassign-approval'].title),
   submit: label('Reassign'),
@@ -187,7 +187,7 @@ export const reassignForm = ({ subject, steps }: SlackView<Approval>): ModalView
   ],
 });
 
-export function questionView(approval: SlackView<Approval>): ModalView {
+export function questionView(approval: ViewForSlack<Approval>): ModalView {
   const { subject, access } = approval;
   const hints = [
     ...(isForCustomer(approval, 'ask') ? [publicWordsText(undefined, 'question')] : []),
@@ -210,7 +210,7 @@ const readersText = ({ subject }: Approval): string =>
 
 export function answerView(
   text: string | undefined,
-  approval: SlackView<Approval>,
+  approval: ViewForSlack<Approval>,
   { isInternal }: Pick<Question, 'isInternal'>,
 ): ModalView {
   const hint = isInternal ? readersText(approval) : 'It goes by email to someone outside your company.';

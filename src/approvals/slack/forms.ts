@@ -26,12 +26,12 @@ import type { FormId } from '../notify/slack/actions';
 import { type ClickContext, refused } from '../notify/slack/answers';
 import { namedInChanges } from '../notify/slack/fields';
 import { answerFormMetadata, formMetadata, seenIn } from '../notify/slack/seen';
-import { type SlackContentPolicy, type SlackView, slackView } from '../notify/slack/view';
+import { type SlackContentPolicy, slackView, type ViewForSlack } from '../notify/slack/view';
 import { peopleInTimeline, renderDetails } from './details';
 import { answerView, questionView, reassignForm, renderDecisionForm } from './form-views';
 
 /**
- * Decides whether a person may open a form, and what it may show them. A `SlackView` is the approval without what its
+ * Decides whether a person may open a form, and what it may show them. A `ViewForSlack` is the approval without what its
  * reader may not see, or Slack may not get. `form-views.ts` and `details.ts` draw the forms.
  */
 
@@ -136,7 +136,7 @@ async function resolveReaderView(
   approval: Approval,
   reader: PersonId,
   { access, policy }: Pick<FormContext, 'access' | 'policy'>,
-): Promise<SlackView<Approval>> {
+): Promise<ViewForSlack<Approval>> {
   if (isExternal(reader)) return slackView(approvalView(approval, 'no'), policy);
   const { subject, requester, steps } = approval;
   const hasOwnRole = requester === reader || steps.some(({ approvers }) => approvers.some(({ id }) => id === reader));
@@ -155,7 +155,7 @@ export async function checkDetailsAccess(
   approval: Approval,
   { by, message }: Pick<UserAction, 'by' | 'message'>,
   formContext: Pick<FormContext, 'access' | 'policy'>,
-): Promise<Result<SlackView<Approval>, RefusedClick>> {
+): Promise<Result<ViewForSlack<Approval>, RefusedClick>> {
   if (isDeleted(approval)) return err(refused('not-found'));
   if (message?.recipient === undefined && !isParticipant(approval, by)) return err(refused('not-involved'));
   const view = await resolveReaderView(approval, by, formContext);

@@ -46,7 +46,7 @@ import { passedStepNotes } from '../notify/messages/passed-steps';
 import { WHERE_OUTSIDERS_DECIDE } from '../notify/slack/answers';
 import { button, messageButtons, openButton, readButtons, remindButton, restartButton } from '../notify/slack/buttons';
 import { blockIdOf, listBlockId } from '../notify/slack/seen';
-import { type SlackContentPolicy, type SlackView, slackTaskView, slackView } from '../notify/slack/view';
+import { type SlackContentPolicy, slackTaskView, slackView, type ViewForSlack } from '../notify/slack/view';
 import { answerNotes, type NoteOptions } from '../notify/words/answer-notes';
 import { dueDayOf } from '../notify/words/due';
 import { sectionsToVouchFor, withVersion } from '../notify/words/sections';
@@ -122,7 +122,7 @@ const inOneLine = (lines: readonly Sentence[]): Sentence | undefined =>
   lines.length === 0 ? undefined : (nameOf, quote) => lines.map((line) => line(nameOf, quote)).join(' ');
 
 /** The inbox entry for something that the person has to do. */
-export function toTask(waiting: SlackView<WaitingApproval>, account: AccountId): OpenTask {
+export function toTask(waiting: ViewForSlack<WaitingApproval>, account: AccountId): OpenTask {
   const { approval, step } = waiting;
   const { subject, requester } = approval;
   const instructions = instructionsOf(waiting);
@@ -239,7 +239,7 @@ const toSentences = (lines: readonly string[]): readonly Sentence[] =>
   lines.filter((line) => line !== '').map((line) => toSentence(splitAtPeople(line), slackDate));
 
 /** The inbox entry for a person's own request. It shows the first step in which they could remind someone. */
-export function toRequest(approval: SlackView<Approval>): OwnRequest {
+export function toRequest(approval: ViewForSlack<Approval>): OwnRequest {
   const { id, subject, steps, requester } = approval;
   const index = steps.findIndex(
     (step, each) => step.approvers.some(isUndecided) && canRemindIn(approval, each, requester),

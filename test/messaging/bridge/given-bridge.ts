@@ -234,7 +234,7 @@ export function givenBridge(setting: Setting = {}) {
     remarks: { loadChangeRequestComment: async () => undefined, loadComments: async () => new Map() },
   });
   const noDialog = () => Promise.reject(new Error('the journeys test the dialog'));
-  const connections = { all: async () => ({ settings: setting.behavior ?? DEFAULT_BEHAVIOR }) };
+  const connections = { all: async () => ({ settings: { ...DEFAULT_BEHAVIOR, ...setting.behavior } }) };
   const clicks = createApprovalClicks({
     connections,
     upkeep: { readAndRefresh: noDialog, extendLimitsForPause: async (record) => record },

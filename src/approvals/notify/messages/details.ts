@@ -2,7 +2,7 @@ import type { Notification } from '../../../messaging/core/model';
 import { readsFromOutside } from '../../../messaging/core/stored-access';
 import type { Phrase } from '../../../messaging/templates/phrase';
 import { splitAtPeople } from '../../../site/subjects/core/person-token';
-import { isWithheld } from '../../../site/subjects/core/withheld';
+import { isWithheld } from '../../../site/subjects/core/values/withheld';
 import { nameOf, toSingleLine } from '../../core/fields/field-text';
 import { currentFields } from '../../core/fields/fields';
 import type { Approval } from '../../core/model';

@@ -14,7 +14,7 @@ import { deciderOf, isUndecided } from '../../core/steps/steps';
 import { DECISION_LABEL } from '../../core/verdict/labels';
 import { DECIDED } from '../../core/words';
 import { changesText, refusalText, staleText } from '../words/refusals';
-import type { SlackView } from './view';
+import type { ViewForSlack } from './view';
 
 /**
  * What Baton answers when it refuses a click in Slack. A `Sentence` is a function that returns the text once it is
@@ -46,7 +46,7 @@ export type ClickContext = {
   readonly step: number;
   readonly by: PersonId;
   /** With this, a refusal names the changes since the content `seen`. Set it only for a person with confirmed access. */
-  readonly since?: { readonly seen: string; readonly view: SlackView<Approval> };
+  readonly since?: { readonly seen: string; readonly view: ViewForSlack<Approval> };
 };
 type NameOf = (id: PersonId) => string;
 

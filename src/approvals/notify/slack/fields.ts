@@ -9,13 +9,13 @@ import type { ChangeSection } from '../../../site/subjects/core/comparison/chang
 import { peopleIn, withNames } from '../../../site/subjects/core/person-token';
 import type { Approval, FieldValue } from '../../core/model';
 import { fieldLines, missingNote } from '../words/conditions';
-import type { SlackView } from './view';
+import type { ViewForSlack } from './view';
 
 export const namedInFields = (approval: Approval): readonly AccountId[] => fieldLines(approval).flatMap(peopleIn);
 
 /** Renders the field values that requests show, for a form or the details modal. */
 export function fieldBlocks(
-  approval: SlackView<Approval>,
+  approval: ViewForSlack<Approval>,
   people: People,
   earlier?: readonly FieldValue[],
 ): KnownBlock[] {

@@ -1,8 +1,8 @@
 import type { SlackBehavior } from '../../../messaging/core/delivery';
 import type { ContentChange, Fingerprint } from '../../../site/subjects/core/model';
 import type { Undecided } from '../../../site/subjects/core/undecided';
+import { createWithholder } from '../../../site/subjects/core/values/withheld';
 import type { View } from '../../../site/subjects/core/view';
-import { createWithholder } from '../../../site/subjects/core/withheld';
 import type { FileList } from '../../core/content/attachments';
 import type { Baseline } from '../../core/content/baselines';
 import { fieldChanges } from '../../core/fields/field-changes';
@@ -11,7 +11,7 @@ import type { WaitingApproval } from '../inbox';
 import type { KeptWithTitlesOnly } from '../kept';
 
 /**
- * Everything that Slack shows of an approval is drawn from a `SlackView`. With the site's setting "Titles only", the
+ * Everything that Slack shows of an approval is drawn from a `ViewForSlack`. With the site's setting "Titles only", the
  * view has no description, page text, changed word, field value, or file name. It still knows which parts changed and
  * which files came late, so that every warning can be worded, and its `seen` marks are those of the whole approval.
  */
@@ -19,16 +19,16 @@ import type { KeptWithTitlesOnly } from '../kept';
 declare const forSlack: unique symbol;
 
 /** One reader's view, further limited to what the site lets Slack have. Only this file creates one. */
-export type SlackView<T> = View<T> & { readonly [forSlack]: true };
+export type ViewForSlack<T> = View<T> & { readonly [forSlack]: true };
 
 export type SlackContentPolicy = Pick<SlackBehavior, 'titlesOnly'>;
 
-export const slackView = (view: View<Approval>, { titlesOnly }: SlackContentPolicy): SlackView<Approval> =>
-  (titlesOnly ? { ...view, ...withTitlesOnly(view) } : view) as SlackView<Approval>;
+export const slackView = (view: View<Approval>, { titlesOnly }: SlackContentPolicy): ViewForSlack<Approval> =>
+  (titlesOnly ? { ...view, ...withTitlesOnly(view) } : view) as ViewForSlack<Approval>;
 
 /** The same for an entry of a person's list. */
-export const slackTaskView = (view: View<WaitingApproval>, policy: SlackContentPolicy): SlackView<WaitingApproval> =>
-  (policy.titlesOnly ? { ...view, approval: withTitlesOnly(view.approval) } : view) as SlackView<WaitingApproval>;
+export const slackTaskView = (view: View<WaitingApproval>, policy: SlackContentPolicy): ViewForSlack<WaitingApproval> =>
+  (policy.titlesOnly ? { ...view, approval: withTitlesOnly(view.approval) } : view) as ViewForSlack<WaitingApproval>;
 
 /** Doesn't compile while a member of the approval is neither replaced below, nor listed in `kept.ts`. */
 const withTitlesOnly: <_Undecided extends never = UndecidedMembers>(approval: Approval) => Approval = withoutValues;

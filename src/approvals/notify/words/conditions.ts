@@ -1,6 +1,6 @@
 import { list } from '../../../base/shared/format';
 import { quotedStepLabel } from '../../../base/shared/steps/step-names';
-import { isWithheld } from '../../../site/subjects/core/withheld';
+import { isWithheld } from '../../../site/subjects/core/values/withheld';
 import { isPassedByVote } from '../../core/approval';
 import { fieldChanges } from '../../core/fields/field-changes';
 import { nameOf, toSingleLine } from '../../core/fields/field-text';

@@ -1,6 +1,6 @@
 import type { ShownFiles } from '../../../base/shared/attachments/shown-files';
 import { ATTACHMENTS } from '../../../site/subjects/core/attachments';
-import { isWithheld } from '../../../site/subjects/core/withheld';
+import { isWithheld } from '../../../site/subjects/core/values/withheld';
 import type { FileList } from '../../core/content/attachments';
 import type { Approval } from '../../core/model';
 

@@ -24,7 +24,7 @@ import { showsRemarks } from '../../notify/messages/review';
 import { refused } from '../../notify/slack/answers';
 import { asLatestRequest } from '../../notify/slack/line';
 import { type Bookmark, bookmarkIn, formMetadata, isPublicForm, NO_TEXT, seenIn } from '../../notify/slack/seen';
-import { type SlackView, slackView } from '../../notify/slack/view';
+import { slackView, type ViewForSlack } from '../../notify/slack/view';
 import { itemOf } from '../../notify/words/status';
 import type { Reading } from '../../process/reading';
 import type { ApprovalServices } from '../../services';
@@ -112,7 +112,7 @@ const findAccounts = ({ directory }: Deps, ids: readonly PersonId[]): Promise<Pe
 
 async function buildContent(
   deps: Deps,
-  approval: SlackView<Approval>,
+  approval: ViewForSlack<Approval>,
   subjectState: SubjectState,
   { by, step, message, rest }: UserAction,
 ): Promise<DialogContent> {
@@ -160,7 +160,7 @@ const isSameText = (bookmark: Bookmark | undefined, digest: string): boolean =>
 /** The full text of a request that was only a line in a list. It isn't hidden, because access was just confirmed. */
 async function composeRequest(
   deps: Deps,
-  approval: SlackView<Approval>,
+  approval: ViewForSlack<Approval>,
   { step }: Seat,
   listed: Notification,
 ): Promise<ComposedMessage | undefined> {

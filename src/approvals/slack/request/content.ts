@@ -96,7 +96,7 @@ async function describeSteps(
   });
 }
 
-/** No approval exists yet to take a `SlackView` of. Of a dry run's steps, only the conditions quote the subject. */
+/** No approval exists yet to take a `ViewForSlack` of. Of a dry run's steps, only the conditions quote the subject. */
 async function dryRunForSlack(
   deps: Deps,
   definition: Definition,

@@ -1,7 +1,7 @@
 import { ATTACHMENT, ATTACHMENTS } from './attachments';
 import type { ContentChange } from './model';
 import { peopleIn } from './person-token';
-import { isWithheld } from './withheld';
+import { isWithheld } from './values/withheld';
 
 /** The parts that contain prose, with the names to show for them regardless of the site's language. */
 const PROSE = new Map([
