@@ -38,6 +38,7 @@ import type { Notification } from '../../../src/messaging/core/model';
 import type { Preferences } from '../../../src/messaging/core/quiet';
 import { createInboxLoader } from '../../../src/messaging/delivery/inbox';
 import { createNotificationStore } from '../../../src/messaging/delivery/store';
+import type { Connections } from '../../../src/messaging/workspaces/connections';
 import type { ConnectionEvent } from '../../../src/messaging/workspaces/events';
 import { type Connection, DEFAULT_BEHAVIOR, type SlackSecrets } from '../../../src/messaging/workspaces/model';
 import { DEFAULT_SETTINGS } from '../../../src/messaging/workspaces/settings';
@@ -234,7 +235,10 @@ export function givenBridge(setting: Setting = {}) {
     remarks: { loadChangeRequestComment: async () => undefined, loadComments: async () => new Map() },
   });
   const noDialog = () => Promise.reject(new Error('the journeys test the dialog'));
-  const connections = { all: async () => ({ settings: { ...DEFAULT_BEHAVIOR, ...setting.behavior } }) };
+  const connections = {
+    all: async () =>
+      ({ settings: { ...DEFAULT_BEHAVIOR, ...setting.behavior } }) as Awaited<ReturnType<Connections['all']>>,
+  };
   const clicks = createApprovalClicks({
     connections,
     upkeep: { readAndRefresh: noDialog, extendLimitsForPause: async (record) => record },
