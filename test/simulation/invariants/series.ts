@@ -22,6 +22,9 @@ import { type Applied, approvalsOf, type Observed, observedOn } from './observed
  */
 type Doubt = 'best' | 'worst';
 
+/** Forge can take this long to deliver a product's event. */
+const EVENT_DELAY_MS = 180_000;
+
 export type Judged = {
   readonly plan: Plan;
   /** Oldest first. */
@@ -104,6 +107,9 @@ function isUpToDate(observed: Observed, poll: Poll, { at, trustsRecord }: Moment
     return isUnchanged && missingSteps(observed, poll, now).length === 0 && hasConsentHere(observed, close, time);
   };
   if (!trustsRecord) return isUpToDateAt(at);
+  const deletedAt = observed.day.world.gone.get(observed.plan.place.id);
+  // A deleted subject can't be read, so an edit whose event was still on its way is never seen.
+  if (deletedAt !== undefined && isUpToDateAt(Math.max(close.at, deletedAt - EVENT_DELAY_MS))) return true;
   // The web API reads the subject itself. It is ahead of the record if that is hidden, or was edited during the write.
   return !poll.outdated || !isReadable(observed, poll) || isUpToDateAt(poll.readFrom);
 }
