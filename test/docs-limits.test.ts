@@ -70,7 +70,9 @@ const ENFORCED: Readonly<Record<string, readonly number[]>> = {
     MAX_QUESTION_CHARS,
     constant('src/approvals/core/commands/questions.ts', 'MAX_PER_APPROVAL'),
   ],
-  'Approvals that count on one work item or page': [constant('src/approvals/store/subject-index.ts', 'MAX_SETTLED')],
+  'Approvals that Baton lists for one work item or page': [
+    constant('src/approvals/store/subject-index.ts', 'MAX_SETTLED'),
+  ],
   'Size of a page, with formatting but without attachments': [MAX_PAGE_MB],
   'Text whose changes Baton can show': [
     MAX_COMPARED_KB,
@@ -127,7 +129,7 @@ const ENFORCED: Readonly<Record<string, readonly number[]>> = {
     constant('src/site/people/core/delegation.ts', 'MAX_DURATION_MS') / DAY_MS,
   ],
   'Delegates in a period': [MAX_DELEGATES],
-  'Places in one replacement': [REPLACEMENT_LIMITS.places],
+  'Approvals, definitions, and pools in one Replace everywhere': [REPLACEMENT_LIMITS.places],
   'Lines in a file of linked accounts': [MAX_LINES, constant('src/site/people/mapping.ts', 'MAX_ADDRESSES')],
   'Closed accounts erased in a week': [constant('src/features/privacy/personal-data.ts', 'MAX_CLOSED')],
 
@@ -167,7 +169,10 @@ const ENFORCED: Readonly<Record<string, readonly number[]>> = {
     constant('src/features/audit/export/export.ts', 'MAX_ENTRIES.csv'),
     constant('src/features/audit/export/export.ts', 'MAX_ENTRIES.html'),
   ],
-  'Approved values': [EXCERPT_CHARS, constant('src/approvals/core/content/approved.ts', 'MAX_CHARS')],
+  'Approved values in the audit export': [
+    EXCERPT_CHARS,
+    constant('src/approvals/core/content/approved.ts', 'MAX_CHARS'),
+  ],
   'Messages that offer several work items at once, in the timeline or export of one of them': [
     constant('src/assignments/core/transition.ts', 'KEPT_ROUNDS'),
   ],
