@@ -185,10 +185,15 @@ function renderPageMention(approval: Approval, context: RenderContext): string {
   const name = isDirect(approval.definition) ? '' : `${approval.definition.name}: `;
   if (context.row.isRewordOwed && hasMentionEnded(approval, context.row))
     return `${name}This message no longer applies. For the current state, see Approvals, below the title.`;
-  // A mention has no heading, and only an expiry's text doesn't name its outcome.
-  const outcome = message.template.id === 'approval.expired' ? 'The approval has expired. ' : '';
+  const outcome = outcomeInHeading(message.template);
   // The brief wording relies on a list of decisions below it, which a mention lacks.
   return `${name}${outcome}${renderMention({ ...message, briefValues: undefined }, context)}${callToAction}`;
+}
+
+/** A mention has no heading, so it needs a sentence for the outcomes that only the heading names. */
+function outcomeInHeading({ id, label }: ApprovalMessage['template']): string {
+  if (id === 'approval.expired') return 'The approval has expired. ';
+  return id === 'approval.void' ? `${label}. ` : '';
 }
 
 async function renderPublicComment(

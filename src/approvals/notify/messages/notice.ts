@@ -252,7 +252,7 @@ export function unavailable(source: MessageSource): ApprovalMessage {
         ? phrase`${{ person }}: Not available.`
         : phrase`${{ person }}: Not available, back on ${{ at, slackFormat: '{date_short}' }}.`,
     );
-  // The names begin a sentence, so a stand-in who is among them is named too.
+  // The names begin a sentence, so the reader is named too, instead of being called "you".
   const waiting = namesFor(
     undefined,
     absences.map(({ id }) => id),

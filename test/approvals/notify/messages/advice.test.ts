@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { messageOf } from '../../../../src/approvals/notify/texts';
+import { NEVER } from '../../../../src/base/time/instant';
 import { ADA, BEN, definition, userStep } from '../../../support/builders';
 import { inFull, startedApproval } from '../../../support/running-approvals';
 
@@ -10,6 +11,13 @@ it('names an admin in the email about a failed action, which has no button to tr
   const notesOf = (isEmail: boolean) => JSON.stringify(messageOf({ approval, row, isEmail }).notes ?? []);
 
   expect([notesOf(true).includes(ADA), notesOf(false).includes(ADA)]).toEqual([true, false]);
+});
+
+it('names a reader who is away themselves, because the sentence begins with the name', () => {
+  const away = [{ id: BEN, toldAt: 5, until: NEVER }];
+  const row = { kind: 'notice', step: 0, round: 5, recipient: BEN, topic: 'unavailable' } as const;
+
+  expect(messageOf({ approval: { ...approval, away }, row }).values.waiting).toEqual([{ person: BEN }]);
 });
 
 describe.each([

@@ -96,6 +96,12 @@ it.each<[string, string, Approval]>([
   expect(inMention(approval, noticeTo('outcome'))).toMatch(named[label]);
 });
 
+it('says in a mention on a page that an approval is outdated', () => {
+  const approved = played([userStep([ADA])], decision(ADA)).next;
+
+  expect(inMention({ ...approved, outdatedAt: START + HOUR_MS }, noticeTo('outcome'))).toContain('Approval outdated.');
+});
+
 it('says in the comment that the step was approved automatically at its deadline', () => {
   expect(JSON.stringify(inComment(late({ onExpiry: 'approve' })))).toContain('automatically');
 });
