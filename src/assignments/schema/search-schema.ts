@@ -149,7 +149,7 @@ export const search = z.object({
   unconfirmed: maybeAccount,
   /** The people in `asked` whose offer ended without an answer. */
   missed: z.optional(z.array(account)),
-  /** When the search that this one replaced would have asked the lead. Kept until the first choice. */
+  /** When the wait that a new search or rule has interrupted would have reached the lead. Kept until the next choice. */
   leadDueAt: z.optional(instant),
   /** How many times the people in `missed` have been asked again. */
   newRounds: z.optional(z.number()),

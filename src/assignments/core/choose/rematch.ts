@@ -2,7 +2,7 @@ import type { AccountId, Instant } from '../../../base/shared/brand';
 import type { Assignment, AssignmentChange, Demand, Routing } from '../../schema/assignment-schema';
 import { isAwaited, nomineeOf } from '../assignment';
 import { changeOf, isFormerRule, type MatchContext, markMatched, markUnmatched } from '../jira/change';
-import { type AssignmentTransition, emit, set, setSearch } from '../transition';
+import { type AssignmentTransition, emit, leadDueAtOf, set, setSearch } from '../transition';
 import { deferUntilReady, overridesNotYet } from '../waiting/defer';
 import type { Match } from './match';
 import { isPassedOn, termsOf } from './resolve';
@@ -146,6 +146,7 @@ function withdrawAsks(transition: AssignmentTransition, change: AssignmentChange
   const ended = setSearch(set(transition, { asks, escalation: undefined }), {
     phase: { type: 'due' },
     paging: undefined,
+    leadDueAt: leadDueAtOf(next),
   });
   return nomineeOf(next) === undefined ? ended : emit(ended, { type: 'assignment.withdrawn', because: 'changed' });
 }

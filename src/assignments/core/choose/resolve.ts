@@ -16,6 +16,7 @@ import {
   setSearch,
   withdraw,
 } from '../transition';
+import { nextDutyAt, workingHoursOf } from '../waiting/duty';
 import { obstacleOf, waitingPhase } from '../waiting/waiting';
 import {
   beginsNewRound,
@@ -31,7 +32,7 @@ import { haveSameLeads, leadsIn } from './lead';
 import type { Match } from './match';
 import type { RoutingChoice } from './route';
 import { watchShift } from './shift';
-import { memberWith, nextAtWork, type Team, type Turn } from './team';
+import { memberWith, type Team, type Turn } from './team';
 
 /**
  * Takes the search for an assignee one step further: picks the pool and the person, and then offers, suggests, or
@@ -343,8 +344,9 @@ function leadDueAt(transition: AssignmentTransition, { search: before, team }: S
   if (beginsNewRound(transition) || search?.cause === 'unattended') return transition.at;
   if (search?.phase.type === 'waiting') return search.phase.escalateAt;
   // The wait goes on in a new search, or under another rule or pool, whose lead may have other hours.
+  // If the former lead has heard already, that time is past, and the new lead hears as soon as they are at work.
   const formerTime = leadDueAtOf({ search: before });
-  return formerTime && Math.max(formerTime, nextAtWork(team, team.lead));
+  return formerTime && nextDutyAt(workingHoursOf(team, team.lead), Math.max(formerTime, transition.at));
 }
 
 const canFallBackTo = (fallback: Team | undefined, { team, rule }: SearchAttempt): boolean =>
