@@ -117,7 +117,7 @@ type RosterRequest = { pools: readonly string[]; people: readonly AccountId[]; p
 /** The pools, the people and the parent work item that `reconsider` needs in its roster. */
 export function rosterRequestFor(transition: AssignmentTransition, facts: RoutingFacts): RosterRequest {
   const assignment = applySettings(transition, facts).next;
-  // "Stranded" work arrived with an assignee and has no pool yet. It needs the pools that may adopt it.
+  // "Stranded" work arrived with an assignee, who may be gone, and has no pool yet. It needs the pools that may adopt it.
   const standby = standbyRuleOf(assignment, facts);
   if (standby !== undefined) {
     const home = homeRuleOf(transition, facts, standby);

@@ -190,7 +190,8 @@ const updateFromReport = (
     // Even an outdated report counts as an edit, because a newer event about another field says nothing about this one.
     const latest = applied ?? transition;
     // Work without a rule needs one once its assignee is removed, because the rule names the lead who hears of it.
-    const needsRule = latest.next.routing === undefined && latest.next.released !== transition.next.released;
+    const { routing, released } = latest.next;
+    const needsRule = routing === undefined && released !== undefined && released !== transition.next.released;
     const mustMatchAgain = dependsOnEdits(latest.next, space) && (needsRule || hasRelevantEdit(latest.next));
     return mustMatchAgain ? markUnmatched(latest, { at: report.item.updatedAt, fields: report.editedFields }) : applied;
   },

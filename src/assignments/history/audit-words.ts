@@ -77,6 +77,15 @@ const REPAIRED: Record<EventOf<'repaired'>['cause'], string> = {
   'stale-message': 'Baton retried a message that was out of date in Slack',
 };
 
+function adoptionSentence({
+  ruleName,
+  poolName,
+  to,
+}: Extract<AssignmentEvent, { type: 'assignment.adopted' }>): TextWithPeople {
+  const applies = `The rule “${ruleName}” of ${poolName} now applies`;
+  return to === undefined ? [applies] : [`${applies}, and `, named(to), ' keeps the work item'];
+}
+
 /** Describes an event for the audit log, without including any work item content. */
 export function sentenceOf(event: AssignmentEvent): TextWithPeople {
   switch (event.type) {
@@ -99,11 +108,7 @@ export function sentenceOf(event: AssignmentEvent): TextWithPeople {
         ` that the work item ${placementText(event)}, because ${changeClause(event.change)}`,
       ];
     case 'assignment.adopted':
-      return [
-        `The rule “${event.ruleName}” of ${event.poolName} now applies, and `,
-        named(event.to),
-        ' keeps the work item',
-      ];
+      return adoptionSentence(event);
     case 'assignment.accepted':
       return [named(event.by), ' accepted'];
     case 'assignment.rejected':

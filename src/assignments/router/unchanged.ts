@@ -6,7 +6,7 @@ import { confirmByCounts } from '../../clients/atlassian/counting';
 import { OVERLAP_MS } from '../../site/subjects/events/lost-event-search';
 import { assignmentId, isWriteRefused, nomineeOf, spaceKeyOf } from '../core/assignment';
 import { dependsOnFacts } from '../core/jira/change';
-import { isHeldOutsideRules } from '../core/waiting/stranded';
+import { isEmptiedOutsideRules, isHeldOutsideRules } from '../core/waiting/stranded';
 import { hasProperty, propertyOf } from '../notify/state-property';
 import type { Assignment } from '../schema/assignment-schema';
 import type { RouterRun } from './run';
@@ -54,7 +54,7 @@ function isRoutineReadDue({ item }: Assignment, since: Instant, now: Instant): b
 
 /** Whether the router may act on a read even though no one has edited the work item. */
 async function dependsOnRead(run: RouterRun, state: Assignment): Promise<boolean> {
-  const { item, holder, routing, matched, search, postponed } = state;
+  const { item, routing, matched, search, postponed } = state;
   const { space } = await run.loadTable(item.space);
   if (space?.key !== spaceKeyOf(item)) return true;
   const needsRetry = postponed !== undefined || isWriteRefused(state);
@@ -69,11 +69,17 @@ async function dependsOnRead(run: RouterRun, state: Assignment): Promise<boolean
   const hasNewRules = space.tableVersion !== (matched ?? routing)?.table;
   if (dependsOnFacts(state)) return isSecured || hasNewRules;
 
+  // No rule was on when its assignee was removed. It takes a read to find a lead once there is one.
+  if (isEmptiedOutsideRules(state, space.since)) return space.isOn;
   // Work that arrived with its assignee has no pool. If that person drops out, it takes a read to find one.
-  if (holder === undefined || !isHeldOutsideRules(state, space.since)) return false;
+  return isHeldOutsideRules(state, space.since) && (isSecured || (await hasHolderDroppedOut(run, state)));
+}
+
+async function hasHolderDroppedOut(run: RouterRun, { item, holder }: Assignment): Promise<boolean> {
+  if (holder === undefined) return false;
   const { isActive, leave } = await run.fetchPresence(holder.id);
   const hasDeparted = run.holderChecks.get(item.id)?.departure !== undefined;
-  return isSecured || !isActive || leave !== undefined || hasDeparted;
+  return !isActive || leave !== undefined || hasDeparted;
 }
 
 /** Matches the work items that are still in their space, and still have the property that Baton wrote. */

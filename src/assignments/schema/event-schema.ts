@@ -83,8 +83,11 @@ export const assignmentEvent = z.discriminatedUnion('type', [
     change,
     isOwnPool: flag,
   }),
-  /** Work that was assigned manually, before any rule assigned it, now falls under the matching rule. `to` keeps it. */
-  z.object({ type: z.literal('assignment.adopted'), to: account, ruleName: z.string(), poolName: z.string() }),
+  /**
+   * Work that was assigned manually, before any rule assigned it, now falls under the matching rule. `to` keeps it, and
+   * is missing if a person has removed the assignee.
+   */
+  z.object({ type: z.literal('assignment.adopted'), to: maybeAccount, ruleName: z.string(), poolName: z.string() }),
   ...deferralEvents,
   z.object({ type: z.literal('assignment.accepted'), by: account }),
   /** An offer or suggestion got more time, because Baton was paused. */

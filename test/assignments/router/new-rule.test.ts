@@ -125,6 +125,51 @@ describe('work whose assignee is removed in Jira', () => {
     expect([desk.asked(id), desk.assignee(id)]).toEqual(['chloe', undefined]);
   });
 
+  it('is offered to the person on call if one edit empties it and makes it urgent, under newer rules', async () => {
+    const desk = await givenOnePool();
+    const id = await WAYS['created with an assignee'](desk);
+    await desk.rules([desk.table.urgent, desk.table.routine]);
+    await desk.to('19:00');
+
+    await desk.after(desk.story.editItem(id, EVA, { assignee: null, priority: { name: 'Highest' } }));
+
+    expect([desk.asked(id), desk.assignee(id)]).toEqual(['chloe', undefined]);
+  });
+
+  it('reaches the lead if it came with its assignee, and a rule says "Nobody yet"', async () => {
+    const { desk, listed } = await givenEmptied(async (held) => {
+      await held.rules([{ name: 'Triage', when: is('label', 'new'), notYet: true }, held.table.routine]);
+      return held.report({ assignee: { accountId: BERT }, labels: ['new'] });
+    });
+
+    await desk.to('13:40');
+
+    expect(await listed()).toEqual(['ana removed the assignee.']);
+  });
+
+  const PAUSES = {
+    'its pool was off': (desk, isOn) =>
+      desk.story.admin('pools/switch', { id: desk.poolId, position: isOn ? 'on' : 'off' }),
+    'its space was in shadow mode': (desk, isOn) =>
+      desk.story.admin('routing/switch', { space: 'SHOP', isOn: true, isShadow: !isOn }),
+  };
+
+  it.each(Object.entries(PAUSES))('reaches the lead on a working day if %s at the time', async (_why, turn) => {
+    const desk = await givenOnePool();
+    accepted(await desk.after(turn(desk, false)));
+    const id = await desk.report({ assignee: { accountId: BERT }, priority: { name: 'Highest' } });
+    await desk.after(desk.jira.assign(id, undefined, ANA));
+    await desk.story.hours(30);
+
+    accepted(await desk.after(turn(desk, true)));
+    await desk.story.hours(36);
+    expect([desk.told('lea'), desk.told('chloe')]).toEqual([[], []]);
+    await desk.story.hours(5);
+
+    expect([desk.told('lea'), desk.told('chloe')]).toEqual([[expect.stringContaining('Assignee needed')], []]);
+    expect(desk.jira.workItem(id).properties['baton-assignment']).toMatchObject({ pool: 'Support' });
+  });
+
   it('is offered to the person on call if it became urgent just before', async () => {
     const { desk, id } = await givenEmptied(heldAnd((held, heldId) => held.raise(heldId)));
 
@@ -151,15 +196,27 @@ describe('work whose assignee is removed in Jira', () => {
 });
 
 describe('work that waits because everyone is full', () => {
+  const billingRule = ({ poolId }) => ({
+    name: 'Billing',
+    when: is('label', 'billing'),
+    pool: poolId,
+    acceptMinutes: 30,
+  });
   const RESTARTS: Record<string, (desk: Awaited<ReturnType<typeof givenDesk>>, id: string) => Promise<unknown>> = {
     'someone routes it again': (desk, id) => desk.act(id, 'eva', { type: 'route-again' }),
-    'new rules are published': (desk) => desk.rules([{ name: 'Renamed', pool: desk.poolId, acceptMinutes: 30 }]),
+    'its rule is renamed': (desk) => desk.rules([{ name: 'Renamed', pool: desk.poolId, acceptMinutes: 30 }]),
+    'a higher rule is published for it': (desk) =>
+      desk.rules([
+        { ...billingRule(desk), when: is('type', 'Bug') },
+        { name: 'Rest', pool: desk.poolId },
+      ]),
+    'an edit makes another rule match': (desk, id) => desk.after(desk.story.labelItem(id, EVA, { add: 'billing' })),
   };
 
   it.each(Object.entries(RESTARTS))('reaches the lead on time if %s meanwhile', async (_how, restart) => {
     const pool = { people: [{ id: ANA, capacity: 1 }], hours: OFFICE_HOURS };
     const desk = await givenDesk({ startAt: berlin(FRIDAY, '13:00'), pool });
-    await desk.rules([{ pool: desk.poolId, acceptMinutes: 30 }]);
+    await desk.rules([billingRule(desk), { name: 'Rest', pool: desk.poolId, acceptMinutes: 30 }]);
     await desk.held();
     const id = await desk.report();
     await desk.until(berlin(FRIDAY, '13:25'));
@@ -170,6 +227,26 @@ describe('work that waits because everyone is full', () => {
     await desk.until(berlin(FRIDAY, '13:40'));
 
     expect(desk.told('lea')).toEqual([expect.stringContaining('Assignee needed')]);
+  });
+
+  it('doesn’t reach the lead of another pool after hours', async () => {
+    const pool = { people: [{ id: ANA, capacity: 1 }], hours: OFFICE_HOURS };
+    const desk = await givenDesk({ startAt: berlin(FRIDAY, '13:00'), pool });
+    const hours = { ...OFFICE_HOURS, hours: OFFICE_HOURS.hours.map((day) => ({ ...day, to: '14:00' })) };
+    const early = await desk.pool({ ...pool, name: 'Early', lead: BERT, hours });
+    await desk.rules([
+      { ...billingRule(desk), pool: early, acceptMinutes: 240 },
+      { pool: desk.poolId, acceptMinutes: 120 },
+    ]);
+    await desk.held();
+    const id = await desk.report();
+
+    await desk.after(desk.story.labelItem(id, EVA, { add: 'billing' }));
+    await desk.until(berlin(FRIDAY, '18:00'));
+    expect(desk.told('bert')).toEqual([]);
+    await desk.story.hours(64);
+
+    expect(desk.told('bert')).toEqual([expect.stringContaining('Assignee needed')]);
   });
 
   it('returns to its own pool when that is switched on again', async () => {

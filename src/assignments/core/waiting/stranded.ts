@@ -16,21 +16,26 @@ import { watchAbsentHolder } from './absent-holder';
 
 type Facts = { readonly rules?: RulesInForce; readonly isLicensed: boolean; readonly item?: ItemFacts };
 
-/** Whether the work item arrived with its holder while routing was on. Older work is routed only on request. */
-export const isHeldOutsideRules = ({ holder, routing, search, closed, item }: Assignment, since: number): boolean =>
-  holder !== undefined && (routing ?? search ?? closed) === undefined && item.createdAt >= since;
+/** Whether no rule was applied to open work that arrived while routing was on. Older work is routed only on request. */
+const isOutsideRules = ({ routing, search, closed, item }: Assignment, since: number): boolean =>
+  (routing ?? search ?? closed) === undefined && item.createdAt >= since;
 
-/** Whether the work item is held outside the rules, or was until a person removed its assignee in Jira. */
-export function isStranded(assignment: Assignment, since: number): boolean {
-  const { holder, released, routing, search, closed, item } = assignment;
-  if (holder !== undefined) return isHeldOutsideRules(assignment, since);
-  return released?.isInJira === true && (routing ?? search ?? closed) === undefined && item.createdAt >= since;
-}
+export const isHeldOutsideRules = (assignment: Assignment, since: number): boolean =>
+  assignment.holder !== undefined && isOutsideRules(assignment, since);
+
+/** Whether the work item was held outside the rules until a person removed its assignee in Jira. */
+export const isEmptiedOutsideRules = (assignment: Assignment, since: number): boolean =>
+  assignment.holder === undefined && assignment.released?.isInJira === true && isOutsideRules(assignment, since);
+
+export const isStranded = (assignment: Assignment, since: number): boolean =>
+  isHeldOutsideRules(assignment, since) || isEmptiedOutsideRules(assignment, since);
 
 /** The rule whose pool would take over stranded work. Undefined unless the work item was just read. */
 export function standbyRuleOf(assignment: Assignment, { rules, isLicensed, item }: Facts): Match | undefined {
   if (!rules || !item || !isLicensed || assignment.postponed || !isStranded(assignment, rules.since)) return undefined;
-  const match = rules.switched.match(item);
+  // A "not yet" rule has no lead, so emptied work goes to the lead of the rule that would apply after the wait.
+  const ruleAfterWait = assignment.holder === undefined ? rules.switched.notYet(item)?.next : undefined;
+  const match = rules.switched.match(item) ?? ruleAfterWait;
   return match?.rule.mode === 'shadow' ? undefined : match;
 }
 
@@ -84,10 +89,24 @@ function adoptEmptied(
   { teams }: Roster,
 ): AssignmentTransition {
   const { rules, item } = facts;
+  const { released, unmatched } = transition.next;
   const match = standbyRuleOf(transition.next, facts);
   const team = match && teams.get(match.rule.pool);
-  if (match === undefined || team === undefined) return markMatched(transition, { rules, item, match });
-  return set(transition, { routing: routingOf(rules.version, match, team) });
+  if (!match || !team || !released) return markMatched(transition, { rules, item, match });
+
+  // Once the work has this rule, the edit that brought it there no longer shows.
+  const isNewlyForOnCall = match.rule.strategy === 'on-call' && editToNewRule(transition, { rules, item, match });
+  // Work that was emptied before its rule was switched on wakes no one, even under an on-call rule.
+  const isFoundLater = unmatched === undefined && released.at < transition.at;
+  const adopted = set(transition, {
+    routing: routingOf(rules.version, match, team),
+    released: {
+      ...released,
+      wasForOnCall: isNewlyForOnCall ? true : undefined,
+      escalateAt: isFoundLater ? team.after(team.lead, match.rule.acceptMinutes) : undefined,
+    },
+  });
+  return emit(adopted, { type: 'assignment.adopted', ruleName: match.rule.name, poolName: team.name });
 }
 
 /** A time to start applies only to newly assigned work, so adding one to a rule doesn't remind existing holders. */
