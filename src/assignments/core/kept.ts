@@ -60,7 +60,7 @@ type KeptOfSearch = {
   change: 'what at priority';
 };
 
-type KeptOfRelease = 'at by wasUnassigned isInJira wasForOnCall escalateAt';
+type KeptOfRelease = 'at by wasUnassigned isInJira wasForOnCall hadNoRule escalateAt';
 
 type KeptOfRouting =
   | 'table rule ruleName pool poolName lead standIns standInsChangeAt isOnCall takesBack comments startMinutes'

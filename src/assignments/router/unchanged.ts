@@ -69,8 +69,8 @@ async function dependsOnRead(run: RouterRun, state: Assignment): Promise<boolean
   const hasNewRules = space.tableVersion !== (matched ?? routing)?.table;
   if (dependsOnFacts(state)) return isSecured || hasNewRules;
 
-  // No rule was on when its assignee was removed. It takes a read to find a lead once there is one.
-  if (isEmptiedOutsideRules(state, space.since)) return space.isOn;
+  // No rule was on when its assignee was removed. New rules may have one, or its rule's pool may be on again.
+  if (isEmptiedOutsideRules(state, space.since)) return hasNewRules || matched?.pool !== undefined;
   // Work that arrived with its assignee has no pool. If that person drops out, it takes a read to find one.
   return isHeldOutsideRules(state, space.since) && (isSecured || (await hasHolderDroppedOut(run, state)));
 }

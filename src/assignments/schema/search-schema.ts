@@ -114,7 +114,7 @@ const paging = z.object({
   leadAt: z.optional(instant),
 });
 
-/** A person removed the assignee or ended the search. The last three members are for `core/waiting/emptied.ts`. */
+/** A person removed the assignee or ended the search. The last four members are for emptied work in `core/waiting/`. */
 export const release = z.object({
   at: instant,
   by: maybeAccount,
@@ -123,6 +123,8 @@ export const release = z.object({
   isInJira: flag,
   /** The work had come to be for the person on call, who hadn't taken it over yet. */
   wasForOnCall: flag,
+  /** The work came with its assignee, and no rule was on for it at the router's first look. Cleared once it has one. */
+  hadNoRule: flag,
   /** When the lead is asked. The router sets it at its first look. */
   escalateAt: z.optional(instant),
 });

@@ -136,15 +136,75 @@ describe('work whose assignee is removed in Jira', () => {
     expect([desk.asked(id), desk.assignee(id)]).toEqual(['chloe', undefined]);
   });
 
-  it('reaches the lead if it came with its assignee, and a rule says "Nobody yet"', async () => {
-    const { desk, listed } = await givenEmptied(async (held) => {
-      await held.rules([{ name: 'Triage', when: is('label', 'new'), notYet: true }, held.table.routine]);
-      return held.report({ assignee: { accountId: BERT }, labels: ['new'] });
+  describe('under a rule that says "Nobody yet"', () => {
+    const TRIAGE = { name: 'Triage', when: is('label', 'new'), notYet: true };
+
+    /** The only rule with a pool is for the person on call. */
+    async function givenEmptiedInTriage(time: string, priority: string) {
+      const desk = await givenOnePool();
+      await desk.rules([TRIAGE, desk.table.urgent, { name: 'Rest', notYet: true }]);
+      await desk.to(time);
+      const id = await desk.report({ assignee: { accountId: BERT }, labels: ['new'], priority: { name: priority } });
+      await desk.after(desk.jira.assign(id, undefined, ANA));
+      return { desk, id };
+    }
+
+    it.each([
+      ['13:10', 1],
+      ['19:00', 0],
+    ])('reaches the lead only in working hours (%s)', async (time, count) => {
+      const { desk } = await givenEmptiedInTriage(time, 'Low');
+
+      await desk.story.hours(2);
+
+      expect(desk.told('lea')).toHaveLength(count);
     });
 
-    await desk.to('13:40');
+    it('is offered to the person on call once it is ready', async () => {
+      const { desk, id } = await givenEmptiedInTriage('19:00', 'Highest');
+      expect(desk.asked(id)).toBeUndefined();
 
-    expect(await listed()).toEqual(['ana removed the assignee.']);
+      await desk.after(desk.story.labelItem(id, EVA, { remove: 'new' }));
+
+      expect(desk.asked(id)).toBe('chloe');
+    });
+
+    it('stays with the person whom the lead chooses', async () => {
+      const { desk, id } = await givenEmptiedInTriage('13:10', 'Low');
+      await desk.story.hours(1);
+
+      accepted(await desk.act(id, 'lea', { type: 'assign', to: BERT }));
+      await desk.story.hours(1);
+
+      expect([desk.assignee(id), desk.buttons('lea')]).toEqual(['bert', []]);
+    });
+  });
+
+  it('reaches the lead at night if it is urgent, and its creation was not reported first', async () => {
+    const desk = await givenOnePool();
+    await desk.to('19:00');
+    desk.sandbox.faults.add([{ at: UPDATED.replace('updated', 'created'), kind: 'lost' }]);
+    const id = await desk.create({ assignee: { accountId: BERT }, priority: { name: 'Highest' } });
+    await desk.after(desk.jira.assign(id, undefined, ANA));
+
+    await desk.to('19:50');
+
+    expect([...desk.told('lea'), ...desk.told('chloe')]).toHaveLength(1);
+  });
+
+  it('wakes no one after an unrelated edit if its pool was off at the time', async () => {
+    const desk = await givenOnePool();
+    const turn = (position: string) => desk.after(desk.story.admin('pools/switch', { id: desk.poolId, position }));
+    await turn('off');
+    const id = await desk.report({ assignee: { accountId: BERT }, priority: { name: 'Highest' } });
+    await desk.after(desk.jira.assign(id, undefined, ANA));
+    await desk.to('19:00');
+    await turn('on');
+
+    await desk.after(desk.story.labelItem(id, EVA, { add: 'billing' }));
+    await desk.story.hours(2);
+
+    expect([desk.told('lea'), desk.told('chloe')]).toEqual([[], []]);
   });
 
   const PAUSES = {

@@ -1,8 +1,10 @@
 import { MINUTE_MS } from '../../../base/shared/durations';
-import type { Assignment } from '../../schema/assignment-schema';
+import type { Assignment, Routing } from '../../schema/assignment-schema';
 import { hasBegun } from '../assignment';
-import { hasPool, type ItemFacts, type Match, type RulesInForce } from '../choose/match';
+import { leadsIn } from '../choose/lead';
+import { hasPool, type ItemFacts, type Match, type NotYet, type RulesInForce } from '../choose/match';
 import { routingOf } from '../choose/resolve';
+import type { Team } from '../choose/team';
 import { changeOf, editToNewRule, markMatched } from '../jira/change';
 import { type Roster, reviewNomineeAndHolder } from '../review';
 import { type AssignmentTransition, emit, recheckHolder, set, setAttention } from '../transition';
@@ -89,25 +91,36 @@ function adoptEmptied(
   { teams }: Roster,
 ): AssignmentTransition {
   const { rules, item } = facts;
-  const { released, unmatched } = transition.next;
+  const { released } = transition.next;
+  if (item === undefined || released === undefined) return transition;
   const match = standbyRuleOf(transition.next, facts);
   const team = match && teams.get(match.rule.pool);
-  if (!match || !team || !released) return markMatched(transition, { rules, item, match });
+  if (match === undefined || team === undefined) {
+    return markMatched(set(transition, { released: { ...released, hadNoRule: true } }), { rules, item, match });
+  }
 
+  const notYet = rules.switched.notYet(item);
+  const routing = notYet ? heldBackRoutingOf(rules.version, notYet, team) : routingOf(rules.version, match, team);
   // Once the work has this rule, the edit that brought it there no longer shows.
-  const isNewlyForOnCall = match.rule.strategy === 'on-call' && editToNewRule(transition, { rules, item, match });
+  const isNewlyForOnCall = routing.isOnCall && editToNewRule(transition, { rules, item, match }) !== undefined;
   // Work that was emptied before its rule was switched on wakes no one, even under an on-call rule.
-  const isFoundLater = unmatched === undefined && released.at < transition.at;
+  const escalateAt = released.hadNoRule && team.after(team.lead, match.rule.acceptMinutes);
   const adopted = set(transition, {
-    routing: routingOf(rules.version, match, team),
-    released: {
-      ...released,
-      wasForOnCall: isNewlyForOnCall ? true : undefined,
-      escalateAt: isFoundLater ? team.after(team.lead, match.rule.acceptMinutes) : undefined,
-    },
+    routing,
+    released: { ...released, hadNoRule: undefined, wasForOnCall: isNewlyForOnCall || undefined, escalateAt },
   });
-  return emit(adopted, { type: 'assignment.adopted', ruleName: match.rule.name, poolName: team.name });
+  return emit(adopted, { type: 'assignment.adopted', ruleName: routing.ruleName, poolName: team.name });
 }
+
+/** The rule after the wait may never come to apply, so it lends only its pool, and none of its terms. */
+const heldBackRoutingOf = (table: number, { index, rule }: NotYet, team: Team): Routing => ({
+  table,
+  rule: index,
+  ruleName: rule.name,
+  pool: team.id,
+  poolName: team.name,
+  ...leadsIn(team),
+});
 
 /** A time to start applies only to newly assigned work, so adding one to a rule doesn't remind existing holders. */
 const JUST_ASSIGNED_MS = 60 * MINUTE_MS;
