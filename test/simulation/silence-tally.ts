@@ -14,6 +14,7 @@ export const SILENCE_KINDS: readonly Kind[] = [
     (evidence) => evidence.messages.filter(isUnread(evidence)).length,
   ],
   ['email to a linked person who is deactivated in Slack', 1, emailsInPlaceOfSlack],
+  ['step that silence approved', 10, silences(() => true)],
   ['silence of an external approver that approved', 1, silences((_, { step }) => step.approvers.some(isOutsider))],
   ['silence that approved after an answer', 0.5, silences((observed, passed) => waitsIn(observed, passed).length > 0)],
   ['deadline with an unanswered question', 0.5, expiredByQuestion],

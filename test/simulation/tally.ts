@@ -4,7 +4,6 @@ import type { Day } from './day-log';
 import { EDIT_KINDS } from './edit-tally';
 import { ENDING_KINDS } from './ending/tally';
 import { acceptedTexts, isApplied, storedClicks } from './invariants/answered';
-import { passedInSilence } from './invariants/asked';
 import { commandsOn } from './invariants/commands';
 import { hasLabel } from './invariants/current';
 import { couldOpen, isSameContent } from './invariants/facts';
@@ -203,7 +202,6 @@ const INVARIANT_KINDS: readonly Kind[] = [
     ({ day }) => day.asked.filter(({ shown, answer }) => shown && answer?.ok === false).length,
   ],
   ['comment in a form', 10, ({ day }) => acceptedTexts(day).length],
-  ['step that silence approved', 10, polled(passedInSilence)],
   ['deadline without anyone reached', 3, expiredBy('not-reached')],
   [
     'warning about a person who wasn’t reached',

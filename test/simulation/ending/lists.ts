@@ -40,13 +40,15 @@ const taskIn = (sentence: string): Task => SENTENCES.find(([, words]) => words.t
 
 export const COMMENT = 'Agreed';
 
-/** Many colleagues who read one after another can use up the store's minute. The reader then tries again, as told. */
-async function openMyWork(site: Site, reader: Person) {
-  const open = () => callOn<WatchResponse<InboxView>>(site, reader, 'my-approvals', 'inbox/watch');
-  const answer = await open();
-  if (answer.ok || !answer.error.includes('per-minute limit')) return answer;
+/**
+ * Fifty colleagues who edit and ask within a minute use up the store's limit, and the updates of their messages keep it
+ * used up for some minutes. The reader then tries again, as told.
+ */
+async function openMyWork(site: Site, reader: Person, triesLeft = 10) {
+  const answer = await callOn<WatchResponse<InboxView>>(site, reader, 'my-approvals', 'inbox/watch');
+  if (answer.ok || triesLeft === 1 || !answer.error.includes('per-minute limit')) return answer;
   await site.sandbox.travel(60_000);
-  return open();
+  return openMyWork(site, reader, triesLeft - 1);
 }
 
 /** A person for whom App Home doesn't work, as in a workspace that isn't connected, uses My work. */

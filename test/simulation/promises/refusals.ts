@@ -1,4 +1,4 @@
-import { APP, handleOf, personOf } from '../cast';
+import { APP, handleOf, personOf, slackOf } from '../cast';
 import type { SentClick } from '../clicking';
 import { isInDialog } from '../clicking';
 import { type History, historyOf } from '../history';
@@ -55,7 +55,7 @@ export function refusedClicks({ day, cases }: Evidence): Attempt[] {
       const person = personOf(on.handle);
       const common = { each, operation, told, person, step, kind: action, comment: false, from: on.shown, to };
       if (row.kind !== 'channel-request') return [{ ...common, isShared: false }];
-      const isKnown = isKnownIn(each, { person, team: on.team, at: sent.sentAt });
+      const isKnown = isKnownIn(each, sent);
       return isKnown || !NOT_KNOWN.test(told) ? [{ ...common, isShared: true }] : [];
     });
   });
@@ -107,10 +107,14 @@ function wasEditedSinceRead({ world }: Evidence['day'], { plan }: Case, { click 
 const NOT_KNOWN = /^Baton (does not know which Atlassian account is yours|is still looking up your account)/;
 
 /** The app knows a channel member's account once it has mentioned them or sent them a request. */
-const isKnownIn = ({ rows }: Case, { person, team, at }: { person: string; team: string; at: number }) =>
-  rows
-    .filter(({ slack }) => slack?.team === team && Number(slack.posted?.ts) * 1_000 <= at)
-    .some(({ recipient, audience }) => recipient === person || audience?.members.includes(person));
+function isKnownIn({ rows }: Case, { click: { on }, sentAt }: SentClick): boolean {
+  const mention = `<@${slackOf(on.handle, on.team)}>`;
+  const wasMentioned = on.versions().some(({ from, text }) => from <= sentAt && text.includes(mention));
+  const wasAsked = rows
+    .filter(({ slack }) => slack?.team === on.team && Number(slack.posted?.ts) * 1_000 <= sentAt)
+    .some(({ recipient }) => recipient === personOf(on.handle));
+  return wasMentioned || wasAsked;
+}
 
 function refusedAnswers({ day, cases }: Evidence): Attempt[] {
   return day.asked.flatMap((asked): Attempt[] => {
