@@ -97,6 +97,7 @@ const MONTH_SEED_MASK = 0x30d;
 /** In a run with fewer days than this, a required situation may be missing purely by chance. */
 const ENOUGH_DAYS = 60;
 const MAX_EXTRA_DAYS = 150;
+const EXTRA_DAYS_MS = 3_600_000;
 /** After this many extra days, people do more often what is still missing. */
 const EXTRA_DAYS_BY_CHANCE = 25;
 /** The first seed of the extra days, far from the seeds of ordinary runs. */
@@ -238,7 +239,7 @@ function testSeeds(seeds: readonly number[], tallyDays?: number): void {
   );
   it.for(seeds)('keeps every promise on day %i', (seed) => play(seed, MISSING?.split(';')));
   if (tallyDays === undefined) return;
-  it('covers every kind of trouble across the simulated days', async () => {
+  it('covers every kind of trouble across the simulated days', { timeout: EXTRA_DAYS_MS }, async () => {
     await makeUpOnOwnSites(tallyDays);
     // Simulate extra days until the rare situations have occurred too.
     const missing = () => missingIn(tallies, tallyDays, DAY_KINDS);

@@ -206,10 +206,16 @@ const wasOvertaken = ({ each, cases, entry }: Scene): boolean =>
     .flatMap(({ entries }) => entries)
     .some(({ at, event }) => at <= entry.at && event.type === 'approval.closed' && event.outcome === 'approved');
 
-const isOnArchivedPage = ({ each, entry }: Scene): boolean =>
-  each.kept.approval.subject.kind === 'page' &&
-  each.entries.slice(0, entry.sequence).findLast(({ event }) => /^subject\.(closed|reopened)$/.test(event.type))?.event
-    .type === 'subject.closed';
+function isOnArchivedPage({ day, each, entry }: Scene): boolean {
+  const { subject, startedAt } = each.kept.approval;
+  if (subject.kind !== 'page') return false;
+  const last = each.entries
+    .slice(0, entry.sequence)
+    .findLast(({ event }) => /^subject\.(closed|reopened)$/.test(event.type));
+  // An approval that starts on an archived page has no entry for that.
+  if (last === undefined) return day.world.facts.get(subject.id)?.at(startedAt).isClosed === true;
+  return last.event.type === 'subject.closed';
+}
 
 const hasOpenSuccessor = ({ each, cases, entry }: Scene): boolean =>
   cases
