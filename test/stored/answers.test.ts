@@ -4,9 +4,9 @@ import { readJsonLines } from './fixtures';
 import { breakingChanges, ROOT, readShapes, type Shapes } from './shapes';
 
 /**
- * `answers.jsonl` has what `readShapes` returned at commits e43797b3, 7c39e691, 5bcd8685, bdcd8190, and 8699ac95a,
- * except that `notifications/list` keeps the kind `approval-request` of commit 26606d9. Pin a new call or member with new
- * lines; never change existing ones.
+ * `answers.jsonl` has what `readShapes` returned at commits e43797b3, 7c39e691, 5bcd8685, bdcd8190, 8699ac95a, and
+ * ed446db0a, except that `notifications/list` keeps the kind `approval-request` of commit 26606d9. Pin a new call or member
+ * with new lines; never change existing ones.
  */
 const released: Shapes = {};
 for (const [name, members] of readJsonLines('answers.jsonl', z.tuple([z.string(), z.record(z.string(), z.string())]))) {
