@@ -36,6 +36,7 @@ import { membersWithoutExample } from './members';
  * Commit bdcd8190 wrote `waiting.jsonl`, and `more-records.jsonl` was selected from its runs to cover what those lack.
  * `members.jsonl` comes from runs of version 0.5.0. From its line 66 on, members that no run wrote were added by hand.
  * Commit 8699ac95a wrote `asking.jsonl`, version 0.6.0 `editing.jsonl`, and version 0.7.0 `titles.jsonl`.
+ * Commit ed446db0a wrote `daily.jsonl`.
  */
 const lines: readonly Line[] = [
   'records.jsonl',
@@ -51,6 +52,7 @@ const lines: readonly Line[] = [
   'asking.jsonl',
   'editing.jsonl',
   'titles.jsonl',
+  'daily.jsonl',
 ].flatMap(readLines);
 
 /** Opens the record with the current code and writes it back. */

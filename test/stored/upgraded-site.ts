@@ -214,6 +214,25 @@ export const openTitlesSite = (): Promise<UpgradedSite<string>> =>
     },
   });
 
+/**
+ * The three `daily` files are a whole site of commit ed446db0a, just after its daily trigger. Every daily job is still
+ * queued, as is the check of a mistyped value that "Mistyped order" has met. Ana is full, so three work items wait. Bert
+ * has removed himself from three that came with him as their assignee, and the pool Billing is off. Baton doesn't know
+ * yet that #releases was archived, ENG became TECH, Eva joined Billing's group, and an approved page was copied.
+ */
+export const openDailySite = (): Promise<UpgradedSite<string>> =>
+  takeOver({
+    name: 'daily',
+    world: WAITING_WORLD,
+    productsFile: 'daily-products.jsonl',
+    createdAt: START,
+    deployedAt: Date.parse('2026-10-20T01:02:59.016Z'),
+    async restoreSubjects({ sandbox }, deployedAt) {
+      sandbox.clock.advance(deployedAt - sandbox.clock.now());
+      return placesIn('daily-products.jsonl');
+    },
+  });
+
 function placesIn(file: string): (title: string) => Place {
   const places = new Map<unknown, Place>();
   for (const line of readJsonLines(file, sandboxLine)) {
