@@ -36,7 +36,7 @@ import { membersWithoutExample } from './members';
  * Commit bdcd8190 wrote `waiting.jsonl`, and `more-records.jsonl` was selected from its runs to cover what those lack.
  * `members.jsonl` comes from runs of version 0.5.0. From its line 66 on, members that no run wrote were added by hand.
  * Commit 8699ac95a wrote `asking.jsonl`, version 0.6.0 `editing.jsonl`, and version 0.7.0 `titles.jsonl`.
- * Commit ed446db0a wrote `daily.jsonl`.
+ * Commit ed446db0a wrote `daily.jsonl`, and lines 266 to 271 of `more-records.jsonl` were selected from its journeys.
  */
 const lines: readonly Line[] = [
   'records.jsonl',
