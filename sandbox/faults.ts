@@ -19,7 +19,7 @@ export type FaultKind =
   | { kind: 'rate-limited'; retryAfterSeconds?: number }
   /** `after`: the call took effect all the same. */
   | { kind: 'server-error'; status?: number; effect?: 'before' | 'after' }
-  /** The caller sees a timeout. `after`: the call took effect, and only its response is lost. */
+  /** The call hangs for as long as the caller waits. `after`: the call took effect, and only its response is lost. */
   | { kind: 'timeout'; effect: 'before' | 'after' }
   /** Slack answers `{ok: false, error}`, as for a revoked token. `after`: the call took effect all the same. */
   | { kind: 'slack-error'; error: string; effect?: 'before' | 'after' }
@@ -28,6 +28,7 @@ export type FaultKind =
   | { kind: 'duplicate' }
   | { kind: 'reorder' }
   | { kind: 'lost' }
+  /** A task or an event arrives this late. A call takes effect at once, but its answer takes this long. */
   | { kind: 'delay'; delayMs: number }
   /** The process dies at its n-th call to the host, `before` or `after` that call takes effect. */
   | { kind: 'death'; atCall: number; effect: 'before' | 'after' };

@@ -4,6 +4,7 @@ import type { StoredClock } from './clock';
 import { type ConfluenceTwin, createConfluenceTwin } from './confluence/confluence';
 import type { Documents } from './documents';
 import type { Faults } from './faults';
+import type { Durations } from './forge/durations';
 import { createEgressGrants, type EgressGrants } from './forge/egress-grants';
 import type { AppModule } from './forge/functions';
 import type { Turnstile } from './forge/gate';
@@ -41,6 +42,7 @@ export type PartsDeps = {
   documents: Documents;
   clock: StoredClock;
   manualClock: boolean;
+  durations(): Durations | undefined;
   faults: Faults;
   env: Readonly<Record<string, string>>;
   origin(): string;

@@ -56,6 +56,7 @@ export function createEgress({
       if (SLACK_HOSTS.includes(url.hostname) || url.origin === loopback) invocation.record.slackCalls += 1;
       const answer = gate.pass(invocation, {
         label: egressLabel(url, loopback),
+        signal: args[1]?.signal ?? undefined,
         refuse: (fault) => toRefusal(fault, { body: rateLimited(url) }),
         effect: () => route(request),
       });

@@ -1,12 +1,17 @@
+import { channel } from 'node:diagnostics_channel';
 import type { SandboxClock } from '../clock';
 import type { Faults } from '../faults';
 import type { RunningInvocation } from './gate';
 import { outsideInvocation, type Scope, withScope } from './globals';
 import type { FunctionModule, Manifest } from './manifest';
-import type { Meter } from './meter';
+import type { Invocation, Meter } from './meter';
 import { createProcesses } from './processes';
 import { LOAD_TIME_RUNTIME, toRuntime } from './runtime';
 import { contextAri, installationOf, type Site } from './site';
+import { createStopwatches, type Stopwatch } from './stopwatches';
+
+/** Gets the record of each invocation that Forge ends at its time limit, from every sandbox in this process. */
+export const TIME_OUTS = channel('sandbox:time-outs');
 
 /** The exports of one of the app's files, handlers included. */
 export type AppModule = Readonly<Record<string, unknown>>;
@@ -40,6 +45,7 @@ type Deps = {
   manifest: Manifest;
   site: Site;
   clock: SandboxClock;
+  manualClock: boolean;
   faults: Faults;
   meter: Meter;
   env: NodeJS.ProcessEnv;
@@ -65,6 +71,7 @@ export function createFunctions(deps: Deps): Functions {
   const files = new Map<string, Promise<AppModule>>();
   const active = new Set<RunningInvocation>();
   const nextProcess = createProcesses(deps.processes);
+  const createStopwatch = deps.manualClock ? createStopwatches(clock) : undefined;
   let aborted = false;
 
   function find(key: string): FunctionModule {
@@ -92,7 +99,8 @@ export function createFunctions(deps: Deps): Functions {
     const handler = await handlerOf(call.function);
     const startedAt = performance.now();
     const memoryMB = find(call.function).runtime?.memoryMB ?? manifest.memoryMB;
-    const { running, interrupted } = start(deps, call, memoryMB);
+    const stopwatch: Stopwatch | undefined = createStopwatch?.(() => running.ended);
+    const { running, interrupted } = start(deps, call, { memoryMB, stopwatch });
     active.add(running);
     if (aborted) running.end('died');
     const timer = setTimeout(() => running.end('timed-out'), call.limitMs);
@@ -120,10 +128,15 @@ export function createFunctions(deps: Deps): Functions {
     const error = reported.outcome === 'threw' ? { error: messageOf(reported.error) } : {};
 
     meter.end(running.record, { outcome: reported.outcome, ms: Math.max(Math.round(realMs), clockMs), ...error });
-    const message = reported.outcome === 'threw' ? `: ${messageOf(reported.error)}` : '';
-    if (reported.outcome !== 'returned') deps.log(`function ${call.function} ${reported.outcome}${message}`);
+    if (reported.outcome !== 'returned') reportFailure(running.record);
     if (!call.changesNothing) deps.ended();
     return reported;
+  }
+
+  function reportFailure(record: Invocation): void {
+    const message = record.error === undefined ? '' : `: ${record.error}`;
+    deps.log(`function ${record.function} ${record.outcome}${message}`);
+    if (record.outcome === 'timed-out') TIME_OUTS.publish(record);
   }
 
   return {
@@ -149,7 +162,11 @@ async function importFile(file: string): Promise<AppModule> {
   return module;
 }
 
-function start({ clock, faults, meter, nextId }: Deps, call: FunctionCall, memoryMB: number) {
+function start(
+  { clock, faults, meter, nextId }: Deps,
+  call: FunctionCall,
+  { memoryMB, stopwatch }: { memoryMB: number; stopwatch: Stopwatch | undefined },
+) {
   const id = nextId();
   const lineage = call.lineage ?? id;
   const startedAt = clock.now();
@@ -165,6 +182,7 @@ function start({ clock, faults, meter, nextId }: Deps, call: FunctionCall, memor
     lineage,
     lateMs: call.lateMs,
     death: death?.kind === 'death' ? death : undefined,
+    stopwatch,
     calls: 0,
     ended: false,
     end(outcome) {
@@ -200,7 +218,7 @@ function toScope({ site, manifest, clock, env, connect }: Deps, call: FunctionCa
     remainingMs: () => Math.max(0, running.record.startedAt + call.limitMs - clock.now()),
     accountId: call.accountId,
   });
-  return { runtime, env, now: () => clock.now(), ...connect(running) };
+  return { runtime, env, now: () => clock.now(), timeout: running.stopwatch?.timeout, ...connect(running) };
 }
 
 function loadScope({ env, clock }: Deps): Scope {

@@ -1,8 +1,9 @@
 import { scheduler } from 'node:timers/promises';
-import type { SandboxClock } from '../clock';
 import type { Fault, FaultKind, Faults } from '../faults';
+import { type Durations, durationOf } from './durations';
 import { outsideInvocation } from './globals';
 import type { Invocation } from './meter';
+import { type Stopwatch, timeoutError } from './stopwatches';
 
 /** Awaited before each of the app's calls to the host, so that a simulation can interleave invocations. */
 export type Turnstile = { pass(label: string): Promise<void> };
@@ -19,6 +20,8 @@ export type RunningInvocation = {
   /** How long ago Forge would have made this call, if the clock has jumped past it. Its tasks' delays count from then. */
   readonly lateMs?: number;
   readonly death: Death | undefined;
+  /** Undefined if the clock is running. The app's timers are then the machine's. */
+  readonly stopwatch: Stopwatch | undefined;
   calls: number;
   ended: boolean;
   end(outcome: 'died' | 'timed-out'): void;
@@ -30,6 +33,8 @@ export type RunningInvocation = {
 export type HostCall = {
   /** The name that faults refer to, such as `kvs:get` or `slack:chat.postMessage`. */
   label: string;
+  /** Aborts when the app stops waiting for the answer. */
+  signal?: AbortSignal | undefined;
   refuse(fault: RefusalFault): Response;
   effect(): Promise<Response>;
 };
@@ -38,23 +43,31 @@ export type RefusalFault = Extract<FaultKind, { kind: 'rate-limited' | 'server-e
 
 export type Gate = {
   pass(invocation: RunningInvocation, call: HostCall): Promise<Response>;
-  /** Pauses the invocation. This takes real time only if the clock is running. */
+  /** Pauses the invocation. On a manual clock, this takes time only if calls do. */
   wait(invocation: RunningInvocation, ms: number): Promise<void>;
 };
 
-type Deps = { clock: SandboxClock; manualClock: boolean; faults: Faults; turnstile: Turnstile };
+/** `durations` returns undefined while calls are instant. */
+type Deps = { faults: Faults; turnstile: Turnstile; durations(): Durations | undefined };
 
-const TIMEOUT_MS = 5_000;
+/** How long a call hangs if the app sets it no time limit, as with Forge's store. */
+const PLATFORM_TIMEOUT_MS = 5_000;
+/** https://developer.atlassian.com/platform/forge/limits-invocation/ */
+const LONGEST_CALL_MS = 180_000;
 
-export function createGate({ clock, manualClock, faults, turnstile }: Deps): Gate {
+export function createGate({ faults, turnstile, durations }: Deps): Gate {
   async function perform(invocation: RunningInvocation, call: HostCall, fault: Fault | undefined): Promise<Response> {
-    if (fault !== undefined && isRefusal(fault)) return refuse(call, fault);
-    if (fault?.kind !== 'timeout') return await call.effect();
-    if (fault.effect === 'after') await call.effect();
-    if (manualClock) clock.advance(TIMEOUT_MS);
-    invocation.check();
-    if (invocation.ended) return await never();
-    throw new DOMException('The operation was aborted due to timeout', 'TimeoutError');
+    if (fault?.kind === 'timeout') return await hang(invocation, call, fault.effect);
+    const response = await (fault !== undefined && isRefusal(fault) ? refuse(call, fault) : call.effect());
+    if (fault?.kind === 'delay')
+      await (invocation.stopwatch?.sleep(fault.delayMs, call.signal) ?? scheduler.wait(fault.delayMs));
+    else await invocation.stopwatch?.sleep(usualMsOf(call), call.signal);
+    return call.signal?.aborted ? giveUp(invocation) : response;
+  }
+
+  function usualMsOf({ label }: HostCall): number {
+    const usual = durations();
+    return usual === undefined ? 0 : durationOf(label, usual);
   }
 
   async function passOutside(invocation: RunningInvocation, call: HostCall): Promise<Response> {
@@ -74,7 +87,8 @@ export function createGate({ clock, manualClock, faults, turnstile }: Deps): Gat
 
   async function waitOutside(invocation: RunningInvocation, ms: number): Promise<void> {
     await turnstile.pass(`wait:${Math.ceil(ms)}`);
-    if (!manualClock) await scheduler.wait(ms);
+    if (invocation.stopwatch === undefined) await scheduler.wait(ms);
+    else if (durations() !== undefined) await invocation.stopwatch.sleep(Math.ceil(ms));
     invocation.check();
     if (invocation.ended) await never();
   }
@@ -85,13 +99,26 @@ export function createGate({ clock, manualClock, faults, turnstile }: Deps): Gat
   };
 }
 
+/** On a running clock, the call fails at once, so that no person has to wait. */
+async function hang(invocation: RunningInvocation, call: HostCall, effect: 'before' | 'after'): Promise<never> {
+  if (effect === 'after') await call.effect();
+  await invocation.stopwatch?.sleep(call.signal ? LONGEST_CALL_MS : PLATFORM_TIMEOUT_MS, call.signal);
+  return giveUp(invocation);
+}
+
+async function giveUp(invocation: RunningInvocation): Promise<never> {
+  invocation.check();
+  if (invocation.ended) return await never();
+  throw timeoutError();
+}
+
 async function refuse(call: HostCall, fault: RefusalFault): Promise<Response> {
   if (fault.kind !== 'rate-limited' && fault.effect === 'after') await call.effect();
   return call.refuse(fault);
 }
 
 const REFUSALS = ['rate-limited', 'server-error', 'slack-error'] as const;
-const GATE_FAULTS = [...REFUSALS, 'timeout'] as const;
+const GATE_FAULTS = [...REFUSALS, 'timeout', 'delay'] as const;
 
 const isRefusal = (fault: Fault): fault is Fault & RefusalFault => REFUSALS.some((kind) => kind === fault.kind);
 

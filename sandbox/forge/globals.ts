@@ -9,6 +9,8 @@ export type Scope = {
   memory: ProcessMemory;
   now(): number;
   wait(ms: number): Promise<void>;
+  /** Stands in for `AbortSignal.timeout`. Without it, timers follow the machine's clock. */
+  timeout?: ((ms: number) => AbortSignal) | undefined;
   fetch: typeof fetch;
   forgeFetch(target: unknown, path: string, init?: RequestInit): Promise<Response>;
 };
@@ -44,6 +46,7 @@ function install(): Installed {
   const scopes = new AsyncLocalStorage<Scope | undefined>();
   const fetch = globalThis.fetch;
   const wait = scheduler.wait.bind(scheduler);
+  const timeout = AbortSignal.timeout.bind(AbortSignal);
   let env = process.env;
 
   define(globalThis, '__forge_runtime__', { get: () => scopes.getStore()?.runtime });
@@ -64,6 +67,10 @@ function install(): Installed {
   });
   define(scheduler, 'wait', {
     value: (...args: Parameters<typeof wait>) => scopes.getStore()?.wait(args[0]) ?? wait(...args),
+  });
+  define(AbortSignal, 'timeout', {
+    writable: true,
+    value: (ms: number) => (scopes.getStore()?.timeout ?? timeout)(ms),
   });
   define(globalThis, 'Date', { writable: true, value: virtualDate(Date, scopes) });
   define(process, 'env', {

@@ -10,6 +10,7 @@ import { createBrokenPlatform } from './broken-platform';
 import { createByline } from './byline';
 import { createDeliveries } from './deliveries';
 import { createDeliveryStore, type DeliveryStore } from './delivery-store';
+import type { Durations } from './durations';
 import { createEgress } from './egress';
 import { createForgeFetch, type KvsPort } from './forge-fetch';
 import { type AppModule, createFunctions } from './functions';
@@ -36,6 +37,7 @@ export type HostDeps = {
   documents: Documents;
   clock: SandboxClock;
   manualClock: boolean;
+  durations(): Durations | undefined;
   faults: Faults;
   kvs: KvsPort;
   quota: Quota;
@@ -100,7 +102,7 @@ function logMissingFeatures<Args extends unknown[]>(
 export function createHost(deps: HostDeps): Host {
   const { manifest, site, documents, clock, faults, kvs, quota, products, turnstile = OPEN_TURNSTILE } = deps;
   const meter = createMeter();
-  const gate = createGate({ clock, manualClock: deps.manualClock, faults, turnstile });
+  const gate = createGate({ faults, turnstile, durations: deps.durations });
   const deliveryStore = createDeliveryStore(documents);
   const assumptions = openAssumptions(documents);
   const broken = createBrokenPlatform({ ...deps, assumptions });
@@ -116,6 +118,7 @@ export function createHost(deps: HostDeps): Host {
     manifest,
     site,
     clock,
+    manualClock: deps.manualClock,
     faults,
     meter,
     env: { ...process.env, ...deps.env },

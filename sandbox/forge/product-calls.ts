@@ -51,6 +51,7 @@ export function createProductCalls({ manifest, site, gate, quota, products }: De
 
     return await gate.pass(invocation, {
       label,
+      signal: init.signal ?? undefined,
       refuse: (fault) =>
         toRefusal(fault, {
           body: { errorMessages: ['Rate limit exceeded.'] },
@@ -79,7 +80,7 @@ function productOf({ remote, contextAri }: ProductTarget): 'jira' | 'confluence'
 function toRequest(url: string, init: RequestInit): Request {
   const headers = new Headers(init.headers);
   if (!headers.has('content-type') && typeof init.body === 'string') headers.set('content-type', 'application/json');
-  return new Request(url, { ...init, headers });
+  return new Request(url, { ...init, headers, signal: null });
 }
 
 type RestCall = Omit<Invocation['restCalls'][number], 'points'>;

@@ -2,6 +2,7 @@ import { publishGlobal, signRealtimeToken } from '@forge/realtime';
 import type { Realtime } from '../base/ports';
 import { HOUR_MS, MINUTE_MS } from '../base/shared/durations';
 import { PermanentError, TransientError } from '../base/shared/errors';
+import { withDeadline } from '../base/shared/http-answer';
 
 /** A page or a task would otherwise wait for Realtime until Forge ends it. */
 const TIMEOUT_MS = 2_000;
@@ -33,11 +34,13 @@ function toFault(code: string, errors: readonly { message?: string; status?: num
   return isBusy ? new TransientError(code) : new PermanentError(code);
 }
 
-function withTimeout<T>(call: Promise<T>): Promise<T> {
-  return new Promise((resolve, reject) => {
-    const timer = setTimeout(() => reject(new TransientError('realtime: TIMEOUT')), TIMEOUT_MS);
-    void call.then(resolve, reject).finally(() => clearTimeout(timer));
-  });
+async function withTimeout<T>(call: Promise<T>): Promise<T> {
+  const signal = AbortSignal.timeout(TIMEOUT_MS);
+  try {
+    return await withDeadline(signal, call);
+  } catch (error) {
+    throw signal.aborted ? new TransientError('realtime: TIMEOUT') : error;
+  }
 }
 
 export const realtime: Realtime = {

@@ -3,18 +3,13 @@ import { syncBuiltinESMExports } from 'node:module';
 import { createRandom } from '../../sandbox/forge/random';
 import '../support/load-app';
 
-/**
- * Runs a day with seeded IDs and pauses, and without real timers, so that a slow machine can't make a held call time
- * out. Also silences the app's log.
- */
+/** Runs a day with seeded IDs and pauses, and silences the app's log. */
 export async function repeatably<T>(seed: number, work: () => Promise<T>): Promise<T> {
   const { random } = Math;
   const { randomUUID } = crypto;
-  const { timeout } = AbortSignal;
   const { info, warn, error } = console;
   Math.random = createRandom(seed ^ 0x3c7);
   crypto.randomUUID = seededUuids(seed);
-  AbortSignal.timeout = () => new AbortController().signal;
   Object.assign(console, { info: silent, warn: silent, error: silent });
   syncBuiltinESMExports();
   try {
@@ -22,7 +17,6 @@ export async function repeatably<T>(seed: number, work: () => Promise<T>): Promi
   } finally {
     Math.random = random;
     crypto.randomUUID = randomUUID;
-    AbortSignal.timeout = timeout;
     Object.assign(console, { info, warn, error });
     syncBuiltinESMExports();
   }

@@ -44,7 +44,7 @@ it('returns an injected Slack error', async () => {
 it.each([
   ['before', 0],
   ['after', 1],
-] as const)('simulates a five-second timeout %s the call takes effect', async (effect, messages) => {
+] as const)('lets a call without a time limit hang for five seconds, %s it takes effect', async (effect, messages) => {
   const fault: Fault = { at: 'slack:chat.postMessage', kind: 'timeout', effect };
 
   const { sandbox, seen } = await runWithFault(fault, () => slack('chat.postMessage'));

@@ -1,6 +1,7 @@
 import { kvs } from '@forge/kvs';
 import { afterEach, expect, it, vi } from 'vitest';
 import type { Sandbox } from '../../../sandbox/sandbox';
+import { takeTimeOuts } from '../../support/time-outs';
 import { ADA, callHook, fakeSandbox } from './fake-app';
 
 afterEach(() => {
@@ -31,6 +32,7 @@ it.each([
 
   expect(answer.status).toBe(status);
   expect(box.finished).toBe(status === 204);
+  expect(takeTimeOuts()).toEqual(status === 204 ? [] : ['hook']);
 });
 
 it('times out a resolver after 25 seconds', async () => {
@@ -39,6 +41,7 @@ it('times out a resolver after 25 seconds', async () => {
   box.sandbox = sandbox;
 
   await expect(sandbox.invoke({ module: 'panel', functionKey: 'any', accountId: ADA })).rejects.toThrow('timed-out');
+  expect(takeTimeOuts()).toEqual(['resolver']);
 });
 
 it('times out a waiting invocation when the clock passes its time limit', async () => {
@@ -49,6 +52,7 @@ it('times out a waiting invocation when the clock passes its time limit', async 
   sandbox.clock.advance(56_000);
 
   expect((await answer).status).toBe(424);
+  expect(takeTimeOuts()).toEqual(['hook']);
 });
 
 it('times out an invocation that hangs', async () => {
@@ -59,5 +63,5 @@ it('times out an invocation that hangs', async () => {
   await vi.advanceTimersByTimeAsync(55_000);
 
   expect((await answer).status).toBe(424);
-  expect(sandbox.invocations().at(-1)?.outcome).toBe('timed-out');
+  expect(takeTimeOuts()).toEqual(['hook']);
 });

@@ -1,6 +1,7 @@
 import { asApp, asUser, route } from '@forge/api';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import type { SandboxOptions } from '../../../sandbox/sandbox';
+import { takeTimeOuts } from '../../support/time-outs';
 import { ADA, BEN, callHook, fakeSandbox, hookOf, readJson } from './fake-app';
 import { manifestWith } from './modules';
 
@@ -119,6 +120,7 @@ describe('a transition with a validator', () => {
     });
 
     expect([(await move()).status, statusOf()]).toEqual([400, 'In review']);
+    expect(takeTimeOuts()).toEqual(['validate']);
   });
 
   it('is blocked if the app no longer has the validator', async () => {
