@@ -2,8 +2,12 @@ import type { AccountId, Instant } from './shared/brand';
 
 /** Everything Baton needs from its host: Forge, or the sandbox that stands in for it. */
 
+export type TimeLimit = { readonly startedAt: Instant; readonly endsAt: Instant };
+
 export interface Clock {
   now(): Instant;
+  /** When this invocation began, and when Forge ends it. Only `ledger/time-left.ts` reads it. */
+  readonly timeLimit: TimeLimit;
 }
 
 /**
@@ -201,6 +205,8 @@ export type ProductRequest = {
   readonly body?: unknown;
   /** For example, `de-DE`. If omitted, Jira responds in the caller's language. */
   readonly language?: string;
+  /** Set if the request must not be repeated. It is then sent only if there is time to wait for its answer. */
+  readonly isOnceOnly?: true;
 };
 
 export type ProductResponse = {

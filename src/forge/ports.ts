@@ -1,6 +1,8 @@
 import { randomUUID } from 'node:crypto';
 import { scheduler } from 'node:timers/promises';
-import type { Log, Ports, Wait } from '../base/ports';
+// The package's index would load most of the SDK while Slack waits.
+import { getAppContext } from '@forge/api/out/api/runtime.js';
+import type { Clock, Log, Ports, Wait } from '../base/ports';
 import { onDemand } from '../base/shared/lazily';
 import { createForgeStore } from './store';
 
@@ -11,14 +13,14 @@ export function createForgePorts(correlation: string = randomUUID()): Ports {
   const host = onDemand(async () => (await import('./platform')).host);
   const ports: Ports = {
     correlation,
-    clock: { now: () => Date.now() },
+    clock: createClock(),
     wait,
     ids: { next: (prefix) => `${prefix}-${randomUUID()}` },
     store: createForgeStore(wait, () => noteStoreLimit(ports)),
     queue: { push: host.push, pushAll: host.pushAll },
     http: (url, init) => fetch(url, init),
-    jira: onDemand(async () => (await import('./product')).createForgeProduct('requestJira', correlation)),
-    confluence: onDemand(async () => (await import('./product')).createForgeProduct('requestConfluence', correlation)),
+    jira: onDemand(async () => (await import('./product')).createForgeProduct('jira', ports)),
+    confluence: onDemand(async () => (await import('./product')).createForgeProduct('confluence', ports)),
     realtime: onDemand(async () => (await import('./realtime')).realtime),
     log: createLog(correlation),
     isLicensed: host.isLicensed,
@@ -30,6 +32,12 @@ export function createForgePorts(correlation: string = randomUUID()): Ports {
     moduleId: host.moduleId,
   };
   return ports;
+}
+
+function createClock(): Clock {
+  const startedAt = Date.now();
+  const endsAt = startedAt + getAppContext().invocationRemainingTimeInMillis();
+  return { now: () => Date.now(), timeLimit: { startedAt, endsAt } };
 }
 
 /**

@@ -1,19 +1,41 @@
 import api, { assumeTrustedRoute, NeedsAuthenticationError } from '@forge/api';
+import { timeForCall } from '../base/ledger/time-left';
 import { currentCorrelation } from '../base/ledger/tracing';
-import type { Product, ProductApi, ProductRequest, ProductResponse } from '../base/ports';
-import { UnavailableError } from '../base/shared/errors';
+import type { Ports, Product, ProductApi, ProductRequest, ProductResponse } from '../base/ports';
+import { OutOfTimeError, TooSlowError, UnavailableError } from '../base/shared/errors';
 import { parseJson, withDeadline } from '../base/shared/http-answer';
 
-const PRODUCTS = { requestJira: 'jira', requestConfluence: 'confluence' } as const;
+const SENDERS = { jira: 'requestJira', confluence: 'requestConfluence' } as const;
 
-/** If a hanging call outlasted its function, a message that was never sent would look like an unconfirmed one. */
 const TIMEOUT_MS = 20_000;
+/** A product whose calls take this long on average is the cause if the time runs out. */
+const SLOW_MS = 2_000;
 
-/** Calls a product's REST API through Forge. `send` names the Forge function that sends the requests. */
-export const createForgeProduct = (send: keyof typeof PRODUCTS, correlation: string): ProductApi => ({
-  asApp: (request) => call(PRODUCTS[send], (path, init) => api.asApp()[send](path, init), request, correlation),
-  asUser: (request) => call(PRODUCTS[send], (path, init) => api.asUser()[send](path, init), request, correlation),
-});
+/** Calls a product's REST API through Forge. Every call ends before its function does. */
+export function createForgeProduct(
+  product: Product,
+  { clock, correlation }: Pick<Ports, 'clock' | 'correlation'>,
+): ProductApi {
+  const spent = { calls: 0, ms: 0 };
+
+  async function callInTime(as: keyof ProductApi, request: ProductRequest): Promise<ProductResponse> {
+    const timeoutMs = timeForCall(clock, TIMEOUT_MS, request.isOnceOnly);
+    if (timeoutMs === undefined)
+      throw isSlow() ? new TooSlowError(product, `${product} is slow`) : new OutOfTimeError();
+    const send: Send = (path, init) => api[as]()[SENDERS[product]](path, init);
+    const startedAt = clock.now();
+    try {
+      return await call(product, send, request, { correlation, timeoutMs });
+    } finally {
+      spent.calls += 1;
+      spent.ms += clock.now() - startedAt;
+    }
+  }
+
+  const isSlow = (): boolean => spent.calls > 0 && spent.ms / spent.calls >= SLOW_MS;
+
+  return { asApp: (request) => callInTime('asApp', request), asUser: (request) => callInTime('asUser', request) };
+}
 
 /** When this error is rethrown to Forge, Jira or Confluence asks the person to let Baton act on their behalf. */
 export const needsConsent = (error: unknown): boolean => error instanceof NeedsAuthenticationError;
@@ -24,7 +46,7 @@ async function call(
   product: Product,
   send: Send,
   { method, path, query, body, language }: ProductRequest,
-  correlation: string,
+  { correlation, timeoutMs }: { correlation: string; timeoutMs: number },
 ): Promise<ProductResponse> {
   const contentType: Record<string, string> = body === undefined ? {} : { 'content-type': 'application/json' };
   const headers = {
@@ -33,9 +55,9 @@ async function call(
     ...contentType,
     ...languageHeaders(language),
   };
-  const init = { method, headers, body: body === undefined ? undefined : JSON.stringify(body) };
+  const signal = AbortSignal.timeout(timeoutMs);
+  const init = { method, headers, signal, body: body === undefined ? undefined : JSON.stringify(body) };
   try {
-    const signal = AbortSignal.timeout(TIMEOUT_MS);
     const response = await withDeadline(signal, send(assumeTrustedRoute(toPath(path, query)), init));
     const text = await withDeadline(signal, response.text());
     const json = parseJson(text);

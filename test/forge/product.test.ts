@@ -1,13 +1,17 @@
 import { describe, expect, it, vi } from 'vitest';
 import type { ProductRequest } from '../../src/base/ports';
-import { TransientError } from '../../src/base/shared/errors';
+import { OutOfTimeError, TooSlowError, TransientError } from '../../src/base/shared/errors';
+import { fakeClock, START } from '../support/fake-ports';
 
 const REQUEST: ProductRequest = { method: 'GET', path: ['rest', 'api', '3', 'issue', '10001'] };
 
 type Call = { target: { provider?: string }; path: string; init: RequestInit };
 
 /** The real @forge/api package on a fake platform that returns a fixed response. */
-async function given(answer: () => Response | Promise<Response> = () => Response.json({ id: '10001' })) {
+async function given(
+  answer: () => Response | Promise<Response> = () => Response.json({ id: '10001' }),
+  limitMs = 55_000,
+) {
   const calls: Call[] = [];
   Object.assign(globalThis, {
     __forge_runtime__: {},
@@ -18,7 +22,8 @@ async function given(answer: () => Response | Promise<Response> = () => Response
   });
   // The package reads the globals when it is loaded.
   const { createForgeProduct } = await import('../../src/forge/product');
-  return { calls, jira: createForgeProduct('requestJira', 'run-1') };
+  const clock = { ...fakeClock(), timeLimit: { startedAt: START, endsAt: START + limitMs } };
+  return { calls, clock, jira: createForgeProduct('jira', { clock, correlation: 'run-1' }) };
 }
 
 describe('a path', () => {
@@ -118,4 +123,46 @@ it('takes a call that hangs for an outage', async () => {
   vi.spyOn(AbortSignal, 'timeout').mockReturnValue(AbortSignal.abort());
 
   await expect(jira.asApp(REQUEST)).rejects.toMatchObject({ service: 'jira' });
+});
+
+describe('near the end of a function', () => {
+  const EMAIL: ProductRequest = { ...REQUEST, method: 'POST', isOnceOnly: true };
+
+  it.each([
+    ['a task', 55, 5, 20],
+    ['a task', 55, 30, 10],
+    ['a page’s call', 25, 0, 20],
+    ['a page’s call', 25, 15, 7],
+  ])('gives a call of %s with %i seconds, of which %i are used, %i seconds', async (_, limit, used, seconds) => {
+    const { jira, clock } = await given(undefined, limit * 1_000);
+    const timeout = vi.spyOn(AbortSignal, 'timeout');
+    clock.advance(used * 1_000);
+
+    await jira.asApp(REQUEST);
+
+    expect(timeout.mock.calls).toEqual([[seconds * 1_000]]);
+  });
+
+  it.each([
+    ['a read', REQUEST, 37_000],
+    ['an email that it might have to cut short', EMAIL, 33_000],
+  ])('doesn’t send %s, and doesn’t blame a healthy Jira', async (_, request, usedMs) => {
+    const { jira, clock, calls } = await given();
+    await jira.asApp(REQUEST);
+    clock.advance(usedMs);
+
+    await expect(jira.asApp(request)).rejects.toThrow(OutOfTimeError);
+    expect(calls).toHaveLength(1);
+  });
+
+  it('names Jira if its answers have used up the time', async () => {
+    const { jira, clock } = await given(() => {
+      clock.advance(19_000);
+      return Response.json({});
+    });
+    await jira.asApp(REQUEST);
+    await jira.asApp(REQUEST);
+
+    await expect(jira.asApp(REQUEST)).rejects.toThrow(TooSlowError);
+  });
 });

@@ -1,4 +1,4 @@
-import type { Clock, Ids, Log, QueueName, TaskQueue, Wait } from '../../src/base/ports';
+import type { Clock, Ids, Log, QueueName, TaskQueue, TimeLimit, Wait } from '../../src/base/ports';
 import type { Instant } from '../../src/base/shared/brand';
 import type { SubjectAccess } from '../../src/site/subjects/access/access';
 import type { Vocabulary } from '../../src/site/subjects/conditions/vocabulary';
@@ -6,12 +6,16 @@ import type { Vocabulary } from '../../src/site/subjects/conditions/vocabulary';
 /** A Monday morning. */
 export const START: Instant = Date.UTC(2026, 2, 2, 9);
 
+/** For tests that let days pass within one call. */
+export const NO_TIME_LIMIT: TimeLimit = { startedAt: 0, endsAt: Number.POSITIVE_INFINITY };
+
 export type FakeClock = Clock & { advance(ms: number): void };
 
 export function fakeClock(at: Instant = START): FakeClock {
   let now = at;
   return {
     now: () => now,
+    timeLimit: NO_TIME_LIMIT,
     advance(ms) {
       now += ms;
     },

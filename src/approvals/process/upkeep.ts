@@ -5,7 +5,14 @@ import type { CommandId } from '../../base/ledger/record';
 import type { TaskQueue } from '../../base/ports';
 import type { AccountId, ApprovalId, Instant } from '../../base/shared/brand';
 import { DAY_MS, MAX_DELAY_SECONDS } from '../../base/shared/durations';
-import { ConflictError, describeError, PausedError, PermanentError, TransientError } from '../../base/shared/errors';
+import {
+  ConflictError,
+  describeError,
+  OutOfTimeError,
+  PausedError,
+  PermanentError,
+  TransientError,
+} from '../../base/shared/errors';
 import { inParallel } from '../../base/shared/parallel';
 import { err, ok, type Result } from '../../base/shared/result';
 import { loadWorkingTime } from '../../base/time/calendar';
@@ -240,7 +247,8 @@ export function createApprovalUpkeep(deps: Deps) {
       const needsTask = requestedWaitEnd !== undefined || clock.now() - firstClickAt < QUEUED_RETRIES_MS;
       if (needsTask) await approvals.queueRelay(stored.state.id, againAt);
     }
-    if (error instanceof ConflictError) return stored;
+    // No product has failed, so there is no delay to report.
+    if (error instanceof ConflictError || error instanceof OutOfTimeError) return stored;
     return postpone(stored, requestedWaitEnd);
   }
 

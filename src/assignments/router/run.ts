@@ -1,4 +1,5 @@
 import { retryAt } from '../../base/ledger/judge';
+import { isTimeUp } from '../../base/ledger/time-left';
 import type { Ports } from '../../base/ports';
 import type { AccountId } from '../../base/shared/brand';
 import { DAY_MS, MINUTE_MS } from '../../base/shared/durations';
@@ -50,8 +51,6 @@ export type RouterDeps = FreshFactsDeps &
     teams: Teams;
   };
 
-/** No Jira call starts after this long, so that the run finishes before its lease expires. */
-const WORK_MS = 12_000;
 /** Short enough for urgent work to reach someone within five minutes of an outage's end. */
 const URGENT_RETRY_MS = 4 * MINUTE_MS;
 
@@ -65,7 +64,8 @@ export function openRun(deps: RouterDeps, holderChecks: HolderChecks = new Map()
     at,
     holderChecks,
     bundles: createBundles(deps),
-    isLate: (): boolean => clock.now() > at + WORK_MS,
+    /** No Jira call starts once the run is late, so that it finishes before its lease and its function do. */
+    isLate: (): boolean => isTimeUp(clock),
     ...openRules(deps),
     isLicensed: lazily(deps.isLicensed),
     fetchOwnAccount: lazily(deps.jira.fetchOwnAccount),

@@ -1,3 +1,4 @@
+import type { TimeLimit } from '../ports';
 import type { Instant } from '../shared/brand';
 
 /**
@@ -10,5 +11,7 @@ export type Claim<Operation extends string> = { readonly doing: Operation; reado
 export const CLAIM_MS = 60_000;
 
 export const takeClaim = <D extends string>(doing: D, at: Instant): Claim<D> => ({ doing, until: at + CLAIM_MS });
+
+export const timeLimitOf = ({ until }: Claim<string>): TimeLimit => ({ startedAt: until - CLAIM_MS, endsAt: until });
 
 export const isHeld = (claim: Claim<string> | undefined, at: Instant) => claim !== undefined && at < claim.until;

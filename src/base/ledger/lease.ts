@@ -3,6 +3,7 @@ import type { Clock, Log, Store } from '../ports';
 import type { Instant } from '../shared/brand';
 import { ConflictError, describeError } from '../shared/errors';
 import { readOrThrow } from '../shared/parse';
+import { withTimeLimit } from './time-left';
 
 type LeaseGuard = {
   /** Throws if the lease could expire during a write that starts now. */
@@ -78,16 +79,19 @@ export function createLease({ store, clock, log }: Deps) {
     }
   }
 
-  /** Runs `work` with the lease. Doesn't wait for another holder, but throws `ConflictError`. */
+  /**
+   * Runs `work` with the lease, which also limits its calls to Jira and Confluence. Doesn't wait for another holder, but
+   * throws `ConflictError`.
+   */
   return async function hold<T>(name: string, work: (held: LeaseGuard) => Promise<T>): Promise<T> {
-    const until = clock.now() + LEASE_MS;
+    const startedAt = clock.now();
+    const until = startedAt + LEASE_MS;
     const version = await take(name, until);
+    function assertHeld(): void {
+      if (clock.now() >= until - MARGIN_MS) throw new ConflictError(`lease ${name} is about to end`);
+    }
     try {
-      return await work({
-        assertHeld() {
-          if (clock.now() >= until - MARGIN_MS) throw new ConflictError(`lease ${name} is about to end`);
-        },
-      });
+      return await withTimeLimit({ startedAt, endsAt: until }, () => work({ assertHeld }));
     } finally {
       await release(name, version, until);
     }

@@ -54,6 +54,18 @@ export class KeyNotReadError extends UnavailableError {
 /** The request had no effect, so even one that must not arrive twice can be repeated. */
 export class NotSentError extends TransientError {}
 
+/** The function is about to end, so the request wasn't sent. No service has failed, and a new run can go on at once. */
+export class OutOfTimeError extends NotSentError {
+  constructor() {
+    super('out-of-time', { retryAfterMs: 1_000 });
+  }
+}
+
+/** The request wasn't sent, because the product's slow answers have used up the function's time. */
+export class TooSlowError extends UnavailableError {}
+
+export const wasNotSent = (error: unknown): boolean => error instanceof NotSentError || error instanceof TooSlowError;
+
 /** Atlassian's hourly quota is used up, so Baton calls neither Jira nor Confluence before `until`. */
 export class PausedError extends NotSentError {
   readonly until: number;

@@ -1,6 +1,7 @@
 import {
   ConflictError,
   NotConnectedError,
+  OutOfTimeError,
   PermanentError,
   StaleCursorError,
   TransientError,
@@ -54,6 +55,7 @@ function missingPermissionOf(code: string): KnownState | undefined {
  */
 function outageText(error: unknown): string | undefined {
   if (error instanceof ConflictError) return 'Several changes arrived at the same time.';
+  if (error instanceof OutOfTimeError) return 'Baton ran out of time.';
   if (!(error instanceof TransientError || error instanceof UnknownOutcomeError)) return undefined;
   const [service = ''] = error.message.split(/[ :]/);
   const isLimited = /rate.?limit|too.many.requests| 429$/i.test(error.message);

@@ -1,11 +1,11 @@
 import type { Product, ProductApi, ProductRequest, ProductResponse } from '../../base/ports';
 import {
   NotConnectedError,
-  NotSentError,
   PermanentError,
   TransientError,
   UnavailableError,
   UnknownOutcomeError,
+  wasNotSent,
 } from '../../base/shared/errors';
 
 /** The statuses returned for resources that a person may not see. Baton treats those resources as missing. */
@@ -49,8 +49,8 @@ export function createCalls(product: Product, api: ProductApi) {
     /** Sends a request that must not be repeated. Only a refused request is certain to have had no effect. */
     async sendOnce(request: ProductRequest): Promise<void> {
       const what = `${product} ${resourceOf(request)}`;
-      const response = await api.asApp(request).catch((cause: unknown) => {
-        throw cause instanceof NotSentError ? cause : new UnknownOutcomeError(`${what} unanswered`, { cause });
+      const response = await api.asApp({ ...request, isOnceOnly: true }).catch((cause: unknown) => {
+        throw wasNotSent(cause) ? cause : new UnknownOutcomeError(`${what} unanswered`, { cause });
       });
       if (response.status >= 500) throw new UnknownOutcomeError(`${what} ${response.status}`);
       throwIfFailed(response, product, resourceOf(request));

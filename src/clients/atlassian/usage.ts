@@ -4,6 +4,7 @@ import * as z from 'zod/mini';
 import { type JiraWrite, loadSamples, type SampleDeps, saveHealthSample, saveSample } from '../../base/ledger/samples';
 import type { Host, ProductApi, ProductRequest, ProductResponse } from '../../base/ports';
 import { hourOf } from '../../base/shared/durations';
+import { wasNotSent } from '../../base/shared/errors';
 import { isTransient } from './calls';
 import { pointsOf } from './points';
 
@@ -131,12 +132,13 @@ export function createCounter(deps: SampleDeps, { countsApiUse } = { countsApiUs
     async (request) => {
       const charge = charges.getStore();
       const startedAt = clock.now();
-      let response: ProductResponse | undefined;
       try {
-        response = await send(request);
-        return response;
-      } finally {
+        const response = await send(request);
         if (charge !== undefined) count(charge, request, response, clock.now() - startedAt);
+        return response;
+      } catch (error) {
+        if (charge !== undefined && !wasNotSent(error)) count(charge, request, undefined, clock.now() - startedAt);
+        throw error;
       }
     };
 

@@ -1,7 +1,13 @@
 import { createLease } from '../../base/ledger/lease';
 import type { Clock, Log, Store, Wait } from '../../base/ports';
 import type { AccountId, SlackTeamId } from '../../base/shared/brand';
-import { ConflictError, describeError, TransientError, UnavailableError } from '../../base/shared/errors';
+import {
+  ConflictError,
+  describeError,
+  OutOfTimeError,
+  TransientError,
+  UnavailableError,
+} from '../../base/shared/errors';
 import { inChunks } from '../../base/shared/parallel';
 import { firstKnownZone } from '../../base/time/instant';
 import type { Jira } from '../../clients/atlassian/jira/jira';
@@ -64,8 +70,8 @@ export function createDirectory(deps: Deps) {
   let takesTurns = false;
   /** People whose lookup failed in a turn. Each message that names them would otherwise wait for another turn. */
   const unanswered = new Set<AccountId>();
-  /** People whose lookup failed in this invocation because Jira or the store was down. */
-  const outages = new Map<AccountId, UnavailableError>();
+  /** People whose lookup failed in this invocation because Jira or the store was down, or the time was up. */
+  const outages = new Map<AccountId, UnavailableError | OutOfTimeError>();
   /** Kept for this invocation only. */
   const emails = new Map<AccountId, string>();
   /** The workspaces that have refused a lookup in this invocation, as for a revoked token. */
@@ -123,7 +129,7 @@ export function createDirectory(deps: Deps) {
 
   function noteFailedLookup(ids: readonly AccountId[], error: unknown): People {
     log.warn('people-lookup-failed', { people: ids.length, ...describeError(error) });
-    if (error instanceof UnavailableError) {
+    if (error instanceof UnavailableError || error instanceof OutOfTimeError) {
       for (const id of ids) outages.set(id, error);
       return NO_PEOPLE;
     }
@@ -274,7 +280,7 @@ export function createDirectory(deps: Deps) {
   return {
     refs: cache.refs,
     complete,
-    /** Throws if one of these people is missing from `found` because Jira or the store was down, and not Slack. */
+    /** Throws if one of these people is missing from `found` because of Jira, the store, or the time, and not Slack. */
     async throwIfUnavailable(ids: readonly AccountId[], found: People): Promise<void> {
       const missing = ids.find((id) => !found.has(id) && outages.has(id));
       if (missing !== undefined) throw outages.get(missing);

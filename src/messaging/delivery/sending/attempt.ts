@@ -1,4 +1,6 @@
+import { timeLimitOf } from '../../../base/ledger/claim';
 import { isRateLimit, judge } from '../../../base/ledger/judge';
+import { assertTimeToSend, withTimeLimit } from '../../../base/ledger/time-left';
 import type { Clock } from '../../../base/ports';
 import type { Instant } from '../../../base/shared/brand';
 import { UnavailableError } from '../../../base/shared/errors';
@@ -10,18 +12,26 @@ import { judgeOutage, type Urgency } from '../../core/waiting';
 
 type FailedAttempt = DeliveryFailure & { readonly error: unknown; readonly at: Instant };
 
-/** Repeating a try this slow could outlast the invocation, and its claim would then look like an unconfirmed message. */
+/** A try this slow isn't repeated at once, because the next would probably hold up the other messages just as long. */
 const SLOW_MS = 3_000;
 
-/** Tries once to send a notification or digest. If that fails, decides whether and when to retry, with jitter. */
+/**
+ * Tries once to send a notification or digest. If that fails, decides whether and when to retry, with jitter. The try
+ * ends before the message's claim does, because an expired claim looks like a message that may have been sent.
+ */
 export async function attempt<T>(
   clock: Clock,
   message: WaitingMessage & Urgency & { readonly attempts: number; readonly waitingSince?: Instant },
   send: () => Promise<T>,
 ): Promise<Result<T, FailedAttempt>> {
   const startedAt = clock.now();
+  async function sendInTime(): Promise<T> {
+    assertTimeToSend(clock);
+    return send();
+  }
   try {
-    return ok(await send());
+    const { claim } = message;
+    return ok(await (claim === undefined ? sendInTime() : withTimeLimit(timeLimitOf(claim), sendInTime)));
   } catch (error) {
     const at = clock.now();
     const isRateLimited = isRateLimit(error);

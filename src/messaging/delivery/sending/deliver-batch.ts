@@ -1,3 +1,4 @@
+import { workEndsAt } from '../../../base/ledger/time-left';
 import { causedBy } from '../../../base/ledger/tracing';
 import type { Log, Store, StoreRef, TaskQueue } from '../../../base/ports';
 import type { AccountId, Instant, SlackTeamId } from '../../../base/shared/brand';
@@ -116,7 +117,10 @@ export function createBatchDelivery(deps: BatchDeliveryDeps) {
     const { values, peopleFor } = await loadBatchData(snapshot, plan, site);
     const rowAtStart = notifications.existing(record, values);
     const externalsInSlack = await findExternalsInSlack(deps, snapshot, plan, rowAtStart);
-    const startDeadline = Math.max(startedAt + START_WINDOW_MS, clock.now() + MIN_START_WINDOW_MS);
+    const startDeadline = Math.max(
+      Math.min(startedAt + START_WINDOW_MS, workEndsAt(clock)),
+      clock.now() + MIN_START_WINDOW_MS,
+    );
     const facts = { snapshot, site, peopleFor, externalsInSlack, existing: rowAtStart };
     const isDeliverable = (planned: PlannedNotification): boolean => mayCreate || rowAtStart(planned) !== undefined;
 

@@ -1,4 +1,5 @@
 import type { RetryDecision } from '../../../base/ledger/judge';
+import { assertTimeToSend } from '../../../base/ledger/time-left';
 import type { Clock, Log } from '../../../base/ports';
 import type { AccountId, Instant } from '../../../base/shared/brand';
 import { describeError, UnknownOutcomeError } from '../../../base/shared/errors';
@@ -73,6 +74,8 @@ export async function sendOnce(deps: SendOnceDeps, context: DeliveryContext, isB
     if (reason) return { type: 'dropped', reason };
 
     await deps.directory.throwIfUnavailable?.(accountsNeededFor(context), context.people);
+    // The checks may have taken long.
+    assertTimeToSend(clock);
     const slack = await runOperation(deps, { ...context, row: { ...row, ...storedAccess } });
     return { type: 'arrived', slack, storedAccess };
   });
