@@ -899,6 +899,9 @@ modules:
     - key: delivery-consumer
       queue: delivery
       function: run-delivery
+    - key: daily-consumer
+      queue: daily
+      function: run-daily-task
   scheduledTrigger:
     - key: sweep
       function: run-sweep
@@ -975,6 +978,12 @@ modules:
         memoryMB: 1024
     - key: run-delivery
       handler: index.runDelivery
+    # Daily jobs go through all of a site's settings. The other functions keep 55 seconds, because claims last 60.
+    - key: run-daily-task
+      handler: index.runDailyTask
+      timeoutSeconds: 600
+      runtime:
+        memoryMB: 1024
     - key: run-sweep
       handler: sweep.runSweep
     - key: run-hourly

@@ -1,6 +1,7 @@
 import * as z from 'zod/mini';
 import { observeRefusal } from '../base/ledger/observations';
-import { defineTask } from '../base/ledger/task';
+import { defineTask, type TaskWork } from '../base/ledger/task';
+import type { Instant } from '../base/shared/brand';
 import { DAY_MS, HOUR_MS, MAX_DELAY_SECONDS } from '../base/shared/durations';
 import { describeError, PermanentError } from '../base/shared/errors';
 import { inParallel } from '../base/shared/parallel';
@@ -8,7 +9,9 @@ import type { ScheduledJob, Services } from '../features/module';
 
 export const jobTask = defineTask(z.object({ type: z.literal('job'), name: z.string(), queuedAt: z.number() }));
 
-const INTERVAL_MS: Record<ScheduledJob['when'], number> = { hourly: HOUR_MS, daily: DAY_MS, uninstall: 0 };
+type Interval = ScheduledJob['when'];
+
+const INTERVAL_MS: Record<Interval, number> = { hourly: HOUR_MS, daily: DAY_MS, uninstall: 0 };
 
 /** The name under which the site check reports that the site refused the job. */
 const optionalCallOf = ({ when }: ScheduledJob) => (when === 'daily' ? 'daily-job' : 'hourly-job');
@@ -23,9 +26,9 @@ export function createJobs({ modules, store, clock, queue, log }: Deps, run: (jo
   const secondsPerTurn = Math.floor(MAX_DELAY_SECONDS / turns.length);
 
   /** Each job has its own delay, so that their reads don't add up in one minute, even if both triggers fire in it. */
-  const push = (jobs: readonly ScheduledJob[]): Promise<void> =>
+  const push = (when: Interval, jobs: readonly ScheduledJob[]): Promise<void> =>
     queue.pushAll(
-      'commands',
+      when === 'daily' ? 'daily' : 'commands',
       jobs.map((job) => ({
         task: jobTask.of({ type: 'job', name: job.name, queuedAt: clock.now() }),
         delaySeconds: turns.indexOf(job) * secondsPerTurn,
@@ -33,39 +36,44 @@ export function createJobs({ modules, store, clock, queue, log }: Deps, run: (jo
     );
 
   /** If queuing fails, the jobs run in the trigger. If a job then fails, Baton tries once more to queue it. */
-  async function pushOrRun(jobs: readonly ScheduledJob[]): Promise<void> {
+  async function pushOrRun(when: Interval, jobs: readonly ScheduledJob[]): Promise<void> {
     try {
-      await push(jobs);
+      await push(when, jobs);
     } catch (error) {
       log.warn('jobs-not-queued', describeError(error));
-      await inParallel(jobs.length, jobs, (job) => run(job).catch(() => push([job])));
+      await inParallel(jobs.length, jobs, (job) => run(job).catch(() => push(when, [job])));
+    }
+  }
+
+  async function runQueued(job: ScheduledJob, queuedAt: Instant): Promise<void> {
+    try {
+      await run(job);
+    } catch (error) {
+      if (error instanceof PermanentError) {
+        log.error('job-failed', { job: job.name, ...describeError(error) });
+        return observeRefusal({ store, clock, log }, optionalCallOf(job), error, job.name);
+      }
+      // Throwing makes Forge retry. That stops once the next run is due, so that an outage doesn't pile up copies.
+      const isBeforeNextRun = clock.now() - queuedAt < INTERVAL_MS[job.when];
+      if (isBeforeNextRun) throw error;
+      log.info('job-superseded', { job: job.name, ...describeError(error) });
     }
   }
 
   return {
-    async start(when: ScheduledJob['when']): Promise<void> {
+    async start(when: Interval): Promise<void> {
       const due = allJobs.filter((job) => job.when === when);
       // Forge drops the tasks of an app that is uninstalled, so those jobs can't be queued.
       if (when === 'uninstall') await inParallel(due.length, due, run);
-      else await pushOrRun(due);
+      else await pushOrRun(when, due);
     },
 
-    handler: jobTask.handledBy(async ({ name, queuedAt }) => {
-      const job = allJobs.find((candidate) => candidate.name === name);
-      if (job === undefined) return log.error('task-unknown');
-      try {
-        await run(job);
-      } catch (error) {
-        if (error instanceof PermanentError) {
-          log.error('job-failed', { job: name, ...describeError(error) });
-          return observeRefusal({ store, clock, log }, optionalCallOf(job), error, name);
-        }
-        // Throwing makes Forge retry. That stops once the next run is due, so that an outage doesn't pile up copies.
-        const isBeforeNextRun = clock.now() - queuedAt < INTERVAL_MS[job.when];
-        if (isBeforeNextRun) throw error;
-        log.info('job-superseded', { job: name, ...describeError(error) });
-      }
-    }),
+    /** Undefined unless the task is that of a job that this version has. */
+    findWork(body: unknown): TaskWork | undefined {
+      const task = jobTask.schema.safeParse(body).data;
+      const job = allJobs.find(({ name }) => name === task?.name);
+      return task && job && { run: () => runQueued(job, task.queuedAt), isLong: job.when === 'daily' };
+    },
   };
 }
 

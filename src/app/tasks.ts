@@ -2,7 +2,7 @@ import * as z from 'zod/mini';
 import { forgetKeptTask } from '../base/ledger/background/kept-tasks';
 import { runEach } from '../base/ledger/run-each';
 import { clickedRow, clickedRowKey } from '../base/ledger/submission';
-import type { TaskHandler } from '../base/ledger/task';
+import type { TaskWork } from '../base/ledger/task';
 import type { CommandTask } from '../base/ports';
 import { MAX_DELAY_SECONDS } from '../base/shared/durations';
 import { lazily } from '../base/shared/lazily';
@@ -15,7 +15,7 @@ import { createJobs } from './jobs';
 import { usageCauseOf, usageCauseOfRecord } from './usage';
 
 /**
- * Hands background work to the modules: product events, the tasks of the three queues, and scheduled jobs. All of it
+ * Hands background work to the modules: product events, the tasks of the queues, and scheduled jobs. All of it
  * runs inside `chargeTo`, which attributes its REST points to a cause. Bulk tasks wait while those points run low.
  */
 
@@ -34,8 +34,22 @@ export function withType(body: unknown): unknown {
 }
 
 export function createDispatch(services: Services) {
-  const { store, log, modules } = services;
+  const { store, queue, log, modules } = services;
   const jobs = createJobs(services, (job) => chargeTo('background', () => job.run(services)));
+
+  /** Asks the jobs, and then the handlers of each module, until one recognizes the task. */
+  async function findWork(task: unknown): Promise<TaskWork | undefined> {
+    const job = jobs.findWork(task);
+    if (job !== undefined) return job;
+    for (const module of modules) {
+      const handlers = await module.tasks?.(services);
+      const work = handlers?.map((handler) => handler(task)).find(Boolean);
+      if (work !== undefined)
+        return { ...work, run: () => chargeTo(usageCauseOf(module), () => runOrDefer(services, work, task)) };
+    }
+    log.error('task-unknown');
+    return undefined;
+  }
 
   return {
     /** Each listener names the rows that it needs (`refs`), so that one read of the store serves them all. */
@@ -54,17 +68,14 @@ export function createDispatch(services: Services) {
       await inParallel(plans.length, plans, ({ handle, cause }) => chargeTo(cause, () => handle(rows)));
     },
 
-    /** Runs a task of the `commands` queue with the first handler that recognizes it. */
+    /** Earlier versions queued daily jobs on `commands` too. */
     async runCommand(body: unknown): Promise<void> {
-      const task = withType(body);
-      const job = jobs.handler(task);
-      if (job !== undefined) return job.run();
-      for (const module of modules) {
-        const handlers = await module.tasks?.(services);
-        const work = handlers?.map((handler) => handler(task)).find(Boolean);
-        if (work !== undefined) return chargeTo(usageCauseOf(module), () => runOrDefer(services, work, task));
-      }
-      log.error('task-unknown');
+      const work = await findWork(withType(body));
+      await (work?.isLong ? queue.push('daily', body as CommandTask) : work?.run());
+    },
+
+    async runDailyTask(task: unknown): Promise<void> {
+      await (await findWork(task))?.run();
     },
 
     runRelay: (task: unknown): Promise<void> => runRelayTask(services, task),
@@ -78,8 +89,6 @@ export function createDispatch(services: Services) {
     runJobs: jobs.start,
   };
 }
-
-type TaskWork = NonNullable<ReturnType<TaskHandler>>;
 
 /** Runs the work now, unless it is bulk work and the site is short of REST points. */
 async function runOrDefer({ quota, queue, store }: Services, work: TaskWork, task: unknown): Promise<void> {

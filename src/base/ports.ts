@@ -171,6 +171,8 @@ export type ClickedRow = string | { readonly row: string; readonly copy: Clicked
 /** The task type of each queue. */
 export type QueuedTasks = {
   readonly commands: CommandTask;
+  /** For the daily jobs and similar work. Its function has ten minutes, and not 55 seconds. */
+  readonly daily: CommandTask;
   readonly relay: { readonly id: string | readonly string[]; readonly clicked?: ClickedRow };
   readonly delivery: {
     readonly record: string;

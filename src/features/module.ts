@@ -99,7 +99,7 @@ export type RecordType = {
 
 /**
  * An hourly or daily job runs as a queued task, up to 15 minutes after its trigger. It is retried if it fails, and must
- * be safe to run twice.
+ * be safe to run twice, also at the same time. A daily job has ten minutes, and an hourly one 55 seconds.
  */
 export type ScheduledJob = {
   /** Unique in the app. It must never change, because queued tasks refer to it. */

@@ -11,10 +11,13 @@ type Body<S extends Schema> = DeepReadonly<z.input<S>>;
  */
 export type BulkKind = 'routine' | 'one-off';
 
-/** Returns the work for a queued body, or undefined if the body belongs to another task. */
-export type TaskHandler = (body: unknown) => { run(): Promise<void>; readonly bulk?: BulkKind } | undefined;
+/** `isLong` work needs the time of the queue `daily`. */
+export type TaskWork = { run(): Promise<void>; readonly bulk?: BulkKind; readonly isLong?: boolean };
 
-/** A task for the `commands` queue, or a group of tasks distinguished by `type`. */
+/** Returns the work for a queued body, or undefined if the body belongs to another task. */
+export type TaskHandler = (body: unknown) => TaskWork | undefined;
+
+/** A task for the `commands` or `daily` queue, or a group of tasks distinguished by `type`. */
 export type Task<S extends Schema> = {
   readonly schema: S;
   /** Builds the body to push onto the queue. */
@@ -37,6 +40,14 @@ export const defineTask = <S extends Schema>(schema: S): Task<S> => ({
     return parsed.success ? { run: () => run(parsed.data), bulk: bulkOf?.(parsed.data) } : undefined;
   },
 });
+
+/** Marks tasks that belong on the queue `daily`. One that arrives on `commands` is forwarded there. */
+export const asLongTask =
+  (handler: TaskHandler): TaskHandler =>
+  (body) => {
+    const work = handler(body);
+    return work && { ...work, isLong: true };
+  };
 
 /**
  * Equivalent to `task.of(body)`. Write `taskBody<typeof task>(body)` in code that must start without loading the

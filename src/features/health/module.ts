@@ -1,3 +1,4 @@
+import { asLongTask } from '../../base/ledger/task';
 import { gather, type Module, type Services } from '../module';
 import type { EngineWithHealthChecks } from './engine';
 import { UNKNOWN_VALUES_RECORD } from './keys';
@@ -48,7 +49,7 @@ export const health = (engines: readonly EngineWithHealthChecks[]) =>
       const { figuresTask, checkValuesTask } = await import('./tasks');
       return [
         figuresTask.handledBy(async (task) => (await openHealth(services)).update(task)),
-        checkValuesTask.handledBy(() => checkValues(services, engines)),
+        asLongTask(checkValuesTask.handledBy(() => checkValues(services, engines))),
       ];
     },
     grants: async (services) => (await import('../../messaging/workspaces/known-admins')).loadContactGrants(services),

@@ -33,7 +33,7 @@ export async function claimUncheckedNotices(
     if (!isFirst) return [];
     if (because !== 'no-such-value') return [uncheckedConditionKey(step, definition.owner)];
     // The check reports each value once, also if it has found it before this approval did.
-    await queue.push('commands', checkValuesTask.of({ type: 'check-values' }));
+    await queue.push('daily', checkValuesTask.of({ type: 'check-values' }));
     return [];
   });
   return { ...plan, created: [...plan.created, ...notices.flat()] };
