@@ -77,15 +77,24 @@ export async function crowd(
   return story;
 }
 
-/** Clicks a button in the first approver's newest message. */
-export async function pressAsFirst(story: Story, actionId = 'approve'): Promise<void> {
-  const { sandbox } = story;
-  const user = slackUserOf('person0');
+type Message = ReturnType<Story['message']>;
+type ClickPlace = { team: string; channel: string; ts: string; user: string };
+
+/** An approver's newest message, and its place for a click. */
+export function requestOf({ sandbox }: Story, nth: number): { message: Message; place: ClickPlace } {
+  const user = slackUserOf(`person${nth}`);
   const team = defaultWorld.workspaces[0]?.teamId ?? '';
   const seen = sandbox.slack.open({ team, user }).conversations.flatMap(({ messages }) => messages);
   const message = seen.filter(({ botId, ephemeralTo }) => botId !== undefined && ephemeralTo === undefined).at(-1);
   if (message === undefined) throw new Error(`${user} has no message`);
+  return { message, place: { team, channel: message.channel, ts: message.ts, user } };
+}
+
+/** Clicks a button in the first approver's newest message. */
+export async function pressAsFirst(story: Story, actionId = 'approve'): Promise<void> {
+  const { sandbox } = story;
+  const { place } = requestOf(story, 0);
   sandbox.clock.advance(1_000);
-  await sandbox.slack.click({ team, channel: message.channel, ts: message.ts, user, actionId });
+  await sandbox.slack.click({ ...place, actionId });
   await sandbox.drain();
 }

@@ -82,6 +82,10 @@ export function nextDueAt(row: Notification): Instant | undefined {
   return showsWaitingClick ? (row.updatedAt ?? row.createdAt) : undefined;
 }
 
+/** Whether the row's next operation is an update that isn't due yet, and that no invocation has claimed. */
+export const isUpdateWaiting = (row: Notification, at: Instant): boolean =>
+  row.claim === undefined && row.retryAt > at && pendingOperation(row) === 'update';
+
 export const isPropertyLate = ({ kind, progress }: Notification): boolean =>
   kind === 'state-property' && progress.status === 'dead';
 

@@ -140,6 +140,7 @@ export function givenMessenger({
     clock,
     log,
     queue,
+    store: memory,
     notifications,
     calls,
     /** The accounts that were looked up. */

@@ -25,8 +25,7 @@ export async function planClosingEmails(
 ): Promise<readonly PlannedNotification[]> {
   const askedAt = new Map<PersonId, Instant>();
   for (const row of delivered) {
-    if (row?.recipient === undefined || row.kind !== 'request' || !isEmailed(row)) continue;
-    if (!snapshot.isOverFor?.(row.recipient, row)) continue;
+    if (row?.recipient === undefined || row.kind !== 'request' || !mayNeedClosingEmail(row, snapshot)) continue;
     if (needsMailService(row, row.recipient, snapshot) && !(await deps.mail.isConfigured())) continue;
     if (await checkWasOnlyInSlack(deps, row)) continue;
     askedAt.set(row.recipient, Math.max(row.createdAt, askedAt.get(row.recipient) ?? 0));
@@ -36,6 +35,10 @@ export async function planClosingEmails(
     ...(await planForNotices(deps, snapshot, delivered)),
   ];
 }
+
+/** Whether delivering this request may lead to a closing email. */
+export const mayNeedClosingEmail = (request: Notification, { isOverFor }: Snapshot): boolean =>
+  request.recipient !== undefined && isEmailed(request) && isOverFor?.(request.recipient, request) === true;
 
 /** Whether the reader of these requests is about to get a closing email, or has one that dates from `since` or later. */
 export async function checkGetsClosingEmail(

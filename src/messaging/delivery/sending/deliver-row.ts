@@ -24,6 +24,7 @@ import type { NotificationStore } from '../store';
 import { applySnapshot } from './apply-snapshot';
 import { type SendOnceDeps, type SendResult, sendOnce } from './send-once';
 import { createOutcomeStorage } from './store-outcome';
+import { mayHaveSkippedChanges } from './waiting-updates';
 
 /**
  * Brings one row (a stored notification) up to date with its record: claims the row, sends, stores the outcome, and
@@ -99,6 +100,7 @@ export function createRowDelivery(deps: RowDeliveryDeps) {
     let claim = row === undefined ? await createAndClaim(delivery) : await tryClaim(row, snapshot, reader);
 
     for (let pass = 1; claim.type !== 'done'; pass += 1) {
+      snapshot = await refreshSnapshotAfterWait(claim, snapshot);
       const latestRow = await sendOrReload(claim, { ...delivery, snapshot });
       if (latestRow === undefined) return undefined;
       // Throw so that the task is retried. Claiming the row without sending would look like an unconfirmed post.
@@ -111,6 +113,12 @@ export function createRowDelivery(deps: RowDeliveryDeps) {
 
   async function refreshSnapshot(row: Notification, snapshot: Snapshot): Promise<Snapshot> {
     if (!mayRecordHaveChanged(row, snapshot)) return snapshot;
+    return (await loadSnapshot(snapshot.record)) ?? snapshot;
+  }
+
+  /** A change leaves no trace on a row whose update waits, so only the record can tell: see `waiting-updates.ts`. */
+  async function refreshSnapshotAfterWait(claim: ClaimResult, snapshot: Snapshot): Promise<Snapshot> {
+    if (claim.type !== 'claimed' || !mayHaveSkippedChanges(claim.row)) return snapshot;
     return (await loadSnapshot(snapshot.record)) ?? snapshot;
   }
 

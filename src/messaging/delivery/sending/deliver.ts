@@ -19,6 +19,7 @@ import { deliveryTask } from '../tasks';
 import { type BatchDeliveryDeps, createBatchDelivery } from './deliver-batch';
 import { createDirectFallback } from './direct-fallback';
 import { stateNoticeRefs } from './state-notices';
+import { isCoveredByWaitingUpdate } from './waiting-updates';
 
 /**
  * The two entry points of delivery. An engine calls `notify` with the notifications that its events call for. The
@@ -52,8 +53,10 @@ export function createDelivery(deps: Deps) {
     const expectedRows = plan.filter((planned) => !isForUnusedChannel(planned)).length;
     if (expectedRows <= MAX_INLINE_ROWS) return deliverBatch(snapshot, plan, { mayCreate: true });
 
-    const written = await writeRows(snapshot, plan, site);
-    const tasks = inChunks(PER_TASK, written).map((planned): DeliveryTask => ({ record, planned, isBulk: true }));
+    const toQueue = await writeRows(snapshot, plan, site);
+    // No task would check the earlier notices.
+    if (toQueue.length === 0) return deliverBatch(snapshot, [], { mayCreate: false });
+    const tasks = inChunks(PER_TASK, toQueue).map((planned): DeliveryTask => ({ record, planned, isBulk: true }));
     await queue.pushAll(
       'delivery',
       tasks.map((task) => ({ task })),
@@ -77,7 +80,10 @@ export function createDelivery(deps: Deps) {
     });
   }
 
-  /** Writes the rows before their tasks are queued, so that the sweep finds them even if a task is lost. */
+  /**
+   * Writes the rows before their tasks are queued, so that the sweep finds them even if a task is lost. Returns those
+   * that need a task.
+   */
   async function writeRows(
     snapshot: Snapshot,
     plan: readonly PlannedNotification[],
@@ -105,7 +111,9 @@ export function createDelivery(deps: Deps) {
         );
       });
     }
-    return [...channelRequests, ...others];
+    const needsTask = (planned: PlannedNotification): boolean =>
+      !isCoveredByWaitingUpdate(existing(planned), snapshot, clock.now());
+    return [...channelRequests, ...others.filter(needsTask)];
   }
 
   async function runTask(body: unknown): Promise<void> {
