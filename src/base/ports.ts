@@ -285,6 +285,11 @@ export type Ports = {
   readonly globalPagePath: (product: Product) => Promise<string>;
   /** The ID of one of the app's modules in this environment. Jira reports it as the type of the module's field. */
   readonly moduleId: (key: string) => Promise<string>;
+  /**
+   * Counts an event without using the store, and returns how often this process has seen it for this site. The count
+   * starts over a minute after its first event.
+   */
+  readonly countInMinute: (event: string) => Promise<number>;
   /** The person as whom `asUser` calls the products, if there is one. */
   readonly caller?: AccountId;
   /** The caller's account, if the call comes from a module in Confluence. */

@@ -3,6 +3,7 @@ import { scheduler } from 'node:timers/promises';
 // The package's index would load most of the SDK while Slack waits.
 import { getAppContext } from '@forge/api/out/api/runtime.js';
 import type { Clock, Log, Ports, Wait } from '../base/ports';
+import { MINUTE_MS } from '../base/shared/durations';
 import { onDemand } from '../base/shared/lazily';
 import { createForgeStore } from './store';
 
@@ -30,6 +31,7 @@ export function createForgePorts(correlation: string = randomUUID()): Ports {
     webTriggerUrl: host.webTriggerUrl,
     globalPagePath: host.globalPagePath,
     moduleId: host.moduleId,
+    countInMinute: async (event) => (await import('./process-counts')).countInMinute(event),
   };
   return ports;
 }
@@ -45,8 +47,9 @@ function createClock(): Clock {
  * writes have separate limits, so this works while reads are refused.
  */
 async function noteStoreLimit(ports: Ports): Promise<void> {
-  const { countInMinute } = await import('./process-counts');
-  if (countInMinute('store limit') > 1) return;
+  // Health counts the minutes of the clock, so each of them needs its own sample.
+  const minute = Math.floor(ports.clock.now() / MINUTE_MS);
+  if ((await ports.countInMinute(`store limit ${minute}`)) > 1) return;
   const { saveHealthSample } = await import('../base/ledger/samples');
   // Retries go out at once, because Slack may be waiting for an answer.
   const skipWait: Wait = async () => {};

@@ -28,6 +28,7 @@ export function givenApp() {
     tenant: unreachable,
     globalPagePath: unreachable,
     moduleId: unreachable,
+    countInMinute: unreachable,
   };
   return { app: createApp(ports, readConfig({})), log, queue };
 }
