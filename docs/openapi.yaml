@@ -875,8 +875,8 @@ components:
       required: true
       schema: { type: string }
     RetryAfter:
-      description: "With `still-running`, `failed`, `paused`, and `unavailable`: the seconds to wait before sending the
-        request again."
+      description: "With `still-running`, `failed`, `paused`, `unavailable`, and `polling-too-fast`: the seconds to wait
+        before sending the request again."
       schema: { type: integer }
   responses:
     ApprovalResult:
@@ -912,7 +912,7 @@ components:
         - 413: `too-large`
         - 422: `key-reused`
         - 500: `failed`
-        - 503: `paused`, `unavailable`
+        - 503: `paused`, `unavailable`, `polling-too-fast`
       headers:
         correlation-id: { $ref: "#/components/headers/CorrelationId" }
         retry-after: { $ref: "#/components/headers/RetryAfter" }

@@ -181,6 +181,7 @@ const ENFORCED: Readonly<Record<string, readonly number[]>> = {
   'Idempotency-Key': [longestAccepted((text) => KEY_FORMAT.test(text))],
   requestId: [longestAccepted((text) => startInput.shape.requestId.safeParse(text).success)],
   'Rows in a response': [APPROVALS_PER_PAGE, ASSIGNMENTS_PER_PAGE],
+  'Repeats of the same read by one token': [constant('src/features/web-api/web-api.ts', 'MAX_REPEATS_PER_MINUTE')],
   'API tokens': [MAX_TOKENS],
   'Life of a named token': [constant('src/features/web-api/calls.ts', 'MAX_DAYS')],
   Webhooks: [constant('src/features/webhooks/calls.ts', 'MAX_WEBHOOKS')],
@@ -234,7 +235,7 @@ it('backs every row with a constant or a limit of the platform', () => {
 });
 
 it.each(['package.json', 'package-lock.json'])('begins the changelog with the version in %s', (file) => {
-  const [, latest] = /^## (\S+)/m.exec(read('CHANGELOG.md')) ?? [];
+  const [, latest] = /^## (\d\S*)/m.exec(read('CHANGELOG.md')) ?? [];
 
   expect(latest).toBe(JSON.parse(read(file)).version);
 });

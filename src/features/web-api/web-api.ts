@@ -39,6 +39,18 @@ const NO_KEY = fail(
   KEY_HEADER,
 );
 
+/** How often a token may repeat the same read in a minute. Reads cost REST points, which all sites share. */
+const MAX_REPEATS_PER_MINUTE = 60;
+/** This is a 503, because scripts that were written for earlier versions don't expect a 429. */
+const POLLING_TOO_FAST = toReply(
+  fail(
+    503,
+    'polling-too-fast',
+    `This token repeated the same read more than ${MAX_REPEATS_PER_MINUTE} times in a minute. Wait a minute, then send it at most once a second.`,
+  ),
+  { 'retry-after': '60' },
+);
+
 const ERROR_WAIT_MS = 1_000;
 const OUTAGE_WAIT_MS = 30_000;
 
@@ -49,7 +61,7 @@ function retryAfter(error: unknown): Record<string, string> {
 }
 
 export function createWebApi(
-  ports: Pick<Ports, 'store' | 'clock' | 'ids' | 'wait' | 'log' | 'correlation' | 'tenant'>,
+  ports: Pick<Ports, 'store' | 'clock' | 'ids' | 'wait' | 'log' | 'correlation' | 'tenant' | 'countInMinute'>,
   { tokens, routes, unversioned }: Parts,
 ): WebApi {
   const { clock, log, correlation } = ports;
@@ -66,8 +78,15 @@ export function createWebApi(
   async function serveUnversioned(request: ApiRequest, token: ApiToken): Promise<ApiReply> {
     const body = readBody(request.body);
     if (!body.ok) return toReply(body);
-    const reply = unversioned(body.value, token).then((outcome) => toReply(outcome));
-    return body.value.action === 'read' ? reply.catch(replyToFailedRead) : reply;
+    const work = async (): Promise<ApiReply> => toReply(await unversioned(body.value, token));
+    return body.value.action === 'read' ? serveRead(token, body.value, work) : work();
+  }
+
+  /** Two reads are the same if their `content` is. The next page of a list has another cursor, so it is no repeat. */
+  async function serveRead(token: ApiToken, content: unknown, work: () => Promise<ApiReply>): Promise<ApiReply> {
+    const repeats = (await ports.countInMinute(`api read ${token.id} ${JSON.stringify(content)}`)) - 1;
+    if (repeats > MAX_REPEATS_PER_MINUTE) return POLLING_TOO_FAST;
+    return work().catch(replyToFailedRead);
   }
 
   function logRefusal(reason: string, { body }: ApiRequest): void {
@@ -110,14 +129,15 @@ export function createWebApi(
 
     const work = async (commandId: string): Promise<ApiReply> =>
       toReply(await prepared.value.run({ token, commandId }));
+    const content = [route.path, prepared.value.input];
     // A read needs no idempotency key, so the invocation's correlation ID stands in for the command ID.
-    if (route.method === 'GET') return work(correlation).catch(replyToFailedRead);
+    if (route.method === 'GET') return serveRead(token, content, () => work(correlation));
 
     const [key = '', secondKey] = request.headers[KEY_HEADER.toLowerCase()] ?? [];
     if (!KEY_FORMAT.test(key) || secondKey !== undefined) return toReply(NO_KEY);
     // The receipt is the log entry about this request.
     noteOnReceipt({ id: key });
-    return runOncePerKey({ tokenId: token.id, key, content: [route.path, prepared.value.input] }, work);
+    return runOncePerKey({ tokenId: token.id, key, content }, work);
   }
 
   /** A read that fails in a temporary outage gets a 503. Any other error is passed on to `replyToError`. */

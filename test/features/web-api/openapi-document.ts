@@ -37,7 +37,7 @@ const COMMON_ERRORS: Endpoint['errors'] = {
   413: ['too-large'],
   422: ['key-reused'],
   500: ['failed'],
-  503: ['paused', 'unavailable'],
+  503: ['paused', 'unavailable', 'polling-too-fast'],
 };
 
 const ref = (path: string): { $ref: string } => ({ $ref: `#/components/${path}` });
@@ -183,7 +183,7 @@ export const openApiDocument = {
       },
       RetryAfter: {
         description:
-          'With `still-running`, `failed`, `paused`, and `unavailable`: the seconds to wait before sending the request again.',
+          'With `still-running`, `failed`, `paused`, `unavailable`, and `polling-too-fast`: the seconds to wait before sending the request again.',
         schema: { type: 'integer' },
       },
     },

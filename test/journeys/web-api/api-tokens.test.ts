@@ -1,5 +1,6 @@
 import { createHash } from 'node:crypto';
 import { expect, it } from 'vitest';
+import { measured } from '../../../bench/usage';
 import { APP_ACCOUNT } from '../../../sandbox/atlassian/people';
 import { restore } from '../../stored/fixtures';
 import { API_SCOPES, clientWith, openApi } from '../../support/api-client';
@@ -83,6 +84,26 @@ it('starts, lists and cancels a page’s approvals until the token’s creator i
   await story.settle(11);
   expect((await api.post('/v1/approvals', start)).outcome).toBe('404 no-subject');
   expect((await api.get(LIST)).outcome).toBe('404 no-subject');
+});
+
+it('limits what a script in a loop costs, and keeps serving other tokens and people', async () => {
+  const story = await openStory();
+  const [looping, other] = [await openApi(story), await openApi(story, { name: 'Other' })];
+  await looping.post('/v1/approvals', START);
+  await story.sandbox.travel(30_000);
+  const outcomes = new Set<string>();
+
+  const { usage } = await measured(story.sandbox, async () => {
+    for (let call = 0; call < 240; call += 1) {
+      story.sandbox.clock.advance(250);
+      outcomes.add((await looping.get(LIST)).outcome);
+    }
+  });
+
+  expect(usage.points).toBeLessThanOrEqual(150);
+  expect([...outcomes]).toEqual(['200', '503 polling-too-fast']);
+  expect((await other.get(LIST)).outcome).toBe('200');
+  expect((await story.approval()).state).toBe('pending');
 });
 
 it('responds with 202 while the approvers are being looked up', async () => {
