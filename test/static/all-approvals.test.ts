@@ -8,7 +8,9 @@ import { stateOf } from '../../static/app/src/all-approvals/list/row-text';
 import { headlineOf, rowsOf } from '../../static/app/src/all-approvals/times/rows';
 import { saveCsv } from '../../static/app/src/lists/export';
 import { bulkTexts } from '../../static/app/src/texts/all-approvals';
+import { definitionTexts } from '../../static/app/src/texts/definitions';
 import { listTexts } from '../../static/app/src/texts/lists';
+import { stepTimesTexts } from '../../static/app/src/texts/step-times';
 import { DAY_MS, HOUR_MS, MINUTE_MS } from '../support/builders';
 
 const NOW = 100 * DAY_MS;
@@ -24,6 +26,16 @@ const row = (n: number): ApprovalRow => ({
   reassign: [],
 });
 const rows = (count: number) => Array.from({ length: count }, (_, n) => row(n));
+
+it.each([
+  [{ count: 3, isCut: false }, ['3 open', '3 open', '3']],
+  [{ count: 3, isCut: true }, ['3 or more', '3+ open', '3+']],
+  [{ count: 0, isCut: true }, ['Show list', 'Show list', undefined]],
+])('shows the count %o only if it is known, for a definition, a step, and a list', ({ count, isCut }, shown) => {
+  const labels = [definitionTexts.list.openCount, stepTimesTexts.open, listTexts.count];
+
+  expect(labels.map((labelOf) => labelOf(count, isCut))).toEqual(shown);
+});
 
 it('says when a row’s approval is final', () => {
   const { label } = stateOf({ ...row(1), state: 'provisional', finalAt: Date.now() + MINUTE_MS });

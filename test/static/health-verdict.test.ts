@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { type HealthFacts, toVerdict } from '../../static/app/src/settings/health/verdict';
+import { healthTexts } from '../../static/app/src/texts/health';
 
 const jira = { product: 'jira', state: 'working', delayed: [] } as const;
 const slack = { service: 'slack', state: 'working' } as const;
@@ -54,4 +55,8 @@ it.each<[string, Partial<HealthFacts>, string, string]>([
   const { title, badges } = toVerdict({ ...GOOD, ...facts });
 
   expect([title, badges.map(({ label }) => label).join(', ')]).toEqual(expected);
+});
+
+it('leaves out the number of delivered messages if counting stopped before the first one', () => {
+  expect(healthTexts.verdict.delivered(0, true)).toBe('');
 });

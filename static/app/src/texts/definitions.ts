@@ -1,4 +1,5 @@
 import { list } from '../../../../src/base/shared/format';
+import { isCountUnknown, listTexts } from './lists';
 import { plural } from './plural';
 
 type StepParts<Part> = { order?: Part; approvers: Part; quorum?: Part; isVote: boolean };
@@ -24,6 +25,7 @@ export const definitionTexts = {
     open: 'Open now',
     openOf: (count: string, name: string) => `${count}: ${name}`,
     openCount: (count: number, isCut: boolean) => {
+      if (isCountUnknown(count, isCut)) return listTexts.showUncounted;
       if (isCut) return `${count} or more`;
       return count === 0 ? 'None' : `${count} open`;
     },

@@ -1,6 +1,7 @@
 import type { PlaceCounts, ShareView } from '../../../../src/app/contract';
 import { list } from '../../../../src/base/shared/format';
 import { quotedStepLabel } from '../../../../src/base/shared/steps/step-names';
+import { isCountUnknown } from './lists';
 import { placeCounts, stuckCount } from './person';
 import { plural } from './plural';
 
@@ -13,8 +14,11 @@ export const healthTexts = {
     noLicense: 'Baton has no active license',
     renewLicense:
       'No new approval can start, and no new work is routed. Renew the license under Manage apps. Afterward, request the missing approvals, and ask the leads to route the unassigned work in Team load.',
-    delivered: (count: number, isCut: boolean): string =>
-      `It delivered ${isCut ? 'at least ' : ''}${count === 0 && !isCut ? 'no messages' : plural(count, '# message', '# messages')} in the last 24 hours.`,
+    delivered(count: number, isCut: boolean): string {
+      if (isCountUnknown(count, isCut)) return '';
+      const messages = count === 0 ? 'no messages' : plural(count, '# message', '# messages');
+      return `It delivered ${isCut ? 'at least ' : ''}${messages} in the last 24 hours.`;
+    },
     notResponding: (products: readonly string[]): string =>
       `${list(products)} ${products.length === 1 ? 'isn’t' : 'aren’t'} responding`,
     keepsTrying: (since: string | undefined): string =>

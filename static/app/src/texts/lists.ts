@@ -1,9 +1,15 @@
 import { formatNumber } from '../ui/locale';
 import { plural } from './plural';
 
+/** `isCut` means that counting stopped early. If it had found nothing by then, the count says nothing. */
+export const isCountUnknown = (count: number, isCut: boolean): boolean => isCut && count === 0;
+
 /** Shared by All approvals and a space's Approvals page. */
 export const listTexts = {
-  count: (value: number, isCut: boolean) => `${formatNumber(value)}${isCut ? '+' : ''}`,
+  count: (value: number, isCut: boolean): string | undefined =>
+    isCountUnknown(value, isCut) ? undefined : `${formatNumber(value)}${isCut ? '+' : ''}`,
+  /** The link to a list, in place of a count that isn't known. */
+  showUncounted: 'Show list',
   andMore: (names: string, count: number) => `${names}, and ${formatNumber(count)} more`,
   showMore: 'Show more',
   searchFurther: 'Search further',

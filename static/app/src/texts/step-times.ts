@@ -1,5 +1,5 @@
 import { numberedStep } from '../../../../src/base/shared/steps/step-names';
-import { formatNumber } from '../ui/locale';
+import { isCountUnknown, listTexts } from './lists';
 import { plural } from './plural';
 
 export const stepTimesTexts = {
@@ -34,7 +34,8 @@ export const stepTimesTexts = {
   former: 'In an earlier version',
   noValue: '–',
   tooFew: 'Needs at least 10 decided steps',
-  open: (count: number, isCut: boolean) => `${formatNumber(count)}${isCut ? '+' : ''} open`,
+  open: (count: number, isCut: boolean): string =>
+    isCountUnknown(count, isCut) ? listTexts.showUncounted : `${listTexts.count(count, isCut)} open`,
   openIn: (open: string, definition: string, step: string) => `${open} in ${definition}, ${step}`,
   noneOpen: 'None',
   csv: {

@@ -4,7 +4,7 @@ import styles from './counts.module.css';
 type Props<Id extends string> = {
   /** Names the group for screen readers. */
   label: string;
-  /** `count` is undefined while it loads. */
+  /** `count` is undefined while it loads, or if it isn't known. */
   counts: readonly { id: Id; label: string; count: string | undefined }[];
   chosen: Id;
   onChoose: (id: Id) => void;
