@@ -40,6 +40,7 @@ export function createDeliveries({ manifest, functions, store, clock }: Deps) {
     const result = await functions.run({
       module: { type: delivery.kind, key: delivery.module },
       function: module.function,
+      about: aboutOf(delivery),
       body: bodyOf(delivery, clock.now()),
       limitMs: delivery.kind === 'trigger' ? TRIGGER_LIMIT_MS : limitOf(module.function),
       lineage: delivery.lineage,
@@ -122,6 +123,11 @@ const backoffMs = (delivery: Delivery): number => Math.min(1000 * 2 ** delivery.
 function windowOf({ pushedAt, body }: Delivery): { startsAt: number; endsAt: number } {
   const startsAt = pushedAt + Number(body.delayInSeconds ?? 0) * 1000;
   return { startsAt, endsAt: startsAt + WINDOW_MS };
+}
+
+function aboutOf({ body: event }: Delivery): string | undefined {
+  const task = Object(event.body);
+  return task.type === 'job' ? `job ${task.name}` : (task.type ?? Object(event).eventType);
 }
 
 function bodyOf(delivery: Delivery, now: number): object {

@@ -23,6 +23,7 @@ export type FunctionCall = {
   hasOwnProcess?: boolean;
   module: { type: string; key: string };
   function: string;
+  about?: Invocation['about'];
   body: unknown;
   limitMs: number;
   accountId?: string;
@@ -177,7 +178,16 @@ function start(
   });
   const running: RunningInvocation = {
     id,
-    record: meter.begin({ id, function: call.function, module: call.module.key, lineage, memoryMB, startedAt }),
+    record: meter.begin({
+      id,
+      function: call.function,
+      module: call.module.key,
+      about: call.about,
+      lineage,
+      memoryMB,
+      startedAt,
+      limitMs: call.limitMs,
+    }),
     accountId: call.refusesAsUser ? undefined : call.accountId,
     lineage,
     lateMs: call.lateMs,

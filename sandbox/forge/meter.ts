@@ -6,10 +6,14 @@ export type Invocation = {
   id: string;
   function: string;
   module: string;
+  /** The name of a page's call or of a job, the type of a task or an event, or a web request's method and path. */
+  about?: string | undefined;
   /** The ID of the invocation that this one stems from through queued tasks, or its own ID. */
   lineage: string;
   memoryMB: number;
   startedAt: number;
+  /** After this long, Forge ends it. */
+  limitMs: number;
   ms: number;
   kvs: MeteredKvsUsage;
   queuePushes: number;
@@ -32,7 +36,9 @@ export type Invocation = {
 export type MeteredKvsUsage = { reads: number; writes: number; readBytes: number; writeBytes: number };
 
 export type Meter = {
-  begin(call: Pick<Invocation, 'id' | 'function' | 'module' | 'lineage' | 'memoryMB' | 'startedAt'>): Invocation;
+  begin(
+    call: Pick<Invocation, 'id' | 'function' | 'module' | 'about' | 'lineage' | 'memoryMB' | 'startedAt' | 'limitMs'>,
+  ): Invocation;
   /** Records the outcome, duration, and cost. */
   end(invocation: Invocation, ended: { outcome: Outcome; ms: number; error?: string }): void;
   all(): readonly Invocation[];

@@ -54,6 +54,7 @@ export function createResolvers({ manifest, site, functions }: Deps) {
     const result = await functions.run({
       module: { type: module.type, key: module.module ?? module.key },
       function: module.resolver.function,
+      about: functionKey,
       body: { call: { functionKey, payload }, context: contextOf(module, call) },
       limitMs: LIMIT_MS,
       accountId: call.accountId,

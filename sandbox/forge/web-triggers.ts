@@ -60,6 +60,7 @@ export function createWebTriggers({ manifest, site, functions, documents, broken
     const result = await functions.run({
       module: { type: 'webtrigger', key: module.key },
       function: module.function,
+      about: userPath ? `${call.method} ${userPath}` : undefined,
       body: {
         method: call.method,
         headers: toLists(call.headers),

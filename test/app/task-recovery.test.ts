@@ -1,7 +1,6 @@
 import { expect, it } from 'vitest';
-import * as z from 'zod/mini';
 import { givenApp } from '../support/given-app';
-import { TASKS } from '../support/tasks';
+import { TASKS, typesOf } from '../support/tasks';
 
 type Recovery =
   /** It is queued with `queueKeptTask`. */
@@ -76,17 +75,6 @@ const RECOVERIES: Record<string, Recovery | readonly Recovery[]> = {
   'slack/connection/updates-late': { job: 'repair-messages' },
   'slack/connection/search-late-updates': { job: 'repair-messages' },
 };
-
-/** The types that a schema accepts. Those of Slack's tasks are nested. */
-function typesOf(schema: unknown): readonly string[] {
-  if (schema instanceof z.core.$ZodUnion) return schema._zod.def.options.flatMap(typesOf);
-  if (schema instanceof z.ZodMiniPipe) return typesOf(schema.def.in);
-  if (!(schema instanceof z.ZodMiniObject)) throw new Error('unknown kind of task schema');
-  const { type, slack, event } = schema.shape;
-  const inner = slack ?? event;
-  const names: readonly string[] = type.def.values;
-  return inner === undefined ? names : typesOf(inner).map((name) => `${names[0]}/${name}`);
-}
 
 it('says for every type of task what happens if it is lost', () => {
   expect(new Set(Object.keys(RECOVERIES))).toEqual(new Set(TASKS.flatMap(({ schema }) => typesOf(schema))));

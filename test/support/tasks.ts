@@ -1,3 +1,4 @@
+import * as z from 'zod/mini';
 import { jobTask } from '../../src/app/jobs';
 import { withType } from '../../src/app/tasks';
 import { fillRequestTask, submitRequestTask } from '../../src/approvals/slack/request/tasks';
@@ -34,3 +35,14 @@ export const TASKS = [
 /** Parses a task body into the form that its handler receives. */
 export const readCommandTask = (body: unknown) =>
   TASKS.map(({ schema }) => schema.safeParse(withType(body)).data).find(Boolean);
+
+/** The types that a schema accepts. Those of Slack's tasks are nested. */
+export function typesOf(schema: unknown): readonly string[] {
+  if (schema instanceof z.core.$ZodUnion) return schema._zod.def.options.flatMap(typesOf);
+  if (schema instanceof z.ZodMiniPipe) return typesOf(schema.def.in);
+  if (!(schema instanceof z.ZodMiniObject)) throw new Error('unknown kind of task schema');
+  const { type, slack, event } = schema.shape;
+  const inner = slack ?? event;
+  const names: readonly string[] = type.def.values;
+  return inner === undefined ? names : typesOf(inner).map((name) => `${names[0]}/${name}`);
+}
