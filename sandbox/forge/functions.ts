@@ -10,8 +10,8 @@ import { LOAD_TIME_RUNTIME, toRuntime } from './runtime';
 import { contextAri, installationOf, type Site } from './site';
 import { createStopwatches, type Stopwatch } from './stopwatches';
 
-/** Gets the record of each invocation that Forge ends at its time limit, from every sandbox in this process. */
-export const TIME_OUTS = channel('sandbox:time-outs');
+/** Gets the record of each invocation that has ended, from every sandbox in this process. */
+export const ENDED_INVOCATIONS = channel('sandbox:ended-invocations');
 
 /** The exports of one of the app's files, handlers included. */
 export type AppModule = Readonly<Record<string, unknown>>;
@@ -130,6 +130,7 @@ export function createFunctions(deps: Deps): Functions {
 
     meter.end(running.record, { outcome: reported.outcome, ms: Math.max(Math.round(realMs), clockMs), ...error });
     if (reported.outcome !== 'returned') reportFailure(running.record);
+    ENDED_INVOCATIONS.publish(running.record);
     if (!call.changesNothing) deps.ended();
     return reported;
   }
@@ -137,7 +138,6 @@ export function createFunctions(deps: Deps): Functions {
   function reportFailure(record: Invocation): void {
     const message = record.error === undefined ? '' : `: ${record.error}`;
     deps.log(`function ${record.function} ${record.outcome}${message}`);
-    if (record.outcome === 'timed-out') TIME_OUTS.publish(record);
   }
 
   return {

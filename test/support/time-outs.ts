@@ -1,8 +1,11 @@
-import { TIME_OUTS } from '../../sandbox/forge/functions';
+import { ENDED_INVOCATIONS } from '../../sandbox/forge/functions';
 import type { Invocation } from '../../sandbox/forge/meter';
 
 const ended: string[] = [];
-TIME_OUTS.subscribe((invocation) => ended.push((invocation as Invocation).function));
+ENDED_INVOCATIONS.subscribe((record) => {
+  const { outcome, function: name } = record as Invocation;
+  if (outcome === 'timed-out') ended.push(name);
+});
 
 /**
  * Returns the functions that Forge has ended at their time limit since the last call. A test that expects one must take
