@@ -9,6 +9,8 @@ import { isHeldOutsideRules } from '../core/waiting/stranded';
 import type { Assignment } from '../schema/assignment-schema';
 import type { RouterRun } from './run';
 
+const SPACES_AT_ONCE = 10;
+
 /**
  * Finds out whether the holders can still work in their spaces: they must be active, able to browse, and assignable.
  * Jira is asked once for each person and space, however much work they hold. Cached answers count if they date from
@@ -20,7 +22,7 @@ export async function checkHolders(
   since: Instant,
 ): Promise<HolderChecks> {
   const spaceIds = [...new Set(assignments.map(({ item }) => item.space))];
-  const checks = await inParallel(1, spaceIds, async (id) => {
+  const checks = await inParallel(SPACES_AT_ONCE, spaceIds, async (id) => {
     const { space } = await run.loadTable(id);
     if (!space?.isOn) return [];
     // Baton watches the work that it has routed, and work that arrived with an assignee while routing was on.

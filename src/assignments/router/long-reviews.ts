@@ -49,7 +49,7 @@ export function createLongReviews({ store, clock, queue, log, router }: Deps) {
     const request = check ? { ids, reads: true, since: check.since, page: check } : { ids, reads };
     const unfinished = await runRouter(request);
     const reviewed = ids.filter((id) => !unfinished.includes(id));
-    const tries = (retry?.tries ?? 0) + 1;
+    const tries = triesAfter(retry?.tries ?? 0, reviewed);
     const givesUp = unfinished.length > 0 && tries === REVIEW_TRIES;
     if (givesUp) log.error('review-given-up', { assignments: unfinished.length });
     return {
@@ -120,6 +120,10 @@ export function createLongReviews({ store, clock, queue, log, router }: Deps) {
     },
   };
 }
+
+/** A page that takes several runs is given up only if they get no further, so progress starts the count again. */
+export const triesAfter = (earlierTries: number, reviewed: readonly string[]): number =>
+  reviewed.length > 0 ? 1 : earlierTries + 1;
 
 /** Counts the work items that Jira didn't return: those postponed for another reason than the share of REST points. */
 export async function countUnreadable(store: Deps['store'], ids: readonly string[]): Promise<number> {

@@ -3,7 +3,7 @@ import { isTimeUp } from '../../base/ledger/time-left';
 import type { Ports } from '../../base/ports';
 import type { AccountId } from '../../base/shared/brand';
 import { DAY_MS, MINUTE_MS } from '../../base/shared/durations';
-import { describeError, TransientError } from '../../base/shared/errors';
+import { describeError, OutOfTimeError, TransientError } from '../../base/shared/errors';
 import { lazily, lazilyFor } from '../../base/shared/lazily';
 import type { Jira } from '../../clients/atlassian/jira/jira';
 import type { Quota } from '../../clients/atlassian/quota';
@@ -90,8 +90,12 @@ export function openRun(deps: RouterDeps, holderChecks: HolderChecks = new Map()
     markHidden: (transition: AssignmentTransition, since = at): AssignmentTransition =>
       markHidden(transition, retryAt(since, at, { longestMs: 30 * DAY_MS })),
 
-    /** Postpones only the work item that failed, so that it doesn't hold up the others. */
+    /**
+     * Postpones only the work item that failed, so that it doesn't hold up the others. If only the time has run out,
+     * Jira isn't to blame, and the work stays due.
+     */
     postpone(transition: AssignmentTransition, error: unknown, since = at): AssignmentTransition {
+      if (error instanceof OutOfTimeError) return transition;
       log.warn('routing-postponed', { ...logFieldsOf(transition.next), ...describeError(error) });
       const longestMs = error instanceof TransientError && mayBeUrgent(transition.next) ? URGENT_RETRY_MS : undefined;
       const until = retryAt(since, clock.now(), { error, longestMs });

@@ -1,7 +1,7 @@
 import { hasSubmissions } from '../../base/ledger/stored-clicks';
 import { causedBy, pendingCorrelation } from '../../base/ledger/tracing';
 import type { AccountId, Instant } from '../../base/shared/brand';
-import { TransientError } from '../../base/shared/errors';
+import { OutOfTimeError, TransientError } from '../../base/shared/errors';
 import { inParallel } from '../../base/shared/parallel';
 import type { WorkItem } from '../../clients/atlassian/jira/work-items';
 import { idOf } from '../../site/subjects/reading/field-value';
@@ -133,7 +133,9 @@ export function createSync(run: RouterRun): Sync {
       .fetchWorkItems(ids, fields, [PROPERTY_KEY])
       .then((workItems) => new Map(workItems.map((workItem) => [workItem.id, workItem])));
 
-    await inParallel(MAX_CONCURRENT, batch, async (stored) => {
+    await inParallel(MAX_CONCURRENT, [...batch.entries()], async ([index, stored]) => {
+      // Even a late run gets a little further. The rest of its time is for choosing people, and for storing.
+      if (index >= MAX_CONCURRENT && run.isLate()) return;
       const isComparison = reread.has(stored.id);
       const before = isComparison ? withAccessRecheck(unchanged(stored)) : unchanged(stored);
       await syncOrPostpone(before, async () => {
@@ -154,10 +156,12 @@ export function createSync(run: RouterRun): Sync {
     sync: () => Promise<SyncedAssignment>,
   ): Promise<void> {
     const correlation = correlationOf(stored) ?? run.correlation;
-    const synced = await causedBy(correlation, sync).catch((error: unknown) => ({
-      stored,
-      transition: run.postpone(transition, error, stored.state.postponed?.since),
-    }));
+    const synced = await causedBy(correlation, sync).catch((error: unknown) => {
+      // Without a result, the assignment is left to the next run.
+      if (error instanceof OutOfTimeError) return undefined;
+      return { stored, transition: run.postpone(transition, error, stored.state.postponed?.since) };
+    });
+    if (synced === undefined) return;
     results.set(keyOf(stored), { ...synced, transition: keepCorrelation(synced.transition, correlation) });
   }
 

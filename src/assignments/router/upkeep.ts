@@ -16,7 +16,7 @@ import { createSearch, findMovedOffers, findStalledSearches, type SpaceSearchDep
 import { type ListToRead, openListsOf, REVIEW_PAGE, readPage } from '../store/list-reader';
 import type { AssignmentQueries, ReviewScope } from '../store/store';
 import { type RoutingTask, routingTask } from '../store/tasks';
-import { countUnreadable, createLongReviews, REVIEW_TRIES } from './long-reviews';
+import { countUnreadable, createLongReviews, REVIEW_TRIES, triesAfter } from './long-reviews';
 import { queueRelays } from './relays';
 import type { Router } from './router';
 import { addPartnerPools, findPoolsAffectedByAbsence, findPoolsToWake, type LeadDeps } from './waking';
@@ -136,7 +136,7 @@ export function createRoutingUpkeep(deps: Deps): RoutingUpkeep {
       if (page !== undefined) await finishEarlierPage(store, page);
       return;
     }
-    const tries = task.tries + 1;
+    const tries = triesAfter(task.tries, reviewed);
     if (tries === REVIEW_TRIES) return log.error('review-given-up', { assignments: unfinished.length });
     await pushPaced([{ ...task, ids: unfinished, tries, page }], tries * INDEX_LAG_SECONDS);
   }
