@@ -2,10 +2,11 @@ import { isDeepStrictEqual } from 'node:util';
 import * as z from 'zod/mini';
 import { INDEX_LAG_SECONDS } from '../../base/ledger/alarm';
 import { taskDelaySeconds } from '../../base/ledger/judge';
+import { isTimeUp } from '../../base/ledger/time-left';
 import type { Ports, StoreRef } from '../../base/ports';
 import type { Instant } from '../../base/shared/brand';
 import { MINUTE_MS } from '../../base/shared/durations';
-import { describeError, PausedError } from '../../base/shared/errors';
+import { describeError, OutOfTimeError, PausedError } from '../../base/shared/errors';
 import { inParallel } from '../../base/shared/parallel';
 import { readOrThrow } from '../../base/shared/parse';
 import type { KnownSubjectEvent, SubjectKey } from '../../site/subjects/core/model';
@@ -33,8 +34,6 @@ const EVENTS_PER_RUN = 100;
 const PAUSE_SECONDS = 20;
 const MAX_CONCURRENT = 4;
 const TTL_SECONDS = 3_600;
-/** The time budget for handling an event, well within Forge's 25-second limit. */
-const EVENT_MS = 8_000;
 /** Long enough for the per-minute rate limits to reset. */
 const POSTPONED_SECONDS = 60;
 const EDITS_PER_ROW = 10;
@@ -108,20 +107,27 @@ export function createEventBacklog({ store, clock, queue, log, waitingRows, chan
     const warn = (cause: unknown) => log.warn('event-postponed', { eventType: event.type, ...describeError(cause) });
     warn(error);
     await add(event, { adjust: (waiting) => withBackoff(waiting, clock.now()) }).catch(warn);
-    const delaySeconds = taskDelaySeconds(error, POSTPONED_SECONDS, { isBackground: true });
+    const usualSeconds = error instanceof OutOfTimeError ? 0 : POSTPONED_SECONDS;
+    const delaySeconds = taskDelaySeconds(error, usualSeconds, { isBackground: true });
     await queue.push('commands', subjectTask.of(event), delaySeconds);
   }
 
-  /** Handles a subject's waiting events in order. Returns how often the subject had to be read. */
-  async function handleNow(
-    { subject, events }: Pick<WaitingWork, 'subject' | 'events'>,
-    until?: Instant,
-  ): Promise<number> {
-    const reads = await inParallel(1, events, ({ event, since }) =>
-      changes.onEvent(event, { until, waitingSince: since }),
-    );
-    if (events.length > 0) await removeHandled(subject, events);
-    return reads.filter(Boolean).length;
+  /**
+   * Handles a subject's waiting events in order. Returns how often the subject had to be read. Those that were handled
+   * leave the row even if a later one fails, or a long row might never end in time.
+   */
+  async function handleNow({ subject, events }: Pick<WaitingWork, 'subject' | 'events'>): Promise<number> {
+    const handled: WaitingWork['events'][number][] = [];
+    let reads = 0;
+    try {
+      for (const entry of events) {
+        if (await changes.onEvent(entry.event, { waitingSince: entry.since })) reads += 1;
+        handled.push(entry);
+      }
+    } finally {
+      if (handled.length > 0) await removeHandled(subject, handled);
+    }
+    return reads;
   }
 
   /** Handles one subject's events, and returns what that used of the run's budget. A quota pause ends the whole run. */
@@ -130,7 +136,7 @@ export function createEventBacklog({ store, clock, queue, log, waitingRows, chan
     const last = events.at(-1);
     if (last === undefined) return { events: 0, reads: 0 };
     try {
-      return { events: events.length, reads: await handleNow({ subject, events }, clock.now() + EVENT_MS) };
+      return { events: events.length, reads: await handleNow({ subject, events }) };
     } catch (error) {
       if (error instanceof PausedError) throw error;
       await postpone(last.event, error);
@@ -153,7 +159,7 @@ export function createEventBacklog({ store, clock, queue, log, waitingRows, chan
     /** `rows` must have been read with `backlogRefsOf`. */
     async receive(event: KnownSubjectEvent, rows: Rows): Promise<void> {
       try {
-        if (await admitOrDefer(event, rows)) await changes.onEvent(event, { until: clock.now() + EVENT_MS });
+        if (await admitOrDefer(event, rows)) await changes.onEvent(event);
       } catch (error) {
         await postpone(event, error);
       }
@@ -192,7 +198,7 @@ export function createEventBacklog({ store, clock, queue, log, waitingRows, chan
       const used = { events: 0, reads: 0 };
       let lastLane = after;
       await inParallel(MAX_CONCURRENT, turns, async ({ lane, subject }) => {
-        if (used.reads >= READS_PER_RUN || used.events >= EVENTS_PER_RUN) return;
+        if (used.reads >= READS_PER_RUN || used.events >= EVENTS_PER_RUN || isTimeUp(clock)) return;
         lastLane = lane;
         const { events, reads } = await takeTurn(subject);
         used.events += events;

@@ -67,7 +67,7 @@ type FactsWithClicks = { readonly fresh: FreshApprovalFacts; readonly clicks: re
 /** What to write. `read` is set if facts were read, and `unchecked` has the clicks refused because that failed. */
 type Plan = ProcessedApproval & { readonly read?: FactsWithClicks; readonly unchecked?: readonly ApprovalClick[] };
 
-const MAX_CONCURRENT = 4;
+const MAX_CONCURRENT = 10;
 /** High because no queue retries a call, and many clicks can arrive at once, each writing the record three times. */
 const CALL_ATTEMPTS = 15;
 
@@ -220,7 +220,9 @@ export function createProcess(deps: ProcessDeps) {
     const due = [...approval.steps.entries()].filter(([, step]) => isDue(step));
     if (due.some(([, step]) => needsSubject(step))) return undefined;
 
-    const found = await inParallel(1, due, ([index]) => approverLookup.lookUp(approval, index, emptyStateOf(approval)));
+    const found = await inParallel(MAX_CONCURRENT, due, ([index]) =>
+      approverLookup.lookUp(approval, index, emptyStateOf(approval)),
+    );
     const lookups = found.filter((lookup) => lookup !== undefined);
     const run = runRoutineWork(startRun(stored, clock.now()), lookups, at, await computeWorkdays(approval, at));
     return run && { run };

@@ -166,7 +166,7 @@ export function createOperations(deps: Deps) {
     const found: EnteredChoices[number][] = [];
     for (const { step, people } of choices) {
       const lookupRules = { field: `chosen.${step}`, described: 'active account', includes: isActive };
-      const accounts = await inParallel(MAX_CONCURRENT, people, (person) => findPerson(person, lookupRules));
+      const accounts = await inParallel(SEARCHES_AT_ONCE, people, (person) => findPerson(person, lookupRules));
       const failed = accounts.find((account) => !account.ok);
       if (failed !== undefined) return failed;
       found.push({ step, people: accounts.flatMap((account) => (account.ok ? [account.value] : [])) });
@@ -345,6 +345,8 @@ function toFailure({ code, message, field }: RequestRefusal): ApiFailure {
 const withApproversField = (failure: ApiFailure): ApiOutcome<never> =>
   err(failure.field === 'chosen.0' ? { ...failure, field: 'approvers' } : failure);
 
+/** A request can name 100 people by email address, and finding one can take six calls in a row. */
+const SEARCHES_AT_ONCE = 20;
 const MAX_CONCURRENT = 4;
 
 const toSubjectKey = (subject: SubjectInput): SubjectKey => ({

@@ -1,5 +1,5 @@
 import type { Log } from '../ports';
-import { describeError, PausedError } from '../shared/errors';
+import { describeError, OutOfTimeError, PausedError } from '../shared/errors';
 import { inParallel } from '../shared/parallel';
 import { PER_TASK } from './sweep';
 
@@ -17,7 +17,8 @@ export async function runEach<Id extends string>(
     try {
       await run(id);
     } catch (error) {
-      (error instanceof PausedError ? log.warn : log.error)('left-to-sweep', { what, id, ...describeError(error) });
+      const isExpected = error instanceof PausedError || error instanceof OutOfTimeError;
+      (isExpected ? log.warn : log.error)('left-to-sweep', { what, id, ...describeError(error) });
     }
   });
 }

@@ -37,6 +37,11 @@ export const workEndsAt = (clock: Clock): Instant =>
 /** Whether a loop should stop, and leave the rest for later or say what is left. */
 export const isTimeUp = (clock: Clock): boolean => clock.now() >= workEndsAt(clock);
 
+/** For work that is repeated if it fails, and that keeps what it has done so far. */
+export function throwIfTimeUp(clock: Clock): void {
+  if (isTimeUp(clock)) throw new OutOfTimeError();
+}
+
 /**
  * How long a call to Jira or Confluence may take, up to `longestMs`. Undefined if it is too late to send it. If a call
  * that must not be repeated were cut short, no one could tell whether it arrived, so it gets all of its time or none.

@@ -34,10 +34,10 @@ export type EditorDeps = WriterDeps &
   StartObstacleDeps & {
     confluence: Pick<Confluence, 'fetchLicense'>;
     definitions: Pick<Definitions, 'load'>;
-    approverLookup: Pick<ApproverLookup, 'isGone'>;
+    approverLookup: Pick<ApproverLookup, 'findGone'>;
   };
 
-const MAX_CONCURRENT = 4;
+const MAX_CONCURRENT = 10;
 
 /**
  * Adds those facts to a reading. A "retired" approval needs none, because a newer one has replaced it. A "dormant" one,
@@ -118,10 +118,12 @@ async function readAuthors(
   const writers = hasNewVersion ? await fetchVersionWriters(deps, state, { knownVersion, wanted }) : NO_WRITERS;
   const authors = await toAuthors(deps, joinWriters([uploaders, writers]));
   if (!givesEditorsTurns(approval)) return authors;
-  const people = await inParallel(MAX_CONCURRENT, authors.people, async ({ id }) => {
-    const editor = editorsOf(approval).find((each) => each.id === id);
-    return { id, isMember: editor?.isMember ?? ((await isMember(deps, id)) || undefined) };
-  });
+  const known = (id: AccountId) => editorsOf(approval).find((editor) => editor.id === id)?.isMember;
+  const members = await findMembers(
+    deps,
+    authors.people.flatMap(({ id }) => (known(id) === undefined ? id : [])),
+  );
+  const people = authors.people.map(({ id }) => ({ id, isMember: known(id) ?? (members.includes(id) || undefined) }));
   return { ...authors, people };
 }
 
@@ -136,11 +138,17 @@ function wantedWritersOf(approval: Approval): WantedWriters {
 }
 
 /** Whether the account is an active, licensed person. Apps and guests can't use Baton to respond to an approver. */
-export const isMember = async (
+export const isMember = async (deps: EditorDeps, id: AccountId, maxAgeMs?: number): Promise<boolean> =>
+  (await findMembers(deps, [id], maxAgeMs)).length > 0;
+
+async function findMembers(
   { confluence, approverLookup }: EditorDeps,
-  id: AccountId,
+  ids: readonly AccountId[],
   maxAgeMs?: number,
-): Promise<boolean> =>
-  !isFormer(id) &&
-  !(await approverLookup.isGone(id, maxAgeMs)) &&
-  (await unlessRefused(confluence.fetchLicense(id))) === 'member';
+): Promise<readonly AccountId[]> {
+  const accounts = ids.filter((id) => !isFormer(id));
+  const gone = accounts.length === 0 ? [] : await approverLookup.findGone(accounts, maxAgeMs);
+  const active = accounts.filter((id) => !gone.includes(id));
+  const licenses = await inParallel(MAX_CONCURRENT, active, (id) => unlessRefused(confluence.fetchLicense(id)));
+  return active.filter((_, index) => licenses[index] === 'member');
+}

@@ -31,7 +31,7 @@ export type WantedWriters = 'last-author' | 'authors' | 'everyone';
 
 export const NO_WRITERS: Writers = { ids: [], isComplete: true };
 
-const MAX_CONCURRENT = 4;
+const MAX_CONCURRENT = 10;
 
 /** The writers of the latest version, and of those between it and `knownVersion`. */
 export async function fetchVersionWriters(

@@ -1,4 +1,5 @@
 import { retryOnConflict } from '../../../base/ledger/document';
+import { isTimeUp } from '../../../base/ledger/time-left';
 import { causedBy } from '../../../base/ledger/tracing';
 import type { Clock, TaskQueue } from '../../../base/ports';
 import type { Instant } from '../../../base/shared/brand';
@@ -41,8 +42,8 @@ type BlockedRow = Pick<ListMember, 'row' | 'snapshot'> & { readonly outage: Unav
 type RowCheck = ListMember | BlockedRow | 'alone' | 'quiet' | 'unchecked';
 
 export const ROWS_AT_ONCE = 8;
-/** Checking stops at either limit, so that the rest of the task's 55 seconds is enough to send the list. */
-const CHECK_LIMITS = { rows: 300, ms: 20_000 };
+/** Leaves enough of the task's time to claim the rows, and to store that they were sent. */
+const MAX_CHECKED_ROWS = 300;
 const ROWS_WORTH_SENDING = 40;
 
 /** Finds the rows that wait for a reader's list, and hands those that can't be in it back to delivery. */
@@ -61,14 +62,14 @@ export function createCollector({ clock, queue, notifications, access, loadSnaps
       return { members: [], hasMore: false };
     }
 
-    const results = await checkUntil(at + CHECK_LIMITS.ms, waiting.slice(0, CHECK_LIMITS.rows), quietUntil);
+    const results = await checkInTime(waiting.slice(0, MAX_CHECKED_ROWS), quietUntil);
     await sendSingly(waiting.filter((_, index) => results[index] === 'alone'));
     await queueDelivery(waiting.filter((_, index) => results[index] === 'quiet'));
     const checked = results.filter((result) => typeof result === 'object');
     await waitForService(checked.filter((result) => 'outage' in result));
     return {
       members: checked.filter((result) => 'entry' in result),
-      hasMore: waiting.length > CHECK_LIMITS.rows || results.includes('unchecked'),
+      hasMore: waiting.length > MAX_CHECKED_ROWS || results.includes('unchecked'),
     };
   }
 
@@ -95,14 +96,10 @@ export function createCollector({ clock, queue, notifications, access, loadSnaps
    * Checks rows until the time is up. Any error but an outage fails the task, unless it is temporary and enough rows
    * came before it. Then the list goes out with those, because starting over would meet the same rate limit.
    */
-  function checkUntil(
-    end: Instant,
-    rows: readonly Notification[],
-    quietUntil: Instant | undefined,
-  ): Promise<readonly RowCheck[]> {
+  function checkInTime(rows: readonly Notification[], quietUntil: Instant | undefined): Promise<readonly RowCheck[]> {
     let hasFailed = false;
     return inParallel(ROWS_AT_ONCE, [...rows.entries()], async ([index, row]) => {
-      if (hasFailed || clock.now() > end) return 'unchecked';
+      if (hasFailed || isTimeUp(clock)) return 'unchecked';
       try {
         return await checkRow(row, quietUntil);
       } catch (error) {
