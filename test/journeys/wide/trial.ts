@@ -1,4 +1,5 @@
 import { REAL_DURATIONS } from '../../../sandbox/forge/durations';
+import { ENDED_INVOCATIONS } from '../../../sandbox/forge/functions';
 import type { Invocation } from '../../../sandbox/forge/meter';
 import { openWideSite, type WideSite } from './site';
 
@@ -9,6 +10,8 @@ export type Trial = {
   readonly covers: readonly string[];
   /** The longest that a person may wait for one of its calls. Without this, only the share of the time limit counts. */
   readonly withinSeconds?: number;
+  /** The app's environment variables. */
+  readonly env?: Record<string, string>;
   /** Runs with instant calls, and isn't measured. */
   prepare?(site: WideSite): Promise<void>;
   /** Makes the calls, and throws unless they did their work. */
@@ -21,19 +24,22 @@ export const MAX_SHARE = 0.6;
 export const shareOf = ({ ms, limitMs }: Invocation): number => ms / limitMs;
 
 /** Returns the invocations that the trial caused, including the tasks that followed at once. */
-export async function playTrial({ prepare, play }: Trial): Promise<readonly Invocation[]> {
-  const site = await openWideSite();
+export async function playTrial({ env, prepare, play }: Trial): Promise<readonly Invocation[]> {
+  const site = await openWideSite({ env });
   const { sandbox } = site;
+  // The sandbox's own list has only the latest invocations.
+  const runs: Invocation[] = [];
+  const keep = (record: unknown) => runs.push(record as Invocation);
   try {
     sandbox.setDurations(undefined);
     await prepare?.(site);
-    const last = sandbox.invocations().at(-1);
     sandbox.setDurations(REAL_DURATIONS);
+    ENDED_INVOCATIONS.subscribe(keep);
     await play(site);
     await sandbox.drain();
-    const all = sandbox.invocations();
-    return all.slice(last === undefined ? 0 : all.indexOf(last) + 1);
+    return runs;
   } finally {
+    ENDED_INVOCATIONS.unsubscribe(keep);
     await sandbox.close();
   }
 }

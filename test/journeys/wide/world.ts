@@ -58,6 +58,8 @@ export const PAGES = times(300, (nth) => ({
 export const itemAt = (nth: number): Place => ({ kind: 'work-item', id: WORK_ITEMS[nth].id });
 export const pageAt = (nth: number): Place => ({ kind: 'page', id: PAGES[nth].id });
 
+const SHOWING_EMAIL = staffFrom(500, 60);
+
 const withStaff = withColleagues(
   defaultWorld,
   STAFF.map((_, nth) => ({ handle: handleOf(nth), name: `Person ${1_000 + nth}` })),
@@ -66,6 +68,8 @@ const withStaff = withColleagues(
 /** Ben administers all Jira spaces. */
 export const WIDE_WORLD: World = {
   ...withStaff,
+  // Most profiles hide their address, which makes a search by address slow.
+  people: withStaff.people.map((each) => ({ ...each, showsEmail: SHOWING_EMAIL.includes(each.accountId) })),
   groups: [...withStaff.groups, ...GROUPS],
   roles: withStaff.roles.map((role) => {
     const spaces = role.name === 'Administrators' ? JIRA_SPACES : [];
