@@ -1,9 +1,7 @@
 import { setImmediate } from 'node:timers/promises';
+import { durationOf, REAL_DURATIONS } from '../sandbox/forge/durations';
 import type { Turnstile } from '../sandbox/forge/gate';
 import type { Sandbox } from '../sandbox/sandbox';
-
-/** Simulated duration of a call in milliseconds, by the service that it goes to, such as `kvs` or `slack`. */
-export type LatencyOf = (service: string) => number;
 
 type Sleeper = { readonly wakesAt: number; wake(): void };
 
@@ -13,9 +11,9 @@ const TICK_MS = 200;
 
 /**
  * Runs the app's queues on the sandbox's clock as the platform would: invocations in parallel, each external call with
- * its latency. When all invocations are waiting, the clock jumps ahead.
+ * its real duration. When all invocations are waiting, the clock jumps ahead.
  */
-export function createPace(latencyOf: LatencyOf, concurrency: number) {
+export function createPace(concurrency: number) {
   let sandbox: Sandbox | undefined;
   let sleepers: readonly Sleeper[] = [];
   let moves = 0;
@@ -28,7 +26,7 @@ export function createPace(latencyOf: LatencyOf, concurrency: number) {
       if (sandbox === undefined) return;
       // When the app itself waits, the label contains the duration.
       const [what = '', ms] = label.split(':');
-      const wakesAt = sandbox.clock.now() + (what === 'wait' ? Number(ms) : latencyOf(what));
+      const wakesAt = sandbox.clock.now() + (what === 'wait' ? Number(ms) : durationOf(label, REAL_DURATIONS));
       await new Promise<void>((wake) => {
         sleepers = [...sleepers, { wakesAt, wake }];
         moves += 1;

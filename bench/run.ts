@@ -42,6 +42,7 @@ import { countIdlePanel, countWaits } from './waits';
 import { raceWarm } from './warm';
 import { countWebApi } from './web-api';
 import { countWebhooks } from './webhooks';
+import { measureWideSite } from './wide';
 
 // Silences the app's own log lines.
 console.info = () => {};
@@ -62,6 +63,7 @@ const named: Record<string, readonly (() => readonly Section[] | Promise<readonl
   hour: [countSite],
   bulk: [countBulkEdit],
   large: [() => countLargeSite(size)],
+  wide: [measureWideSite],
   outage: [countOutage, countEmails],
   check: [() => countDailyCheck(size)],
   paging: [countLongLists],

@@ -1,3 +1,4 @@
+import { REAL_DURATIONS } from '../sandbox/forge/durations';
 import { defaultWorld } from '../sandbox/world/world';
 import type { Story } from '../test/support/story';
 import { atMost, counted, type Section } from './budget';
@@ -11,9 +12,6 @@ const APPROVERS_PER_DEFINITION = 100;
 const CONCURRENCY = 20;
 const MAX_MS = 400_000;
 const BUDGET = 1.25;
-/** Latency in milliseconds by service; other calls go to a product. */
-const LATENCY: Readonly<Record<string, number>> = { kvs: 20, queue: 50, slack: 200 };
-const PRODUCT_MS = 150;
 
 type Tally = {
   /** Calls by method; `refused` counts those that got a 429. */
@@ -59,7 +57,7 @@ type Measurement = {
 
 /** Starts ten approvals with a hundred approvers each at the same time. */
 async function measureRush({ known }: { known: boolean }): Promise<Measurement> {
-  const pace = createPace((service) => LATENCY[service] ?? PRODUCT_MS, CONCURRENCY);
+  const pace = createPace(CONCURRENCY);
   const story = await crowd(PEOPLE, { inEach: APPROVERS_PER_DEFINITION, turnstile: pace.turnstile });
   const { sandbox } = story;
   const names = Array.from({ length: PEOPLE / APPROVERS_PER_DEFINITION }, (_, nth) => crowdOf(nth));
@@ -146,7 +144,7 @@ export async function countThousand(): Promise<readonly Section[]> {
   }
   console.log(
     `Least that Slack's limits allow: ${floor.seconds} s = max(posts (ceil(people / 300) - 1) × 60 s = ${floor.posts} s, look-ups min(by address 50, by pages of 200 members 20 a minute) = ${floor.lookUps} s)\n` +
-      `Calls take ${LATENCY.kvs} ms (store), ${LATENCY.slack} ms (Slack), ${PRODUCT_MS} ms (products), ${LATENCY.queue} ms (queues); ${CONCURRENCY} invocations side by side; given up after ${MAX_MS / 1_000} s.`,
+      `Calls take ${REAL_DURATIONS.forge} ms (store, queues), ${REAL_DURATIONS.outside} ms (Slack), ${REAL_DURATIONS.product} ms (products); ${CONCURRENCY} invocations side by side; given up after ${MAX_MS / 1_000} s.`,
   );
   const lines = (label: string, measurement: Measurement) => {
     const isWhole = measurement.posted >= PEOPLE;

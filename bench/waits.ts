@@ -1,3 +1,4 @@
+import { REAL_DURATIONS } from '../sandbox/forge/durations';
 import { companyWorld } from '../sandbox/world/service-desk';
 import { MINUTE_MS } from '../src/base/shared/durations';
 import { actionsOf, wordsOf } from '../test/support/slack-reading';
@@ -11,9 +12,8 @@ import { request } from './site/work';
 import { round } from './table';
 import { measured } from './usage';
 
-/** How long calls are assumed to take. No vendor publishes such figures. */
-export const LATENCY_MS = { forge: 30, outside: 200, queue: 1_000 };
-const OUTSIDE = ['jira', 'confluence', 'slack', 'egress'];
+/** How long a task is assumed to take from its push to its start. */
+const QUEUE_TRIP_MS = 1_000;
 const CONCURRENCY = 20;
 const SWEEP_MS = 5 * MINUTE_MS;
 const OTHER_EVENTS = 100;
@@ -27,7 +27,7 @@ type Wait = { readonly answer: number; readonly result: number; readonly reads: 
 
 /** A site on which each call takes its usual time on the simulated clock, so that every run gives the same figures. */
 async function openOffice() {
-  const pace = createPace((to) => (OUTSIDE.includes(to) ? LATENCY_MS.outside : LATENCY_MS.forge), CONCURRENCY);
+  const pace = createPace(CONCURRENCY);
   const story = await openStory({ world: companyWorld, startAt: Date.UTC(2026, 9, 12, 9), turnstile: pace.turnstile });
   const { sandbox } = story;
   const { clock, faults, slack } = sandbox;
@@ -65,7 +65,7 @@ async function openOffice() {
       const from = clock.now();
       const seconds = () => round((clock.now() - from) / 1_000, 1);
       const wait = { answer: Number.POSITIVE_INFINITY, result: Number.POSITIVE_INFINITY, reads: 0 };
-      faults.add([{ at: 'queue:deliver:*', kind: 'delay', delayMs: LATENCY_MS.queue, times: 1_000 }]);
+      faults.add([{ at: 'queue:deliver:*', kind: 'delay', delayMs: QUEUE_TRIP_MS, times: 1_000 }]);
       await pace.run(sandbox, {
         async act() {
           wait.reads = (await measured(sandbox, act)).usage.reads;
@@ -216,10 +216,10 @@ export async function countWaits(): Promise<readonly Section[]> {
     ),
   ];
   await office.sandbox.close();
-  const { forge, outside, queue } = LATENCY_MS;
+  const { forge, outside, product } = REAL_DURATIONS;
   return [
     {
-      title: `Waits, with ${forge} ms for the store, ${outside} ms for Jira or Slack, and ${queue} ms for the queue`,
+      title: `Waits, with ${forge} ms for the store, ${outside} for Slack, ${product} for Jira, and ${QUEUE_TRIP_MS} for the queue`,
       lines,
     },
   ];

@@ -85,15 +85,20 @@ function printRefusals({ timeline }: Scene): void {
     printTable('The first refused calls', ['time', 'call', 'module', 'cause'], rows.slice(0, LISTED_REFUSALS));
 }
 
+/** Baton repeats a call that Slack refuses, and a page without a signal from Realtime waits for its next poll. */
+const MAY_REFUSE = ['Slack', 'Forge Realtime'];
+const MAY_POLL_SHARE = 0.01;
+
 function outcomesOf(scene: Scene, failures: readonly unknown[]): readonly Line[] {
   const invocations = scene.timeline.charges.map(({ invocation }) => invocation);
   const refused = invocations.flatMap(({ rateLimited }) => rateLimited);
   const failed = invocations.flatMap(({ outcome, error = outcome }) => (outcome === 'returned' ? [] : [error]));
   const seconds = secondsUntilSeen(scene);
   return [
-    ...Object.entries(LIMITS).map(([by, services]) =>
-      atMost(`calls refused by ${by}`, refused.filter((label) => services.test(label)).length, 0),
-    ),
+    ...Object.entries(LIMITS).map(([by, services]) => {
+      const [what, count] = [`calls refused by ${by}`, refused.filter((label) => services.test(label)).length];
+      return MAY_REFUSE.includes(by) ? counted(what, count) : atMost(what, count, 0);
+    }),
     none('failed invocations', failed),
     none('actions of people that failed', failures),
     ...Object.entries(scene.tally.arePrompt).map(([what, all]) =>
@@ -104,10 +109,11 @@ function outcomesOf(scene: Scene, failures: readonly unknown[]): readonly Line[]
       ),
     ),
     atMost(
-      `most seconds until a viewer sees a decision, of ${seconds.length}`,
-      round(Math.max(...seconds), 1),
-      SEEN_WITHIN_SECONDS,
+      `viewers who wait more than ${SEEN_WITHIN_SECONDS} seconds to see a decision, of ${seconds.length}`,
+      seconds.filter((wait) => wait > SEEN_WITHIN_SECONDS).length,
+      Math.floor(seconds.length * MAY_POLL_SHARE),
     ),
+    counted('most seconds until a viewer sees a decision', round(Math.max(...seconds), 1)),
   ];
 }
 

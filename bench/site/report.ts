@@ -1,10 +1,10 @@
+import { REAL_DURATIONS } from '../../sandbox/forge/durations';
 import { costUsd, type Invocation } from '../../sandbox/forge/meter';
 import { SHARED_QUOTA } from '../../src/clients/atlassian/points';
 import { LOW_SHARE } from '../../src/clients/atlassian/quota-headers';
 import { atMost, counted, holds, type Line, type Section } from '../budget';
 import { printTable, round } from '../table';
 import { sum } from '../usage';
-import { LATENCY_MS } from '../waits';
 import { playBusiestHour } from './hour';
 import { BUSIEST_SHARE, HOUR } from './plan';
 import { CAUSES, type Charge } from './timeline';
@@ -24,7 +24,8 @@ const totalOf = (hour: Hour): number => sum(invocationsOf(hour.charges)).points 
 /** Forge bills the time that a function waits, and the sandbox answers at once. No two calls are assumed to overlap. */
 function usdWithWaiting({ ms, kvs, queuePushes, realtimeCalls, restCalls, egress, memoryMB }: Invocation): number {
   const toForge = kvs.reads + kvs.writes + queuePushes + realtimeCalls;
-  const waitMs = toForge * LATENCY_MS.forge + (restCalls.length + egress) * LATENCY_MS.outside;
+  const { forge, product, outside } = REAL_DURATIONS;
+  const waitMs = toForge * forge + restCalls.length * product + egress * outside;
   return costUsd({ ms: ms + waitMs, kvs }, memoryMB);
 }
 
