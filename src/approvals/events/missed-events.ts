@@ -41,7 +41,12 @@ const WITH_APPROVAL = [() => 'batonStates in (pending, approved)'];
  */
 export function createMissedEventSearch(deps: Deps) {
   const { store, clock, jira, definitions, queries, backlog } = deps;
-  const search = createClauseSearch(deps, { kind: 'work-item', perQuery: CLAUSES_PER_SEARCH, readPage });
+  const search = createClauseSearch(deps, {
+    kind: 'work-item',
+    perQuery: CLAUSES_PER_SEARCH,
+    pagePoints: PAGE,
+    readPage,
+  });
 
   /** The hourly job passes no `task`. A task continues a search that has more pages. */
   return async function searchForMissedEvents(task?: SearchTask): Promise<void> {

@@ -29,6 +29,8 @@ export type Clause = SearchPart & {
 type Search = {
   readonly kind: SearchTask['kind'];
   readonly perQuery: number;
+  /** What a full page of results costs, if that can exceed the rest of a small share. */
+  readonly pagePoints?: number;
   /** Reads one page of results, and leaves the next to the next hourly job. */
   readonly isSlow?: boolean;
   readPage(wanted: Jql, automatic: readonly Definition[], window: SearchWindow): Promise<SearchPage | undefined>;
@@ -42,7 +44,7 @@ const INVALID_QUERY = ['jira-400', 'confluence-400'];
  * Searches for many clauses with few queries, and queues a task for each further page. Each clause has its own mark, so
  * one that the product refuses holds up no other, and catches up once it is accepted.
  */
-export function createClauseSearch(deps: SearchDeps, { kind, perQuery, isSlow, readPage }: Search) {
+export function createClauseSearch(deps: SearchDeps, { kind, perQuery, pagePoints, isSlow, readPage }: Search) {
   const { log, queue, quota } = deps;
 
   /** Halves an invalid query until the clause at fault is alone. */
@@ -70,7 +72,7 @@ export function createClauseSearch(deps: SearchDeps, { kind, perQuery, isSlow, r
     const readAt = await searchNextPage(deps, { parts, readAt: previousReadAt, isSlow }, async (window) => {
       // Throwing has the search retried. The next job is no substitute: it runs at the same minute of each hour, when
       // the quota may always be low.
-      const quotaError = await quota.admitBulk();
+      const quotaError = await quota.admitBulk({ needed: pagePoints });
       if (quotaError !== undefined) throw quotaError;
       const wanted = parts.flatMap(({ forms: [first] }) => first?.(window) ?? []);
       const automatic = parts.flatMap(({ definition }) => definition ?? []);

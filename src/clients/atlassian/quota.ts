@@ -22,7 +22,7 @@ import { reportPoints } from './usage';
  */
 
 type BulkStep = {
-  /** The expected cost in points. Only set for a step that can cost many hundred. */
+  /** The expected cost in points. Only set for a step that can cost a hundred or more. */
   readonly needed?: number;
   /** A person is waiting for the result, as for an export, so the step may run as soon as a pause ends. */
   readonly isWatched?: boolean;

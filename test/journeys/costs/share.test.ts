@@ -314,6 +314,17 @@ describe('jobs', () => {
     expect(story.stored('assignment')).toHaveLength(before + 450);
   }, 120_000);
 
+  it('a search for lost starts waits if a page of results would exceed the share', async () => {
+    story = await openStory({ ...options, env: { BATON_SITE_POINTS: '300' } });
+    await defineLegal(story);
+    await spendShare(240);
+
+    await story.settle(55);
+
+    const calls = story.sandbox.invocations().flatMap(({ restCalls }) => restCalls);
+    expect(calls.filter(({ label }) => label.endsWith('/search/jql'))).toEqual([]);
+  });
+
   it('a search for pages stops at the share, although the store refuses one of its steps', async () => {
     story = await openStory(options);
     const { confluence, faults } = story.sandbox;
