@@ -16,9 +16,12 @@ import type { RouterRun } from './run';
  */
 
 const MAX_URGENCY = 999;
+/** Waiting starts go first. One batch of the router can take all of a small share, and would do so hour after hour. */
+const AFTER_STARTS_MS = 5_000;
 
 export function waitForShare(transition: AssignmentTransition): AssignmentTransition {
-  const until = nextHour(transition.at) + Math.min(transition.next.search?.demand?.urgency ?? 0, MAX_URGENCY);
+  const urgency = Math.min(transition.next.search?.demand?.urgency ?? 0, MAX_URGENCY);
+  const until = nextHour(transition.at) + AFTER_STARTS_MS + urgency;
   return set(transition, { postponed: { since: transition.at, until, isForShare: true } });
 }
 
@@ -38,7 +41,11 @@ export async function findStillWaiting(
 /** Counts up to `most` work items that wait for the site's share. */
 export async function countWaiting({ store, clock }: Pick<Ports, 'store' | 'clock'>, most: number): Promise<number> {
   const queryPostponedTo = (from: Instant) =>
-    queryPages(store, { entity: 'assignment', index: 'by-due', range: { from, to: from + MAX_URGENCY } });
+    queryPages(store, {
+      entity: 'assignment',
+      index: 'by-due',
+      range: { from, to: from + AFTER_STARTS_MS + MAX_URGENCY },
+    });
   let count = 0;
   // Work that was postponed to this hour is still waiting if the router hasn't got to it yet.
   for (const hour of [hourOf(clock.now()), nextHour(clock.now())]) {

@@ -253,6 +253,18 @@ describe('new routing', () => {
     expect(offered()).toBe(2);
   });
 
+  it('lets waiting starts go first in a new hour, even if their task is a little late', async () => {
+    await open();
+    await defineLegal(story);
+    await importItems(story, 12);
+    await story.editItem('SHOP-1', dev, LEGAL);
+
+    await story.sandbox.travel(at(11) + 3_000 - story.sandbox.clock.now());
+    expect([await statesOn(), offered()]).toEqual([['pending'], 0]);
+    await story.settle(1);
+    expect(offered()).toBeGreaterThan(0);
+  });
+
   it('never holds back on-call work', async () => {
     await open({ rule: { strategy: 'on-call' } });
     await importItems(story, 1);
