@@ -54,6 +54,13 @@ it('is instant without durations', async () => {
   expect(await readJson(callHook(sandbox))).toEqual({ ms: 0 });
 });
 
+it('is instant for what a test runs `instantly`, and only for that', async () => {
+  const sandbox = await openWith(askJira);
+
+  expect(await sandbox.instantly(() => readJson(callHook(sandbox)))).toEqual({ ms: 0 });
+  expect(await readJson(callHook(sandbox))).toEqual({ ms: 500 });
+});
+
 it.each<[string, Fault, object]>([
   ['hangs', HANGS, { ms: 20_000, error: 'TimeoutError' }],
   ['is slower than the app waits', slowBy(30_000), { ms: 20_000, error: 'TimeoutError' }],
