@@ -32,6 +32,7 @@ function through(handler: Handler, tamper: Tamper): Handler {
       memory: new Map(),
       now: () => outer(() => Date.now()),
       wait: (ms) => outer(() => scheduler.wait(ms)),
+      timeout: (ms) => outer(() => AbortSignal.timeout(ms)),
       async fetch(...about) {
         const request = new Request(...about);
         const body = await request.clone().text();

@@ -4,7 +4,7 @@ import { ENGINEERING } from '../../sandbox/world/pages';
 import { DAY_MS } from '../../src/base/shared/durations';
 import { type Handbook, openHandbook } from '../support/handbook';
 import { accepted, PEOPLE } from '../support/story';
-import { checkRecordsIn } from './legal-records';
+import { prepareOwnSite } from './own-site';
 import type { EXISTING_KINDS } from './own-site-tally';
 import { createDayRandom, type Random } from './random';
 import { repeatably } from './repeatable';
@@ -34,7 +34,7 @@ export const judgeExistingDay = (seed: number, app?: SandboxOptions['app']): Pro
     const startAt = Date.UTC(2026, 9, random.int(12, 14), 9, random.int(0, 40));
     const options = { seed, app, startAt, indexLagMs: random.pick([0, 2_000]) };
     const book = await openHandbook((PORTIONS - 1) * perDay + random.int(1, 3), options, LABELED);
-    const records = checkRecordsIn(book.sandbox);
+    const records = prepareOwnSite(book.sandbox);
     return records.addTo(await play(book, random, perDay).finally(() => book.sandbox.close()));
   });
 

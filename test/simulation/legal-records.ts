@@ -1,9 +1,7 @@
-import type { Sandbox } from '../../sandbox/sandbox';
 import type { Approval } from '../../src/approvals/core/model';
 import type { Assignment } from '../../src/assignments/schema/assignment-schema';
 import { brokenApprovalRules } from '../legal/approval-rules';
 import { brokenAssignmentRules } from '../legal/assignment-rules';
-import { withStoreListener } from './stage';
 
 /** Rows aren't parsed, because a schema would drop the members that their status doesn't allow. */
 type Write = {
@@ -45,13 +43,4 @@ export function createRecordCheck() {
       tally: new Map([...day.tally, ...tally]),
     }),
   };
-}
-
-/** For a day on a site of its own, which has no stage. */
-export function checkRecordsIn(sandbox: Sandbox): ReturnType<typeof createRecordCheck> {
-  const check = createRecordCheck();
-  withStoreListener(sandbox, async (request, isWrite) => {
-    if (isWrite) await check.afterWrite(request);
-  });
-  return check;
 }

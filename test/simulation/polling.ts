@@ -48,7 +48,7 @@ export type Poll = z.infer<typeof approval> & {
   readonly at: number;
   /** When the invocation that made the change started. That invocation read its facts after this time. */
   readonly readFrom: number;
-  /** Undefined after `calm()`, when invocations take no time. */
+  /** Undefined after `calm()`, when calls are no longer held. */
   readonly operation: Operation | undefined;
   /** The web API no longer finds the approval. The other members are as it last showed them. */
   readonly isDeleted?: boolean;
@@ -127,13 +127,17 @@ export function startPolling(stage: Stage, { url, secret }: ApiAccess): Polls {
   }
 
   stage.afterWrite(async (body, run) => {
-    const change = { at: stage.now(), readFrom: run?.begunAt ?? stage.now(), operation: run?.operation };
+    const change = { at: stage.now(), readFrom: run?.begunAt ?? runningSince(stage), operation: run?.operation };
     for (const { entityName, key, value } of writes.safeParse(body).data ?? [])
       if (entityName === 'approval') markDue(key, value, change);
     if (!polling.getStore()) await stage.scheduler.aside(() => polling.run(true, pollDue));
   });
   return polls;
 }
+
+/** While calls aren't held, the newest running invocation is the one that writes. */
+const runningSince = ({ sandbox, now }: Stage): number =>
+  sandbox.invocations().findLast(({ outcome }) => outcome === 'running')?.startedAt ?? now();
 
 function inWords({ state, final, outdated, steps }: Poll): string {
   const people = ({ approvers }: PolledStep) =>

@@ -1,10 +1,34 @@
 import crypto from 'node:crypto';
 import { syncBuiltinESMExports } from 'node:module';
+import { TIME_OUTS } from '../../sandbox/forge/functions';
+import type { Invocation } from '../../sandbox/forge/meter';
 import { createRandom } from '../../sandbox/forge/random';
 import '../support/load-app';
 
-/** Runs a day with seeded IDs and pauses, and silences the app's log. */
-export async function repeatably<T>(seed: number, work: () => Promise<T>): Promise<T> {
+/** The invocations that Forge has ended at their time limit. A day deletes those that it has caused itself. */
+type TimeOuts = Set<Invocation>;
+
+/** Plays a day of any kind. Each promises that no function reaches its time limit, from its set-up to its ending. */
+export async function repeatably<T extends { readonly broken: readonly string[] }>(
+  seed: number,
+  play: (timeOuts: TimeOuts) => Promise<T>,
+): Promise<T> {
+  const timeOuts: TimeOuts = new Set();
+  const note = (invocation: unknown) => timeOuts.add(invocation as Invocation);
+  TIME_OUTS.subscribe(note);
+  try {
+    const day = await withSeed(seed, () => play(timeOuts));
+    return { ...day, broken: [...[...timeOuts].map(timeOutText), ...day.broken] };
+  } finally {
+    TIME_OUTS.unsubscribe(note);
+  }
+}
+
+const timeOutText = ({ function: name, startedAt, limitMs }: Invocation): string =>
+  `invocations: Forge ended ${name} at its limit of ${limitMs / 1_000} s (begun at ${new Date(startedAt).toISOString()})`;
+
+/** Seeds IDs and pauses, and silences the app's log. */
+async function withSeed<T>(seed: number, work: () => Promise<T>): Promise<T> {
   const { random } = Math;
   const { randomUUID } = crypto;
   const { info, warn, error } = console;

@@ -1,5 +1,6 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
 import type { Turnstile } from '../../sandbox/forge/gate';
+import type { Sandbox } from '../../sandbox/sandbox';
 
 /**
  * One action by a person or a script, or one delivery. It covers at most one invocation of the app, from start to end.
@@ -14,6 +15,8 @@ export type Operation = {
   hasStoredEvent?: true;
   /** The time spent held while other calls are released one by one, or people act. Forge has no such wait. */
   heldMs: number;
+  /** How long its held calls would have taken on Forge, where parallel calls overlap. */
+  ownMs: number;
   /** Texts that only this person sees in Slack. */
   readonly replies: string[];
 };
@@ -24,6 +27,7 @@ export const newOperation = (name: string): Operation => ({
   mayDie: false,
   mayTimeOut: false,
   heldMs: 0,
+  ownMs: 0,
   replies: [],
 });
 
@@ -31,7 +35,13 @@ export const newOperation = (name: string): Operation => ({
 export const mayHaveHitFault = ({ faults, mayDie, mayTimeOut }: Operation): boolean =>
   faults.length > 0 || mayDie || mayTimeOut;
 
-export type Waiter = { readonly label: string; readonly operation: Operation | undefined; go(): void };
+export type Waiter = {
+  readonly label: string;
+  readonly operation: Operation | undefined;
+  /** The operation's `ownMs` when it made the call. */
+  readonly madeAtMs: number;
+  go(): void;
+};
 
 const IDLE_ROUNDS = 3;
 /** The timeout, in real time. It is far longer than the slowest first import on a busy machine. */
@@ -40,7 +50,7 @@ const GIVE_UP_MS = 60_000;
 /**
  * Holds each of the app's calls to the host until it is released, so that the seed decides how invocations interleave.
  */
-export function createScheduler() {
+export function createScheduler(sandbox: () => Sandbox) {
   const current = new AsyncLocalStorage<Operation>();
   const beside = new AsyncLocalStorage<boolean>();
   const waiting: Waiter[] = [];
@@ -52,7 +62,8 @@ export function createScheduler() {
     async pass(label) {
       if (open || beside.getStore() === true) return;
       await new Promise<void>((go) => {
-        waiting.push({ label, operation: current.getStore(), go });
+        const operation = current.getStore();
+        waiting.push({ label, operation, madeAtMs: operation?.ownMs ?? 0, go });
         changes += 1;
       });
     },
@@ -75,9 +86,11 @@ export function createScheduler() {
     const until = performance.now() + GIVE_UP_MS;
     while (still < IDLE_ROUNDS) {
       if (performance.now() > until) throw new Error('the app does not come to rest between two calls');
-      const before = changes;
+      const [before, at] = [changes, sandbox().clock.now()];
       await new Promise((resolve) => setImmediate(resolve));
-      still = changes === before && !isBusy() ? still + 1 : 0;
+      // The clock moves while a released call takes its time.
+      const hasMoved = changes !== before || sandbox().clock.now() !== at;
+      still = hasMoved || isBusy() ? 0 : still + 1;
     }
   }
 
@@ -85,10 +98,9 @@ export function createScheduler() {
     turnstile,
     start,
     quiet,
-    /** Runs the preparation of an operation without holding its calls. */
-    aside: <T>(work: () => Promise<T>): Promise<T> => beside.run(true, work),
+    /** Runs the preparation of an operation, or a look at its result. These calls aren't held, and take no time. */
+    aside: <T>(work: () => Promise<T>): Promise<T> => beside.run(true, () => sandbox().instantly(work)),
     waiting: () => waiting.length,
-    hasWaitingCall: (operation: Operation) => waiting.some((waiter) => waiter.operation === operation),
     underWay: () => [...operations],
     /** Removes a waiter from the queue. The caller releases it. */
     take(index: number): Waiter | undefined {

@@ -1,3 +1,4 @@
+import { REAL_DURATIONS } from '../../sandbox/forge/durations';
 import type { Invocation } from '../../sandbox/forge/meter';
 import { createSandbox, type Sandbox, type SandboxOptions, START } from '../../sandbox/sandbox';
 import { withListedRequests } from './burst-plans';
@@ -138,7 +139,7 @@ export async function openStage({
   ...rest
 }: StageOptions): Promise<Stage> {
   const random = createDayRandom(seed);
-  const scheduler = createScheduler();
+  const scheduler = createScheduler(() => sandbox);
   const runs: Run[] = [];
   const crowd = random.chance(CROWDED);
   const quota = createQuotaTrouble(seed, exhaustsQuota);
@@ -158,13 +159,16 @@ export async function openStage({
   const listeners: WriteListener[] = [];
   let released: Run | undefined;
   const responses = createClickResponses(seed, () => released?.operation);
-  const open = async (): Promise<Sandbox> =>
-    withStoreListener(responses.watch(await createSandbox(options)), async (request, isWrite) => {
+  async function open(): Promise<Sandbox> {
+    const opened = await createSandbox(options);
+    opened.setDurations(REAL_DURATIONS);
+    return withStoreListener(responses.watch(opened), async (request, isWrite) => {
       quota.afterStoreCall(sandbox, request, released?.operation);
       if (isWrite && released && JSON.stringify(request).includes('"owed":[{'))
         released.operation.hasStoredEvent = true;
       if (isWrite) for (const listener of listeners) await listener(request, released);
     });
+  }
   let sandbox = await open();
   const now = () => sandbox.clock.now();
   const story = createStory(now);

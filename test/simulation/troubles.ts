@@ -5,7 +5,7 @@ import type { Operation, Scheduler, Waiter } from './scheduler';
 import type { SlackTrouble } from './slack-trouble';
 import type { Story } from './story';
 import { noteStray } from './strays';
-import { createFaultProfile, deathAt, faultForCall, faultText, latency } from './weather';
+import { createFaultProfile, deathAt, faultForCall, faultText } from './weather';
 
 type Deps = { random: Random; story: Story; scheduler: Scheduler; slackTrouble: SlackTrouble; sandbox: () => Sandbox };
 
@@ -15,6 +15,13 @@ function kindText(fault: Fault): string {
 }
 
 const leavesStray = (fault: Fault | undefined): boolean => fault?.kind === 'server-error' && fault.effect === 'after';
+
+/** On Forge, the call would have begun when it was made. Whatever else it delays an operation by counts as held. */
+function addCallTime(operation: Operation, call: Waiter, callMs: number): void {
+  const ownMs = operation === call.operation ? Math.max(0, call.madeAtMs + callMs - operation.ownMs) : 0;
+  operation.ownMs += ownMs;
+  operation.heldMs += callMs - ownMs;
+}
 
 /** Injects faults into single calls and records which of them were triggered. */
 export function createFaultInjector({ random, story, scheduler, slackTrouble, sandbox }: Deps) {
@@ -50,18 +57,16 @@ export function createFaultInjector({ random, story, scheduler, slackTrouble, sa
       if (operation.mayDie && death !== undefined) story.tell(`${operation.name} ! ${faultText(death)}`);
     },
 
-    async aroundCall({ label, operation }: Waiter, work: () => Promise<void>): Promise<void> {
+    async aroundCall(waiter: Waiter, work: () => Promise<void>): Promise<void> {
+      const { label, operation } = waiter;
       const { clock } = sandbox();
       const fault = over
         ? undefined
         : (slackTrouble.faultFor(label, clock.now()) ?? faultForCall(label, weather, clock.now(), random));
       const from = clock.now();
-      // On Forge, this call would overlap with the operation's own parallel calls too.
-      const others = scheduler.underWay().filter((other) => other !== operation || scheduler.hasWaitingCall(other));
-      clock.advance(latency(weather, random));
+      const underWay = scheduler.underWay();
       const struck = await under(fault, leavesStray(fault) ? () => noteStray(sandbox(), work) : work);
-      // A call that times out delays all other operations by the same time.
-      for (const other of others) other.heldMs += clock.now() - from;
+      for (const each of underWay) addCallTime(each, waiter, clock.now() - from);
       const what = `${operation?.name ?? 'a person'}: ${label}`;
       if (struck && fault !== undefined) note(fault, what, operation);
       else story.detail(what);

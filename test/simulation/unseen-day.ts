@@ -4,7 +4,7 @@ import { POLICIES } from '../../sandbox/world/pages';
 import { account, slackUser } from '../support/help-desk';
 import { ADDRESS_FIELD, OUTSIDE_STEP, openOutsiders } from '../support/outsiders';
 import { accepted, PEOPLE, type Place, step, TEAM } from '../support/story';
-import { checkRecordsIn } from './legal-records';
+import { prepareOwnSite } from './own-site';
 import type { UNSEEN_KINDS } from './own-site-tally';
 import { createDayRandom, type Random } from './random';
 import { repeatably } from './repeatable';
@@ -28,7 +28,7 @@ export const judgeUnseenDay = (seed: number, app?: SandboxOptions['app']): Promi
   repeatably(seed, async () => {
     const random = createDayRandom(seed);
     const desk = await openOutsiders({ seed, app, indexLagMs: random.pick([0, 2_000]) }, ['yuki', 'noor', 'remy']);
-    const records = checkRecordsIn(desk.sandbox);
+    const records = prepareOwnSite(desk.sandbox);
     const broken: string[] = [];
     const tally = new Map<Kind, number>();
     const day: Day = {

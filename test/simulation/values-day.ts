@@ -4,7 +4,7 @@ import { is, not } from '../support/field-story';
 import { account, openHelpDesk } from '../support/help-desk';
 import { COMPONENTS, DEPARTMENT } from '../support/list-values';
 import { accepted, type Place, step } from '../support/story';
-import { checkRecordsIn } from './legal-records';
+import { prepareOwnSite } from './own-site';
 import type { VALUE_KINDS } from './own-site-tally';
 import { createDayRandom, type Random } from './random';
 import { repeatably } from './repeatable';
@@ -27,7 +27,7 @@ const ACTIONS = 16;
 export const judgeValuesDay = (seed: number, app?: SandboxOptions['app']): Promise<Outcome> =>
   repeatably(seed, async () => {
     const desk = await openHelpDesk({ seed, app });
-    const records = checkRecordsIn(desk.sandbox);
+    const records = prepareOwnSite(desk.sandbox);
     return records.addTo(await play(desk, createDayRandom(seed)).finally(() => desk.sandbox.close()));
   });
 

@@ -23,7 +23,7 @@ import { erasurePromises } from './promises/erasure';
 import { type Evidence, gather, nameOf } from './promises/evidence';
 import { summaryPromises, unaskedPromises } from './promises/failures';
 import { headingPromises } from './promises/headings';
-import { invocationPromises } from './promises/invocations';
+import { invocationPromises, timeOutsCausedBy } from './promises/invocations';
 import { linesOfUnconfirmedLists, listTruthPromises } from './promises/lists';
 import { manyAtOncePromises } from './promises/many-at-once';
 import { mechanismPromises } from './promises/mechanism';
@@ -79,7 +79,7 @@ export type DayOptions = StageOptions &
 
 /** Simulates one day, waits until the app is idle, and checks every promise. */
 export const judgeDay = ({ routes, oversees, often, scenario, stopsAt, ...options }: DayOptions): Promise<Verdict> =>
-  repeatably(options.seed, async () => {
+  repeatably(options.seed, async (timeOuts) => {
     const stage = await openStage(options);
     const { story } = stage;
     const records = createRecordCheck();
@@ -93,6 +93,7 @@ export const judgeDay = ({ routes, oversees, often, scenario, stopsAt, ...option
         scenario,
         stopsAt,
       }).catch(toCrash);
+      for (const invocation of timeOutsCausedBy(stage)) timeOuts.delete(invocation);
       const { broken, tally } = records.addTo(result);
       for (const each of broken) story.tell(`BROKEN ${each}`);
       return { seed: options.seed, broken, tally, story: story.text };

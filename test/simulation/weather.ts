@@ -8,7 +8,6 @@ type Outage = { readonly at: string; readonly from: number; readonly until: numb
 export type FaultProfile = {
   readonly base: number;
   readonly deaths: number;
-  readonly slow: boolean;
   /** Most calls that match one of these patterns are refused with a permanent error. */
   readonly refusals: readonly Refusal[];
   readonly outages: readonly Outage[];
@@ -30,7 +29,6 @@ export function createFaultProfile(random: Random, now: number): FaultProfile {
   return {
     base: random.pick([0, 0.01, 0.02, 0.05]),
     deaths: random.pick([0, 0.03, 0.1]),
-    slow: random.chance(0.15),
     refusals: random.chance(0.3) ? random.pick([[NO_EMAIL], [NO_EMAIL, NO_POST], [NO_EMAIL, NO_POST]]) : [],
     outages,
   };
@@ -67,9 +65,6 @@ function kindsFor(label: string, random: Random): FaultKind[] {
   const conditional = label === 'kvs:transaction' || label === 'kvs:entity/set';
   return conditional ? [...kinds, { kind: 'conflict' }, { kind: 'conflict' }] : kinds;
 }
-
-export const latency = (weather: FaultProfile, random: Random): number =>
-  weather.slow ? random.int(50, 400) : random.int(1, 40);
 
 export function deathAt(random: Random): Fault {
   return { at: 'function:*', kind: 'death', atCall: random.int(1, 12), effect: random.pick(['before', 'after']) };

@@ -125,7 +125,9 @@ export const isOpenToApp = ({ readers, gone }: WorldLog, { id }: Pick<Place, 'id
 
 /** Whether Forge dropped an event or a command, in which case the app may not know about a change yet. */
 export const hasLostEvents = ({ sandbox }: Stage): boolean =>
-  sandbox.state().dropped.some(({ module }) => module.includes('event') || module === 'commands-consumer');
+  sandbox.state().dropped.some(({ module }) => module.includes('event') || COMMAND_CONSUMERS.includes(module));
+
+const COMMAND_CONSUMERS = ['commands-consumer', 'daily-consumer'];
 
 const named = z.object({ id: z.coerce.string() });
 /** The subject of a Jira or Confluence event, or of the task that carries a postponed event. */

@@ -3,7 +3,7 @@ import type { Fault } from '../../../sandbox/faults';
 import type { SandboxOptions } from '../../../sandbox/model';
 import { DAY_MS, HOUR_MS } from '../../../src/base/shared/durations';
 import { addEnding } from '../ending/ending';
-import { checkRecordsIn } from '../legal-records';
+import { prepareOwnSite } from '../own-site';
 import { createDayRandom, type Random } from '../random';
 import { repeatably } from '../repeatable';
 import type { Verdict } from '../verdict';
@@ -40,7 +40,7 @@ const ACTIONS_PER_ROUND = 6;
 export const judgeDeskDay = (seed: number, app?: SandboxOptions['app']): Promise<Pick<Verdict, 'broken' | 'tally'>> =>
   repeatably(seed, async () => {
     const day = await openDeskDay(createDayRandom(seed), { seed, app });
-    const records = checkRecordsIn(day.sandbox);
+    const records = prepareOwnSite(day.sandbox);
     const leftOpen = await play(day).finally(() => day.sandbox.close());
     const outcome = records.addTo({
       broken: day.broken.size === 0 ? [] : [...day.broken, day.log.text({ whole: true })],

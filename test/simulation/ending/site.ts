@@ -1,4 +1,5 @@
 import { openDocuments, type Snapshot } from '../../../sandbox/documents';
+import { REAL_DURATIONS } from '../../../sandbox/forge/durations';
 import { createSandbox, type Sandbox, type SandboxOptions } from '../../../sandbox/sandbox';
 import type { Answer, ApprovalAction, ApprovalView, SubjectView } from '../../../src/app/contract';
 import type { Place } from '../../support/story';
@@ -38,6 +39,7 @@ const SEED_MASK = 0xe2d;
 
 export async function openCopy(snapshot: Snapshot, { seed, app }: SiteOptions): Promise<Site> {
   const sandbox = await createSandbox({ from: withWaitingDeadlines(snapshot), app, log: () => {} });
+  sandbox.setDurations(REAL_DURATIONS);
   const { jira, clock, mail } = sandbox;
   for (const address of OUTSIDERS) mail.lose({ address, lost: false });
   return {

@@ -1,6 +1,6 @@
 import type { FaultKind } from '../../../sandbox/faults';
 import type { SandboxOptions } from '../../../sandbox/model';
-import { checkRecordsIn } from '../legal-records';
+import { prepareOwnSite } from '../own-site';
 import { createDayRandom } from '../random';
 import { repeatably } from '../repeatable';
 import type { Outcome } from '../telling/site';
@@ -49,7 +49,7 @@ export const judgeOutageDay = (seed: number, app?: SandboxOptions['app']): Promi
     // Hana gets the digest, which needs Slack or an email service.
     const withoutSlack = random.some(READERS, 5).filter((name) => situation.hasMailService || name !== 'hana');
     const desk = await openOutageSite(situation, withoutSlack, { seed, app, provider: random.pick(PROVIDERS) });
-    const records = checkRecordsIn(desk.sandbox);
+    const records = prepareOwnSite(desk.sandbox);
     const broken = new Set<string>();
     const tally = new Map<string, number>();
     const day: Day = {

@@ -1,8 +1,9 @@
+import type { Invocation } from '../../../sandbox/forge/meter';
 import type { Operation } from '../scheduler';
 import type { Run, Stage } from '../stage';
 import type { Evidence } from './evidence';
 
-/** Checks that invocations fail only because of injected faults. */
+/** Checks that invocations fail only because of injected faults. `repeatably` checks time-outs, for all kinds of days. */
 export function invocationPromises({ day }: Evidence): string[] {
   const { runs, sandbox } = day.stage;
   const seen = new Set(runs.map(({ invocation }) => invocation));
@@ -39,19 +40,23 @@ export const wasHeldUntilTimeout = ({ runs }: Stage, operation: Operation): bool
   operation.heldMs > HELD_TOO_LONG_MS &&
   runs.some((run) => run.operation === operation && run.invocation?.outcome === 'timed-out');
 
-const QUEUE_WORK: ReadonlySet<string> = new Set(['run-command', 'run-relay', 'run-delivery']);
+/** The time-outs that held calls or a jump of the clock explain. The app's own calls never do, even if they hang. */
+export const timeOutsCausedBy = ({ runs }: Stage): readonly Invocation[] =>
+  runs.flatMap(({ operation, invocation }) => {
+    if (invocation?.outcome !== 'timed-out') return [];
+    const wasDelayed = operation.mayTimeOut || operation.heldMs > HELD_TOO_LONG_MS;
+    return wasDelayed && operation.ownMs <= invocation.limitMs ? [invocation] : [];
+  });
 
 function isExpected({ operation, invocation }: Run): boolean {
   switch (invocation?.outcome) {
     case 'died':
       return operation.mayDie;
-    case 'timed-out':
-      // A task can exceed its time limit because each of its calls is held. The platform then delivers it again.
-      return operation.mayTimeOut || operation.heldMs > HELD_TOO_LONG_MS || QUEUE_WORK.has(invocation.function);
     case 'threw':
       return operation.faults.length > 0;
     case 'running':
       return false;
+    case 'timed-out':
     case 'returned':
     case undefined:
       return true;

@@ -1,6 +1,6 @@
 import { openStory } from '../../support/story';
 import { openWorkStory } from '../../support/work-story';
-import { checkRecordsIn } from '../legal-records';
+import { prepareOwnSite } from '../own-site';
 import { createDayRandom } from '../random';
 import { repeatably } from '../repeatable';
 import type { Verdict } from '../verdict';
@@ -28,7 +28,7 @@ export const judgeStartDay = (seed: number, options: DayOptions = {}): Promise<P
           options: { ...site, env: { BATON_SITE_POINTS: `${SHARE}` } },
         })
       : openStory(site));
-    const records = checkRecordsIn(story.sandbox);
+    const records = prepareOwnSite(story.sandbox);
     try {
       const day = await openStartDay(story, random, options);
       await play(day, options);

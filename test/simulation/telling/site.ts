@@ -8,7 +8,7 @@ import { account, slackUser } from '../../support/help-desk';
 import { adfOf, openOutsiders } from '../../support/outsiders';
 import { accepted, PEOPLE, type PersonName, type Place, RELEASES, TEAM } from '../../support/story';
 import { addEnding } from '../ending/ending';
-import { checkRecordsIn } from '../legal-records';
+import { prepareOwnSite } from '../own-site';
 import type { NEWS_KINDS, QUESTION_KINDS } from '../own-site-tally';
 import { createDayRandom, type Random } from '../random';
 import { repeatably } from '../repeatable';
@@ -41,7 +41,7 @@ export const judgeOnOwnSite = (
 ): Promise<Outcome> =>
   repeatably(seed, async () => {
     const desk = await openOutsiders({ seed, app }, ['yuki']);
-    const records = checkRecordsIn(desk.sandbox);
+    const records = prepareOwnSite(desk.sandbox);
     accepted(await desk.story.admin('slack/confirm-channel', { teamId: TEAM, channel: RELEASES }));
     const broken = new Set<string>();
     const tally = new Map<Kind, number>();

@@ -1,0 +1,14 @@
+import { REAL_DURATIONS } from '../../sandbox/forge/durations';
+import type { Sandbox } from '../../sandbox/sandbox';
+import { createRecordCheck } from './legal-records';
+import { withStoreListener } from './stage';
+
+/** For a day on a site of its own, which has no stage. Lets its calls take time, and returns the check of its records. */
+export function prepareOwnSite(sandbox: Sandbox): ReturnType<typeof createRecordCheck> {
+  sandbox.setDurations(REAL_DURATIONS);
+  const check = createRecordCheck();
+  withStoreListener(sandbox, async (request, isWrite) => {
+    if (isWrite) await check.afterWrite(request);
+  });
+  return check;
+}
