@@ -142,7 +142,10 @@ async function runUntilChosen({ story, sandbox, asked }: Day, id: string): Promi
 /** People accept what was offered to them, so that Baton has no reason to ask again. */
 export async function acceptOffers(day: Day, messages: readonly DueMessage[]): Promise<void> {
   for (const { id, reader } of unassignedIn(day, messages)) {
-    if (arrivalsFor(day, reader).length > 0) await day.act(id, reader, { type: 'accept' });
+    if (arrivalsFor(day, reader).length === 0) continue;
+    // `day.act` would also run the queues until they are empty, which a slow service can prevent.
+    const input = { action: { type: 'accept' }, requestId: `accept-${day.sandbox.clock.now()}` };
+    await day.call(reader, 'assignments/act', input, id);
   }
 }
 

@@ -1,7 +1,7 @@
 import { account, nameOf } from '../../support/help-desk';
 import { accepted } from '../../support/story';
 import { type DueMessage, WORDS } from './messages';
-import { arrivalsFor, CONTACT, type Day, LEAD, READERS, REQUESTER, type Service } from './site';
+import { type Arrival, arrivalsFor, CONTACT, type Day, LEAD, READERS, REQUESTER, type Service } from './site';
 
 /** These promises read only what people can: their messages, History, and Health. */
 
@@ -21,7 +21,9 @@ const BLAME: Record<Service, RegExp> = {
 };
 
 /** Jira sends the email about a work item. On a site without an email service, a mention on a page replaces it. */
-function hasWorkingRoute({ down, hasMailService, withoutSlack }: Day, reader: string, product?: string): boolean {
+function hasWorkingRoute(day: Day, reader: string, product?: string): boolean {
+  const { hasMailService, withoutSlack } = day;
+  const down = day.answers === 'in time' ? undefined : day.down;
   const hasSlack = down !== 'Slack' && !withoutSlack.includes(reader);
   const hasEmail = hasMailService ? down !== 'the email service' : product === 'confluence';
   return hasSlack || hasEmail || product === 'jira';
@@ -46,7 +48,10 @@ export function checkArrival(day: Day, message: DueMessage, outage: Period, fail
   const name = `${reader}’s ${kind}`;
   const arrivals = arrivalsFor(day, reader).filter(({ text }) => WORDS[kind].test(text));
   const afterward = arrivals.filter(({ at }) => at > outage.until);
-  day.promise(arrivals.length <= 1, `${name} arrived ${arrivals.length} times`);
+  day.promise(
+    arrivals.length <= 1 || isEmailAfterUnconfirmedPost(day, arrivals, outage),
+    `${name} arrived ${arrivals.length} times`,
+  );
   if (isNeedless) {
     day.promise(afterward.length === 0, `${name} was sent when it was no longer needed`);
     if (arrivals.length === 0) day.count('message that an outage made needless');
@@ -61,6 +66,13 @@ export function checkArrival(day: Day, message: DueMessage, outage: Period, fail
   }
 }
 
+/** "Timeouts and retries" in docs/reference/messages.md: Baton can't know that the post has arrived. */
+function isEmailAfterUnconfirmedPost({ down, answers }: Day, arrivals: readonly Arrival[], outage: Period): boolean {
+  const isUnconfirmed = ({ isInSlack, at }: Arrival) => isInSlack && outage.from <= at && at <= outage.until;
+  const isOneEach = arrivals.length === 2 && arrivals.some(({ isInSlack }) => !isInSlack);
+  return down === 'Slack' && answers === 'too late' && isOneEach && arrivals.some(isUnconfirmed);
+}
+
 /** Every alert names the service that was down, no message blames another, and the alerts end with the outage. */
 export function checkAlerts(day: Day, { from, until }: Period): void {
   const { down, promise } = day;
@@ -70,7 +82,7 @@ export function checkAlerts(day: Day, { from, until }: Period): void {
     promise(BLAME[down].test(text), `an alert doesn’t name ${down}: ${text}`);
     promise(at <= until + ALERT_MS || text.includes('daily summary'), `an alert came long after the outage: ${text}`);
   }
-  if (down === 'Slack' && until - from >= ALERT_MS)
+  if (down === 'Slack' && day.answers !== 'in time' && until - from >= ALERT_MS)
     promise(
       alerts.some(({ at }) => at <= until),
       'no contact heard that Slack was down',

@@ -14,6 +14,8 @@ export type Desk = Awaited<ReturnType<typeof openHelpDesk>>;
 export type Day = Desk &
   Situation & {
     readonly random: Random;
+    /** When the service confirms a call. A slow service still does the work, even if Baton has stopped waiting. */
+    readonly answers: 'never' | 'in time' | 'too late';
     readonly withoutSlack: readonly string[];
     count(kind: (typeof OUTAGE_KINDS)[number][0]): void;
     promise(isKept: boolean, otherwise: string): void;
@@ -49,7 +51,7 @@ export async function openOutageSite(
   return desk;
 }
 
-export type Arrival = { readonly at: number; readonly text: string };
+export type Arrival = { readonly at: number; readonly text: string; readonly isInSlack: boolean };
 
 /** What has reached the person in Slack, by email, or as a mention on a page, as it read when it arrived. */
 export function arrivalsFor({ sandbox, withoutSlack }: Day, name: string): readonly Arrival[] {
@@ -60,10 +62,10 @@ export function arrivalsFor({ sandbox, withoutSlack }: Day, name: string): reado
     .flatMap(({ messages }) => messages)
     .map((message) => {
       const first = message.history[0] ?? message;
-      return { at: message.postedAt, text: wordsOf(first) || first.text };
+      return { at: message.postedAt, text: wordsOf(first) || first.text, isInSlack: true };
     });
   const emails = [...sandbox.mail.all(), ...sandbox.mail.ofProducts().filter(({ via }) => via === 'confluence-mention')]
     .filter(({ to }) => to.address === `${name}@lighthouse.example`)
-    .map(({ at, subject, text }) => ({ at, text: `${subject}\n${text}` }));
+    .map(({ at, subject, text }) => ({ at, text: `${subject}\n${text}`, isInSlack: false }));
   return [...posts, ...emails];
 }
