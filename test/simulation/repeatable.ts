@@ -1,6 +1,6 @@
 import crypto from 'node:crypto';
 import { syncBuiltinESMExports } from 'node:module';
-import { TIME_OUTS } from '../../sandbox/forge/functions';
+import { ENDED_INVOCATIONS } from '../../sandbox/forge/functions';
 import type { Invocation } from '../../sandbox/forge/meter';
 import { createRandom } from '../../sandbox/forge/random';
 import '../support/load-app';
@@ -14,13 +14,16 @@ export async function repeatably<T extends { readonly broken: readonly string[] 
   play: (timeOuts: TimeOuts) => Promise<T>,
 ): Promise<T> {
   const timeOuts: TimeOuts = new Set();
-  const note = (invocation: unknown) => timeOuts.add(invocation as Invocation);
-  TIME_OUTS.subscribe(note);
+  function note(record: unknown): void {
+    const invocation = record as Invocation;
+    if (invocation.outcome === 'timed-out') timeOuts.add(invocation);
+  }
+  ENDED_INVOCATIONS.subscribe(note);
   try {
     const day = await withSeed(seed, () => play(timeOuts));
     return { ...day, broken: [...[...timeOuts].map(timeOutText), ...day.broken] };
   } finally {
-    TIME_OUTS.unsubscribe(note);
+    ENDED_INVOCATIONS.unsubscribe(note);
   }
 }
 

@@ -53,10 +53,11 @@ export function timeForCall(clock: Clock, longestMs: number, isOnceOnly = false)
   return leftMs >= neededMs ? Math.min(leftMs, longestMs) : undefined;
 }
 
-/** Throws unless a message can get its answer from Slack or the email service, and be stored, before the time ends. */
+/** Whether a message can get its answer from Slack or the email service, and be stored, before the time ends. */
+export const hasTimeToSend = (clock: Clock): boolean => clock.now() <= earliest(clock, ({ endsAt }) => endsAt - SEND_MS);
+
 export function assertTimeToSend(clock: Clock): void {
-  const lastStartAt = earliest(clock, ({ endsAt }) => endsAt - SEND_MS);
-  if (clock.now() > lastStartAt) throw new OutOfTimeError();
+  if (!hasTimeToSend(clock)) throw new OutOfTimeError();
 }
 
 const earliest = (clock: Clock, timeOf: (limit: TimeLimit) => Instant): Instant =>

@@ -3,6 +3,7 @@ import type { Fault } from '../../../sandbox/faults';
 import { REAL_DURATIONS } from '../../../sandbox/forge/durations';
 import { actionsOf, wordsOf } from '../../support/slack-reading';
 import { accepted, openStory, PEOPLE, RETURN_POLICY, SHOP_1, type Story, step } from '../../support/story';
+import { takeTimeOuts } from '../../support/time-outs';
 
 const ALWAYS = { times: 1_000_000 };
 const hangs = (at: string): Fault => ({ at, kind: 'timeout', effect: 'before', ...ALWAYS });
@@ -74,6 +75,20 @@ it.each(troublesOf('confluence:*'))('asks once about a page while Confluence %s'
   await liveThrough(story, fault);
 
   await expectOneRequestEach(story, RETURN_POLICY);
+});
+
+it.each([1, 2, 3])('asks once while Forge’s store takes %i seconds a call', async (seconds) => {
+  const story = await openSite();
+  const definitionId = await story.define('Review', [step(['cleo', 'dev'])]);
+  accepted(await story.onItem('approvals/start', 'ada', { definitionId, requestId: 'request-slow' }));
+
+  story.sandbox.faults.add([{ ...takes('kvs:*', seconds), times: 300 }]);
+  await story.settle(45);
+  story.sandbox.faults.clear();
+
+  // The store's calls have no time limit, so Forge can end a function. That must not happen while it holds a claim.
+  takeTimeOuts();
+  await expectOneRequestEach(story);
 });
 
 it('counts a click that arrives while Jira is slow', async () => {

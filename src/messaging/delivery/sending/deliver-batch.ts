@@ -1,4 +1,4 @@
-import { workEndsAt } from '../../../base/ledger/time-left';
+import { hasTimeToSend, workEndsAt } from '../../../base/ledger/time-left';
 import { causedBy } from '../../../base/ledger/tracing';
 import type { Log, Store, StoreRef, TaskQueue } from '../../../base/ports';
 import type { AccountId, Instant, SlackTeamId } from '../../../base/shared/brand';
@@ -97,6 +97,7 @@ const START_WINDOW_MS = 15_000;
 const MIN_START_WINDOW_MS = 2_000;
 /** By then, any invocation that overlapped with this one has ended. */
 const SECOND_LOOK_MS = 60_000;
+const NEXT_RUN_MS = 1_000;
 const NO_PEOPLE: People = new Map();
 
 export function createBatchDelivery(deps: BatchDeliveryDeps) {
@@ -320,8 +321,12 @@ export function createBatchDelivery(deps: BatchDeliveryDeps) {
     return unlessNearDeadline(quietHoursEnd(readerPreferences, clock.now()), snapshot.deadlineOf?.(planned));
   }
 
-  /** A post waits until its reader's Slack user is known; posts and updates wait for the pauses that Slack asked for. */
+  /**
+   * A post waits until its reader's Slack user is known, and posts and updates wait for the pauses that Slack asked for.
+   * Near the end of the function, no row is claimed, because Forge might end it before the claim is released.
+   */
   function heldUntil(row: Notification, doing: Operation, { at, people }: { at: Instant; people: People }): Instant {
+    if (!hasTimeToSend(clock)) return at + NEXT_RUN_MS;
     if (doing !== 'post' && doing !== 'update') return at;
     if (row.slack !== undefined) return Math.max(pauses.until(row.slack.team, doing), nextListUpdateAt(row));
     const account = readerAccountOf(row);
