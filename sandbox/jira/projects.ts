@@ -29,6 +29,8 @@ export function projectHandlers(site: JiraSite) {
       const unsupported = [...call.query.keys()].find((name) => !SEARCH_PARAMETERS.includes(name));
       if (unsupported !== undefined) throw new NotEmulatedError(`jira project search by ${unsupported}`);
       if (call.query.getAll('id').length > MAX_IDS) throw refuse(400, `Up to ${MAX_IDS} project IDs can be provided.`);
+      if (call.query.getAll('keys').length > MAX_IDS)
+        throw refuse(400, `Up to ${MAX_IDS} project keys can be provided.`);
       const { found: shown, page } = readPage(call, MAX_PROJECTS).of(found(call), `${beans.api}/project/search`);
       const values = shown.map(({ id }) => ({ ...beans.project(id), style: 'classic', isPrivate: false }));
       return { status: 200, body: { ...page, values }, points: 1 + shown.length };

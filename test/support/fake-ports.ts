@@ -98,6 +98,8 @@ export const licensed = async () => true;
 export const NO_VOCABULARY: Omit<Vocabulary, 'fetchDraftDictionary' | 'findUnmatched' | 'resolveSpaces'> = {
   resolveDraftSpaces: async (draft) => draft,
   refreshSpaces: async (saved) => saved,
+  prefetchSpaces: async () => {},
+  prefetchNames: async () => {},
   resolve: async (saved) => saved,
   resolveDraft: async (draft) => draft,
   resolveValues: async (saved) => saved,

@@ -24,6 +24,29 @@ export function lazilyFor<A extends readonly unknown[], T>(
   };
 }
 
+/** Like `lazilyFor`, for many keys at once. `makeAll` gets the keys that are new, and returns a value for each. */
+export function lazilyForEach<Key, T>(
+  makeAll: (keys: readonly Key[]) => Promise<readonly T[]>,
+): (keys: readonly Key[]) => Promise<readonly T[]> {
+  const made = new Map<string, Promise<T>>();
+  return (keys) => {
+    const named = keys.map((key) => [JSON.stringify(key), key] as const);
+    const fresh = new Map(named.filter(([name]) => !made.has(name)));
+    if (fresh.size > 0) {
+      const making = makeAll([...fresh.values()]).catch((error: unknown) => {
+        for (const name of fresh.keys()) made.delete(name);
+        throw error;
+      });
+      for (const [index, name] of [...fresh.keys()].entries())
+        made.set(
+          name,
+          making.then((values) => values[index] as T),
+        );
+    }
+    return Promise.all(named.flatMap(([name]) => made.get(name) ?? []));
+  };
+}
+
 type AsyncFunction = (...args: never[]) => Promise<unknown>;
 
 /** What can stand in for itself before it is loaded: an async function, or an object that has only async methods. */

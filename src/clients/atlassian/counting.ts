@@ -10,6 +10,7 @@ const FEW = 6;
 export async function confirmByCounts<Item>(
   items: readonly Item[],
   count: (group: readonly Item[]) => Promise<number | undefined>,
+  maxConcurrent = 1,
 ): Promise<readonly Item[]> {
   if (items.length === 0) return [];
   const matchCount = await count(items);
@@ -18,5 +19,7 @@ export async function confirmByCounts<Item>(
   const possibleMatches = Math.min(matchCount ?? items.length, items.length);
   if (possibleMatches <= FEW) return [];
   const halves = inChunks(Math.ceil(items.length / 2), items);
-  return (await inParallel(1, halves, (half) => confirmByCounts(half, count))).flat();
+  return (
+    await inParallel(maxConcurrent, halves, (half) => confirmByCounts(half, count, Math.ceil(maxConcurrent / 2)))
+  ).flat();
 }

@@ -166,7 +166,11 @@ describe('the space of a definition', () => {
   const offeredIn = async (container: string) =>
     (await definitions.listForSubject({ kind: 'work-item', container })).length;
   const follow = (byId: OwningSpace | undefined, byKey: OwningSpace | undefined) =>
-    syncSpaces({ definitions, spaces: { fetchById: async () => byId, fetchByKey: async () => byKey } });
+    syncSpaces({
+      definitions,
+      spaces: { fetchAll: async (by, wanted) => wanted.map(() => (by === 'id' ? byId : byKey)) },
+      vocabulary: { prefetchSpaces: async () => {} },
+    });
 
   it.each([undefined, WIKI, { ...SHOP, id: '2' }])('never changes to %j', async (other) => {
     const { id } = await saved('Review', SHOP);

@@ -4,11 +4,12 @@ import type { Confluence } from '../../../clients/atlassian/confluence/confluenc
 import type { Jira } from '../../../clients/atlassian/jira/jira';
 import type { SubjectKey } from '../../../site/subjects/core/model';
 import { findSpace } from '../../../site/subjects/reading/find-space';
+import { type BulkSpaceClients, findSpaces } from '../../../site/subjects/reading/find-spaces';
 import { type OwningSpace, subjectKindOf } from '../../core/owning-space';
 
-type Deps = {
-  jira: Pick<Jira, 'fetchProject' | 'fetchWorkItemAsApp'>;
-  confluence: Pick<Confluence, 'findSpace' | 'fetchSpaceId'>;
+type Deps = BulkSpaceClients & {
+  jira: Pick<Jira, 'fetchWorkItemAsApp'>;
+  confluence: Pick<Confluence, 'fetchSpaceId'>;
 };
 
 type SpaceSelector<K extends 'id' | 'key'> = Pick<OwningSpace, 'product' | K>;
@@ -30,6 +31,15 @@ export function createSpaces({ jira, confluence }: Deps) {
   return {
     fetchById: ({ product, id }: SpaceSelector<'id'>): Promise<OwningSpace | undefined> => find(product, 'id', id),
     fetchByKey: ({ product, key }: SpaceSelector<'key'>): Promise<OwningSpace | undefined> => find(product, 'key', key),
+    /** Has a result for each of the spaces. */
+    async fetchAll(by: 'id' | 'key', wanted: readonly OwningSpace[]): Promise<readonly (OwningSpace | undefined)[]> {
+      const queries = wanted.map((space) => ({ kind: subjectKindOf(space), by, value: space[by] }));
+      const found = await findSpaces({ jira, confluence }, queries);
+      return wanted.map(({ product }, index) => {
+        const space = found[index];
+        return space && { product, id: space.id, key: space.key, name: space.name };
+      });
+    },
     /** The ID of the space that the subject is in now. */
     fetchCurrentSpaceId: ({ kind, id }: SubjectKey): Promise<string | undefined> =>
       unlessRefused(kind === 'page' ? confluence.fetchSpaceId(id) : fetchProjectId(id)),

@@ -1,4 +1,4 @@
-import { lazilyFor } from '../../../base/shared/lazily';
+import type { Vocabulary } from '../../../site/subjects/conditions/vocabulary';
 import { namedSpacesIn } from '../../../site/subjects/core/naming';
 import type { Definition } from '../../core/definition';
 import { mapDefinitionIds } from '../../core/definition-ids';
@@ -8,7 +8,8 @@ import type { Spaces } from './spaces';
 
 type Deps = {
   definitions: Pick<Definitions, 'list' | 'updateSpace' | 'refreshSpaces' | 'archive'>;
-  spaces: Pick<Spaces, 'fetchById' | 'fetchByKey'>;
+  spaces: Pick<Spaces, 'fetchAll'>;
+  vocabulary: Pick<Vocabulary, 'prefetchSpaces'>;
 };
 
 export const hasOldName = ({ space }: Definition, present: OwningSpace): boolean =>
@@ -18,20 +19,25 @@ export const hasOldName = ({ space }: Definition, present: OwningSpace): boolean
  * Keeps the keys in definitions current, and adds the IDs that are missing. If a definition's own space is gone and another
  * one has taken its key, the definition is archived.
  */
-export async function syncSpaces({ definitions, spaces }: Deps): Promise<void> {
-  const fetchById = lazilyFor((product: OwningSpace['product'], id: string) => spaces.fetchById({ product, id }));
+export async function syncSpaces({ definitions, spaces, vocabulary }: Deps): Promise<void> {
+  const all = await definitions.list();
+  const ownSpaces = all.flatMap(({ space }) => space ?? []);
+  const found = await spaces.fetchAll('id', ownSpaces);
+  const gone = ownSpaces.filter((_, index) => found[index] === undefined);
+  const successors = await spaces.fetchAll('key', gone);
+  await vocabulary.prefetchSpaces(all, mapDefinitionIds);
 
   async function syncOwnSpace(definition: Definition, space: OwningSpace): Promise<void> {
-    const present = await fetchById(space.product, space.id);
+    const present = found[ownSpaces.indexOf(space)];
     if (present !== undefined) {
       if (hasOldName(definition, present)) await definitions.updateSpace(definition.id, present);
       return;
     }
-    const successor = await spaces.fetchByKey(space);
+    const successor = successors[gone.indexOf(space)];
     if (successor !== undefined && !isSameSpace(successor, space)) await definitions.archive(definition.id, 'system');
   }
 
-  for (const definition of await definitions.list()) {
+  for (const definition of all) {
     if (definition.space !== undefined) await syncOwnSpace(definition, definition.space);
     if (namedSpacesIn(definition, mapDefinitionIds).length > 0) await definitions.refreshSpaces(definition.id);
   }

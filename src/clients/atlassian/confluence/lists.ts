@@ -4,7 +4,7 @@ import type { ProductRequest } from '../../../base/ports';
 import { type AccountId, type Instant, toAccountId } from '../../../base/shared/brand';
 import { readOrThrow } from '../../../base/shared/parse';
 import { getConfluence, type ProductCalls } from '../calls';
-import { cursorOf } from './pages';
+import { cursorOf, EXISTING_STATUSES } from './pages';
 
 const links = z._default(z.object({ next: z.optional(z.string()) }), {});
 const space = z.object({ id: z.string(), key: z.string(), name: z.string() });
@@ -21,6 +21,7 @@ const pages = z.object({
   ),
   _links: links,
 });
+const titles = z.object({ results: readableEntries(z.object({ id: z.string(), title: z.string() })) });
 const found = z.object({
   results: readableEntries(z.object({ content: z.object({ id: z.string(), title: z.string() }), url: z.string() })),
   totalSize: z.number(),
@@ -87,6 +88,13 @@ export function confluenceLists(calls: ProductCalls) {
     /** Takes up to 250 IDs and returns the pages that the person can open. Each costs a REST point. */
     fetchPagesAsUser: async (ids: readonly string[]): Promise<readonly ListedPage[]> =>
       ids.length === 0 ? [] : (await list(['pages'], { id: ids, limit: ids.length })).pages,
+
+    /** Like `fetchPagesAsUser`, but includes archived pages, and finds none for a person without Confluence. */
+    async fetchPageTitlesAsUser(ids: readonly string[]): Promise<readonly Omit<PageLink, 'url'>[]> {
+      const query = { id: ids, limit: ids.length, status: EXISTING_STATUSES };
+      const body = await calls.asUserIfVisible(getConfluence(['pages'], query));
+      return body === undefined ? [] : readOrThrow(titles, body, 'confluence pages').results;
+    },
 
     /** Sorted by title. Each page costs a REST point. */
     fetchSpacePagesAsUser: (spaceId: string, paging: Paging): Promise<PageLinks> =>

@@ -2,6 +2,7 @@ import * as z from 'zod/mini';
 import { readableEntries } from '../../../base/outside-lists';
 import type { ProductRequest } from '../../../base/ports';
 import { NotConnectedError, PermanentError } from '../../../base/shared/errors';
+import { inChunks, inParallel } from '../../../base/shared/parallel';
 import { readOrThrow } from '../../../base/shared/parse';
 import { getConfluence, type ProductCalls } from '../calls';
 import { readPagedList } from './pages';
@@ -19,6 +20,9 @@ type SpaceFilter = { readonly type: string } | { readonly keys: string };
 type SendRequest = (request: ProductRequest) => Promise<unknown>;
 
 const MAX_SPACE_PAGES = 4;
+/** The keys of one request must fit into its URL. */
+const SPACES_PER_CALL = 50;
+const MAX_CONCURRENT = 4;
 
 export function confluenceSpaces(calls: ProductCalls) {
   /** The key can be an alias, in which case the returned space has a different key. */
@@ -52,6 +56,16 @@ export function confluenceSpaces(calls: ProductCalls) {
     /** Returns undefined if the space is deleted or hidden from Baton. */
     async findSpace(by: 'id' | 'key', value: string): Promise<Space | undefined> {
       return await find(calls.asAppIfFound, by, value);
+    },
+
+    /** Like `findSpace`, for many. A space that is found by an alias has a key that wasn't asked for. */
+    async findSpaces(by: 'id' | 'key', values: readonly string[]): Promise<readonly Space[]> {
+      const bodies = await inParallel(MAX_CONCURRENT, inChunks(SPACES_PER_CALL, values), (some) =>
+        calls.asAppIfFound(getConfluence(['spaces'], { [`${by}s`]: some, limit: SPACES_PER_CALL })),
+      );
+      return bodies.flatMap((body) =>
+        body === undefined ? [] : readOrThrow(spaces, body, 'confluence spaces').results,
+      );
     },
 
     /** Up to 1,000 spaces that the current person can see, at a REST point each. */

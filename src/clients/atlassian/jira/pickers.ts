@@ -57,6 +57,17 @@ export const toRoles = (body: unknown): readonly Choice[] =>
 
 /** Choices for forms. They are read as the current person, so Jira only returns what they may see. */
 export function jiraPickers(calls: ProductCalls) {
+  /** Reads as the app, and leaves out the spaces that are archived, or hidden from it. */
+  async function fetchProjects(
+    parameter: 'id' | 'keys',
+    values: readonly string[],
+  ): Promise<readonly (Choice & { readonly key: string })[]> {
+    const pages = await inParallel(MAX_CONCURRENT, inChunks(MAX_RESULTS, values), (some) =>
+      calls.asApp(getJira(['project', 'search'], { [parameter]: some })),
+    );
+    return pages.flatMap((body) => readOrThrow(projects, body, 'jira projects').values);
+  }
+
   return {
     async findGroups(text: string, as: 'asUser' | 'asApp' = 'asUser'): Promise<readonly Choice[]> {
       const body = await calls[as](
@@ -75,13 +86,10 @@ export function jiraPickers(calls: ProductCalls) {
       return toRoles(await calls.asUser(getJira(['project', projectKey, 'role'])));
     },
 
-    /** Reads as the app, and leaves out the spaces that are hidden from it. */
-    async fetchProjectsById(ids: readonly string[]): Promise<readonly (Choice & { readonly key: string })[]> {
-      const pages = await inParallel(MAX_CONCURRENT, inChunks(MAX_RESULTS, ids), (some) =>
-        calls.asApp({ ...getJira(['project', 'search']), query: some.map((id) => ['id', id] as const) }),
-      );
-      return pages.flatMap((body) => readOrThrow(projects, body, 'jira projects').values);
-    },
+    fetchProjectsById: (ids: readonly string[]) => fetchProjects('id', ids),
+
+    /** May miss a space whose key has changed. */
+    fetchProjectsByKey: (keys: readonly string[]) => fetchProjects('keys', keys),
 
     fetchFields: async (): Promise<readonly Field[]> => toFields(await calls.asUser(getJira(['field']))),
 

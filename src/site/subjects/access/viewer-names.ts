@@ -6,7 +6,7 @@ import { type SubjectKey, type SubjectName, subjectRef } from '../core/model';
 
 type Deps = {
   jira: Pick<Jira, 'fetchWorkItemsAsUser'>;
-  confluence: Pick<Confluence, 'fetchPageTitleAsUser' | 'isConnected'>;
+  confluence: Pick<Confluence, 'fetchPageTitleAsUser' | 'fetchPageTitlesAsUser' | 'isConnected'>;
 };
 
 export type NamedSubject = SubjectKey & SubjectName;
@@ -45,15 +45,18 @@ export function createViewerNames({ jira, confluence }: Deps): ViewerNames {
     return title === undefined ? undefined : { kind: 'page', id, key: '', title };
   }
 
+  async function fetchPages(ids: readonly string[]): Promise<readonly (NamedSubject | undefined)[]> {
+    if (ids.length === 1) return inParallel(1, ids, fetchPage);
+    const found = await inParallel(MAX_CONCURRENT, inChunks(PER_FETCH, ids), confluence.fetchPageTitlesAsUser);
+    return found.flat().map(({ id, title }) => ({ kind: 'page', id, key: '', title }));
+  }
+
   return {
     async fetchVisible(subjects) {
       const idsOf = (kind: SubjectKey['kind']): string[] => [
         ...new Set(subjects.flatMap((subject) => (subject.kind === kind ? [subject.id] : []))),
       ];
-      const [items, pages] = await Promise.all([
-        fetchWorkItems(idsOf('work-item')),
-        inParallel(MAX_CONCURRENT, idsOf('page'), fetchPage),
-      ]);
+      const [items, pages] = await Promise.all([fetchWorkItems(idsOf('work-item')), fetchPages(idsOf('page'))]);
       return new Map([
         ...[...items, ...pages].flatMap((subject) => (subject ? [[subjectRef(subject), subject] as const] : [])),
         ...items.map((subject) => [subjectRef({ ...subject, id: subject.key }), subject] as const),

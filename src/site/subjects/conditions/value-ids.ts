@@ -1,4 +1,5 @@
 import * as z from 'zod/mini';
+import { isTimeUp } from '../../../base/ledger/time-left';
 import { inParallel } from '../../../base/shared/parallel';
 import { type MapIds, mapListValues, namedListValuesIn, type UnmatchedName } from '../core/naming';
 import {
@@ -28,7 +29,7 @@ import {
 export type ValueIds = {
   /** Adds the IDs that are missing, from answers that are at most a day old. */
   resolveValues<T>(saved: T, mapIds: MapIds<T>, scope: ValueScope): Promise<T>;
-  /** Adds the IDs that are missing, and follows renames. */
+  /** Adds the IDs that are missing, and follows renames. A field for which no time is left stays as it is. */
   refreshValues<T>(saved: T, mapIds: MapIds<T>, scope: ValueScope): Promise<T>;
   /**
    * Like `refreshValues`, for a draft that replaces `former`. A name keeps the IDs that it has there. The draft's own are
@@ -37,6 +38,8 @@ export type ValueIds = {
   resolveDraftValues<T>(draft: T, mapIds: MapIds<T>, scope: ValueScope, former?: T): Promise<T>;
   /** The names of which Jira now says that they stand for nothing. */
   findUnmatchedValues<T>(saved: T, mapIds: MapIds<T>): Promise<readonly UnmatchedName[]>;
+  /** Asks once for each field what `findUnmatchedValues` will need for all of these. */
+  prefetchGoneValues<T>(all: readonly T[], mapIds: MapIds<T>): Promise<void>;
 };
 
 const MAX_CONCURRENT = 4;
@@ -74,9 +77,11 @@ export function createValueIds(deps: ValueLookupDeps, lookup: ValueLookup): Valu
   }
 
   const refreshValues: ValueIds['refreshValues'] = async (saved, mapIds, scope) => {
-    const found = await lookUpByField(namedListValuesIn(saved, mapIds), (wanted, own) =>
-      findWithNamesakes(wanted, own, scope),
-    );
+    const found = await lookUpByField(namedListValuesIn(saved, mapIds), async (wanted, own) => {
+      const values = isTimeUp(deps.clock) ? undefined : await findWithNamesakes(wanted, own, scope);
+      // A search that was cut short may have missed a namesake, so it must rename nothing.
+      return isTimeUp(deps.clock) ? undefined : values;
+    });
     return mapListValues(saved, mapIds, (named) => {
       const { current = [], gone } = found.get(named.field) ?? {};
       // Within one space, Baton sees whether another value has the name. Across spaces, it takes Jira's word.
@@ -104,6 +109,10 @@ export function createValueIds(deps: ValueLookupDeps, lookup: ValueLookup): Valu
         withFoundIds({ ...named, saved: [] }, formerIn(named.field)),
       );
       return refreshValues(inherited, mapIds, scope);
+    },
+    async prefetchGoneValues(all, mapIds) {
+      const named = all.flatMap((saved) => namedListValuesIn(saved, mapIds));
+      await lookUpByField(named, async (wanted) => (isTimeUp(deps.clock) ? undefined : lookup.fetchGone(wanted)));
     },
     async findUnmatchedValues(saved, mapIds) {
       const unmatched = await lookUpByField(namedListValuesIn(saved, mapIds), async (wanted, own) => {

@@ -1,8 +1,9 @@
 import { createHash } from 'node:crypto';
 import * as z from 'zod/mini';
+import { isTimeUp } from '../../../base/ledger/time-left';
 import { PermanentError, UnreadableError } from '../../../base/shared/errors';
 import { fieldTypeOf, LIST_KINDS, type ListKind } from '../../../base/shared/fields';
-import { lazily, lazilyFor } from '../../../base/shared/lazily';
+import { lazily, lazilyFor, lazilyForEach } from '../../../base/shared/lazily';
 import { nameKey } from '../../../base/shared/names';
 import { inChunks, inParallel } from '../../../base/shared/parallel';
 import type { Jira } from '../../../clients/atlassian/jira/jira';
@@ -43,6 +44,8 @@ export type FoundValues = {
 };
 
 const MAX_CONCURRENT = 4;
+/** One condition can name 2,500 values of a field. */
+const MAX_CONCURRENT_CHECKS = 8;
 const VALUES_PER_CALL = 50;
 const MAX_EDIT_SCREENS = 5;
 /** Each search finds at least one more value. Those beyond get their IDs when a work item shows them. */
@@ -76,15 +79,26 @@ export function createValueLookup({ jira, ...ports }: ValueLookupDeps) {
     const jqlName = jqlNameOf(field);
     const isSearchable = isTranslated(field) || (await fetchListField(field))?.list === 'searchable';
     if (jqlName === undefined || !isSearchable) return undefined;
-    const chunks = inChunks(VALUES_PER_CALL, [...names.map(quote), ...ids.map(quoteUnlessId)]);
-    const answers = await inParallel(MAX_CONCURRENT, chunks, (literals) => fetchRefused(jqlName, literals));
-    if (answers.includes(undefined)) return undefined;
-    const refused = new Set(answers.flat());
+    const literals = [...names.map(quote), ...ids.map(quoteUnlessId)];
+    const areRefused = await (await openRefusalCheck(jqlName))(literals);
+    if (areRefused.includes(undefined)) return undefined;
+    const refused = new Set(literals.filter((_, index) => areRefused[index]));
     return {
       names: names.filter((name) => refused.has(quote(name))),
       ids: ids.filter((id) => refused.has(quoteUnlessId(id))),
     };
   });
+
+  /** Says for each value of a field whether Jira refuses it, or undefined if it can't say. Asks about each once. */
+  const openRefusalCheck = lazilyFor(async (jqlName: string) =>
+    lazilyForEach(async (literals: readonly string[]) => {
+      const answers = await inParallel(MAX_CONCURRENT_CHECKS, inChunks(VALUES_PER_CALL, literals), async (some) => {
+        const refused = await fetchRefused(jqlName, some);
+        return some.map((literal) => refused?.includes(literal));
+      });
+      return answers.flat();
+    }),
+  );
 
   async function fetchRefused(jqlName: string, literals: readonly string[]): Promise<readonly string[] | undefined> {
     const queries = [quote(CONTROL_VALUE), ...literals].map((literal) => `${jqlName} = ${literal}`);
@@ -138,7 +152,7 @@ export function createValueLookup({ jira, ...ports }: ValueLookupDeps) {
       const values = uniqueById([...found, ...listValuesOf(page?.items.map(({ fields }) => fields[field]))]);
       const hasMore = values.length > found.length && page?.cursor !== undefined;
       found = values;
-      if (!hasMore) break;
+      if (!hasMore || isTimeUp(ports.clock)) break;
     }
     return found;
   }

@@ -1,3 +1,5 @@
+import { isTimeUp } from '../../../base/ledger/time-left';
+import type { Ports } from '../../../base/ports';
 import { list } from '../../../base/shared/format';
 import { textKey } from '../../../base/shared/names';
 import { inParallel } from '../../../base/shared/parallel';
@@ -21,7 +23,10 @@ type Comparison<Op> = Extract<FactCondition, { readonly op: Op }>;
 const MAX_CONCURRENT = 4;
 const MAX_OFFERED = 5;
 
-export function createCheckValues(lookup: ValueLookup): CheckValues {
+export function createCheckValues({ clock }: Pick<Ports, 'clock'>, lookup: ValueLookup): CheckValues {
+  const fetchOfferedInTime: ValueLookup['fetchOffered'] = async (field, scope) =>
+    isTimeUp(clock) ? [] : lookup.fetchOffered(field, scope);
+
   /** `all` are the draft's comparisons. Those of one field share one question to Jira. */
   async function checkNames(
     field: ListField,
@@ -30,11 +35,12 @@ export function createCheckValues(lookup: ValueLookup): CheckValues {
     scope: ValueScope,
   ): Promise<string | undefined> {
     const ofField = all.flatMap((each) => (each.op === 'is' && each.fact === fact ? [each] : []));
-    const gone = await lookup.fetchGone({
+    const wanted = {
       field: field.id,
       names: [...new Set(ofField.flatMap(({ values }) => values))],
       ids: [...new Set(ofField.flatMap(idsNamedBy))],
-    });
+    };
+    const gone = isTimeUp(clock) ? undefined : await lookup.fetchGone(wanted);
     if (gone === undefined) {
       const unseen = names.filter((name) => savedValuesOf([name], saved).length === 0);
       if (unseen.length === 0) return undefined;
@@ -42,7 +48,7 @@ export function createCheckValues(lookup: ValueLookup): CheckValues {
     }
     const unknown = goneNamesIn({ field: field.id, names, saved }, gone);
     if (unknown.length === 0) return undefined;
-    const offer = offerText(unknown, await lookup.fetchOffered(field.id, scope));
+    const offer = offerText(unknown, await fetchOfferedInTime(field.id, scope));
     return `“${field.name}” has no value ${quoted(unknown)} in Jira.${offer}`;
   }
 
@@ -51,7 +57,7 @@ export function createCheckValues(lookup: ValueLookup): CheckValues {
     comparison: Comparison<'contains'>,
     scope: ValueScope,
   ): Promise<string | undefined> {
-    const offered = await lookup.fetchOffered(field.id, scope);
+    const offered = await fetchOfferedInTime(field.id, scope);
     const offeredFacts = { [comparison.fact]: offered.map(({ name }) => name) };
     const unused = comparison.values.filter((text) => !holds({ ...comparison, values: [text] }, offeredFacts));
     if (offered.length === 0 || unused.length === 0) return undefined;

@@ -1,10 +1,12 @@
 import { createHash } from 'node:crypto';
 import * as z from 'zod/mini';
+import { createCache } from '../../../base/ledger/cache';
 import { isIncompleteList } from '../../../base/outside-lists';
 import type { AccountId } from '../../../base/shared/brand';
-import { lazily, lazilyFor } from '../../../base/shared/lazily';
+import { DAY_MS } from '../../../base/shared/durations';
+import { lazily, lazilyFor, lazilyForEach } from '../../../base/shared/lazily';
 import { nameKey } from '../../../base/shared/names';
-import { inParallel } from '../../../base/shared/parallel';
+import { alongside, inParallel } from '../../../base/shared/parallel';
 import { isCustomField } from '../core/changelog';
 import type { Condition } from '../core/condition';
 import { fieldsReadBy } from '../core/edit';
@@ -23,7 +25,7 @@ import {
 } from '../core/naming';
 import { type FoundSpace, idOfKey, type NamedSpaces, SPACE_FACT, withFoundSpaces } from '../core/spaces';
 import { createDailyCache } from '../daily-cache';
-import { findSpace, type SpaceClients } from '../reading/find-space';
+import { type BulkSpaceClients, findSpaces, type SpaceQuery } from '../reading/find-spaces';
 import type { PinnedJira } from '../reading/language';
 import { createGoneValueCheck, type GoneValueCheck } from './gone-values';
 import { createValueIds, type ValueIds } from './value-ids';
@@ -37,7 +39,7 @@ import { type CheckValues, createCheckValues } from './value-warnings';
  * and other list values can't be listed like that, and have their parts in the files beside this one.
  */
 
-type Deps = SpaceClients &
+type Deps = BulkSpaceClients &
   ValueLookupDeps & {
     jira: Pick<
       PinnedJira,
@@ -49,7 +51,7 @@ type Deps = SpaceClients &
  * `T` is anything that contains names, such as a definition, and `mapIds` visits the names in it. `owner` is the
  * account that saved the names.
  */
-export type Vocabulary = Omit<ValueIds, 'findUnmatchedValues'> &
+export type Vocabulary = Omit<ValueIds, 'findUnmatchedValues' | 'prefetchGoneValues'> &
   GoneValueCheck & {
     checkValues: CheckValues;
     /** The IDs of the custom fields that a condition tests, but that Jira no longer has. */
@@ -64,6 +66,10 @@ export type Vocabulary = Omit<ValueIds, 'findUnmatchedValues'> &
     resolveSpaces<T>(saved: T, mapIds: MapIds<T>): Promise<T>;
     /** Looks up the ID for each key, and the current key for each ID. */
     refreshSpaces<T>(saved: T, mapIds: MapIds<T>): Promise<T>;
+    /** Reads in a few calls what `refreshSpaces` will need for each of these. */
+    prefetchSpaces<T>(all: readonly T[], mapIds: MapIds<T>): Promise<void>;
+    /** Reads in a few calls the spaces and list values that `findUnmatched` will need for each of these. */
+    prefetchNames<T>(all: readonly T[], mapIds: MapIds<T>): Promise<void>;
     /** Returns the up-to-date lists that apply to the current person's edits. */
     fetchDraftDictionary(fields: readonly TranslatedField[], owner?: AccountId): Promise<Dictionary>;
     /** Returns the names that match nothing on the site. A space among them may only be hidden from Baton. */
@@ -82,17 +88,18 @@ const languageList = z.array(z.string());
 const valueList = z.array(z.tuple([z.string(), z.string()]));
 type ValueListReader = (field: TranslatedField, language: string) => Promise<Readonly<z.output<typeof valueList>>>;
 
-const foundSpace = z.nullable(z.object({ id: z.string(), key: z.string() }));
-type SpaceReader = (kind: NamedSpaces['kind'], by: 'id' | 'key', value: string) => Promise<FoundSpace | undefined>;
-type NamedSpaceFinder = (spaces: NamedSpaces, key: string) => Promise<FoundSpace | undefined>;
+const cachedSpace = z.object({ list: z.nullable(z.object({ id: z.string(), key: z.string() })) });
+/** Returns a result for each query. */
+type SpaceReader = (queries: readonly SpaceQuery[]) => Promise<readonly (FoundSpace | undefined)[]>;
+/** A key that a scope or a condition names, and the ID that is saved for it. */
+type SpaceKey = { readonly kind: NamedSpaces['kind']; readonly key: string; readonly id?: string };
 
 export function createVocabulary({ store, clock, jira, confluence }: Deps): Vocabulary {
   const cached = createDailyCache({ store, clock });
-  const cachedForADay: typeof cached = (cacheKey, schema, read) =>
-    cached(`vocabulary:${createHash('sha256').update(cacheKey).digest('hex')}`, schema, read);
+  const cachedForADay: typeof cached = (cacheKey, schema, read) => cached(cacheKeyOf(cacheKey), schema, read);
 
   const lookup = createValueLookup({ store, clock, jira });
-  const { findUnmatchedValues, ...valueIds } = createValueIds({ store, clock, jira }, lookup);
+  const { findUnmatchedValues, prefetchGoneValues, ...valueIds } = createValueIds({ store, clock, jira }, lookup);
 
   const siteLanguages = lazily(() =>
     Promise.all([jira.pinnedLanguage(), jira.fetchOwnLanguage('asApp'), jira.fetchSiteLanguage()]),
@@ -120,50 +127,65 @@ export function createVocabulary({ store, clock, jira, confluence }: Deps): Voca
       distinct([...(await fetchLanguages(owner)), await editorLanguage()]),
     );
 
-  const fetchCurrentSpace: SpaceReader = lazilyFor((kind, by, value) =>
-    findSpace({ jira, confluence }, kind, by, value),
-  );
-  const fetchCachedSpace: SpaceReader = lazilyFor(async (kind, by, value) => {
+  const spaceCache = createCache({ store, clock }, cachedSpace, DAY_MS);
+  const fetchCurrentSpaces: SpaceReader = lazilyForEach((queries) => findSpaces({ jira, confluence }, queries));
+  const fetchCachedSpaces: SpaceReader = lazilyForEach(async (queries) => {
+    const entries = await spaceCache.get(queries.map(spaceCacheKey));
+    const missing = queries.filter((_, index) => entries[index] === undefined);
+    const found = await fetchCurrentSpaces(missing);
     // A missing space is cached too, as null.
-    const read = async () => foundSpace.parse((await fetchCurrentSpace(kind, by, value)) ?? null);
-    return (await cachedForADay(`space ${kind} ${by} ${value}`, foundSpace, read)) ?? undefined;
+    await spaceCache.put(
+      missing.map((query, index) => [spaceCacheKey(query), cachedSpace.parse({ list: found[index] ?? null })]),
+    );
+    return queries.map((query, index) => entries[index]?.list ?? found[missing.indexOf(query)]);
   });
 
-  const resolveSpaces: Vocabulary['resolveSpaces'] = (saved, mapIds) =>
-    updateSpaces(saved, mapIds, async (spaces, key) => {
-      const id = idOfKey(spaces, key) ?? (await fetchCachedSpace(spaces.kind, 'key', key))?.id;
-      return id === undefined ? undefined : { id, key };
+  const resolveSpaces: Vocabulary['resolveSpaces'] = async (saved, mapIds) => {
+    const named = spaceKeysIn(saved, mapIds);
+    const withoutId = named.filter(({ id }) => id === undefined);
+    const found = await fetchCachedSpaces(withoutId.map(byKey));
+    const spaces = named.map((space) => {
+      const id = space.id ?? found[withoutId.indexOf(space)]?.id;
+      return id === undefined ? undefined : { id, key: space.key };
     });
+    return withSpaces(saved, mapIds, spaces);
+  };
 
   /** If a space is gone and another has taken its key, the key switches to the new space only when a person saves. */
-  const resolveDraftSpaces: Vocabulary['resolveDraftSpaces'] = (draft, mapIds) =>
-    updateSpaces(
-      draft,
-      mapIds,
-      async (spaces, key) =>
-        (await byIdOrKey(fetchCurrentSpace)(spaces, key)) ?? fetchCurrentSpace(spaces.kind, 'key', key),
-    );
+  const resolveDraftSpaces: Vocabulary['resolveDraftSpaces'] = async (draft, mapIds) => {
+    const named = spaceKeysIn(draft, mapIds);
+    const found = await fetchCurrentSpaces(named.map(byIdOrKey));
+    const gone = named.filter((_, index) => found[index] === undefined);
+    const successors = await fetchCurrentSpaces(gone.map(byKey));
+    const spaces = named.map((space, index) => found[index] ?? successors[gone.indexOf(space)]);
+    return withSpaces(draft, mapIds, spaces);
+  };
 
   async function findUnmatchedSpaces<T>(saved: T, mapIds: MapIds<T>): Promise<readonly UnmatchedName[]> {
-    const spaceKeys = spaceKeysIn(saved, mapIds);
-    const found = await inParallel(MAX_CONCURRENT, spaceKeys, ({ spaces, key }) =>
-      byIdOrKey(fetchCachedSpace)(spaces, key),
-    );
-    return spaceKeys.flatMap(({ spaces, key }, index) =>
-      found[index] ? [] : [{ field: SPACE_FACT[spaces.kind], name: key }],
-    );
+    const named = spaceKeysIn(saved, mapIds);
+    const found = await fetchCachedSpaces(named.map(byIdOrKey));
+    return named.flatMap(({ kind, key }, index) => (found[index] ? [] : [{ field: SPACE_FACT[kind], name: key }]));
   }
 
   return {
     ...valueIds,
     ...createGoneValueCheck({ store, clock, jira }, lookup),
-    checkValues: createCheckValues(lookup),
+    checkValues: createCheckValues({ clock }, lookup),
     findDeletedFields: (condition) =>
       lookup.fetchDeletedFields(condition ? fieldsReadBy(condition).filter(isCustomField) : []),
     fetchDraftDictionary,
     resolveSpaces,
     resolveDraftSpaces,
-    refreshSpaces: (saved, mapIds) => updateSpaces(saved, mapIds, byIdOrKey(fetchCurrentSpace)),
+    refreshSpaces: async (saved, mapIds) =>
+      withSpaces(saved, mapIds, await fetchCurrentSpaces(spaceQueriesIn([saved], mapIds))),
+    async prefetchSpaces(all, mapIds) {
+      await fetchCurrentSpaces(spaceQueriesIn(all, mapIds));
+    },
+    async prefetchNames(all, mapIds) {
+      const values = prefetchGoneValues(all, mapIds);
+      await alongside(fetchCachedSpaces(spaceQueriesIn(all, mapIds)), values);
+      await values;
+    },
     async resolve(saved, mapIds, owner) {
       const dictionary = await buildDictionary(fieldsIn(saved, mapIds), fetchCachedList, () =>
         fetchCachedLanguages(owner),
@@ -195,24 +217,26 @@ export function createVocabulary({ store, clock, jira, confluence }: Deps): Voca
   };
 }
 
-const spaceKeysIn = <T>(value: T, mapIds: MapIds<T>) =>
-  namedSpacesIn(value, mapIds).flatMap((spaces) => spaces.keys.map((key) => ({ spaces, key })));
+const cacheKeyOf = (text: string): string => `vocabulary:${createHash('sha256').update(text).digest('hex')}`;
+const spaceCacheKey = ({ kind, by, value }: SpaceQuery): string => cacheKeyOf(`space ${kind} ${by} ${value}`);
 
-/** Finds a space by the ID that is saved for its key, or by the key if there is none. */
-const byIdOrKey =
-  (read: SpaceReader): NamedSpaceFinder =>
-  (spaces, key) => {
-    const id = idOfKey(spaces, key);
-    return id ? read(spaces.kind, 'id', id) : read(spaces.kind, 'key', key);
-  };
+const spaceKeysIn = <T>(value: T, mapIds: MapIds<T>): readonly SpaceKey[] =>
+  namedSpacesIn(value, mapIds).flatMap((spaces) =>
+    spaces.keys.map((key) => ({ kind: spaces.kind, key, id: idOfKey(spaces, key) ?? undefined })),
+  );
 
-/** Looks up every space key in the value, and returns a copy with the IDs and keys that were found. */
-async function updateSpaces<T>(value: T, mapIds: MapIds<T>, find: NamedSpaceFinder): Promise<T> {
+const byKey = ({ kind, key }: SpaceKey): SpaceQuery => ({ kind, by: 'key', value: key });
+const byIdOrKey = (space: SpaceKey): SpaceQuery =>
+  space.id ? { kind: space.kind, by: 'id', value: space.id } : byKey(space);
+
+const spaceQueriesIn = <T>(values: readonly T[], mapIds: MapIds<T>): readonly SpaceQuery[] =>
+  values.flatMap((value) => spaceKeysIn(value, mapIds).map(byIdOrKey));
+
+/** Returns a copy with the IDs and keys that were found. `found` is in the order of `spaceKeysIn`. */
+function withSpaces<T>(value: T, mapIds: MapIds<T>, found: readonly (FoundSpace | undefined)[]): T {
   // `mapIds` visits the keys in the same order each time, so each list of keys takes its results off the front.
-  const found = [
-    ...(await inParallel(MAX_CONCURRENT, spaceKeysIn(value, mapIds), ({ spaces, key }) => find(spaces, key))),
-  ];
-  return mapSpaces(value, mapIds, (spaces) => withFoundSpaces(spaces, found.splice(0, spaces.keys.length)));
+  const rest = [...found];
+  return mapSpaces(value, mapIds, (spaces) => withFoundSpaces(spaces, rest.splice(0, spaces.keys.length)));
 }
 
 /** Makes no requests if `fields` is empty. */

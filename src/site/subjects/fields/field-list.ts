@@ -1,17 +1,18 @@
 import * as z from 'zod/mini';
 import { createCache } from '../../../base/ledger/cache';
 import { DAY_MS } from '../../../base/shared/durations';
-import { lazily, lazilyFor } from '../../../base/shared/lazily';
+import { lazily, lazilyForEach } from '../../../base/shared/lazily';
 import { nameKey } from '../../../base/shared/names';
-import { inParallel } from '../../../base/shared/parallel';
 import type { Jira } from '../../../clients/atlassian/jira/jira';
 import type { Field } from '../../../clients/atlassian/jira/pickers';
 import { confirmDeletedFields } from '../conditions/deleted-fields';
 import type { FoundSpace } from '../core/spaces';
+import { type BulkSpaceClients, findSpaces, type SpaceQuery } from '../reading/find-spaces';
 
-type Deps = Parameters<typeof createCache>[0] & {
-  jira: Pick<Jira, 'fetchFields' | 'fetchProject' | 'fetchProjectsById' | 'fetchQueryErrors'>;
-};
+type Deps = Parameters<typeof createCache>[0] &
+  BulkSpaceClients & {
+    jira: Pick<Jira, 'fetchFields' | 'fetchQueryErrors'>;
+  };
 
 /** A draft or an imported file has only the key. */
 export type SpaceName = { readonly key: string; readonly id?: string };
@@ -33,15 +34,23 @@ export type FieldList = {
   fetchSpaceKeys(ids: readonly string[]): Promise<ReadonlyMap<string, string>>;
 };
 
-const MAX_CONCURRENT = 4;
 const CACHE_KEY = 'field-spaces';
 /** Cached as the key of a space that Baton can't see, so that it isn't requested again. */
 const HIDDEN = '';
 const spaceKeys = z.object({ keys: z.record(z.string(), z.string()) });
 
-export function createFieldList({ jira, ...ports }: Deps): FieldList {
+/** Jira takes an ID in place of a key. */
+const toSpaceQuery = (value: string): SpaceQuery => ({
+  kind: 'work-item',
+  by: /^\d+$/.test(value) ? 'id' : 'key',
+  value,
+});
+
+export function createFieldList({ jira, confluence, ...ports }: Deps): FieldList {
   const cache = createCache(ports, spaceKeys, DAY_MS);
-  const findSpace = lazilyFor((key: string) => jira.fetchProject(key));
+  const findByKeys = lazilyForEach((keys: readonly string[]) =>
+    findSpaces({ jira, confluence }, keys.map(toSpaceQuery)),
+  );
   return {
     fetchAll: lazily(async () => {
       const fields = await jira.fetchFields();
@@ -53,8 +62,11 @@ export function createFieldList({ jira, ...ports }: Deps): FieldList {
       );
     }),
     confirmDeleted: (unlistedIds) => confirmDeletedFields(jira, unlistedIds, 'asUser'),
-    findSpaces: (spaces) =>
-      inParallel(MAX_CONCURRENT, spaces, async ({ id, key }) => (id ? { id, key } : findSpace(key))),
+    async findSpaces(spaces) {
+      const keys = spaces.flatMap(({ id, key }) => (id ? [] : [key]));
+      const found = await findByKeys(keys);
+      return spaces.map(({ id, key }) => (id ? { id, key } : found[keys.indexOf(key)]));
+    },
     async fetchSpaceKeys(ids) {
       if (ids.length === 0) return new Map();
       // Each space costs a REST point, and a site can have hundreds with their own fields.

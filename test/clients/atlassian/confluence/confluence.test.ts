@@ -78,6 +78,7 @@ const CALLS: readonly [name: string, as: 'app' | 'person', routes: readonly stri
   ['findPeople', 'person', ['GET v1'], (confluence) => confluence.findPeople('Ben')],
   ['administers', 'person', ['GET /spaces/{id}/operations'], (confluence) => confluence.administers(SPACE.id)],
   ['findSpace', 'app', ['GET /spaces'], (confluence) => confluence.findSpace('id', SPACE.id)],
+  ['findSpaces', 'app', ['GET /spaces'], (confluence) => confluence.findSpaces('id', [SPACE.id])],
   ['isConnected', 'app', ['GET /spaces'], (confluence) => confluence.isConnected()],
   [
     'fetchPageLocationAsUser',
@@ -120,6 +121,7 @@ const CALLS: readonly [name: string, as: 'app' | 'person', routes: readonly stri
   ['fetchSpaceAsUser', 'person', ['GET /spaces/{id}'], (confluence) => confluence.fetchSpaceAsUser(SPACE.id)],
   ['fetchSpacesAsUser', 'person', ['GET /spaces'], (confluence) => confluence.fetchSpacesAsUser({ keys: SPACE.key })],
   ['findSpacesAsUser', 'person', ['GET v1'], (confluence) => confluence.findSpacesAsUser('', 5)],
+  ['fetchPageTitlesAsUser', 'person', ['GET /pages'], (confluence) => confluence.fetchPageTitlesAsUser(['50001'])],
   ['fetchPagesAsUser', 'person', ['GET /pages'], (confluence) => confluence.fetchPagesAsUser(['50001'])],
   [
     'fetchSpacePagesAsUser',

@@ -119,6 +119,7 @@ const CALLS: readonly [name: string, route: string, as: 'app' | 'person', ask: A
   ['fetchUserGroups', 'GET /rest/api/3/user/groups', 'app', (jira) => jira.fetchUserGroups(ben)],
   ['findPeople', 'GET /rest/api/3/user/search', 'person', (jira) => jira.findPeople('ada')],
   ['findGroups', 'GET /rest/api/3/groups/picker', 'person', (jira) => jira.findGroups('release')],
+  ['fetchProjectsByKey', 'GET /rest/api/3/project/search', 'app', (jira) => jira.fetchProjectsByKey(['SHOP'])],
   ['fetchProjectsById', 'GET /rest/api/3/project/search', 'app', (jira) => jira.fetchProjectsById(['10000'])],
   ['findProjects', 'GET /rest/api/3/project/search', 'person', (jira) => jira.findProjects('shop')],
   [
