@@ -249,7 +249,8 @@ export const approvals = {
     (await import('./definition/usage')).listDefinitionsNeedingMail(await openApprovals(services)),
   unmatchedNames: async (services) =>
     (await import('./definition/usage')).findUnmatchedNames(await openApprovals(services)),
-  refreshNames: async (services) => (await import('./definition/usage')).refreshNames(await openApprovals(services)),
+  listNameRefreshes: async (services) =>
+    (await import('./definition/usage')).listNameRefreshes(await openApprovals(services)),
 } satisfies Engine;
 
 /** What the macro shows in place of the sign-offs while too many people are reading the page. */

@@ -120,5 +120,6 @@ export const assignments = {
   listNeedingMail: async () => [],
   unmatchedNames: async (services) =>
     (await import('./definition/usage')).findUnmatchedNames(await openAssignments(services)),
-  refreshNames: async (services) => (await import('./definition/usage')).refreshNames(await openAssignments(services)),
+  listNameRefreshes: async (services) =>
+    (await import('./definition/usage')).listNameRefreshes(await openAssignments(services)),
 } satisfies Engine;

@@ -1,12 +1,13 @@
-import { inParallel } from '../../base/shared/parallel';
+import { checkNamesInTime } from '../../features/health/check-names';
 import type { UnmatchedNamesView } from '../../features/health/contract';
-import type { SettingWithNames } from '../../features/health/engine';
+import type { NameRefresh, SettingWithNames } from '../../features/health/engine';
 import type { ChannelUse } from '../../messaging/workspaces/channels-in-use';
 import type { Connection } from '../../messaging/workspaces/connections';
 import type { Vocabulary } from '../../site/subjects/conditions/vocabulary';
 import { namedListValuesIn } from '../../site/subjects/core/naming';
 import type { FieldList } from '../../site/subjects/fields/field-list';
 import { listFieldWarnings } from '../../site/subjects/fields/field-problems';
+import type { Definition } from '../core/definition';
 import { mapDefinitionIds } from '../core/definition-ids';
 import { hasExternalApprovers } from '../core/owning-space';
 import type { Definitions } from './definitions';
@@ -17,8 +18,6 @@ import { fieldUsageOf } from './used-fields';
 /** Finds the channels, mail service and names that active definitions depend on, for Health and the settings. */
 
 type Deps = { definitions: Pick<Definitions, 'list'> };
-
-const MAX_CONCURRENT = 4;
 
 export async function listUsedChannels(
   { definitions }: Deps,
@@ -43,15 +42,15 @@ export async function listDefinitionsNeedingMail({ definitions }: Deps): Promise
   return active.filter(hasExternalApprovers).map(({ name }) => name);
 }
 
-/** Brings the list values of all definitions up to date, and returns the names in each that match nothing. */
-export async function refreshNames({
+/** For each definition: brings its list values up to date, and returns the names in it that match nothing. */
+export async function listNameRefreshes({
   definitions,
   vocabulary,
 }: {
   definitions: Pick<Definitions, 'list' | 'refreshValues'>;
   vocabulary: Pick<Vocabulary, 'findUnmatched' | 'findDeletedFields'>;
-}): Promise<readonly SettingWithNames[]> {
-  return inParallel(1, await definitions.list(), async (listed) => {
+}): Promise<readonly NameRefresh[]> {
+  async function refresh(listed: Definition): Promise<SettingWithNames> {
     const { id, name, owner } = listed;
     const namesValues = namedListValuesIn(listed, mapDefinitionIds).length > 0;
     const refreshed = namesValues ? await definitions.refreshValues(id) : undefined;
@@ -59,23 +58,32 @@ export async function refreshNames({
     const unmatched = await vocabulary.findUnmatched(definition, mapDefinitionIds, owner, { skipsSpaces: true });
     const deletedFields = await vocabulary.findDeletedFields(definition.startWhen);
     return { id, label: `The definition “${name}”`, responsible: owner, unmatched, deletedFields };
-  });
+  }
+
+  return (await definitions.list()).map((listed) => ({ id: listed.id, run: async () => [await refresh(listed)] }));
 }
 
 type HealthDeps = Deps &
-  Parameters<typeof findStartProblems>[0] & { vocabulary: Pick<Vocabulary, 'findUnmatched'>; fieldList: FieldList };
+  Parameters<typeof findStartProblems>[0] & {
+    vocabulary: Pick<Vocabulary, 'findUnmatched' | 'prefetchNames'>;
+    fieldList: FieldList;
+  };
 
 /**
  * What Health reports for each definition: names that match nothing on the site, field warnings, and why it can't
  * start.
  */
 export async function findUnmatchedNames(deps: HealthDeps): Promise<readonly UnmatchedNamesView[]> {
-  const active = await deps.definitions.list();
+  const { clock, definitions, vocabulary, fieldList } = deps;
+  const active = await definitions.list();
   const problems = await findStartProblems(deps, active);
-  return inParallel(MAX_CONCURRENT, active, async (definition) => {
-    const { id, name, owner } = definition;
-    const unmatched = await deps.vocabulary.findUnmatched(definition, mapDefinitionIds, owner);
-    const fields = await listFieldWarnings(deps.fieldList, fieldUsageOf(definition));
-    return { kind: 'definition', id, name, unmatched, fields, problem: problems[id] };
+  const views = await checkNamesInTime(clock, active, {
+    headingOf: ({ id, name }) => ({ kind: 'definition', id, name }),
+    prefetch: (some) => vocabulary.prefetchNames(some, mapDefinitionIds),
+    check: async (definition) => ({
+      unmatched: await vocabulary.findUnmatched(definition, mapDefinitionIds, definition.owner),
+      fields: await listFieldWarnings(fieldList, fieldUsageOf(definition)),
+    }),
   });
+  return views.map((view) => ({ ...view, problem: problems[view.id] }));
 }

@@ -1,7 +1,9 @@
+import type { Clock } from '../../base/ports';
 import { inParallel } from '../../base/shared/parallel';
 import type { ApprovalFacts } from '../../features/approval-facts';
+import { checkNamesInTime } from '../../features/health/check-names';
 import type { UnmatchedNamesView } from '../../features/health/contract';
-import type { SettingWithNames } from '../../features/health/engine';
+import type { NameRefresh, SettingWithNames } from '../../features/health/engine';
 import type { ChannelUse } from '../../messaging/workspaces/channels-in-use';
 import type { Connection } from '../../messaging/workspaces/connections';
 import type { Vocabulary } from '../../site/subjects/conditions/vocabulary';
@@ -17,25 +19,27 @@ import type { Tables } from './tables';
 /** The channels and names that pools and routing rules depend on, for Health and the settings. */
 
 type Deps = {
+  clock: Clock;
   pools: Pick<Pools, 'loadAll'>;
   tables: Pick<Tables, 'loadSpaces' | 'loadVersion' | 'refreshValues'>;
   approvalFacts: Pick<ApprovalFacts, 'find'>;
   fieldList: FieldList;
-  vocabulary: Pick<Vocabulary, 'findUnmatched' | 'findDeletedFields'>;
+  vocabulary: Pick<Vocabulary, 'findUnmatched' | 'findDeletedFields' | 'prefetchNames'>;
 };
 
-const MAX_CONCURRENT = 4;
+const MAX_CONCURRENT = 8;
 
 export const listChannels = async ({ pools }: Deps, { team }: Connection): Promise<readonly ChannelUse[]> =>
   (await pools.loadAll()).flatMap(({ channel, name }) =>
     channel?.workspace === team ? [{ id: channel.id, name: channel.name, usedBy: name, isByLead: true }] : [],
   );
 
-/** Brings the list values of all rules up to date, and returns the names in each rule that match nothing. */
-export async function refreshNames({ tables, pools, vocabulary }: Deps): Promise<readonly SettingWithNames[]> {
+/** For each space: brings its rules' list values up to date, and returns the names in each that match nothing. */
+export async function listNameRefreshes({ tables, pools, vocabulary }: Deps): Promise<readonly NameRefresh[]> {
   const spaces = await tables.loadSpaces();
   const leads = new Map((spaces.length === 0 ? [] : await pools.loadAll()).map(({ id, lead }) => [id, lead]));
-  const bySpace = await inParallel(1, spaces, async (space) => {
+
+  async function refresh(space: (typeof spaces)[number]): Promise<readonly SettingWithNames[]> {
     const { id, key, isOn, savedBy } = space;
     const rules = (await tables.refreshValues(space)).filter(({ mode }) => isOn && mode !== 'off');
     const findIn = (some: readonly RoutingRule[]) =>
@@ -49,29 +53,35 @@ export async function refreshNames({ tables, pools, vocabulary }: Deps): Promise
       unmatched: hasUnmatched ? await findIn([rule]) : [],
       deletedFields: await vocabulary.findDeletedFields(rule.when),
     }));
-  });
-  return bySpace.flat();
+  }
+
+  return spaces.map((space) => ({ id: space.id, run: () => refresh(space) }));
 }
 
 /** For each routed space, finds the values, fields, and approvals that its rules name but can no longer use. */
 export async function findUnmatchedNames({
+  clock,
   tables,
   vocabulary,
   fieldList,
   approvalFacts,
 }: Deps): Promise<readonly UnmatchedNamesView[]> {
   const routed = (await tables.loadSpaces()).filter(({ isOn }) => isOn);
-  return inParallel(MAX_CONCURRENT, routed, async ({ id, key, tableVersion, savedBy }) => {
-    const rules = (await tables.loadVersion(id, tableVersion)).table.rules.filter(({ mode }) => mode !== 'off');
-    const unmatched = await vocabulary.findUnmatched(rules, mapRuleIds, savedBy);
-    return {
-      kind: 'routing',
-      id,
-      name: key,
-      unmatched,
-      fields: await listFieldWarnings(fieldList, fieldUsageOf({ id, key }, rules)),
-      lostApprovals: await findLostApprovals(approvalFacts, { id, key }, rules),
-    };
+  const loadRules = async ({ id, tableVersion }: (typeof routed)[number]): Promise<readonly RoutingRule[]> =>
+    (await tables.loadVersion(id, tableVersion)).table.rules.filter(({ mode }) => mode !== 'off');
+
+  return checkNamesInTime(clock, routed, {
+    headingOf: ({ id, key }) => ({ kind: 'routing', id, name: key }),
+    prefetch: async (some) => vocabulary.prefetchNames(await inParallel(MAX_CONCURRENT, some, loadRules), mapRuleIds),
+    async check(space) {
+      const { id, key, savedBy } = space;
+      const rules = await loadRules(space);
+      return {
+        unmatched: await vocabulary.findUnmatched(rules, mapRuleIds, savedBy),
+        fields: await listFieldWarnings(fieldList, fieldUsageOf({ id, key }, rules)),
+        lostApprovals: await findLostApprovals(approvalFacts, { id, key }, rules),
+      };
+    },
   });
 }
 

@@ -88,5 +88,5 @@ export const createHealthCalls = ({
   }),
 });
 
-const hasFindings = ({ unmatched, lostApprovals, problem, fields }: UnmatchedNamesView): boolean =>
-  unmatched.length > 0 || (lostApprovals ?? problem ?? fields) !== undefined;
+const hasFindings = ({ unmatched, lostApprovals, problem, fields, isUnchecked }: UnmatchedNamesView): boolean =>
+  unmatched.length > 0 || (lostApprovals ?? problem ?? fields ?? isUnchecked) !== undefined;

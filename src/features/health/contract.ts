@@ -85,4 +85,6 @@ export type UnmatchedNamesView = {
   problem?: string;
   /** Approvals that routing rules test but that can't start in the rules' space. Deleted approvals have no name. */
   lostApprovals?: readonly { name?: string }[];
+  /** Set if Baton ran out of time before it could check the names. */
+  isUnchecked?: boolean;
 };

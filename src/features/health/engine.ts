@@ -17,13 +17,16 @@ export type SettingWithNames = {
   readonly deletedFields: readonly string[];
 };
 
+/** The daily check of one definition, or of one space's rules. A rule's ID is this `id`, a colon, and its name. */
+export type NameRefresh = { readonly id: string; run(): Promise<readonly SettingWithNames[]> };
+
 export type EngineWithHealthChecks = {
   /**
    * For each of the engine's active settings, lists the names that its conditions use but that match nothing in Jira.
    */
   readonly unmatchedNames: Lazy<readonly UnmatchedNamesView[]>;
-  /** Finds the IDs of the values that the engine's settings name, follows renames, and lists what matches nothing. */
-  readonly refreshNames: Lazy<readonly SettingWithNames[]>;
+  /** Each finds the IDs of the values that some settings name, follows renames, and lists what matches nothing. */
+  readonly listNameRefreshes: Lazy<readonly NameRefresh[]>;
   /** Lists the stored work that waits after a failed attempt, page by page. Calls neither Jira nor Confluence. */
   readonly listDelayedWork: Lazy<AsyncIterable<readonly DelayedWork[]>>;
   /** Counts the engine's work that waits for the site's share, up to `most`. */

@@ -6,10 +6,8 @@ import { UNKNOWN_VALUES_RECORD } from './keys';
 const openHealth = async (services: Services) =>
   services.once((await import('./delivery-health')).createDeliveryHealth);
 
-async function checkValues(services: Services, engines: readonly EngineWithHealthChecks[]): Promise<void> {
-  const settings = await gather(engines, (engine) => engine.refreshNames(services));
-  await (await import('./unknown-values')).reportUnknownValues(services, settings);
-}
+const checkValues = async (services: Services, engines: readonly EngineWithHealthChecks[], from?: string) =>
+  (await import('./check-values')).checkValues(services, engines, from);
 
 async function sendAlerts(services: Services, engines: readonly EngineWithHealthChecks[]): Promise<void> {
   const { alertToProductOutages } = await import('./products');
@@ -49,7 +47,7 @@ export const health = (engines: readonly EngineWithHealthChecks[]) =>
       const { figuresTask, checkValuesTask } = await import('./tasks');
       return [
         figuresTask.handledBy(async (task) => (await openHealth(services)).update(task)),
-        asLongTask(checkValuesTask.handledBy(() => checkValues(services, engines))),
+        asLongTask(checkValuesTask.handledBy(({ from }) => checkValues(services, engines, from))),
       ];
     },
     grants: async (services) => (await import('../../messaging/workspaces/known-admins')).loadContactGrants(services),

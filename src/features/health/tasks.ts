@@ -25,5 +25,8 @@ export const figuresTask = defineTask(
   }),
 );
 
-/** Runs the daily check of the values that definitions and rules name, because an approval has met an unknown one. */
-export const checkValuesTask = defineTask(z.object({ type: z.literal('check-values') }));
+/**
+ * Runs the daily check of the values that definitions and rules name, because an approval has met an unknown one. With
+ * `from`, it continues a check that ran out of time, at the definition or routed space with that ID.
+ */
+export const checkValuesTask = defineTask(z.object({ type: z.literal('check-values'), from: z.optional(z.string()) }));

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import * as z from 'zod/mini';
 import { defineDocument } from '../../base/ledger/define-document';
-import type { AccountId } from '../../base/shared/brand';
+import type { AccountId, Instant } from '../../base/shared/brand';
 import { nameKey } from '../../base/shared/names';
 import type { Notifier } from '../../messaging/core/notifier';
 import type { Services } from '../module';
@@ -23,6 +23,8 @@ const report = z.object({
   notice: z.number(),
   line: z.string(),
   isQueued: z.optional(z.literal(true)),
+  /** When the notice got its number. Earlier versions didn't store this. */
+  reportedAt: z.optional(z.number()),
 });
 type Report = z.output<typeof report>;
 
@@ -37,13 +39,22 @@ const reports = defineDocument({
 const MAX_REPORTS = 250;
 const MAX_VALUES = 10;
 
+/** What one run has found. `unchecked` has the IDs of the definitions and routed spaces that it didn't look at. */
+type CheckResult = {
+  readonly startedAt: Instant;
+  readonly settings: readonly SettingWithNames[];
+  readonly unchecked: readonly string[];
+};
+
 /** Safe to repeat: a notice gets its number before it is queued, and the same number makes the same notification. */
-export async function reportUnknownValues(services: Services, settings: readonly SettingWithNames[]): Promise<void> {
-  const broken = settings.filter((setting) => unknownIn(setting).length > 0);
+export async function reportUnknownValues(services: Services, result: CheckResult): Promise<void> {
+  const broken = result.settings.filter((setting) => unknownIn(setting).length > 0);
   const before = await reports.load(services.store);
   if (broken.length === 0 && before.data.reports.length === 0) return;
 
-  const stored = await reports.update(services, 'system', (current) => withReports(current, broken));
+  const stored = await reports.update(services, 'system', (current) =>
+    withReports(current, { ...result, settings: broken }, services.clock.now()),
+  );
   const waiting = stored.reports.filter(({ isQueued }) => !isQueued);
   const keys = new Map(
     waiting.flatMap(({ setting, notice }) => {
@@ -64,20 +75,32 @@ export async function reportUnknownValues(services: Services, settings: readonly
   }));
 }
 
+/** `settings` are the broken ones. A run knows nothing of a report that another run has made since it began. */
 function withReports<Stored extends { lastNotice: number; reports: Report[] }>(
   stored: Stored,
-  broken: readonly SettingWithNames[],
+  { startedAt, settings, unchecked }: CheckResult,
+  now: Instant,
 ): Stored {
+  const kept = stored.reports.filter(
+    ({ setting, reportedAt = 0 }) =>
+      reportedAt > startedAt || unchecked.some((id) => setting === id || setting.startsWith(`${id}:`)),
+  );
+  const formerOf = ({ id }: SettingWithNames): Report | undefined =>
+    stored.reports.find(({ setting }) => setting === id);
+  const broken = settings.filter(({ id }) => !kept.some(({ setting }) => setting === id));
+  // Those that were reported keep their room, or they would be reported again later.
+  const reportedFirst = [...broken.filter(formerOf), ...broken.filter((setting) => !formerOf(setting))];
+
   const noticeByPerson = new Map<AccountId, number>();
-  const next = broken.slice(0, MAX_REPORTS).map((setting): Report => {
+  const next = reportedFirst.slice(0, MAX_REPORTS - kept.length).map((setting): Report => {
     const values = unknownIn(setting).slice(0, MAX_VALUES).map(hashOf);
-    const former = stored.reports.find((each) => each.setting === setting.id);
+    const former = formerOf(setting);
     if (former && values.every((value) => former.values.includes(value))) return { ...former, values };
     const notice = noticeByPerson.get(setting.responsible) ?? stored.lastNotice + noticeByPerson.size + 1;
     noticeByPerson.set(setting.responsible, notice);
-    return { setting: setting.id, values, notice, line: unknownValuesLine(setting) };
+    return { setting: setting.id, values, notice, line: unknownValuesLine(setting), reportedAt: now };
   });
-  return { ...stored, lastNotice: stored.lastNotice + noticeByPerson.size, reports: next };
+  return { ...stored, lastNotice: stored.lastNotice + noticeByPerson.size, reports: [...kept, ...next] };
 }
 
 const hashOf = (text: string): string => createHash('sha256').update(nameKey(text)).digest('hex').slice(0, 8);

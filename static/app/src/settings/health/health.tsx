@@ -180,9 +180,10 @@ function Overview({ probed }: { probed: ProductsQuery }): ReactElement {
         />
         <AttentionList title={healthTexts.attention.title} items={items} />
         <AttentionList title={healthTexts.heldBack.title} items={heldBackItems(answerOf(heldBack))} />
-        {verdict.tone === 'bad' && (isPending || failure !== undefined) && (
-          <p className="secondary">{texts.incomplete}</p>
-        )}
+        <Incomplete
+          lacksAnswers={verdict.tone === 'bad' && (isPending || failure !== undefined)}
+          names={answerOf(names)}
+        />
         <StoreLimit minutes={answerOf(figures)?.day.calls.storeLimitMinutes} />
         <SwitchedOff />
         <Corrected />
@@ -206,6 +207,11 @@ function Overview({ probed }: { probed: ProductsQuery }): ReactElement {
 const isUnsettled = (products: readonly ProductHealth[], services?: Answer<readonly ServiceView[]>): boolean =>
   isDisrupted(services) ||
   products.some(({ state, delayed }) => ['down', 'unsure'].includes(state) || delayed.length > 0);
+
+type IncompleteProps = { lacksAnswers: boolean; names?: CallValue<'health/names'> };
+
+const Incomplete = ({ lacksAnswers, names = [] }: IncompleteProps): ReactElement | null =>
+  lacksAnswers || names.some(({ isUnchecked }) => isUnchecked) ? <p className="secondary">{texts.incomplete}</p> : null;
 
 const StoreLimit = ({ minutes }: { minutes?: number }): ReactElement | null =>
   minutes === undefined ? null : <p className="secondary">{healthTexts.storeLimit(minutes)}</p>;

@@ -1,0 +1,33 @@
+import { isTimeUp } from '../../base/ledger/time-left';
+import type { Clock } from '../../base/ports';
+import { inChunks, inParallel } from '../../base/shared/parallel';
+import type { UnmatchedNamesView } from './contract';
+
+type Heading = Pick<UnmatchedNamesView, 'kind' | 'id' | 'name'>;
+
+type NameCheck<Setting> = {
+  headingOf(setting: Setting): Heading;
+  /** Reads in a few calls what `check` will need for each of these. */
+  prefetch(settings: readonly Setting[]): Promise<void>;
+  check(setting: Setting): Promise<Omit<UnmatchedNamesView, keyof Heading>>;
+};
+
+/** As many spaces as one call can read. */
+const PORTION_SIZE = 50;
+const MAX_CONCURRENT = 8;
+
+/** Checks an engine's definitions or routed spaces for Health. Those for which no time is left are marked so. */
+export async function checkNamesInTime<Setting>(
+  clock: Clock,
+  settings: readonly Setting[],
+  { headingOf, prefetch, check }: NameCheck<Setting>,
+): Promise<readonly UnmatchedNamesView[]> {
+  const portions = await inParallel(1, inChunks(PORTION_SIZE, settings), async (portion) => {
+    if (!isTimeUp(clock)) await prefetch(portion);
+    return inParallel(MAX_CONCURRENT, portion, async (setting) => ({
+      ...headingOf(setting),
+      ...(isTimeUp(clock) ? { unmatched: [], isUnchecked: true } : await check(setting)),
+    }));
+  });
+  return portions.flat();
+}
