@@ -1,7 +1,8 @@
+import { isTimeUp } from '../../base/ledger/time-left';
 import { type Answer, answered } from '../../base/shared/answer';
 import type { AccountId, Instant } from '../../base/shared/brand';
 import { TransientError } from '../../base/shared/errors';
-import { inParallel } from '../../base/shared/parallel';
+import { inChunks, inParallel } from '../../base/shared/parallel';
 import { call } from '../../features/call';
 import type { InboxSnapshot } from '../../features/first-views/engine';
 import { type Subject, subjectRef } from '../../site/subjects/core/model';
@@ -37,7 +38,9 @@ import { mayApplyFix, tiedOptions } from '../views/may-view';
 import type { PanelContext } from './present';
 import { toRowSubject } from './viewer';
 
-const MAX_CONCURRENT = 4;
+const MAX_CONCURRENT = 8;
+/** In Confluence, each work item takes a call. This many take about three seconds. */
+const CHECKS_PER_PORTION = 48;
 
 /** The calls that list the viewer's tasks across all subjects. */
 export function createInboxCalls({
@@ -48,18 +51,32 @@ export function createInboxCalls({
   roles,
   clock,
 }: Pick<PanelContext, 'roles' | 'clock' | 'loadInbox' | 'names' | 'polledAccess' | 'accessToUnread'>) {
-  async function checkAccessAsViewer(subjects: readonly Subject[]): Promise<readonly boolean[]> {
-    const visible = await names.fetchVisible(subjects);
+  /** False also for the work items for which no time was left. */
+  async function checkAccessAsViewer(viewer: Viewer, subjects: readonly Subject[]): Promise<readonly boolean[]> {
+    const [first = [], ...later] = inChunks(
+      CHECKS_PER_PORTION,
+      subjects.filter((subject) => takesOwnCall(viewer, subject)),
+    );
+    const inBulk = subjects.filter((subject) => !takesOwnCall(viewer, subject));
+    const visible = new Set((await names.fetchVisible([...inBulk, ...first])).keys());
+    for (const portion of later) {
+      if (isTimeUp(clock)) break;
+      for (const ref of (await names.fetchVisible(portion)).keys()) visible.add(ref);
+    }
     return subjects.map((subject) => visible.has(subjectRef(subject)));
   }
 
-  /** Looks up the viewer's role only for a fix that takes one. If that fails for now, the list goes without the button. */
+  const checkAccessToUnread: typeof accessToUnread = async (viewer, subject) =>
+    takesOwnCall(viewer, subject) && isTimeUp(clock) ? 'unknown' : accessToUnread(viewer, subject);
+
+  /** Looks up the viewer's role only for a fix that takes one. Without time or an answer, the list goes without the button. */
   async function canFix(waiting: WaitingApproval, { accountId: id }: Viewer): Promise<boolean> {
     if (waiting.type !== 'follow-up' || (waiting.fix ?? waiting.toReplace) === undefined) return false;
     const { approval, fix, index: step } = waiting;
     const isAllowed = (by: CommandCaller): boolean =>
       fix === undefined ? may(approval, by, 'replace') : mayApplyFix(approval, by, { fix, step }, clock.now());
     if (isAllowed({ id })) return true;
+    if (isTimeUp(clock)) return false;
     const role = await roles.fetchViewerRole(approval, approval.subject).catch((error: unknown) => {
       if (!(error instanceof TransientError)) throw error;
       return undefined;
@@ -78,10 +95,12 @@ export function createInboxCalls({
           text: task.type === 'resubmit' ? task.remark : quotedTextKeyOf(task),
         }));
         // Granted access is cached for a few minutes, but only while the `text` of the row stays the same.
-        const isVisible = await polledAccess(accountId, displayedItems, checkAccessAsViewer);
+        const isVisible = await polledAccess(accountId, displayedItems, (subjects) =>
+          checkAccessAsViewer(viewer, subjects),
+        );
         // A subject that wasn't returned may be hidden, or its access unknown. `waitingView` then hides its details.
         const views = await inParallel(MAX_CONCURRENT, [...waiting.entries()], async ([index, task]) =>
-          waitingView(task, isVisible[index] ? 'yes' : await accessToUnread(viewer, task.approval.subject)),
+          waitingView(task, isVisible[index] ? 'yes' : await checkAccessToUnread(viewer, task.approval.subject)),
         );
         return answered(
           await inParallel(MAX_CONCURRENT, views, async (task) => toEntry(task, viewer, await canFix(task, viewer))),
@@ -90,6 +109,9 @@ export function createInboxCalls({
     }),
   };
 }
+
+const takesOwnCall = ({ product }: Viewer, { kind }: Subject): boolean =>
+  product === 'confluence' && kind === 'work-item';
 
 /**
  * A key that changes whenever the row would quote something new, such as an edit, a note, or a remark. That forces a

@@ -30,7 +30,7 @@ type Deps = {
   accessToUnread: MissingSubjectAccessCheck;
 };
 
-const MAX_CONCURRENT = 4;
+const MAX_CONCURRENT = 8;
 const PAGE_SIZE = 25;
 /** Caps the number of queries, because most of a person's notifications may be irrelevant to the list. */
 const MAX_QUERIES = 8;

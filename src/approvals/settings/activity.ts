@@ -1,10 +1,12 @@
 import { auditKey, parseEntry } from '../../base/ledger/audit';
+import { isTimeUp } from '../../base/ledger/time-left';
 import type { Ports } from '../../base/ports';
 import { type Answer, answered } from '../../base/shared/answer';
 import type { AccountId } from '../../base/shared/brand';
 import { unlessRefused } from '../../base/shared/errors';
+import { inChunks, inParallel } from '../../base/shared/parallel';
 import { call } from '../../features/call';
-import type { Profiles } from '../../site/people/profiles';
+import type { Profile, Profiles } from '../../site/people/profiles';
 import { subjectRef } from '../../site/subjects/core/model';
 import type { Viewer } from '../../site/subjects/viewer';
 import type { Definition } from '../core/definition';
@@ -34,17 +36,30 @@ type Deps = WarningDeps &
 
 /** No index lists approvals by definition, so counting them means reading every open approval. */
 const MAX_COUNTED = 200;
+const PEOPLE_PER_LOOKUP = 50;
+const MAX_CONCURRENT = 8;
 
 const peopleNamedIn = ({ steps }: Definition): readonly AccountId[] => [
   ...new Set(steps.flatMap(({ asks }) => (asks.type === 'user' ? asks.people : []))),
 ];
 
+/** Leaves out the people for whom no time is left. The others are cached, so the next visit gets further. */
+async function fetchProfilesInTime(
+  { clock, profiles }: WarningDeps,
+  people: readonly AccountId[],
+): Promise<ReadonlyMap<AccountId, Profile>> {
+  const found = await inParallel(MAX_CONCURRENT, inChunks(PEOPLE_PER_LOOKUP, [...new Set(people)]), async (some) =>
+    isTimeUp(clock) ? undefined : unlessRefused(profiles.fetchByIds(some)),
+  );
+  return new Map(found.flatMap((byId) => [...(byId ?? [])]));
+}
+
 /** The warnings that a list shows beside these definitions. */
 export async function findDefinitionWarnings(deps: WarningDeps, definitions: readonly Definition[]): Promise<Warnings> {
-  const profiles = await unlessRefused(deps.profiles.fetchByIds(definitions.flatMap(peopleNamedIn)));
+  const profiles = await fetchProfilesInTime(deps, definitions.flatMap(peopleNamedIn));
   const deactivated = definitions.flatMap((definition) => {
     const names = peopleNamedIn(definition).flatMap((id) => {
-      const profile = profiles?.get(id);
+      const profile = profiles.get(id);
       // A portal customer never counts as active, but can approve in a step that allows outsiders.
       const mayBeOutsider = profile?.isCustomer && definition.steps.some(({ outsiders }) => outsiders);
       return profile?.active === false && !mayBeOutsider ? [profile.name] : [];

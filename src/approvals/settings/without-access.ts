@@ -1,4 +1,5 @@
-import type { Store } from '../../base/ports';
+import { isTimeUp } from '../../base/ledger/time-left';
+import type { Clock, Store } from '../../base/ports';
 import { type Answer, answered } from '../../base/shared/answer';
 import { type AccountId, accountsAmong, toApprovalId } from '../../base/shared/brand';
 import { list } from '../../base/shared/format';
@@ -9,8 +10,8 @@ import { loadHiddenRequests } from '../../messaging/delivery/hiding/hidden-reque
 import type { Profiles } from '../../site/people/profiles';
 import type { AccessDiagnosis } from '../../site/subjects/access/access';
 import type { ViewerNames } from '../../site/subjects/access/viewer-names';
-import type { UnknownAccessReason } from '../../site/subjects/core/access';
-import { type Subject, subjectRef } from '../../site/subjects/core/model';
+import type { AccessFinding, UnknownAccessReason } from '../../site/subjects/core/access';
+import { subjectRef } from '../../site/subjects/core/model';
 import type { Approval, OpenStep } from '../core/model';
 import { isUndecided } from '../core/steps/steps';
 import type { ApprovalQueries } from '../store/store';
@@ -18,16 +19,19 @@ import type { AttentionEntry } from '../views/contract';
 import { attentionHeadingOf, pageInput } from './attention';
 
 type Deps = {
+  clock: Clock;
   store: Store;
   queries: Pick<ApprovalQueries, 'loadMany'>;
-  access: AccessDiagnosis;
+  access: Pick<AccessDiagnosis, 'openDiagnosis'>;
   profiles: Pick<Profiles, 'fetchByIds'>;
   names: Pick<ViewerNames, 'fetchVisible'>;
 };
 type AccessCheck = { readonly approval: Approval; readonly step: OpenStep; readonly people: readonly AccountId[] };
+/** `unchecked` means that no time was left. */
+type Finding = AccessFinding | 'unchecked';
 type Problem = Pick<AttentionEntry, 'problem' | 'withoutAccess' | 'unconfirmed'>;
 
-const MAX_CONCURRENT = 4;
+const MAX_CONCURRENT = 10;
 const MAX_NAMED = 5;
 
 const REMEDIES: Record<UnknownAccessReason, string> = {
@@ -39,22 +43,38 @@ const REMEDIES: Record<UnknownAccessReason, string> = {
 };
 
 /** Lists open steps with approvers who can't open the subject or whose access is unknown. */
-export function createWithoutAccessCalls({ store, queries, access, profiles, names }: Deps) {
+export function createWithoutAccessCalls({ clock, store, queries, access, profiles, names }: Deps) {
   /** Checks access again, because Jira and Confluence send no event when a person gets access. */
-  async function diagnoseAccess(subject: Subject, people: readonly AccountId[]): Promise<Problem | undefined> {
-    const answers = await inParallel(MAX_CONCURRENT, people, (id) => access.diagnose(subject, id));
+  async function diagnoseAll(checks: readonly AccessCheck[]): Promise<(check: AccessCheck) => readonly Finding[]> {
+    const diagnose = await access.openDiagnosis();
+    const pairs = checks.flatMap((check) => check.people.map((id) => ({ check, id })));
+    const findings = await inParallel(
+      MAX_CONCURRENT,
+      pairs,
+      async ({ check, id }): Promise<Finding> => (isTimeUp(clock) ? 'unchecked' : diagnose(check.approval.subject, id)),
+    );
+    return (check) => findings.filter((_, index) => pairs[index]?.check === check);
+  }
+
+  /** `answers` are in the order of the people. */
+  async function describeProblem(
+    { approval: { subject }, people }: AccessCheck,
+    answers: readonly Finding[],
+  ): Promise<Problem | undefined> {
     const item = subject.kind === 'page' ? 'page' : 'work item';
     const findings = [...new Set(answers)].filter((answer) => answer !== 'yes');
     if (findings.length === 0) return undefined;
     const peopleWith = (finding: (typeof findings)[number]) => people.filter((_, index) => answers[index] === finding);
     const problems = await inParallel(MAX_CONCURRENT, findings, async (finding) => {
       const who = await describePeople(peopleWith(finding));
+      if (finding === 'unchecked')
+        return `${who} got a request without its details. Baton ran out of time to check their access again.`;
       return finding === 'no'
         ? `${who} can’t open this ${item}. Give them access, or choose another approver.`
         : `Baton can’t confirm that ${who} can open this ${item}, so they can’t decide in Slack. ${REMEDIES[finding]}`;
     });
     const unconfirmed = findings.flatMap((cause) =>
-      cause === 'no' ? [] : [{ people: peopleWith(cause), cause, remedy: REMEDIES[cause] }],
+      cause === 'no' || cause === 'unchecked' ? [] : [{ people: peopleWith(cause), cause, remedy: REMEDIES[cause] }],
     );
     return { problem: problems.join(' '), withoutAccess: peopleWith('no'), unconfirmed };
   }
@@ -76,8 +96,12 @@ export function createWithoutAccessCalls({ store, queries, access, profiles, nam
         const stored = await queries.loadMany([...new Set(rows.map(({ record }) => toApprovalId(record)))]);
         const checks = stored.flatMap(({ state }) => accessChecksFor(state, rows));
         const visible = await names.fetchVisible(checks.map(({ approval }) => approval.subject));
-        const entries = await inParallel(MAX_CONCURRENT, checks, async ({ approval, step, people }) => {
-          const problem = await diagnoseAccess(approval.subject, people);
+        const findingsOf = await diagnoseAll(checks);
+        // One lookup has the names for all entries.
+        await profiles.fetchByIds(checks.flatMap((check) => peopleToName(check, findingsOf(check))));
+        const entries = await inParallel(MAX_CONCURRENT, checks, async (check) => {
+          const { approval, step } = check;
+          const problem = await describeProblem(check, findingsOf(check));
           const heading = attentionHeadingOf(approval, visible.has(subjectRef(approval.subject)));
           return problem === undefined ? [] : [{ ...heading, step: step.name, ...problem, since: step.openedAt }];
         });
@@ -86,6 +110,9 @@ export function createWithoutAccessCalls({ store, queries, access, profiles, nam
     }),
   };
 }
+
+const peopleToName = ({ people }: AccessCheck, findings: readonly Finding[]): readonly AccountId[] =>
+  people.filter((_, index) => findings[index] !== 'yes').slice(0, MAX_NAMED);
 
 /** For each open step, the undecided approvers who have one of `rows`: the requests in which the subject was hidden. */
 const accessChecksFor = (approval: Approval, rows: readonly Notification[]): readonly AccessCheck[] =>

@@ -1,4 +1,5 @@
 import { type Answer, answered } from '../../base/shared/answer';
+import { inParallel } from '../../base/shared/parallel';
 import { accountsIn } from '../../site/people/core/erasure';
 import type { Viewer } from '../../site/subjects/viewer';
 import { call } from '../call';
@@ -36,10 +37,10 @@ export function createFirstViewCalls(
   };
 }
 
+/** The engines load side by side, so that neither uses up the other's time. */
 export async function joinInboxes(engines: readonly FirstViews[], viewer: Viewer): Promise<Answer<object>> {
   const parts: object[] = [];
-  for (const engine of engines) {
-    const part = await engine.inbox(viewer);
+  for (const part of await inParallel(engines.length, engines, (engine) => engine.inbox(viewer))) {
     if (!part.ok) return part;
     parts.push(part.value);
   }

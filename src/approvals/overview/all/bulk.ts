@@ -1,7 +1,8 @@
 import { createHash } from 'node:crypto';
+import { isTimeUp } from '../../../base/ledger/time-left';
 import type { Clock } from '../../../base/ports';
 import type { AccountId, ApprovalId, PersonId } from '../../../base/shared/brand';
-import { describeError, PausedError } from '../../../base/shared/errors';
+import { describeError, OutOfTimeError, PausedError } from '../../../base/shared/errors';
 import { failureText } from '../../../base/shared/known-states';
 import { lazily } from '../../../base/shared/lazily';
 import { inParallel } from '../../../base/shared/parallel';
@@ -53,7 +54,8 @@ type Action = {
 /** `refusal` is undefined if the command was applied, in this call or an earlier one. */
 type Attempt = { readonly stored: StoredApproval; readonly step: number; readonly refusal?: ApprovalRefusal };
 
-const MAX_CONCURRENT = 4;
+/** The 25 approvals of a call take three rounds. */
+const MAX_CONCURRENT = 9;
 
 /** Applies the panel's commands to many approvals, each with its own permissions. Create one instance per call. */
 export function createBulkActions(deps: BulkDeps, viewer: Viewer, requestId: string) {
@@ -129,6 +131,10 @@ export function createBulkActions(deps: BulkDeps, viewer: Viewer, requestId: str
 
   /** One approval's failure doesn't stop the others, or hide what was done to them. */
   async function runOrReport(action: Action): Promise<BulkResult> {
+    if (isTimeUp(clock)) {
+      const text = failureText(new OutOfTimeError(), 'Try again.', correlation);
+      return { approvalId: action.approvalId, outcome: 'failed', text };
+    }
     try {
       return await run(action);
     } catch (error) {

@@ -42,7 +42,7 @@ const PAGE_SIZE = 25;
 const EXPORT_SIZE = 95;
 /** Each call checks the viewer's spaces anew, so a long export makes few calls. */
 const LONG_EXPORT_SIZE = 475;
-const MAX_CONCURRENT = 4;
+const MAX_CONCURRENT = 8;
 
 const LONG_REASON = `Shorten the reason to ${MAX_REASON_CHARS} characters.`;
 
@@ -87,7 +87,7 @@ export function createListCalls(deps: Deps) {
     const { size, check } = pagingOf(input);
     const withHidden = await mayListHidden(input, viewer);
     const search = createSiteRowSearch(
-      { ...deps, spaces, visibility: { read: visibility[check] }, catchUp: createCatchUp(deps) },
+      { ...deps, spaces, visibility: { ...visibility, read: visibility[check] }, catchUp: createCatchUp(deps) },
       { withHidden, withoutGaps: exportsPeriod(input) },
     );
     const page = await search.find(filter, size, after);
@@ -98,7 +98,7 @@ export function createListCalls(deps: Deps) {
     );
     const hasDeactivatedPeople = rows.some(({ stuck }) => stuck?.deactivated.length);
     const [counts, names, mayReplace] = await Promise.all([
-      input.withCounts ? countListed({ store, visibility }, location, search.freshApprovals()) : undefined,
+      input.withCounts ? countListed({ clock, store, visibility }, location, search.freshApprovals()) : undefined,
       loadCachedNames(rows),
       hasDeactivatedPeople && jira.isAdmin(),
     ]);

@@ -1,4 +1,5 @@
-import type { Store } from '../../../base/ports';
+import { isTimeUp } from '../../../base/ledger/time-left';
+import type { Clock, Store } from '../../../base/ports';
 import type { ApprovalId } from '../../../base/shared/brand';
 import type { Approval } from '../../core/model';
 import { type IndexedStage, listedSubject, type Space } from '../../core/verdict/listing';
@@ -14,7 +15,7 @@ import type { ListCounts } from './contract';
  * how many are visible. If hidden subjects leave a count below the cap, another pass reads more.
  */
 
-type Deps = { store: Pick<Store, 'query'>; visibility: Pick<ViewerVisibility, 'countShown'> };
+type Deps = { clock: Clock; store: Pick<Store, 'query'>; visibility: Pick<ViewerVisibility, 'countShown'> };
 
 /** Stages that belong to the same counts. `shown` is the number of visible approvals found in them so far. */
 type Part = ReturnType<typeof createPartReader> & {
@@ -45,7 +46,7 @@ const MAX_PASSES = 3;
  * newer than the index.
  */
 export async function countListed(
-  { store, visibility }: Deps,
+  { clock, store, visibility }: Deps,
   space: Space | undefined,
   freshApprovals: readonly Approval[],
 ): Promise<ListCounts> {
@@ -79,7 +80,7 @@ export async function countListed(
   }
 
   await countNextBatch(parts, freshApprovals);
-  for (let pass = 1; pass < MAX_PASSES; pass += 1) {
+  for (let pass = 1; pass < MAX_PASSES && !isTimeUp(clock); pass += 1) {
     const statesBelowCap = LIST_STATES.filter((state) => shownIn(state) < MAX_COUNTED);
     const unfinishedParts = [...new Set(statesBelowCap.flatMap(partsOf))].filter((part) => part.hasMore());
     await countNextBatch(unfinishedParts, []);

@@ -1,4 +1,5 @@
-import type { Store } from '../../../base/ports';
+import { isTimeUp } from '../../../base/ledger/time-left';
+import type { Clock, Store } from '../../../base/ports';
 import type { ApprovalId } from '../../../base/shared/brand';
 import type { ViewerNames } from '../../../site/subjects/access/viewer-names';
 import type { SubjectKey } from '../../../site/subjects/core/model';
@@ -13,12 +14,13 @@ import type { ViewerSpaces } from '../search/spaces';
 import type { ViewerVisibility } from '../search/visibility';
 
 export type ListRowDeps = {
+  clock: Clock;
   store: Pick<Store, 'query'>;
   queries: Pick<ApprovalQueries, 'loadMany'>;
   loadApprovals: (subject: SubjectKey) => Promise<readonly StoredApproval[]>;
   names: Pick<ViewerNames, 'find'>;
   spaces: Pick<ViewerSpaces, 'unlessDenied'>;
-  visibility: Pick<ViewerVisibility, 'read'>;
+  visibility: Pick<ViewerVisibility, 'read' | 'inPortions'>;
   catchUp: CatchUp;
 };
 
@@ -41,7 +43,7 @@ const WORK_ITEM_KEY = /^[a-z]\w*-\d+$/i;
 
 /** Finds the rows that the viewer may see. Create one instance per call. */
 export function createSiteRowSearch(
-  { store, queries, loadApprovals, names, spaces, visibility, catchUp }: ListRowDeps,
+  { clock, store, queries, loadApprovals, names, spaces, visibility, catchUp }: ListRowDeps,
   { withHidden, withoutGaps }: Options = {},
 ) {
   const freshById = new Map<ApprovalId, Approval>();
@@ -109,6 +111,7 @@ export function createSiteRowSearch(
       after,
       open: (batch) => readSubjects(filter, batch),
       maxChecked: isSearch ? MAX_SEARCHED : MAX_CHECKED,
+      pace: { inPortions: (batch) => visibility.inPortions(batch, listedSubject), isTimeUp: () => isTimeUp(clock) },
     });
   }
 

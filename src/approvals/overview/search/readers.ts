@@ -44,6 +44,8 @@ export type SubjectReader = {
   /** Counts the subjects at a cost of about one point. Undefined if the product can't count them. */
   count(subjects: readonly Subject[]): Promise<CountResult | undefined>;
   readonly maxPerCount: number;
+  /** Set if the first subject of each space takes calls of its own. */
+  readonly checksEachSpace?: boolean;
 };
 
 type ReaderContext = {
@@ -52,7 +54,7 @@ type ReaderContext = {
   readonly space?: KnownSpace;
 };
 
-const MAX_CONCURRENT = 8;
+const MAX_CONCURRENT = 10;
 const FIELDS = ['summary', 'project', 'security'];
 /** The maximum number of values in a JQL list. */
 const MAX_IN_JQL = 1_000;
@@ -129,6 +131,7 @@ function createJiraReaderAsApp(deps: ReaderDeps, { viewer, spaces, space }: Read
   return {
     maxPerCount: MAX_IN_JQL,
     maxPointsPerRead: 4,
+    checksEachSpace: true,
     async read(subjects) {
       const ids = idsOf(await filterBySpace(mayBrowse, subjects));
       const found = pairWithLive(subjects, await unlessDenied('jira', jira.fetchWorkItems(ids, FIELDS)));
@@ -177,8 +180,9 @@ async function filterBySpace(
   test: (key: string) => Promise<boolean>,
   subjects: readonly Subject[],
 ): Promise<readonly Subject[]> {
-  const passes = await inParallel(MAX_CONCURRENT, subjects, ({ container }) => test(container));
-  return subjects.filter((_, index) => passes[index]);
+  const keys = [...new Set(subjects.map(({ container }) => container))];
+  const passes = await inParallel(MAX_CONCURRENT, keys, test);
+  return subjects.filter(({ container }) => passes[keys.indexOf(container)]);
 }
 
 /** Pairs each result with its stored subject, whose link has the site's address. */

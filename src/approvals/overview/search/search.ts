@@ -21,6 +21,11 @@ type Limits = {
   readonly limit: number;
   /** The maximum number of approvals to check access for. Must be larger than `limit`. */
   readonly maxChecked?: number;
+  /** For a list whose checks can be slow. It checks one portion at a time, and stops when the time is up. */
+  readonly pace?: {
+    inPortions(approvals: readonly Approval[]): readonly (readonly Approval[])[];
+    isTimeUp(): boolean;
+  };
 };
 
 type Search<Shown> = Limits & { readonly after?: string; readonly open: SubjectOpener<Shown> };
@@ -78,19 +83,37 @@ export async function findListedWithoutGaps<Shown extends SubjectName>(
 export async function findPage<Row extends { readonly position: string }>(
   scan: Scan,
   confirm: (approvals: readonly Approval[]) => Promise<readonly Row[]>,
-  { limit, maxChecked = MAX_CHECKED }: Limits,
+  { limit, maxChecked = MAX_CHECKED, pace }: Limits,
 ): Promise<FoundRows<Row>> {
   const found: Row[] = [];
   let checked = 0;
   while (true) {
     const wanted = batchSize(limit + 1 - found.length, checked, found.length);
     const { approvals, reached, isEnd, isCut } = await scan.next(Math.min(wanted, maxChecked - checked));
-    found.push(...(await confirm(approvals)));
+    const { rows, stoppedAt } = await confirmInPortions(approvals, confirm, pace);
+    found.push(...rows);
     checked += approvals.length;
     if (found.length > limit) return { found: found.slice(0, limit), after: found[limit - 1]?.position, isCut: false };
+    if (stoppedAt !== undefined) return { found, after: stoppedAt, isCut: true };
     if (isEnd) return { found, isCut: false };
-    if (isCut || checked >= maxChecked) return { found, after: reached, isCut: true };
+    if (isCut || checked >= maxChecked || pace?.isTimeUp()) return { found, after: reached, isCut: true };
   }
+}
+
+/** `stoppedAt` is the position of the last approval that was checked, if no time was left for the others. */
+async function confirmInPortions<Row>(
+  approvals: readonly Approval[],
+  confirm: (approvals: readonly Approval[]) => Promise<readonly Row[]>,
+  pace: Limits['pace'],
+): Promise<{ rows: readonly Row[]; stoppedAt?: string }> {
+  const rows: Row[] = [];
+  let last: Approval | undefined;
+  for (const portion of pace?.inPortions(approvals) ?? [approvals]) {
+    if (last !== undefined && pace?.isTimeUp()) return { rows, stoppedAt: positionOf(last) };
+    rows.push(...(await confirm(portion)));
+    last = portion.at(-1);
+  }
+  return { rows };
 }
 
 /**

@@ -1,3 +1,4 @@
+import { isTimeUp } from '../../../base/ledger/time-left';
 import { inChunks, inParallel } from '../../../base/shared/parallel';
 import { confirmByCounts } from '../../../clients/atlassian/counting';
 import { SUBJECT_KINDS, type Subject, subjectRef } from '../../../site/subjects/core/model';
@@ -18,6 +19,9 @@ type Tally = { readonly count: number; readonly isComplete: boolean };
 /** Subjects of one kind that fit into one request. */
 type Batch = { readonly kind: Subject['kind']; readonly batch: readonly Subject[] };
 
+/** Subjects of which `count` are shown, although it isn't known which. */
+type CountedGroup = { readonly subjects: readonly Subject[]; readonly count: number };
+
 type Options = {
   readonly spaces?: Pick<ViewerSpaces, 'unlessDenied' | 'mayBrowse'>;
   readonly space?: KnownSpace;
@@ -29,6 +33,9 @@ const PER_READ = 100;
 const POINTS_FOR_READS = 100;
 /** The maximum number of searches that `findVisibleRefs` runs to find hidden subjects. */
 const MAX_SEARCHES = 80;
+const MAX_CONCURRENT = 8;
+/** Checking this many spaces takes about three seconds. */
+const SPACES_PER_PORTION = 20;
 
 /** Counts are capped at this number. */
 export const MAX_COUNTED = 100;
@@ -58,11 +65,14 @@ export function createVisibility(
   viewer: Viewer,
   { spaces = createViewerSpaces(deps, viewer), space, pointsForReads = POINTS_FOR_READS }: Options = {},
 ) {
+  const { clock } = deps;
   const readers = createReaders(deps, viewer, spaces, space);
   const isShownByRef = new Map<string, boolean>();
   const readByRef = new Map<string, ViewedSubject | undefined>();
-  /** Subjects that couldn't be counted, and for which no points were left. */
+  /** Subjects that couldn't be counted, and for which no points or no time were left. */
   const skippedRefs = new Set<string>();
+  /** The spaces that earlier portions have brought up. */
+  const seenSpaces = new Set<string>();
   let pointsLeft = pointsForReads;
   let searchCount = 0;
 
@@ -100,7 +110,7 @@ export function createVisibility(
   async function countShown(groups: readonly (readonly Subject[])[]): Promise<readonly Tally[]> {
     await readUncountable(groups.flat());
     await trySharedSearch(groups);
-    return inParallel(1, groups, async (group) => {
+    return inParallel(MAX_CONCURRENT, groups, async (group) => {
       const { count, isComplete } = await countWithRepeats(group);
       return { count, isComplete: isComplete && !group.some((subject) => skippedRefs.has(subjectRef(subject))) };
     });
@@ -110,13 +120,33 @@ export function createVisibility(
   async function findVisibleRefs(
     subjects: readonly Subject[],
   ): Promise<{ shown: ReadonlySet<string>; isComplete: boolean }> {
-    await readUncountable(subjects);
     const all = distinctSortedBySpace(subjects);
-    for (const { batch } of batchesOf(all)) {
-      const { count, isComplete } = await countDistinct(batch);
-      if (isComplete) await narrowDown(batch, count);
-    }
+    await inParallel(SUBJECT_KINDS.length, SUBJECT_KINDS, async (kind) => {
+      const ofKind = all.filter((subject) => subject.kind === kind);
+      for (const portion of inPortions(ofKind, (subject) => subject)) {
+        if (isTimeUp(clock)) return;
+        await readUncountable(portion);
+        const batches = batchesOf(portion).map(({ batch }) => batch);
+        await narrowDown((await inParallel(MAX_CONCURRENT, batches, countGroup)).flat());
+      }
+    });
     return { shown: new Set(knownShown(all).map(subjectRef)), isComplete: all.every(isVisibilityKnown) };
+  }
+
+  /** Splits a list so that no portion has many spaces to check. A caller can then stop between two portions. */
+  function inPortions<T>(items: readonly T[], subjectOf: (item: T) => Subject): readonly (readonly T[])[] {
+    const portions: T[][] = [];
+    let newSpaces = 0;
+    for (const item of items) {
+      const { kind, container } = subjectOf(item);
+      if (readers[kind].checksEachSpace && !seenSpaces.has(container)) {
+        seenSpaces.add(container);
+        newSpaces += 1;
+      }
+      if (portions.length === 0 || newSpaces > portions.length * SPACES_PER_PORTION) portions.push([]);
+      portions.at(-1)?.push(item);
+    }
+    return portions;
   }
 
   /** Without `size`, each batch is as large as one search allows. */
@@ -141,10 +171,10 @@ export function createVisibility(
     return { count: counted.count, isComplete: true };
   }
 
-  /** The fallback for subjects that can't be counted: reads as many as the remaining points allow. */
+  /** The fallback for subjects that can't be counted: reads as many as the remaining points and time allow. */
   async function countByReading(kind: Subject['kind'], subjects: readonly Subject[]): Promise<Tally> {
     const { maxPointsPerRead } = readers[kind];
-    const affordable = subjects.slice(0, Math.floor(pointsLeft / maxPointsPerRead));
+    const affordable = isTimeUp(clock) ? [] : subjects.slice(0, Math.floor(pointsLeft / maxPointsPerRead));
     pointsLeft -= affordable.length * maxPointsPerRead;
     await read(affordable);
     return { count: knownShown(affordable).length, isComplete: affordable.length === subjects.length };
@@ -154,16 +184,28 @@ export function createVisibility(
   async function readUncountable(subjects: readonly Subject[]): Promise<void> {
     for (const kind of SUBJECT_KINDS) {
       const unknown = unknownAmong(distinct(subjects)).filter((subject) => subject.kind === kind);
-      const uncountable = (await readers[kind].findUncountable?.(unknown)) ?? [];
-      await countByReading(kind, uncountable);
-      for (const subject of unknownAmong(uncountable)) skippedRefs.add(subjectRef(subject));
+      for (const portion of inPortions(unknown, (subject) => subject)) {
+        const uncountable = await findUncountableInTime({ kind, batch: portion });
+        await countByReading(kind, uncountable);
+        for (const subject of unknownAmong(uncountable)) skippedRefs.add(subjectRef(subject));
+      }
     }
+  }
+
+  /** If no time is left to check their spaces, all of them are uncountable. */
+  async function findUncountableInTime({ kind, batch }: Batch): Promise<readonly Subject[]> {
+    const { findUncountable } = readers[kind];
+    if (findUncountable === undefined) return [];
+    return isTimeUp(clock) ? batch : findUncountable(batch);
   }
 
   /** `subjects` must not contain duplicates. */
   async function countDistinct(subjects: readonly Subject[]): Promise<Tally> {
     const knownTally = { count: knownShown(subjects).length, isComplete: true };
-    return sum([knownTally, ...(await inParallel(1, batchesOf(unknownAmong(subjects)), countBySearch))]);
+    return sum([
+      knownTally,
+      ...(await inParallel(SUBJECT_KINDS.length, batchesOf(unknownAmong(subjects)), countBySearch)),
+    ]);
   }
 
   /**
@@ -196,21 +238,36 @@ export function createVisibility(
     return sum(tallies.map((tally, index) => ({ ...tally, count: tally.count * (weights[index] ?? 1) })));
   }
 
-  /** Halves a group until each part is shown or hidden as a whole. `count` is how many of the group are shown. */
-  async function narrowDown(subjects: readonly Subject[], count: number): Promise<void> {
+  /** Empty if the subjects couldn't all be counted. */
+  async function countGroup(subjects: readonly Subject[]): Promise<readonly CountedGroup[]> {
+    const { count, isComplete } = await countDistinct(subjects);
+    return isComplete ? [{ subjects, count }] : [];
+  }
+
+  /** Halves groups until each part is shown or hidden as a whole, or the searches or the time are used up. */
+  async function narrowDown(groups: readonly CountedGroup[]): Promise<void> {
+    const mixed = groups.flatMap(settleUnlessMixed);
+    while (mixed.length > 0 && searchCount < MAX_SEARCHES && !isTimeUp(clock)) {
+      const next = mixed.splice(0, Math.min(MAX_CONCURRENT, MAX_SEARCHES - searchCount));
+      // The halves go first, so that a search that has to stop has settled some groups, instead of none.
+      mixed.unshift(...(await inParallel(MAX_CONCURRENT, next, halve)).flat().flatMap(settleUnlessMixed));
+    }
+  }
+
+  /** Notes the visibility of the group's unknown subjects if it is the same for all. Otherwise, returns them. */
+  function settleUnlessMixed({ subjects, count }: CountedGroup): readonly CountedGroup[] {
     const unknown = unknownAmong(subjects);
     const shownAmongUnknown = count - knownShown(subjects).length;
-    const isAllOrNone = shownAmongUnknown <= 0 || shownAmongUnknown >= unknown.length;
-    if (isAllOrNone) {
-      for (const subject of unknown) isShownByRef.set(subjectRef(subject), shownAmongUnknown > 0);
-      return;
-    }
-    if (searchCount >= MAX_SEARCHES) return;
-    const [firstHalf = [], secondHalf = []] = inChunks(Math.ceil(unknown.length / 2), unknown);
-    const tally = await countDistinct(firstHalf);
-    if (!tally.isComplete) return;
-    await narrowDown(firstHalf, tally.count);
-    await narrowDown(secondHalf, shownAmongUnknown - tally.count);
+    const isMixed = shownAmongUnknown > 0 && shownAmongUnknown < unknown.length;
+    if (isMixed) return [{ subjects: unknown, count: shownAmongUnknown }];
+    for (const subject of unknown) isShownByRef.set(subjectRef(subject), shownAmongUnknown > 0);
+    return [];
+  }
+
+  async function halve({ subjects, count }: CountedGroup): Promise<readonly CountedGroup[]> {
+    const [firstHalf = [], secondHalf = []] = inChunks(Math.ceil(subjects.length / 2), subjects);
+    const [first] = await countGroup(firstHalf);
+    return first === undefined ? [] : [first, { subjects: secondHalf, count: count - first.count }];
   }
 
   /**
@@ -223,16 +280,19 @@ export function createVisibility(
     const confirmed = await confirmByCounts(
       batch.filter((subject) => !uncountable.includes(subject)),
       async (group) => {
+        // The caller reads what isn't confirmed, which costs more points, but less time.
+        if (isTimeUp(clock)) return 0;
         const counted = await readers[kind].count(group);
         for (const id of counted?.missing ?? []) missing.add(id);
         // Subjects that are known to be missing need no halving. They pass as found here, and are removed below.
         return counted === undefined ? 0 : counted.count + counted.missing.length;
       },
+      MAX_CONCURRENT,
     );
     return confirmed.filter(({ id }) => !missing.has(id));
   }
 
-  return { read, confirm, countShown, findVisibleRefs };
+  return { read, confirm, countShown, findVisibleRefs, inPortions };
 }
 
 export type ViewerVisibility = ReturnType<typeof createVisibility>;

@@ -1,5 +1,6 @@
 import type { AccountId } from '../../../base/shared/brand';
 import { PermanentError } from '../../../base/shared/errors';
+import { lazily } from '../../../base/shared/lazily';
 import { alongside } from '../../../base/shared/parallel';
 import type { Confluence } from '../../../clients/atlassian/confluence/confluence';
 import type { Jira } from '../../../clients/atlassian/jira/jira';
@@ -26,8 +27,12 @@ export type SubjectAccess = {
   isOpen(subject: Subject): Promise<boolean>;
 };
 
-/** Like `fetchAccess`, but returns the reason instead of `unknown`. */
-export type AccessDiagnosis = { diagnose(subject: Subject, account: AccountId): Promise<AccessFinding> };
+export type AccessDiagnosis = {
+  /** Like `fetchAccess`, but returns the reason instead of `unknown`. */
+  diagnose(subject: Subject, account: AccountId): Promise<AccessFinding>;
+  /** Returns a `diagnose` for one list of people, which asks only once what Baton itself may see. */
+  openDiagnosis(): Promise<AccessDiagnosis['diagnose']>;
+};
 
 export function createSubjectAccess(deps: Deps): SubjectAccess & AccessDiagnosis {
   const { jira, confluence } = deps;
@@ -47,11 +52,15 @@ export function createSubjectAccess(deps: Deps): SubjectAccess & AccessDiagnosis
     return jira.mayView(workItem.key, account);
   }
 
-  async function checkWorkItemAccess(subject: Subject, account: AccountId): Promise<AccessFinding> {
+  async function checkWorkItemAccess(
+    subject: Subject,
+    account: AccountId,
+    mayBrowseUsers: () => Promise<boolean>,
+  ): Promise<AccessFinding> {
     const listed = await isListedAsViewer(subject, account);
     if (listed === undefined) return 'subject-hidden';
     if (listed) return 'yes';
-    if (await jira.mayBrowseUsers()) return 'no';
+    if (await mayBrowseUsers()) return 'no';
     // Without "Browse users and groups", the search lists no one. Only a deactivated account is then a sure "no".
     return (await isActive(account)) ? 'users-hidden' : 'no';
   }
@@ -76,13 +85,17 @@ export function createSubjectAccess(deps: Deps): SubjectAccess & AccessDiagnosis
     return securityLevel === undefined || securityLevel === null;
   }
 
-  function diagnose(subject: Subject, account: AccountId): Promise<AccessFinding> {
-    const checkAccess = subject.kind === 'page' ? checkPageAccess : checkWorkItemAccess;
-    return checkAccess(subject, account).catch(toUnknownReason);
-  }
+  const diagnoseWith =
+    (mayBrowseUsers: () => Promise<boolean>): AccessDiagnosis['diagnose'] =>
+    (subject, account) => {
+      const checkAccess = subject.kind === 'page' ? checkPageAccess : checkWorkItemAccess;
+      return checkAccess(subject, account, mayBrowseUsers).catch(toUnknownReason);
+    };
+  const diagnose = diagnoseWith(() => jira.mayBrowseUsers());
 
   return {
     diagnose,
+    openDiagnosis: async () => diagnoseWith(lazily(() => jira.mayBrowseUsers())),
     async fetchAccess(subject, account) {
       const finding = await diagnose(subject, account);
       return finding === 'yes' || finding === 'no' ? finding : 'unknown';

@@ -2,6 +2,7 @@ import { expect, it } from 'vitest';
 import type { Approval } from '../../../../src/approvals/core/model';
 import { countListed } from '../../../../src/approvals/overview/all/counts';
 import type { Subject } from '../../../../src/site/subjects/core/model';
+import { fakeClock } from '../../../support/fake-ports';
 import { APPROVED, givenLists, numbered, PENDING } from '../search/given-lists';
 
 /** The viewer can't open the page of every `hidden`th approval. */
@@ -15,7 +16,10 @@ async function countOpen(total: number, hidden: number, exact: readonly Approval
   });
   const countShown = async (groups: readonly (readonly Subject[])[]) =>
     groups.map((group) => ({ count: group.filter(({ id }) => Number(id) % hidden !== 0).length, isComplete: true }));
-  return { ...(await countListed({ store, visibility: { countShown } }, undefined, exact)), queries };
+  return {
+    ...(await countListed({ clock: fakeClock(), store, visibility: { countShown } }, undefined, exact)),
+    queries,
+  };
 }
 
 it.each([
