@@ -1,5 +1,6 @@
 import { createAudit } from '../base/ledger/audit';
 import type { AccountId } from '../base/shared/brand';
+import { onDemand } from '../base/shared/lazily';
 import { REASONS } from '../features/history/reasons';
 import { isEmailSite, mechanismFor } from '../messaging/core/mechanism';
 import { createPreferences } from '../messaging/delivery/preferences';
@@ -43,6 +44,7 @@ export function createCallDeps(services: ApprovalServices) {
     ...services,
     deliveryTargets,
     words: REASONS,
+    dryRun: onDemand(async () => (await import('./panel/timed-dry-run')).createTimedDryRun(services)),
     audit: createAudit(services),
     messagesOf: createMessageHistoryLoader(services),
     retryAction: retryFailedAction.bind(undefined, services),

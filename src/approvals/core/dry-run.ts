@@ -6,9 +6,10 @@ import type { ExcludedPerson, Step, StepClock } from './model';
 
 /**
  * Why a step would be stuck from the start. `holders-unlisted` only warns that some people won't be asked: they have
- * the step's space permission through a team or class whose members Baton can't see.
+ * the step's space permission through a team or class whose members Baton can't see. `unchecked` means that
+ * Baton ran out of time before it could look up the step.
  */
-export type DryRunProblem = NonNullable<Staffing['problem']> | 'quorum-out-of-reach' | 'holders-unlisted';
+export type DryRunProblem = NonNullable<Staffing['problem']> | 'quorum-out-of-reach' | 'holders-unlisted' | 'unchecked';
 
 export type DryRunStep = {
   readonly step: Step;
@@ -27,6 +28,10 @@ export type DryRunStep = {
   /** Computed as if the step opened now. */
   readonly clock?: StepClock;
 };
+
+/** A step that is left out asks no one, so nothing about it is missing. */
+export const asUnchecked = (found: DryRunStep): DryRunStep =>
+  found.step.status === 'left-out' ? found : { ...found, people: [], excluded: [], problem: 'unchecked' };
 
 /** The result of simulating a definition on a subject, without storing or sending anything. */
 export type DryRun = {

@@ -1,3 +1,4 @@
+import { isTimeUp } from '../../base/ledger/time-left';
 import { type AccountId, toApprovalId } from '../../base/shared/brand';
 import { unlessRefused } from '../../base/shared/errors';
 import { lazilyFor } from '../../base/shared/lazily';
@@ -23,7 +24,7 @@ import type { ExistingForecast } from './contract';
 
 type Forecast = Omit<ExistingForecast, 'ids'>;
 
-const MAX_CONCURRENT = 4;
+const MAX_CONCURRENT = 8;
 
 /** Starts each page's approval without storing it, and looks up its approvers as a real start does. */
 export async function forecastStarts(
@@ -37,6 +38,7 @@ export async function forecastStarts(
     await unlessRefused(profiles.fetchByIds(pages.flatMap(({ owner }) => owner ?? [])));
 
   const forecastStep = lazilyFor(async (approval: Approval, step: Step, state: SubjectState): Promise<Forecast> => {
+    if (isTimeUp(clock)) return { approvers: [], problem: UNCHECKED };
     const index = approval.steps.indexOf(step);
     const found = await approverLookup.lookUp(approval, index, state);
     if (found === undefined) return { approvers: [] };
@@ -71,9 +73,13 @@ export async function forecastStarts(
 /** Pages share a step's lookup unless they differ in something that the step reads: the owner or the last editor. */
 function lookupKeyOf({ steps }: Approval, step: Step, { owner, involved }: SubjectState): string {
   const readsOwner = step.asks.type === 'page-owner';
-  const readsLastEditor = step.exclude.includes('last-editor');
+  const readsLastEditor = step.exclude.includes('last-editor') && mayAsk(step, involved['last-editor']);
   return JSON.stringify([steps.indexOf(step), readsOwner && owner, readsLastEditor && involved]);
 }
+
+/** False only if the step names its people, and this isn't one of them. */
+const mayAsk = ({ asks, vote }: Step, person: AccountId | undefined): boolean =>
+  asks.type !== 'user' || vote !== undefined || asks.people.some((id) => id === person);
 
 function mergeEqualForecasts(byPage: readonly (readonly [string, Forecast])[]): readonly ExistingForecast[] {
   const merged = new Map<string, ExistingForecast>();
@@ -98,6 +104,7 @@ function toSubjectState(page: FoundPage): SubjectState {
   };
 }
 
+const UNCHECKED = 'Baton ran out of time before it could look up the approvers. You can still select the page.';
 const NO_STEP = 'None of the definition’s steps applies. Add a label that a step needs, or choose another definition.';
 
 function problemText(step: Step, staffing: Staffing): string | undefined {

@@ -1,5 +1,6 @@
 import * as z from 'zod/mini';
 import { type Answer, answered, refused, refusedFor } from '../../base/shared/answer';
+import { isExternal } from '../../base/shared/brand';
 import { isSameName } from '../../base/shared/names';
 import { inParallel } from '../../base/shared/parallel';
 import type { Result } from '../../base/shared/result';
@@ -17,7 +18,7 @@ import { NO_DELEGATION } from '../views/words';
 import type { PanelDeps } from './deps';
 
 const MAX_NAMED = 200;
-const MAX_CONCURRENT = 4;
+const TOO_MANY = `must name at most ${MAX_DELEGATES} people`;
 
 const ruleId = z
   .string()
@@ -30,7 +31,7 @@ const saveInput = z.object({
     [z.literal('all'), z.array(definitionId).check(z.maxLength(MAX_NAMED))],
     'must be all, or a list of definitions',
   ),
-  to: z.array(person).check(z.maxLength(MAX_NAMED, `must name at most ${MAX_DELEGATES} people`)),
+  to: z.array(person).check(z.maxLength(MAX_NAMED, TOO_MANY)),
 });
 const removeInput = z.object({ id: ruleId });
 
@@ -62,8 +63,9 @@ export function createDelegationCalls(deps: PanelDeps) {
       access: 'user',
       input: saveInput,
       async run(draft, viewer): Promise<Answer<readonly DelegationView[]>> {
+        if (draft.to.filter(isExternal).length > MAX_DELEGATES) return refusedFor([{ field: 'to', problem: TOO_MANY }]);
         // An email address that belongs to an account is replaced with that account. Other addresses are refused.
-        const to = await inParallel(MAX_CONCURRENT, draft.to, async (each) => (await people.resolvePerson(each)).id);
+        const to = await inParallel(MAX_DELEGATES, draft.to, async (each) => (await people.resolvePerson(each)).id);
         return listAfterChange(viewer, await delegations.save(viewer.accountId, { ...draft, to }, viewer.accountId));
       },
     }),

@@ -122,7 +122,7 @@ export function createSubjectCalls(deps: PanelContext) {
         if (!checked.ok) return refused(checked.error.message, checked.error.field);
         const { definition, choices, refusals } = checked.value;
         const run = await deps.dryRun(definition, state, viewer.accountId, choices);
-        const view = await buildDryRunView(run, state.subject, deps.previewDelivery);
+        const view = await buildDryRunView(run, state.subject, deps);
         return answered({ ...view, faults: refusals.length === 0 ? undefined : refusals.map(toFault) });
       },
     }),

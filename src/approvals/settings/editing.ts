@@ -111,7 +111,7 @@ const MAX_IN_SPACE = 30;
 export type Editing = ReturnType<typeof createEditing>;
 
 export function createEditing(deps: EditingDeps) {
-  const { definitions, deliveryTargets, spaces, profiles, subjects, vocabulary, dryRun, previewDelivery } = deps;
+  const { definitions, deliveryTargets, spaces, profiles, subjects, vocabulary, dryRun } = deps;
   const {
     inspect,
     inspectConfirmed,
@@ -185,7 +185,7 @@ export function createEditing(deps: EditingDeps) {
     const owner = await resolveOwner(target, author);
     const unsaved = { ...(await resolveIds(draft.value, target)), ...UNSAVED, owner, space };
     const run = await dryRun(unsaved, state.value, author.accountId);
-    return answered(await buildDryRunView(run, state.value.subject, previewDelivery));
+    return answered(await buildDryRunView(run, state.value.subject, deps));
   }
 
   /** A space admin can find only that space's definitions. */

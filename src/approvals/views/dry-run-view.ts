@@ -1,10 +1,12 @@
+import { isTimeUp } from '../../base/ledger/time-left';
+import type { Clock } from '../../base/ports';
 import type { PersonId } from '../../base/shared/brand';
 import { inParallel } from '../../base/shared/parallel';
 import type { Delivery } from '../../messaging/core/delivery';
 import type { Subject } from '../../site/subjects/core/model';
 import { splitAtPeople } from '../../site/subjects/core/person-token';
 import { MAX_PEOPLE } from '../core/definition';
-import type { DryRun, DryRunProblem, DryRunStep } from '../core/dry-run';
+import { asUnchecked, type DryRun, type DryRunProblem, type DryRunStep } from '../core/dry-run';
 import { needsPeople } from '../core/steps/chosen';
 import { isNamingProblem, type NamingProblem } from '../core/steps/naming-problems';
 import { excludedText, stuckText } from '../core/words';
@@ -29,6 +31,7 @@ const PROBLEMS: Record<Exclude<DryRunProblem, NamingProblem>, string> = {
   'holders-unlisted':
     'Some people have this permission through a team or a class such as “All Confluence admins”. Baton can’t see who they are, so they won’t be asked.',
   'quorum-out-of-reach': 'This step can’t get enough approvals.',
+  unchecked: 'Baton ran out of time before it could look up this step’s approvers.',
 };
 
 export const dryRunProblemText = (problem: DryRunProblem, { asks }: DryRunStep['step']): string =>
@@ -36,30 +39,54 @@ export const dryRunProblemText = (problem: DryRunProblem, { asks }: DryRunStep['
     ? stuckText('This step', problem, [], asks)
     : PROBLEMS[problem];
 
-/** Looks up contact methods only once for all steps that have the same delivery settings. */
-export async function buildDryRunView(
-  run: DryRun,
-  subject: Subject,
-  previewDelivery: PreviewDelivery,
-): Promise<DryRunView> {
+type Deps = { clock: Clock; previewDelivery: PreviewDelivery };
+
+/** Looks up how people are reached, a portion at a time. The steps for which no time is left say so. */
+export async function buildDryRunView(run: DryRun, subject: Subject, deps: Deps): Promise<DryRunView> {
   const { key, title, url, kind } = subject;
-  const deliveries = new Map(run.steps.map(({ delivery }) => [deliveryKey(delivery), delivery]));
-  const previews = await inParallel(MAX_CONCURRENT, [...deliveries], async ([settingsKey, delivery]) => {
-    const sameDelivery = run.steps.filter((step) => deliveryKey(step.delivery) === settingsKey);
-    const externalApprovers = peopleOf(sameDelivery.filter(({ step }) => step.asks.type === 'external'));
-    return [settingsKey, await previewDelivery(peopleOf(sameDelivery), delivery, externalApprovers)] as const;
+  const portions = inPortions(run.steps);
+  const steps = await inParallel(1, portions, (portion) => {
+    const isLate = portion !== portions[0] && isTimeUp(deps.clock);
+    return buildStepViews(isLate ? portion.map(asUnchecked) : portion, subject, deps);
   });
-  const previewsByDelivery = new Map(previews);
   return {
     subject: { key, title, url },
     problems: run.refused === undefined ? [] : [refusedText(run.refused, kind)],
     automatic: run.automatic,
     newsNote: run.newsNote,
-    steps: run.steps.flatMap((step) => {
-      const preview = previewsByDelivery.get(deliveryKey(step.delivery));
-      return preview === undefined ? [] : [toDryStepView(step, preview, subject)];
-    }),
+    steps: steps.flat(),
   };
+}
+
+/** Each portion has as many approvers as an approval can have, so most definitions need only one. */
+function inPortions(steps: readonly DryRunStep[]): readonly (readonly DryRunStep[])[] {
+  const portions: DryRunStep[][] = [];
+  for (const step of steps) {
+    const last = portions.at(-1) ?? [];
+    const approvers = new Set([...last, step].flatMap(({ people }) => people.map(({ id }) => id)));
+    if (last.length > 0 && approvers.size <= MAX_PEOPLE) last.push(step);
+    else portions.push([step]);
+  }
+  return portions;
+}
+
+/** Looks up contact methods only once for all steps that have the same delivery settings. */
+async function buildStepViews(
+  steps: readonly DryRunStep[],
+  subject: Subject,
+  { previewDelivery }: Deps,
+): Promise<DryRunView['steps']> {
+  const deliveries = new Map(steps.map(({ delivery }) => [deliveryKey(delivery), delivery]));
+  const previews = await inParallel(MAX_CONCURRENT, [...deliveries], async ([settingsKey, delivery]) => {
+    const sameDelivery = steps.filter((step) => deliveryKey(step.delivery) === settingsKey);
+    const externalApprovers = peopleOf(sameDelivery.filter(({ step }) => step.asks.type === 'external'));
+    return [settingsKey, await previewDelivery(peopleOf(sameDelivery), delivery, externalApprovers)] as const;
+  });
+  const previewsByDelivery = new Map(previews);
+  return steps.flatMap((step) => {
+    const preview = previewsByDelivery.get(deliveryKey(step.delivery));
+    return preview === undefined ? [] : [toDryStepView(step, preview, subject)];
+  });
 }
 
 const deliveryKey = (delivery: Delivery | undefined) => JSON.stringify(delivery ?? 'site');

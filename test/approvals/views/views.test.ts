@@ -31,7 +31,7 @@ import {
   vote,
 } from '../../support/builders';
 import { ADMIN, addition, delegate, observation, staffing, stepClock, voteFor } from '../../support/commands';
-import { START } from '../../support/fake-ports';
+import { fakeClock, START } from '../../support/fake-ports';
 import { approvalAfter, approvalOf, closedApproval, DEV, played, type Terms } from '../../support/running-approvals';
 
 const words = { reason: (code: string) => `because of ${code}` };
@@ -400,7 +400,7 @@ describe('a dry run', () => {
   };
 
   it('shows approvers, delivery and times', async () => {
-    const view = await buildDryRunView(run, page(), reaching([]));
+    const view = await buildDryRunView(run, page(), { clock: fakeClock(), previewDelivery: reaching([]) });
 
     expect(view).toMatchObject({ problems: [], automatic: { defined: true, applies: false } });
     expect(view.steps).toEqual([
@@ -430,7 +430,10 @@ describe('a dry run', () => {
     const elsewhere: Delivery = { mode: 'both' };
     const steps = run.steps.flatMap((each) => [each, { ...each, delivery: elsewhere }, each]);
 
-    const view = await buildDryRunView({ ...run, steps }, page(), reaching(asked));
+    const view = await buildDryRunView({ ...run, steps }, page(), {
+      clock: fakeClock(),
+      previewDelivery: reaching(asked),
+    });
 
     expect(view.steps.map(({ where }) => where)).toEqual(['direct message', 'somewhere both', 'direct message']);
     expect(asked).toEqual([
@@ -443,14 +446,17 @@ describe('a dry run', () => {
     const [outside] = approvalOf({ steps: [externalStep(['eve@partner.example'])] }).steps;
     const steps = outside === undefined ? [] : [{ step: outside, group: 1, people: [], excluded: [] }];
 
-    const view = await buildDryRunView({ automatic: run.automatic, steps }, page(), reaching([]));
+    const view = await buildDryRunView({ automatic: run.automatic, steps }, page(), {
+      clock: fakeClock(),
+      previewDelivery: reaching([]),
+    });
 
     expect(view.steps.map(({ where }) => where)).toEqual(['email']);
   });
 
   it('explains why the approval cannot start', async () => {
     const nothing = { automatic: run.automatic, steps: [], refused: 'out-of-scope' as const };
-    const view = await buildDryRunView(nothing, page(), reaching([]));
+    const view = await buildDryRunView(nothing, page(), { clock: fakeClock(), previewDelivery: reaching([]) });
 
     expect(view.problems).toEqual(['This definition is not offered on this page. Choose another one.']);
   });
