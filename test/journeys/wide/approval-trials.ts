@@ -1,7 +1,57 @@
+import { DAILY_TRIALS } from './approvals/daily';
+import { DEFINITION_TRIALS } from './approvals/definitions';
+import { HEALTH_TRIALS } from './approvals/health';
+import { LIST_TRIALS } from './approvals/lists';
+import { PANEL_TRIALS } from './approvals/panel';
 import type { Trial } from './trial';
 
-/** The calls of the pages about approvals and their definitions. */
-export const APPROVAL_TRIALS: readonly Trial[] = [];
+/** The calls of the pages about approvals and their definitions, and the daily jobs for definitions. */
+export const APPROVAL_TRIALS: readonly Trial[] = [
+  ...DEFINITION_TRIALS,
+  ...LIST_TRIALS,
+  ...PANEL_TRIALS,
+  ...HEALTH_TRIALS,
+  ...DAILY_TRIALS,
+];
 
 /** The other calls of those pages. Each makes the same few calls on any site, whatever its input. */
-export const SMALL_APPROVAL_CALLS: readonly string[] = [];
+export const SMALL_APPROVAL_CALLS: readonly string[] = [
+  'all/spaces',
+  'approvals/confirm-deletion',
+  'approvals/corrected',
+  'approvals/retry-action',
+  'audit/find',
+  'choices/groups',
+  'choices/profile-fields',
+  'choices/projects',
+  'choices/roles',
+  'definitions/gallery',
+  'delegations/list',
+  'delegations/remove',
+  'direct/get',
+  'direct/save',
+  'existing/progress',
+  'existing/stop',
+  'health/dismiss-refusal',
+  'health/license',
+  'health/permissions',
+  'notifications/get',
+  'notifications/resolve',
+  'notifications/retry-action',
+  'people/find',
+  'settings/changes',
+  'settings/history',
+  'site/pause',
+  'site/usage',
+  'space-definitions/channels',
+  'space-definitions/gallery',
+  'space-definitions/groups',
+  'space-definitions/roles',
+  'space-definitions/space',
+  'space-policy/get',
+  'space-policy/save',
+  'space/backfill',
+  'trial/get',
+  'trial/start',
+  'trial/suggest',
+];
