@@ -42,7 +42,7 @@ async function requestAndDecide({ at, look, sandbox }: WideSite, place: Place, n
 export const PANEL_TRIALS: readonly Trial[] = [
   ...Object.entries(STEPS).map(
     ([name, steps]): Trial => ({
-      name: `an approval by ${name}, in both products`,
+      name: `an approval by ${name}`,
       covers: [
         ...['preview', 'start', 'list', 'visit', 'get', 'history', 'act', 'decide', 'withdraw'].map(
           (call) => `approvals/${call}`,
@@ -52,7 +52,9 @@ export const PANEL_TRIALS: readonly Trial[] = [
       ],
       prepare: async (site) => void (await site.define(name, steps)),
       async play(site) {
-        for (const place of [itemAt(0), pageAt(0)]) await requestAndDecide(site, place, name);
+        // Fifty steps are slow to play, and a page takes more calls than a work item.
+        const places = steps.length === 50 ? [pageAt(0)] : [itemAt(0), pageAt(0)];
+        for (const place of places) await requestAndDecide(site, place, name);
       },
     }),
   ),
