@@ -2,7 +2,7 @@ import * as z from 'zod/mini';
 import { type Answer, answered, refused } from '../../base/shared/answer';
 import { type AccountId, accountsAmong, toAccountId } from '../../base/shared/brand';
 import { csvText } from '../../base/shared/csv';
-import { TransientError } from '../../base/shared/errors';
+import { OutOfTimeError, TransientError } from '../../base/shared/errors';
 import { normalizeText } from '../../base/shared/names';
 import type { NotificationStore } from '../../messaging/delivery/store';
 import type { CheckedMappingRow, MappingRow } from '../../site/people/core/mapping';
@@ -185,6 +185,7 @@ async function answerWithRows(
     const checked = await checking;
     return checked.ok ? answered(checked.value) : refused(fileProblem(checked.error), field);
   } catch (error) {
+    if (error instanceof OutOfTimeError) throw error;
     const waitMs = error instanceof TransientError ? error.retryAfterMs : undefined;
     if (waitMs === undefined) throw error;
     return refused(slackRateLimitText(Math.ceil(waitMs / 1_000)), field);

@@ -105,7 +105,6 @@ export function createPeople(ports: Ports, deps: Deps) {
       jira: { fetchEmails: jira.fetchEmails, searchAccounts: (text) => jira.searchAccounts(text) },
       profiles,
       links,
-      scheduleRelink,
       workspaces: async () => {
         const { connections: all } = await connections.all();
         const namesByTeam = new Map(all.map(({ team, name, teamName }) => [team, [name, teamName]]));

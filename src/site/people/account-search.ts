@@ -1,5 +1,7 @@
 import { type AccountId, emailOf, isExternal, type PersonId } from '../../base/shared/brand';
 import { SKIP_CACHE } from '../../base/shared/durations';
+import { lazilyFor } from '../../base/shared/lazily';
+import { inParallel } from '../../base/shared/parallel';
 import type { Jira } from '../../clients/atlassian/jira/jira';
 import type { AccountKinds } from '../../clients/atlassian/jira/people';
 import { addressKeyOf, loadAddressOwner, type OwnerStore } from './address-owners';
@@ -12,33 +14,66 @@ export type AccountSearch = Pick<Jira, 'fetchEmails'> & {
   searchAccounts(text: string, kinds?: AccountKinds): Promise<readonly AccountId[]>;
 };
 
+/** `address` is normalized. */
+export type WantedAddress = { readonly address: string; readonly fetchSlackName: () => Promise<string | undefined> };
+
+/** A file of links can need 300 searches, which have to fit into one call of a page. */
+const SEARCHES_AT_ONCE = 20;
+
 /**
- * Finds the accounts that have this address. Jira cannot search by a hidden email, but it does return the email of an
- * account found by name. So this tries three searches, until one finds the address: the address itself, the name in it
- * ("ada lee" for `ada.lee@`), and the person's name in Slack.
+ * Jira cannot search by a hidden email, but it does return the email of an account found by name. So these searches are
+ * tried until one finds the address: the address itself, the name in it, and the person's name in Slack.
  */
-export async function findAccountsByEmail(
+const SEARCH_TEXTS: readonly ((wanted: WantedAddress) => Promise<string | undefined>)[] = [
+  async ({ address }) => address,
+  async ({ address }) => nameIn(address),
+  ({ fetchSlackName }) => fetchSlackName(),
+];
+
+/** Finds the accounts that have each address. Leaves out the addresses without one. */
+export async function findAccountsByEmails(
   jira: AccountSearch,
-  address: string,
-  fetchSlackName: () => Promise<string | undefined>,
+  wanted: readonly WantedAddress[],
   kinds?: AccountKinds,
-): Promise<readonly AccountId[]> {
+): Promise<ReadonlyMap<string, readonly AccountId[]>> {
+  const found = new Map<string, readonly AccountId[]>();
+  const search = lazilyFor(
+    (text: string) => jira.searchAccounts(text, kinds),
+    (text) => text.toLowerCase(),
+  );
+  for (const getSearchText of SEARCH_TEXTS) {
+    const remaining = wanted.filter(({ address }) => !found.has(address));
+    const results = await inParallel(SEARCHES_AT_ONCE, remaining, async (each) => {
+      const text = await getSearchText(each);
+      return text === undefined || text === '' ? [] : search(text);
+    });
+    const candidates = [...new Set(results.flat())];
+    if (candidates.length === 0) continue;
+    const addresses = await jira.fetchEmails(candidates);
+    for (const { address } of remaining) {
+      const owners = candidates.filter((id) => normalizeEmail(addresses?.get(id) ?? '') === address);
+      if (owners.length > 0) found.set(address, owners);
+    }
+  }
+  return found;
+}
+
+/** Returns "ada lee" for `ada.lee@example.com`. */
+function nameIn(address: string): string {
   const [mailbox = ''] = address.split('@');
-  const nameInAddress = mailbox
+  return mailbox
     .split(/[^\p{L}]+/u)
     .filter(Boolean)
     .join(' ');
-  const searches = [async () => address, async () => nameInAddress, fetchSlackName];
-  for (const getSearchText of searches) {
-    const text = await getSearchText();
-    if (text === undefined || text === '') continue;
-    const candidates = await jira.searchAccounts(text, kinds);
-    if (candidates.length === 0) continue;
-    const addresses = await jira.fetchEmails(candidates);
-    const found = candidates.filter((id) => normalizeEmail(addresses?.get(id) ?? '') === address);
-    if (found.length > 0) return found;
-  }
-  return [];
+}
+
+export async function findAccountsByEmail(
+  jira: AccountSearch,
+  address: string,
+  fetchSlackName: WantedAddress['fetchSlackName'],
+  kinds?: AccountKinds,
+): Promise<readonly AccountId[]> {
+  return (await findAccountsByEmails(jira, [{ address, fetchSlackName }], kinds)).get(address) ?? [];
 }
 
 export const findAccountByEmail = async (

@@ -8,7 +8,6 @@ import {
   TransientError,
   UnavailableError,
 } from '../../base/shared/errors';
-import { inChunks } from '../../base/shared/parallel';
 import { firstKnownZone } from '../../base/time/instant';
 import type { Jira } from '../../clients/atlassian/jira/jira';
 import { aliasesOf, isSomeoneElse, slackUserKey } from './core/identity';
@@ -44,7 +43,6 @@ type SearchOrder = {
   readonly isDefault: boolean;
 };
 
-const BATCH_SIZE = 50;
 /** How long to wait while another invocation reads the member list. */
 const READING_MS = 10_000;
 const NOT_CONNECTED: SlackLookup = { type: 'none', reason: 'not-connected' };
@@ -263,13 +261,11 @@ export function createDirectory(deps: Deps) {
   /** Returns undefined if Jira refuses to provide any emails. */
   async function fetchEmails(ids: readonly AccountId[]): Promise<readonly AccountWithEmail[] | undefined> {
     const unfetched = ids.filter((id) => !emails.has(id));
-    for (const chunk of inChunks(BATCH_SIZE, unfetched)) {
-      const fetched = await jira.fetchEmails(chunk);
-      if (fetched === undefined) return undefined;
-      for (const id of chunk) {
-        const email = fetched.get(id)?.trim();
-        if (email) emails.set(id, email);
-      }
+    const fetched = unfetched.length === 0 ? new Map<string, string>() : await jira.fetchEmails(unfetched);
+    if (fetched === undefined) return undefined;
+    for (const id of unfetched) {
+      const email = fetched.get(id)?.trim();
+      if (email) emails.set(id, email);
     }
     return ids.flatMap((accountId) => {
       const email = emails.get(accountId);

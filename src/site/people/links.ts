@@ -1,5 +1,5 @@
 import * as z from 'zod/mini';
-import { toAuditWrite } from '../../base/ledger/audit';
+import { type AuditEntry, toAuditWrite } from '../../base/ledger/audit';
 import { type KeptTaskPorts, queueKeptTask } from '../../base/ledger/background/kept-tasks';
 import { keyPart, retryOnConflict, writeNext } from '../../base/ledger/document';
 import type { Clock, EntityWrite, Store, StoreRef } from '../../base/ports';
@@ -76,7 +76,20 @@ type Deps = {
   knownWorkspaces: () => Promise<readonly KnownWorkspace[]>;
 };
 
+type WantedLink = Omit<Link, 'since'>;
+type LinkResult = Result<{ readonly link: Link; readonly changed: boolean }, LinkRefusal>;
+/** The account's side is the first entry in `ends`. */
+type LinkChange = {
+  readonly ends: readonly { readonly end: LinkEnd; readonly next: Link | undefined }[];
+  readonly by: AccountId;
+  readonly event: AuditEntry['event'];
+};
+
 const PAGE_SIZE = 100;
+/** A link takes up to four of a commit's 25 writes. */
+const LINKS_PER_COMMIT = 5;
+/** Each new end takes a call of its own, so a file of 500 links takes 1,300. This uses under half of the store's rate. */
+const COMMITS_AT_ONCE = 20;
 
 /**
  * Manages links between accounts and Slack users. Both sides are written in one commit, so neither can end up with two
@@ -110,24 +123,49 @@ export function createLinks({ store, clock, correlation, forget, scheduleRelink,
     );
   }
 
-  async function link(wanted: Omit<Link, 'since'>) {
-    await scheduleRelink([wanted.account]);
-    return retryOnConflict('link', () => tryToLink(wanted));
+  async function link(wanted: WantedLink): Promise<LinkResult> {
+    const [result] = await linkAll([wanted]);
+    if (result === undefined) throw new TypeError('each link has a result');
+    return result;
   }
 
-  /** Also unlinks the account's previous Slack user. Returns undefined if another write came first. */
-  async function tryToLink(
-    wanted: Omit<Link, 'since'>,
-  ): Promise<Result<{ readonly link: Link; readonly changed: boolean }, LinkRefusal> | undefined> {
-    const aliases = aliasesOf(wanted, await knownWorkspaces());
-    const stored = await loadEnds([accountKey(wanted.account), ...aliases.map(userKey)]);
+  /** Returns one result for each link. No two of them may name the same account or Slack user. */
+  async function linkAll(all: readonly WantedLink[]): Promise<readonly LinkResult[]> {
+    await scheduleRelink(all.map(({ account }) => account));
+    const results = await inParallel(COMMITS_AT_ONCE, inChunks(LINKS_PER_COMMIT, all), (some) =>
+      retryOnConflict('link', () => tryToLink(some)),
+    );
+    return results.flat();
+  }
+
+  /** Returns undefined if another write came first. */
+  async function tryToLink(some: readonly WantedLink[]): Promise<readonly LinkResult[] | undefined> {
+    const workspaces = await knownWorkspaces();
+    const keysOf = (wanted: WantedLink) => [accountKey(wanted.account), ...aliasesOf(wanted, workspaces).map(userKey)];
+    const values = await store.getMany(some.flatMap(keysOf).map(linkRef));
+    const plans = await inParallel(1, some, (wanted) =>
+      planLink(
+        wanted,
+        keysOf(wanted).map((key) => parseEnd(key, values.get(key))),
+      ),
+    );
+    const changes = plans.flatMap(({ change }) => change ?? []);
+    const isStored = changes.length === 0 || (await commitChanges(changes));
+    return isStored ? plans.map(({ result }) => result) : undefined;
+  }
+
+  /** `stored` are the account's end, and then those of the Slack user. Also unlinks the account's previous Slack user. */
+  async function planLink(
+    wanted: WantedLink,
+    stored: readonly LinkEnd[],
+  ): Promise<{ readonly result: LinkResult; readonly change?: LinkChange }> {
     const [accountEnd, userEnd] = bothEnds(stored);
     const userLinks = stored.slice(1).flatMap(({ link }) => link ?? []);
     const ofUser = userLinks.find(({ account }) => account !== wanted.account) ?? userLinks[0];
     const decided = decideLink({ ofAccount: accountEnd.link, ofUser }, wanted);
-    if (!decided.ok) return decided;
+    if (!decided.ok) return { result: decided };
     if (decided.value === 'unchanged' && accountEnd.link !== undefined)
-      return ok({ link: accountEnd.link, changed: false });
+      return { result: ok({ link: accountEnd.link, changed: false }) };
 
     const next = { ...wanted, since: clock.now() };
     const oldLink = accountEnd.link;
@@ -138,12 +176,8 @@ export function createLinks({ store, clock, correlation, forget, scheduleRelink,
       { end: userEnd, next },
       ...oldUserEnds.map((end) => ({ end, next: undefined })),
     ];
-    const written = await commitEnds(ends, {
-      type: 'person.linked',
-      by: wanted.by,
-      ...auditedChange(accountEnd.link, next),
-    });
-    return written ? ok({ link: next, changed: true }) : undefined;
+    const event = { type: 'person.linked', ...auditedChange(accountEnd.link, next) };
+    return { result: ok({ link: next, changed: true }), change: { ends, by: wanted.by, event } };
   }
 
   async function unlink(account: AccountId, by: AccountId): Promise<Result<Link, 'not-linked'>> {
@@ -153,37 +187,22 @@ export function createLinks({ store, clock, correlation, forget, scheduleRelink,
       if (accountEnd?.link === undefined) return err('not-linked');
       const userEnds = await loadEnds([userKey(accountEnd.link)]);
       const ends = [accountEnd, ...userEnds].map((end) => ({ end, next: undefined }));
-      const written = await commitEnds(ends, {
-        type: 'person.unlinked',
-        by,
-        ...auditedChange(accountEnd.link, undefined),
-      });
+      const event = { type: 'person.unlinked', ...auditedChange(accountEnd.link, undefined) };
+      const written = await commitChanges([{ ends, by, event }]);
       return written ? ok(accountEnd.link) : undefined;
     });
   }
 
-  /** Returns false if another write came first. The account's side must be the first entry in `ends`. */
-  async function commitEnds(
-    ends: readonly { end: LinkEnd; next: Link | undefined }[],
-    { by, ...event }: { type: string; by: AccountId } & Readonly<Record<string, unknown>>,
-  ): Promise<boolean> {
+  /** Returns false if another write came first. */
+  async function commitChanges(changes: readonly LinkChange[]): Promise<boolean> {
+    const ends = changes.flatMap((change) => change.ends);
     for (const { end } of ends) {
       if (end.version > 0) continue;
       // Create an empty row first, because a commit can check a version but can't require that a key is new.
       const blank = toEndWrite(end, undefined).value;
       if (!(await writeNext(store, { entity: 'link', key: end.key, version: 0 }, blank))) return false;
     }
-    const writes = ends.map(({ end, next }) => toEndWrite({ ...end, version: Math.max(end.version, 1) }, next));
-    const [accountWrite] = writes;
-    if (accountWrite === undefined) throw new TypeError('a link has two ends');
-    const auditFields = {
-      record: accountWrite.key,
-      sequence: accountWrite.ifVersion,
-      at: clock.now(),
-      actor: by,
-    } as const;
-    const entry = { ...auditFields, list: 'settings', correlation, event } as const;
-    if ((await store.commit([...writes, toAuditWrite(entry)])) === 'conflict') return false;
+    if ((await store.commit(changes.flatMap(toWrites))) === 'conflict') return false;
 
     const links = ends.flatMap(({ end, next }) => [end.link ?? [], next ?? []].flat());
     const workspaces = await knownWorkspaces();
@@ -191,6 +210,14 @@ export function createLinks({ store, clock, correlation, forget, scheduleRelink,
     const pairs = [...new Map(aliases.map((alias) => [userKey(alias), alias])).values()];
     await forget([...new Set(links.map((link) => link.account))], pairs);
     return true;
+  }
+
+  function toWrites({ ends, by, event }: LinkChange): readonly EntityWrite[] {
+    const writes = ends.map(({ end, next }) => toEndWrite({ ...end, version: Math.max(end.version, 1) }, next));
+    const [accountWrite] = writes;
+    if (accountWrite === undefined) throw new TypeError('a link has two ends');
+    const auditFields = { record: accountWrite.key, sequence: accountWrite.ifVersion, at: clock.now(), actor: by };
+    return [...writes, toAuditWrite({ ...auditFields, list: 'settings', correlation, event })];
   }
 
   /** Returns one page of links, newest first. Recent changes may be missing, because the index lags behind. */
@@ -201,7 +228,7 @@ export function createLinks({ store, clock, correlation, forget, scheduleRelink,
     return { links, cursor: page.cursor };
   }
 
-  return { loadByAccounts, loadByUser, loadByUsers, link, unlink, list };
+  return { loadByAccounts, loadByUser, loadByUsers, link, linkAll, unlink, list };
 }
 
 export type Links = ReturnType<typeof createLinks>;
@@ -230,15 +257,10 @@ const TASKS_AT_ONCE = 4;
  * can't skip it. If no new link is written, the task changes nothing.
  */
 export function createRelinkScheduler(ports: KeptTaskPorts) {
-  /** Avoids duplicate tasks: an import schedules all its accounts at once before linking them one by one. */
-  const scheduled = new Set<AccountId>();
-
   return async function scheduleRelink(accounts: readonly AccountId[]): Promise<void> {
-    const unscheduled = [...new Set(accounts)].filter((account) => !scheduled.has(account));
-    await inParallel(TASKS_AT_ONCE, inChunks(ACCOUNTS_PER_TASK, unscheduled), (relinked) =>
+    await inParallel(TASKS_AT_ONCE, inChunks(ACCOUNTS_PER_TASK, accounts), (relinked) =>
       queueKeptTask(ports, relinkedTask.of({ type: 'relinked', relinked }), RELINK_DELAY_SECONDS),
     );
-    for (const account of unscheduled) scheduled.add(account);
   };
 }
 

@@ -1,9 +1,9 @@
 import { type AccountId, type SlackUserId, toAccountId } from '../../base/shared/brand';
 import { isSameName } from '../../base/shared/names';
-import { inParallel } from '../../base/shared/parallel';
+import { alongside, inParallel } from '../../base/shared/parallel';
 import { err, ok, type Result } from '../../base/shared/result';
-import { type AccountSearch, findAccountByEmail } from './account-search';
-import { normalizeEmail } from './core/identity';
+import { type AccountSearch, findAccountsByEmails } from './account-search';
+import { mismatchOf, normalizeEmail } from './core/identity';
 import {
   type CheckedMappingRow,
   checkRows,
@@ -15,16 +15,15 @@ import {
   toUserId,
 } from './core/mapping';
 import type { Link, SlackMember } from './core/model';
-import type { Links, ScheduleRelink } from './links';
+import type { Links } from './links';
 import { parseMappingCsv, toMappingCsv } from './mapping-file';
 import type { Profiles } from './profiles';
-import { fetchMemberList, type SearchedWorkspace } from './slack-members';
+import { fetchMemberList, type MemberList, type SearchedWorkspace } from './slack-members';
 
 type Deps = {
   jira: AccountSearch;
   profiles: Pick<Profiles, 'fetchByIds'>;
-  links: Pick<Links, 'loadByAccounts' | 'loadByUsers' | 'link' | 'list'>;
-  scheduleRelink: ScheduleRelink;
+  links: Pick<Links, 'loadByAccounts' | 'loadByUsers' | 'linkAll' | 'list'>;
   /** Connected workspaces, the default first. */
   workspaces: () => Promise<readonly NamedWorkspace[]>;
 };
@@ -38,7 +37,7 @@ const MAX_ADDRESSES = 100;
 const MAX_LOOKUPS = 20;
 
 /** Imports and exports the links between Atlassian accounts and Slack users as a CSV file. */
-export function createMapping({ jira, profiles, links, scheduleRelink, workspaces }: Deps) {
+export function createMapping({ jira, profiles, links, workspaces }: Deps) {
   /** Previews an import. Throws if Jira or Slack does not answer. */
   async function check(csv: string): Promise<Result<readonly CheckedMappingRow[], FileRefusal>> {
     const parsed = await parseMappingCsv(csv);
@@ -55,8 +54,9 @@ export function createMapping({ jira, profiles, links, scheduleRelink, workspace
   }
 
   async function resolveAndCheckRows(rows: readonly MappingRow[]): Promise<ReadonlyMap<MappingRow, MappingVerdict>> {
-    const members = await resolveMembers(rows);
-    const accounts = await resolveAccounts(rows, members);
+    const resolvingMembers = resolveMembers(rows);
+    const accounts = await alongside(resolveAccounts(rows, resolvingMembers), resolvingMembers);
+    const members = await resolvingMembers;
     const resolvedRows = rows.flatMap((row, index): ResolvedRow[] => {
       const account = accounts[index];
       const slack = members[index];
@@ -82,12 +82,17 @@ export function createMapping({ jira, profiles, links, scheduleRelink, workspace
   async function apply(csv: string, by: AccountId): Promise<Result<readonly CheckedMappingRow[], FileRefusal>> {
     const checked = await check(csv);
     if (!checked.ok) return checked;
-    await scheduleRelink(checked.value.flatMap(({ verdict }) => (verdict.type === 'link' ? [verdict.account] : [])));
+    const wanted = checked.value.flatMap(({ row, verdict }) =>
+      verdict.type === 'link'
+        ? [{ row, link: { account: verdict.account, ...verdict.pair, trust: 'admin', by } } as const]
+        : [],
+    );
+    const results = await links.linkAll(wanted.map(({ link }) => link));
+    const resultsByRow = new Map(wanted.map(({ row }, index) => [row, results[index]]));
     return ok(
-      await inParallel(MAX_CONCURRENT, checked.value, async ({ row, verdict }): Promise<CheckedMappingRow> => {
-        if (verdict.type !== 'link') return { row, verdict };
-        const linked = await links.link({ account: verdict.account, ...verdict.pair, trust: 'admin', by });
-        return { row, verdict: linked.ok ? verdict : { type: 'refused', because: linked.error } };
+      checked.value.map(({ row, verdict }): CheckedMappingRow => {
+        const linked = resultsByRow.get(row);
+        return { row, verdict: linked?.ok === false ? { type: 'refused', because: linked.error } : verdict };
       }),
     );
   }
@@ -95,29 +100,30 @@ export function createMapping({ jira, profiles, links, scheduleRelink, workspace
   /** Returns one result per row. `members` has each row's Slack user, whose name helps Jira find a hidden email. */
   async function resolveAccounts(
     rows: readonly MappingRow[],
-    members: readonly ResolvedRow['slack'][],
+    members: Promise<readonly ResolvedRow['slack'][]>,
   ): Promise<readonly ResolvedRow['account'][]> {
     const ids = rows.flatMap(({ accountId }) => (accountId === undefined ? [] : [toAccountId(accountId)]));
-    const slackNamesByAddress = new Map<string, string | undefined>();
-    for (const [index, { accountId, email }] of rows.entries()) {
-      const slack = members[index];
-      if (accountId !== undefined || email === undefined) continue;
-      slackNamesByAddress.set(normalizeEmail(email), slack?.ok === true ? slack.value.member.fullName : undefined);
-    }
-    const [profilesById, searchResults] = await Promise.all([
-      profiles.fetchByIds(ids),
-      inParallel(
-        MAX_CONCURRENT,
-        [...slackNamesByAddress].slice(0, MAX_ADDRESSES),
-        async ([address, name]) => [address, await findAccountByEmail(jira, address, async () => name)] as const,
+    const rowIndexByAddress = new Map(
+      rows.flatMap(({ accountId, email }, index) =>
+        accountId === undefined && email !== undefined ? [[normalizeEmail(email), index] as const] : [],
       ),
+    );
+    const searched = [...rowIndexByAddress].slice(0, MAX_ADDRESSES).map(([address, index]) => ({
+      address,
+      async fetchSlackName() {
+        const slack = (await members)[index];
+        return slack?.ok === true ? slack.value.member.fullName : undefined;
+      },
+    }));
+    const [profilesById, accountsByAddress] = await Promise.all([
+      profiles.fetchByIds(ids),
+      findAccountsByEmails(jira, searched),
     ]);
-    const accountsByAddress = new Map(searchResults);
     return rows.map(({ accountId, email = '' }) => {
       if (accountId !== undefined) return orErr(profilesById.get(toAccountId(accountId))?.accountId, 'unknown-account');
       const address = normalizeEmail(email);
-      const wasSearched = accountsByAddress.has(address);
-      return wasSearched ? orErr(accountsByAddress.get(address), 'unknown-email') : TOO_MANY;
+      const wasSearched = searched.some((each) => each.address === address);
+      return wasSearched ? orErr(accountsByAddress.get(address)?.[0], 'unknown-email') : TOO_MANY;
     });
   }
 
@@ -141,7 +147,13 @@ export function createMapping({ jira, profiles, links, scheduleRelink, workspace
   }
 
   async function findMembers(workspace: NamedWorkspace, wanted: readonly { row: MappingRow; index: number }[]) {
-    const list = wanted.length > MAX_LOOKUPS ? await fetchMemberList(workspace, neverStopEarly) : undefined;
+    // A member who can't be linked may share their address with one on a later page.
+    const hasAll = ({ byId, byEmail }: MemberList): boolean =>
+      wanted.every(({ row }) => {
+        const member = memberIn(row, byId, byEmail);
+        return member !== undefined && mismatchOf(member, workspace.team) === undefined;
+      });
+    const list = wanted.length > MAX_LOOKUPS ? await fetchMemberList(workspace, hasAll) : undefined;
     return inParallel(MAX_CONCURRENT, wanted, async ({ row, index }) => {
       const listed = list === undefined ? undefined : memberIn(row, list.byId, list.byEmail);
       const isListConclusive = listed !== undefined || list?.complete === true;
@@ -173,8 +185,6 @@ export function createMapping({ jira, profiles, links, scheduleRelink, workspace
 }
 
 export type Mapping = ReturnType<typeof createMapping>;
-
-const neverStopEarly = (): boolean => false;
 
 const TOO_MANY = err('too-many-addresses' as const);
 

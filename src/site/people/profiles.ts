@@ -25,7 +25,7 @@ const storedProfile = z.object({
 });
 
 const BATCH_SIZE = 50;
-const MAX_CONCURRENT = 2;
+const MAX_CONCURRENT = 8;
 
 const keyOf = (id: AccountId) => `profile:${id}`;
 

@@ -40,7 +40,6 @@ function given({ places = [LIGHTHOUSE], emails = {} }: Given = {}) {
         new Map(ids.filter((id) => ACCOUNTS.includes(id)).map((id) => [id, { accountId: id, name: '', active: true }])),
     },
     links: world.links,
-    scheduleRelink: world.scheduleRelink,
     workspaces: async () =>
       places.map(({ team, name, members, pages = 1 }) => ({
         team: toSlackTeamId(team),

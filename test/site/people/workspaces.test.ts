@@ -247,7 +247,7 @@ describe('a large group', () => {
     const found = await people(...crowd(51));
 
     expect([...found.values()].every(({ slack }) => slack.type === 'user')).toBe(true);
-    expect(asked).toMatchObject({ slack: [], lists: 1, emails: [50, 1] });
+    expect(asked).toMatchObject({ slack: [], lists: 1, emails: [51] });
   });
 
   it('is looked up individually if the member list is too long, and the list is not read again that day', async () => {

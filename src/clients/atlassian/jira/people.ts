@@ -8,6 +8,7 @@ import {
 } from '../../../base/outside-lists';
 import type { ProductApi, ProductRequest, ProductResponse } from '../../../base/ports';
 import { type AccountId, isFormer, toAccountId } from '../../../base/shared/brand';
+import { inChunks, inParallel } from '../../../base/shared/parallel';
 import { asRecord, readOrThrow } from '../../../base/shared/parse';
 import { getJira, type ProductCalls, postJira } from '../calls';
 
@@ -97,6 +98,8 @@ const refusesEmails = ({ status, body }: ProductResponse): boolean =>
 /** The account ids of one bulk request must fit into its URL. */
 const MAX_BULK_ACCOUNTS = 50;
 const MAX_RESULTS = 20;
+const MAX_CHECKED_PROJECTS = 1_000;
+const MAX_CONCURRENT = 4;
 
 export function jiraPeople(calls: ProductCalls) {
   function bulkRequest(path: readonly string[], ids: readonly AccountId[]): ProductRequest {
@@ -139,11 +142,16 @@ export function jiraPeople(calls: ProductCalls) {
      * without an email are omitted. Never store or log the result.
      */
     async fetchEmails(ids: readonly AccountId[]): Promise<ReadonlyMap<string, string> | undefined> {
-      if (ids.every(isFormer)) return new Map();
-      const body = await calls.asAppUnless(refusesEmails, bulkRequest(['user', 'email', 'bulk'], ids));
-      if (body === undefined) return undefined;
+      const chunks = inChunks(
+        MAX_BULK_ACCOUNTS,
+        ids.filter((id) => !isFormer(id)),
+      );
+      const bodies = await inParallel(MAX_CONCURRENT, chunks, (chunk) =>
+        calls.asAppUnless(refusesEmails, bulkRequest(['user', 'email', 'bulk'], chunk)),
+      );
+      if (bodies.includes(undefined)) return undefined;
       // Jira documents a single object but returns a list.
-      const found = accountsOrThrow(email, [body].flat(), 'jira email addresses');
+      const found = bodies.flatMap((body) => accountsOrThrow(email, [body].flat(), 'jira email addresses'));
       return new Map(found.flatMap((entry) => (entry.email ? [[entry.accountId, entry.email]] : [])));
     },
 
@@ -230,11 +238,15 @@ export function jiraPeople(calls: ProductCalls) {
       return SPACE_PERMISSIONS.filter((permission) => granted.includes(permission));
     },
 
-    /** The projects that the current person administers, among at most 1,000 IDs. */
+    /** Those of the projects that the current person administers. */
     async fetchAdministeredProjects(ids: readonly string[]): Promise<readonly string[]> {
-      const projectPermissions = [{ permissions: ['ADMINISTER_PROJECTS'], projects: ids.map(Number) }];
-      const body = await calls.asUser(postJira(['permissions', 'check'], { projectPermissions }));
-      const granted = readOrThrow(projectGrants, body, 'jira permissions').projectPermissions;
+      const bodies = await inParallel(MAX_CONCURRENT, inChunks(MAX_CHECKED_PROJECTS, ids), (chunk) => {
+        const projectPermissions = [{ permissions: ['ADMINISTER_PROJECTS'], projects: chunk.map(Number) }];
+        return calls.asUserIfVisible(postJira(['permissions', 'check'], { projectPermissions }));
+      });
+      const granted = bodies.flatMap((body) =>
+        body === undefined ? [] : readOrThrow(projectGrants, body, 'jira permissions').projectPermissions,
+      );
       return granted.flatMap(({ projects }) => projects.map(String));
     },
 

@@ -409,7 +409,15 @@ describe('a bulk lookup', () => {
   it('rejects more accounts than fit into one request', async () => {
     const { jira, requests } = jiraAnswering({ status: 200, body: [] });
 
-    await expect(jira.fetchEmails(crowd(51))).rejects.toThrow(RangeError);
+    await expect(jira.fetchProfiles(crowd(51))).rejects.toThrow(RangeError);
     expect(requests).toEqual([]);
+  });
+
+  it('splits a lookup of more email addresses than fit into one request', async () => {
+    const { jira, requests } = jiraAnswering({ status: 200, body: [] });
+
+    await jira.fetchEmails(crowd(51));
+
+    expect(requests.map(({ query = [] }) => query.filter(([name]) => name === 'accountId').length)).toEqual([50, 1]);
   });
 });
