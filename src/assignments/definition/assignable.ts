@@ -1,5 +1,6 @@
 import * as z from 'zod/mini';
 import { keyPart } from '../../base/ledger/document';
+import { isTimeUp } from '../../base/ledger/time-left';
 import type { Ports } from '../../base/ports';
 import type { AccountId } from '../../base/shared/brand';
 import { inParallel } from '../../base/shared/parallel';
@@ -17,6 +18,9 @@ type Answers = Map<string, z.output<typeof answer>>;
 type Question = 'answers' | 'readers';
 type Ask = (account: AccountId) => Promise<boolean>;
 
+/** `isIncomplete` means that the time ran out, so there may be more than `people`. */
+export type Unassignable = { readonly people: ReadonlySet<AccountId>; readonly isIncomplete?: true };
+
 export type AssignabilityCheck = {
   /** Answers older than `maxAgeMs` are looked up again. */
   filterAssignable(
@@ -24,6 +28,8 @@ export type AssignabilityCheck = {
     accounts: readonly AccountId[],
     maxAgeMs?: number,
   ): Promise<ReadonlySet<AccountId>>;
+  /** Asks only while there is time. The answers are cached, so another check goes on where this one stopped. */
+  findUnassignable(spaceKey: string, accounts: readonly AccountId[], maxAgeMs?: number): Promise<Unassignable>;
   /** Like `filterAssignable`, for whether people can browse the space. `ask` looks that up. */
   filterReaders(
     spaceKey: string,
@@ -37,7 +43,8 @@ type Deps = Pick<Ports, 'store' | 'clock'> & { jira: Pick<Jira, 'isAssignable'> 
 
 const YES_TTL_MS = 7 * 86_400_000;
 const NO_TTL_MS = 86_400_000;
-const MAX_CONCURRENT = 8;
+/** A whole pool takes 20 calls in a row. */
+const MAX_CONCURRENT = 10;
 /** The maximum number of answers that fit in one row. */
 const MAX_CACHED: Readonly<Record<Question, number>> = { answers: 2_500, readers: 500 };
 
@@ -67,35 +74,58 @@ export function createAssignabilityCheck({ store, clock, jira }: Deps): Assignab
     await store.setMany([{ key: keyOf(spaceKey), value }], YES_TTL_MS / 1_000);
   }
 
-  async function filterByAnswer(
+  /** Returns the answers by account. With `mayStop`, those that there was no time for are missing. */
+  async function fetchAnswers(
     spaceKey: string,
     question: Question,
     accounts: readonly AccountId[],
-    maxAgeMs: number,
-    ask: Ask,
-  ): Promise<ReadonlySet<AccountId>> {
+    { maxAgeMs, ask, mayStop = false }: { maxAgeMs: number; ask: Ask; mayStop?: boolean },
+  ): Promise<ReadonlyMap<AccountId, boolean>> {
     const oldest = clock.now() - maxAgeMs;
     const cache = await loadCache(spaceKey);
     const cached = new Map([...cache[question]].filter(([, [, answeredAt]]) => answeredAt > oldest));
     const missing = [...new Set(accounts)].filter((id) => !cached.has(id));
     const fetched: Answers = new Map();
     try {
-      await inParallel(MAX_CONCURRENT, missing, async (id) => fetched.set(id, [await ask(id), clock.now()]));
+      await inParallel(MAX_CONCURRENT, missing, async (id) => {
+        // The first calls are always made, so that every check makes progress.
+        if (mayStop && fetched.size > 0 && isTimeUp(clock)) return;
+        fetched.set(id, [await ask(id), clock.now()]);
+      });
     } finally {
       // Save progress, so that the next attempt can resume here if Jira throttles the remaining calls.
       await addToCache(spaceKey, question, fetched);
     }
-    return new Set(
-      accounts.filter((id) => {
+    return new Map(
+      accounts.flatMap((id) => {
         const [isYes] = fetched.get(id) ?? cached.get(id) ?? [];
-        return isYes;
+        return isYes === undefined ? [] : [[id, isYes]];
       }),
     );
   }
 
+  const askInSpace =
+    (spaceKey: string): Ask =>
+    (id) =>
+      jira.isAssignable(spaceKey, id);
+
   return {
-    filterAssignable: (spaceKey, accounts, maxAgeMs = YES_TTL_MS) =>
-      filterByAnswer(spaceKey, 'answers', accounts, maxAgeMs, (id) => jira.isAssignable(spaceKey, id)),
-    filterReaders: (spaceKey, accounts, maxAgeMs, ask) => filterByAnswer(spaceKey, 'readers', accounts, maxAgeMs, ask),
+    filterAssignable: async (spaceKey, accounts, maxAgeMs = YES_TTL_MS) =>
+      accountsWith(true, await fetchAnswers(spaceKey, 'answers', accounts, { maxAgeMs, ask: askInSpace(spaceKey) })),
+
+    async findUnassignable(spaceKey, accounts, maxAgeMs = YES_TTL_MS) {
+      const options = { maxAgeMs, ask: askInSpace(spaceKey), mayStop: true };
+      const answers = await fetchAnswers(spaceKey, 'answers', accounts, options);
+      return {
+        people: accountsWith(false, answers),
+        isIncomplete: accounts.some((id) => !answers.has(id)) || undefined,
+      };
+    },
+
+    filterReaders: async (spaceKey, accounts, maxAgeMs, ask) =>
+      accountsWith(true, await fetchAnswers(spaceKey, 'readers', accounts, { maxAgeMs, ask })),
   };
 }
+
+const accountsWith = (wanted: boolean, answers: ReadonlyMap<AccountId, boolean>): ReadonlySet<AccountId> =>
+  new Set([...answers].flatMap(([id, isYes]) => (isYes === wanted ? [id] : [])));

@@ -43,3 +43,5 @@ export function createPoolReferences({ store, clock, pools }: Deps) {
 
   return { loadAll, findPools };
 }
+
+export type PoolReferences = ReturnType<typeof createPoolReferences>;

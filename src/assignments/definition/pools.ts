@@ -63,6 +63,7 @@ export type StagedPool = {
 export type Pools = {
   load(id: string): Promise<Pool | undefined>;
   find(id: string): Promise<StoredPool | undefined>;
+  loadMany(ids: readonly string[]): Promise<readonly Pool[]>;
   /** Sorted by name. */
   loadAll(): Promise<readonly Pool[]>;
   /** Lists the pools from the catalog, without reading each one. */
@@ -87,9 +88,13 @@ export function createPools({ store, clock, ids, correlation, jira }: Deps): Poo
   const find: Pools['find'] = async (id) => parseActive(await store.getEntity('pool', id));
   const list: Pools['list'] = async () => (await loadCatalog(store)).pools;
 
+  async function loadMany(poolIds: readonly string[]): Promise<Pool[]> {
+    const values = await store.getMany(poolIds.map((key) => ({ entity: 'pool', key })));
+    return poolIds.flatMap((id) => parseActive(values.get(id))?.pool ?? []);
+  }
+
   async function loadAll(): Promise<readonly Pool[]> {
-    const values = await store.getMany((await list()).map(({ id }) => ({ entity: 'pool', key: id })));
-    const pools = [...values.values()].flatMap((value) => parseActive(value)?.pool ?? []);
+    const pools = await loadMany((await list()).map(({ id }) => id));
     return pools.sort((a, b) => a.name.localeCompare(b.name, 'en'));
   }
 
@@ -187,6 +192,7 @@ export function createPools({ store, clock, ids, correlation, jira }: Deps): Poo
   return {
     load: async (id) => (await find(id))?.pool,
     find,
+    loadMany,
     loadAll,
     list,
     fetchMembers,

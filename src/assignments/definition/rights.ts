@@ -1,7 +1,6 @@
 import { refused } from '../../base/shared/answer';
 import type { AccountId } from '../../base/shared/brand';
 import { lazily, lazilyFor } from '../../base/shared/lazily';
-import { inParallel } from '../../base/shared/parallel';
 import type { Jira } from '../../clients/atlassian/jira/jira';
 import type { Pool } from '../schema/pool-schema';
 import type { Pools } from './pools';
@@ -29,8 +28,6 @@ export type RoutingRights = {
 
 export const NOT_SPACE_ADMIN = refused('Only an admin of the pool’s space, or a lead whom they named, can do this.');
 
-const MAX_CONCURRENT = 4;
-
 /** Calls Jira as the current user, so it works only in a resolver. */
 export function createRights(
   jira: Pick<Jira, 'isAdmin' | 'isProjectAdmin' | 'fetchAdministeredProjects'>,
@@ -43,8 +40,7 @@ export function createRights(
     if (!(await jira.isProjectAdmin())) return new Set();
     const listed = await pools.list();
     const routedSpaces = [...new Set(listed.flatMap(({ spaces }) => spaces))];
-    const isAdministered = await inParallel(MAX_CONCURRENT, routedSpaces, mayEditTable);
-    const administeredSpaces = routedSpaces.filter((_, index) => isAdministered[index]);
+    const administeredSpaces = (await isAdmin()) ? routedSpaces : await jira.fetchAdministeredProjects(routedSpaces);
     return new Set(
       listed.filter(({ spaces }) => spaces.some((id) => administeredSpaces.includes(id))).map(({ id }) => id),
     );

@@ -1,6 +1,7 @@
 import type { AccountId, Instant } from '../../base/shared/brand';
 import { DAY_MS } from '../../base/shared/durations';
 import { textKey } from '../../base/shared/names';
+import { inParallel } from '../../base/shared/parallel';
 import { type Calendar, loadWorkingTime, type WorkingTime } from '../../base/time/calendar';
 import { NEVER } from '../../base/time/instant';
 import { type Absence, longAbsencesIn } from '../../site/people/core/absence';
@@ -20,18 +21,26 @@ import type { Pools } from './pools';
  */
 
 type Deps = {
-  pools: Pick<Pools, 'load'>;
+  pools: Pick<Pools, 'load' | 'loadMany'>;
   schedules: Pick<Schedules, 'loadRota'>;
-  assignable: Pick<AssignabilityCheck, 'filterAssignable'>;
+  assignable: Pick<AssignabilityCheck, 'filterAssignable' | 'findUnassignable'>;
   profiles: Pick<Profiles, 'fetchActiveStatus'>;
   delegations: Pick<Delegations, 'loadAbsences'>;
 };
 
 export type Presence = Pick<Team['members'][number], 'id' | 'isActive' | 'isAway' | 'leave'>;
 
+/** `isIncomplete` means that the time ran out, so members count as assignable although Jira wasn't asked. */
+export type PreviewTeams = {
+  readonly teams: ReadonlyMap<string, (at: Instant) => Team>;
+  readonly isIncomplete?: true;
+};
+
 export type Teams = {
   /** Returns the pool, with today's settings, as a function of time. Returns undefined if the pool doesn't exist. */
   load(poolId: string, spaceKey: string): Promise<((at: Instant) => Team) | undefined>;
+  /** Like `load`, for a preview. Leaves out the pools that don't exist. */
+  loadForPreview(poolIds: readonly string[], spaceKey: string): Promise<PreviewTeams>;
   /** Looks up a person who isn't in a pool. */
   fetchPresence(id: AccountId, at: Instant): Promise<Presence>;
 };
@@ -44,6 +53,11 @@ type Facts = {
   readonly absences: ReadonlyMap<AccountId, readonly Absence[]>;
   readonly time: WorkingTime;
 };
+
+/** A pool with what Baton has stored about its members' time. */
+export type StoredFacts = Pick<Facts, 'pool' | 'rota' | 'absences'>;
+
+const POOLS_AT_ONCE = 10;
 
 /** Builds teams from pools, schedules, absences and Jira's data about people. */
 export function createTeams(deps: Deps): Teams {
@@ -63,12 +77,45 @@ export function createTeams(deps: Deps): Teams {
       return (at) => teamAt({ pool, rota, active, assignable, absences, time }, at);
     },
 
+    async loadForPreview(poolIds, spaceKey) {
+      const stored = await inParallel(POOLS_AT_ONCE, await pools.loadMany(poolIds), async (pool) => {
+        const [rota, absences] = await Promise.all([
+          schedules.loadRota(pool.id),
+          delegations.loadAbsences([...pool.members.map(({ id }) => id), pool.lead], pool.id),
+        ]);
+        return { pool, rota, absences };
+      });
+      return buildPreviewTeams(deps, stored, spaceKey);
+    },
+
     async fetchPresence(id, at) {
       const [active, absences] = await Promise.all([profiles.fetchActiveStatus([id]), delegations.loadAbsences([id])]);
       const [leave] = longAbsencesIn(absences.get(id), at);
       return { id, isActive: active.get(id) === true, isAway: absenceAt(absences.get(id), at) !== undefined, leave };
     },
   };
+}
+
+/** Asks Jira about the members of all pools together. A preview assigns no one, so it can do without some answers. */
+export async function buildPreviewTeams(
+  deps: Pick<Deps, 'profiles' | 'assignable'>,
+  stored: readonly StoredFacts[],
+  spaceKey: string,
+): Promise<PreviewTeams> {
+  const ids = stored.flatMap(({ pool }) => pool.members.map(({ id }) => id));
+  const active = await deps.profiles.fetchActiveStatus([...ids, ...stored.map(({ pool }) => pool.lead)]);
+  const { people: unassignable, isIncomplete } = await deps.assignable.findUnassignable(spaceKey, ids);
+  const assignable = new Set(ids.filter((id) => !unassignable.has(id)));
+  const time = await loadWorkingTime();
+  const teams = stored.map((facts) => {
+    let latest: { readonly at: Instant; readonly team: Team } | undefined;
+    function teamOfPoolAt(at: Instant): Team {
+      if (latest?.at !== at) latest = { at, team: teamAt({ ...facts, active, assignable, time }, at) };
+      return latest.team;
+    }
+    return [facts.pool.id, teamOfPoolAt] as const;
+  });
+  return { teams: new Map(teams), isIncomplete };
 }
 
 const absenceAt = (absences: readonly Absence[] | undefined, at: Instant): Absence | undefined =>

@@ -4,6 +4,7 @@ import { hasSubmissions, isCheckDue } from '../../base/ledger/stored-clicks';
 import type { EntityWrite, Ports } from '../../base/ports';
 import type { AccountId, Instant } from '../../base/shared/brand';
 import { describeError } from '../../base/shared/errors';
+import { inParallel } from '../../base/shared/parallel';
 import { err, ok, type Result } from '../../base/shared/result';
 import { loadWorkingTime } from '../../base/time/calendar';
 import { officeHoursIn, withoutWholeDays } from '../../base/time/office-hours';
@@ -64,6 +65,8 @@ export type ScheduleChanges = {
   /** Refreshes these pools, which also restores Slack user groups that were edited by hand. */
   refreshAll(poolIds: readonly string[]): Promise<void>;
 };
+
+const POOLS_AT_ONCE = 8;
 
 export function createScheduleChanges(deps: Deps): ScheduleChanges {
   const { store, clock, queue, log, ids, correlation, pools, delegations, profiles, membership } = deps;
@@ -188,9 +191,8 @@ export function createScheduleChanges(deps: Deps): ScheduleChanges {
       for (const id of poolIds) await refresh(id);
     },
     async refreshForPerson(person) {
-      for (const { id, members } of await pools.loadAll()) {
-        if (members.some((member) => member.id === person)) await refresh(id);
-      }
+      const ownPools = (await pools.loadAll()).filter(({ members }) => members.some(({ id }) => id === person));
+      await inParallel(POOLS_AT_ONCE, ownPools, ({ id }) => refresh(id));
     },
   };
 }

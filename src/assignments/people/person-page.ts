@@ -10,7 +10,7 @@ import { isOfferedTo, subjectOf } from '../core/assignment';
 import { namedIn } from '../core/person-references';
 import type { AssignmentServices } from '../services';
 
-const MAX_CONCURRENT = 4;
+const MAX_CONCURRENT = 10;
 /** Each listed work item costs a REST point. */
 const MAX_LISTED = 25;
 const LATEST_ENTRIES = 100;

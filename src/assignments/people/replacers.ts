@@ -1,7 +1,10 @@
 import { retryOnConflict } from '../../base/ledger/document';
+import { isTimeUp } from '../../base/ledger/time-left';
 import type { AccountId } from '../../base/shared/brand';
 import { SKIP_CACHE } from '../../base/shared/durations';
-import { inParallel } from '../../base/shared/parallel';
+import { OutOfTimeError } from '../../base/shared/errors';
+import { lazilyFor } from '../../base/shared/lazily';
+import { inChunks, inParallel } from '../../base/shared/parallel';
 import type { PlaceName, ReplacementObstacle } from '../../features/replacement/contract';
 import type { Replacement, Replacer } from '../../features/replacement/engine';
 import type { PlaceResult } from '../../features/replacement/kinds';
@@ -11,9 +14,10 @@ import { isMember, namedEntryOf, skillsToPassOn, withMember, withReplacedMember 
 import type { StoredPool } from '../definition/pools';
 import { MAX_MEMBERS } from '../schema/limits';
 import type { Pool, PoolDraft } from '../schema/pool-schema';
+import type { RoutedSpace } from '../schema/table-schema';
 import type { AssignmentServices } from '../services';
 
-const MAX_CONCURRENT = 4;
+const SPACES_AT_ONCE = 8;
 
 /** Whether the person is the lead, or a member who was added by name rather than through a group. */
 const namesPerson = (pool: Pool, person: AccountId): boolean =>
@@ -58,11 +62,23 @@ export function createAssignmentReplacers(services: AssignmentServices): readonl
     if (!isMember(pool, person) && staying.length >= MAX_MEMBERS) return 'full';
     const spaceIds = (await pools.list()).find(({ id }) => id === pool.id)?.spaces ?? [];
     const spaces = spaceIds.length === 0 ? [] : (await tables.loadSpaces()).filter(({ id }) => spaceIds.includes(id));
-    const found = await inParallel(MAX_CONCURRENT, spaces, ({ key }) =>
-      assignable.filterAssignable(key, [person], SKIP_CACHE),
-    );
-    return spaces.length === 0 || found.some((each) => each.has(person)) ? undefined : 'no-access';
+    return spaces.length === 0 || (await isAssignableInAny(spaces, person)) ? undefined : 'no-access';
   }
+
+  /** Throws if the time runs out, because the spaces that are left may have the answer. */
+  async function isAssignableInAny(spaces: readonly RoutedSpace[], person: AccountId): Promise<boolean> {
+    for (const [index, some] of inChunks(SPACES_AT_ONCE, spaces).entries()) {
+      if (index > 0 && isTimeUp(clock)) throw new OutOfTimeError();
+      const found = await inParallel(SPACES_AT_ONCE, some, ({ key }) => isAssignableIn(key, person));
+      if (found.includes(true)) return true;
+    }
+    return false;
+  }
+
+  /** Pools often share a space, so Jira is asked once in each invocation. */
+  const isAssignableIn = lazilyFor(async (spaceKey: string, person: AccountId) =>
+    (await assignable.filterAssignable(spaceKey, [person], SKIP_CACHE)).has(person),
+  );
 
   /** Returns false if someone else saved the pool first. */
   async function save({ pool, revision }: StoredPool, draft: PoolDraft, by: AccountId): Promise<boolean> {

@@ -1,18 +1,17 @@
+import { isAboutToEnd, isTimeUp } from '../../base/ledger/time-left';
 import { type Answer, answered, refused } from '../../base/shared/answer';
 import { type Instant, toAccountId } from '../../base/shared/brand';
 import { PermanentError } from '../../base/shared/errors';
 import { inParallel } from '../../base/shared/parallel';
-import { loadWorkingTime } from '../../base/time/calendar';
 import type { FoundWorkItem, Project } from '../../clients/atlassian/jira/routing';
 import { withApprovals } from '../../site/subjects/core/approval-fact';
 import { idOf } from '../../site/subjects/reading/field-value';
 import { workItemHistory } from '../../site/subjects/reading/work-item-history';
 import { type PastItem, poolsIn, replay } from '../core/back-test';
 import { approvalsTestedBy, compileMatcher, compileTable, type ItemFacts } from '../core/choose/match';
-import type { Team } from '../core/choose/team';
 import type { RoutingObstacle } from '../core/codes';
 import type { Rota } from '../core/on-call/rotation';
-import { teamAt } from '../definition/teams';
+import { buildPreviewTeams, type StoredFacts } from '../definition/teams';
 import { fieldsFor, toItemFacts, toReportedItem } from '../events/item';
 import type { Pool } from '../schema/pool-schema';
 import type { RoutedSpace, RoutingRule, TableDraft } from '../schema/table-schema';
@@ -20,12 +19,10 @@ import type { BackTestItem, BackTestView } from './contract';
 import type { SettingsDeps } from './deps';
 
 const MAX_TESTED = 200;
-const MAX_CONCURRENT = 2;
-const APPROVALS_AT_ONCE = 8;
-/** Stays below a resolver's time limit of 25 seconds. */
-export const TIME_LIMIT_MS = 20_000;
+const MAX_CONCURRENT = 10;
 const WEEK_MS = 7 * 86_400_000;
 
+const TOO_SLOW = refused('The test took too long. Try again, or turn off some rules in the draft.');
 const OBSTACLES: Partial<Record<RoutingObstacle, string>> = {
   unavailable: 'Everyone is busy or not available for a week',
   'lacks-skill': 'Nobody has the required skills',
@@ -49,8 +46,7 @@ export async function runBackTest(
   project: Project,
   { rules, statusMap }: TableDraft,
 ): Promise<Answer<BackTestView>> {
-  const deadline = deps.clock.now() + TIME_LIMIT_MS;
-  const isLate = (): boolean => deps.clock.now() > deadline;
+  const { clock } = deps;
   const [space, found] = await Promise.all([
     deps.tables.fetchSpaceFacts(project),
     fetchLatestItems(deps, project, rules),
@@ -59,20 +55,25 @@ export async function runBackTest(
     return refused(`To test rules, you need the “Browse projects” permission in ${project.key}.`);
   const table = { rules, matches: compileMatcher(rules), matchOf: compileTable(rules, space) };
   const tested = approvalsTestedBy(rules);
-  const items = await inParallel(APPROVALS_AT_ONCE, found, async (item) => {
-    const approvals = tested.length === 0 || isLate() ? [] : await deps.approvalFacts.on(item.id, tested);
-    return matchAtRoutingTime(item, approvals, { ...space, statusMap }, table);
+  const matched = await inParallel(MAX_CONCURRENT, found, async (item) => {
+    // Approvals take calls for each work item, so the older ones are left out if the time is up.
+    if (tested.length > 0 && isTimeUp(clock)) return [];
+    const approvals = tested.length === 0 ? [] : await deps.approvalFacts.on(item.id, tested);
+    return [matchAtRoutingTime(item, approvals, { ...space, statusMap }, table)];
   });
+  const items = matched.flat();
+  if (items.length === 0 && found.length > 0) return TOO_SLOW;
   const usedPools = [...new Set(items.flatMap(({ match }) => (match ? poolsIn(match) : [])))];
-  const teams = new Map(
-    await inParallel(MAX_CONCURRENT, usedPools, async (id) => [id, await loadTeam(deps, id, space.key)] as const),
+  const stored = await inParallel(MAX_CONCURRENT, await deps.pools.loadMany(usedPools), async (pool) =>
+    toTestFacts(pool, await deps.schedules.loadRota(pool.id)),
   );
+  const { teams, isIncomplete } = await buildPreviewTeams(deps, stored, space.key);
 
-  // Once the time is up, the replay gets no more teams, so that it ends quickly.
-  const outcomes = replay(inWeekBefore(items, deps.clock.now()), (pool, at) =>
-    isLate() ? undefined : teams.get(pool)?.(at),
+  // If the function is about to end, the replay gets no more teams, so that it ends quickly.
+  const outcomes = replay(inWeekBefore(items, clock.now()), (pool, at) =>
+    isAboutToEnd(clock) ? undefined : teams.get(pool)?.(at),
   );
-  if (isLate()) return refused('The test took too long. Try again, or turn off some rules in the draft.');
+  if (isAboutToEnd(clock)) return TOO_SLOW;
   const results = items.map(({ id, match, isHeld, shown }): BackTestItem => {
     const { to, obstacle } = outcomes.get(id) ?? {};
     const keepsAssignee = !match && !isHeld;
@@ -82,7 +83,7 @@ export async function runBackTest(
       obstacle: obstacle && (OBSTACLES[obstacle] ?? 'Nobody can take it'),
     };
   });
-  return answered(summarize(results, rules));
+  return answered({ ...summarize(results, rules), isIncomplete });
 }
 
 /**
@@ -162,38 +163,13 @@ function matchAtRoutingTime(
   };
 }
 
-async function loadTeam(
-  deps: SettingsDeps,
-  poolId: string,
-  spaceKey: string,
-): Promise<((at: Instant) => Team) | undefined> {
-  const stored = await deps.pools.load(poolId);
-  return stored && buildTestTeam(deps, stored, await deps.schedules.loadRota(poolId), spaceKey);
-}
-
 /** Leaves out absences. They say nothing about the rules, and the result would reveal them to the space's admins. */
-export async function buildTestTeam(
-  deps: SettingsDeps,
-  stored: Pool,
-  rota: Rota | undefined,
-  spaceKey: string,
-): Promise<(at: Instant) => Team> {
-  const ids = stored.members.map(({ id }) => id);
+export function toTestFacts(stored: Pool, rota: Rota | undefined): StoredFacts {
   // Working time is computed once per calendar object, so let people with the same hours share one object.
   const calendars = new Map(stored.people.map(({ hours }) => [JSON.stringify(hours), hours]));
   const people = stored.people.map((each) => ({ ...each, hours: calendars.get(JSON.stringify(each.hours)) }));
-  const pool = { ...stored, people, members: ids.map((id) => ({ id, joinedAt: 0 })) };
-  const [active, assignable, time] = await Promise.all([
-    deps.profiles.fetchActiveStatus(ids),
-    deps.assignable.filterAssignable(spaceKey, ids),
-    loadWorkingTime(),
-  ]);
-  let latest: { readonly at: Instant; readonly team: Team } | undefined;
-  return (at) => {
-    if (latest?.at !== at)
-      latest = { at, team: teamAt({ pool, rota, active, assignable, time, absences: new Map() }, at) };
-    return latest.team;
-  };
+  const members = stored.members.map(({ id }) => ({ id, joinedAt: 0 }));
+  return { pool: { ...stored, people, members }, rota, absences: new Map() };
 }
 
 function summarize(results: readonly BackTestItem[], rules: readonly RoutingRule[]): BackTestView {

@@ -93,6 +93,8 @@ export type BackTestView = {
   changes: readonly BackTestItem[];
   /** Work items per rule, by index. */
   matches: readonly number[];
+  /** The time ran out, so the result may name people who can't be assigned in the space. */
+  isIncomplete?: true;
 };
 
 /** `since` is the earliest day in the last 30 when a rule applied, as `YYYY-MM-DD` in UTC. */

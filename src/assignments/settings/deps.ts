@@ -27,6 +27,7 @@ export type SettingsDeps = Pick<Ports, 'store' | 'clock' | 'ids' | 'isLicensed'>
   jira: Pick<
     Jira,
     | 'fetchProject'
+    | 'fetchProjectsById'
     | 'fetchStatuses'
     | 'fetchFields'
     | 'fetchQueryErrors'

@@ -1,6 +1,7 @@
 import type { AccountId } from '../../base/shared/brand';
 import { checkEach, type DefinitionFaults, faultIf } from '../../base/shared/faults';
 import { isSameName, normalizeText } from '../../base/shared/names';
+import { alongside } from '../../base/shared/parallel';
 import { err, ok, type Result } from '../../base/shared/result';
 import { loadWorkingTime } from '../../base/time/calendar';
 import type { Project } from '../../clients/atlassian/jira/routing';
@@ -56,14 +57,12 @@ export async function checkPoolInJira(
   const { existing, occasion } = check;
   const parsed = parsePoolDraft(input, await loadWorkingTime());
   if (!parsed.ok) return parsed;
-  const additionFaults = await checkAdditions(deps, parsed.value, check);
-  if (additionFaults.length > 0) return err(additionFaults);
   const { name, lead, people } = parsed.value;
-  const [members, listed, active] = await Promise.all([
-    pools.fetchMembers(parsed.value),
-    pools.list(),
-    profiles.fetchActiveStatus([lead, ...people.map(({ id }) => id)], maxCacheAgeMs(occasion)),
-  ]);
+  const fetchingActive = profiles.fetchActiveStatus([lead, ...people.map(({ id }) => id)], maxCacheAgeMs(occasion));
+  const additionFaults = await alongside(checkAdditions(deps, parsed.value, check), fetchingActive);
+  if (additionFaults.length > 0) return err(additionFaults);
+
+  const [members, listed, active] = await Promise.all([pools.fetchMembers(parsed.value), pools.list(), fetchingActive]);
   // A member who was deactivated after joining must not block other changes to the pool.
   const isMember = (id: AccountId): boolean => existing?.members.some((each) => each.id === id) === true;
   const faults = [

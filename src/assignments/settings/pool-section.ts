@@ -1,7 +1,6 @@
 import * as z from 'zod/mini';
 import { type Answer, answered, refused, refusedFor } from '../../base/shared/answer';
 import { isSameName } from '../../base/shared/names';
-import { inParallel } from '../../base/shared/parallel';
 import { parseOrThrow } from '../../base/shared/parse';
 import type { References } from '../../features/site-file/references';
 import type { Section } from '../../features/site-file/section';
@@ -9,7 +8,7 @@ import type { SwitchPosition } from '../core/codes';
 import { type PoolDraft, poolDraft } from '../schema/pool-schema';
 import type { SettingsDeps } from './deps';
 import type { PoolCalls } from './pools';
-import { ifTurnedOn, MAX_CONCURRENT, POOL, POSITION_TEXTS, switchShape } from './site-file';
+import { ifTurnedOn, POOL, POSITION_TEXTS, switchShape } from './site-file';
 import type { SwitchCalls } from './switches';
 import { HIDDEN, spaceName } from './tables';
 
@@ -49,13 +48,16 @@ export const poolSection = (
 
   async items() {
     const positions = new Map((await pools.list()).map(({ id, position }) => [id, position]));
-    const fetchSpaceKey = async (id: string) =>
-      ((await jira.fetchProject(id)) ?? (await tables.loadSpace(id)))?.key ?? id;
-    return inParallel(MAX_CONCURRENT, await pools.loadAll(), async (pool) => ({
+    const all = await pools.loadAll();
+    const ownerIds = [...new Set(all.flatMap(({ space }) => space ?? []))];
+    // A space that Baton can't open any more may still have its key in a stored row.
+    const owners =
+      ownerIds.length === 0 ? [] : [...(await jira.fetchProjectsById(ownerIds)), ...(await tables.loadSpaces())];
+    return all.map((pool) => ({
       name: pool.name,
       value: {
         ...contentOf(pool),
-        space: pool.space && (await fetchSpaceKey(pool.space)),
+        space: pool.space && (owners.find(({ id }) => id === pool.space)?.key ?? pool.space),
         position: positions.get(pool.id) ?? 'on',
       },
     }));

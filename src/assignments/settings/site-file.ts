@@ -11,7 +11,7 @@ import { POSITIONS, type SwitchPosition } from '../core/codes';
 export const POOL = 'pool';
 export const SCHEDULE = 'schedule';
 export const SHIFTS = 'shifts';
-export const MAX_CONCURRENT = 4;
+export const MAX_CONCURRENT = 10;
 export const POSITION_TEXTS: Record<SwitchPosition, string> = {
   on: 'turned on',
   shadow: 'in shadow mode',

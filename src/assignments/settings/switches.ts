@@ -11,6 +11,8 @@ const id = z.string().check(z.regex(/^[\w-]{1,64}$/, 'must be an ID'));
 const target = z.object({ kind: z.enum(['space', 'pool']), id });
 const switchInput = z.object({ id, position: z.enum(POSITIONS) });
 
+const MAX_CONCURRENT = 10;
+
 /** The calls for Switches, where a Jira admin sets routing to on, off, or shadow mode for each space and pool. */
 export function createSwitchCalls(deps: SwitchDeps) {
   const { pools, tables, assignments } = deps;
@@ -57,8 +59,8 @@ export function createSwitchCalls(deps: SwitchDeps) {
         if (!(await pools.setSwitch(pool, position, accountId)))
           return refused('This pool was archived. Reload the page.');
         await assignments.queueReview({ pool });
-        for (const space of await findSpacesToReview(deps, pool, position === 'on'))
-          await assignments.queueReview({ space });
+        const spaces = await findSpacesToReview(deps, pool, position === 'on');
+        await inParallel(MAX_CONCURRENT, spaces, (space) => assignments.queueReview({ space }));
         return answered(null);
       },
     }),
@@ -78,7 +80,7 @@ async function findSpacesToReview(
 ): Promise<readonly string[]> {
   const spaceIds = (await pools.list()).find((each) => each.id === pool)?.spaces ?? [];
   if (isOn) return spaceIds;
-  const found = await inParallel(1, spaceIds, async (spaceId) => {
+  const found = await inParallel(MAX_CONCURRENT, spaceIds, async (spaceId) => {
     const space = await tables.loadSpace(spaceId);
     const saved = space && (await tables.loadVersion(spaceId, space.tableVersion));
     return saved?.table.rules.some(({ notYet }) => notYet) ? [spaceId] : [];

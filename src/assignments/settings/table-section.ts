@@ -1,14 +1,18 @@
 import * as z from 'zod/mini';
+import { isTimeUp } from '../../base/ledger/time-left';
+import type { Clock } from '../../base/ports';
 import { type Answer, answered, refusedFor } from '../../base/shared/answer';
+import { lazily } from '../../base/shared/lazily';
 import { isSameName } from '../../base/shared/names';
 import { inParallel } from '../../base/shared/parallel';
 import { parseOrThrow } from '../../base/shared/parse';
 import type { ApprovalFacts } from '../../features/approval-facts';
 import type { ItemName } from '../../features/site-file/file-schema';
-import { isImportedEarlier, type Section, unwrapAnswer } from '../../features/site-file/section';
+import { isImportedEarlier, type Section } from '../../features/site-file/section';
 import type { Vocabulary } from '../../site/subjects/conditions/vocabulary';
 import { definitionsIn, mapDefinitions } from '../../site/subjects/core/approval-fact';
 import { idsNamed, withoutIds } from '../../site/subjects/core/naming';
+import type { PinnedJira } from '../../site/subjects/reading/language';
 import { mapRuleIds } from '../core/choose/match';
 import { withoutSkillIds } from '../core/choose/skills';
 import { isUsableIn } from '../core/choose/usable';
@@ -17,39 +21,37 @@ import { positionOf } from '../core/switches';
 import { parseTableDraft } from '../definition/check/drafts';
 import { fieldUsageOf } from '../definition/check/references';
 import type { Pools } from '../definition/pools';
-import { type TableDraft, tableDraft } from '../schema/table-schema';
+import type { Tables } from '../definition/tables';
+import { type RoutedSpace, type TableDraft, tableDraft } from '../schema/table-schema';
 import type { Schedules } from '../store/schedules';
 import type { SettingsCaller } from './deps';
 import { ifTurnedOn, MAX_CONCURRENT, POOL, POSITION_TEXTS, SCHEDULE, SHIFTS, switchShape } from './site-file';
-import type { TableCalls } from './tables';
+import { refreshUnlessDown, type TableCalls } from './tables';
 
 /** Exports and imports routing rules. `site-file.ts` explains the terms. */
 
-type Deps = { pools: Pools; schedules: Schedules; approvalFacts: ApprovalFacts };
+type Deps = {
+  clock: Clock;
+  jira: Pick<PinnedJira, 'fetchProjectsById' | 'fetchStatuses' | 'fetchFieldValues' | 'pinnedLanguage'>;
+  pools: Pools;
+  tables: Tables;
+  schedules: Schedules;
+  approvalFacts: ApprovalFacts;
+};
+type Named = { readonly id: string; readonly name: string };
 const DEFINITION = 'definition';
 
 const exportedTable = z.extend(tableDraft, switchShape);
 
 /** Each item is named after its space's key, and refers to pools, statuses and approvals by name instead of by ID. */
 export const tableSection = (
-  { pools, schedules, approvalFacts }: Deps,
+  { clock, jira, pools, tables, schedules, approvalFacts }: Deps,
   vocabulary: Vocabulary,
   calls: TableCalls,
 ): Section => ({
   kind: 'routing',
 
-  async items(caller) {
-    const listed = await pools.list();
-    return inParallel(MAX_CONCURRENT, unwrapAnswer(await calls['routing/spaces'](caller, {})), async ({ id }) => {
-      const { space, table, statuses } = unwrapAnswer(await calls['routing/get'](caller, { space: id }));
-      const definitions = await approvalFacts.find(table.rules.flatMap(({ when }) => definitionsIn(when)));
-      const referable = { pool: listed, status: statuses, definition: definitions };
-      const tableWithNames = translate(table, (kind, key) =>
-        referable[kind].filter((each) => each.id === key).map(({ name }) => name),
-      );
-      return { name: space.key, value: { ...tableWithNames, position: positionOf(space) } };
-    });
-  },
+  items: () => exportTables({ clock, jira, pools, tables, approvalFacts }),
 
   async plan({ name: space, value }, { caller, references, earlier }) {
     const { position: positionInFile, ...tableWithNames } = await references.resolvePeopleAndFields(
@@ -101,6 +103,46 @@ export const tableSection = (
     return answered({ present, wanted: { ...table.value, position }, notes, turnsOn, save });
   },
 });
+
+/**
+ * Statuses and renamed values take calls for each space. Once the time is up, statuses come from the site's list, and
+ * values keep the names that the daily check has stored.
+ */
+async function exportTables({
+  clock,
+  jira,
+  pools,
+  tables,
+  approvalFacts,
+}: Omit<Deps, 'schedules'>): ReturnType<Section['items']> {
+  const [listed, spaces] = await Promise.all([pools.list(), tables.loadSpaces()]);
+  const [projects, saved] = await Promise.all([
+    jira.fetchProjectsById(spaces.map(({ id }) => id)),
+    inParallel(MAX_CONCURRENT, spaces, async (space) => {
+      const { table } = await tables.loadVersion(space.id, space.tableVersion);
+      const definitions = await approvalFacts.find(table.rules.flatMap(({ when }) => definitionsIn(when)));
+      return { space, table, definitions };
+    }),
+  ]);
+  const fetchSiteStatuses = lazily(async () =>
+    jira.fetchFieldValues('status', (await jira.pinnedLanguage()) ?? 'en-US'),
+  );
+
+  async function fetchStatuses({ id }: RoutedSpace, { statusMap }: TableDraft): Promise<readonly Named[]> {
+    if (Object.keys(statusMap).length === 0) return [];
+    return isTimeUp(clock) ? fetchSiteStatuses() : jira.fetchStatuses(id);
+  }
+
+  return inParallel(MAX_CONCURRENT, saved, async ({ space, table, definitions }) => {
+    const referable = { pool: listed, status: await fetchStatuses(space, table), definition: definitions };
+    const renamed = isTimeUp(clock) ? undefined : await refreshUnlessDown(tables, space);
+    const tableWithNames = translate({ ...table, rules: renamed ?? table.rules }, (kind, key) =>
+      referable[kind].filter((each) => each.id === key).map(({ name }) => name),
+    );
+    const { key } = projects.find(({ id }) => id === space.id) ?? space;
+    return { name: key, value: { ...tableWithNames, position: positionOf(space) } };
+  });
+}
 
 /** `version` is that of the space's current rules, or 0 if it has none. */
 type TableImport = { space: string; version: number; table: TableDraft; position: SwitchPosition };

@@ -126,22 +126,25 @@ export function createTableAccess(deps: SettingsDeps) {
     const proposedStatusMap = proposeStatusMap(project, statuses);
     if (shown === 0) return answered({ space, statuses, proposedStatusMap, table: { rules: [], statusMap: {} } });
     const saved = await tables.loadVersion(id, shown);
-    const renamed = stored && shown === stored.tableVersion ? await refreshUnlessDown(stored) : undefined;
+    const renamed = stored && shown === stored.tableVersion ? await refreshUnlessDown(tables, stored) : undefined;
     const table = { ...saved.table, rules: renamed ?? saved.table.rules };
     return answered({ space, statuses, proposedStatusMap, table, saved: toVersionView(saved) });
   }
 
-  /** Returns the rules with the present names of their list values, or undefined if Jira doesn't respond. */
-  async function refreshUnlessDown(space: RoutedSpace): Promise<readonly RoutingRule[] | undefined> {
-    try {
-      return await tables.refreshValues(space);
-    } catch (error) {
-      if (error instanceof TransientError) return undefined;
-      throw error;
-    }
-  }
-
   return { asSpaceAdmin, checkTable, loadView };
+}
+
+/** Returns the rules with the present names of their list values, or undefined if Jira doesn't respond. */
+export async function refreshUnlessDown(
+  tables: SettingsDeps['tables'],
+  space: RoutedSpace,
+): Promise<readonly RoutingRule[] | undefined> {
+  try {
+    return await tables.refreshValues(space);
+  } catch (error) {
+    if (error instanceof TransientError) return undefined;
+    throw error;
+  }
 }
 
 /** The calls for the editor of a space's routing rules. */

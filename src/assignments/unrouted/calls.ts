@@ -57,12 +57,15 @@ export function createUnroutedCalls(deps: Deps) {
   }
 
   /** Refuses callers who may not route in the scope, spaces in which routing isn't on, and sites without a license. */
-  async function findRoutable(input: Scope, caller: SettingsCaller): Promise<Result<RoutableWork, typeof NOT_ALLOWED>> {
+  async function findRoutable(
+    input: Scope & { ids?: readonly string[] },
+    caller: SettingsCaller,
+  ): Promise<Result<RoutableWork, typeof NOT_ALLOWED>> {
     const [space] = await loadSpaces(input);
     if (space === undefined || !(await hasRight('mayEditPool', caller, input))) return err(NOT_ALLOWED);
     if (positionOf(space) !== 'on') return err(NOT_ON);
     if (!(await isLicensed())) return err(NO_LICENSE);
-    const { found, isCut } = await findUnrouted(deps, space, { pool: input.pool, limit: MAX_BATCH });
+    const { found, isCut } = await findUnrouted(deps, space, { pool: input.pool, only: input.ids, limit: MAX_BATCH });
     const routable = found.filter(({ reason }) => reason === 'routable');
     return ok({ space, items: routable.slice(0, MAX_BATCH), isCut: isCut || routable.length > MAX_BATCH });
   }
@@ -105,7 +108,7 @@ export function createUnroutedCalls(deps: Deps) {
         const routable = await findRoutable(input, caller);
         if (!routable.ok) return routable.error;
         const { space, items, isCut } = routable.value;
-        return answered({ items: await previewRouting(deps, space, items), isCut });
+        return answered({ ...(await previewRouting(deps, space, items)), isCut });
       },
     }),
 
@@ -117,7 +120,7 @@ export function createUnroutedCalls(deps: Deps) {
         const routable = await findRoutable(input, caller);
         if (!routable.ok) return routable.error;
         const { space, items } = routable.value;
-        const confirmed = items.map(({ workItem }) => workItem.id).filter((id) => input.ids.includes(id));
+        const confirmed = items.map(({ workItem }) => workItem.id);
         if (confirmed.length === 0) return refused('These work items no longer need routing.');
         if (!(await batches.start(space.id, confirmed, caller.accountId))) return STILL_RUNNING;
         return answered((await batches.loadView(space.id)) ?? null);

@@ -43,7 +43,12 @@ export type UnroutedItem = {
 };
 
 /** The most urgent work items come first. */
-export type UnroutedPreview = { items: readonly UnroutedItem[]; isCut: boolean };
+export type UnroutedPreview = {
+  items: readonly UnroutedItem[];
+  isCut: boolean;
+  /** The time ran out, so the result may name people who can't be assigned in the space. */
+  isIncomplete?: true;
+};
 
 /** Work in one space that a "not yet" `rule` holds back or, without one, that Baton can't open. */
 export type HeldBackView = { space: string; rule?: string; count: number; since: number; isCut: boolean };

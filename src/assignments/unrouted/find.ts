@@ -1,3 +1,4 @@
+import { isTimeUp } from '../../base/ledger/time-left';
 import { PermanentError } from '../../base/shared/errors';
 import { inParallel } from '../../base/shared/parallel';
 import type { FoundWorkItems, WorkItemSearch } from '../../clients/atlassian/jira/routing';
@@ -12,7 +13,7 @@ import type { RoutedSpace, RoutingRule } from '../schema/table-schema';
 import type { SettingsDeps } from '../settings/deps';
 import type { AssignmentQueries } from '../store/store';
 
-export type FindDeps = Pick<SettingsDeps, 'jira' | 'tables' | 'pools' | 'approvalFacts'> & {
+export type FindDeps = Pick<SettingsDeps, 'clock' | 'jira' | 'tables' | 'pools' | 'approvalFacts'> & {
   queries: Pick<AssignmentQueries, 'loadMany'>;
 };
 
@@ -29,6 +30,8 @@ export type UnroutedWorkItem = {
 type UnroutedQuery = {
   /** Excludes work that the rules route to other pools. */
   readonly pool?: string;
+  /** Excludes all work items but those with these IDs. */
+  readonly only?: readonly string[];
   /** The limit of each search. Every result costs a REST point. */
   readonly limit: number;
   /** For a count in the background, where there is no viewer. */
@@ -40,13 +43,13 @@ type UnroutedQuery = {
  * waiting work can't hide the work that Baton has never routed.
  */
 const SEARCHES = ['batonWork is EMPTY', 'batonWork = unassigned'];
-const MAX_CONCURRENT = 8;
+const MAX_CONCURRENT = 10;
 
 /** Finds open, unassigned work that Baton isn't routing. Includes only what the viewer can open. */
 export async function findUnrouted(
   deps: FindDeps,
   space: RoutedSpace,
-  { pool, limit, isForApp }: UnroutedQuery,
+  { pool, only, limit, isForApp }: UnroutedQuery,
 ): Promise<{ readonly found: readonly UnroutedWorkItem[]; readonly isCut: boolean }> {
   const [published, pools] = await Promise.all([deps.tables.loadRules(space), deps.pools.list()]);
   const rules = applySwitches(published, { space: positionOf(space), pools });
@@ -57,7 +60,8 @@ export async function findUnrouted(
   const fields = fieldsFor(space, rules);
   const page = { fields, limit, as: isForApp ? undefined : ('asUser' as const) };
   const pages = await Promise.all(SEARCHES.map((clause) => search(deps, space, clause, page)));
-  const workItems = [...new Map(pages.flatMap(({ items }) => items.map((item) => [item.id, item]))).values()];
+  const results = [...new Map(pages.flatMap(({ items }) => items.map((item) => [item.id, item]))).values()];
+  const workItems = results.filter(({ id }) => only === undefined || only.includes(id));
   const stored = await deps.queries.loadMany(workItems.map(({ id }) => assignmentId(id)));
   const assignmentsByItem = new Map(stored.map(({ state }) => [state.item.id, state]));
 
@@ -80,11 +84,16 @@ export async function findUnrouted(
     ];
   }
 
+  // Approvals take calls for each work item, so the less urgent ones are left out if the time is up.
+  const classified = await inParallel(MAX_CONCURRENT, workItems, async (workItem) =>
+    testedApprovals.length > 0 && isTimeUp(deps.clock) ? undefined : classify(workItem),
+  );
+
   return {
-    found: (await inParallel(MAX_CONCURRENT, workItems, classify))
-      .flat()
+    found: classified
+      .flatMap((each) => each ?? [])
       .sort((a, b) => a.place - b.place || Number(a.workItem.id) - Number(b.workItem.id)),
-    isCut: pages.some(({ cursor }) => cursor !== undefined),
+    isCut: classified.includes(undefined) || pages.some(({ cursor }) => cursor !== undefined),
   };
 }
 

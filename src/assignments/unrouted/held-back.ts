@@ -12,7 +12,7 @@ type Deps = {
   queries: Pick<AssignmentQueries, 'scanWaiting' | 'scanOutOfSight' | 'scanNotYet'>;
 };
 
-const MAX_CONCURRENT = 4;
+const MAX_CONCURRENT = 10;
 
 export const createHeldBackCall = ({ pools, queries }: Deps) => ({
   /** Counts for Health the work that may need an assignee, but that Baton can ask no one about. It names no work item. */

@@ -1,6 +1,5 @@
 import type { Ports } from '../../base/ports';
 import type { Instant } from '../../base/shared/brand';
-import { inParallel } from '../../base/shared/parallel';
 import { NEVER } from '../../base/time/instant';
 import { idOf } from '../../site/subjects/reading/field-value';
 import { poolsIn, replay } from '../core/back-test';
@@ -10,12 +9,11 @@ import type { Teams } from '../definition/teams';
 import { toReportedItem } from '../events/item';
 import type { RoutedSpace } from '../schema/table-schema';
 import { loadWorkers } from '../store/workers';
-import type { UnroutedItem } from './contract';
+import type { UnroutedItem, UnroutedPreview } from './contract';
 import type { UnroutedWorkItem } from './find';
 
-export type PreviewDeps = Pick<Ports, 'store' | 'clock'> & { teams: Pick<Teams, 'load'> };
+export type PreviewDeps = Pick<Ports, 'store' | 'clock'> & { teams: Pick<Teams, 'loadForPreview'> };
 
-const MAX_CONCURRENT = 2;
 const NOT_YET = 'Waits, because its rule says “not yet”';
 const OBSTACLES: Partial<Record<RoutingObstacle, string>> = {
   unavailable: 'Waits until someone is available',
@@ -28,11 +26,11 @@ export async function previewRouting(
   { store, clock, teams }: PreviewDeps,
   space: RoutedSpace,
   found: readonly UnroutedWorkItem[],
-): Promise<readonly UnroutedItem[]> {
+): Promise<Omit<UnroutedPreview, 'isCut'>> {
   const at = clock.now();
   const poolIds = [...new Set(found.flatMap(({ match }) => (match ? poolsIn(match) : [])))];
-  const loaded = await inParallel(MAX_CONCURRENT, poolIds, (id) => teams.load(id, space.key));
-  const workingTeams = loaded.flatMap((teamAt) => (teamAt ? [teamAtNextWorkingTime(teamAt, at)] : []));
+  const { teams: loaded, isIncomplete } = await teams.loadForPreview(poolIds, space.key);
+  const workingTeams = [...loaded.values()].map((teamAt) => teamAtNextWorkingTime(teamAt, at));
   const workers = await loadWorkers(
     store,
     workingTeams.flatMap(({ members }) => members.map(({ id }) => id)),
@@ -43,13 +41,14 @@ export async function previewRouting(
   );
   const outcomes = replay(items, (pool) => workingTeams.find(({ id }) => id === pool), workers);
 
-  return found.map(({ workItem, match }) => {
+  const shown = found.map(({ workItem, match }): UnroutedItem => {
     const { id, key, title } = toReportedItem(workItem, space);
     const { to, obstacle } = outcomes.get(id) ?? {};
     const url = new URL(`/browse/${key}`, space.siteUrl).href;
     if (match === undefined) return { id, key, title, url, to, obstacle: NOT_YET };
     return { id, key, title, url, to, obstacle: obstacle && (OBSTACLES[obstacle] ?? 'Nobody can take it') };
   });
+  return { items: shown, isIncomplete };
 }
 
 /** The pool as it is now or, if no one is at work, when its next shift begins. */

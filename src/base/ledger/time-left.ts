@@ -42,6 +42,10 @@ export function throwIfTimeUp(clock: Clock): void {
   if (isTimeUp(clock)) throw new OutOfTimeError();
 }
 
+/** Whether work that needs no calls, and can't be left for later, has to be given up so that the function can answer. */
+export const isAboutToEnd = (clock: Clock): boolean =>
+  clock.now() >= earliest(clock, ({ endsAt }) => endsAt - STORE_MS);
+
 /**
  * How long a call to Jira or Confluence may take, up to `longestMs`. Undefined if it is too late to send it. If a call
  * that must not be repeated were cut short, no one could tell whether it arrived, so it gets all of its time or none.

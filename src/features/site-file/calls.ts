@@ -53,9 +53,12 @@ export function createSiteFileCalls(
       access: 'admin',
       async run(_input, caller) {
         const items: SiteItem[] = [];
-        for (const { kind, items: loadItems } of await loadSections())
-          items.push(...(await loadItems(caller)).map((item) => ({ kind, ...item })));
-        const json = `${JSON.stringify({ ...FILE_MARK, items: await addReferenceNames(deps, items) }, null, 2)}\n`;
+        for (const { kind, items: loadItems } of await loadSections()) {
+          // Names are added at once, so that a later section knows how much time it really has.
+          const loaded = (await loadItems(caller)).map((item) => ({ kind, ...item }));
+          items.push(...(await addReferenceNames(deps, loaded)));
+        }
+        const json = `${JSON.stringify({ ...FILE_MARK, items }, null, 2)}\n`;
         if (items.length > MAX_ITEMS || Buffer.byteLength(json) > MAX_FILE_BYTES) return TOO_LARGE;
         await logChange(deps, caller.accountId, [{ what: 'Setup exported', after: `${items.length} items` }]);
         return answered({ fileName: 'site.baton.json', json });

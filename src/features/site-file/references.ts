@@ -3,6 +3,7 @@ import { type AccountId, toAccountId } from '../../base/shared/brand';
 import { SKIP_CACHE } from '../../base/shared/durations';
 import { NotConnectedError, PermanentError } from '../../base/shared/errors';
 import { CONNECT_CONFLUENCE } from '../../base/shared/known-states';
+import { lazilyFor } from '../../base/shared/lazily';
 import { isSameName } from '../../base/shared/names';
 import { inParallel } from '../../base/shared/parallel';
 import type { Confluence } from '../../clients/atlassian/confluence/confluence';
@@ -65,7 +66,7 @@ export type References = {
   listChannelsTurnedOn(deliveries: readonly (Delivery | undefined)[]): Promise<readonly string[]>;
 };
 
-const MAX_CONCURRENT = 4;
+const MAX_CONCURRENT = 10;
 /** Matches a custom field ID that is a whole JSON string, with or without `field:`. These IDs differ between sites. */
 const CUSTOM_FIELD = /(?<="(?:field:)?)customfield_\d+(?=")/g;
 /** Matches the code that replaced a closed account's ID. */
@@ -100,6 +101,13 @@ export function createReferences(deps: ReferenceDeps, { names = {} }: SiteItem):
   const missing: MissingReference[] = [];
   const notes: string[] = [];
   const nameOf = (id: string): string => names[id] ?? id;
+
+  // The steps of a definition often name the same groups and roles.
+  const findGroups = lazilyFor((name: string) => jira.findGroups(name));
+  const fetchRoles = lazilyFor(async (project: string | undefined) => {
+    const key = project ?? (await jira.findProjects(''))[0]?.key;
+    return key === undefined ? [] : jira.fetchProjectRoles(key);
+  });
 
   /** Finds a match by name. If several candidates share the name, the ID must match too. */
   function matchByName(kind: MissingReference['kind'], wanted: NamedRef, candidates: readonly NamedRef[]): NamedRef {
@@ -177,13 +185,9 @@ export function createReferences(deps: ReferenceDeps, { names = {} }: SiteItem):
       notes.push(...(warnings ?? []));
     },
     groups: (groups) =>
-      inParallel(MAX_CONCURRENT, groups, async (group) =>
-        matchByName('group', group, await jira.findGroups(group.name)),
-      ),
-    async role(role, project) {
-      const key = project ?? (await jira.findProjects(''))[0]?.key;
-      return matchByName('role', role, key === undefined ? [] : await jira.fetchProjectRoles(key));
-    },
+      inParallel(MAX_CONCURRENT, groups, async (group) => matchByName('group', group, await findGroups(group.name))),
+    role: async (role, project) => matchByName('role', role, await fetchRoles(project)),
+
     async findAbsentSpaces(projects, spaces) {
       const inJira = await inParallel(MAX_CONCURRENT, projects, (key) => jira.fetchProject(key));
       const inConfluence = spaces.length === 0 ? [] : await fetchConfluenceSpaces(spaces);

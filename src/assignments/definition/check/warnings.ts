@@ -1,7 +1,14 @@
+import { isTimeUp } from '../../../base/ledger/time-left';
 import type { Ports } from '../../../base/ports';
 import type { AccountId } from '../../../base/shared/brand';
 import { SKIP_CACHE } from '../../../base/shared/durations';
-import { describeError, PermanentError, TransientError, UnknownOutcomeError } from '../../../base/shared/errors';
+import {
+  describeError,
+  OutOfTimeError,
+  PermanentError,
+  TransientError,
+  UnknownOutcomeError,
+} from '../../../base/shared/errors';
 import { list, plural } from '../../../base/shared/format';
 import { lazilyFor } from '../../../base/shared/lazily';
 import { textKey } from '../../../base/shared/names';
@@ -64,8 +71,8 @@ const PERMISSIONS: Record<RoutingPermission, string> = {
   EDIT_ISSUES: '“Edit issues”',
 };
 const GAPS_WITHIN_MS = 28 * 86_400_000;
-/** The time limit for the checks. A resolver has 25 seconds, and the save still has to run afterward. */
-const CHECKS_MS = 10_000;
+/** If Baton can reach one of a pool's first members in Slack, it needn't look up the others. */
+const FIRST_MEMBERS = 5;
 const MAX_NAMED = 3;
 const INCOMPLETE = 'Baton couldn’t finish its checks in Jira and Slack. Check again in a few minutes.';
 
@@ -89,21 +96,36 @@ export function createWarnings(deps: Deps): RoutingWarnings {
     });
   }
 
-  async function checkAssignable(
+  async function isUnreachable(pool: PoolWithMembers): Promise<boolean> {
+    for (const active of [pool.active.slice(0, FIRST_MEMBERS), pool.active.slice(FIRST_MEMBERS)]) {
+      if (active.length === 0) continue;
+      throwIfTimeIsUp();
+      if ((await findUnlinked({ ...pool, active })).length < active.length) return false;
+    }
+    return true;
+  }
+
+  /** If the time runs out, this still warns of the people whom it has found. */
+  async function* assignableWarnings(
+    field: string,
     { key }: Space,
     { active }: PoolWithMembers,
     occasion: WarningOccasion,
-  ): Promise<Texts> {
-    const allowed = await assignable.filterAssignable(
+  ): AsyncGenerator<WarningList> {
+    throwIfTimeIsUp();
+    const { people, isIncomplete } = await assignable.findUnassignable(
       key,
       active.map(({ accountId }) => accountId),
       occasion === 'save' ? SKIP_CACHE : undefined,
     );
-    const others = active.filter(({ accountId }) => !allowed.has(accountId));
-    return textIf(
-      others.length > 0,
-      `${namesOf(others)} can’t be assigned in ${key}. Give them the “Assignable user” permission there, then save again.`,
-    );
+    const others = active.filter(({ accountId }) => people.has(accountId));
+    const text = `${namesOf(others)} can’t be assigned in ${key}. Give them the “Assignable user” permission there, then save again.`;
+    yield warningsOn(field, textIf(others.length > 0, text));
+    if (isIncomplete) throw new OutOfTimeError();
+  }
+
+  function throwIfTimeIsUp(): void {
+    if (isTimeUp(clock)) throw new OutOfTimeError();
   }
 
   async function checkDeactivated({ people, active }: PoolWithMembers): Promise<WarningList> {
@@ -122,6 +144,7 @@ export function createWarnings(deps: Deps): RoutingWarnings {
   ): AsyncGenerator<WarningList> {
     const pool = { ...draft, active: await fetchActiveProfiles(members) };
     yield await checkDeactivated(pool);
+    throwIfTimeIsUp();
     const unlinked = await findUnlinked(pool);
     yield warningsOn('people', textIf(unlinked.length > 0, slackText(namesOf(unlinked))));
     const spacesUsingPool = (await pools.list()).find(({ id }) => id === draft.id)?.spaces ?? [];
@@ -132,7 +155,8 @@ export function createWarnings(deps: Deps): RoutingWarnings {
         usesOf(rule).some(({ poolId }) => poolId === draft.id),
       );
       const skills = new Set(rules.flatMap((rule) => missingSkills(rule, pool, `the rule in ${space.key}`)));
-      yield warningsOn('people', [...skills, ...(await checkAssignable(space, pool, occasion))]);
+      yield warningsOn('people', [...skills]);
+      yield* assignableWarnings('people', space, pool, occasion);
     }
   }
 
@@ -180,22 +204,21 @@ export function createWarnings(deps: Deps): RoutingWarnings {
 
   const listedPools = lazilyFor(pools.list);
 
-  async function checkMembers(space: Space, pool: PoolWithMembers & Pool, occasion: WarningOccasion): Promise<Texts> {
+  async function checkMembers(pool: PoolWithMembers & Pool): Promise<Texts> {
     if (pool.active.length === 0)
       return [`${pool.name} has no active members. Add people to it, or choose another pool.`];
-    const isUnreachable = (await findUnlinked(pool)).length === pool.active.length;
     const position = poolPosition(await listedPools(), pool.id);
     return [
       ...textIf(
         position !== 'on',
         `${pool.name} is ${position === 'off' ? 'turned off' : 'in shadow mode'} and gets no new work. A Jira admin can turn it on under Site settings, in Switches.`,
       ),
-      ...textIf(isUnreachable, slackText(`any member of ${pool.name}`)),
-      ...(await checkAssignable(space, pool, occasion)),
+      ...textIf(await isUnreachable(pool), slackText(`any member of ${pool.name}`)),
     ];
   }
 
   async function checkGaps({ id, name }: Pool, reader: AccountId): Promise<Texts> {
+    throwIfTimeIsUp();
     const rota = await schedules.loadRota(id);
     if (rota === undefined) return [`${name} has no on-call schedule. Add a rotation, or choose people another way.`];
     const [gap] = rota.gaps(clock.now(), clock.now() + GAPS_WITHIN_MS);
@@ -207,6 +230,7 @@ export function createWarnings(deps: Deps): RoutingWarnings {
   }
 
   const loadPoolWithMembers = lazilyFor(async (id: string) => {
+    throwIfTimeIsUp();
     const pool = await pools.load(id);
     return pool && { ...pool, active: await fetchActiveProfiles(pool.members.map((each) => each.id)) };
   });
@@ -227,7 +251,9 @@ export function createWarnings(deps: Deps): RoutingWarnings {
         'Work items that match no other rule aren’t routed. Turn this rule on to route them.',
       ),
     );
+    throwIfTimeIsUp();
     yield await checkSpace(space, table);
+    throwIfTimeIsUp();
     yield await checkValues(space, rules);
     const uses = rules.flatMap((rule, index) =>
       usesOf(rule).map((use) => ({ ...use, rule, field: `rules[${index}]` })),
@@ -241,7 +267,10 @@ export function createWarnings(deps: Deps): RoutingWarnings {
         ({ rule, property }) => rule.strategy === 'on-call' && property === 'pool',
       );
       yield warningsOn(`${use.field}.skills`, missingSkills(use.rule, pool, 'the rule'));
-      if (use === firstUse) yield warningsOn(`${use.field}.${use.property}`, await checkMembers(space, pool, occasion));
+      if (use === firstUse) {
+        yield warningsOn(`${use.field}.${use.property}`, await checkMembers(pool));
+        yield* assignableWarnings(`${use.field}.${use.property}`, space, pool, occasion);
+      }
       if (use === firstOnCallUse) {
         yield warningsOn(`${use.field}.strategy`, await checkGaps(pool, reader));
       }
@@ -249,21 +278,17 @@ export function createWarnings(deps: Deps): RoutingWarnings {
   }
 
   /**
-   * The checks yield their warnings in portions. If Jira or Slack is slow or fails, this keeps the warnings found so
-   * far, and adds one on `field` that says the checks are incomplete.
+   * The checks yield their warnings in portions. If the time is up, or Jira or Slack fails, this keeps the warnings
+   * found so far, and adds one on `field` that says the checks are incomplete.
    */
   async function collect(field: string, checks: AsyncGenerator<WarningList>): Promise<WarningList> {
-    const until = clock.now() + CHECKS_MS;
     const found: RoutingWarning[] = [];
     try {
-      for await (const warnings of checks) {
-        found.push(...warnings);
-        if (clock.now() > until) throw new TransientError('checks timed out');
-      }
+      for await (const warnings of checks) found.push(...warnings);
       return found;
     } catch (error) {
       if (![TransientError, PermanentError, UnknownOutcomeError].some((kind) => error instanceof kind)) throw error;
-      log.warn('routing-checks-incomplete', describeError(error));
+      if (!(error instanceof OutOfTimeError)) log.warn('routing-checks-incomplete', describeError(error));
       return [...found, { field, text: INCOMPLETE }];
     }
   }

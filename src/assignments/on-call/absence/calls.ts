@@ -4,6 +4,7 @@ import { type Answer, answered, refused } from '../../../base/shared/answer';
 import { type AccountId, toAccountId } from '../../../base/shared/brand';
 import { inParallel } from '../../../base/shared/parallel';
 import type { Jira } from '../../../clients/atlassian/jira/jira';
+import type { WorkItem } from '../../../clients/atlassian/jira/work-items';
 import { call } from '../../../features/call';
 import { subjectOf } from '../../core/assignment';
 import { overlap } from '../../core/on-call/spans';
@@ -22,20 +23,29 @@ type Deps = Pick<Ports, 'clock' | 'ids' | 'correlation'> & {
 };
 
 const MAX_LISTED_WORK = 20;
-const MAX_CONCURRENT = 4;
+const MAX_LISTED_IN_ALL = 100;
+const MAX_CONCURRENT = 8;
 
 /** The calls behind My settings that let a person hand over their work and shifts. */
 export function createLeaveCalls({ clock, ids, correlation, jira, changes, goingAway }: Deps) {
   const newCommand = () => ({ id: ids.next('cmd'), correlation });
 
-  async function toView(viewer: AccountId, duties: LeaveDuties): Promise<LeaveView> {
+  /** Asks Jira about the work of all pools together. What doesn't fit into that call is only counted. */
+  async function buildViews(viewer: AccountId): Promise<readonly LeaveView[]> {
+    const all = await goingAway.loadDuties(viewer);
+    // The pools take turns, so that each gets to list some of its work.
+    const ranked = all
+      .flatMap(({ work }) => work.slice(0, MAX_LISTED_WORK).map(({ item }, rank) => ({ id: item.id, rank })))
+      .sort((a, b) => a.rank - b.rank);
+    const wanted = ranked.slice(0, MAX_LISTED_IN_ALL).map(({ id }) => id);
+    const visible = await jira.fetchWorkItemsAsUser(wanted, ['summary']);
+    return inParallel(MAX_CONCURRENT, all, (duties) => toView(viewer, duties, visible));
+  }
+
+  async function toView(viewer: AccountId, duties: LeaveDuties, visible: readonly WorkItem[]): Promise<LeaveView> {
     const { pool, leave, work, shifts } = duties;
     const subjects = work.slice(0, MAX_LISTED_WORK).map(subjectOf);
-    const [visible, colleagues, { swaps }] = await Promise.all([
-      jira.fetchWorkItemsAsUser(
-        subjects.map(({ id }) => id),
-        ['summary'],
-      ),
+    const [colleagues, { swaps }] = await Promise.all([
       goingAway.findAvailableColleagues(duties),
       changes.load(pool.id),
     ]);
@@ -57,11 +67,7 @@ export function createLeaveCalls({ clock, ids, correlation, jira, changes, going
     'absence/duties': call({
       access: 'user',
       run: async (_input, { accountId }): Promise<Answer<readonly LeaveView[]>> =>
-        answered(
-          await inParallel(MAX_CONCURRENT, await goingAway.loadDuties(accountId), (duties) =>
-            toView(accountId, duties),
-          ),
-        ),
+        answered(await buildViews(accountId)),
     }),
 
     /** Offers the viewer's unstarted work to the pool, and returns a sentence describing the result. */

@@ -1,4 +1,5 @@
 import type { CommandId } from '../../../base/ledger/record';
+import { isTimeUp } from '../../../base/ledger/time-left';
 import type { Ports } from '../../../base/ports';
 import type { AccountId, Instant } from '../../../base/shared/brand';
 import { inParallel } from '../../../base/shared/parallel';
@@ -124,8 +125,8 @@ export function createLeaveHandOver({
     /** Offers the person's unstarted work to the pool. They keep each work item until a colleague accepts it. */
     async handOver(person: AccountId, pool: string, cause: CommandId): Promise<HandOverCounts> {
       const work = (await loadUnstartedWork(person)).filter(({ routing }) => routing?.pool === pool);
-      const results = await inParallel(MAX_CONCURRENT, work.slice(0, MAX_HANDED_OVER), (assignment) =>
-        handOverOne(person, assignment, cause),
+      const results = await inParallel(MAX_CONCURRENT, work.slice(0, MAX_HANDED_OVER), async (assignment) =>
+        isTimeUp(clock) ? false : handOverOne(person, assignment, cause),
       );
       const offered = results.filter(Boolean).length;
       return { offered, left: work.length - offered };
@@ -134,8 +135,9 @@ export function createLeaveHandOver({
     /** The members who are available from the first of the shifts to the last. */
     async findAvailableColleagues({ pool, shifts }: LeaveDuties): Promise<readonly AccountId[]> {
       const span = overallSpanOf(shifts);
+      if (span === undefined) return [];
       const crew = await changes.loadCrew(pool);
-      return span === undefined ? [] : availableAmong([...crew.members], crew, span);
+      return availableAmong([...crew.members], crew, span);
     },
 
     /** Asks a colleague to take all of the person's shifts in the absence, as one swap. */

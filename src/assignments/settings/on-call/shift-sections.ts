@@ -4,7 +4,6 @@ import { type Answer, answered, refused } from '../../../base/shared/answer';
 import { type AccountId, type Instant, toAccountId } from '../../../base/shared/brand';
 import { checkCount, checkEach, type DefinitionFaults, faultIf } from '../../../base/shared/faults';
 import { plural } from '../../../base/shared/format';
-import { inParallel } from '../../../base/shared/parallel';
 import { parseOrThrow } from '../../../base/shared/parse';
 import { moment } from '../../../base/time/moment-schema';
 import { loadWallClock } from '../../../base/time/wall-clock';
@@ -14,6 +13,7 @@ import type { SchedulePersonCommand } from '../../core/on-call/command';
 import { isSameOverride } from '../../core/on-call/import-overrides';
 import { LIMITS } from '../../core/on-call/limits';
 import { daysFrom, overlap, spanOf } from '../../core/on-call/spans';
+import type { PoolReferences } from '../../definition/person-references';
 import type { Pools } from '../../definition/pools';
 import { REFUSALS } from '../../on-call/notify/refusals';
 import type { ScheduleChanges } from '../../on-call/schedule-changes';
@@ -29,9 +29,12 @@ import { findCrew } from './site-file';
  * and a function that saves it.
  */
 
-type Deps = { clock: Clock; pools: Pools; changes: Pick<ScheduleChanges, 'load' | 'handle'> };
-
-const MAX_CONCURRENT = 4;
+type Deps = {
+  clock: Clock;
+  pools: Pools;
+  personReferences: Pick<PoolReferences, 'loadAll'>;
+  changes: Pick<ScheduleChanges, 'load' | 'handle'>;
+};
 
 const account = z.pipe(z.string(), z.transform(toAccountId));
 const span = { from: moment, until: moment };
@@ -109,13 +112,12 @@ function emptyPlan({ references }: PlanContext): Answer<ImportPlan> {
  * Calendar shifts and overrides are separate items, each named after its pool, so that either can be left out. Neither
  * includes past entries.
  */
-export function shiftSections({ clock, pools, changes }: Deps): readonly Section[] {
+export function shiftSections({ clock, pools, personReferences, changes }: Deps): readonly Section[] {
   async function loadItems(toValue: (schedule: Schedule, pool: Pool) => SiteItem['value'] | undefined) {
-    const all = await inParallel(MAX_CONCURRENT, await pools.loadAll(), async (pool) => {
-      const value = toValue(await changes.load(pool.id), pool);
+    return (await personReferences.loadAll()).flatMap(({ pool, schedule }) => {
+      const value = schedule && toValue(schedule, pool);
       return value === undefined ? [] : [{ name: pool.name, value }];
     });
-    return all.flat();
   }
 
   async function save(pool: Pool | undefined, command: SchedulePersonCommand): Promise<Answer<unknown>> {

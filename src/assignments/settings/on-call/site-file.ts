@@ -9,6 +9,7 @@ import { loadZones } from '../../../base/time/zone';
 import type { SiteItem } from '../../../features/site-file/file-schema';
 import { isImportedEarlier, type PlanContext, type Section } from '../../../features/site-file/section';
 import { continueRotation, lineUpOf } from '../../core/on-call/layer';
+import type { PoolReferences } from '../../definition/person-references';
 import type { Pools } from '../../definition/pools';
 import type { ScheduleChanges } from '../../on-call/schedule-changes';
 import type { Pool } from '../../schema/pool-schema';
@@ -17,9 +18,13 @@ import { POOL, SCHEDULE } from '../site-file';
 import type { ScheduleCalls } from './calls';
 import { checkRotation, throwIfAny } from './checks';
 
-type Deps = { clock: Clock; pools: Pools; changes: Pick<ScheduleChanges, 'load'> };
+type Deps = {
+  clock: Clock;
+  pools: Pools;
+  personReferences: Pick<PoolReferences, 'loadAll'>;
+  changes: Pick<ScheduleChanges, 'load'>;
+};
 
-const MAX_CONCURRENT = 4;
 const NOTE = 'People are told about their shifts.';
 
 /**
@@ -27,7 +32,7 @@ const NOTE = 'People are told about their shifts.';
  * is named after its pool. Turns are counted from each layer's start, so even an old file puts the right person on
  * call.
  */
-export function scheduleSection({ clock, pools, changes }: Deps, calls: ScheduleCalls): Section {
+export function scheduleSection({ clock, pools, personReferences, changes }: Deps, calls: ScheduleCalls): Section {
   /** Removes everyone but `kept` without changing who is on call. Undefined if no layer is left. */
   async function restrictTo(kept: readonly { id: AccountId }[], draft: RotationDraft): Promise<Rotation | undefined> {
     const zones = await loadZones();
@@ -59,8 +64,8 @@ export function scheduleSection({ clock, pools, changes }: Deps, calls: Schedule
     kind: SCHEDULE,
 
     async items() {
-      const all = await inParallel(MAX_CONCURRENT, await pools.loadAll(), async (pool) => {
-        const value = await loadRotation(pool);
+      const all = await inParallel(1, await personReferences.loadAll(), async ({ pool, schedule }) => {
+        const value = schedule && (await restrictTo(pool.members, schedule));
         return value === undefined ? [] : [{ name: pool.name, value }];
       });
       return all.flat();

@@ -2,6 +2,7 @@ import type { AccountId, Instant } from '../../../base/shared/brand';
 import { DAY_MS } from '../../../base/shared/durations';
 import type { DefinitionFaults } from '../../../base/shared/faults';
 import { isSameName } from '../../../base/shared/names';
+import { alongside, inChunks } from '../../../base/shared/parallel';
 import { toIssues } from '../../../base/shared/parse';
 import { err, ok, type Result } from '../../../base/shared/result';
 import { loadWallClock } from '../../../base/time/wall-clock';
@@ -28,14 +29,20 @@ export type CheckedSetup = SetupPool & { readonly table: TableDraft };
 
 /** Leaves room for a number within the limit for a pool's name. */
 const MAX_NAME_CHARS = 75;
+const CHECKED_AT_ONCE = 10;
 
 /** Builds the pool, rotation and rules of a setup, with the checks of their own editors. Saves nothing. */
 export async function checkSetup(deps: SettingsDeps, input: unknown, check: Check): Checked<CheckedSetup> {
   const { data: setup, error } = setupDraft.safeParse(input);
   if (error) return err(toIssues(error.issues));
-  const setupPool = await (setup.pool === undefined
-    ? checkNewPool(deps, setup, check)
-    : checkExistingPool(deps, setup.pool, check));
+  const poolId = setup.pool ?? deps.ids.next('pool');
+  const rules = setup.rules.map((rule) => ({ ...rule, pool: poolId }));
+  // The members of a large pool take most of the call's time, so the rules are checked meanwhile.
+  const checkingTable = createTableAccess(deps).checkTable(check.space, { rules }, { newPool: poolId });
+  const setupPool = await alongside(
+    setup.pool === undefined ? checkNewPool(deps, poolId, setup, check) : checkExistingPool(deps, poolId, check),
+    checkingTable,
+  );
   if (!setupPool.ok) return setupPool;
   const { pool, rotation } = setupPool.value;
   const onCallRule = setup.rules.findIndex(({ strategy }) => strategy === 'on-call');
@@ -43,8 +50,7 @@ export async function checkSetup(deps: SettingsDeps, input: unknown, check: Chec
     const problem = `can’t be the person on call, because ${pool.name} has no on-call schedule`;
     return err([{ field: `rules[${onCallRule}].strategy`, problem }]);
   }
-  const rules = setup.rules.map((rule) => ({ ...rule, pool: pool.id }));
-  const table = await createTableAccess(deps).checkTable(check.space, { rules }, { newPool: pool.id });
+  const table = await checkingTable;
   return table.ok ? ok({ ...setupPool.value, table: table.value }) : table;
 }
 
@@ -55,25 +61,39 @@ async function checkExistingPool({ pools }: SettingsDeps, id: string, { space }:
     : err([{ field: 'pool', problem: 'must be an active pool. Choose one from the list' }]);
 }
 
-async function checkNewPool(deps: SettingsDeps, setup: RoutingSetup, check: Check): Checked<SetupPool> {
+async function checkNewPool(deps: SettingsDeps, id: string, setup: RoutingSetup, check: Check): Checked<SetupPool> {
   const { space, caller } = check;
   const { people, groups, capacity, hours, lead = caller.accountId, onCall } = setup;
   const name = freeName(space.name.slice(0, MAX_NAME_CHARS), await deps.pools.list());
   const checked = await checkPoolInJira(deps, { name, lead, people, groups, capacity, hours }, check);
   if (!checked.ok) return checked;
   const { draft, members } = checked.value;
-  const assignable = await deps.assignable.filterAssignable(space.key, members);
-  if (assignable.size === 0)
+  if (!(await hasAssignable(deps, space, members)))
     return err([{ field: 'groups', problem: `must have a member who can be assigned in ${space.key}` }]);
-  const rotation = onCall && (await toRotation(onCall, assignable, deps.clock.now()));
+  const inRotation = members.filter((member) => onCall?.people?.includes(member) ?? true);
+  const rotation =
+    onCall &&
+    (await toRotation(onCall, await deps.assignable.filterAssignable(space.key, inRotation), deps.clock.now()));
   if (rotation?.ok === false) return rotation;
   const pool = {
     ...draft,
-    id: deps.ids.next('pool'),
+    id,
     space: space.id,
-    members: members.map((id) => ({ id, joinedAt: 0 })),
+    members: members.map((member) => ({ id: member, joinedAt: 0 })),
   };
   return ok({ pool, draft, rotation: rotation?.value });
+}
+
+/** Jira checks one person per call, so this stops at the first few who can be assigned. */
+async function hasAssignable(
+  { assignable }: SettingsDeps,
+  { key }: Project,
+  members: readonly AccountId[],
+): Promise<boolean> {
+  for (const some of inChunks(CHECKED_AT_ONCE, members)) {
+    if ((await assignable.filterAssignable(key, some)).size > 0) return true;
+  }
+  return false;
 }
 
 /** Numbers a name that is taken: "Support", "Support 2", and so on. */

@@ -62,4 +62,6 @@ export type SetupTestView = {
   waiting: readonly { key: string; title: string }[];
   /** The first turns of a new rotation, starting with the current one. */
   shifts: readonly { person: string; from: number }[];
+  /** The time ran out, so the result may name people who can't be assigned in the space. */
+  isIncomplete?: true;
 };

@@ -1,3 +1,4 @@
+import { isAboutToEnd } from '../../../base/ledger/time-left';
 import { type Answer, answered, refused } from '../../../base/shared/answer';
 import type { Instant } from '../../../base/shared/brand';
 import { loadZones } from '../../../base/time/zone';
@@ -8,9 +9,10 @@ import { compileTable } from '../../core/choose/match';
 import { emptySchedule } from '../../core/on-call/decide';
 import { type Rota, SHOWN_DAYS, toRota } from '../../core/on-call/rotation';
 import { daysFrom, joinBy } from '../../core/on-call/spans';
+import { buildPreviewTeams } from '../../definition/teams';
 import { fieldsFor, toItemFacts, toReportedItem } from '../../events/item';
 import type { RoutingRule } from '../../schema/table-schema';
-import { buildTestTeam, fetchLatestItems, inWeekBefore, TIME_LIMIT_MS } from '../back-test';
+import { fetchLatestItems, inWeekBefore, toTestFacts } from '../back-test';
 import type { SettingsDeps } from '../deps';
 import type { CheckedSetup } from './check';
 import { MAX_SAMPLED, type SetupTestView, type WorkSample } from './contract';
@@ -28,13 +30,14 @@ export async function testSetup(
   earlierSample: WorkSample | undefined,
 ): Promise<Answer<SetupTestView>> {
   const now = deps.clock.now();
-  const isLate = (): boolean => deps.clock.now() > now + TIME_LIMIT_MS;
   const hasTestedFields =
     earlierSample && fieldsFor(undefined, rules).every((field) => earlierSample.fields.includes(field));
   const sample = hasTestedFields ? earlierSample : await fetchSample(deps, space, rules);
   const newRota =
     rotation && toRota({ ...emptySchedule(pool.id), ...rotation }, (await loadZones())(rotation.timeZone));
-  const teamAt = await buildTestTeam(deps, pool, newRota ?? (await deps.schedules.loadRota(pool.id)), space.key);
+  const stored = toTestFacts(pool, newRota ?? (await deps.schedules.loadRota(pool.id)));
+  const { teams, isIncomplete } = await buildPreviewTeams(deps, [stored], space.key);
+  const teamAt = teams.get(pool.id);
   const matchOf = compileTable(rules, sample);
   const items = sample.items.map(({ key, createdAt, closedAt = Number.POSITIVE_INFINITY, facts }) => ({
     id: key,
@@ -44,13 +47,14 @@ export async function testSetup(
   }));
   // A new rotation has no past, so the replay starts in the coming week.
   const outcomes = replay(inWeekBefore(items, daysFrom(now, 7).until), (_pool, at) =>
-    isLate() ? undefined : teamAt(at),
+    isAboutToEnd(deps.clock) ? undefined : teamAt?.(at),
   );
-  if (isLate()) return refused('The test took too long. You can publish without it.');
+  if (isAboutToEnd(deps.clock)) return refused('The test took too long. You can publish without it.');
   return answered({
     sample,
-    people: teamAt(now)
-      .members.filter(({ isAssignable }) => isAssignable)
+    isIncomplete,
+    people: (teamAt?.(now).members ?? [])
+      .filter(({ isAssignable }) => isAssignable)
       .map(({ id }) => ({ id, count: [...outcomes.values()].filter(({ to }) => to === id).length })),
     waiting: sample.items.flatMap(({ key, title }) => (outcomes.get(key)?.to === undefined ? [{ key, title }] : [])),
     shifts: newRota === undefined ? [] : firstShifts(newRota, now),

@@ -6,6 +6,7 @@ export const backTestTexts = {
   what: 'the test',
   faulty: 'Fix the problems in your rules first',
   editRules: 'Edit rules',
+  unchecked: 'Baton ran out of time to check who can be assigned in this space. Work goes only to those who can.',
   noItems: 'No work items to test with',
   noItemsHint: 'Create a few in this space, then come back.',
   unchanged: 'Nothing would change',

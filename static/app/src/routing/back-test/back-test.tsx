@@ -50,6 +50,7 @@ function TestResult({ result, table, rules }: ResultProps): ReactElement {
       </h2>
       {changes.length > 0 && held > 0 ? <p>{texts.held(held, tested)}.</p> : null}
       <p className="secondary">{texts.harmless[rules]}</p>
+      {result.isIncomplete ? <p className="secondary">{texts.unchecked}</p> : null}
       <div className={styles.columns}>
         <section aria-label={texts.perPerson}>
           <h3>{texts.perPerson}</h3>

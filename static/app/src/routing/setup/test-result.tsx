@@ -6,6 +6,7 @@ import { ask } from '../../api';
 import { isBlank, isSame, remainingFaults } from '../../form/part';
 import type { PeopleNames } from '../../people/people';
 import { PersonLine } from '../../people/person-line';
+import { backTestTexts } from '../../texts/back-test';
 import { routingSetupTexts } from '../../texts/routing-setup';
 import { Loaded, Refusal } from '../../ui/feedback';
 import { OutsideLink } from '../../ui/outside-link';
@@ -62,7 +63,7 @@ export const TestResult = ({ test, people }: { test: SetupTest; people: PeopleNa
 );
 
 function Shares({
-  result: { sample, people, waiting },
+  result: { sample, people, waiting, isIncomplete },
   names,
 }: {
   result: SetupTestView;
@@ -87,6 +88,7 @@ function Shares({
         ))}
       </ul>
       {people.length > MAX_LISTED && <p className="secondary">{texts.others(people.length - MAX_LISTED)}</p>}
+      {isIncomplete && <p className="secondary">{backTestTexts.unchecked}</p>}
       {waiting.length > 0 && <Waiting waiting={waiting} />}
     </>
   );

@@ -3,6 +3,7 @@ import { type ReactElement, useState } from 'react';
 import type { UnroutedPreview } from '../../../../../src/assignments/unrouted/contract';
 import { openTab, outdate, queries, query, useChange, whenAccepted } from '../../api';
 import { usePeople } from '../../people/people';
+import { backTestTexts } from '../../texts/back-test';
 import { unroutedTexts } from '../../texts/unrouted';
 import { Answered, Outcome } from '../../ui/feedback';
 import { FormDialog } from '../../ui/form-dialog';
@@ -50,7 +51,7 @@ export function PreviewDialog({ space, pool, close }: Props): ReactElement {
   );
 }
 
-function Preview({ items, isCut }: UnroutedPreview): ReactElement {
+function Preview({ items, isCut, isIncomplete }: UnroutedPreview): ReactElement {
   const [shown, setShown] = useState(INITIAL_ROWS);
   const chosen = [...new Set(items.map(({ to }) => to))];
   const { nameOf } = usePeople(chosen);
@@ -64,6 +65,7 @@ function Preview({ items, isCut }: UnroutedPreview): ReactElement {
       <p className="secondary">
         {texts.hint} {isCut ? texts.cut : null}
       </p>
+      {isIncomplete ? <p className="secondary">{backTestTexts.unchecked}</p> : null}
       <Table
         rows={items.slice(0, shown)}
         keyOf={({ id }) => id}
