@@ -1,22 +1,18 @@
 import * as z from 'zod/mini';
 import { type Answer, answered, refused } from '../../base/shared/answer';
-import { inChunks, inParallel } from '../../base/shared/parallel';
 import { call } from '../../features/call';
 import type { Definition } from '../core/definition';
 import type { ApprovalServices } from '../services';
 import type { GateChoice, GateChoices } from '../views/editor-contract';
 
 const NOT_ADMIN = refused('Only a Jira admin or a space’s admin can set up this rule.');
-const SPACES_PER_CALL = 1_000;
 
 /** The call for the workflow rule's form, which the admin of a team-managed space can open too. */
 export function createGateCalls({ jira, definitions }: Pick<ApprovalServices, 'jira' | 'definitions'>) {
   /** The site's definitions, and those of the spaces that the caller administers. */
   async function filterForSpaceAdmin(all: readonly Definition[]): Promise<readonly Definition[]> {
     const spaces = [...new Set(all.flatMap(({ space }) => space?.id ?? []))];
-    const administered = (
-      await inParallel(1, inChunks(SPACES_PER_CALL, spaces), jira.fetchAdministeredProjects)
-    ).flat();
+    const administered = await jira.fetchAdministeredProjects(spaces);
     return all.filter(({ space }) => space === undefined || administered.includes(space.id));
   }
 

@@ -1,4 +1,4 @@
-import { isTimeUp } from '../../../base/ledger/time-left';
+import { throwIfTimeUp } from '../../../base/ledger/time-left';
 import type { Ports } from '../../../base/ports';
 import type { AccountId } from '../../../base/shared/brand';
 import { SKIP_CACHE } from '../../../base/shared/durations';
@@ -99,7 +99,7 @@ export function createWarnings(deps: Deps): RoutingWarnings {
   async function isUnreachable(pool: PoolWithMembers): Promise<boolean> {
     for (const active of [pool.active.slice(0, FIRST_MEMBERS), pool.active.slice(FIRST_MEMBERS)]) {
       if (active.length === 0) continue;
-      throwIfTimeIsUp();
+      throwIfTimeUp(clock);
       if ((await findUnlinked({ ...pool, active })).length < active.length) return false;
     }
     return true;
@@ -112,7 +112,7 @@ export function createWarnings(deps: Deps): RoutingWarnings {
     { active }: PoolWithMembers,
     occasion: WarningOccasion,
   ): AsyncGenerator<WarningList> {
-    throwIfTimeIsUp();
+    throwIfTimeUp(clock);
     const { people, isIncomplete } = await assignable.findUnassignable(
       key,
       active.map(({ accountId }) => accountId),
@@ -122,10 +122,6 @@ export function createWarnings(deps: Deps): RoutingWarnings {
     const text = `${namesOf(others)} can’t be assigned in ${key}. Give them the “Assignable user” permission there, then save again.`;
     yield warningsOn(field, textIf(others.length > 0, text));
     if (isIncomplete) throw new OutOfTimeError();
-  }
-
-  function throwIfTimeIsUp(): void {
-    if (isTimeUp(clock)) throw new OutOfTimeError();
   }
 
   async function checkDeactivated({ people, active }: PoolWithMembers): Promise<WarningList> {
@@ -144,7 +140,7 @@ export function createWarnings(deps: Deps): RoutingWarnings {
   ): AsyncGenerator<WarningList> {
     const pool = { ...draft, active: await fetchActiveProfiles(members) };
     yield await checkDeactivated(pool);
-    throwIfTimeIsUp();
+    throwIfTimeUp(clock);
     const unlinked = await findUnlinked(pool);
     yield warningsOn('people', textIf(unlinked.length > 0, slackText(namesOf(unlinked))));
     const spacesUsingPool = (await pools.list()).find(({ id }) => id === draft.id)?.spaces ?? [];
@@ -218,7 +214,7 @@ export function createWarnings(deps: Deps): RoutingWarnings {
   }
 
   async function checkGaps({ id, name }: Pool, reader: AccountId): Promise<Texts> {
-    throwIfTimeIsUp();
+    throwIfTimeUp(clock);
     const rota = await schedules.loadRota(id);
     if (rota === undefined) return [`${name} has no on-call schedule. Add a rotation, or choose people another way.`];
     const [gap] = rota.gaps(clock.now(), clock.now() + GAPS_WITHIN_MS);
@@ -230,7 +226,7 @@ export function createWarnings(deps: Deps): RoutingWarnings {
   }
 
   const loadPoolWithMembers = lazilyFor(async (id: string) => {
-    throwIfTimeIsUp();
+    throwIfTimeUp(clock);
     const pool = await pools.load(id);
     return pool && { ...pool, active: await fetchActiveProfiles(pool.members.map((each) => each.id)) };
   });
@@ -251,9 +247,9 @@ export function createWarnings(deps: Deps): RoutingWarnings {
         'Work items that match no other rule aren’t routed. Turn this rule on to route them.',
       ),
     );
-    throwIfTimeIsUp();
+    throwIfTimeUp(clock);
     yield await checkSpace(space, table);
-    throwIfTimeIsUp();
+    throwIfTimeUp(clock);
     yield await checkValues(space, rules);
     const uses = rules.flatMap((rule, index) =>
       usesOf(rule).map((use) => ({ ...use, rule, field: `rules[${index}]` })),
