@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { toSlackTeamId, toSlackUserId } from '../src/base/shared/brand';
+import { DAY_MS } from '../src/base/shared/durations';
 import { ok } from '../src/base/shared/result';
 import { createCommands } from '../src/messaging/bridge/commands';
 import { createEvents } from '../src/messaging/bridge/events';
@@ -32,7 +33,7 @@ const bolt = require(boltBundle);
 
 const noop = async () => undefined;
 const log = { info: () => {}, warn: () => {}, error: () => {} };
-const clock = { now: () => Date.now() };
+const clock = { now: () => Date.now(), timeLimit: { startedAt: Date.now(), endsAt: Date.now() + DAY_MS } };
 const connection: Connection = {
   team: toSlackTeamId('T0LIGHT01'),
   teamName: 'Lighthouse',

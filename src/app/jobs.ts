@@ -5,6 +5,7 @@ import type { Instant } from '../base/shared/brand';
 import { DAY_MS, HOUR_MS, MAX_DELAY_SECONDS } from '../base/shared/durations';
 import { describeError, PermanentError } from '../base/shared/errors';
 import { inParallel } from '../base/shared/parallel';
+import { asRecord } from '../base/shared/parse';
 import type { ScheduledJob, Services } from '../features/module';
 
 export const jobTask = defineTask(z.object({ type: z.literal('job'), name: z.string(), queuedAt: z.number() }));
@@ -60,6 +61,14 @@ export function createJobs({ modules, store, clock, queue, log }: Deps, run: (jo
     }
   }
 
+  const findJob = (wanted: unknown): ScheduledJob | undefined => allJobs.find(({ name }) => name === wanted);
+
+  const handleJob = jobTask.handledBy(async ({ name, queuedAt }) => {
+    const job = findJob(name);
+    if (job === undefined) log.error('task-unknown');
+    else await runQueued(job, queuedAt);
+  });
+
   return {
     async start(when: Interval): Promise<void> {
       const due = allJobs.filter((job) => job.when === when);
@@ -68,11 +77,9 @@ export function createJobs({ modules, store, clock, queue, log }: Deps, run: (jo
       else await pushOrRun(when, due);
     },
 
-    /** Undefined unless the task is that of a job that this version has. */
-    findWork(body: unknown): TaskWork | undefined {
-      const task = jobTask.schema.safeParse(body).data;
-      const job = allJobs.find(({ name }) => name === task?.name);
-      return task && job && { run: () => runQueued(job, task.queuedAt), isLong: job.when === 'daily' };
+    handler(body: unknown): TaskWork | undefined {
+      const work = handleJob(body);
+      return work && { ...work, isLong: findJob(asRecord(body).name)?.when === 'daily' };
     },
   };
 }

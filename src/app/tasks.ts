@@ -1,6 +1,6 @@
 import * as z from 'zod/mini';
 import { forgetKeptTask } from '../base/ledger/background/kept-tasks';
-import { runEach } from '../base/ledger/run-each';
+import { runEach } from '../base/ledger/background/run-each';
 import { clickedRow, clickedRowKey } from '../base/ledger/submission';
 import type { TaskWork } from '../base/ledger/task';
 import type { CommandTask } from '../base/ports';
@@ -39,7 +39,7 @@ export function createDispatch(services: Services) {
 
   /** Asks the jobs, and then the handlers of each module, until one recognizes the task. */
   async function findWork(task: unknown): Promise<TaskWork | undefined> {
-    const job = jobs.findWork(task);
+    const job = jobs.handler(task);
     if (job !== undefined) return job;
     for (const module of modules) {
       const handlers = await module.tasks?.(services);

@@ -1,4 +1,4 @@
-import { runEach } from '../base/ledger/run-each';
+import { runEach } from '../base/ledger/background/run-each';
 import type { TaskHandler } from '../base/ledger/task';
 import type { ApprovalId } from '../base/shared/brand';
 import { inParallel } from '../base/shared/parallel';

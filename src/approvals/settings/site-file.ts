@@ -2,6 +2,7 @@ import * as z from 'zod/mini';
 import { answered, refused, refusedFor } from '../../base/shared/answer';
 import { type DefinitionId, toDefinitionId } from '../../base/shared/brand';
 import { isSameName } from '../../base/shared/names';
+import { inParallel } from '../../base/shared/parallel';
 import { parseOrThrow } from '../../base/shared/parse';
 import { channelNote, type References } from '../../features/site-file/references';
 import { type Section, unwrapAnswer } from '../../features/site-file/section';
@@ -12,7 +13,6 @@ import {
   type Definition,
   type DefinitionDraft,
   looksLikeId,
-  type StepDefinition,
   type Terms,
 } from '../core/definition';
 import { mapDefinitionIds } from '../core/definition-ids';
@@ -28,6 +28,8 @@ import { FILE_MARK, parseDraft } from '../schema/definition-draft';
 import { type DirectCalls, directInput } from './direct';
 import type { Editing } from './editing';
 import { policyInput, type SpaceDefinitionCalls } from './space-definitions';
+
+const MAX_CONCURRENT = 10;
 
 /**
  * The site file exports a site's settings, so that another site can import them. These are its sections for approvals.
@@ -215,14 +217,11 @@ async function adaptToSite(
     return asks.type === 'role' ? { ...asks, role: await references.role(asks.role, projectForRoles) } : asks;
   }
 
-  const steps: StepDefinition[] = [];
-  for (const step of draft.steps) {
-    steps.push({
-      ...step,
-      asks: await adaptApprovers(step.asks),
-      delivery: step.delivery && (await references.delivery(step.delivery)),
-    });
-  }
+  const steps = await inParallel(MAX_CONCURRENT, draft.steps, async (step) => ({
+    ...step,
+    asks: await adaptApprovers(step.asks),
+    delivery: step.delivery && (await references.delivery(step.delivery)),
+  }));
   return { ...draft, steps, terms: await adaptTerms(terms, references) };
 }
 

@@ -1,4 +1,4 @@
-import { runEach } from '../../base/ledger/run-each';
+import { runEach } from '../../base/ledger/background/run-each';
 import type { Host } from '../../base/ports';
 import { type AccountId, accountsAmong } from '../../base/shared/brand';
 import { lazily } from '../../base/shared/lazily';

@@ -200,10 +200,8 @@ describe('on a new site', () => {
 
   it('answers in time if one call hangs and another has an outage', async () => {
     await openSite();
-    answer = (call) => {
-      if (call === 'fields') return new Promise(() => undefined);
-      return call === 'page-text' ? Response.json({}, { status: 503 }) : undefined;
-    };
+    story.sandbox.faults.add([{ at: 'jira:GET /rest/api/3/field', kind: 'timeout', effect: 'before', times: 99 }]);
+    answer = (call) => (call === 'page-text' ? Response.json({}, { status: 503 }) : undefined);
 
     expect(gapsIn(await check())).toMatch(/list fields. Atlassian didn’t answer.*\n.*page’s text. Atlassian didn’t/);
   });

@@ -1,3 +1,4 @@
+import { AsyncLocalStorage } from 'node:async_hooks';
 import { describe, expect, it } from 'vitest';
 import { toTask } from '../../../src/approvals/slack/inbox';
 import { PermanentError, TransientError, UnknownOutcomeError } from '../../../src/base/shared/errors';
@@ -39,6 +40,8 @@ type Setting = {
 async function given(setting: Setting = {}) {
   const { active = true, asked = true, quietHours, around } = setting;
   const clock = fakeClock(START);
+  // Another invocation isn't bound by the time limit of this one's claim.
+  const apartFromPost = AsyncLocalStorage.snapshot();
   const log = fakeLog();
   const memory = createMemoryStore({ clock });
   const store = around === undefined ? memory : memory.through(around);
@@ -74,7 +77,7 @@ async function given(setting: Setting = {}) {
       buildContent,
       async post() {
         did.push('post');
-        await setting.meanwhile?.();
+        await apartFromPost(() => setting.meanwhile?.());
         const error = posts.shift();
         if (error !== undefined) throw error;
       },

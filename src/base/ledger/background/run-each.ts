@@ -1,7 +1,7 @@
-import type { Log } from '../ports';
-import { describeError, OutOfTimeError, PausedError } from '../shared/errors';
-import { inParallel } from '../shared/parallel';
-import { PER_TASK } from './sweep';
+import type { Log } from '../../ports';
+import { describeError, OutOfTimeError, PausedError } from '../../shared/errors';
+import { inParallel } from '../../shared/parallel';
+import { PER_TASK } from '../sweep';
 
 /**
  * Processes the records that the sweep grouped into one task. If one record fails, the others are still processed, and
