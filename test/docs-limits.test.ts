@@ -137,6 +137,7 @@ const ENFORCED: Readonly<Record<string, readonly number[]>> = {
   'Content in a message to an approver without Jira': [MAX_QUOTE_CHARS],
 
   'Time for a call to Slack': [TIMEOUT_MS.usual / 1_000, TIMEOUT_MS.modal / 1_000],
+  'Time for a call to Jira or Confluence': [constant('src/forge/product.ts', 'TIMEOUT_MS') / 1_000],
   'Lines in a list of many messages': [LIST_LINES],
   "News of approvals in a site's channels": [constant('src/messaging/delivery/channel-pace.ts', 'GAP_MS') / 1_000],
   'Time that such news stays up to date, also for people': [],

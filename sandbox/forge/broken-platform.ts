@@ -2,7 +2,6 @@ import { type Assumptions, BROKEN_MS } from '../assumptions';
 import type { SandboxClock } from '../clock';
 import { parseJson } from '../json';
 import type { NewDelivery } from './delivery-store';
-import type { RunningInvocation } from './gate';
 import type { WebTriggerCall } from './web-triggers';
 
 type Deps = { assumptions: Assumptions; clock: SandboxClock; manualClock: boolean };
@@ -35,11 +34,12 @@ export function createBrokenPlatform({ assumptions: { isBroken }, clock, manualC
       );
     },
 
-    /** The router is the only task that queries the assignments that are due. */
-    beforeCall({ record }: RunningInvocation, init: RequestInit | undefined): void {
-      if (!isBroken('router') || record.function !== 'run-command') return;
-      const { entityName, indexName } = Object(parseJson(String(init?.body)));
-      if (entityName === 'assignment' && indexName === 'by-due') clock.advance(BROKEN_MS.router);
+    /** The time passes when the router releases its lease. A run that lost it earlier would never get its work done. */
+    beforeCall(init: RequestInit | undefined): void {
+      if (!isBroken('router')) return;
+      const [write] = Object(parseJson(String(init?.body))).set ?? [];
+      const isRelease = write?.entityName === 'lease' && write.key === 'route' && write.value.data.until === 0;
+      if (isRelease) clock.advance(BROKEN_MS.router);
     },
 
     /** A manual clock stands still while the app waits, so the app couldn't measure a lag. */

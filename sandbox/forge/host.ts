@@ -131,7 +131,7 @@ export function createHost(deps: HostDeps): Host {
       },
       fetch: logMissingFeatures(deps.log, egress(invocation)),
       forgeFetch: logMissingFeatures(deps.log, (to: unknown, path: string, init?: RequestInit) => {
-        broken.beforeCall(invocation, init);
+        broken.beforeCall(init);
         return forgeFetch(invocation)(to, path, init);
       }),
     }),

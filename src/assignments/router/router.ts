@@ -62,7 +62,6 @@ type CommittedSteps = Map<string, StoredStep>;
 const MAX_PER_RUN = 500;
 /** After a large run, the router pauses to leave store capacity for other work. New work and clicks still wake it. */
 const PAUSE_PER_RECORD_MS = 25;
-const PAUSE_AFTER_OVERRUN_MS = 5_000;
 /** A work item can need several passes: to note its move to another space, to choose a person, and to write to Jira. */
 const PASSES = 5;
 /** The maximum number of waiting work items to wake in each pool when capacity frees up. */
@@ -140,9 +139,7 @@ export function createRouter(
     const newDueTimes = [...committed.values()].map(dueAfter);
     const nextDueAt = remaining.size > 0 ? run.at : Math.min(due.nextAt ?? NEVER, ...newDueTimes);
     const pauseEndsAt = run.at + (committed.size + remaining.size) * PAUSE_PER_RECORD_MS;
-    // A run that has outlasted its lease calls Jira no more, so its work may still be due. The next one waits a little.
-    const now = deps.clock.now();
-    return Math.max(nextDueAt, pauseEndsAt, now - run.at > LEASE_MS ? now + PAUSE_AFTER_OVERRUN_MS : 0);
+    return Math.max(nextDueAt, pauseEndsAt);
   }
 
   /** A click on a bundle waits in the bundle's record. It is moved to the assignment before the ask can time out. */

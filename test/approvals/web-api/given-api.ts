@@ -71,7 +71,7 @@ export async function givenApi(definitions: readonly Definition[] = [RELEASE], f
     findPerson: async (given) => ok(toAccountId(given)),
     correlation: 'c-1',
   });
-  const ports = { store, clock, ids, log, wait: noWait, correlation: 'c-1' };
+  const ports = { store, clock, ids, log, wait: noWait, correlation: 'c-1', countInMinute: async () => 1 };
   const visibility = { checkNow: async () => true, checkCached: async () => [true] };
   const withTenant = { ...ports, tenant: async () => ({ cloudId: 'cloud-1', environment: 'production' }) };
   const api = createWebApi(withTenant, {

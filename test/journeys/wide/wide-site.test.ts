@@ -14,7 +14,7 @@ const describeRun = (run: Invocation): string =>
 
 beforeAll(async () => (await openWideSite()).sandbox.close(), 300_000);
 
-it.each(TRIALS)('has time for $name', async (trial) => {
+it.each(TRIALS.map((trial) => [trial.name, trial] as const))('has time for %s', async (_name, trial) => {
   const runs = await playTrial(trial);
 
   const tooLong = runs.filter((run) => run.outcome !== 'returned' || shareOf(run) > MAX_SHARE);

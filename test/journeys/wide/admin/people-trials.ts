@@ -1,5 +1,6 @@
 import { expect } from 'vitest';
 import { slackUserId } from '../../../../sandbox/world/world';
+import { MINUTE_MS } from '../../../../src/base/shared/durations';
 import { inChunks } from '../../../../src/base/shared/parallel';
 import { accepted, PEOPLE } from '../../../support/story';
 import type { WideSite } from '../site';
@@ -72,8 +73,8 @@ export const PEOPLE_TRIALS: readonly Trial[] = [
   },
   {
     name: 'replacing a person with 300 approvals and 60 pools',
-    covers: ['replacement/find', 'replacement/check', 'replacement/start', 'replacement/stop', 'replacement/status'],
-    async play({ admin }) {
+    covers: ['replacement', ...['find', 'check', 'start', 'stop', 'status'].map((call) => `replacement/${call}`)],
+    async play({ admin, sandbox }) {
       const handover = { person: BEN, to: PEOPLE.cleo.accountId };
       const places: { kind: string; id: string }[] = [];
       let cursors: object | undefined;
@@ -92,6 +93,11 @@ export const PEOPLE_TRIALS: readonly Trial[] = [
       expect(total).toBe(places.length);
       accepted(await admin('replacement/stop', { person: BEN, id }));
       expect(accepted(await admin('replacement/status', { person: BEN }))?.state).toBe('stopping');
+
+      await sandbox.travel(MINUTE_MS);
+      accepted(await admin('replacement/start', { ...start, places: places.slice(-120), requestId: 'replace-again' }));
+      await sandbox.travel(MINUTE_MS);
+      expect(accepted(await admin('replacement/status', { person: BEN }))?.state).toBe('done');
     },
   },
 ];

@@ -39,13 +39,16 @@ export const ROUTING_TASK_TRIALS: readonly Trial[] = [
     name: '500 existing work items for a pool of 180',
     covers: ['route-batch', 'search-space', 'review-routing'],
     async prepare(site) {
-      await createWork(site, 500, () => BACKLOG, { summary: 'Unassigned' });
+      // The space already has two unassigned work items.
+      await createWork(site, 498, () => BACKLOG);
       await createWork(site, 120, () => BACKLOG, { assignee: { accountId: STAFF[2_000] } });
       await site.settle(1);
     },
     async play(site) {
       const space = BACKLOG;
-      const ids = site.sandbox.jira.workItems().flatMap(({ id, summary }) => (summary === 'Unassigned' ? id : []));
+      const ids = site.sandbox.jira
+        .workItems()
+        .flatMap(({ id, key, assignee }) => (key.startsWith(`${space}-`) && !assignee ? id : []));
       const [pool] = site.pools;
       accepted(
         await site.admin('routing/save', {

@@ -53,11 +53,12 @@ export const WEB_API_TRIALS: readonly Trial[] = [
     async play(site) {
       const api = await openApi(site);
       await site.define('Everyone', [stepAsking([], { asks: { type: 'chosen' } })]);
-      const start = { definition: 'Everyone', subject: PAGE, chosen: [{ step: 0, people: ADDRESSES }] };
+      // The person who takes over a place is the hundredth.
+      const start = { definition: 'Everyone', subject: PAGE, chosen: [{ step: 0, people: ADDRESSES.slice(0, 99) }] };
       const { approval, error } = await api.post('/v1/approvals', start);
       assert.equal(error, undefined);
       await site.sandbox.drain();
-      const path = `/v1/approvals/${approval.id}`;
+      const path = `/v1/approvals/${approval.approval}`;
       assert.equal((await api.get(path)).error, undefined);
       assert.equal((await api.post(`${path}/remind`, {})).error, undefined);
       assert.equal(
@@ -65,7 +66,7 @@ export const WEB_API_TRIALS: readonly Trial[] = [
         undefined,
       );
       const restarted = await api.post(`${path}/restart`, {});
-      assert.equal((await api.post(`/v1/approvals/${restarted.approval.id}/cancel`, {})).error, undefined);
+      assert.equal((await api.post(`/v1/approvals/${restarted.approval.approval}/cancel`, {})).error, undefined);
     },
   },
   {
