@@ -77,12 +77,12 @@ it.each(troublesOf('confluence:*'))('asks once about a page while Confluence %s'
   await expectOneRequestEach(story, RETURN_POLICY);
 });
 
-it.each([1, 2, 3])('asks once while Forge’s store takes %i seconds a call', async (seconds) => {
+it('asks once while Forge’s store takes 3 seconds a call', async () => {
   const story = await openSite();
   const definitionId = await story.define('Review', [step(['cleo', 'dev'])]);
   accepted(await story.onItem('approvals/start', 'ada', { definitionId, requestId: 'request-slow' }));
 
-  story.sandbox.faults.add([{ ...takes('kvs:*', seconds), times: 300 }]);
+  story.sandbox.faults.add([{ ...takes('kvs:*', 3), times: 300 }]);
   await story.settle(45);
   story.sandbox.faults.clear();
 

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { NumberedEvent } from '../../../../src/approvals/notify/planning/plan';
+import { withTimeLimit } from '../../../../src/base/ledger/time-left';
 import { InvalidInputError, TransientError } from '../../../../src/base/shared/errors';
 import {
   ADA,
@@ -43,6 +44,23 @@ describe('a first notification', () => {
       shown: 2,
       wanted: 2,
     });
+  });
+
+  it('isn’t claimed near the end of a function, which Forge might end before the claim is released', async () => {
+    const writes: string[] = [];
+    const messenger = givenMessenger({
+      snapshot: alone,
+      around: async ({ operation, keys }, effect) => {
+        if (operation !== 'getMany' && keys.includes(messenger.keyFor(ADA))) writes.push(operation);
+        return effect();
+      },
+    });
+    const now = messenger.clock.now();
+
+    await withTimeLimit({ startedAt: now - 50_000, endsAt: now + 5_000 }, () => messenger.notify(alone, [MADE]));
+
+    expect([writes, messenger.calls]).toEqual([['createEntity'], []]);
+    expect((await messenger.rowOf(ADA))?.claim).toBeUndefined();
   });
 
   it('is sent once if it is requested twice', async () => {
