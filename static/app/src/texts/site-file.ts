@@ -1,5 +1,5 @@
 import type { MissingReference } from '../../../../src/app/contract';
-import { list } from '../../../../src/base/shared/format';
+import { shortListParts } from '../../../../src/base/shared/format';
 import { plural } from './plural';
 
 export const siteFileTexts = {
@@ -15,7 +15,7 @@ export const siteFileTexts = {
   checking: (done: number, all: number) => `Checked ${done} of ${all}…`,
   importing: (done: number, all: number) => `Imported ${done} of ${all}…`,
   preview: 'This is a preview. Nothing changes until you import.',
-  turnsOn: (all: readonly string[]) => `This import turns on ${list(all)}`,
+  turnsOn: (all: readonly string[]) => `This import turns on ${shortListParts(all).join('')}`,
   turnsOnHint: 'That takes effect at once. To prevent it, clear the items marked “Turns on”.',
   turnsOnMark: 'Turns on',
   nothing: 'There’s nothing to import.',
