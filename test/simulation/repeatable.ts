@@ -31,7 +31,7 @@ const timeOutText = ({ function: name, startedAt, limitMs }: Invocation): string
   `invocations: Forge ended ${name} at its limit of ${limitMs / 1_000} s (begun at ${new Date(startedAt).toISOString()})`;
 
 /** Seeds IDs and pauses, and silences the app's log. */
-async function withSeed<T>(seed: number, work: () => Promise<T>): Promise<T> {
+export async function withSeed<T>(seed: number, work: () => Promise<T>): Promise<T> {
   const { random } = Math;
   const { randomUUID } = crypto;
   const { info, warn, error } = console;

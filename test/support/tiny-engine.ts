@@ -387,5 +387,5 @@ export const errands = {
   countWaitingForShare: async () => ({}),
   listNeedingMail: none,
   unmatchedNames: none,
-  refreshNames: none,
+  listNameRefreshes: none,
 } satisfies Engine;

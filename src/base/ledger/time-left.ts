@@ -58,7 +58,8 @@ export function timeForCall(clock: Clock, longestMs: number, isOnceOnly = false)
 }
 
 /** Whether a message can get its answer from Slack or the email service, and be stored, before the time ends. */
-export const hasTimeToSend = (clock: Clock): boolean => clock.now() <= earliest(clock, ({ endsAt }) => endsAt - SEND_MS);
+export const hasTimeToSend = (clock: Clock): boolean =>
+  clock.now() <= earliest(clock, ({ endsAt }) => endsAt - SEND_MS);
 
 export function assertTimeToSend(clock: Clock): void {
   if (!hasTimeToSend(clock)) throw new OutOfTimeError();

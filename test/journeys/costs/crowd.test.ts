@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { CROWD, crowd, pressAsFirst, requestOf } from '../../../bench/crowd';
 import { measured, sum } from '../../../bench/usage';
-import { repeatably } from '../../simulation/repeatable';
+import { withSeed } from '../../simulation/repeatable';
 import { wordsOf } from '../../support/slack-reading';
 import { SHOP_2, step } from '../../support/story';
 
@@ -10,7 +10,7 @@ import { SHOP_2, step } from '../../support/story';
  * because the order of the rows decides whether the relay has to repeat one write.
  */
 const usageOfStart = (people: number) =>
-  repeatably(1, async () => {
+  withSeed(1, async () => {
     const story = await crowd(people);
     await story.start(CROWD);
     return (await measured(story.sandbox, () => story.start(CROWD, { place: SHOP_2 }))).usage;

@@ -2,18 +2,18 @@ import { expect, it, onTestFinished } from 'vitest';
 import { emailEditors, POINTS_BY_EDITORS } from '../../../bench/emails';
 import { measured } from '../../../bench/usage';
 import { defaultWorld, person } from '../../../sandbox/world/world';
-import { repeatably } from '../../simulation/repeatable';
+import { withSeed } from '../../simulation/repeatable';
 import { openStory, PEOPLE, step } from '../../support/story';
 
 it.each(POINTS_BY_EDITORS)('emails %i editors within %i points, despite a rate limit', async (editors, budget) => {
-  const { points, emails, readers } = await repeatably(1, () => emailEditors(editors));
+  const { points, emails, readers } = await withSeed(1, () => emailEditors(editors));
 
   expect([emails, readers]).toEqual([editors - 1, editors - 1]);
   expect(points).toBeLessThanOrEqual(budget);
 });
 
 it('spreads the lists of many readers, because each attempt checks the access to all their lines', () =>
-  repeatably(1, async () => {
+  withSeed(1, async () => {
     const readers = Array.from({ length: 12 }, (_, nth) => person(`reader${nth}`, `Reader ${nth}`));
     const story = await openStory({ world: { ...defaultWorld, people: [...defaultWorld.people, ...readers] } });
     onTestFinished(() => story.sandbox.close());

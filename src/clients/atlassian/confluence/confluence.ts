@@ -27,7 +27,6 @@ export function createConfluence(api: ProductApi, ports?: Pick<Ports, 'store' | 
     ...confluenceProbes(calls),
     ...confluenceRestrictions(calls),
     ...confluenceSearch(calls),
-    // biome-ignore lint/nursery/noMisusedPromises: this returns a plain object, which Biome mistakes for a promise.
     ...confluenceSpaces(calls),
     ...confluencePeople(calls),
   };

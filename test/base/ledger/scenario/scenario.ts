@@ -123,6 +123,7 @@ export async function runScenario({ definition, asks, outsider, failures, seed }
       case 'delivery':
         return (parts) => parts.delivery.runTask(task);
       case 'commands':
+      case 'daily':
         return async (parts) => {
           if ('upkeep' in task)
             return inOrder([task.upkeep].flat(), (id) => parts.upkeep.run(toApprovalId(String(id))));
