@@ -124,7 +124,7 @@ export function createFunctions(deps: Deps): Functions {
   ): FunctionResult {
     running.ended = true;
     const clockMs = clock.now() - running.record.startedAt;
-    const late = result.outcome === 'returned' && clockMs > call.limitMs;
+    const late = result.outcome === 'returned' && running.stopwatch !== undefined && clockMs > call.limitMs;
     const reported: FunctionResult = late ? { outcome: 'timed-out' } : result;
     const error = reported.outcome === 'threw' ? { error: messageOf(reported.error) } : {};
 
@@ -200,7 +200,8 @@ function start(
       finish(outcome);
     },
     check() {
-      if (clock.now() - startedAt > call.limitMs) running.end('timed-out');
+      // A running clock jumps when someone sets it ahead, so only the machine's timer ends a function there.
+      if (stopwatch !== undefined && clock.now() - startedAt > call.limitMs) running.end('timed-out');
     },
   };
   return { running, interrupted };
