@@ -2,7 +2,7 @@ import { APP } from '../cast';
 import { admit, canOpen, takesAdminToAdmit } from './access';
 import { COMMENT, consentAmong, type Item, type Task } from './lists';
 import { advisesRestart, repairSteps } from './repairs';
-import { act, callOn, type Site, type Visit } from './site';
+import { act, callOn, openPanel, type Site, type Visit } from './site';
 import { count } from './tally';
 
 /** Most approvals need several decisions, and should still reach their last step. */
@@ -83,6 +83,8 @@ export async function cancelDeadEnd(visit: Visit, { text }: Item): Promise<boole
   const { id, may, outdated, awaitsRestart, steps, turns, editMark } = visit.approval;
   const isStuck = steps.some(({ deadlock }) => deadlock !== undefined);
   if (!may.cancel || !(outdated || isStuck)) return false;
+  // The list may have been read before a restart, and a row of App Home doesn't say which request it is about.
+  if (text.includes('newer request has replaced it') && (await isNewest(visit))) return false;
   if (!text.includes('can’t start')) {
     const isNeedless = turns.some(({ task }) => task === 'cancel-needless') || (!outdated && !awaitsRestart);
     return isNeedless && act(visit, { type: 'cancel' });
@@ -90,6 +92,11 @@ export async function cancelDeadEnd(visit: Visit, { text }: Item): Promise<boole
   if (await act(visit, { type: 'restart', editMark })) return true;
   visit.site.unrestartable.add(id);
   return act(visit, { type: 'cancel' });
+}
+
+async function isNewest({ site, by, place, approval }: Visit): Promise<boolean> {
+  const shown = await openPanel(site, by, place);
+  return shown.find((each) => each.approval.definitionName === approval.definitionName)?.approval.id === approval.id;
 }
 
 /** The requester of a direct request chooses its approvers, and any requester can restart. */
