@@ -2,10 +2,12 @@ import { type AccountId, type Instant, isExternal, type PersonId } from '../../b
 import { NEVER } from '../../base/time/instant';
 import type { WorkspaceMaintenance } from '../../messaging/bridge/workspace-maintenance';
 import { absencesIn, appliesToPool, runningDelegation } from '../../site/people/core/absence';
-import { MAX_FOLLOWED } from '../../site/people/core/delegation';
 import type { Delegations } from '../../site/people/delegations';
 import type { Profiles } from '../../site/people/profiles';
 import type { Team } from '../core/choose/team';
+
+/** How many people are visited when following delegations from one to the next. */
+const MAX_FOLLOWED = 100;
 
 export type StandInDeps = {
   profiles: Pick<Profiles, 'fetchActiveStatus'>;

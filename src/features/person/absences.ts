@@ -1,18 +1,16 @@
 import * as z from 'zod/mini';
-import { toAuditWrite } from '../../base/ledger/audit';
-import type { EntityWrite } from '../../base/ports';
 import { type Answer, answered, refused, refusedFor } from '../../base/shared/answer';
 import { type AccountId, toDefinitionId } from '../../base/shared/brand';
 import { SKIP_CACHE } from '../../base/shared/durations';
 import type { Result } from '../../base/shared/result';
-import { type DelegationRule, MAX_DELEGATES } from '../../site/people/core/delegation';
+import { MAX_DELEGATES } from '../../site/people/core/delegation';
 import { type DelegationView, toDelegationViews } from '../../site/people/core/delegation-view';
-import type { DelegationRefusal, RuleChange } from '../../site/people/delegations';
+import type { DelegationRefusal } from '../../site/people/delegations';
 import { call } from '../call';
 import type { Services } from '../module';
 import { accountId } from './inputs';
 
-type Deps = Pick<Services, 'clock' | 'ids' | 'correlation' | 'profiles' | 'delegations' | 'delegationsChanged'>;
+type Deps = Pick<Services, 'clock' | 'profiles' | 'delegations' | 'delegationsChanged'>;
 type Absences = Promise<Answer<readonly DelegationView[]>>;
 
 const MAX_DEFINITIONS = 200;
@@ -44,30 +42,12 @@ export async function loadAbsenceViews(
   return toDelegationViews((await delegations.loadRules([person])).get(person) ?? [], clock.now());
 }
 
-const auditedFieldsOf = (rule: DelegationRule | undefined) =>
-  rule && { from: rule.from, until: rule.until, definitions: rule.definitions, delegates: rule.to };
-
 /**
  * The calls that let an admin change someone's absences. An absence is stored as a delegation rule: for a period, the
- * people in `to` decide for the absent person. That hands over authority, so each change is audited.
+ * people in `to` decide for the absent person.
  */
 export function createAbsenceCalls(deps: Deps) {
-  const { clock, ids, correlation, profiles, delegations, delegationsChanged } = deps;
-
-  const auditWritesFor =
-    (actor: AccountId, account: AccountId) =>
-    ({ before, after }: RuleChange): readonly EntityWrite[] => [
-      toAuditWrite({
-        // A change of settings belongs to no record, so its entry gets a record ID of its own.
-        record: ids.next('set'),
-        sequence: 1,
-        at: clock.now(),
-        actor,
-        list: 'settings',
-        correlation,
-        event: { type: 'absence.changed', account, before: auditedFieldsOf(before), after: auditedFieldsOf(after) },
-      }),
-    ];
+  const { profiles, delegations, delegationsChanged } = deps;
 
   async function announceAndAnswer(person: AccountId, result: Result<unknown, DelegationRefusal>): Absences {
     if (!result.ok) return result.error.type === 'gone' ? GONE : refusedFor(result.error.faults);
@@ -83,7 +63,7 @@ export function createAbsenceCalls(deps: Deps) {
         const active = await profiles.fetchActiveStatus([person, ...draft.to], SKIP_CACHE);
         if (!active.get(person)) return INACTIVE;
         if (draft.to.some((delegate) => !active.get(delegate))) return INACTIVE_DELEGATE;
-        return announceAndAnswer(person, await delegations.save(person, draft, by, auditWritesFor(by, person)));
+        return announceAndAnswer(person, await delegations.save(person, draft, by));
       },
     }),
 
@@ -91,7 +71,7 @@ export function createAbsenceCalls(deps: Deps) {
       access: 'admin',
       input: z.object({ accountId, id }),
       run: async ({ accountId: person, id: rule }, { accountId: by }): Absences =>
-        announceAndAnswer(person, await delegations.remove(person, rule, auditWritesFor(by, person))),
+        announceAndAnswer(person, await delegations.remove(person, rule, by)),
     }),
   };
 }

@@ -1,6 +1,6 @@
 import * as z from 'zod/mini';
 import { keyPart, retryOnConflict, writeNext } from '../../base/ledger/document';
-import type { Clock, EntityWrite, Ids, Store, StoreRef } from '../../base/ports';
+import type { EntityWrite, Ports, StoreRef } from '../../base/ports';
 import {
   type AccountId,
   type Instant,
@@ -23,15 +23,8 @@ import {
   rulesToKeep,
   withAbsence,
 } from './core/absence';
-import {
-  checkDelegation,
-  checkTimes,
-  type DelegationDraft,
-  type DelegationRule,
-  delegatesDuring,
-  MAX_FOLLOWED,
-  MAX_RULES,
-} from './core/delegation';
+import { checkDelegation, checkTimes, type DelegationDraft, type DelegationRule, MAX_RULES } from './core/delegation';
+import { delegationAuditWrites } from './delegation-audit';
 
 const personId = z.pipe(z.string(), z.transform(toPersonId));
 const account = z.pipe(z.string(), z.transform(toAccountId));
@@ -56,16 +49,9 @@ const storedRow = z.object({
 
 type Rules = ReadonlyMap<PersonId, readonly DelegationRule[]>;
 type StoredRules = { readonly version: number; readonly rules: readonly DelegationRule[] };
-type Change = {
-  readonly nextRules: readonly DelegationRule[];
-  readonly changedRule: DelegationRule;
-  readonly auditWrites?: readonly EntityWrite[];
-};
-
-/** A new rule has no `before`, and a removed one no `after`. */
-export type RuleChange = { readonly before?: DelegationRule; readonly after?: DelegationRule };
-/** Returns the audit entries to commit together with a change. */
-type AuditWriteBuilder = (change: RuleChange) => readonly EntityWrite[];
+type Change = { readonly nextRules: readonly DelegationRule[]; readonly changedRule: DelegationRule };
+/** Whose rules are changed, and by whom. An admin's change of a plain absence is audited too (`isByAdmin`). */
+type Edit = { readonly person: PersonId; readonly by: PersonId; readonly isByAdmin?: boolean };
 
 /** Without `from`, the absence begins now. */
 export type AbsenceOptions = Partial<Pick<DelegationRule, 'from' | 'pools' | 'endsMidDay'>>;
@@ -77,9 +63,10 @@ export type DelegationRefusal =
 /**
  * Stores who is away, and who may decide for whom. Both are `DelegationRule`s: an absence is a rule for all
  * definitions, which needs no delegate. Each person has one row, and every write drops the rules that ended over 30
- * days ago.
+ * days ago. A change of who may decide for a person is audited in the same write.
  */
-export function createDelegations({ store, ids, clock }: { store: Store; ids: Ids; clock: Clock }) {
+export function createDelegations(deps: Pick<Ports, 'store' | 'ids' | 'clock' | 'correlation'>) {
+  const { store, clock, ids } = deps;
   const refs = (people: readonly PersonId[]): readonly StoreRef[] =>
     [...new Set(people)].map((person) => ({ entity: 'delegation', key: keyPart(person) }));
 
@@ -112,26 +99,21 @@ export function createDelegations({ store, ids, clock }: { store: Store; ids: Id
   }
 
   /** A draft with the `id` of an existing rule replaces that rule. */
-  async function save(
+  function save(
     person: PersonId,
     draft: DelegationDraft,
     by: AccountId,
-    buildAuditWrites?: AuditWriteBuilder,
   ): Promise<Result<DelegationRule, DelegationRefusal>> {
-    const at = clock.now();
-    const reachable = await loadReachableRules(draft);
-    return updateRules(person, at, ({ rules }) => {
-      const replaced = rules.find(({ id, until }) => id === draft.id && until > at);
+    const [at, id] = [clock.now(), draft.id ?? ids.next('dlg')];
+    return updateRules({ person, by, isByAdmin: by !== person }, at, ({ rules }) => {
+      const replaced = rules.find((rule) => rule.id === draft.id && rule.until > at);
       if (draft.id !== undefined && replaced === undefined) return err({ type: 'gone' });
 
-      const context = { existing: rules, at, rulesOf: (delegate: PersonId) => reachable.get(delegate) ?? [] };
-      const checked = checkDelegation({ ...draft, person }, context);
+      const checked = checkDelegation({ ...draft, person }, { existing: rules, at });
       if (!checked.ok) return err({ type: 'faults', faults: checked.error });
       const { from, until, definitions, to } = draft;
-      const id = replaced?.id ?? ids.next('dlg');
       const changedRule = { id, person, from, until, definitions, to, createdAt: at, createdBy: by };
-      const auditWrites = buildAuditWrites?.({ before: replaced, after: changedRule });
-      return ok({ nextRules: [...rules.filter((rule) => rule !== replaced), changedRule], changedRule, auditWrites });
+      return ok({ nextRules: [...rules.filter((rule) => rule !== replaced), changedRule], changedRule });
     });
   }
 
@@ -139,9 +121,9 @@ export function createDelegations({ store, ids, clock }: { store: Store; ids: Id
   const remove = (
     person: PersonId,
     ruleId: string,
-    buildAuditWrites?: AuditWriteBuilder,
+    by: PersonId = person,
   ): Promise<Result<DelegationRule, DelegationRefusal>> =>
-    endRules(person, ({ id, until }, at) => id === ruleId && until > at, { buildAuditWrites });
+    endRules({ person, by, isByAdmin: by !== person }, ({ id, until }, at) => id === ruleId && until > at);
 
   /** Marks the person as away. `until` is `NEVER` if there is no end date. The caller checks that `by` may do so. */
   function setAway(
@@ -153,7 +135,7 @@ export function createDelegations({ store, ids, clock }: { store: Store; ids: Id
     const at = clock.now();
     const terms = { from: from ?? at, until, definitions: 'all', to: [] } as const;
     const changedRule = { ...terms, ...options, id: ids.next('dlg'), person, createdAt: at, createdBy: by };
-    return updateRules(person, at, ({ rules }) => {
+    return updateRules({ person, by }, at, ({ rules }) => {
       const nextRules = withAbsence(rules, changedRule, at);
       const isFull = isPlanned(changedRule, at) && nextRules.filter((rule) => rule.until > at).length > MAX_RULES;
       const faults = isFull ? [{ field: 'rules', problem: `must be at most ${MAX_RULES}` }] : checkTimes(terms, at);
@@ -170,12 +152,12 @@ export function createDelegations({ store, ids, clock }: { store: Store; ids: Id
     by: AccountId,
     mayEnd: (rule: DelegationRule) => boolean = () => true,
   ): Promise<Result<DelegationRule, DelegationRefusal>> =>
-    endRules(person, (rule, at) => isActiveAbsence(rule, at) && mayEnd(rule), { endedBy: by });
+    endRules({ person, by }, (rule, at) => isActiveAbsence(rule, at) && mayEnd(rule), by);
 
   /** Removes the next absence that hasn't begun, with its delegation. */
   function cancelPlanned(person: AccountId): Promise<Result<DelegationRule, DelegationRefusal>> {
     const at = clock.now();
-    return updateRules(person, at, ({ rules }) => {
+    return updateRules({ person, by: person }, at, ({ rules }) => {
       // One absence can consist of several rules that overlap or touch.
       const absenceEnd = plannedAbsence(rules, at)?.until ?? at;
       const canceled = rules.filter((rule) => isPlanned(rule, at) && rule.until <= absenceEnd);
@@ -208,7 +190,7 @@ export function createDelegations({ store, ids, clock }: { store: Store; ids: Id
     needsNotice: (rule: DelegationRule) => boolean,
   ): Promise<boolean> {
     const isUnclaimed = (rule: DelegationRule) => rule.toldIn === undefined && needsNotice(rule);
-    const claimed = await updateRules(person, clock.now(), ({ rules }) => {
+    const claimed = await updateRules({ person, by: person }, clock.now(), ({ rules }) => {
       const changedRule = rules.find(isUnclaimed);
       const nextRules = rules.map((rule) => (isUnclaimed(rule) ? { ...rule, toldIn } : rule));
       return changedRule === undefined ? err({ type: 'gone' }) : ok({ nextRules, changedRule });
@@ -219,23 +201,21 @@ export function createDelegations({ store, ids, clock }: { store: Store; ids: Id
   }
 
   function endRules(
-    person: PersonId,
+    edit: Edit,
     shouldEnd: (rule: DelegationRule, at: Instant) => boolean,
-    { endedBy, buildAuditWrites }: { endedBy?: AccountId; buildAuditWrites?: AuditWriteBuilder },
+    endedBy?: AccountId,
   ): Promise<Result<DelegationRule, DelegationRefusal>> {
     const at = clock.now();
-    return updateRules(person, at, ({ rules }) => {
+    return updateRules(edit, at, ({ rules }) => {
       const changedRule = rules.find((rule) => shouldEnd(rule, at));
       const nextRules = rules.map((rule) => (shouldEnd(rule, at) ? { ...rule, until: at, endedBy } : rule));
-      return changedRule === undefined
-        ? err({ type: 'gone' })
-        : ok({ nextRules, changedRule, auditWrites: buildAuditWrites?.({ before: changedRule }) });
+      return changedRule === undefined ? err({ type: 'gone' }) : ok({ nextRules, changedRule });
     });
   }
 
   /** Stores what `decide` makes of the person's rules, and returns the changed rule. Starts over after a conflict. */
   const updateRules = (
-    person: PersonId,
+    { person, by, isByAdmin }: Edit,
     at: Instant,
     decide: (stored: StoredRules) => Result<Change, DelegationRefusal>,
   ): Promise<Result<DelegationRule, DelegationRefusal>> =>
@@ -244,7 +224,9 @@ export function createDelegations({ store, ids, clock }: { store: Store; ids: Id
       const stored = value === undefined ? { version: 0, rules: [] } : parseRules(value);
       const decided = decide(stored);
       if (!decided.ok) return decided;
-      const { nextRules, changedRule, auditWrites } = decided.value;
+      const { nextRules, changedRule } = decided.value;
+      const change = { before: stored.rules, after: nextRules, by, at, includesAbsences: isByAdmin };
+      const auditWrites = delegationAuditWrites(deps, change);
       const isWritten = await tryToWrite(
         person,
         { version: stored.version, rules: rulesToKeep(nextRules, at) },
@@ -254,31 +236,13 @@ export function createDelegations({ store, ids, clock }: { store: Store; ids: Id
     });
 
   /** Returns false if the change has to be tried again. */
-  async function tryToWrite(
-    person: PersonId,
-    { version, rules }: StoredRules,
-    auditWrites: readonly EntityWrite[] = [],
-  ) {
+  async function tryToWrite(person: PersonId, { version, rules }: StoredRules, auditWrites: readonly EntityWrite[]) {
     const row = { entity: 'delegation', key: keyPart(person), version } as const;
     const fitsOneWrite = version > 0 || auditWrites.length === 0;
     if (fitsOneWrite) return writeNext(store, row, { data: { v: 1, person, rules } }, auditWrites);
     // A new row can't be created together with audit entries. Create it empty, and let the retry write both.
     await writeNext(store, row, { data: { v: 1, person, rules: [] } });
     return false;
-  }
-
-  /** Loads the rules of everyone who can be reached from the draft, with one read per level of delegation. */
-  async function loadReachableRules(draft: DelegationDraft): Promise<Rules> {
-    const followed = new Map<PersonId, readonly DelegationRule[]>();
-    let unvisited: readonly PersonId[] = draft.to;
-    while (unvisited.length > 0 && followed.size < MAX_FOLLOWED) {
-      const batch = unvisited.slice(0, MAX_FOLLOWED - followed.size);
-      const rulesByPerson = await loadRules(batch);
-      for (const person of batch) followed.set(person, rulesByPerson.get(person) ?? []);
-      const delegates = new Set(batch.flatMap((person) => delegatesDuring(draft, rulesByPerson.get(person) ?? [])));
-      unvisited = [...delegates].filter((person) => !followed.has(person));
-    }
-    return followed;
   }
 
   return {

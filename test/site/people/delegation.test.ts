@@ -1,4 +1,3 @@
-import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { type PersonId, toDefinitionId } from '../../../src/base/shared/brand';
 import {
@@ -9,9 +8,9 @@ import {
   MAX_DELEGATES,
   MAX_RULES,
 } from '../../../src/site/people/core/delegation';
-import { ADA, BEN, CLEO, crowd, DAY_MS, HOUR_MS, OLGA } from '../../support/builders';
+import { ADA, BEN, CLEO, crowd, DAY_MS, HOUR_MS } from '../../support/builders';
 import { START } from '../../support/fake-ports';
-import { delegations, rule } from './given-delegations';
+import { rule } from './given-delegations';
 
 const CHANGE = toDefinitionId('def-change');
 const POLICY = toDefinitionId('def-policy');
@@ -50,16 +49,12 @@ describe('activeDelegates()', () => {
   });
 });
 
-type Given = { readonly own?: readonly DelegationRule[]; readonly others?: readonly DelegationRule[] };
+type Given = { readonly own?: readonly DelegationRule[] };
 
 /** Returns the validation problems of a draft. By default, Ada delegates to Ben for a day. */
-function faultsOf(more: Partial<DelegationDraft> & { person?: PersonId } = {}, { own = [], others = [] }: Given = {}) {
-  const known = delegations(others);
+function faultsOf(more: Partial<DelegationDraft> & { person?: PersonId } = {}, { own = [] }: Given = {}) {
   const { id: _, ...draft } = rule(ADA, [BEN]);
-  const checked = checkDelegation(
-    { ...draft, ...more },
-    { existing: own, rulesOf: (person) => known.get(person) ?? [], at: START },
-  );
+  const checked = checkDelegation({ ...draft, ...more }, { existing: own, at: START });
   return checked.ok ? [] : checked.error.map(({ field, problem }) => `${field} ${problem}`);
 }
 
@@ -125,18 +120,6 @@ describe('delegation validation', () => {
       /^from must not overlap/,
     ],
     ['would be the person’s twenty-first', {}, { own: ownRules(MAX_RULES) }, /^rules must be at most 20/],
-    [
-      'names a delegate who delegates back',
-      {},
-      { others: [rule(BEN, [CLEO, ADA])] },
-      /^to must not be someone who delegates back/,
-    ],
-    [
-      'forms a loop through two more people',
-      {},
-      { others: [rule(BEN, [CLEO]), rule(CLEO, [OLGA]), rule(OLGA, [ADA])] },
-      /^to must not be someone who delegates back/,
-    ],
   ])('rejects a rule that %s', (_name, more, given, fault) => {
     expect(faultsOf(more, given)).toEqual([expect.stringMatching(fault)]);
   });
@@ -160,90 +143,4 @@ describe('delegation validation', () => {
   it('rejects an end time that is not a number', () => {
     expect(faultsOf({ until: Number.NaN })).toEqual(['until must not be in the past']);
   });
-});
-
-describe('delegation loops', () => {
-  it.each<[string, readonly DelegationRule[], boolean]>([
-    ['require overlapping times', [rule(BEN, [ADA], { from: START + DAY_MS, until: START + 2 * DAY_MS })], false],
-    ['require a common definition', [rule(BEN, [ADA], { definitions: [POLICY] })], false],
-    ['are found for a common definition', [rule(BEN, [ADA], { definitions: [POLICY, CHANGE] })], true],
-    [
-      'require a moment when all rules apply',
-      [rule(BEN, [CLEO], { until: START + HOUR_MS }), rule(CLEO, [ADA], { from: START + HOUR_MS })],
-      false,
-    ],
-    [
-      'are found if all rules apply for a moment',
-      [rule(BEN, [CLEO], { until: START + HOUR_MS + 1 }), rule(CLEO, [ADA], { from: START + HOUR_MS })],
-      true,
-    ],
-    ['are ignored if they involve only other people', [rule(BEN, [CLEO]), rule(CLEO, [BEN])], false],
-  ])('%s', (_name, others, loop) => {
-    expect(faultsOf({ definitions: [CHANGE] }, { others })).toEqual(
-      loop ? [expect.stringMatching(/delegates back/)] : [],
-    );
-  });
-
-  it('can pass through a rule for all definitions, but not through two rules for different definitions', () => {
-    const others = [rule(BEN, [CLEO], { definitions: [CHANGE] }), rule(CLEO, [ADA], { definitions: [POLICY] })];
-
-    expect(faultsOf({}, { others })).toEqual([]);
-    expect(faultsOf({}, { others: [rule(BEN, [CLEO]), rule(CLEO, [ADA], { definitions: [POLICY] })] })).toHaveLength(1);
-  });
-
-  it('are refused if and only if a chain leads back to the person at some time', () => {
-    const somePerson = fc.constantFrom(ADA, BEN, CLEO, OLGA);
-    const someRule = fc
-      .tuple(
-        somePerson,
-        fc.uniqueArray(somePerson, { minLength: 1, maxLength: 2 }),
-        fc.nat(5),
-        fc.integer({ min: 1, max: 4 }),
-      )
-      .chain(([person, to, from, hours]) =>
-        fc
-          .constantFrom<DelegationRule['definitions']>('all', [CHANGE], [POLICY])
-          .map((definitions) => ({ person, to, definitions, from: hour(from), until: hour(from + hours) })),
-      )
-      .map(({ person, to, ...more }) =>
-        rule(
-          person,
-          to.filter((id) => id !== person),
-          more,
-        ),
-      );
-
-    fc.assert(
-      fc.property(
-        fc.array(someRule, { maxLength: 8 }),
-        fc.nat(5),
-        fc.integer({ min: 1, max: 4 }),
-        (others, from, hours) => {
-          const draft = { from: hour(from), until: hour(from + hours) };
-          const rules = [...others.filter(({ person }) => person !== ADA), rule(ADA, [BEN], draft)];
-          const loop = Array.from({ length: 12 }, (_, n) => hour(n)).some((at) =>
-            [CHANGE, POLICY].some((definition) => formsLoop(rules, { definition, at })),
-          );
-
-          expect(faultsOf(draft, { others: rules.filter(({ person }) => person !== ADA) })).toEqual(
-            loop ? [expect.stringMatching(/delegates back/)] : [],
-          );
-        },
-      ),
-    );
-  });
-
-  const hour = (n: number) => START + n * HOUR_MS;
-
-  /** A reference implementation that follows every chain of delegates. */
-  function formsLoop(rules: readonly DelegationRule[], moment: { definition: typeof CHANGE; at: number }): boolean {
-    const next = (person: PersonId) =>
-      activeDelegates(
-        rules.filter((each) => each.person === person),
-        moment,
-      ).map(({ id }) => id);
-    let met = new Set(next(ADA));
-    for (let round = 0; round < 5; round += 1) met = new Set([...met, ...[...met].flatMap(next)]);
-    return met.has(ADA);
-  }
 });

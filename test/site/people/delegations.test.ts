@@ -4,8 +4,8 @@ import { type PersonId, toAccountId, toDefinitionId } from '../../../src/base/sh
 import { ConflictError, UnreadableError } from '../../../src/base/shared/errors';
 import { NEVER } from '../../../src/base/time/instant';
 import type { DelegationDraft } from '../../../src/site/people/core/delegation';
-import { createDelegations } from '../../../src/site/people/delegations';
-import { ADA, BEN, CLEO, crowd, DAY_MS, EVE, HOUR_MS, OLGA, RITA } from '../../support/builders';
+import { createDelegations, type Delegations } from '../../../src/site/people/delegations';
+import { ADA, BEN, CLEO, crowd, DAY_MS, EVE, HOUR_MS, OLGA } from '../../support/builders';
 import { fakeClock, START } from '../../support/fake-ports';
 import { createMemoryStore, type StoreCall } from '../../support/memory-store';
 
@@ -31,8 +31,10 @@ function given({ meanwhile }: { meanwhile?: () => Promise<unknown> } = {}) {
     await first?.();
     return effect();
   });
-  let next = 0;
-  const ids = { next: (prefix: string) => `${prefix}-${++next}` };
+  const counts = new Map<string, number>();
+  const ids = {
+    next: (prefix: string) => `${prefix}-${counts.set(prefix, (counts.get(prefix) ?? 0) + 1).get(prefix)}`,
+  };
   return { clock, store, calls, ids, delegations: createDelegations({ store: watched, ids, clock }) };
 }
 
@@ -104,23 +106,47 @@ describe('saving a delegation', () => {
     expect(store.all('delegation').size).toBe(0);
   });
 
-  it('refuses loops, with one read per level of delegation', async () => {
-    const { delegations, calls } = given();
-    await delegations.save(BEN, draft({ to: [CLEO, OLGA] }), BEN);
-    await delegations.save(CLEO, draft({ to: [RITA] }), CLEO);
-    await delegations.save(RITA, draft({ to: [ADA] }), OLGA);
-    calls.length = 0;
+  it('lets two people name each other', async () => {
+    const { delegations } = given();
+    await delegations.save(BEN, draft({ to: [ADA] }), BEN);
 
-    const saved = await delegations.save(ADA, draft(), ADA);
+    expect(await delegations.save(ADA, draft(), ADA)).toMatchObject({ ok: true });
+  });
+});
 
-    expect(saved).toMatchObject({ ok: false, error: { faults: [{ field: 'to' }] } });
-    expect(calls.map(({ operation, keys }) => [operation, keys.length])).toEqual([
-      ['getMany', 1],
-      ['getMany', 2],
-      ['getMany', 1],
-      ['getMany', 1],
-      ['getEntity', 1],
-    ]);
+describe('the audit log', () => {
+  const terms = { from: START, until: START + DAY_MS, definitions: 'all', delegates: [BEN] };
+  const planned = { from: START + 2 * DAY_MS, until: START + 3 * DAY_MS };
+
+  it.each<[string, (delegations: Delegations) => Promise<unknown>, readonly object[]]>([
+    [
+      'another delegate',
+      (all) => all.save(ADA, draft({ id: 'dlg-1', to: [CLEO] }), ADA),
+      [{ before: terms, after: { ...terms, delegates: [CLEO] } }],
+    ],
+    ['a removal', (all) => all.remove(ADA, 'dlg-1'), [{ before: terms }]],
+    ['a return', (all) => all.setBack(ADA, ADA), [{ before: terms }]],
+    [
+      'an earlier return',
+      (all) => all.setAway(ADA, START + HOUR_MS, ADA),
+      [{ before: terms, after: { ...terms, until: START + HOUR_MS } }],
+    ],
+    [
+      'a planned delegation that is cancelled',
+      (all) => all.save(ADA, draft(planned), ADA).then(() => all.cancelPlanned(ADA)),
+      [{ after: { ...terms, ...planned } }, { before: { ...terms, ...planned } }],
+    ],
+    ['an absence without a delegate', (all) => all.save(ADA, draft({ ...planned, to: [] }), ADA), []],
+    ['saving the same again', (all) => all.save(ADA, draft({ id: 'dlg-1' }), ADA), []],
+  ])('follows %s', async (_name, change, expected) => {
+    const { delegations, store } = given();
+    await delegations.save(ADA, draft(), ADA);
+
+    await change(delegations);
+
+    const entries = [...store.all('audit').values()].map((row) => [Object(row).actor, Object(row).data.event]);
+    const events = [{ after: terms }, ...expected].map((each) => ({ type: 'absence.changed', account: ADA, ...each }));
+    expect(entries).toEqual(events.map((event) => [ADA, event]));
   });
 });
 

@@ -75,17 +75,10 @@ const isActive = (rule: DelegationRule, definition: DefinitionId, at: Instant) =
 const isFor = ({ definitions }: DelegationRule, definition: DefinitionId) =>
   definitions === 'all' || definitions.includes(definition);
 
-/**
- * Returns all problems at once. `rulesOf` must cover everyone who can be reached from `draft.to`; `existing` holds the
- * person's own rules.
- */
+/** Returns all problems at once. `existing` holds the person's own rules. */
 export function checkDelegation(
   draft: DelegationDraft & { readonly person: PersonId },
-  context: {
-    readonly existing: readonly DelegationRule[];
-    readonly rulesOf: (person: PersonId) => readonly DelegationRule[];
-    readonly at: Instant;
-  },
+  context: { readonly existing: readonly DelegationRule[]; readonly at: Instant },
 ): Result<true, readonly InputIssue[]> {
   // Ended rules, and absences that a lead entered for some pools, neither conflict nor count toward the limit.
   const others = context.existing.filter((rule) => rule.id !== draft.id && rule.until > context.at && !rule.pools);
@@ -94,9 +87,6 @@ export function checkDelegation(
     ...checkTimes(draft, context.at),
     ...checkDefinitions(draft.definitions),
     ...checkAgainstOtherRules(draft, others),
-    ...(formsLoop(draft, context.rulesOf)
-      ? [{ field: 'to', problem: 'must not be someone who delegates back to this person' }]
-      : []),
   ];
   return faults.length === 0 ? ok(true) : err(faults);
 }
@@ -145,9 +135,6 @@ function checkAgainstOtherRules(draft: DelegationDraft, others: readonly Delegat
   return faults;
 }
 
-/** How many people are visited when following delegations from one to the next. Longer loops go unnoticed. */
-export const MAX_FOLLOWED = 100;
-
 /** Whether both rules apply to the same definition at the same time. */
 export const overlaps = (one: DelegationTerms, other: DelegationTerms): boolean =>
   one.from < other.until &&
@@ -155,70 +142,3 @@ export const overlaps = (one: DelegationTerms, other: DelegationTerms): boolean 
   (one.definitions === 'all' ||
     other.definitions === 'all' ||
     one.definitions.some((definition) => other.definitions.includes(definition)));
-
-export const delegatesDuring = (terms: DelegationTerms, rules: readonly DelegationTerms[]): readonly PersonId[] =>
-  rules.flatMap((rule) => (overlaps(terms, rule) ? rule.to : []));
-
-/** Stands for the definitions that no rule names, which all behave the same. */
-const ANY_OTHER_DEFINITION = undefined;
-
-/**
- * Whether delegations lead from `draft` back to the person, for one definition at one time. "Ada to Ben in May" and
- * "Ben to Ada in June" are no loop. A loop can only arise when a rule starts, so only the start times are checked.
- */
-export function formsLoop(
-  draft: DelegationTerms & { readonly person: PersonId },
-  rulesOf: (person: PersonId) => readonly DelegationTerms[],
-): boolean {
-  const reachable = reachableRules(draft, rulesOf);
-  const rules = [...reachable.values()].flat();
-  if (!rules.some(({ to }) => to.includes(draft.person))) return false;
-
-  const starts = new Set(rules.map(({ from }) => Math.max(from, draft.from)));
-  const definitions = new Set(
-    draft.definitions === 'all' ? [ANY_OTHER_DEFINITION, ...rules.flatMap(definitionsOf)] : draft.definitions,
-  );
-  return [...starts].some((at) =>
-    [...definitions].some((definition) => reachesPerson(draft, reachable, { at, definition })),
-  );
-}
-
-type ReachableRules = ReadonlyMap<PersonId, readonly DelegationTerms[]>;
-
-/** The overlapping rules of everyone who can be reached from the draft. */
-function reachableRules(
-  draft: DelegationTerms & { person: PersonId },
-  rulesOf: (person: PersonId) => readonly DelegationTerms[],
-): ReachableRules {
-  const rulesByPerson = new Map<PersonId, readonly DelegationTerms[]>();
-  // Iterating over a set also visits the entries that are added during the loop.
-  const reached = new Set<PersonId>(draft.to);
-  for (const person of reached) {
-    if (person === draft.person || rulesByPerson.size >= MAX_FOLLOWED) continue;
-    const rules = rulesOf(person).filter((rule) => overlaps(rule, draft));
-    rulesByPerson.set(person, rules);
-    for (const delegate of delegatesDuring(draft, rules)) reached.add(delegate);
-  }
-  return rulesByPerson;
-}
-
-function reachesPerson(
-  draft: DelegationTerms & { person: PersonId },
-  reachable: ReachableRules,
-  { at, definition }: { at: Instant; definition: DefinitionId | undefined },
-): boolean {
-  const reached = new Set<PersonId>(draft.to.filter((delegate) => delegate !== draft.person));
-  for (const person of reached) {
-    const rulesInForce = (reachable.get(person) ?? []).filter((rule) => isInForce(rule, at, definition));
-    for (const delegate of rulesInForce.flatMap(({ to }) => to)) reached.add(delegate);
-  }
-  return reached.has(draft.person);
-}
-
-const isInForce = ({ from, until, definitions }: DelegationTerms, at: Instant, definition: DefinitionId | undefined) =>
-  from <= at &&
-  at < until &&
-  (definitions === 'all' || (definition !== ANY_OTHER_DEFINITION && definitions.includes(definition)));
-
-const definitionsOf = ({ definitions }: DelegationTerms): readonly DefinitionId[] =>
-  definitions === 'all' ? [] : definitions;
