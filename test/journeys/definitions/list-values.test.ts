@@ -145,24 +145,28 @@ describe('a name that exists nowhere', () => {
     expect(await warningsAbout(story, order(is(DEPARTMENT, 'engineering')))).toBeUndefined();
   });
 
-  it('asks the step, tells the owner once, and still ends in "approved"', async () => {
-    const story = await openFieldStory();
-    await save(story, typo);
-    await story.set(DEPARTMENT, ENGINEERING);
+  it.each(['lists', 'omits'])(
+    'asks the step, tells the owner once, and still ends in "approved", if Jira %s the field',
+    async (listing) => {
+      const story = await openFieldStory();
+      if (listing === 'omits') story.sandbox.jira.unlistField(DEPARTMENT.id, [APP_ID]);
+      await save(story, typo);
+      await story.set(DEPARTMENT, ENGINEERING);
 
-    await story.start('Order');
-    await story.start('Order', { place: SHOP_2 });
-    const atOnce = notices(story);
-    expect(await story.reachesFinance()).toBe(true);
-    accepted(await story.decide('cleo', 'approve'));
-    await story.hours(50);
+      await story.start('Order');
+      await story.start('Order', { place: SHOP_2 });
+      const atOnce = notices(story);
+      expect(await story.reachesFinance()).toBe(true);
+      accepted(await story.decide('cleo', 'approve'));
+      await story.hours(50);
 
-    expect(await story.approval()).toMatchObject({ state: 'approved', outdated: false });
-    expect(atOnce).toEqual([
-      expect.stringContaining('The definition “Order” names “Enginering” in Department, which Jira doesn’t have.'),
-    ]);
-    expect(notices(story)).toEqual(atOnce);
-  });
+      expect(await story.approval()).toMatchObject({ state: 'approved', outdated: false });
+      expect(atOnce).toEqual([
+        expect.stringContaining('The definition “Order” names “Enginering” in Department, which Jira doesn’t have.'),
+      ]);
+      expect(notices(story)).toEqual(atOnce);
+    },
+  );
 
   it.each(['type', 'status', 'priority'])('asks the step if it is a %s too', async (fact) => {
     const story = await openFieldStory();

@@ -24,6 +24,7 @@ const editable = z.object({
         system: z.optional(z.string()),
         custom: z.optional(z.string()),
       }),
+      name: z.optional(z.string()),
       allowedValues: z.optional(readableEntries(choice)),
     }),
   ),
@@ -32,6 +33,7 @@ const editable = z.object({
 /** `choices` are the allowed values, if Jira lists them. */
 export type EditableField = {
   readonly schema: z.infer<typeof editable>['fields'][string]['schema'];
+  readonly name?: string;
   readonly choices?: readonly z.infer<typeof choice>[];
 };
 
@@ -94,6 +96,6 @@ export function jiraWorkItemEdits(calls: ProductCalls) {
   };
 }
 
-function toEditable({ schema, allowedValues }: z.infer<typeof editable>['fields'][string]): EditableField {
-  return allowedValues === undefined ? { schema } : { schema, choices: allowedValues };
+function toEditable({ schema, name, allowedValues }: z.infer<typeof editable>['fields'][string]): EditableField {
+  return allowedValues === undefined ? { schema, name } : { schema, name, choices: allowedValues };
 }

@@ -7,6 +7,7 @@ import { lazily, lazilyFor, lazilyForEach } from '../../../base/shared/lazily';
 import { nameKey } from '../../../base/shared/names';
 import { inChunks, inParallel } from '../../../base/shared/parallel';
 import type { Jira } from '../../../clients/atlassian/jira/jira';
+import { isCustomField } from '../core/changelog';
 import { jqlNameOf, quote, quoteUnlessId } from '../core/jql';
 import { isTranslated } from '../core/naming';
 import { type GoneValues, type ListValue, savedValuesOf, uniqueById } from '../core/values/list-values';
@@ -68,11 +69,23 @@ export function createValueLookup({ jira, ...ports }: ValueLookupDeps) {
   const fetchListField = lazilyFor(async (id: string): Promise<ListField | undefined> => {
     const found = await cached(`list-field:${id}`, cachedField, async () => {
       const field = (await fetchSiteFields())?.find((each) => each.id === id);
+      if (field === undefined && isCustomField(id)) return describeUnlisted(id);
       const list = fieldTypeOf(id, field?.schema)?.list;
       return list === undefined ? null : { id, name: field?.name ?? id, list };
     });
     return found ?? undefined;
   });
+
+  /**
+   * Jira's list of fields can lack one that works, so a work item's edit screen has to describe it. If none does, it is
+   * assumed to have a list. `fetchRefused` then finds out whether Jira checks its values.
+   */
+  async function describeUnlisted(id: string): Promise<ListField | null> {
+    const item = (await findItem(`${jqlNameOf(id)} is not EMPTY`)) ?? (await findItem(ANY_ITEM));
+    const shown = item === undefined ? undefined : (await fetchEditScreen(item))?.[id];
+    const list = shown === undefined ? 'searchable' : fieldTypeOf(id, shown.schema)?.list;
+    return list === undefined ? null : { id, name: shown?.name ?? id, list };
+  }
 
   /** Undefined if Jira can't say, or doesn't answer for every value. */
   const fetchGone = lazilyFor(async ({ field, names, ids }: WantedValues): Promise<GoneValues | undefined> => {
