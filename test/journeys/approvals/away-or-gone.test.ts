@@ -86,6 +86,37 @@ describe('a person who is away', () => {
     expect(told('ada', 'Not available')).toEqual([]);
   });
 
+  it('is reported once the delegate has used their only vote for someone else', async () => {
+    await goAway('ben', 21 * DAY_MS, ['dev']);
+    await goAway('cleo', 21 * DAY_MS, ['dev']);
+    await story.define('Both', [step(['ben', 'cleo'])]);
+    await story.start('Both');
+    expect(told('ada', 'Not available')).toEqual([]);
+
+    accepted(await story.decide('dev', 'approve'));
+    await days(2);
+
+    expect(told('ada', 'Not available')).toEqual([expect.stringContaining(`<@${cleo.slack}>: Not available`)]);
+  });
+
+  it('is reported to the definition’s owner if they are the requester', async () => {
+    await story.define('Both', [step(['ben', 'cleo'])]);
+    await story.start('Both', { by: 'ben' });
+    await goAway('ben', 21 * DAY_MS);
+    await days(2);
+
+    expect([told('ada', 'Not available').length, told('ben', 'Not available')]).toEqual([1, []]);
+  });
+
+  it('can name a colleague who has named them, and both count as away while that overlaps', async () => {
+    await goAway('ben', 21 * DAY_MS, ['cleo']);
+    await goAway('cleo', 7 * DAY_MS, ['ben']);
+
+    await ask(direct(['ben']));
+
+    expect((await story.approval()).steps[0]?.approvers[0]?.away).toBeDefined();
+  });
+
   it('is shown as away in the panel if they moderate a vote', async () => {
     const until = await goAway('cleo', 14 * DAY_MS);
     const vote = { options: [{ name: 'Red' }, { name: 'Blue' }], tie: 'moderator', moderator: cleo.accountId };

@@ -7,6 +7,7 @@ import type { Approval, PendingApproval, Step } from '../model';
 import { type ApproverAbsence, actingRequester, awayUntil, standInsFor } from '../steps/stand-in';
 import { awaitedIn } from '../steps/vote';
 import { type ApprovalTransition, withStep } from '../transition';
+import { absenceContactOf } from '../turns/closed-turns';
 import { type CheckedPerson, isChecked, lastCheckOf } from '../turns/passing-on';
 import { passableTurnsOf, turnsOf } from '../turns/turns';
 
@@ -117,9 +118,9 @@ function notifyRequester(
   const isBackTooLate = (id: PersonId) => (awayUntil(approval, id, step) ?? 0) > neededBy;
   const isUnreported = (id: PersonId) =>
     approval.away?.some((absence) => absence.id === id && absence.toldAt === undefined);
-  // The requester can be an approver too, and needn't be told of their own absence.
+  // The requester can be an approver too. Someone else is told of their absence, if there is anyone.
   const people = awaitedIn(approval, step).filter(
-    (id) => id !== approval.requester && isBackTooLate(id) && isUnreported(id),
+    (id) => isBackTooLate(id) && isUnreported(id) && absenceContactOf(approval, [id]) !== undefined,
   );
   if (people.length === 0) return { next: approval, events: [] };
   const away = approval.away?.map((absence) => (people.includes(absence.id) ? { ...absence, toldAt: at } : absence));

@@ -8,7 +8,10 @@ type ApprovalWithAbsences = Pick<Approval, 'definition'> & {
 };
 
 /** A step, or the result of its lookup. */
-type StepSeats = { readonly approvers: readonly Pick<Approver, 'id' | 'delegates'>[]; readonly staffedAt?: Instant };
+type StepSeats = {
+  readonly approvers: readonly Pick<Approver, 'id' | 'delegates' | 'decision'>[];
+  readonly staffedAt?: Instant;
+};
 
 type Context = {
   /** The step where the person has a seat. They can have delegates only in that step. */
@@ -32,7 +35,10 @@ export function standInsFor(
   if (gone.includes(person)) return gone.includes(owner) ? contacts : [owner];
   const { delegates = [] } = step.approvers.find(({ id }) => id === person) ?? {};
   // The step's last approver lookup serves as the current time. Without one, every listed delegate counts.
-  const activeDelegates = delegates.filter(({ until }) => until > (step.staffedAt ?? 0));
+  const running = delegates.filter(({ until }) => until > (step.staffedAt ?? 0));
+  // A person has one vote in a step, so a delegate who has used it elsewhere can't act for this seat.
+  const deciders = step.approvers.flatMap(({ id, decision }) => (decision && id !== person ? [decision.by ?? id] : []));
+  const activeDelegates = running.filter(({ id }) => !deciders.includes(id));
   const actors = [person, ...activeDelegates.map(({ id }) => id)];
   const areAllAway = actors.every((actor) => away.some(({ id }) => id === actor));
   return areAllAway ? [] : actors;

@@ -75,6 +75,12 @@ const validityContactOf = (approval: Approval): AccountId =>
 export const problemContactOf = (approval: Approval): AccountId =>
   isRenewal(approval) ? validityContactOf(approval) : actingRequester(approval);
 
+/** Who hears that a step waits for these absent people, among whom the requester may be. Undefined if no one is left. */
+export const absenceContactOf = (approval: Approval, absent: readonly PersonId[]): AccountId | undefined =>
+  [problemContactOf(approval), approval.firstRequester, approval.definition.owner].find(
+    (id) => id !== undefined && !absent.includes(id),
+  );
+
 /**
  * A turn for each member of Confluence who has edited the page since the current turn began. It begins anew if the
  * automatic renewal fails, or if the page or the definition comes back from the archive (`resumedAt`).

@@ -3,7 +3,7 @@ import { awaitsAnswer, hasOtherAnswerer } from '../commands/questions';
 import { isEscalationExhausted } from '../deadlines/escalate';
 import type { Approval, OpenStep, PendingApproval } from '../model';
 import { awaitedIn, awaitsModerator, lastAnswerAt, lastAnswerIn } from '../steps/vote';
-import { closedTurnsOf, problemContactOf } from './closed-turns';
+import { absenceContactOf, closedTurnsOf, problemContactOf } from './closed-turns';
 import { groupPassableTurns, type TurnGroup, withPassedOnTurns } from './passing-on';
 import { cancelTurns, requesterTurnsOf, responseTurns, turnsFor } from './requester-turns';
 import type { ApprovalTurn } from './turn';
@@ -97,7 +97,8 @@ function absenceTurns(approval: PendingApproval, step: OpenStep, index: number):
     // A requester who took over is told at that time, rather than when the absence was found.
     const wasToldBeforeStep = Math.max(since, approval.requesterSince ?? 0) < step.openedAt;
     const isSilent = absencesInEarlierSteps.includes(since) || wasToldBeforeStep;
-    return turnsFor(approval, [problemContactOf(approval)], {
+    const absent = approval.away?.flatMap(({ id, toldAt }) => (toldAt === since ? [id] : [])) ?? [];
+    return turnsFor(approval, [absenceContactOf(approval, absent) ?? problemContactOf(approval)], {
       task: 'cover-absence',
       step: index,
       since,
