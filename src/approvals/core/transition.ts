@@ -22,11 +22,13 @@ import {
   groupsOf,
   isPassed,
   isUndecided,
+  LOOKUP_DUE,
   needsLookup,
   termsOf,
   toClosedStep,
   toOpenStep,
 } from './steps/steps';
+import { delegatesToSpare, needsSparedDelegates } from './turns/spared-delegates';
 
 /**
  * The moves that all commands share: opening and closing steps, and closing the approval. Each returns a transition,
@@ -73,7 +75,8 @@ export function advance(approval: PendingApproval, at: Instant, by: ApprovalActo
 function reachStep(approval: PendingApproval, index: number, at: Instant): ApprovalTransition {
   const step = approval.steps[index];
   if (step === undefined) return { next: approval, events: [] };
-  if (needsLookup(step)) {
+  const listsDelegate = step.approvers.some(({ id }) => delegatesToSpare(approval, index).includes(id));
+  if (needsLookup(step) || listsDelegate) {
     const resolving: Step = { ...termsOf(step), status: 'resolving', reachedAt: at };
     return { next: withStep(approval, index, resolving), events: [{ type: 'step.reached', step: index }] };
   }
@@ -173,7 +176,9 @@ export function reevaluateStep(
         events: [],
       };
     case 'deadlock':
-      return markDeadlocked(approval, index, evaluation.reason, at);
+      return needsSparedDelegates(approval, index, step)
+        ? { next: withStep(approval, index, { ...step, staffedAt: LOOKUP_DUE }), events: [] }
+        : markDeadlocked(approval, index, evaluation.reason, at);
     case 'over':
       if (approval.outdatedAt !== undefined || approval.unreadable !== undefined) return { next: approval, events: [] };
       return closeStep(approval, index, { ...evaluation, by }, at);

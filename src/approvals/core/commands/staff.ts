@@ -22,6 +22,7 @@ import {
   withStep,
 } from '../transition';
 import { countJoinedEditors, withEditorsMarked } from '../turns/asked-editors';
+import { withoutSparedDelegates } from '../turns/spared-delegates';
 
 /**
  * To "staff" a step is to fill in its approvers and delegates from a lookup in Jira or Confluence. Baton does that when
@@ -131,9 +132,10 @@ function updateStep(
 function withStaffing(
   approval: PendingApproval,
   step: OpenStep,
-  { staffing, clock }: StaffCommand,
+  { step: index, staffing: found, clock }: StaffCommand,
   at: Instant,
 ): OpenStep {
+  const staffing = withoutSparedDelegates(approval, { index, step }, found, at);
   const { subject, passiveEditors = [] } = approval;
   const staffed = withEditorsMarked(approval, {
     ...step,

@@ -1,8 +1,9 @@
 import { isExternal, type PersonId } from '../../../base/shared/brand';
 import type { ApprovalRefusal, Staffing } from '../command';
 import type { Approval, Approver, ExcludedPerson, Step } from '../model';
+import { areEnough } from './quorum';
 import { requestersOf } from './stand-in';
-import { currentApprovers, deciderOf, groupsOf, isUndecided } from './steps';
+import { currentApprovers, deciderOf, groupsOf, isUndecided, listsPeople } from './steps';
 
 /**
  * Rules for who may decide in a step, given their role in the approval's other steps. A step keeps two lists:
@@ -56,8 +57,23 @@ export const isUnnamedAddress = ({ steps }: Steps, person: PersonId): boolean =>
 /** Why a person can't be a delegate in this step, even with a valid delegation. */
 export function delegateRefusal(approval: Steps, index: number, person: PersonId): ApprovalRefusal | undefined {
   if (isUnnamedAddress(approval, person)) return 'not-an-approver';
-  return peopleInOtherSteps(approval, index).has(person) ? 'delegate-in-other-step' : undefined;
+  const isInOtherStep = peopleInOtherSteps(approval, index).has(person) || isNeededLater(approval, index, person);
+  return isInOtherStep ? 'delegate-in-other-step' : undefined;
 }
+
+/** Whether a waiting step can't pass without the person, and would exclude them for deciding in this one. */
+const isNeededLater = ({ steps }: Steps, index: number, person: PersonId): boolean =>
+  steps.some((step, other) => {
+    if (other === index || step.status !== 'waiting' || !step.exclude.includes('earlier-deciders')) return false;
+    const listed = listsPeople(step) ? currentApprovers(step).map(({ id }) => id) : [];
+    return (
+      listed.includes(person) &&
+      !areEnough(
+        step.quorum,
+        listed.filter((id) => id !== person),
+      )
+    );
+  });
 
 /** Replaces the earlier deciders in a list of excluded people. */
 export const withDeciders = (

@@ -163,6 +163,10 @@ const rulesOf = (quorum: Quorum): readonly QuorumRule[] => (quorum.type === 'any
 export const countsEveryone = (quorum: Quorum): boolean =>
   rulesOf(quorum).some(({ type }) => type === 'all' || type === 'percent' || type === 'all-responded');
 
+/** The people whom a rule of the quorum names. */
+export const namedIn = (quorum: Quorum): readonly PersonId[] =>
+  rulesOf(quorum).flatMap((rule) => (rule.type === 'named' ? rule.people : []));
+
 /** When an approver leaves, their approval is still required: the seat stays empty until someone fills it. */
 function toBallots(step: QuorumInput): readonly Ballot[] {
   const occupied = seatsIn(step.approvers).map((seat) => toBallot(step, seat));
@@ -170,7 +174,7 @@ function toBallots(step: QuorumInput): readonly Ballot[] {
   return [...occupied, ...Array.from({ length: empty }, (): Ballot => ({ answer: 'missing' }))];
 }
 
-const seatsIn = (approvers: readonly Approver[]): readonly Approver[] =>
+export const seatsIn = (approvers: readonly Approver[]): readonly Approver[] =>
   approvers.filter(({ left, added, onTop }) => left === undefined && added !== 'escalation' && !onTop);
 
 export const extraApprovers = ({ approvers }: Pick<QuorumInput, 'approvers'>): readonly Approver[] =>

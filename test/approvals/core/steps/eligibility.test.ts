@@ -33,7 +33,7 @@ describe('a delegate', () => {
   const forCleo = (index: number) => staffing([[CLEO, delegate(BEN)]], { step: index });
   const beside = { ...userStep([CLEO]), together: true };
 
-  it('can also decide a later step in which they are an approver', () => {
+  it('can also decide a later step that has no other approver', () => {
     expect(played([userStep([CLEO]), userStep([BEN])], forCleo(0), benIn(0), benIn(1)).next.status).toBe('approved');
   });
 
