@@ -13,6 +13,7 @@ import { subjectFromOutside } from '../core/steps/outsiders';
 import { actingRequester } from '../core/steps/stand-in';
 import { voidReasonOf } from '../core/verdict/verdict';
 import { CHANGED_SINCE, decidedText } from '../core/words';
+import { abstentionNotes } from '../notify/words/abstention';
 import { answerNotes } from '../notify/words/answer-notes';
 import { deadlineZoneOf, dueDayOf } from '../notify/words/due';
 import { outcomeLabelOf, VOID_TEXT } from '../notify/words/status';
@@ -75,7 +76,7 @@ function renderAnswerNotes(
   { seat, step, person }: OpenLinkState,
 ): readonly Html[] {
   const format = { text: String, person: nameOf, time: (at: Instant) => mailTime(at, deadlineZoneOf(approval, step)) };
-  const notes = answerNotes(approval, seat, person, { isOutside: true });
+  const notes = [...answerNotes(approval, seat, person, { isOutside: true }), ...abstentionNotes(seat)];
   return notes.map((note) => html`<p><strong>${formatPhrase(note, format)}</strong></p>`);
 }
 

@@ -10,6 +10,7 @@ import type { Approval, Step } from '../core/model';
 import { fieldsNaming, isOwnRequest, type Seat } from '../core/steps/seat';
 import { questionRemarks, type Remark, type RemarkReader, remarksOf } from './remarks';
 import type { OfferedActions } from './slack/buttons';
+import { abstentionNotes } from './words/abstention';
 import { colleaguesAddresses } from './words/addresses';
 import { answerNotes } from './words/answer-notes';
 import { changeFor, earlierFields, noteLabel, type ShownChange } from './words/changed';
@@ -94,7 +95,10 @@ export function cardOf(approval: Approval, reader: CardReader): ApprovalCard {
     principal: isOwnSeat ? undefined : approver.id,
     formerHolder: isOwnSeat && formerHolder !== id ? formerHolder : undefined,
     isOwnRequest: isOwnRequest(approval, seat, id),
-    answerNotes: answerNotes(approval, seat, id, { isOutside, isEmail: reader.asOf !== undefined }),
+    answerNotes: [
+      ...answerNotes(approval, seat, id, { isOutside, isEmail: reader.asOf !== undefined }),
+      ...abstentionNotes(seat, reader.asOf !== undefined),
+    ],
     offers: {
       decide: step,
       reassign: isOwnSeat && !approver.isEditor,

@@ -24,7 +24,7 @@ export const dialogTexts = {
       approve: 'Your approval counts at once.',
       reject: 'One rejection can end the whole approval.',
       'request-changes': 'The requester makes the changes, then this step is asked again.',
-      abstain: 'Your vote won’t count either way.',
+      abstain: 'You neither approve nor reject. The others’ answers decide.',
     },
     step: stepFact,
     comment: 'Comment',
