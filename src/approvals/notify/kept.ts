@@ -42,7 +42,7 @@ export type KeptOfApproval = {
     ends: 'count id startedAt';
     earlier: 'id validUntil hasEnded version';
     failed: 'id closedAt digest requester';
-    rejected: { _: 'id others'; decisions: 'by kind at sequence version' };
+    rejected: { _: 'id others'; decisions: 'by kind at sequence version'; before: 'by kind at version' };
     askedFromOutside: 'id people';
   };
   lastReadVersion: 'number digest isUnchanged';
@@ -67,7 +67,7 @@ type KeptOfStep = {
   _:
     | 'status name together comment exclude aheadOf places reminders autoRemindedAt extendedTo reachedAt openedAt'
     | 'staffedAt delegatingFrom remindedAt returnedAt prompted promptAt closedAt basis winner because noConsent'
-    | 'unreached isConditionUnknown';
+    | 'unreached isConditionUnknown rejectedBy';
   approvers: KeptOfApprover;
   excluded: 'id because isCustomer isVoter';
   asks: { _: 'type people permission emails'; groups: 'id name'; field: 'id name'; role: 'id name' };
@@ -81,7 +81,7 @@ type KeptOfStep = {
   deadline: { _: 'dueInMinutes remindBeforeMinutes onExpiry inWorkingDays timeZone'; escalate: 'afterMinutes to' };
   delivery: { _: 'mode workspace'; channel: 'id name' };
   clock: {
-    _: 'dueAt onExpiry remindAt reminded escalated extendedFor resumedAt owesTime extensions';
+    _: 'dueAt onExpiry remindAt reminded escalated extendedFor resumedAt owesTime ranLateAt extensions';
     lastCall: 'at madeAt number';
     escalations: 'at to';
     gaps: 'from until isStop';
@@ -105,6 +105,7 @@ type KeptOfApprover = {
     undo: 'until extendedFor';
   };
   earlier: 'at sequence by kind';
+  attempt: 'at by';
   left: 'reason at to withSeat';
   removal: 'by reason';
   leftBefore: 'reason at to withSeat';

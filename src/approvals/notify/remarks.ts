@@ -13,9 +13,15 @@ import {
   lateFilesOf,
   mayStillBeAttached,
 } from '../core/content/late-files';
-import type { Approval } from '../core/model';
+import type { Approval, DecisionKind } from '../core/model';
 import { currentDecisionsOf } from '../core/steps/decisions';
-import { keyOfEarlierComment, type RemarkRef, rejectionsIn, remarksBefore } from '../core/steps/remarks';
+import {
+  keyOfEarlierComment,
+  type Objection,
+  type RemarkRef,
+  rejectionsIn,
+  remarksBefore,
+} from '../core/steps/remarks';
 import type { Seat } from '../core/steps/seat';
 import { isConsent } from '../core/steps/steps';
 import { excludesEditors } from '../core/turns/edit-state';
@@ -90,7 +96,8 @@ export function rejectionRemarks(approval: Approval, index: number, reader: Rema
   const shown = latest.map((remark) => (quoted.includes(remark) ? remark : withoutReason(remark)));
 
   // The approval stores some rejections of the earlier request, and only the number of the others.
-  const omittedCount = all.length - latest.length + (approval.listing?.rejected?.others ?? 0);
+  const unstoredCount = approval.status === 'pending' ? (approval.listing?.rejected?.others ?? 0) : 0;
+  const omittedCount = all.length - latest.length + unstoredCount;
   if (omittedCount === 0) return shown;
   const count = plural(omittedCount, '# earlier rejection isn’t', '# earlier rejections aren’t');
   return [{ label: [`${count} shown here.`] }, ...shown];
@@ -105,16 +112,31 @@ const withoutReason = ({ label, value, ...remark }: Remark): Remark => ({
 export const pastRejectionNotes = (approval: Approval, index: number, reader?: PersonId): readonly Phrase[] =>
   rejectionRemarks(approval, index, { id: reader, listsStep: () => true }).map(({ label }) => label);
 
-/** "Ben Castle rejected version 3 on Mar 5" */
-function earlierRejectionRemarks({ listing }: Approval, { id, comments }: RemarkReader): readonly Remark[] {
-  return (listing?.rejected?.decisions ?? []).map(({ by, kind, at, sequence, version }) => {
+/** The objections to earlier requests, oldest first. Only those of the latest request have a `sequence`. */
+export function earlierObjectionsOf({ listing }: Approval): readonly EarlierObjection[] {
+  const { before = [], decisions = [] } = listing?.rejected ?? {};
+  return [...before, ...decisions];
+}
+
+type EarlierObjection = Omit<Objection, 'sequence'> & { readonly sequence?: number };
+
+/** Is followed by what the person objected to. */
+export function objectedText(kind: DecisionKind): string {
+  if (kind === 'request-changes') return 'requested changes to';
+  return kind === 'vote' ? 'voted against' : 'rejected';
+}
+
+/** "Ben Castle rejected version 3 on Mar 5". An outcome has `objectionNotes` instead. */
+function earlierRejectionRemarks(approval: Approval, { id, comments }: RemarkReader): readonly Remark[] {
+  if (approval.status !== 'pending') return [];
+  return earlierObjectionsOf(approval).map(({ by, kind, at, sequence, version }) => {
     const what = version === undefined ? 'an earlier request' : `version ${version}`;
-    const remark = attributed(by, id, [` ${kind === 'vote' ? 'voted against' : 'rejected'} ${what}`]);
+    const remark = attributed(by, id, [` ${objectedText(kind)} ${what}`]);
     return {
       ...remark,
       label: phrase`${remark.label} on ${{ at, slackFormat: '{date_short}' }}`,
       undated: { label: remark.label, at },
-      value: comments?.get(keyOfEarlierComment(sequence)),
+      value: sequence === undefined ? undefined : comments?.get(keyOfEarlierComment(sequence)),
     };
   });
 }
@@ -160,9 +182,14 @@ export function questionRemarks(approval: Approval, reader: RemarkReader): reado
 }
 
 /** What follows the author's name, for a reader in the step with this index. */
-function wordsAfterName({ steps }: Approval, index: number, { kind, at, step, isOfPastRound }: RemarkRef): Phrase {
+function wordsAfterName(
+  { steps }: Approval,
+  index: number,
+  { kind, at, step, isOfPastRound, isPastObjection }: RemarkRef,
+): Phrase {
   if (kind === 'reply') return [];
   if (kind === 'reject' && isOfPastRound) return [' rejected before everyone was asked again'];
+  if (kind === 'vote' && isPastObjection) return [' voted against it before everyone was asked again'];
   if (kind === undefined || isOfPastRound) return phrase`, ${{ at }}`;
   return step === index ? [` ${DECIDED[kind]}`] : [` ${DECIDED[kind]} in step ${stepLabel(steps[step]?.name ?? '')}`];
 }

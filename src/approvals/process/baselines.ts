@@ -21,7 +21,7 @@ import { closingContent } from '../core/content/page-versions';
 import { withQuotedPeople } from '../core/content/quoted-people';
 import type { Approval } from '../core/model';
 import { earlierApprovals } from '../core/verdict/earlier-approvals';
-import { lastRejectedContent } from '../core/verdict/earlier-rejections';
+import { lastRejectedContent, withEarlierRejecters } from '../core/verdict/earlier-rejections';
 import type { WriterDeps } from './editors/page-writers';
 import { addStartingEditors } from './editors/starting-editors';
 import { checkVersions, type VersionCheckDeps } from './version-check';
@@ -52,7 +52,7 @@ const MAX_CHECKSUMS = 25;
 const loadEarlierContent = () => import('../../site/subjects/earlier/earlier-content');
 
 export function createBaselines(deps: Deps) {
-  /** Adds to a new approval what has changed since the earlier ones, and who changed it. */
+  /** Adds to a new approval what has changed since the earlier ones, who changed it, and who rejected them. */
   async function initialize(approval: Approval, state: SubjectState): Promise<Approval> {
     const read = { state, content: approval.basis };
     const [onSubject] = await Promise.all([deps.loadApprovals(approval.subject), storeWorkItemCopy(approval, read)]);
@@ -65,7 +65,10 @@ export function createBaselines(deps: Deps) {
       return source ? [(await compare(approval, { ...source, ...decided }, read)).baseline] : [];
     });
     const started = {
-      ...(await addStartingEditors(deps, approval, { state, others: otherApprovals })),
+      ...(await addStartingEditors(deps, withEarlierRejecters(approval, otherApprovals), {
+        state,
+        others: otherApprovals,
+      })),
       checkedVersion: checked,
       baselines: trimToFit(found.flat()),
     };

@@ -65,15 +65,17 @@ const currentRound = {
   /** The content that the approver was asked about, or last decided on. Not set until that content changes. */
   askedAbout: optionalText,
   decision: z.optional(decision),
-  /** The round in which Baton had to refuse a rejection or a request for changes made for this approver. */
+  /** Set to `round` if Baton had to refuse a rejection or a request for changes made for this approver. */
   objectedIn: optionalNumber,
+  /** When that was. `by` is the delegate who tried. Missing in older records. */
+  attempt: optionalLazy(() => z.object({ at: instant, by: z.optional(person) })),
 };
 
 /** What remains of a decision that a new round cleared. It stays beside a new `decision`, until that is cleared too. */
 const earlierRounds = {
   /** Set if the last decision that a new round cleared was a rejection or a request for changes. */
   hasObjected: optionalTrue,
-  /** The last decision that a new round replaced, if it was a rejection or had a comment. `by` is the delegate. */
+  /** The last decision that a new round replaced, if it was an objection or had a comment. `by` is the delegate. */
   earlier: optionalLazy(() => z.object({ ...textRef, by: z.optional(person), kind: z.optional(decisionKind) })),
   /** Only in format 1 records. The front end still receives this field for those records. */
   wasCleared: optionalTrue,

@@ -52,13 +52,18 @@ export const listing = optionalLazy(() =>
     hasOverrulingChanged: optionalTrue,
     /** The approvals among the baselines that no longer count. */
     voidBaselines: z.optional(z.array(approvalRef)),
-    /** While this approval is open: the rejections in the latest request that has failed since the last approval. */
+    /**
+     * The objections in the latest request that had failed since the last approval. An approved or expired approval
+     * keeps them, for its outcome.
+     */
     rejected: z.optional(
       z.object({
         id: approvalRef,
         decisions: z.array(z.object({ ...textRef, by: person, kind: decisionKind, version: optionalNumber })),
         /** The number of rejections before those. */
         others: anyNumber,
+        /** Further people who objected, in the failed requests before that one. */
+        before: z.optional(z.array(z.object({ by: person, kind: decisionKind, at: instant, version: optionalNumber }))),
       }),
     ),
     /** While this approval is open: who was asked from outside in the one that it follows, and in `rejected` and `ends`. */

@@ -9,7 +9,7 @@ import {
 } from '../../base/ledger/schema-parts';
 import { NAMING_PROBLEMS } from '../core/steps/naming-problems';
 import { approver, excluded } from './approver-schema';
-import { account, index, instant, optionalInstant } from './common-schema';
+import { account, index, instant, optionalInstant, person } from './common-schema';
 import { definedStep, onExpiry } from './definition-contract';
 import { namedPerson } from './outsider-schema';
 
@@ -26,7 +26,10 @@ export const closedBecause = z.enum(['quorum', 'escalation', 'expiry', 'moderato
 export const noConsent = z.enum([
   'not-reached',
   'too-little-time',
+  /** Baton had to refuse an objection. */
   'objection',
+  'rejection',
+  'earlier-rejection',
   'question',
   'outdated',
   'subject-closed',
@@ -62,6 +65,8 @@ const silenceTimers = {
   resumedAt: optionalInstant,
   /** Set by a late timer, until the approvers have been given their time. Silence approves nothing while it is set. */
   owesTime: optionalTrue,
+  /** When a timer last ran late. Silence counts only from people who have been present since. */
+  ranLateAt: optionalInstant,
   /** How often a late timer has moved the deadline. */
   extensions: optionalNumber,
 };
@@ -127,6 +132,8 @@ const acrossRounds = {
   autoRemindedAt: optionalInstant,
   /** The due date that a Jira admin has granted. No later round is due before it. */
   extendedTo: optionalInstant,
+  /** Who rejected in an earlier round or request, since people last passed the step. See `deadlines/objections.ts`. */
+  rejectedBy: z.optional(z.array(person)),
 };
 
 /** What a step has in every status. A change of status keeps only the members that `termsOf` lists. */

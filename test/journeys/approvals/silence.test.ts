@@ -71,6 +71,60 @@ describe('automatic approval at the deadline', () => {
   });
 });
 
+describe('an objection', () => {
+  const lastWords = (to: 'ada' | 'ben' | 'cleo') => wordsOf(story.message(to));
+  const either = step(['ben', 'cleo'], { deadline, quorum: { type: 'any' } });
+
+  it('keeps a colleague’s silence from approving, and their request stops saying that it would', async () => {
+    await ask(either);
+    expect(lastWords('cleo')).toContain('that counts as approval');
+
+    accepted(await story.decide('ben', 'reject', 'Too risky.'));
+
+    expect(lastWords('cleo')).toMatch(/Without enough approvals by .*, this request expires/);
+    expect(JSON.stringify(await story.inbox('cleo'))).not.toContain('as approval');
+    expect(await stateAtDeadline()).toBe('expired');
+    expect(story.messages('cleo').map(wordsOf).join()).not.toContain('as approval');
+    expect(lastWords('ada')).toContain('Baton didn’t approve automatically, because an approver objected.');
+  });
+
+  it('outlasts a restart, until people have passed the step', async () => {
+    await ask(step(['ben'], { deadline }));
+    accepted(await story.decide('ben', 'reject', 'Too risky.'));
+    await story.settle(15);
+
+    accepted(await story.act('ada', { type: 'restart' }));
+
+    expect(lastWords('ben')).not.toContain('as approval');
+    expect(await stateAtDeadline()).toBe('expired');
+    expect(lastWords('ada')).toMatch(
+      /because an approver had rejected it before\..*Earlier, <@U0BEN0001> rejected it\./s,
+    );
+
+    await story.start('Go');
+    accepted(await story.decide('ben', 'approve'));
+    await story.settle(15);
+    await story.start('Go');
+    expect(await stateAtDeadline()).toBe('approved');
+  });
+
+  it.each(['resubmit', 'restart'] as const)('stays in view after its approver is replaced, and a %s', async (type) => {
+    await ask(step(['ben'], { allow: { requestChanges: true, abstain: false } }));
+    accepted(await story.decide('ben', 'request-changes', 'Add the totals.'));
+    if (type === 'resubmit') accepted(await story.act('ada', { type, step: 0 }));
+    else accepted(await story.act('ada', { type }));
+    const handover = { type: 'reassign', step: 0, from: PEOPLE.ben.accountId, to: PEOPLE.cleo.accountId } as const;
+    accepted(await story.act('ada', { ...handover, reason: 'Ben is busy.' }));
+    expect(lastWords('cleo')).toMatch(/Ben.*Add the totals\./s);
+
+    accepted(await story.decide('cleo', 'approve'));
+    await story.settle(15);
+
+    expect(lastWords('ada')).toContain('Earlier, <@U0BEN0001> requested changes to it.');
+    expect(JSON.stringify(story.comments().at(-1))).toContain('requested changes to it.');
+  });
+});
+
 describe('an outage', () => {
   const breakDown = (at: string) => story.sandbox.faults.add([{ at, kind: 'server-error', times: 1_000_000 }]);
   const stateAfter = async (minutes: number) => {
@@ -112,6 +166,18 @@ describe('an outage', () => {
     await reject();
 
     expect(await stateAfter(0)).toBe('rejected');
+  });
+
+  it('approves nothing for an approver who has been away since it ended', async () => {
+    await ask(step(['ben'], { deadline }));
+    const from = story.sandbox.clock.now() + 2 * HOUR_MS;
+    accepted(
+      await story.own('delegations/save', 'ben', { from, until: from + 99 * HOUR_MS, definitions: 'all', to: [] }),
+    );
+    await story.settle(50);
+    story.sandbox.clock.advance(2 * HOUR_MS);
+
+    expect([await stateAfter(20), await stateAfter(60)]).toEqual(['pending', 'expired']);
   });
 
   it('is no reason to wait if the Slack app was removed, because the last call goes by email', async () => {

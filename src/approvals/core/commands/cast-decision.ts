@@ -3,8 +3,10 @@ import { ok, type Result } from '../../../base/shared/result';
 import { currentContent } from '../approval';
 import type { ApprovalCommand, ApprovalRefusal } from '../command';
 import { isForCustomer } from '../customer';
+import { withoutAttemptOf } from '../deadlines/objections';
 import type { ApprovalEvent } from '../event';
 import type { ApprovalActor, Decision, DecisionKind, OpenStep, PendingApproval } from '../model';
+import { isConsent } from '../steps/steps';
 import { moderatorTurnsIn } from '../steps/vote';
 import { type ApprovalCommandTime, type ApprovalTransition, reevaluateStep, SYSTEM, withStep } from '../transition';
 import { isAskedAsEditor } from '../turns/asked-editors';
@@ -50,7 +52,8 @@ export function castDecision(
   // A request shows the changes since the content in `askedAbout`. Deciding clears that, unless the approver shares
   // the request with delegates: one of them may not have seen the changes.
   const askedAbout = approver.delegates.length > 0 ? approver.askedAbout : undefined;
-  const approvers = step.approvers.map((seat) => (seat === approver ? { ...approver, decision, askedAbout } : seat));
+  const decider = isConsent(step, decision) ? withoutAttemptOf(decision, approver) : approver;
+  const approvers = step.approvers.map((seat) => (seat === approver ? { ...decider, decision, askedAbout } : seat));
   // If a moderator was asked to close this vote, their notice is about the votes before this one, and has to end.
   const [endedModeratorTurn] = moderatorTurnsIn([step]);
   const event: ApprovalEvent = {

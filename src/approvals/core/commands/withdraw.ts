@@ -2,10 +2,11 @@ import type { Instant } from '../../../base/shared/brand';
 import { ok, type Result } from '../../../base/shared/result';
 import { isApprovedQuietly } from '../approval';
 import type { ApprovalCommand, ApprovalRefusal } from '../command';
+import { withoutAttemptOf } from '../deadlines/objections';
 import type { ApprovalEvent } from '../event';
 import type { Approval, ApprovalActor, Approver } from '../model';
 import { dropIfExcluded } from '../steps/merge-approvers';
-import { LOOKUP_DUE } from '../steps/steps';
+import { isObjection, LOOKUP_DUE } from '../steps/steps';
 import { heirOf, withSuccessors } from '../steps/succession';
 import { moderatorTurnsIn } from '../steps/vote';
 import {
@@ -30,8 +31,9 @@ export function withdraw(
   const found = checkWithdrawal(approval, command, receivedAt);
   if (!found.ok) return found;
 
-  const { step, approver } = found.value;
-  const clearedSeat = dropIfExcluded(approval, step, withoutDecision(approver), at);
+  const { step, approver, decision } = found.value;
+  const undoer = isObjection(step, decision) ? withoutAttemptOf(decision, approver) : approver;
+  const clearedSeat = dropIfExcluded(approval, step, withoutDecision(undoer), at);
   return ok(removeDecision(approval, found.value, { clearedSeat, by: actorOf(command.by) }, at));
 }
 

@@ -52,7 +52,7 @@ export function lastCallLateSince({ lastCall, resumedAt = 0 }: StepClock, sentAt
 /** Notes that the approvers are owed time, and that they couldn't object while the timer was late. */
 export function withLateTime(clock: StepClock, from: Instant | undefined, until: Instant): StepClock {
   if (from === undefined) return clock;
-  return { ...clock, gaps: withGap(clock, { from, until, isStop: true })?.gaps, owesTime: true };
+  return { ...clock, gaps: withGap(clock, { from, until, isStop: true })?.gaps, owesTime: true, ranLateAt: until };
 }
 
 /** Runs after each command, so that no command makes a timer late, or hides that it was. */

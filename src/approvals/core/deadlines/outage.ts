@@ -3,7 +3,7 @@ import type { TimerFacts } from '../command';
 import type { OpenStep, PendingApproval, StepClock } from '../model';
 import { extensionMsOf, isTimerDue, lastCallLateSince, timerLateSince, withLateTime } from './late-timers';
 import { isTooLateToDecide, silenceClockOf } from './overdue';
-import { type DeadlineFindings, isBlockedByObjection, restsOnSilence } from './silence';
+import { blockingObjectionIn, type DeadlineFindings, restsOnSilence } from './silence';
 
 /** Says what an outage changes for a due timer, so that silence never overrules a person who couldn't object. */
 
@@ -33,7 +33,7 @@ function ruleOnReminder(approval: PendingApproval, { step, clock }: TimedStep, f
   const dueAt = extendedDueAtOf(step, facts, at);
   if (dueAt <= clock.dueAt) return { type: 'go-on', clock: { ...noted, owesTime: undefined } };
   // People keep the time until the deadline, which then finds that more is owed.
-  if (!mayExtend(clock) || isBlockedByObjection(step)) return { type: 'go-on', clock: noted };
+  if (!mayExtend(clock) || blockingObjectionIn(step) !== undefined) return { type: 'go-on', clock: noted };
   return { type: 'extend', clock: extendedTo(noted, dueAt) };
 }
 

@@ -17,6 +17,7 @@ import { currentApprovers, isObjection, isUndecided } from '../steps/steps';
 import { resultOf } from '../steps/vote';
 import { lacksApprovers } from '../transition';
 import { isExpired } from './due';
+import { standingObjectionIn } from './objections';
 import { isTooLateToDecide } from './overdue';
 
 export type DeadlineResult =
@@ -35,7 +36,7 @@ const MIN_SHARE_OF_ROUND = 1 / 2;
 /**
  * How a step ends at its deadline. A vote that has its quorum ends with its result. Otherwise, the step's policy
  * expires, rejects, or approves it. To approve, silence counts as consent, but only for approvers who had the request
- * for this content for more than half of the round. It never counts as a vote for an option.
+ * for this content for more than half of the round. It never counts as a vote for an option, or beside an objection.
  */
 export function deadlineResult(
   approval: PendingApproval,
@@ -48,8 +49,8 @@ export function deadlineResult(
 
   const policy = step.clock?.onExpiry;
   if (policy !== 'approve') return { status: policy === 'reject' ? 'rejected' : 'expired' };
-  const evaluate = consentCheckOf(step);
-  const noConsent = contentProblem ?? obstacleIn(approval, step) ?? missingConsent(step, reached, evaluate);
+  const noConsent =
+    contentProblem ?? obstacleIn(approval, step) ?? blockingObjectionIn(step) ?? missingConsent(step, reached);
   if (noConsent !== undefined) return { status: 'expired', noConsent };
   return voteOutcome ?? { status: 'approved' };
 }
@@ -77,9 +78,12 @@ export function restsOnSilence(approval: PendingApproval, step: OpenStep, findin
   return deadlineResult({ ...approval, questions }, step, findings).status !== 'expired';
 }
 
-/** Whether a failed objection keeps silence from passing the step, however much time the others get. */
-export const isBlockedByObjection = (step: OpenStep): boolean =>
-  missingConsent(step, undefined, consentCheckOf(step)) === 'objection';
+/** The objection that keeps silence from passing the step. A vote that is lost, or won without silence, has none. */
+export function blockingObjectionIn(step: OpenStep): NoConsentReason | undefined {
+  const { status = 'approved' } = voteResult(step) ?? {};
+  const needsSilenceToPass = status === 'approved' && consentCheckOf(step)(step) !== 'approved';
+  return needsSilenceToPass ? standingObjectionIn(step) : undefined;
+}
 
 function contentObstacle({ outdatedAt, unreadable }: PendingApproval): NoConsentReason | undefined {
   if (unreadable !== undefined) return 'unreadable';
@@ -103,34 +107,26 @@ function hasOpenQuestion(approval: PendingApproval, step: OpenStep): boolean {
 
 /** The positions of the silent approvers whom the request didn't reach, either themselves or through a delegate. */
 export const unreachedIn = ({ approvers }: OpenStep, reached: DeadlineFindings['reached']): readonly number[] =>
-  approvers.flatMap((seat, position) => (isSilent(seat) && !reached?.has(seat.id) ? [position] : []));
+  approvers.flatMap((seat, position) => (isUndecided(seat) && !reached?.has(seat.id) ? [position] : []));
 
 /**
  * Why silence doesn't pass the step, or undefined if it does. It counts ever more approvers as consenting, and the
  * first group that would pass the step tells what was lacking.
  */
-function missingConsent(
-  step: OpenStep,
-  reached: DeadlineFindings['reached'],
-  evaluate: typeof quorumResultOf,
-): NoConsentReason | undefined {
+function missingConsent(step: OpenStep, reached: DeadlineFindings['reached']): NoConsentReason | undefined {
   const passesWith = (consents: (approver: Approver) => boolean) =>
-    evaluate(withConsent(step, consents)) === 'approved';
-  if (passesWith((seat) => isSilent(seat) && (reached?.get(seat.id) ?? 0) > MIN_SHARE_OF_ROUND)) return undefined;
-  if (passesWith((seat) => isSilent(seat) && reached?.has(seat.id) === true)) return 'too-little-time';
-  if (passesWith(isSilent)) return 'not-reached';
-  return passesWith(isUndecided) ? 'objection' : 'stuck';
+    consentCheckOf(step)(withConsent(step, consents)) === 'approved';
+  if (passesWith(({ id }) => (reached?.get(id) ?? 0) > MIN_SHARE_OF_ROUND)) return undefined;
+  if (passesWith(({ id }) => reached?.has(id) === true)) return 'too-little-time';
+  return passesWith(() => true) ? 'not-reached' : 'stuck';
 }
-
-/** An approver whose objection Baton had to refuse in this round is undecided, but not silent. */
-const isSilent = (approver: Approver): boolean => isUndecided(approver) && approver.objectedIn !== approver.round;
 
 /** A stand-in decision for a silent approver. It is only counted, never stored. */
 const CONSENT: Decision = { kind: 'approve', at: 0, via: 'api', sequence: 0, commented: false, basis: '' };
 
 function withConsent(step: OpenStep, consents: (approver: Approver) => boolean): OpenStep {
   const approvers = step.approvers.map((seat) =>
-    consents(seat) ? { ...seat, decision: { ...CONSENT, asEditor: seat.isEditor } } : seat,
+    isUndecided(seat) && consents(seat) ? { ...seat, decision: { ...CONSENT, asEditor: seat.isEditor } } : seat,
   );
   return { ...step, approvers };
 }
@@ -158,22 +154,29 @@ export type DecisionAttempt = {
 };
 
 /**
- * Records that a timely objection had to be refused, for example because the content had just changed, so that the
- * approver doesn't count as silent in this round. Returns the same approval if it is no objection or changes nothing.
+ * Records that a timely objection had to be refused, for example because the content had just changed, so that
+ * silence doesn't pass the step in this round. Returns the same approval if it is no objection or changes nothing.
  */
 export function noteObjection(approval: Approval, attempt: DecisionAttempt, receivedAt: Instant): Approval {
   const counts = (step: Step, index: number) =>
     index === (attempt.step ?? index) && isObjection(step, attempt) && !isTooLateToDecide(step, receivedAt);
-  const steps = approval.steps.map((step, index) => (counts(step, index) ? withObjection(step, attempt.by) : step));
+  const steps = approval.steps.map((step, index) =>
+    counts(step, index) ? withObjection(step, attempt.by, receivedAt) : step,
+  );
   return steps.every((step, index) => step === approval.steps[index]) ? approval : { ...approval, steps };
 }
 
-function withObjection(step: Step, by: PersonId): Step {
+function withObjection(step: Step, by: PersonId, at: Instant): Step {
   const isRunning = step.status === 'open' || step.status === 'returned';
   // The clock comes first, because a request's own due date makes it `wait`. A new round may have no clock yet.
   if (!isRunning || (step.clock ?? step.deadline)?.onExpiry !== 'approve') return step;
-  const seats = seatsSpokenFor(step, by).filter(({ objectedIn, round }) => objectedIn !== round);
-  const approvers = step.approvers.map((seat) => (seats.includes(seat) ? { ...seat, objectedIn: seat.round } : seat));
+  // An approver's own attempt replaces their delegate's, so that the delegate can't take it back.
+  const isNew = ({ id, objectedIn, attempt }: Approver) => objectedIn === undefined || (id === by && attempt?.by);
+  const seats = seatsSpokenFor(step, by).filter(isNew);
+  const approvers = step.approvers.map((seat) => {
+    const attempt = { at: seat.attempt?.at ?? at, by: seat.id === by ? undefined : by };
+    return seats.includes(seat) ? { ...seat, objectedIn: seat.round, attempt } : seat;
+  });
   return seats.length === 0 ? step : { ...step, approvers };
 }
 

@@ -35,7 +35,7 @@ const MAX_GAPS = 10;
 export function timeToObject(approval: Approval, index: number, readers: Readers): TimeToObject {
   const step = approval.steps[index];
   if (step?.status !== 'open' || step.clock === undefined) return new Map();
-  const { dueAt, gaps = [] } = step.clock;
+  const { dueAt, gaps = [], ranLateAt } = step.clock;
   const wholeRound = [{ from: step.openedAt, until: dueAt }];
   const stops = gaps.filter(({ isStop }) => isStop);
   // The round counts as at least its defined length, because a quota pause doesn't always extend the deadline in full.
@@ -72,7 +72,9 @@ export function timeToObject(approval: Approval, index: number, readers: Readers
     if (availabilities.length === 0) continue;
     // Availabilities can overlap, so measure the time that none of them covers.
     const uncovered = subtractSpans(wholeRound, availabilities.flat());
-    shares.set(approver.id, (lengthOf(wholeRound) - lengthOf(uncovered)) / roundMs);
+    // The time that a late timer gives back is of no use to a person who is away for all of it.
+    const isAwaySinceOutage = ranLateAt !== undefined && availabilities.flat().every(({ until }) => until <= ranLateAt);
+    shares.set(approver.id, isAwaySinceOutage ? 0 : (lengthOf(wholeRound) - lengthOf(uncovered)) / roundMs);
   }
   return shares;
 }

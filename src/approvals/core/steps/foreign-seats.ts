@@ -53,7 +53,9 @@ export function resetWithoutForeignSeats(approval: Approval, step: Step, at: Ins
   const waiting = askLater(cleanedStep, at);
   const objectingSeatOf = ({ id }: Approver) =>
     cleanedStep.approvers.find((seat) => seat.id === id && seat.decision && isObjection(step, seat.decision));
-  return { ...waiting, approvers: waiting.approvers.map((seat) => objectingSeatOf(seat) ?? seat) };
+  const approvers = waiting.approvers.map((seat) => objectingSeatOf(seat) ?? seat);
+  // These rejections are still decisions, which their makers can undo.
+  return { ...waiting, approvers, rejectedBy: step.rejectedBy };
 }
 
 /** A vote for several options can both consent and object. In a foreign seat, only its rejecting options stay. */

@@ -2,6 +2,7 @@ import type { Instant, PersonId } from '../../../base/shared/brand';
 import { internalQuestionsOf } from '../commands/questions';
 import type { Approval, DecisionKind } from '../model';
 import { currentDecisionsOf } from './decisions';
+import { isConsent, isObjection } from './steps';
 
 /** A comment, whose text is in the audit entry with this `sequence`. */
 export type RemarkRef = {
@@ -15,6 +16,8 @@ export type RemarkRef = {
   readonly version?: number;
   /** Set unless this is a decision that still stands. */
   readonly isOfPastRound?: true;
+  /** Set for a rejection, a request for changes, or a vote for a rejecting option, in a past round. */
+  readonly isPastObjection?: true;
 };
 
 /**
@@ -25,9 +28,34 @@ export const rejectionsIn = (approval: Approval): readonly RemarkRef[] => {
   const current = currentDecisionsOf(approval);
   const hasDecidedAgain = ({ by, step }: RemarkRef) => current.some((each) => each.by === by && each.step === step);
   return [...current, ...remarksOfPastRounds(approval).filter((each) => !hasDecidedAgain(each))]
-    .filter(({ kind }) => kind === 'reject')
+    .filter(isRejection)
     .sort(oldestFirst);
 };
+
+/** Votes count only after their round, so that voters decide independently. */
+const isRejection = ({ kind, isPastObjection }: RemarkRef): boolean =>
+  kind === 'reject' || (kind === 'vote' && isPastObjection === true);
+
+export type Objection = Pick<RemarkRef, 'by' | 'at' | 'sequence' | 'version' | 'isOfPastRound'> & {
+  readonly kind: DecisionKind;
+};
+
+/** The objections of all steps and rounds whose makers haven't approved since, oldest first. */
+export function objectionsIn(approval: Approval): readonly Objection[] {
+  const current = currentDecisionsOf(approval, isObjection);
+  const isRepeated = ({ by, step }: RemarkRef) => current.some((each) => each.by === by && each.step === step);
+  const past = remarksOfPastRounds(approval).flatMap(({ kind = 'request-changes', ...remark }) =>
+    kind !== 'reply' && (kind === 'reject' || remark.isPastObjection) && !isRepeated(remark)
+      ? [{ ...remark, kind }]
+      : [],
+  );
+  return [...current, ...past].filter((objection) => !hasApprovedSince(approval, objection)).sort(oldestFirst);
+}
+
+export const hasApprovedSince = (approval: Approval, { by, at }: Pick<Objection, 'by' | 'at'>): boolean =>
+  currentDecisionsOf(approval, (step, decision) => isConsent(step, decision) && !isObjection(step, decision)).some(
+    (consent) => consent.by === by && consent.at >= at,
+  );
 
 /**
  * The comments from before an open step's round, except rejections, oldest first. Later ones are left out, so that
@@ -41,20 +69,20 @@ export function remarksBefore(approval: Approval, index: number): readonly Remar
     (step, { commented }) => commented && 'closedAt' in step && step.closedAt <= asking.openedAt,
   );
   return [...ofClosedSteps, ...remarksOfPastRounds(approval)]
-    .filter(({ kind, at }) => kind !== 'reject' && at <= asking.openedAt)
+    .filter((remark) => !isRejection(remark) && remark.at <= asking.openedAt)
     .sort(oldestFirst);
 }
 
 const oldestFirst = (one: RemarkRef, other: RemarkRef): number => one.sequence - other.sequence;
 
 /**
- * A new round clears the decisions, but a seat keeps a rejection or a commented decision as `earlier`. `replies` are
+ * A new round clears the decisions, but a seat keeps an objection or a commented decision as `earlier`. `replies` are
  * the notes from "Submit again".
  */
 export const remarksOfPastRounds = ({ steps, replies = [] }: Approval): readonly RemarkRef[] => [
   ...steps.flatMap(({ approvers }, step) =>
-    approvers.flatMap(({ id, earlier }): RemarkRef[] =>
-      earlier ? [{ ...earlier, by: earlier.by ?? id, step, isOfPastRound: true }] : [],
+    approvers.flatMap(({ id, earlier, hasObjected }): RemarkRef[] =>
+      earlier ? [{ ...earlier, by: earlier.by ?? id, step, isOfPastRound: true, isPastObjection: hasObjected }] : [],
     ),
   ),
   ...replies.map((each): RemarkRef => ({ ...each, kind: 'reply', isOfPastRound: true })),
@@ -69,7 +97,7 @@ export const keyOfEarlierComment = (sequence: number): number => -sequence;
 
 /** Whether someone has rejected this request, or the latest failed one since the last approval (`listing.rejected`). */
 export const hasRejections = (approval: Approval): boolean =>
-  approval.listing?.rejected !== undefined || rejectionsIn(approval).length > 0;
+  (approval.status === 'pending' && approval.listing?.rejected !== undefined) || rejectionsIn(approval).length > 0;
 
 /** The customer's note from "Submit again". Its form says that the approver reads it, so outside readers get it too. */
 export const portalNoteFor = ({ replies = [] }: Approval, index: number): RemarkRef | undefined =>

@@ -2,6 +2,7 @@ import type { Instant } from '../../../base/shared/brand';
 import { isExternal } from '../../../base/shared/brand';
 import { MINUTE_MS } from '../../../base/shared/durations';
 import { currentContent } from '../approval';
+import { objectedSince, rejectersAfter } from '../deadlines/objections';
 import { expiryOf } from '../deadlines/overdue';
 import { withGap } from '../deadlines/time-to-object';
 import type { Approval, Approver, OpenStep, Step, StepClock, StepTerms } from '../model';
@@ -47,20 +48,20 @@ export function askLater(step: Step, at: Instant): Step {
 export function withoutKeptRejections(step: Step): Step {
   if (step.status !== 'waiting' && step.status !== 'resolving') return step;
   const approvers = step.approvers.map((seat) => (seat.decision ? withNewRequest(withoutDecision(step, seat)) : seat));
-  return { ...step, approvers };
+  return { ...step, approvers, rejectedBy: rejectersAfter(step) };
 }
 
 /** The step without its decisions and escalations. It remembers only comments, and who has objected. */
 function withoutRound(step: Step, at: Instant): StepTerms {
   const approvers = step.approvers.map((seat) => withoutEscalation(withoutDecision(step, seat), at));
-  return { ...termsOf(step), approvers };
+  return { ...termsOf(step), approvers, rejectedBy: rejectersAfter(step) };
 }
 
-function withoutDecision(step: Step, { decision, objectedIn: _, ...approver }: Approver): Approver {
+function withoutDecision(step: Step, { decision, objectedIn, attempt, ...approver }: Approver): Approver {
   if (decision === undefined) return approver;
   const { commented, at, sequence, by, kind } = decision;
-  const earlier = commented || kind === 'reject' ? { at, sequence, by, kind } : undefined;
-  return { ...approver, earlier, hasObjected: isObjection(step, decision) || undefined };
+  const hasObjected = isObjection(step, decision) || undefined;
+  return { ...approver, earlier: commented || hasObjected ? { at, sequence, by, kind } : undefined, hasObjected };
 }
 
 /** A person whom an escalation added leaves again. If they had reassigned a seat before, that departure is restored. */
@@ -72,15 +73,7 @@ const withoutEscalation = ({ leftBefore, ...approver }: Approver, at: Instant): 
 const withNewRequests = (approvers: readonly Approver[]): readonly Approver[] =>
   approvers.map((approver) => (approver.left === undefined ? withNewRequest(approver) : approver));
 
-/**
- * Moves the approver to a new round. `objectedIn` is the round in which Baton had to refuse their objection. It moves
- * along, so that they still don't count as silent.
- */
-const withNewRequest = ({ round, objectedIn, ...approver }: Approver, nextRound = round + 1): Approver => ({
-  ...approver,
-  round: nextRound,
-  objectedIn: objectedIn === round ? nextRound : undefined,
-});
+const withNewRequest = (approver: Approver, round = approver.round + 1): Approver => ({ ...approver, round });
 
 /** Plans the delayed requests. Each edit postpones them, up to a limit that counts from the first edit. */
 function planNextRequest(step: Step, at: Instant): OpenStep['nextRequest'] {
@@ -132,7 +125,8 @@ export function withRequestsSent(step: OpenStep, clock: StepClock | undefined, a
 
 /**
  * Runs after each command, for the open steps that count silence as consent at their deadline. The approvers' time to
- * object restarts if the content has changed, and excludes any period in which no one could decide.
+ * object restarts if the content has changed, and excludes any period in which no one could decide, or in which an
+ * objection stood, so that silence seemed not to count.
  */
 export function updateSilencePeriods(before: Approval, after: Approval, at: Instant): Approval {
   const blockedSince = startOfEndedBlock(before, after);
@@ -145,11 +139,19 @@ export function updateSilencePeriods(before: Approval, after: Approval, at: Inst
 
     const hasContentChanged = contentAskedIn(before, former) !== contentAsked(after);
     if (hasContentChanged && after.terms.changes.onChange !== 'ignore') return restartSilence(step, at);
-    if (blockedSince === undefined) return step;
-    return { ...step, clock: withGap(step.clock, { from: blockedSince, until: at }) };
+    return withGapSince(step, [blockedSince, startOfEndedObjection(former, step)], at);
   });
   return steps.every((step, index) => step === after.steps[index]) ? after : { ...after, steps };
 }
+
+function withGapSince(step: OpenStep, starts: readonly (Instant | undefined)[], until: Instant): OpenStep {
+  const from = Math.min(...starts.map((start) => start ?? until));
+  return from === until ? step : { ...step, clock: withGap(step.clock, { from, until }) };
+}
+
+/** If the oldest objection has just been taken back, since when it had stood in this round. */
+const startOfEndedObjection = (before: Step, after: OpenStep): Instant | undefined =>
+  objectedSince(after) > objectedSince(before) ? Math.max(objectedSince(before), after.openedAt) : undefined;
 
 /** If the approval has just stopped being outdated or unreadable, the time at which that state began. */
 function startOfEndedBlock(before: Approval, after: Approval): Instant | undefined {

@@ -50,6 +50,7 @@ export function termsOf({
   reminders,
   autoRemindedAt,
   extendedTo,
+  rejectedBy,
 }: StepTerms): StepTerms {
   return {
     name,
@@ -73,6 +74,7 @@ export function termsOf({
     reminders,
     autoRemindedAt,
     extendedTo,
+    rejectedBy,
   };
 }
 

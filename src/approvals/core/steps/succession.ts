@@ -58,12 +58,14 @@ export function withApprover(
 ): readonly Approver[] {
   const oldEntry = approvers.find(({ id }) => id === who);
   if (oldEntry === undefined) return [...approvers, { id: who, round, delegates: [], ...seatFields }];
-  const { hasObjected, askedAbout } = oldEntry;
+  const { hasObjected, objectedIn, attempt, askedAbout } = oldEntry;
   const rejoined: Approver = {
     id: who,
     round: Math.max(oldEntry.round + 1, round),
     delegates: [],
     hasObjected,
+    objectedIn,
+    attempt,
     askedAbout,
     ...seatFields,
   };

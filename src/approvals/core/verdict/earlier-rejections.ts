@@ -1,39 +1,77 @@
 import { isDeleted, isTrial } from '../approval';
 import { ownLabels } from '../content/own-writes';
+import { rejectersAfter, rejectionsInRound } from '../deadlines/objections';
 import { currentFields, fieldsRevision } from '../fields/fields';
-import type { Approval, ClosedApproval } from '../model';
+import type { Approval, ClosedApproval, Step } from '../model';
 import { currentDecisionsOf } from '../steps/decisions';
-import { rejectionsIn } from '../steps/remarks';
-import { isObjection } from '../steps/steps';
+import { hasApprovedSince, type Objection, objectionsIn } from '../steps/remarks';
 import { comparableWith, type EarlierRequest, lastClosedFirst, MAX_NAMED } from './earlier-approvals';
-import { overrulerOf, seriesOf } from './verdict';
+import { overrulerOf, seriesOf, splitByAge } from './verdict';
 
-/** Finds who rejected the last attempt, so that a request can tell its approvers. */
+/** Finds who objected to earlier requests, so that a new one can name them, and so that silence doesn't overrule them. */
 
 type EarlierRejection = NonNullable<Approval['listing']>['rejected'];
+type FailedRequest = { readonly approval: Approval; readonly objections: readonly Objection[] };
 
 /**
- * The rejections that an open approval's requests name: those in the latest request that has failed since the last
- * approval. That includes a request that was restarted, or expired, after one of its approvers had rejected it.
+ * Gives each step of a new approval the rejections that stand in the series' steps of the same name. The latest request
+ * has inherited all that came before its start.
+ */
+export function withEarlierRejecters(started: Approval, onSubject: readonly Approval[]): Approval {
+  const { older, newer } = splitByAge(started, seriesOf(onSubject, started));
+  const steps = started.steps.map((step) => {
+    const namesakesIn = (other: Approval) => counterpartsOf(step, started, other);
+    const [latest, ...before] = [...newer, ...older].filter((other) => namesakesIn(other).length > 0);
+    if (latest === undefined) return step;
+    const since = before.flatMap(namesakesIn).flatMap(rejectionsInRound);
+    const people = new Set([
+      ...namesakesIn(latest).flatMap((namesake) => rejectersAfter(namesake) ?? []),
+      ...since.flatMap(({ by, at }) => (at > latest.startedAt ? [by] : [])),
+    ]);
+    return people.size === 0 ? step : { ...step, rejectedBy: [...people] };
+  });
+  return { ...started, steps };
+}
+
+/** Steps have no IDs, so they match by name. Several of one name match by their order, unless their number has changed. */
+function counterpartsOf(step: Step, approval: Approval, other: Approval): readonly Step[] {
+  const [own = [], others = []] = [approval, other].map(({ steps }) => steps.filter(({ name }) => name === step.name));
+  return own.length === others.length ? others.filter((_, rank) => own[rank] === step) : others;
+}
+
+/**
+ * The objections that an approval's requests and outcome name: those in the requests that have failed since the last
+ * approval, including restarted and expired ones. An outcome keeps what its requests named.
  */
 export function earlierRejectionOf(approval: Approval, onSubject: readonly Approval[]): EarlierRejection {
-  if (approval.status !== 'pending') return undefined;
-  const failed =
-    // Its own series comes first. The second search is wider only for a direct request: all approvals of the subject.
-    lastFailedAmong(seriesOf(onSubject, approval), onSubject) ??
-    lastFailedAmong(comparableWith(approval, onSubject), onSubject);
-  if (failed === undefined) return undefined;
-  const all = rejectionsOfFailed(failed).map(({ by, kind, at, sequence, version }) => ({
-    by,
-    kind,
-    at,
-    sequence,
-    version,
-  }));
-  // A deleted approval's rejection stands, but no surface shows its details.
-  const decisions = isDeleted(failed) ? [] : all.slice(-MAX_NAMED);
-  return { id: failed.id, decisions, others: all.length - decisions.length };
+  const { status, listing } = approval;
+  if (status !== 'pending') return status === 'approved' || status === 'expired' ? listing?.rejected : undefined;
+  const inSeries = failedAmong(seriesOf(onSubject, approval), onSubject);
+  // Its own series comes first. The second search is wider only for a direct request: all approvals of the subject.
+  const [last, ...earlier] =
+    inSeries.length > 0 ? inSeries : failedAmong(comparableWith(approval, onSubject), onSubject);
+  if (last === undefined) return undefined;
+
+  const decisions = shownOf(last)
+    .slice(-MAX_NAMED)
+    .map(({ by, kind, at, sequence, version }) => ({ by, kind, at, sequence, version }));
+  const latestByPerson = new Map(
+    earlier
+      .toReversed()
+      .flatMap(shownOf)
+      .map((objection) => [objection.by, objection]),
+  );
+  const before = [...latestByPerson.values()]
+    .filter(({ by }) => !decisions.some((decision) => decision.by === by))
+    .slice(-MAX_NAMED)
+    .map(({ by, kind, at, version }) => ({ by, kind, at, version }));
+  const others = last.objections.length - decisions.length;
+  return { id: last.approval.id, decisions, others, before: before.length === 0 ? undefined : before };
 }
+
+/** A deleted approval's rejection stands, but no surface shows its details. */
+const shownOf = ({ approval, objections }: FailedRequest): readonly Objection[] =>
+  isDeleted(approval) ? [] : objections;
 
 /** The content that was last rejected, so that a second attempt can show what was corrected. */
 export function lastRejectedContent(started: Approval, onSubject: readonly Approval[]): EarlierRequest | undefined {
@@ -42,7 +80,8 @@ export function lastRejectedContent(started: Approval, onSubject: readonly Appro
   // An approval that ignores edits doesn't know which content was rejected.
   if (failed === undefined || failed.terms.changes.onChange === 'ignore') return undefined;
   // A rejection that a new round has cleared no longer says which content it was about.
-  const rejection = currentDecisionsOf(failed).find(({ sequence }) => sequence === named?.decisions.at(-1)?.sequence);
+  const last = named?.decisions.findLast(({ kind }) => kind !== 'request-changes');
+  const rejection = currentDecisionsOf(failed).find(({ sequence }) => sequence === last?.sequence);
   if (rejection === undefined) return undefined;
   // The revision is the sequence of the shown fields' last change. A later change has overwritten the rejected values.
   const areFieldsAsRejected = fieldsRevision(failed) < rejection.sequence;
@@ -59,27 +98,20 @@ export function lastRejectedContent(started: Approval, onSubject: readonly Appro
   };
 }
 
-/** The last of these approvals that someone rejected, unless another was approved after it. */
-function lastFailedAmong(candidates: readonly Approval[], onSubject: readonly Approval[]): Approval | undefined {
+/** Those of these approvals that have failed since the last approval, with the objections that stand. Newest first. */
+function failedAmong(candidates: readonly Approval[], onSubject: readonly Approval[]): readonly FailedRequest[] {
   // A deleted approval, or one that a rejection overrules, doesn't count. Nor does a trial from Get started.
-  const isApprovedOrRejected = (approval: Approval) =>
-    approval.status === 'approved'
-      ? !isDeleted(approval) && overrulerOf(approval, onSubject) === undefined
-      : rejectionsOfFailed(approval).length > 0;
-  const [last] = candidates
-    .filter(
-      (approval): approval is ClosedApproval =>
-        approval.status !== 'pending' && !isTrial(approval) && isApprovedOrRejected(approval),
-    )
+  const counts = (approval: Approval) => !isDeleted(approval) && overrulerOf(approval, onSubject) === undefined;
+  const closed = candidates
+    .filter((approval): approval is ClosedApproval => approval.status !== 'pending' && !isTrial(approval))
+    .filter((approval) => approval.status !== 'approved' || counts(approval))
     .sort(lastClosedFirst);
-  return last?.status === 'approved' ? undefined : last;
+  const lastApproved = closed.findIndex(({ status }) => status === 'approved');
+  const failed = lastApproved < 0 ? closed : closed.slice(0, lastApproved);
+  return failed.flatMap((approval, position) => {
+    const stands = (objection: Objection) =>
+      !failed.slice(0, position).some((later) => hasApprovedSince(later, objection));
+    const objections = objectionsIn(approval).filter(stands);
+    return objections.length === 0 ? [] : [{ approval, objections }];
+  });
 }
-
-/** The rejections of all rounds. A vote for a rejecting option (`isObjection`) counts only if its step was rejected. */
-const rejectionsOfFailed = (approval: Approval): NonNullable<EarlierRejection>['decisions'] => [
-  ...rejectionsIn(approval).map((rejection) => ({ ...rejection, kind: 'reject' as const })),
-  ...currentDecisionsOf(
-    approval,
-    (step, decision) => decision.kind === 'vote' && step.status === 'rejected' && isObjection(step, decision),
-  ),
-];

@@ -21,7 +21,7 @@ export function withoutUnaskedPast(approval: Approval, reader: PersonId): Approv
     steps: steps.map((step) => withoutUnaskedRounds(step, reader)),
     listing: listing && {
       ...listing,
-      rejected: wasAskedIn(rejected?.id) ? rejected : undefined,
+      rejected: rejected && wasAskedIn(rejected.id) ? { ...rejected, before: undefined } : undefined,
       // The listing doesn't say who was asked in the further approvals that a rejection would end.
       ends: ends && wasAskedIn(ends.id) ? { ...ends, count: 1 } : undefined,
     },

@@ -9,6 +9,7 @@ import { mayRestart } from '../../core/authority';
 import { answererOf, awaitsAnswer, type Question, questionAt } from '../../core/commands/questions';
 import { uncheckedText } from '../../core/content/unchecked';
 import { customerOf, isShownToCustomer } from '../../core/customer';
+import { standingObjectionIn } from '../../core/deadlines/objections';
 import { isDirect } from '../../core/direct';
 import type { Approval, ClosedApproval, Step } from '../../core/model';
 import { currentDecisionsOf } from '../../core/steps/decisions';
@@ -111,7 +112,7 @@ const whereToAnswerNotes = ({ isEmail, row }: MessageSource, { isInternal }: Que
   isInternal && isEmail && !isForwarded(row) ? [['You can answer under Approvals.']] : [];
 
 const silenceNotes = (step: Step | undefined): readonly Phrase[] =>
-  step?.deadline?.onExpiry === 'approve'
+  step?.deadline?.onExpiry === 'approve' && standingObjectionIn(step) === undefined
     ? [['Until this is answered, Baton won’t approve automatically at the deadline.']]
     : [];
 

@@ -5,6 +5,7 @@ import { VIA } from '../../core/words';
 import { missingText } from '../words/conditions';
 import { basisText, closingReason, outcomeWordOf } from '../words/status';
 import { type ApprovalMessage, decisionPhrase, decisionsIn, type MessageSource, say } from './message';
+import { objectionNotes } from './objection-notes';
 import { changedSinceNotes, editorConsentNotes, overruledNotes, removalNotes, stepResult } from './outcome';
 
 const CANCELLED: Record<CancelReason, string> = {
@@ -24,6 +25,7 @@ export function outcomeComment(source: MessageSource): ApprovalMessage {
     ...say(source, 'comment', { outcome: outcomeOf(approval), until }),
     notes: [
       ...removalNotes(approval),
+      ...objectionNotes(approval),
       ...editorConsentNotes(source),
       ...(approval.outdatedAt === undefined
         ? [...changedSinceNotes(approval), ...skippedTransitionNotes(approval), ...overruledNotes(approval)]

@@ -32,6 +32,7 @@ import {
   say,
   stepPrefix,
 } from './message';
+import { objectionNotes } from './objection-notes';
 import { unansweredAtDeadline } from './open-questions';
 import { cardIn } from './review';
 
@@ -125,6 +126,7 @@ export function outcomeNotes(approval: ClosedApproval, reader?: PersonId): reado
   return [
     ...(missing === undefined ? [] : [[missing]]),
     ...removalNotes(approval, reader),
+    ...objectionNotes(approval, reader),
     ...editorNotes(approval, reader),
     ...changedSinceNotes(approval),
     ...overruledNotes(approval),

@@ -2,6 +2,7 @@ import type { PersonId } from '../../../base/shared/brand';
 import type { Phrase } from '../../../messaging/core/phrase';
 import { phrase } from '../../../messaging/templates/phrase';
 import { awaitsAnswer, questionsIn } from '../../core/commands/questions';
+import { standingObjectionIn } from '../../core/deadlines/objections';
 import type { Approval, OpenStep } from '../../core/model';
 import type { Seat } from '../../core/steps/seat';
 import { currentApprovers, isUndecided } from '../../core/steps/steps';
@@ -35,8 +36,9 @@ export function answerNotes(
   const notes = namesEditor ? [phrase`${principal ?? 'You'} edited this page, so ${editorLimit(step)}.`] : [];
 
   const due = silenceDeadline(approval, step, options);
-  // A person whose objection failed in this round doesn't count as silent.
-  if (due === undefined || approver.objectedIn === approver.round) return notes;
+  if (due === undefined) return notes;
+  // An email is never updated, and the objection may be taken back.
+  if (standingObjectionIn(step) !== undefined) return options.isEmail ? notes : [...notes, expiryNote(step, due)];
   const silence = principal ? phrase`neither you nor ${principal} ${verbOf(step)}s` : `you don’t ${verbOf(step)}`;
   return [...notes, phrase`If ${silence} by ${due}, ${effectForSeat(approval, seat, options)}.`];
 }
@@ -44,12 +46,22 @@ export function answerNotes(
 /** For a channel, which has many readers and isn't told who edited. */
 export function answerNotesForAll(approval: Approval, step: OpenStep): readonly Phrase[] {
   const due = silenceDeadline(approval, step, {});
+  const isObjected = standingObjectionIn(step) !== undefined;
   const effect = effectOfSilence(step, hasObstacle(approval, step));
-  const notes = due ? [phrase`If you’re asked and don’t ${verbOf(step)} by ${due}, ${effect}.`] : [];
+  const note =
+    due &&
+    (isObjected ? expiryNote(step, due) : phrase`If you’re asked and don’t ${verbOf(step)} by ${due}, ${effect}.`);
+  const notes = note ? [note] : [];
   if (!step.approvers.some((approver) => approver.isEditor && isUndecided(approver))) return notes;
-  const ifSilent = due ? ', and your silence leaves the decision to the others' : '';
+  const ifSilent = due && !isObjected ? ', and your silence leaves the decision to the others' : '';
   return [...notes, [`If you edited this page, ${editorLimit(step)}${ifSilent}.`]];
 }
+
+/** Replaces the promise that silence approves, which the reader may have seen before someone objected. */
+const expiryNote = ({ vote }: OpenStep, due: Phrase): Phrase =>
+  vote === undefined
+    ? phrase`Without enough approvals by ${due}, this request expires.`
+    : phrase`Without enough votes by ${due}, this request can expire.`;
 
 const verbOf = ({ vote }: OpenStep): string => (vote === undefined ? 'answer' : 'vote');
 

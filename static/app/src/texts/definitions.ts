@@ -255,7 +255,8 @@ export const definitionTexts = {
     waiting: 'One reminder each working day. After five, Baton tells the requester.',
     weekdays: (zone: string) => `Monday to Friday, ${zone}. To change this, add working hours below the steps.`,
     calendarDays: 'Counts the days with working hours, and skips holidays.',
-    silence: 'Only from approvers who were sent the request. If that isn’t enough, the approval expires.',
+    silence:
+      'Only from approvers who were sent the request, and never after a rejection. Otherwise, the approval expires.',
     externalSilence:
       'Only from approvers who open their link or get the request in Slack, and never while a question is unanswered. Otherwise the approval expires. Baton can’t tell a mail scanner from a person.',
   },

@@ -93,7 +93,13 @@ describe('resubmit', () => {
     expect(next.steps[0]).toMatchObject({ status: 'open', staffedAt: 0 });
     expect(next.steps[0]?.approvers).toEqual([
       { id: ADA, round: 1, delegates: [] },
-      { id: BEN, round: 1, delegates: [], hasObjected: true },
+      {
+        id: BEN,
+        round: 1,
+        delegates: [],
+        hasObjected: true,
+        earlier: expect.objectContaining({ kind: 'request-changes' }),
+      },
     ]);
     expect(events.at(-1)).toEqual({ type: 'step.resubmitted', step: 0, by: RITA, basis: better.digest });
   });

@@ -64,7 +64,7 @@ describe('a step that is approved automatically at its deadline', () => {
       'does not turn a rejection into an approval',
       TWO,
       [decision(ADA, 'reject'), deadline([ADA, BEN])],
-      expired('not-reached'),
+      expired('rejection'),
     ],
     [
       'expires if the person named in the quorum was not reached',

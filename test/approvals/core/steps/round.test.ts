@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { changedSinceAsked } from '../../../../src/approvals/core/content/edit-log';
 import { nextTickAt } from '../../../../src/approvals/core/deadlines/clock';
 import { isExpired } from '../../../../src/approvals/core/deadlines/due';
+import { standingObjectionIn } from '../../../../src/approvals/core/deadlines/objections';
 import { noteObjection } from '../../../../src/approvals/core/deadlines/silence';
 import { decide } from '../../../../src/approvals/core/decide';
 import type { ChangePolicy, StepDefinition } from '../../../../src/approvals/core/definition';
@@ -90,7 +91,9 @@ describe.each(['ask-again', 'tell'] as const)(
       const story = (await under(onChange, SILENT)).edit('Pay 50,000.');
       const refused = noteObjection(story.approval(), { by: ADA, kind: 'reject' }, START).steps[0] as OpenStep;
 
-      expect(withRequestsSent(refused, undefined, minute(5)).approvers[0]).toMatchObject({ round: 1, objectedIn: 1 });
+      const askedAnew = withRequestsSent(refused, undefined, minute(5));
+
+      expect([askedAnew.approvers[0]?.round, standingObjectionIn(askedAnew)]).toEqual([1, 'objection']);
     });
 
     it('sends no second request to a person who was added after the edit', async () => {

@@ -1,0 +1,236 @@
+import { describe, expect, it } from 'vitest';
+import type { ApprovalCommand } from '../../../../src/approvals/core/command';
+import { noteObjection } from '../../../../src/approvals/core/deadlines/silence';
+import { timeToObject } from '../../../../src/approvals/core/deadlines/time-to-object';
+import type { Quorum, StepDefinition } from '../../../../src/approvals/core/definition';
+import type { Approval } from '../../../../src/approvals/core/model';
+import { withEarlierRejecters } from '../../../../src/approvals/core/verdict/earlier-rejections';
+import { type PersonId, toApprovalId } from '../../../../src/base/shared/brand';
+import {
+  ADA,
+  ALL,
+  ANY,
+  BEN,
+  CLEO,
+  cancelBy,
+  deadline,
+  decision,
+  definition,
+  fingerprint,
+  HOUR_MS,
+  OLGA,
+  RITA,
+  terms,
+  userStep,
+  vote,
+} from '../../../support/builders';
+import {
+  asker,
+  delegate,
+  inStep,
+  reachedInTime,
+  reassignment,
+  resubmission,
+  staffing,
+  stepClock,
+  voteFor,
+  withdrawal,
+} from '../../../support/commands';
+import { START } from '../../../support/fake-ports';
+import { type Dated, DEV, later, type Replay, replayed, startedApproval } from '../../../support/running-approvals';
+
+const THREE = [ADA, BEN, CLEO];
+const TWO: Quorum = { type: 'number', pass: 2 };
+const YES = 0;
+const NO = 1;
+
+const silent = (quorum: Quorum, more: Partial<StepDefinition> = {}): StepDefinition => ({
+  ...userStep(THREE, quorum),
+  deadline: deadline({ onExpiry: 'approve' }),
+  ...more,
+});
+const lookUp = (people: Parameters<typeof staffing>[0] = [ADA, [BEN, delegate(DEV)], CLEO], step = 0) =>
+  staffing(people, { step, clock: stepClock({ onExpiry: 'approve' }) });
+const AT_DEADLINE = later(4 * HOUR_MS, { type: 'tick', reached: reachedInTime([...THREE, OLGA], [0, 1]) });
+const NEW_ROUND = [decision(CLEO, 'request-changes'), resubmission(asker(RITA), fingerprint()), lookUp()];
+
+/** A rejection that Baton had to refuse. */
+type Attempt = { readonly tried: PersonId };
+type Move = Dated | Attempt;
+
+function move(replay: Replay, next: Move): Replay {
+  if ('tried' in next)
+    return { ...replay, next: noteObjection(replay.next, { by: next.tried, kind: 'reject' }, START) };
+  const result = replayed(replay, [next]);
+  expect(result.answers).toEqual(['accepted']);
+  return result;
+}
+
+const continued = (first: Replay, moves: readonly Move[]): Replay => moves.reduce(move, first);
+
+function begin(steps: readonly StepDefinition[], earlier: readonly Approval[] = []): Replay {
+  const id = toApprovalId(`apr-${earlier.length + 1}`);
+  const started = startedApproval(definition({ steps, terms: terms({ undoMinutes: 10 }) }), { id });
+  const next = withEarlierRejecters({ ...started.next, startedAt: START + earlier.length }, earlier);
+  return replayed({ ...started, next }, [lookUp()]);
+}
+
+const played = (step: StepDefinition, ...moves: readonly Move[]): Approval => continued(begin([step]), moves).next;
+
+function resultOf({ steps }: Approval, index = 0): string | undefined {
+  const step = steps[index];
+  return (step?.status === 'expired' && step.noConsent) || step?.status;
+}
+
+describe('silence beside an objection of the same round', () => {
+  it.each<Quorum>([
+    ANY,
+    TWO,
+    { type: 'percent', percent: 60 },
+    { type: 'all-responded' },
+    { type: 'named', people: [CLEO] },
+    { type: 'any-of', rules: [TWO, { type: 'named', people: [CLEO] }] },
+    { ...ANY, fail: 2 },
+  ])('passes no step with the quorum %j', (quorum) => {
+    expect(resultOf(played(silent(quorum), AT_DEADLINE))).toBe('approved');
+    expect(resultOf(played(silent(quorum), decision(ADA, 'reject'), AT_DEADLINE))).toBe('rejection');
+    expect(resultOf(played(silent(quorum), { tried: ADA }, AT_DEADLINE))).toBe('objection');
+  });
+
+  it.each<[string, readonly Move[], string]>([
+    ['a delegate rejected', [decision(DEV, 'reject')], 'rejection'],
+    ['the rejecter has left the group', [decision(ADA, 'reject'), lookUp([BEN, CLEO])], 'rejection'],
+    ['the rejection was undone', [decision(ADA, 'reject'), withdrawal(ADA)], 'approved'],
+    ['a delegate tried to reject', [{ tried: DEV }], 'objection'],
+    ['the one who tried has left the group', [{ tried: ADA }, lookUp([BEN, CLEO])], 'objection'],
+    ['they have left it, and are back', [{ tried: ADA }, lookUp([BEN, CLEO]), lookUp()], 'objection'],
+    ['they were replaced', [{ tried: ADA }, reassignment(ADA, OLGA)], 'objection'],
+    ['they got their place back', [{ tried: ADA }, reassignment(ADA, OLGA), reassignment(OLGA, ADA)], 'objection'],
+    ['they abstained afterward', [{ tried: ADA }, decision(ADA, 'abstain')], 'objection'],
+    ['they approved afterward', [{ tried: ADA }, decision(ADA)], 'approved'],
+    ['they rejected, and undid that', [{ tried: ADA }, decision(ADA, 'reject'), withdrawal(ADA)], 'approved'],
+    ['their delegate approved afterward', [{ tried: BEN }, decision(DEV)], 'objection'],
+    ['both had tried, and the delegate approved', [{ tried: DEV }, { tried: BEN }, decision(DEV)], 'objection'],
+    ['the delegate tried, and then approved', [{ tried: DEV }, decision(DEV)], 'approved'],
+  ])('when %s', (_name, moves, result) => {
+    expect(resultOf(played(silent(TWO), ...moves, AT_DEADLINE))).toBe(result);
+  });
+
+  it('takes nothing from a colleague’s approval', () => {
+    expect(played(silent(ANY), decision(ADA, 'reject'), decision(BEN)).status).toBe('approved');
+  });
+
+  it.each<[string, Quorum, readonly ApprovalCommand[], string]>([
+    ['a rejecting option leads', ALL, [voteFor(ADA, NO)], 'rejected'],
+    [
+      'another option leads without silent voters',
+      { type: 'number', pass: 4 },
+      [voteFor(ADA, NO), voteFor(BEN, YES), voteFor(CLEO, YES)],
+      'approved',
+    ],
+    [
+      'another option leads, but needs silent voters',
+      ALL,
+      [voteFor(ADA, NO), voteFor(BEN, YES), voteFor(CLEO, YES)],
+      'rejection',
+    ],
+    ['no one has voted against', ALL, [voteFor(BEN, YES)], 'approved'],
+  ])('ends a vote in which %s', (_name, quorum, votes, result) => {
+    const step = silent(quorum, { vote: vote() });
+
+    expect(resultOf(played(step, lookUp([...THREE, OLGA]), ...votes, AT_DEADLINE))).toBe(result);
+  });
+
+  it('counts no time to object while one stood', () => {
+    const readers = new Map(THREE.map((id) => [id, { arrivedAt: START, rules: [] }]));
+    const moves = [
+      later(HOUR_MS, decision(ADA, 'reject')),
+      later(2 * HOUR_MS, decision(BEN, 'reject')),
+      later(2.5 * HOUR_MS, withdrawal(ADA)),
+      later(3 * HOUR_MS, withdrawal(BEN)),
+    ];
+    const step = silent(ANY, { deadline: deadline({ onExpiry: 'approve', dueInMinutes: 240 }) });
+
+    expect(timeToObject(played(step, ...moves), 0, readers).get(CLEO)).toBe(0.5);
+  });
+});
+
+describe('silence after an objection in an earlier round', () => {
+  it.each<[string, readonly Move[], readonly Move[], string]>([
+    ['a rejection that didn’t fail the step', [decision(ADA, 'reject')], [], 'earlier-rejection'],
+    ['a request for changes', [], [], 'approved'],
+    ['a refused objection', [{ tried: ADA }], [], 'approved'],
+    ['a rejection whose maker has approved since', [decision(ADA, 'reject')], [decision(ADA)], 'approved'],
+    [
+      'one whose maker undid that approval',
+      [decision(ADA, 'reject')],
+      [decision(ADA), withdrawal(ADA)],
+      'earlier-rejection',
+    ],
+    [
+      'one whose maker abstained in between',
+      [decision(ADA, 'reject')],
+      [decision(ADA, 'abstain'), ...NEW_ROUND],
+      'earlier-rejection',
+    ],
+    ['one whose maker approved in between', [decision(ADA, 'reject')], [decision(ADA), ...NEW_ROUND], 'approved'],
+    ['one whose maker is no longer asked', [decision(ADA, 'reject')], [lookUp([BEN, CLEO])], 'earlier-rejection'],
+  ])('after %s', (_name, before, since, result) => {
+    expect(resultOf(played(silent(TWO), ...before, ...NEW_ROUND, ...since, AT_DEADLINE))).toBe(result);
+  });
+
+  it('remembers a vote against, in a moderated vote', () => {
+    const step = silent(ALL, { vote: vote({ moderator: OLGA }) });
+
+    expect(resultOf(played(step, voteFor(ADA, NO), ...NEW_ROUND, AT_DEADLINE))).toBe('earlier-rejection');
+  });
+});
+
+describe('silence after a rejection in an earlier request', () => {
+  const CANCEL = cancelBy(RITA);
+
+  /** Plays one request after the other, and returns the last. */
+  function series(steps: readonly StepDefinition[], ...requests: readonly (readonly Move[])[]): Approval {
+    const newestFirst: Approval[] = [];
+    for (const moves of requests) newestFirst.unshift(continued(begin(steps, newestFirst), moves).next);
+    return newestFirst[0];
+  }
+
+  it.each<[string, readonly (readonly Move[])[], string]>([
+    ['it was restarted', [[decision(ADA, 'reject'), CANCEL]], 'earlier-rejection'],
+    ['another request has expired since', [[decision(ADA, 'reject'), CANCEL], [AT_DEADLINE]], 'earlier-rejection'],
+    ['it was undone', [[decision(ADA, 'reject'), withdrawal(ADA), CANCEL]], 'approved'],
+    ['people passed the step all the same', [[decision(ADA, 'reject'), decision(BEN)]], 'approved'],
+    ['people have passed the step since', [[decision(ADA, 'reject'), CANCEL], [decision(BEN)]], 'approved'],
+  ])('if %s', (_name, requests, result) => {
+    expect(resultOf(series([silent(ANY)], ...requests, [AT_DEADLINE]))).toBe(result);
+  });
+
+  it('isn’t held up by a deadline’s rejection', () => {
+    const asked = staffing(THREE, { clock: stepClock({ onExpiry: 'reject' }) });
+    const rejected = replayed(startedApproval([userStep(THREE)]), [asked, AT_DEADLINE]).next;
+
+    expect(rejected.status).toBe('rejected');
+    expect(resultOf(continued(begin([silent(ANY)], [rejected]), [AT_DEADLINE]).next)).toBe('approved');
+  });
+
+  it.each([
+    ['Legal', 'Finance'],
+    ['Review', 'Review'],
+  ])('still passes the step %s, if only the next one, %s, was rejected', (first, second) => {
+    const steps = [silent(ANY, { name: first }), silent(ALL, { name: second })];
+    const rejected = [decision(BEN), lookUp(THREE, 1), inStep(1, decision(ADA, 'reject'))];
+
+    const again = series(steps, rejected, [AT_DEADLINE]);
+
+    expect([resultOf(again), again.steps[1]?.rejectedBy]).toEqual(['approved', [ADA]]);
+  });
+
+  it('follows a step that has moved in the definition', () => {
+    const rejected = played(silent(ALL, { name: 'Legal' }), decision(ADA, 'reject'));
+
+    const { steps } = begin([silent(ALL, { name: 'Finance' }), silent(ALL, { name: 'Legal' })], [rejected]).next;
+
+    expect(steps.map(({ rejectedBy }) => rejectedBy)).toEqual([undefined, [ADA]]);
+  });
+});
