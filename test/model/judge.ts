@@ -39,6 +39,7 @@ import {
   type Told,
 } from './series';
 import type { Setup } from './setups';
+import { faultOfSilence, hasStandingNo } from './silence';
 import { passes, type Seat, type Step } from './step';
 import type { Action, Asked, Shown, ShownStep, ShownVerdict } from './story';
 import { faultOfTurns } from './turns';
@@ -263,6 +264,8 @@ function faultOfClosedStep({ setup, memory, action }: Scene, { approval, step, f
   if (step.status === 'approved' && memory.on.includes('hide'))
     return 'Seen: a step passed on content that Baton could not read';
   const isBySilence = reachesClock(action) && defined.deadline?.does === 'approve';
+  const outweighed = isBySilence && step.status === 'approved' && faultOfSilence(defined, step);
+  if (outweighed) return outweighed;
   if (step.status === 'approved' && !passes(defined, step))
     return isBySilence ? 'Asked: silence counted without enough time to object' : 'Complete: a step lacks its quorum';
   // Baton can't know that Eve has her request before she opens its link.
@@ -276,6 +279,7 @@ function faultOfClosedStep({ setup, memory, action }: Scene, { approval, step, f
   const shouldPass =
     isBySilence &&
     hadWholeRound &&
+    !hasStandingNo(step) &&
     step.seats.some(({ who }) => !defined.askedEditors.includes(who)) &&
     !isHeldUp(setup, memory, approval) &&
     !memory.on.includes('hide');

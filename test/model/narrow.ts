@@ -57,6 +57,18 @@ const deadline = (due: StepSetup['deadline']): Narrow => ({
   depth: 5,
 });
 
+/** Silence beside rejections, under one quorum. */
+const overruled = (rule: Rule, more: Partial<Narrow> = {}, fail?: number): Narrow => ({
+  steps: [{ ...silent, ...three, quorum: rule, fail }],
+  onChange: 'ask-again',
+  undo: 10,
+  opening: [{ do: 'start', by: 'rita' }],
+  plays: ['approve', 'reject', 'undo', 'restart', 'edit', 'wait', 'wait-almost'],
+  depth: 4,
+  most: 2,
+  ...more,
+});
+
 const questioned = (more: Pick<Narrow, 'steps' | 'askers' | 'plays' | 'gifts'>): Narrow => ({
   ...one,
   onChange: 'ask-again',
@@ -535,6 +547,25 @@ export const NARROW = {
     steps: [{ asks: ['ben', 'cleo', 'rita'], quorum: 'all', excludes: [] }],
     askers: ['ben', 'cleo', 'rita'],
     plays: ['ask', 'answer', 'approve'],
+  }),
+  'silence-any': overruled('any'),
+  'silence-all': overruled('all'),
+  'silence-all-responded': overruled('all-responded'),
+  'silence-number': overruled({ pass: 2 }),
+  'silence-percent': overruled({ percent: 60 }),
+  'silence-named': overruled({ named: ['ben'] }),
+  'silence-any-of': overruled({ anyOf: [{ named: ['ben'] }, { pass: 2 }] }),
+  'silence-fail': overruled('any', {}, 2),
+  'silence-two-steps': overruled('all', {
+    steps: [silent, { ...silent, ...cleo }],
+    plays: ['start', 'approve', 'reject', 'request-changes', 'resubmit', 'restart', 'wait'],
+    depth: 5,
+    most: 3,
+  }),
+  'silence-new-people': overruled('any', {
+    steps: [{ ...silent, ...either }],
+    plays: ['approve', 'reject', 'restart', 'edit', 'delegate', 'reassign', 'remove', 'leave', 'wait'],
+    gifts: [['ada', 'sam']],
   }),
   'lost-slack': {
     ...one,

@@ -55,6 +55,7 @@ import { noteAssent, noteVoice } from './objections';
 import { endQuestionsOf, hasOpenQuestion, isWaitingForAnswer } from './questions';
 import { isSilenceConsent, type Role } from './rights';
 import { followsEditors, type Setup, type StepSetup } from './setups';
+import { approvesAtDeadline, hasStandingNo, inheritedRejecters, rejectersAfter } from './silence';
 import type { Seat, Step } from './step';
 import { type Action, type Decision, flip, type Shown, type ShownApproval, type ShownStep, type Switch } from './story';
 import { isTurnToVouch, vouchedBy } from './vouching';
@@ -290,7 +291,7 @@ function pass(setup: Setup, memory: Memory, approval: Approval, minutes: number)
   for (const [index, step] of approval.steps.entries()) {
     const defined = at(setup.steps, index);
     step.age = ageAfter(defined, step, minutes);
-    const isStopped = isHeldUp(setup, memory, approval) || memory.on.includes('hide');
+    const isStopped = isHeldUp(setup, memory, approval) || memory.on.includes('hide') || hasStandingNo(step);
     if (step.status !== 'open' || defined.deadline?.does !== 'approve' || isStopped) continue;
     const asked = step.seats.filter((seat) => hasRequest(setup, memory, seat));
     for (const seat of asked) giveTime(memory, step, seat, minutes);
@@ -331,6 +332,7 @@ function answer(setup: Setup, memory: Memory, action: Answering, kind: Decision)
   const defined = definedIn(setup, at(memory.approvals, action.n), action.step);
   const isByEditor = defined.askedEditors.includes(seat.who);
   const isAlone = seat.kind === 'escalation' || (seat.who === 'tom' && !isByEditor && isEscalated(defined, step));
+  const newest = memory.approvals.length - 1;
   seat.answer = {
     kind,
     option: action.option,
@@ -339,6 +341,7 @@ function answer(setup: Setup, memory: Memory, action: Answering, kind: Decision)
     since,
     isByEditor,
     isAlone: isAlone || undefined,
+    newest: kind === 'reject' && approvesAtDeadline(defined) && action.n < newest ? newest : undefined,
   };
   seat.hasUnansweredRequest = false;
   seat[seat.who === action.by ? 'knows' : 'delegateKnows'] = content;
@@ -501,7 +504,10 @@ function newApproval(
     chosen: former?.chosen,
     objectors: setup.isDirect && former && objectorsIn(former),
     content: memory.content,
-    steps: setup.steps.map((): Step => ({ status: 'waiting', seats: [], objectors: [], age: 0, since: 0 })),
+    steps: setup.steps.map((defined, index): Step => {
+      const rejecters = inheritedRejecters(defined, memory, index, isBeside);
+      return { status: 'waiting', seats: [], objectors: [], rejecters, age: 0, since: 0 };
+    }),
   };
 }
 
@@ -574,7 +580,7 @@ function noteApproval(setup: Setup, memory: Memory, seen: Seen): void {
 
   for (const [index, step] of approval.steps.entries()) {
     const [defined, now] = [definedIn(setup, approval, index), at(shown.steps, index)];
-    clearAnswers(memory, step, now);
+    clearAnswers(defined, memory, step, now);
     passToHeirs(step);
     if (isEdited && startsAnew(setup, defined)) beginRound(memory, step, -STILL_MINUTES);
     if (isOpening(step, now, seen)) open(defined, memory, step);
@@ -645,12 +651,14 @@ export const isDecision = (action: Action): action is Of<Decision | 'late-click'
   ['approve', 'reject', 'request-changes', 'abstain', 'late-click'].includes(action.do);
 
 /** A decision that Baton no longer shows has been cleared, but an objection is remembered. */
-function clearAnswers(memory: Memory, step: Step, { status, decided }: ShownStep): void {
+function clearAnswers(defined: StepSetup, memory: Memory, step: Step, { status, decided }: ShownStep): void {
+  const rejecters = rejectersAfter(defined, step);
   for (const seat of step.seats) {
     const { who, answer } = seat;
     if (answer === undefined || (answer.kind === 'silence' ? status === 'approved' : decided.includes(who))) continue;
     if (answer.kind !== 'silence') {
       endQuestionsOf(memory, step, seat);
+      step.rejecters = rejecters;
       step.objectors = [...step.objectors.filter((each) => each !== who), ...(isObjection(answer) ? [who] : [])];
     }
     seat.answer = undefined;

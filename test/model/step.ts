@@ -13,6 +13,8 @@ export type Answer = {
   isAlone?: true;
   /** Set if the seat's holder had edited the page, and no one had vouched for that. */
   isByEditor?: boolean;
+  /** For a rejection in a step that approves at its deadline: the newest approval at the time, if that is another one. */
+  newest?: number;
 };
 
 export type Seat = {
@@ -59,6 +61,8 @@ export type Step = {
   roleOf?: Space;
   /** Those whose last cleared decision was an objection. */
   objectors: Person[];
+  /** If the step approves at its deadline: those who rejected it in an earlier round or request, since people last passed it. */
+  rejecters?: readonly Person[];
   /** Those whom a Jira admin has removed. */
   removed?: Person[];
   /** An address has no seat for now, because of a security level or a move. An admin can give the seat away. */

@@ -10,6 +10,7 @@ import { askedAgainBy, leavesNoApprover } from '../../../src/approvals/core/turn
 import { restartedBy, withInheritedEditors } from '../../../src/approvals/core/turns/next-request';
 import { turnsOf } from '../../../src/approvals/core/turns/turns';
 import { undoneAmong } from '../../../src/approvals/core/verdict/after-edit';
+import { withEarlierRejecters } from '../../../src/approvals/core/verdict/earlier-rejections';
 import { scriptVerdictOf } from '../../../src/approvals/core/verdict/for-scripts';
 import { wantedState } from '../../../src/approvals/core/verdict/label-state';
 import { overruledAmong, verdictOf } from '../../../src/approvals/core/verdict/verdict';
@@ -34,6 +35,7 @@ export const CORE = {
   askedAgainBy,
   leavesNoApprover,
   withInheritedEditors,
+  withEarlierRejecters,
   turnsOf,
   undoneAmong,
   changedSinceAsked,

@@ -45,6 +45,9 @@ const DROPPING_EDITORS = misled(({ run, commands, fresh }) => {
   return { run: { ...run, approval: { ...run.approval, steps } }, fresh: { ...fresh, lookups: [] } };
 });
 
+const withoutRejections = (approval: Approval): Approval =>
+  JSON.parse(JSON.stringify(approval).replaceAll('"kind":"reject"', '"kind":"abstain"'));
+
 const verdictFrom = (change: (series: readonly Approval[]) => readonly Approval[]): Partial<Core> => ({
   verdictOf: (series, at) => CORE.verdictOf(change(series), at),
 });
@@ -355,6 +358,22 @@ const PLANTED: readonly Planted[] = [
     core: { may: (approval, by, power) => CORE.may({ ...approval, edited: undefined }, by, power) },
     finding: 'Honest: restart was refused',
     story: `${APPROVED} > ben: edit > ben: restart #1`,
+  },
+  {
+    fault: 'a new request forgets the rejections of the last one',
+    name: 'silence-all',
+    core: { withEarlierRejecters: (started) => started },
+    finding: 'Heard: silence outweighed a no',
+    story: 'rita: start > ben: reject #1 > wait > rita: restart #1 > wait',
+  },
+  {
+    fault: 'a deadline takes a rejection for an abstention',
+    name: 'silence-any',
+    core: misled(({ run, commands }) =>
+      commands.call ? {} : { run: { ...run, approval: withoutRejections(run.approval) } },
+    ),
+    finding: 'Heard: silence outweighed a no',
+    story: 'rita: start > ben: reject #1 > wait',
   },
   {
     fault: 'every edit sends everyone a new request',

@@ -9,9 +9,10 @@ const IGNORED = new Set([
   'restart',
 ]);
 
-/** Who gave a seat matters only if it came from a space, and who cancelled doesn't matter. */
+/** Who gave a seat matters only if it came from a space, and who rejected earlier only to silence. Who cancelled doesn't matter. */
 const isIgnored = (name: string, members: Record<string, unknown>): boolean =>
   IGNORED.has(name) ||
+  (name === 'rejectedBy' && Object(members.deadline).onExpiry !== 'approve') ||
   (name === 'called' && members.space === undefined) ||
   (name === 'cancelled' && (members.cancelled === 'by-admin' || members.cancelled === 'by-requester'));
 

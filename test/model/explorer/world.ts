@@ -55,6 +55,7 @@ import { BEN, notification, RITA } from '../../support/builders';
 import { EDITS, INVOLVED, otherSpace, PAGE_OWNER, PEOPLE } from '../company';
 import { at } from '../memory';
 import { followsEditors } from '../setups';
+import { approvesAtDeadline } from '../silence';
 import { type Action, type Asked, flip, type Shown, type ShownApproval, wordsOf } from '../story';
 import { commandOf } from './commands';
 import type { Core } from './core';
@@ -123,6 +124,7 @@ export function createWorld(played: Played, core: Core) {
   const second = played.beside && createSite(played, true);
   const sites: readonly [Site, ...Site[]] = second ? [first, second] : [first];
   const hasEditors = followsEditors(played);
+  const hasSilence = played.steps.some(approvesAtDeadline);
   const beginning: World = {
     at: ORIGIN,
     content: 0,
@@ -346,20 +348,23 @@ export function createWorld(played: Played, core: Core) {
   function begin(play: Play, site: Site, how: Beginning): boolean {
     const n = play.approvals.length;
     const { definition } = site;
-    const earlier = hasEditors ? play.approvals : [];
+    const earlier = hasEditors || hasSilence ? play.approvals : [];
     const what = `start ${n} ${definition.id} ${JSON.stringify(how)} ${earlier.map((each) => each.serial)}`;
     const settled = once(play, what, () => {
       const { state, content: basis } = site.read(play);
       const about = { ...state, chosen: chosenIn(site), automatic: false, ...how, id: idAt(n), basis };
       const started = inScope(definition.scope, state.subject) ? start(definition, about, play.at) : undefined;
       if (!started?.ok) return undefined;
-      const next = withEditorsAtStart(play, site, started.value.next);
+      const next = withEditorsAtStart(play, site, withRejectersAtStart(play, started.value.next));
       if (next === undefined) return undefined;
       const stored = toStored(site, next, 0, []);
       return settle(play, stored, append(startRun(stored, play.at), { ...started.value, next }));
     });
     return store(play, n, settled) && (!hasEditors || process(play, n));
   }
+
+  const withRejectersAtStart = (facts: World, started: Approval): Approval =>
+    hasSilence ? core.withEarlierRejecters(started, statesOf(facts)) : started;
 
   /** Undefined if the editors leave a restart no approver. */
   function withEditorsAtStart(facts: World, site: Site, started: Approval): Approval | undefined {
