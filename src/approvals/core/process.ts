@@ -9,7 +9,7 @@ import { withAddedFiles } from './content/attachments';
 import { checksSeen, isFromQuote, seenOf } from './content/seen';
 import { isExpired } from './deadlines/due';
 import { hasTimerDue } from './deadlines/late-timers';
-import { noteObjection } from './deadlines/silence';
+import { refuseObjection } from './deadlines/silence';
 import { timeToObject } from './deadlines/time-to-object';
 import { decide } from './decide';
 import { execute } from './execute';
@@ -131,16 +131,13 @@ function handleClick(before: ApprovalRun, click: ApprovalClick, fresh: FreshAppr
 }
 
 /** Remembers a refused objection, so that a step that approves at its deadline doesn't take the person for silent. */
-const noteRefusedObjection = (
-  { approval }: ApprovalRun,
-  { command, receivedAt }: DirectCall,
-): ApprovalRun['approval'] => (command.type === 'decide' ? noteObjection(approval, command, receivedAt) : approval);
+const noteRefusedObjection = (run: ApprovalRun, { command, receivedAt }: DirectCall): ApprovalRun =>
+  command.type === 'decide' ? append(run, refuseObjection(run.approval, command, receivedAt)) : run;
 
 function handleCommand(run: ApprovalRun, call: DirectCall, fresh: FreshApprovalFacts): ProcessedApproval {
   const { id, command } = call;
   const result = applyOrRefuse(run, call, fresh);
-  if (!result.ok)
-    return { run: append(run, { next: noteRefusedObjection(run, call), events: [] }), refusal: result.error };
+  if (!result.ok) return { run: noteRefusedObjection(run, call), refusal: result.error };
 
   const applied = append(run, result.value, id);
   // These two commands reopen steps that weren't open when the facts were applied, so the facts are applied again.
@@ -203,15 +200,10 @@ const isForOutsiders = (command: ApprovalPersonCommand): boolean =>
 
 /** Refuses clicks that can't be checked because a product permanently rejects the read. */
 export const refuseUnchecked = (start: ApprovalRun, clicks: readonly ApprovalClick[]): ApprovalRun =>
-  clicks.reduce(
-    (run, click) =>
-      append(
-        run,
-        { next: noteRefusedObjection(run, click), events: [refusalEvent(click, 'access-unknown')] },
-        click.id,
-      ),
-    start,
-  );
+  clicks.reduce((before, click) => {
+    const run = noteRefusedObjection(before, click);
+    return append(run, { next: run.approval, events: [refusalEvent(click, 'access-unknown')] }, click.id);
+  }, start);
 
 /** Cancels, archives, or deletes an approval. That needs the caller's rights, but no fresh facts about the subject. */
 export function doHousekeeping(

@@ -167,24 +167,27 @@ export function createApprovals(deps: Deps) {
   }
 
   /**
-   * Records a decision that was refused before it was stored, so that the deadline doesn't treat the person as silent.
+   * Records a decision that was refused before it was stored, so that silence doesn't pass the step. The next sweep
+   * updates its requests.
    */
   async function noteRefused(stored: StoredApproval, attempt: DecisionAttempt, receivedAt: Instant): Promise<void> {
-    const { noteObjection } = await import('../core/deadlines/silence');
-    await saveWithoutEvent(stored, (state) => noteObjection(state, attempt, receivedAt));
+    const { refuseObjection } = await import('../core/deadlines/silence');
+    const cause = { id: `objection:${attempt.by}:${receivedAt}`, correlation: deps.correlation };
+    const noteIfNew = (state: Approval) => {
+      const noted = refuseObjection(state, attempt, receivedAt);
+      return noted.next === state ? err('unchanged') : ok(noted);
+    };
+    await records.change(stored.id, cause, noteIfNew, { current: stored });
   }
 
   /** Records that an external approver has opened their link, if a deadline may take their silence for consent. */
   async function noteOpened(stored: StoredApproval, link: OpenedLink): Promise<StoredApproval> {
     const { noteOpenedLink } = await import('../core/deadlines/opened-links');
-    return saveWithoutEvent(stored, (state) => noteOpenedLink(state, link, clock.now()));
-  }
-
-  const saveWithoutEvent = (stored: StoredApproval, change: (state: Approval) => Approval): Promise<StoredApproval> =>
-    records.retryUntilSaved(stored, async (current) => {
-      const state = change(current.state);
+    return records.retryUntilSaved(stored, async (current) => {
+      const state = noteOpenedLink(current.state, link, clock.now());
       return state === current.state ? current : records.save({ ...current, state }, [], clock.now());
     });
+  }
 
   /** A failure is only logged: the change is already stored, and the next sweep relays it. */
   async function queueRelay(id: ApprovalId, at?: Instant): Promise<void> {

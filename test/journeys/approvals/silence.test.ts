@@ -88,6 +88,24 @@ describe('an objection', () => {
     expect(lastWords('ada')).toContain('Baton didn’t approve automatically, because an approver objected.');
   });
 
+  it('does so too if it got an error', async () => {
+    await ask(either);
+    const input = {
+      approvalId: (await story.approval()).id,
+      decision: 'reject',
+      comment: 'No.',
+      requestId: 'request-no',
+    };
+    story.sandbox.faults.add([{ at: 'jira:*', kind: 'server-error', times: 1_000 }]);
+    expect(await story.onItem('approvals/decide', 'ben', input)).toMatchObject({ ok: false });
+    story.sandbox.faults.clear();
+
+    await story.settle(10);
+
+    expect(lastWords('cleo')).toContain('this request expires');
+    expect(await stateAtDeadline()).toBe('expired');
+  });
+
   it('outlasts a restart, until people have passed the step', async () => {
     await ask(step(['ben'], { deadline }));
     accepted(await story.decide('ben', 'reject', 'Too risky.'));

@@ -12,10 +12,11 @@ import type {
   Step,
 } from '../model';
 import { outcomeOf } from '../steps/evaluate';
+import { staffedEvent } from '../steps/merge-approvers';
 import { countsEveryone, extraApproversResult, quorumResultOf } from '../steps/quorum';
 import { currentApprovers, isObjection, isUndecided } from '../steps/steps';
 import { resultOf } from '../steps/vote';
-import { lacksApprovers } from '../transition';
+import { type ApprovalTransition, lacksApprovers } from '../transition';
 import { isExpired } from './due';
 import { standingObjectionIn } from './objections';
 import { isTooLateToDecide } from './overdue';
@@ -164,6 +165,17 @@ export function noteObjection(approval: Approval, attempt: DecisionAttempt, rece
     counts(step, index) ? withObjection(step, attempt.by, receivedAt) : step,
   );
   return steps.every((step, index) => step === approval.steps[index]) ? approval : { ...approval, steps };
+}
+
+/** Like `noteObjection`, with an event for each step whose requests must stop saying that silence approves. */
+export function refuseObjection(approval: Approval, attempt: DecisionAttempt, receivedAt: Instant): ApprovalTransition {
+  const next = noteObjection(approval, attempt, receivedAt);
+  const events = next.steps.flatMap((step, index) => {
+    const before = approval.steps[index] ?? step;
+    const isFirst = standingObjectionIn(before) === undefined && standingObjectionIn(step) !== undefined;
+    return step.status === 'open' && isFirst ? [staffedEvent(index, before, step)] : [];
+  });
+  return { next, events };
 }
 
 function withObjection(step: Step, by: PersonId, at: Instant): Step {
