@@ -12,6 +12,7 @@ it.each<[Quorum, number, readonly string[]]>([
   [MOST, 3, ['If you abstain, the approvals so far are enough.']],
   [MOST, 2, ['Abstaining can lower the number of approvals needed.']],
   [ALL, 3, ['If you abstain, the approvals so far are enough.']],
+  [ALL, 2, []],
   [{ type: 'number', pass: 4 }, 3, []],
 ])(
   'tells the last of five what abstaining does under %j, after one abstention and %i approvals',

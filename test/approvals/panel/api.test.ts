@@ -288,7 +288,6 @@ describe('the inbox', () => {
         content: expect.any(String),
         kinds: ['approve', 'reject', 'request-changes', 'abstain'],
         explain: [],
-        answerNotes: [['Abstaining can lower the number of approvals needed.']],
       },
     });
   });

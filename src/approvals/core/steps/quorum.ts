@@ -163,6 +163,8 @@ const rulesOf = (quorum: Quorum): readonly QuorumRule[] => (quorum.type === 'any
 export const countsEveryone = (quorum: Quorum): boolean =>
   rulesOf(quorum).some(({ type }) => type === 'all' || type === 'percent' || type === 'all-responded');
 
+export const hasPercentage = (quorum: Quorum): boolean => rulesOf(quorum).some(({ type }) => type === 'percent');
+
 /** The people whom a rule of the quorum names. */
 export const namedIn = (quorum: Quorum): readonly PersonId[] =>
   rulesOf(quorum).flatMap((rule) => (rule.type === 'named' ? rule.people : []));

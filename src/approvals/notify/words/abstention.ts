@@ -1,6 +1,6 @@
 import type { Phrase } from '../../../messaging/core/phrase';
 import type { Decision } from '../../core/model';
-import { countsEveryone, quorumResultOf } from '../../core/steps/quorum';
+import { countsEveryone, hasPercentage, quorumResultOf } from '../../core/steps/quorum';
 import type { Seat } from '../../core/steps/seat';
 import { currentApprovers } from '../../core/steps/steps';
 
@@ -10,14 +10,10 @@ export function abstentionNotes({ step, approver }: Seat, isEmail = false): read
   const hasOthers = currentApprovers(step).length > 1;
   if (!step.allow.abstain || step.vote || !countsEveryone(step.quorum) || !isInQuorum || !hasOthers) return [];
   const approvers = step.approvers.map((seat) => (seat.id === approver.id ? { ...seat, decision: ABSTENTION } : seat));
-  const wouldPass = !isEmail && quorumResultOf({ ...step, approvers }) === 'approved';
-  return [
-    [
-      wouldPass
-        ? 'If you abstain, the approvals so far are enough.'
-        : 'Abstaining can lower the number of approvals needed.',
-    ],
-  ];
+  if (!isEmail && quorumResultOf({ ...step, approvers }) === 'approved')
+    return [['If you abstain, the approvals so far are enough.']];
+  // That everyone else must then approve is what people expect. That a share is of fewer people isn't.
+  return hasPercentage(step.quorum) ? [['Abstaining can lower the number of approvals needed.']] : [];
 }
 
 /** It is only counted, never stored. */

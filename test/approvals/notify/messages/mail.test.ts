@@ -76,9 +76,7 @@ it.each([
 );
 
 it('condenses the request to one line for a mention', () => {
-  expect(inMention(approvalOf())).toBe(
-    'Release: Rita needs your approval. Abstaining can lower the number of approvals needed. Decide under Approvals, below the title.',
-  );
+  expect(inMention(approvalOf())).toBe('Release: Rita needs your approval. Decide under Approvals, below the title.');
 });
 
 it('escapes all names', async () => {

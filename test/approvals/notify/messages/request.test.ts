@@ -108,7 +108,7 @@ it('includes the requester, the subject and the deadline in the text for screen 
   const approval = made([userStep([BEN, CLEO])], staffing([BEN, CLEO], { clock: stepClock() }));
 
   expect(inSlack(approval).text.replace(/<!date[^>]*>/, 'Monday')).toBe(
-    `Approval requested: ${TITLE}. Rita needs your approval by Monday. Abstaining can lower the number of approvals needed. On Monday. Change approval. 0 of 2 approvals. Also asked: Cleo. Use the buttons in this message.`,
+    `Approval requested: ${TITLE}. Rita needs your approval by Monday. On Monday. Change approval. 0 of 2 approvals. Also asked: Cleo. Use the buttons in this message.`,
   );
 });
 
