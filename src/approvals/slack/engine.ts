@@ -97,6 +97,7 @@ export function createApprovalClicks(deps: Deps): SlackClicks {
     const readAt = clock.now();
     return {
       id: approval.id,
+      isFinal: approval.status !== 'pending' && approval.settled,
       accountsAsked: ({ step }) => accountsIn(approval, step),
       commandFor(action) {
         if (action.action === RETRY) return retryCommand(approval, action);

@@ -129,6 +129,8 @@ export type UserAction = {
 
 /** A record that the bridge has loaded. Its content is opaque to everything but its engine. */
 export type SlackRecord = {
+  /** Set once the rows of its messages may have been deleted. It then checks each reader's part and access itself. */
+  readonly isFinal?: boolean;
   readonly id: string;
   /** The fields to log for the record, in addition to its ID. */
   readonly logFields?: LogFields;

@@ -46,7 +46,7 @@ export function createEngineForms({ log, find, loadKnownPeople, progress, identi
    */
   async function buildForm(request: FormRequest): Promise<ModalView | undefined> {
     const { sender, token, block, message, responseUrl } = request;
-    const target = await find(token, block);
+    const target = await find(token, block, request.isReadOnly);
     if (target === undefined) return buildExplanation(refusedBy('message-unknown'), request);
 
     const identified = await identifyActor(target, sender, message);

@@ -60,8 +60,11 @@ export function createTargets({ log, store, engines, notifications, refreshRow }
     return { info: withRecord('info'), warn: withRecord('warn'), error: withRecord('error') };
   }
 
-  /** `block` is the ID of the button's block. In a list, it names the list's row. */
-  async function find(token: string, block?: string): Promise<ClickTarget | undefined> {
+  /**
+   * `block` is the ID of the button's block. In a list, it names the list's row. Rows are deleted after the retention
+   * period, so a button that only shows the record (`isReadOnly`) then works like one in App Home.
+   */
+  async function find(token: string, block?: string, isReadOnly = false): Promise<ClickTarget | undefined> {
     const part = readPartToken(token);
     const recordId = recordOf(token);
     // Marks the record as tried, so that `loadLogger` doesn't repeat a read that has failed.
@@ -72,11 +75,19 @@ export function createTargets({ log, store, engines, notifications, refreshRow }
     const rowKeys = part === undefined ? [token, listOfBlock(block)].filter((key) => key !== undefined) : [];
     const refs = [{ entity: engine.entity, key: recordId }, ...rowKeys.map(notifications.ref)];
     const stored = await store.getMany(refs);
-    if (stored.size < refs.length) return undefined;
+    const hasRows = stored.size === refs.length;
+    if (!hasRows && !(isReadOnly && stored.has(recordId))) return undefined;
     const record = await engine.parse(stored.get(recordId));
     logFields.set(recordId, record.logFields);
     if (part !== undefined) return { record, step: part.step, ...WITHOUT_MESSAGE };
+    return hasRows ? targetInRows(record, rowKeys, stored) : targetWithoutRow(record);
+  }
 
+  function targetInRows(
+    record: SlackRecord,
+    rowKeys: readonly string[],
+    stored: ReadonlyMap<string, unknown>,
+  ): ClickTarget | undefined {
     const [message, list] = rowKeys.map((key) => notifications.parse(key, stored.get(key)));
     return message === undefined ? undefined : messageTarget(record, message, list);
   }
@@ -139,5 +150,8 @@ const WITHOUT_MESSAGE: Pick<ClickTarget, 'repair' | 'refresh' | 'loadRest'> = {
   refresh: noop,
   loadRest: noop,
 };
+
+const targetWithoutRow = (record: SlackRecord): ClickTarget | undefined =>
+  record.isFinal ? { record, step: 0, ...WITHOUT_MESSAGE } : undefined;
 
 export type Targets = ReturnType<typeof createTargets>;
