@@ -1,6 +1,8 @@
 import { afterEach, expect, it } from 'vitest';
+import { APP_ACCOUNT } from '../../../sandbox/atlassian/people';
 import { BUNDLE_PREFIX } from '../../../src/assignments/slack/bundles/bundles';
 import { openCheckout } from '../../support/checkout';
+import { wordsOf } from '../../support/slack-reading';
 import { accepted, openStory, PEOPLE, type Story, step } from '../../support/story';
 import { openWorkStory } from '../../support/work-story';
 
@@ -34,6 +36,33 @@ it('keeps notifications until 30 days after the approval has closed, and the aud
   await pass(2);
   expect(keysOf('apr-')).toEqual([]);
   expect(story.audited()).toEqual(entries);
+});
+
+it('still shows the details behind a message whose row is deleted, but only to a reader who has access', async () => {
+  await askBen();
+  await story.press('ben', 'approve');
+  await pass(35);
+  expect(keysOf('apr-')).toEqual([]);
+
+  await story.press('ben', 'view');
+  expect(wordsOf(story.modal('ben'))).toMatch(/Launch.*approved/is);
+
+  story.sandbox.jira.restrict('SHOP-1', { users: [ADA, APP_ACCOUNT.accountId] }, ADA);
+  await pass(1);
+  await story.press('ben', 'view');
+  expect(wordsOf(story.modal('ben'))).toMatch(/access/);
+  expect(wordsOf(story.modal('ben'))).not.toMatch(/Launch|checkout/);
+});
+
+it('names the end of a validity from the start, because no message is updated by then', async () => {
+  story = await openStory();
+  const terms = { undoMinutes: 0, validity: { days: 45 }, tell: { people: [PEOPLE.cleo.accountId] } };
+  await story.define('Launch', [step(['ben'])], { terms });
+  await story.start('Launch');
+  await story.press('ben', 'approve');
+  await story.settle(10);
+
+  for (const reader of ['ada', 'ben', 'cleo'] as const) expect(wordsOf(story.message(reader))).toContain('Valid until');
 });
 
 it('doesn’t recreate a deleted notification when the approval becomes outdated later', async () => {

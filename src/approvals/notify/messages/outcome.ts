@@ -125,12 +125,19 @@ export function outcomeNotes(approval: ClosedApproval, reader?: PersonId): reado
   const missing = missingNote(approval);
   return [
     ...(missing === undefined ? [] : [[missing]]),
+    ...validityNotes(approval),
     ...removalNotes(approval, reader),
     ...objectionNotes(approval, reader),
     ...editorNotes(approval, reader),
     ...changedSinceNotes(approval),
     ...overruledNotes(approval),
   ];
+}
+
+/** A message may no longer be updated when the validity ends, so it names that end from the start. */
+export function validityNotes(approval: Approval): readonly Phrase[] {
+  const at = approval.status === 'approved' && voidReasonOf(approval) === undefined ? approval.validUntil : undefined;
+  return at === undefined ? [] : [phrase`Valid until ${{ at }}.`];
 }
 
 /** The outcome as an approver's request shows it. In Slack, even a single decision is listed, with its time. */

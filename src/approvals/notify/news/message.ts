@@ -7,7 +7,7 @@ import type { Approval, ClosedApproval } from '../../core/model';
 import { voidReasonOf } from '../../core/verdict/verdict';
 import { cardOf, pageFactsOf } from '../card';
 import { type ApprovalMessage, listPhrase, type MessageSource, say } from '../messages/message';
-import { changedSinceNotes, decisiveIn, overruledNotes } from '../messages/outcome';
+import { changedSinceNotes, decisiveIn, overruledNotes, validityNotes } from '../messages/outcome';
 import { itemOf } from '../words/status';
 
 /** The news for people and channels. It has no excerpt, changes, or comments, whatever its template. */
@@ -33,6 +33,7 @@ export function newsMessage(source: MessageSource): ApprovalMessage {
     ...linkOnly,
     page: { version },
     notes: [
+      ...validityNotes(approval),
       ...stepNotes(approval),
       ...changedSinceNotes(approval),
       ...overruledNotes(approval),
@@ -47,6 +48,7 @@ export function newsFacts(approval: Approval): readonly Phrase[] {
   return [
     ...pageFactsOf({ version: cardOf(approval, {}).version }).map((text) => [text]),
     ...(names.length === 0 ? [] : [phrase`Approved${names}`]),
+    ...validityNotes(approval),
     ...stepNotes(approval),
     ...changedSinceNotes(approval),
   ];

@@ -22,7 +22,7 @@ export const siteSettingsTexts = {
     title: 'Retention',
     edit: 'Edit retention',
     days: 'Days to keep notifications',
-    hint: 'At least 7. Deleted notifications can’t be restored.',
+    hint: 'At least 7. Deleted notifications can’t be restored, and their messages in Slack are no longer updated.',
     save: 'Save',
     saved: 'Retention saved',
     notSaved: 'Couldn’t save the retention',
