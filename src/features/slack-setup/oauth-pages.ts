@@ -9,7 +9,11 @@ type PageText = readonly [title: string, ...sentences: string[]];
 const AGAIN = 'Go back to Baton’s settings in Jira and select “Connect a workspace” again.';
 
 const REFUSALS = {
-  'access-denied': ['Slack was not connected', 'You cancelled in Slack, so nothing was changed.', AGAIN],
+  'access-denied': [
+    'Slack was not connected',
+    'You cancelled in Slack, or a Slack admin has to approve the app first. Nothing was changed.',
+    AGAIN,
+  ],
   'not-configured': [
     'The Slack app is not known',
     'Its client ID and client secret are no longer stored.',

@@ -123,7 +123,7 @@ export const slackTexts = {
         label: 'Titles only',
         note: 'Keeps approvals’ content out of Slack.',
         whileOn:
-          'Slack gets no descriptions, page text, field values, or file names. It still gets titles, notes, comments, questions, and personal links. Earlier messages change only when Baton updates them. Email and webhooks don’t change. Baton ensures that approvers decide on the current version, not that they read it.',
+          'Approvals send Slack no descriptions, page text, field values, or file names. Slack still gets titles, notes, comments, questions, personal links, and routing’s priorities, types, and skills. Earlier messages change only when Baton updates them. Email and webhooks don’t change. Baton ensures that approvers decide on the current version, not that they read it.',
       },
       actWithoutLogin: {
         label: 'Actions without login',
