@@ -133,8 +133,7 @@ export function createApprovalRelay(services: ApprovalServices, { listeners, not
     // Each run of delivery resolves the notices whose turn has ended. This event may plan no message, so ask for a run.
     if (hasEvent(outbox, 'turns.changed')) await services.queue.push('delivery', { record: id, rows: [] });
     await redrawAfterRemoval(outbox, currentSnapshot);
-    if (outbox.some(({ event }) => mayChangeHeading(approval, event)) || reopensOutdated(approval, outbox))
-      await redrawOutcome(approval, currentSnapshot);
+    if (outbox.some(({ event }) => mayChangeHeading(approval, event))) await redrawOutcome(approval, currentSnapshot);
     await noteLeftOut(services, currentSnapshot, excludedRecipientsIn(approval, outbox));
     return withAddresses.created.length;
   }
@@ -242,10 +241,6 @@ const mayChangeVerdict = ({ event }: { readonly event: ApprovalEvent }): boolean
 
 const closesAsApproved = ({ event }: { readonly event: ApprovalEvent }): boolean =>
   event.type === 'approval.closed' && event.outcome === 'approved';
-
-/** Its outcome's notice reads "Approval outdated", which would be wrong once it is approved again. */
-const reopensOutdated = ({ outdatedAt }: Approval, outbox: Outbox): boolean =>
-  hasEvent(outbox, 'approval.reopened') && (outdatedAt !== undefined || hasEvent(outbox, 'content.changed'));
 
 function hasOthersLabels(approval: Approval, onSubject: readonly Approval[]): boolean {
   const others = onSubject.filter(({ id }) => id !== approval.id);

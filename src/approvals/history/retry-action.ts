@@ -19,7 +19,7 @@ type Retry = { readonly by: AccountId; readonly index: number };
 
 export const TOO_LATE: RetryOutcome = err({
   code: 'action-outdated',
-  text: 'Too late: things have changed since the outcome. If you still need the change, make it yourself.',
+  text: 'Too late: things have changed since the outcome, so this action no longer applies.',
 });
 const NO_ACCESS: RetryOutcome = err({
   code: 'action-without-access',

@@ -483,7 +483,7 @@ export const approvalCatalog = defineCatalog('approval', VARIABLES, ENTRIES, {
       'channel-decided': 'All decided, in a channel',
       'channel-step-closed': 'Step closed, in a channel',
     },
-    approved: { 'news-hidden': 'No longer shown to others' },
+    approved: { undone: 'Undone', 'news-hidden': 'No longer shown to others' },
     cancelled: { restored: 'Page restored', archived: 'Approval archived', deleted: 'Approval deleted' },
     'vote-ready': { 'vote-not-ready': 'No longer to close' },
     'edit-waiting': { 'sent-for-approval': 'Sent for approval', 'edit-resolved': 'Resolved' },

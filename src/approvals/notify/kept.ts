@@ -8,7 +8,7 @@ import type { KeptWhole } from '../../site/subjects/core/undecided';
 export type KeptOfApproval = {
   _:
     | 'status id requester startedAt unchangedIn changedFrom lastDenial movedFrom onlySpace missingSteps outdatedAt'
-    | 'lostAccess subjectDeleted startedClosed subjectClosedAt undoEndedAt routineAfter quotesFrom reporter'
+    | 'lostAccess subjectDeleted startedClosed subjectClosedAt undoEndedAt reopenedIn routineAfter quotesFrom reporter'
     | 'hasOtherReporter formerRequesters requesterSince firstRequester wasRequestedByHand afterEdit approvedBefore'
     | 'hasUnknownEditors authorsKnownTo isDormant resumedAt startObstacle objectors ownerStandsIn automatic runBy'
     | 'follows line closedAt finalAt settled cancelled subjectRestored validUntil validity notRenewed isApprovedRenumbered';

@@ -110,6 +110,15 @@ export const NOTICE_ENTRIES = {
     body: 'A decision stopped counting, so Baton reopened the approval.',
     example: OPEN,
   },
+  undone: {
+    name: 'Outcome undone',
+    reader: 'Requester',
+    variables: COMMON,
+    label: 'Undone',
+    body: 'The decision was undone, so this message no longer applies.',
+    only: 'slack',
+    example: OPEN,
+  },
   'decision-removed': {
     name: 'Decision not counted',
     reader: 'Approver',

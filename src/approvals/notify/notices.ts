@@ -59,7 +59,7 @@ import {
   type NoticeType,
 } from './notice-type';
 import { isOverFor, seatsInvolving } from './planning/closing';
-import { ENDS, isTurnOver } from './planning/notice-ends';
+import { ENDS, hasOutcomeEnded, isTurnOver } from './planning/notice-ends';
 import type { Topic } from './topics';
 import { passedOn, passedTurnOf, turnNoticeRules } from './turn-notice';
 
@@ -114,7 +114,7 @@ const SAYS_ITS_OWN_END = { end: undefined };
 const NOTICES = {
   outcome: {
     label: 'the outcome',
-    isObsolete: never,
+    isObsolete: (approval, notice) => eventSequence(notice) < (approval.reopenedIn ?? 0),
     isStale: ({ status }) => status === 'pending',
     isOutOfReach: isSubjectDeleted,
     asks: (approval) =>
@@ -231,7 +231,7 @@ const NOTICES = {
   },
   'action-failed': {
     label: 'a warning about a failed action',
-    isObsolete: never,
+    isObsolete: hasOutcomeEnded,
     ...faultNoticeRules(requesterAndOwner, ENDS.failedAction),
     content: actionFailed,
   },
@@ -389,11 +389,21 @@ export function noticeMessage(source: MessageSource, step: Step): ApprovalMessag
   const { approval, row } = source;
   const type: NoticeType = noticeTypeOf(row) ?? NOTICES.outcome;
   const about = subjectOrName(type, source);
+  const undone = undoneOutcome(source);
+  if (undone !== undefined) return { ...undone, about };
   if (row.isResolved) return { ...(endedEditNotice(source) ?? resolved(source)), about };
 
   const content = (type.holdsUpStep ? namingAdmin(type.content) : type.content)(source, step);
   const message = { ...content, offers: { remind: offersRemind(type, source, step), ...content.offers }, about };
   return isForRequester(type, source) ? withStandInNote(approval, message) : message;
+}
+
+/** The notices of an outcome that was undone, and of that undo, never repeat a later outcome. */
+function undoneOutcome(source: MessageSource): ApprovalMessage | undefined {
+  const { approval, row } = source;
+  const { reopenedIn = 0 } = approval;
+  if (ownTopicOf(row) !== 'outcome' || eventSequence(row) > reopenedIn || reopenedIn === 0) return undefined;
+  return say(source, eventSequence(row) === reopenedIn ? 'reopened' : 'undone');
 }
 
 /** A notice names its subject. If Baton can't open that either, a name replaces "a page you can't open". */

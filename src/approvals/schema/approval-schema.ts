@@ -170,6 +170,8 @@ const forMessages = {
   requestedTitle: optionalText,
   /** The last time limit for an undo that passed while the approval was open. Only messages depend on it. */
   undoEndedAt: optionalInstant,
+  /** The sequence at which an undo last reopened the approval. The outcomes before it were undone. */
+  reopenedIn: optionalNumber,
 };
 
 /** Only older records have these. No new approval gets them. */

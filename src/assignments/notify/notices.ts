@@ -115,7 +115,8 @@ const NOTICES = {
   },
   forbidden: {
     label: 'Access needed',
-    isObsolete: () => false,
+    isObsolete: ({ write }) => write?.status === 'done',
+    ends: true,
     content: cannotAssignNotice,
   },
   'cannot-browse': {

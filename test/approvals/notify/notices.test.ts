@@ -37,6 +37,8 @@ const stuck = (problem: 'nobody-to-ask' | 'nobody-active' | 'too-many-people', n
 const toRequester = staffing([BEN, CLEO], { clock: stepClock({ escalations: [{ at: 0, to: RITA }] }) });
 const commented = (kind: 'reject' | 'request-changes') => approvalOf({ decisions: [[BEN, kind, 'Add a map.']] });
 
+const REOPENED = made(watching('tell'), decision(BEN), decision(CLEO), withdrawal(CLEO));
+
 it.each<[Topic, string, string, Approval, Shown?]>([
   ['outcome', 'Approved', 'Approved by Ben.', made([userStep([BEN])], decision(BEN))],
   ['outcome', 'Approved', 'Final as of', made(watching('tell'), decision(BEN), decision(CLEO))],
@@ -54,12 +56,7 @@ it.each<[Topic, string, string, Approval, Shown?]>([
   ],
   ['outcome', 'Rejected', 'Rejected by Ben. “Add a map.”', commented('reject'), { comment: 'Add a map.' }],
   ['outcome', 'Cancelled', 'The work item was deleted.', approvalOf({ cancelled: 'subject-deleted' })],
-  [
-    'outcome',
-    'Approval reopened',
-    'Baton reopened the approval.',
-    made(watching('tell'), decision(BEN), decision(CLEO), withdrawal(CLEO)),
-  ],
+  ['outcome', 'Approval reopened', 'Baton reopened the approval.', REOPENED, { round: REOPENED.reopenedIn }],
   ['changes-requested', 'Changes requested', 'Ben requested changes.', made(pair, decision(BEN, 'request-changes'))],
   [
     'changes-requested',

@@ -1,6 +1,6 @@
 import { expect, it, onTestFinished } from 'vitest';
 import { actionsOf, wordsOf } from '../../support/slack-reading';
-import { accepted, openStory, PEOPLE, step } from '../../support/story';
+import { accepted, openStory, PEOPLE, RETURN_POLICY, step } from '../../support/story';
 
 const FINISH = '21';
 
@@ -34,6 +34,38 @@ it('counts from the new decision after an undo', async () => {
   expect(await story.isRefused()).toBe(true);
   await story.settle(0.75);
   expect(await story.isRefused()).toBe(false);
+});
+
+it('says in the requester’s message that its outcome was undone, and keeps that after the next outcome', async () => {
+  const story = await approve(5);
+  const headings = () => story.headlines('ada').map((line) => line.split(':')[0]);
+  await story.settle(1);
+
+  accepted(await story.withdraw('ben'));
+  expect(headings()).toEqual(['Undone', 'Approval reopened']);
+
+  accepted(await story.decide('ben', 'approve'));
+  await story.settle(10);
+  accepted(await story.act('ada', { type: 'archive' }));
+  expect(headings().slice(0, 2)).not.toContain('Approved');
+});
+
+it('takes back a page’s comment that told its requester of an outcome that was undone', async () => {
+  // Without Slack and an email service, a comment mentions the reader.
+  const story = await openStory({ prepare: false });
+  onTestFinished(() => story.sandbox.close());
+  const place = RETURN_POLICY;
+  const comments = () => JSON.stringify(story.sandbox.confluence.page(place.id)?.comments);
+  await story.define('Policy', [step(['ben'])], { terms: { undoMinutes: 5 } });
+  await story.start('Policy', { by: 'dev', place });
+  accepted(await story.decide('ben', 'approve', { place }));
+  await story.settle(1);
+  expect(comments()).toContain('Approved by');
+
+  accepted(await story.withdraw('ben', place));
+  await story.settle(2);
+
+  expect(comments()).not.toContain('Approved by');
 });
 
 it('removes Undo on time while a later step is open', async () => {

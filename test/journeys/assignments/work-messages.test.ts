@@ -413,13 +413,18 @@ describe('the lead', () => {
     expect(story.read('ada')[1]).toMatch(/^Waiting for you: 1 work item.*Assignee suggested/s);
   });
 
-  it('is told once that Baton lacks permission to assign work items', async () => {
+  it('is told once that Baton lacks permission to assign work items, until it has assigned one', async () => {
     story = await openWorkStory({ rule: { needsAcceptance: false } });
     story.sandbox.jira.deny('SHOP', 'ASSIGN_ISSUES', [APP_ID]);
     await story.report(3);
 
     expect(story.headlines('ada')).toEqual(['Access needed: SHOP']);
     expect(story.read('ben')[0]).toContain('Jira doesn’t show this yet.');
+
+    story.sandbox.jira.deny('SHOP', 'ASSIGN_ISSUES', []);
+    await story.hours(26);
+
+    expect(story.headlines('ada')[0]).toBe('Resolved: SHOP');
   });
 
   it('gets daily summaries, weekly ones, both, or none, as each pool’s setting says', async () => {

@@ -252,9 +252,9 @@ describe('a site with neither Slack nor an email service', () => {
 
 describe('an action that Jira refuses', () => {
   const status = () => story.sandbox.jira.workItem('SHOP-1')?.status;
-  async function approve(times: number): Promise<void> {
+  async function approve(times: number, terms: object = {}): Promise<void> {
     await story.define('Go', [step(['cleo'])], {
-      terms: { undoMinutes: 0, onApproved: [{ type: 'transition', to: 'Done' }] },
+      terms: { undoMinutes: 0, onApproved: [{ type: 'transition', to: 'Done' }], ...terms },
     });
     if (times > 0) refuse(TRANSITION, 400, times);
     await story.start('Go', { by: 'ben' });
@@ -289,6 +289,15 @@ describe('an action that Jira refuses', () => {
     await story.press('ada', 'retry-action');
     expect(status()).toBe('Done');
     expect(story.headlines('ada')).toEqual(Array(2).fill(`Resolved: ${SHOP_1_NAME}`));
+  });
+
+  it('is no longer asked for once an edit has outdated the approval', async () => {
+    await approve(1, { changes: { onChange: 'mark' } });
+
+    await story.editItem('SHOP-1', PEOPLE.ben.accountId, { summary: 'Something else' });
+    await story.settle(10);
+
+    expect([textsTo('ada', /Action failed/), textsTo('ada', /^Resolved/).length]).toEqual([[], 1]);
   });
 
   it('runs again, once, when an admin selects Try again in History', async () => {

@@ -26,7 +26,7 @@ import { reopen, reopenEvents } from './reopen';
 export function withdraw(
   approval: Approval,
   command: Extract<ApprovalCommand, { type: 'withdraw' }>,
-  { at, receivedAt = at }: ApprovalCommandTime,
+  { at, sequence, receivedAt = at }: ApprovalCommandTime,
 ): Result<ApprovalTransition, ApprovalRefusal> {
   const found = checkWithdrawal(approval, command, receivedAt);
   if (!found.ok) return found;
@@ -34,7 +34,9 @@ export function withdraw(
   const { step, approver, decision } = found.value;
   const undoer = isObjection(step, decision) ? withoutAttemptOf(decision, approver) : approver;
   const clearedSeat = dropIfExcluded(approval, step, withoutDecision(undoer), at);
-  return ok(removeDecision(approval, found.value, { clearedSeat, by: actorOf(command.by) }, at));
+  // The reopening is the first event of the undo.
+  const noted = approval.status === 'pending' ? approval : { ...approval, reopenedIn: sequence };
+  return ok(removeDecision(noted, found.value, { clearedSeat, by: actorOf(command.by) }, at));
 }
 
 /** Reopens the step if the decision had closed it, and sends later steps back to waiting. */

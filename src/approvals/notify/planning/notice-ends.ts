@@ -1,8 +1,11 @@
 import { requestKey } from '../../../messaging/core/keys';
 import type { Notification } from '../../../messaging/core/model';
 import { ONLY_PORTAL } from '../../../messaging/core/obsolete';
+import { isDeleted } from '../../core/approval';
+import type { Approval } from '../../core/model';
 import { isUndecided, readersOf } from '../../core/steps/steps';
 import { awaitsModerator } from '../../core/steps/vote';
+import { voidReasonOf } from '../../core/verdict/verdict';
 import {
   actionIndex,
   actionKey,
@@ -78,6 +81,14 @@ const endsWithOutcome: NoticeEnd = (approval) => {
   return isPageDeleted ? () => approval.subjectRestored === true : undefined;
 };
 
+/** Whether the outcome no longer calls for its actions, because the content has changed or a newer request decides. */
+export function hasOutcomeEnded(approval: Approval): boolean {
+  const { outdatedAt, listing } = approval;
+  const isReplaced =
+    approval.status === 'approved' ? listing?.setAside !== undefined : listing?.replacedBy !== undefined;
+  return outdatedAt !== undefined || voidReasonOf(approval) !== undefined || isDeleted(approval) || isReplaced;
+}
+
 export const ENDS = {
   outcome: endsWithOutcome,
   moderatorMissed: endsWithModeratorTurn,
@@ -85,9 +96,10 @@ export const ENDS = {
   undelivered: endsWithRequests(isDone),
   withoutAccess: endsWithRequests(hasReaderAccess),
   failedAction:
-    () =>
+    (approval) =>
     async ({ failure }, load) =>
-      failure !== undefined && (await load([actionKey(actionIndex(failure))])).some(isDone),
+      hasOutcomeEnded(approval) ||
+      (failure !== undefined && (await load([actionKey(actionIndex(failure))])).some(isDone)),
   refusedEdit: () => async (_, load) => (await load([PROPERTY_WRITE])).some(isDone),
   wrongMark: () => async (notice, load) => (await load([failedWriteOf(notice)])).some(isDone),
 } satisfies Record<string, NoticeEnd>;
