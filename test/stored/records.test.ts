@@ -89,10 +89,14 @@ const rewrites: Partial<Record<EntityName, Rewrite>> = {
   },
   async delegation(store, key) {
     const [rules = []] = (
-      await createDelegations({ store, clock: fakeClock(), ids }).loadRules([toPersonId(key)])
+      await createDelegations({ store, clock: fakeClock(), ids, correlation: 'c-1' }).loadRules([toPersonId(key)])
     ).values();
     for (const { person, createdAt, createdBy, ...draft } of rules) {
-      await createDelegations({ store, clock: fakeClock(createdAt), ids }).save(person, draft, createdBy);
+      await createDelegations({ store, clock: fakeClock(createdAt), ids, correlation: 'c-1' }).save(
+        person,
+        draft,
+        createdBy,
+      );
     }
   },
 };
@@ -127,7 +131,9 @@ it('keeps a delegation that names an email address, or has been ended or announc
   expect(kept).not.toEqual([]);
   for (const { key, value } of kept) {
     const { store } = storeWith('delegation', key, value);
-    const found = await createDelegations({ store, clock: fakeClock(), ids }).loadRules([toPersonId(key)]);
+    const found = await createDelegations({ store, clock: fakeClock(), ids, correlation: 'c-1' }).loadRules([
+      toPersonId(key),
+    ]);
 
     expect(found.get(toPersonId(key))).toMatchObject(Object(value.data).rules);
   }
