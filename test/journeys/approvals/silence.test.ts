@@ -187,15 +187,15 @@ describe('an outage', () => {
   });
 
   it('approves nothing for an approver who has been away since it ended', async () => {
-    await ask(step(['ben'], { deadline }));
-    const from = story.sandbox.clock.now() + 2 * HOUR_MS;
-    accepted(
-      await story.own('delegations/save', 'ben', { from, until: from + 99 * HOUR_MS, definitions: 'all', to: [] }),
-    );
-    await story.settle(50);
+    // The step is longer than the day that Baton adds, so Ben has had more than half of its time.
+    await ask(step(['ben'], { deadline: { ...deadline, dueInMinutes: 30 * 60 } }));
+    const from = story.sandbox.clock.now() + 31 * HOUR_MS;
+    const absence = { from, until: from + 99 * HOUR_MS, definitions: 'all', to: [] };
+    accepted(await story.own('delegations/save', 'ben', absence));
+    await story.settle(30 * 60 - 10);
     story.sandbox.clock.advance(2 * HOUR_MS);
 
-    expect([await stateAfter(20), await stateAfter(60)]).toEqual(['pending', 'expired']);
+    expect([await stateAfter(20), await stateAfter(25 * 60)]).toEqual(['pending', 'expired']);
   });
 
   it('is no reason to wait if the Slack app was removed, because the last call goes by email', async () => {
