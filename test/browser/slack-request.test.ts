@@ -38,7 +38,7 @@ it('keeps a changed page out of Slack with Titles only, where it can still be ap
   await page.goto(`${addressOf('administration', sandbox, 'ada')}#/slack`);
   const story = storyOf(sandbox);
   await page.getByLabel('Titles only').check();
-  await page.getByText('It still gets titles, notes, comments').waitFor();
+  await page.getByText('Slack still gets titles, notes, comments').waitFor();
   await page.getByRole('button', { name: 'Save', exact: true }).click();
   await page.getByText('Message settings saved').waitFor();
 

@@ -53,7 +53,7 @@ export function createPeople(ports: Ports, deps: Deps) {
 
   const lazyDirectory = onDemand(async () => {
     const { createDirectory } = await import('../../site/people/directory');
-    const { complete, find, takeTurns, throwIfUnavailable } = createDirectory({
+    const { complete, fetchEmails, find, takeTurns, throwIfUnavailable } = createDirectory({
       ...ports,
       jira,
       profiles,
@@ -61,11 +61,12 @@ export function createPeople(ports: Ports, deps: Deps) {
       workspaces,
       pendingRecipients,
     });
-    return { complete, find, takeTurns, throwIfUnavailable };
+    return { complete, fetchEmails, find, takeTurns, throwIfUnavailable };
   });
   const directory: Directory = {
     refs: cache.refs,
     complete: lazyDirectory.complete,
+    fetchEmails: lazyDirectory.fetchEmails,
     find: lazyDirectory.find,
     takeTurns: lazyDirectory.takeTurns,
     throwIfUnavailable: lazyDirectory.throwIfUnavailable,

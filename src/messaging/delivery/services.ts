@@ -87,7 +87,11 @@ export function createDeliveryServices(
   const listRows = createListRows(deps);
   /** The Slack IDs (`ts`) of the messages that this invocation has updated, by row. */
   const updatedTsByRow = new Map<string, string | undefined>();
-  const email = createEmailSurface({ jira, mail, subjects });
+  const email = createEmailSurface({
+    jira: { notify: jira.notify, fetchEmails: deps.directory.fetchEmails },
+    mail,
+    subjects,
+  });
   const subjectSurface = createSubjectSurface(subjects);
   const loadSurfaces = async (record: string) => (await loadNotifier(record))?.surfaces ?? subjectSurface;
   const loadSnapshot: Notifier['snapshot'] = async (record) => (await loadNotifier(record))?.snapshot(record);

@@ -276,6 +276,11 @@ export function createDirectory(deps: Deps) {
   return {
     refs: cache.refs,
     complete,
+    /** Like Jira's, but without asking again for the addresses that this invocation's lookups have read. */
+    async fetchEmails(ids: readonly AccountId[]): Promise<ReadonlyMap<string, string> | undefined> {
+      const accounts = await fetchEmails(ids);
+      return accounts && new Map(accounts.map(({ accountId, email }) => [accountId, email]));
+    },
     /** Throws if one of these people is missing from `found` because of Jira, the store, or the time, and not Slack. */
     async throwIfUnavailable(ids: readonly AccountId[], found: People): Promise<void> {
       const missing = ids.find((id) => !found.has(id) && outages.has(id));
