@@ -53,6 +53,10 @@ export const may = (approval: Approval, by: CommandCaller, power: Power, step?: 
 export const mayRestart = (approval: Approval, by: CommandCaller): boolean =>
   may(approval, by, 'restart') && (mayVouch(approval, by.id) || !leavesNoApprover(approval, by.id));
 
+/** The people who get the notice about a failed action. Admins try again in History. */
+export const mayRetry = ({ requester, definition }: Approval, person: PersonId): boolean =>
+  person === requester || person === definition.owner;
+
 /** The caller's most privileged role that has this power. */
 const roleWith = (approval: Approval, by: CommandCaller, power: Power, step?: number): Role | undefined =>
   rolesOf(approval, by, power, step).find((role) => POWERS[role].some((granted) => granted === power));

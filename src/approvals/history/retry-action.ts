@@ -1,6 +1,7 @@
 import type { AccountId } from '../../base/shared/brand';
 import { err, ok } from '../../base/shared/result';
 import { toReplayWrite } from '../../features/history/replay-log';
+import { newNotification } from '../../messaging/core/obsolete';
 import { markReplayed } from '../../messaging/core/replay';
 import type { RetryOutcome } from '../../messaging/delivery/describe';
 import { notificationKey } from '../../messaging/delivery/store';
@@ -11,11 +12,16 @@ import type { ApprovalServices } from '../services';
 
 export type RetryDeps = Pick<
   ApprovalServices,
-  'clock' | 'correlation' | 'queue' | 'notifications' | 'access' | 'loadApprovals'
+  'store' | 'clock' | 'correlation' | 'queue' | 'notifications' | 'access' | 'loadApprovals' | 'delivery'
 >;
 
-/** `index` is the action's position in the outcome's list of actions. */
-type Retry = { readonly by: AccountId; readonly index: number };
+type Retry = {
+  readonly by: AccountId;
+  /** The action's position in the outcome's list of actions. */
+  readonly index: number;
+  /** Set if the action is known to have failed, even if retention has deleted its row. */
+  readonly hasFailed?: boolean;
+};
 
 export const TOO_LATE: RetryOutcome = err({
   code: 'action-outdated',
@@ -23,7 +29,7 @@ export const TOO_LATE: RetryOutcome = err({
 });
 const NO_ACCESS: RetryOutcome = err({
   code: 'action-without-access',
-  text: 'Baton couldn’t confirm that you can open the work item or page.',
+  text: 'Baton couldn’t confirm that you can open the work item or page. Ask for access, and try again.',
 });
 
 /**
@@ -33,7 +39,7 @@ const NO_ACCESS: RetryOutcome = err({
 export async function retryFailedAction(
   deps: RetryDeps,
   approval: Approval,
-  { by, index }: Retry,
+  { by, index, hasFailed }: Retry,
 ): Promise<RetryOutcome> {
   const { clock, correlation, queue, notifications, access, loadApprovals } = deps;
   const { id: record, subject } = approval;
@@ -46,10 +52,13 @@ export async function retryFailedAction(
     approval.status === 'approved'
       ? holdsIn(subjectApprovals, approval, clock.now())
       : approval.outdatedAt === undefined;
-  if (row?.progress.status !== 'dead') return TOO_LATE;
+  const isFailed = row === undefined ? hasFailed : row.progress.status === 'dead';
+  if (!isFailed) return TOO_LATE;
   const isSuperseded = successorsOf(approval, subjectApprovals).length > 0;
   if (isSuperseded || !outcomeStillCounts) return TOO_LATE;
   if ((await access.fetchAccess(subject, by)) !== 'yes') return NO_ACCESS;
+
+  if (row === undefined) return restoreAction(deps, approval, { by, index });
 
   const at = clock.now();
   const stored = await notifications.replace(markReplayed(row, by, at), [
@@ -57,6 +66,24 @@ export async function retryFailedAction(
   ]);
   // Another write to the row came first, so look at its new status.
   if (stored === undefined) return retryFailedAction(deps, approval, { by, index });
+  await queue.push('delivery', { record, rows: [row.key] });
+  return ok('queued');
+}
+
+/** Gives an action a new row in place of the one that retention has deleted. */
+async function restoreAction(
+  deps: RetryDeps,
+  { id: record, subject }: Approval,
+  { by, index }: Retry,
+): Promise<RetryOutcome> {
+  const { clock, correlation, queue, notifications, delivery, store } = deps;
+  const snapshot = await delivery.loadSnapshot(record);
+  if (snapshot === undefined) return TOO_LATE;
+
+  const [at, planned] = [clock.now(), actionKey(index)];
+  const row = markReplayed(newNotification(planned, { key: notificationKey(record, planned), snapshot, at }), by, at);
+  if ((await notifications.create(row)) === 'exists') return ok('running');
+  await store.commit([toReplayWrite(row, subject, { at, actor: by, correlation })]);
   await queue.push('delivery', { record, rows: [row.key] });
   return ok('queued');
 }

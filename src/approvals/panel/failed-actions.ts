@@ -4,14 +4,11 @@ import { detailsOf } from '../../messaging/core/failure';
 import { causeText } from '../../messaging/delivery/failures/failure-text';
 import { type NotificationStore, notificationKey } from '../../messaging/delivery/store';
 import { effectsOf } from '../core/approval';
+import { mayRetry } from '../core/authority';
 import type { Approval } from '../core/model';
 import { actionIndex, actionKey } from '../notify/keys';
 import { actionText } from '../notify/words/status';
 import type { ApprovalView } from '../views/contract';
-
-/** The people who get the notice about a failed action. Admins try again in History. */
-export const mayRetry = ({ requester, definition }: Approval, viewer: AccountId): boolean =>
-  viewer === requester || viewer === definition.owner;
 
 /** Reads nothing unless the outcome has actions, and is still the current one. */
 export async function loadFailedActions(

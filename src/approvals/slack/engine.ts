@@ -11,7 +11,7 @@ import { actorIdOf, textIn } from '../core/person-command';
 import { readersOf } from '../core/steps/steps';
 import { editMarkOf } from '../core/turns/vouching';
 import { hasChangedSinceShown } from '../notify/hidden';
-import { actionIndex, noticeOccurrence } from '../notify/keys';
+import { noticeOccurrence } from '../notify/keys';
 import { READING_FORMS } from '../notify/slack/actions';
 import { refused, undoneText } from '../notify/slack/answers';
 import { bookmarkIn, editMarkInList } from '../notify/slack/seen';
@@ -21,6 +21,7 @@ import type { Approvals } from '../store/approvals';
 import { approvalCodec, type StoredApproval } from '../store/store';
 import { attemptIn, commandFor, queuedCommand } from './commands';
 import type { DialogServices } from './reading/load';
+import { retryAskedBy } from './retry-click';
 
 type Deps = DialogServices & {
   approvals: Pick<Approvals, 'load' | 'submit' | 'queueCheck'>;
@@ -75,20 +76,25 @@ export function createApprovalClicks(deps: Deps): SlackClicks {
     return refusal === 'already-saving' ? ok({ text: answer.text }) : err(answer);
   }
 
-  function retryCommand(approval: Approval, { by, message }: UserAction): ReturnType<SlackRecord['commandFor']> {
-    if (message?.topic !== 'action-failed' || message.failure === undefined) return err(refused('not-found'));
-    const what = { type: RETRY, by, index: actionIndex(message.failure) };
+  function retryCommand(approval: Approval, action: UserAction): ReturnType<SlackRecord['commandFor']> {
+    const retry = retryAskedBy(approval, action);
+    if (!retry.ok) return retry;
+    const what = { type: RETRY, by: action.by, ...retry.value };
     return ok({ what, isSlow: true, run: () => deps.retryAction(approval, what) });
   }
 
   function restartCommand(
     stored: StoredApproval,
-    { by, message, block }: UserAction,
+    { by, message, deletedRow, block }: UserAction,
   ): ReturnType<SlackRecord['commandFor']> {
-    if (message?.kind !== 'notice' || isExternal(by)) return err(refused('not-found'));
-    const showsEdits = !message.hidden && !hasChangedSinceShown(stored.state, message);
+    const isFromNotice = message?.kind === 'notice' || deletedRow !== undefined;
+    if (!isFromNotice || isExternal(by)) return err(refused('not-found'));
+    // Without its row, Baton doesn't know which edits the message shows.
+    const showsEdits = message !== undefined && !message.hidden && !hasChangedSinceShown(stored.state, message);
     const editMark = editMarkInList(block) ?? (showsEdits ? editMarkOf(stored.state) : SEEN_EARLIER);
-    const what = { type: REQUEST_AGAIN, by, notice: noticeOccurrence(message), editMark };
+    // Such a message keeps its button. It can start one approval for each state of the record.
+    const notice = message === undefined ? stored.sequence : noticeOccurrence(message);
+    const what = { type: REQUEST_AGAIN, by, notice, editMark };
     return ok({ what, isSlow: true, run: (id) => deps.requestAgain(stored, what, id) });
   }
 

@@ -21,7 +21,7 @@ const command = z.object({
 });
 
 const REFUSALS = {
-  'no-access': 'Baton couldn’t confirm that you can open the work item or page.',
+  'no-access': 'Baton couldn’t confirm that you can open the work item or page. Ask for access, and try again.',
   'already-restarted': 'Approval was already requested again.',
   unchanged: 'This approval no longer needs to be requested again.',
 };

@@ -6,7 +6,11 @@ import type { ClickOutcome } from '../../messaging/bridge/engine';
 import type { Approval } from '../core/model';
 import { type RetryDeps, retryFailedAction } from '../history/retry-action';
 
-const command = z.object({ by: z.pipe(z.string(), z.transform(toAccountId)), index: z.number() });
+const command = z.object({
+  by: z.pipe(z.string(), z.transform(toAccountId)),
+  index: z.number(),
+  hasFailed: z.optional(z.boolean()),
+});
 
 const ANSWERS = {
   done: 'This is already done.',

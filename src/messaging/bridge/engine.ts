@@ -52,12 +52,16 @@ export type RequestForm = {
   respond(submission: FormSubmission, deadline: Instant): Promise<SlackAnswer>;
 };
 
-/** A button either runs a command or opens the form with the given callback ID. */
+/**
+ * A button either runs a command or opens the form with the given callback ID. `outlivesRow` is for a button that stays
+ * on a final record's message, whose row is deleted after the retention period. A read-only form always does.
+ */
 export type Action<FormId extends string = string> =
-  | { readonly type: 'command' }
+  | { readonly type: 'command'; readonly outlivesRow?: true }
   | { readonly type: 'form'; readonly form: FormId };
 
 export const COMMAND = { type: 'command' } as const;
+export const LASTING_COMMAND = { type: 'command', outlivesRow: true } as const;
 export const opensForm = <FormId extends string>(form: FormId) => ({ type: 'form', form }) as const;
 
 export type ButtonType<FormId extends string = string> = {
@@ -106,6 +110,8 @@ export type UserAction = {
   readonly by: PersonId;
   /** Undefined for an App Home button that isn't tied to a message. */
   readonly message?: Notification;
+  /** Set instead if the message's row has been deleted. It is the key that the row had. */
+  readonly deletedRow?: string;
   /** Set if the form opens in App Home or in a dialog. Such forms are always filled by a queued task. */
   readonly isAtHome?: boolean;
   /** Set if the form is filled while Slack waits, which leaves no time to call Jira or Confluence. */

@@ -103,7 +103,9 @@ export function createInteractions({
 
   /** Rechecks the reader's access, and reveals the subject in the message if they may now see it. */
   async function checkAccess(token: string): Promise<string> {
-    await (await find(token))?.refresh({ forEveryone: true });
+    const target = await find(token);
+    if (target === undefined) return refusedText('message-unknown');
+    await target.refresh({ forEveryone: true });
     return CHECKING_ACCESS;
   }
 
@@ -138,7 +140,7 @@ export function createInteractions({
     const { token, block, clickId: commandId } = click;
     const message = click.kind === 'button' ? click.message : undefined;
     const request = { sender: click, token, block, action: click.action, commandId, deadline, message, to };
-    return (await actionRunner.act({ ...request, button: clickContext })).text;
+    return (await actionRunner.act({ ...request, outlivesRow: action.outlivesRow, button: clickContext })).text;
   }
 
   /**

@@ -2,6 +2,7 @@ import {
   type ButtonTable,
   COMMAND,
   type FormDeclaration,
+  LASTING_COMMAND,
   opensForm,
   slackButtons,
 } from '../../../messaging/bridge/engine';
@@ -56,8 +57,8 @@ export const BUTTONS = {
   'ask-question': { label: 'Ask a question…', action: opensForm('ask-question') },
   'answer-question': { label: 'Answer…', style: 'primary', action: opensForm('answer-question') },
   withdraw: { label: 'Undo', action: COMMAND },
-  'retry-action': { label: 'Try again', style: 'primary', action: COMMAND },
-  'request-again': { label: 'Request again', style: 'primary', action: COMMAND },
+  'retry-action': { label: 'Try again', style: 'primary', action: LASTING_COMMAND },
+  'request-again': { label: 'Request again', style: 'primary', action: LASTING_COMMAND },
   remind: { label: 'Remind', action: COMMAND },
   read: { label: 'Read', action: opensForm('read') },
   'next-request': { label: 'Next request', style: 'primary', action: opensForm('read') },

@@ -24,9 +24,9 @@ import type { ViewForSlack } from './view';
 type ClickRefusal = ApprovalRefusal | 'not-found' | 'not-involved' | 'details-hidden';
 
 export const WHERE_OUTSIDERS_DECIDE = 'Decide in your direct message from Baton, or use the link in your email.';
-const NOT_INVOLVED = 'Only the requester and approvers can see these details.';
+const NOT_INVOLVED = 'Only the requester and approvers can see these details here. Open the work item or page instead.';
 
-const NO_ACCESS = 'Baton shows the details only to people with access. Open the work item or page to see them.';
+const NO_ACCESS = 'Baton shows the details only to people who can open the work item or page. Ask for access first.';
 
 /** The answer to an undo of a decision that was still waiting for its check. */
 export const undoneText =

@@ -26,6 +26,8 @@ export type TargetDeps = {
 export type ClickTarget = {
   readonly record: SlackRecord;
   readonly message?: Notification;
+  /** Set instead if the message's row has been deleted. It is the key that the row had. */
+  readonly deletedRow?: string;
   /** Set if the button is in a line of this list. `message` is then the line's row. */
   readonly list?: Notification;
   /** The key of the message's row, if Baton can update that message. */
@@ -62,9 +64,9 @@ export function createTargets({ log, store, engines, notifications, refreshRow }
 
   /**
    * `block` is the ID of the button's block. In a list, it names the list's row. Rows are deleted after the retention
-   * period, so a button that only shows the record (`isReadOnly`) then works like one in App Home.
+   * period, and a button that `outlivesRow` then works like one in App Home.
    */
-  async function find(token: string, block?: string, isReadOnly = false): Promise<ClickTarget | undefined> {
+  async function find(token: string, block?: string, outlivesRow = false): Promise<ClickTarget | undefined> {
     const part = readPartToken(token);
     const recordId = recordOf(token);
     // Marks the record as tried, so that `loadLogger` doesn't repeat a read that has failed.
@@ -76,11 +78,11 @@ export function createTargets({ log, store, engines, notifications, refreshRow }
     const refs = [{ entity: engine.entity, key: recordId }, ...rowKeys.map(notifications.ref)];
     const stored = await store.getMany(refs);
     const hasRows = stored.size === refs.length;
-    if (!hasRows && !(isReadOnly && stored.has(recordId))) return undefined;
+    if (!hasRows && !(outlivesRow && stored.has(recordId))) return undefined;
     const record = await engine.parse(stored.get(recordId));
     logFields.set(recordId, record.logFields);
     if (part !== undefined) return { record, step: part.step, ...WITHOUT_MESSAGE };
-    return hasRows ? targetInRows(record, rowKeys, stored) : targetWithoutRow(record);
+    return hasRows ? targetInRows(record, rowKeys, stored) : targetWithoutRow(record, token);
   }
 
   function targetInRows(
@@ -151,7 +153,7 @@ const WITHOUT_MESSAGE: Pick<ClickTarget, 'repair' | 'refresh' | 'loadRest'> = {
   loadRest: noop,
 };
 
-const targetWithoutRow = (record: SlackRecord): ClickTarget | undefined =>
-  record.isFinal ? { record, step: 0, ...WITHOUT_MESSAGE } : undefined;
+const targetWithoutRow = (record: SlackRecord, deletedRow: string): ClickTarget | undefined =>
+  record.isFinal ? { record, deletedRow, step: 0, ...WITHOUT_MESSAGE } : undefined;
 
 export type Targets = ReturnType<typeof createTargets>;
