@@ -12,7 +12,7 @@ import type { ApprovalServices } from '../services';
 
 export type RetryDeps = Pick<
   ApprovalServices,
-  'store' | 'clock' | 'correlation' | 'queue' | 'notifications' | 'access' | 'loadApprovals' | 'delivery'
+  'store' | 'clock' | 'correlation' | 'queue' | 'notifications' | 'access' | 'loadApprovals' | 'upkeep' | 'delivery'
 >;
 
 type Retry = {
@@ -41,21 +41,14 @@ export async function retryFailedAction(
   approval: Approval,
   { by, index, hasFailed }: Retry,
 ): Promise<RetryOutcome> {
-  const { clock, correlation, queue, notifications, access, loadApprovals } = deps;
+  const { clock, correlation, queue, notifications, access } = deps;
   const { id: record, subject } = approval;
   const row = await notifications.load(notificationKey(record, actionKey(index)));
   if (row?.progress.status === 'sent') return ok('done');
   if (row?.progress.status === 'pending') return ok('running');
 
-  const subjectApprovals = (await loadApprovals(subject)).map(({ state }) => state);
-  const outcomeStillCounts =
-    approval.status === 'approved'
-      ? holdsIn(subjectApprovals, approval, clock.now())
-      : approval.outdatedAt === undefined;
   const isFailed = row === undefined ? hasFailed : row.progress.status === 'dead';
-  if (!isFailed) return TOO_LATE;
-  const isSuperseded = successorsOf(approval, subjectApprovals).length > 0;
-  if (isSuperseded || !outcomeStillCounts) return TOO_LATE;
+  if (!isFailed || !(await checkOutcomeCounts(deps, approval))) return TOO_LATE;
   if ((await access.fetchAccess(subject, by)) !== 'yes') return NO_ACCESS;
 
   if (row === undefined) return restoreAction(deps, approval, { by, index });
@@ -68,6 +61,20 @@ export async function retryFailedAction(
   if (stored === undefined) return retryFailedAction(deps, approval, { by, index });
   await queue.push('delivery', { record, rows: [row.key] });
   return ok('queued');
+}
+
+/** Reads the subject first, because Baton may have missed an edit since the action failed. */
+async function checkOutcomeCounts(
+  { clock, loadApprovals, upkeep }: RetryDeps,
+  { id, subject }: Approval,
+): Promise<boolean> {
+  const onSubject = await loadApprovals(subject);
+  const stored = onSubject.find(({ state }) => state.id === id);
+  if (stored === undefined) return false;
+  const { state: approval } = (await upkeep.readAndRefresh(stored)).stored;
+  const all = onSubject.map(({ state }) => (state.id === id ? approval : state));
+  if (successorsOf(approval, all).length > 0) return false;
+  return approval.status === 'approved' ? holdsIn(all, approval, clock.now()) : approval.outdatedAt === undefined;
 }
 
 /** Gives an action a new row in place of the one that retention has deleted. */

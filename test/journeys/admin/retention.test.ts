@@ -1,4 +1,4 @@
-import { afterEach, expect, it } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { APP_ACCOUNT } from '../../../sandbox/atlassian/people';
 import { BUNDLE_PREFIX } from '../../../src/assignments/slack/bundles/bundles';
 import { openCheckout } from '../../support/checkout';
@@ -52,6 +52,72 @@ it('still shows the details behind a message whose row is deleted, but only to a
   await story.press('ben', 'view');
   expect(wordsOf(story.modal('ben'))).toMatch(/access/);
   expect(wordsOf(story.modal('ben'))).not.toMatch(/Launch|checkout/);
+});
+
+it('requests again from a notice whose row is deleted, once, and only with the person’s own access', async () => {
+  story = await openStory();
+  await story.admin('retention/get');
+  const deadline = { dueInMinutes: 60, onExpiry: 'expire' };
+  await story.define('Launch', [step(['ben'], { deadline })], { terms: { undoMinutes: 0 } });
+  await story.start('Launch', { by: 'cleo' });
+  await story.hours(3);
+  await pass(35);
+  expect(keysOf('apr-')).toEqual([]);
+
+  story.sandbox.jira.restrict('SHOP-1', { users: [ADA, APP_ACCOUNT.accountId] }, ADA);
+  expect((await story.press('cleo', 'request-again')).told).toMatch(
+    /couldn’t confirm that you can open.*Ask for access/,
+  );
+
+  story.sandbox.jira.restrict('SHOP-1', undefined, ADA);
+  await pass(1);
+  expect((await story.press('cleo', 'request-again')).told).toBe('You requested approval of SHOP-1 again.');
+  expect((await story.press('cleo', 'request-again')).told).toBe('Approval was already requested again.');
+  expect((await story.panel()).approvals.map(({ state }) => state)).toEqual(['pending', 'expired']);
+});
+
+describe('Try again in a notice whose row is deleted', () => {
+  const status = () => story.sandbox.jira.workItem('SHOP-1')?.status;
+  beforeEach(async () => {
+    story = await openStory();
+    await story.admin('retention/get');
+    const onApproved = [
+      { type: 'comment', text: 'Go ahead.' },
+      { type: 'transition', to: 'Done' },
+    ];
+    await story.define('Launch', [step(['ben'])], {
+      terms: { undoMinutes: 0, onApproved, changes: { onChange: 'mark' } },
+    });
+    story.sandbox.faults.add([
+      { at: 'jira:POST /rest/api/3/issue/{id}/transitions', kind: 'server-error', status: 400 },
+    ]);
+    await story.start('Launch', { by: 'cleo' });
+    await story.press('ben', 'approve');
+    await story.settle(10);
+    await pass(35);
+    expect(keysOf('apr-')).toEqual([]);
+  });
+
+  it('repeats only the action that failed, and only once', async () => {
+    const before = status();
+
+    expect((await story.press('ada', 'retry-action')).told).toContain('Baton is trying again');
+    expect((await story.press('ada', 'retry-action')).told).toBe('This is already done.');
+
+    expect(status()).not.toEqual(before);
+    expect(JSON.stringify(story.comments()).match(/Go ahead/g)).toHaveLength(1);
+  });
+
+  it('changes nothing after an edit, also if Baton has missed it', async () => {
+    const before = status();
+    story.sandbox.faults.add([{ at: 'event:*', kind: 'lost', times: 9 }]);
+    await story.editItem('SHOP-1', ADA, { summary: 'Something else' });
+
+    await story.press('ada', 'retry-action');
+    await story.settle(10);
+
+    expect(status()).toEqual(before);
+  });
 });
 
 it('names the end of a validity from the start, because no message is updated by then', async () => {

@@ -178,7 +178,9 @@ describe('reading', () => {
     await story.press('cleo', 'read');
 
     expect(JSON.stringify(story.message('cleo'))).not.toContain('euros');
-    expect(shown('cleo')).toBe('Only the requester and approvers can see these details.');
+    expect(shown('cleo')).toBe(
+      'Only the requester and approvers can see these details here. Open the work item or page instead.',
+    );
     expect(await press('approve')).toMatch(/^You approved/);
   });
 });

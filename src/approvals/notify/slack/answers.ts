@@ -26,7 +26,7 @@ type ClickRefusal = ApprovalRefusal | 'not-found' | 'not-involved' | 'details-hi
 export const WHERE_OUTSIDERS_DECIDE = 'Decide in your direct message from Baton, or use the link in your email.';
 const NOT_INVOLVED = 'Only the requester and approvers can see these details here. Open the work item or page instead.';
 
-const NO_ACCESS = 'Baton shows the details only to people who can open the work item or page. Ask for access first.';
+const NO_ACCESS = 'Baton shows the details only to people with access. Ask for access to the work item or page first.';
 
 /** The answer to an undo of a decision that was still waiting for its check. */
 export const undoneText =
