@@ -1,7 +1,7 @@
 import type { AccountId } from '../../base/shared/brand';
 import { entryOf } from '../../base/shared/parse';
-import { CLOSING_EMAIL, type PlannedNotification } from '../../messaging/core/model';
-import { deferralOf, hasBegun, isOnCallWork, spaceKeyOf, waitsForOthers } from '../core/assignment';
+import { CLOSING_EMAIL, type Notification, type PlannedNotification } from '../../messaging/core/model';
+import { deferralOf, hasBegun, isOnCallWork, offerOf, spaceKeyOf, waitsForOthers } from '../core/assignment';
 import { isUnstarted } from '../core/waiting/not-yet';
 import type { Assignment } from '../schema/assignment-schema';
 import type { AssignmentEvent } from '../schema/event-schema';
@@ -30,8 +30,11 @@ type NoticeType = {
   readonly isUrgent?: (assignment: Assignment) => boolean;
   /** Whether an unsent notice is no longer needed. */
   readonly isObsolete: (assignment: Assignment, notice: PlannedNotification) => boolean;
-  /** Set for a notice about a state, which reads "Resolved" once it is obsolete. */
-  readonly ends?: true;
+  /**
+   * A notice that names a state, or asks for something, reads "Resolved" once that has ended: when it is obsolete, or
+   * else when this function says so. One that `never` ends only reports what happened.
+   */
+  readonly end: 'when-obsolete' | 'never' | ((assignment: Assignment, notice: Notification) => boolean);
   /** Omitted if the notice is triggered by another notification instead of an event. */
   readonly content?: (assignment: Assignment, event: AssignmentEvent, reader: AccountId) => WorkContent;
 };
@@ -40,11 +43,24 @@ const { say } = workCatalog;
 
 const isClosed = ({ closed }: Assignment): boolean => closed !== undefined;
 
+const hasNewHolder = ({ holder }: Assignment, { createdAt }: Notification): boolean =>
+  holder !== undefined && holder.since > createdAt;
+
+/** Whether the person whom Baton couldn't reach has taken up the work after all, or someone else has it. */
+function isReachedOrReplaced(assignment: Assignment, { failure }: Notification): boolean {
+  const { holder, asks } = assignment;
+  const person = failure?.recipient;
+  if (holder === undefined) return false;
+  if (holder.id !== person) return offerOf(assignment)?.to !== person;
+  return hasBegun(assignment) || asks.some(({ round, isAccepted }) => round === holder.round && isAccepted);
+}
+
 /** Keyed by topic. Topics are stored with the notification, so they must never change. */
 const NOTICES = {
   reassigned: {
     label: 'Reassigned',
     isObsolete: (assignment, { recipient }) => isClosed(assignment) || assignment.holder?.id === recipient,
+    end: 'never',
     content: reassignedNotice,
   },
   moved: {
@@ -53,17 +69,20 @@ const NOTICES = {
     isObsolete: (assignment, notice) =>
       isClosed(assignment) ||
       assignment.asks.some((ask) => ask.to === notice.recipient && ask.round > eventSequence(notice)),
+    end: 'never',
     content: movedNotice,
   },
   'holder-gone': {
     label: 'Reassigned',
     isObsolete: isClosed,
+    end: 'never',
     content: holderGoneNotice,
   },
   'not-accepted': {
     label: 'Still assigned to you',
     isObsolete: (assignment, { recipient }) =>
       isClosed(assignment) || assignment.holder?.id !== recipient || assignment.search !== undefined,
+    end: 'when-obsolete',
     content: (assignment) => say('not-accepted', { pool: poolNameOf(assignment) }),
   },
   'not-started': {
@@ -75,7 +94,7 @@ const NOTICES = {
       assignment.holder.startClock.type === 'stopped' ||
       hasBegun(assignment) ||
       waitsForOthers(assignment),
-    ends: true,
+    end: 'when-obsolete',
     content: notStartedNotice,
   },
   'sla-warning': {
@@ -86,53 +105,54 @@ const NOTICES = {
       waitsForOthers(assignment) ||
       assignment.holder?.id !== recipient ||
       assignment.attention?.warned !== recipient,
-    ends: true,
+    end: 'when-obsolete',
     content: warningNotice,
   },
   'still-waiting': {
     label: 'Work still waiting',
     isObsolete: (assignment) => deferralOf(assignment) === undefined,
-    ends: true,
+    end: 'when-obsolete',
     content: warningNotice,
   },
   refused: {
     label: 'Not assigned',
     isObsolete: isClosed,
-    ends: true,
+    end: hasNewHolder,
     content: choiceRefusedNotice,
   },
   'not-released': {
     label: 'Assignee not removed',
     isObsolete: isClosed,
-    ends: true,
+    end: hasNewHolder,
     content: notReleasedNotice,
   },
   'unstarted-approval': {
     label: 'Approval not started',
     isObsolete: (assignment) => !deferralOf(assignment)?.approvals?.some(isUnstarted),
-    ends: true,
+    end: 'when-obsolete',
     content: unstartedApprovalNotice,
   },
   forbidden: {
     label: 'Access needed',
     isObsolete: ({ write }) => write?.status === 'done',
-    ends: true,
+    end: 'when-obsolete',
     content: cannotAssignNotice,
   },
   'cannot-browse': {
     label: 'Routing stopped',
     isObsolete: ({ postponed }) => !postponed?.isHidden,
-    ends: true,
+    end: 'when-obsolete',
     content: ({ item }) => say('cannot-browse', { space: spaceKeyOf(item) }),
   },
   'not-reached': {
     label: 'Assignee not reached',
-    ends: true,
     isObsolete: isClosed,
+    end: isReachedOrReplaced,
   },
   [CLOSING_EMAIL]: {
     label: 'Request closed',
     isObsolete: (assignment, { recipient }) => lapsedAsksOf(assignment, recipient).length === 0,
+    end: 'never',
   },
 } satisfies Record<AssignmentTopic, NoticeType>;
 

@@ -166,9 +166,11 @@ const deliveryRulesOf = (state: Assignment): Omit<Snapshot, 'record' | 'sequence
     return isObsolete(state, row) ? 'settled-before-sent' : undefined;
   },
   endCheckOf(row) {
-    if (!noticeTypeOf(row)?.ends) return undefined;
+    const end = noticeTypeOf(row)?.end ?? 'never';
+    if (end === 'never') return undefined;
     // A resolved notice stays resolved. If its problem comes back, that gets a new notice.
-    return (notice) => notice.isResolved ?? isObsolete(state, notice);
+    return (notice) =>
+      notice.isResolved ?? (isObsolete(state, notice) || (end !== 'when-obsolete' && end(state, notice)));
   },
   accountsIn: (rows) =>
     [...new Set([state.holder?.id, offerOf(state)?.to, ...rows.map(readerOf)])].filter((id) => id !== undefined),

@@ -336,6 +336,10 @@ describe('the holder', () => {
     await story.hours(14);
 
     expect(story.headlines('ben')).toEqual([`You accepted: ${ITEM}`, `Still assigned to you: ${ITEM}`]);
+
+    await story.assignItem('SHOP-3', ADA, ADA);
+    await story.settle(1);
+    expect(story.headlines('ben')[1]).toBe(`Resolved: ${ITEM}`);
   });
 });
 

@@ -51,7 +51,7 @@ const ENTRIES = {
     reader: 'Lead',
     variables: ['gaps', 'more'],
     label: 'Nobody on call',
-    body: '{{gaps}}\n{{#more}}See the schedule for {{more}} more.{{/more}}\nAdd someone to the schedule.',
+    body: '{{gaps}}\n{{#more}}See the schedule for {{more}} more.{{/more}}\nIf that’s still so, add someone to the schedule.',
     example: OPEN,
   },
   'new-lead': {
