@@ -26,6 +26,7 @@ import { isPersonalFor, reminderSenderOf } from '../messages/request';
 import { newsFacts } from '../news/message';
 import { obsoleteNewsReason } from '../news/plan';
 import { turnPassedBy } from '../notices';
+import type { ViewForSlack } from '../slack/view';
 import { answerNotes } from '../words/answer-notes';
 import { changeFor, SINCE_ASKED } from '../words/changed';
 import { comparedParts } from '../words/compared';
@@ -37,16 +38,20 @@ import { isLastCall } from './reminder-rounds';
 
 /**
  * The line that a request, reminder, or notice gets in a list, the one message that replaces many. Undefined if it has
- * to be sent on its own, or no longer waits for its reader.
+ * to be sent on its own, or no longer waits for its reader. A line quotes no content, so `approval` is a `listView`.
  */
-export function listEntryIn(approval: Approval, planned: PlannedNotification): ListEntry | undefined {
+export function listEntryIn(approval: ViewForSlack<Approval>, planned: PlannedNotification): ListEntry | undefined {
   const { kind, recipient: reader } = planned;
   if (reader === undefined || isExternal(reader) || hasOutsideSeat(approval, reader, planned.step)) return undefined;
   if (kind === 'notice') return noticeEntryIn(approval, planned, reader);
   return requestEntryIn(approval, planned, reader);
 }
 
-function requestEntryIn(approval: Approval, planned: PlannedNotification, reader: AccountId): ListEntry | undefined {
+function requestEntryIn(
+  approval: ViewForSlack<Approval>,
+  planned: PlannedNotification,
+  reader: AccountId,
+): ListEntry | undefined {
   const { kind } = planned;
   const step = approval.steps[planned.step];
   const seat = readerSeat(approval, reader, planned.step);
@@ -106,7 +111,11 @@ const toFacts = (...texts: readonly Phrase[]): readonly ListFact[] =>
 
 type NoticeLine = Pick<ListEntry, 'topic' | 'isVote' | 'purpose' | 'unnamed' | 'facts' | 'dueAt' | 'dueDay'>;
 
-function noticeEntryIn(approval: Approval, planned: PlannedNotification, reader: AccountId): ListEntry | undefined {
+function noticeEntryIn(
+  approval: ViewForSlack<Approval>,
+  planned: PlannedNotification,
+  reader: AccountId,
+): ListEntry | undefined {
   // This requester may have only the portal. A single notice is then dropped, but a list would still be sent.
   if (isPortalRequest(approval) && reader === approval.requester) return undefined;
   const turn = turnPassedBy(approval, planned);

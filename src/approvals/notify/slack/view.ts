@@ -7,6 +7,7 @@ import type { FileList } from '../../core/content/attachments';
 import type { Baseline } from '../../core/content/baselines';
 import { fieldChanges } from '../../core/fields/field-changes';
 import type { Approval, FieldValue } from '../../core/model';
+import { approvalView } from '../hidden';
 import type { WaitingApproval } from '../inbox';
 import type { KeptWithTitlesOnly } from '../kept';
 
@@ -26,7 +27,11 @@ export type SlackContentPolicy = Pick<SlackBehavior, 'titlesOnly'>;
 export const slackView = (view: View<Approval>, { titlesOnly }: SlackContentPolicy): ViewForSlack<Approval> =>
   (titlesOnly ? { ...view, ...withTitlesOnly(view) } : view) as ViewForSlack<Approval>;
 
-/** The same for an entry of a person's list. */
+/** For a line of a list, which is worded before the site's setting is known, and so always goes without content. */
+export const listView = (approval: Approval): ViewForSlack<Approval> =>
+  slackView(approvalView(approval, 'yes'), { titlesOnly: true });
+
+/** `slackView` for an entry of a person's tasks. */
 export const slackTaskView = (view: View<WaitingApproval>, policy: SlackContentPolicy): ViewForSlack<WaitingApproval> =>
   (policy.titlesOnly ? { ...view, approval: withTitlesOnly(view.approval) } : view) as ViewForSlack<WaitingApproval>;
 
