@@ -41,6 +41,15 @@ async function newsFor(asked: AskedOutsider, last?: () => Promise<unknown>): Pro
   );
 }
 
+it('tells the person with the corrected address of no change, because their first request has it', async () => {
+  const { story, edit } = await askOutsider('pat', { terms: { changes: { onChange: 'tell' } } });
+
+  await edit({ ...CORRECTED, summary: 'A better laptop' });
+  await story.settle(10);
+
+  expect(story.headlines('cleo')).toEqual([expect.stringMatching(/^Approval requested: .*A better laptop/)]);
+});
+
 describe.each(['olga', 'pat'] as const)('the outsider %s', (name) => {
   const { id: person } = OUTSIDERS[name];
 

@@ -45,7 +45,13 @@ export function planEditNews(approval: Approval, { sequence, event }: Edit): Not
 function changeRecipients(approval: Approval): readonly PersonId[] {
   if (approval.status !== 'pending') return [contactOf(approval)];
   const approvers = approval.steps.flatMap((step) => (step.status === 'open' ? currentApprovers(step) : []));
-  return [approval.requester, ...approvers.map(({ id }) => id)];
+  // Only the log of edits says who was asked about what, and an earlier version of Baton kept none.
+  if (approval.edits === undefined) return [approval.requester, ...approvers.map(({ id }) => id)];
+  // An approver whom the edit itself brought in, as by a corrected address, reads the new content in their request.
+  const askedBefore = approvers.filter(
+    ({ askedAbout, decision }) => askedAbout !== undefined || decision !== undefined,
+  );
+  return [approval.requester, ...askedBefore.map(({ id }) => id)];
 }
 
 /** A requester who has to vouch reads of the edit in the notice that the approval is stuck. */
