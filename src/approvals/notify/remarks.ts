@@ -202,7 +202,13 @@ function lateFileRemarks(approval: Approval, reader: PersonId | undefined): read
     const whose = person === reader ? 'your' : phrase`${{ person }}’s`;
     const by = person === reader ? undefined : person;
     if ([...names].some(isWithheld)) return { by, label: phrase`A file was added after ${whose} approval.` };
-    return { by, label: phrase`Added after ${whose} approval`, value: [...names].join(', '), isWhole: true };
+    return {
+      by,
+      label: phrase`Added after ${whose} approval`,
+      value: [...names].join(', '),
+      isWhole: true,
+      isFact: true,
+    };
   });
 }
 

@@ -15,8 +15,16 @@ export type Review = {
   readonly noteLabel?: string;
   /** Set if the note came with an earlier request, so that words such as "before noon" need their date. */
   readonly noteAt?: Instant;
-  /** Comments of earlier steps and rounds, shortened unless `isWhole`. Without a value, the label is a sentence. */
-  readonly remarks: readonly { readonly label: Phrase; readonly value?: string; readonly isWhole?: boolean }[];
+  /** Mostly comments of earlier steps and rounds. */
+  readonly remarks: readonly {
+    /** Without a value, this is a sentence. */
+    readonly label: Phrase;
+    readonly value?: string;
+    /** The value isn't shortened. */
+    readonly isWhole?: boolean;
+    /** The value is no one's words, and so gets no quotation marks. */
+    readonly isFact?: boolean;
+  }[];
   readonly fields: readonly Labeled<Phrase>[];
 };
 
@@ -37,7 +45,7 @@ const labeledLine = (label: Phrase, text: string): Line => [
 
 function shortened(comment: string): string {
   const short = shortComment(comment);
-  return short.endsWith('…') && short !== oneLine(comment) ? `${short} (shortened)` : short;
+  return short.endsWith('…') && short !== oneLine(comment) ? `“${short}” (shortened)` : `“${short}”`;
 }
 
 export const datedNoteLabel = ({ noteLabel = 'Note', noteAt: at }: Pick<Review, 'noteLabel' | 'noteAt'>): Phrase =>
@@ -53,7 +61,8 @@ export function reviewLines(review: Review): readonly Line[] {
   return [...noteLines, ...remarks.map(remarkLine)];
 }
 
-function remarkLine({ label, value, isWhole }: Review['remarks'][number]): Line {
+function remarkLine({ label, value, isWhole, isFact }: Review['remarks'][number]): Line {
   if (value === undefined) return toLine(label);
-  return labeledLine(label, isWhole ? oneLine(value) : shortened(value));
+  if (isFact) return labeledLine(label, oneLine(value));
+  return labeledLine(label, isWhole ? `“${oneLine(value)}”` : shortened(value));
 }

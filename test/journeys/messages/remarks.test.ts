@@ -53,7 +53,7 @@ describe('a comment in an earlier step', () => {
     await story.decide('ben', 'approve', COMMENT);
     await story.decide('ada', 'approve');
 
-    expect(email()).toContain(`Ben Castle approved in step Manager: ${COMMENT}`);
+    expect(email()).toContain(`Ben Castle approved in step Manager: “${COMMENT}”`);
     for (const text of await everywhere()) {
       expect(text).toContain(COMMENT);
       expect(text).not.toContain('Any model');
@@ -91,7 +91,7 @@ describe('a comment in an earlier step', () => {
     for (const n of earlier)
       accepted(await story.decide('ben', 'approve', `Point ${n} ${'<!channel> & '.repeat(150)}`));
 
-    expect(slack('cleo')).toContain(`${reason}\n2 earlier comments are in the approval’s history.`);
+    expect(slack('cleo')).toContain(`${reason}”\n2 earlier comments are in the approval’s history.`);
     expect(
       slack('cleo')
         .match(/(?<=Point )\d/g)

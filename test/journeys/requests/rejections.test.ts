@@ -35,7 +35,7 @@ describe('a rejection that doesn’t end the approval', () => {
 
   it('reaches a step that runs at the same time, until it is undone', async () => {
     const team = await afterCleosNo({ steps: [REVIEW, { ...GO_AHEAD, together: true }] });
-    expect(team.last('lea')).toContain(`@Cleo Dale rejected in step Review: ${REASON}`);
+    expect(team.last('lea')).toContain(`@Cleo Dale rejected in step Review: “${REASON}”`);
     await team.undo('cleo');
     expect(team.last('lea')).not.toContain('rejected');
   });
@@ -87,7 +87,7 @@ describe('a rejection that doesn’t end the approval', () => {
     const team = await afterCleosNo({ mode: 'email', steps: [REVIEW, EXTERNAL] });
     await team.wait(61);
     await team.act('rita', 'remind', { step: 0 });
-    expect(team.emails('ben').at(-1)).toContain(`Cleo Dale rejected: ${REASON}`);
+    expect(team.emails('ben').at(-1)).toContain(`Cleo Dale rejected: “${REASON}”`);
     await team.decide('ana');
     await team.decide('ben');
     expect(team.emails(SUPPLIER).join()).toContain('Cleo Dale rejected in step Review.');
@@ -103,7 +103,7 @@ describe('a rejection that doesn’t end the approval', () => {
     await team.edit('Ships in many stages. '.repeat(200));
     for (const who of rejecters) await team.decide(who, 'reject', who.padEnd(2_000, ' no'));
     expect(team.last('ben').match(/rejected\. The reason is in the history/g)).toHaveLength(2);
-    expect(team.last('ben').match(/rejected: .*… \(shortened\)/g)).toHaveLength(3);
+    expect(team.last('ben').match(/rejected: “.*…” \(shortened\)/g)).toHaveLength(3);
     expect(team.last('ben')).toContain('[Approve]');
   });
 });
@@ -122,7 +122,7 @@ describe('the request after a rejection', () => {
     const period = { from: team.sandbox.clock.now(), until: instantOf('Oct 17 00:00') };
     await team.inMyWork('lea', 'delegations/save', { ...period, definitions: 'all', to: [accountId('eva')] });
     await team.act('rita', 'restart');
-    expect(team.last('eva')).toContain(`@Lea Frank rejected an earlier request on Mon 12 Oct: ${REASON}`);
+    expect(team.last('eva')).toContain(`@Lea Frank rejected an earlier request on Mon 12 Oct: “${REASON}”`);
     for (const text of await everywhere(team, 'eva')) expect(text).toContain(REASON);
   });
 
@@ -138,7 +138,7 @@ describe('the request after a rejection', () => {
     const team = await afterCleosNo();
     await team.edit();
     await team.act('rita', 'restart');
-    expect(team.last('ben')).toContain(`@Cleo Dale rejected an earlier request on Mon 12 Oct: ${REASON}`);
+    expect(team.last('ben')).toContain(`@Cleo Dale rejected an earlier request on Mon 12 Oct: “${REASON}”`);
   });
 
   it('says that there was one, without details, if an admin has deleted it', async () => {

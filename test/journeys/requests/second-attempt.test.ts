@@ -29,12 +29,15 @@ describe('the request after a rejection, for a page that was never approved', ()
   it('says that nothing was corrected, until an edit comes', async () => {
     const policy = await openRejected();
     await policy.start();
-    expect(policy.last('ben')?.words).toMatch(/Same text as rejected on /);
+    expect(policy.last('ben')?.words).toMatch(
+      /You rejected version 2 on .*: “Too much.”\nSince then, nothing has changed in the text\./,
+    );
+    expect(policy.last('ben')?.words.match(/rejected/g)).toHaveLength(1);
 
     await policy.edit('rita', 275);
 
     expect(policy.last('ben')?.words).toMatch(/since you were asked.*275.*since version 2 was rejected/s);
-    expect(policy.last('ben')?.words).not.toContain('Same text');
+    expect(policy.last('ben')?.words).not.toContain('nothing has changed');
   });
 
   it('compares with the latest rejection', async () => {

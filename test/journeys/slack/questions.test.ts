@@ -70,12 +70,12 @@ it('takes a question to the requester and the whole answer back, and keeps the d
   await story.decide('dev', 'approve');
   await ask();
   expect(latest('ada')).toContain(`<@${ben.slack}> asks: “${QUESTION}”`);
-  expect(latest('cleo')).toContain(`asked: ${QUESTION}`);
+  expect(latest('cleo')).toContain(`asked: “${QUESTION}”`);
 
   const long = ANSWER.padEnd(2_000, ' More.');
   await answer(long);
   expect(latest('ben')).toContain(`You asked: “${QUESTION}”\n<@${ada.slack}> answered: “${long}”`);
-  expect(story.messages('cleo').map(wordsOf)).toEqual([expect.stringContaining(`answered: ${ANSWER}`)]);
+  expect(story.messages('cleo').map(wordsOf)).toEqual([expect.stringContaining(`answered: “${ANSWER}`)]);
   for (const who of ['ada', 'ben', 'cleo'] as const)
     expect(JSON.stringify([story.message(who).text, story.whispers(who)])).not.toMatch(/<!channel>|external|by email/);
 

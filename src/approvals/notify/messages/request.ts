@@ -29,7 +29,7 @@ import {
   stepFacts,
 } from './message';
 import { passedStepNotes } from './passed-steps';
-import { toReview } from './review';
+import { toReview, withOneRejectionNote } from './review';
 
 /** A request or reminder to one person, showing the current state. It offers only actions that its reader may take. */
 export function requestMessage(source: MessageSource, step: Step, reader: PersonId): ApprovalMessage {
@@ -77,13 +77,14 @@ function openRequest(source: MessageSource, seat: Seat, reader: PersonId): Appro
   const { step } = seat;
   const { requester } = approval;
   const isOutside = readsFromOutside(source.row);
-  const card = cardOf(approval, {
+  const wholeCard = cardOf(approval, {
     id: reader,
     seat,
     outside: source.row.outside,
     comments: source.remarks,
     asOf: frozenAt(source),
   });
+  const card = withOneRejectionNote(approval, reader, wholeCard);
   const { change, formerHolder } = card;
   const message = openingMessage(source, seat, reader, card);
   const excerpt = excerptOf(approval, source.row.createdAt, source.fieldNames, card);

@@ -1,12 +1,15 @@
+import type { PersonId } from '../../../base/shared/brand';
 import type { Notification } from '../../../messaging/core/model';
 import { readsFromOutside } from '../../../messaging/core/stored-access';
 import type { Review } from '../../../messaging/templates/review';
 import { splitAtPeople } from '../../../site/subjects/core/person-token';
 import { internalQuestionsOf } from '../../core/commands/questions';
+import { earlierBaselineFor } from '../../core/content/baselines';
 import type { Approval } from '../../core/model';
 import { hasRejections, hasRemarks, ownEarlierRemark, portalNoteFor, remarksBefore } from '../../core/steps/remarks';
 import { readerSeat } from '../../core/steps/seat';
 import { type ApprovalCard, cardOf } from '../card';
+import { comparedParts } from '../words/compared';
 import type { MessageSource } from './message';
 
 /**
@@ -44,6 +47,24 @@ export const toReview = ({ note, noteLabel, noteAt, remarks, fields }: ApprovalC
   remarks,
   fields: fields.map(({ name, text }) => ({ label: [name], value: splitAtPeople(text) })),
 });
+
+/**
+ * If a request comes back unchanged after a rejection, a remark already says who rejected it, and when. So a plain
+ * sentence below that remark takes the place of the section "Same text as rejected".
+ */
+export function withOneRejectionNote(approval: Approval, reader: PersonId, card: ApprovalCard): ApprovalCard {
+  const same = card.sections.find(({ isUnchanged, rejectedAt }) => isUnchanged && rejectedAt !== undefined);
+  const lastRejection = card.remarks.findLastIndex(({ undated }) => undated !== undefined);
+  const policy = earlierBaselineFor(approval, reader)?.rejected?.policy;
+  const parts = policy && comparedParts(approval, policy);
+  if (same === undefined || lastRejection === -1 || parts === undefined) return card;
+  const label = [[`Since then, nothing has changed in the ${parts}.`, ...same.notes].join(' ')];
+  return {
+    ...card,
+    sections: card.sections.filter((section) => section !== same),
+    remarks: card.remarks.toSpliced(lastRejection + 1, 0, { label }),
+  };
+}
 
 /** The card for a message that asks its reader for nothing. A message that hides its subject has none. */
 export const cardIn = ({ approval, row }: MessageSource): ApprovalCard | undefined =>

@@ -203,7 +203,7 @@ export function sinceDecided(
   const { approved, rejected, content } = baseline;
   const earlier = earlierRequestOf(baseline);
   if (earlier === undefined) return undefined;
-  const [decided, noun] = wordsForDecided(baseline);
+  const decided = decidedWordOf(baseline);
   const comparableFields = currentFields(approval).filter(({ part }) =>
     earlier.fields.some((field) => field.part === part),
   );
@@ -219,15 +219,20 @@ export function sinceDecided(
     ...rest,
     heading: isChanged ? `Changed ${since}` : `Same ${parts} as ${decided}`,
     ...(!isOutside && { approved: approvedAsReadBy(approved, compared.reader), rejectedAt: rejected?.at }),
-    notes: unwatched.length === 0 ? notes : [...notes, `That ${noun} didn’t cover the ${list(unwatched)}.`],
+    notes: unwatched.length === 0 ? notes : [...notes, notComparedText(baseline, list(unwatched))],
     editedBy: isChanged ? editedBy(approval, compared) : undefined,
     isUnchanged: !isChanged,
   };
 }
 
-function wordsForDecided({ approved }: Baseline): readonly [verb: string, noun: string] {
-  if (approved === undefined) return ['rejected', 'request'];
-  return approved.isVote ? ['voted on', 'vote'] : ['approved', 'approval'];
+function decidedWordOf({ approved }: Baseline): string {
+  if (approved === undefined) return 'rejected';
+  return approved.isVote ? 'voted on' : 'approved';
+}
+
+function notComparedText({ approved }: Baseline, parts: string): string {
+  if (approved === undefined) return `Baton can’t tell whether the ${parts} changed.`;
+  return `That ${approved.isVote ? 'vote' : 'approval'} didn’t cover the ${parts}.`;
 }
 
 function approvedAsReadBy(approved: Baseline['approved'], reader: PersonId): ChangeSection['approved'] {
