@@ -2,6 +2,7 @@ import type { Action } from './actions/action';
 import { editApprovedPage, requestAgainInSlack } from './actions/edits';
 import { reviewLine } from './actions/lists';
 import { commentInChannel, requestChanges, sendToSlack } from './actions/messages';
+import { approveInARow, undoOutcome } from './actions/outcomes';
 import { start } from './actions/panel';
 import { requestMany } from './bursts';
 import { APP, accountOf, ITEMS, PEOPLE } from './cast';
@@ -71,6 +72,13 @@ testDefects([
     scenario: { steps: [{ run: approveEditedPage }, editApprovedPage] },
     sign: /headings: .* reads "Approved" to \w+, and does not count/,
     change: { calls: pretended(/chat\.update$/, /Approval outdated/) },
+  },
+  {
+    name: 'leaves an undone outcome headed Approved',
+    often: [start, approveInARow, undoOutcome],
+    replan: (plan) => ({ ...plan, terms: { ...plan.terms, undoMinutes: 30 } }),
+    sign: /headings: .* reads "Approved" to \w+, and (is pending|that outcome was undone)/,
+    change: { calls: pretended(/chat\.update$/, /Undone: /) },
   },
   {
     name: 'never updates a list',

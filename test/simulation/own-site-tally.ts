@@ -74,6 +74,7 @@ export const NEWS_KINDS = [
   ['news that was kept from a reader without access', 10],
   ['approval that didn’t hold long enough to be news', 6],
   ['news that stopped being true', 6],
+  ['undone outcome in a page’s comment', 2],
 ] as const;
 export const OUTAGE_KINDS = [
   ['long outage of Jira', 2],

@@ -8,6 +8,7 @@ import {
   restartAsAdmin,
 } from './actions/edits';
 import { approveAfterLeaving, closeOrReopen } from './actions/facts';
+import { approveInARow, undoOutcome } from './actions/outcomes';
 import { readAfterEdits } from './actions/outsiders';
 import { start } from './actions/panel';
 import { attachOrDetach, remove } from './actions/products';
@@ -24,6 +25,7 @@ const RARE_ACTIONS: Readonly<Record<string, readonly Action[]>> = {
   'new list of attachments': [start, attachOrDetach],
   'removed text that an external approver had read': [start, readAfterEdits],
   'change that an external approver may not read': [start, readAfterEdits],
+  'undone outcome': [start, approveInARow, undoOutcome],
   'deleted subject': [start, remove],
   'workspace connected by consent': [beginConsent, answerConsent],
   'due date that the requester moved': [start, changeDirectRequest],

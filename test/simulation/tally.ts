@@ -29,6 +29,7 @@ import { awaitsAbsentee, FORWARDED } from './promises/absent';
 import { ANNOUNCED, PROGRESS } from './promises/channels';
 import { type Case, type Evidence, isGone, isMailed, isResentToSlack, type Kind, postsOf } from './promises/evidence';
 import { summariesIn } from './promises/failures';
+import { undoTimesOf } from './promises/headings';
 import { clicksNeedingAnswer } from './promises/one-answer';
 import { refusedClicks } from './promises/refusals';
 import { changesWithheld, removedTextsShown } from './promises/removed-text';
@@ -64,6 +65,7 @@ const APPROVAL_KINDS: readonly Kind[] = [
   ['start by an automation rule', 15, ({ day }) => approvalsBy('automation', day).length],
   ['refused automation rule', 10, ({ day }) => day.calls.filter(isRefusedRule).length],
   ['start by a label', 8, ({ cases }) => cases.filter((each) => isAutomatic(each) && !isRepeated(each)).length],
+  ['undone outcome', 5, ({ day }) => [...day.polls.values()].flatMap(undoTimesOf).length],
   ['changed content', 15, (evidence) => eventsOf(evidence, 'content.changed').length],
   ['call to Slack with Titles only', 500, callsWithTitlesOnly],
   ['warning of a change with Titles only', 10, warningsWithTitlesOnly],
@@ -337,6 +339,7 @@ const RETENTION_KINDS = [
   ['deleted notification of an assignment', 20, 'asg-'],
 ] as const;
 const EVIDENCED = ['deleted message that the audit log keeps', 100] as const;
+export const OLD_BUTTON = ['button pressed after its row was deleted', 50] as const;
 /** These kinds are counted after the overdue steps have had time for all their reminders, and accounts are erased. */
 const LATER_KINDS: readonly Kind[] = [
   ['overdue step', 3, (evidence) => eventsOf(evidence, 'step.overdue').length],
@@ -346,7 +349,7 @@ const LATER_KINDS: readonly Kind[] = [
 /** The share of days that are followed by a month. The minimums of its kinds are per hundred such days. */
 export const WITH_MONTH = 1 / 3;
 const perAllDays = ([name, least]: Minimum): Minimum => [name, least * WITH_MONTH];
-export const MONTH_KINDS = [...RETENTION_KINDS, EVIDENCED, ...LATER_KINDS].map(perAllDays);
+export const MONTH_KINDS = [...RETENTION_KINDS, EVIDENCED, OLD_BUTTON, ...LATER_KINDS].map(perAllDays);
 /** The kinds that ordinary days can produce. The others need a day on a site of its own. */
 export const DAY_KINDS: readonly Minimum[] = [
   ...KINDS,

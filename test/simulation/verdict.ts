@@ -29,6 +29,7 @@ import { manyAtOncePromises } from './promises/many-at-once';
 import { mechanismPromises } from './promises/mechanism';
 import { isCutOff, isRedrawnCopy, messagePromises, unconfirmedMessages } from './promises/messages';
 import { noticePromises } from './promises/notices';
+import { pressOldButtons } from './promises/old-buttons';
 import { oneAnswerPromises } from './promises/one-answer';
 import { overduePromises, passOverdueDays } from './promises/overdue';
 import { productPromises } from './promises/products';
@@ -60,7 +61,7 @@ import { workRecordsIn } from './routing/records';
 import { createWatch, type Watch } from './routing/watch';
 import type { SeenMessage } from './slack-message';
 import { openStage, type Stage, type StageOptions } from './stage';
-import { deletionsIn, laterIn, type Tally, tallyOf } from './tally';
+import { deletionsIn, laterIn, OLD_BUTTON, type Tally, tallyOf } from './tally';
 
 export type Verdict = {
   readonly seed: number;
@@ -231,9 +232,10 @@ async function playAndCheck(
     ...headingPromises(overdue),
     ...(await erasurePromises(day)),
   ];
+  const old = await pressOldButtons(evidence, month.deleted);
   return withWorkEnding(day, waitUntilIdle, {
-    broken: [...new Set([...broken, ...later])],
-    tally: new Map([...tally, ...deletionsIn(month), ...laterIn(overdue)]),
+    broken: [...new Set([...broken, ...later, ...old.broken])],
+    tally: new Map([...tally, ...deletionsIn(month), ...laterIn(overdue), [OLD_BUTTON[0], old.pressed]]),
   });
 }
 

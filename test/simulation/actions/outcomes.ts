@@ -2,7 +2,7 @@ import { accountOf, PEOPLE } from '../cast';
 import { catchUp, finishOperations, liveUntil } from '../catch-up';
 import { makeClick, repeatedClick, send } from '../clicking';
 import { type Day, latestPolls, requestIdOf } from '../day-log';
-import { awaitedIn, decideOnPanel } from '../deciding';
+import { awaitedIn, decideOnPanel, undoOnPanel } from '../deciding';
 import { tryGate } from '../gate';
 import { editFields, editText, toggleClosed } from '../happening';
 import { hasLabel } from '../invariants/current';
@@ -98,6 +98,30 @@ export const editApproved: Action = {
     if (plan.terms.effects && !hasLabel(day, plan) && day.stage.random.chance(0.6)) await catchUp(day);
     await edit(day, plan);
     await tryGate(day, plan);
+  },
+};
+
+const undoable = (day: Day) =>
+  latestPolls(day).flatMap((known) => {
+    const { state, final, finalAt = 0, steps } = known.poll;
+    const decisions = steps.flatMap(({ approvers }) =>
+      approvers.filter(({ decidedBy = '' }) => PEOPLE.includes(decidedBy)),
+    );
+    const last = decisions.toSorted((one, other) => (one.decidedAt ?? 0) - (other.decidedAt ?? 0)).at(-1)?.decidedBy;
+    const isOpenToUndo = (state === 'approved' || state === 'rejected') && !final && finalAt > day.stage.now();
+    return isOpenToUndo && last !== undefined ? [{ known, last }] : [];
+  });
+
+/** The person whose decision closed an approval takes it back, usually after its messages have gone out. */
+export const undoOutcome: Action = {
+  weight: 15,
+  isPossible: (day) => undoable(day).length > 0,
+  async run(day) {
+    // The last one may have become final during the pause before this action.
+    if (undoable(day).length === 0) return;
+    const { known, last } = day.stage.random.pick(undoable(day));
+    if (day.stage.random.chance(0.8)) await catchUp(day);
+    await undoOnPanel(day, known, last);
   },
 };
 

@@ -2,7 +2,7 @@ import type { SandboxOptions } from '../../../sandbox/model';
 import { ENGINEERING } from '../../../sandbox/world/pages';
 import { APP_ID } from '../../support/atlassian-twins';
 import { adfOf } from '../../support/outsiders';
-import { accepted, step } from '../../support/story';
+import { accepted, openStory, RETURN_POLICY, step } from '../../support/story';
 import {
   type Approved,
   COMMENT,
@@ -37,7 +37,14 @@ const BEFORE_FINAL: readonly Fate[] = [
 const AFTER_NEWS: readonly Fate[] = ['edited', 'overruled', 'lapsed', 'hidden', 'archived', 'deleted'];
 
 export const judgeNewsDay = (seed: number, app?: SandboxOptions['app']): Promise<Outcome> =>
-  judgeOnOwnSite(play, seed, app);
+  judgeOnOwnSite(
+    async (day) => {
+      await play(day);
+      await undoOnBareSite(day, { seed, app });
+    },
+    seed,
+    app,
+  );
 
 async function play(day: Day): Promise<void> {
   const { sandbox, random } = day;
@@ -63,6 +70,28 @@ async function play(day: Day): Promise<void> {
     checkTruth(day, approved);
   }
   checkNothingElse(day, all);
+}
+
+/** On a site with neither Slack nor an email service, a public comment tells the requester the outcome. */
+async function undoOnBareSite(day: Day, options: SandboxOptions): Promise<void> {
+  const story = await openStory({ ...options, prepare: false });
+  const { sandbox } = story;
+  const place = RETURN_POLICY;
+  const saysApproved = () => sandbox.confluence.page(place.id)?.comments.some(({ text }) => /Approved by/.test(text));
+  try {
+    await story.define('Policy', [step(['ben'])], { terms: { undoMinutes: UNDO_MINUTES } });
+    await story.start('Policy', { by: 'dev', place });
+    accepted(await story.decide('ben', 'approve', { place }));
+    await story.settle(day.random.int(1, UNDO_MINUTES - 1));
+    day.count('undone outcome in a page’s comment', Number(saysApproved()));
+
+    accepted(await story.withdraw('ben', place));
+    await passWithFaults({ ...day, story, sandbox }, UNDO_MINUTES);
+
+    day.promise(!saysApproved(), 'news: a comment on the page says "Approved", and the approval is open');
+  } finally {
+    await sandbox.close();
+  }
 }
 
 async function define({ story, random }: Day, name: string, validity?: object): Promise<void> {

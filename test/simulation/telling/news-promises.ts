@@ -68,8 +68,14 @@ function mayKnow(reader: Reader, { early }: Approved): boolean {
 
 /** A message in Slack says "approved" for as long as that is true. An email can't be changed. */
 export function checkTruth(day: Day, approved: Approved): void {
-  const { title, late } = approved;
+  const { title, early, late } = approved;
   day.count('news that stopped being true', Number(late !== undefined));
+  const isOpen = early === 'undone';
+  for (const reader of ['ada', 'ben'])
+    day.promise(
+      !isOpen || !directMessagesTo(day, reader).some((message) => saysApproved(message, title)),
+      `news: ${reader} reads "Approved", and the approval is open: ${nameOf(approved)}`,
+    );
   for (const reader of READERS) {
     for (const message of inSlack(day, reader).filter((each) => mentions(each, title))) {
       const heading = `news: ${reader} reads "${headingOf(message)}"`;
