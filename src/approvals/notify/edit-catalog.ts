@@ -37,7 +37,7 @@ export const EDIT_ENTRIES = {
     reader: 'Requester',
     variables: [...COMMON, 'changes', 'approver'],
     label: 'Content changed',
-    body: '{{approver}} edited the page that you sent for approval. Check the changes.',
+    body: '{{approver}} edited the page that you sent for approval.',
     example: ON_PAGE,
   },
   'removed-editor': {

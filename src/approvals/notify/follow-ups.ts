@@ -1,7 +1,7 @@
 import { type Instant, isExternal, type PersonId } from '../../base/shared/brand';
 import { peopleText, type TextWithPeople } from '../../base/shared/text/with-people';
 import { type Notification, ownTopicOf } from '../../messaging/core/model';
-import { may, mayRestart } from '../core/authority';
+import { mayRestart } from '../core/authority';
 import { questionAt } from '../core/commands/questions';
 import { isDirect } from '../core/direct';
 import type { Approval, Step } from '../core/model';
@@ -11,7 +11,7 @@ import type { ApprovalTurn, TurnTask } from '../core/turns/turn';
 import { HOW_TO_GIVE_ACCESS, instructionFor } from '../core/turns/turn-rules';
 import { mayVouch } from '../core/turns/vouching';
 import { stuckCauseIn } from '../core/turns/wait-state';
-import { editRemedyText, remedyText, VETO_REMEDY } from '../core/words';
+import { canText, editRemedyText, type Fixer, remedyText, vetoRemedyText } from '../core/words';
 import { approverIndex } from './keys';
 import {
   adviceOnFix,
@@ -19,6 +19,7 @@ import {
   askToRequestAgain,
   availableVouchers,
   type Fix,
+  fixerOf,
   fixOfStuckStep,
 } from './words/advice';
 import { meantForText, passedOnTask } from './words/passed-on';
@@ -34,6 +35,8 @@ export type ListedFollowUp = {
   readonly since: Instant;
   /** What to do. It names no one and quotes nothing, so every reader gets it. */
   readonly text: string;
+  /** The same for a reader who turns out to be an admin, and so has the button. */
+  readonly textForFixer?: string;
   /** The reason, without a period. Only for a reader who can open the subject. */
   readonly cause?: TextWithPeople;
   /** What ends the turn, if the reader can do it from the list. To `vouch` is to restart after reading the changes. */
@@ -54,13 +57,31 @@ export function followUpOfTurn(approval: Approval, turn: ApprovalTurn, step: Ste
   if (opening === undefined) return undefined;
   const details = passed ? passedOnDetails(approval, turn, step) : detailsOf(approval, turn, step);
   if (details === undefined) return undefined;
-  const { remedy, ...rest } = details;
+  const { remedy, text = opening, ...rest } = details;
   const advice = rest.fix || rest.needsAdmin ? adviceOnFix(approval, turn.who, rest.fix) : undefined;
-  return { turn: task, since, text: remedy === undefined ? opening : `${opening} ${remedy}`, advice, ...rest };
+  return { turn: task, since, ...textsOf(text, remedy, fixerOf(approval, turn.who, rest.fix)), advice, ...rest };
 }
 
-/** `remedy` follows the words that all turns of a kind share, and `text` replaces them. */
-type Details = Partial<Omit<ListedFollowUp, 'turn' | 'since'>> & { readonly remedy?: string };
+/** A function if its words depend on who has the button. */
+type Remedy = string | ((fixer: Fixer) => string);
+
+/** `text` replaces the words that all turns of a kind share, and `remedy` follows them. */
+type Details = Partial<Omit<ListedFollowUp, 'turn' | 'since' | 'textForFixer'>> & { readonly remedy?: Remedy };
+
+function textsOf(
+  opening: string,
+  remedy: Remedy | undefined,
+  fixer: Fixer,
+): Pick<ListedFollowUp, 'text' | 'textForFixer'> {
+  if (remedy === undefined) return { text: opening };
+  if (typeof remedy === 'string') return { text: `${opening} ${remedy}` };
+  return { text: `${opening} ${remedy(fixer)}`, textForFixer: `${opening} ${remedy('reader')}` };
+}
+
+const orElse =
+  (first: string, action: string) =>
+  (fixer: Fixer): string =>
+    `${first}, or ${fixer === 'reader' ? action : `ask an admin to ${action}`}.`;
 
 /** Undefined if the step can go on without this turn. */
 function detailsOf(approval: Approval, turn: ApprovalTurn, step: Step): Details | undefined {
@@ -90,10 +111,10 @@ function stuckDetails(approval: Approval, step: Step, reader: PersonId): Details
   if (vouchers.length > 0)
     return { cause, remedy: editRemedyText(approval, step, reader), advice: askToRequestAgain(vouchers) };
   const fix = fixOfStuckStep(approval, step, stuck.reason);
-  if (isVetoed(step)) return { cause, fix, remedy: VETO_REMEDY };
+  if (isVetoed(step)) return { cause, fix, remedy: vetoRemedyText };
   if (isDirect(approval.definition) && reader === approval.requester)
     return { cause, fix, remedy: 'Choose someone else.' };
-  return { cause, fix, needsAdmin: true, remedy: remedyText(stuck.reason, step.asks) };
+  return { cause, fix, needsAdmin: true, remedy: (fixer) => remedyText(stuck.reason, step.asks, fixer) };
 }
 
 function absenceDetails(approval: Approval, step: Step): Details | undefined {
@@ -102,12 +123,9 @@ function absenceDetails(approval: Approval, step: Step): Details | undefined {
   return {
     cause: [...peopleText(away), ` ${away.length === 1 ? 'isn’t' : 'aren’t'} available`],
     fix: awaitsModerator(approval, step) ? 'close-vote' : 'reassign',
-    remedy: `Wait for their return, or ${askSomeoneElse(approval)}.`,
+    remedy: orElse('Wait for their return', 'choose someone else'),
   };
 }
-
-const askSomeoneElse = ({ definition }: Approval): string =>
-  isDirect(definition) ? 'choose someone else' : 'ask an admin to choose someone else';
 
 function restartDetails(approval: Approval, turn: ApprovalTurn): Details {
   const { who: reader, task, passed } = turn;
@@ -128,9 +146,11 @@ function restartDetails(approval: Approval, turn: ApprovalTurn): Details {
 function withoutRestart(approval: Approval, reader: PersonId): Details {
   const text = 'Your turn: a new approval is needed, but it can’t start.';
   if (approval.status !== 'pending') return { text };
-  return !isExternal(reader) && may(approval, { id: reader }, 'cancel')
-    ? { text: `${text} If this request can’t go on, cancel it.`, action: 'cancel' }
-    : { text: `${text} If this request can’t go on, an admin can cancel it.`, needsAdmin: true, fix: 'cancel' };
+  if (fixerOf(approval, reader, 'cancel') === 'reader')
+    return { text, remedy: 'If this request can’t go on, cancel it.', action: 'cancel' };
+  const remedy = (fixer: Fixer) =>
+    `If this request can’t go on, ${fixer === 'reader' ? 'you' : 'an admin'} can cancel it.`;
+  return { text, remedy, needsAdmin: true, fix: 'cancel' };
 }
 
 /** A stand-in has no right to do the requester's task, so their way out is a new requester. */
@@ -139,14 +159,18 @@ function passedOnDetails(approval: Approval, turn: ApprovalTurn, step: Step): De
   if (turn.task === 'lift-hold' || turn.task === 'allow-check')
     return { cause, remedy: HOW_TO_GIVE_ACCESS[approval.subject.kind] };
   // Only a closed approval has successors, and a new request ends each of its other turns.
-  if (turn.passed?.to === 'successor') return { remedy: 'A new request is needed.', ...restartDetails(approval, turn) };
+  if (turn.passed?.to === 'successor') {
+    const details = restartDetails(approval, turn);
+    return details.text === undefined ? { remedy: 'A new request is needed.', ...details } : details;
+  }
   if (turn.task === 'cancel-needless')
-    return { cause, needsAdmin: true, fix: 'cancel', remedy: 'An admin can cancel it.' };
+    return { cause, needsAdmin: true, fix: 'cancel', remedy: (fixer) => canText(fixer, 'cancel it') };
   const stuck = turn.task === 'unblock' ? stuckDetails(approval, step, turn.who) : undefined;
   // In a small team, everyone may be an approver, and so unfit to be the requester.
   const orRestart =
     approval.status === 'pending' && approval.startObstacle === undefined ? ', or restart the approval' : '';
-  const remedy = `A Jira admin can name someone else in Baton’s settings, under People${orRestart}.`;
+  const remedy = (fixer: Fixer) =>
+    canText(fixer, `name someone else in Baton’s settings, under People${orRestart}`, 'A Jira admin');
   return stuck ?? { cause, remedy, needsAdmin: true, toReplace: turn.passed?.from };
 }
 
@@ -158,13 +182,14 @@ export function followUpOfFault(approval: Approval, notice: Notification, step: 
   const person = isAboutModerator ? step.vote?.moderator : step.approvers[approverIndex(notice) ?? -1]?.id;
   const problem = isUnreached ? 'didn’t get the request' : `couldn’t open this ${itemOf(approval.subject)}`;
   const remedy = isUnreached ? 'Contact them' : 'Give them access and send a reminder';
-  const otherwise = isAboutModerator ? 'ask an admin to close the vote' : askSomeoneElse(approval);
+  const otherwise = isAboutModerator ? 'close the vote' : 'choose someone else';
   const fix = isAboutModerator ? 'close-vote' : 'reassign';
+  const opening = `Your turn: ${isAboutModerator ? 'the moderator' : 'an approver'} ${problem}.`;
   return {
     fix,
     advice: adviceOnFix(approval, notice.recipient, fix),
     since: notice.createdAt,
-    text: `Your turn: ${isAboutModerator ? 'the moderator' : 'an approver'} ${problem}. ${remedy}, or ${otherwise}.`,
+    ...textsOf(opening, orElse(remedy, otherwise), fixerOf(approval, notice.recipient, fix)),
     cause: person && ['The approval is waiting for ', { person }],
   };
 }

@@ -9,7 +9,7 @@ export const NOTICE_ENTRIES = {
     reader: 'Requester',
     variables: [...COMMON, 'person', 'comment', 'isPassedOn'],
     label: 'Changes requested',
-    body: '{{person}}{{#comment}}: “{{comment}}”{{/comment}}{{^comment}} requested changes.{{/comment}}\n{{^isPassedOn}}Edit the {{item}}, then select Submit again under Approvals.{{/isPassedOn}}{{#isPassedOn}}Once the {{item}} is edited, an admin or a new requester can submit it again.{{/isPassedOn}}',
+    body: '{{person}}{{#comment}}: “{{comment}}”{{/comment}}{{^comment}} requested changes.{{/comment}}{{^isPassedOn}}\nEdit the {{item}}, then select Submit again under Approvals.{{/isPassedOn}}',
     example: OPEN,
   },
   'one-rejection': {
@@ -43,7 +43,7 @@ export const NOTICE_ENTRIES = {
     reader: 'Requester',
     variables: [...COMMON, 'approver', 'question', 'isPassedOn'],
     label: 'Question from an external approver',
-    body: '{{approver}} asked a question{{#question}}: “{{question}}”{{/question}}{{^question}}.{{/question}}\n{{^isPassedOn}}You can answer under Approvals. They get your answer by email.{{/isPassedOn}}{{#isPassedOn}}A new requester can answer it.{{/isPassedOn}}',
+    body: '{{approver}} asked a question{{#question}}: “{{question}}”{{/question}}{{^question}}.{{/question}}{{^isPassedOn}}\nYou can answer under Approvals. They get your answer by email.{{/isPassedOn}}',
     example: { ...OPEN, buttons: ['Answer…', ...OPEN.buttons] },
   },
   'question-colleague': {
@@ -51,7 +51,7 @@ export const NOTICE_ENTRIES = {
     reader: 'Requester',
     variables: [...COMMON, 'approver', 'question', 'isPassedOn'],
     label: 'Question',
-    body: '{{approver}} {{#question}}asks: “{{question}}”{{/question}}{{^question}}has a question.{{/question}}{{#isPassedOn}}\nA new requester can answer it.{{/isPassedOn}}',
+    body: '{{approver}} {{#question}}asks: “{{question}}”{{/question}}{{^question}}has a question.{{/question}}',
     example: { ...OPEN, buttons: ['Answer…', ...OPEN.buttons] },
   },
   'question-reminder': {
@@ -89,9 +89,9 @@ export const NOTICE_ENTRIES = {
   answer: {
     name: 'Answer to a question',
     reader: 'External approver',
-    variables: [...COMMON, 'question', 'answer'],
+    variables: [...COMMON, 'question', 'answer', 'mayDecide'],
     label: 'Question answered',
-    body: 'You asked: “{{question}}”\n{{requester}}: “{{answer}}”\nOpen the approval to read the whole answer and decide.',
+    body: 'You asked: “{{question}}”\n{{requester}}: “{{answer}}”\nOpen the approval to read the whole answer{{#mayDecide}} and decide{{/mayDecide}}.',
     example: { ...OPEN, reader: 'external' },
   },
   'answer-colleague': {
@@ -132,7 +132,7 @@ export const NOTICE_ENTRIES = {
     reader: 'Requester',
     variables: [...COMMON, 'approver'],
     label: 'Access needed',
-    body: '{{#approver}}{{approver}} couldn’t open this {{item}}.{{/approver}}{{^approver}}Not all approvers could open this {{item}}. The approval shows who.{{/approver}} Give them access, or ask an admin to choose another approver.',
+    body: '{{#approver}}{{approver}} couldn’t open this {{item}}.{{/approver}}{{^approver}}Not all approvers could open this {{item}}. The approval shows who.{{/approver}} Give them access.',
     example: OPEN,
   },
   'moderator-no-access': {
@@ -140,7 +140,7 @@ export const NOTICE_ENTRIES = {
     reader: 'Requester',
     variables: [...COMMON, 'moderator'],
     label: 'Access needed',
-    body: 'All votes are in, but {{moderator}} couldn’t open this {{item}}. Give them access and remind them under Approvals, or ask an admin to close the vote.',
+    body: 'All votes are in, but {{moderator}} couldn’t open this {{item}}. Give them access.',
     example: OPEN,
   },
   unavailable: {
@@ -148,7 +148,7 @@ export const NOTICE_ENTRIES = {
     reader: 'Requester',
     variables: [...COMMON, 'waiting', 'due', 'isDirect'],
     label: 'Approver not available',
-    body: '{{waiting}} may not be able to decide {{#due}}by {{due}}{{/due}}{{^due}}soon{{/due}}. You can wait, or {{#isDirect}}choose someone else under Approvals{{/isDirect}}{{^isDirect}}ask an admin to choose someone else{{/isDirect}}.',
+    body: '{{waiting}} may not be able to decide {{#due}}by {{due}}{{/due}}{{^due}}soon{{/due}}.',
     example: OPEN,
   },
   'not-delivered': {
@@ -156,7 +156,7 @@ export const NOTICE_ENTRIES = {
     reader: 'Requester',
     variables: [...COMMON, 'approver', 'due'],
     label: 'Request not delivered',
-    body: 'Baton couldn’t reach {{approver}}{{^approver}}all approvers{{/approver}}. Contact them{{#due}} before {{due}}{{/due}}, or ask an admin to choose another approver.',
+    body: 'Baton couldn’t reach {{approver}}{{^approver}}all approvers{{/approver}}. Contact them{{#due}} before {{due}}{{/due}}.',
     example: OPEN,
   },
   'moderator-not-reached': {
@@ -164,7 +164,7 @@ export const NOTICE_ENTRIES = {
     reader: 'Requester',
     variables: [...COMMON, 'moderator'],
     label: 'Request not delivered',
-    body: 'All votes are in, but Baton couldn’t reach {{moderator}}. Ask them or an admin to close the vote.',
+    body: 'All votes are in, but Baton couldn’t reach {{moderator}}. Ask them to close the vote.',
     example: OPEN,
   },
   'action-failed': {
@@ -172,7 +172,7 @@ export const NOTICE_ENTRIES = {
     reader: 'Requester, definition owner',
     variables: ['definition', 'requester', 'action', 'inSlack'],
     label: 'Action failed',
-    body: 'The outcome stands, but Baton couldn’t {{action}}. {{#inSlack}}Fix the cause and try again, or make{{/inSlack}}{{^inSlack}}Ask an admin to try again in Baton’s History, or make{{/inSlack}} the change yourself.',
+    body: 'The outcome stands, but Baton couldn’t {{action}}. Fix the cause and try again, or make the change yourself.',
     example: { ...OPEN, buttons: ['Try again', ...OPEN.buttons] },
   },
   'customer-not-told': {
@@ -180,7 +180,7 @@ export const NOTICE_ENTRIES = {
     reader: 'Definition owner',
     variables: ['definition'],
     label: 'Customer not told',
-    body: 'Baton couldn’t add a comment for the customer, so they got no email about this approval. Ask them to open their request in the portal, or ask an admin to try again in Baton’s History.',
+    body: 'Baton couldn’t add a comment for the customer, so they got no email about this approval. Ask them to open their request in the portal.',
     example: OPEN,
   },
   'reply-not-added': {
@@ -188,7 +188,7 @@ export const NOTICE_ENTRIES = {
     reader: 'Definition owner',
     variables: ['definition'],
     label: 'Customer’s reply not added',
-    body: 'The customer’s reply in the portal counts, but Baton couldn’t add it as a comment, so the agents may miss it. Read it under Approvals, or ask an admin to try again in Baton’s History.',
+    body: 'The customer’s reply in the portal counts, but Baton couldn’t add it as a comment, so the agents may miss it. Read it under Approvals.',
     example: OPEN,
   },
   'cannot-edit': {
@@ -204,7 +204,7 @@ export const NOTICE_ENTRIES = {
     reader: 'Requester, definition owner',
     variables: ['definition', 'requester', 'mark', 'isUnseen'],
     label: '{{#isUnseen}}May still be{{/isUnseen}}{{^isUnseen}}Still{{/isUnseen}} marked as approved',
-    body: 'The {{item}} doesn’t count as approved now, but Baton {{#isUnseen}}can’t check whether it still has{{/isUnseen}}{{^isUnseen}}couldn’t take back{{/isUnseen}} {{mark}}{{^mark}}what says so{{/mark}}. Tell anyone who relies on that, and ask an admin to check Health in Baton’s settings. Baton keeps trying for a month.',
+    body: 'The {{item}} doesn’t count as approved now, but Baton {{#isUnseen}}can’t check whether it still has{{/isUnseen}}{{^isUnseen}}couldn’t take back{{/isUnseen}} {{mark}}{{^mark}}what says so{{/mark}}. Tell anyone who relies on that. Baton keeps trying for a month.',
     example: OPEN,
   },
   'address-ignored': {
@@ -212,7 +212,7 @@ export const NOTICE_ENTRIES = {
     reader: 'Approver',
     variables: COMMON,
     label: 'Delegate not asked',
-    body: 'Your delegation to an email address applies only to approvals in which an admin has named that address. Choose a delegate with an Atlassian account under My settings.',
+    body: 'Baton didn’t ask your delegate. A delegation to an email address applies only to approvals in which an admin has named that address. Under My settings, you can choose a delegate with an Atlassian account.',
     example: OPEN,
   },
   'delegate-named': {
@@ -250,7 +250,7 @@ export const NOTICE_ENTRIES = {
     reader: 'Requester',
     variables: [...COMMON, 'kind', 'waiting', 'overdueSince'],
     label: '{{kind}} overdue',
-    body: 'Still waiting{{#waiting}} for {{waiting}}{{/waiting}}.{{#overdueSince}} The decision was due {{overdueSince}}.{{/overdueSince}} Baton has stopped sending reminders.\nYou can send one yourself, ask an admin to reassign the approval, or cancel it under Approvals.',
+    body: 'Still waiting{{#waiting}} for {{waiting}}{{/waiting}}.{{#overdueSince}} The decision was due {{overdueSince}}.{{/overdueSince}} Baton has stopped sending reminders.',
     example: { ...OPEN, buttons: ['Remind', ...OPEN.buttons] },
   },
   'overdue-unanswered': {
@@ -300,7 +300,7 @@ export const NOTICE_ENTRIES = {
     reader: 'Requester, definition owner',
     variables: [...COMMON, 'person', 'why'],
     label: 'Escalation failed',
-    body: 'Baton couldn’t escalate to {{person}}{{#why}} because {{why}}{{/why}}. Remind the approvers, or ask an admin to add one.',
+    body: 'Baton couldn’t escalate to {{person}}{{#why}} because {{why}}{{/why}}.',
     example: OPEN,
   },
   'escalation-failed-unanswered': {
@@ -341,7 +341,7 @@ export const NOTICE_ENTRIES = {
     reader: 'Definition owner',
     variables: COMMON,
     label: 'Outdated request still open',
-    body: 'This request is no longer needed, and nobody can decide on it. Cancel it under Approvals, or ask an admin to.',
+    body: 'This request is no longer needed, and nobody can decide on it.',
     example: OPEN,
   },
   'loop-stopped': {
@@ -349,7 +349,7 @@ export const NOTICE_ENTRIES = {
     reader: 'Definition owner',
     variables: COMMON,
     label: 'Automatic start stopped',
-    body: '“{{definition}}” kept restarting after changes made by Baton itself. Edit its start condition, or the actions that trigger it.',
+    body: '“{{definition}}” kept restarting after changes made by Baton itself, so Baton didn’t start it again. If that still happens, edit its start condition, or the actions that trigger it.',
     example: OPEN,
   },
   unchecked: {
@@ -357,7 +357,7 @@ export const NOTICE_ENTRIES = {
     reader: 'Definition owner',
     variables: COMMON,
     label: 'Condition not checked',
-    body: 'Baton can’t check a condition of “{{definition}}”, so it asks that step to be safe. It does the same in later approvals, without telling you again.',
+    body: 'Baton couldn’t check a condition of “{{definition}}”, so it asked that step to be safe. It does so whenever that happens, without telling you again.',
     example: OPEN,
   },
 } satisfies CatalogEntries<typeof VARIABLES>;

@@ -3,7 +3,7 @@ import type { Notification, PlannedNotification } from '../../messaging/core/mod
 import type { EndCheck } from '../../messaging/core/notifier';
 import { type Phrase, phrase } from '../../messaging/templates/phrase';
 import type { Approval, Step } from '../core/model';
-import { isPortalRequest } from '../core/steps/stand-in';
+import { actingRequester, isPortalRequest } from '../core/steps/stand-in';
 import type { TurnTask } from '../core/turns/turn';
 import type { ApprovalMessage, MessageSource } from './messages/message';
 import { standInNote } from './messages/notice';
@@ -25,8 +25,13 @@ export type NoticeType = {
   /** Whether an unsent notice is no longer needed. */
   readonly isObsolete: NoticePredicate;
   readonly content: NoticeRenderer;
-  /** Set for a notice about a state. Its message says "Resolved" once that state has ended. */
-  readonly end?: NoticeEnd;
+  /**
+   * What keeps a sent notice true:
+   * - A `NoticeEnd`, if it names a state or asks for something. It says "Resolved" once that has ended.
+   * - `own-words`, if it is redrawn as the approval changes, and then says itself how things ended.
+   * - `never`, if it only reports what happened. It then has no sentence that can become untrue.
+   */
+  readonly end: NoticeEnd | 'own-words' | 'never';
   /** Whether resending the notice after a failure would mislead the reader. */
   readonly isStale?: NoticePredicate;
   /** Whether Baton itself can't open the subject, in which case "a page you can't open" would be misleading. */
@@ -46,6 +51,12 @@ export type NoticeType = {
   /** Set for a fault that holds up an open step. Its notice passes on even if its reader leaves after they were told. */
   readonly holdsUpStep?: true;
 };
+
+export const theRequester: AskedPeopleSelector = (approval) => [actingRequester(approval)];
+
+/** Undefined unless the notice can change to "Resolved". */
+export const endCheckOf = (type: Pick<NoticeType, 'end'> | undefined, approval: Approval): EndCheck | undefined =>
+  typeof type?.end === 'function' ? type.end(approval) : undefined;
 
 /**
  * The person for whom a forwarded notice was meant. If it asks both the requester and the definition's owner, this is
@@ -82,7 +93,7 @@ export function forwarded({
     label: `${label}, meant for someone else`,
     isObsolete: (approval, notice) => isObsolete(approval, asOriginal(approval, notice)),
     end(approval) {
-      const hasEnded = end?.(approval);
+      const hasEnded = endCheckOf({ end }, approval);
       if (hasEnded === undefined) return undefined;
       return (row, load) => hasEnded({ ...row, ...asOriginal(approval, row) }, load);
     },

@@ -1,30 +1,17 @@
 import { entryOf } from '../../base/shared/parse';
-import { oneLine } from '../../clients/mail/text';
 import { CLOSING_EMAIL, ownTopicOf, type PlannedNotification } from '../../messaging/core/model';
 import { failureLines } from '../../messaging/delivery/failures/failure-text';
-import { phrase } from '../../messaging/templates/phrase';
 import { questionAt } from '../core/commands/questions';
-import { canRemindIn } from '../core/deadlines/reminding';
-import type { Approval, Approver, Step } from '../core/model';
+import type { Approval, Approver } from '../core/model';
 import { hasLostSeat } from '../core/steps/outsiders';
 import { actingRequester, isPortalRequest } from '../core/steps/stand-in';
 import { isUndecided } from '../core/steps/steps';
 import { requesterAndPortalOwner } from '../core/turns/requester-turns';
 import type { ApprovalTurn, TurnTask } from '../core/turns/turn';
 import { approverIndex, eventSequence, isForwarded } from './keys';
-import { withAdminName } from './messages/admin-name';
-import { withoutOwnDecision } from './messages/closed-request';
-import {
-  askedAgain,
-  cannotCheck,
-  contentChanged,
-  editWaiting,
-  endedEditNotice,
-  notApproved,
-  outdated,
-} from './messages/edit-notices';
+import { askedAgain, cannotCheck, contentChanged, editWaiting, notApproved, outdated } from './messages/edit-notices';
 import { actionFailed, notDelivered, wrongMark } from './messages/failure';
-import { type ApprovalMessage, type MessageSource, nameFor, say, stepFacts } from './messages/message';
+import { say, stepFacts } from './messages/message';
 import {
   answer,
   changesRequested,
@@ -38,15 +25,13 @@ import {
   questionReminder,
   rejectionReportedBy,
   renewing,
-  resolved,
   turnsRecalledBy,
   unavailable,
   unchecked,
   voteTurn,
   withRestart,
-  withStandInNote,
 } from './messages/notice';
-import { outcomeMessage } from './messages/outcome';
+import { closingEmail, seatTaken } from './messages/seat-notices';
 import { deadlock } from './messages/stuck';
 import { newsMessage } from './news/message';
 import { obsoleteNewsReason } from './news/plan';
@@ -57,23 +42,25 @@ import {
   type NoticePredicate,
   type NoticeRenderer,
   type NoticeType,
+  theRequester,
 } from './notice-type';
-import { isOverFor, seatsInvolving } from './planning/closing';
+import { isOverFor } from './planning/closing';
 import { ENDS, hasOutcomeEnded, isTurnOver } from './planning/notice-ends';
 import type { Topic } from './topics';
 import { passedOn, passedTurnOf, turnNoticeRules } from './turn-notice';
+import type { NoticeOption } from './words/advice';
 
 /**
  * Lists every type of notice: its text (`content`), whom it `asks` to act, when it needn't be sent (`isObsolete`), and
  * when a sent one changes to "Resolved" (`end`). `turnNoticeRules` supplies the last three for a notice about a turn.
- * `notice-type.ts` describes all members, and `planning/` decides when a notice is created.
+ * `notice-type.ts` describes all members, `planning/` decides when a notice is created, and `notice-message.ts`
+ * builds its message.
  */
 
 const never: NoticePredicate = () => false;
 const always: NoticePredicate = () => true;
 const isClosed: NoticePredicate = ({ status }) => status !== 'pending';
 
-const theRequester: AskedPeopleSelector = (approval) => [actingRequester(approval)];
 const theOwner: AskedPeopleSelector = ({ definition }) => [definition.owner];
 const requesterAndOwner: AskedPeopleSelector = (approval) => [actingRequester(approval), approval.definition.owner];
 
@@ -85,10 +72,20 @@ const withStepName =
   (content: NoticeRenderer): NoticeRenderer =>
   (source, step) => ({ ...content(source, step), facts: stepFacts(source).slice(0, 1) });
 
-const namingAdmin =
-  (content: NoticeRenderer): NoticeRenderer =>
-  (source, step) =>
-    withAdminName(source, content(source, step));
+const withOptions =
+  (content: NoticeRenderer, ...options: readonly NoticeOption[]): NoticeRenderer =>
+  (source, step) => ({ ...content(source, step), options });
+
+/** For the definition's owner, about a public comment that Jira refused. */
+const failedCommentNotice = (template: 'customer-not-told' | 'reply-not-added'): Omit<NoticeType, 'label'> => ({
+  isObsolete: never,
+  asks: theOwner,
+  end: ENDS.failedComment,
+  content: withOptions(
+    (source) => ({ ...say(source, template), ...failureLines(source.row.failure) }),
+    'retry-in-history',
+  ),
+});
 
 /** Returns the approver that an access notice is about, or undefined if the notice covers the whole step. */
 function approverIn({ steps }: Approval, notice: PlannedNotification): Approver | undefined {
@@ -107,9 +104,6 @@ const HOLDS_UP_STEP: Pick<NoticeType, 'holdsUpStep' | 'isAwaited'> = {
   isAwaited: (_approval, { isResolved }) => !isResolved,
 };
 
-/** The message says how its turn ended, such as with which answer, instead of "Resolved". */
-const SAYS_ITS_OWN_END = { end: undefined };
-
 /** Keyed by topic. Topics are stored with the notification, so they must never change. */
 const NOTICES = {
   outcome: {
@@ -126,6 +120,7 @@ const NOTICES = {
     label: 'request closed',
     isObsolete: (approval, { recipient }) => recipient === undefined || !isOverFor(approval, recipient),
     isOutOfReach: isSubjectDeleted,
+    end: 'never',
     content: closingEmail,
   },
   'changes-requested': {
@@ -145,14 +140,14 @@ const NOTICES = {
   'vote-turn': {
     label: 'a vote that waits for its moderator',
     ...turnNoticeRules('close-vote'),
-    ...SAYS_ITS_OWN_END,
+    end: 'own-words',
     hasDeadline: true,
     content: withStepName(voteTurn),
   },
   question: {
     label: 'a question',
     ...turnNoticeRules('answer'),
-    ...SAYS_ITS_OWN_END,
+    end: 'own-words',
     // Send an unanswered question even if its step has closed: it gets no second message if the step reopens.
     isObsolete: (approval, notice) => questionAt(approval, eventSequence(notice))?.answer !== undefined,
     quotes: 'questions',
@@ -173,6 +168,7 @@ const NOTICES = {
       if (questionAt(approval, eventSequence(notice))?.isInternal) return false;
       return notice.recipient !== undefined && hasLostSeat(approval, notice.recipient);
     },
+    end: 'own-words',
     quotes: 'questions',
     content: withStepName(answer),
   },
@@ -186,14 +182,14 @@ const NOTICES = {
     label: 'an overdue step',
     ...turnNoticeRules('chase'),
     quotes: 'open-questions',
-    content: namingAdmin(withStepName(overdue)),
+    content: withStepName(overdue),
   },
   unavailable: {
     label: 'an approver who isn’t available',
     ...turnNoticeRules('cover-absence'),
     hasDeadline: true,
     quotes: 'open-questions',
-    content: namingAdmin(withStepName(unavailable)),
+    content: withStepName(unavailable),
   },
   'no-access': {
     label: 'a work item or page that Baton can’t open',
@@ -227,6 +223,7 @@ const NOTICES = {
     content: withStepName((source) => ({
       ...say(source, 'moderator-not-reached', { moderator: source.row.failure?.recipient }),
       ...failureLines(source.row.failure),
+      options: ['close-vote'],
     })),
   },
   'action-failed': {
@@ -237,15 +234,11 @@ const NOTICES = {
   },
   'customer-not-told': {
     label: 'a warning that a comment didn’t reach the customer',
-    isObsolete: never,
-    asks: theOwner,
-    content: (source) => ({ ...say(source, 'customer-not-told'), ...failureLines(source.row.failure) }),
+    ...failedCommentNotice('customer-not-told'),
   },
   'reply-not-added': {
     label: 'a warning that a customer’s reply didn’t become a comment',
-    isObsolete: never,
-    asks: theOwner,
-    content: (source) => ({ ...say(source, 'reply-not-added'), ...failureLines(source.row.failure) }),
+    ...failedCommentNotice('reply-not-added'),
   },
   'cannot-edit': {
     label: 'a page that Baton may not edit',
@@ -264,9 +257,10 @@ const NOTICES = {
     isObsolete: isApproverDone,
     ...faultNoticeRules(theRequester, ENDS.withoutAccess),
     ...HOLDS_UP_STEP,
-    content: withStepName((source) =>
-      say(source, 'approver-no-access', { approver: approverIn(source.approval, source.row)?.id }),
-    ),
+    content: withStepName((source) => ({
+      ...say(source, 'approver-no-access', { approver: approverIn(source.approval, source.row)?.id }),
+      options: ['reassign'],
+    })),
   },
   'moderator-no-access': {
     label: 'a moderator who can’t open the work item or page',
@@ -274,18 +268,23 @@ const NOTICES = {
     hasDeadline: true,
     ...faultNoticeRules(theRequester, ENDS.moderatorWithoutAccess),
     ...HOLDS_UP_STEP,
-    content: withStepName((source) => say(source, 'moderator-no-access', { moderator: source.row.failure?.recipient })),
+    content: withStepName((source) => ({
+      ...say(source, 'moderator-no-access', { moderator: source.row.failure?.recipient }),
+      options: ['remind', 'close-vote'],
+    })),
   },
   // The reader's decision was refused, and Baton has no way to reply to the click.
   'decision-removed': {
     label: 'a decision that doesn’t count',
     isObsolete: never,
     isStale: isClosed,
+    end: ENDS.removedDecision,
     content: (source) => say(source, 'decision-removed'),
   },
   'content-changed': {
     label: 'a change of the content',
     isObsolete: never,
+    end: 'own-words',
     content: contentChanged,
   },
   'edit-waiting': {
@@ -301,7 +300,7 @@ const NOTICES = {
   'still-open': {
     label: 'an outdated request that is no longer needed',
     ...turnNoticeRules('cancel-needless'),
-    content: (source) => say(source, 'still-open'),
+    content: withOptions((source) => say(source, 'still-open'), 'cancel'),
   },
   'not-approved': {
     label: 'an edit that wasn’t approved',
@@ -312,6 +311,7 @@ const NOTICES = {
     label: 'being asked again after a change',
     // An approver may edit and approve before this is sent.
     isObsolete: ({ status, editNews }) => status !== 'pending' && editNews?.approvers === undefined,
+    end: 'own-words',
     content: askedAgain,
   },
   renewing: {
@@ -328,37 +328,45 @@ const NOTICES = {
     label: 'an approval that would start again and again',
     isObsolete: never,
     asks: theOwner,
+    end: 'never',
     content: (source) => say(source, 'loop-stopped'),
   },
   unchecked: {
     label: 'a condition that Baton can’t check',
     isObsolete: never,
     asks: theOwner,
+    end: 'never',
     content: unchecked,
   },
   // The reader delegated to an email address that no admin has named in this approval.
   'address-ignored': {
     label: 'a delegation to an email address',
     isObsolete: never,
+    end: 'never',
     content: (source) => say(source, 'address-ignored'),
   },
   'delegate-named': {
     label: 'a delegate whom an admin named',
     isObsolete: never,
+    end: 'never',
     content: delegateNamed,
   },
   'place-taken': {
     label: 'a place that someone else reassigned or removed',
     isObsolete: ({ steps }, { step, recipient }) =>
       !steps[step]?.approvers.some(({ id, left }) => id === recipient && left !== undefined),
+    end: 'never',
     content: withStepName(seatTaken),
   },
   news: {
     label: 'the news that it was approved',
     isObsolete: (approval, notice) => obsoleteNewsReason(approval, notice) !== undefined,
+    end: 'own-words',
     content: newsMessage,
   },
 } satisfies Record<Topic, NoticeType>;
+
+export const OUTCOME_NOTICE: NoticeType = NOTICES.outcome;
 
 /** Undefined for a turn that a request announces. */
 export const topicOfTask = (task: TurnTask): Topic | undefined =>
@@ -380,86 +388,4 @@ export const taskOfNotice = (row: Pick<PlannedNotification, 'topic'>): TurnTask 
 export function turnPassedBy(approval: Approval, notice: PlannedNotification): ApprovalTurn | undefined {
   const task = noticeTypeOf(notice)?.passedTask;
   return task && passedTurnOf(approval, task, notice);
-}
-
-/** The turns that a definition's owner gets in their own right, and not as the requester's stand-in. */
-const TASKS_IN_OWN_RIGHT: readonly TurnTask[] = ['unblock', 'lift-hold', 'close-vote'];
-
-export function noticeMessage(source: MessageSource, step: Step): ApprovalMessage {
-  const { approval, row } = source;
-  const type: NoticeType = noticeTypeOf(row) ?? NOTICES.outcome;
-  const about = subjectOrName(type, source);
-  const undone = undoneOutcome(source);
-  if (undone !== undefined) return { ...undone, about };
-  if (row.isResolved) return { ...(endedEditNotice(source) ?? resolved(source)), about };
-
-  const content = (type.holdsUpStep ? namingAdmin(type.content) : type.content)(source, step);
-  const message = { ...content, offers: { remind: offersRemind(type, source, step), ...content.offers }, about };
-  return isForRequester(type, source) ? withStandInNote(approval, message) : message;
-}
-
-/** The notices of an outcome that was undone, and of that undo, never repeat a later outcome. */
-function undoneOutcome(source: MessageSource): ApprovalMessage | undefined {
-  const { approval, row } = source;
-  const { reopenedIn = 0 } = approval;
-  if (ownTopicOf(row) !== 'outcome' || eventSequence(row) > reopenedIn || reopenedIn === 0) return undefined;
-  return say(source, eventSequence(row) === reopenedIn ? 'reopened' : 'undone');
-}
-
-/** A notice names its subject. If Baton can't open that either, a name replaces "a page you can't open". */
-function subjectOrName(
-  { isOutOfReach }: NoticeType,
-  { approval, row, knownName }: MessageSource,
-): ApprovalMessage['about'] {
-  if (row.hidden && isOutOfReach?.(approval, row)) return knownName ?? approval.definition.name;
-  return approval.subject;
-}
-
-/** The requester can remind undecided approvers, but only from a notice with an `end`, which removes the button. */
-function offersRemind({ end }: NoticeType, { approval, row }: MessageSource, step: Step): boolean {
-  const requester = actingRequester(approval);
-  if (row.recipient !== requester || isForwarded(row) || end?.(approval) === undefined) return false;
-  return step.approvers.some(isUndecided) && canRemindIn(approval, row.step, requester);
-}
-
-/** Whether the notice asks the requester to act, so that an owner who gets it instead has to be told why. */
-function isForRequester({ asks, task }: NoticeType, { approval, row }: MessageSource): boolean {
-  const isRequestersTurn = task !== undefined && !TASKS_IN_OWN_RIGHT.includes(task);
-  const isExpiry = row.topic === 'outcome' && approval.status === 'expired';
-  return asks === theRequester || isRequestersTurn || isExpiry;
-}
-
-function seatTaken(source: MessageSource, { approvers }: Step): ApprovalMessage {
-  const { left, removal: adminRemoval } = approvers.find(({ id }) => id === source.row.recipient) ?? {};
-  if (adminRemoval === undefined) {
-    const to = left?.to;
-    const reassignedBy = approvers.find(({ id }) => id === to)?.called?.by;
-    return say(source, 'place-taken', { to, person: reassignedBy });
-  }
-  // A site's own text for `place-taken` may attribute every removal to the requester.
-  return {
-    ...say(source, 'removed'),
-    notes: [phrase`${nameFor(source.row.recipient, adminRemoval.by)} removed you as an approver.`],
-    quotes: adminRemoval.reason ? [[`Reason: ${oneLine(adminRemoval.reason)}`]] : undefined,
-  };
-}
-
-/** The last email to a person who was asked by email: the outcome, or why they are no longer needed. */
-function closingEmail(source: MessageSource): ApprovalMessage {
-  const { approval, row } = source;
-  const reader = row.recipient;
-  if (reader === undefined) throw new TypeError('a closing email has no reader');
-  const index = approval.steps.findLastIndex((candidate) => seatsInvolving(candidate, reader).length > 0);
-  const step = approval.steps[index];
-  if (step === undefined) return say(source, 'removed');
-
-  const inStep = { ...source, row: { ...row, step: index } };
-  const hasLeft = approval.steps.every((candidate) =>
-    seatsInvolving(candidate, reader).every(({ left }) => left !== undefined),
-  );
-  if (hasLeft) {
-    const to = step.approvers.find(({ id }) => id === reader)?.left?.to;
-    return to === undefined ? say(inStep, 'removed') : say(inStep, 'reassigned', { to });
-  }
-  return approval.status === 'pending' ? withoutOwnDecision(inStep, step, reader) : outcomeMessage(inStep, approval);
 }

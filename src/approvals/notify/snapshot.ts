@@ -12,6 +12,7 @@ import { isNews } from './keys';
 import { mayGainRemarks } from './messages/review';
 import { isClosingReply } from './messages/thread';
 import { newsStateOf } from './news/message';
+import { endCheckOf } from './notice-type';
 import { noticeTypeOf } from './notices';
 import { accessNoticeFor } from './planning/access-notices';
 import { isOverFor } from './planning/closing';
@@ -23,6 +24,7 @@ import { isAwaited, obsoleteReason } from './planning/obsolete';
 import { isLastCall } from './planning/reminder-rounds';
 import { outcomeReplies } from './planning/replies';
 import { isStale } from './planning/unsent';
+import { listView } from './slack/view';
 import { hasComments, messageOf, quotesUnansweredQuestions } from './texts';
 import { deadlineZoneOf } from './words/due';
 
@@ -45,7 +47,7 @@ export const snapshotOf = (approval: Approval, sequence: number, texts: Texts): 
   mentionStateOf: (row) => mentionStateOf(approval, row),
   reminderGroupOf: (row) => reminderGroupOf(approval, row),
   isStale: (planned) => isStale(approval, planned),
-  endCheckOf: (planned) => noticeTypeOf(planned)?.end?.(approval),
+  endCheckOf: (planned) => endCheckOf(noticeTypeOf(planned), approval),
   isAwaited: (planned) => isAwaited(approval, planned),
   accountsIn: (all) => accountsIn(approval, all),
   hasUnshownContent: (row) => hasUnshownContent(approval, row),
@@ -69,7 +71,7 @@ export const snapshotOf = (approval: Approval, sequence: number, texts: Texts): 
   isClosingReply: (reply) => isClosingReply(approval, reply),
   isOverFor: (person) => isOverFor(approval, person),
   planFailureNotices: (failed, mark) => withStandIn(approval, planFailureNotices(approval, failed, mark)),
-  listEntryOf: (planned) => listEntryIn(approval, planned),
+  listEntryOf: (planned) => listEntryIn(listView(approval), planned),
   isUrgent: (planned) => isLastCall(approval.steps[planned.step], planned),
   deadlineOf: (planned) => deadlineOf(approval, planned),
   timeZoneOf: ({ step }) => deadlineZoneOf(approval, approval.steps[step]),

@@ -43,12 +43,13 @@ import { showsRemarks } from './messages/review';
 import { replaceIfShelved } from './messages/shelved';
 import { threadReply } from './messages/thread';
 import { newsMessage } from './news/message';
-import { noticeMessage, noticeTypeOf } from './notices';
+import { noticeMessage } from './notice-message';
+import { noticeTypeOf } from './notices';
 import { listEntryIn } from './planning/list-entry';
 import { hasMentionEnded } from './planning/mentions';
 import { asLatestRequest, closedLine, openLine } from './slack/line';
 import { renderMessage } from './slack/message';
-import { slackView, type ViewForSlack } from './slack/view';
+import { listView, slackView, type ViewForSlack } from './slack/view';
 import { toSubjectProperties } from './subject/state-property';
 import { trialComment, trialProperties } from './subject/trial-writes';
 import { colleaguesAddresses } from './words/addresses';
@@ -159,7 +160,7 @@ async function renderListLine(
   const { approval } = rendering;
   const row = rowForSlack(asLatestRequest(approval, context.row), behavior);
   const view = slackViewFor(approval, row, behavior);
-  const openEntry = row.isResolved ? undefined : listEntryIn(approval, context.row);
+  const openEntry = row.isResolved ? undefined : listEntryIn(listView(approval), context.row);
   if (openEntry !== undefined && !row.hidden) return openLine(view.subject, row, behavior);
   if (openEntry?.unnamed !== undefined) return openLine(openEntry.unnamed, row, behavior);
 

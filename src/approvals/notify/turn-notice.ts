@@ -5,7 +5,7 @@ import type { ApprovalTurn, TurnTask } from '../core/turns/turn';
 import { instructionFor } from '../core/turns/turn-rules';
 import { passableTurnsOf, turnsOf } from '../core/turns/turns';
 import { isModeratorReminder, turnKeyOf, turnStartOf } from './keys';
-import type { NoticeType } from './notice-type';
+import type { NoticeEnd, NoticeType } from './notice-type';
 import { passedOnNote } from './words/passed-on';
 
 /** A notice that is planned, and may be stored. */
@@ -18,7 +18,7 @@ type Notice = PlannedNotification & Partial<Pick<Notification, 'createdAt' | 'is
  */
 export function turnNoticeRules(
   task: TurnTask,
-): Required<Pick<NoticeType, 'task' | 'asks' | 'isObsolete' | 'isAwaited' | 'end'>> {
+): Required<Pick<NoticeType, 'task' | 'asks' | 'isObsolete' | 'isAwaited'>> & { readonly end: NoticeEnd } {
   const turnsIn = (approval: Approval, { step }: Notice) =>
     turnsOf(approval).filter((turn) => turn.task === task && turn.step === step && !turn.passed);
   const turnOf = (approval: Approval, notice: Notice) =>

@@ -27,7 +27,7 @@ import {
   waitingSince,
   waitingView,
 } from '../notify/inbox';
-import { addressedToFixer, whichAdminToAsk } from '../notify/words/advice';
+import { whichAdminToAsk } from '../notify/words/advice';
 import { answerNotes } from '../notify/words/answer-notes';
 import { dueDateOf } from '../notify/words/due';
 import { toVoteView } from '../views/approval-view';
@@ -186,7 +186,7 @@ function toTask(
     case 'follow-up': {
       const { type, text, cause, turn, action, needsAdmin, fix, toReplace, advice, approval } = waiting;
       const task = { type, text, cause, turn, action, needsAdmin, keepsEarlier: keepsEarlier(approval) || undefined };
-      if (hasFix) return { ...task, text: addressedToFixer(text), fix, toReplace };
+      if (hasFix) return { ...task, text: waiting.textForFixer ?? text, fix, toReplace };
       return { ...task, advice: fix === undefined ? advice : whichAdminToAsk(approval, viewer) };
     }
     case 'resubmit':

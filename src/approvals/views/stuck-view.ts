@@ -1,14 +1,8 @@
 import type { AccountId, Instant } from '../../base/shared/brand';
 import type { AdminRole, Approval } from '../core/model';
 import { lacksRequester } from '../core/turns/requester-turns';
-import { editCauseText, editRemedyText, stuckStepAdvice } from '../core/words';
-import {
-  addressedToFixer,
-  askToRequestAgain,
-  availableVouchers,
-  fixOfStuckStep,
-  whichAdminToAsk,
-} from '../notify/words/advice';
+import { editCauseText, editRemedyText, type Fixer, stuckStepAdvice } from '../core/words';
+import { askToRequestAgain, availableVouchers, fixOfStuckStep, whichAdminToAsk } from '../notify/words/advice';
 import type { StepView } from './contract';
 import { mayApplyFix } from './may-view';
 
@@ -25,10 +19,12 @@ export function toStuckView(
   if (lacksRequester(approval)) return { advice: viewer && whichAdminToAsk(approval, viewer) };
   if (step?.status !== 'open' || step.deadlock === undefined) return {};
   const editCause = editCauseText(approval, step);
-  const deadlock =
+  const { reason } = step.deadlock;
+  const textFor = (fixer: Fixer): string =>
     editCause === undefined
-      ? stuckStepAdvice(step, step.deadlock.reason)
-      : `This step has ${editCause}. ${editRemedyText(approval, step, viewer)}`;
+      ? stuckStepAdvice(step, reason, fixer)
+      : `This step has ${editCause}. ${editRemedyText(approval, step, viewer, fixer)}`;
+  const deadlock = textFor('admin');
   if (viewer === undefined) return { deadlock };
 
   const vouchers = availableVouchers(approval, step);
@@ -36,8 +32,8 @@ export function toStuckView(
   if (vouchers.some((id) => id === viewer)) return { deadlock };
   if (vouchers.length > 0) return { deadlock, advice: askToRequestAgain(vouchers) };
 
-  const fix = fixOfStuckStep(approval, step, step.deadlock.reason);
+  const fix = fixOfStuckStep(approval, step, reason);
   if (fix !== undefined && mayApplyFix(approval, { id: viewer, role }, { fix, step: index }, at))
-    return { deadlock: addressedToFixer(deadlock), fix };
+    return { deadlock: textFor('reader'), fix };
   return { deadlock, advice: whichAdminToAsk(approval, viewer) };
 }

@@ -271,13 +271,18 @@ describe('a request for changes', () => {
     expect(heard()).toEqual([]);
   });
 
-  it('is reported to the owner if Jira refuses the comment', async () => {
-    const { sandbox, heard, decide, toOwner } = await raise();
+  it('is reported to the owner if Jira refuses the comment, until the request for changes is undone', async () => {
+    const { story, place, sandbox, heard, decide, toOwner } = await raise();
     sandbox.faults.add([{ at: POSTING, kind: 'server-error', status: 403 }]);
 
     await decide('request-changes', 'A cheaper one.');
 
     expect([heard(), toOwner()]).toEqual([[], expect.stringContaining('Customer not told')]);
+
+    accepted(await story.withdraw('ben', place));
+    await story.settle(2);
+
+    expect(story.headlines('ada').join()).not.toContain('Customer not told');
   });
 });
 

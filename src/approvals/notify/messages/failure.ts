@@ -1,29 +1,34 @@
 import type { PersonId } from '../../../base/shared/brand';
 import { failureLines } from '../../../messaging/delivery/failures/failure-text';
 import { effectsOf } from '../../core/approval';
-import { actionIndex } from '../keys';
+import { actionIndex, isForwarded } from '../keys';
 import { actionText, itemOf } from '../words/status';
-import { withAdminName } from './admin-name';
 import { type ApprovalMessage, type MessageSource, say } from './message';
 
 /** `approver` is undefined if the notice covers a whole step. */
 export const notDelivered = (source: MessageSource, approver: PersonId | undefined): ApprovalMessage => ({
   ...say(source, 'not-delivered', { approver }),
   ...failureLines(source.row.failure),
+  options: ['reassign'],
 });
 
 export function actionFailed(source: MessageSource): ApprovalMessage {
   const { approval, row, isEmail, isTitlesOnly } = source;
   const { notes, quotes } = failureLines(row.failure);
   const effect = row.failure && effectsOf(approval)[actionIndex(row.failure)];
-  const message = {
+  // An email has no Try again.
+  const hasButtonInPanel = isEmail && !isForwarded(row);
+  return {
     ...say(source, 'action-failed', { action: actionText(effect), inSlack: !isEmail }),
-    notes: isTitlesOnly ? [...notes, [`For details, see Approvals on the ${itemOf(approval.subject)}.`]] : notes,
+    notes: [
+      ...notes,
+      ...(isTitlesOnly ? [[`For details, see Approvals on the ${itemOf(approval.subject)}.`]] : []),
+      ...(hasButtonInPanel ? [['Try again is under Approvals.']] : []),
+    ],
     quotes,
     offers: { retry: true },
+    options: isEmail && !hasButtonInPanel ? ['retry-in-history'] : [],
   };
-  // An email has no Try again, and says to ask an admin instead.
-  return isEmail ? withAdminName(source, message) : message;
 }
 
 /**
@@ -33,7 +38,11 @@ export function actionFailed(source: MessageSource): ApprovalMessage {
 export function wrongMark(source: MessageSource): ApprovalMessage {
   const { failure } = source.row;
   const isUnseen = failure !== undefined && UNSEEN_SUBJECT_REASONS.includes(failure.reason);
-  return { ...say(source, 'wrong-mark', { mark: failure?.mark, isUnseen }), ...failureLines(failure) };
+  return {
+    ...say(source, 'wrong-mark', { mark: failure?.mark, isUnseen }),
+    ...failureLines(failure),
+    options: ['check-health'],
+  };
 }
 
 const UNSEEN_SUBJECT_REASONS: readonly string[] = ['subject-gone', 'jira-404', 'confluence-404'];

@@ -10,6 +10,7 @@ import { partName } from '../../../site/subjects/core/change-text';
 import { sectionsAsReadBy } from '../../../site/subjects/core/comparison/change-section';
 import type { ContentChange } from '../../../site/subjects/core/model';
 import type { FieldNames } from '../../../site/subjects/reading/field-names';
+import { isTrial } from '../../core/approval';
 import { closingVersionOf } from '../../core/content/page-versions';
 import { stepOverdueSince } from '../../core/deadlines/overdue';
 import { isDirect } from '../../core/direct';
@@ -20,9 +21,10 @@ import { DECIDED, decidedText } from '../../core/words';
 import { type ApprovalCard, formerHolderOf } from '../card';
 import { approvalCatalog, type MessageType, type Values } from '../catalog';
 import type { OfferedActions } from '../slack/buttons';
+import type { NoticeOption } from '../words/advice';
 import { duePhrase } from '../words/due';
 import { latestChangesOf, latestSectionsOf } from '../words/sections';
-import { hasOnlyApprover, progressText, shownTally, tallyText, VOID_LABEL } from '../words/status';
+import { hasOnlyApprover, progressText, shownTally, TRIAL_RESULT, tallyText, VOID_LABEL } from '../words/status';
 import { detailsFor } from './details';
 
 /**
@@ -70,6 +72,8 @@ export type MessageSource = {
 /** A message's content, independent of where it is shown, and the actions that it offers the reader. */
 export type ApprovalMessage = MessageContent & {
   readonly offers?: OfferedActions;
+  /** What else can help. Each reader of a notice is told which of these they can do, and whom to ask for the rest. */
+  readonly options?: readonly NoticeOption[];
   /** Leads the small print in Slack, and the table of facts in an email. */
   readonly page?: Pick<ApprovalCard, 'space' | 'version'>;
 };
@@ -124,12 +128,17 @@ export function say(source: MessageSource, type: MessageType, values: Values = {
 
 const SAYS_APPROVED: readonly MessageType[] = ['approved', 'vote-closed', 'channel-outcome', 'news', 'news-vote'];
 
+/** Replaces the outcome of the test in Get started, which must not read like a real one. */
+const TEST_WORKED = { id: 'approval.trial', name: 'Test', label: 'The test worked', body: TRIAL_RESULT };
+
 /**
  * While an approval doesn't count, its outcome is headed with the reason. The catalog doesn't have that template's ID,
  * so no site's text can replace it and say "Approved".
  */
 function statementOf(approval: Approval, type: MessageType, values: Values): Statement {
   const statement = approvalCatalog.say(type, values);
+  const isTestDecided = isTrial(approval) && (type === 'approved' || type === 'rejected');
+  if (isTestDecided) return { ...statement, template: { ...statement.template, ...TEST_WORKED } };
   const voidReason = voidReasonOf(approval);
   if (voidReason === undefined || !SAYS_APPROVED.includes(type)) return statement;
   const label = VOID_LABEL[voidReason];

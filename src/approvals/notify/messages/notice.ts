@@ -30,13 +30,13 @@ import { absenceReportedAt, eventSequence, isForwarded } from '../keys';
 import { adviceWithoutRestart } from '../words/advice';
 import { passedOnNote } from '../words/passed-on';
 import { NOT_RENEWED, obstacleText } from '../words/renewal';
+import { itemOf } from '../words/status';
 import { type ApprovalMessage, definitionFact, listPhrase, type MessageSource, namesFor, say } from './message';
 import { waitsOnlyForAnswers, withOpenQuestions } from './open-questions';
 import { outcomeMessage, stepResult, tiedOptionNames } from './outcome';
 
 /**
- * Notices whose text depends on the state of the approval. `../notices.ts` lists all notices. Most are never updated, so
- * they say what happened, not how things stand.
+ * Notices whose text depends on the state of the approval. `../notices.ts` lists all notices.
  */
 
 const closedApprovalIn = ({ approval }: MessageSource): ClosedApproval | undefined =>
@@ -107,9 +107,11 @@ export function questionReminder(source: MessageSource): ApprovalMessage {
   return withOpenQuestions(source, turn?.passed ? message : withStandInNote(approval, message));
 }
 
-/** An email has no Answer button. The text for a question from outside says this itself. */
-const whereToAnswerNotes = ({ isEmail, row }: MessageSource, { isInternal }: Question): readonly Phrase[] =>
-  isInternal && isEmail && !isForwarded(row) ? [['You can answer under Approvals.']] : [];
+function whereToAnswerNotes({ isEmail, row }: MessageSource, { isInternal }: Question): readonly Phrase[] {
+  if (isForwarded(row)) return [['A new requester can answer it.']];
+  // An email has no Answer button. The text for a question from outside says this itself.
+  return isInternal && isEmail ? [['You can answer under Approvals.']] : [];
+}
 
 const silenceNotes = (step: Step | undefined): readonly Phrase[] =>
   step?.deadline?.onExpiry === 'approve' && standingObjectionIn(step) === undefined
@@ -120,14 +122,16 @@ export function answer(source: MessageSource): ApprovalMessage {
   const { approval, row, comments } = source;
   const asked = questionAt(approval, eventSequence(row));
   const answerer = answererOf(approval, asked);
-  if (!asked?.isInternal) return say(source, 'answer', { ...questionValues(source), requester: answerer });
+  const mayDecide =
+    asked !== undefined && approval.outdatedAt === undefined && readerSeat(approval, asked.by, asked.step).ok;
+  if (!asked?.isInternal) return say(source, 'answer', { ...questionValues(source), requester: answerer, mayDecide });
   // The asker has lost access since, and the answer was written for people who can open the subject.
   if (readsFromOutside(row)) return say(source, 'answer-colleague', { person: answerer });
 
   const wholeAnswer = asked.answer && comments?.get(asked.answer.sequence);
   return {
     ...say(source, 'answer-colleague', { question: comments?.get(asked.sequence), person: answerer, wholeAnswer }),
-    offers: { review: approval.outdatedAt === undefined && readerSeat(approval, asked.by, asked.step).ok },
+    offers: { review: mayDecide },
   };
 }
 
@@ -172,9 +176,16 @@ export function changesRequested(source: MessageSource, step: Step): ApprovalMes
     person: changeRequest?.decision.by ?? changeRequest?.id ?? ['An approver'],
     comment: changeRequest && source.comments?.get(changeRequest.decision.sequence),
   });
+  const passedOnNotes = isForwarded(source.row)
+    ? [[`Once the ${itemOf(source.approval.subject)} is edited, an admin or a new requester can submit it again.`]]
+    : [];
   return {
     ...message,
-    notes: [...customerNotes(source, changeRequest?.decision.isPublic), ...sharingNotes(source, 'resubmit')],
+    notes: [
+      ...passedOnNotes,
+      ...customerNotes(source, changeRequest?.decision.isPublic),
+      ...sharingNotes(source, 'resubmit'),
+    ],
   };
 }
 
@@ -231,7 +242,10 @@ export function delegateNamed(source: MessageSource, { approvers }: Step): Appro
 export function overdue(source: MessageSource, step: Step): ApprovalMessage {
   const waiting = awaitedWithoutAskers(source.approval, source.row.step);
   if (waitsOnlyForAnswers(source, step)) return withOpenQuestions(source, say(source, 'overdue-unanswered'));
-  return withOpenQuestions(source, say(source, 'overdue', { waiting: namesFor(source.row.recipient, waiting) }));
+  return withOpenQuestions(source, {
+    ...say(source, 'overdue', { waiting: namesFor(source.row.recipient, waiting) }),
+    options: ['remind', 'reassign', 'cancel'],
+  });
 }
 
 /** The absences that a notice reports, limited to people the step is still waiting for. */
@@ -259,14 +273,15 @@ export function unavailable(source: MessageSource): ApprovalMessage {
     absences.map(({ id }) => id),
   );
   const message = say(source, 'unavailable', { waiting, isDirect: isDirect(approval.definition) });
-  return withOpenQuestions(source, { ...message, notes: lines });
+  return withOpenQuestions(source, { ...message, notes: lines, options: ['reassign'] });
 }
 
 const CONDITION_REMEDIES: Record<StepDoubt, string> = {
-  missing: 'The field was deleted, or belongs to other spaces or work types. Choose the right one in the definition.',
-  unreadable: 'Test another field in the definition.',
-  'not-a-number': 'Test a number field in the definition.',
-  'no-such-value': 'The value was deleted or mistyped. Choose one that exists in the definition.',
+  missing:
+    'The field was deleted, or belonged to other spaces or work types. If that still holds, choose the right one in the definition.',
+  unreadable: 'If the definition still tests that field, choose another.',
+  'not-a-number': 'If the definition still tests that field, choose a number field.',
+  'no-such-value': 'The value was deleted or mistyped. If the definition still has it, choose one that exists.',
 };
 
 /** Says that a step is asked because Baton couldn't evaluate its condition. */
@@ -274,7 +289,7 @@ export function unchecked(source: MessageSource, { name }: Step): ApprovalMessag
   const doubts = source.approval.unchecked?.filter(({ step }) => step === source.row.step) ?? [];
   const step = source.approval.steps.length === 1 ? 'The step' : `“${name}”`;
   const notes = doubts.map(
-    (doubt) => phrase`${step} is asked, because ${uncheckedText(doubt)}. ${CONDITION_REMEDIES[doubt.because]}`,
+    (doubt) => phrase`${step} was asked, because ${uncheckedText(doubt)}. ${CONDITION_REMEDIES[doubt.because]}`,
   );
   return { ...say(source, 'unchecked'), notes };
 }

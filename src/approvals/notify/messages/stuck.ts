@@ -11,10 +11,17 @@ import { deactivatedIn } from '../../core/steps/waiting';
 import { shownReason } from '../../core/turns/editor-seats';
 import { blockingEditorsIn, mayVouch } from '../../core/turns/vouching';
 import { keepsEarlier } from '../../core/verdict/follow-up';
-import { CUSTOMERS, deadlockCauseText, editRemedyText, emptyFieldText, REMEDY, VETO_REMEDY } from '../../core/words';
-import { adviceOnFix, askToRequestAgain, availableVouchers, fixOfStuckStep } from '../words/advice';
+import {
+  CUSTOMERS,
+  deadlockCauseText,
+  editRemedyText,
+  emptyFieldText,
+  type Fixer,
+  remedyText,
+  vetoRemedyText,
+} from '../../core/words';
+import { adviceOnFix, askToRequestAgain, availableVouchers, fixerOf, fixOfStuckStep } from '../words/advice';
 import { sectionsToVouchFor } from '../words/sections';
-import { withAdminName } from './admin-name';
 import { type ApprovalMessage, type MessageSource, namesFor, say } from './message';
 import { waitsOnlyForAnswers, withOpenQuestions } from './open-questions';
 import { quoted, tiedOptionNames } from './outcome';
@@ -24,26 +31,43 @@ export function deadlock(source: MessageSource, step: Step): ApprovalMessage {
   if (step.status !== 'open') return say(source, 'unstuck');
   const editors = source.row.hidden ? [] : blockingEditorsIn(source.approval, step);
   if (editors.length > 0) return stuckByEdit(source, step, editors);
-  if (step.deadlock !== undefined) {
-    const problem = deadlockText(source, step, step.deadlock.reason);
-    return {
-      ...say(source, 'stuck', { problem }),
-      notes: [...deactivatedNotes(source, step), ...adviceNotes(source, step)],
-    };
-  }
+  if (step.deadlock !== undefined) return stuckStep(source, step, step.deadlock.reason);
   const person = isEscalationExhausted(step) ? step.clock?.escalations.at(-1)?.to : undefined;
   if (person === undefined) return say(source, 'unstuck');
   const because = exclusionReason(source.approval, step, person);
   const why = because && EXCLUDED[shownReason(source.approval, person, because)];
-  const type = waitsOnlyForAnswers(source, step) ? 'escalation-failed-unanswered' : 'escalation-failed';
-  return withOpenQuestions(source, withAdminName(source, say(source, type, { person, why })));
+  const message: ApprovalMessage = waitsOnlyForAnswers(source, step)
+    ? say(source, 'escalation-failed-unanswered', { person, why })
+    : { ...say(source, 'escalation-failed', { person, why }), options: ['remind', 'add-approver'] };
+  return withOpenQuestions(source, message);
+}
+
+/** Gives the cause once, and then the advice for this reader. */
+function stuckStep(source: MessageSource, step: Step, reason: DeadlockReason): ApprovalMessage {
+  const { approval, row } = source;
+  const deactivated = deactivatedNotes(source, step);
+  const isWholeCause =
+    reason === 'nobody-active' &&
+    approval.steps.length === 1 &&
+    step.excluded.every(({ because }) => because === 'inactive');
+  const [problem, ...otherCauses] =
+    isWholeCause && deactivated.length > 0 ? deactivated : [deadlockText(source, step, reason), ...deactivated];
+  const fixer = fixerOf(approval, row.recipient, fixOfStuckStep(approval, step, reason));
+  const remedies = remedyNotes(step, reason, fixer);
+  return { ...say(source, 'stuck', { problem }), notes: [...otherCauses, ...remedies, ...adviceNotes(source, step)] };
+}
+
+/** A reader who has the button needs only its name. */
+function remedyNotes(step: Step, reason: DeadlockReason, fixer: Fixer): readonly Phrase[] {
+  if (isVetoed(step)) return [[vetoRemedyText(fixer)]];
+  return fixer === 'reader' ? [] : [[remedyText(reason, step.asks)]];
 }
 
 /** A reader who can vouch gets the button, and all changes since the page was approved. */
 function stuckByEdit(source: MessageSource, step: Step, editors: readonly PersonId[]): ApprovalMessage {
   const { approval } = source;
   const reader = source.row.recipient;
-  const remedy = editRemedyText(approval, step, reader);
+  const remedy = editRemedyText(approval, step, reader, fixerOf(approval, reader, 'add-approver'));
   const problem = phrase`Too few approvers are left, because ${namesFor(reader, editors)} edited the page. ${remedy}`;
   const message = say(source, 'stuck', { problem });
   if (reader === undefined || !mayVouch(approval, reader)) return { ...message, notes: adviceNotes(source, step) };
@@ -71,36 +95,34 @@ function exclusionCause({ because, isCustomer }: ExcludedPerson): string {
   return CAUSES[because] ?? 'couldn’t approve their own work';
 }
 
-function deadlockText({ approval }: MessageSource, step: Step, reason: DeadlockReason): string | Phrase {
-  const { excluded } = step;
+function deadlockText({ approval }: MessageSource, step: Step, reason: DeadlockReason): Phrase {
   const name = stepLabel(step.name);
   const isOnlyStep = approval.steps.length === 1;
   const subject = isOnlyStep ? 'The request' : `Step ${name}`;
   const ofStep = isOnlyStep ? '' : ` of step ${name}`;
-  if (isVetoed(step)) return `${subject} couldn’t get enough approvals. ${VETO_REMEDY}`;
-  if (isNamingProblem(reason) || reason === 'group-deleted')
-    return `${subject} had ${deadlockCauseText(reason)}. An admin can ${REMEDY[reason]}.`;
+  if (isVetoed(step)) return [`${subject} couldn’t get enough approvals.`];
+  if (isNamingProblem(reason) || reason === 'group-deleted') return [`${subject} had ${deadlockCauseText(reason)}.`];
   switch (reason) {
     case 'nobody-to-ask':
-      return `${subject} had ${step.asks.type === 'field' ? emptyFieldText(step.asks.field.name) : 'no approvers. An admin can add one.'}`;
-    case 'nobody-active': {
-      const causes = excluded.map(exclusionCause);
-      return `The approvers${ofStep} ${[...new Set(causes)].join(' or ') || 'were deactivated'}. An admin can add another.`;
-    }
+      return [`${subject} had ${step.asks.type === 'field' ? emptyFieldText(step.asks.field.name) : 'no approvers'}.`];
+    case 'nobody-active':
+      return [
+        `The approvers${ofStep} ${[...new Set(step.excluded.map(exclusionCause))].join(' or ') || 'were deactivated'}.`,
+      ];
     case 'too-many-people':
-      return `${isOnlyStep ? 'The' : `With step ${name}, the`} approval had more than ${MAX_PEOPLE} approvers. Choose fewer in the definition, then restart the approval.`;
+      return [`${isOnlyStep ? 'The' : `With step ${name}, the`} approval had more than ${MAX_PEOPLE} approvers.`];
     case 'quorum-out-of-reach':
-      return `${subject} couldn’t get enough approvals. An admin can add or replace an approver, or someone can undo their decision.`;
+      return [`${subject} couldn’t get enough approvals.`];
     case 'tie':
-      return phrase`${quoted(tiedOptionNames(step))} were tied. Someone can change their vote, or an admin can add a voter.`;
+      return phrase`${quoted(tiedOptionNames(step))} were tied.`;
     case 'no-moderator':
-      return 'The moderator was deactivated or couldn’t decide on their own work. An admin can close the vote.';
+      return ['The moderator was deactivated or couldn’t decide on their own work.'];
     case 'group-hidden':
     case 'role-hidden':
     case 'list-incomplete':
-      return `Baton couldn’t see who the approvers were. A Jira admin can ${REMEDY[reason]}.`;
+      return ['Baton couldn’t see who the approvers were.'];
     case 'too-many-permissions':
-      return `The space had more permissions than Baton can read. An admin can ${REMEDY[reason]}.`;
+      return ['The space had more permissions than Baton can read.'];
   }
 }
 

@@ -3,13 +3,16 @@ import type { Notification } from '../../../messaging/core/model';
 import { ONLY_PORTAL } from '../../../messaging/core/obsolete';
 import { isDeleted } from '../../core/approval';
 import type { Approval } from '../../core/model';
+import { readerSeat } from '../../core/steps/seat';
 import { isUndecided, readersOf } from '../../core/steps/steps';
 import { awaitsModerator } from '../../core/steps/vote';
 import { voidReasonOf } from '../../core/verdict/verdict';
+import { customerCommentOf } from '../customer-comments';
 import {
   actionIndex,
   actionKey,
   approverIndex,
+  customerCommentKeysOf,
   failedWriteOf,
   moderatorReminderKey,
   PROPERTY_WRITE,
@@ -89,8 +92,23 @@ export function hasOutcomeEnded(approval: Approval): boolean {
   return outdatedAt !== undefined || voidReasonOf(approval) !== undefined || isDeleted(approval) || isReplaced;
 }
 
+/** Ends when the comment has been added after all, or the customer no longer needs it. */
+const endsWithCustomerComment: NoticeEnd = (approval) => async (notice, load) => {
+  const comments = await load(customerCommentKeysOf(notice));
+  const isMissed = (row: Notification): boolean => !isDone(row) && !customerCommentOf(row)?.isObsolete(approval, row);
+  return comments.length > 0 && !comments.some(isMissed);
+};
+
+/** Ends when the reader has decided again, or no longer can. */
+const endsWithOpenSeat: NoticeEnd =
+  (approval) =>
+  ({ isResolved, recipient, step }) =>
+    isResolved ?? (recipient === undefined || !readerSeat(approval, recipient, step).ok);
+
 export const ENDS = {
   outcome: endsWithOutcome,
+  failedComment: endsWithCustomerComment,
+  removedDecision: endsWithOpenSeat,
   moderatorMissed: endsWithModeratorTurn,
   moderatorWithoutAccess: endsWithModeratorAccess,
   undelivered: endsWithRequests(isDone),

@@ -6,6 +6,7 @@ import type { Approval } from '../../core/model';
 import { actingRequester } from '../../core/steps/stand-in';
 import { respondingEditorsOf } from '../../core/turns/edit-state';
 import { eventNoticeKey } from '../keys';
+import { endCheckOf } from '../notice-type';
 import { noticeTypeOf } from '../notices';
 import { stepsChangedBy } from './event-rules';
 
@@ -36,7 +37,7 @@ export function noticesFollowingQuestions(
   if (!events.some(({ event }) => mayChangeOpenQuestions(approval, event))) return [];
   return stored.filter((row) => {
     const type = noticeTypeOf(row);
-    if (type?.end?.(approval) === undefined || type.isObsolete(approval, row)) return false;
+    if (type === undefined || endCheckOf(type, approval) === undefined || type.isObsolete(approval, row)) return false;
     const mayOfferRemind = row.recipient === actingRequester(approval) && approval.steps[row.step]?.status === 'open';
     return isShownInSlack(row) && !row.isResolved && (type.quotes === 'open-questions' || mayOfferRemind);
   });

@@ -2,7 +2,7 @@ import { shortNameOf, slackDate } from '../../../messaging/blocks/elements';
 import { escapeMrkdwn } from '../../../messaging/blocks/limits';
 import type { Sentence } from '../../../messaging/core/inbox';
 import { formatPhrase } from '../../../messaging/templates/phrase';
-import { isPassedByVote, undoableUntil } from '../../core/approval';
+import { isPassedByVote, isTrial, undoableUntil } from '../../core/approval';
 import { questionAt } from '../../core/commands/questions';
 import { asksCustomerForChanges } from '../../core/customer';
 import { peopleRemindedBy } from '../../core/deadlines/reminding';
@@ -10,7 +10,7 @@ import type { Approval, ClosedApproval, DecisionKind, Step } from '../../core/mo
 import { decisionOf } from '../../core/steps/seat';
 import { voidReasonOf } from '../../core/verdict/verdict';
 import { DECIDED, decidedText } from '../../core/words';
-import { VOID_TEXT, whenFinal } from '../words/status';
+import { TRIAL_RESULT, VOID_TEXT, whenFinal } from '../words/status';
 import { type ClickContext, namesInSlack } from './answers';
 
 type CompletedAction =
@@ -53,6 +53,7 @@ export function doneText(done: CompletedAction, context: AnswerContext): Sentenc
       return () =>
         `Your decision on ${name} is undone. ${approval.status === 'pending' ? 'You can decide again.' : outcomeText(approval)}`;
     case 'decide':
+      if (isTrial(approval) && approval.status !== 'pending') return () => `The test worked. ${TRIAL_RESULT}`;
       return () => [decisionConfirmationText(done.kind, context), ...consequencesOf(done.kind, context)].join(' ');
   }
 }

@@ -1,4 +1,5 @@
 import { type AccountId, isExternal, type PersonId } from '../../../base/shared/brand';
+import { list } from '../../../base/shared/format';
 import { peopleText, type TextWithPeople } from '../../../base/shared/text/with-people';
 import { may, mayRestart, type Power } from '../../core/authority';
 import { isDirect } from '../../core/direct';
@@ -12,9 +13,11 @@ import { lastCheckOf } from '../../core/turns/passing-on';
 import { passiveEditorsOf } from '../../core/turns/passive-editors';
 import type { ApprovalTurn } from '../../core/turns/turn';
 import { vouchersFor } from '../../core/turns/vouching';
+import type { Fixer } from '../../core/words';
 
 /**
- * Advice names the button that helps, or a person to ask. The record doesn't say who is an admin today, or whose notice
+ * All advice that depends on the reader's rights is chosen here, and no default template has any. It names the button
+ * that helps, or a person to ask. The record doesn't say who is an admin today, or whose notice
  * has arrived, so the advice claims neither.
  */
 
@@ -48,17 +51,71 @@ export const availableVouchers = (approval: Approval, step: Step): readonly Acco
     ? vouchersFor(approval, step).filter((id) => isAvailableToAsk(approval, id))
     : [];
 
+/** Whether the reader's part in the approval gives them the button. An admin's role takes a lookup, so it doesn't count. */
+export const fixerOf = (approval: Approval, reader: PersonId | undefined, fix: Fix | undefined): Fixer =>
+  reader !== undefined && fix !== undefined && !isExternal(reader) && may(approval, { id: reader }, FIXES[fix].power)
+    ? 'reader'
+    : 'admin';
+
 export function adviceOnFix(approval: Approval, reader: PersonId | undefined, fix?: Fix): TextWithPeople | undefined {
   if (reader === undefined || isExternal(reader)) return undefined;
   if (fix === undefined) return whichAdminToAsk(approval, reader);
-  const { label, power } = FIXES[fix];
-  if (may(approval, { id: reader }, power)) return [`Select ${label} under Approvals.`];
+  const { label } = FIXES[fix];
+  if (fixerOf(approval, reader, fix) === 'reader') return [`Select ${label} under Approvals.`];
   if (reader !== approval.definition.owner) return whichAdminToAsk(approval, reader);
   return [`If you’re an admin, select ${label} under Approvals.`];
 }
 
+/** What a notice can suggest. No one has to do these. Those without a `power` are in Baton's settings, for admins. */
+const OPTIONS = {
+  remind: { words: 'send a reminder', power: 'remind' },
+  reassign: { words: 'reassign the approval', power: 'reassign' },
+  'add-approver': { words: 'add an approver', power: 'add' },
+  'close-vote': { words: 'close the vote', power: 'close-vote' },
+  cancel: { words: 'cancel the request', power: 'cancel' },
+  'retry-in-history': { words: 'try again in Baton’s History', power: undefined },
+  'check-health': { words: 'check Health in Baton’s settings', power: undefined },
+} as const satisfies Record<string, { words: string; power: Power | undefined }>;
+
+export type NoticeOption = keyof typeof OPTIONS;
+
+/** One sentence for the options that the reader has, and one for the others. A `hidden` reader is told no name. */
+export function adviceOnOptions(
+  approval: Approval,
+  { recipient: reader, hidden }: { readonly recipient?: PersonId; readonly hidden?: boolean },
+  options: readonly NoticeOption[],
+): readonly TextWithPeople[] {
+  if (reader === undefined || isExternal(reader)) return [];
+  const isOwn = (option: NoticeOption): boolean => {
+    const { power } = OPTIONS[option];
+    return power !== undefined && may(approval, { id: reader }, power);
+  };
+  const [own, others] = [options.filter(isOwn), options.filter((option) => !isOwn(option))];
+  return [
+    ...(own.length === 0 ? [] : [[`Under Approvals, you can ${optionsText(own)}.`]]),
+    ...(others.length === 0 ? [] : [whichAdminCan(approval, { reader, hidden }, optionsText(others))]),
+  ];
+}
+
+const optionsText = (options: readonly NoticeOption[]): string =>
+  list(
+    options.map((option) => OPTIONS[option].words),
+    { conjunction: 'or' },
+  );
+
+function whichAdminCan(
+  approval: Approval,
+  { reader, hidden }: { reader: PersonId; hidden?: boolean },
+  action: string,
+): TextWithPeople {
+  const person = hidden ? undefined : knownAdminFor(approval, reader);
+  if (person !== undefined) return [`To ${action}, ask `, { person }, ', who owns the definition, or another admin.'];
+  const mayBeAdmin = reader === approval.definition.owner && !isDirect(approval.definition);
+  return [mayBeAdmin ? `If you’re an admin, you can ${action}.` : `An admin can ${action}.`];
+}
+
 /** The owner saved the definition as an admin. That of a direct request is only its requester. */
-export function knownAdminFor(approval: Approval, reader: PersonId): AccountId | undefined {
+function knownAdminFor(approval: Approval, reader: PersonId): AccountId | undefined {
   const { owner } = approval.definition;
   return isDirect(approval.definition) || owner === reader || !isAvailableToAsk(approval, owner) ? undefined : owner;
 }
@@ -87,11 +144,3 @@ export const askToRequestAgain = (people: readonly AccountId[]): TextWithPeople 
 const isAvailableToAsk = (approval: Approval, person: PersonId): boolean =>
   lastCheckOf(approval, person)?.obstacle === undefined &&
   !approval.steps.some((step) => deactivatedIn(step).includes(person));
-
-/** Rewords a remedy for a reader who has its button. */
-export const addressedToFixer = (text: string): string =>
-  text
-    .replace(/(An|A Jira) admin can/, 'You can')
-    .replace('an admin can', 'you can')
-    .replace('the requester can restart', 'you can restart')
-    .replace('ask an admin to ', '');

@@ -174,3 +174,6 @@ export function actionText(effect: Effect | undefined): string {
       return 'run an action';
   }
 }
+
+/** Follows “The test worked”, for the test in Get started. */
+export const TRIAL_RESULT = 'Your decision reached Baton. The test approves nothing.';

@@ -1,16 +1,62 @@
 import { describe, expect, it } from 'vitest';
+import { DIRECT } from '../../../../src/approvals/core/direct';
+import { forwardedKey } from '../../../../src/approvals/notify/keys';
+import type { MessageSource } from '../../../../src/approvals/notify/messages/message';
+import { NOTICE_ENTRIES } from '../../../../src/approvals/notify/notice-catalog';
 import { messageOf } from '../../../../src/approvals/notify/texts';
 import { NEVER } from '../../../../src/base/time/instant';
-import { ADA, BEN, definition, userStep } from '../../../support/builders';
+import { ADA, BEN, definition, RITA, userStep } from '../../../support/builders';
+import { DIRECT_DEFINITION } from '../../../support/direct-requests';
 import { inFull, startedApproval } from '../../../support/running-approvals';
 
 const approval = inFull(startedApproval(definition({ owner: ADA, steps: [userStep([BEN])] })).next);
 
-it('names an admin in the email about a failed action, which has no button to try again', () => {
-  const row = { kind: 'notice', step: 0, round: 0, recipient: BEN, topic: 'action-failed' } as const;
-  const notesOf = (isEmail: boolean) => JSON.stringify(messageOf({ approval, row, isEmail }).notes ?? []);
+const notesOf = (source: MessageSource): string => JSON.stringify(messageOf(source).notes ?? []);
 
-  expect([notesOf(true).includes(ADA), notesOf(false).includes(ADA)]).toEqual([true, false]);
+it('says where Try again is in the email about a failed action, or whom to ask if its reader has none', () => {
+  const row = { kind: 'notice', step: 0, round: 0, recipient: RITA, topic: 'action-failed' } as const;
+  const forwarded = forwardedKey(row, BEN);
+
+  expect(notesOf({ approval, row, isEmail: true })).toContain('Try again is under Approvals.');
+  expect(notesOf({ approval, row: forwarded, isEmail: true })).toMatch(/To try again in Baton’s History, ask .*ada/);
+  expect(notesOf({ approval, row })).toBe('[]');
+});
+
+it.each(Object.entries(NOTICE_ENTRIES))('leaves advice about admins out of the default text of "%s"', (_, { body }) => {
+  expect(body).not.toMatch(/ask an? (Jira )?admin|an admin can|or an admin/i);
+});
+
+it.each([
+  ['overdue', 'send a reminder, reassign the approval, or cancel the request'],
+  ['unavailable', 'reassign the approval'],
+  ['not-delivered', 'reassign the approval'],
+  ['approver-no-access', 'reassign the approval'],
+])('tells the requester of a direct request in "%s" what she can do herself', (topic, options) => {
+  const direct = { ...approval, definition: { ...approval.definition, id: DIRECT, owner: RITA } };
+
+  const notes = notesOf({ approval: direct, row: { kind: 'notice', step: 0, round: 0, recipient: RITA, topic } });
+
+  expect(notes).toContain(`Under Approvals, you can ${options}.`);
+  expect(notes).not.toContain('admin');
+});
+
+it('gives the requester of a direct request one cause and one piece of advice if its approver is deactivated', () => {
+  const { next } = startedApproval(DIRECT_DEFINITION);
+  const step = {
+    ...next.steps[0],
+    approvers: [],
+    excluded: [{ id: BEN, because: 'inactive' }],
+    deadlock: { reason: 'nobody-active', since: 0 },
+  };
+  const stuck = inFull({ ...next, steps: [{ ...step, status: 'open', openedAt: 0 }] });
+
+  const message = messageOf({
+    approval: stuck,
+    row: { kind: 'notice', step: 0, round: 0, recipient: next.requester, topic: 'deadlock' },
+  });
+
+  expect(message.values.problem).toEqual([{ person: BEN }, ' ', 'was', ' deactivated.']);
+  expect(message.notes).toEqual([['Select Add an approver under Approvals.']]);
 });
 
 it('names a reader who is away themselves, because the sentence begins with the name', () => {
@@ -27,7 +73,7 @@ describe.each([
   'moderator-not-reached',
   'approver-no-access',
   'moderator-no-access',
-])('the notice "%s", which says to ask an admin,', (topic) => {
+])('the notice "%s", whose reader needs an admin,', (topic) => {
   const row = { kind: 'notice', step: 0, round: 0, recipient: BEN, topic } as const;
   const namesAda = (change: object, isEmail = false): boolean =>
     JSON.stringify(messageOf({ approval, row: { ...row, ...change }, isEmail }).notes ?? []).includes(ADA);

@@ -1,0 +1,68 @@
+import { ownTopicOf } from '../../messaging/core/model';
+import { canRemindIn } from '../core/deadlines/reminding';
+import type { Step } from '../core/model';
+import { actingRequester } from '../core/steps/stand-in';
+import { isUndecided } from '../core/steps/steps';
+import type { TurnTask } from '../core/turns/turn';
+import { eventSequence, isForwarded } from './keys';
+import { endedEditNotice } from './messages/edit-notices';
+import { type ApprovalMessage, type MessageSource, say } from './messages/message';
+import { resolved, withStandInNote } from './messages/notice';
+import { endCheckOf, type NoticeType, theRequester } from './notice-type';
+import { noticeTypeOf, OUTCOME_NOTICE } from './notices';
+import { adviceOnOptions } from './words/advice';
+
+/** Builds a notice's message for its reader: its type's content with their advice and buttons, or how it has ended. */
+
+/** The turns that a definition's owner gets in their own right, and not as the requester's stand-in. */
+const TASKS_IN_OWN_RIGHT: readonly TurnTask[] = ['unblock', 'lift-hold', 'close-vote'];
+
+export function noticeMessage(source: MessageSource, step: Step): ApprovalMessage {
+  const { approval, row } = source;
+  const type = noticeTypeOf(row) ?? OUTCOME_NOTICE;
+  const about = subjectOrName(type, source);
+  const undone = undoneOutcome(source);
+  if (undone !== undefined) return { ...undone, about };
+  if (row.isResolved) return { ...(endedEditNotice(source) ?? resolved(source)), about };
+
+  const content = withAdvice(source, type.content(source, step));
+  const message = { ...content, offers: { remind: offersRemind(type, source, step), ...content.offers }, about };
+  return isForRequester(type, source) ? withStandInNote(approval, message) : message;
+}
+
+/** A forwarded notice is worded for its original reader, so the advice for its real one is added last. */
+function withAdvice({ approval, row }: MessageSource, { options, ...message }: ApprovalMessage): ApprovalMessage {
+  if (options === undefined) return message;
+  return { ...message, notes: [...(message.notes ?? []), ...adviceOnOptions(approval, row, options)] };
+}
+
+/** The notices of an outcome that was undone, and of that undo, never repeat a later outcome. */
+function undoneOutcome(source: MessageSource): ApprovalMessage | undefined {
+  const { approval, row } = source;
+  const { reopenedIn = 0 } = approval;
+  if (ownTopicOf(row) !== 'outcome' || eventSequence(row) > reopenedIn || reopenedIn === 0) return undefined;
+  return say(source, eventSequence(row) === reopenedIn ? 'reopened' : 'undone');
+}
+
+/** A notice names its subject. If Baton can't open that either, a name replaces "a page you can't open". */
+function subjectOrName(
+  { isOutOfReach }: NoticeType,
+  { approval, row, knownName }: MessageSource,
+): ApprovalMessage['about'] {
+  if (row.hidden && isOutOfReach?.(approval, row)) return knownName ?? approval.definition.name;
+  return approval.subject;
+}
+
+/** The requester can remind undecided approvers, but only from a notice with an `end`, which removes the button. */
+function offersRemind(type: NoticeType, { approval, row }: MessageSource, step: Step): boolean {
+  const requester = actingRequester(approval);
+  if (row.recipient !== requester || isForwarded(row) || endCheckOf(type, approval) === undefined) return false;
+  return step.approvers.some(isUndecided) && canRemindIn(approval, row.step, requester);
+}
+
+/** Whether the notice asks the requester to act, so that an owner who gets it instead has to be told why. */
+function isForRequester({ asks, task }: NoticeType, { approval, row }: MessageSource): boolean {
+  const isRequestersTurn = task !== undefined && !TASKS_IN_OWN_RIGHT.includes(task);
+  const isExpiry = row.topic === 'outcome' && approval.status === 'expired';
+  return asks === theRequester || isRequestersTurn || isExpiry;
+}
