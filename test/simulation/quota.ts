@@ -7,6 +7,9 @@ import type { Story } from './story';
 /** `lastInvocation` is the number of the newest invocation at the time when Baton stored the pause. */
 export type Pause = { readonly since: number; readonly until: number; readonly lastInvocation: number };
 
+/** From when other sites left Baton few or no points, until the reset. */
+export type Shortage = Pick<Pause, 'since' | 'until'>;
+
 /** A separate random generator makes these choices, so that they don't affect the rest of the day. */
 const SEED_MASK = 0x9a0;
 const MINUTE = 60_000;
@@ -23,10 +26,12 @@ const namesQuotaRow = (request: unknown): boolean => JSON.stringify(request).inc
 export function createQuotaTrouble(seed: number, isOn: boolean) {
   const random = createDayRandom(seed ^ SEED_MASK);
   const pauses: Pause[] = [];
+  const shortages: Shortage[] = [];
   const isEmpty = ({ quota }: Sandbox): boolean => quota.state().remaining === 0;
 
   return {
     pauses,
+    shortages,
     /** Such a day starts at any minute, so that its pauses last from a minute to an hour. */
     startOffsetMs: isOn ? random.int(0, 55) * MINUTE : 0,
 
@@ -37,6 +42,7 @@ export function createQuotaTrouble(seed: number, isOn: boolean) {
       if (isEmpty(sandbox)) return random.chance(RESET_CHANCE) ? quota.state().resetsAt - clock.now() : undefined;
       if (!random.chance(EXHAUST_CHANCE)) return undefined;
       quota.leave(random.pick([0, 0, 5, 40]));
+      shortages.push({ since: clock.now(), until: quota.state().resetsAt });
       story.tell(`other sites leave ${quota.state().remaining} REST points`);
       return undefined;
     },

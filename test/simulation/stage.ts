@@ -7,7 +7,7 @@ import { type ClickResponse, createClickResponses } from './click-responses';
 import { withEditedPage } from './edit-plans';
 import type { Plan } from './plan';
 import { createPlans, inChannels, withDetails, withWaiting } from './plans';
-import { createQuotaTrouble, type Pause } from './quota';
+import { createQuotaTrouble, type Pause, type Shortage } from './quota';
 import { createDayRandom, type Random } from './random';
 import { withChosenPeople } from './requests';
 import { createScheduler, newOperation, type Operation, type Scheduler } from './scheduler';
@@ -51,6 +51,7 @@ export type Stage = {
   readonly plans: Plan[];
   readonly runs: readonly Run[];
   readonly responses: readonly ClickResponse[];
+  readonly shortages: readonly Shortage[];
   /** The pauses that Baton has stored because the quota was empty. */
   readonly pauses: readonly Pause[];
   readonly sandbox: Sandbox;
@@ -249,6 +250,7 @@ export async function openStage({
     runs,
     responses: responses.all,
     pauses: quota.pauses,
+    shortages: quota.shortages,
     get sandbox() {
       return sandbox;
     },

@@ -107,11 +107,18 @@ function isUpToDate(observed: Observed, poll: Poll, { at, trustsRecord }: Moment
     return isUnchanged && missingSteps(observed, poll, now).length === 0 && hasConsentHere(observed, close, time);
   };
   if (!trustsRecord) return isUpToDateAt(at);
-  const deletedAt = observed.day.world.gone.get(observed.plan.place.id);
-  // A deleted subject can't be read, so an edit whose event was still on its way is never seen.
-  if (deletedAt !== undefined && isUpToDateAt(Math.max(close.at, deletedAt - EVENT_DELAY_MS))) return true;
+  const lastChanceAt = lastChanceToRead(observed);
+  // A deleted subject can't be read, so an edit or a move whose event was still on its way is never seen.
+  if (lastChanceAt !== undefined && isUpToDateAt(Math.max(close.at, lastChanceAt - EVENT_DELAY_MS))) return true;
   // The web API reads the subject itself. It is ahead of the record if that is hidden, or was edited during the write.
   return !poll.outdated || !isReadable(observed, poll) || isUpToDateAt(poll.readFrom);
+}
+
+/** When the subject was deleted or, if other sites had used up the quota by then, when they did. */
+function lastChanceToRead({ day, plan }: Observed): number | undefined {
+  const deletedAt = day.world.gone.get(plan.place.id);
+  if (deletedAt === undefined) return undefined;
+  return day.stage.shortages.find(({ since, until }) => since <= deletedAt && deletedAt < until)?.since ?? deletedAt;
 }
 
 /** Whether the subject has never moved, and is as it was throughout the invocation that approved it. */
