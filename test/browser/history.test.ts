@@ -39,6 +39,26 @@ it('explains why the chosen person got no message, and keeps the choice in the U
   await focusOn(page.getByRole('searchbox'));
 });
 
+it('tells a message that reached no one from one that was emailed, and filters by that and by days', async () => {
+  const { page, sandbox } = opened;
+  await openHistory();
+  const toneOf = (row: RegExp) => page.getByRole('row', { name: row }).locator('[data-tone]').getAttribute('data-tone');
+  expect([await toneOf(/SHOP-1.*Ben Castle.*FAILED/), await toneOf(/Dev Ellis.*FAILED/)]).toEqual(['bad', 'warning']);
+
+  await activate(page, 'Status');
+  await page.getByRole('option', { name: 'FAILED, not delivered' }).click();
+  await expect.poll(() => page.getByRole('row', { name: 'Dev Ellis' }).count()).toBe(0);
+  await page.getByRole('cell', { name: 'Ben Castle' }).click();
+  await page.getByRole('region', { name: 'Details' }).waitFor();
+
+  await activate(page, 'Date range');
+  await page.getByRole('option').last().click();
+  await page
+    .getByLabel('From', { exact: true })
+    .fill(new Date(sandbox.clock.now() + 2 * 86_400_000).toISOString().slice(0, 10));
+  await page.getByRole('table').waitFor({ state: 'detached' });
+});
+
 it('opens the text of a sent message from the history in one click', async () => {
   const { page } = opened;
   await openHistory();

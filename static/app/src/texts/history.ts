@@ -83,7 +83,7 @@ export const historyTexts = {
     instead: { direct: 'Sent directly instead', email: 'Emailed instead', mention: 'Mentioned instead' },
     mention: 'Mention in a comment',
     results: { sent: 'SENT', updated: 'UPDATED', failed: 'FAILED', suppressed: 'NOT SENT', pending: 'WAITING' },
-    /** Health links to these. The filter lists one only while it is chosen. */
+    /** The two parts of FAILED. The filter lists the second only after a link has chosen it. */
     narrowResults: { dead: 'FAILED, not delivered', 'fallen-back': 'Sent another way' },
     types: {
       request: 'Requests and offers',
@@ -126,6 +126,7 @@ export const historyTexts = {
     period: 'Date range',
     anyTime: 'Any time',
     periods: { '1': 'Today', '7': 'Last 7 days', '30': 'Last 30 days' },
+    chosenDays: 'Custom',
     anyDay: 'Any day',
     from: 'From',
     to: 'To',

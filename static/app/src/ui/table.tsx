@@ -1,5 +1,5 @@
 import { type InfiniteData, type QueryKey, type UseInfiniteQueryResult, useInfiniteQuery } from '@tanstack/react-query';
-import { Fragment, type ReactNode } from 'react';
+import { Fragment, type MouseEvent, type ReactNode } from 'react';
 import type { Answer } from '../../../../src/app/contract';
 import { RARELY_RELOADED } from '../polling/polled';
 import { sharedTexts as texts } from '../texts/shared';
@@ -26,10 +26,12 @@ type TableProps<T> = {
   columns: readonly Column<T>[];
   /** Renders content below an expanded row, spanning all columns. */
   below?: (row: T) => ReactNode;
+  /** A shortcut for the pointer. The row needs a button that does the same for the keyboard. */
+  onRowClick?: (event: MouseEvent<HTMLTableRowElement>) => void;
 };
 
 /** On a narrow page every row becomes a list of titles and values. */
-export const Table = <T,>({ rows, keyOf, columns, below }: TableProps<T>) => (
+export const Table = <T,>({ rows, keyOf, columns, below, onRowClick }: TableProps<T>) => (
   <table className={styles.table}>
     <thead>
       <tr>
@@ -43,7 +45,7 @@ export const Table = <T,>({ rows, keyOf, columns, below }: TableProps<T>) => (
     <tbody>
       {rows.map((row) => (
         <Fragment key={keyOf(row)}>
-          <tr>
+          <tr onClick={onRowClick}>
             {columns.map(({ title, short = title, cell }) => (
               <td key={title} data-label={short}>
                 {cell(row)}

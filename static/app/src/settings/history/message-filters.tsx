@@ -1,6 +1,5 @@
 import { type ReactElement, useState } from 'react';
 import { useAnswer } from '../../api';
-import { knownKey } from '../../frame/address';
 import { historyTexts } from '../../texts/history';
 import { DateField } from '../../ui/date-field';
 import { Filter } from '../../ui/filter';
@@ -13,12 +12,19 @@ const texts = historyTexts.filters;
 
 const { products, results, narrowResults, types } = historyTexts.row;
 
+const { sent, updated, failed, ...otherResults } = results;
+const STATUSES = { sent, updated, failed, dead: narrowResults.dead, ...otherResults };
+
+/** The entry of Date range that opens From and To. */
+const CHOSEN_DAYS = 'chosen';
+const PERIODS = { ...texts.periods, [CHOSEN_DAYS]: texts.chosenDays };
+
 /** The shared search, with the filters that only messages have. */
 export function MessageFilters(props: ChoiceProps): ReactElement {
-  const { from, to, type, product, workspace, status } = props.choices;
-  const more = [from, to, type, product, workspace].filter(Boolean).length;
-  const narrow = knownKey(narrowResults, status);
-  const statuses = narrow === undefined ? results : { ...results, [narrow]: narrowResults[narrow] };
+  const { from, to, days, type, product, workspace, status } = props.choices;
+  const more = [type, product, workspace].filter(Boolean).length;
+  const statuses = status === 'fallen-back' ? { ...STATUSES, ...narrowResults } : STATUSES;
+  const hasChosenDays = days === CHOSEN_DAYS || Boolean(from || to);
   const [isExpanded, setExpanded] = useState(more > 0);
   return (
     <>
@@ -26,17 +32,23 @@ export function MessageFilters(props: ChoiceProps): ReactElement {
         <ChoiceFilter {...props} name="status" label={texts.result} anyLabel={texts.anyResult} labels={statuses} />
         <HistoryPersonFilter {...props} label={historyTexts.search.recipient} />
         <ChoiceFilter
-          choices={props.choices}
+          choices={hasChosenDays ? { days: CHOSEN_DAYS } : props.choices}
           change={(changed) => props.change({ ...changed, from: undefined, to: undefined })}
           name="days"
           label={texts.period}
           anyLabel={texts.anyTime}
-          labels={texts.periods}
+          labels={PERIODS}
         />
         <PlainButton appearance="subtle" aria-expanded={isExpanded} onClick={() => setExpanded(!isExpanded)}>
           {texts.more(more)}
         </PlainButton>
       </SearchBar>
+      {hasChosenDays ? (
+        <div className={styles.filters}>
+          <DayFilter {...props} name="from" />
+          <DayFilter {...props} name="to" />
+        </div>
+      ) : null}
       {isExpanded ? <MoreFilters {...props} /> : null}
     </>
   );
@@ -49,8 +61,6 @@ function MoreFilters(props: ChoiceProps): ReactElement {
   );
   return (
     <div className={styles.filters}>
-      <DayFilter {...props} name="from" />
-      <DayFilter {...props} name="to" />
       <ChoiceFilter {...props} name="type" label={texts.type} anyLabel={texts.anyType} labels={types} />
       <ChoiceFilter {...props} name="product" label={texts.product} anyLabel={texts.anyProduct} labels={products} />
       <ChoiceFilter
@@ -92,7 +102,7 @@ function DayFilter({ choices, change, name }: ChoiceProps & { name: 'from' | 'to
       value={day}
       onChange={(value) => {
         setDraft({ day: value, basis });
-        if (value === '' || instantOf(value, '00:00') !== undefined) change({ [name]: value, days: undefined });
+        if (value === '' || instantOf(value, '00:00') !== undefined) change({ [name]: value, days: CHOSEN_DAYS });
       }}
     />
   );

@@ -1,6 +1,6 @@
 import ArrowDownIcon from '@atlaskit/icon/core/arrow-down';
 import ArrowUpIcon from '@atlaskit/icon/core/arrow-up';
-import { type ReactElement, useEffect, useRef, useState } from 'react';
+import { type MouseEvent, type ReactElement, useEffect, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
 import type { NotificationDetail, NotificationRow } from '../../../../../src/app/contract';
 import { usePeople } from '../../people/people';
@@ -22,6 +22,10 @@ const TONES: Record<ReturnType<typeof resultOf>, Tone> = {
   sent: 'good',
   updated: 'good',
 };
+
+/** Red is only for a message that has reached no one. */
+const toneOf = (row: NotificationRow): Tone =>
+  resultOf(row) === 'failed' && row.status === 'fallen-back' ? 'warning' : TONES[resultOf(row)];
 
 type Props = {
   rows: readonly NotificationRow[];
@@ -71,6 +75,7 @@ export function NotificationTable({ rows, unsent, isOldestFirst, reverse }: Prop
       <Table
         rows={rows}
         keyOf={({ key }) => key}
+        onRowClick={pressTitle}
         columns={[
           { title: texts.message, cell: message },
           { title: texts.to, cell: (row) => recipientLabel(row, nameOf) },
@@ -93,6 +98,14 @@ export function NotificationTable({ rows, unsent, isOldestFirst, reverse }: Prop
       />
     </div>
   );
+}
+
+/** A click anywhere in a row opens it, unless it ends a selection of text. */
+function pressTitle({ currentTarget: row, target }: MouseEvent<HTMLTableRowElement>): void {
+  const title = row.querySelector('button');
+  if (title === null || title.contains(target as Node) || getSelection()?.type === 'Range') return;
+  title.focus({ preventScroll: true });
+  title.click();
 }
 
 /** Beside the table, the details add no height to the page, and the frame would cut them off. */
@@ -120,7 +133,7 @@ const Result = ({ row }: { row: NotificationRow }): ReactElement => (
     {wasAskedInChannel(row) ? (
       <Status tone="good" label={historyTexts.row.askedIn(row.askedIn)} />
     ) : (
-      <Status tone={TONES[resultOf(row)]} label={historyTexts.row.results[resultOf(row)]} />
+      <Status tone={toneOf(row)} label={historyTexts.row.results[resultOf(row)]} />
     )}
     {row.status === 'fallen-back' ? <p className="subtle">{fallbackOf(row)}</p> : null}
     {row.waitsFor && (
