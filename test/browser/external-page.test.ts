@@ -52,7 +52,9 @@ it('asks an external approver to confirm their approval after an edit', async ()
   await story.editItem('SHOP-1', PEOPLE.ada.accountId, { summary: 'Twice the price' });
   const mail = sandbox.mail.all().findLast(({ to }) => to.accountId === undefined);
   await page.goto(mail?.text.match(/http\S+\/public\/\S+/)?.[0] ?? '');
-  await page.getByRole('heading', { name: 'Changed since you were asked' }).waitFor();
+  // She opens her link for the first time, so the earlier text stays hidden.
+  await page.getByText('Changed since you were asked: this page shows the current version.').waitFor();
+  expect(await page.getByRole('heading', { name: 'Changed since' }).count()).toBe(0);
 
   await press(page, 'Approve');
   const dialog = page.getByRole('dialog', { name: 'Approve the changed version?' });

@@ -21,6 +21,8 @@ export type ExternalContent = {
 /** A web trigger's response holds 5 MB. */
 const MAX_BYTES = { text: 3_500_000, changes: 800_000 };
 
+const CHANGED_UNSEEN = html`<p>Changed since you were asked: this page shows the current version.</p>`;
+
 /** Renders the changes, and then the text. The reader is told to ask `contact` for whatever can't be shown. */
 export function renderContent(
   { subject, content }: SubjectState,
@@ -49,6 +51,8 @@ function renderChanges(sections: readonly ChangeSection[], nameOf: (id: PersonId
     const writer = createHtmlWriter(nameOf, MAX_BYTES.changes / sections.length);
     const passages = writer.passages(passagesOf(section));
     const notes = writer.isCut() ? ['Too much changed to list. Read the whole text.'] : section.notes;
+    // This reader must not see an earlier text that they never opened.
+    if (passagesOf(section).length + notes.length === 0 && !section.isUnchanged) return CHANGED_UNSEEN;
     return html`<section><h2>${section.heading}</h2>${passages}${notes.map((note) => html`<p>${note}</p>`)}</section>`;
   });
 }
