@@ -13,7 +13,7 @@ import { DIRECT, DIRECT_NAME } from '../core/direct';
 import { inScope } from '../core/scope';
 import type { DelegationView } from '../views/contract';
 import type { NamedChoice } from '../views/editor-contract';
-import { definitionId, person } from '../views/inputs';
+import { definitionId, person, requestId } from '../views/inputs';
 import { NO_DELEGATION } from '../views/words';
 import type { PanelDeps } from './deps';
 
@@ -23,16 +23,19 @@ const TOO_MANY = `must name at most ${MAX_DELEGATES} people`;
 const ruleId = z
   .string()
   .check(z.minLength(1, 'must name a delegation'), z.maxLength(100, 'must be at most 100 characters'));
-const saveInput = z.object({
-  id: z.optional(ruleId),
-  from: z.number(),
-  until: z.number(),
-  definitions: z.union(
-    [z.literal('all'), z.array(definitionId).check(z.maxLength(MAX_NAMED))],
-    'must be all, or a list of definitions',
-  ),
-  to: z.array(person).check(z.maxLength(MAX_NAMED, TOO_MANY)),
-});
+const saveInput = z.partial(
+  z.object({
+    id: ruleId,
+    requestId,
+    from: z.number(),
+    until: z.number(),
+    definitions: z.union(
+      [z.literal('all'), z.array(definitionId).check(z.maxLength(MAX_NAMED))],
+      'must be all, or a list of definitions',
+    ),
+    to: z.array(person).check(z.maxLength(MAX_NAMED, TOO_MANY)),
+  }),
+);
 const removeInput = z.object({ id: ruleId });
 
 /** The viewer's own delegations. */
@@ -63,9 +66,12 @@ export function createDelegationCalls(deps: PanelDeps) {
       access: 'user',
       input: saveInput,
       async run(draft, viewer): Promise<Answer<readonly DelegationView[]>> {
-        if (draft.to.filter(isExternal).length > MAX_DELEGATES) return refusedFor([{ field: 'to', problem: TOO_MANY }]);
+        if ((draft.to ?? []).filter(isExternal).length > MAX_DELEGATES)
+          return refusedFor([{ field: 'to', problem: TOO_MANY }]);
         // An email address that belongs to an account is replaced with that account. Other addresses are refused.
-        const to = await inParallel(MAX_DELEGATES, draft.to, async (each) => (await people.resolvePerson(each)).id);
+        const to =
+          draft.to &&
+          (await inParallel(MAX_DELEGATES, draft.to, async (each) => (await people.resolvePerson(each)).id));
         return listAfterChange(viewer, await delegations.save(viewer.accountId, { ...draft, to }, viewer.accountId));
       },
     }),

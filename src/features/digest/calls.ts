@@ -21,6 +21,8 @@ const saveInput = z.object({
 });
 const quietInput = z.object({ from: timeOfDay, to: timeOfDay, timeZone: saveInput.shape.timeZone });
 const UNKNOWN_TIME_ZONE = 'The time zone is not known. Choose one such as Europe/Berlin.';
+/** A save keeps the stored value of each member that it leaves out, so there has to be one. */
+const TURNED_OFF = refused('This setting is turned off now. Reload the page, and set it up again.');
 const UTC = 'UTC';
 
 export function createDigestCalls({
@@ -38,8 +40,11 @@ export function createDigestCalls({
     /** `at` is `HH:MM` in `timeZone`, which also applies to quiet hours. Days are numbered from 1 for Monday. */
     'digest/save': call({
       access: 'user',
-      input: saveInput,
-      async run({ at, days, timeZone }, { accountId }): Promise<Answer<DigestView>> {
+      input: z.partial(saveInput),
+      async run(edit, { accountId }): Promise<Answer<DigestView>> {
+        const stored = toView(await ownSettings.load(accountId));
+        const { at = stored.plan?.at, days = stored.plan?.days, timeZone = stored.timeZone } = edit;
+        if (at === undefined || days === undefined || timeZone === undefined) return TURNED_OFF;
         const plan = { at, days: [...days].sort() };
         return toAnswer(await ownSettings.setDigest(accountId, { timeZone, plan }));
       },
@@ -55,8 +60,11 @@ export function createDigestCalls({
 
     'quiet-hours/save': call({
       access: 'user',
-      input: quietInput,
-      async run({ from, to, timeZone }, { accountId }): Promise<Answer<DigestView>> {
+      input: z.partial(quietInput),
+      async run(edit, { accountId }): Promise<Answer<DigestView>> {
+        const stored = await ownSettings.load(accountId);
+        const { from = stored?.quietHours?.from, to = stored?.quietHours?.to, timeZone = stored?.timeZone } = edit;
+        if (from === undefined || to === undefined || timeZone === undefined) return TURNED_OFF;
         if (from === to) return refused('Choose an end time that differs from the start.', 'to');
         if (!(await loadWallClock()).isTimeZone(timeZone)) return refused(UNKNOWN_TIME_ZONE, 'timeZone');
         return answered(toView(await ownSettings.setQuietHours(accountId, { timeZone, quietHours: { from, to } })));

@@ -23,8 +23,9 @@ type Deps = {
   correlation: string;
 };
 
+/** What is left out stays as it is. */
 export const saveInput = z.object({
-  provider: z.enum(MAIL_PROVIDERS),
+  provider: z.optional(z.enum(MAIL_PROVIDERS)),
   /** If left empty, the stored key is kept. */
   apiKey: z
     .string()
@@ -33,12 +34,14 @@ export const saveInput = z.object({
       z.maxLength(300, 'must be at most 300 characters'),
       z.regex(/^[\x21-\x7e]*$/, 'must be the key as the email service shows it, without spaces'),
     ),
-  from: z.string().check(
-    z.trim(),
-    z.maxLength(200, 'must be at most 200 characters'),
-    z.refine(
-      (written) => parseMailAddress(written) !== undefined,
-      'must be an address such as approvals@example.com, or Approvals <approvals@example.com>',
+  from: z.optional(
+    z.string().check(
+      z.trim(),
+      z.maxLength(200, 'must be at most 200 characters'),
+      z.refine(
+        (written) => parseMailAddress(written) !== undefined,
+        'must be an address such as approvals@example.com, or Approvals <approvals@example.com>',
+      ),
     ),
   ),
 });
@@ -57,10 +60,13 @@ export function createMailAdmin({ settings, mail, fetchAddress, correlation }: D
     onSaved?: (lines: readonly ChangeLine[]) => Promise<void>,
   ): Promise<Answer<MailView>> {
     const stored = await settings.load();
+    const { provider = stored?.provider, from = stored?.from } = input;
+    if (provider === undefined) return { ok: false, error: 'Choose the email service.', field: 'provider' };
+    if (from === undefined) return { ok: false, error: 'Enter the sender’s address.', field: 'from' };
     // Reuse the stored key only if the provider is unchanged, so that it is never sent to a different service.
-    const apiKey = input.apiKey === '' && stored?.provider === input.provider ? stored.apiKey : input.apiKey;
+    const apiKey = input.apiKey === '' && stored?.provider === provider ? stored.apiKey : input.apiKey;
     if (apiKey === '') return { ok: false, error: 'Enter the API key of the email service.', field: 'apiKey' };
-    const saved = await settings.save({ ...input, apiKey });
+    const saved = await settings.save({ provider, from, apiKey });
     await onSaved?.(changesBetween(stored, saved));
     return { ok: true, value: toView(saved) };
   }

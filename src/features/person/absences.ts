@@ -19,9 +19,9 @@ const LAST_INSTANT = Date.UTC(9999, 11, 31);
 
 const id = z.string().check(z.minLength(1, 'must not be empty'), z.maxLength(255, 'must be at most 255 characters'));
 const instant = z.number().check(z.gte(0, 'must be a date'), z.lte(LAST_INSTANT, 'must be a date'));
-const saveInput = z.object({
-  accountId,
-  id: z.optional(id),
+const editInput = z.object({
+  id,
+  requestId: z.string().check(z.regex(/^[\w-]{8,64}$/, 'must be 8 to 64 letters, digits, or hyphens')),
   from: instant,
   until: instant,
   definitions: z.union(
@@ -30,6 +30,7 @@ const saveInput = z.object({
   ),
   to: z.array(accountId).check(z.maxLength(MAX_DELEGATES, `must name at most ${MAX_DELEGATES} people`)),
 });
+const saveInput = z.extend(z.partial(editInput), { accountId });
 
 const GONE = refused('This absence no longer exists. Reload the page.');
 const INACTIVE = refused('No one can decide for a person without an active account. Replace them instead.');
@@ -60,9 +61,10 @@ export function createAbsenceCalls(deps: Deps) {
       access: 'admin',
       input: saveInput,
       async run({ accountId: person, ...draft }, { accountId: by }): Absences {
-        const active = await profiles.fetchActiveStatus([person, ...draft.to], SKIP_CACHE);
+        const { to = [] } = draft;
+        const active = await profiles.fetchActiveStatus([person, ...to], SKIP_CACHE);
         if (!active.get(person)) return INACTIVE;
-        if (draft.to.some((delegate) => !active.get(delegate))) return INACTIVE_DELEGATE;
+        if (to.some((delegate) => !active.get(delegate))) return INACTIVE_DELEGATE;
         return announceAndAnswer(person, await delegations.save(person, draft, by));
       },
     }),

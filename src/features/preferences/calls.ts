@@ -31,6 +31,13 @@ function sitePolicyOf({
   return { usual, allowed, hasSlack: connections.length > 0 };
 }
 
+/** A member that the edit leaves out stays as it is. The default is always allowed. */
+function withEdit(secrets: SlackSecrets, edit: Partial<z.output<typeof policyInput>>): z.output<typeof policyInput> {
+  const stored = sitePolicyOf(secrets);
+  const { usual = stored.usual, allowed = stored.allowed } = edit;
+  return { usual, allowed: MECHANISMS.filter((option) => option === usual || allowed.includes(option)) };
+}
+
 /** Creates the calls for the site's choice of Slack, email, or both. */
 export function createMechanismCalls(clock: Clock, { connections }: Deps) {
   async function view(): Promise<Answer<MechanismView>> {
@@ -48,13 +55,9 @@ export function createMechanismCalls(clock: Clock, { connections }: Deps) {
 
     'mechanism/save': call({
       access: 'admin',
-      input: policyInput,
-      async run({ usual, allowed }, { accountId }): Promise<Answer<MechanismView>> {
-        const mechanism = {
-          usual,
-          allowed: MECHANISMS.filter((option) => option === usual || allowed.includes(option)),
-        };
-        await connections.change((secrets) => ok({ ...secrets, mechanism }), accountId);
+      input: z.partial(policyInput),
+      async run(edit, { accountId }): Promise<Answer<MechanismView>> {
+        await connections.change((secrets) => ok({ ...secrets, mechanism: withEdit(secrets, edit) }), accountId);
         return view();
       },
     }),

@@ -27,11 +27,19 @@ import { createSlackSettings, type SlackCallDeps } from './settings';
 const CREATION_MS = 60_000;
 
 /** The lengths are Slack's. https://docs.slack.dev/reference/app-manifest */
-const namesInput = z.object({
-  name: matching(/^[\p{L}\p{N} .-]{1,35}$/u, 'must be 1 to 35 letters, digits, spaces, periods, or hyphens'),
-  command: matching(/^\/[a-z0-9_-]{1,31}$/, 'must be a slash and 1 to 31 lowercase letters, digits, - or _'),
-});
+/** A name that is left out stays as it is. */
+const namesInput = z.partial(
+  z.object({
+    name: matching(/^[\p{L}\p{N} .-]{1,35}$/u, 'must be 1 to 35 letters, digits, spaces, periods, or hyphens'),
+    command: matching(/^\/[a-z0-9_-]{1,31}$/, 'must be a slash and 1 to 31 lowercase letters, digits, - or _'),
+  }),
+);
 const appInput = z.object({ ...namesInput.shape, token: textUpTo(1_000).check(z.trim()) });
+
+const namesAfter = ({ appNames = DEFAULT_NAMES }: SlackSecrets, { name, command }: Partial<AppNames>): AppNames => ({
+  name: name ?? appNames.name,
+  command: command ?? appNames.command,
+});
 
 /** Notes the creation before Slack is asked, so that neither a second click nor a lost answer leads to a second app. */
 function beginCreation(
@@ -117,20 +125,22 @@ export function createAppCalls(deps: SlackCallDeps) {
       access: 'admin',
       input: z.object({ ...appInput.shape, isAnother: z.optional(z.boolean()) }),
       run: async ({ token, isAnother = false, ...names }, { accountId: by }) =>
-        refuseOtherToken(token) ?? create(token, names, isAnother, by),
+        refuseOtherToken(token) ?? create(token, namesAfter(await connections.all(), names), isAnother, by),
     }),
 
     'slack/update-app': slackCall({
       access: 'admin',
       input: appInput,
-      run: async ({ token, ...names }, { accountId: by }) => refuseOtherToken(token) ?? update(token, names, by),
+      run: async ({ token, ...names }, { accountId: by }) =>
+        refuseOtherToken(token) ?? update(token, namesAfter(await connections.all(), names), by),
     }),
 
     /** Changes the names in Baton's texts and in the manifest, for an app that is set up by hand. */
     'slack/save-names': slackCall({
       access: 'admin',
       input: namesInput,
-      run: (appNames, { accountId: by }) => change(by, (secrets) => ok({ ...secrets, appNames })),
+      run: (names, { accountId: by }) =>
+        change(by, (secrets) => ok({ ...secrets, appNames: namesAfter(secrets, names) })),
     }),
 
     'slack/names': call({

@@ -37,6 +37,7 @@ const LACKS_PATH = 'The import brought only the host. Select Edit, save the full
  * saved again.
  */
 const saveInput = z.extend(draftInput, { lacksPath: z._default(z.boolean(), false) });
+const updateInput = z.partial(saveInput, { name: true, url: true, events: true });
 const createInput = z.extend(saveInput, { isPaused: z._default(z.boolean(), false) });
 const pauseInput = z.extend(webhookIdInput, { isPaused: z.boolean() });
 const reasonText = (reason: string): string => webhookReason(reason) ?? reason;
@@ -149,17 +150,19 @@ export function createWebhookCalls(
         }),
     }),
 
-    /** Saves the webhook and makes the caller its owner. */
+    /** Saves the webhook and makes the caller its owner. What is left out stays as it is. */
     'webhooks/update': call({
       access: 'admin',
-      input: saveInput,
-      run: (draft, { accountId }) =>
-        ifValid(draft, () =>
-          withWebhook(draft.id, async (current) => {
-            const url = draft.url === (await loadFullUrl(ports, current)) ? undefined : draft.url;
-            return update(draft.id, accountId, { ...draft, url, owner: accountId, stoppedAt: undefined });
-          }),
-        ),
+      input: updateInput,
+      run: ({ id, lacksPath, ...edit }, { accountId }) =>
+        withWebhook(id, async (current) => {
+          const currentUrl = await loadFullUrl(ports, current);
+          const { name = current.name, url = currentUrl ?? current.url, events = current.events } = edit;
+          const members = { name, events, lacksPath, owner: accountId, stoppedAt: undefined };
+          return ifValid({ id, name, url, events }, () =>
+            update(id, accountId, { ...members, url: url === currentUrl ? undefined : url }),
+          );
+        }),
     }),
 
     'webhooks/pause': call({

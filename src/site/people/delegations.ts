@@ -23,7 +23,14 @@ import {
   rulesToKeep,
   withAbsence,
 } from './core/absence';
-import { checkDelegation, checkTimes, type DelegationDraft, type DelegationRule, MAX_RULES } from './core/delegation';
+import {
+  applyEdit,
+  checkDelegation,
+  checkTimes,
+  type DelegationEdit,
+  type DelegationRule,
+  MAX_RULES,
+} from './core/delegation';
 import { delegationAuditWrites } from './delegation-audit';
 
 const personId = z.pipe(z.string(), z.transform(toPersonId));
@@ -98,22 +105,23 @@ export function createDelegations(deps: Pick<Ports, 'store' | 'ids' | 'clock' | 
     );
   }
 
-  /** A draft with the `id` of an existing rule replaces that rule. */
   function save(
     person: PersonId,
-    draft: DelegationDraft,
+    edit: DelegationEdit,
     by: AccountId,
   ): Promise<Result<DelegationRule, DelegationRefusal>> {
-    const [at, id] = [clock.now(), draft.id ?? ids.next('dlg')];
+    const at = clock.now();
+    const id = edit.id ?? (edit.requestId === undefined ? ids.next('dlg') : `dlg-${edit.requestId}`);
     return updateRules({ person, by, isByAdmin: by !== person }, at, ({ rules }) => {
-      const replaced = rules.find((rule) => rule.id === draft.id && rule.until > at);
-      if (draft.id !== undefined && replaced === undefined) return err({ type: 'gone' });
+      const replaced = rules.find((rule) => rule.id === id && rule.until > at);
+      if (edit.id !== undefined && replaced === undefined) return err({ type: 'gone' });
 
-      const checked = checkDelegation({ ...draft, person }, { existing: rules, at });
+      const terms = applyEdit(edit, replaced);
+      if (!terms.ok) return err({ type: 'faults', faults: terms.error });
+      const checked = checkDelegation({ ...terms.value, id, person }, { existing: rules, at });
       if (!checked.ok) return err({ type: 'faults', faults: checked.error });
-      const { from, until, definitions, to } = draft;
-      const changedRule = { id, person, from, until, definitions, to, createdAt: at, createdBy: by };
-      return ok({ nextRules: [...rules.filter((rule) => rule !== replaced), changedRule], changedRule });
+      const changedRule = { id, person, ...terms.value, createdAt: at, createdBy: by };
+      return ok({ nextRules: [...rules.filter((rule) => rule.id !== id), changedRule], changedRule });
     });
   }
 

@@ -37,6 +37,24 @@ export type DelegationTerms = Pick<DelegationRule, 'from' | 'until' | 'definitio
 /** If `id` matches an existing rule, the draft replaces that rule. */
 export type DelegationDraft = DelegationTerms & { readonly id?: string };
 
+/**
+ * What a form sends. With the `id` of a rule, terms that are left out stay as they are. A new rule has all terms, and
+ * is stored only once for one `requestId`.
+ */
+export type DelegationEdit = Partial<DelegationTerms> & { readonly id?: string; readonly requestId?: string };
+
+/** The edit's terms, with the rule's in place of those that it leaves out. */
+export function applyEdit(
+  edit: DelegationEdit,
+  rule: DelegationTerms | undefined,
+): Result<DelegationTerms, readonly InputIssue[]> {
+  const { from = rule?.from, until = rule?.until, definitions = rule?.definitions, to = rule?.to } = edit;
+  if (from !== undefined && until !== undefined && definitions !== undefined && to !== undefined)
+    return ok({ from, until, definitions, to });
+  const missing = Object.entries({ from, until, definitions, to }).filter(([, value]) => value === undefined);
+  return err(missing.map(([field]) => ({ field, problem: 'is required' })));
+}
+
 export const MAX_DELEGATES = 10;
 export const MAX_RULES = 20;
 const MAX_DEFINITIONS = 100;
