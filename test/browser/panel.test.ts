@@ -218,6 +218,40 @@ it('says once what changed since the viewer was asked, and approves only after a
   await page.getByRole('article').getByText('You approved').waitFor();
 });
 
+it('opens a long dialog at its top, and lets a screen reader hear its question and its warning', async () => {
+  const paragraphs = (limit: number) => ({
+    type: 'doc',
+    version: 1,
+    content: ['Hotels', 'Meals', 'Taxis', 'Gifts'].map((name) => ({
+      type: 'paragraph',
+      content: [{ type: 'text', text: `${name} may cost ${limit} euros. ${'Keep the receipt. '.repeat(9)}` }],
+    })),
+  });
+  await company.editItem('SHOP-1', PEOPLE.ada.accountId, { summary: 'Limits', description: paragraphs(450) });
+  const page = await openPanel('ben');
+
+  await press(page, 'Approve');
+
+  const form = dialogOn(page).getByRole('form', { name: /^Approve the changed version\?/ });
+  const comment = form.getByRole('textbox');
+  await focusOn(comment);
+  const scrolling = await form
+    .locator('> div')
+    .evaluate((part) => [part.scrollTop, part.scrollHeight > part.clientHeight]);
+  expect(scrolling).toEqual([0, true]);
+  const description = () =>
+    comment.evaluate((field) =>
+      field
+        .getAttribute('aria-describedby')
+        .split(' ')
+        .map((id) => field.ownerDocument.getElementById(id).textContent)
+        .join(' '),
+    );
+  expect(await description()).toMatch(/This work item changed after you were asked\.\s+Ctrl\+Enter sends\.$/);
+  await comment.fill('x'.repeat(1_900));
+  await expect.poll(description).toContain('100 characters left.');
+});
+
 it('refuses the first decision after each edit, from a button or a dialog, and keeps the comment', async () => {
   // The panel must not hear of the edits by itself.
   company.sandbox.faults.add([{ at: 'realtime:deliver', kind: 'lost', times: 1_000 }]);

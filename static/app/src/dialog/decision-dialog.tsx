@@ -20,6 +20,14 @@ import { OptionsField } from './options-field';
 const texts = dialogTexts.decide;
 const MAX_COMMENT_CHARS = 2_000;
 
+/** A screen reader speaks the count after every key, so it appears only near the limit. */
+const COUNTED_CHARS = 200;
+
+function hintFor(comment: string): string {
+  const left = MAX_COMMENT_CHARS - comment.length;
+  return left > COUNTED_CHARS ? texts.howToSend : `${texts.charactersLeft(left)} ${texts.howToSend}`;
+}
+
 const factsOf = ({ subject, definitionName, isOnlyStep, stepName }: Omit<ApproverTurn, 'task'>): readonly Fact[] => [
   subject && definitionName,
   !isOnlyStep && texts.step(stepName),
@@ -102,7 +110,7 @@ export function DecisionDialog({ kind, task, notes, draft, close, ...turn }: Dia
         {effect} <strong>{endsOf(kind, task)}</strong>
       </p>
       <Audience isPublic={isPublic} customer={task.customer?.id} />
-      <Outcome change={{ ...mutation, mutate: send }} what={failureOf(mutation)} inputs={['comment', 'options']} />
+      <Outcome change={mutation} what={failureOf(mutation)} inputs={['comment', 'options']} />
       {vote && (
         <OptionsField
           label={texts.choose[vote.choice]}
@@ -118,7 +126,7 @@ export function DecisionDialog({ kind, task, notes, draft, close, ...turn }: Dia
       )}
       <TextAreaField
         label={isRequired ? texts.comment : texts.optionalComment}
-        hint={isStale ? texts.commentKept : texts.commentHint(MAX_COMMENT_CHARS - comment.length)}
+        hint={isStale ? texts.commentKept : hintFor(comment)}
         error={errorAt('comment')}
         minimumRows={6}
         maxLength={MAX_COMMENT_CHARS}

@@ -1,4 +1,4 @@
-import { type ReactElement, type ReactNode, useEffect, useRef } from 'react';
+import { type ReactElement, type ReactNode, useEffect, useId, useRef } from 'react';
 import { dialogTexts } from '../texts/dialog';
 import { PauseNotice } from '../ui/pause-notice';
 import { PlainButton } from '../ui/plain-button';
@@ -19,17 +19,19 @@ const FIRST_FOCUS = ['input:not([type="hidden"]), textarea', 'footer [data-appea
 
 /**
  * The layout of a dialog inside Jira's or Confluence's modal. Focuses the first input or, if there is none, a button
- * that is safe to press.
+ * that is safe to press. The dialog still opens at its top.
  */
 export function DialogForm(props: Props): ReactElement {
   const { title, confirm, cancel = dialogTexts.cancel, appearance = 'primary', isReady = true, isSending } = props;
   const { dismiss, formProps } = useDialogForm(props);
   const form = useRef<HTMLFormElement>(null);
+  const id = useId();
   useEffect(() => {
-    FIRST_FOCUS.map((selector) => form.current?.querySelector<HTMLElement>(selector))
-      .find(Boolean)
-      ?.focus();
-  }, []);
+    const first = FIRST_FOCUS.map((selector) => form.current?.querySelector<HTMLElement>(selector)).find(Boolean);
+    if (!first || !form.current) return;
+    describeByParagraphs(first, form.current, id);
+    first.focus({ preventScroll: true });
+  }, [id]);
 
   // While sending, take the focus back after a click on the backdrop. Outside this frame, Escape would close the modal.
   useEffect(() => {
@@ -41,8 +43,8 @@ export function DialogForm(props: Props): ReactElement {
 
   return (
     <main>
-      <form ref={form} className={styles.dialog} tabIndex={-1} {...formProps}>
-        <hgroup>
+      <form ref={form} className={styles.dialog} tabIndex={-1} aria-labelledby={id} {...formProps}>
+        <hgroup id={id}>
           <h1>{title}</h1>
           {props.subtitle && <p className="secondary">{props.subtitle}</p>}
         </hgroup>
@@ -63,4 +65,12 @@ export function DialogForm(props: Props): ReactElement {
       </form>
     </main>
   );
+}
+
+/** A screen reader speaks only what has the focus, so the dialog's own sentences become that element's description. */
+function describeByParagraphs(element: HTMLElement, form: HTMLFormElement, idPrefix: string): void {
+  const paragraphs = [...form.querySelectorAll(':scope > div > p:not([hidden])')];
+  for (const [index, paragraph] of paragraphs.entries()) paragraph.id ||= `${idPrefix}-${index}`;
+  const ownIds = element.getAttribute('aria-describedby')?.split(' ') ?? [];
+  element.setAttribute('aria-describedby', [...new Set([...paragraphs.map(({ id }) => id), ...ownIds])].join(' '));
 }

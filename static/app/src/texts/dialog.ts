@@ -29,8 +29,8 @@ export const dialogTexts = {
     step: stepFact,
     comment: 'Comment',
     optionalComment: 'Comment (optional)',
-    commentHint: (left: number) =>
-      plural(left, '# character left. Ctrl+Enter sends.', '# characters left. Ctrl+Enter sends.'),
+    charactersLeft: (left: number) => plural(left, '# character left.', '# characters left.'),
+    howToSend: 'Ctrl+Enter sends.',
     isPublic: (name = 'The customer') => `${name} and everyone on this request can read your comment.`,
     backToRead: 'Go back and read',
     commentKept: 'Your comment is kept while this page stays open.',

@@ -31,6 +31,7 @@ export function FormDialog(props: Props) {
   const firstFocus = useRef<HTMLElement | null>(null);
   const findInput = useCallback((form: HTMLFormElement | null) => {
     firstFocus.current = form?.querySelector<HTMLElement>(FIRST_INPUT) ?? null;
+    firstFocus.current?.addEventListener('focus', keepDialogAtTop, { once: true });
   }, []);
   const fallBackTo = useCallback((button: HTMLButtonElement | null) => {
     firstFocus.current ??= button;
@@ -71,4 +72,12 @@ export function FormDialog(props: Props) {
       </ModalFooter>
     </Modal>
   );
+}
+
+/** The modal scrolls to the input that it focuses, which would hide what a long dialog says first. */
+function keepDialogAtTop({ target }: FocusEvent): void {
+  requestAnimationFrame(() => {
+    const parts = (target as HTMLElement).closest('[role="dialog"]')?.querySelectorAll(':has(form)') ?? [];
+    for (const part of parts) part.scrollTop = 0;
+  });
 }
