@@ -98,6 +98,7 @@ export const slackTexts = {
     notChanged: 'Couldn’t change the workspace',
     channel: 'Default channel',
     channelIn: (workspace: string) => `Default channel in ${workspace}`,
+    channelHint: 'Saved as soon as you choose one.',
     channelSaved: 'Default channel saved',
     rename: 'Rename',
     renameOf: (name: string) => `Rename ${name}`,
@@ -117,13 +118,13 @@ export const slackTexts = {
     switches: {
       actionButtons: {
         label: 'Action buttons',
-        note: 'Without buttons, messages still show content.',
+        note: 'Messages have buttons such as Approve and Reject. Without them, a message has its content and a link.',
       },
       titlesOnly: {
         label: 'Titles only',
         note: 'Keeps approvals’ content out of Slack.',
         whileOn:
-          'Approvals send Slack no descriptions, page text, field values, or file names. Slack still gets titles, notes, comments, questions, personal links, and routing’s priorities, types, and skills. Earlier messages change only when Baton updates them. Email and webhooks don’t change. Baton ensures that approvers decide on the current version, not that they read it.',
+          'Approvals send Slack no descriptions, page text, field values, or file names. Slack still gets titles, notes, comments, questions, personal links, and routing’s priorities, types, and skills.',
       },
       actWithoutLogin: {
         label: 'Actions without login',
@@ -141,6 +142,8 @@ export const slackTexts = {
       channel: { label: 'Channel', about: 'One message for all. People outside the channel get their own.' },
       both: { label: 'Both', about: 'Notifies each approver twice.' },
     },
+    modeUnsaved: 'Not saved yet.',
+    modeSaved: 'Delivery mode saved',
     unsaved: 'Not saved yet. Existing messages update the next time they change.',
     saved: 'Message settings saved',
     notSaved: 'Couldn’t save the message settings',

@@ -3,6 +3,7 @@ import ExternalIcon from '@atlaskit/icon/core/link-external';
 import { type ReactElement, useId, useRef } from 'react';
 import type { Answer, SlackView } from '../../../../../src/app/contract';
 import { openTab, outdate, useChange, useSlackChange } from '../../api';
+import { changedMembers } from '../../form/changed';
 import { slackAppTexts as texts } from '../../texts/slack-app';
 import { Outcome, Refusal } from '../../ui/feedback';
 import { Fold } from '../../ui/fold';
@@ -43,7 +44,7 @@ export function AppForm({ app, isSubtle }: Props & { isSubtle?: boolean }): Reac
       if (!answer?.ok) return void outdate(['slack/get']);
       form.reset();
     }
-    save.mutate({ token: textOf('token'), name: textOf('name'), command: textOf('command'), isAnother }, { onSettled });
+    save.mutate({ token: textOf('token'), ...changedMembers(app, namesIn(textOf)), isAnother }, { onSettled });
   }
 
   return (
@@ -81,6 +82,8 @@ export function AppForm({ app, isSubtle }: Props & { isSubtle?: boolean }): Reac
   );
 }
 
+const namesIn = (textOf: (name: string) => string) => ({ name: textOf('name'), command: textOf('command') });
+
 function introOf({ exists, unfinished, name }: SlackView['app'], isAnother: boolean): string {
   if (isAnother) return texts.unconfirmed(name);
   if (unfinished === 'events') return texts.noEvents;
@@ -97,7 +100,7 @@ export function NamesFold({ app }: Props): ReactElement {
         submit={texts.saveNames}
         isSubtle
         isSending={save.isPending}
-        send={(textOf) => save.mutate({ name: textOf('name'), command: textOf('command') })}
+        send={(textOf) => save.mutate(changedMembers(app, namesIn(textOf)))}
       >
         <p>{texts.namesIntro}</p>
         <div className={styles.fields}>

@@ -1,8 +1,10 @@
 import Button from '@atlaskit/button/new';
 import Checkbox from '@atlaskit/checkbox';
-import { type ReactNode, useId, useState } from 'react';
+import { type FormEvent, type ReactNode, useId, useState } from 'react';
 import type { SlackSettings, SlackView } from '../../../../../src/app/contract';
 import { useSlackChange } from '../../api';
+import { changedMembers } from '../../form/changed';
+import { isSame } from '../../form/part';
 import { useUnsaved } from '../../frame/navigation';
 import { slackTexts } from '../../texts/slack';
 import { Outcome } from '../../ui/feedback';
@@ -18,17 +20,15 @@ const texts = slackTexts.messages;
 type Key = keyof SlackSettings;
 type SwitchKey = { [K in Key]: SlackSettings[K] extends boolean ? K : never }[Key];
 
-/** The text of each on/off setting. The switches appear in this order. `whileOn` follows the note of one that is on. */
+/** The text of each on/off setting. The switches appear in this order. `whileOn` replaces the note of one that is on. */
 const SWITCHES: Record<SwitchKey, { label: string; note: string; whileOn?: string }> = texts.switches;
 
-/** The settings for what Slack messages offer, and for where approvers are asked by default. */
-export function Behavior({ slack }: { slack: SlackView }) {
-  const { settings, connections } = slack;
-  const [draft, setDraft] = useState(settings);
-  const save = useSlackChange('slack/save-settings', texts.saved);
-  const isUnsaved = (Object.keys(settings) as Key[]).some((key) => draft[key] !== settings[key]);
-  useUnsaved(isUnsaved);
-  const explainsMode = draft.delivery === 'both' || draft.delivery !== settings.delivery;
+/** The settings for where approvers are asked by default, and for what Slack messages offer. */
+export function Behavior({ slack: { settings, connections } }: { slack: SlackView }) {
+  const switches = useSettingsForm(settings, texts.saved);
+  const mode = useSettingsForm(settings, texts.modeSaved);
+  useUnsaved(switches.isUnsaved || mode.isUnsaved);
+  const { delivery } = mode.draft;
 
   return (
     <>
@@ -36,17 +36,19 @@ export function Behavior({ slack }: { slack: SlackView }) {
         <h2>{texts.delivery}</h2>
         <div className={styles.delivery}>
           <Mechanism />
-          <div className={styles.mode}>
+          <form onSubmit={mode.send} aria-label={texts.mode}>
             <SegmentedField
               label={texts.mode}
-              error={refusalAt(save.data, 'delivery')}
+              error={refusalAt(mode.save.data, 'delivery')}
               options={MODES}
-              value={draft.delivery}
-              onChange={(delivery) => setDraft({ ...draft, delivery })}
+              value={delivery}
+              onChange={(chosen) => mode.edit({ delivery: chosen })}
             />
-            {explainsMode && <p className="subtle">{texts.modes[draft.delivery].about}</p>}
-            {draft.delivery !== 'direct' && <p className="subtle">{texts.modeScope}</p>}
-          </div>
+            <p className={`subtle ${styles.hint}`}>
+              {texts.modes[delivery].about} {delivery !== 'direct' && texts.modeScope}
+            </p>
+            <SaveLine form={mode} isPrimary={!switches.isUnsaved} note={texts.modeUnsaved} />
+          </form>
           {connections.map((each) => (
             <DefaultChannel key={each.teamId} connection={each} isOnly={connections.length === 1} />
           ))}
@@ -54,31 +56,58 @@ export function Behavior({ slack }: { slack: SlackView }) {
       </section>
       <section className={styles.group}>
         <h2>{texts.inMessages}</h2>
-        <div>
+        <form onSubmit={switches.send} aria-label={texts.inMessages}>
           {(Object.keys(SWITCHES) as SwitchKey[]).map((key) => (
             <Switch
               key={key}
               label={SWITCHES[key].label}
-              isOn={draft[key]}
-              onChange={(isOn) => setDraft({ ...draft, [key]: isOn })}
+              isOn={switches.draft[key]}
+              onChange={(isOn) => switches.edit({ [key]: isOn })}
             >
-              {SWITCHES[key].note} {draft[key] && SWITCHES[key].whileOn}
+              {(switches.draft[key] && SWITCHES[key].whileOn) || SWITCHES[key].note}
             </Switch>
           ))}
-        </div>
+          <SaveLine form={switches} isPrimary note={texts.unsaved} />
+        </form>
       </section>
-      <Outcome change={save} what={texts.notSaved} inputs={['delivery']} />
-      {isUnsaved && (
-        <div className={styles.line}>
-          <Button appearance="primary" onClick={() => save.mutate(draft)} isLoading={save.isPending}>
-            {slackTexts.save}
-          </Button>
-          <p className="subtle">{texts.unsaved}</p>
-        </div>
-      )}
     </>
   );
 }
+
+/** Holds only the admin's own edits, so that the other settings follow what a colleague saves. */
+function useSettingsForm(settings: SlackSettings, done: string) {
+  const [edits, setEdits] = useState<Partial<SlackSettings>>({});
+  const save = useSlackChange('slack/save-settings', done);
+  const changed = changedMembers(settings, edits);
+  // Once an edit is stored, it is no longer the admin's own.
+  if (!isSame(changed, edits)) setEdits(changed);
+  return {
+    draft: { ...settings, ...changed },
+    save,
+    isUnsaved: Object.keys(changed).length > 0,
+    edit: (edit: Partial<SlackSettings>): void => setEdits({ ...changed, ...edit }),
+    send(event: FormEvent): void {
+      event.preventDefault();
+      save.mutate(changed);
+    },
+  };
+}
+
+type SaveLineProps = { form: ReturnType<typeof useSettingsForm>; isPrimary: boolean; note: string };
+
+/** Without an unsaved edit, there is no failure to show either: a save that lost its answer has then arrived. */
+const SaveLine = ({ form: { isUnsaved, save }, isPrimary, note }: SaveLineProps): ReactNode =>
+  isUnsaved && (
+    <div className={styles.save}>
+      <Outcome change={save} what={texts.notSaved} inputs={['delivery']} />
+      <div className={styles.line}>
+        <Button type="submit" appearance={isPrimary ? 'primary' : 'default'} isLoading={save.isPending}>
+          {slackTexts.save}
+        </Button>
+        <p className="subtle">{note}</p>
+      </div>
+    </div>
+  );
 
 type SwitchProps = { label: string; isOn: boolean; onChange: (isOn: boolean) => void; children: ReactNode };
 

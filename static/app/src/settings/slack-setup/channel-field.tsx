@@ -49,6 +49,7 @@ export function DefaultChannel({
       <ChannelField
         teamId={teamId}
         label={isOnly ? texts.channel : texts.channelIn(name)}
+        hint={texts.channelHint}
         error={refusalAt(change.data, 'channel')}
         isBusy={change.isPending}
         chosen={defaultChannel}
