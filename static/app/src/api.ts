@@ -1,9 +1,11 @@
 import { makeInvoke, requestConfluence, requestJira, router, showFlag, view } from '@forge/bridge';
-import { MutationCache, QueryClient, useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
+import { MutationCache, QueryClient, useMutation, useQuery } from '@tanstack/react-query';
+import { useCallback, useRef, useState } from 'react';
 import type { AdminApi, Answer, HelpApi, PortalApi, UserApi } from '../../../src/app/contract';
 import { createPause } from './pause';
 import { idleMs } from './polling/idle';
 import { pollAfterMs, RECOVERY_MS } from './polling/schedule';
+import { withRequestId } from './request-id';
 import { AppError, PauseRefusal, ProductError, pauseMs, shouldRetry } from './retries';
 import { sharedTexts } from './texts/shared';
 import { formatTime } from './ui/dates';
@@ -111,23 +113,48 @@ type Effects<C extends CallName> = {
 // biome-ignore lint/suspicious/noConfusingVoidType: it lets callers leave out the input of a call that has none.
 type Variables<C extends CallName> = Parameters<Api[C]> extends [] ? void : Input<C>;
 
-export function useChange<C extends CallName>(
+export const useChange = <C extends CallName>(call: C, effects: Effects<C> = {}) =>
+  useWrite(call, (input: Variables<C>) => ask(call, ...([input] as Parameters<Api[C]>)), effects);
+
+/** Like `useChange`, for a call with a request ID. An entry that got no answer keeps its ID until it is changed. */
+export function useChangeOnce<C extends CallName>(call: C, effects: Effects<C> = {}) {
+  const [send] = useState(() =>
+    withRequestId((input: Omit<Input<C>, 'requestId'>, requestId) =>
+      ask(call, ...([{ ...input, requestId }] as unknown as Parameters<Api[C]>)),
+    ),
+  );
+  return useWrite(call, send, effects);
+}
+
+function useWrite<C extends CallName, V>(
   call: C,
-  { done, updates, outdates = [], gcTime, isRead, isInOrder }: Effects<C> = {},
+  send: (input: V) => Promise<Answer<CallValue<C>>>,
+  { done, updates, outdates = [], gcTime, isRead, isInOrder }: Effects<C>,
 ) {
-  const queries = useQueryClient();
-  return useMutation({
-    mutationFn: (input: Variables<C>) => ask(call, ...([input] as Parameters<Api[C]>)),
+  const mutation = useMutation({
+    mutationFn: send,
     onSuccess: async (answer) => {
       if (!answer.ok) return;
       if (done !== undefined) announce(typeof done === 'string' ? done : done(answer.value));
       if (updates !== undefined) queries.setQueryData([updates], answer);
       await outdate(outdates);
     },
+    // A write that got no answer may still have arrived.
+    onError: () => void outdate(updates === undefined ? outdates : [updates, ...outdates]),
     gcTime,
     scope: isInOrder ? { id: call } : undefined,
     ...(isRead ? RETRIED : {}),
   });
+  const { mutate: start, variables } = mutation;
+  const callbacks = useRef<Parameters<typeof start>[1]>(undefined);
+  const mutate: typeof start = useCallback(
+    (...call) => {
+      callbacks.current = call[1];
+      start(...call);
+    },
+    [start],
+  );
+  return { ...mutation, mutate, repeat: () => start(variables as V, callbacks.current) };
 }
 
 /** Changes the Slack settings; the answer replaces the settings shown on the page. */

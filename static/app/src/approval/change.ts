@@ -57,11 +57,12 @@ const APPROVAL_QUERIES: readonly CallName[] = [
   'inbox/watch',
 ];
 
-/** Reloads the approvals after a refusal, which usually means that the page is out of date. */
+/** Reloads the approvals after a refusal or a lost answer, because the page may be out of date. */
 export const useApprovalMutation = (onChange: (change: AppliedChange) => void): ApprovalMutation =>
   useMutation({
     mutationFn: sendCommand,
     onSuccess: (answer) => (answer.ok ? onChange(answer.value) : void outdate(APPROVAL_QUERIES)),
+    onError: () => void outdate(APPROVAL_QUERIES),
   });
 
 export const isFinishedTrial = ({ isTrial, state }: ApprovalView): boolean => isTrial === true && state !== 'pending';

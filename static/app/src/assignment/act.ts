@@ -10,11 +10,12 @@ export type AssignmentMutation = UseMutationResult<Answer<AssignmentView>, Error
 
 const send = withRequestId((request: Request, requestId) => ask('assignments/act', { ...request, requestId }));
 
-/** Reloads the assignment after a refusal, which usually means that the page is out of date. */
+/** Reloads the assignment after a refusal or a lost answer, because the page may be out of date. */
 export const useAssignmentMutation = (onChange: (view: AssignmentView) => void): AssignmentMutation =>
   useMutation({
     mutationFn: send,
     onSuccess: (answer) => (answer.ok ? onChange(answer.value) : showAssignment(undefined)),
+    onError: () => showAssignment(undefined),
   });
 
 /** Shows the new state immediately, or reloads the assignment if `view` is undefined. */

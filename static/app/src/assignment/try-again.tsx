@@ -11,7 +11,7 @@ import styles from './assignment.module.css';
 export function TryAgain(): ReactElement {
   const retry = useMutation({
     mutationFn: () => ask('assignments/retry-write'),
-    onSuccess: () => showAssignment(undefined),
+    onSettled: () => showAssignment(undefined),
   });
   return (
     <>

@@ -95,7 +95,7 @@ export function ApproverDialog({ type, approval, close }: DialogProps<'approver'
         onChange={setReason}
       />
       {isConfirming && person ? <SecondStepWarning name={person.name} /> : null}
-      <Outcome change={{ ...mutation, mutate: send }} what={failureOf(mutation)} inputs={['asksFirst']} />
+      <Outcome change={mutation} what={failureOf(mutation)} inputs={['asksFirst']} />
     </DialogForm>
   );
 }

@@ -57,7 +57,7 @@ export function AssignmentDialog(props: DialogProps<'assignment'>): ReactElement
         value={reason}
         onChange={setReason}
       />
-      <Outcome change={{ ...mutation, mutate: send }} what={assignmentTexts.failed} />
+      <Outcome change={mutation} what={assignmentTexts.failed} />
     </DialogForm>
   );
 }

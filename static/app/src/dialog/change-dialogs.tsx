@@ -65,7 +65,7 @@ export function RemoveApproverDialog({ approval, close }: DialogProps<'remove-ap
           onChange={setReason}
         />
       )}
-      <Outcome change={{ ...mutation, mutate: send }} what={failureOf(mutation)} />
+      <Outcome change={mutation} what={failureOf(mutation)} />
     </DialogForm>
   );
 }
@@ -106,7 +106,7 @@ function ChangeDueDate({ approval, close }: DialogProps<'move-due-date'>): React
         value={dueOn}
         onChange={setDueOn}
       />
-      <Outcome change={{ ...mutation, mutate: send }} what={failureOf(mutation)} inputs={['dueOn']} />
+      <Outcome change={mutation} what={failureOf(mutation)} inputs={['dueOn']} />
     </DialogForm>
   );
 }
@@ -144,7 +144,7 @@ function ExtendDueDate({ approval, close }: DialogProps<'move-due-date'>): React
         value={dueOn}
         onChange={setDueOn}
       />
-      <Outcome change={{ ...mutation, mutate: send }} what={failureOf(mutation)} inputs={['dueOn']} />
+      <Outcome change={mutation} what={failureOf(mutation)} inputs={['dueOn']} />
     </DialogForm>
   );
 }

@@ -47,7 +47,7 @@ export function ConfirmDialog({
           onChange={setReason}
         />
       )}
-      <Outcome change={{ ...mutation, mutate: send }} what={failureOf(mutation)} />
+      <Outcome change={mutation} what={failureOf(mutation)} />
     </DialogForm>
   );
 }

@@ -44,7 +44,7 @@ export function QuestionDialog({ approvalId, subjectTitle, step, isPublic, close
         value={comment}
         onChange={edit}
       />
-      <Outcome change={{ ...mutation, mutate: send }} what={failureOf(mutation)} inputs={['comment']} />
+      <Outcome change={mutation} what={failureOf(mutation)} inputs={['comment']} />
     </DialogForm>
   );
 }

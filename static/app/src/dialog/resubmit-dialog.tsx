@@ -39,7 +39,7 @@ export function ResubmitDialog({
         value={comment}
         onChange={setComment}
       />
-      <Outcome change={{ ...mutation, mutate: send }} what={failureOf(mutation)} />
+      <Outcome change={mutation} what={failureOf(mutation)} />
     </DialogForm>
   );
 }

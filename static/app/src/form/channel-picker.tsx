@@ -116,7 +116,7 @@ export function ConfirmChannel({ api = 'slack', teamId, channel, choose, close }
           <span className="subtle">{texts.shadowHint}</span>
         </div>
       ) : null}
-      <Outcome change={shadow} what={texts.notConfirmed} />
+      <Outcome change={shadow} retry={shadow.repeat} what={texts.notConfirmed} />
       <Outcome change={change} what={texts.notConfirmed} />
     </FormDialog>
   );

@@ -1,5 +1,6 @@
 import type { DelegationView } from '../../../../src/app/contract';
 import type { Input } from '../api';
+import { changedMembers } from '../form/changed';
 import type { PeopleNames } from '../people/people';
 import { addressOf, isExternal, type ShownPerson } from '../people/person';
 import { delegationTexts as texts } from '../texts/my-settings';
@@ -11,6 +12,8 @@ export type DelegatedDefinition = { id: string; name: string };
 /** A delegation being edited. Days are `YYYY-MM-DD` in the viewer's time zone, and the last day is inclusive. */
 export type DelegationInput = {
   id?: string;
+  /** Identifies a new delegation, so that saving it twice stores it once. */
+  requestId?: string;
   firstDay: string;
   lastDay: string;
   /** The exact start time of a saved delegation. It is kept unless the first day changes. */
@@ -34,6 +37,7 @@ export const lastDayOf = (preset: Preset, now: Date): string =>
   toDay(new Date(now.getFullYear(), now.getMonth(), now.getDate() + PRESET_DAYS[preset](now)));
 
 export const emptyDraft = (now: Date): DelegationInput => ({
+  requestId: crypto.randomUUID(),
   firstDay: toDay(now),
   lastDay: lastDayOf('week', now),
   to: [],
@@ -73,19 +77,30 @@ export const missingInputErrors = ({ firstDay, lastDay, to, definitions }: Deleg
   definitions: definitions.length === 0 ? texts.missing.definitions : undefined,
 });
 
-/** A delegation whose first day is today starts immediately. Returns undefined if a day is missing. */
-export function toInput(draft: DelegationInput, now: Date): Input<'delegations/save'> | undefined {
-  const { id, firstDay, lastDay, from, to, definitions } = draft;
+/** A saved delegation sends only what was changed. Returns undefined if a day is missing. */
+export function toInput(
+  draft: DelegationInput,
+  now: Date,
+  opened?: DelegationInput,
+): Input<'delegations/save'> | undefined {
+  const { id, requestId } = draft;
+  const terms = toTerms(draft, now);
+  const savedTerms = id !== undefined && opened !== undefined ? toTerms(opened, now) : undefined;
+  return terms?.until === undefined ? undefined : { id, requestId, ...changedMembers(savedTerms, terms) };
+}
+
+/** A delegation whose first day is today starts immediately. */
+function toTerms(draft: DelegationInput, now: Date) {
+  const { firstDay, lastDay, from, to, definitions } = draft;
   const start = startOf(firstDay);
   const isEndKept = draft.until !== undefined && toDay(new Date(draft.until - 1)) === lastDay;
   const until = isEndKept ? draft.until : startOf(lastDay, 1);
-  if (start === undefined || until === undefined) return undefined;
+  if (start === undefined) return undefined;
   const kept = from !== undefined && toDay(new Date(from)) === firstDay ? from : undefined;
   return {
-    id,
     from: kept ?? (firstDay === toDay(now) ? now.getTime() : start),
     until,
-    definitions: definitions === 'all' ? 'all' : definitions.map((each) => each.id),
+    definitions: definitions === 'all' ? ('all' as const) : definitions.map((each) => each.id),
     to: to.map(({ accountId }) => (isExternal(accountId) ? addressOf(accountId) : accountId)),
   };
 }

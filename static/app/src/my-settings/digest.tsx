@@ -1,6 +1,7 @@
 import { type FormEvent, type ReactElement, useState } from 'react';
 import type { DigestView } from '../../../../src/app/contract';
 import { useAnswer, useChange, whenAccepted } from '../api';
+import { changedMembers } from '../form/changed';
 import { digestTexts as texts } from '../texts/my-settings';
 import { formatInstant } from '../ui/dates';
 import { Answered, Outcome, Refusal } from '../ui/feedback';
@@ -50,12 +51,13 @@ function Overview({ view }: { view: DigestView }): ReactElement {
 
 function DigestForm({ view, close }: { view: DigestView; close: () => void }): ReactElement {
   const [draft, setDraft] = useState(() => toDraft(view, Intl.DateTimeFormat().resolvedOptions().timeZone));
+  const [opened] = useState({ ...view.plan, timeZone: view.timeZone });
   const save = useChange('digest/save', { done: texts.saved, updates: 'digest/get' });
   const { plan, quietHours } = view;
 
   function send(event: FormEvent): void {
     event.preventDefault();
-    save.mutate(draft, whenAccepted(close));
+    save.mutate(changedMembers(opened, draft), whenAccepted(close));
   }
 
   return (

@@ -2,6 +2,7 @@ import { type FormEvent, type ReactElement, useState } from 'react';
 import type { DigestView } from '../../../../src/app/contract';
 import { useAnswer, useChange, whenAccepted } from '../api';
 import { localZone } from '../form/calendar-hours';
+import { changedMembers } from '../form/changed';
 import { quietHoursTexts as texts } from '../texts/my-settings';
 import { formatTimeOfDay } from '../ui/dates';
 import { Answered, Outcome } from '../ui/feedback';
@@ -46,6 +47,7 @@ function Overview({ view }: { view: DigestView }): ReactElement {
 function QuietHoursForm({ view, close }: { view: DigestView; close: () => void }): ReactElement {
   const { quietHours = DEFAULT_HOURS, timeZone = localZone() } = view;
   const [draft, setDraft] = useState({ ...quietHours, timeZone });
+  const [opened] = useState({ ...view.quietHours, timeZone: view.timeZone });
   const save = useChange('quiet-hours/save', { done: texts.saved, updates: 'digest/get' });
   const field = (name: keyof typeof draft) => ({
     error: refusalAt(save.data, name),
@@ -55,7 +57,7 @@ function QuietHoursForm({ view, close }: { view: DigestView; close: () => void }
 
   function send(event: FormEvent): void {
     event.preventDefault();
-    save.mutate(draft, whenAccepted(close));
+    save.mutate(changedMembers(opened, draft), whenAccepted(close));
   }
 
   return (

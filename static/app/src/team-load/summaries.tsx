@@ -45,7 +45,7 @@ function SummariesDialog({ pool: { id, version }, draft, close }: DialogProps): 
   return (
     <FormDialog title={texts.title} confirm={editorTexts.save} isSending={save.isPending} send={send} close={close}>
       <SelectField label={texts.label} hint={texts.hint} options={OPTIONS} value={chosen} onChange={choose} />
-      <Outcome change={{ ...save, mutate: send }} what={poolFormTexts.failed} />
+      <Outcome change={save} what={poolFormTexts.failed} />
     </FormDialog>
   );
 }

@@ -1,5 +1,5 @@
 import type { UseQueryResult } from '@tanstack/react-query';
-import { type ReactNode, useEffect, useRef, useSyncExternalStore } from 'react';
+import { type MouseEvent, type ReactNode, useEffect, useRef, useSyncExternalStore } from 'react';
 import type { Answer } from '../../../../src/app/contract';
 import { queries } from '../api';
 import { PauseRefusal, reasonOf } from '../retries';
@@ -23,7 +23,7 @@ type ProblemProps = {
   /** The cause of the failure, if known. */
   error?: Error | null;
   isRetrying?: boolean;
-  retry: () => void;
+  retry: (event: MouseEvent<HTMLButtonElement>) => void;
 };
 
 /**
@@ -158,17 +158,26 @@ type OutcomeProps<V> = {
     data: Answer<unknown> | undefined;
     variables: V | undefined;
     mutate: (variables: V) => void;
+    /** Repeats the last `mutate` with its callbacks. */
+    repeat?: () => void;
   };
   what: string;
   /** The inputs that display their own errors. Those errors aren't repeated here. */
   inputs?: readonly string[];
+  /** For a change that isn't its form's submission, or whose inputs are in no form. */
+  retry?: () => void;
 };
 
 /**
- * Shows why a change failed, and nothing if it succeeded. Trying again sends the same request with the same ID, so the
- * change isn't applied twice if the first request did arrive.
+ * Shows why a change failed, and nothing if it succeeded. In a form, Try again submits that form as it is now.
+ * Elsewhere, it repeats the call.
  */
-export function Outcome<V>({ change: { error, data, variables, mutate }, what, inputs = [] }: OutcomeProps<V>) {
-  if (error !== null) return <Problem what={what} error={error} retry={() => mutate(variables as V)} />;
+export function Outcome<V>({ change, what, inputs = [], retry }: OutcomeProps<V>) {
+  const { error, data, variables, mutate, repeat = () => mutate(variables as V) } = change;
+  function tryAgain({ currentTarget: { form } }: MouseEvent<HTMLButtonElement>): void {
+    if (form === null) repeat();
+    else form.requestSubmit();
+  }
+  if (error !== null) return <Problem what={what} error={error} retry={retry ? () => retry() : tryAgain} />;
   return data?.ok === false && hasFormLevelError(data, inputs) ? <Refusal reason={data.error} /> : null;
 }

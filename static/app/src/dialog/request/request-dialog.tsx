@@ -102,7 +102,7 @@ function subjectLine({ subject }: SubjectView): string | undefined {
 }
 
 /** Shows one form-level problem, from the last attempt or else from the dry run. */
-function Problems({ request: { draft, fields, running, preview, start, send } }: { request: RequestState }): ReactNode {
+function Problems({ request: { draft, fields, running, preview, start } }: { request: RequestState }): ReactNode {
   const place = useRef<HTMLDivElement>(null);
   const hasFailed = start.isError || start.data?.ok === false;
   const refusal = preview.data?.ok === false ? preview.data.error : undefined;
@@ -112,7 +112,7 @@ function Problems({ request: { draft, fields, running, preview, start, send } }:
   }, [hasProblem]);
 
   function content(): ReactNode {
-    if (hasFailed) return <Outcome change={{ ...start, mutate: send }} what={texts.failed} inputs={fields} />;
+    if (hasFailed) return <Outcome change={start} what={texts.failed} inputs={fields} />;
     if (refusal !== undefined) return <Refusal reason={refusal} />;
     // A direct request is complete without its dry run, which only adds warnings.
     if (draft.tab === 'people' || draft.definition === undefined || running !== undefined) return null;

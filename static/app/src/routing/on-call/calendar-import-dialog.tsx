@@ -73,7 +73,7 @@ export function CalendarImportDialog(props: ScheduleDialogProps): ReactElement {
         />
       ))}
       {preview.data?.ok && <ImportNotes preview={preview.data.value} times={times} />}
-      <Outcome change={preview} what={texts.readFailed} />
+      <Outcome change={preview} retry={preview.repeat} what={texts.readFailed} />
       <Outcome change={save} what={texts.failed} />
     </FormDialog>
   );

@@ -8,19 +8,19 @@ import { shiftChangesTexts as texts } from '../../texts/on-call';
 import { Outcome } from '../../ui/feedback';
 import { PlainButton } from '../../ui/plain-button';
 import styles from './on-call.module.css';
-import { type ScheduleProps, useScheduleChange } from './schedule';
+import { type ScheduleProps, useScheduleChangeOnce } from './schedule';
 
 /** Shows an open swap request that the viewer made or received. */
 export function SwapRequest({ swap, view, people, times }: ScheduleProps & { swap: SwapView }): ReactElement {
   const { id, by, to, inReturn } = swap;
-  const change = useScheduleChange('schedule/answer-swap');
+  const change = useScheduleChangeOnce('schedule/answer-swap');
   const isOwn = by === view.viewer;
   const words = isOwn ? texts.sent : texts.received;
   const button = (label: string, answer: Input<'schedule/answer-swap'>['answer']): ReactElement => (
     <PlainButton
       appearance={answer === 'accepted' ? 'primary' : 'default'}
       isBusy={change.isPending}
-      onClick={() => change.mutate({ poolId: view.poolId, id, answer, requestId: crypto.randomUUID() })}
+      onClick={() => change.mutate({ poolId: view.poolId, id, answer })}
     >
       {label}
     </PlainButton>
@@ -41,7 +41,7 @@ export function SwapRequest({ swap, view, people, times }: ScheduleProps & { swa
 }
 
 export function Overrides({ view, people, times }: ScheduleProps): ReactNode {
-  const remove = useScheduleChange('schedule/remove-override', texts.removed);
+  const remove = useScheduleChangeOnce('schedule/remove-override', texts.removed);
   if (view.overrides.length === 0) return null;
   return (
     <section>
@@ -62,7 +62,7 @@ export function Overrides({ view, people, times }: ScheduleProps): ReactNode {
                   label={label}
                   name={`${label}: ${people.nameOf(person)}, ${times.span(span)}`}
                   isDisabled={remove.isPending}
-                  press={() => remove.mutate({ poolId: view.poolId, id, requestId: crypto.randomUUID() })}
+                  press={() => remove.mutate({ poolId: view.poolId, id })}
                 />
               )}
             </li>

@@ -1,5 +1,5 @@
 import type { ScheduleView, ShiftView, TimeSpan } from '../../../../../src/app/contract';
-import { type CallName, useChange } from '../../api';
+import { type CallName, useChange, useChangeOnce } from '../../api';
 import type { PeopleNames } from '../../people/people';
 import type { Option } from '../../ui/field';
 import type { TimeFormats } from './times';
@@ -12,6 +12,11 @@ export const useScheduleChange = <C extends CallName & `schedule/${string}`>(
   call: C,
   done?: string,
 ): ReturnType<typeof useChange<C>> => useChange(call, { done, outdates: ['schedule/get'] });
+
+export const useScheduleChangeOnce = <C extends CallName & `schedule/${string}`>(
+  call: C,
+  done?: string,
+): ReturnType<typeof useChangeOnce<C>> => useChangeOnce(call, { done, outdates: ['schedule/get'] });
 
 export const accountsIn = ({ members, rotation, shifts, overrides, swaps }: ScheduleView): (string | undefined)[] => [
   ...members,

@@ -8,7 +8,7 @@ import { Outcome } from '../../ui/feedback';
 import { type Option, SelectField } from '../../ui/field';
 import { FormDialog } from '../../ui/form-dialog';
 import { refusalAt } from '../../ui/refusals';
-import { memberOptions, remainingSpan, type ScheduleDialogProps, useScheduleChange } from './schedule';
+import { memberOptions, remainingSpan, type ScheduleDialogProps, useScheduleChangeOnce } from './schedule';
 
 type Props = ScheduleDialogProps & { span: TimeSpan };
 type Draft = LocalSpan & { person: string };
@@ -22,9 +22,8 @@ const draftOf = ({ span, view, times }: Props): Draft => ({ ...times.local(remai
 export function OverrideDialog(props: Props): ReactElement {
   const { view, times, close } = props;
   const [draft, setDraft] = useState(() => ({ ...draftOf(props), person: view.mayEdit ? '' : view.viewer }));
-  const add = useScheduleChange('schedule/override', texts.overrideAdded);
-  const send = (): void =>
-    add.mutate({ ...draft, poolId: view.poolId, requestId: crypto.randomUUID() }, whenAccepted(close));
+  const add = useScheduleChangeOnce('schedule/override', texts.overrideAdded);
+  const send = (): void => add.mutate({ ...draft, poolId: view.poolId }, whenAccepted(close));
   return (
     <FormDialog
       title={view.mayEdit ? texts.overrideTitle : texts.takeTitle}
@@ -62,7 +61,7 @@ export function SwapDialog(props: Props): ReactElement {
   const { view, times, close } = props;
   const [draft, setDraft] = useState(() => draftOf(props));
   const [offer, setOffer] = useState<{ shift: number; span: LocalSpan }>();
-  const ask = useScheduleChange('schedule/request-swap', texts.swapRequested);
+  const ask = useScheduleChangeOnce('schedule/request-swap', texts.swapRequested);
   const theirs = view.shifts.filter(({ person }) => person === draft.person);
   const taken = theirs.some(({ from }) => from === offer?.shift) ? offer : undefined;
 
@@ -71,11 +70,7 @@ export function SwapDialog(props: Props): ReactElement {
     setOffer(whole && { shift, span: times.local(remainingSpan(whole, view)) });
   }
 
-  const send = (): void =>
-    ask.mutate(
-      { ...draft, inReturn: taken?.span, poolId: view.poolId, requestId: crypto.randomUUID() },
-      whenAccepted(close),
-    );
+  const send = (): void => ask.mutate({ ...draft, inReturn: taken?.span, poolId: view.poolId }, whenAccepted(close));
   return (
     <FormDialog
       title={texts.swapTitle}

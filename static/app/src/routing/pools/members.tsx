@@ -79,7 +79,7 @@ function AwayDialog({ pool: { id, members }, person, name, close }: DialogProps)
         value={day}
         onChange={(entered) => setDay(entered ?? '')}
       />
-      <Outcome change={{ ...change, mutate: send }} what={texts.awayFailed} inputs={['until']} />
+      <Outcome change={change} what={texts.awayFailed} inputs={['until']} />
     </FormDialog>
   );
 }
@@ -103,7 +103,7 @@ function RemoveDialog({ pool, draft, person, name, close }: DialogProps & { draf
       close={close}
     >
       <p>{texts.removeHint}</p>
-      <Outcome change={{ ...save, mutate: send }} what={texts.removeFailed} />
+      <Outcome change={save} what={texts.removeFailed} />
     </FormDialog>
   );
 }

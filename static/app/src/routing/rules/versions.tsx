@@ -69,7 +69,7 @@ function VersionTable({ space, latest, hasDraft, restore, rows }: Props & Rows):
           },
         ]}
       />
-      <Outcome change={{ ...read, mutate: open }} what={texts.failed} />
+      <Outcome change={read} what={texts.failed} />
     </>
   );
 }

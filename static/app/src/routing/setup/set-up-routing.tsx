@@ -56,7 +56,11 @@ export function SetUpRouting({ view, pools, chooser }: Props): ReactElement {
     ...form.people.map(({ id }) => id),
     ...(form.onCall?.people ?? []),
   ]);
-  const publish = useMutation({ mutationFn: send, onSuccess: showAnswer });
+  const publish = useMutation({
+    mutationFn: send,
+    onSuccess: showAnswer,
+    onError: () => void outdate(['routing/get', 'routing/spaces', 'pools/list']),
+  });
   const { data, variables, isPending } = publish;
   const refusedFaults = data?.ok === false ? data.faults : undefined;
   const faults = inForm((isSame(variables?.setup, setup) && refusedFaults) || test.faults);
@@ -78,7 +82,7 @@ export function SetUpRouting({ view, pools, chooser }: Props): ReactElement {
     setForm(isOn ? withOnCall(form, vocabulary.values.priority ?? []) : withoutOnCall(form));
   }
 
-  const publishing = (isShadow?: true) => ({
+  const publishing = (isShadow?: boolean) => ({
     shouldFitContainer: true,
     isLoading: isPending && variables.isShadow === isShadow,
     onClick: unlessNumberRefused(() => isPending || publish.mutate({ space, setup, isShadow })),
@@ -118,7 +122,7 @@ export function SetUpRouting({ view, pools, chooser }: Props): ReactElement {
             </Button>
           </footer>
           {refusedFaults?.every(({ field }) => field !== 'rules') ? null : (
-            <Outcome change={publish} what={texts.failed} />
+            <Outcome change={publish} retry={publishing(variables?.isShadow).onClick} what={texts.failed} />
           )}
         </Section>
       </div>

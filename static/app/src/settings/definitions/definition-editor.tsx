@@ -158,7 +158,7 @@ export function DefinitionEditor({ saved, initial, blanks = [], isImport, back, 
       afterSave={base.close}
       discard={() => (saved?.reopen ?? base.close)?.()}
     >
-      <Outcome change={{ ...check, mutate: runCheck }} what={texts.notChecked} />
+      <Outcome change={check} retry={runCheck} what={texts.notChecked} />
       <FaultList faults={faults} showsPaths={isJson} goTo={goTo} />
       <FieldWarnings warnings={warnings} />
       {open.length === 0 ? null : (

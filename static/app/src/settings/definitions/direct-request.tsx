@@ -3,6 +3,7 @@ import { type ReactElement, useState } from 'react';
 import type { DirectView } from '../../../../../src/app/contract';
 import { MAX_DETAILS } from '../../../../../src/base/shared/fields';
 import { useAnswer, useChange, whenAccepted } from '../../api';
+import { changedMembers } from '../../form/changed';
 import { fieldOptions, useFields } from '../../form/choice-fields';
 import { TextsField } from '../../form/fields';
 import { type FormPart, member, remainingFaults } from '../../form/part';
@@ -66,11 +67,16 @@ function FieldNames({ details, watched }: Fields): ReactElement {
 
 function EditFields({ saved, close }: { saved: Fields; close: () => void }): ReactElement {
   const [value, onChange] = useState(saved);
+  const [opened] = useState(saved);
   const { list, failure } = useFields();
   const save = useChange('direct/save', { done: texts.saved, updates: 'direct/get' });
-  const faults = remainingFaults((save.data?.ok === false && save.data.faults) || [], save.variables, value);
+  const faults = remainingFaults(
+    (save.data?.ok === false && save.data.faults) || [],
+    { ...opened, ...save.variables },
+    value,
+  );
   const part: FormPart<Fields> = { path: '', value, onChange, faults, people: usePeople([]) };
-  const send = (): void => save.mutate(value, whenAccepted(close));
+  const send = (): void => save.mutate(changedMembers(opened, value), whenAccepted(close));
   return (
     <FormDialog
       title={texts.title}
@@ -95,7 +101,7 @@ function EditFields({ saved, close }: { saved: Fields; close: () => void }): Rea
         placeholder={texts.placeholder}
         options={fieldOptions(list, 'watch', value.watched).filter((each) => isOptionalPart(each.value))}
       />
-      <Outcome change={{ ...save, mutate: send }} what={texts.notSaved} inputs={['details', 'watched']} />
+      <Outcome change={save} what={texts.notSaved} inputs={['details', 'watched']} />
     </FormDialog>
   );
 }

@@ -3,7 +3,7 @@ import ExternalIcon from '@atlaskit/icon/core/link-external';
 import { useQuery } from '@tanstack/react-query';
 import { type ReactElement, useState } from 'react';
 import type { TrialView } from '../../../../../src/app/contract';
-import { openTab, query, useAnswer, useChange, whenAccepted } from '../../api';
+import { openTab, query, useAnswer, useChangeOnce, whenAccepted } from '../../api';
 import { idleMs } from '../../polling/idle';
 import { polled, RARELY_RELOADED } from '../../polling/polled';
 import { setupTexts } from '../../texts/get-started';
@@ -29,12 +29,12 @@ const POLLED = polled<unknown>(() => (idleMs() < FAST_POLLS_FOR_MS ? 2_000 : 30_
 export function Trial({ setup, close }: StepProps): ReactElement {
   const { trial } = setup;
   const unfinished = trial.state === 'none' ? undefined : trial.unfinished;
-  const start = useChange('trial/start', { updates: 'trial/get' });
+  const start = useChangeOnce('trial/start', { updates: 'trial/get' });
   useQuery({ ...query('trial/get'), ...POLLED, enabled: unfinished !== undefined });
   const { data } = useAnswer('trial/suggest');
   const suggestion = data?.ok ? data.value : undefined;
   const [typed, setTyped] = useState<string>();
-  const send = (to: string): void => start.mutate({ key: to, requestId: crypto.randomUUID() }, whenAccepted(close));
+  const send = (to: string): void => start.mutate({ key: to }, whenAccepted(close));
 
   if (unfinished?.problems.length === 0) {
     return (

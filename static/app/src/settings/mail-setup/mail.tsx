@@ -2,6 +2,7 @@ import Button from '@atlaskit/button/new';
 import { type ReactElement, useState } from 'react';
 import type { MailProvider, MailView } from '../../../../../src/app/contract';
 import { useAnswer, useChange, whenAccepted } from '../../api';
+import { changedMembers } from '../../form/changed';
 import { mailTexts as texts } from '../../texts/mail';
 import { Answered, Outcome } from '../../ui/feedback';
 import { SelectField } from '../../ui/field';
@@ -53,14 +54,17 @@ function Service({ mail }: { mail: MailView }): ReactElement {
 function MailForm({ mail, close }: { mail: MailView; close: () => void }): ReactElement {
   const save = useChange('mail/save', { done: texts.saved, updates: 'mail/get' });
   const [provider, setProvider] = useState(mail.configured ? mail.provider : 'postmark');
+  const [opened] = useState(mail.configured ? mail : undefined);
+
+  function send(textOf: (name: string) => string): void {
+    const apiKey = textOf('apiKey');
+    const changed = changedMembers(opened, { provider, from: textOf('from') });
+    // A new key belongs to the service that the form shows.
+    save.mutate(apiKey === '' ? { ...changed, apiKey } : { ...changed, provider, apiKey }, whenAccepted(close));
+  }
+
   return (
-    <TextForm
-      label={texts.title}
-      submit={texts.save}
-      isSending={save.isPending}
-      send={(textOf) => save.mutate({ provider, apiKey: textOf('apiKey'), from: textOf('from') }, whenAccepted(close))}
-      cancel={close}
-    >
+    <TextForm label={texts.title} submit={texts.save} isSending={save.isPending} send={send} cancel={close}>
       <div className={styles.columns}>
         <SelectField
           label={texts.service}

@@ -110,7 +110,7 @@ export function AbsenceDialog({ person, initial, close }: DialogProps): ReactEle
 
   function send(): void {
     setSent(true);
-    const input = toInput(draft, new Date());
+    const input = toInput(draft, new Date(), initial);
     if (input === undefined || missing.to !== undefined) return;
     save.mutate({ ...input, accountId: person.accountId }, whenAccepted(close));
   }

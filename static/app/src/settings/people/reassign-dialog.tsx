@@ -1,6 +1,6 @@
 import { type ReactElement, useState } from 'react';
 import type { AccountView, ApprovalPlaceView } from '../../../../../src/app/contract';
-import { useChange, whenAccepted } from '../../api';
+import { useChangeOnce, whenAccepted } from '../../api';
 import { SecondStepWarning } from '../../approval/second-step';
 import { firstNameOf } from '../../people/account';
 import { PersonPicker } from '../../people/people-picker';
@@ -24,21 +24,18 @@ export function ReassignDialog({ person, place, close }: Props): ReactElement {
   const [successor, setSuccessor] = useState<ShownPerson>();
   const [reason, setReason] = useState(person.status === 'deactivated' ? texts.deactivated : '');
   const [wasSent, setSent] = useState(false);
-  // Choosing someone else creates a new request ID. Resending the same choice reuses it.
-  const [requestId, setRequestId] = useState(() => crypto.randomUUID());
-  const change = useChange('person/reassign', { done: texts.done(successor?.name ?? ''), outdates: PERSON_READS });
+  const change = useChangeOnce('person/reassign', { done: texts.done(successor?.name ?? ''), outdates: PERSON_READS });
   const isConfirming = refusalAt(change.data, 'asksFirst') !== undefined;
 
   function choose(chosen: ShownPerson | undefined): void {
     setSuccessor(chosen);
-    setRequestId(crypto.randomUUID());
     change.reset();
   }
 
   function send(): void {
     setSent(true);
     if (successor === undefined || reason.trim() === '') return;
-    const input = { approvalId, step, from: person.accountId, to: successor.accountId, reason, requestId };
+    const input = { approvalId, step, from: person.accountId, to: successor.accountId, reason };
     change.mutate({ ...input, asksFirst: !isConfirming }, whenAccepted(close));
   }
 

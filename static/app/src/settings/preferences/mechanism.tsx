@@ -4,6 +4,7 @@ import { useQuery } from '@tanstack/react-query';
 import { type ReactElement, type ReactNode, useState } from 'react';
 import type { MechanismPolicy, SlackView, Mechanism as Way } from '../../../../../src/app/contract';
 import { query, useChange, whenAccepted } from '../../api';
+import { changedMembers } from '../../form/changed';
 import { mechanismTexts } from '../../texts/mechanism';
 import { Answered, Outcome } from '../../ui/feedback';
 import { FormDialog } from '../../ui/form-dialog';
@@ -49,11 +50,12 @@ export function Mechanism(): ReactElement {
 function PolicyDialog({ saved, close }: { saved: MechanismPolicy; close: () => void }): ReactElement {
   const save = useChange('mechanism/save', SAVE_OPTIONS);
   const [{ usual, allowed }, setDraft] = useState(saved);
+  const [opened] = useState(saved);
   const others = MECHANISMS.filter((each) => each !== usual);
   const toggle = (way: Way): void =>
     setDraft({ usual, allowed: allowed.includes(way) ? allowed.filter((each) => each !== way) : [...allowed, way] });
 
-  const send = (): void => save.mutate({ usual, allowed }, whenAccepted(close));
+  const send = (): void => save.mutate(changedMembers(opened, { usual, allowed }), whenAccepted(close));
 
   return (
     <FormDialog title={texts.title} confirm={texts.save} isSending={save.isPending} send={send} close={close}>
@@ -86,7 +88,7 @@ export function SwitchedToSlack({ slack }: { slack: SlackView }): ReactNode {
   if (!data?.ok || !data.value.isJustSwitched) return null;
   const isDown = services?.ok && services.value.some(({ service, state }) => service === 'slack' && state === 'down');
   if (isDown || slack.connections.some(({ state }) => state !== 'healthy')) return null;
-  const choose = (usual: Way): void => save.mutate({ usual, allowed: data.value.allowed });
+  const choose = (usual: Way): void => save.mutate({ usual });
   return (
     <SectionMessage title={switched.title}>
       <p>{switched.text}</p>

@@ -43,7 +43,7 @@ export const SiteCheck = ({ check: { results, run, isRunning }, report }: Props)
     {(view) => (
       <div className={styles.page}>
         <Outcome change={run} what={texts.notRun} />
-        <Outcome change={{ ...report.request, mutate: report.copy }} what={texts.report.notCreated} />
+        <Outcome change={report.request} what={texts.report.notCreated} />
         {report.uncopied && <CopyField label={texts.report.label} value={report.uncopied} isMultiline />}
         <div className={styles.columns}>
           <section aria-label={texts.title}>

@@ -54,7 +54,7 @@ export function CreateDialog({ done, close }: { done: (token: NewToken) => void;
         value={days}
         onChange={setDays}
       />
-      <Outcome change={{ ...add, mutate: send }} what={texts.create.failed} inputs={['name', 'scopes']} />
+      <Outcome change={add} what={texts.create.failed} inputs={['name', 'scopes']} />
     </FormDialog>
   );
 }
@@ -81,7 +81,7 @@ export function RevokeDialog({ token: { id, name, expiresAt }, now, done, close 
       close={close}
     >
       <p>{expiresAt !== undefined && expiresAt <= now ? texts.revoke.expired : texts.revoke.warning}</p>
-      <Outcome change={{ ...remove, mutate: send }} what={texts.revoke.failed} />
+      <Outcome change={remove} what={texts.revoke.failed} />
     </FormDialog>
   );
 }

@@ -56,6 +56,7 @@ export function DeleteWebhook({
       await outdate(['webhooks/list']);
       deleted();
     },
+    onError: () => void outdate(['webhooks/list']),
   });
   return (
     <FormDialog

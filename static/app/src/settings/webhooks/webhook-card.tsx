@@ -90,7 +90,7 @@ export function WebhookCard({ webhook, groups, secret, showSecret, deleted }: Pr
       </div>
       <Facts webhook={webhook} state={state} />
       <Outcome change={test} what={texts.testFailed} />
-      <Outcome change={allow} what={texts.changeFailed} />
+      <Outcome change={allow} retry={() => allow.mutate(webhook, whenAccepted(sendTest))} what={texts.changeFailed} />
       <Outcome change={pause} what={texts.changeFailed} />
       {secret === undefined ? null : <Secret name={name} secret={secret} hide={hideSecret} />}
       {dialog === 'edit' ? <WebhookDialog webhook={webhook} groups={groups} close={close} /> : null}

@@ -3,6 +3,7 @@ import { useMutation } from '@tanstack/react-query';
 import { type ReactElement, useRef, useState } from 'react';
 import type { Answer, EventGroup, WebhookDraft } from '../../../../../src/app/contract';
 import { ask, outdate } from '../../api';
+import { changedMembers } from '../../form/changed';
 import { webhooksTexts } from '../../texts/webhooks';
 import { Outcome } from '../../ui/feedback';
 import { FormDialog } from '../../ui/form-dialog';
@@ -26,13 +27,11 @@ export function WebhookDialog({ webhook, groups, created, close }: Props): React
   const [draft, setDraft] = useState<WebhookDraft>(
     () => webhook ?? { id: `hook-${crypto.randomUUID()}`, name: '', url: '', events: [] },
   );
+  const [opened] = useState(webhook);
   const top = useRef<HTMLDivElement>(null);
   const save = useMutation({
-    async mutationFn(input: WebhookDraft): Promise<Answer<SaveResult>> {
-      const checked = await ask('webhooks/check', input);
-      const allowed = checked.ok ? await allowHost(input) : checked;
-      return allowed.ok ? ask(webhook ? 'webhooks/update' : 'webhooks/create', input) : allowed;
-    },
+    mutationFn: (input: WebhookDraft) => (opened ? update(opened, input) : create(input)),
+    onError: () => void outdate(['webhooks/list']),
     async onSuccess(answer) {
       await outdate(['webhooks/list']);
       if (!answer.ok) return;
@@ -93,6 +92,25 @@ export function WebhookDialog({ webhook, groups, created, close }: Props): React
       </fieldset>
     </FormDialog>
   );
+}
+
+async function create(draft: WebhookDraft): Promise<Answer<SaveResult>> {
+  const allowed = await checkAndAllow(draft);
+  return allowed.ok ? ask('webhooks/create', draft) : allowed;
+}
+
+/** The host to allow is that of the URL which will be stored. That may be one that a colleague has saved meanwhile. */
+async function update(opened: WebhookDraft, { id, name, url, events }: WebhookDraft): Promise<Answer<SaveResult>> {
+  const changed = changedMembers(opened, { name, url, events });
+  const listed = await ask('webhooks/list');
+  const present = listed.ok ? listed.value.webhooks.find((each) => each.id === id) : undefined;
+  const allowed = await checkAndAllow({ ...(present ?? opened), ...changed });
+  return allowed.ok ? ask('webhooks/update', { id, ...changed }) : allowed;
+}
+
+async function checkAndAllow(draft: WebhookDraft): Promise<Answer<null>> {
+  const checked = await ask('webhooks/check', draft);
+  return checked.ok ? allowHost(draft) : checked;
 }
 
 type EventsProps = { group: EventGroup; chosen: readonly string[]; choose: (events: readonly string[]) => void };

@@ -3,7 +3,7 @@ import { useQueries, useQuery } from '@tanstack/react-query';
 import { type ReactElement, useState } from 'react';
 import type { AccountView, PlaceKind, ReplaceablePlace } from '../../../../../../src/app/contract';
 import { DEACTIVATED_REASON, REPLACEMENT_LIMITS } from '../../../../../../src/base/shared/replacement-limits';
-import { type Input, queries, query, useChange, whenAccepted } from '../../../api';
+import { type Input, queries, query, useChangeOnce, whenAccepted } from '../../../api';
 import { firstNameOf, fullNameOf } from '../../../people/account';
 import { PersonPicker } from '../../../people/people-picker';
 import type { ShownPerson } from '../../../people/person';
@@ -133,13 +133,10 @@ export function ReplaceDialog({ person, close }: Props): ReactElement {
 }
 
 function useStart(onStarted: () => void) {
-  const start = useChange('replacement/start');
+  const start = useChangeOnce('replacement/start', { outdates: ['replacement/status'] });
   function begin(input: Omit<Input<'replacement/start'>, 'requestId'>): void {
-    // Repeating a request that got no answer must not start a second replacement.
-    const unanswered = start.isError ? start.variables : undefined;
-    const isRepeat = JSON.stringify({ ...input, requestId: unanswered?.requestId }) === JSON.stringify(unanswered);
     start.mutate(
-      unanswered && isRepeat ? unanswered : { ...input, requestId: crypto.randomUUID() },
+      input,
       whenAccepted((value) => {
         queries.setQueryData(query('replacement/status', { person: input.person }).queryKey, { ok: true, value });
         onStarted();
