@@ -4,11 +4,12 @@ openapi: 3.1.0
 info:
   title: Baton
   version: "1"
-  description: Approvals and assignments for Jira and Confluence. Answers may gain members and values; requests with
+  description: "Approvals and assignments for Jira and Confluence. Answers may gain members and values; requests with
     unknown members are refused. Answers name people by Atlassian account ID. Requests may also name them by email
-    address or Slack ID. Every answer has a `correlation-id` header, which names the request in Baton’s history and
-    logs. It also has `Baton-Tenant`, the site’s cloud ID, and `Baton-Environment`. A request may send these two, and
-    gets `wrong-tenant` if one differs.
+    address, or by the Slack ID of a person who can act from Slack. If a Slack ID is ambiguous, put the workspace first:
+    `T0123456789:U0123456789`. Send the account ID for a deactivated person, or if Jira hides the address. Every answer
+    has a `correlation-id` header, which names the request in Baton’s history and logs. It also has `Baton-Tenant`, the
+    site’s cloud ID, and `Baton-Environment`. A request may send these two, and gets `wrong-tenant` if one differs."
   license: { name: Apache 2.0, identifier: Apache-2.0 }
 servers:
   - url: https://baton.invalid
@@ -92,7 +93,8 @@ paths:
       summary: List the approvals of one work item or page, or across all of them
       description: With `workItem` or `page`, it returns all approvals of that subject, newest first, and takes no other
         parameter. Without them, it also needs the scope `approvals:list`, and returns at most 25 at a time, a few
-        seconds behind. Follow `cursor` with the same filters until it is missing, even after an empty page.
+        seconds behind. Follow `cursor` with the same filters until it is missing, even after an empty page. Each row
+        costs REST points, so use webhooks to follow changes.
       security:
         - token: [ approvals:read ]
         - token: [ approvals:read, approvals:list ]
@@ -150,7 +152,8 @@ paths:
         - name: since
           in: query
           required: false
-          description: Only approvals that started, or if closed that closed, at this time or later.
+          description: Only approvals that started, or if closed that closed, at this time or later. Write the `+` of a time zone
+            as `%2B`.
           schema: { type: string, format: date-time }
         - name: before
           in: query
@@ -859,14 +862,15 @@ components:
     token:
       type: http
       scheme: bearer
-      description: Each call names the scope that it needs.
+      description: Each call names the scope that it needs. An "Unnamed token" has only `approvals:read` and
+        `approvals:write`, and never expires. Health says if it also sees restricted work items and pages.
   parameters:
     IdempotencyKey:
       name: Idempotency-Key
       in: header
       required: true
       description: Your own ID for this write. For 7 days, the same token and key get the first answer again, unless that was
-        an error.
+        an error. A different request with that key gets `key-reused`.
       schema: { type: string, pattern: "^[ -~]{1,200}$" }
   headers:
     CorrelationId:

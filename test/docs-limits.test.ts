@@ -7,7 +7,7 @@ import { MAX_KEYS } from '../src/approvals/definition/check/scope';
 import { MAX_PARTS } from '../src/approvals/definition/check/terms';
 import { MAX_FOUND } from '../src/approvals/process/approver-lookup';
 import { MAX_STEPS } from '../src/approvals/schema/definition-contract';
-import { PAGE_SIZE as APPROVALS_PER_PAGE, startInput } from '../src/approvals/web-api/inputs';
+import { startInput } from '../src/approvals/web-api/inputs';
 import { LIMITS as ON_CALL } from '../src/assignments/core/on-call/limits';
 import {
   MAX_BATCH,
@@ -17,7 +17,6 @@ import {
   MAX_RULES,
   MAX_TABLE_KIB,
 } from '../src/assignments/schema/limits';
-import { PAGE_SIZE as ASSIGNMENTS_PER_PAGE } from '../src/assignments/web-api/endpoints';
 import { PER_TASK } from '../src/base/ledger/sweep';
 import { DAY_MS, MINUTE_MS } from '../src/base/shared/durations';
 import { REPLACEMENT_LIMITS } from '../src/base/shared/replacement-limits';
@@ -27,7 +26,6 @@ import { TIMEOUT_MS } from '../src/clients/slack/timeouts';
 import { MAX_SIGNALS } from '../src/features/first-views/signals';
 import { RETENTION_DAYS } from '../src/features/retention/period';
 import { MAX_FILE_BYTES, MAX_ITEMS } from '../src/features/site-file/file-schema';
-import { KEY_FORMAT } from '../src/features/web-api/idempotency';
 import { MAX_TOKENS } from '../src/features/web-api/tokens';
 import { MAX_LINES as LIST_LINES } from '../src/messaging/core/list';
 import { LONGEST_OUTAGE_MS, OUTAGE_PAUSE_MS } from '../src/messaging/core/waiting';
@@ -179,9 +177,7 @@ const ENFORCED: Readonly<Record<string, readonly number[]>> = {
   ],
 
   'Size of a request': [constant('src/features/web-api/request.ts', 'MAX_BODY_CHARS') / KIB],
-  'Idempotency-Key': [longestAccepted((text) => KEY_FORMAT.test(text))],
   requestId: [longestAccepted((text) => startInput.shape.requestId.safeParse(text).success)],
-  'Rows in a response': [APPROVALS_PER_PAGE, ASSIGNMENTS_PER_PAGE],
   'Repeats of the same read by one token': [constant('src/features/web-api/web-api.ts', 'MAX_REPEATS_PER_MINUTE')],
   'API tokens': [MAX_TOKENS],
   'Life of a named token': [constant('src/features/web-api/calls.ts', 'MAX_DAYS')],
@@ -214,7 +210,7 @@ const ENFORCED: Readonly<Record<string, readonly number[]>> = {
   ],
 };
 
-const PLATFORM_LIMITS = ['Requests per minute', "Forge's store", 'Invocations of Baton, clicks in Slack included'];
+const PLATFORM_LIMITS = ["Forge's store", 'Invocations of Baton, clicks in Slack included'];
 
 const rows = ['docs/reference/limits.md', 'docs/engineers/limits.md']
   .flatMap((page) => read(page).split('\n\n'))

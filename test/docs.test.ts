@@ -8,7 +8,7 @@ import { appManifest, SCOPES } from '../src/features/slack-setup/app-manifest';
 import { MAX_CONNECTIONS } from '../src/messaging/workspaces/model';
 
 const read = (page: string) => readFileSync(page, 'utf8');
-const slack = read('docs/reference/messages.md');
+const [, slack = ''] = read('docs/guides/set-up.md').split('### In Slack');
 
 it('explains exactly the Slack scopes that Baton requests', () => {
   const rows = [...slack.matchAll(/^\| `([a-z.]+:[\w:.]+|commands)` \|/gm)];

@@ -60,7 +60,7 @@ export const approvalEndpoints = {
     method: 'GET',
     path: '/v1/approvals',
     summary: 'List the approvals of one work item or page, or across all of them',
-    description: `With \`workItem\` or \`page\`, it returns all approvals of that subject, newest first, and takes no other parameter. Without them, it also needs the scope \`approvals:list\`, and returns at most ${PAGE_SIZE} at a time, a few seconds behind. Follow \`cursor\` with the same filters until it is missing, even after an empty page.`,
+    description: `With \`workItem\` or \`page\`, it returns all approvals of that subject, newest first, and takes no other parameter. Without them, it also needs the scope \`approvals:list\`, and returns at most ${PAGE_SIZE} at a time, a few seconds behind. Follow \`cursor\` with the same filters until it is missing, even after an empty page. Each row costs REST points, so use webhooks to follow changes.`,
     scope: 'approvals:read',
     optionalScopes: ['approvals:list', 'approvals:comments'],
     input: z.strictObject({

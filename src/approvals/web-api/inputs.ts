@@ -130,7 +130,7 @@ export const filterInput = z.strictObject({
   ),
   since: withDescription(
     z.optional(moment),
-    'Only approvals that started, or if closed that closed, at this time or later.',
+    'Only approvals that started, or if closed that closed, at this time or later. Write the `+` of a time zone as `%2B`.',
   ),
   before: withDescription(
     z.optional(moment),

@@ -134,7 +134,7 @@ export const openApiDocument = {
     title: 'Baton',
     version: '1',
     description:
-      'Approvals and assignments for Jira and Confluence. Answers may gain members and values; requests with unknown members are refused. Answers name people by Atlassian account ID. Requests may also name them by email address or Slack ID. Every answer has a `correlation-id` header, which names the request in Baton’s history and logs. It also has `Baton-Tenant`, the site’s cloud ID, and `Baton-Environment`. A request may send these two, and gets `wrong-tenant` if one differs.',
+      'Approvals and assignments for Jira and Confluence. Answers may gain members and values; requests with unknown members are refused. Answers name people by Atlassian account ID. Requests may also name them by email address, or by the Slack ID of a person who can act from Slack. If a Slack ID is ambiguous, put the workspace first: `T0123456789:U0123456789`. Send the account ID for a deactivated person, or if Jira hides the address. Every answer has a `correlation-id` header, which names the request in Baton’s history and logs. It also has `Baton-Tenant`, the site’s cloud ID, and `Baton-Environment`. A request may send these two, and gets `wrong-tenant` if one differs.',
     license: { name: 'Apache 2.0', identifier: 'Apache-2.0' },
   },
   servers: [{ url: 'https://baton.invalid', description: 'The address in Baton’s settings, under API and webhooks.' }],
@@ -165,12 +165,12 @@ export const openApiDocument = {
   },
   components: {
     securitySchemes: {
-      token: { type: 'http', scheme: 'bearer', description: 'Each call names the scope that it needs.' },
+      token: { type: 'http', scheme: 'bearer', description: 'Each call names the scope that it needs. An "Unnamed token" has only `approvals:read` and `approvals:write`, and never expires. Health says if it also sees restricted work items and pages.' },
     },
     parameters: {
       IdempotencyKey: header(
         KEY_HEADER,
-        'Your own ID for this write. For 7 days, the same token and key get the first answer again, unless that was an error.',
+        'Your own ID for this write. For 7 days, the same token and key get the first answer again, unless that was an error. A different request with that key gets `key-reused`.',
         KEY_FORMAT.source,
       ),
     },
