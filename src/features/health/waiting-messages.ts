@@ -1,6 +1,7 @@
 import { queryPages } from '../../base/ledger/paging';
 import type { Instant } from '../../base/shared/brand';
 import type { Notification } from '../../messaging/core/model';
+import { awaitedServiceOf } from '../../messaging/core/waiting';
 import type { Services } from '../module';
 import type { ProductHealth } from './contract';
 
@@ -10,8 +11,9 @@ type WaitingMessage = { readonly kind: 'message'; readonly product: ProductHealt
 
 /** The messages that wait for a product. It needn't be their subject's: Jira also knows the readers of a page. */
 export const waitingMessagesIn = (rows: readonly Notification[]): readonly WaitingMessage[] =>
-  rows.flatMap(({ kind, waitsFor, waitingSince: since }) => {
-    const product = PRODUCTS.find((each) => waitsFor === `waits-for-${each}`);
+  rows.flatMap((row) => {
+    const { kind, waitingSince: since } = row;
+    const product = PRODUCTS.find((each) => each === awaitedServiceOf(row));
     // History doesn't list properties, and the lines of a list have rows of their own.
     const isCounted = kind !== 'state-property' && kind !== 'list';
     return isCounted && product !== undefined && since !== undefined ? [{ kind: 'message', product, since }] : [];

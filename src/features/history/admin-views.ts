@@ -2,6 +2,7 @@ import { asDirect } from '../../clients/slack/remedies';
 import { channelRequestKey } from '../../messaging/core/keys';
 import { NOT_ASKED, type Notification, type SlackMessage, type Transcript } from '../../messaging/core/model';
 import type { ReplayObstacle } from '../../messaging/core/replay';
+import { awaitedServiceOf } from '../../messaging/core/waiting';
 import type { EngineHistory } from '../../messaging/delivery/describe';
 import { type NotificationStore, notificationKey } from '../../messaging/delivery/store';
 import { HIDDEN_SUBJECT, type ViewerNames } from '../../site/subjects/access/viewer-names';
@@ -158,11 +159,6 @@ async function loadAskingChannels(
   const channelByPost = new Map(posts.map(({ key, slack }) => [key, slack?.channel?.name]));
   return new Map(asked.map((row) => [row.key, channelByPost.get(postKeyOf(row))]));
 }
-
-const awaitedServiceOf = ({ waitsFor, waitingSince }: Notification): NotificationRow['waitsFor'] =>
-  waitingSince === undefined
-    ? undefined
-    : (['jira', 'confluence', 'store'] as const).find((service) => waitsFor === `waits-for-${service}`);
 
 const hasServiceMessage = ({ explanation, slackExplanation }: Notification): boolean =>
   (explanation ?? slackExplanation) !== undefined;

@@ -17,9 +17,9 @@ export type NotificationView = {
   isBypassed?: boolean;
   /** A mention in a comment on the page took the place of the email. */
   isMention?: boolean;
-  /** An admin has marked the failure as handled. */
   /** The email copy of a message that has reached its reader in Slack. */
   isCopy?: boolean;
+  /** An admin has marked the failure as handled. */
   isDismissed?: boolean;
   /** The marker that still shows the subject as "approved" because of this failure. */
   wrongMark?: string;

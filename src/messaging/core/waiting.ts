@@ -15,6 +15,10 @@ export type OutageVerdict =
 /** `respondBy` is when the reader's time ends. */
 export type Urgency = { readonly isUrgent?: boolean; readonly respondBy?: Instant };
 
+type Waiting = { readonly waitsFor?: string; readonly waitingSince?: Instant };
+
+const SERVICES = ['jira', 'confluence', 'store'] as const;
+
 export const LONGEST_OUTAGE_MS = 3 * DAY_MS;
 export const OUTAGE_PAUSE_MS = { urgent: 2 * MINUTE_MS, ordinary: 15 * MINUTE_MS };
 
@@ -37,8 +41,11 @@ export function judgeOutage(
   return { type: 'later', dueAt, failed: false, waitsFor: `${WAITS_FOR}${service}` };
 }
 
-export const waitsForService = ({ waitsFor }: { readonly waitsFor?: string }): boolean =>
-  waitsFor?.startsWith(WAITS_FOR) === true;
+export const waitsForService = ({ waitsFor }: Waiting): boolean => waitsFor?.startsWith(WAITS_FOR) === true;
+
+/** The service that this message is waiting for, if any. */
+export const awaitedServiceOf = ({ waitsFor, waitingSince }: Waiting): UnavailableError['service'] | undefined =>
+  waitingSince === undefined ? undefined : SERVICES.find((service) => waitsFor === `${WAITS_FOR}${service}`);
 
 /** Whether this reason says that an outage outlasted the wait. */
 export const hasWaitedInVain = (reason: string): boolean => reason.startsWith(NO_ANSWER_FROM);
