@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Approval, ExcludedPerson } from '../../../src/approvals/core/model';
+import type { Approval, Approver, ExcludedPerson } from '../../../src/approvals/core/model';
 import { type ApprovalContext, toApprovalView } from '../../../src/approvals/views/approval-view';
 import { toDefinitionSummary } from '../../../src/approvals/views/definition-view';
 import type { DeliveryPreview } from '../../../src/approvals/views/delivery-preview';
@@ -121,6 +121,35 @@ describe('a step', () => {
     const [first] = viewOf(approvalOf({ steps: [userStep([BEN, CLEO, DEV], { type: 'number', pass: 2 })] })).steps;
 
     expect(first).toMatchObject({ asks: '3 people', quorum: '2 of 3 must approve', approved: 0, needed: 2 });
+  });
+
+  it.each<[string, Partial<Terms>, Partial<Approver>, true | undefined]>([
+    ['one of them must approve', {}, {}, true],
+    ['two of them must approve', { steps: [userStep([BEN, CLEO], { type: 'number', pass: 2 })] }, {}, undefined],
+    [
+      'a named person must approve',
+      { steps: [userStep([BEN, CLEO], { type: 'named', people: [BEN] })] },
+      {},
+      undefined,
+    ],
+    ['one of them has edited', {}, { isEditor: true }, undefined],
+    ['the approval was cancelled', { cancelled: 'by-requester' }, {}, undefined],
+  ])('says whether any one approver is enough if %s', (_, about, cleo, expected) => {
+    const approval = approvalOf({ steps: [userStep([BEN, CLEO], ANY)], ...about });
+    const steps = approval.steps.map((each) => ({
+      ...each,
+      approvers: each.approvers.map((seat) => (seat.id === CLEO ? { ...seat, ...cleo } : seat)),
+    }));
+
+    expect(viewOf({ ...approval, steps }).steps[0]?.needsAnyOne).toBe(expected);
+  });
+
+  it('doesn’t say that any one approver is enough while only an added person is missing', () => {
+    const approval = approvalAfter([userStep([BEN, CLEO], ANY)], addition(DEV, { id: BEN }), decision(BEN));
+
+    const [first] = viewOf(approval).steps;
+
+    expect([first?.state, first?.needsAnyOne]).toEqual(['open', undefined]);
   });
 
   it('says what to do when it is stuck', () => {

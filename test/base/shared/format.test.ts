@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { formatDuration, list, plural } from '../../../src/base/shared/format';
+import { formatDuration, list, plural, shortListParts } from '../../../src/base/shared/format';
 
 it.each([
   [1, '1 second'],
@@ -31,4 +31,11 @@ it.each([
   [['A', 'B', 'C'], { serialComma: false }, 'A, B and C'],
 ] as const)('joins %j with the options %j as "%s"', (items, style, text) => {
   expect(list(items, style)).toBe(text);
+});
+
+it.each([
+  ['ABCD', 'A, B, C, and D'],
+  ['ABCDE', 'A, B, C, and 2 others'],
+])('shortens the names %s to "%s"', (names, text) => {
+  expect(shortListParts([...names]).join('')).toBe(text);
 });

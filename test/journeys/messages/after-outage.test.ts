@@ -110,7 +110,7 @@ it.each([
   await story.start('Launch');
   const key = (await story.history('fallen-back'))[0]?.key ?? '';
   const detail = async () => accepted(await story.admin('notifications/get', { key }));
-  expect([(await detail()).canSendToSlack, await send(key)]).toEqual([false, 0]);
+  expect([(await detail()).canSendToSlack, await offered(), await send(key)]).toEqual([false, [], 0]);
 
   story.sandbox.slack.changeMember(TEAM, PEOPLE.ben.slack, after);
   await story.hours(1);

@@ -7,7 +7,7 @@ import { messageOf } from '../../../../src/approvals/notify/texts';
 import { NEVER } from '../../../../src/base/time/instant';
 import { ADA, BEN, definition, RITA, userStep } from '../../../support/builders';
 import { DIRECT_DEFINITION } from '../../../support/direct-requests';
-import { inFull, startedApproval } from '../../../support/running-approvals';
+import { closedApproval, inFull, startedApproval } from '../../../support/running-approvals';
 
 const approval = inFull(startedApproval(definition({ owner: ADA, steps: [userStep([BEN])] })).next);
 
@@ -64,6 +64,13 @@ it('names a reader who is away themselves, because the sentence begins with the 
   const row = { kind: 'notice', step: 0, round: 5, recipient: BEN, topic: 'unavailable' } as const;
 
   expect(messageOf({ approval: { ...approval, away }, row }).values.waiting).toEqual([{ person: BEN }]);
+});
+
+it('gives a reader no advice about another person’s turn', () => {
+  const outdated = inFull(closedApproval({ outdatedAt: 5 }));
+  const row = { kind: 'notice', step: 0, round: 5, recipient: BEN, topic: 'outdated' } as const;
+
+  expect(notesOf({ approval: outdated, row })).toBe('[]');
 });
 
 describe.each([

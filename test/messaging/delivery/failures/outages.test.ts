@@ -2,6 +2,7 @@ import { expect, it, vi } from 'vitest';
 import { DAY_MS, HOUR_MS } from '../../../../src/base/shared/durations';
 import { TransientError } from '../../../../src/base/shared/errors';
 import { createOutages, isStale, type Service } from '../../../../src/messaging/delivery/failures/outages';
+import { afterAcceptance } from '../../../../src/messaging/delivery/failures/slack-refusals';
 import { fakeClock, fakeLog } from '../../../support/fake-ports';
 import { createMemoryStore } from '../../../support/memory-store';
 import { team } from '../../workspaces/given-connections';
@@ -57,4 +58,10 @@ it('repeats an alert until it has reached someone', async () => {
   for (let run = 0; run < 3; run += 1) await outages.alertDaily(send);
 
   expect(send).toHaveBeenCalledTimes(2);
+});
+
+it('keeps the refusal of one workspace when another accepts a post', () => {
+  const refusals = ['T1', 'T2'].map((id) => ({ team: id, code: 'missing_scope', since: 0, kinds: ['direct'] }));
+
+  expect(afterAcceptance(refusals, { team: 'T2', surface: 'direct' })).toEqual([refusals[0]]);
 });
