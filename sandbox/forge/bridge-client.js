@@ -4,6 +4,12 @@
   const channel = new BroadcastChannel('sandbox-bridge');
   const flags = new Map();
 
+  // WebKit's driver can't read the console, so its test finds the errors of all frames here.
+  const keepError = (text) => sessionStorage.setItem('errors', `${sessionStorage.getItem('errors') ?? ''}${text}\n`);
+  addEventListener('error', ({ message }) => keepError(message));
+  addEventListener('unhandledrejection', ({ reason }) => keepError(reason));
+  addEventListener('securitypolicyviolation', ({ violatedDirective }) => keepError(`Blocked by ${violatedDirective}`));
+
   // The app's `Date` follows the sandbox's clock, which may have been advanced.
   let aheadMs = 0;
   const RealDate = Date;

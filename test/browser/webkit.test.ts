@@ -97,19 +97,19 @@ it.skipIf(isSkipped)('shows every screen in Safari’s engine, and takes a decis
 
   await open(driver, sandbox, screenNamed('administration/history'));
   expect(await openFirstMessage(driver)).toBe(1);
-  const faults = [...(await listCovered(driver, 'a message’s details')), ...takeErrors()];
+  const faults = [...(await listCovered(driver, 'a message’s details')), ...(await takeErrors())];
 
   for (const screen of SCREENS) {
     await open(driver, sandbox, screen);
-    faults.push(...(await listCovered(driver, screen.name)), ...takeErrors());
+    faults.push(...(await listCovered(driver, screen.name)), ...(await takeErrors()));
   }
 
   await open(driver, sandbox, screenNamed('approval-byline'));
-  faults.push(...(await approveInDialog(driver)), ...takeErrors());
+  faults.push(...(await approveInDialog(driver)), ...(await takeErrors()));
 
   expect(faults).toEqual([]);
   // Shows that an error would have been noticed.
   await driver.executeScript('setTimeout(() => missingFunction())');
-  await expect.poll(() => takeErrors().join()).toContain('missingFunction');
+  await expect.poll(async () => (await takeErrors()).join()).toContain('missingFunction');
   expect(JSON.stringify(await approval('ben', { kind: 'page', id: '50001' }))).toContain('Fine by me.');
 });

@@ -20,43 +20,41 @@ export const hasWebKit = (): boolean => findBrowser() !== undefined;
 
 export type WebKit = {
   readonly driver: WebDriver;
-  /** The errors that pages have reported since the last call. */
-  takeErrors(): readonly string[];
+  /** The errors that the sandbox's `bridge-client.js` has kept since the last call. */
+  takeErrors(): Promise<readonly string[]>;
   close(): Promise<void>;
 };
 
 /** Without a language, the engine reports the locale "C", which `Intl` refuses. */
 const ENVIRONMENT = { WEBKIT_DISABLE_COMPOSITING_MODE: '1', LANGUAGE: 'en_US', LANG: 'en_US.UTF-8' };
 
+const TAKE_ERRORS = `
+  const errors = sessionStorage.getItem('errors') ?? '';
+  sessionStorage.removeItem('errors');
+  return errors;`;
+
 export async function openWebKit(): Promise<WebKit> {
   const port = await findFreePort();
   const command = ['dbus-run-session', DRIVER, '--host=127.0.0.1', `--port=${port}`];
   const server = spawn('xvfb-run', ['--auto-servernum', '--server-args=-screen 0 1400x1100x24', ...command], {
     env: { ...process.env, ...ENVIRONMENT },
-    stdio: ['ignore', 'pipe', 'pipe'],
+    stdio: 'ignore',
     // The display, the bus, and the browser form one process group, so that they can be ended together.
     detached: true,
   });
   const stop = (): void => void (server.pid && process.kill(-server.pid));
-  let output = '';
-  for (const stream of [server.stdout, server.stderr])
-    stream.on('data', (chunk) => {
-      output += chunk;
-    });
 
   try {
     const url = `http://127.0.0.1:${port}`;
     await vi.waitFor(() => fetch(`${url}/status`), { timeout: 20_000 });
-    // WebDriver can't run a script before a page's own, so errors are read from the browser's output.
-    const options = { binary: findBrowser(), args: ['--automation', '--enable-write-console-messages-to-stdout=true'] };
+    const options = { binary: findBrowser(), args: ['--automation'] };
     const capabilities = { browserName: 'MiniBrowser', 'webkitgtk:browserOptions': options };
     const driver = await new Builder().usingServer(url).withCapabilities(capabilities).build();
     return {
       driver,
-      takeErrors() {
-        const errors = output.split('\n').filter((line) => /CONSOLE .*ERROR/.test(line));
-        output = '';
-        return errors;
+      async takeErrors() {
+        const errors: string = await driver.executeScript(TAKE_ERRORS);
+        return errors.split('\n').filter(Boolean);
       },
       close: () => driver.quit().finally(stop),
     };
