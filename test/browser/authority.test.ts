@@ -30,7 +30,7 @@ it('lets the requester of a direct request remove a person and change the due da
   await press(dialog, 'Remove');
   await page.getByText('You removed an approver').waitFor();
   await chooseAction('Change the due date');
-  await dialog.getByLabel('Due date').fill(dueOn);
+  await dialog.getByRole('textbox', { name: 'Due date' }).fill(dueOn);
   await press(dialog, 'Save');
   await page.getByText('You changed the due date').waitFor();
 

@@ -124,11 +124,14 @@ it('requires a default channel before channel delivery can be saved, and tests S
 
   await form.getByLabel('Action buttons').uncheck();
   await form.getByRole('radio', { name: 'Both' }).check();
-  await form.getByRole('button', { name: 'Save' }).click();
+  const saveButtons = form.getByRole('button', { name: 'Save' });
+  await saveButtons.first().click();
   await form.getByRole('alert').getByText('Choose a default channel', { exact: false }).waitFor();
   await chooseChannel(form, 'Default channel', 'releases');
   await page.getByText('Default channel saved').waitFor();
-  await form.getByRole('button', { name: 'Save' }).click();
+  await saveButtons.first().click();
+  await page.getByText('Delivery mode saved').waitFor();
+  await saveButtons.last().click();
   await page.getByText('Message settings saved').waitFor();
 
   await lighthouse.getByRole('button', { name: 'Send a test message' }).click();

@@ -31,7 +31,7 @@ it('filters and sorts the Notification History', async () => {
   await page.getByRole('row', { name: /Ben Castle.*SENT/ }).waitFor();
 
   await press(page, 'Status');
-  await page.getByRole('option', { name: 'FAILED' }).click();
+  await page.getByRole('option', { name: 'FAILED', exact: true }).click();
   const rows = () => page.locator('tbody tr').allInnerTexts();
   const failed = ['Ben Castle', 'Cleo Dale'].map((name) =>
     expect.stringMatching(new RegExp(`${name}.*FAILED.*Emailed instead`, 's')),

@@ -98,7 +98,7 @@ export const slackTexts = {
     notChanged: 'Couldn’t change the workspace',
     channel: 'Default channel',
     channelIn: (workspace: string) => `Default channel in ${workspace}`,
-    channelHint: 'Saved as soon as you choose one.',
+    channelHint: 'Saves at once.',
     channelSaved: 'Default channel saved',
     rename: 'Rename',
     renameOf: (name: string) => `Rename ${name}`,
@@ -118,7 +118,8 @@ export const slackTexts = {
     switches: {
       actionButtons: {
         label: 'Action buttons',
-        note: 'Messages have buttons such as Approve and Reject. Without them, a message has its content and a link.',
+        note: 'Lets people decide with buttons. Without them, messages still show content.',
+        whileOn: 'People decide with buttons.',
       },
       titlesOnly: {
         label: 'Titles only',
@@ -128,7 +129,7 @@ export const slackTexts = {
       },
       actWithoutLogin: {
         label: 'Actions without login',
-        note: 'A click decides in Slack, without opening Jira or Confluence.',
+        note: 'People decide without opening Jira or Confluence.',
       },
       commentsInChannels: {
         label: 'Comments in channels',

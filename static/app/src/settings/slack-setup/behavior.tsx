@@ -44,9 +44,11 @@ export function Behavior({ slack: { settings, connections } }: { slack: SlackVie
               value={delivery}
               onChange={(chosen) => mode.edit({ delivery: chosen })}
             />
-            <p className={`subtle ${styles.hint}`}>
-              {texts.modes[delivery].about} {delivery !== 'direct' && texts.modeScope}
-            </p>
+            {delivery !== 'direct' && (
+              <p className={`subtle ${styles.hint}`}>
+                {texts.modes[delivery].about} {texts.modeScope}
+              </p>
+            )}
             <SaveLine form={mode} isPrimary={!switches.isUnsaved} note={texts.modeUnsaved} />
           </form>
           {connections.map((each) => (
