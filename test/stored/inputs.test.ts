@@ -5,7 +5,7 @@ import { readJsonLines } from './fixtures';
 import { faultsIn, loadSchemas } from './inputs';
 
 /**
- * `inputs.jsonl` has payloads that commits from 26606d9 to 8699ac95a accepted: for each object its required members
+ * `inputs.jsonl` has payloads that versions from commit 26606d9 to 0.8.0 accepted: for each object its required members
  * alone, and then each optional member and each variant. A text like `<200 characters>` stands for the longest that was
  * accepted. Pin a new call or member with new lines; never change existing ones.
  */

@@ -233,6 +233,24 @@ export const openDailySite = (): Promise<UpgradedSite<string>> =>
     },
   });
 
+/**
+ * The three `objections` files are a whole site of version 0.8.0. Silence approves in five approvals. In three of them, Ben
+ * has rejected, tried to, or rejected before a restart, and an outage has moved the deadline of a fourth. He has undone one
+ * outcome, and he and Cleo have each sent "Third try" back once. A click of his and the daily jobs are queued.
+ */
+export const openObjectionsSite = (): Promise<UpgradedSite<string>> =>
+  takeOver({
+    name: 'objections',
+    world: WAITING_WORLD,
+    productsFile: 'objections-products.jsonl',
+    createdAt: START,
+    deployedAt: Date.parse('2026-10-12T09:41:01.000Z'),
+    async restoreSubjects({ sandbox }, deployedAt) {
+      sandbox.clock.advance(deployedAt - sandbox.clock.now());
+      return placesIn('objections-products.jsonl');
+    },
+  });
+
 function placesIn(file: string): (title: string) => Place {
   const places = new Map<unknown, Place>();
   for (const line of readJsonLines(file, sandboxLine)) {
