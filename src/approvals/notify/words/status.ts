@@ -74,7 +74,10 @@ export function countText(step: Step): string {
   const { approved, needed, responded, people } = shownTally(step);
   if (step.vote !== undefined) return `${approved} of ${currentApprovers(step).length} voted`;
   if (step.quorum.type === 'all-responded') return `${responded} of ${people} decided`;
-  return step.quorum.type === 'any-of' ? approvals(approved) : `${approved} of ${approvals(needed)}`;
+  // While an approval is on hold, a step can collect more approvals than it needs.
+  return step.quorum.type === 'any-of' || approved > needed
+    ? approvals(approved)
+    : `${approved} of ${approvals(needed)}`;
 }
 
 /** Counts a closed step's decisions, as in "2 approved, 1 abstained, 1 didn’t decide". Empty if there are none. */

@@ -175,3 +175,16 @@ it('keeps the description and comments out of channel messages', () => {
   expect(JSON.stringify(shown(rejected, { comment: 'Too dear.' }))).not.toContain('Too dear');
   expect(wordsOf(inThread(rejected, { comment: 'Too dear.' }))).toBe('Rejected by Ben.');
 });
+
+it('says "2 approvals" if a step that can’t close yet needs only one', () => {
+  const approval = approvalOf({
+    steps: [userStep([BEN, CLEO, EVE])],
+    decisions: [
+      [BEN, 'approve'],
+      [CLEO, 'approve'],
+    ],
+  });
+  const steps = approval.steps.map((step) => ({ ...step, quorum: { type: 'any' } }));
+
+  expect(wordsOf(inChannel({ ...approval, steps }))).toMatch(/(?<!of )2 approvals/);
+});
