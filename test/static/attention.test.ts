@@ -224,6 +224,12 @@ describe('one row for each cause', () => {
     ]);
   });
 
+  it('says why an email address has no access, and links to no person', () => {
+    const [item] = itemsOf({ shutOut: [{ ...stuck, withoutAccess: ['mailto:pat@example.com'] }] });
+
+    expect([item?.text, item?.link]).toEqual([expect.stringContaining('security level'), undefined]);
+  });
+
   it('folds unconfirmed access into the row for the missing permission', () => {
     const shutOut: AttentionEntry[] = [
       { ...stuck, unconfirmed: [{ people: ['ben'], cause: 'users-hidden', remedy: 'Grant it.' }] },

@@ -66,7 +66,11 @@ export const snapshotOf = (approval: Approval, sequence: number, texts: Texts): 
     recipient === undefined || (kind === 'notice' && !isExternal(recipient))
       ? []
       : principalsOf(approval, step, recipient),
-  accessNoticeFor: (request) => accessNoticeFor(approval, request),
+  // A request to an email address is also hidden while Baton can't read the subject, which has a notice of its own.
+  accessNoticeFor: (request) =>
+    request.recipient !== undefined && isExternal(request.recipient) && !approval.sharing?.isStopped
+      ? undefined
+      : accessNoticeFor(approval, request),
   outcomeReplies: () => outcomeReplies(approval),
   isClosingReply: (reply) => isClosingReply(approval, reply),
   isOverFor: (person) => isOverFor(approval, person),

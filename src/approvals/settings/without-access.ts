@@ -1,7 +1,7 @@
 import { isTimeUp } from '../../base/ledger/time-left';
 import type { Clock, Store } from '../../base/ports';
 import { type Answer, answered } from '../../base/shared/answer';
-import { type AccountId, accountsAmong, toApprovalId } from '../../base/shared/brand';
+import { accountsAmong, emailOf, isExternal, type PersonId, toApprovalId } from '../../base/shared/brand';
 import { list } from '../../base/shared/format';
 import { inParallel } from '../../base/shared/parallel';
 import { call } from '../../features/call';
@@ -26,7 +26,7 @@ type Deps = {
   profiles: Pick<Profiles, 'fetchByIds'>;
   names: Pick<ViewerNames, 'fetchVisible'>;
 };
-type AccessCheck = { readonly approval: Approval; readonly step: OpenStep; readonly people: readonly AccountId[] };
+type AccessCheck = { readonly approval: Approval; readonly step: OpenStep; readonly people: readonly PersonId[] };
 /** `unchecked` means that no time was left. */
 type Finding = AccessFinding | 'unchecked';
 type Problem = Pick<AttentionEntry, 'problem' | 'withoutAccess' | 'unconfirmed'>;
@@ -48,11 +48,11 @@ export function createWithoutAccessCalls({ clock, store, queries, access, profil
   async function diagnoseAll(checks: readonly AccessCheck[]): Promise<(check: AccessCheck) => readonly Finding[]> {
     const diagnose = await access.openDiagnosis();
     const pairs = checks.flatMap((check) => check.people.map((id) => ({ check, id })));
-    const findings = await inParallel(
-      MAX_CONCURRENT,
-      pairs,
-      async ({ check, id }): Promise<Finding> => (isTimeUp(clock) ? 'unchecked' : diagnose(check.approval.subject, id)),
-    );
+    const findings = await inParallel(MAX_CONCURRENT, pairs, async ({ check, id }): Promise<Finding> => {
+      // Only a security level or a move takes access away from an email address.
+      if (isExternal(id)) return check.approval.sharing?.isStopped ? 'no' : 'yes';
+      return isTimeUp(clock) ? 'unchecked' : diagnose(check.approval.subject, id);
+    });
     return (check) => findings.filter((_, index) => pairs[index]?.check === check);
   }
 
@@ -79,11 +79,12 @@ export function createWithoutAccessCalls({ clock, store, queries, access, profil
     return { problem: problems.join(' '), withoutAccess: peopleWith('no'), unconfirmed };
   }
 
-  async function describePeople(people: readonly AccountId[]): Promise<string> {
+  async function describePeople(people: readonly PersonId[]): Promise<string> {
     const named = people.slice(0, MAX_NAMED);
-    const found = await profiles.fetchByIds(named);
+    const found = await profiles.fetchByIds(accountsAmong(named));
+    const nameOf = (id: PersonId): string => (isExternal(id) ? emailOf(id) : (found.get(id)?.name ?? 'An approver'));
     const more = people.length > MAX_NAMED ? [`${people.length - MAX_NAMED} more`] : [];
-    return list([...named.map((id) => found.get(id)?.name ?? 'An approver'), ...more], { serialComma: false });
+    return list([...named.map(nameOf), ...more], { serialComma: false });
   }
 
   return {
@@ -98,7 +99,7 @@ export function createWithoutAccessCalls({ clock, store, queries, access, profil
         const visible = await names.fetchVisible(checks.map(({ approval }) => approval.subject));
         const findingsOf = await diagnoseAll(checks);
         // One lookup has the names for all entries.
-        await profiles.fetchByIds(checks.flatMap((check) => peopleToName(check, findingsOf(check))));
+        await profiles.fetchByIds(accountsAmong(checks.flatMap((check) => peopleToName(check, findingsOf(check)))));
         const entries = await inParallel(MAX_CONCURRENT, checks, async (check) => {
           const { approval, step } = check;
           const problem = await describeProblem(check, findingsOf(check));
@@ -111,7 +112,7 @@ export function createWithoutAccessCalls({ clock, store, queries, access, profil
   };
 }
 
-const peopleToName = ({ people }: AccessCheck, findings: readonly Finding[]): readonly AccountId[] =>
+const peopleToName = ({ people }: AccessCheck, findings: readonly Finding[]): readonly PersonId[] =>
   people.filter((_, index) => findings[index] !== 'yes').slice(0, MAX_NAMED);
 
 /** For each open step, the undecided approvers who have one of `rows`: the requests in which the subject was hidden. */
@@ -119,6 +120,6 @@ const accessChecksFor = (approval: Approval, rows: readonly Notification[]): rea
   approval.steps.flatMap((step, index) => {
     if (step.status !== 'open') return [];
     const readers = rows.filter((row) => row.record === approval.id && row.step === index).map((row) => row.recipient);
-    const undecided = accountsAmong(step.approvers.filter(isUndecided).map(({ id }) => id));
+    const undecided = step.approvers.filter(isUndecided).map(({ id }) => id);
     return [{ approval, step, people: undecided.filter((id) => readers.includes(id)) }];
   });

@@ -246,6 +246,21 @@ describe.each(['olga', 'uma', 'pat'] as const)('the outsider %s', (name) => {
     expect(choicesOf(asked.message()).includes('approve')).toBe(isOutsider);
   });
 
+  it.each(SHUT_OUT)('is reported if an admin gave them the seat, before or after %s', async (_, shutOut) => {
+    const handover = { type: 'reassign', step: 0, from: PEOPLE.cleo.accountId, to: email, reason: 'Theirs' } as const;
+    for (const isShutOutFirst of [false, true]) {
+      const asked = await askOutsider(name, { step: { asks: users('cleo') } });
+      const { story, place } = asked;
+      if (isShutOutFirst) await asked.after(shutOut(asked));
+      accepted(await story.act('ada', handover, place));
+      if (!isShutOutFirst) await asked.after(shutOut(asked));
+
+      const { rows } = accepted(await story.admin('approvals/without-access'));
+      expect(story.messages('ben').map(wordsOf).at(-1)).toMatch(/^Access needed.*reassign/s);
+      expect(rows.flatMap(({ withoutAccess }) => withoutAccess)).toEqual([person]);
+    }
+  });
+
   it('loses the seat when the address is edited', async () => {
     const asked = await askOutsider(name);
     await asked.edit({ [ADDRESS_FIELD]: 'cleo@lighthouse.example', description: adfOf('SECRET') });

@@ -1,5 +1,5 @@
 import type { Store } from '../../../base/ports';
-import { type AccountId, isExternal } from '../../../base/shared/brand';
+import { isExternal, type PersonId } from '../../../base/shared/brand';
 import type { SubjectAccess } from '../../../site/subjects/access/access';
 import type { Subject } from '../../../site/subjects/core/model';
 import type { Notification, PlannedNotification } from '../../core/model';
@@ -13,7 +13,7 @@ import { noteHiddenRequests } from './hidden-requests';
 type Deps = { store: Pick<Store, 'getMany' | 'setMany'>; notifications: NotificationStore; access: SubjectAccess };
 
 /** An open request that hides its subject, and the notice that reports its reader's missing access. */
-type HiddenRequest = { readonly row: Notification; readonly reader: AccountId; readonly notice: PlannedNotification };
+type HiddenRequest = { readonly row: Notification; readonly reader: PersonId; readonly notice: PlannedNotification };
 
 /**
  * Records which requests went to readers who cannot open the subject, and returns the missing-access notices that still
@@ -52,13 +52,13 @@ export async function prepareAccessNotices(
 async function prepareNotice(
   { notifications, access }: Omit<Deps, 'store'>,
   snapshot: Snapshot,
-  { subject, reader, stored }: { subject: Subject; reader: AccountId; stored: Notification | undefined },
+  { subject, reader, stored }: { subject: Subject; reader: PersonId; stored: Notification | undefined },
 ): Promise<'send' | 'skip' | 'unconfirmed'> {
   const isAlreadyHandled = stored !== undefined && !isDueAgain(stored, snapshot);
   // An earlier run may have crashed after sending the notice and before sending its email copy.
   if (isAlreadyHandled) return needsCopy(stored) ? 'send' : 'skip';
   // The subject is also hidden when the product gives no answer, so check that the reader really has no access.
-  if ((await access.fetchAccess(subject, reader)) !== 'no') return 'unconfirmed';
+  if (!isExternal(reader) && (await access.fetchAccess(subject, reader)) !== 'no') return 'unconfirmed';
   if (stored !== undefined) await notifications.replace(revive(stored));
   return 'send';
 }
@@ -66,7 +66,7 @@ async function prepareNotice(
 function hiddenRequestsIn(rows: readonly (Notification | undefined)[], snapshot: Snapshot): readonly HiddenRequest[] {
   return rows.flatMap((row) => {
     if (!row?.hidden || !row.asks) return [];
-    if (row.recipient === undefined || isExternal(row.recipient)) return [];
+    if (row.recipient === undefined) return [];
     const notice = snapshot.accessNoticeFor?.(row);
     return notice === undefined ? [] : [{ row, reader: row.recipient, notice }];
   });

@@ -203,6 +203,8 @@ export const healthTexts = {
     withoutAccess: (name: string, count: number): string =>
       `${name} has no access to ${plural(count, '# approval that waits', '# approvals that wait')} for them`,
     giveAccess: 'Let them open the work item or page, or choose another approver.',
+    letOutsiderIn:
+      'A security level or a move keeps them out. Undo that change, or choose another approver on the work item.',
     reassign: 'Reassign',
     unconfirmed: (count: number): string =>
       `Baton can’t confirm who has access to ${plural(count, '# approval', '# approvals')}`,

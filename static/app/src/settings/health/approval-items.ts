@@ -1,5 +1,6 @@
 import type { AttentionEntry } from '../../../../../src/app/contract';
 import { to } from '../../frame/destinations';
+import { isExternal } from '../../people/person';
 import { healthTexts } from '../../texts/health';
 import type { AttentionItem } from './attention-item';
 
@@ -57,9 +58,11 @@ export function withoutAccessItems(
     return {
       id: `without access ${person}`,
       title: texts.withoutAccess(nameOf(person), subjects.length),
-      text: texts.giveAccess,
       subjects,
-      link: { route: to.person(person).route, label: texts.reassign },
+      // An email address has no page under People.
+      ...(isExternal(person)
+        ? { text: texts.letOutsiderIn }
+        : { text: texts.giveAccess, link: { route: to.person(person).route, label: texts.reassign } }),
     };
   });
 }
