@@ -64,7 +64,8 @@ function readList(
   const blocks = linesIn(message.blocks);
   const row = records.rows.find(({ key }) => blocks[0]?.block_id.endsWith(` ${key}`));
   const members = (row?.lines?.members ?? []).flatMap(([key]) => records.rows.filter((each) => each.key === key));
-  const ids = [...new Set(members.map(({ approvalId }) => approvalId))];
+  // A line stays when the retention period deletes its row, so its place follows from the list's own keys.
+  const ids = [...new Set((row?.lines?.members ?? []).map(([key]) => key.split(':')[0]))];
   const lines = blocks.map((block, index): SeenLine => {
     const approvalId = ids[index] ?? '';
     const rows = members.filter((each) => each.approvalId === approvalId);

@@ -38,11 +38,12 @@ export function createFaultInjector({ random, story, scheduler, slackTrouble, sa
     return struck;
   }
 
-  function note(fault: Fault, what: string, operation: Operation | undefined): void {
+  /** `underWay` are the operations from before the call, because one that hangs can end them. */
+  function note(fault: Fault, what: string, operation: Operation | undefined, underWay: readonly Operation[]): void {
     story.tell(`${what} ! ${faultText(fault)}`);
     // Nothing may depend on a signal to open pages, so a failed one excuses nothing.
     if (!fault.at.startsWith('realtime:')) operation?.faults.push(`${fault.at} ${kindText(fault)}`);
-    if (fault.kind === 'timeout') for (const each of scheduler.underWay()) each.mayTimeOut = true;
+    if (fault.kind === 'timeout') for (const each of underWay) each.mayTimeOut = true;
   }
 
   return {
@@ -68,7 +69,7 @@ export function createFaultInjector({ random, story, scheduler, slackTrouble, sa
       const struck = await under(fault, leavesStray(fault) ? () => noteStray(sandbox(), work) : work);
       for (const each of underWay) addCallTime(each, waiter, clock.now() - from);
       const what = `${operation?.name ?? 'a person'}: ${label}`;
-      if (struck && fault !== undefined) note(fault, what, operation);
+      if (struck && fault !== undefined) note(fault, what, operation, underWay);
       else story.detail(what);
     },
   };

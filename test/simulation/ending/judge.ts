@@ -94,9 +94,15 @@ const countExpiredSteps = (approval: Approval | undefined): number =>
 function tookAdminForEdit(site: Site, { id, steps, requester, firstRequester = requester }: Approval): boolean {
   return site.staffedByAdmin.some(({ approval: shown, step, place }) => {
     if (shown.id !== id || steps[step]?.exclude.join() !== 'requester') return false;
-    return /edited the page/.test(shown.steps[step]?.deadlock ?? '') && canOpen(site, firstRequester, place);
+    const { deadlock = '', approvers = [] } = shown.steps[step] ?? {};
+    // Vouching brings back no one who has left the company.
+    const areAllActive = approvers.every((each) => !hasLeft(site, each.id));
+    return /edited the page/.test(deadlock) && areAllActive && canOpen(site, firstRequester, place);
   });
 }
+
+const hasLeft = ({ sandbox }: Site, person: string): boolean =>
+  sandbox.jira.directory().people.some(({ accountId, active }) => accountId === person && !active);
 
 function describe(site: Site, approval: Approval): string {
   const { subject, steps, outdatedAt, subjectClosedAt } = approval;

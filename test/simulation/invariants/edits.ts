@@ -15,6 +15,15 @@ function lastApprovedOf(observed: Observed | undefined, at: number): Observed | 
   return isApproved ? observed : lastApprovedOf(formerOf(observed), at);
 }
 
+/** A new request about an edited page is about that edit too, although it doesn't follow the approval that was outdated. */
+function lastApprovedBefore({ day, plan, polls: [start] }: Observed, at: number): Observed | undefined {
+  if (start === undefined || plan.direct !== undefined || plan.place.kind !== 'page') return undefined;
+  return observedOn(day, { plan, until: at }).findLast(({ polls }) => {
+    const last = polls.at(-1);
+    return last?.state === 'approved' && last.outdated && polls.some((poll) => poll.final && poll.at <= start.at);
+  });
+}
+
 /** Begins with the edit that made the text at `from`. */
 export const editsBetween = (
   { day, plan }: Pick<Observed, 'day' | 'plan'>,
@@ -36,7 +45,7 @@ export const hasWritten = ({ day, plan }: Pick<Observed, 'day' | 'plan'>, who: s
 
 /** The people who may have the right to request approval again because of an edit: its editors, and the page's owner. */
 export function editorsAndOwnerOf(observed: Observed, at: number): readonly string[] {
-  const approved = lastApprovedOf(observed, at);
+  const approved = lastApprovedOf(observed, at) ?? lastApprovedBefore(observed, at);
   const close = approved && approvalsOf(approved).at(-1);
   if (approved === undefined || close === undefined || !isBoundToContent(observed)) return [];
   // An edit that was ignored as minor comes to light with the next one.

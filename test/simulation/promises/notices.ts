@@ -177,7 +177,9 @@ export const mayBeMailed = (row: StoredRow): boolean =>
  * of that message fails, the row's status no longer tells of the email, not even after a replay.
  */
 function wasFoundAfterEmail({ status, sent, slack, lost }: StoredRow): boolean {
-  if (!['dead', 'updated'].includes(status) || sent === undefined) return false;
+  if (!['dead', 'updated'].includes(status)) return false;
+  // Neither the post nor the email after it was confirmed.
+  if (sent === undefined) return slack?.posted !== undefined;
   if (JSON.stringify(sent.text).includes('Baton sent this email because')) return true;
   // A long email's transcript is cut before its footer.
   return status === 'dead' && sent.at / 1_000 > Number((slack?.posted ?? lost.at(-1))?.ts) + 1;

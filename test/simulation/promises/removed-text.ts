@@ -56,4 +56,4 @@ export const removedTextsShown = ({ day }: Evidence): number => removedTextsIn(d
 
 /** Counts the pages that announce a change without listing it. */
 export const changesWithheld = ({ day }: Evidence): number =>
-  day.pages.filter(({ html }) => html?.includes('you were asked</h2></section>')).length;
+  day.pages.filter(({ html }) => html?.includes('this page shows the current version')).length;
