@@ -85,5 +85,6 @@ export function isChecked(approval: Approval, group: TurnGroup): boolean {
   // An older record's check has no list of people. It counts until the next regular check.
   if (requesterCheck.people === undefined) return true;
   const canAnyoneAct = requesterCheck.people.some(({ id, obstacle }) => !obstacle && group.people.includes(id));
-  return canAnyoneAct || isTurnAbandoned(approval, group);
+  // A check that began during an earlier turn may have had no need to look for stand-ins.
+  return canAnyoneAct || (isTurnAbandoned(approval, group) && requesterCheck.standIns !== undefined);
 }
