@@ -4,6 +4,9 @@ import { act, attempt, type Visit } from './site';
 
 const REASON = 'The step was stuck.';
 
+/** A candidate who is "already an approver" has a seat that the panel shows as left, because the step now excludes them. */
+const UNFIT = /so they can’t decide here|hasn’t decided another step|already an approver/;
+
 /** Uses what the panel offers for each stuck step, and returns the steps for which it accepted something. */
 export async function repairSteps(visit: Visit): Promise<readonly number[]> {
   const repaired: number[] = [];
@@ -56,7 +59,7 @@ async function seatColleague(visit: Visit, shown: StepView, step: number): Promi
       admit(site, by, candidate, place);
       const answer = await attempt(visit, action);
       if (answer.ok) return true;
-      if (/so they can’t decide here|hasn’t decided another step/.test(answer.error)) unfit.add(candidate);
+      if (UNFIT.test(answer.error)) unfit.add(candidate);
     }
   }
   if (unfit.size === candidates.length) site.beyondRepair.set(approval.id, causeOf(shown));
