@@ -165,7 +165,12 @@ export const openApiDocument = {
   },
   components: {
     securitySchemes: {
-      token: { type: 'http', scheme: 'bearer', description: 'Each call names the scope that it needs. An "Unnamed token" has only `approvals:read` and `approvals:write`, and never expires. Health says if it also sees restricted work items and pages.' },
+      token: {
+        type: 'http',
+        scheme: 'bearer',
+        description:
+          'Each call names the scope that it needs. An "Unnamed token" has only `approvals:read` and `approvals:write`, and never expires. Health says if it also sees restricted work items and pages.',
+      },
     },
     parameters: {
       IdempotencyKey: header(
