@@ -110,7 +110,7 @@ it.each([
   await story.start('Launch');
   const key = (await story.history('fallen-back'))[0]?.key ?? '';
   const detail = async () => accepted(await story.admin('notifications/get', { key }));
-  expect([(await detail()).canSendToSlack, await offered(), await send(key)]).toEqual([false, [], 0]);
+  expect([(await detail()).canSendToSlack, await send(key)]).toEqual([false, 0]);
 
   story.sandbox.slack.changeMember(TEAM, PEOPLE.ben.slack, after);
   await story.hours(1);
@@ -120,6 +120,8 @@ it.each([
     needsLink: false,
     reason: expect.stringContaining('it can now'),
   });
+  // No post has failed, so it isn't among those that an outage left.
+  expect(await offered()).toEqual([]);
   expect([await send(key), await send(key), received()]).toEqual([1, 0, { posts: 1, emails: 1 }]);
   expect(await detail()).toMatchObject({ canSendToSlack: false, needsLink: false });
   await story.decide('ben', 'approve');
