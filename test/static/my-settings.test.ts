@@ -26,7 +26,7 @@ describe('a delegation', () => {
   it('starts immediately if its first day is today, and includes its last day', () => {
     const input = { from: now.getTime(), until: midnight(11, 30), definitions: 'all', to: ['ben'] };
 
-    expect(toInput(draft, now)).toEqual(input);
+    expect(toInput(draft, now)).toEqual({ ...input, requestId: draft.requestId });
     expect(toInput({ ...draft, firstDay: '2026-11-27' }, now)?.from).toBe(midnight(11, 27));
     expect(startOf('soon')).toBeUndefined();
   });
