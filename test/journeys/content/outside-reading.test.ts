@@ -9,7 +9,7 @@ const [AUDITOR, NEWCOMER] = ['auditor@audit.example', 'newcomer@audit.example'];
 const PICTURE = '<ac:image><ri:attachment ri:filename="form.png" /></ac:image>';
 const policy = (hotel: string) => `<h2>Hotels</h2><p>Everyone stays at the ${hotel} on business trips.</p>${PICTURE}`;
 const CHANGE = '<del>Ritz</del> → <ins>Hostel</ins>';
-const BARE_HEADING = '<h2>Changed since you were asked</h2></section>';
+const CHANGED_UNSEEN = '<p>Changed since you were asked: this page shows the current version.</p>';
 
 /** Version 2 of the page names the Ritz, and either external approver can approve it. */
 async function askAuditors(changes: object = {}, earlier: readonly object[] = []) {
@@ -57,7 +57,7 @@ describe('an external approver', () => {
 
     expect(await open()).toContain(CHANGE);
     for (const page of [await open(NEWCOMER), await open(NEWCOMER)]) {
-      expect(page).toContain(BARE_HEADING);
+      expect(page).toContain(CHANGED_UNSEEN);
       expect(page).not.toContain('Ritz');
     }
     expect(JSON.stringify([mails(AUDITOR), mails(NEWCOMER)])).not.toMatch(/Ritz|Hostel/);
@@ -190,8 +190,8 @@ describe('an outsider', () => {
 
   it.each([
     ['quoted it', '', undefined, CHANGE],
-    ['had only the link', LONG, undefined, BARE_HEADING],
-    ['never arrived', '', refuse, BARE_HEADING],
+    ['had only the link', LONG, undefined, CHANGED_UNSEEN],
+    ['never arrived', '', refuse, CHANGED_UNSEEN],
   ])('sees only changes from what they were shown, if their message %s', async (_, more, before, expected) => {
     const terms = { changes: { onChange: 'tell' } };
     const asked = await askOutsider('pat', { fields: stayAt('Ritz', more), before, terms });
