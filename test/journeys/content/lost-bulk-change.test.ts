@@ -32,7 +32,8 @@ it('finds a lost start although 1,000 other edited work items meet the condition
   await defineLegal(story);
   for (const id of [...older, ...newer]) await story.editItem(id, PEOPLE.dev.accountId, { labels: ['legal'] });
 
-  await story.settle(4 * 60);
+  // This share pays for five of the eleven pages an hour. The first approval adds a clause, whose search begins anew.
+  await story.settle(5 * 60);
 
   expect(story.stored('approval')).toHaveLength(2);
 }, 120_000);
