@@ -3,6 +3,7 @@ import { expect, it } from 'vitest';
 import { accountId } from '../../sandbox/world/world';
 import type { DefinitionForm } from '../../src/app/contract';
 import { GALLERY } from '../../src/approvals/definition/gallery';
+import { readJson, writeJson } from '../../static/app/src/settings/definitions/read-json';
 import { everything } from '../static/definition-forms';
 import { DAY_MS } from '../support/builders';
 import { accepted, step, storyOf, TEAM } from '../support/story';
@@ -158,7 +159,7 @@ it('keeps every option when switching between JSON and the form, and stays in th
   await press(page, 'Edit Purchase');
   await focused(button('Rename or describe')).waitFor();
   await pick('Purchase', 'Edit as JSON');
-  await json.fill(JSON.stringify(everything));
+  await json.fill(writeJson(everything));
   await json.fill('{');
   await press(page, 'Save');
   await focused(json).waitFor();
@@ -167,7 +168,7 @@ it('keeps every option when switching between JSON and the form, and stays in th
   await page.getByLabel('Name', { exact: true }).fill('Renamed');
   await pick('Renamed', 'Edit as JSON');
 
-  expect(JSON.parse(await json.inputValue())).toEqual({ ...everything, name: 'Renamed' });
+  expect(readJson(await json.inputValue())).toEqual({ ok: true, value: { ...everything, name: 'Renamed' } });
 });
 
 it('archives a definition in place, undoes that, and duplicates it', async () => {

@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import { exportDefinition } from '../../src/approvals/definition/definition-codec';
 import { GALLERY } from '../../src/approvals/definition/gallery';
-import { readJson } from '../../static/app/src/settings/definitions/read-json';
+import { readJson, writeJson } from '../../static/app/src/settings/definitions/read-json';
 import { decode } from '../../static/app/src/ui/file-text';
 import { everything } from './definition-forms';
 
 describe('readJson', () => {
   it('returns a serialized form unchanged', () => {
-    expect(readJson(JSON.stringify(everything))).toEqual({ ok: true, value: everything });
+    expect(readJson(writeJson(everything))).toEqual({ ok: true, value: everything });
   });
 
   it.each(GALLERY.map(({ key, draft }) => [key, draft] as const))('reads the exported template “%s”', (_key, draft) => {
@@ -15,11 +15,14 @@ describe('readJson', () => {
   });
 
   it('drops the ID, which may belong to another site', () => {
-    expect(readJson(JSON.stringify({ ...everything, id: 'def-1' }))).toEqual({ ok: true, value: everything });
+    expect(readJson(JSON.stringify({ ...JSON.parse(writeJson(everything)), id: 'def-1' }))).toEqual({
+      ok: true,
+      value: everything,
+    });
   });
 
   it('ignores a byte order mark', () => {
-    expect(readJson(`\ufeff${JSON.stringify(everything)}`)).toEqual({ ok: true, value: everything });
+    expect(readJson(`\ufeff${writeJson(everything)}`)).toEqual({ ok: true, value: everything });
   });
 
   it('refuses a file that is not UTF-8, and says how to save it', () => {

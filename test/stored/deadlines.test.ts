@@ -3,7 +3,7 @@ import { overdueSince } from '../../src/approvals/core/deadlines/overdue';
 import { decide } from '../../src/approvals/core/decide';
 import { parseStored } from '../../src/approvals/definition/definition-codec';
 import { computeClock } from '../../src/approvals/process/deadline-times';
-import { parseDraftFile } from '../../src/approvals/schema/definition-draft';
+import { definedStep } from '../../src/approvals/schema/definition-contract';
 import { approvalCodec } from '../../src/approvals/store/store';
 import { loadWorkingTime } from '../../src/base/time/calendar';
 import { step } from '../support/builders';
@@ -48,12 +48,10 @@ it('closes the open steps of released approvals at their deadlines', () => {
   }
 });
 
-it('imports a deadline with only a duration so that it expires and keeps running outside working hours', () => {
-  const parsed = parseDraftFile(
-    JSON.stringify({ name: 'Old', steps: [{ ...step(), deadline: { dueInMinutes: 2_880 } }] }),
-  );
+it('reads a stored deadline with only a duration so that it expires and keeps running outside working hours', () => {
+  const stored = definedStep.parse({ ...step(), deadline: { dueInMinutes: 2_880 } });
 
-  expect(parsed.ok && parsed.value.steps[0]?.deadline).toEqual({
+  expect(stored.deadline).toEqual({
     dueInMinutes: 2_880,
     remindBeforeMinutes: [],
     escalate: [],

@@ -1,4 +1,5 @@
 import { toAccountId } from '../../base/shared/brand';
+import { DEFAULT_CHANGES, DEFAULT_DEADLINE, DEFAULT_STEP, DEFAULT_TERMS } from '../../base/shared/steps/defaults';
 import type { ApproverSource, Deadline, DefinitionDraft, StepDefinition, Terms } from '../core/definition';
 
 /** A value to fill in before the definition can be saved; `field` is its path. */
@@ -29,44 +30,23 @@ const GROUP: ApproverSource = { type: 'group', groups: [] };
 const EMAILS: ApproverSource = { type: 'external', emails: [] };
 
 const step = (name: string, asks: ApproverSource, more: Partial<StepDefinition> = {}): StepDefinition => ({
+  ...DEFAULT_STEP,
   name,
-  together: false,
   asks,
   quorum: { type: 'any' },
-  allow: { requestChanges: true, abstain: false },
-  comment: 'on-reject',
-  exclude: ['requester'],
-  // Only a step with a deadline reminds its approvers.
-  deadline: workingDays(3),
   ...more,
 });
 
-const due = (minutes: number, more: Partial<Deadline> = {}): Deadline => ({
-  dueInMinutes: minutes,
-  remindBeforeMinutes: [],
-  escalate: [],
-  onExpiry: 'wait',
+const workingDays = (days: number, more: Partial<Deadline> = {}): Deadline => ({
+  ...DEFAULT_DEADLINE,
+  dueInMinutes: days * DAY,
   ...more,
 });
 
-const workingDays = (days: number, more: Partial<Deadline> = {}): Deadline =>
-  due(days * DAY, { inWorkingDays: true, ...more });
+const terms = (more: Partial<Terms> = {}): Terms => ({ ...DEFAULT_TERMS, ...more });
 
-/** No example lets an edit go unnoticed. That includes minor edits, because the author decides what is minor. */
-const terms = (onChange: Exclude<Terms['changes']['onChange'], 'ignore'>, more: Partial<Terms> = {}): Terms => ({
-  changes: {
-    onChange,
-    parts: [],
-    ignoreMinorEdits: false,
-    ignoreWhitespace: true,
-    files: true,
-    renew: onChange === 'ask-again' || undefined,
-  },
-  undoMinutes: 5,
-  onApproved: [],
-  onRejected: [],
-  ...more,
-});
+/** For the examples that don't approve the content: an edit is reported, and the decisions stand. */
+const ONLY_TELL: Terms['changes'] = { ...DEFAULT_CHANGES, onChange: 'tell' };
 
 const people = (index: number, question: string): Blank => ({
   field: `steps[${index}].asks.people`,
@@ -89,8 +69,8 @@ const simple: GalleryEntry = {
     name: 'Simple approval',
     description: 'One approval is enough.',
     scope: { type: 'global' },
-    steps: [step('Approval', PEOPLE, { deadline: workingDays(2) })],
-    terms: terms('ask-again'),
+    steps: [step('Approval', PEOPLE)],
+    terms: terms(),
   },
 };
 
@@ -111,7 +91,7 @@ const change: GalleryEntry = {
         deadline: workingDays(3, { remindBeforeMinutes: [DAY] }),
       }),
     ],
-    terms: terms('ask-again', { onApproved: [{ type: 'add-label', label: 'change-approved' }] }),
+    terms: terms({ onApproved: [{ type: 'add-label', label: 'change-approved' }] }),
   },
 };
 
@@ -135,10 +115,15 @@ const urgentChange: GalleryEntry = {
     steps: [
       step('On duty', GROUP, {
         allow: { requestChanges: false, abstain: false },
-        deadline: due(HOUR, { remindBeforeMinutes: [45], escalate: [{ afterMinutes: 30, to: NOT_CHOSEN }] }),
+        deadline: {
+          dueInMinutes: HOUR,
+          remindBeforeMinutes: [45],
+          escalate: [{ afterMinutes: 30, to: NOT_CHOSEN }],
+          onExpiry: DEFAULT_DEADLINE.onExpiry,
+        },
       }),
     ],
-    terms: terms('tell', { undoMinutes: 0, onApproved: [{ type: 'add-label', label: 'urgent-change-approved' }] }),
+    terms: terms({ undoMinutes: 0, onApproved: [{ type: 'add-label', label: 'urgent-change-approved' }] }),
   },
 };
 
@@ -158,12 +143,12 @@ const release: GalleryEntry = {
     description: 'Development, quality and product at the same time, then the person who releases.',
     scope: { type: 'global' },
     steps: [
-      step('Development', PEOPLE),
-      step('Quality', PEOPLE, { together: true }),
-      step('Product', PEOPLE, { together: true }),
+      step('Development', PEOPLE, { deadline: workingDays(3) }),
+      step('Quality', PEOPLE, { together: true, deadline: workingDays(3) }),
+      step('Product', PEOPLE, { together: true, deadline: workingDays(3) }),
       step('Release', PEOPLE, { deadline: workingDays(1) }),
     ],
-    terms: terms('mark', { onApproved: [{ type: 'comment', text: 'Signed off. The release may go out.' }] }),
+    terms: terms({ onApproved: [{ type: 'comment', text: 'Signed off. The release may go out.' }] }),
   },
 };
 
@@ -186,7 +171,7 @@ const access: GalleryEntry = {
         deadline: workingDays(3, { remindBeforeMinutes: [DAY] }),
       }),
     ],
-    terms: terms('ask-again', { undoMinutes: 0, validity: { days: 180, renewDaysBefore: 14 } }),
+    terms: terms({ undoMinutes: 0, validity: { days: 180, renewDaysBefore: 14 } }),
   },
 };
 
@@ -204,7 +189,7 @@ const purchase: GalleryEntry = {
       step('Budget', PEOPLE, { deadline: workingDays(3, { remindBeforeMinutes: [DAY] }) }),
       step('Finance', PEOPLE, { comment: 'always', deadline: workingDays(5, { remindBeforeMinutes: [2 * DAY, DAY] }) }),
     ],
-    terms: terms('ask-again'),
+    terms: terms(),
   },
 };
 
@@ -222,12 +207,12 @@ const contract: GalleryEntry = {
     description: 'Legal, then the other company by email.',
     scope: { type: 'global' },
     steps: [
-      step('Legal', PEOPLE, { comment: 'always' }),
+      step('Legal', PEOPLE, { comment: 'always', deadline: workingDays(3) }),
       step('Other company', EMAILS, {
         deadline: workingDays(10, { remindBeforeMinutes: [5 * DAY, 2 * DAY] }),
       }),
     ],
-    terms: terms('ask-again', { undoMinutes: 0 }),
+    terms: terms({ undoMinutes: 0 }),
   },
 };
 
@@ -251,7 +236,7 @@ const acceptance: GalleryEntry = {
         },
       ),
     ],
-    terms: terms('tell', { onApproved: [{ type: 'add-label', label: 'accepted' }] }),
+    terms: terms({ onApproved: [{ type: 'add-label', label: 'accepted' }] }),
   },
 };
 
@@ -280,7 +265,7 @@ const policyPage: GalleryEntry = {
       // The first step already needs another person, so those who are responsible may edit their policies.
       step('Policy owners', PEOPLE, { quorum: { type: 'all' }, exclude: [], deadline: POLICY_DEADLINE }),
     ],
-    terms: terms('ask-again', {
+    terms: terms({
       validity: { days: 365, renewDaysBefore: 30 },
       onApproved: [{ type: 'add-label', label: 'approved-policy' }],
       // Shows the option in the editor, and tells no one until the admin fills it in.
@@ -307,7 +292,7 @@ const pageReview: GalleryEntry = {
         { exclude: [], allow: { requestChanges: false, abstain: false }, deadline: POLICY_DEADLINE },
       ),
     ],
-    terms: terms('tell', { validity: { days: 365, renewDaysBefore: 30 } }),
+    terms: terms({ changes: ONLY_TELL, validity: { days: 365, renewDaysBefore: 30 } }),
   },
 };
 
@@ -331,7 +316,7 @@ const manager: GalleryEntry = {
         { outsiders: { domains: [] }, deadline: workingDays(3, { remindBeforeMinutes: [DAY] }) },
       ),
     ],
-    terms: terms('ask-again', { portal: true }),
+    terms: terms({ portal: true }),
   },
 };
 
@@ -355,10 +340,10 @@ const documentReview: GalleryEntry = {
         allow: { requestChanges: true, abstain: true },
         deadline: workingDays(5, { remindBeforeMinutes: [2 * DAY, DAY] }),
       }),
-      step('Expert', PEOPLE, { together: true }),
-      step('Editor', PEOPLE),
+      step('Expert', PEOPLE, { together: true, deadline: workingDays(3) }),
+      step('Editor', PEOPLE, { deadline: workingDays(3) }),
     ],
-    terms: terms('ask-again'),
+    terms: terms(),
   },
 };
 
@@ -392,7 +377,7 @@ const choice: GalleryEntry = {
         deadline: workingDays(5, { remindBeforeMinutes: [DAY] }),
       }),
     ],
-    terms: terms('tell'),
+    terms: terms({ changes: ONLY_TELL }),
   },
 };
 

@@ -4,6 +4,7 @@ import type { DefinitionFault } from '../../base/shared/faults';
 import { asRecord, type DeepReadonly, MAX_ISSUES, toIssues } from '../../base/shared/parse';
 import { err, ok, type Result } from '../../base/shared/result';
 import { parseBoundedJson } from '../../base/shared/size';
+import { withFileDefaults } from '../../base/shared/steps/file-defaults';
 import { withoutIds } from '../../site/subjects/core/naming';
 import { mapDefinitionIds } from '../core/definition-ids';
 import { definedStep, definitionParts, MAX_STEPS, type StepDefinition, text } from './definition-contract';
@@ -30,11 +31,13 @@ export type DraftParts = Partial<Omit<DefinitionDraft, 'id' | 'steps'>> & {
   readonly steps?: readonly (StepDefinition | undefined)[] | undefined;
 };
 
+/** Gives the contents of a file the default for each key that they omit. */
+export const completeFile = (file: unknown): unknown =>
+  withFileDefaults(file, { isExport: asRecord(file).baton === FILE_MARK.baton });
+
 /**
- * Parses a form or a file; `checkDefinition` then validates the result. Unknown properties are reported as faults.
- * These properties are optional: `description`, `scope` (default: global), `terms` and everything in it, `together`,
- * `allow`, `comment` (default: never), `exclude`, everything in a vote except its options, and everything in a deadline
- * except its length.
+ * Parses the editor's form, or a file that has passed `completeFile`. `checkDefinition` then validates the result.
+ * Unknown properties are reported as faults.
  */
 export function parseDraft(input: unknown): Result<DefinitionDraft, DefinitionFault[]> {
   // Check the count first, because validating thousands of steps would take seconds.
@@ -49,7 +52,9 @@ export function parseDraft(input: unknown): Result<DefinitionDraft, DefinitionFa
 /** Parses a draft from a file's text. */
 export function parseDraftFile(text: string): Result<DefinitionDraft, DefinitionFault[]> {
   const json = parseBoundedJson(text, { limits: { steps: MAX_STEPS } });
-  const parsed = json.ok ? parseDraft(json.value) : err([{ field: '', problem: `The file ${json.error}` }]);
+  const parsed = json.ok
+    ? parseDraft(completeFile(json.value))
+    : err([{ field: '', problem: `The file ${json.error}` }]);
   return parsed.ok ? ok(withoutIds(parsed.value, mapDefinitionIds)) : parsed;
 }
 

@@ -9,11 +9,14 @@ import { mapDefinitionIds } from '../core/definition-ids';
 import { type OwningSpace, scopeOf } from '../core/owning-space';
 import { checkDefinition, checkParts } from '../definition/check-definition';
 import { MAX_STEPS } from '../schema/definition-contract';
-import { parseDraft, readableParts } from '../schema/definition-draft';
+import { completeFile, parseDraft, readableParts } from '../schema/definition-draft';
 
 export const limits = { steps: MAX_STEPS };
 
 export type CheckedDraft = Result<Omit<DefinitionDraft, 'id'>, readonly InputIssue[]>;
+
+/** A file is a text, or has an export's mark. The editor's form has neither, and is in the stored format. */
+const isFile = (formOrFile: unknown): boolean => typeof formOrFile === 'string' || 'baton' in asRecord(formOrFile);
 
 /**
  * Parses and validates a definition, and returns all errors with their paths. `inspect` checks the definition against
@@ -26,7 +29,8 @@ export async function readDraft(
 ): Promise<CheckedDraft> {
   const json = typeof formOrFile === 'string' ? parseBoundedJson(formOrFile, { limits }) : ok(formOrFile);
   if (!json.ok) return err([{ field: 'definition', problem: json.error }]);
-  const value = space === undefined ? json.value : { ...asRecord(json.value), scope: scopeOf(space) };
+  const complete = isFile(formOrFile) ? completeFile(json.value) : json.value;
+  const value = space === undefined ? complete : { ...asRecord(complete), scope: scopeOf(space) };
   const zones = await loadWorkingTime();
   const parsed = parseDraft(value);
   if (!parsed.ok) return err(cutIssues([...parsed.error, ...checkParts(readableParts(value), zones)]));

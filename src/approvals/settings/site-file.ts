@@ -24,7 +24,7 @@ import type { Definitions } from '../definition/definitions';
 import { deliveriesOf, withToldChannel } from '../definition/deliveries';
 import { EXTERNAL_NOT_ALLOWED, OUTSIDERS_NOT_ALLOWED } from '../definition/space/check-rights';
 import { fieldUsageOf } from '../definition/used-fields';
-import { FILE_MARK, parseDraft } from '../schema/definition-draft';
+import { completeFile, FILE_MARK, parseDraft } from '../schema/definition-draft';
 import { type DirectCalls, directInput } from './direct';
 import type { Editing } from './editing';
 import { policyInput, type SpaceDefinitionCalls } from './space-definitions';
@@ -75,7 +75,7 @@ export const definitionSection = (
 
   async plan({ name, value: { id: idInFile, space: rawSpace, ...value } }, { caller, references, earlier }) {
     const space = parseOrThrow(spaceInFile, rawSpace, 'space');
-    const draft = parseDraft({ ...FILE_MARK, ...value, name });
+    const draft = parseDraft(completeFile({ ...FILE_MARK, ...value, name }));
     if (!draft.ok) return refusedFor(draft.error);
     const trimmed = await dropAbsentToldPeople(draft.value, references);
     const withLocalPeople = await references.resolvePeopleAndFields(trimmed, fieldUsageOf(draft.value).spaces);

@@ -111,9 +111,3 @@ describe('the gallery', () => {
     expect(deadlines.flatMap(({ key, inWorkingDays }) => (inWorkingDays ? [] : [key]))).toEqual(['urgent-change']);
   });
 });
-
-it.each(['Simple approval', 'Document review'])('asks again after an edit in the example “%s”', (name) => {
-  const example = GALLERY.find(({ draft }) => draft.name === name);
-
-  expect(example?.draft.terms.changes.onChange).toBe('ask-again');
-});

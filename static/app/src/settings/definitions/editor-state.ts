@@ -3,7 +3,7 @@ import { isSame, type PartFaults, remainingFaults } from '../../form/part';
 import type { Opening } from '../../sentence/setting';
 import { type EditorDraft, openDraft, withForm } from './draft';
 import type { Form } from './form';
-import { readJson } from './read-json';
+import { readJson, writeJson } from './read-json';
 import { syncWatchedFields, type WatchState } from './watching';
 
 type State = {
@@ -57,7 +57,7 @@ export function useEditor(base: Form, isNew: boolean): EditorState {
     faults: text?.broken ?? faults,
     isBroken: text?.broken !== undefined,
     isUnsaved: text?.broken !== undefined || !isSame(base, draft.form),
-    json: text?.json ?? JSON.stringify(draft.form, null, 2),
+    json: text?.json ?? writeJson(draft.form),
     setFaults: (found: PartFaults) => setState((present) => ({ ...present, faults: found })),
     setDraft: (next: EditorDraft) => setDraft(next),
     setForm: (form: Form) => setDraft(withForm(draft, form)),

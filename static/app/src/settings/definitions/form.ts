@@ -1,8 +1,13 @@
 import type { DefinitionForm, SpaceOfDefinition } from '../../../../../src/app/contract';
-import { DUE_DAY_REMINDER_MINUTES } from '../../../../../src/base/shared/steps/due-day-reminder';
+import {
+  DEFAULT_DEADLINE,
+  DEFAULT_DEFINITION,
+  DEFAULT_STEP,
+  DEFAULT_VOTE,
+} from '../../../../../src/base/shared/steps/defaults';
 import { namedPeople } from '../../../../../src/base/shared/steps/named-people';
 import { defaultStepName } from '../../../../../src/base/shared/steps/step-names';
-import { localZone, WHOLE_DAY_MINUTES } from '../../form/calendar-hours';
+import { localZone } from '../../form/calendar-hours';
 
 export type Form = DefinitionForm;
 export type StepForm = Form['steps'][number];
@@ -16,45 +21,17 @@ export type ScopeForm = Form['scope'];
 export type TermsForm = Form['terms'];
 export type EffectForm = TermsForm['onApproved'][number];
 
-export const newDeadline = (): DeadlineForm => ({
-  dueInMinutes: 2 * WHOLE_DAY_MINUTES,
-  remindBeforeMinutes: [DUE_DAY_REMINDER_MINUTES],
-  escalate: [],
-  onExpiry: 'wait',
-  inWorkingDays: true,
-  timeZone: localZone(),
-});
+export const newDeadline = (): DeadlineForm => ({ ...DEFAULT_DEADLINE, timeZone: localZone() });
 
 export const newStep = (): StepForm => ({
   name: defaultStepName(0),
-  together: false,
   asks: { type: 'user', people: [] },
   quorum: { type: 'all' },
-  allow: { requestChanges: true, abstain: false },
-  comment: 'on-reject',
-  exclude: ['requester'],
+  ...DEFAULT_STEP,
   deadline: newDeadline(),
 });
 
-export const newForm = (): Form => ({
-  name: '',
-  description: '',
-  scope: { type: 'global' },
-  steps: [newStep()],
-  terms: {
-    changes: {
-      onChange: 'ask-again',
-      parts: [],
-      ignoreMinorEdits: false,
-      ignoreWhitespace: true,
-      files: true,
-      renew: true,
-    },
-    undoMinutes: 5,
-    onApproved: [],
-    onRejected: [],
-  },
-});
+export const newForm = (): Form => ({ name: '', ...DEFAULT_DEFINITION, steps: [newStep()] });
 
 /** A space's definition applies only in that space. The app also enforces this scope, regardless of the form. */
 export function inSpace(form: Form, space: SpaceOfDefinition | undefined): Form {
@@ -119,8 +96,7 @@ export const newVote = (): VoteForm => ({
     { name: '', rejects: false },
     { name: '', rejects: false },
   ],
-  choice: 'single',
-  tie: 'deadlock',
+  ...DEFAULT_VOTE,
 });
 
 /** Also resets the settings that don't apply to a vote: rejections, change requests, and some quorum types. */

@@ -1,4 +1,5 @@
 import { parseDraftFile } from '../../../../../src/approvals/schema/definition-draft';
+import { withOffOptions } from '../../../../../src/base/shared/steps/file-defaults';
 import type { PartFaults } from '../../form/part';
 import type { Form } from './form';
 
@@ -11,5 +12,7 @@ export function readJson(json: string): Result<Form> {
   const { id: _, ...form } = draft.value;
   return { ok: true, value: form };
 }
+
+export const writeJson = (form: Form): string => JSON.stringify(withOffOptions(form), null, 2);
 
 export const hasTemplates = (json: string): boolean => readJson(json).ok && 'templates' in JSON.parse(json.trim());
