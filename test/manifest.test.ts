@@ -85,7 +85,6 @@ const jiraCalls = (jira: Jira): CallsOf<Jira> => ({
   fetchSiteTitle: () => jira.fetchSiteTitle(),
   fetchTransitions: () => jira.fetchTransitions('10001'),
   transition: () => jira.transition('10001', '21'),
-  fetchAllTransitions: () => jira.fetchAllTransitions('10001'),
   fetchWorkflowStatuses: () => jira.fetchWorkflowStatuses('SHOP', '10001'),
   fetchOwnPermissions: () => jira.fetchOwnPermissions({ issueId: '10001' }),
   fetchEditableFields: () => jira.fetchEditableFields('10001'),

@@ -130,14 +130,13 @@ const UNHARMED: readonly (readonly [name: string, found: string, read: Read])[] 
       ),
   ],
   [
-    'all transitions',
+    'transitions',
     'High',
     (list) =>
-      jira({ transitions: list({ id: '1', to: VALUE, fields: keyed(list({ required: true })) }) }).fetchAllTransitions(
+      jira({ transitions: list({ id: '1', to: VALUE, fields: keyed(list({ required: true })) }) }).fetchTransitions(
         '1',
       ),
   ],
-  ['transitions', 'High', (list) => jira({ transitions: list({ id: '1', to: VALUE }) }).fetchTransitions('1')],
   [
     'a space’s statuses',
     'High',

@@ -79,6 +79,7 @@ export const snapshotOf = (approval: Approval, sequence: number, texts: Texts): 
   deadlineOf: (planned) => deadlineOf(approval, planned),
   timeZoneOf: ({ step }) => deadlineZoneOf(approval, approval.steps[step]),
   start: { startedAt: approval.startedAt, startedClosed: approval.startedClosed },
+  actionOutcome: approval.status === 'approved' || approval.status === 'rejected' ? approval.status : undefined,
   texts,
 });
 

@@ -1,5 +1,4 @@
 import { PermanentError, TransientError } from '../../base/shared/errors';
-import { list } from '../../base/shared/format';
 import type { Effect, SubjectState } from '../../site/subjects/core/model';
 import { sentences, warningText } from '../../site/subjects/core/writes/obstacle-words';
 import { dependsOnStatus } from '../../site/subjects/core/writes/obstacles';
@@ -70,14 +69,9 @@ function toLine({ outcome, what, write, isBeforeMove }: Trial, diagnosis: Diagno
     const otherWay = isBeforeMove && dependsOnStatus(obstacle) ? 'Or put this action after the move.' : undefined;
     return { outcome, what, text: sentences(warningText(obstacle, details), otherWay), isWarning: true };
   }
-  if (transition === undefined) return { outcome, what, text: caveatOf(write, diagnosis), isWarning: false };
-
-  const { name, hidden } = transition;
-  const takes = name && `Baton would take the transition “${name}”.`;
-  if (hidden.length === 0) return { outcome, what, text: takes ?? '', isWarning: false };
-  const others = list(hidden.map((each) => `“${each}”`));
-  const warning = `A condition hides ${others} from Baton. Name the right transition in the action.`;
-  return { outcome, what, text: sentences(takes, warning), isWarning: true };
+  const text =
+    transition === undefined ? caveatOf(write, diagnosis) : `Baton would take the transition “${transition}”.`;
+  return { outcome, what, text, isWarning: false };
 }
 
 /** Says what couldn't be checked. */

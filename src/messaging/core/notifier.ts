@@ -53,6 +53,8 @@ type SnapshotRecord = {
   readonly subject?: Subject;
   /** When work on the subject started. No transition runs if the subject has been closed since then. */
   readonly start?: Start;
+  /** The outcome that the record's actions follow. No transition is chosen whose name contradicts it. */
+  readonly actionOutcome?: 'approved' | 'rejected';
 };
 
 type SnapshotReaders = {

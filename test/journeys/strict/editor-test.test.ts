@@ -40,9 +40,23 @@ describe('the editor’s test', () => {
     const jira = { transitions: [ABANDON, { name: 'Finish', isHiddenFromApp: true }] };
 
     expect(warningsIn(await tryOn(jira, [TO_DONE]))).toMatchObject([
-      { text: expect.stringMatching(/take the transition “Abandon”\. A condition hides “Finish”/) },
+      {
+        text: expect.stringMatching(/doesn’t guess\. Baton can take “Abandon”, but not “Finish”\. In the action, name/),
+      },
     ]);
     expect(warningsIn(await tryOn(jira, [{ ...TO_DONE, via: 'Abandon' }]))).toEqual([]);
+  });
+
+  it('judges a transition by the outcome that its action follows', async () => {
+    const story = await openStory();
+    story.sandbox.jira.setStrictness('SHOP', { transitions: [ABANDON, { name: 'Finish', isRemoved: true }] });
+
+    const writes = await runTest(story, { onApproved: [TO_DONE], onRejected: [TO_DONE] });
+
+    expect(writes?.lines).toMatchObject([
+      { outcome: 'approved', isWarning: true, text: expect.stringContaining('its name contradicts the outcome') },
+      { outcome: 'rejected', isWarning: false, text: 'Baton would take the transition “Abandon”.' },
+    ]);
   });
 
   it('blames a locked status only for the actions before the move', async () => {

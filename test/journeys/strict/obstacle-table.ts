@@ -16,6 +16,8 @@ export type SiteObstacle = {
   /** What a reader must be told, in other words than for any other obstacle. */
   readonly cause: RegExp;
   readonly stops: readonly Write['type'][];
+  /** Set if it stops nothing after the other decision. */
+  readonly onlyAfter?: 'approve';
   set(sandbox: Sandbox, subjectId: string, isOn: boolean): void;
 };
 
@@ -107,6 +109,21 @@ export const SITE_OBSTACLES: readonly SiteObstacle[] = [
     code: 'several-transitions',
     cause: /Several transitions/,
     stops: ['transition'],
+  },
+  {
+    ...inJira({ transitions: [ABANDON, { name: 'Finish', isHiddenFromApp: true }] }),
+    name: 'a transition is left over beside a hidden one',
+    code: 'several-transitions',
+    cause: /Several transitions/,
+    stops: ['transition'],
+  },
+  {
+    ...inJira({ transitions: [ABANDON, { name: 'Finish', isRemoved: true }] }),
+    name: 'only “Abandon” leads there',
+    code: 'transition-contradicts',
+    cause: /its name contradicts the outcome/,
+    stops: ['transition'],
+    onlyAfter: 'approve',
   },
   {
     name: 'a security level leaves Baton out',

@@ -93,63 +93,70 @@ async function decideBehind(story: Story, obstacle: SiteObstacle, decision: 'app
   await story.settle(10);
 }
 
+const OUTCOMES = [
+  ['approve', 'approved'],
+  ['reject', 'rejected'],
+] as const;
+
 describe.each(SITE_OBSTACLES.filter(({ stops }) => stops.join() !== 'assign'))('if $name', (obstacle) => {
   const { cause, stops, code } = obstacle;
   const place = placeOf(obstacle);
   const actions = actionsOn(place);
   const refusedActions = actions.filter(({ type }) => stops.includes(type));
 
-  it.each([
-    ['approve', 'approved'],
-    ['reject', 'rejected'],
-  ] as const)('each write after “%s” happens or is explained once, and the marks catch up', async (decision, state) => {
-    const story = await openStrictRequest(actions, { place, terms: { onRejected: actions } });
-    await decideBehind(story, obstacle, decision);
-    await story.hours(3);
+  const outcomes = OUTCOMES.filter(([decision]) => decision === (obstacle.onlyAfter ?? decision));
 
-    const seen = writesOn(story, place, state);
-    expect(seen).toEqual(allBut(seen, stops));
-    const refusedOwnWrites = (['property', 'comment'] as const).filter((write) => stops.includes(write));
-    expect((await failedRows(story)).map(({ reason }) => reason)).toEqual(
-      [...refusedOwnWrites, ...refusedActions].map(() => expect.stringMatching(cause)),
-    );
-    // Only an approval's label is a mark. Any other action waits for a person.
-    const isMark = (type: string): boolean => type === 'property' || (type === 'add-label' && decision === 'approve');
-    // One notice, to the requester, covers all marks of a page that Baton may not edit.
-    const hasOwnNotice = ({ type }: { type: string }) => !(isMark(type) && isPageEditForbidden(code ?? ''));
-    const isTold = { cleo: refusedActions.length > 0, ada: refusedActions.some(hasOwnNotice) };
-    for (const reader of ['cleo', 'ada'] as const) {
-      const notices = openNotices(story, reader);
-      expect(notices).toEqual([...new Set(notices)].map(() => expect.stringMatching(cause)));
-      if (isTold[reader]) expect(notices).not.toEqual([]);
-    }
+  it.each(outcomes)(
+    'each write after “%s” happens or is explained once, and the marks catch up',
+    async (decision, state) => {
+      const story = await openStrictRequest(actions, { place, terms: { onRejected: actions } });
+      await decideBehind(story, obstacle, decision);
+      await story.hours(3);
 
-    obstacle.set(story.sandbox, place.id, false);
-    await story.hours(25);
-
-    const stillMissing = refusedActions.filter(({ type }) => !isMark(type));
-    expect(writesOn(story, place, state)).toEqual(
-      allBut(
-        seen,
-        stops.filter((type) => !isMark(type)),
-      ),
-    );
-    expect(openNotices(story, 'cleo')).toEqual(stillMissing.map(() => expect.stringMatching(/^Action failed/)));
-
-    for (const { key, kind } of (await failedRows(story)).toSorted(
-      (one, other) => Number(one.topic?.startsWith('transition')) - Number(other.topic?.startsWith('transition')),
-    )) {
-      accepted(
-        await story.admin(kind === 'effect' ? 'notifications/retry-action' : 'notifications/replay', {
-          key,
-          keys: [key],
-        }),
+      const seen = writesOn(story, place, state);
+      expect(seen).toEqual(allBut(seen, stops));
+      const refusedOwnWrites = (['property', 'comment'] as const).filter((write) => stops.includes(write));
+      expect((await failedRows(story)).map(({ reason }) => reason)).toEqual(
+        [...refusedOwnWrites, ...refusedActions].map(() => expect.stringMatching(cause)),
       );
-      await story.settle(1);
-    }
-    expect(writesOn(story, place, state)).toEqual(allBut(seen, []));
-    expect([openNotices(story, 'cleo'), openNotices(story, 'ada'), await failedRows(story)]).toEqual([[], [], []]);
-  });
+      // Only an approval's label is a mark. Any other action waits for a person.
+      const isMark = (type: string): boolean => type === 'property' || (type === 'add-label' && decision === 'approve');
+      // One notice, to the requester, covers all marks of a page that Baton may not edit.
+      const hasOwnNotice = ({ type }: { type: string }) => !(isMark(type) && isPageEditForbidden(code ?? ''));
+      const isTold = { cleo: refusedActions.length > 0, ada: refusedActions.some(hasOwnNotice) };
+      for (const reader of ['cleo', 'ada'] as const) {
+        const notices = openNotices(story, reader);
+        expect(notices).toEqual([...new Set(notices)].map(() => expect.stringMatching(cause)));
+        if (isTold[reader]) expect(notices).not.toEqual([]);
+      }
+
+      obstacle.set(story.sandbox, place.id, false);
+      await story.hours(25);
+
+      const stillMissing = refusedActions.filter(({ type }) => !isMark(type));
+      expect(writesOn(story, place, state)).toEqual(
+        allBut(
+          seen,
+          stops.filter((type) => !isMark(type)),
+        ),
+      );
+      expect(openNotices(story, 'cleo')).toEqual(stillMissing.map(() => expect.stringMatching(/^Action failed/)));
+
+      for (const { key, kind } of (await failedRows(story)).toSorted(
+        (one, other) => Number(one.topic?.startsWith('transition')) - Number(other.topic?.startsWith('transition')),
+      )) {
+        accepted(
+          await story.admin(kind === 'effect' ? 'notifications/retry-action' : 'notifications/replay', {
+            key,
+            keys: [key],
+          }),
+        );
+        await story.settle(1);
+      }
+      expect(writesOn(story, place, state)).toEqual(allBut(seen, []));
+      expect([openNotices(story, 'cleo'), openNotices(story, 'ada'), await failedRows(story)]).toEqual([[], [], []]);
+    },
+  );
 
   it('the editor’s test foretells it', async () => {
     const story = await openStrictRequest([], { place });

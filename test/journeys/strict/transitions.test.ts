@@ -43,6 +43,74 @@ describe('an action whose status has several ways in', () => {
   });
 });
 
+describe('an action that names no transition', () => {
+  const WONT_DO = { ...ABANDON, name: 'Won’t Do' };
+
+  it.each([
+    ['is hidden from Baton', { isHiddenFromApp: true }, 'Baton can take “Won’t Do”, but not “Finish”.'],
+    ['starts from another status', { from: ['To do'] }, 'Transition: “Won’t Do”.'],
+  ])('doesn’t close approved work as Won’t Do if the right way %s', async (_what, finish, choices) => {
+    const jira = { transitions: [WONT_DO, { name: 'Finish', ...finish }] };
+    const story = await openStrictRequest([TO_DONE], { jira });
+
+    await story.decide('ben', 'approve');
+    await story.settle(1);
+
+    expect(shopItem(story)?.status).toBe('In review');
+    expect(failureNotices(story, 'cleo')).toEqual([expect.stringContaining(choices)]);
+  });
+
+  it('closes rejected work as Won’t Do if that is the only way', async () => {
+    const jira = { transitions: [WONT_DO, { name: 'Finish', isRemoved: true }] };
+    const story = await openStrictRequest([], { jira, terms: { onRejected: [TO_DONE] } });
+
+    await story.decide('ben', 'reject');
+
+    expect(shopItem(story)?.status).toBe('Done');
+  });
+
+  it('doesn’t close rejected work as Done if there is another way', async () => {
+    const jira = { transitions: [WONT_DO, { name: 'Done', to: 'Done' }, { name: 'Finish', isRemoved: true }] };
+    const story = await openStrictRequest([], { jira, terms: { onRejected: [TO_DONE] } });
+
+    await story.decide('ben', 'reject');
+    await story.settle(1);
+
+    expect(shopItem(story)?.status).toBe('In review');
+    expect(failureNotices(story, 'cleo')).toEqual([expect.stringContaining('Transitions: “Won’t Do” and “Done”.')]);
+  });
+});
+
+describe('a rejection that can still be undone', () => {
+  const onRejected = [TO_DONE, SIGNED_OFF];
+
+  async function openRejection(): Promise<Story> {
+    const story = await openStrictRequest([], { terms: { onRejected, undoMinutes: 10 } });
+    accepted(await story.decide('ben', 'reject'));
+    return story;
+  }
+
+  it('skips its actions once a newer request has started, and says so', async () => {
+    const story = await openRejection();
+
+    await story.start('Sign-off', { by: 'cleo' });
+    await story.settle(20);
+
+    expect(shopItem(story)?.status).toBe('In review');
+    expect(shopItem(story)?.labels).not.toContain(SIGNED_OFF.label);
+    expect(JSON.stringify(story.comments())).toContain('A newer request has started, so Baton skipped the actions');
+    expect(failureNotices(story, 'cleo')).toEqual([]);
+  });
+
+  it('runs its actions otherwise', async () => {
+    const story = await openRejection();
+
+    await story.settle(20);
+
+    expect(shopItem(story)?.status).toBe('Done');
+  });
+});
+
 describe('an approved renewal', () => {
   const REOPEN = { type: 'transition', to: 'To do' };
 

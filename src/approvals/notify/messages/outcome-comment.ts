@@ -1,5 +1,5 @@
 import { type Phrase, phrase } from '../../../messaging/templates/phrase';
-import { effectsOf, expectedEffects, isSparedByRenewal } from '../../core/approval';
+import { effectsOf, expectedEffects, isRejectionReplaced, isSparedByRenewal } from '../../core/approval';
 import type { Approval, CancelReason, Step } from '../../core/model';
 import { VIA } from '../../core/words';
 import { missingText } from '../words/conditions';
@@ -28,7 +28,7 @@ export function outcomeComment(source: MessageSource): ApprovalMessage {
       ...objectionNotes(approval),
       ...editorConsentNotes(source),
       ...(approval.outdatedAt === undefined
-        ? [...changedSinceNotes(approval), ...skippedTransitionNotes(approval), ...overruledNotes(approval)]
+        ? [...changedSinceNotes(approval), ...skippedActionNotes(approval), ...overruledNotes(approval)]
         : [[outdatedText(approval)]]),
     ],
     facts: approval.steps.flatMap((step) => stepLines(approval, step)),
@@ -48,9 +48,11 @@ function outdatedText(approval: Approval): string {
     : `${cause}.`;
 }
 
-function skippedTransitionNotes(approval: Approval): readonly Phrase[] {
-  if (approval.subject.kind !== 'work-item' || expectedEffects(approval).length === effectsOf(approval).length)
-    return [];
+function skippedActionNotes(approval: Approval): readonly Phrase[] {
+  if (expectedEffects(approval).length === effectsOf(approval).length) return [];
+  if (isRejectionReplaced(approval))
+    return [['A newer request has started, so Baton skipped the actions that follow this outcome.']];
+  if (approval.subject.kind !== 'work-item') return [];
   return effectsOf(approval).some((action) => isSparedByRenewal(approval, action))
     ? [['This renews an approval that still held, so Baton didn’t change the status.']]
     : [['The work item was closed after the request, so Baton didn’t change its status.']];

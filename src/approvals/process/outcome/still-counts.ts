@@ -37,20 +37,23 @@ export async function checkActionApplies(
   return !hasActionEnded({ ...approval, listing: listingsInSeries(all)(approval) }, index, clock.now());
 }
 
-/** Drops an action that has waited, if its outcome no longer counts. */
+/** Drops an action if its outcome no longer counts. */
 export function unlessOutcomeEnded<S extends Pick<Surfaces, 'effect'>>(surface: S, deps: Deps): S {
   async function effect(context: DeliveryContext): Promise<void> {
-    const { replayed, createdAt } = context.row;
-    const hasWaited = deps.clock.now() - (replayed?.at ?? createdAt) >= PROMPT_MS;
-    if (hasWaited && !(await isStillWanted(context))) throw new PermanentError(OUTCOME_ENDED);
+    if (!(await isStillWanted(context))) throw new PermanentError(OUTCOME_ENDED);
     await surface.effect(context);
   }
 
   async function isStillWanted({ row, snapshot }: DeliveryContext): Promise<boolean> {
-    const onSubject = await deps.loadApprovals(requirePart(snapshot.subject));
-    const approval = onSubject.find(({ state }) => state.id === row.record)?.state;
+    const hasWaited = deps.clock.now() - (row.replayed?.at ?? row.createdAt) >= PROMPT_MS;
+    if (!hasWaited && snapshot.actionOutcome !== 'rejected') return true;
+
+    const onSubject = (await deps.loadApprovals(requirePart(snapshot.subject))).map(({ state }) => state);
+    const approval = onSubject.find(({ id }) => id === row.record);
     if (approval === undefined) return false;
     const index = actionIndex(row);
+    // A newer request can start while a rejection waits to become final.
+    if (!hasWaited) return !hasActionEnded({ ...approval, listing: listingsInSeries(onSubject)(approval) }, index);
     // An approval's label follows the verdict by itself, and comes later if the verdict holds again.
     return isLabelMark(approval, effectsOf(approval)[index]) || checkActionApplies(deps, approval, index);
   }

@@ -5,13 +5,12 @@ import { getJira, type ProductCalls } from '../calls';
 
 const status = z.object({ id: z.string(), name: z.string() });
 const transition = z.object({ id: z.string(), name: z.optional(z.string()), to: z.optional(status) });
-const transitions = z.object({ transitions: readableEntries(transition) });
 const screenField = z.object({
   name: z.optional(z.string()),
   required: z.boolean(),
   hasDefaultValue: z.optional(z.boolean()),
 });
-const transitionsInDetail = z.object({
+const transitions = z.object({
   transitions: readableEntries(
     z.extend(transition, { isAvailable: z.optional(z.boolean()), fields: z.optional(readableMembers(screenField)) }),
   ),
@@ -61,17 +60,11 @@ export function jiraWorkItemEdits(calls: ProductCalls) {
   const pathTo = (id: string, ...rest: readonly string[]) => ['rest', 'api', '3', 'issue', id, ...rest];
 
   return {
-    /** The transitions available to the app, each with its target status. */
-    async fetchTransitions(id: string): Promise<z.infer<typeof transitions>['transitions']> {
-      const body = await calls.asApp(getJira(['issue', id, 'transitions']));
-      return readOrThrow(transitions, body, 'jira transitions').transitions;
-    },
-
-    /** Also lists the transitions that a condition hides from the app, and what their screens require. */
-    async fetchAllTransitions(id: string): Promise<readonly WorkflowTransition[]> {
+    /** Includes the transitions that a condition hides from the app, and what their screens require. */
+    async fetchTransitions(id: string): Promise<readonly WorkflowTransition[]> {
       const query = { includeUnavailableTransitions: 'true', expand: 'transitions.fields' };
       const body = await calls.asApp(getJira(['issue', id, 'transitions'], query));
-      return readOrThrow(transitionsInDetail, body, 'jira transitions').transitions.map(({ fields = {}, ...rest }) => ({
+      return readOrThrow(transitions, body, 'jira transitions').transitions.map(({ fields = {}, ...rest }) => ({
         ...rest,
         required: Object.entries(fields)
           .filter(([, field]) => field.required && !field.hasDefaultValue)

@@ -36,7 +36,7 @@ export const createSubjectSurface = (
     const after = (snapshot.writesBefore?.(rendering.row) ?? []).flatMap(
       (write) => (isAction(write) && snapshot.texts.effect?.({ row: write })) || [],
     );
-    const options = { ...markerOf(rendering.row), start: snapshot.start, after };
+    const options = { ...markerOf(rendering.row), start: snapshot.start, after, outcome: snapshot.actionOutcome };
     const transition = await subjects.apply(requirePart(snapshot.subject), effect, options);
     if (transition !== undefined) rendering.onApplied?.(`Baton took the transition “${transition}”.`);
   },

@@ -4,18 +4,12 @@ import type { Jira } from '../../../clients/atlassian/jira/jira';
 import type { EditableField, OwnPermission, WorkflowTransition } from '../../../clients/atlassian/jira/work-item-edits';
 import type { Effect, SubjectState } from '../core/model';
 import type { Obstacle } from '../core/writes/obstacles';
-import {
-  chooseTransition,
-  hiddenAlternatives,
-  isTarget,
-  type Move,
-  type NoTransition,
-} from '../core/writes/transitions';
+import { chooseTransition, isAvailable, isTarget, type Move, type NoTransition } from '../core/writes/transitions';
 import { type Diagnose, type Diagnosis, type DiagnosisOptions, isApplied, type Write } from '../core/writes/write';
 import { toActionValue } from './set-field';
 
 export type WorkItemDiagnosisDeps = {
-  jira: Pick<Jira, 'fetchOwnPermissions' | 'fetchAllTransitions' | 'fetchEditableFields' | 'fetchWorkflowStatuses'>;
+  jira: Pick<Jira, 'fetchOwnPermissions' | 'fetchTransitions' | 'fetchEditableFields' | 'fetchWorkflowStatuses'>;
 };
 
 /** The obstacle if a permission is missing in the whole space, or only on one work item. */
@@ -47,7 +41,7 @@ export function openWorkItemDiagnosis({ jira }: WorkItemDiagnosisDeps, state: Su
   const { id, container } = state.subject;
   const fetchPermissions = lazilyFor(jira.fetchOwnPermissions);
   const fetchEditScreen = lazily(() => jira.fetchEditableFields(id));
-  const fetchTransitions = lazily(() => jira.fetchAllTransitions(id));
+  const fetchTransitions = lazily(() => jira.fetchTransitions(id));
   const fetchStatuses = lazilyFor(jira.fetchWorkflowStatuses);
 
   return async function diagnose(write, options = {}) {
@@ -98,19 +92,18 @@ export function openWorkItemDiagnosis({ jira }: WorkItemDiagnosisDeps, state: Su
     return action === undefined ? {} : inspectValue(field, action);
   }
 
-  async function inspectMove(move: Move, { isStatusKnown, after = [] }: Case): Promise<Diagnosis> {
+  async function inspectMove(move: Move, { isStatusKnown, after = [], outcome }: Case): Promise<Diagnosis> {
     if (!isStatusKnown) return (await lacksStatus(move)) ? { obstacle: 'no-such-status' } : {};
     if (isApplied(move, state)) return {};
 
-    const all = await fetchTransitions();
-    const chosen = chooseTransition(all, move);
+    const chosen = chooseTransition(await fetchTransitions(), move, outcome);
     if (!chosen.ok) return explainNoTransition(move, chosen.error);
     const unfilled = chosen.value.required.filter((field) => !willHaveValue(field.id, state, after));
     if (unfilled.length > 0) {
       const details = `${quoted(namesOf([chosen.value]))} requires ${quoted(namesOf(unfilled))}.`;
       return { obstacle: 'transition-needs-field', details };
     }
-    return { transition: { name: chosen.value.name, hidden: namesOf(hiddenAlternatives(all, move)) } };
+    return { transition: chosen.value.name };
   }
 
   async function explainNoTransition(
@@ -144,8 +137,13 @@ const willHaveValue = (field: string, { content }: SubjectState, earlier: readon
   [content.sources?.[field] ?? []].flat().length > 0 ||
   earlier.some((action) => action.type === 'set-field' && action.field === field);
 
-const transitionsText = (among: readonly WorkflowTransition[]): string =>
-  `${among.length === 1 ? 'Transition' : 'Transitions'}: ${quoted(namesOf(among))}.`;
+function transitionsText(among: readonly WorkflowTransition[]): string {
+  const available = among.filter(isAvailable);
+  const hidden = among.filter((transition) => !isAvailable(transition));
+  if (available.length > 0 && hidden.length > 0)
+    return `Baton can take ${quoted(namesOf(available))}, but not ${quoted(namesOf(hidden))}.`;
+  return `${among.length === 1 ? 'Transition' : 'Transitions'}: ${quoted(namesOf(among))}.`;
+}
 
 const namesOf = (named: readonly { readonly id: string; readonly name?: string }[]): readonly string[] =>
   named.map(({ id, name }) => name ?? id);

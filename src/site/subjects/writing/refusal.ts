@@ -1,6 +1,7 @@
 import { PermanentError, TransientError } from '../../../base/shared/errors';
 import { sentences } from '../core/writes/obstacle-words';
 import { dependsOnStatus, isObstacle } from '../core/writes/obstacles';
+import type { Outcome } from '../core/writes/transition-names';
 import type { Diagnose, Diagnosis, Write } from '../core/writes/write';
 
 /** Both products answer a write that they don't allow with any of these, so the status alone names no cause. */
@@ -10,12 +11,17 @@ const REFUSED = /^(jira|confluence)-40[034]$/;
  * Handles the error of a failed write. A refusal is thrown again with its obstacle as the code, if one is found. It
  * returns only if the subject shows the change anyway, as after an earlier attempt that landed late.
  */
-export async function explainRefusal(diagnose: Diagnose, write: Write, error: unknown): Promise<void> {
+export async function explainRefusal(
+  diagnose: Diagnose,
+  write: Write,
+  error: unknown,
+  outcome?: Outcome,
+): Promise<void> {
   if (!(error instanceof PermanentError) || error.code === 'subject-gone') throw error;
   const isOwnFinding = isObstacle(error.code);
   if (!isOwnFinding && !REFUSED.test(error.code)) throw error;
 
-  const diagnosis = await diagnoseOrThrow(diagnose, write, error);
+  const diagnosis = await diagnoseOrThrow(() => diagnose(write, { wasRefused: true, outcome }), error);
   const { obstacle, isApplied } = diagnosis;
   if (isApplied) return;
   if (obstacle !== undefined)
@@ -28,9 +34,9 @@ export async function explainRefusal(diagnose: Diagnose, write: Write, error: un
  * If a product doesn't respond, the write is tried again later, so that no one is told a wrong cause. A 403 isn't
  * repeated: its own text is vague, but true.
  */
-async function diagnoseOrThrow(diagnose: Diagnose, write: Write, refusal: PermanentError): Promise<Diagnosis> {
+async function diagnoseOrThrow(diagnose: () => Promise<Diagnosis>, refusal: PermanentError): Promise<Diagnosis> {
   try {
-    return await diagnose(write, { wasRefused: true });
+    return await diagnose();
   } catch (error) {
     throw error instanceof TransientError && !refusal.code.endsWith('-403') ? error : refusal;
   }

@@ -2,6 +2,7 @@ import { PermanentError } from '../../../base/shared/errors';
 import type { Jira } from '../../../clients/atlassian/jira/jira';
 import { CLOSED_SINCE, isClosedAfter, type Start } from '../core/closure';
 import type { Effect } from '../core/model';
+import type { Outcome } from '../core/writes/transition-names';
 import { chooseTransition, isTarget, type Move } from '../core/writes/transitions';
 import { idOf, textsOf } from '../reading/field-value';
 import { closureOf } from '../reading/work-item';
@@ -10,7 +11,7 @@ import { toActionValue } from './set-field';
 /** The two actions that only a work item takes. */
 
 /** `after` are the actions of the same outcome that came before this one. */
-export type MoveOptions = { readonly start?: Start; readonly after?: readonly Effect[] };
+export type MoveOptions = { readonly start?: Start; readonly after?: readonly Effect[]; readonly outcome?: Outcome };
 
 /**
  * Returns the name of the transition that it took. Does nothing if the work item has the status already, and refuses to
@@ -20,7 +21,7 @@ export async function moveWorkItem(
   jira: Jira,
   id: string,
   move: Move,
-  { start, after = [] }: MoveOptions,
+  { start, after = [], outcome }: MoveOptions,
 ): Promise<string | undefined> {
   const item = await jira.fetchWorkItemAsApp(id, ['status', 'statuscategorychangedate']);
   if (item === undefined) throw new PermanentError('subject-gone');
@@ -31,7 +32,7 @@ export async function moveWorkItem(
   if (start !== undefined && !wasMovedByOutcome && isClosedAfter(start, closureOf(item.fields)))
     throw new PermanentError(CLOSED_SINCE);
 
-  const chosen = chooseTransition(await jira.fetchTransitions(id), move);
+  const chosen = chooseTransition(await jira.fetchTransitions(id), move, outcome);
   if (!chosen.ok) throw new PermanentError(chosen.error.obstacle);
   await jira.transition(id, chosen.value.id);
   return chosen.value.name;

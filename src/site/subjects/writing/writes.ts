@@ -12,6 +12,7 @@ import {
 import type { Confluence } from '../../../clients/atlassian/confluence/confluence';
 import type { Jira } from '../../../clients/atlassian/jira/jira';
 import type { Effect, Subject, SubjectKey } from '../core/model';
+import type { Outcome } from '../core/writes/transition-names';
 import { type Diagnosis, type DiagnosisOptions, isApplied, type Write } from '../core/writes/write';
 import type { SubjectAdapter } from '../reading/subject-adapter';
 import { type DiagnosisDeps, openDiagnosis } from './diagnose';
@@ -39,11 +40,16 @@ export function createSubjectWrites(deps: Deps) {
   const sharedComments = createSharedComments(confluence);
 
   /** Returns undefined if the write was refused, but isn't needed any more. */
-  async function send<T>(subject: SubjectKey, write: Write, call: () => Promise<T>): Promise<T | undefined> {
+  async function send<T>(
+    subject: SubjectKey,
+    write: Write,
+    call: () => Promise<T>,
+    outcome?: Outcome,
+  ): Promise<T | undefined> {
     try {
       return await call();
     } catch (error) {
-      await explainRefusal(openDiagnosis(deps, subject), write, error);
+      await explainRefusal(openDiagnosis(deps, subject), write, error, outcome);
       return undefined;
     }
   }
@@ -87,7 +93,12 @@ export function createSubjectWrites(deps: Deps) {
   ): Promise<string | undefined> {
     switch (effect.type) {
       case 'transition':
-        return send(workItemOrThrow(subject), effect, () => moveWorkItem(jira, subject.id, effect, options));
+        return send(
+          workItemOrThrow(subject),
+          effect,
+          () => moveWorkItem(jira, subject.id, effect, options),
+          options.outcome,
+        );
       case 'set-field':
         await send(workItemOrThrow(subject), effect, () => setWorkItemField(jira, subject.id, effect));
         return undefined;

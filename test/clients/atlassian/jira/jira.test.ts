@@ -88,12 +88,6 @@ const CALLS: readonly [name: string, route: string, as: 'app' | 'person', ask: A
     (jira) => jira.fetchTransitions('10001'),
   ],
   [
-    'fetchAllTransitions',
-    'GET /rest/api/3/issue/{issueIdOrKey}/transitions',
-    'app',
-    (jira) => jira.fetchAllTransitions('10001'),
-  ],
-  [
     'fetchWorkflowStatuses',
     'GET /rest/api/3/project/{projectIdOrKey}/statuses',
     'app',

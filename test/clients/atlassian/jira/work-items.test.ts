@@ -59,7 +59,10 @@ describe('editing', () => {
       body: { transitions: [{ id: '1' }, { id: '2', to: { id: '7', name: 'Done' } }] },
     });
 
-    expect(await jira.fetchTransitions('1')).toEqual([{ id: '1' }, { id: '2', to: { id: '7', name: 'Done' } }]);
+    expect(await jira.fetchTransitions('1')).toEqual([
+      { id: '1', required: [] },
+      { id: '2', to: { id: '7', name: 'Done' }, required: [] },
+    ]);
   });
 
   it('lists the editable fields with their choices', async () => {

@@ -83,6 +83,10 @@ const WORDS: Readonly<Record<Obstacle, Words>> = {
     cause: 'Several transitions lead to that status, and Baton doesn’t guess.',
     inDefinition: 'name the transition',
   },
+  'transition-contradicts': {
+    cause: 'Only one transition leads to that status from the current one, and its name contradicts the outcome.',
+    inDefinition: 'choose another status or name the transition',
+  },
   'transition-needs-field': {
     cause: 'The transition has a screen with a required field, and Baton fills in no screens.',
     inDefinition: 'name a transition without that screen',

@@ -32,6 +32,7 @@ const ACTION_OBSTACLES = [
   'no-such-via',
   'transition-hidden',
   'several-transitions',
+  'transition-contradicts',
   'transition-needs-field',
   'field-not-editable',
   'not-a-number',

@@ -2,6 +2,7 @@ import { isSameName } from '../../../../base/shared/names';
 import { err, ok, type Result } from '../../../../base/shared/result';
 import type { Effect } from '../model';
 import type { Obstacle } from './obstacles';
+import { type Outcome, outcomeInName } from './transition-names';
 
 /** Chooses the transition for an action that changes a work item's status. Baton never guesses between two. */
 
@@ -16,28 +17,46 @@ export type Transition = { readonly name?: string; readonly to?: Status; readonl
 export type NoTransition<T> = {
   readonly obstacle: Extract<
     Obstacle,
-    'no-such-transition' | 'no-such-via' | 'transition-hidden' | 'several-transitions'
+    'no-such-transition' | 'no-such-via' | 'transition-hidden' | 'several-transitions' | 'transition-contradicts'
   >;
   readonly among: readonly T[];
 };
 
-export function chooseTransition<T extends Transition>(all: readonly T[], move: Move): Result<T, NoTransition<T>> {
+/** `all` must include the hidden transitions, because the only one that Baton may take can be the wrong one. */
+export function chooseTransition<T extends Transition>(
+  all: readonly T[],
+  move: Move,
+  outcome: Outcome | undefined,
+): Result<T, NoTransition<T>> {
   const toTarget = all.filter(({ to }) => isTarget(move, to));
   if (toTarget.length === 0) return err({ obstacle: 'no-such-transition', among: [] });
 
   const wanted = move.via === undefined ? toTarget : toTarget.filter(({ name }) => hasName(name, move.via));
   if (wanted.length === 0) return err({ obstacle: 'no-such-via', among: toTarget });
 
-  const available = wanted.filter(({ isAvailable }) => isAvailable !== false);
+  const available = wanted.filter(isAvailable);
   if (available.length === 0) return err({ obstacle: 'transition-hidden', among: wanted });
 
-  const chosen = onlyOne(available) ?? onlyOne(available.filter(isNamedAfterItsStatus));
-  return chosen === undefined ? err({ obstacle: 'several-transitions', among: available }) : ok(chosen);
+  const chosen = move.via === undefined ? obviousAmong(wanted, outcome) : onlyOne(available);
+  if (chosen === undefined) return err({ obstacle: 'several-transitions', among: wanted });
+  if (move.via === undefined && contradicts(chosen, outcome))
+    return err({ obstacle: 'transition-contradicts', among: [chosen] });
+  return ok(chosen);
 }
 
-/** The transitions that the action might mean, but that a condition hides from Baton. */
-export const hiddenAlternatives = <T extends Transition>(all: readonly T[], move: Move): readonly T[] =>
-  move.via === undefined ? all.filter(({ to, isAvailable }) => isTarget(move, to) && isAvailable === false) : [];
+/** Of several ways, the one that is named after its status is the usual end of work, which a rejection isn't. */
+function obviousAmong<T extends Transition>(ways: readonly T[], outcome: Outcome | undefined): T | undefined {
+  if (ways.length === 1) return ways[0];
+  return outcome === 'rejected' ? undefined : onlyOne(ways.filter(isAvailable).filter(isNamedAfterItsStatus));
+}
+
+/** "Cancel" doesn't contradict an approval if it leads to Cancelled, because the action asks for that status. */
+function contradicts({ name, to }: Transition, outcome: Outcome | undefined): boolean {
+  const named = outcomeInName(name);
+  return named !== undefined && named !== outcome && named !== outcomeInName(to?.name);
+}
+
+export const isAvailable = (transition: Transition): boolean => transition.isAvailable !== false;
 
 export const isTarget = ({ to, ids = [] }: Move, status: Status | undefined): boolean =>
   ids.includes(status?.id ?? '') || hasName(status?.name, to);

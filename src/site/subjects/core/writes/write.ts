@@ -1,6 +1,7 @@
 import type { Effect, SubjectState } from '../model';
 import { hasValue } from '../values/has-value';
 import type { Obstacle } from './obstacles';
+import type { Outcome } from './transition-names';
 import { isTarget } from './transitions';
 
 /** Everything that Baton changes on a work item or page, as far as a site's configuration can stand in its way. */
@@ -22,8 +23,8 @@ export type Diagnosis = {
   readonly isStatusUnknown?: boolean;
   /** Names what the obstacle is about, such as transitions. Only for people who can open the subject. */
   readonly details?: string;
-  /** The transition that Baton would take, and others to the same status that a condition hides from it. */
-  readonly transition?: { readonly name?: string; readonly hidden: readonly string[] };
+  /** The name of the transition that Baton would take. */
+  readonly transition?: string;
 };
 
 export type DiagnosisOptions = {
@@ -31,6 +32,8 @@ export type DiagnosisOptions = {
   readonly wasRefused?: boolean;
   /** Actions that would run first, but haven't. After a move, nothing that depends on the status is reported. */
   readonly after?: readonly Effect[];
+  /** The outcome that an action follows. */
+  readonly outcome?: Outcome;
 };
 
 export type Diagnose = (write: Write, options?: DiagnosisOptions) => Promise<Diagnosis>;
