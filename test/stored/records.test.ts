@@ -38,6 +38,7 @@ import { membersWithoutExample } from './members';
  * Commit 8699ac95a wrote `asking.jsonl`, version 0.6.0 `editing.jsonl`, and version 0.7.0 `titles.jsonl`.
  * Commit ed446db0a wrote `daily.jsonl`, and lines 266 to 271 of `more-records.jsonl` were selected from its journeys.
  * Version 0.8.0 wrote `objections.jsonl`, commit 9d9a767aa `refusals.jsonl`, and version 0.9.0 `obstacles.jsonl`.
+ * Commit a6395bc01 wrote `defaults.jsonl`.
  */
 const lines: readonly Line[] = [
   'records.jsonl',
@@ -57,6 +58,7 @@ const lines: readonly Line[] = [
   'objections.jsonl',
   'refusals.jsonl',
   'obstacles.jsonl',
+  'defaults.jsonl',
 ].flatMap(readLines);
 
 /** Opens the record with the current code and writes it back. */

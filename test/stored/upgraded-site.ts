@@ -288,6 +288,24 @@ export const openObstaclesSite = (): Promise<UpgradedSite<string>> =>
     },
   });
 
+/**
+ * The three `defaults` files are a whole site of commit a6395bc01. Cleo has requested every approval. Since their approval, an
+ * amount was raised, a quote was added, and a page's listed file was replaced, none of which those approvals watch. Ben is asked
+ * about his own order, his own edit, and a second step. He has left a group after deciding, and a click of his is queued.
+ */
+export const openDefaultsSite = (): Promise<UpgradedSite<string>> =>
+  takeOver({
+    name: 'defaults',
+    world: WAITING_WORLD,
+    productsFile: 'defaults-products.jsonl',
+    createdAt: START,
+    deployedAt: Date.parse('2026-10-13T10:37:23.000Z'),
+    async restoreSubjects({ sandbox }, deployedAt) {
+      sandbox.clock.advance(deployedAt - sandbox.clock.now());
+      return placesIn('defaults-products.jsonl');
+    },
+  });
+
 function placesIn(file: string): (title: string) => Place {
   const places = new Map<unknown, Place>();
   for (const line of readJsonLines(file, sandboxLine)) {
