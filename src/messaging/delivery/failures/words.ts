@@ -53,7 +53,9 @@ const REASON_TEXTS: Record<string, string> = {
   'excluded-assignee': 'This person was the assignee, and the step excludes the assignee.',
   'excluded-reporter': 'This person was the reporter, and the step excludes the reporter.',
   'excluded-last-editor': 'This person edited the page, and the step excludes its editors.',
-  'excluded-earlier-deciders': 'This person decided another step, and the two steps need different people.',
+  'excluded-earlier-deciders': 'This person decided another step, so the step asked others.',
+  'excluded-reported': 'This person reported the work item, and colleagues could decide instead.',
+  'excluded-wrote': 'This person created or edited the page, and colleagues could decide instead.',
   'excluded-inactive': 'This person had no active account.',
   'reminded-in-comment':
     'A comment on the page has already reminded this person. Further reminders need Slack or an email service.',
