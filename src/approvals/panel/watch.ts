@@ -12,7 +12,7 @@ import { newestFirst } from '../core/verdict/order';
 import type { Definitions } from '../definition/definitions';
 import { DIRECT_SETTINGS, type DirectSettingsStore } from '../definition/direct-settings';
 import { AUTOMATIC_SUMMARY } from '../definition/scope-lists';
-import type { MinorEdits } from '../process/compare-subject';
+import type { ComparisonDeps } from '../process/compare-subject';
 import type { ApprovalUpkeep } from '../process/upkeep';
 import type { Approvals } from '../store/approvals';
 import type { ApprovalQueries, StoredApproval } from '../store/store';
@@ -27,6 +27,7 @@ import type { PanelContext } from './present';
 import { noSubject } from './viewer';
 
 type Deps = HiddenSubjectDeps &
+  ComparisonDeps &
   Pick<PanelContext, 'clock' | 'presentUnchecked' | 'connections' | 'checkVersions'> & {
     store: Pick<Store, 'getMany'>;
     reads: Pick<Reads, 'endView'>;
@@ -35,7 +36,6 @@ type Deps = HiddenSubjectDeps &
     directSettings: Pick<DirectSettingsStore, 'isStoredAsOn'>;
     upkeep: Pick<ApprovalUpkeep, 'catchUp'>;
     approvals: Pick<Approvals, 'queueRead'>;
-    subjects: MinorEdits;
   };
 
 type PanelSnapshot = ViewSnapshot & {
@@ -115,7 +115,7 @@ export function createPanelWatch(deps: Deps): Pick<FirstViews, 'panelRefs' | 'op
     const { compareWithSubject, staleAmong } = await import('../process/compare-subject');
     const { toWorkItemState } = await import('../../site/subjects/reading/work-item');
     const state = toWorkItemState(workItem, '');
-    const compare = (record: StoredApproval) => compareWithSubject(deps.subjects, record, state, deps.clock.now());
+    const compare = (record: StoredApproval) => compareWithSubject(deps, record, state, deps.clock.now());
     await deps.approvals.queueRead(staleAmong(await inParallel(1, stored, compare)));
   }
 

@@ -6,15 +6,32 @@ import { applyFacts } from '../core/apply-facts';
 import { currentContent, isDeleted, lastComparedVersion } from '../core/approval';
 import { needsVersionCheck } from '../core/content/deleted-versions';
 import { withQuotedPeople } from '../core/content/quoted-people';
+import type { SubjectReading } from '../core/fresh';
 import type { Approval } from '../core/model';
 import { startRun } from '../core/run';
 import { tracksSubject } from '../core/verdict/listing';
 import type { StoredApproval } from '../store/store';
+import { type DeletedValueDeps, restoreDeletedValues } from './deleted-values';
 
-export type MinorEdits = Pick<Subjects, 'areEditsMinor'>;
+type MinorEdits = Pick<Subjects, 'areEditsMinor'>;
+
+export type ComparisonDeps = DeletedValueDeps & { subjects: MinorEdits };
+
+/** The subject as this approval sees it. Every comparison begins here, so that all come to the same verdict. */
+export async function readAsApproval(
+  deps: ComparisonDeps,
+  approval: Approval,
+  read: SubjectState,
+): Promise<Pick<SubjectReading, 'state' | 'content' | 'isMinor' | 'fieldsWithDeletedValues'>> {
+  const restored = await restoreDeletedValues(deps, approval, read);
+  const { state } = restored;
+  const content = fingerprintWithSameScheme(approval.basis, restored.content, approval.terms.changes);
+  const isMinor = await isMinorEdit(deps.subjects, approval, state, content);
+  return { state, content, isMinor, fieldsWithDeletedValues: restored.uneditedFields };
+}
 
 /** Whether the content has changed, but only through minor edits that the approval ignores. */
-export const isMinorEdit = async (
+const isMinorEdit = async (
   subjects: MinorEdits,
   approval: Approval,
   state: SubjectState,
@@ -36,7 +53,7 @@ type Comparison = {
 
 /** Applies the subject that was just read to an approval, in memory only. */
 export async function compareWithSubject(
-  subjects: MinorEdits,
+  deps: ComparisonDeps,
   stored: StoredApproval,
   state: SubjectState,
   at: Instant,
@@ -45,9 +62,7 @@ export async function compareWithSubject(
   // Even a closed approval must list the people whose names it quotes, so that erasure finds them.
   const lacksMentions = withQuotedPeople(recorded, state.content) !== recorded;
   if (!tracksSubject(recorded) || isDeleted(recorded)) return { approval: recorded, differs: lacksMentions };
-  const content = fingerprintWithSameScheme(recorded.basis, state.content, recorded.terms.changes);
-  const isMinor = await isMinorEdit(subjects, recorded, state, content);
-  const { approval } = applyFacts(startRun(stored, at), { state, content, isMinor });
+  const { approval } = applyFacts(startRun(stored, at), await readAsApproval(deps, recorded, state));
   const differs =
     lacksMentions ||
     currentContent(approval).digest !== currentContent(recorded).digest ||

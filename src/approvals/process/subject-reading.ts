@@ -1,9 +1,7 @@
 import type { Instant } from '../../base/shared/brand';
 import type { ErasingStore } from '../../features/privacy/erase';
-import { fingerprintWithSameScheme } from '../../site/subjects/content/fingerprint';
 import type { SubjectState } from '../../site/subjects/core/model';
 import type { MarkMissing } from '../../site/subjects/fields/missing-fields';
-import type { Subjects } from '../../site/subjects/subjects';
 import { applyFacts } from '../core/apply-facts';
 import { currentContent } from '../core/approval';
 import { lacksConditions } from '../core/commands/adopt-conditions';
@@ -17,8 +15,8 @@ import type { ApprovalPersonCommand } from '../core/person-command';
 import { startRun } from '../core/run';
 import type { StoredApproval } from '../store/store';
 import type { Baselines } from './baselines';
-import { isMinorEdit } from './compare-subject';
-import { type DeletedValueDeps, findGoneFacts, restoreDeletedValues } from './deleted-values';
+import { type ComparisonDeps, readAsApproval } from './compare-subject';
+import { findGoneFacts } from './deleted-values';
 import { addEditFacts, type EditorDeps } from './editors/page-editors';
 import { addressKeysIn } from './typed-address';
 import { checkVersions, type VersionCheckDeps } from './version-check';
@@ -29,10 +27,9 @@ import { checkVersions, type VersionCheckDeps } from './version-check';
  */
 
 export type SubjectReadingDeps = EditorDeps &
-  DeletedValueDeps &
+  ComparisonDeps &
   VersionCheckDeps & {
     store: ErasingStore;
-    subjects: Pick<Subjects, 'areEditsMinor'>;
     baselines: Pick<Baselines, 'rebuildAfterEdit' | 'refresh'>;
     markMissing: MarkMissing;
   };
@@ -42,25 +39,19 @@ export async function buildSubjectReading(
   approval: Approval,
   read: SubjectState,
 ): Promise<SubjectReading> {
-  const { subjects, definitions } = deps;
+  const { definitions } = deps;
   const [marked, goneFacts] = await Promise.all([
     markMissingFields(deps, approval, read),
     findGoneFacts(deps, approval, read),
   ]);
-  const restored = await restoreDeletedValues(deps, approval, marked);
-  const { state } = restored;
-  const { changes } = approval.terms;
-  const content = fingerprintWithSameScheme(approval.basis, restored.content, changes);
-  const isMinor = await isMinorEdit(subjects, approval, state, content);
+  const seen = await readAsApproval(deps, approval, marked);
+  const { state } = seen;
   await catchUpOnErasure(deps, approval, state);
   const checkedVersion = await checkPageVersions(deps, approval, state);
   const compared = {
-    state,
-    content,
-    isMinor,
+    ...seen,
     checkedVersion,
     goneFacts,
-    fieldsWithDeletedValues: restored.uneditedFields,
     addressKeys: approval.sharing && addressKeysIn(approval, state),
   };
   const reading = await addEditFacts(deps, approval, compared);
