@@ -28,6 +28,8 @@ export type FieldType = {
   readonly logged: LogFormat | false;
   /** Set if the values come from a list that admins manage. Jira's translated lists have their own: see `naming.ts`. */
   readonly list?: ListKind;
+  /** Set for a number or a date. An empty one isn't "none", but a value that no one has entered yet. */
+  readonly isQuantity?: true;
   /** The value can name comments or other work items that a reader of the subject isn't allowed to see. */
   readonly isRestricted?: true;
 };
@@ -70,6 +72,9 @@ const NOT_LOGGED = false;
 const SET_BY_JIRA = { isShown: false, isWatched: false };
 const SEARCHABLE = { list: 'searchable' } as const;
 const SHOWN = { list: 'shown' } as const;
+const QUANTITY = { isQuantity: true } as const;
+const DATE = { ...QUANTITY, tested: 'date' } as const;
+const DURATION = { ...QUANTITY, format: 'seconds' } as const;
 const RESTRICTED = { isShown: false, isRestricted: true } as const;
 
 export const UNKNOWN_TYPE = define('other', NOT_LOGGED, { ...SET_BY_JIRA, tested: false });
@@ -88,8 +93,9 @@ export const STATE_FIELD_TYPE: FieldType = { ...UNKNOWN_TYPE, label: 'Baton' };
 const TYPES: readonly (readonly [FieldType, string])[] = [
   [define('text', 'text'), 'summary =string'],
   [define('paragraph', 'markup'), 'description environment :textarea'],
-  [define('number', 'number'), '=number :boolean :rating :slider'],
-  [define('date', 'ids', { tested: 'date' }), 'duedate =date =datetime'],
+  [define('number', 'number', QUANTITY), '=number :rating :slider'],
+  [define('number', 'number'), ':boolean'],
+  [define('date', 'ids', DATE), 'duedate =date =datetime'],
   [define('labels', 'words'), 'labels =string[]'],
   [define('choice', 'text'), 'issuetype priority'],
   [define('choice', 'text', SEARCHABLE), '=option'],
@@ -108,7 +114,7 @@ const TYPES: readonly (readonly [FieldType, string])[] = [
   [define('work item', 'key'), 'parent :gh-epic-link'],
   [define('work item', 'key', { format: 'parent-link' }), ':jpo-custom-field-parent'],
   [define('links', 'each-id', RESTRICTED), 'issuelinks'],
-  [define('duration', 'number', { format: 'seconds' }), 'timeoriginalestimate'],
+  [define('duration', 'number', DURATION), 'timeoriginalestimate'],
   [define('language', 'names-and-ids', { format: 'language' }), '=sd-request-lang'],
   [define('Assets', 'each-id', { format: 'assets', tested: 'presence' }), '=cmdb-object-field[] :cmdb-object-cftype'],
 
@@ -122,7 +128,7 @@ const TYPES: readonly (readonly [FieldType, string])[] = [
   // Calculated, and so missing from the changelog
   [define('development', NOT_LOGGED, { format: 'development', tested: 'presence' }), ':devsummarycf'],
   [define('links', NOT_LOGGED, RESTRICTED), 'subtasks'],
-  [define('duration', NOT_LOGGED, { format: 'seconds' }), 'aggregatetimeoriginalestimate'],
+  [define('duration', NOT_LOGGED, DURATION), 'aggregatetimeoriginalestimate'],
   [define('duration', NOT_LOGGED, { ...SET_BY_JIRA, format: 'seconds' }), 'aggregatetimespent aggregatetimeestimate'],
   [define('date', NOT_LOGGED, { ...SET_BY_JIRA, tested: 'date' }), 'updated lastViewed statuscategorychangedate'],
   [define('date', NOT_LOGGED, { tested: 'date' }), ':firstresponsedate :sd-request-feedback-date'],

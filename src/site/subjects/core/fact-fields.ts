@@ -30,6 +30,9 @@ export const unknownFact = (fact: string): string => `unknown:${fact}`;
 /** Has a value if the work item can't have the fact's field. Only the steps of open approvals ask for this. */
 export const missingFact = (fact: string): string => `missing:${fact}`;
 
+/** Has a value if the fact's field is an empty number or date. */
+export const emptyFact = (fact: string): string => `empty:${fact}`;
+
 /** Lists the names, or for an `id:` fact the IDs, that steps test but Jira doesn't have. Only steps ask for this. */
 export const goneFact = (fact: string): string => `gone:${fact}`;
 

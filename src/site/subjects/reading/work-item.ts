@@ -6,7 +6,7 @@ import type { WorkItem } from '../../../clients/atlassian/jira/work-items';
 import { withUploads } from '../content/attached-files';
 import { workItemContent } from '../content/work-item-content';
 import type { Closure } from '../core/closure';
-import { aliasFact, fieldFacts, unknownFact } from '../core/fact-fields';
+import { aliasFact, emptyFact, fieldFacts, unknownFact } from '../core/fact-fields';
 import type { PeopleField, SubjectFacts, SubjectState } from '../core/model';
 import { isComparedById, isTranslated } from '../core/naming';
 import { spaceFacts } from '../core/spaces';
@@ -73,7 +73,11 @@ export function toWorkItemState(item: WorkItem, url: string): SubjectState {
   const space = { kind: 'work-item', container, containerId: idOf(fields.project) } as const;
   return {
     subject: { ...space, id, key, title: textsOf(fields.summary)[0] ?? key, url },
-    facts: Object.assign({}, ...readings.map((reading) => factsOf(reading, fields[reading.field])), spaceFacts(space)),
+    facts: Object.assign(
+      emptyQuantitiesIn(item),
+      ...readings.map((reading) => factsOf(reading, fields[reading.field])),
+      spaceFacts(space),
+    ),
     involved: { assignee: personOf(fields.assignee), reporter: personOf(fields.reporter) },
     ...closureOf(fields),
     archive: isArchivedWorkItem(item) ? 'work-item' : undefined,
@@ -99,6 +103,13 @@ const valueIdsIn = (fields: WorkItem['fields']): SubjectState['content']['valueI
       const ids = mayHaveList(field) ? listValuesOf(value).map(({ id }) => id) : [];
       return ids.length === 0 ? [] : [[field, ids]];
     }),
+  );
+
+const emptyQuantitiesIn = ({ fields, schema }: WorkItem): SubjectFacts =>
+  Object.fromEntries(
+    Object.entries(fields)
+      .filter(([field, value]) => value === null && fieldTypeOf(field, schema?.[field])?.isQuantity)
+      .map(([field]) => [emptyFact(`field:${field}`), ['true']]),
   );
 
 /** What conditions can test about one field: its texts and ID, and which comparisons would prove nothing. */
