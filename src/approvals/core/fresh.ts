@@ -20,6 +20,8 @@ export type PageAuthors = {
   readonly isComplete: boolean;
   /** Set if a comparison has shown that none of the new versions changed anything. */
   readonly isUnchanged?: boolean;
+  /** For a work item, the time up to which its changelog was searched. */
+  readonly knownTo?: Instant;
 };
 
 /** The subject as the app has just read it. */
@@ -32,7 +34,7 @@ export type SubjectReading = {
   readonly checkedVersion?: Approval['checkedVersion'];
   /** Whether every edit since the last read was minor. */
   readonly isMinor: boolean;
-  /** Who wrote the page versions, or uploaded the files, that are new to the approval. */
+  /** Who made the edits, or uploaded the files, that are new to the approval. */
   readonly authors?: PageAuthors;
   /** Today's definition, if the approval is dormant or its page was edited. `renews` asks again by itself. */
   readonly definition?: 'renews' | 'active' | 'archived';

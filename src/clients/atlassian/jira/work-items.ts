@@ -20,13 +20,18 @@ const server = z.object({ baseUrl: z.string(), serverTitle: z.optional(z.string(
 /** Comments and worklogs can be long and are never part of what is approved. */
 const DEFAULT_FIELDS = ['*all', '-comment', '-worklog'];
 
+const author = z.object({
+  accountId: z.pipe(z.string(), z.transform(toAccountId)),
+  accountType: z.optional(z.unknown()),
+});
+
 export const changelog = z.object({
   total: z.number(),
   histories: outsideList(
     z.object({
       id: z.string(),
       created: z.string(),
-      author: z.catch(z.optional(z.object({ accountId: z.pipe(z.string(), z.transform(toAccountId)) })), undefined),
+      author: z.catch(z.optional(author), undefined),
       // An odd item names no field, which counts as a change of any.
       items: z.array(z.catch(values, {})),
     }),
@@ -45,6 +50,8 @@ export type WorkItemHistory = {
     readonly id: string;
     readonly at: Instant;
     readonly by?: AccountId;
+    /** Set for a change by Baton, an automation rule, or another app. */
+    readonly isByApp?: true;
     readonly items: readonly ChangedField[];
   }[];
 };
@@ -145,10 +152,11 @@ export const toHistory = ({ total, histories }: z.infer<typeof changelog>): Work
   isComplete: histories.size >= total,
   hasGaps: !histories.isWhole || undefined,
   changes: histories.entries
-    .map(({ id, created, author, items }) => ({
+    .map(({ id, created, author: by, items }) => ({
       id,
       at: Date.parse(created),
-      by: author?.accountId,
+      by: by?.accountId,
+      isByApp: by?.accountType === 'app' || undefined,
       items: items.map(toChangedField),
     }))
     .sort((a, b) => b.at - a.at),
