@@ -36,6 +36,7 @@ import { approvalPublication } from './notify/webhook-events';
 import { loadUnreached } from './process/arrivals';
 import { cancelOverruledOrUndone } from './process/outcome/overruling';
 import { hasUnannouncedMarks, markSeries } from './process/series-marks';
+import { spreadRejections } from './process/spread-rejections';
 import type { ApprovalServices } from './services';
 import { toAuditEntry } from './store/entries';
 import type { StoredApproval } from './store/store';
@@ -192,6 +193,7 @@ export function createApprovalRelay(services: ApprovalServices, { listeners, not
       await tellListeners(approval);
     // Cancels open approvals that a final rejection overrules, and those started by an edit that has been reverted.
     await cancelOverruledOrUndone(services, onSubject);
+    await spreadRejections(services, onSubject);
     // Stores the new listings, and updates the requests that show them and the notices of turns that they end or bring
     // back. It must follow `tellListeners`: if that fails, the retry has to find the listings still stale.
     if (areListingsStale || subjectApprovals.some(hasUnannouncedMarks)) await markSeries(services, subjectApprovals);

@@ -562,6 +562,11 @@ export const NARROW = {
     depth: 5,
     most: 3,
   }),
+  'silence-returned': overruled('any', {
+    steps: [{ ...silent, ...either }],
+    plays: ['approve', 'request-changes', 'resubmit', 'undo', 'restart', 'edit', 'wait'],
+    depth: 5,
+  }),
   'silence-new-people': overruled('any', {
     steps: [{ ...silent, ...either }],
     plays: ['approve', 'reject', 'restart', 'edit', 'delegate', 'reassign', 'remove', 'leave', 'wait'],
@@ -580,6 +585,17 @@ export const NARROW = {
       ],
       plays: ['approve', 'reject', 'wait'],
       depth: 3,
+    },
+  ),
+  'silence-told-elsewhere': overruled(
+    { pass: 2 },
+    {
+      opening: [
+        { do: 'start', by: 'rita' },
+        { do: 'start', by: 'rita' },
+        { do: 'request-changes', n: 0, step: 0, by: 'ben' },
+      ],
+      plays: ['approve', 'resubmit', 'undo', 'edit', 'wait'],
     },
   ),
   'silence-vote': overruled('all', {

@@ -55,7 +55,14 @@ import { noteAssent, noteVoice } from './objections';
 import { endQuestionsOf, hasOpenQuestion, isWaitingForAnswer } from './questions';
 import { isSilenceConsent, type Role } from './rights';
 import { followsEditors, type Setup, type StepSetup } from './setups';
-import { hasStandingNo, notePassing, noteSaid, rejectersAfter, rejectersInSeries } from './silence';
+import {
+  hasStandingNo,
+  notePassing,
+  noteRejectionsElsewhere,
+  noteSaid,
+  rejectersInSeries,
+  rejectionsAfter,
+} from './silence';
 import type { Seat, Step } from './step';
 import { type Action, type Decision, flip, type Shown, type ShownApproval, type ShownStep, type Switch } from './story';
 import { isTurnToVouch, vouchedBy } from './vouching';
@@ -467,6 +474,7 @@ export function noteShown(setup: Setup, memory: Memory, action: Action, { approv
     memory.approvals[n] ??= newApproval(setupOf(setup, shown), memory, restart, shown);
     noteApproval(setupOf(setup, shown), memory, { action, n, shown });
   }
+  for (const [n, shown] of approvals.entries()) noteRejectionsElsewhere(setupOf(setup, shown), memory, n);
   if (memory.renewal && memory.renewal.dueAt <= memory.now) memory.renewal = undefined;
   forgetSettledEdits(setup, memory);
   for (const request of asked) {
@@ -659,13 +667,13 @@ export const isDecision = (action: Action): action is Of<Decision | 'late-click'
 
 /** A decision that Baton no longer shows has been cleared, but an objection is remembered. */
 function clearAnswers(defined: StepSetup, memory: Memory, step: Step, { status, decided }: ShownStep): void {
-  const rejecters = rejectersAfter(defined, step);
+  const rejections = rejectionsAfter(defined, step);
   for (const seat of step.seats) {
     const { who, answer } = seat;
     if (answer === undefined || (answer.kind === 'silence' ? status === 'approved' : decided.includes(who))) continue;
     if (answer.kind !== 'silence') {
       endQuestionsOf(memory, step, seat);
-      step.rejecters = rejecters;
+      Object.assign(step, rejections);
       step.objectors = [...step.objectors.filter((each) => each !== who), ...(isObjection(answer) ? [who] : [])];
     }
     seat.answer = undefined;

@@ -1,10 +1,11 @@
 /**
  * Silence never outweighs a no. Under every quorum, no step whose result the silent could have changed passes beside an
  * objection, in any request of its series. This goes by what people said, in the order in which they said it.
+ * A request for changes counts as a rejection.
  */
 
 import { PEOPLE, type Person } from './company';
-import { at, type Memory, type Said } from './memory';
+import { at, isObjection, type Memory, type Said } from './memory';
 import type { Setup, StepSetup } from './setups';
 import { type Answer, passes, type Seat, type Step } from './step';
 import type { Action } from './story';
@@ -40,44 +41,75 @@ export function rejectersInSeries({ said = [], approvals }: Memory, index: numbe
   return PEOPLE.filter((who) => lastWordFor(who)?.what === 'reject');
 }
 
-/** Whether the request itself says that it will expire. It doesn't know of a later rejection in another one. */
+/** Whether the request itself says that it will expire. */
 export const hasStandingNo = (step: Step): boolean =>
-  step.failedObjectors !== undefined || rejectersIn(step).length > 0;
+  step.failedObjectors !== undefined || rejectersIn(step).length > 0 || rejectersElsewhereOf(step).length > 0;
+
+const rejectersElsewhereOf = ({ elsewhere }: Step): readonly Person[] =>
+  PEOPLE.filter((who) => elsewhere?.[who] === 'stands');
+
+/**
+ * A rejection reaches the series' other open requests. Once a step has asked people, and so has said that it will
+ * expire, only an approval there ends the rejection.
+ */
+export function noteRejectionsElsewhere(setup: Setup, memory: Memory, n: number): void {
+  const { steps, outcome, isBeside } = at(memory.approvals, n);
+  for (const [index, step] of steps.entries()) {
+    if (outcome || step.status === 'approved' || !approvesAtDeadline(at(setup.steps, index))) continue;
+    if (step.status !== 'open' && step.status !== 'returned') step.elsewhere = undefined;
+    for (const who of rejectersInSeries(memory, index, isBeside))
+      if (!rejectersIn(step).includes(who)) markElsewhere(step, who, 'stands');
+  }
+}
+
+function markElsewhere(step: Step, who: Person, as: 'stands' | 'answered'): void {
+  step.elsewhere = { ...step.elsewhere, [who]: as };
+}
 
 /** Those who have rejected the step, in this round or before, and haven't taken that back or approved there since. */
 function rejectersIn({ seats, rejecters = [] }: Step): readonly Person[] {
-  const hasAnswered = (who: Person, kind: string) =>
-    seats.some(({ answer }) => answer?.by === who && answer.kind === kind);
-  return PEOPLE.filter(
-    (who) => hasAnswered(who, 'reject') || (rejecters.includes(who) && !hasAnswered(who, 'approve')),
-  );
+  return PEOPLE.filter((who) => {
+    const answer = seats.find((seat) => seat.answer?.by === who)?.answer;
+    return isObjection(answer) || (rejecters.includes(who) && answer?.kind !== 'approve');
+  });
 }
 
 /** The rejections that outlast the step's round. */
-export const rejectersAfter = (defined: StepSetup, step: Step): readonly Person[] =>
-  !approvesAtDeadline(defined) || (step.status === 'approved' && passesByPeople(defined, step))
-    ? []
-    : rejectersIn(step);
+export function rejectionsAfter(defined: StepSetup, step: Step): Pick<Step, 'rejecters' | 'elsewhere'> {
+  if (!approvesAtDeadline(defined) || (step.status === 'approved' && passesByPeople(defined, step)))
+    return { rejecters: [], elsewhere: undefined };
+  const elsewhere = Object.fromEntries(rejectersElsewhereOf(step).map((who) => [who, 'stands']));
+  return { rejecters: rejectersIn(step), elsewhere };
+}
 
 /** Notes what a person says in a step that approves at its deadline. Call it before the action changes their seat. */
 export function noteSaid(setup: Setup, memory: Memory, action: Action): void {
   if (!('step' in action) || !approvesAtDeadline(at(setup.steps, action.step))) return;
   const { n, step: index, by } = action;
   const step = at(at(memory.approvals, n).steps, index);
-  if (action.do === 'reject' || action.do === 'late-click') addSaid(memory, { n, step: index, by, what: 'reject' });
+  if (['reject', 'request-changes', 'late-click'].includes(action.do))
+    addSaid(memory, { n, step: index, by, what: 'reject' });
   if (action.do === 'reject-unseen')
     step.failedObjectors = PEOPLE.filter((who) => who === by || step.failedObjectors?.includes(who));
   if (action.do === 'approve') {
     addSaid(memory, { n, step: index, by, what: 'approve' });
-    if (step.failedObjectors?.includes(by) || rejectersIn(step).includes(by)) takeBackObjection(step, by);
+    const objectors = [...(step.failedObjectors ?? []), ...rejectersIn(step), ...rejectersElsewhereOf(step)];
+    if (objectors.includes(by)) takeBackObjection(step, by);
+    if (step.elsewhere?.[by]) markElsewhere(step, by, 'answered');
   }
   if (action.do === 'undo') noteUndo(memory, step, { n, step: index, by });
 }
 
 function noteUndo(memory: Memory, step: Step, { by, ...where }: Where & { readonly by: Person }): void {
-  const kind = step.seats.find(({ answer }) => answer?.by === by)?.answer?.kind;
-  if (kind === 'approve' || kind === 'reject') removeSaid(memory, { ...where, by, what: kind });
-  if (kind === 'reject' || kind === 'request-changes') takeBackObjection(step, by);
+  const answer = step.seats.find((seat) => seat.answer?.by === by)?.answer;
+  if (answer?.kind === 'approve') {
+    removeSaid(memory, { ...where, by, what: 'approve' });
+    if (step.elsewhere?.[by]) markElsewhere(step, by, 'stands');
+  }
+  if (isObjection(answer)) {
+    removeSaid(memory, { ...where, by, what: 'reject' });
+    takeBackObjection(step, by);
+  }
   if (step.status === 'approved') removeSaid(memory, { ...where, what: 'passed' });
 }
 

@@ -63,6 +63,8 @@ export type Step = {
   objectors: Person[];
   /** If the step approves at its deadline: those whose rejection stood when the request or its latest round began. */
   rejecters?: readonly Person[];
+  /** If the step approves at its deadline: those who have rejected in another request, and whether they approved here since. */
+  elsewhere?: Partial<Record<Person, 'stands' | 'answered'>>;
   /** If the step approves at its deadline: those who tried to reject in this round, and haven't taken that back. */
   failedObjectors?: readonly Person[];
   /** Those whom a Jira admin has removed. */

@@ -69,6 +69,7 @@ type KeptOfStep = {
     | 'status name together comment exclude aheadOf places reminders autoRemindedAt extendedTo reachedAt openedAt'
     | 'staffedAt delegatingFrom withoutAccess remindedAt returnedAt prompted promptAt closedAt basis winner because noConsent'
     | 'unreached isConditionUnknown rejectedBy';
+  rejectedElsewhere: 'by at sequence endedAt';
   approvers: KeptOfApprover;
   excluded: 'id because isCustomer isVoter';
   asks: { _: 'type people permission emails'; groups: 'id name'; field: 'id name'; role: 'id name' };
@@ -102,10 +103,10 @@ type KeptOfApprover = {
   called: 'by reason';
   successor: 'to by reason at';
   decision: {
-    _: 'kind at via sequence commented basis isPublic by options version lastFile asEditor isLocked';
+    _: 'kind at via sequence commented basis isPublic by options version lastFile asEditor isLocked holdsSilence';
     undo: 'until extendedFor';
   };
-  earlier: 'at sequence by kind';
+  earlier: 'at sequence by kind basis';
   attempt: 'at by';
   left: 'reason at to withSeat';
   removal: 'by reason';

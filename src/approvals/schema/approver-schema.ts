@@ -32,6 +32,8 @@ const decision = z.object({
   asEditor: optionalTrue,
   /** Set while the step no longer names the approver, so that the decision can't be undone. Lookups set and clear it. */
   isLocked: optionalTrue,
+  /** Set on every request for changes, except in older records. See `withoutOldRequestsForChanges`. */
+  holdsSilence: optionalTrue,
   /** Indexes of the options voted for. */
   options: z.optional(z.array(index)),
   /** The digest of the content that was decided on, and the page version at that time. */
@@ -77,8 +79,13 @@ const currentRound = {
 const earlierRounds = {
   /** Set if the last decision that a new round cleared was a rejection or a request for changes. */
   hasObjected: optionalTrue,
-  /** The last decision that a new round replaced, if it was an objection or had a comment. `by` is the delegate. */
-  earlier: optionalLazy(() => z.object({ ...textRef, by: z.optional(person), kind: z.optional(decisionKind) })),
+  /**
+   * The last decision that a new round replaced, if it was an objection or had a comment. `by` is the delegate. Only a
+   * request for changes keeps its `basis`.
+   */
+  earlier: optionalLazy(() =>
+    z.object({ ...textRef, by: z.optional(person), kind: z.optional(decisionKind), basis: optionalText }),
+  ),
   /** Only in format 1 records. The front end still receives this field for those records. */
   wasCleared: optionalTrue,
 };

@@ -133,10 +133,17 @@ const acrossRounds = {
   /** The due date that a Jira admin has granted. No later round is due before it. */
   extendedTo: optionalInstant,
   /**
-   * Who rejected in an earlier round or request, since people last passed the step. It is empty once those rejections
-   * have ended. See `deadlines/objections.ts`.
+   * Who rejected or requested changes in an earlier round or request, since people last passed the step. It is empty
+   * once those rejections have ended. See `deadlines/objections.ts`.
    */
   rejectedBy: z.optional(z.array(person)),
+  /**
+   * Who did so in another request while this one was open, if the step approves at its deadline. `at` and `sequence`
+   * say when `deadlines/spread-rejections.ts` noted it. A new round sets `endedAt` on those that have ended.
+   */
+  rejectedElsewhere: optionalLazy(() =>
+    z.array(z.object({ by: person, at: instant, sequence: anyNumber, endedAt: optionalInstant })),
+  ),
 };
 
 /** What a step has in every status. A change of status keeps only the members that `termsOf` lists. */

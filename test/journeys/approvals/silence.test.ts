@@ -164,7 +164,7 @@ describe('an objection', () => {
     expect(lastWords('ben')).not.toContain('as approval');
     expect(await stateAtDeadline()).toBe('expired');
     expect(lastWords('ada')).toMatch(
-      /because an approver had rejected it before\..*Earlier, <@U0BEN0001> rejected it\./s,
+      /because an approver had already rejected it or requested changes\..*Earlier, <@U0BEN0001> rejected it\./s,
     );
 
     await story.start('Go');

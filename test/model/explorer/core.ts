@@ -5,6 +5,7 @@ import { triggerOf } from '../../../src/approvals/core/content/trigger';
 import { extendDeadlines } from '../../../src/approvals/core/deadlines/extend';
 import { noteOpenedLink } from '../../../src/approvals/core/deadlines/opened-links';
 import { withEarlierRejecters } from '../../../src/approvals/core/deadlines/series-rejections';
+import { noteRejectionsElsewhere } from '../../../src/approvals/core/deadlines/spread-rejections';
 import { doHousekeeping, processApproval } from '../../../src/approvals/core/process';
 import { carriedOver } from '../../../src/approvals/core/steps/chosen';
 import { askedAgainBy, leavesNoApprover } from '../../../src/approvals/core/turns/asking-editors';
@@ -36,6 +37,7 @@ export const CORE = {
   leavesNoApprover,
   withInheritedEditors,
   withEarlierRejecters,
+  noteRejectionsElsewhere,
   turnsOf,
   undoneAmong,
   changedSinceAsked,

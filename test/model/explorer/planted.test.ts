@@ -30,7 +30,8 @@ const misreadAtDeadline = (change: (approval: Approval) => Approval): Partial<Co
       : {},
   );
 
-const IGNORING_SERIES = misled(({ fresh }) => ({ fresh: { ...fresh, series: undefined } }));
+const NOT_SPREADING: Partial<Core> = { noteRejectionsElsewhere: (next) => ({ next, events: [] }) };
+const IGNORING_SERIES = { ...NOT_SPREADING, ...misled(({ fresh }) => ({ fresh: { ...fresh, series: undefined } })) };
 
 const withAuthors = (change: (people: readonly PageEditor[]) => readonly PageEditor[]): Partial<Core> =>
   misled(({ fresh }) => {
@@ -392,9 +393,16 @@ const PLANTED: readonly Planted[] = [
   {
     fault: 'a request that said it would expire passes after an undo in another one',
     name: 'silence-open-requests',
-    core: { withEarlierRejecters: (started) => started },
+    core: NOT_SPREADING,
     finding: 'Heard: silence outweighed a no',
-    story: 'rita: start > ben: reject #1 > rita: start > ben: undo #1 > wait',
+    story: 'rita: start > rita: start > ben: reject #1 > ben: undo #1 > wait',
+  },
+  {
+    fault: 'a new round forgets a request for changes',
+    name: 'silence-returned',
+    core: misread((approval) => ({ ...approval, steps: approval.steps.map((step) => ({ ...step, rejectedBy: [] })) })),
+    finding: 'Heard: silence outweighed a no',
+    story: 'rita: start > ben: request-changes #1 > rita: resubmit #1 > wait',
   },
   {
     fault: 'a deadline ignores an objection in a vote',

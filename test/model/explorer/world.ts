@@ -331,6 +331,15 @@ export function createWorld(played: Played, core: Core) {
     }
   }
 
+  function spreadRejections(play: Play): void {
+    const all = statesOf(play);
+    play.approvals = play.approvals.map((stored) => {
+      const { site, state, sequence, requests } = stored;
+      const { next, events } = core.noteRejectionsElsewhere(state, all, { at: play.at, sequence: sequence + 1 });
+      return next === state ? stored : toStored(site, next, sequence + events.length, requests);
+    });
+  }
+
   function followEdits(play: Play): void {
     cancelAll(play, core.undoneAmong(statesOf(play)), 'edit-undone');
     updateListings(play);
@@ -576,6 +585,7 @@ export function createWorld(played: Played, core: Core) {
     if (play.past.length > 0 && !play.on.includes('delay')) startIfDue(play);
     cancelAll(play, core.overruledAmong(statesOf(play)), 'overruled');
     if (hasEditors) followEdits(play);
+    if (hasSilence) spreadRejections(play);
     return { world: play, shown: show(play, minuteOf(play.at) - minuteOf(before.at)) };
   }
 

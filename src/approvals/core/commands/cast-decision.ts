@@ -47,6 +47,7 @@ export function castDecision(
     version,
     by: isDelegate ? by : undefined,
     asEditor: approver.isEditor || isAskedAsEditor(approval, step, approver.id) || undefined,
+    holdsSilence: kind === 'request-changes' || undefined,
     options,
   };
   // A request shows the changes since the content in `askedAbout`. Deciding clears that, unless the approver shares

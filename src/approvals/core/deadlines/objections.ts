@@ -4,33 +4,32 @@ import { isConsent, isObjection } from '../steps/steps';
 
 /**
  * Silence never outweighs a no. This file says which objections stand in a step: the rejections of its round, the
- * objections that Baton had to refuse in that round (`objectedIn`), and the rejections of earlier rounds and requests
- * (`rejectedBy`). They only keep silence from passing the step. What people decide counts as always.
+ * objections that Baton had to refuse in that round (`objectedIn`), the rejections of earlier rounds and requests
+ * (`rejectedBy`), and those made in another request meanwhile (`rejectedElsewhere`). A request for changes counts as a
+ * rejection here. They only keep silence from passing the step. What people decide counts as always.
  */
 
 export type Rejection = { readonly by: PersonId; readonly at: Instant };
+type RejectionElsewhere = NonNullable<Step['rejectedElsewhere']>[number];
 
-/** A request for changes is none, because it holds silence up only in its own round. */
 export const rejectionsInRound = (step: Step): readonly Rejection[] =>
   step.approvers.flatMap(({ id, decision }) =>
-    decision && decision.kind !== 'request-changes' && isObjection(step, decision)
-      ? [{ by: decision.by ?? id, at: decision.at }]
-      : [],
+    decision && isObjection(step, decision) ? [{ by: decision.by ?? id, at: decision.at }] : [],
   );
 
 /** The rejections of earlier rounds, as far as the seats remember. A seat forgets one when it decides again. */
 export const rejectionsOfPastRounds = ({ approvers }: Step): readonly Rejection[] =>
   approvers.flatMap(({ id, earlier, hasObjected }) =>
-    earlier?.kind === 'reject' || (earlier?.kind === 'vote' && hasObjected)
+    earlier?.kind === 'reject' || earlier?.kind === 'request-changes' || (earlier?.kind === 'vote' && hasObjected)
       ? [{ by: earlier.by ?? id, at: earlier.at }]
       : [],
   );
 
 /** Who has approved in this round, and when. */
-export const consentsInRound = (step: Step): readonly { by: PersonId; at: Instant }[] =>
+export const consentsInRound = (step: Step): readonly { by: PersonId; at: Instant; sequence: number }[] =>
   step.approvers.flatMap(({ id, decision }) =>
     decision && isConsent(step, decision) && !isObjection(step, decision)
-      ? [{ by: decision.by ?? id, at: decision.at }]
+      ? [{ by: decision.by ?? id, at: decision.at, sequence: decision.sequence }]
       : [],
   );
 
@@ -44,19 +43,50 @@ function earlierRejectersIn(step: Step): readonly PersonId[] {
   return recordedRejectersIn(step).filter((person) => !approvers.has(person));
 }
 
+/**
+ * Earlier versions let silence approve after a request for changes, and promised that to the approvers. So a request
+ * for changes that they stored counts only for rounds that begin later. This leaves it out for those that are running.
+ */
+export function withoutOldRequestsForChanges(step: Step): Step {
+  const approvers = step.approvers.map(({ decision, earlier, ...seat }) => ({
+    ...seat,
+    decision: decision?.kind === 'request-changes' && !decision.holdsSilence ? undefined : decision,
+    earlier: earlier?.kind === 'request-changes' && step.rejectedBy === undefined ? undefined : earlier,
+  }));
+  return { ...step, approvers };
+}
+
+/** Whose rejection stands in this request itself: from this round, or from before it began. */
+export const ownRejectersIn = (step: Step): readonly PersonId[] => [
+  ...rejectionsInRound(step).map(({ by }) => by),
+  ...earlierRejectersIn(withoutOldRequestsForChanges(step)),
+];
+
+export const standingRejectionsElsewhere = (step: Step): readonly RejectionElsewhere[] =>
+  (step.rejectedElsewhere ?? []).filter((noted) => endOf(noted, step) === undefined);
+
+/** When its maker approved here after it, or people passed the step. */
+function endOf(noted: RejectionElsewhere, step: Step): Instant | undefined {
+  const consent = consentsInRound(step).find(({ by, sequence }) => by === noted.by && sequence >= noted.sequence);
+  return noted.endedAt ?? consent?.at ?? (isPassedByPeople(step) && 'closedAt' in step ? step.closedAt : undefined);
+}
+
 /** Why silence can't pass the step for now, if it can't. */
 export function standingObjectionIn(step: Step): NoConsentReason | undefined {
   if (rejectionsInRound(step).length > 0) return 'rejection';
   if (step.approvers.some(({ objectedIn }) => objectedIn !== undefined)) return 'objection';
-  return earlierRejectersIn(step).length > 0 ? 'earlier-rejection' : undefined;
+  const isRejected = ownRejectersIn(step).length > 0 || standingRejectionsElsewhere(step).length > 0;
+  return isRejected ? 'earlier-rejection' : undefined;
 }
 
 /** When the oldest standing objection was made. It is 0 for one from before this round, and infinite without any. */
 export const objectedSince = (step: Step): Instant =>
   Math.min(
-    ...rejectionsInRound(step).map(({ at }) => at),
+    // The time of a request for changes is left out, because the clock stands still for it.
+    ...rejectionsInRound(step).flatMap(({ at }) => (step.status === 'returned' && at === step.returnedAt ? [] : at)),
+    ...standingRejectionsElsewhere(step).map(({ at }) => at),
     ...step.approvers.flatMap(({ objectedIn, attempt }) => (objectedIn === undefined ? [] : (attempt?.at ?? 0))),
-    ...earlierRejectersIn(step).map(() => 0),
+    ...earlierRejectersIn(withoutOldRequestsForChanges(step)).map(() => 0),
   );
 
 export const isPassedByPeople = (step: Step): boolean =>
@@ -68,6 +98,10 @@ export function rejectersAfter(step: Step): Step['rejectedBy'] {
   if (inRound.length + recordedRejectersIn(step).length === 0) return step.rejectedBy;
   return isPassedByPeople(step) ? [] : [...new Set([...earlierRejectersIn(step), ...inRound])];
 }
+
+/** The step's `rejectedElsewhere` in its next round, which no longer has the approvals that ended some of them. */
+export const rejectionsElsewhereAfter = (step: Step): Step['rejectedElsewhere'] =>
+  step.rejectedElsewhere?.map((noted) => ({ ...noted, endedAt: endOf(noted, step) }));
 
 /** Ends the seat's refused objection, if this decision's maker had made it. An approver also speaks for a delegate. */
 export function withoutAttemptOf({ by }: Pick<Decision, 'by'>, seat: Approver): Approver {

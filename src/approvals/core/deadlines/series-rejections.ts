@@ -8,11 +8,13 @@ import {
   rejectersAfter,
   rejectionsInRound,
   rejectionsOfPastRounds,
+  withoutOldRequestsForChanges,
 } from './objections';
 
 /**
  * Finds the rejections that stand against a step in the other requests of its series. A new request copies them, so
- * that its messages don't promise that silence approves. The deadline reads them again, as they are then.
+ * that its messages don't promise that silence approves. Later ones reach it through `spread-rejections.ts`, and the
+ * deadline reads them all again, as they are then.
  */
 
 /** A step of the same name, in a request of the series. */
@@ -24,7 +26,7 @@ type Moment = { readonly at: Instant; readonly startedAt: Instant };
 /** Gives each step of a new approval the rejections that stand in the series' steps of the same name. */
 export function withEarlierRejecters(started: Approval, onSubject: readonly Approval[]): Approval {
   const steps = started.steps.map((step) => {
-    const rejectedBy = rejectersInSeries(step, started, onSubject);
+    const rejectedBy = rejectersAmong(seriesOf(onSubject, started), step, started);
     return rejectedBy.length === 0 ? step : { ...step, rejectedBy };
   });
   return { ...started, steps };
@@ -32,7 +34,14 @@ export function withEarlierRejecters(started: Approval, onSubject: readonly Appr
 
 /** Who has rejected this step in another request, without approving since, and without people passing it since. */
 export function rejectersInSeries(step: Step, approval: Approval, onSubject: readonly Approval[]): readonly PersonId[] {
-  const series = seriesOf(onSubject, approval);
+  const series = seriesOf(onSubject, approval).map((other) => ({
+    ...other,
+    steps: other.steps.map(withoutOldRequestsForChanges),
+  }));
+  return rejectersAmong(series, step, approval);
+}
+
+function rejectersAmong(series: readonly Approval[], step: Step, approval: Approval): readonly PersonId[] {
   const others = series
     .filter(({ id }) => id !== approval.id)
     .flatMap((other) =>
@@ -84,6 +93,7 @@ function ends({ step, startedAt }: Namesake, person: PersonId, rejection: Moment
   const times = consentsInRound(step).flatMap(({ by, at }) => (by === person ? [at] : []));
   if (isPassedByPeople(step) && 'closedAt' in step) times.push(step.closedAt);
   if (hasEndedInPastRound(step, person)) times.push(startedAt);
+  for (const { by, endedAt } of step.rejectedElsewhere ?? []) if (by === person && endedAt) times.push(endedAt);
   return times.some((at) => isNoEarlier({ at, startedAt }, rejection));
 }
 

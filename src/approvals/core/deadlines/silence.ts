@@ -202,7 +202,11 @@ export function noteObjection(approval: Approval, attempt: DecisionAttempt, rece
 
 /** Like `noteObjection`, with an event for each step whose requests must stop saying that silence approves. */
 export function refuseObjection(approval: Approval, attempt: DecisionAttempt, receivedAt: Instant): ApprovalTransition {
-  const next = noteObjection(approval, attempt, receivedAt);
+  return withPromisesEnded(approval, noteObjection(approval, attempt, receivedAt));
+}
+
+/** Adds an event for each open step that has got its first objection, which has its requests redrawn. */
+export function withPromisesEnded(approval: Approval, next: Approval): ApprovalTransition {
   const events = next.steps.flatMap((step, index) => {
     const before = approval.steps[index] ?? step;
     const isFirst = standingObjectionIn(before) === undefined && standingObjectionIn(step) !== undefined;

@@ -2,7 +2,7 @@ import type { Instant } from '../../../base/shared/brand';
 import { isExternal } from '../../../base/shared/brand';
 import { MINUTE_MS } from '../../../base/shared/durations';
 import { currentContent } from '../approval';
-import { objectedSince, rejectersAfter } from '../deadlines/objections';
+import { objectedSince, rejectersAfter, rejectionsElsewhereAfter } from '../deadlines/objections';
 import { expiryOf } from '../deadlines/overdue';
 import { withGap } from '../deadlines/time-to-object';
 import type { Approval, Approver, OpenStep, Step, StepClock, StepTerms } from '../model';
@@ -54,14 +54,21 @@ export function withoutKeptRejections(step: Step): Step {
 /** The step without its decisions and escalations. It remembers only comments, and who has objected. */
 function withoutRound(step: Step, at: Instant): StepTerms {
   const approvers = step.approvers.map((seat) => withoutEscalation(withoutDecision(step, seat), at));
-  return { ...termsOf(step), approvers, rejectedBy: rejectersAfter(step) };
+  return {
+    ...termsOf(step),
+    approvers,
+    rejectedBy: rejectersAfter(step),
+    rejectedElsewhere: rejectionsElsewhereAfter(step),
+  };
 }
 
 function withoutDecision(step: Step, { decision, objectedIn, attempt, ...approver }: Approver): Approver {
   if (decision === undefined) return approver;
   const { commented, at, sequence, by, kind } = decision;
   const hasObjected = isObjection(step, decision) || undefined;
-  return { ...approver, earlier: commented || hasObjected ? { at, sequence, by, kind } : undefined, hasObjected };
+  const basis = kind === 'request-changes' ? decision.basis : undefined;
+  const earlier = commented || hasObjected ? { at, sequence, by, kind, basis } : undefined;
+  return { ...approver, earlier, hasObjected };
 }
 
 /** A person whom an escalation added leaves again. If they had reassigned a seat before, that departure is restored. */

@@ -51,6 +51,7 @@ export function termsOf({
   autoRemindedAt,
   extendedTo,
   rejectedBy,
+  rejectedElsewhere,
 }: StepTerms): StepTerms {
   return {
     name,
@@ -75,6 +76,7 @@ export function termsOf({
     autoRemindedAt,
     extendedTo,
     rejectedBy,
+    rejectedElsewhere,
   };
 }
 

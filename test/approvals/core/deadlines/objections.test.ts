@@ -1,10 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import type { ApprovalCommand } from '../../../../src/approvals/core/command';
+import { standingObjectionIn } from '../../../../src/approvals/core/deadlines/objections';
 import { withEarlierRejecters } from '../../../../src/approvals/core/deadlines/series-rejections';
 import { noteObjection } from '../../../../src/approvals/core/deadlines/silence';
+import { noteRejectionsElsewhere } from '../../../../src/approvals/core/deadlines/spread-rejections';
 import { timeToObject } from '../../../../src/approvals/core/deadlines/time-to-object';
 import type { Quorum, StepDefinition } from '../../../../src/approvals/core/definition';
 import type { Approval } from '../../../../src/approvals/core/model';
+import { askNow } from '../../../../src/approvals/core/steps/round';
 import { type PersonId, toApprovalId } from '../../../../src/base/shared/brand';
 import {
   ADA,
@@ -53,13 +56,21 @@ const lookUp = (people: Parameters<typeof staffing>[0] = [ADA, [BEN, delegate(DE
   staffing(people, { step, clock: stepClock({ onExpiry: 'approve' }) });
 const AT_DEADLINE = later(4 * HOUR_MS, { type: 'tick', reached: reachedInTime([...THREE, OLGA], [0, 1]) });
 const CANCEL = cancelBy(RITA);
-const NEW_ROUND = [decision(CLEO, 'request-changes'), resubmission(asker(RITA), fingerprint()), lookUp()];
+const NEW_ROUND = [{ startsOver: true }, lookUp()] as const;
+const RESUBMIT = [resubmission(asker(RITA), fingerprint()), lookUp()];
+const SEND_BACK = decision(ADA, 'request-changes');
 
 /** A rejection that Baton had to refuse. */
 type Attempt = { readonly tried: PersonId };
-type Move = Dated | Attempt;
+/** The first step starts over, as after an edit. */
+type StartOver = { readonly startsOver: true };
+type Move = Dated | Attempt | StartOver;
 
 function move(replay: Replay, next: Move): Replay {
+  if ('startsOver' in next) {
+    const steps = replay.next.steps.map((step, index) => (index === 0 ? askNow(step, START) : step));
+    return { ...replay, next: { ...replay.next, steps } };
+  }
   if ('tried' in next)
     return { ...replay, next: noteObjection(replay.next, { by: next.tried, kind: 'reject' }, START) };
   const result = replayed(replay, [next]);
@@ -187,7 +198,11 @@ describe('silence beside an objection of the same round', () => {
 describe('silence after an objection in an earlier round', () => {
   it.each<[string, readonly Move[], readonly Move[], string]>([
     ['a rejection that didn’t fail the step', [decision(ADA, 'reject')], [], 'earlier-rejection'],
-    ['a request for changes', [], [], 'approved'],
+    ['no objection', [], [], 'approved'],
+    ['a request for changes', [SEND_BACK, ...RESUBMIT], [], 'earlier-rejection'],
+    ['a delegate’s request for changes', [decision(DEV, 'request-changes'), ...RESUBMIT], [], 'earlier-rejection'],
+    ['a request for changes that was undone', [SEND_BACK, withdrawal(ADA)], [], 'approved'],
+    ['a request for changes whose maker has approved since', [SEND_BACK, ...RESUBMIT], [decision(ADA)], 'approved'],
     ['a refused objection', [{ tried: ADA }], [], 'approved'],
     ['a rejection whose maker has approved since', [decision(ADA, 'reject')], [decision(ADA)], 'approved'],
     [
@@ -233,6 +248,7 @@ describe('silence after a rejection in an earlier request', () => {
 
   it.each<[string, readonly (readonly Move[])[], string]>([
     ['it was restarted', [[decision(ADA, 'reject'), CANCEL]], 'earlier-rejection'],
+    ['it was a request for changes', [[SEND_BACK, CANCEL]], 'earlier-rejection'],
     ['another request has expired since', [[decision(ADA, 'reject'), CANCEL], [AT_DEADLINE]], 'earlier-rejection'],
     ['it was undone', [[decision(ADA, 'reject'), withdrawal(ADA), CANCEL]], 'approved'],
     ['people passed the step all the same', [[decision(ADA, 'reject'), decision(BEN)]], 'approved'],
@@ -298,7 +314,7 @@ describe('silence beside another open request', () => {
     ['people have passed that step', [rejection, decision(BEN), decision(CLEO)], [], 'approved'],
     ['they had approved here before', [rejection], [later(HOUR_MS, decision(ADA))], 'earlier-rejection'],
     ['they have approved here since', [rejection], [later(3 * HOUR_MS, decision(ADA))], 'approved'],
-    ['they only requested changes', [decision(ADA, 'request-changes')], [], 'approved'],
+    ['they have requested changes there', [SEND_BACK], [], 'earlier-rejection'],
   ])('if %s', (_name, there, here, result) => {
     const other = begin([silent(TWO)]);
     const own = continued(begin([silent(TWO)], [other.next]), here);
@@ -324,5 +340,80 @@ describe('silence beside another open request', () => {
     const third = withEarlierRejecters({ ...begin([silent(TWO)]).next, startedAt: START + HOUR_MS }, [second]);
 
     expect(third.steps[0].rejectedBy).toEqual([ADA]);
+  });
+});
+
+describe('a request that has noted a rejection in another one', () => {
+  const noting = (own: Replay, other: Replay): Replay => {
+    const now = { at: START, sequence: own.events.length + 1 };
+    const { next, events } = noteRejectionsElsewhere(own.next, [own.next, other.next], now);
+    return { ...own, next, events: [...own.events, ...events] };
+  };
+  const open = begin([silent(TWO)]);
+  const rejected = continued(open, [later(HOUR_MS, decision(ADA, 'reject'))]);
+  const undone = continued(rejected, [later(HOUR_MS, withdrawal(ADA))]);
+  const APPROVAL = later(2 * HOUR_MS, decision(ADA));
+
+  it.each<[string, readonly Move[], readonly Move[], string | undefined]>([
+    ['nothing else has happened', [], [], 'earlier-rejection'],
+    ['its maker had approved here before', [decision(ADA)], [], 'earlier-rejection'],
+    ['the step has started over', [], NEW_ROUND, 'earlier-rejection'],
+    ['its maker has approved here since', [], [APPROVAL], undefined],
+    ['they did so in a past round', [], [APPROVAL, ...NEW_ROUND], undefined],
+    ['they have undone that approval', [], [APPROVAL, later(2 * HOUR_MS, withdrawal(ADA))], 'earlier-rejection'],
+  ])('knows whether it stands if %s', (_name, before, since, objection) => {
+    const noted = noting(continued(begin([silent(TWO)], [open.next]), before), rejected);
+
+    const { next } = noting(continued(noted, since), rejected);
+
+    expect(standingObjectionIn(next.steps[0])).toBe(objection);
+    expect(noteRejectionsElsewhere(next, [next, rejected.next], { at: START, sequence: 99 }).next).toBe(next);
+  });
+
+  it('expires as it has said, if the rejection is undone, and doesn’t hand it back', () => {
+    const own = noting(noting(begin([silent(TWO)], [open.next]), rejected), undone);
+    const atDeadline = atDeadlineBeside([own.next, undone.next]);
+
+    expect(resultOf(continued(own, [atDeadline]).next)).toBe('earlier-rejection');
+    expect(resultOf(continued(noting(undone, own), [atDeadline]).next)).toBe('approved');
+  });
+
+  it('forgets an undone rejection of a step that hasn’t asked anyone', () => {
+    const noted = noting(begin([silent(ALL, { name: 'Legal' }), silent(TWO)], [open.next]), rejected);
+
+    expect(standingObjectionIn(noted.next.steps[1])).toBe('earlier-rejection');
+    expect(standingObjectionIn(noting(noted, undone).next.steps[1])).toBeUndefined();
+  });
+});
+
+describe('a request for changes from a version in which silence could follow it', () => {
+  function asStoredThen(replay: Replay): Replay {
+    const text = JSON.stringify(unrecorded(replay.next), (name, value) =>
+      name === 'holdsSilence' ? undefined : value,
+    );
+    return { ...replay, next: JSON.parse(text) };
+  }
+  const returned = asStoredThen(continued(begin([silent(ANY)]), [SEND_BACK]));
+  const resubmitted = asStoredThen(continued(returned, RESUBMIT));
+
+  it('leaves the running round its promise', () => {
+    expect(standingObjectionIn(resubmitted.next.steps[0])).toBeUndefined();
+    expect(resultOf(continued(resubmitted, [atDeadlineBeside([resubmitted.next])]).next)).toBe('approved');
+  });
+
+  it.each([returned, resubmitted])('leaves another open request its promise, and holds up a new one', (earlier) => {
+    const cancelled = continued(earlier, [CANCEL]).next;
+    const started = begin([silent(ANY)], [cancelled]);
+    const old = asStoredThen(started);
+    const series = [old.next, cancelled];
+
+    expect(noteRejectionsElsewhere(old.next, series, { at: START, sequence: 9 }).next).toBe(old.next);
+    expect(resultOf(continued(old, [atDeadlineBeside(series)]).next)).toBe('approved');
+    expect(resultOf(continued(started, [AT_DEADLINE]).next)).toBe('earlier-rejection');
+  });
+
+  it('holds up a round that begins later', () => {
+    expect(resultOf(continued(returned, [...RESUBMIT, AT_DEADLINE]).next)).toBe('earlier-rejection');
+    expect(resultOf(continued(resubmitted, [...NEW_ROUND, AT_DEADLINE]).next)).toBe('earlier-rejection');
   });
 });
