@@ -100,7 +100,7 @@ describe('a step that is approved automatically at its deadline', () => {
     ['expires after a delegate’s rejection was refused', DEV, [], expired('objection')],
     ['ignores an objection from a person who is not an approver', RITA, [], APPROVED],
     ['passes if the objector has approved since', BEN, [decision(BEN)], APPROVED],
-    ['ignores an objection from an earlier round', BEN, resubmitted, APPROVED],
+    ['ignores an objection from an earlier round', BEN, [...resubmitted, decision(ADA)], APPROVED],
   ])('%s', (_name, by, commands, expected) => {
     const { next, events } = played([userStep(THREE, ALL)], asked);
 
