@@ -19,6 +19,8 @@ it('leads from an imported field of another space through Health to the right fi
   await page.goto(`${settings}#/approvals/new`);
   await page.getByText('Import a file').click();
   await page.getByLabel('File (JSON)').setInputFiles({ name: 'order.json', mimeType: 'application/json', buffer });
+  await page.getByText('On this site, it is “Amount”').waitFor();
+  await press(page, 'Open in the editor');
   await page.getByText('belongs to the space TRIP').waitFor();
   await press(page, 'Save');
   await expect.poll(listed).toHaveLength(1);

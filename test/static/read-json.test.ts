@@ -3,6 +3,7 @@ import { exportDefinition } from '../../src/approvals/definition/definition-code
 import { GALLERY } from '../../src/approvals/definition/gallery';
 import { readJson, writeJson } from '../../static/app/src/settings/definitions/read-json';
 import { decode } from '../../static/app/src/ui/file-text';
+import { draft } from '../approvals/definition/drafts';
 import { everything } from './definition-forms';
 
 describe('readJson', () => {
@@ -10,8 +11,14 @@ describe('readJson', () => {
     expect(readJson(writeJson(everything))).toEqual({ ok: true, value: everything });
   });
 
-  it.each(GALLERY.map(({ key, draft }) => [key, draft] as const))('reads the exported template “%s”', (_key, draft) => {
-    expect(readJson(JSON.stringify(exportDefinition(draft)))).toEqual({ ok: true, value: draft });
+  it.each(GALLERY.map(({ key, draft }) => [key, draft] as const))('reads the example “%s”', (_key, example) => {
+    expect(readJson(writeJson(example))).toEqual({ ok: true, value: example });
+  });
+
+  it('refuses an exported file, whose IDs may belong to another site, and says how to import it', () => {
+    const pasted = readJson(JSON.stringify(exportDefinition(draft())));
+
+    expect(pasted).toMatchObject({ ok: false, faults: [{ problem: expect.stringContaining('Import a file') }] });
   });
 
   it('drops the ID, which may belong to another site', () => {

@@ -12,19 +12,25 @@ import { definedStep, definitionParts, MAX_STEPS, type StepDefinition, text } fr
 /** Marks a file as an exported definition. */
 export const FILE_MARK = { baton: 'approval-definition', format: 1 } as const;
 
+/** Maps the IDs of the people and custom fields in a file to their names on the exporting site. */
+const fileNames = z.optional(z.record(z.string(), text));
+
 const draft = z.lazy(() =>
   z.strictObject({
     baton: z.optional(z.literal(FILE_MARK.baton)),
     format: z.optional(z.literal(FILE_MARK.format)),
     /** The message templates of the exporting site. They apply to a whole site, so they are imported separately. */
     templates: z.optional(z.unknown()),
+    names: fileNames,
     id: z.optional(z.pipe(text, z.transform(toDefinitionId))),
     ...definitionParts,
   }),
 );
 
 /** A definition that has not been saved yet. */
-export type DefinitionDraft = DeepReadonly<Omit<z.output<typeof draft>, keyof typeof FILE_MARK | 'templates'>>;
+export type DefinitionDraft = DeepReadonly<
+  Omit<z.output<typeof draft>, keyof typeof FILE_MARK | 'templates' | 'names'>
+>;
 
 /** The parts of a draft that could be parsed. Individual steps may be missing. */
 export type DraftParts = Partial<Omit<DefinitionDraft, 'id' | 'steps'>> & {
@@ -44,10 +50,13 @@ export function parseDraft(input: unknown): Result<DefinitionDraft, DefinitionFa
   if (hasTooManySteps(input)) return err([{ field: 'steps', problem: `must have at most ${MAX_STEPS} steps` }]);
   const parsed = draft.safeParse(input);
   if (!parsed.success) return err(toIssues(parsed.error.issues));
-  const { baton: fileMark, format: _format, templates: _templates, ...parts } = parsed.data;
+  const { baton: fileMark, format: _format, templates: _templates, names: _names, ...parts } = parsed.data;
   // A file may come from another site, where the same names have other IDs.
   return ok(fileMark === undefined ? parts : withoutIds<DefinitionDraft>(parts, mapDefinitionIds));
 }
+
+/** The names in a file that `parseDraft` has accepted. */
+export const namesIn = (file: unknown): Readonly<Record<string, string>> => fileNames.parse(asRecord(file).names) ?? {};
 
 /** Parses a draft from a file's text. */
 export function parseDraftFile(text: string): Result<DefinitionDraft, DefinitionFault[]> {

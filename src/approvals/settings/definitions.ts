@@ -63,7 +63,7 @@ export function createDefinitionCalls(deps: DefinitionCallDeps) {
         const found = await editing.open(id, author);
         if (found === undefined) return GONE;
         const { wording } = await templates.load();
-        return answered(toFile(found.definition, Object.keys(wording).length === 0 ? undefined : wording));
+        return answered(await toFile(deps, found.definition, Object.keys(wording).length === 0 ? undefined : wording));
       },
     }),
 

@@ -40,6 +40,7 @@ import { definitionId } from '../views/inputs';
 import { NO_DEFINITION, NO_SUCH_SUBJECT } from '../views/words';
 import { approverWarnings, faultsThatStopImport, readApproverFields } from './approver-fields';
 import { createDeliveryCheck, type DeliveryCheckDeps } from './delivery-check';
+import { type ImportDeps, importFile } from './import-file';
 import { type CheckedDraft, readDraft, undefinedIfUnanswered } from './read-draft';
 import { tryWrites } from './try-writes';
 
@@ -50,6 +51,7 @@ import { tryWrites } from './try-writes';
  */
 
 export type EditingDeps = DeliveryCheckDeps &
+  ImportDeps &
   KeptTaskPorts &
   SpaceRuleDeps & {
     definitions: Pick<Definitions, 'list' | 'find' | 'save' | 'archive' | 'restore' | 'isNameTaken' | 'refreshValues'>;
@@ -147,15 +149,17 @@ export function createEditing(deps: EditingDeps) {
     const found = await resolveTarget(input, author);
     if (!found.ok) return found.error;
     const target = found.value;
-    const draft = await undefinedIfUnanswered(() => parseAndCheck(input.definition, target, inspect));
+    const file = await importFile(deps, input.definition, target);
+    const draft = await undefinedIfUnanswered(() => parseAndCheck(file?.form ?? input.definition, target, inspect));
     if (draft === undefined) return refuseAsUnreachable(target);
-    if (!draft.ok) return answered({ faults: draft.error });
+    if (!draft.ok) return answered({ faults: draft.error, file });
     const nameFaults = target.space === undefined ? [] : await checkName(draft.value, target);
     const { faults, warnings } = await inspectFields(draft.value, target, input.isImport);
     const allWarnings = [...(warnings ?? []), ...(await inspectValues(draft.value, target))];
     return answered({
       faults: [...nameFaults, ...faults, ...(await checkPeople(draft.value, target))],
       warnings: allWarnings.length === 0 ? undefined : allWarnings,
+      file,
     });
   }
 
@@ -219,12 +223,12 @@ export function createEditing(deps: EditingDeps) {
   /**
    * The space's rules are checked first, so that Slack is never asked about a channel that the space admin may not use.
    */
-  const parseAndCheck = (
+  const parseAndCheck = async (
     formOrFile: unknown,
     target: Target,
     checkChannels: (draft: UnsavedDraft) => Promise<CheckedDraft>,
   ): Promise<CheckedDraft> =>
-    readDraft(formOrFile, target.space, async (draft) => {
+    readDraft((await importFile(deps, formOrFile, target))?.form ?? formOrFile, target.space, async (draft) => {
       const faults = target.space ? await checkInSpace(deps, draft, { ...target, space: target.space }) : [];
       return faults.length === 0 ? checkChannels(draft) : err(faults);
     });

@@ -3,9 +3,7 @@ import { asRecord, cutIssues } from '../../base/shared/parse';
 import { err, ok, type Result } from '../../base/shared/result';
 import { parseBoundedJson } from '../../base/shared/size';
 import { loadWorkingTime } from '../../base/time/calendar';
-import { withoutIds } from '../../site/subjects/core/naming';
 import type { DefinitionDraft } from '../core/definition';
-import { mapDefinitionIds } from '../core/definition-ids';
 import { type OwningSpace, scopeOf } from '../core/owning-space';
 import { checkDefinition, checkParts } from '../definition/check-definition';
 import { MAX_STEPS } from '../schema/definition-contract';
@@ -16,28 +14,34 @@ export const limits = { steps: MAX_STEPS };
 export type CheckedDraft = Result<Omit<DefinitionDraft, 'id'>, readonly InputIssue[]>;
 
 /** A file is a text, or has an export's mark. The editor's form has neither, and is in the stored format. */
-const isFile = (formOrFile: unknown): boolean => typeof formOrFile === 'string' || 'baton' in asRecord(formOrFile);
+export const isFile = (formOrFile: unknown): boolean =>
+  typeof formOrFile === 'string' || 'baton' in asRecord(formOrFile);
+
+/** Returns the value for `parseDraft`. A space's definition is always scoped to that space, regardless of the input. */
+export function readInput(formOrFile: unknown, space: OwningSpace | undefined): Result<unknown, string> {
+  const json = typeof formOrFile === 'string' ? parseBoundedJson(formOrFile, { limits }) : ok(formOrFile);
+  if (!json.ok) return json;
+  const complete = isFile(formOrFile) ? completeFile(json.value) : json.value;
+  return ok(space === undefined ? complete : { ...asRecord(complete), scope: scopeOf(space) });
+}
 
 /**
  * Parses and validates a definition, and returns all errors with their paths. `inspect` checks the definition against
- * other systems. A space's definition is always scoped to that space, regardless of the input.
+ * other systems. A file passes `importFile` first.
  */
 export async function readDraft(
   formOrFile: unknown,
   space: OwningSpace | undefined,
   inspect: (draft: Omit<DefinitionDraft, 'id'>) => Promise<CheckedDraft> = async (draft) => ok(draft),
 ): Promise<CheckedDraft> {
-  const json = typeof formOrFile === 'string' ? parseBoundedJson(formOrFile, { limits }) : ok(formOrFile);
-  if (!json.ok) return err([{ field: 'definition', problem: json.error }]);
-  const complete = isFile(formOrFile) ? completeFile(json.value) : json.value;
-  const value = space === undefined ? complete : { ...asRecord(complete), scope: scopeOf(space) };
+  const input = readInput(formOrFile, space);
+  if (!input.ok) return err([{ field: 'definition', problem: input.error }]);
+  const { value } = input;
   const zones = await loadWorkingTime();
   const parsed = parseDraft(value);
   if (!parsed.ok) return err(cutIssues([...parsed.error, ...checkParts(readableParts(value), zones)]));
 
-  // A text is an exported file, which may come from another site, so its IDs are dropped.
-  const { id: _, ...draft } =
-    typeof formOrFile === 'string' ? withoutIds(parsed.value, mapDefinitionIds) : parsed.value;
+  const { id: _, ...draft } = parsed.value;
   const checked = checkDefinition(draft, zones);
   if (checked.ok) return inspect(draft);
   const inspected = await inspect(draft).catch((error: unknown) => {

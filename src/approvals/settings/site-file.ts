@@ -2,34 +2,25 @@ import * as z from 'zod/mini';
 import { answered, refused, refusedFor } from '../../base/shared/answer';
 import { type DefinitionId, toDefinitionId } from '../../base/shared/brand';
 import { isSameName } from '../../base/shared/names';
-import { inParallel } from '../../base/shared/parallel';
 import { parseOrThrow } from '../../base/shared/parse';
-import { channelNote, type References } from '../../features/site-file/references';
+import { channelNote } from '../../features/site-file/references';
 import { type Section, unwrapAnswer } from '../../features/site-file/section';
 import { settingSection } from '../../features/site-file/setting-section';
 import { withoutIds } from '../../site/subjects/core/naming';
-import {
-  type ApproverSource,
-  type Definition,
-  type DefinitionDraft,
-  looksLikeId,
-  type Terms,
-} from '../core/definition';
+import { type Definition, type DefinitionDraft, looksLikeId } from '../core/definition';
 import { mapDefinitionIds } from '../core/definition-ids';
 import { isDirect } from '../core/direct';
 import { type OwningSpace, spaceText } from '../core/owning-space';
 import { checkDirectSettings } from '../definition/check/terms';
 import { checkReservedName } from '../definition/check-definition';
 import type { Definitions } from '../definition/definitions';
-import { deliveriesOf, withToldChannel } from '../definition/deliveries';
+import { deliveriesOf } from '../definition/deliveries';
 import { EXTERNAL_NOT_ALLOWED, OUTSIDERS_NOT_ALLOWED } from '../definition/space/check-rights';
-import { fieldUsageOf } from '../definition/used-fields';
 import { completeFile, FILE_MARK, parseDraft } from '../schema/definition-draft';
+import { adaptToSite } from './adapt-to-site';
 import { type DirectCalls, directInput } from './direct';
 import type { Editing } from './editing';
 import { policyInput, type SpaceDefinitionCalls } from './space-definitions';
-
-const MAX_CONCURRENT = 10;
 
 /**
  * The site file exports a site's settings, so that another site can import them. These are its sections for approvals.
@@ -77,9 +68,7 @@ export const definitionSection = (
     const space = parseOrThrow(spaceInFile, rawSpace, 'space');
     const draft = parseDraft(completeFile({ ...FILE_MARK, ...value, name }));
     if (!draft.ok) return refusedFor(draft.error);
-    const trimmed = await dropAbsentToldPeople(draft.value, references);
-    const withLocalPeople = await references.resolvePeopleAndFields(trimmed, fieldUsageOf(draft.value).spaces);
-    const definition = await adaptToSite(withLocalPeople, references, space);
+    const definition = await adaptToSite(draft.value, references, { isOfSpace: space !== undefined });
     const existing = (await definitions.list()).find((stored) => isSameName(stored.name, name));
     if (existing !== undefined && placeText(existing.space) !== placeText(space))
       return refused(`A definition of ${placeText(existing.space)} has this name. Rename one of the two.`);
@@ -188,46 +177,3 @@ const notesOn = ({ startWhen, terms, steps }: DefinitionDraft): readonly string[
     asks.type === 'external' ? `Sends the content to ${asks.emails.join(', ')}, which needs an email service.` : [],
   ),
 ];
-
-/** A person who is only told decides nothing, so the definition is imported without them. */
-async function dropAbsentToldPeople(draft: DefinitionDraft, references: References): Promise<DefinitionDraft> {
-  const { tell } = draft.terms;
-  if (tell?.people === undefined) return draft;
-  const active = await references.keepActiveMembers(tell.people.map((id) => ({ id })));
-  return { ...draft, terms: { ...draft.terms, tell: { ...tell, people: active.map(({ id }) => id) } } };
-}
-
-/** Replaces the groups, roles, and channels that the file names with those of this site. */
-async function adaptToSite(
-  draft: DefinitionDraft,
-  references: References,
-  space: SpaceInFile | undefined,
-): Promise<DefinitionDraft> {
-  const { scope, terms } = draft;
-  const { projects, spaces } = scope.type === 'chosen' ? scope : { projects: [], spaces: [] };
-  const absentKeys = await references.findAbsentSpaces(projects, spaces);
-  // A missing space is worth only a note for a site definition. A space's own definition is refused later.
-  if (space === undefined)
-    references.notes.push(
-      ...absentKeys.map((key) => `This site has no space ${key}. The approval applies there once it exists.`),
-    );
-  const projectForRoles = projects.find((key) => !absentKeys.includes(key));
-
-  async function adaptApprovers(asks: ApproverSource): Promise<ApproverSource> {
-    if (asks.type === 'group') return { ...asks, groups: await references.groups(asks.groups) };
-    return asks.type === 'role' ? { ...asks, role: await references.role(asks.role, projectForRoles) } : asks;
-  }
-
-  const steps = await inParallel(MAX_CONCURRENT, draft.steps, async (step) => ({
-    ...step,
-    asks: await adaptApprovers(step.asks),
-    delivery: step.delivery && (await references.delivery(step.delivery)),
-  }));
-  return { ...draft, steps, terms: await adaptTerms(terms, references) };
-}
-
-async function adaptTerms(terms: Terms, references: References): Promise<Terms> {
-  const delivery = terms.delivery && (await references.delivery(terms.delivery));
-  const toldChannel = terms.tell?.channel && (await references.channel(terms.tell.channel, delivery?.workspace));
-  return withToldChannel({ ...terms, delivery }, toldChannel);
-}

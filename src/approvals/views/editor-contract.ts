@@ -2,6 +2,7 @@ import type { Fault, Plain } from '../../base/shared/answer';
 import type { FieldUse } from '../../base/shared/fields';
 import type { TextWithPeople } from '../../base/shared/text/with-people';
 import type { NoticeView } from '../../features/history/contract';
+import type { ItemView } from '../../features/site-file/contract';
 import type { DefinitionDraft, StepDefinition } from '../core/definition';
 import type { DecisionSurface } from '../core/model';
 import type { OwningSpace } from '../core/owning-space';
@@ -166,4 +167,9 @@ export type FieldOption = NamedChoice & {
 export type DraftCheck = {
   faults: readonly Fault[];
   warnings?: readonly { id: string; text: string; isAboutValue?: true }[];
+  /** Set if a file was checked, and could be read. */
+  file?: ImportedFile;
 };
+
+/** A file's definition with this site's IDs. What is `missing` is blank in `form`, which can't be saved like that. */
+export type ImportedFile = Pick<ItemView, 'missing' | 'notes'> & { form: DefinitionForm };

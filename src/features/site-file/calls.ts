@@ -7,7 +7,7 @@ import { InvalidInputError } from '../../base/shared/errors';
 import { call } from '../call';
 import type { ItemView } from './contract';
 import { FILE_MARK, itemName, item as itemSchema, MAX_FILE_BYTES, MAX_ITEMS, type SiteItem } from './file-schema';
-import { addReferenceNames, createReferences, type ReferenceDeps } from './references';
+import { addReferenceNames, createReferences, findingsOf, type ReferenceDeps } from './references';
 import type { ImportPlan, Section } from './section';
 
 /**
@@ -38,14 +38,13 @@ export function createSiteFileCalls(
     const section = (await loadSections()).find(({ kind }) => kind === item.kind);
     const plan = (await section?.plan(item, { caller, references, earlier }).catch(toRefusal)) ?? UNKNOWN_KIND;
     // While planning, the section has collected in `references` what this site lacks, such as a group or a field.
-    const missing = unique(references.missing);
-    const notes = unique(references.notes);
+    const { missing, notes } = findingsOf(references);
     if (missing.length > 0) return { outcome: 'blocked', missing, notes };
     if (!plan.ok) return blocked(plan.error, notes);
     const { present: onSite, wanted: inFile, notes: effects = [], ...change } = plan.value;
     if (isSame(onSite, inFile)) return { outcome: 'same', missing, notes };
     const outcome = onSite === undefined ? 'new' : 'changed';
-    return { outcome, missing, notes: unique([...notes, ...effects]), ...change };
+    return { outcome, missing, notes: [...new Set([...notes, ...effects])], ...change };
   }
 
   return {
@@ -105,10 +104,6 @@ function toRefusal(error: unknown): Answer<never> {
   if (error instanceof InvalidInputError) return refusedFor(error.issues);
   throw error;
 }
-
-const unique = <T>(items: readonly T[]): readonly T[] => [
-  ...new Map(items.map((item) => [JSON.stringify(item), item])).values(),
-];
 
 /** Compares as JSON, so that an undefined member equals a missing one. */
 const isSame = (onSite: unknown, inFile: unknown): boolean =>

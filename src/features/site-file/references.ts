@@ -19,7 +19,7 @@ import { accountsIn } from '../../site/people/core/erasure';
 import type { Profiles } from '../../site/people/profiles';
 import type { FieldList, SpaceName } from '../../site/subjects/fields/field-list';
 import { type FieldUsage, listFieldWarnings } from '../../site/subjects/fields/field-problems';
-import type { MissingReference } from './contract';
+import type { ItemView, MissingReference } from './contract';
 import type { SiteItem } from './file-schema';
 
 /**
@@ -36,10 +36,13 @@ export type ReferenceDeps = Pick<Ports, 'store' | 'clock'> & {
   plainClientOf: SlackClients['plainClientOf'];
 };
 
+export type NamingDeps = { jira: Pick<Jira, 'fetchFields'>; profiles: Pick<Profiles, 'fetchByIds'> };
+
 type NamedRef = { readonly id: string; readonly name: string };
 
 /**
- * Resolves an item's references on this site. An unresolved reference is returned unchanged and listed in `missing`.
+ * Resolves an item's references on this site. An unresolved one is listed in `missing`. Unless it is a person, it also
+ * loses its ID, which may belong to something else here.
  */
 export type References = {
   readonly missing: MissingReference[];
@@ -49,6 +52,8 @@ export type References = {
    * `spaces`.
    */
   resolvePeopleAndFields<T>(value: T, spaces?: readonly SpaceName[]): Promise<T>;
+  /** Lists each person in the value who has no active account here as missing. */
+  checkPeople(value: unknown): Promise<void>;
   /** Leaves out people who have no account on this site, and adds a note about them. */
   keepActiveMembers<T extends { id: AccountId }>(people: readonly T[]): Promise<readonly T[]>;
   /** Adds a note for each field that doesn't work where it is used. */
@@ -81,11 +86,15 @@ const peopleIn = (value: unknown): readonly AccountId[] => [
 ];
 
 /** Adds names, so that another site can find each field and report which people are missing. */
-export async function addReferenceNames(
-  { jira, profiles }: ReferenceDeps,
-  items: readonly SiteItem[],
-): Promise<readonly SiteItem[]> {
-  const [people, fields] = await Promise.all([profiles.fetchByIds(peopleIn(items)), jira.fetchFields()]);
+export async function addReferenceNames<T extends Pick<SiteItem, 'value'>>(
+  { jira, profiles }: NamingDeps,
+  items: readonly T[],
+): Promise<readonly (T & Required<Pick<SiteItem, 'names'>>)[]> {
+  const hasFields = matchesIn(items, CUSTOM_FIELD).length > 0;
+  const [people, fields] = await Promise.all([
+    profiles.fetchByIds(peopleIn(items)),
+    hasFields ? jira.fetchFields() : [],
+  ]);
   const peopleAndFields = new Map<string, { name: string }>([
     ...people,
     ...fields.map((field) => [field.id, field] as const),
@@ -96,7 +105,7 @@ export async function addReferenceNames(
   });
 }
 
-export function createReferences(deps: ReferenceDeps, { names = {} }: SiteItem): References {
+export function createReferences(deps: ReferenceDeps, { names = {} }: Pick<SiteItem, 'names'>): References {
   const { jira, confluence, profiles, connections, store, clock, plainClientOf } = deps;
   const missing: MissingReference[] = [];
   const notes: string[] = [];
@@ -117,7 +126,7 @@ export function createReferences(deps: ReferenceDeps, { names = {} }: SiteItem):
     missing.push({ kind, name: wanted.name });
     if (sameNamed.length > 1)
       notes.push(`This site has more than one ${kind} named “${wanted.name}”. Rename the others.`);
-    return wanted;
+    return { ...wanted, id: '' };
   }
 
   /**
@@ -137,6 +146,21 @@ export function createReferences(deps: ReferenceDeps, { names = {} }: SiteItem):
     const siteWideFields = sameNamed.filter(({ space }) => space === undefined);
     const usableFields = [...spaceFields, ...siteWideFields];
     return usableFields.length > 0 ? usableFields : sameNamed;
+  }
+
+  /** An ID without a name counts as this site's, as in older files and in those that people write. */
+  async function findLocalFieldId(id: string, spaces: readonly SpaceName[]): Promise<string> {
+    const unnamed = names[id] === undefined ? (await deps.fieldList.fetchAll()).get(id) : undefined;
+    if (unnamed === undefined)
+      return matchByName('field', { id, name: nameOf(id) }, await findSameNamedFields(id, spaces)).id;
+    notes.push(
+      `The file doesn’t name the field ${id}. On this site, it is “${unnamed.name}”. Check that you mean that one.`,
+    );
+    return id;
+  }
+
+  async function checkPeople(value: unknown): Promise<void> {
+    for (const id of await findAbsentPeople(peopleIn(value))) missing.push({ kind: 'person', id, name: nameOf(id) });
   }
 
   async function findAbsentPeople(ids: readonly AccountId[]): Promise<readonly AccountId[]> {
@@ -164,13 +188,11 @@ export function createReferences(deps: ReferenceDeps, { names = {} }: SiteItem):
   return {
     missing,
     notes,
+    checkPeople,
     async resolvePeopleAndFields(value, spaces = []) {
-      for (const id of await findAbsentPeople(peopleIn(value))) missing.push({ kind: 'person', id, name: nameOf(id) });
+      await checkPeople(value);
       const localFieldIds = new Map<string, string>();
-      for (const id of matchesIn(value, CUSTOM_FIELD)) {
-        const candidates = await findSameNamedFields(id, spaces);
-        localFieldIds.set(id, matchByName('field', { id, name: nameOf(id) }, candidates).id);
-      }
+      for (const id of matchesIn(value, CUSTOM_FIELD)) localFieldIds.set(id, await findLocalFieldId(id, spaces));
       return JSON.parse(JSON.stringify(value).replace(CUSTOM_FIELD, (id) => localFieldIds.get(id) ?? id));
     },
     async keepActiveMembers(people) {
@@ -179,7 +201,7 @@ export function createReferences(deps: ReferenceDeps, { names = {} }: SiteItem):
       return people.filter(({ id }) => !absent.includes(id));
     },
     async noteFieldWarnings(usage) {
-      // A field that wasn't found still has the other site's ID, so it can't be checked here.
+      // A field that wasn't found has no ID, so it can't be checked here.
       if (missing.some(({ kind }) => kind === 'field')) return;
       const warnings = await listFieldWarnings(deps.fieldList, usage);
       notes.push(...(warnings ?? []));
@@ -229,6 +251,16 @@ export function createReferences(deps: ReferenceDeps, { names = {} }: SiteItem):
     },
   };
 }
+
+/** What is missing and what to know, each said once. */
+export const findingsOf = ({ missing, notes }: References): Pick<ItemView, 'missing' | 'notes'> => ({
+  missing: unique(missing),
+  notes: unique(notes),
+});
+
+const unique = <T>(items: readonly T[]): readonly T[] => [
+  ...new Map(items.map((item) => [JSON.stringify(item), item])).values(),
+];
 
 function missingChannelNote(channel: NamedRef | undefined, workspace: string | undefined): string {
   const name = channel === undefined ? 'a default channel' : `#${channel.name}`;

@@ -63,7 +63,10 @@ export function givenAdmin(scenario: Scenario = {}) {
     store: createMemoryStore({ clock: fakeClock() }),
     clock: fakeClock(),
     spaces: { fetchById: async () => undefined, fetchByKey: async () => undefined },
-    profiles: { fetchActiveStatus: async () => new Map() },
+    profiles: {
+      fetchActiveStatus: async (ids) => new Map(ids.map((id) => [id, true])),
+      fetchByIds: async () => new Map(),
+    },
     vocabulary: NO_VOCABULARY,
     queue: fakeQueue(),
     log: fakeLog(),

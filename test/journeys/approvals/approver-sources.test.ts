@@ -212,7 +212,8 @@ it('imports a field without approvers, with a warning in a site file', async () 
   const { story } = await openOutsiders();
   const definition = { name: 'Old', steps: [step([], fromField('customfield_10103'))] };
   expect(await story.admin('definitions/save', { definition, isImport: true })).toMatchObject({ ok: true });
-  accepted(await story.admin('definitions/save', { definition: JSON.stringify({ ...definition, name: 'Text' }) }));
+  const file = { ...definition, name: 'Text', names: { customfield_10103: 'Amount' } };
+  accepted(await story.admin('definitions/save', { definition: JSON.stringify(file) }));
 
   const item = { kind: 'definition', name: 'New', value: { name: 'New', steps: [step([], fromField('description'))] } };
   expect(JSON.stringify(await story.admin('site/preview', { item, earlier: [] }))).toContain(
@@ -227,7 +228,7 @@ it('says why an import has no room to watch the field with the approver’s addr
   const watching = (count: number) => ({
     name: 'Many parts',
     steps: [OUTSIDE_STEP],
-    terms: { changes: { parts: Array.from({ length: count }, (_, n) => `customfield_${30_000 + n}`) } },
+    terms: { changes: { parts: Array.from({ length: count }, (_, n) => `field${n}`) } },
   });
   const noRoom = { ok: false, error: expect.stringContaining('including each field with an approver’s address') };
 

@@ -70,6 +70,10 @@ export const definitionTexts = {
     skipTemplates: 'Skip templates',
     fixFile: 'Fix the file, then choose it again.',
     fixInEditor: 'Fix in the editor',
+    openInEditor: 'Open in the editor',
+    missingPerson: (name: string) => `${name} has no active account here.`,
+    fixMissing: 'Add what is missing and choose the file again, or replace it in the editor.',
+    pasted: 'This is an exported file. To use it, select Create definition, then Import a file.',
   },
   editor: {
     what: 'the definition',

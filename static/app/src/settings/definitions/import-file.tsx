@@ -1,9 +1,12 @@
 import Button from '@atlaskit/button/new';
 import { type ReactElement, useState } from 'react';
+import type { ImportedFile, MissingReference } from '../../../../../src/app/contract';
+import { parseDraftFile } from '../../../../../src/approvals/schema/definition-draft';
 import { useChange } from '../../api';
 import type { PartFaults } from '../../form/part';
 import { useSource } from '../../form/source';
 import { definitionTexts } from '../../texts/definitions';
+import { siteFileTexts } from '../../texts/site-file';
 import { Outcome } from '../../ui/feedback';
 import { FileField } from '../../ui/file-button';
 import { readFile } from '../../ui/file-text';
@@ -11,24 +14,25 @@ import { TemplateImportDialog } from '../template-editor/template-import-dialog'
 import styles from './definitions.module.css';
 import type { Form } from './form';
 import { labelOf } from './labels';
-import { hasTemplates, readJson } from './read-json';
+import { hasTemplates } from './read-json';
 
 const texts = definitionTexts.file;
 
 type Props = { begin: (form: Form) => void };
+type Preview = { file?: ImportedFile; faults: PartFaults };
 
 const MAX_BYTES = 500_000;
 
-/** Opens a file as a draft without saving it. If the file has faults, they are shown first. */
+/** Opens a file as a draft without saving it. Its faults, and what this site lacks, are shown first. */
 export function ImportFile({ begin }: Props): ReactElement {
   const { api } = useSource();
   const check = useChange(`${api}/check`, { isRead: true });
-  const [problem, setProblem] = useState<{ form?: Form; faults: PartFaults }>();
+  const [preview, setPreview] = useState<Preview>();
   const [withTemplates, setWithTemplates] = useState<string>();
 
   async function open(file: File): Promise<void> {
     const json = await readFile(file, MAX_BYTES);
-    if (json === undefined) return setProblem({ faults: [{ field: '', problem: texts.tooLarge }] });
+    if (json === undefined) return setPreview({ faults: [{ field: '', problem: texts.tooLarge }] });
 
     // Message templates apply to the whole site.
     if (api === 'definitions' && hasTemplates(json)) setWithTemplates(json);
@@ -37,16 +41,18 @@ export function ImportFile({ begin }: Props): ReactElement {
 
   function openDefinition(json: string): void {
     setWithTemplates(undefined);
-    const result = readJson(json);
-    if (!result.ok && result.faults.some(({ field }) => field === '')) return void setProblem(result);
-    const form = result.ok ? result.value : undefined;
+    setPreview(undefined);
+    const parsed = parseDraftFile(json);
+    if (!parsed.ok && parsed.error.some(({ field }) => field === '')) return void setPreview({ faults: parsed.error });
     check.mutate(
       { definition: json, isImport: true },
       {
         onSuccess: (answer) => {
-          const faults = (answer.ok ? answer.value.faults : answer.faults) ?? [];
-          if (form !== undefined && answer.ok && faults.length === 0) begin(form);
-          else setProblem({ form, faults });
+          if (!answer.ok) return setPreview(answer.faults && { faults: answer.faults });
+          const { file, faults } = answer.value;
+          const hasNothingToSay = file !== undefined && [faults, file.missing, file.notes].flat().length === 0;
+          if (hasNothingToSay) begin(file.form);
+          else setPreview({ file, faults });
         },
       },
     );
@@ -63,31 +69,49 @@ export function ImportFile({ begin }: Props): ReactElement {
           close={() => openDefinition(withTemplates)}
         />
       )}
-      {problem === undefined ? null : <FileProblem {...problem} begin={begin} />}
+      {preview === undefined ? null : <FilePreview {...preview} begin={begin} />}
     </>
   );
 }
 
-const FileProblem = ({ form, faults, begin }: Props & { form?: Form; faults: PartFaults }): ReactElement => (
-  <div role="alert">
-    <ul className={styles.places}>
-      {faults.map(({ field, problem }) => (
-        <li key={`${field} ${problem}`} className="error">
-          {field === '' ? null : (
-            <>
-              <code>{field}</code> ({labelOf(field)}){' '}
-            </>
-          )}
-          {problem}
-        </li>
-      ))}
-    </ul>
-    {form === undefined ? (
-      <p className="subtle">{texts.fixFile}</p>
-    ) : (
-      <div className="actions">
-        <Button onClick={() => begin(form)}>{texts.fixInEditor}</Button>
-      </div>
-    )}
-  </div>
-);
+/** What is missing is also a fault in the form, so faults are listed only once nothing is. */
+function FilePreview({ file, faults, begin }: Props & Preview): ReactElement {
+  const { missing = [], notes = [] } = file ?? {};
+  const isMissingAny = missing.length > 0;
+  const isReady = !isMissingAny && faults.length === 0;
+  return (
+    <div role="alert">
+      <ul className={styles.places}>
+        {missing.map(missingText).map((text) => (
+          <li key={text} className="error">
+            {text}
+          </li>
+        ))}
+        {(isMissingAny ? [] : faults).map(({ field, problem }) => (
+          <li key={`${field} ${problem}`} className="error">
+            {field === '' ? null : (
+              <>
+                <code>{field}</code> ({labelOf(field)}){' '}
+              </>
+            )}
+            {problem}
+          </li>
+        ))}
+        {notes.map((note) => (
+          <li key={note}>{note}</li>
+        ))}
+      </ul>
+      {isMissingAny ? <p className="subtle">{texts.fixMissing}</p> : null}
+      {file === undefined ? (
+        <p className="subtle">{texts.fixFile}</p>
+      ) : (
+        <div className="actions">
+          <Button onClick={() => begin(file.form)}>{isReady ? texts.openInEditor : texts.fixInEditor}</Button>
+        </div>
+      )}
+    </div>
+  );
+}
+
+const missingText = ({ kind, name }: MissingReference): string =>
+  kind === 'person' ? texts.missingPerson(name) : siteFileTexts.missing[kind](name);

@@ -1,0 +1,63 @@
+import { inParallel } from '../../base/shared/parallel';
+import type { References } from '../../features/site-file/references';
+import type { ApproverSource, DefinitionDraft, Terms } from '../core/definition';
+import { withToldChannel } from '../definition/deliveries';
+import { fieldUsageOf } from '../definition/used-fields';
+
+const MAX_CONCURRENT = 10;
+
+/**
+ * Gives a definition from a file this site's fields, groups, roles, and channels, which it finds by their names.
+ * `references` collects what the site lacks.
+ */
+export async function adaptToSite(
+  draft: DefinitionDraft,
+  references: References,
+  { isOfSpace }: { isOfSpace: boolean },
+): Promise<DefinitionDraft> {
+  const trimmed = await dropAbsentToldPeople(draft, references);
+  const withLocalFields = await references.resolvePeopleAndFields(trimmed, fieldUsageOf(draft).spaces);
+  return adaptGroupsRolesAndChannels(withLocalFields, references, isOfSpace);
+}
+
+/** A person who is only told decides nothing, so the definition is imported without them. */
+async function dropAbsentToldPeople(draft: DefinitionDraft, references: References): Promise<DefinitionDraft> {
+  const { tell } = draft.terms;
+  if (tell?.people === undefined) return draft;
+  const active = await references.keepActiveMembers(tell.people.map((id) => ({ id })));
+  return { ...draft, terms: { ...draft.terms, tell: { ...tell, people: active.map(({ id }) => id) } } };
+}
+
+async function adaptGroupsRolesAndChannels(
+  draft: DefinitionDraft,
+  references: References,
+  isOfSpace: boolean,
+): Promise<DefinitionDraft> {
+  const { scope, terms } = draft;
+  const { projects, spaces } = scope.type === 'chosen' ? scope : { projects: [], spaces: [] };
+  const absentKeys = await references.findAbsentSpaces(projects, spaces);
+  // A missing space is worth only a note for a site definition. A space's own definition is refused later.
+  if (!isOfSpace)
+    references.notes.push(
+      ...absentKeys.map((key) => `This site has no space ${key}. The approval applies there once it exists.`),
+    );
+  const projectForRoles = projects.find((key) => !absentKeys.includes(key));
+
+  async function adaptApprovers(asks: ApproverSource): Promise<ApproverSource> {
+    if (asks.type === 'group') return { ...asks, groups: await references.groups(asks.groups) };
+    return asks.type === 'role' ? { ...asks, role: await references.role(asks.role, projectForRoles) } : asks;
+  }
+
+  const steps = await inParallel(MAX_CONCURRENT, draft.steps, async (step) => ({
+    ...step,
+    asks: await adaptApprovers(step.asks),
+    delivery: step.delivery && (await references.delivery(step.delivery)),
+  }));
+  return { ...draft, steps, terms: await adaptTerms(terms, references) };
+}
+
+async function adaptTerms(terms: Terms, references: References): Promise<Terms> {
+  const delivery = terms.delivery && (await references.delivery(terms.delivery));
+  const toldChannel = terms.tell?.channel && (await references.channel(terms.tell.channel, delivery?.workspace));
+  return withToldChannel({ ...terms, delivery }, toldChannel);
+}
