@@ -21,6 +21,7 @@ import { syncReporter } from './commands/sync-reporter';
 import { syncSharing } from './commands/sync-sharing';
 import { noteAccess, noteClosed, syncSubject } from './commands/sync-subject';
 import { withdraw } from './commands/withdraw';
+import { followSparedPeople } from './cover/follow-spared';
 import { withLookupsForUncoveredSeats } from './cover/uncovered-seats';
 import { trackTimers } from './deadlines/late-timers';
 import { startRestartReminders } from './deadlines/overdue-reminders';
@@ -44,7 +45,11 @@ export function decide(
     const next = trackTimers(approval, updated, now.at);
     const isOneFewerAwaited = command.type === 'decide' || command.type === 'remove-approver';
     const covered = isOneFewerAwaited ? withLookupsForUncoveredSeats(approval, next) : next;
-    const separated = separateDuties(approval, { ...decided.value, next: covered }, now.at);
+    const separated = separateDuties(
+      approval,
+      { ...decided.value, next: followSparedPeople(approval, covered) },
+      now.at,
+    );
     return ok(startRestartReminders(approval, endClearedQuestions(approval, separated, now.at)));
   }
   return ok({ ...decided.value, next: keepFinalOutcome(approval, decided.value.next) });

@@ -1,7 +1,7 @@
 import type { Instant } from '../../base/shared/brand';
 import { DAY_MS, MINUTE_MS } from '../../base/shared/durations';
 import { currentContent, renewsValidApproval } from './approval';
-import { delegatesToSpare, needsSparedDelegates } from './cover/spared-delegates';
+import { needsSparedPeople, peopleToSpare } from './cover/spared-people';
 import type { ApprovalEvent } from './event';
 import type {
   Approval,
@@ -75,8 +75,8 @@ export function advance(approval: PendingApproval, at: Instant, by: ApprovalActo
 function reachStep(approval: PendingApproval, index: number, at: Instant): ApprovalTransition {
   const step = approval.steps[index];
   if (step === undefined) return { next: approval, events: [] };
-  const listsDelegate = step.approvers.some(({ id }) => delegatesToSpare(approval, index).includes(id));
-  if (needsLookup(step) || listsDelegate) {
+  const listsPersonToSpare = step.approvers.some(({ id }) => peopleToSpare(approval, index).includes(id));
+  if (needsLookup(step) || listsPersonToSpare) {
     const resolving: Step = { ...termsOf(step), status: 'resolving', reachedAt: at };
     return { next: withStep(approval, index, resolving), events: [{ type: 'step.reached', step: index }] };
   }
@@ -177,7 +177,7 @@ export function reevaluateStep(
         events: [],
       };
     case 'deadlock':
-      return needsSparedDelegates(approval, index, step)
+      return needsSparedPeople(approval, index, step)
         ? { next: withStep(approval, index, { ...step, staffedAt: LOOKUP_DUE }), events: [] }
         : markDeadlocked(approval, index, evaluation.reason, at);
     case 'over':

@@ -3,7 +3,7 @@ import { lazilyFor } from '../../base/shared/lazily';
 import { inParallel } from '../../base/shared/parallel';
 import type { SubjectAccess } from '../../site/subjects/access/access';
 import type { Staffing } from '../core/command';
-import { delegatesToSpare } from '../core/cover/spared-delegates';
+import { peopleToSpare } from '../core/cover/spared-people';
 import type { Approval, Step } from '../core/model';
 import { areEnough } from '../core/steps/quorum';
 
@@ -13,7 +13,7 @@ const MAX_CHECKED = 20;
 
 /**
  * Finds the people without access among those on whom a step relies in place of someone else: the delegates of absent
- * approvers, and the colleagues for whom a delegate is left out. Any other step costs no call.
+ * approvers, and the colleagues for whom a person is spared. Any other step costs no call.
  */
 export async function findAwaitedWithoutAccess(
   access: Pick<SubjectAccess, 'fetchAccess'>,
@@ -31,15 +31,25 @@ export async function findAwaitedWithoutAccess(
   const delegates = undecided.filter(({ id }) => isAway(id)).flatMap((seat) => seat.delegates.map(({ id }) => id));
   await inParallel(CHECKS_AT_ONCE, delegates.filter((id) => !isAway(id)).slice(0, MAX_CHECKED), checkAccess);
 
-  const spared = delegatesToSpare(approval, approval.steps.indexOf(step));
-  const colleagues = undecided.map(({ id }) => id).filter((id) => !spared.includes(id));
-  const mayLeaveOutDelegate = colleagues.length < undecided.length;
   const able: PersonId[] = [];
-  for (const colleague of mayLeaveOutDelegate ? colleagues.slice(0, MAX_CHECKED) : []) {
+  for (const colleague of colleaguesOfSpared(approval, step, undecided).slice(0, MAX_CHECKED)) {
     if (areEnough(step.quorum, able)) break;
     await checkAccess(colleague);
     if (!withoutAccess.has(colleague) && !isAway(colleague)) able.push(colleague);
   }
   const isNews = withoutAccess.size > 0 || (step.status === 'open' && step.withoutAccess !== undefined);
   return isNews ? [...withoutAccess].toSorted() : undefined;
+}
+
+/** The approvers on whom the step may rely so as to spare someone, beginning with those whom it would rather ask. */
+function colleaguesOfSpared(approval: Approval, step: Step, undecided: Staffing['people']): readonly PersonId[] {
+  const approvers = undecided.map(({ id }) => id);
+  const delegates = undecided.flatMap((seat) => seat.delegates.map(({ id }) => id));
+  const ranked = [...new Set(peopleToSpare(approval, approval.steps.indexOf(step)))];
+  const [first, ...others] = ranked.filter((id) => approvers.includes(id) || delegates.includes(id));
+  if (first === undefined) return [];
+  return [
+    ...approvers.filter((id) => !ranked.includes(id)),
+    ...others.filter((id) => approvers.includes(id)).toReversed(),
+  ];
 }

@@ -10,6 +10,7 @@ import type { Subject, SubjectState } from '../../site/subjects/core/model';
 import type { MarkMissing } from '../../site/subjects/fields/missing-fields';
 import type { Staffing } from '../core/command';
 import { start } from '../core/commands/start';
+import { withoutSparedPeople } from '../core/cover/spared-people';
 import type { Definition } from '../core/definition';
 import type { DryRun, DryRunProblem, DryRunStep } from '../core/dry-run';
 import type { Approval, Step } from '../core/model';
@@ -18,7 +19,7 @@ import type { RequesterChoices } from '../core/steps/chosen';
 import { eligibleStaffing } from '../core/steps/eligibility';
 import { quorumResultOf, seatsOnOpening } from '../core/steps/quorum';
 import { awayUntil } from '../core/steps/stand-in';
-import { groupsOf } from '../core/steps/steps';
+import { groupsOf, toOpenStep } from '../core/steps/steps';
 import type { Confinement } from '../definition/space/confinement';
 import { stepConditionText } from '../notify/words/step-condition';
 import type { ApproverLookup } from './approver-lookup';
@@ -59,7 +60,9 @@ export function createDryRun({
     if (refused !== undefined) return { refused, automatic, steps: [] };
 
     const basis = fingerprintOf(content, definition.terms.changes);
-    const request = { id: toApprovalId('dry-run'), subject, facts, content, basis, requester, automatic: false };
+    const { involved, creator } = state;
+    const about = { subject, facts, content, involved, creator };
+    const request = { ...about, id: toApprovalId('dry-run'), basis, requester, automatic: false };
     const begun = start(definition, { ...request, ...choices }, clock.now());
     if (!begun.ok) return { refused: begun.error, automatic, steps: [] };
 
@@ -88,7 +91,9 @@ export function createDryRun({
     const isUnchosen = step.asks.type === 'chosen' && step.approvers.length === 0;
     if (lookup === undefined || isUnchosen) return { ...outline, people: [], excluded: [], clock: lookup?.clock };
 
-    const staffing = eligibleStaffing(approval, index, lookup.staffing);
+    const eligible = eligibleStaffing(approval, index, lookup.staffing);
+    const opening = { ...toOpenStep(step, clock.now()), withoutAccess: eligible.withoutAccess };
+    const staffing = withoutSparedPeople(approval, { index, step: opening }, eligible, clock.now());
     const { excluded, away } = staffing;
     const stepSeats = { approvers: staffing.people, withoutAccess: staffing.withoutAccess };
     const people = staffing.people.map((person) => ({

@@ -44,7 +44,8 @@ const decision = z.object({
   /** Set if a pause has extended the undo window. `extendedFor` is the end of that pause. */
   undo: optionalLazy(() => z.object({ until: instant, extendedFor: instant })),
 });
-const exclusion = z.enum([...definedExclusion.options, 'inactive']);
+/** `reported` and `wrote` are for an author whom the step only spares. See `cover/spared-people.ts`. */
+const exclusion = z.enum([...definedExclusion.options, 'inactive', 'reported', 'wrote']);
 /** Why and when an approver gave up their seat, and to whom. */
 const departure = optionalLazy(() =>
   z.object({

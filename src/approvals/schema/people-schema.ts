@@ -32,12 +32,18 @@ export const requesters = {
 };
 
 /**
- * Copies of facts about people. Reads of the subject refresh `reporter` and `pageOwner`. `commands/sync-people.ts` sets
- * and clears the rest after a lookup. Replacing the requester clears `ownerStandsIn` and `requesterCheck`.
+ * Copies of facts about people. Reads of the subject refresh `reporter`, `authors`, and `pageOwner`.
+ * `commands/sync-people.ts` sets and clears the rest after a lookup. Replacing the requester clears `ownerStandsIn` and
+ * `requesterCheck`.
  */
 export const checkedPeople = {
   /** The reporter at the last read while pending, or null for none. Only if the definition is for the portal. */
   reporter: z.optional(z.nullable(account)),
+  /**
+   * Who wrote the subject: see `cover/authors.ts`. Set at the start, if a step excludes the requester. Missing in older
+   * records, which keep their terms: they spare neither authors nor the approvers of other steps.
+   */
+  authors: optionalLazy(() => z.array(account)),
   /** `since` is when Baton first saw this person as the owner. */
   pageOwner: optionalLazy(() => z.object({ id: account, since: instant })),
   /** Set if the requester of a portal request couldn't open the work item at the last check. */

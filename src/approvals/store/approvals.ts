@@ -97,8 +97,9 @@ export function createApprovals(deps: Deps) {
     const { subject, facts, content } = await deps.markMissing(state, definition);
     const id = approvalId(subject, definition, requestId);
     const basis = fingerprintOf(content, definition.terms.changes);
-    const { isClosed, archive, owner } = state;
-    const input = { ...requestDetails, id, subject, facts, content, basis, automatic, isClosed, archive, owner };
+    const { isClosed, archive, owner, creator, involved } = state;
+    const about = { subject, facts, content, isClosed, archive, owner, creator, involved };
+    const input = { ...requestDetails, ...about, id, basis, automatic };
     const started = start(definition, input, clock.now());
     if (!started.ok) return started;
     const refusal = await findStartRefusal(definition, subject);

@@ -1,12 +1,14 @@
 import { isExternal } from '../../../base/shared/brand';
-import { ok, type Result } from '../../../base/shared/result';
+import { err, ok, type Result } from '../../../base/shared/result';
 import { currentContent } from '../approval';
 import type { ApprovalCommand, ApprovalRefusal } from '../command';
+import { isAboutToBeSpared } from '../cover/spared-people';
 import { isForCustomer } from '../customer';
 import { withoutAttemptOf } from '../deadlines/objections';
 import type { ApprovalEvent } from '../event';
 import type { ApprovalActor, Decision, DecisionKind, OpenStep, PendingApproval } from '../model';
-import { isConsent } from '../steps/steps';
+import type { Seat } from '../steps/seat';
+import { isConsent, LOOKUP_DUE } from '../steps/steps';
 import { moderatorTurnsIn } from '../steps/vote';
 import { type ApprovalCommandTime, type ApprovalTransition, reevaluateStep, SYSTEM, withStep } from '../transition';
 import { isAskedAsEditor } from '../turns/asked-editors';
@@ -24,7 +26,7 @@ export function castDecision(
   { at, sequence, receivedAt }: ApprovalCommandTime,
 ): Result<ApprovalTransition, ApprovalRefusal> {
   const { by, kind, via } = command;
-  const found = checkDecision(approval, command, { at, receivedAt });
+  const found = findSeat(approval, command, { at, receivedAt });
   if (!found.ok) return found;
   const { index, step, approver } = found.value;
 
@@ -73,6 +75,19 @@ export function castDecision(
   };
   const applied = applyDecision(approval, index, { ...step, approvers }, { kind, at, by: actorOf(by) });
   return ok({ next: applied.next, events: [event, ...applied.events] });
+}
+
+/** One run can apply a person's approvals of two parallel steps, without the lookup that would have spared them. */
+function findSeat(
+  approval: PendingApproval,
+  command: DecideCommand,
+  time: Pick<ApprovalCommandTime, 'at' | 'receivedAt'>,
+): Result<Seat, ApprovalRefusal> {
+  const found = checkDecision(approval, command, time);
+  if (!found.ok || command.kind !== 'approve') return found;
+  const { index, step } = found.value;
+  const isSpared = step.staffedAt === LOOKUP_DUE && isAboutToBeSpared(approval, index, step, command.by);
+  return isSpared ? err('decided-other-step') : found;
 }
 
 /** External approvers have no account, so Baton is recorded as the actor of their decisions. */

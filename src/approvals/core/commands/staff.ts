@@ -1,7 +1,7 @@
 import type { Instant } from '../../../base/shared/brand';
 import { err, ok, type Result } from '../../../base/shared/result';
 import type { ApprovalCommand, ApprovalRefusal, Staffing } from '../command';
-import { sparedIn, withoutSparedDelegates } from '../cover/spared-delegates';
+import { sparedIn, withoutSparedPeople } from '../cover/spared-people';
 import { dueNoEarlier, hasDelegationEnded, nextApproverLookupAt } from '../deadlines/clock';
 import { exhaustedEvents, isEscalationBlocked, passDueLevels } from '../deadlines/escalate';
 import type { ApprovalEvent } from '../event';
@@ -137,8 +137,8 @@ function withStaffing(
 ): OpenStep {
   const withoutAccess = found.withoutAccess ?? before.withoutAccess;
   const step = { ...before, withoutAccess: withoutAccess?.length ? withoutAccess : undefined };
-  const staffing = withoutSparedDelegates(approval, { index, step }, found, at);
-  // A delegate who was asked only while colleagues couldn't answer leaves no empty seat for the step to wait on.
+  const staffing = withoutSparedPeople(approval, { index, step }, found, at);
+  // A spared person who was asked only while colleagues couldn't answer leaves no empty seat for the step to wait on.
   const spared = sparedIn(approval, index, { ...step, excluded: staffing.excluded });
   const seatsGivenUp = currentApprovers(step).filter(({ id }) => spared.includes(id)).length;
   const keptSeats = countSeats(step) - seatsGivenUp;

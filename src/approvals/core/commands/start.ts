@@ -6,6 +6,7 @@ import type { Fingerprint, Subject, SubjectFacts } from '../../../site/subjects/
 import { toFileList } from '../content/attachments';
 import { readDisplay } from '../content/display';
 import { noteUnchecked } from '../content/unchecked';
+import { type AuthorSource, authorsAtStart } from '../cover/authors';
 import type { Definition, StepDefinition } from '../definition';
 import type { ApprovalEvent } from '../event';
 import { withLeftOutSteps } from '../fields/empty-fields';
@@ -21,6 +22,7 @@ import { type ApprovalTransition, advance, andThen, reevaluateSteps, SYSTEM } fr
 import { sharingOf } from './sync-sharing';
 
 export type NewApproval = FieldSource &
+  AuthorSource &
   CarriedOver & {
     readonly id: ApprovalId;
     readonly subject: Subject;
@@ -80,6 +82,7 @@ export function start(
     requester,
     // Only a person who has just asked by hand is sure to have seen the title, unlike in a renewal or a restart.
     requestedTitle: subject.kind === 'page' && !automatic && follows === undefined ? subject.title : undefined,
+    authors: authorsAtStart(steps, request),
     formerRequesters: request.formerRequesters,
     passiveEditors: request.passiveEditors,
     formerEditors: request.formerEditors,

@@ -2,6 +2,7 @@ import type { AccountId, Instant } from '../../../base/shared/brand';
 import { err, ok, type Result } from '../../../base/shared/result';
 import { withoutCodes, withoutErased } from '../../../site/people/core/erasure';
 import type { ApprovalCommand, ApprovalRefusal } from '../command';
+import { withReporterAsAuthor } from '../cover/authors';
 import { isShownToCustomer } from '../customer';
 import type { Approval, Approver, Step } from '../model';
 import { asksManager, withImpliedExclusions } from '../steps/reporter';
@@ -25,7 +26,7 @@ export function syncReporter(
 ): Result<ApprovalTransition, ApprovalRefusal> {
   const next =
     approval.status === 'pending'
-      ? withReporter(withExclusions(approval, command), command)
+      ? withReporterAsAuthor(withReporter(withExclusions(approval, command), command), command.involved.reporter)
       : flagOtherReporter(approval, command);
   if (next === approval) return err('unchanged');
   // A step without approvers has no seat to mark, so it starts over here.

@@ -1,7 +1,7 @@
 import type { Instant, PersonId } from '../../../base/shared/brand';
 import { err, ok, type Result } from '../../../base/shared/result';
 import type { ApprovalRefusal } from '../command';
-import { sparedIn } from '../cover/spared-delegates';
+import { isAuthorship, sparedIn } from '../cover/spared-people';
 import { expiryOf, isTooLateToDecide } from '../deadlines/overdue';
 import type { Approval, Approver, OpenStep, Step } from '../model';
 import { isAskedAsEditor } from '../turns/asked-editors';
@@ -105,7 +105,9 @@ function ownSeatRefusal(
 
 /** The most specific reason. Baton ends a delegation that becomes forbidden, so a former delegate is told why. */
 function whyNotAsked(approval: Approval, { step, index }: Omit<Candidate, 'seat'>, by: PersonId): ApprovalRefusal {
-  if (exclusionReason(approval, step, by) === 'earlier-deciders') return 'decided-other-step';
+  const because = exclusionReason(approval, step, by);
+  if (because === 'earlier-deciders') return 'decided-other-step';
+  if (isAuthorship(because)) return 'person-excluded';
   if (step.approvers.some(({ id }) => id === by)) return 'no-longer-asked';
   const wasDelegate = step.approvers.some((seat) => isDelegate(seat, by, ANY_TIME));
   return (wasDelegate ? delegateRefusal(approval, index, by) : undefined) ?? 'not-an-approver';
@@ -116,7 +118,8 @@ export function exclusionRefusal(approval: Approval, step: Step, person: PersonI
   const index = approval.steps.indexOf(step);
   if (excludedDeciders(approval, index).has(person)) return 'decided-other-step';
   const reason = exclusionReason(approval, step, person);
-  const isOnlySpared = reason === 'earlier-deciders' && sparedIn(approval, index, step).includes(person);
+  const isOnlySpared =
+    isAuthorship(reason) || (reason === 'earlier-deciders' && sparedIn(approval, index, step).includes(person));
   return reason === undefined || isOnlySpared ? undefined : 'person-excluded';
 }
 

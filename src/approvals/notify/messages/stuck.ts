@@ -143,5 +143,7 @@ const EXCLUDED: Record<ExcludedPerson['because'], string> = {
   reporter: 'they were the reporter',
   'last-editor': 'they edited the page',
   'earlier-deciders': 'they decided another step',
+  reported: 'they reported the work item',
+  wrote: 'they created or edited the page',
   inactive: 'their account was deactivated',
 };

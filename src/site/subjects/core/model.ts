@@ -72,6 +72,8 @@ export type SubjectState = {
   readonly involved: InvolvedPeople;
   /** Only a page has an owner, and it may have none. */
   readonly owner?: AccountId;
+  /** Who created the page. */
+  readonly creator?: AccountId;
   readonly peopleFields: Readonly<Record<string, PeopleField>>;
   readonly content: SubjectContent;
 };

@@ -57,6 +57,7 @@ export async function toPageState(page: ConfluencePage): Promise<SubjectState> {
     archive: isArchived ? 'page' : undefined,
     involved: version.author === undefined ? {} : { 'last-editor': version.author },
     owner: page.owner,
+    creator: page.author,
     peopleFields: {},
     content: pageContent(page),
   };

@@ -1,0 +1,140 @@
+import type { Instant, PersonId } from '../../../base/shared/brand';
+import type { Staffing } from '../command';
+import type { Approval, Approver, ExcludedPerson, OpenStep, Step } from '../model';
+import { excludedDeciders } from '../steps/eligibility';
+import { mergeApprovers } from '../steps/merge-approvers';
+import { areEnough, countsEveryone, namedIn, seatsIn } from '../steps/quorum';
+import { unapprovedEditorsOf } from '../steps/stand-in';
+import { isConsent, isUndecided } from '../steps/steps';
+import { type ApprovalWithAbsences, canAnyoneActFor, runningDelegatesOf } from './inability';
+
+/**
+ * No one should approve what they wrote, or pass two steps, if a colleague can decide instead. So a step "spares" such
+ * people: it doesn't ask them while the others are enough, and can answer. That makes no step wait, and never takes a veto
+ * away. They are listed as `excluded`, but may still be given a seat.
+ *
+ * A step that excludes the requester spares the subject's authors, and everyone who has approved another step. Any other
+ * step, and an approval without `authors`, spares only those who have approved another step as delegates.
+ */
+
+/** People whom a step leaves out all together, or not at all. */
+type Rank = readonly ExcludedPerson[];
+
+/**
+ * The people whom the step would rather not ask, beginning with those who have most at stake. If it can't do without them
+ * all, it asks the last ranks. So if Ben wrote the page, and Cleo only created it, Cleo decides.
+ */
+export function ranksToSpare(approval: Approval, index: number): readonly Rank[] {
+  const step = approval.steps[index];
+  if (step === undefined || givesEveryoneVeto(step)) return [];
+  const needed = [...namedIn(step.quorum), ...(step.deadline?.escalate.map(({ to }) => to) ?? [])];
+  const toRank = (people: readonly PersonId[], because: ExcludedPerson['because']): Rank =>
+    people.filter((id) => !needed.includes(id)).map((id) => ({ id, because }));
+
+  const { authors, subject } = approval;
+  const consents = consentsOutside(approval, step);
+  if (authors === undefined || !step.exclude.includes('requester')) {
+    const delegates = consents.flatMap(({ decision }) => decision?.by ?? []);
+    return [toRank(delegates, 'earlier-deciders')];
+  }
+  const isPage = subject.kind === 'page';
+  const deciders = consents.map(({ id, decision }) => decision?.by ?? id);
+  return [
+    toRank(isPage ? unapprovedEditorsOf(approval) : [], 'wrote'),
+    ...authors.map((author) => toRank([author], isPage ? 'wrote' : 'reported')),
+    toRank(deciders, 'earlier-deciders'),
+  ];
+}
+
+/** Whether one person's answer can change the outcome, whatever their colleagues say. */
+const givesEveryoneVeto = ({ vote, quorum }: Step): boolean =>
+  vote !== undefined || quorum.fail !== undefined || countsEveryone(quorum);
+
+/** The seats that have approved in the approval's other steps. */
+const consentsOutside = ({ steps }: Approval, step: Step): readonly Approver[] =>
+  steps
+    .filter((other) => other !== step)
+    .flatMap((other) => other.approvers.filter(({ decision }) => decision && isConsent(other, decision)));
+
+/** Everyone in `ranksToSpare`. */
+export const peopleToSpare = (approval: Approval, index: number): readonly PersonId[] =>
+  ranksToSpare(approval, index).flatMap((rank) => rank.map(({ id }) => id));
+
+/** Moves the spared people of a lookup's result to its excluded ones. */
+export function withoutSparedPeople(
+  approval: Approval,
+  { index, step }: { readonly index: number; readonly step: OpenStep },
+  found: Staffing,
+  at: Instant,
+): Staffing {
+  const ranks = ranksToSpare(approval, index);
+  if (ranks.flat().length === 0) return found;
+  const merged = { ...step, approvers: mergeApprovers(step, found, at), staffedAt: at };
+  const spared = dispensableIn({ sharing: approval.sharing, away: found.away }, merged, ranks);
+  return {
+    ...found,
+    people: withoutPeople(found.people, spared),
+    excluded: [...found.excluded, ...spared],
+  };
+}
+
+/** Whether the step's next lookup is going to spare this person, as far as the record can tell. */
+export const isAboutToBeSpared = (approval: Approval, index: number, step: OpenStep, person: PersonId): boolean =>
+  dispensableIn(approval, step, ranksToSpare(approval, index)).some(({ id }) => id === person);
+
+/** The people in as many of the first ranks as the step can do without. */
+function dispensableIn(approval: ApprovalWithAbsences, step: OpenStep, ranks: readonly Rank[]): Rank {
+  const asked = sparableIn(step);
+  for (let count = ranks.length; count > 0; count -= 1) {
+    const ranked = ranks.slice(0, count).flat();
+    // A person in several ranks gets the reason of the first.
+    const spared = asked.flatMap((person) => ranked.find(({ id }) => id === person) ?? []);
+    if (canDoWith(approval, { ...step, approvers: withoutPeople(step.approvers, spared) })) return spared;
+  }
+  return [];
+}
+
+/** The undecided approvers and their delegates. An approver who was given their seat by hand keeps it. */
+export function sparableIn(step: OpenStep): readonly PersonId[] {
+  const undecided = step.approvers.filter(isUndecided);
+  const approvers = undecided.filter(({ added }) => !added).map(({ id }) => id);
+  return [...new Set([...approvers, ...undecided.flatMap(({ id }) => runningDelegatesOf(step, id))])];
+}
+
+function withoutPeople<Seat extends Pick<Approver, 'id' | 'delegates'>>(
+  seats: readonly Seat[],
+  people: Rank,
+): readonly Seat[] {
+  const stays = (person: { readonly id: PersonId }): boolean => !people.some(({ id }) => id === person.id);
+  return seats.filter(stays).map((seat) => ({ ...seat, delegates: seat.delegates.filter(stays) }));
+}
+
+/** Whether the step's `approvers` are enough, and don't make it wait for someone who can't answer. */
+function canDoWith(approval: ApprovalWithAbsences, step: OpenStep): boolean {
+  const suffice = (seats: readonly Approver[]): boolean =>
+    areEnough(
+      step.quorum,
+      seats.map(({ id }) => id),
+    );
+  // A colleague who has rejected still counts, or a spared person would be asked just to overrule them.
+  const colleagues = seatsIn(step.approvers).filter(({ barred, decision }) => !barred && decision?.kind !== 'abstain');
+  const unable = colleagues.filter(({ id, decision }) => !decision && !canAnyoneActFor(approval, step, id));
+  if (unable.length === 0) return suffice(colleagues);
+  return suffice(colleagues.filter((seat) => !unable.includes(seat) && seat.decision?.kind !== 'reject'));
+}
+
+/** Whether the others have ceased to be enough, so that the next lookup asks the spared people after all. */
+export const needsSparedPeople = (approval: Approval, index: number, step: OpenStep): boolean =>
+  sparedIn(approval, index, step).length > 0 && !canDoWith(approval, step);
+
+/** The people who are listed as `excluded` only because the step spares them. */
+export function sparedIn(approval: Approval, index: number, { excluded }: Step): readonly PersonId[] {
+  const isOnlySpared = ({ id, because }: ExcludedPerson): boolean =>
+    because === 'earlier-deciders'
+      ? peopleToSpare(approval, index).includes(id) && !excludedDeciders(approval, index).has(id)
+      : isAuthorship(because);
+  return excluded.filter(isOnlySpared).map(({ id }) => id);
+}
+
+export const isAuthorship = (because: ExcludedPerson['because'] | undefined): boolean =>
+  because === 'wrote' || because === 'reported';

@@ -1,0 +1,164 @@
+import { describe, expect, it } from 'vitest';
+import type { ApprovalCommand, Staffing } from '../../../../src/approvals/core/command';
+import type { NewApproval } from '../../../../src/approvals/core/commands/start';
+import type { Quorum, StepDefinition } from '../../../../src/approvals/core/definition';
+import { currentApprovers, LOOKUP_DUE } from '../../../../src/approvals/core/steps/steps';
+import type { AccountId, PersonId } from '../../../../src/base/shared/brand';
+import { NEVER } from '../../../../src/base/time/instant';
+import { ADA, ALL, ANY, BEN, CLEO, deadline, decision, OLGA, page, userStep, vote } from '../../../support/builders';
+import { ADMIN, addition, delegate, inactive, inStep, staffing, withdrawal } from '../../../support/commands';
+import { type Replay, replayed, startedApproval } from '../../../support/running-approvals';
+
+/** `spared-delegates.test.ts` has the limits of the rule, such as colleagues who abstain or lack access. */
+
+const TWO: Quorum = { type: 'number', pass: 2 };
+const PAIR = [BEN, CLEO];
+
+const review = (people: readonly AccountId[], more: Partial<StepDefinition> = {}): StepDefinition => ({
+  ...userStep(people, ANY),
+  exclude: ['requester'],
+  ...more,
+});
+const askedIn = ({ next }: Replay, step = 0) =>
+  currentApprovers(next.steps[step])
+    .map(({ id }) => id)
+    .toSorted();
+const away = (...people: readonly PersonId[]): Partial<Staffing> => ({
+  away: people.map((id) => ({ id, until: NEVER })),
+});
+const newReporter = (reporter: AccountId): ApprovalCommand => ({
+  type: 'sync-reporter',
+  involved: { reporter },
+  content: { parts: {} },
+});
+
+const BENS_ITEM: Partial<NewApproval> = { involved: { reporter: BEN } };
+const onBensItem = (steps: readonly StepDefinition[], ...commands: readonly ApprovalCommand[]) =>
+  replayed(startedApproval(steps, BENS_ITEM), commands);
+
+describe.each<[string, Partial<NewApproval>, string]>([
+  ['a work item’s reporter', BENS_ITEM, 'reported'],
+  ['a page’s creator', { subject: page(), creator: BEN }, 'wrote'],
+  ['the writer of a page’s version', { subject: page(), involved: { 'last-editor': BEN } }, 'wrote'],
+])('%s', (_name, subject, because) => {
+  const play = (step: StepDefinition, ...commands: readonly ApprovalCommand[]) =>
+    replayed(startedApproval([step], subject), commands);
+
+  it('is left out while a colleague can decide', () => {
+    const replay = play(review(PAIR), staffing(PAIR), decision(BEN), decision(CLEO));
+
+    expect(replay.answers).toEqual(['accepted', 'person-excluded', 'accepted']);
+    expect(replay.next).toMatchObject({ status: 'approved', steps: [{ excluded: [{ id: BEN, because }] }] });
+  });
+
+  it.each<[string, ApprovalCommand]>([
+    ['is away', staffing(PAIR, away(CLEO))],
+    ['has no access', staffing(PAIR, { withoutAccess: [CLEO] })],
+    ['has left', staffing([BEN], { excluded: [inactive(CLEO)] })],
+  ])('decides once the only colleague %s', (_case, lookup) => {
+    expect(play(review(PAIR), staffing(PAIR), lookup, decision(BEN)).next.status).toBe('approved');
+  });
+
+  it.each<[string, Partial<StepDefinition>]>([
+    ['doesn’t exclude the requester', { exclude: [] }],
+    ['needs everyone', { quorum: ALL }],
+    ['needs both approvals', { quorum: TWO }],
+    ['one rejection can fail', { quorum: { ...ANY, fail: 1 } }],
+    ['is a vote', { vote: vote() }],
+    ['escalates to them', { deadline: deadline({ escalate: [{ afterMinutes: 60, to: BEN }] }) }],
+  ])('is asked in a step that %s', (_case, more) => {
+    expect(askedIn(play(review(PAIR, more), staffing(PAIR)))).toEqual(PAIR);
+  });
+
+  it('can be given a seat', () => {
+    const commands = [staffing(PAIR), addition(BEN, ADMIN), staffing(PAIR), decision(BEN)];
+
+    expect(play(review(PAIR), ...commands).next.status).toBe('approved');
+  });
+
+  it('decides as a delegate only if no colleague can', () => {
+    const lookup = (...absent: readonly PersonId[]) => staffing([[CLEO, delegate(BEN)], ADA], away(...absent));
+
+    expect(play(review([CLEO, ADA]), lookup(CLEO), decision(BEN)).answers.at(-1)).toBe('person-excluded');
+    expect(play(review([CLEO, ADA]), lookup(CLEO), lookup(CLEO, ADA), decision(BEN)).next.status).toBe('approved');
+  });
+});
+
+it('asks a page’s creator rather than its writer', () => {
+  const started = startedApproval([review(PAIR)], { subject: page(), creator: CLEO, involved: { 'last-editor': BEN } });
+
+  expect(askedIn(replayed(started, [staffing(PAIR)]))).toEqual([CLEO]);
+});
+
+describe('a change of reporter', () => {
+  const TRIO = [ADA, BEN, CLEO];
+
+  it('leaves out both the first and the new one, at once', () => {
+    const changed = [staffing(TRIO), newReporter(ADA)];
+
+    expect(onBensItem([review(TRIO)], ...changed).next.steps[0]).toMatchObject({ staffedAt: LOOKUP_DUE });
+    expect(askedIn(onBensItem([review(TRIO)], ...changed, staffing(TRIO)))).toEqual([CLEO]);
+  });
+
+  it('doesn’t let the author in by naming his only colleague', () => {
+    expect(askedIn(onBensItem([review(PAIR)], staffing(PAIR), newReporter(CLEO), staffing(PAIR)))).toEqual([CLEO]);
+  });
+
+  it('asks a person again who was the reporter by mistake', () => {
+    const corrected = [newReporter(ADA), staffing(TRIO), newReporter(BEN)];
+
+    expect(onBensItem([review(TRIO)], ...corrected).next.steps[0]).toMatchObject({ staffedAt: LOOKUP_DUE });
+    expect(askedIn(onBensItem([review(TRIO)], ...corrected, staffing(TRIO)))).toEqual([ADA, CLEO]);
+  });
+});
+
+describe('a person who has approved another step', () => {
+  const SECOND = staffing(PAIR, { step: 1 });
+  const play = (steps: readonly StepDefinition[], ...commands: readonly ApprovalCommand[]) =>
+    replayed(startedApproval(steps), commands);
+  const inOrder = [review(PAIR), review(PAIR)];
+  const together = [review(PAIR), review(PAIR, { together: true })];
+
+  it('is left out of a later one', () => {
+    const replay = play(inOrder, staffing(PAIR), decision(BEN), SECOND, inStep(1, decision(BEN)), decision(CLEO));
+
+    expect(replay.answers.slice(-2)).toEqual(['decided-other-step', 'accepted']);
+    expect(replay.next.status).toBe('approved');
+  });
+
+  it('passes both if the second has no one else', () => {
+    const commands = [staffing(PAIR), decision(BEN), staffing([BEN], { step: 1 }), decision(BEN)];
+
+    expect(play([review(PAIR), review([BEN])], ...commands).next.status).toBe('approved');
+  });
+
+  it('is asked rather than the author', () => {
+    const replay = onBensItem(inOrder, staffing(PAIR), decision(CLEO), SECOND);
+
+    expect(askedIn(replay, 1)).toEqual([CLEO]);
+  });
+
+  it('can’t approve a parallel one, even before its next lookup', () => {
+    const commands = [staffing(PAIR), SECOND, inStep(0, decision(BEN)), inStep(1, decision(BEN))];
+    const replay = play(together, ...commands);
+
+    expect(replay.answers.at(-1)).toBe('decided-other-step');
+    expect(replay.next.steps[1]).toMatchObject({ staffedAt: LOOKUP_DUE });
+    expect(askedIn(play(together, ...commands, SECOND), 1)).toEqual([CLEO]);
+  });
+
+  it('is asked in a parallel one again after an undo', () => {
+    const steps = [review([BEN, OLGA], { quorum: ALL }), review(PAIR, { together: true })];
+    const undone = [staffing([BEN, OLGA]), SECOND, inStep(0, decision(BEN)), SECOND, withdrawal(BEN)];
+
+    expect(play(steps, ...undone).next.steps[1]).toMatchObject({ staffedAt: LOOKUP_DUE });
+    expect(askedIn(play(steps, ...undone, SECOND), 1)).toEqual(PAIR);
+  });
+});
+
+it('keeps the terms of an approval that has no authors on record', () => {
+  const { next, events } = startedApproval([review(PAIR), review(PAIR)], BENS_ITEM);
+  const commands = [newReporter(BEN), staffing(PAIR), decision(BEN), staffing(PAIR, { step: 1 }), decision(BEN)];
+
+  expect(replayed({ next: { ...next, authors: undefined }, events }, commands).next.status).toBe('approved');
+});
