@@ -230,6 +230,7 @@ export type ApprovalView = {
   definitionName: string;
   subjectTitle?: string;
   isDirect?: true;
+  isPage?: true;
   /** Set for the test request of Get started. */
   isTrial?: true;
   /** The requester's note. */
