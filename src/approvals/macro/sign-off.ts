@@ -10,7 +10,7 @@ import { seatOf } from '../core/steps/seat';
 import { type WaitState, waitStateOf } from '../core/turns/wait-state';
 import { answerNotes } from '../notify/words/answer-notes';
 import { missingText } from '../notify/words/conditions';
-import { passedLabelOf } from '../notify/words/status';
+import { changedSinceLabelOf, passedLabelOf } from '../notify/words/status';
 import { HOLD_UP_LABELS, namedCauseOf } from '../notify/words/wait-state';
 import { withoutTimes } from '../views/card-view';
 import type { AllowedActionsView } from '../views/contract';
@@ -185,7 +185,7 @@ function shortfallOf(compared: PageComparison<ClosedApproval>, context: SignOffC
   }
   if (!isSameText(compared)) {
     const difference = version === approvedVersion ? 'A file on this page has changed.' : notApproved(version, context);
-    const headline = staysValid(approval) ? 'Changed since the approval' : 'Approval outdated';
+    const headline = staysValid(approval) ? changedSinceLabelOf(approval) : 'Approval outdated';
     return { ...problem, headline, notes: [[`${difference} `, ...whoApproved]] };
   }
   if (approval.outdatedAt !== undefined) {

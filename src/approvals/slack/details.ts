@@ -18,6 +18,7 @@ import { formatPhrase } from '../../messaging/templates/phrase';
 import type { People } from '../../site/people/core/model';
 import { changeText } from '../../site/subjects/core/change-text';
 import { peopleIn, splitAtPeople } from '../../site/subjects/core/person-token';
+import { hasChangedSinceDecision } from '../core/approval';
 import { currentFields } from '../core/fields/fields';
 import type { Approval } from '../core/model';
 import { waitStateOf } from '../core/turns/wait-state';
@@ -30,7 +31,7 @@ import type { ViewForSlack } from '../notify/slack/view';
 import { colleaguesAddresses } from '../notify/words/addresses';
 import { noteLabel } from '../notify/words/changed';
 import { withVersion } from '../notify/words/sections';
-import { outcomeLabelOf, VOID_LABEL } from '../notify/words/status';
+import { changedSinceLabelOf, outcomeLabelOf, VOID_LABEL } from '../notify/words/status';
 import { HOLD_UP_LABELS } from '../notify/words/wait-state';
 import { type TimelineData, timelineOf } from './timeline';
 
@@ -46,6 +47,7 @@ function stateOf(approval: Approval, at: Instant): string {
   }
   const voidReason = voidReasonOf(approval, at);
   if (voidReason !== undefined) return VOID_LABEL[voidReason];
+  if (approval.status === 'approved' && hasChangedSinceDecision(approval)) return changedSinceLabelOf(approval);
   return approval.status === 'pending' ? 'Pending' : outcomeLabelOf(approval);
 }
 

@@ -91,10 +91,10 @@ describe('the macro', () => {
   it.each([
     [{ onChange: 'mark' }, 'Approval outdated', 'outdated'],
     [{ onChange: 'ask-again' }, 'Approval outdated', 'outdated'],
-    [{ onChange: 'tell' }, 'Changed since the approval', 'approved'],
-    [{ onChange: 'ignore' }, 'Changed since the approval', 'approved'],
-    [{ onChange: 'mark', ignoreMinorEdits: true }, 'Changed since the approval', 'approved'],
-    [{ onChange: 'mark', parts: ['title'] }, 'Changed since the approval', 'approved'],
+    [{ onChange: 'tell' }, 'Approved, changed since', 'approved'],
+    [{ onChange: 'ignore' }, 'Approved, changed since', 'approved'],
+    [{ onChange: 'mark', ignoreMinorEdits: true }, 'Approved, changed since', 'approved'],
+    [{ onChange: 'mark', parts: ['title'] }, 'Approved, changed since', 'approved'],
   ])('detects a minor edit whose event is lost, with the policy %j', async (changes, headline, state) => {
     const story = await approved({ changes });
     story.sandbox.faults.add([LOST_EDIT]);

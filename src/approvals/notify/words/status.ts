@@ -23,6 +23,9 @@ export const OUTCOME_LABEL: Record<ApprovalOutcome, string> = {
 export const passedLabelOf = (approval: Approval): string =>
   isPassedByVote(approval) ? 'Vote closed' : OUTCOME_LABEL.approved;
 
+/** For an approval that still counts after an edit, because its definition only reports edits. */
+export const changedSinceLabelOf = (approval: Approval): string => `${passedLabelOf(approval)}, changed since`;
+
 /** The outcome within a sentence. */
 export const outcomeWordOf = (approval: Approval): string =>
   isPassedByVote(approval) ? 'vote closed' : approval.status;

@@ -76,7 +76,7 @@ export const allApprovalsTexts = {
   },
   sinceApproval: 'since approval',
   sinceEnd: 'since it closed',
-  edited: 'Edited since approval',
+  edited: 'Approved, changed since',
   states: {
     stuck: 'Stuck',
     overdue: 'Overdue',

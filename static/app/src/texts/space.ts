@@ -29,7 +29,7 @@ export const spaceTexts = {
   states: {
     approved: 'Approved',
     provisional: 'Not final yet',
-    edited: 'Edited since approval',
+    edited: 'Approved, changed since',
     outdated: 'Outdated',
     'pending-outdated': 'Outdated',
     lapsed: 'No longer valid',
