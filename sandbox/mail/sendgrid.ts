@@ -15,6 +15,7 @@ const recipient = z.looseObject({
   name: z.string().optional(),
 });
 const part = z.looseObject({ type: z.string().min(1), value: z.string().min(1) });
+const setting = z.looseObject({ enable: z.boolean().optional() }).optional();
 const message = z.looseObject({
   personalizations: z
     .array(z.looseObject({ to: z.array(recipient).min(1), subject: z.string().min(1).optional() }))
@@ -24,6 +25,8 @@ const message = z.looseObject({
   subject: z.string().min(1).optional(),
   content: z.array(part).min(1),
   headers: z.record(z.string(), z.string()).optional(),
+  mail_settings: z.looseObject({ bypass_unsubscribe_management: setting }).optional(),
+  tracking_settings: z.looseObject({ subscription_tracking: setting }).optional(),
 });
 
 const SUBJECT_REQUIRED =
@@ -31,6 +34,10 @@ const SUBJECT_REQUIRED =
 const WRONG_REGION = 'User is not authorized based on their regional attribute';
 const UNVERIFIED = 'The from address does not match a verified Sender Identity.';
 const CONTENT_ORDER = 'If present, text/plain and text/html may only be provided once, and text/plain comes first.';
+
+/** The account also sends a newsletter, so its Subscription Tracking is on, and this domain's people have left it. */
+const hasUnsubscribed = ({ address }: Email['from']): boolean => address.endsWith('@unsubscribed.example');
+const UNSUBSCRIBE_LINK = 'Unsubscribe: https://u1.ct.sendgrid.example/wf/unsubscribe';
 
 /** https://www.twilio.com/docs/sendgrid/api-reference/mail-send/mail-send; it returns the message ID in a header. */
 export function createSendGrid({ deliver, key }: ServiceDeps, region: 'global' | 'eu') {
@@ -63,13 +70,25 @@ export function createSendGrid({ deliver, key }: ServiceDeps, region: 'global' |
 
     if (isUnverified(toAddress(from))) return refuse(403, { message: UNVERIFIED, field: 'from' });
 
+    const { mail_settings: settings, tracking_settings: tracking } = parsed.data;
+    const withFooter = (value?: string) =>
+      value === undefined || tracking?.subscription_tracking?.enable === false
+        ? value
+        : `${value}\n${UNSUBSCRIBE_LINK}`;
+    // SendGrid drops the email without a word: https://www.twilio.com/docs/sendgrid/glossary/drops
+    const isDelivered = (to: Email['from']) => settings?.bypass_unsubscribe_management?.enable || !hasUnsubscribed(to);
     const body = {
-      text: partOf(content, 'text/plain'),
-      html: partOf(content, 'text/html'),
+      text: withFooter(partOf(content, 'text/plain')),
+      html: withFooter(partOf(content, 'text/html')),
       headers: parsed.data.headers,
     };
     const messageIds = personalizations.map(({ to, subject: personalSubject }) =>
-      deliver({ to: to.map(toAddress), from: toAddress(from), subject: personalSubject ?? subject, ...body }),
+      deliver({
+        to: to.map(toAddress).filter(isDelivered),
+        from: toAddress(from),
+        subject: personalSubject ?? subject,
+        ...body,
+      }),
     );
     return { status: 202, headers: { 'X-Message-Id': messageIds[0] ?? '' } };
   }

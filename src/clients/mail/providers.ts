@@ -88,7 +88,10 @@ const sendgrid: Provider = {
     tracking_settings: {
       click_tracking: { enable: false, enable_text: false },
       open_tracking: { enable: false },
+      subscription_tracking: { enable: false },
     },
+    // Otherwise, SendGrid accepts and then drops an email to a person who has left the account's newsletter.
+    mail_settings: { bypass_unsubscribe_management: { enable: true } },
   }),
   // SendGrid returns 202 with an empty body.
   isAccepted: () => true,

@@ -46,6 +46,14 @@ it.each(MAIL_PROVIDERS)('delivers to the mailbox through the emulated %s', async
   ]);
 });
 
+it.each(MAIL_PROVIDERS)('reaches a person who has left the company’s newsletter at %s', async (provider) => {
+  const { api, mailbox } = given(provider);
+
+  await api.send({ ...mail, to: 'ben@unsubscribed.example' });
+
+  expect(mailbox.all()).toMatchObject([{ to: { address: 'ben@unsubscribed.example' }, text: mail.text }]);
+});
+
 it.each(MAIL_PROVIDERS)('throws if the emulated %s rejects the API key', async (provider) => {
   const { api, mailbox } = given(provider, 'wrong');
 

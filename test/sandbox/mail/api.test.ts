@@ -54,7 +54,13 @@ function openMail() {
 describe('the mail services of the sandbox', () => {
   it.each([
     ['Postmark', POSTMARK, token, postmark, 200],
-    ['SendGrid', SENDGRID, bearer, sendgrid, 202],
+    [
+      'SendGrid',
+      SENDGRID,
+      bearer,
+      { ...sendgrid, tracking_settings: { subscription_tracking: { enable: false } } },
+      202,
+    ],
     ['Resend', RESEND, bearer, resend, 200],
   ])(
     'deliver an email sent through %s to recipients inside and outside the site',
