@@ -5,6 +5,7 @@ import { NEVER } from '../../base/time/instant';
 import { type Phrase, phrase } from '../../messaging/templates/phrase';
 import type { Review } from '../../messaging/templates/review';
 import { isWithheld } from '../../site/subjects/core/values/withheld';
+import { currentContent } from '../core/approval';
 import { answererOf, internalQuestionsOf } from '../core/commands/questions';
 import { approvedBaselineFor } from '../core/content/baselines';
 import {
@@ -27,6 +28,7 @@ import { isConsent } from '../core/steps/steps';
 import { excludesEditors } from '../core/turns/edit-state';
 import { needsEveryEditor } from '../core/turns/editors';
 import { DECIDED } from '../core/words';
+import { comparedParts } from './words/compared';
 import { shortFileName } from './words/files';
 
 /**
@@ -74,6 +76,7 @@ export function remarksOf(approval: Approval, seat: Seat, reader: RemarkReader):
     ...rejections,
     ...restartRemarks(approval, reader.id),
     ...commentRemarks(approval, seat, { ...reader, maxComments: room }),
+    ...unchangedRemarks(approval, seat),
     ...lateFileRemarks(approval, reader.id),
     ...unknownEditorRemarks(approval, seat),
   ];
@@ -160,6 +163,19 @@ function commentRemarks(
 
   const count = omitted.length === 1 ? '1 earlier comment is' : `${omitted.length} earlier comments are`;
   return [{ label: [`${count} in the approval’s history.`] }, ...all.filter((remark) => !omitted.includes(remark))];
+}
+
+/** Says so if the step was submitted again with the content to which changes had last been requested. */
+function unchangedRemarks(approval: Approval, { step }: Seat): readonly Remark[] {
+  const lastRequest = step.approvers
+    .flatMap(({ earlier }) => (earlier?.kind === 'request-changes' ? [earlier] : []))
+    .sort((one, other) => one.sequence - other.sequence)
+    .at(-1);
+  const isUnchanged = lastRequest?.basis === currentContent(approval).digest && approval.askedAgain === undefined;
+  const parts = isUnchanged ? comparedParts(approval, approval.terms.changes) : undefined;
+  return parts === undefined
+    ? []
+    : [{ label: [`When this was submitted again, nothing had changed in the ${parts}.`] }];
 }
 
 /** The latest questions of colleagues with their answers, so that no one asks twice. The panel has its own list. */
