@@ -52,7 +52,9 @@ type StateProperty = {
 };
 
 /** Jira measures its size limit in characters, and Confluence documents no limit, so Baton counts bytes to be safe. */
-const MAX_BYTES = 32_768;
+const LIMIT_BYTES = 32_768;
+/** Leaves room for the member that `environment.ts` adds. */
+const MAX_BYTES = LIMIT_BYTES - 64;
 
 const LABELS: Record<Exclude<State, 'approved'>, string> = {
   pending: HOLD_UP_LABELS.waiting,
