@@ -1,4 +1,5 @@
 import { type AccountId, type DefinitionId, toDefinitionId } from '../../base/shared/brand';
+import { DEFAULT_CHANGES, DEFAULT_STEP, DEFAULT_TERMS } from '../../base/shared/steps/defaults';
 import { watchedParts } from '../../site/subjects/core/watched';
 import type { Definition } from './definition';
 
@@ -22,6 +23,10 @@ export type DirectSettings = {
 /** `people` is the number of chosen approvers. */
 type DirectRequest = { readonly requester: AccountId; readonly mustApprove: MustApprove; readonly people: number };
 
+// The requester chooses the due date, and asks again after an edit.
+const { deadline: _deadline, ...STEP_WITHOUT_DEADLINE } = DEFAULT_STEP;
+const { renew: _renew, ...CHANGES_WITHOUT_RENEWAL } = DEFAULT_CHANGES;
+
 /** The built-in definition for one request. The requester owns it, so they are notified if it gets stuck. */
 export const directDefinition = (
   { details, watched, version }: Omit<DirectSettings, 'isOn'> & Pick<Definition, 'version'>,
@@ -35,29 +40,22 @@ export const directDefinition = (
   scope: { type: 'global' },
   steps: [
     {
+      ...STEP_WITHOUT_DEADLINE,
       name: 'Approval',
-      together: false,
       asks: { type: 'chosen' },
       quorum: { type: mustApprove === 'anyone' ? 'any' : 'all' },
       // If the only approver abstained, the request would be stuck.
-      allow: { requestChanges: true, abstain: people > 1 },
-      comment: 'on-reject',
-      exclude: ['requester'],
+      allow: { ...DEFAULT_STEP.allow, abstain: people > 1 },
     },
   ],
   terms: {
+    ...DEFAULT_TERMS,
     changes: {
-      onChange: 'ask-again',
+      ...CHANGES_WITHOUT_RENEWAL,
       // An empty list means the defaults, the title and the text. Any other list has to name them: `watchedParts([])`.
       parts: watched.length === 0 ? [] : [...new Set([...watchedParts([]), ...watched])],
-      ignoreMinorEdits: false,
-      ignoreWhitespace: true,
-      files: true,
     },
     details: details.length === 0 ? undefined : details,
-    undoMinutes: 5,
-    onApproved: [],
-    onRejected: [],
     // Anyone can make this request, so it must not post in the site's default channel.
     delivery: { mode: 'direct' },
   },
