@@ -9,7 +9,7 @@ import type { ViewerNames } from '../../site/subjects/access/viewer-names';
 import { subjectRef } from '../../site/subjects/core/model';
 import type { View } from '../../site/subjects/core/view';
 import type { Viewer } from '../../site/subjects/viewer';
-import { isPassedByVote, isShownToPeople } from '../core/approval';
+import { hasChangedSinceDecision, isPassedByVote, isShownToPeople } from '../core/approval';
 import { overdueSince } from '../core/deadlines/overdue';
 import type { Approval } from '../core/model';
 import { isPortalRequest } from '../core/steps/stand-in';
@@ -118,6 +118,7 @@ export function progressOf(approval: Approval): ListedApproval['progress'] {
     state: approval.status,
     isPassedByVote: isPassedByVote(approval) || undefined,
     outdated: approval.outdatedAt !== undefined,
+    hasChanged: hasChangedSinceDecision(approval) || undefined,
     overdueSince: overdueSince(approval),
     isReturned: approval.steps.some(({ status }) => status === 'returned'),
   };

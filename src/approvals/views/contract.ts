@@ -249,6 +249,8 @@ export type ApprovalView = {
   dueOn?: string;
   state: 'pending' | ApprovalOutcome;
   outdated: boolean;
+  /** The content has changed since a decision, which a definition can tolerate. */
+  hasChanged?: true;
   /** Set if the approval doesn't count, because another approval was rejected or a newer one determines the verdict. */
   setAside?: 'overruled' | 'replaced';
   turns: readonly TurnView[];
@@ -426,7 +428,7 @@ export type ListedApproval = Pick<
   /** The viewer's latest decision. */
   decision?: { kind: DecisionKind; at: number; inPlaceOf?: string };
   /** Omitted if the viewer can't open the subject. */
-  progress?: Pick<ApprovalView, 'state' | 'outdated' | 'lapsed' | 'overdueSince'> &
+  progress?: Pick<ApprovalView, 'state' | 'outdated' | 'hasChanged' | 'lapsed' | 'overdueSince'> &
     Partial<WaitView> & {
       isReturned: boolean;
       isPassedByVote?: boolean;

@@ -25,9 +25,11 @@ const TONES = {
 } as const;
 
 function badgeOf(progress: NonNullable<ListedApproval['progress']>): Badge {
-  const { state, outdated, lapsed } = progress;
+  const { state, outdated, hasChanged, lapsed, isPassedByVote } = progress;
   if (lapsed) return { tone: 'warning', label: approvalTexts.states.lapsed };
   if (outdated && state === 'approved') return { tone: 'warning', label: approvalTexts.states.outdated };
+  if (hasChanged && state === 'approved')
+    return { tone: 'warning', label: (isPassedByVote ? headingTexts.vote : headingTexts).edited };
   return holdUpBadge(progress) ?? { tone: TONES[state], label: passedLabel(progress) ?? approvalTexts.states[state] };
 }
 

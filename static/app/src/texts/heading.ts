@@ -30,7 +30,8 @@ export const headingTexts = {
   wasApproved: (version?: number) => (version === undefined ? 'Approved earlier' : `Version ${version} was approved`),
   provisional: (when: string) => `Approved, final ${when}`,
   outdated: (version?: number) => `Changed since ${versionOrIt(version)} was approved`,
-  /** In place of those four, if votes alone passed the approval. */
+  edited: 'Approved, changed since',
+  /** In place of those five, if votes alone passed the approval. */
   vote: {
     approved: (version?: number) => (version === undefined ? 'Vote closed' : `Vote closed on version ${version}`),
     wasApproved: (version?: number) => (version === undefined ? 'Earlier vote' : `Earlier vote on version ${version}`),
