@@ -46,6 +46,7 @@ export function createDryRun({
     unmarked: SubjectState,
     requester: AccountId,
     choices: RequesterChoices = {},
+    listAgeMs?: number,
   ): Promise<DryRun> {
     // Step conditions need to know which fields the work item can't have. The start condition doesn't.
     const state = await markMissing(unmarked, definition);
@@ -71,7 +72,7 @@ export function createDryRun({
     // Steps that run in parallel share a group. Groups are numbered from 1.
     const groupNumberOf = (index: number): number => groups.findIndex((group) => group.includes(index)) + 1;
     const steps = await inParallel(MAX_CONCURRENT, [...approval.steps.keys()], (index) =>
-      simulateStep(approval, index, state, groupNumberOf(index)),
+      simulateStep(approval, index, state, groupNumberOf(index), listAgeMs),
     );
     return { automatic, steps: steps.flatMap((step) => step ?? []), newsNote: newsNoteOf(definition) };
   };
@@ -81,12 +82,13 @@ export function createDryRun({
     index: number,
     state: SubjectState,
     group: number,
+    listAgeMs: number | undefined,
   ): Promise<DryRunStep | undefined> {
     const step = approval.steps[index];
     if (step === undefined) return undefined;
     const condition = step.when && stepConditionText(step.when, state, step);
     const outline = { step, group, condition, delivery: step.delivery ?? approval.terms.delivery };
-    const lookup = await approverLookup.lookUp(approval, index, state);
+    const lookup = await approverLookup.lookUp(approval, index, state, listAgeMs);
     // A step whose people have yet to be chosen isn't stuck.
     const isUnchosen = step.asks.type === 'chosen' && step.approvers.length === 0;
     if (lookup === undefined || isUnchosen) return { ...outline, people: [], excluded: [], clock: lookup?.clock };
