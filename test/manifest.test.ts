@@ -99,6 +99,11 @@ const jiraCalls = (jira: Jira): CallsOf<Jira> => ({
   setAppField: () => jira.setAppField('10001', 'customfield_10900', 'Approved'),
   setProperty: () => jira.setProperty('10001', 'k', {}),
   addComment: () => jira.addComment('10001', TEXT, 'm'),
+  findComment: () => jira.findComment('10001', 'm'),
+  async editComment() {
+    await jira.addComment('10001', TEXT, 'edited');
+    return jira.editComment('10001', (await jira.findComment('10001', 'edited'))?.id ?? '', TEXT.content);
+  },
   hasComment: () => jira.hasComment('10001', 'm'),
   notify: () => jira.notify('10001', toAccountId(BEN), { subject: 'x', text: 'x', html: 'x' }),
   fetchEmails: () => jira.fetchEmails([someone]),

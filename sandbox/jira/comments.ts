@@ -2,6 +2,7 @@ import { z } from 'zod';
 import { type Adf, parseAdf } from '../atlassian/adf';
 import type { Reply, RestCall } from '../atlassian/rest';
 import { NotEmulatedError } from '../twin';
+import { isApp } from './access';
 import { readJson, readNumber, refuse } from './errors';
 import { mailComment } from './mail';
 import { withProperty } from './properties';
@@ -63,7 +64,9 @@ export function commentHandlers(site: JiraSite) {
     const item = itemToWrite(site, call);
     const comment = commentOf(item, call);
     const { accountId, admin } = call.actor;
-    if (comment.author !== accountId && !admin) {
+    const { deniesCommentEdits, statuses } = store.findProject(item.projectId)?.strictness ?? {};
+    const isDenied = (deniesCommentEdits && isApp(call.actor)) || statuses?.[item.status]?.isEditable === false;
+    if (isDenied || (comment.author !== accountId && !admin)) {
       throw refuse(400, 'You do not have the permission to edit this comment.');
     }
     const next = {

@@ -9,7 +9,7 @@ const permissions = z.array(z.enum(WRITE_PERMISSIONS)).readonly();
 const statusProperties = z.strictObject({
   /** `jira.permission.*.denied`: what the app may not do in this status. */
   denied: permissions.optional(),
-  /** `jira.issue.editable`: if false, no one can edit fields, although they keep the permission. */
+  /** `jira.issue.editable`: if false, no one can edit fields or comments, although they keep the permission. */
   isEditable: z.boolean().optional(),
 });
 
@@ -35,6 +35,8 @@ export type TransitionSetup = z.infer<typeof transitionSetup>;
 export const strictness = z.strictObject({
   /** What the permission scheme doesn't grant the app. */
   denied: permissions.optional(),
+  /** The scheme doesn't grant the app "Edit own comments". */
+  deniesCommentEdits: z.boolean().optional(),
   /** By the status's name. */
   statuses: z.record(name, statusProperties).optional(),
   /** Jira lists these first, in this order, and then the rest of the workflow's transitions. */

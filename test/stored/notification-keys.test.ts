@@ -57,6 +57,7 @@ it.each<Example>([
   ['an outcome in a channel', 'b910311a03e8b9df38df35e5', approvals.channelOutcomeKey({ step: 2, round: 3 })],
   ['the properties', 'c5308d934947ccc474e90de7', approvals.PROPERTY_WRITE],
   ['the labels', 'e1f988d39abc15c947e3927b', approvals.LABELS_WRITE],
+  ['the comments of a void approval', 'e3a3dd634020e7ac0345937a', approvals.COMMENTS_WRITE],
   ['the outcome comment', '6eacf9770236f94191a4a7e4', approvals.OUTCOME_COMMENT],
   ['the outcome for a customer', 'b69888e4e4ee514d7f6d6097', approvals.CUSTOMER_OUTCOME_COMMENT],
   [

@@ -4,7 +4,7 @@ import type { DescribedRow, NotificationDetails, RecordHistory } from '../../mes
 import { effectsOf } from '../core/approval';
 import type { Approval } from '../core/model';
 import { customerCommentOf } from '../notify/customer-comments';
-import { actionIndex, LABELS } from '../notify/keys';
+import { actionIndex, COMMENTS, LABELS } from '../notify/keys';
 import { noticeTypeOf } from '../notify/notices';
 import { notAskedReason } from '../notify/planning/obsolete';
 import type { ApprovalQueries } from '../store/store';
@@ -52,6 +52,7 @@ function describe(row: DescribedRow, approval: Approval | undefined): Notificati
 function topicOf(row: DescribedRow, approval: Approval | undefined): string | undefined {
   const effect = row.kind === 'effect' && approval !== undefined ? effectsOf(approval)[actionIndex(row)] : undefined;
   if (row.topic === LABELS) return 'labels';
+  if (row.topic === COMMENTS) return 'comments on an approval that stopped counting';
   const messageType = customerCommentOf(row) ?? noticeTypeOf(row);
   return messageType?.label ?? (effect && effectText(effect));
 }

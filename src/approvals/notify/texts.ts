@@ -42,6 +42,7 @@ import { requestMessage } from './messages/request';
 import { showsRemarks } from './messages/review';
 import { replaceIfShelved } from './messages/shelved';
 import { threadReply } from './messages/thread';
+import { voidNote } from './messages/void-comment';
 import { newsMessage } from './news/message';
 import { noticeMessage } from './notice-message';
 import { noticeTypeOf } from './notices';
@@ -110,8 +111,7 @@ export const createTexts =
       line: (context, behavior) => renderListLine(rendering, context, behavior),
       email: (context) => renderEmail(rendering, context),
       mention: (context) => renderPageMention(approval, context),
-      comment: (context) =>
-        isTrial(approval) ? trialComment() : renderComment(outcomeComment({ approval, row: context.row }), context),
+      comment: (context) => (isTrial(approval) ? trialComment() : renderOutcomeComment(approval, context)),
       publicComment: (context) => renderPublicComment(rendering, context),
       async properties() {
         if (isTrial(approval)) return trialProperties(approval);
@@ -195,6 +195,12 @@ function renderPageMention(approval: Approval, context: RenderContext): string {
 function outcomeInHeading({ id, label }: ApprovalMessage['template']): string {
   if (id === 'approval.expired') return 'The approval has expired. ';
   return id === 'approval.void' ? `${label}. ` : '';
+}
+
+function renderOutcomeComment(approval: Approval, context: RenderContext): AdfDocument {
+  const outcome = renderComment(outcomeComment({ approval, row: context.row }), context);
+  const note = voidNote(approval);
+  return note === undefined ? outcome : { ...outcome, content: [note, ...outcome.content] };
 }
 
 async function renderPublicComment(

@@ -53,6 +53,7 @@ const JIRA = {
   groups: { route: 'GET groups/picker' },
   'group-members': { route: 'GET group/member' },
   'add-comment': { route: 'POST issue/*/comment', isWrite: true },
+  'edit-comment': { route: 'PUT issue/*/comment/*', isWrite: true },
   'set-property': { route: 'PUT issue/*/properties/*', isWrite: true },
   assign: { route: 'PUT issue/*/assignee', isWrite: true, isConfigured: true },
   transition: { route: 'POST issue/*/transitions', isWrite: true, isConfigured: true },

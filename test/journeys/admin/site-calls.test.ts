@@ -26,6 +26,7 @@ const REASONS: Partial<Record<ProductOperation, string>> = {
   notify: 'Would send an email',
   'set-app-field': 'Would show a state on real work, and set off automation rules',
   'set-app-property': 'Would change what the portal shows',
+  'edit-comment': 'Needs an earlier comment of Baton’s',
   'edit-page-comment': 'Needs an earlier comment of Baton’s',
   'add-page-label': 'Would label a real page',
   'remove-page-label': 'Would take a label from a real page',

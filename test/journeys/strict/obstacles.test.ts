@@ -25,7 +25,7 @@ import { SITE_OBSTACLES, type SiteObstacle, WRONG_ACTIONS } from './obstacle-tab
 /** The REST operations of each write. The stories below play every one of these writes. */
 const WRITES: Record<Write['type'], readonly ProductOperation[]> = {
   property: ['set-property', 'set-app-field', 'add-page-property', 'edit-page-property'],
-  comment: ['add-comment', 'add-page-comment', 'edit-page-comment'],
+  comment: ['add-comment', 'edit-comment', 'add-page-comment', 'edit-page-comment'],
   'set-field': ['edit'],
   'add-label': ['add-page-label'],
   transition: ['transition'],

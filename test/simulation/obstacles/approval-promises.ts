@@ -56,9 +56,19 @@ export async function approvalMatter(wholeDay: Day, plan: Plan): Promise<Matter>
         if (leftUndone.includes(action)) day.promise(!writes.includes(action), `the refused ${action} came by itself`);
         else day.promise(writes.includes(action), `the ${action} is missing, although it was tried again`);
       for (const mark of untrueMarksOf(approval)) day.promise(false, `the ${mark} is untrue a day after the obstacle`);
+      checkLastWord(judged);
       await checkNothingIsUntrue(judged);
     },
   };
+}
+
+/** Baton's comments say that an approval no longer counts exactly if that is so, and it adds at most one for that. */
+function checkLastWord({ day, approval }: Case): void {
+  const { writes, followUps, saysVoid } = approval.look();
+  const isVoid = approval.outcome === 'approved' && approval.truth.state !== 'approved';
+  if (writes.includes('outcome’s comment'))
+    day.promise(saysVoid === isVoid, `the comments ${isVoid ? 'don’t say' : 'say'} that the approval no longer counts`);
+  day.promise(followUps <= Number(isVoid), `${followUps} comments followed up on the approval`);
 }
 
 /** Someone takes care of a refused action once its obstacle has gone, or no one does. */

@@ -180,13 +180,22 @@ function lookAt({ sandbox }: Day, { kind, id }: Place, outcome: Plan['outcome'])
   const { state } = asRecord(item?.properties['baton-approval'] ?? page?.properties.baton_approval);
   const field = item?.appFields['Baton approval'] ?? undefined;
   const comments = item?.comments.map(({ body }) => JSON.stringify(body)) ?? page?.comments.map(({ text }) => text);
+  const followUps = comments?.filter((text) => text.includes('The approval “')) ?? [];
+  const others = comments?.filter((text) => !followUps.includes(text)) ?? [];
   const isThere: readonly (readonly [Write, boolean | undefined])[] = [
     ['property', state === outcome],
     ['field', field === FIELD_VALUES[outcome]],
     ['label', (item ?? page)?.labels.includes(LABEL)],
     ['priority', item?.priority === 'Highest'],
     ['move', item?.status === 'Done'],
-    ...(comments ?? []).map((text) => [text.includes(THANKS) ? 'comment' : 'outcome’s comment', true] as const),
+    ...others.map((text) => [text.includes(THANKS) ? 'comment' : 'outcome’s comment', true] as const),
   ];
-  return { state, field, status: item?.status, writes: isThere.flatMap(([write, isSo]) => (isSo ? [write] : [])) };
+  return {
+    state,
+    field,
+    status: item?.status,
+    writes: isThere.flatMap(([write, isSo]) => (isSo ? [write] : [])),
+    followUps: followUps.length,
+    saysVoid: comments?.some((text) => text.includes('no longer counts')) === true,
+  };
 }

@@ -88,6 +88,9 @@ function planPromises(
     allSeries,
     own,
   );
+  const everApproved = own.filter(({ kept: { approval } }) => approval.status === 'approved' && approval.settled);
+  const followUps = count(`The approval “${plan.name}”`);
+  outcomes.push(...within(followUps, { least: 0, most: everApproved.length }, `follow-up comments on ${plan.name}`));
   const has = labels.includes(labelOf(plan));
   if (has && approved.length === 0) outcomes.push(`is labelled ${labelOf(plan)} for nothing`);
   // Baton can't put a label back while the subject is hidden from it, but it has to record that failure.

@@ -1,5 +1,6 @@
 import { type Phrase, phrase } from '../../../messaging/templates/phrase';
 import { effectsOf, expectedEffects, isRejectionReplaced, isSparedByRenewal } from '../../core/approval';
+import { approvedVersionOf } from '../../core/content/page-versions';
 import type { Approval, CancelReason, Step } from '../../core/model';
 import { VIA } from '../../core/words';
 import { missingText } from '../words/conditions';
@@ -24,6 +25,7 @@ export function outcomeComment(source: MessageSource): ApprovalMessage {
   return {
     ...say(source, 'comment', { outcome: outcomeOf(approval), until }),
     notes: [
+      ...versionNotes(approval),
       ...removalNotes(approval),
       ...objectionNotes(approval),
       ...editorConsentNotes(source),
@@ -39,6 +41,12 @@ const outcomeOf = (approval: Approval): string =>
   approval.status === 'cancelled' && approval.cancelled !== undefined
     ? CANCELLED[approval.cancelled]
     : outcomeWordOf(approval);
+
+/** The comment stays below the page while it changes, and Baton may be locked out by then. */
+function versionNotes(approval: Approval): readonly Phrase[] {
+  const version = approvedVersionOf(approval)?.version;
+  return version === undefined ? [] : [[`This is about version ${version} of the page.`]];
+}
 
 function outdatedText(approval: Approval): string {
   const missing = missingText(approval);

@@ -4,7 +4,7 @@ import { accessIn, readsFromOutside } from '../../../messaging/core/stored-acces
 import { isPageEditForbidden } from '../../../site/subjects/core/writes/obstacles';
 import type { Approval } from '../../core/model';
 import { customerCommentOf } from '../customer-comments';
-import { actionFailedKey, cannotEditKey, failedMessageKey, notDeliveredKey, wrongMarkKey } from '../keys';
+import { actionFailedKey, cannotEditKey, failedMessageKey, isMarkWrite, notDeliveredKey, wrongMarkKey } from '../keys';
 import { accessNoticeFor } from './access-notices';
 
 /**
@@ -43,8 +43,8 @@ function actionNoticesFor(approval: Approval, failed: Notification): readonly Pl
 const causesAccessNotice = (row: Notification): boolean => accessIn(row) === 'no' && !readsFromOutside(row);
 
 /** Whether Confluence refused to write the page's property, which means that Baton may not edit the page. */
-const isRefusedEdit = ({ status }: Approval, { kind, progress }: Notification): boolean =>
+const isRefusedEdit = ({ status }: Approval, { kind, topic, progress }: Notification): boolean =>
   (status === 'pending' || status === 'approved') &&
-  kind === 'state-property' &&
+  isMarkWrite({ kind, topic }) &&
   'reason' in progress &&
   isPageEditForbidden(progress.reason);

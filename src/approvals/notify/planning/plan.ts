@@ -24,6 +24,7 @@ import {
 } from './step-messages';
 import { labelUpdates, subjectUpdates } from './subject-writes';
 import { planTurns } from './turn-notices';
+import { planVoidComments } from './void-comments';
 
 /** An event with its sequence number. */
 export type NumberedEvent = {
@@ -59,6 +60,7 @@ export function plan(
   const editNotices = events
     .filter((entry) => !isSecondCause(entry, events))
     .map((entry) => planEditNews(approval, entry));
+  const voidComments = planVoidComments(approval, events);
   const requests = changedSteps.flatMap((index) => requestsOf(approval, index, plainEvents));
   // After the final outcome, requests are only updated, so that those that retention has deleted don't come back.
   const isAfterOutcome = areAfterOutcome(approval, plainEvents);
@@ -73,6 +75,7 @@ export function plan(
       ...subjectUpdates(approval, plainEvents),
       ...events.flatMap((entry) => customerCommentsFor(approval, entry)),
       ...labelUpdates(approval, plainEvents),
+      ...voidComments.created,
     ],
     updated: [
       ...(isAfterOutcome ? requests : []),
@@ -82,6 +85,7 @@ export function plan(
       ...questionUpdates(approval, plainEvents),
       ...answerUpdates(approval, changedSteps),
       ...turnNotices.updated,
+      ...voidComments.updated,
       ...editNotices.flatMap(({ updated }) => updated),
       // The outcome's comment may have been held back by an edit that is now undone.
       ...(isAfterOutcome && isShownToCustomer(approval) ? [CUSTOMER_OUTCOME_COMMENT] : []),

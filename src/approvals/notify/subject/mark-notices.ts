@@ -26,7 +26,7 @@ import { isLabelMark } from '../../core/verdict/label-state';
 import { voidReasonOf } from '../../core/verdict/verdict';
 import { createApprovalQueries } from '../../store/store';
 import { createSubjectIndex, type RefusedWrite } from '../../store/subject-index';
-import { actionIndex, actionKey, failedWriteOf, LABELS_WRITE, PROPERTY_WRITE } from '../keys';
+import { actionIndex, actionKey, failedWriteOf, isMarkWrite, LABELS_WRITE, PROPERTY_WRITE } from '../keys';
 import { isDone } from '../planning/notice-ends';
 import { retryRefusedWrites, toRefusedWrite } from './refused-writes';
 
@@ -82,7 +82,7 @@ export async function planMarkNotices(
 }
 
 const writesMark = (approval: Approval, row: Notification): boolean =>
-  row.kind === 'effect' ? isLabelMark(approval, effectsOf(approval)[actionIndex(row)]) : row.kind === 'state-property';
+  row.kind === 'effect' ? isLabelMark(approval, effectsOf(approval)[actionIndex(row)]) : isMarkWrite(row);
 
 /** Returns whether the notice about the row's obstacle is this row's to send. */
 async function claimNotice(deps: Deps, { subject, approval }: MarkSource, { row, mark }: Failure): Promise<boolean> {

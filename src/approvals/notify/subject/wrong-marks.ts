@@ -16,7 +16,7 @@ import { labelsOfSeries, wantedState } from '../../core/verdict/label-state';
 import { seriesOf, verdictOf } from '../../core/verdict/verdict';
 import type { StoredApproval } from '../../store/store';
 import type { SubjectIndex } from '../../store/subject-index';
-import { LABELS } from '../keys';
+import { isMarkWrite, LABELS } from '../keys';
 import { loadWantedField } from './state-field';
 import { STATE_FIELD_VALUES } from './state-field-value';
 import { PROPERTY, SEARCH_PROPERTY } from './state-property';
@@ -51,7 +51,7 @@ export async function describeWrongMark(
   failed: Notification,
 ): Promise<string | undefined> {
   const { approval } = source;
-  if (failed.kind !== 'state-property' || approval.subjectDeleted || isTrial(approval)) return undefined;
+  if (!isMarkWrite(failed) || approval.subjectDeleted || isTrial(approval)) return undefined;
   const onSubject = (await deps.loadApprovals(approval.subject)).map(({ state }) => state);
   const mark =
     failed.topic === LABELS

@@ -97,6 +97,12 @@ const JIRA: Record<JiraOperation, Words> = {
     loss: 'comments',
     remedy: inJiraSpaces('Add comments'),
   },
+  'edit-comment': {
+    row: 'writes',
+    action: 'update its comment on a work item',
+    loss: 'comments',
+    remedy: inJiraSpaces('Edit own comments'),
+  },
   'set-property': {
     row: 'writes',
     action: 'set a work item’s property',

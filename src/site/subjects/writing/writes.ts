@@ -15,6 +15,7 @@ import type { Effect, Subject, SubjectKey } from '../core/model';
 import type { Outcome } from '../core/writes/transition-names';
 import { type Diagnosis, type DiagnosisOptions, isApplied, type Write } from '../core/writes/write';
 import type { SubjectAdapter } from '../reading/subject-adapter';
+import { type Opening, setCommentOpening } from './comment-opening';
 import { type DiagnosisDeps, openDiagnosis } from './diagnose';
 import { explainRefusal } from './refusal';
 import { createSharedComments } from './shared-comment';
@@ -116,6 +117,8 @@ export function createSubjectWrites(deps: Deps) {
     mention,
     mentionOnce,
     rewordMention: sharedComments.reword,
+    setCommentOpening: async (subject: SubjectKey, marker: string, opening: Opening): Promise<boolean> =>
+      (await send(subject, COMMENT, () => setCommentOpening(deps, subject, marker, opening))) === true,
     putProperty,
     setLabel,
     apply,

@@ -352,7 +352,9 @@ describe('plan, after any sequence of commands', () => {
       const count = (...kinds: readonly string[]) => rows.filter(({ kind }) => kinds.includes(kind)).length;
 
       expect(new Set(rows.map((each) => JSON.stringify(each))).size).toBe(rows.length);
-      expect(count('state-property')).toBe(isDeleted || !mayChangeVerdict ? 0 : 1);
+      expect(rows.filter(({ kind, topic }) => kind === 'state-property' && topic !== 'comments')).toHaveLength(
+        isDeleted || !mayChangeVerdict ? 0 : 1,
+      );
       expect(count('outcome-comment', 'effect')).toBe(hasSettled ? 1 + effects : 0);
     });
   });

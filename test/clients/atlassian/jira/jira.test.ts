@@ -33,6 +33,12 @@ const CALLS: readonly [name: string, route: string, as: 'app' | 'person', ask: A
     'app',
     (jira) => jira.addComment('10001', APPROVED, 'marker-1'),
   ],
+  [
+    'findComment',
+    'GET /rest/api/3/issue/{issueIdOrKey}/comment',
+    'app',
+    (jira) => jira.findComment('10001', 'marker-1'),
+  ],
   ['hasComment', 'GET /rest/api/3/issue/{issueIdOrKey}/comment', 'app', (jira) => jira.hasComment('10001', 'marker-1')],
   [
     'setAppField',
@@ -190,7 +196,7 @@ const CALLS: readonly [name: string, route: string, as: 'app' | 'person', ask: A
 const PROBES = ['mayReadGroups', 'mayReadRoles', 'isBrowsedAsWhole'] as const;
 
 it('lists every client method in the CALLS or PROBES table', () => {
-  const named = [...CALLS.map(([name]) => name), ...PROBES, 'findAnyRole'];
+  const named = [...CALLS.map(([name]) => name), ...PROBES, 'findAnyRole', 'editComment'];
 
   expect(named.toSorted()).toEqual(Object.keys(jiraOverTwin().jira).toSorted());
 });
@@ -318,6 +324,16 @@ describe('a comment', () => {
     expect(await jira.hasComment('10001', 'marker-1')).toBe(true);
     expect(await jira.hasComment('10001', 'marker-2')).toBe(false);
     expect(await jira.hasComment('10002', 'marker-1')).toBe(false);
+  });
+
+  it('keeps its marker when it is edited', async () => {
+    const { jira } = jiraOverTwin();
+    await jira.addComment('10001', APPROVED, 'marker-1');
+    const { id = '', blocks = [] } = (await jira.findComment('10001', 'marker-1')) ?? {};
+
+    await jira.editComment('10001', id, [...blocks, ...blocks]);
+
+    expect(await jira.findComment('10001', 'marker-1')).toEqual({ id, blocks: [...blocks, ...blocks] });
   });
 
   it('is searched for among the latest 50', async () => {
