@@ -14,6 +14,8 @@ type Deps = SlackClients & Pick<Services, 'config' | 'reads' | 'bridge'> & { eng
 
 const LAZY_SERVICES = {
   delivery: async () => (await import('./delivery')).createModuleDelivery,
+  channelReaders: async () =>
+    (await import('../messaging/delivery/default-channel/channel-readers')).createChannelReaders,
   mail: async () => (await import('../messaging/delivery/failures/watched-mail')).createWatchedMail,
   mailSettings: async () => (await import('../clients/mail/mail-settings')).createMailSettings,
   delegations: async () => (await import('../site/people/delegations')).createDelegations,

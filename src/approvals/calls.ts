@@ -28,6 +28,7 @@ import type { ApprovalServices } from './services';
 import { createActivityCalls } from './settings/activity';
 import { createAttentionCalls } from './settings/attention';
 import { createChoiceCalls } from './settings/choices';
+import { createClosedSpaceCalls } from './settings/closed-spaces';
 import { createCorrectedCalls } from './settings/corrected';
 import { createDefinitionCalls } from './settings/definitions';
 import { createDirectCalls } from './settings/direct';
@@ -85,6 +86,7 @@ export function createApprovalCalls(services: ApprovalServices) {
     direct: createDirectCalls(deps),
     activity: createActivityCalls(deps),
     attention: createAttentionCalls(deps),
+    closedSpaces: createClosedSpaceCalls(deps),
     corrected: createCorrectedCalls(deps),
     withoutAccess: createWithoutAccessCalls(deps),
     person: createPersonApprovalCalls(deps),

@@ -15,6 +15,7 @@ import type { SlackButtons, SlackClicks } from '../messaging/bridge/engine';
 import type { WorkspaceMaintenance } from '../messaging/bridge/workspace-maintenance';
 import type { InboxEntries } from '../messaging/core/inbox';
 import type { Notification } from '../messaging/core/model';
+import type { ChannelReaders } from '../messaging/delivery/default-channel/channel-readers';
 import type { RecordHistory } from '../messaging/delivery/describe';
 import type { PeopleServices } from '../messaging/delivery/people';
 import type { DeliveryServices, RecordNotifier } from '../messaging/delivery/services';
@@ -167,6 +168,7 @@ export type Services = Host &
     signalChanges(): Promise<void>;
     readonly ownerCheck: OwnerCheck;
     readonly delivery: DeliveryServices;
+    readonly channelReaders: ChannelReaders;
     readonly delegationsChanged: (whose: PersonId) => Promise<void>;
     /** Calls `create` at most once in this invocation, so that a module's members can share what it returns. */
     readonly once: <T>(create: (services: Services) => T) => T;

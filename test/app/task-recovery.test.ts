@@ -51,6 +51,7 @@ const RECOVERIES: Record<string, Recovery | readonly Recovery[]> = {
 
   'message-list': 'sweep',
   digests: 'sweep',
+  'check-channel-members': { job: 'check-channel-members' },
   webhooks: 'sweep',
   relinked: 'kept',
   replacement: { job: 'replacements' },

@@ -213,6 +213,7 @@ const ADMIN_CALLS: Record<keyof AdminApi, true> = {
   'approvals/confirm-deletion': true,
   'approvals/corrected': true,
   'approvals/without-access': true,
+  'definitions/closed-spaces': true,
   'approvals/history': true,
   'mail/get': true,
   'mail/save': true,

@@ -42,6 +42,7 @@ export const snapshotOf = (approval: Approval, sequence: number, texts: Texts): 
     const delivery = step.delivery ?? approval.terms.delivery;
     return { readers: readersOf(step), round: roundOf(step), delivery };
   },
+  setting: approval.definition.id,
   noticeChannel: { workspace: approval.terms.delivery?.workspace, channel: approval.terms.tell?.channel },
   contentHash: (planned) => (isNews(planned) ? newsStateOf(approval) : undefined),
   obsoleteReason: (planned) => obsoleteReason(approval, planned),

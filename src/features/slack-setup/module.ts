@@ -20,9 +20,16 @@ export const slackSetup = {
   ],
   lastSections: async (services) => [await openChannelSection(services, ['off'])],
   changeWords: async () => [(await import('./change-words')).slackChangeWords],
-  async tasks({ bridge }) {
+  async tasks({ bridge, channelReaders }) {
     const { slackTask } = await import('../../messaging/bridge/requests/tasks');
-    return [slackTask.handledBy(({ slack }) => bridge.runTask(slack))];
+    const { channelTurnTask } = await import('../../messaging/delivery/default-channel/tasks');
+    return [
+      slackTask.handledBy(({ slack }) => bridge.runTask(slack)),
+      channelTurnTask.handledBy(
+        ({ check }) => channelReaders.runTurn(check),
+        () => 'routine',
+      ),
+    ];
   },
   jobs: [
     {
@@ -31,6 +38,7 @@ export const slackSetup = {
       run: ({ workspaceMaintenance }) => workspaceMaintenance.repairMessages(),
     },
     { name: 'check-slack', when: 'daily', run: async (services) => (await openSlackSetup(services)).daily() },
+    { name: 'check-channel-members', when: 'daily', run: ({ channelReaders }) => channelReaders.queueDueTurns() },
     {
       name: 'disconnect-slack',
       when: 'uninstall',

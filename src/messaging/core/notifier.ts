@@ -62,6 +62,8 @@ type SnapshotReaders = {
   groupOf(step: number): ReaderGroup | undefined;
   /** The readers of these notifications and the accounts that their texts name. */
   accountsIn(all: readonly PlannedNotification[]): readonly AccountId[];
+  /** The ID of the setting that says where people are asked, such as a definition. */
+  readonly setting?: string;
   /** Where the notices without a recipient go. */
   readonly noticeChannel?: Omit<Delivery, 'mode'>;
   /** Called just before a new message or line of a list goes out. `row` has the result of its access check. */

@@ -18,6 +18,7 @@ import { createMembership } from '../workspaces/membership';
 import { defaultConnectionOf, isUsable } from '../workspaces/model';
 import { createOutages, type Outages } from './failures/outages';
 import { reviewFailedWrites } from './failures/recovery';
+import type { ReadersAccessDeps } from './hiding/hide-subject';
 import { createListRows } from './lists/list-rows';
 import { createPreferences } from './preferences';
 import { createCopyContent } from './sending/clicked-copies';
@@ -34,6 +35,7 @@ export type RecordNotifier = Notifier & { readonly surfaces?: Pick<Surfaces, 'ef
 
 type Deps = Host &
   SlackClients &
+  ReadersAccessDeps &
   Pick<SubjectServices, 'subjects' | 'access' | 'homes'> & {
     jira: Jira;
     confluence: Pick<Confluence, 'fetchLicense'>;

@@ -3,7 +3,6 @@ import type { Clock } from '../../base/ports';
 import { inParallel } from '../../base/shared/parallel';
 import type { Message } from '../../clients/slack/client';
 import type { Directory } from '../../site/people/directory';
-import type { SubjectAccess } from '../../site/subjects/access/access';
 import { activityOf } from '../blocks/click-progress';
 import { peopleInWorkspace } from '../blocks/elements';
 import type { SlackBehavior } from '../core/delivery';
@@ -13,7 +12,7 @@ import { clicksOn, type ListEntry, type Notifier, type RenderContext, type Snaps
 import { markClaimed } from '../core/progress';
 import { toStoredAccess } from '../core/stored-access';
 import { latestCorrelation } from '../core/trace';
-import { checkReadersAccess } from '../delivery/hiding/hide-subject';
+import { checkReadersAccess, type ReadersAccessDeps } from '../delivery/hiding/hide-subject';
 import { ROWS_AT_ONCE } from '../delivery/lists/collect';
 import { isOpenLine } from '../delivery/lists/list-rows';
 import type { NotificationStore } from '../delivery/store';
@@ -28,10 +27,9 @@ import { listOpening } from './list-message';
  * engine supplies its text, and whose reader's access is checked as for a message of its own.
  */
 
-export type ListDrawingDeps = {
+export type ListDrawingDeps = ReadersAccessDeps & {
   clock: Clock;
   notifications: NotificationStore;
-  access: SubjectAccess;
   directory: Pick<Directory, 'find'>;
   loadSnapshot: Notifier['snapshot'];
 };
@@ -60,15 +58,15 @@ export async function loadLines(
 
 /** Checks access for a line that is new to the message, is hidden, or may have changed. Others keep their result. */
 async function recheckAccess(
-  { access, clock }: ListDrawingDeps,
+  deps: ListDrawingDeps,
   { row, snapshot }: CheckedLine,
   isNew: boolean,
 ): Promise<Notification> {
   const isUpToDate = !isNew && row.claim === undefined && row.shown >= snapshot.sequence;
   if (isUpToDate && !row.hidden) return row;
   // This claim isn't stored. It only tells the check whether to treat the line as a new message or as an update.
-  const claimed = markClaimed(row, isNew ? 'post' : 'update', clock.now());
-  const readerAccess = await causedBy(latestCorrelation(row), () => checkReadersAccess(access, claimed, snapshot));
+  const claimed = markClaimed(row, isNew ? 'post' : 'update', deps.clock.now());
+  const readerAccess = await causedBy(latestCorrelation(row), () => checkReadersAccess(deps, claimed, snapshot));
   return { ...row, ...toStoredAccess(readerAccess) };
 }
 

@@ -105,6 +105,7 @@ export function givenMessenger({
     pauses,
     wait,
     access,
+    channelReaders: { findObstacle: async () => undefined },
     loadSnapshot: async () => present && inDelivery(present),
     site: async () => set,
     fetchChannelMembers: async (place, users) => new Set(await membersIn(users, place)),

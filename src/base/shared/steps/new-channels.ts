@@ -20,9 +20,11 @@ export function newChannelWarnings(draft: Posting, saved: Posting | undefined): 
   const warned = toldChannelWarnings(draft).length > 0 ? [draft.terms.tell?.channel] : [];
   const added = channelsOf(draft).filter((channel) => ![...known, ...warned].some((each) => each?.id === channel?.id));
   const spaces = draft.scope.type === 'global' ? 'any space' : 'this definition’s spaces';
-  return [...new Set(added.map((channel) => (channel ? `#${channel.name}` : 'the default channel')))].map(
-    (name) => `Everyone in ${name} can read the titles that Baton posts from ${spaces}, even without access to them.`,
-  );
+  const warningOf = (channel: Channel | undefined): string =>
+    channel === undefined
+      ? `Everyone in the default channel can read the titles that Baton posts from ${spaces}. If a member with an account can’t open a space, its approvers get direct messages.`
+      : `Everyone in #${channel.name} can read the titles that Baton posts from ${spaces}, even without access to them.`;
+  return [...new Set(added.map(warningOf))];
 }
 
 /** Undefined stands for a workspace's default channel. */

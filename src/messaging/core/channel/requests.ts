@@ -15,7 +15,7 @@ const DIRECT_AFTER_MS = 2_000;
 /** Returns the stored row of a planned notification, if there is one. */
 export type FindRow = (planned: PlannedNotification) => Notification | undefined;
 
-export const isInChannel = ({ kind }: PlannedNotification): boolean =>
+export const isInChannel = ({ kind }: Pick<PlannedNotification, 'kind'>): boolean =>
   kind === 'channel-request' || kind === 'channel-outcome';
 
 export function destinationOf({ groupOf }: Snapshot, { step }: PlannedNotification, site: Site): MessageDestination {

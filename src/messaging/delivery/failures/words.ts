@@ -67,6 +67,10 @@ const REASON_TEXTS: Record<string, string> = {
   'asked-later': 'This person was asked after the message had been posted in the channel.',
   'linked-since': 'This person was linked to another Slack user afterward.',
   'subject-restricted': 'Not everyone may see it, so each person was asked directly instead of in the channel.',
+  'space-closed-to-channel':
+    'Not everyone in the default channel can open its space, so each person was asked directly. Choosing the channel in the definition allows it.',
+  'channel-access-unknown':
+    'Baton couldn’t confirm that everyone in the default channel can open its space, so each person was asked directly. Choosing the channel in the definition allows it.',
   'channel-not-confirmed':
     'No admin has confirmed that the channel’s members may read titles. Confirm it under Site settings, in Switches.',
   'channel-in-shadow': 'The channel was in shadow mode, so nothing was posted there.',

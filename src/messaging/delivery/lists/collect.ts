@@ -6,7 +6,6 @@ import type { Instant } from '../../../base/shared/brand';
 import { DAY_MS, MAX_DELAY_SECONDS } from '../../../base/shared/durations';
 import { TransientError, UnavailableError } from '../../../base/shared/errors';
 import { inParallel } from '../../../base/shared/parallel';
-import type { SubjectAccess } from '../../../site/subjects/access/access';
 import type { Access } from '../../../site/subjects/core/access';
 import { type ListRef, MAX_SINGLE_MESSAGES, type Notification } from '../../core/model';
 import { type ListEntry, type Notifier, type Snapshot, urgencyOf } from '../../core/notifier';
@@ -15,15 +14,14 @@ import { unlessNearDeadline } from '../../core/quiet';
 import { toStoredAccess } from '../../core/stored-access';
 import { judgeOutage } from '../../core/waiting';
 import { toDeliveryTasks } from '../due';
-import { checkReadersAccess } from '../hiding/hide-subject';
+import { checkReadersAccess, type ReadersAccessDeps } from '../hiding/hide-subject';
 import type { NotificationStore } from '../store';
 import { awaitsList, holdDuringOutage, holdForRestOfDay, listEntryOf, releaseFromList } from './rows';
 
-export type CollectorDeps = {
+export type CollectorDeps = ReadersAccessDeps & {
   clock: Clock;
   queue: TaskQueue;
   notifications: NotificationStore;
-  access: SubjectAccess;
   loadSnapshot: Notifier['snapshot'];
 };
 
@@ -47,7 +45,8 @@ const MAX_CHECKED_ROWS = 300;
 const ROWS_WORTH_SENDING = 40;
 
 /** Finds the rows that wait for a reader's list, and hands those that can't be in it back to delivery. */
-export function createCollector({ clock, queue, notifications, access, loadSnapshot }: CollectorDeps) {
+export function createCollector(deps: CollectorDeps) {
+  const { clock, queue, notifications, loadSnapshot } = deps;
   /** `oldest` is when the oldest waiting row was created. `hasMore` says that rows are left for another list. */
   async function collect(
     list: ListRef,
@@ -127,7 +126,7 @@ export function createCollector({ clock, queue, notifications, access, loadSnaps
   async function checkReader(row: Notification, snapshot: Snapshot, entry: ListEntry): Promise<RowCheck> {
     // This claim isn't stored. It makes the access check treat the row as a new message.
     const asNew = markClaimed(row, 'post', clock.now());
-    const readerAccess = await causedBy(row.cause?.correlation, () => checkReadersAccess(access, asNew, snapshot));
+    const readerAccess = await causedBy(row.cause?.correlation, () => checkReadersAccess(deps, asNew, snapshot));
     // Ordinary delivery stores the reason.
     if (await snapshot.findReasonToWithhold?.({ ...row, ...toStoredAccess(readerAccess) })) return 'alone';
     const visibleEntry = asVisible(entry, readerAccess);

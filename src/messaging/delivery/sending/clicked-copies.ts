@@ -9,7 +9,7 @@ import { needsRedraw } from '../../core/next-action';
 import type { Snapshot } from '../../core/notifier';
 import { toStoredAccess } from '../../core/stored-access';
 import { WORDING, wordingIn } from '../../templates/store';
-import { checkReadersAccess } from '../hiding/hide-subject';
+import { checkReadersAccess, type ReadersAccessDeps } from '../hiding/hide-subject';
 import type { BatchDeliveryDeps } from './deliver-batch';
 import type { SlackSurface } from './slack-surface';
 
@@ -20,7 +20,8 @@ import type { SlackSurface } from './slack-surface';
  * minutes, so the caller also gets the location of a duplicate, which Slack still lets Baton edit.
  */
 
-type Deps = Pick<BatchDeliveryDeps, 'log' | 'store' | 'notifications' | 'access' | 'directory' | 'loadSnapshot'> &
+type Deps = ReadersAccessDeps &
+  Pick<BatchDeliveryDeps, 'log' | 'store' | 'notifications' | 'directory' | 'loadSnapshot'> &
   Pick<SlackSurface, 'render'>;
 
 export type CopyReplacement = {
@@ -34,7 +35,8 @@ export type CopyContent = CopyReplacement | 'undecided' | undefined;
 
 const OUT_OF_DATE = 'This message can’t be updated anymore. Anyone who still has to act gets a new one.';
 
-export function createCopyContent({ log, store, notifications, access, directory, loadSnapshot, render }: Deps) {
+export function createCopyContent(deps: Deps) {
+  const { log, store, notifications, directory, loadSnapshot, render } = deps;
   return async function renderCopy(copy: ClickedCopy): Promise<CopyContent> {
     const row = await notifications.load(copy.row);
     if (row === undefined) return undefined;
@@ -77,7 +79,7 @@ export function createCopyContent({ log, store, notifications, access, directory
     const ids = snapshot.accountsIn([row]);
     const team = row.slack?.team;
     const values = await store.getMany([...directory.refs(ids, team), WORDING]);
-    const readerAccess = await (snapshot.outsiderCheckOf?.(row)?.() ?? checkReadersAccess(access, row, snapshot));
+    const readerAccess = await (snapshot.outsiderCheckOf?.(row)?.() ?? checkReadersAccess(deps, row, snapshot));
     const people = await directory.complete(ids, values, team);
     return render(
       { row: { ...row, ...toStoredAccess(readerAccess) }, snapshot, people, wording: wordingIn(values, log) },

@@ -11,7 +11,6 @@ import {
 import { isMailUnanswered, waitReasonOf } from '../../../clients/mail/mail-api';
 import { MaybePostedError } from '../../../clients/slack/errors';
 import type { Directory } from '../../../site/people/directory';
-import type { SubjectAccess } from '../../../site/subjects/access/access';
 import { IN_SHADOW } from '../../core/delivery';
 import { explanationOf } from '../../core/explanation';
 import {
@@ -24,17 +23,16 @@ import {
 import { isTooLateToRepeat } from '../../core/next-action';
 import { clicksOn, type Snapshot, urgencyOf } from '../../core/notifier';
 import { accessIn, type StoredAccess, toStoredAccess } from '../../core/stored-access';
-import { checkReadersAccess, isAccessFresh } from '../hiding/hide-subject';
+import { checkReadersAccess, findChannelObstacle, isAccessFresh, type ReadersAccessDeps } from '../hiding/hide-subject';
 import { LANDING_MS } from '../writes/timing';
 import { readerAccountOf } from './addressing';
 import { attempt } from './attempt';
 import type { DeliveryContext, Surfaces } from './surfaces';
 
-export type SendOnceDeps = {
+export type SendOnceDeps = ReadersAccessDeps & {
   clock: Clock;
   log: Log;
   surfaces: Surfaces;
-  access: SubjectAccess;
   directory: Partial<Pick<Directory, 'throwIfUnavailable'>>;
   /** Notifies the people of a step whose channel cannot be used. */
   sendDirectly: (context: DeliveryContext) => Promise<void>;
@@ -151,12 +149,13 @@ function addsOnlyClickProgress(row: Notification, snapshot: Snapshot): boolean {
   return shownHash === undefined ? shownSequence === snapshot.sequence : shownHash === snapshot.contentHash?.(row);
 }
 
-async function checkAccess({ clock, access }: SendOnceDeps, { row, snapshot }: DeliveryContext): Promise<StoredAccess> {
+async function checkAccess(deps: SendOnceDeps, { row, snapshot }: DeliveryContext): Promise<StoredAccess> {
   const checkOutsider = snapshot.outsiderCheckOf?.(row);
   if (checkOutsider) return toStoredAccess(await checkOutsider());
   // An email through Jira can't be repeated after a server error, so the check has to find an outage first.
-  const hasEngineJustChecked = row.claim?.doing !== 'email' && isAccessFresh(snapshot.accessSeenAt?.(row), clock.now());
-  return toStoredAccess(hasEngineJustChecked ? 'yes' : await checkReadersAccess(access, row, snapshot));
+  const hasEngineJustChecked =
+    row.claim?.doing !== 'email' && isAccessFresh(snapshot.accessSeenAt?.(row), deps.clock.now());
+  return toStoredAccess(hasEngineJustChecked ? 'yes' : await checkReadersAccess(deps, row, snapshot));
 }
 
 /** Returns the location of a new Slack message, and undefined for any other operation. */
@@ -171,17 +170,14 @@ async function runOperation(deps: SendOnceDeps, context: DeliveryContext): Promi
 
 /**
  * Falls back to direct messages. For a channel in shadow mode, a dry run, everyone already gets one. Then this only
- * records the text that the channel would have received, unless the subject is restricted or has moved.
+ * records the text that the channel would have received, unless it may not see the subject.
  */
-async function bypassChannel(
-  { access, surfaces, sendDirectly }: SendOnceDeps,
-  context: DeliveryContext,
-): Promise<void> {
-  const { progress } = context.row;
+async function bypassChannel(deps: SendOnceDeps, context: DeliveryContext): Promise<void> {
+  const { row, snapshot } = context;
+  const { progress } = row;
   const isInShadow = progress.status === 'pending' && progress.fallback === IN_SHADOW;
-  if (!isInShadow) return sendDirectly(context);
+  if (!isInShadow) return deps.sendDirectly(context);
 
-  const { subject, isMoved } = context.snapshot;
-  const wouldBePosted = subject === undefined || (!isMoved && (await access.isOpen(subject)));
-  if (wouldBePosted) await surfaces.draft(context);
+  const wouldBePosted = (await findChannelObstacle(deps, row, snapshot)) === undefined;
+  if (wouldBePosted) await deps.surfaces.draft(context);
 }

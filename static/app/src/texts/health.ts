@@ -212,6 +212,23 @@ export const healthTexts = {
     cannotDecide: (names: readonly string[]): string => `${somePeople(names)} can’t decide in Slack.`,
   },
 
+  closedSpaces: {
+    title: (channel: string, count: number): string =>
+      `#${channel} gets no requests from ${plural(count, '# space', '# spaces')}`,
+    spaces: (keys: readonly string[], personal: number): string =>
+      list(personal === 0 ? keys : [...keys, plural(personal, '# personal space', '# personal spaces')]),
+    causes: {
+      'space-closed-to-channel': (spaces: string): string =>
+        `Not everyone in this default channel can open ${spaces}, so approvers get direct messages.`,
+      'channel-access-unknown': (spaces: string): string =>
+        `Baton can’t confirm that everyone in this default channel can open ${spaces}, so approvers get direct messages.`,
+    },
+    remedy: (channel: string, definitions: readonly string[]): string =>
+      `To let everyone there read the titles, choose #${channel} in ${listNames(definitions)}. Otherwise, choose another channel or direct messages there.`,
+    openOne: 'Open the definition',
+    openAll: 'Open the definitions',
+  },
+
   services: {
     title: 'Services',
     seeEmailed: 'See what went by email',

@@ -18,6 +18,7 @@ const HEALTH_CALLS: Readonly<Record<string, object>> = {
   'api/get': {},
   'mechanism/get': {},
   'slack/channels-in-use': {},
+  'definitions/closed-spaces': {},
   'webhooks/list': {},
   'health/names': {},
   'routing/held-back': {},

@@ -1,10 +1,12 @@
 import assert from 'node:assert/strict';
+import { DAY_MS } from '../../../../src/base/shared/durations';
 import { wordsOf } from '../../../support/slack-reading';
-import { accepted } from '../../../support/story';
+import { accepted, RELEASES, step, TEAM } from '../../../support/story';
 import type { Trial } from '../trial';
-import { WORK_ITEMS } from '../world';
+import { itemAt, STAFF, staffFrom, WORK_ITEMS } from '../world';
+import { request, slackUserOf } from './checks';
 
-/** The lists that people get in Slack. */
+/** The lists that people get in Slack, and the default channel. */
 export const SLACK_TRIALS: readonly Trial[] = [
   {
     name: 'App Home and `/baton` for someone with 300 requests',
@@ -15,6 +17,28 @@ export const SLACK_TRIALS: readonly Trial[] = [
       assert.match(wordsOf(await site.openHome('ada')), /Handbook|Task/);
       await site.command('ada', `request ${WORK_ITEMS[400].key}`);
       assert.match(JSON.stringify(site.modal('ada')), /Request approval/);
+    },
+  },
+  {
+    name: 'a default channel with 300 members, the last of whom can’t open a space',
+    covers: ['check-channel-members', 'job check-channel-members', 'definitions/closed-spaces'],
+    async prepare({ sandbox, admin }) {
+      for (const person of staffFrom(0, 300))
+        sandbox.slack.join({ team: TEAM, channel: RELEASES, user: slackUserOf(person) });
+      sandbox.jira.hideProject(WORK_ITEMS[400].projectId, [STAFF[299]]);
+      accepted(await admin('slack/set-channel', { teamId: TEAM, channel: RELEASES }));
+    },
+    async play(site) {
+      const definition = await site.define('In the channel', [step(['ben'], { delivery: { mode: 'channel' } })]);
+      await request(site, definition, itemAt(400));
+      await site.settle(15);
+      await request(site, definition, itemAt(100));
+      await site.settle(1);
+      assert.equal(accepted(await site.admin('definitions/closed-spaces')).length, 1);
+
+      site.sandbox.clock.advance(8 * DAY_MS);
+      await site.sandbox.runSchedule('daily');
+      await site.settle(16);
     },
   },
   {

@@ -94,8 +94,13 @@ it('does not name the subject in a channel’s outcome if it has since been rest
   const row = { kind: 'channel-outcome', step: 0, shown: 0, claim: { doing: 'post', until: 0 } } as const;
   const { subject } = snapshotOf().approval;
 
-  expect(await checkReadersAccess(access, row, { subject })).toBe('unknown');
-  expect(await checkReadersAccess({ ...access, isOpen: async () => true }, row, { subject })).toBe('yes');
+  const delivery = { mode: 'channel', channel: { id: 'C1', name: 'releases' } } as const;
+  const snapshot = { subject, groupOf: () => ({ readers: new Map(), round: 0, delivery }) };
+  const channelReaders = { findObstacle: async () => undefined };
+  const check = (isOpen = access.isOpen) =>
+    checkReadersAccess({ access: { ...access, isOpen }, channelReaders }, row, snapshot);
+
+  expect([await check(), await check(async () => true)]).toEqual(['unknown', 'yes']);
 });
 
 it.each([

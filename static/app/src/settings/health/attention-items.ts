@@ -21,6 +21,7 @@ import { webhooksTexts } from '../../texts/webhooks';
 import { formatDate } from '../../ui/dates';
 import { stuckItems, unconfirmedItems, withoutAccessItems } from './approval-items';
 import type { AttentionItem } from './attention-item';
+import { type ClosedSpaces, closedSpacesItem } from './closed-spaces';
 import { inactiveItems, withoutSlackItems } from './people-items';
 
 const texts = healthTexts.findings;
@@ -38,6 +39,7 @@ export type Findings = {
   slack?: Pick<SlackView, 'connections' | 'warnings'>;
   mechanism?: Pick<MechanismPolicy, 'usual'>;
   channels?: readonly ChannelUseView[];
+  closedSpaces?: readonly ClosedSpaces[];
   mail?: MailView;
   siteChecks?: readonly SiteCheckRow[];
   missingPermissions?: readonly string[];
@@ -72,6 +74,7 @@ const itemsByImpact = (
     slack,
     mechanism,
     channels = [],
+    closedSpaces = [],
     webhooks = [],
     names = [],
     mail,
@@ -89,6 +92,7 @@ const itemsByImpact = (
   ...missingPermissions.filter((name) => !namesPermission(siteChecks, name)).map(permissionItem),
   ...(slack === undefined ? [] : slackItems(slack, mechanism)),
   ...channels.filter(({ isConfirmed, isShadow }) => !isConfirmed && !isShadow).map(channelItem),
+  ...closedSpaces.map(closedSpacesItem),
   ...(mail === undefined ? [] : mailItems(mail, now)),
   ...webhooks.flatMap(webhookItems),
   ...names.flatMap(lostApprovalItems),

@@ -87,6 +87,7 @@ function Overview({ probed }: { probed: ProductsQuery }): ReactElement {
   const [slack, mail, api] = [useBatched('slack/get'), useBatched('mail/get'), useBatched('api/get')];
   const mechanism = useBatched('mechanism/get');
   const inUse = useBatched('slack/channels-in-use');
+  const closedSpaces = useBatched('definitions/closed-spaces');
   const webhooks = useBatched('webhooks/list');
   const names = useBatched('health/names');
   const heldBack = useBatched('routing/held-back');
@@ -111,6 +112,7 @@ function Overview({ probed }: { probed: ProductsQuery }): ReactElement {
     names,
     heldBack,
     inUse,
+    closedSpaces,
     retention,
     emailed,
     probed,
@@ -161,6 +163,7 @@ function Overview({ probed }: { probed: ProductsQuery }): ReactElement {
       slack: answerOf(slack),
       mechanism: answerOf(mechanism),
       channels,
+      closedSpaces: answerOf(closedSpaces),
       webhooks: answerOf(webhooks)?.webhooks,
       names: answerOf(names),
       missingPermissions: answerOf(permissions)?.missing,

@@ -1,0 +1,66 @@
+import type { Instant, SlackUserId } from '../../../base/shared/brand';
+import { DAY_MS, HOUR_MS } from '../../../base/shared/durations';
+import type { Notification, Reason } from '../model';
+import type { Snapshot } from '../notifier';
+import { isInChannel } from './requests';
+
+/**
+ * No one has chosen the default channel for a particular space, so it gets a space's titles only if its members can open
+ * that space. Baton goes through the members in turns. A "pass" is all the turns from the first member to the last, or
+ * to the first one who can't open the space.
+ */
+
+export const MEMBERS_PER_TURN = 50;
+const MAX_FRESH_DAYS = 7;
+
+/** Why a channel gets no titles of a space. These are stored as the reason of its requests. */
+export const CHANNEL_OBSTACLES = ['space-closed-to-channel', 'channel-access-unknown'] as const satisfies Reason[];
+export type ChannelObstacle = (typeof CHANNEL_OBSTACLES)[number];
+
+/** What Baton knows about one channel and one space. */
+export type SpaceCheck = {
+  /** Stays until a whole pass has found none. */
+  readonly obstacle?: ChannelObstacle;
+  /** The number of turns in the latest pass, and when the last of them ended. */
+  readonly turns: number;
+  readonly checkedAt: Instant;
+  readonly isUnfinished?: true;
+  /**
+   * The members who were checked on a work item that they had reported, or were assigned. A space can show people only
+   * their own work, so these are checked again on the next one.
+   */
+  readonly unproven: readonly SlackUserId[];
+};
+
+export type TurnResult = Pick<SpaceCheck, 'obstacle' | 'unproven'> & { readonly hasMore?: boolean };
+
+/** Whether the message is in a channel that its step didn't name. A notice to a channel always names it. */
+export const isInDefaultChannel = (
+  row: Pick<Notification, 'kind' | 'step'>,
+  { groupOf }: Pick<Snapshot, 'groupOf'>,
+): boolean => isInChannel(row) && groupOf(row.step)?.delivery?.channel === undefined;
+
+/** A longer pass counts for longer, so that a large channel costs about one turn a day. */
+export function isTurnDue({ obstacle, turns, checkedAt, isUnfinished }: SpaceCheck, at: Instant): boolean {
+  const ageMs = at - checkedAt;
+  // The task for the next turn was lost, or waits for the site's share.
+  if (isUnfinished) return ageMs >= HOUR_MS;
+  // An admin who has just granted access shouldn't have to wait for a day.
+  if (obstacle !== undefined && turns === 1) return ageMs >= HOUR_MS;
+  return ageMs >= Math.min(turns, MAX_FRESH_DAYS) * DAY_MS;
+}
+
+/** The number of turns that the next one follows. */
+export const turnsDone = (check: SpaceCheck | undefined): number => (check?.isUnfinished ? check.turns : 0);
+
+export function afterTurn(before: SpaceCheck | undefined, result: TurnResult, at: Instant): SpaceCheck {
+  const turn = { turns: turnsDone(before) + 1, checkedAt: at };
+  if (result.obstacle !== undefined) return { ...turn, obstacle: result.obstacle, unproven: [] };
+
+  const unproven = [...(before?.isUnfinished ? before.unproven : []), ...result.unproven];
+  return result.hasMore ? { ...turn, unproven, obstacle: before?.obstacle, isUnfinished: true } : { ...turn, unproven };
+}
+
+/** Applies the result of checking the `unproven` members on another work item. */
+export const afterRecheck = (before: SpaceCheck, { obstacle, unproven }: TurnResult): SpaceCheck =>
+  obstacle === undefined ? { ...before, unproven } : { ...before, obstacle, unproven: [], isUnfinished: undefined };
