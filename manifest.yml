@@ -852,7 +852,9 @@ modules:
       # Shows without a call to Jira that a work item carries the property of another one.
       payload:
         include:
-          propertyPaths: [ "issue.properties['baton-approval'].approval" ]
+          propertyPaths:
+            - "issue.properties['baton-approval'].approval"
+            - "issue.properties['baton-approval'].environment"
     - key: work-item-file-events
       function: product-events
       events:

@@ -279,8 +279,8 @@ export type Ports = {
   readonly confluence: ProductApi;
   readonly realtime: Realtime;
   readonly log: Log;
-  /** The site's cloud ID, and the type of Forge environment, such as `production`. */
-  tenant(): Promise<{ readonly cloudId: string; readonly environment: string }>;
+  /** The site's cloud ID, and the Forge environment's type, such as `production`, and ID. */
+  tenant(): Promise<{ readonly cloudId: string; readonly environment: string; readonly environmentId: string }>;
   /** The public URL of one of the app's web triggers. */
   readonly webTriggerUrl: (key: WebTriggerKey) => Promise<string>;
   /** The path of Baton's page in a product. For links, use `site/subjects/homes.ts`. */

@@ -57,9 +57,9 @@ async function moduleId(key: string): Promise<string> {
 }
 
 const tenant: Ports['tenant'] = async () => {
-  const { installation, environmentType } = getAppContext();
+  const { installation, environmentType, environmentAri } = getAppContext();
   const cloudId = installation?.contexts.find((each) => each.cloudId)?.cloudId ?? 'unknown';
-  return { cloudId, environment: environmentType.toLowerCase() };
+  return { cloudId, environment: environmentType.toLowerCase(), environmentId: environmentAri.environmentId };
 };
 
 /** Only paid installations in production have a license. */

@@ -75,7 +75,10 @@ export async function givenApi(definitions: readonly Definition[] = [RELEASE], f
   });
   const ports = { store, clock, ids, log, wait: noWait, correlation: 'c-1', countInMinute: async () => 1 };
   const visibility = { checkNow: async () => true, checkCached: async () => [true] };
-  const withTenant = { ...ports, tenant: async () => ({ cloudId: 'cloud-1', environment: 'production' }) };
+  const withTenant = {
+    ...ports,
+    tenant: async () => ({ cloudId: 'cloud-1', environment: 'production', environmentId: 'env-1' }),
+  };
   const api = createWebApi(withTenant, {
     tokens,
     ...createApprovalsApi({ operations, visibility, countRepeat: async () => undefined, read }),

@@ -52,7 +52,7 @@ function givenApi() {
       wait: noWait,
       log: fakeLog(),
       correlation: 'c-1',
-      tenant: async () => ({ cloudId: 'cloud', environment: 'production' }),
+      tenant: async () => ({ cloudId: 'cloud', environment: 'production', environmentId: 'env-1' }),
       countInMinute: async (event) => inProcess(() => countInMinute(event)),
     },
     {

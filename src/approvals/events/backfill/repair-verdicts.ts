@@ -8,6 +8,7 @@ import { stageOf } from '../../core/verdict/listing';
 import { isCancelledAfterObjection } from '../../core/verdict/verdict';
 import type { Definitions } from '../../definition/definitions';
 import { findArchivedDefinitions } from '../../notify/archived';
+import { withEnvironment } from '../../notify/subject/environment';
 import { removeUnfoundedLabels } from '../../notify/subject/labels';
 import { PROPERTY, toSubjectProperties } from '../../notify/subject/state-property';
 import { cancelOverruledOrUndone } from '../../process/outcome/overruling';
@@ -51,14 +52,15 @@ export async function repairVerdicts(services: Deps, approval: Approval): Promis
     const approvals = (await loadApprovals(subject)).map(({ state }) => state);
     return toSubjectProperties(subject.kind, approvals, await findArchivedDefinitions(definitions, approvals));
   }
-  const actual = asRecord(
+  const { environment: _, ...actual } = asRecord(
     subject.kind === 'page'
       ? await confluence.fetchPageProperty(subject.id, PROPERTY)
       : await jira.fetchProperty(subject.id, PROPERTY),
   );
   // The round trip through JSON drops undefined members, as writing the property does.
   const expected = asRecord(JSON.parse(JSON.stringify((await buildProperties())[PROPERTY])));
-  if (!isDeepStrictEqual(actual, expected)) await writeProperties(subjects, subject, buildProperties);
+  if (!isDeepStrictEqual(actual, expected))
+    await writeProperties(withEnvironment(subjects, services), subject, buildProperties);
   const hasNewState = actual.state !== expected.state || !isDeepStrictEqual(actual.approved, expected.approved);
   const hasLostLabel = await removeUnfoundedLabels({ ...services, fetchOwnAccount: jira.fetchOwnAccount }, before);
   return hasNewStage || hasNewState || hasLostLabel ? 'changed' : undefined;

@@ -15,6 +15,7 @@ import {
 import { isSubjectUnseen } from '../../../site/subjects/core/writes/obstacles';
 import { createApprovalQueries } from '../../store/store';
 import { createSubjectIndex, isForeign, type SubjectEntry } from '../../store/subject-index';
+import { isOfOtherEnvironment, readOwnApprovalId } from '../subject/environment';
 import { retryRefusedWrites } from '../subject/refused-writes';
 import { correctCopiedField } from '../subject/state-field';
 import { PROPERTY } from '../subject/state-property';
@@ -29,7 +30,7 @@ import { type CopyNotifierDeps, handToDelivery, listedCorrection } from './notif
  */
 
 /** References to the original: the approval in the copy's property, and the ID in the product's event. */
-type Origin = { readonly approval?: unknown; readonly copyOf?: string };
+export type Origin = { readonly approval?: unknown; readonly copyOf?: string };
 
 /** One key for each unread page, in case the event of its publication is lost. */
 const UNREAD_PREFIX = 'unread-copy:';
@@ -106,7 +107,7 @@ export function createCopies(deps: CopyNotifierDeps) {
 
   /** For a page whose copy event may be late or lost. Returns undefined if its property is its own, or missing. */
   async function fetchOrigin(page: SubjectKey): Promise<Origin | undefined> {
-    const { approval } = asRecord(await confluence.fetchPageProperty(page.id, PROPERTY));
+    const approval = await readOwnApprovalId(deps, await confluence.fetchPageProperty(page.id, PROPERTY));
     return isForeign(approval, await subjectIndex.load(page)) ? { approval } : undefined;
   }
 
@@ -117,7 +118,9 @@ export function createCopies(deps: CopyNotifierDeps) {
     /** For a page that a search has found. Returns whether it was a copy, and has been corrected. */
     async correctIfCopy(page: SubjectKey): Promise<boolean> {
       try {
-        const { approval } = asRecord(await confluence.fetchPageProperty(page.id, PROPERTY));
+        const property = await confluence.fetchPageProperty(page.id, PROPERTY);
+        if (await isOfOtherEnvironment(deps, property)) return false;
+        const { approval } = asRecord(property);
         const isOwn = (await subjectIndex.load(page)).approvals.some((id) => id === approval);
         return !isOwn && (await correct(page, { approval }));
       } catch (error) {

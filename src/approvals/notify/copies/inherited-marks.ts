@@ -1,7 +1,6 @@
 import { PermanentError } from '../../../base/shared/errors';
 import { list } from '../../../base/shared/format';
 import { inParallel } from '../../../base/shared/parallel';
-import { asRecord } from '../../../base/shared/parse';
 import type { Jira } from '../../../clients/atlassian/jira/jira';
 import type { SubjectKey, SubjectWithHistory } from '../../../site/subjects/core/model';
 import { writeProperties } from '../../../site/subjects/properties';
@@ -10,6 +9,7 @@ import type { Approval } from '../../core/model';
 import { isInherited, labelsOf, wantedState } from '../../core/verdict/label-state';
 import { createApprovalQueries, type StoredApproval } from '../../store/store';
 import { createSubjectIndex, isForeign, isUncorrectedCopy, type SubjectEntry } from '../../store/subject-index';
+import { type EnvironmentDeps, readOwnApprovalId, withEnvironment } from '../subject/environment';
 import { inferRecord, type LabelDeps } from '../subject/labels';
 import { PROPERTY, toSubjectProperties } from '../subject/state-property';
 import {
@@ -24,6 +24,7 @@ import {
 /** The products copy labels and properties along with a subject. This file finds those that are Baton's, and removes them. */
 
 export type InheritedMarkDeps = Omit<LabelDeps, 'fetchOwnAccount'> &
+  EnvironmentDeps &
   WrongMarkDeps & {
     jira: Pick<Jira, 'fetchOwnAccount'>;
     subjects: Pick<Subjects, 'putProperty'>;
@@ -114,7 +115,7 @@ function isUnchecked(name: string, { labels, copy }: SubjectEntry, own: readonly
 /** A refusal doesn't matter if the copy hasn't inherited the properties. */
 async function resetProperties(deps: InheritedMarkDeps, copy: SubjectKey): Promise<void> {
   try {
-    await writeProperties(deps.subjects, copy, () => loadWantedProperties(deps, copy));
+    await writeProperties(withEnvironment(deps.subjects, deps), copy, () => loadWantedProperties(deps, copy));
   } catch (error) {
     if (!(error instanceof PermanentError) || (await mayHaveInheritedProperties(deps, copy))) throw error;
   }
@@ -124,7 +125,7 @@ async function mayHaveInheritedProperties(deps: InheritedMarkDeps, copy: Subject
   const [shown, { entry, stored }] = await Promise.all([readProperties(deps, copy), loadSubject(deps, copy)]);
   if (shown === undefined) return true;
   const wanted = toSubjectProperties(copy.kind, statesOf(stored));
-  return isForeign(asRecord(shown[PROPERTY]).approval, entry) || overstatesApproval(shown, wanted);
+  return isForeign(await readOwnApprovalId(deps, shown[PROPERTY]), entry) || overstatesApproval(shown, wanted);
 }
 
 /** Names what wrongly says "approved" on a copy that Baton has just read. Undefined if nothing does. */
