@@ -5,6 +5,7 @@ import { complete } from './complete';
 import { current } from './current';
 import { entitled } from './entitled';
 import { earlyConfirmations, final } from './final';
+import { heard } from './heard';
 import { type Observed, observedOn } from './observed';
 import { seen } from './seen';
 
@@ -21,6 +22,7 @@ export async function invariantPromises(day: Day): Promise<string[]> {
     Seen: inEach(seen),
     Complete: inEach(complete),
     Asked: inEach(asked),
+    Heard: inEach(heard),
     Final: [...inEach(final), ...earlyConfirmations(day, all)],
     Current: current(day),
     Answered: await answered(day, all),
