@@ -1,0 +1,42 @@
+import { expect, it } from 'vitest';
+import { AMOUNT } from '../../sandbox/world/definitions';
+import { atLeast } from '../support/field-story';
+import { openSandbox } from '../support/open-sandbox';
+import { accepted, step, storyOf } from '../support/story';
+import { addressOf, pageForEach, press } from './page';
+
+const STRANGER = '712020:zed-4f0b-4b51-9d2c-7c1e5a6b0000';
+const FILE = {
+  name: 'Order',
+  steps: [
+    step([], { name: 'Budget', asks: { type: 'user', people: [STRANGER] } }),
+    step([], {
+      name: 'Finance',
+      asks: { type: 'group', groups: [{ id: 'group-1', name: 'accounting' }] },
+      when: atLeast({ id: 'customfield_20001' }),
+    }),
+  ],
+  terms: { details: [AMOUNT] },
+  names: { [STRANGER]: 'Zed Young', customfield_20001: 'Total' },
+};
+
+const opened = pageForEach({ open: () => openSandbox({ clock: 'running', port: 0 }) });
+
+it('says what a file names that this site lacks, and doesn’t save it unchanged', async () => {
+  const { page, sandbox } = opened;
+  const buffer = Buffer.from(JSON.stringify(FILE));
+  await page.goto(`${addressOf('administration', sandbox, 'ada')}#/approvals/new`);
+  await page.getByText('Import a file').click();
+  await page.getByLabel('File (JSON)').setInputFiles({ name: 'order.json', mimeType: 'application/json', buffer });
+
+  await page.getByText('Zed Young has no active account here.').waitFor();
+  await page.getByText('This site needs a group named “accounting”.').waitFor();
+  await page.getByText('This site needs a field named “Total”.').waitFor();
+  await page.getByText('On this site, it is “Amount”.').waitFor();
+  await press(page, 'Fix in the editor');
+  await press(page, 'Save');
+
+  await page.getByRole('alert').getByText(/3 problems/).waitFor();
+  const names = accepted(await storyOf(sandbox).admin('definitions/list')).map(({ name }) => name);
+  expect(names).not.toContain('Order');
+});
