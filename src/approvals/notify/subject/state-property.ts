@@ -13,7 +13,7 @@ import {
   openAmong,
   overallVerdictOf,
 } from '../../core/verdict/verdict';
-import { passedLabelOf, VOID_LABEL } from '../words/status';
+import { changedSinceLabelOf, passedLabelOf, VOID_LABEL } from '../words/status';
 import { HOLD_UP_LABELS } from '../words/wait-state';
 
 /**
@@ -78,7 +78,7 @@ function changedLabelOf(verdict: DecidingApproval): string | undefined {
   const saysApproved = state === 'approved' || state === 'provisional';
   if (saysApproved && approval.unreadable !== undefined) return UNCHECKED_LABELS[approval.subject.kind];
   if (!hasChangedSinceDecision(approval)) return undefined;
-  if (state === 'approved') return `${passedLabelOf(approval)}, changed since`;
+  if (state === 'approved') return changedSinceLabelOf(approval);
   return state === 'pending' ? 'Waiting, content changed' : undefined;
 }
 
