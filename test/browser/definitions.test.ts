@@ -217,24 +217,22 @@ it('links to Get started when Slack is not connected', async () => {
   await page.getByRole('heading', { name: 'Set up Baton' }).waitFor();
 });
 
-it('warns about an unwatched field that a step depends on, and adds it to the default watched fields when picked', async () => {
+it('adds a picked field to the default watched fields, and lets an admin remove the other number fields', async () => {
   const when = { op: 'at-least', fact: 'field:customfield_10103', value: 1000 };
   const steps = [step(['ben']), step(['cleo'], { name: 'Finance', when }), step(['dev'], { name: 'Legal' })];
   await storyOf(opened.sandbox).define('Order', steps);
   const page = await openList();
   await press(page, 'Edit Order');
-  const warning = page.getByText('The steps depend on Amount');
-  await warning.waitFor();
 
   await page.getByTitle('Content to watch').press('Enter');
+  await page.getByText('Other number fields', { exact: true }).waitFor();
+  await page.getByRole('combobox', { name: 'Content to watch' }).press('Backspace');
   await page.getByRole('combobox', { name: 'Content to watch' }).fill('Amount');
   await page.getByRole('option', { name: 'Amount', exact: true }).click();
-  await press(page, 'Require new decisions after a change');
-  await warning.waitFor({ state: 'detached' });
   await press(page, 'Save');
 
   expect((await saved('Order')).terms.changes).toMatchObject({
-    onChange: 'ask-again',
+    ignoreNumbers: true,
     parts: ['summary', 'description', 'title', 'body', 'customfield_10103'],
   });
 });

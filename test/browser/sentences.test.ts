@@ -107,7 +107,7 @@ it('builds three steps from nothing by keyboard, within 200 words and 30 fields'
 
   await page.getByText('Then ask Cleo Dale and Dev Ellis. One of them must approve.').waitFor();
   await page
-    .getByText('Requests show Amount. If Summary, Description, Approvers, Amount, or Attachments changes, ask again.')
+    .getByText('Requests show Amount. If Summary, Description, Approvers, Amount, or 2 others changes, ask again.')
     .waitFor();
   expect(await page.getByText(/requester can’t approve/i).count()).toBe(1);
   expect(await wordsOn(page)).toBeLessThanOrEqual(200);
@@ -311,7 +311,7 @@ it('asks a manager and an address without Jira, and says what they will see', as
   await pressOn(page.getByRole('switch'), 'Space');
   await typeInto(input('Allowed domains'), 'Lighthouse.example');
   await page.keyboard.press('Enter');
-  await page.getByText('They’ll see Summary, Description, and Manager email.').waitFor();
+  await page.getByText('They’ll see Summary and Description.').waitFor();
   expect(await seriousFaults(page)).toEqual([]);
   await activate(page, 'the address in Manager email');
   await button(page, 'Includes people without Jira, at Lighthouse.example').waitFor();

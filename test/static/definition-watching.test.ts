@@ -1,17 +1,17 @@
 import { describe, expect, it } from 'vitest';
+import { withImpliedWatch } from '../../src/approvals/core/content/watch-policy';
+import type { Definition } from '../../src/approvals/core/definition';
 import { isContentField } from '../../src/base/shared/fields';
 import { watchedParts } from '../../src/site/subjects/core/watched';
 import { type Form, newForm, newStep, type StepForm } from '../../static/app/src/settings/definitions/form';
 import {
+  impliedFields,
   isWatchable,
   offersEditRenewal,
   renewsEdits,
-  syncWatchedFields,
-  unguardedFields,
-  type WatchState,
   watchedIn,
-  withFieldsGuarded,
 } from '../../static/app/src/settings/definitions/watching';
+import { subjectState } from '../support/builders';
 
 const DEFAULTS = watchedParts([]);
 const reading = (fact: string): StepForm => ({
@@ -19,8 +19,6 @@ const reading = (fact: string): StepForm => ({
   when: { op: 'all', of: [{ op: 'not', of: { op: 'exists', fact } }] },
 });
 const asking = (id: string): StepForm => ({ ...newStep(), asks: { type: 'field', field: { id, name: id } } });
-const edited = (before: WatchState, ...steps: StepForm[]) => syncWatchedFields(before, { ...before.form, steps });
-const partsOf = ({ form }: WatchState) => form.terms.changes.parts;
 
 function formWith(changes: Partial<Form['terms']['changes']>, ...steps: StepForm[]): Form {
   const form = newForm();
@@ -28,7 +26,7 @@ function formWith(changes: Partial<Form['terms']['changes']>, ...steps: StepForm
 }
 
 describe('the list of watched content in the editor', () => {
-  const fresh = { form: newForm(), suggested: [] };
+  const fresh = { form: newForm() };
 
   it('starts with the app’s defaults, and asks for approval again after a change', () => {
     expect(watchedIn(fresh.form.terms.changes)).toEqual(DEFAULTS);
@@ -42,40 +40,15 @@ describe('the list of watched content in the editor', () => {
     },
   );
 
-  it('adds and removes fields as conditions and approver lookups start or stop reading them', () => {
-    const first = edited(
-      fresh,
-      reading('type'),
-      asking('owner'),
-      asking(''),
-      reading('field:status'),
-      reading('project'),
-    );
+  it('names the same implied fields as a new approval watches', () => {
+    const steps = [reading('type'), asking('owner'), asking('assignee'), reading('field:status'), reading('project')];
+    const { terms, ...rest } = formWith({}, ...steps);
+    const form = { ...rest, terms: { ...terms, details: ['duedate', 'attachment'] } };
+    const { implied } = withImpliedWatch(form as unknown as Definition, subjectState()).terms.changes;
 
-    expect(partsOf(first)).toEqual([...DEFAULTS, 'issuetype', 'owner']);
-    expect(partsOf(edited(first, reading('field:amount')))).toEqual([...DEFAULTS, 'amount']);
+    expect(impliedFields(form)).toEqual(['owner', 'duedate', 'issuetype']);
+    expect(implied?.parts.toSorted()).toEqual(impliedFields(form).toSorted());
   });
-
-  it('preserves the admin’s own additions and removals', () => {
-    const chosen = { form: formWith({ parts: ['owner'] }, asking('owner'), reading('label')), suggested: [] };
-
-    expect(partsOf(edited(chosen, reading('label')))).toEqual(['owner']);
-  });
-
-  it.each([
-    ['mark', ['summary'], 'mark'],
-    ['tell', ['summary', 'amount'], 'ask-again'],
-    ['ignore', ['summary'], 'ask-again'],
-  ] as const)(
-    'warns until a condition’s field is guarded against edits (policy "%s", watched parts %j)',
-    (onChange, parts, expected) => {
-      const form = formWith({ onChange, parts }, reading('field:amount'));
-
-      expect(unguardedFields(form)).toEqual(['amount']);
-      expect(withFieldsGuarded(form).terms.changes).toMatchObject({ onChange: expected, parts: ['summary', 'amount'] });
-      expect(unguardedFields(withFieldsGuarded(form))).toEqual([]);
-    },
-  );
 });
 
 describe('the option to send edited pages back to their approvers', () => {

@@ -103,6 +103,7 @@ expectTypeOf({
   ignoreMinorEdits: 'ignored-minor-edits',
   ignoreWhitespace: 'little-watched',
   files: 'all-watched',
+  ignoreNumbers: 'little-watched',
 } satisfies Defined<keyof ChangePolicy | ChangePolicy['onChange']>);
 
 expectTypeOf({

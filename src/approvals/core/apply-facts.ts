@@ -3,6 +3,7 @@ import { contentIn, listedFilesMark, syncFiles, watchFiles } from './content/att
 import { syncBaselinesAfterIgnoredEdit } from './content/baselines';
 import { withDisplay } from './content/display';
 import { withEdit } from './content/edit-log';
+import { withExcusedFiles } from './content/new-files';
 import { writtenFields } from './content/own-writes';
 import { withQuotedPeople } from './content/quoted-people';
 import type { StaffCommand, SubjectReading } from './fresh';
@@ -30,7 +31,7 @@ export function applyFacts(
   const observed = applyAll(applyFactsBeforeLookups(run, reading), [
     ...lookups,
     // This is the first comparison for an outdated approval. For any other, it repeats the one before the lookups.
-    compareContentCommand(run.approval, reading),
+    compareContentCommand(withExcusedFiles(run.approval, reading.harmless?.files), reading),
     { type: 'note-access', isReadable: true },
   ]);
   // An edit that the approval ignores, such as a minor one, still changes the comparison that its requests show.
@@ -65,7 +66,8 @@ export function applyFactsBeforeLookups(run: ApprovalRun, reading: SubjectReadin
   const { subject, facts, content, involved, isClosed, closedSince, archive } = reading.state;
   const { definedSteps: steps } = reading;
   const syncConditions = { type: 'sync-conditions', facts, content } as const;
-  const withAuthors = append(run, { next: recordEditsWhileOpen(run.approval, reading, run.now.at), events: [] });
+  const excused = withExcusedFiles(run.approval, reading.harmless?.files);
+  const withAuthors = append(run, { next: recordEditsWhileOpen(excused, reading, run.now.at), events: [] });
   const observed = applyAll(withAuthors, [
     // `steps` is set only if a left-out step lacks its condition, which is then copied from the definition.
     ...(steps === undefined ? [] : [{ type: 'adopt-conditions', steps } as const]),
@@ -76,7 +78,7 @@ export function applyFactsBeforeLookups(run: ApprovalRun, reading: SubjectReadin
     // This comes after the subject and the reporter, because it starts steps over after a move or a new reporter.
     syncConditions,
     archive === undefined ? { type: 'note-closed', isClosed, closedSince } : { type: 'note-closed', archive },
-    ...(mayBeRestored(run.approval) ? [] : [compareContentCommand(run.approval, reading)]),
+    ...(mayBeRestored(run.approval) ? [] : [compareContentCommand(excused, reading)]),
   ]);
   // After a move, a seat from the former space is kept only for its objection. If the edit has just cleared that,
   // syncing the conditions again makes the step start over.
@@ -92,7 +94,12 @@ const compareContentCommand = (approval: Approval, reading: SubjectReading): App
   type: 'observe',
   seen: contentIn(approval, reading),
   minor: reading.isMinor,
-  // These don't count as edits: a value that the approval's own action set, and one that an admin deleted from Jira.
-  written: [...writtenFields(approval, reading.state.content), ...(reading.fieldsWithDeletedValues ?? [])],
+  // These don't count as edits: a value that the approval's own action set, one that an admin deleted from Jira,
+  // and a number's first value or one from an app.
+  written: [
+    ...writtenFields(approval, reading.state.content),
+    ...(reading.fieldsWithDeletedValues ?? []),
+    ...(reading.harmless?.numbers ?? []),
+  ],
   baselines: reading.baselines,
 });

@@ -17,7 +17,10 @@ export type KeptOfApproval = {
   definition: { _: 'id version name owner'; space: 'product id key name' };
   terms: {
     _: 'undoMinutes details portal';
-    changes: 'onChange parts ignoreMinorEdits ignoreWhitespace files renew';
+    changes: {
+      _: 'onChange parts ignoreMinorEdits ignoreWhitespace files ignoreNumbers renew';
+      implied: 'parts numbers';
+    };
     onApproved: KeptOfEffect;
     onRejected: KeptOfEffect;
     calendar: { _: 'timeZone holidays'; hours: 'day from to' };
@@ -115,7 +118,7 @@ type KeptOfApprover = {
 
 /** Only hashes and versions. The names in `files` are hashed too. */
 type KeptOfBasis = {
-  _: 'digest version renumbered files bodyHash scheme formerDigest formatted';
+  _: 'digest version renumbered files bodyHash excusedFiles numbers scheme formerDigest formatted';
   laterFiles: 'mark suffix';
 };
 

@@ -1,5 +1,4 @@
 import type { ApprovalId, Instant } from '../../base/shared/brand';
-import { fingerprintWithSameScheme } from '../../site/subjects/content/fingerprint';
 import type { Fingerprint, SubjectState } from '../../site/subjects/core/model';
 import type { Subjects } from '../../site/subjects/subjects';
 import { applyFacts } from '../core/apply-facts';
@@ -12,22 +11,26 @@ import { startRun } from '../core/run';
 import { tracksSubject } from '../core/verdict/listing';
 import type { StoredApproval } from '../store/store';
 import { type DeletedValueDeps, restoreDeletedValues } from './deleted-values';
+import { type ChangeHistory, readWatchedContent } from './watched-content';
 
 type MinorEdits = Pick<Subjects, 'areEditsMinor'>;
 
-export type ComparisonDeps = DeletedValueDeps & { subjects: MinorEdits };
+export type ComparisonDeps = DeletedValueDeps & { subjects: MinorEdits & ChangeHistory };
 
 /** The subject as this approval sees it. Every comparison begins here, so that all come to the same verdict. */
 export async function readAsApproval(
   deps: ComparisonDeps,
   approval: Approval,
   read: SubjectState,
-): Promise<Pick<SubjectReading, 'state' | 'content' | 'isMinor' | 'fieldsWithDeletedValues'>> {
+): Promise<Pick<SubjectReading, 'state' | 'content' | 'harmless' | 'isMinor' | 'fieldsWithDeletedValues'>> {
   const restored = await restoreDeletedValues(deps, approval, read);
   const { state } = restored;
-  const content = fingerprintWithSameScheme(approval.basis, restored.content, approval.terms.changes);
+  const { content, harmless } = await readWatchedContent(deps.subjects, approval, {
+    ...state,
+    content: restored.content,
+  });
   const isMinor = await isMinorEdit(deps.subjects, approval, state, content);
-  return { state, content, isMinor, fieldsWithDeletedValues: restored.uneditedFields };
+  return { state, content, harmless, isMinor, fieldsWithDeletedValues: restored.uneditedFields };
 }
 
 /** Whether the content has changed, but only through minor edits that the approval ignores. */

@@ -10,20 +10,21 @@ import { linkedDocument, linkedPassages } from '../../site/subjects/core/compari
 import type { Block, Document } from '../../site/subjects/core/document';
 import type { SubjectContent, SubjectState } from '../../site/subjects/core/model';
 import { personToken, splitAtPeople } from '../../site/subjects/core/person-token';
-import { watchedParts } from '../../site/subjects/core/watched';
+import { allWatchedParts, watchedParts } from '../../site/subjects/core/watched';
 import { documentOf } from '../../site/subjects/document/document';
 import { isRichTextPart, shownTreeOf } from '../../site/subjects/earlier/copies';
 import type { ChangedText } from '../../site/subjects/earlier/earlier-content';
 import { currentContent } from '../core/approval';
 import { type BaselineSource, earlierBaselineFor, knownContents } from '../core/content/baselines';
 import { editsIn } from '../core/content/own-writes';
+import { isShownOutside } from '../core/content/watch-policy';
 import { toSingleLine } from '../core/fields/field-text';
 import type { Approval } from '../core/model';
 import type { Seat } from '../core/steps/seat';
 import { fieldsNaming } from '../core/steps/seat';
 import { changeFor, type ShownChange, SINCE_ASKED } from '../notify/words/changed';
 import { includedSentence } from '../notify/words/included';
-import { type ChangesSince, isShownOutside, sinceAsked, sinceDecided, wholeSections } from '../notify/words/sections';
+import { type ChangesSince, sinceAsked, sinceDecided, wholeSections } from '../notify/words/sections';
 import type { Baselines, ReadContent } from './baselines';
 
 /**
@@ -81,7 +82,7 @@ export function createReading({ baselines }: { baselines: Pick<Baselines, 'findS
     // With nothing to compare, mention only a recorded edit. One that the record ignores may predate the request.
     if (source === undefined && outside && !recordedChangeFor(approval, reader)?.isSinceAsked) return undefined;
     const compared = source && (await compare(approval, source, read, reader));
-    return sinceAsked(approval, change, { ...compared, version: read.content.version, isOutside: Boolean(outside) });
+    return sinceAsked(approval, change, { ...compared, version: read.content.version, outsider: outside && reader.id });
   }
 
   async function compareSinceDecided(
@@ -98,13 +99,13 @@ export function createReading({ baselines }: { baselines: Pick<Baselines, 'findS
       ...compared,
       reader: id,
       version: read.content.version,
-      isOutside: Boolean(outside),
+      outsider: outside && id,
     });
   }
 
-  async function compare(approval: Approval, source: BaselineSource, read: ReadContent, { outside }: Reader) {
+  async function compare(approval: Approval, source: BaselineSource, read: ReadContent, { id, outside }: Reader) {
     const { baseline, texts } = await baselines.compare(approval, source, read);
-    const shown = outside ? texts.flatMap((each) => forOutside(approval, each)) : texts;
+    const shown = outside ? texts.flatMap((each) => forOutside(approval, id, each)) : texts;
     const gap = shown.find((each) => each.gap === 'unknown')?.gap;
     return {
       baseline: { ...baseline, gap, lines: shown.flatMap(({ lines }) => lines) },
@@ -122,8 +123,8 @@ const withLinks = (reading: Reading, { subject }: SubjectState): Reading => ({
 });
 
 /** Of changed files, an outside reader learns only the number. */
-function forOutside(approval: Approval, text: ChangedText): readonly ChangedText[] {
-  if (text.change.part !== ATTACHMENT) return isShownOutside(approval, text.change.part) ? [text] : [];
+function forOutside(approval: Approval, reader: PersonId, text: ChangedText): readonly ChangedText[] {
+  if (text.change.part !== ATTACHMENT) return isShownOutside(approval, reader, text.change.part) ? [text] : [];
   const pieces = [{ text: plural(text.lines.length, '# file changed', '# files changed') }];
   const lines = text.lines.slice(0, 1).map(({ where, rank }) => ({ where, rank, pieces }));
   return [{ ...text, lines, passages: lines }];
@@ -158,9 +159,11 @@ async function findFirstShown(
 
 /** The watched parts as one document. Leaves out the title, and the fields that only name the reader as an approver. */
 function textOf(approval: Approval, content: SubjectContent, { id, outside }: Reader): Document {
-  const parts = [...new Set(watchedParts(approval.terms.changes.parts))]
+  // Anyone who can open the subject has the implied fields in their request already.
+  const parts = [...new Set(allWatchedParts(approval.terms.changes))]
+    .filter((part) => outside || watchedParts(approval.terms.changes.parts).includes(part))
     .filter((part) => part !== 'title' && part !== 'summary' && Object.hasOwn(content.parts, part))
-    .filter((part) => !outside || isShownOutside(approval, part))
+    .filter((part) => !outside || isShownOutside(approval, id, part))
     .filter((part) => !fieldsNaming(approval, id).includes(part));
   const nameOf = (part: string) => content.names?.[part] ?? partName({ part });
   const plainParts = parts.filter((part) => !isRichTextPart(content, part) && content.parts[part] !== '');

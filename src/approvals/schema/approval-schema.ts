@@ -12,7 +12,7 @@ import { normalizeUnicode } from '../../base/shared/names';
 import type { DeepReadonly } from '../../base/shared/parse';
 import { ARCHIVES } from '../../site/subjects/core/archives';
 import { SUBJECT_KINDS } from '../../site/subjects/core/model';
-import { fieldValues } from './change-schema';
+import { fieldValues, watchPolicy } from './change-schema';
 import { account, approvalRef, instant, optionalInstant, person } from './common-schema';
 import { comparedContent, filesAndFields, standing } from './content-schema';
 import { definedTerms, owningSpace } from './definition-contract';
@@ -52,7 +52,7 @@ const identity = {
     owner: account,
     space: owningSpace,
   }),
-  terms: definedTerms,
+  terms: z.extend(definedTerms, { changes: z.prefault(watchPolicy, {}) }),
   subject: z.object({
     kind: z.enum(SUBJECT_KINDS),
     id: anyText,

@@ -4,6 +4,14 @@ import { toApprovalId, toPersonId } from '../../base/shared/brand';
 import { definedTerms } from './definition-contract';
 import { fingerprint } from './fingerprint-schema';
 
+/**
+ * The definition's policy for edits. The start adds `implied`, unless edits are ignored, and nothing changes it. Older
+ * records lack it. `ContentPolicy` explains it.
+ */
+export const watchPolicy = z.extend(definedTerms.shape.changes.def.innerType, {
+  implied: z.optional(z.object({ parts: z.array(anyText), numbers: z.array(anyText) })),
+});
+
 /** One changed part of a subject, such as a field. `ContentChange` explains the values of `extent`. */
 export const change = z.object({
   part: anyText,
@@ -62,7 +70,7 @@ function baseline() {
   const earlierRequest = {
     id: z.pipe(anyText, z.transform(toApprovalId)),
     at: anyNumber,
-    policy: definedTerms.shape.changes,
+    policy: z.prefault(watchPolicy, {}),
     /** The labels that Baton added for that approval. */
     labels: z.array(anyText),
     fields: fieldValues,

@@ -139,6 +139,8 @@ const changes = z.strictObject({
   ignoreMinorEdits: z._default(z.boolean(), false),
   ignoreWhitespace: z._default(z.boolean(), true),
   files: z.optional(z.boolean()),
+  /** Leaves out the number fields that the definition neither lists, shows, nor tests. */
+  ignoreNumbers: z.optional(z.boolean()),
   /** With `ask-again`: when an approved page is edited, Baton asks its approvers again. */
   renew: z.optional(z.boolean()),
 });

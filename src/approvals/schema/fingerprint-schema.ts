@@ -27,6 +27,8 @@ export const fingerprint = z.object({
   files: z.optional(z.record(z.string(), z.string())),
   bodyHash: z.optional(z.string()),
   laterFiles: z.optional(z.object({ mark: z.string(), suffix: z.string() })),
+  excusedFiles: z.optional(z.array(z.number())),
+  numbers: z.optional(z.record(z.string(), z.string())),
   scheme: z.optional(z.enum(SCHEMES)),
   formerDigest: z.optional(z.string()),
   formatted: z.optional(z.boolean()),

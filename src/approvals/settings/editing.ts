@@ -38,7 +38,7 @@ import { buildDryRunView } from '../views/dry-run-view';
 import type { DefinitionRow, DefinitionView, DraftCheck, DryRunView } from '../views/editor-contract';
 import { definitionId } from '../views/inputs';
 import { NO_DEFINITION, NO_SUCH_SUBJECT } from '../views/words';
-import { approverWarnings, faultsThatStopImport, readApproverFields } from './approver-fields';
+import { approverWarnings, checkApproverFields, faultsThatStopImport } from './approver-fields';
 import { createDeliveryCheck, type DeliveryCheckDeps } from './delivery-check';
 import { type ImportDeps, importFile } from './import-file';
 import { type CheckedDraft, readDraft, undefinedIfUnanswered } from './read-draft';
@@ -244,17 +244,17 @@ export function createEditing(deps: EditingDeps) {
    * Checks the Jira fields that the draft uses. An unfit field is a fault in the form, but only a warning in an import.
    */
   async function inspectFields(draft: UnsavedDraft, target: Target, isImport = false): Promise<DraftCheck> {
-    const approverFields = await readApproverFields(deps.jira, draft);
+    const approverFaults = await checkApproverFields(deps.jira, draft);
     const faults = isImport
-      ? faultsThatStopImport(approverFields.faults)
-      : [...approverFields.faults, ...(await checkFields(draft, target))];
+      ? faultsThatStopImport(approverFaults)
+      : [...approverFaults, ...(await checkFields(draft, target))];
     const problems = await findFieldProblems(deps.fieldList, fieldUsageOf(draft));
     // Maps each text to the ID of what it is about, so that no text appears twice.
     const warnings = new Map([
       ...renewalWarnings(draft).map((text) => [text, 'renew'] as const),
       ...toldChannelWarnings(draft).map((text) => [text, 'tell'] as const),
       ...newChannelWarnings(draft, target.stored).map((text) => [text, 'channel'] as const),
-      ...(isImport ? approverWarnings(draft, approverFields.faults) : []),
+      ...(isImport ? approverWarnings(draft, approverFaults) : []),
       ...withoutRepeatedProblems(problems)
         .filter(({ path }) => !faults.some(({ field }) => field === path))
         .map((problem) => [problemText(problem), problem.id] as const),
@@ -350,12 +350,12 @@ export function createEditing(deps: EditingDeps) {
     });
     if (draft === undefined) return err(refuseAsUnreachable(target));
     if (!draft.ok) return err(refusedFor(draft.error));
-    const approverFields = await readApproverFields(deps.jira, draft.value);
+    const approverFaults = await checkApproverFields(deps.jira, draft.value);
     // A text is an exported file.
     const isFile = isImport || typeof formOrFile === 'string';
     const fieldFaults = isFile
-      ? faultsThatStopImport(approverFields.faults)
-      : [...(await checkFields(draft.value, target)), ...approverFields.faults];
+      ? faultsThatStopImport(approverFaults)
+      : [...(await checkFields(draft.value, target)), ...approverFaults];
     const faults = [
       ...(await checkName(draft.value, target)),
       ...fieldFaults,
@@ -364,7 +364,7 @@ export function createEditing(deps: EditingDeps) {
     if (faults.length > 0) return err(refusedFor(faults));
     const isNew = target.stored === undefined;
     if (isNew && (await isFull(target.space))) return err(SPACE_FULL);
-    return ok(approverFields.draft);
+    return ok(draft.value);
   }
 
   /** A space admin who restores a definition becomes its owner, so the same checks apply as when saving. */

@@ -93,7 +93,8 @@ export function createApprovals(deps: Deps) {
   ): Promise<Result<StoredApproval, StartRefusal>> {
     const { fingerprintOf } = await import('../../site/subjects/content/fingerprint');
     const { start } = await import('../core/commands/start');
-    const definition = await addShownIds(saved, state);
+    const { withImpliedWatch } = await import('../core/content/watch-policy');
+    const definition = withImpliedWatch(await addShownIds(saved, state), state);
     const { subject, facts, content } = await deps.markMissing(state, definition);
     const id = approvalId(subject, definition, requestId);
     const basis = fingerprintOf(content, definition.terms.changes);

@@ -2,7 +2,7 @@ import type { Store } from '../../base/ports';
 import { lazilyFor } from '../../base/shared/lazily';
 import type { Confluence } from '../../clients/atlassian/confluence/confluence';
 import type { Jira } from '../../clients/atlassian/jira/jira';
-import type { HistoryOptions } from '../../clients/atlassian/jira/work-items';
+import type { HistoryOptions, WorkItemHistory } from '../../clients/atlassian/jira/work-items';
 import { withoutErased } from '../people/core/erasure';
 import { ERASED, erasedIn } from '../people/erased';
 import type { ArchivedSpaces } from './archived-spaces';
@@ -163,6 +163,11 @@ export function createSubjects({ store, jira, confluence, archivedSpaces }: Deps
     return minorEdits.length === count;
   }
 
+  /** A work item's changes, newest first. */
+  async function fetchChanges(workItem: string): Promise<WorkItemHistory['changes']> {
+    return (await jira.fetchWorkItemWithHistory(workItem, { readsEarlier: true }))?.history.changes ?? [];
+  }
+
   async function readWithArchive(subject: SubjectLocation): Promise<SubjectState | undefined> {
     const state = await read(subject, { skipsPeople: true });
     return state && ((await confirmArchive(state)) ?? state);
@@ -181,6 +186,7 @@ export function createSubjects({ store, jira, confluence, archivedSpaces }: Deps
     confirmArchive,
     fetchIsArchived,
     areEditsMinor,
+    fetchChanges,
     ...writes,
   };
 }

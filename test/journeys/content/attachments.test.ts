@@ -55,9 +55,11 @@ describe('the watched files', () => {
   it.each<[policy: object, edit: string, changes: number]>([
     [{}, '-quote.pdf', 1],
     [{}, '+quote.pdf', 1],
-    [{}, '+invoice.pdf', 0],
+    [{}, '+invoice.pdf', 1],
+    [{}, '+logo.png', 0],
+    [{ files: undefined }, '+invoice.pdf', 0],
     [{ files: undefined }, '-quote.pdf', 0],
-    [{ parts: ['attachment'] }, '+invoice.pdf', 1],
+    [{ parts: ['attachment'] }, '+logo.png', 1],
     [{ onChange: 'ignore' }, '-quote.pdf', 0],
   ])('with the policy %j, count %s as %i changes', async (policy, edit, changes) => {
     const story = await ask(['quote.pdf'], policy);
@@ -65,14 +67,14 @@ describe('the watched files', () => {
     expect(story.changes()).toBe(changes);
   });
 
-  it('include a late file once someone has approved with it in view', async () => {
+  it('include a late picture once someone has approved with it in view', async () => {
     const story = await ask([]);
-    await story.edit('+draft.pdf');
-    await story.edit('-draft.pdf', '+quote.pdf');
+    await story.edit('+draft.png');
+    await story.edit('-draft.png', '+quote.png');
     await story.approveAll();
     expect([story.changes(), (await story.approval()).state]).toEqual([0, 'approved']);
 
-    await story.edit('-quote.pdf');
+    await story.edit('-quote.png');
     expect(await story.move('SHOP-1', ADA, FINISH)).toContain('is outdated');
   });
 
@@ -104,26 +106,26 @@ describe('the watched files', () => {
     expect(story.changes()).toBe(1);
   });
 
-  it('include a late file that a delegate approved', async () => {
+  it('include a late picture that a delegate approved', async () => {
     const story = await ask([], {}, step(['dev']));
     const from = story.sandbox.clock.now();
     const rule = { to: [PEOPLE.cleo.accountId], from, until: from + 86_400_000, definitions: 'all' };
     accepted(await story.own('delegations/save', 'dev', rule));
     await story.settle(1);
-    await story.edit('+quote.pdf');
+    await story.edit('+quote.png');
     await story.press('cleo', 'approve');
-    await story.edit('-quote.pdf');
+    await story.edit('-quote.png');
     expect(story.changes()).toBe(1);
   });
 
-  it('leave out a file that the approved request did not list', async () => {
+  it('leave out a picture that the approved request did not list', async () => {
     const story = await ask(['quote.pdf']);
     await story.press('ben', 'approve');
     story.loseEvents();
-    await story.edit('+invoice.pdf');
+    await story.edit('+photo.png');
     await story.press('cleo', 'approve');
     await story.settle(11);
-    await story.edit('-invoice.pdf');
+    await story.edit('-photo.png');
     expect(await story.move('SHOP-1', ADA, FINISH)).toBe('Done');
   });
 
@@ -257,12 +259,12 @@ describe('a request', () => {
 
   it('says "Same attachments" only while the earlier approval covered every file', async () => {
     const story = await ask([]);
-    await story.edit('+quote.pdf');
+    await story.edit('+plan.png');
     await story.approveAll();
     await story.start('Order');
     expect(story.request()).toContain('Same summary, description, and attachments as approved');
-    await story.edit('+invoice.pdf');
-    expect(story.request()).toMatch(/Changed since it was approved.*Attachments · Added\W+invoice.pdf/s);
+    await story.edit('+photo.png');
+    expect(story.request()).toMatch(/Changed since it was approved.*Attachments · Added\W+photo.png/s);
   });
 
   it('says so if the earlier approval watched no files', async () => {
@@ -327,13 +329,13 @@ describe('a request', () => {
   );
 });
 
-it('names a later file in the panel, and leaves the gate open', async () => {
+it('names a later picture in the panel, and leaves the gate open', async () => {
   const story = await ask(['quote.pdf']);
   await story.approveAll();
-  await story.edit('+invoice.pdf');
+  await story.edit('+photo.png');
   expect((await story.approval()).attachments).toMatchObject({
     label: 'Added after the approval',
-    links: [{ name: 'invoice.pdf' }],
+    links: [{ name: 'photo.png' }],
   });
   expect(await story.move('SHOP-1', ADA, FINISH)).toBe('Done');
 });

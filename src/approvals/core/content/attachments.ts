@@ -16,8 +16,8 @@ import type { ApprovalTransition } from '../transition';
 
 /**
  * An approval keeps track of two sets of a work item's files. The "listed" ones are all that its requests show. The
- * "watched" ones were there when a round began or someone approved: removing or replacing one is an edit, while adding
- * another file is not. A "mark" is a short string that identifies a set of files, and is empty for none.
+ * "watched" ones were there when a round began or someone approved: removing or replacing one is an edit. For adding
+ * one, see `new-files.ts`. A "mark" is a short string that identifies a set of files, and is empty for none.
  * `coveredBy` returns those of a mark's files that are still attached, and later uploads under the same names.
  */
 
@@ -36,7 +36,9 @@ export const isWatchingFiles = ({ subject, terms: { changes } }: Approval): bool
 
 /** The reading's fingerprint. A command in the same run may have added to the watched files since it was taken. */
 export const contentIn = (approval: Approval, { state, content }: SubjectReading): Fingerprint =>
-  isWatchingFiles(approval) ? withFiles(content, state.content.attachments ?? [], approval.basis) : content;
+  isWatchingFiles(approval)
+    ? withFiles(content, state.content.attachments ?? [], approval.terms.changes, approval.basis)
+    : content;
 
 /** Whether the listed files differ from the work item's. That matters until the outcome can no longer be undone. */
 export const isFileListStale = (approval: Approval, { attachments = [] }: SubjectContent): boolean =>

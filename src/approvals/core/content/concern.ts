@@ -9,7 +9,6 @@ import {
   RECORD_FIELDS,
 } from '../../../site/subjects/core/edit';
 import type { Edit, Subject } from '../../../site/subjects/core/model';
-import { watchedParts } from '../../../site/subjects/core/watched';
 import { isSubjectGone } from '../approval';
 import { lacksConditions } from '../commands/adopt-conditions';
 import { isShownToCustomer } from '../customer';
@@ -19,6 +18,8 @@ import { isFactOf } from '../scope';
 import { asksManager } from '../steps/reporter';
 import { isWatchingFiles } from './attachments';
 import { DISPLAY_FIELDS } from './display';
+import { otherNumbersOf } from './other-numbers';
+import { partsWatchedIn } from './watch-policy';
 
 /** Tells from an event alone whether an edit can matter, so that most edits cost no read of the subject. */
 
@@ -43,7 +44,7 @@ const relevantFields = (approval: Approval): readonly string[] => [
   ...(tracksReporter(approval) ? ['reporter'] : []),
   ...watchedFields(approval),
   ...detailFields(approval),
-  ...(approval.status === 'pending' ? DISPLAY_FIELDS : []),
+  ...(approval.status === 'pending' ? [...DISPLAY_FIELDS, ...otherNumbersOf(approval)] : []),
   // An open request lists the files, even if a change of them doesn't count as an edit.
   ...(approval.status === 'pending' || isWatchingFiles(approval) ? ['attachment'] : []),
   ...approval.steps.flatMap(({ when }) => (when === undefined ? [] : fieldsReadBy(when))),
@@ -56,12 +57,13 @@ const tracksReporter = (approval: Approval): boolean =>
     ? isShownToCustomer(approval)
     : approval.reporter !== undefined && asksManager(approval);
 
-function watchedFields({ subject, terms: { changes } }: Approval): readonly string[] {
-  if (changes.onChange === 'ignore') return [];
+function watchedFields(approval: Approval): readonly string[] {
+  const { subject, terms } = approval;
+  if (terms.changes.onChange === 'ignore') return [];
   // Every version of a page counts, because a major edit affects how later minor edits are judged.
   if (subject.kind === 'page') return [PAGE_BODY];
   // The default parts include a page's `title`. Jira reports no such field, so no event could rule it out.
-  return watchedParts(changes.parts).filter((part) => part !== 'title');
+  return partsWatchedIn(approval).filter((part) => part !== 'title');
 }
 
 /** The fields that affect whom a step asks or excludes. */

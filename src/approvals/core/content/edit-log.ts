@@ -1,6 +1,6 @@
 import { type AccountId, isExternal, type PersonId } from '../../../base/shared/brand';
 import type { ContentChange } from '../../../site/subjects/core/model';
-import { watchedParts } from '../../../site/subjects/core/watched';
+import { allWatchedParts } from '../../../site/subjects/core/watched';
 import { currentContent } from '../approval';
 import type { ApprovalEvent } from '../event';
 import { fieldChanges } from '../fields/field-changes';
@@ -168,7 +168,7 @@ export function changesBeforeOutcome(approval: Approval): ChangesSinceRequest {
 
   // A field that is only shown can change without changing the digest, so its stored values are compared instead.
   const isOnlyShown = ({ part }: ContentChange) =>
-    !watchedParts(terms.changes.parts).includes(part) && currentFields(approval).some((field) => field.part === part);
+    !allWatchedParts(terms.changes).includes(part) && currentFields(approval).some((field) => field.part === part);
   const logged = mergeByPart(leading.flatMap(({ changes }) => changes));
   const ofContent = logged.filter((change) => !isOnlyShown(change) && !isChangedBack(change));
   const ofFields = fieldChanges(fields?.atStart ?? [], approvedFields(approval)).filter(

@@ -41,7 +41,10 @@ export function withOwnWritesInBasis<A extends Approval>(
   if (newlyWritten.length === 0) return approval;
   const untouchedParts = Object.entries(basis.parts).filter(([part]) => !newlyWritten.includes(part));
   const writtenParts = Object.entries(seen.parts).filter(([part]) => newlyWritten.includes(part));
-  return { ...approval, basis: { ...basis, parts: Object.fromEntries([...untouchedParts, ...writtenParts]) } };
+  const parts = Object.fromEntries([...untouchedParts, ...writtenParts]);
+  // `seen` may have a number's first value, which is watched from here on.
+  const numbers = seen.numbers && { ...seen.numbers, ...basis.numbers };
+  return { ...approval, basis: { ...basis, parts, numbers } };
 }
 
 /**

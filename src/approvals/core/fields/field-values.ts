@@ -5,6 +5,7 @@ import { EXCERPT_CHARS } from '../../../site/subjects/core/model';
 import { withoutCutToken } from '../../../site/subjects/core/person-token';
 import { formatSeconds } from '../../../site/subjects/core/values/format-value';
 import { isDocument } from '../../../site/subjects/core/values/has-value';
+import { otherNumbersOf } from '../content/other-numbers';
 import { factsToKeep } from '../content/outcome-changes';
 import { unstableNames } from '../content/quoted-people';
 import type { Approval, FieldValue } from '../model';
@@ -30,21 +31,21 @@ export function readFields(approval: ApprovalSetup, source: FieldSource): Approv
   return { atStart, kept: factsToKeep(approval, source.facts) };
 }
 
+/** A new approval has no `status` yet. */
+type ShownIn = ApprovalSetup & Pick<Approval, 'fields' | 'mentions'> & Partial<Pick<Approval, 'status'>>;
+
 /**
  * Reads the shown fields. Keeps a stored value that differs only by its format, an erasure, or a person's new name. No
  * one has edited such a field, so it must not be reported as changed.
  */
-export function fieldValues(
-  approval: ApprovalSetup & Pick<Approval, 'fields' | 'mentions'>,
-  source: FieldSource,
-): readonly FieldValue[] {
+export function fieldValues(approval: ShownIn, source: FieldSource): readonly FieldValue[] {
   const storedValues = currentFields(approval);
   const ignoredNames = unstableNames(approval, source.content);
   // An erasure that is still under way may not have reached the record yet.
   const redactedValues = withoutMentioned(withoutErased(storedValues, source.content.erased), ignoredNames);
   const valuesWithRedactions = storedValues.filter((stored, index) => hasRedaction(stored, redactedValues[index]));
 
-  return readValues(shownFacts(approval), source).map((fresh) => {
+  return readValues([...shownFacts(approval), ...shownNumberFacts(approval, source)], source).map((fresh) => {
     const rawValue = storedValues.find((stored) => stored.part === fresh.part && isSameInRawFormat(stored, source));
     if (rawValue !== undefined) return rawValue;
 
@@ -53,6 +54,15 @@ export function fieldValues(
     const isSameOnceRedacted = fieldChanges(redactedValues, [withoutMentioned(fresh, ignoredNames)]).length === 0;
     return isSameOnceRedacted ? stored : fresh;
   });
+}
+
+/** The other number fields that have had a value while the approval was open. */
+function shownNumberFacts(approval: ShownIn, { content }: FieldSource): readonly string[] {
+  const { status = 'pending' } = approval;
+  const wasShown = (field: string) => currentFields(approval).some(({ part }) => part === field);
+  return otherNumbersOf(approval)
+    .filter((field) => wasShown(field) || (status === 'pending' && Object.hasOwn(content.parts, field)))
+    .map((field) => `field:${field}`);
 }
 
 /** Whether an address or a name was removed from the stored value earlier, or from its redacted copy just now. */

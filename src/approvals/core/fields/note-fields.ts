@@ -1,4 +1,5 @@
 import { mayHaveList } from '../../../site/subjects/core/values/list-values';
+import { otherNumbersOf } from '../content/other-numbers';
 import { approvedRevision, factsToKeep } from '../content/outcome-changes';
 import type { Approval, FieldValue } from '../model';
 import type { ApprovalTransition } from '../transition';
@@ -11,7 +12,7 @@ import { currentFields, type FieldSource } from './fields';
  * `changed` has the current ones while they differ, and `atClose` preserves the approved ones after a later change.
  */
 export function noteFields(approval: Approval, source: FieldSource, sequence: number): ApprovalTransition {
-  const { fields } = approval;
+  const fields = trackedFieldsOf(approval);
   if (fields === undefined) {
     // The approval has no fields to track, or is an older record that was created without them.
     const firstRead = readFields(approval, source);
@@ -37,6 +38,10 @@ export function noteFields(approval: Approval, source: FieldSource, sequence: nu
     events: [{ type: 'fields.changed', changes }],
   };
 }
+
+/** A number's first value is a change to show, even if no field was shown before. */
+const trackedFieldsOf = (approval: Approval): Approval['fields'] =>
+  approval.fields ?? (otherNumbersOf(approval).length > 0 ? { atStart: [], kept: {} } : undefined);
 
 /**
  * An older record has only the names of options and the like. With their IDs, a later rename is no change. That

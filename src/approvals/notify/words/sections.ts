@@ -1,5 +1,6 @@
 import type { PersonId } from '../../../base/shared/brand';
 import { list } from '../../../base/shared/format';
+import { ATTACHMENT } from '../../../site/subjects/core/attachments';
 import { briefChangeText } from '../../../site/subjects/core/change-text';
 import {
   type ChangeSection,
@@ -12,11 +13,11 @@ import { linesToShow } from '../../../site/subjects/core/comparison/short-lines'
 import { topLines } from '../../../site/subjects/core/comparison/top-lines';
 import type { ChangedLine, Passage } from '../../../site/subjects/core/document';
 import type { ContentChange } from '../../../site/subjects/core/model';
-import { watchedParts } from '../../../site/subjects/core/watched';
 import { currentContent } from '../../core/approval';
 import { type Baseline, baselineBetween, earlierBaselineFor, earlierRequestOf } from '../../core/content/baselines';
 import { type ChangesSinceRequest, changesBeforeOutcome } from '../../core/content/edit-log';
 import { changesUrl, closingContent, closingVersionOf, versionWith } from '../../core/content/page-versions';
+import { isShownOutside } from '../../core/content/watch-policy';
 import { fieldChanges } from '../../core/fields/field-changes';
 import { currentFields } from '../../core/fields/fields';
 import type { Approval } from '../../core/model';
@@ -55,12 +56,12 @@ type Compared = {
   readonly baseline?: Baseline;
   readonly passages?: readonly Passage[];
   readonly version?: number;
-  readonly isOutside?: boolean;
+  /** The reader, if they can't open the subject. */
+  readonly outsider?: PersonId;
 };
 
-/** External approvers and outsiders see the watched parts, except files, which may belong to an internal comment. */
-export const isShownOutside = ({ terms }: Approval, part: string): boolean =>
-  part !== 'attachment' && watchedParts(terms.changes.parts).includes(part);
+const isShownTo = (approval: Approval, { outsider }: Compared, part: string): boolean =>
+  outsider === undefined || isShownOutside(approval, outsider, part);
 
 /** The sections of a card, from what the record stores. `approval` is the reader's view of it. */
 export function sectionsFor(
@@ -116,8 +117,8 @@ export const namedEditorsOf = (approval: Approval): readonly PersonId[] =>
     .map(({ id }) => id)
     .toReversed();
 
-function editedBy(approval: Approval, { isOutside }: Compared): ChangeSection['editedBy'] {
-  const editors = isOutside ? [] : namedEditorsOf(approval);
+function editedBy(approval: Approval, { outsider }: Compared): ChangeSection['editedBy'] {
+  const editors = outsider ? [] : namedEditorsOf(approval);
   return editors.length === 0 ? undefined : editors;
 }
 
@@ -169,7 +170,8 @@ export function wholeSections(
 
 export function sinceAsked(approval: Approval, change: ShownChange, compared: Compared): ChangesSince {
   const { heading, from } = change;
-  const { baseline, isOutside } = compared;
+  const { baseline, outsider } = compared;
+  const isOutside = outsider !== undefined;
   const stored = isOutside ? [] : change.changes;
   if (baseline !== undefined) {
     // A change without an `extent` quotes the whole value, as for a short field.
@@ -199,7 +201,8 @@ export function sinceDecided(
   approval: Approval,
   compared: Compared & { baseline: Baseline; reader: PersonId },
 ): ChangesSince | undefined {
-  const { baseline, isOutside } = compared;
+  const { baseline, outsider } = compared;
+  const isOutside = outsider !== undefined;
   const { approved, rejected, content } = baseline;
   const earlier = earlierRequestOf(baseline);
   if (earlier === undefined) return undefined;
@@ -209,11 +212,13 @@ export function sinceDecided(
   );
   const fields = fieldChanges(earlier.fields, comparableFields);
   const { notes, ...rest } = changesInBaseline(approval, compared, isOutside ? [] : fields);
-  const unwatched = partsNotCoveredBy(approval, earlier.policy);
+  // Even a field's name would tell a reader from outside what a step depends on.
+  const mayName = (part: string) => part === ATTACHMENT || isShownTo(approval, compared, part);
+  const unwatched = partsNotCoveredBy(approval, earlier.policy, mayName);
   const isChanged = baseline.changes.length + fields.length > 0;
   const version = versionWith(approval, content);
   const since = `since ${version === undefined ? 'it' : `version ${version}`} was ${decided}`;
-  const parts = comparedParts(approval, earlier.policy);
+  const parts = comparedParts(approval, earlier.policy, mayName);
   if (!isChanged && parts === undefined) return undefined;
   return {
     ...rest,
@@ -244,15 +249,14 @@ function approvedAsReadBy(approved: Baseline['approved'], reader: PersonId): Cha
 /** The baseline's changes, plus `fields`: changes to the fields that requests show, which need not be watched. */
 function changesInBaseline(
   approval: Approval,
-  { baseline, passages, version, isOutside }: Compared & { baseline: Baseline },
+  compared: Compared & { baseline: Baseline },
   fields: readonly ContentChange[],
 ): Omit<ChangesSince, 'heading'> {
+  const { baseline, passages, version, outsider } = compared;
   const { content, changes, texts, lines, count, gap, isVerified } = baseline;
-  const shortFields = changes.filter(
-    ({ part }) => !texts.includes(part) && (!isOutside || isShownOutside(approval, part)),
-  );
+  const shortFields = changes.filter(({ part }) => !texts.includes(part) && isShownTo(approval, compared, part));
   return {
-    url: isVerified && !isOutside ? changesUrl(approval.subject, content.version, version) : undefined,
+    url: isVerified && !outsider ? changesUrl(approval.subject, content.version, version) : undefined,
     changes: [...shortFields, ...fields.filter(({ part }) => !changes.some((change) => change.part === part))],
     lines,
     passages: passages ?? [],

@@ -7,6 +7,7 @@ import { withoutErased } from '../../../site/people/core/erasure';
 import { ERASED, erasedIn } from '../../../site/people/erased';
 import { uploadsSince } from '../../../site/subjects/content/fingerprint';
 import type { SubjectContent, SubjectState } from '../../../site/subjects/core/model';
+import { watchesListedFiles } from '../../../site/subjects/core/watched';
 import type { VersionChangeDeps, VersionChanges, VersionRange } from '../../../site/subjects/earlier/version-changes';
 import { currentFingerprint } from '../../core/approval';
 import { checkedVersionOf } from '../../core/content/deleted-versions';
@@ -87,12 +88,17 @@ async function fetchSkippedVersions(
     .toReversed();
 }
 
-/** Who uploaded the embedded files that `seenBy` hasn't seen. Without it, those since `editedAt`. */
+/** Who uploaded the embedded or listed files that `seenBy` hasn't seen. Without it, those since `editedAt`. */
 export function uploadersIn(content: SubjectContent, seenBy: Approval | undefined, editedAt: Instant = 0): Writers {
+  const countsListedFiles = seenBy === undefined || watchesListedFiles(seenBy.terms.changes);
+  const shown = {
+    ...content,
+    uploads: [content.uploads ?? [], (countsListedFiles && content.listedFiles) || []].flat(),
+  };
   const uploads =
     seenBy === undefined
-      ? uploadsSince(content, { at: editedAt })
-      : uploadsSince(content, { at: checkedVersionOf(seenBy).at, files: currentFingerprint(seenBy).files });
+      ? uploadsSince(shown, { at: editedAt })
+      : uploadsSince(shown, { at: checkedVersionOf(seenBy).at, files: currentFingerprint(seenBy).files });
   return {
     ids: uploads.flatMap(({ by }) => by ?? []),
     isComplete: uploads.every(({ by, hasSkipped }) => by !== undefined && !hasSkipped),

@@ -1,5 +1,6 @@
+import { toAccountId } from '../../../base/shared/brand';
 import { asRecord } from '../../../base/shared/parse';
-import { uploadedName } from '../core/attachments';
+import { isPicture, uploadedName } from '../core/attachments';
 import type { AttachedFile } from '../core/model';
 import { type Tree, walk } from './tree';
 
@@ -14,7 +15,9 @@ const sanitizeName = (name: string): string => name.replace(/[\p{Cc}\p{Bidi_Cont
  */
 export function attachedFiles(value: unknown): readonly AttachedFile[] {
   const uploads = entriesOf(value)
-    .map(({ id, filename, size }) => ({
+    .map(({ id, filename, size, author, created }) => ({
+      ...uploaderOf(author),
+      uploadedAt: Date.parse(String(created)) || undefined,
       size: Number(size),
       id: Number(id) > 0 ? Number(id) : Number.MAX_SAFE_INTEGER,
       name: sanitizeName(String(filename ?? id)),
@@ -23,8 +26,11 @@ export function attachedFiles(value: unknown): readonly AttachedFile[] {
   return foldRepeatedPictures(uploads);
 }
 
-/** Only compressed formats, because a BMP, TIFF, or SVG can easily keep its size through an edit. */
-const PICTURE = /\.(?:png|jpe?g|gif|webp)$/;
+function uploaderOf(author: unknown): Pick<AttachedFile, 'uploadedBy' | 'isFromApp'> {
+  const { accountId, accountType } = asRecord(author);
+  if (accountType === 'app') return { isFromApp: true };
+  return typeof accountId === 'string' ? { uploadedBy: toAccountId(accountId) } : {};
+}
 
 /**
  * Lists pictures with the same name and size as one file, whose `repeats` are the later uploads. Every emailed reply
@@ -34,7 +40,7 @@ function foldRepeatedPictures(uploads: readonly (AttachedFile & { readonly size:
   const files = new Map<string | number, AttachedFile>();
   for (const [index, { size, ...file }] of uploads.entries()) {
     const name = uploadedName(file);
-    const mayBeRepeated = PICTURE.test(name) && size > 0;
+    const mayBeRepeated = isPicture(file) && size > 0;
     // Any other file gets a unique key.
     const key = mayBeRepeated ? `${size} ${name}` : index;
     const original = files.get(key);

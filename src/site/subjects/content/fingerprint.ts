@@ -16,7 +16,7 @@ import {
   type SubjectContent,
 } from '../core/model';
 import { withoutCutToken } from '../core/person-token';
-import { watchedParts } from '../core/watched';
+import { allWatchedParts, LISTED_FILES, watchedParts, watchesListedFiles } from '../core/watched';
 import { excerptOfRichText } from '../document/plain-text';
 import { frozenText } from './frozen-text';
 import { toTree2 } from './ignored-2';
@@ -34,18 +34,44 @@ import { type Element, serialize, type Tree, tagOf, withSingleSpaces } from './t
  * Creates the fingerprint for a new approval. It covers the parts that the policy names; an empty part counts as
  * missing.
  */
-export const fingerprintOf = (content: SubjectContent, policy: ContentPolicy): Fingerprint =>
-  withWatchedFiles(fingerprintBy('tree-2', content, policy), content, policy);
+export const fingerprintOf = (content: SubjectContent, policy: ContentPolicy): Fingerprint => {
+  const filled = (policy.implied?.numbers ?? []).filter((field) => memberOf(content.parts, field) !== undefined);
+  const numbers = Object.fromEntries(filled.map((field) => [field, hashOfNumber(content, field)]));
+  return withWatchedFiles(fingerprintBy('tree-2', content, policy, numbers), content, policy);
+};
 
 /**
  * Creates a fingerprint with the same scheme as `basis`. An approval keeps its scheme, so adding a new scheme never
- * makes an existing approval outdated.
+ * makes an existing approval outdated. The present values of `harmlessNumbers` leave the digest as it is.
  */
 export const fingerprintWithSameScheme = (
   basis: Fingerprint,
   content: SubjectContent,
   policy: ContentPolicy,
-): Fingerprint => withWatchedFiles(fingerprintBy(schemeOf(basis), content, policy), content, policy, basis);
+  harmlessNumbers: readonly string[] = [],
+): Fingerprint => {
+  const numbers = numbersSince(basis, content, harmlessNumbers);
+  return withWatchedFiles(fingerprintBy(schemeOf(basis), content, policy, numbers), content, policy, basis);
+};
+
+type Numbers = NonNullable<Fingerprint['numbers']>;
+
+/** The hash that stands for each other number field in the digest. It is that of `basis`, unless the field was edited. */
+function numbersSince(basis: Fingerprint, content: SubjectContent, harmless: readonly string[]): Numbers {
+  const fields = new Set([...Object.keys(basis.numbers ?? {}), ...harmless]);
+  const entries = [...fields].map((field) => {
+    const inDigest = basis.numbers?.[field] ?? EMPTY_HASH;
+    const hash = hashOfNumber(content, field);
+    const isUnedited = harmless.includes(field) || hash === (basis.parts[field]?.hash ?? EMPTY_HASH);
+    if (isUnedited) return [field, inDigest];
+    // If an app has turned 5 into 6, a person who types 5 again must still change the digest.
+    return [field, hash === inDigest ? hashOf(hash) : hash];
+  });
+  return Object.fromEntries(entries);
+}
+
+const hashOfNumber = (content: SubjectContent, field: string): string =>
+  hashOfPart(partOf(content, field), IGNORE_WHITESPACE);
 
 const schemeOf = ({ scheme, formatted }: Fingerprint): Scheme => scheme ?? (formatted ? 'formatted-text' : 'text');
 
@@ -54,15 +80,24 @@ const withWatchedFiles = (
   { attachments }: SubjectContent,
   policy: ContentPolicy,
   basis?: Fingerprint,
-): Fingerprint => (attachments && watchesFiles(policy) ? withFiles(fingerprint, attachments, basis) : fingerprint);
+): Fingerprint =>
+  attachments && watchesFiles(policy) ? withFiles(fingerprint, attachments, policy, basis) : fingerprint;
 
-function fingerprintBy(scheme: Scheme, content: SubjectContent, policy: ContentPolicy): Fingerprint {
-  const watched = [...new Set(watchedParts(policy.parts))].sort();
-  const hashedParts = watched
+function fingerprintBy(scheme: Scheme, content: SubjectContent, policy: ContentPolicy, numbers: Numbers): Fingerprint {
+  const listed = [...new Set(watchedParts(policy.parts))].sort();
+  const listedFiles = watchesListedFiles(policy) ? content.listedFiles : undefined;
+  const watched = [...new Set([...allWatchedParts(policy), ...(listedFiles ? [LISTED_FILES] : [])])].sort();
+  const hashedParts = [...watched, ...Object.keys(numbers)]
     .map((part) => hashPartByScheme(scheme, content, part, policy))
     .filter(({ hash }) => hash !== EMPTY_HASH);
-  const digest = digestOf(hashedParts.map(({ part, hash }) => [part, hash]));
-  const formerDigest = scheme === 'tree-2' ? tree1DigestOf(watched, content, policy) : digest;
+  const hashesOf = (parts: readonly string[]) =>
+    hashedParts.filter(({ part }) => parts.includes(part)).map(({ part, hash }) => [part, hash] as const);
+  // Without this, content whose implied fields are all empty would match the `formerDigest` of any other values.
+  const marker = policy.implied?.parts.length ? [['', 'implied'] as const] : [];
+  const digest = digestOf([...hashesOf(watched), ...Object.entries(numbers).sort(), ...marker]);
+  const listedDigest = digestOf(hashesOf(listed));
+  const comparesWithTree1 = scheme === 'tree-2' && listedDigest === digest;
+  const formerDigest = comparesWithTree1 ? tree1DigestOf(listed, content, policy) : listedDigest;
   const parts = Object.fromEntries(hashedParts.map((hashed) => [hashed.part, toPartFingerprint(hashed, content)]));
   const body = hashedParts.find(({ part }) => part === 'body');
   return {
@@ -73,7 +108,8 @@ function fingerprintBy(scheme: Scheme, content: SubjectContent, policy: ContentP
     parts: withoutMentioned(withoutErased(parts, content.erased), namesToErase(content.mentions, content.erased)),
     version: content.version,
     bodyHash: scheme === 'tree-2' && body ? hashWithoutFileVersions(body, content, policy) : undefined,
-    files: isTreeScheme(scheme) && watched.includes('body') ? hashEmbeddedFiles(content) : undefined,
+    files: isTreeScheme(scheme) && watched.includes('body') ? hashShownFiles(content, listedFiles) : undefined,
+    numbers: Object.keys(numbers).length === 0 ? undefined : numbers,
   };
 }
 
@@ -174,18 +210,21 @@ export const shortHashOf = (text: string): string => hashOf(text).slice(0, PASSA
 
 const MAX_FILES = 500;
 
-function hashEmbeddedFiles({ files = {} }: SubjectContent): Fingerprint['files'] {
-  const hashed = Object.entries(files)
+function hashShownFiles({ files = {} }: SubjectContent, listed: SubjectContent['listedFiles']): Fingerprint['files'] {
+  const listedVersions = (listed ?? []).map((file) => [file.name, fileVersionOf(file)] as const);
+  const hashed = [...Object.entries(files), ...listedVersions]
     .slice(0, MAX_FILES)
     .map(([name, version]) => [shortHashOf(name), shortHashOf(version)]);
-  return hashed.length === 0 ? undefined : Object.fromEntries(hashed);
+  return hashed.length === 0 && listed === undefined ? undefined : Object.fromEntries(hashed);
 }
 
 export const fileVersionOf = (file?: Attachment): string => (file === undefined ? '' : `${file.id}:${file.version}`);
 
-/** Whether a file that the page embedded has been replaced, removed, or uploaded since. */
-export function hasOtherFiles({ files = {} }: Fingerprint, attachments: readonly Attachment[]): boolean {
+/** Whether a file that the page embedded or listed may have been replaced, removed, or uploaded since. */
+export function hasOtherFiles({ files = {}, parts }: Fingerprint, attachments: readonly Attachment[]): boolean {
   const byNameHash = new Map(attachments.map((file) => [shortHashOf(normalizeUnicode(file.name)), file]));
+  const mayListNewFile = LISTED_FILES in parts && [...byNameHash.keys()].some((name) => !Object.hasOwn(files, name));
+  if (mayListNewFile) return true;
   return Object.entries(files).some(([name, hash]) => hash !== shortHashOf(fileVersionOf(byNameHash.get(name))));
 }
 

@@ -1,18 +1,21 @@
 import { createHash } from 'node:crypto';
 import { normalizeUnicode } from '../../../base/shared/names';
 import type { Attachment, ConfluencePage } from '../../../clients/atlassian/confluence/pages';
+import { ATTACHMENTS } from '../core/attachments';
 import { MAX_ATTACHMENTS, MAX_PAGE_MB, type SubjectContent } from '../core/model';
+import { LISTED_FILES } from '../core/watched';
 import { includedPagesIn } from '../document/included-pages';
 import { plainTextOf } from '../document/plain-text';
 import { fileVersionOf } from './fingerprint';
 import { isOwnFile } from './ignored-2';
+import { listedFilesIn, mayListFiles, textOfListedFiles, treeOfListedFiles } from './listed-files';
 import { storageTree } from './storage-tree';
 import { type Attributes, type Element, walk } from './tree';
 import { createTreeBuilder } from './tree-builder';
 
 /**
  * Turns a Confluence page into the content that approvers decide on: its title, its body, and the version of each of
- * its attachments that the body embeds. All markup counts, even if Baton doesn't recognize it, unless `ignored.ts` or
+ * its attachments that the body embeds or lists. All markup counts, even if Baton doesn't recognize it, unless `ignored.ts` or
  * `ignored-2.ts` lists it. A page that is too large to parse gets a checksum as its body, so an edit is still noticed.
  */
 
@@ -27,20 +30,26 @@ export function pageContent(page: ConfluencePage, findFile?: FindFile): SubjectC
   }
   if (Buffer.byteLength(body) > MAX_PAGE_MB * 1_000_000) return oversizedContent(page, `${MAX_PAGE_MB} MB`);
   const { tree, files, uploads } = parseWithFileVersions(page, findFile);
+  const listedFiles = listedFilesIn(tree, page);
   return {
     version: version.number,
     versionAt: Date.parse(version.createdAt),
     isLive: page.isLive,
     minor: version.minor,
-    parts: { title, body: plainTextOf(tree) },
-    trees: { body: tree },
+    parts: { title, body: plainTextOf(tree), ...(listedFiles && { [LISTED_FILES]: textOfListedFiles(listedFiles) }) },
+    trees: { body: tree, ...(listedFiles && { [LISTED_FILES]: treeOfListedFiles(listedFiles) }) },
+    names: listedFiles && { [LISTED_FILES]: ATTACHMENTS },
     page: { id: page.id, title, spaceKey: page.spaceKey },
     included: includedPagesIn(tree, page),
     files,
     uploads,
+    listedFiles,
     sources: { title, body: withoutOwnMacro(body) },
   };
 }
+
+/** False if the page's content doesn't depend on its attachments, which saves the call for them. */
+export const mayShowFiles = (body: string): boolean => body.includes('<ri:attachment') || mayListFiles(body);
 
 /** A page that outgrows the limit must count as changed, not as unreadable, or it would stay approved. */
 function oversizedContent({ title, body, version, attachments }: ConfluencePage, limit: string): SubjectContent {

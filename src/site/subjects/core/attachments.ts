@@ -4,12 +4,13 @@ import { type AttachedFile, type ContentPolicy, EXCERPT_CHARS, type Fingerprint 
 
 /**
  * An approval can watch the files of a work item that were there to be approved. Removing one of them, or uploading
- * another under its name, is a change. Adding a file with a new name isn't.
+ * another under its name, is a change. So is a file with a new name, with the exceptions in `countingFiles`.
  *
  * - A *mark* stands for a set of files, as `<highest ID>-<checksum of all IDs>`. Jira numbers uploads in ascending
  *   order, so the set can be found again: it is the files up to that ID. An upload out of order counts as a change.
  * - A fingerprint keeps its mark as the hash of the part `attachment`, and its digest is `<other parts>~<suffix>`. The
  *   *suffix* changes when a watched file does, but not when more files come to be watched.
+ * - An approval whose policy has no `implied` takes no new file for a change.
  * - If someone approves after a watched file has changed, the basis keeps its own mark, and gets the new mark and
  *   suffix as `laterFiles`. Those are watched from then on.
  */
@@ -59,9 +60,30 @@ const suffixOf = (digest: string): string => digest.split('~')[1] ?? '';
 
 export const withoutFiles = (digest: string): string => digest.replace(/~.*/, '');
 
-/** Adds the files that `basis` watches to a fingerprint, or all files for a new approval. */
-export function withFiles(fingerprint: Fingerprint, files: Files, basis?: Fingerprint): Fingerprint {
-  const watched = basis ? coveredBy(watchedMark(basis), files) : files;
+/** Only compressed formats, because a BMP, TIFF, or SVG can easily keep its size through an edit. */
+export const isPicture = (file: AttachedFile): boolean => /\.(?:png|jpe?g|gif|webp)$/.test(uploadedName(file));
+
+/** The new files that are a change. Pictures aren't, because emailed replies bring their logos along. */
+export function countingFiles(files: Files, basis: Fingerprint): Files {
+  const lastWatched = lastIdIn(watchedMark(basis));
+  const isHarmless = (file: AttachedFile) => isPicture(file) || file.isFromApp || basis.excusedFiles?.includes(file.id);
+  return files.filter((file) => file.id > lastWatched && !isHarmless(file));
+}
+
+/** A mark can't skip a file, so a new file that counts brings the harmless ones before it along. */
+function filesToCompare(files: Files, policy: ContentPolicy, basis: Fingerprint): Files {
+  const lastNew = policy.implied && countingFiles(files, basis).at(-1);
+  return coveredBy(lastNew ? markOf([lastNew]) : watchedMark(basis), files);
+}
+
+/** Adds the files that are compared with `basis` to a fingerprint, or all files for a new approval. */
+export function withFiles(
+  fingerprint: Fingerprint,
+  files: Files,
+  policy: ContentPolicy,
+  basis?: Fingerprint,
+): Fingerprint {
+  const watched = basis ? filesToCompare(files, policy, basis) : files;
   const mark = markOf(watched);
   const suffix = suffixFor(mark, basis);
   const digest = withoutFiles(fingerprint.digest) + (suffix === '' ? '' : `~${suffix}`);

@@ -12,6 +12,7 @@ const PROSE = new Map([
 ]);
 
 export const FILE_CHANGED = 'An attachment was removed or replaced.';
+const FILES_CHANGED = 'An attachment was added, removed, or replaced.';
 
 export const isProse = (part: string): boolean => PROSE.has(part);
 
@@ -31,7 +32,7 @@ function quotingText(change: ContentChange): string {
   const { part, extent } = change;
   // The lists of watched files aren't quoted. A file that was removed and uploaded again would read as only removed.
   const isListOfWatchedFiles = part === ATTACHMENT && change.name === ATTACHMENTS && extent === undefined;
-  if (isListOfWatchedFiles) return FILE_CHANGED;
+  if (isListOfWatchedFiles) return FILES_CHANGED;
   const changed = unquotedChangeText(change);
   if (extent === 'structure') return `${changed}, but reads the same. Check its layout, links, and embedded items.`;
   return [change.before, change.after].some(isWithheld) ? `${changed}.` : withValues(changed, change);

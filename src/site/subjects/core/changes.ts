@@ -1,6 +1,7 @@
 import { isProse } from './change-text';
 import type { ContentChange, Fingerprint, PartFingerprint } from './model';
 import { PASSAGE_HASH_CHARS } from './model';
+import { LISTED_FILES } from './watched';
 
 /** Lists the parts that differ, each with its excerpts, or with the first changed entry of a list. */
 export function changesBetween(basis: Fingerprint, current: Fingerprint): readonly ContentChange[] {
@@ -14,10 +15,11 @@ export function changesBetween(basis: Fingerprint, current: Fingerprint): readon
 }
 
 /**
- * Whether a file that both versions embed was replaced. A replacement is not a page edit, so it never counts as a minor
- * edit.
+ * Whether a file that both versions embed was replaced, or they list other files. An upload is not a page edit, so it
+ * never counts as a minor edit.
  */
-export const isFileReplaced = ({ files = {} }: Fingerprint, current: Fingerprint): boolean =>
+export const isFileReplaced = ({ files = {}, parts }: Fingerprint, current: Fingerprint): boolean =>
+  parts[LISTED_FILES]?.hash !== current.parts[LISTED_FILES]?.hash ||
   Object.entries(files).some(([name, version]) => (current.files?.[name] ?? version) !== version);
 
 type Difference = Omit<ContentChange, 'part' | 'name'>;

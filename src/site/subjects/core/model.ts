@@ -89,6 +89,10 @@ export type AttachedFile = {
   readonly name: string;
   /** The IDs of later uploads of the same picture, which aren't listed as files of their own. */
   readonly repeats?: readonly number[];
+  /** Missing for an app's file, and if Jira doesn't say. */
+  readonly uploadedBy?: AccountId;
+  readonly uploadedAt?: Instant;
+  readonly isFromApp?: boolean;
 };
 
 /** `id` and `version` are those of the attachment. */
@@ -133,6 +137,12 @@ export type SubjectContent = {
   readonly files?: Readonly<Record<string, string>>;
   /** The latest upload of each of those attachments. */
   readonly uploads?: readonly Upload[];
+  /** The files that a page lists with the macro Attachments. Missing if it has no such macro. */
+  readonly listedFiles?: readonly Upload[];
+  /** The work item's custom fields of Jira's type Number, apart from story points. They may be empty. */
+  readonly numberFields?: readonly string[];
+  /** The work item's fields that change without an edit, such as an SLA. */
+  readonly unwatchable?: readonly string[];
   /** A work item's files, oldest first. */
   readonly attachments?: readonly AttachedFile[];
   /** The parts as the product returned them, which the schemes `text` and `formatted-text` hash. */
@@ -206,8 +216,15 @@ export type Fingerprint = {
   readonly bodyHash?: string;
   /** The files that someone approved after a watched file had changed. `attachments.ts` explains the members. */
   readonly laterFiles?: { readonly mark: string; readonly suffix: string };
+  /** The IDs of new files that are no edit, because of who attached them, or when. */
+  readonly excusedFiles?: readonly number[];
+  /**
+   * The other number fields that are watched, each with the hash that stands for it in the digest. That hash stays when
+   * the part takes on a harmless new value, so that the digest does too.
+   */
+  readonly numbers?: Readonly<Record<string, string>>;
   readonly scheme?: Scheme;
-  /** The digest in the scheme `tree-1`, if it differs, for comparing with the subject's older approvals. */
+  /** The digest without the implied parts, or else in the scheme `tree-1`, for comparing with older approvals. */
   readonly formerDigest?: string;
   /** Distinguishes the two text schemes in older records, which have no `scheme`. */
   readonly formatted?: boolean;
@@ -236,6 +253,11 @@ export type ContentPolicy = {
   readonly ignoreWhitespace: boolean;
   /** Also watches the files of a work item that were there to be approved. */
   readonly files?: boolean;
+  /**
+   * The fields that are watched without being listed. Of `numbers`, only those with a value are. A policy that has this
+   * member also watches a work item's new files, and the files that a page lists.
+   */
+  readonly implied?: { readonly parts: readonly string[]; readonly numbers: readonly string[] };
 };
 
 /** A change that Baton makes to a subject. */

@@ -1,7 +1,7 @@
 import type { Confluence } from '../../../clients/atlassian/confluence/confluence';
 import type { Attachment } from '../../../clients/atlassian/confluence/pages';
 import { fingerprintWithSameScheme, shortHashOf } from '../content/fingerprint';
-import { pageContent } from '../content/page-content';
+import { mayShowFiles, pageContent } from '../content/page-content';
 import type { ContentPolicy, Fingerprint, SubjectContent, SubjectState } from '../core/model';
 
 /** Two versions of a larger page don't fit into a function's memory. */
@@ -28,7 +28,7 @@ export async function fetchPageVersion(
   if (page === undefined || isTooLarge(page.body)) return undefined;
 
   // Without a `bodyHash`, only the digest can verify the version, and it includes the files' current versions.
-  const needsFiles = from.bodyHash === undefined && page.body.includes('<ri:attachment');
+  const needsFiles = from.bodyHash === undefined && mayShowFiles(page.body);
   const content = needsFiles
     ? pageContent({ ...page, attachments: await confluence.fetchPageAttachments('app', id) })
     : pageContent(page, earlierFiles(from, current));

@@ -112,15 +112,15 @@ function undoChange(facts: SubjectFacts, added: SubjectFacts, removed: SubjectFa
   return { ...before, 'id:space': removed['id:space'] ?? [] };
 }
 
-/** Like `toPageState`, but first fetches the attachments as `reader`, because embedded files count as content. */
+/** Like `toPageState`, but first fetches the attachments as `reader`, because the files that it shows count as content. */
 export async function fetchShownState(
   confluence: Pick<Confluence, 'fetchPageAttachments'>,
   page: ConfluencePage,
   reader: PageReader,
 ): Promise<SubjectState> {
-  const embedsFiles = page.body.includes('<ri:attachment');
+  const { mayShowFiles } = await import('../content/page-content');
   return toPageState({
     ...page,
-    attachments: embedsFiles ? await confluence.fetchPageAttachments(reader, page.id) : [],
+    attachments: mayShowFiles(page.body) ? await confluence.fetchPageAttachments(reader, page.id) : [],
   });
 }

@@ -25,7 +25,7 @@ export function workItemHistory(item: ItemWithHistory, facts: SubjectFacts): rea
   const { history } = item;
   const past: PastState[] = [];
   let earlierFacts = facts;
-  for (const { items, ...change } of history.changes) {
+  for (const { items, isByApp: _, ...change } of history.changes) {
     for (const entry of items.toReversed()) earlierFacts = { ...earlierFacts, ...undoEntry(entry, earlierFacts, item) };
     past.push({ ...change, facts: earlierFacts });
   }

@@ -12,6 +12,7 @@ import { isComparedById, isTranslated } from '../core/naming';
 import { spaceFacts } from '../core/spaces';
 import { mayHaveList } from '../core/values/list-values';
 import { type FieldReading, readField } from './field-formats';
+import { fieldKindsOf } from './field-kinds';
 import { idOf, listValuesOf, peopleOf, personOf, textsOf } from './field-value';
 import type { SubjectAdapter } from './subject-adapter';
 import { workItemHistory } from './work-item-history';
@@ -82,7 +83,11 @@ export function toWorkItemState(item: WorkItem, url: string): SubjectState {
     ...closureOf(fields),
     archive: isArchivedWorkItem(item) ? 'work-item' : undefined,
     peopleFields: peopleFieldsOf(fields),
-    content: { ...workItemContent({ fields, names }, new Map(decodedTexts)), valueIds: valueIdsIn(fields) },
+    content: {
+      ...workItemContent({ fields, names }, new Map(decodedTexts)),
+      ...fieldKindsOf(item),
+      valueIds: valueIdsIn(fields),
+    },
   };
 }
 

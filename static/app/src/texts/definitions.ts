@@ -86,9 +86,6 @@ export const definitionTexts = {
     nameExample: 'Release to production',
     description: 'Description (optional)',
     descriptionHint: 'When to use it',
-    unguarded: (fields: readonly string[]) =>
-      `The steps depend on ${list(fields)}, but earlier decisions still count after ${fields.length === 1 ? 'this field changes' : 'these fields change'}.`,
-    guard: 'Require new decisions after a change',
     test: 'Test',
     saved: (name: string) => `“${name}” is saved`,
     notSaved: 'Couldn’t save the definition',
@@ -353,8 +350,10 @@ export const definitionTexts = {
     policy: 'If the content changes',
     parts: 'Content to watch',
     noParts: 'watched content (none yet)',
-    partsHint: 'External approvers can read this content. If you remove everything, the defaults return.',
-    files: { label: 'Count a removed or replaced attachment as a change', words: 'Attachments' },
+    partsHint:
+      'External approvers can read what you list here, except tested fields and other number fields. Baton also watches the fields that requests show or steps use.',
+    files: { label: 'Count a new, removed, or replaced attachment as a change', words: 'Attachments' },
+    numbers: { label: 'Other number fields', words: 'another number field' },
     ignoreMinorEdits: 'Ignore minor edits of a page',
     ignoreWhitespace: 'Ignore white space',
   },
@@ -450,7 +449,7 @@ export const definitionTexts = {
     label: 'Details to show',
     placeholder: 'Choose fields, such as Priority',
     hint: (max: number) =>
-      `Up to ${max}. Channels and external approvers don’t see them. Showing a field doesn’t watch it for changes.`,
+      `Up to ${max}. Channels and external approvers don’t see them. Baton watches them for changes.`,
     alwaysShown: (fields: readonly string[]) =>
       `Always shown, because a step’s condition uses ${fields.length === 1 ? 'it' : 'them'}: ${list(fields)}.`,
     none: 'no extra fields',

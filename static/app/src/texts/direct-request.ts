@@ -15,9 +15,10 @@ export const directTexts = {
   edit: 'Edit fields',
   title: 'Fields of direct requests',
   details: 'Details to show',
-  detailsHint: (max: number) => `Up to ${max}. Showing a field doesn’t watch it for changes.`,
+  detailsHint: (max: number) => `Up to ${max}. Baton watches them for changes.`,
   watched: 'Fields to watch',
-  watchedHint: 'A change asks the approvers again. The title and the text are always watched.',
+  watchedHint:
+    'A change asks the approvers again. The title, the text, attachments, and number fields are always watched.',
   placeholder: 'Choose fields',
   onlyNew: 'Open requests keep the fields that they started with.',
   save: 'Save',

@@ -1,5 +1,4 @@
-import SectionMessage from '@atlaskit/section-message';
-import type { ReactElement, ReactNode } from 'react';
+import type { ReactElement } from 'react';
 import { namedPeople } from '../../../../../src/base/shared/steps/named-people';
 import { useFields } from '../../form/choice-fields';
 import { FACTS } from '../../form/condition';
@@ -16,15 +15,12 @@ import { Loading } from '../../ui/feedback';
 import { useSettled } from '../../ui/settled';
 import { TextAreaField } from '../../ui/text-area-field';
 import { TextField } from '../../ui/text-field';
-import styles from './definitions.module.css';
-import { namesOf } from './details';
 import type { EditorState } from './editor-state';
 import { type Form, peopleIn } from './form';
 import { offeredAmong, onlyProductIn } from './offered';
 import { StartSentence } from './start-sentence';
 import { StepList } from './step-list';
 import { TermsSentence } from './terms-sentence';
-import { unguardedFields, withFieldsGuarded } from './watching';
 
 const texts = definitionTexts.editor;
 const TEXT_FIELD_STYLE = { minHeight: 40, paddingTop: 9 };
@@ -60,7 +56,6 @@ function Sentences({ editor }: { editor: EditorState }): ReactElement {
       <StartSentence part={part} />
       <StepList editor={editor} part={part} />
       <TermsSentence part={part} />
-      <Unguarded part={part} />
     </>
   );
 }
@@ -90,17 +85,3 @@ const nameSetting = (part: FormPart<Form>): SentenceSetting => ({
     </>
   ),
 });
-
-function Unguarded({ part: { value: form, onChange } }: { part: FormPart<Form> }): ReactNode {
-  const names = namesOf(unguardedFields(form), useFields().list);
-  return names.length === 0 ? null : (
-    <div className={styles.unguarded}>
-      <SectionMessage appearance="warning">
-        <p>{texts.unguarded(names)}</p>
-        <button type="button" className="link" onClick={() => onChange(withFieldsGuarded(form))}>
-          {texts.guard}
-        </button>
-      </SectionMessage>
-    </div>
-  );
-}

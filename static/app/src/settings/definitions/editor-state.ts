@@ -4,12 +4,10 @@ import type { Opening } from '../../sentence/setting';
 import { type EditorDraft, openDraft, withForm } from './draft';
 import type { Form } from './form';
 import { readJson, writeJson } from './read-json';
-import { syncWatchedFields, type WatchState } from './watching';
 
 type State = {
   draft: EditorDraft;
   faults: PartFaults;
-  suggested: WatchState['suggested'];
   /** The text in the JSON view. `broken` holds the faults if it can't be parsed. */
   text?: { json: string; broken?: PartFaults };
 };
@@ -31,19 +29,13 @@ export type EditorState = Opening & {
 
 /** Holds the draft that the form and the JSON view share. It is unsaved while it differs from `base`. */
 export function useEditor(base: Form, isNew: boolean): EditorState {
-  const [state, setState] = useState<State>({ draft: openDraft(base), faults: [], suggested: [] });
+  const [state, setState] = useState<State>({ draft: openDraft(base), faults: [] });
   const [target, setTarget] = useState(isNew ? { path: 'name' } : undefined);
-  const { draft, faults, suggested, text } = state;
+  const { draft, faults, text } = state;
 
   function setDraft(next: EditorDraft, json?: string): void {
-    // Watched fields are only suggested for new definitions, never for saved ones or for typed JSON.
-    const watching =
-      isNew && json === undefined
-        ? syncWatchedFields({ form: draft.form, suggested }, next.form)
-        : { form: next.form, suggested: [] };
     setState({
-      draft: { ...next, form: watching.form },
-      suggested: watching.suggested,
+      draft: next,
       faults: remainingFaults(faults, draft.form, next.form),
       text: json === undefined ? undefined : { json },
     });
@@ -66,6 +58,6 @@ export function useEditor(base: Form, isNew: boolean): EditorState {
       if (result.ok) setDraft(withForm(draft, result.value), json);
       else setState({ ...state, text: { json, broken: result.faults } });
     },
-    discardText: () => setState({ draft, faults, suggested }),
+    discardText: () => setState({ draft, faults }),
   };
 }

@@ -7,7 +7,7 @@ const ONLY_IN: Readonly<Record<'jira' | 'confluence', readonly string[]>> = {
   jira: [
     ...['field', 'role', 'assignee', 'reporter', 'transition', 'set-field', 'portal'],
     ...['address', 'manager', 'outsiders'],
-    ...['summary', 'description', 'files', 'type', 'status', 'priority', 'project'],
+    ...['summary', 'description', 'files', 'numbers', 'type', 'status', 'priority', 'project'],
   ],
   confluence: ['space-permission', 'page-owner', 'last-editor', 'title', 'body', 'ignoreMinorEdits', 'space'],
 };

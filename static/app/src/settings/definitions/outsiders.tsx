@@ -9,9 +9,9 @@ import { outsiderTexts as texts } from '../../texts/outsiders';
 import { Switch } from '../../ui/switch';
 import styles from './definitions.module.css';
 import { namesOf } from './details';
-import { asksAddress, type Form, type StepForm } from './form';
+import type { Form, StepForm } from './form';
 import { isOffered } from './offered';
-import { watchedIn } from './watching';
+import { fieldsForOutsiders, watchedIn } from './watching';
 import { shortList } from './words';
 
 type Props = { part: FormPart<StepForm['outsiders']>; form: Form };
@@ -20,12 +20,8 @@ export function OutsiderFields({ part, form }: Props): ReactElement {
   const { value, onChange } = part;
   const source = { ...useSource(), onlyIn: 'jira' } as const;
   const watched = watchedIn(form.terms.changes).filter((each) => isOffered(each, source));
-  // The summary is in every message, and saving adds each field with an address.
-  const fields = useFields().list;
-  const typed = form.steps.flatMap(({ asks }) =>
-    asks.type === 'field' && asksAddress(asks, fields) ? [asks.field.id] : [],
-  );
-  const names = namesOf([...new Set(['summary', ...watched, ...typed])], fields);
+  // The summary is in every message.
+  const names = namesOf(['summary', ...watched, ...fieldsForOutsiders(form)], useFields().list);
   return (
     <div className={styles.outsiders}>
       <div className="field">

@@ -17,7 +17,7 @@ import { effectOptions } from './effects';
 import { type Form, newForm, type TermsForm } from './form';
 import { isOffered, offeredAmong } from './offered';
 import { tellOption } from './tell-others';
-import { isOptionalPart, offersEditRenewal, renewsEdits, watchedIn } from './watching';
+import { impliedFields, isOptionalPart, offersEditRenewal, renewsEdits, watchedIn } from './watching';
 import { shortList } from './words';
 
 type ChangesPart = FormPart<TermsForm['changes']>;
@@ -35,7 +35,7 @@ export function TermsSentence({ part }: { part: FormPart<Form> }): ReactElement 
   const { ignoreMinorEdits, onChange } = changes.value;
   const parts = texts.sentence(
     detailsSetting(part, fields),
-    watchedSetting(changes, fields, source),
+    watchedSetting(part, fields, source),
     policySetting(changes),
     ignoreMinorEdits && onChange !== 'ignore' && isOffered('ignoreMinorEdits', source),
   );
@@ -62,14 +62,16 @@ export function TermsSentence({ part }: { part: FormPart<Form> }): ReactElement 
   );
 }
 
-function watchedSetting(part: ChangesPart, fields: readonly NamedChoice[], source: EditorSource): SentenceSetting {
+function watchedSetting(form: FormPart<Form>, fields: readonly NamedChoice[], source: EditorSource): SentenceSetting {
+  const part = member(member(form, 'terms'), 'changes');
   const shown = watchedIn(part.value).filter((each) => isOffered(each, source));
-  const names = namesOf(shown, fields);
+  const names = namesOf([...shown, ...impliedFields(form.value)], fields);
   const files = part.value.files && offersFiles(shown, source) ? [texts.files.words] : [];
+  const numbers = watchesNumbers(part.value, source) ? [texts.numbers.words] : [];
   return {
     path: part.path,
     label: texts.parts,
-    words: shortList([...names, ...files], 'or') || texts.noParts,
+    words: shortList([...names, ...files, ...numbers], 'or') || texts.noParts,
     form: <WatchedFields part={part} shown={shown} />,
   };
 }
@@ -77,6 +79,12 @@ function watchedSetting(part: ChangesPart, fields: readonly NamedChoice[], sourc
 /** If the field itself is watched, every new file counts. */
 const offersFiles = (shown: readonly string[], source: EditorSource): boolean =>
   isOffered('files', source) && !shown.includes('attachment');
+
+/** Stands for the other number fields in the list. It is no part, so it is stored as `ignoreNumbers`. */
+const NUMBERS = 'numbers';
+
+const watchesNumbers = ({ ignoreNumbers }: TermsForm['changes'], source: EditorSource): boolean =>
+  !ignoreNumbers && isOffered(NUMBERS, source);
 
 function WatchedFields({ part, shown }: { part: ChangesPart; shown: readonly string[] }): ReactElement {
   const { list, failure } = useFields();
@@ -86,17 +94,25 @@ function WatchedFields({ part, shown }: { part: ChangesPart; shown: readonly str
   // The other product's parts stay watched, in case the definition gets one of its spaces later.
   const hidden = watchedIn(part.value).filter((each) => !shown.includes(each));
   const others = fieldOptions(list, 'watch', shown).filter(({ value }) => isOptionalPart(value));
+  const offered = offeredAmong([...DEFAULT_PARTS, { value: NUMBERS, label: texts.numbers.label }], source);
+
+  function choose(chosen: readonly string[]): void {
+    const ids = chosen.filter((id) => id !== NUMBERS);
+    const ignoresNumbers = isOffered(NUMBERS, source) ? !chosen.includes(NUMBERS) : part.value.ignoreNumbers;
+    part.onChange({
+      ...part.value,
+      parts: ids.length === 0 ? [] : [...new Set([...ids, ...hidden])],
+      ignoreNumbers: ignoresNumbers || undefined,
+    });
+  }
+
   return (
     <>
       <TextsField
-        part={{
-          ...parts,
-          value: shown,
-          onChange: (ids) => parts.onChange(ids.length === 0 ? [] : [...new Set([...ids, ...hidden])]),
-        }}
+        part={{ ...parts, value: watchesNumbers(part.value, source) ? [...shown, NUMBERS] : shown, onChange: choose }}
         label={texts.parts}
         hint={failure ?? texts.partsHint}
-        options={[...offeredAmong(DEFAULT_PARTS, source), ...others]}
+        options={[...offered, ...others]}
       />
       <fieldset className="field">
         {offersFiles(shown, source) ? (

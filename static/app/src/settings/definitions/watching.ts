@@ -1,4 +1,4 @@
-import { isContentField } from '../../../../../src/base/shared/fields';
+import { isContentField, isRestrictedField } from '../../../../../src/base/shared/fields';
 import { canRenewEdits } from '../../../../../src/base/shared/steps/edit-renewal';
 import type { Form, StepForm } from './form';
 import { onlyProductIn } from './offered';
@@ -32,53 +32,26 @@ export const conditionFields = ({ steps }: Form): readonly string[] => steps.fla
 
 export const hasOnlyPages = ({ scope }: Form): boolean => onlyProductIn(scope) === 'confluence';
 
-/** Returns the fields that determine which steps run and who is asked. Confluence pages have no fields. */
-function fieldsReadBy(form: Form): readonly string[] {
-  if (hasOnlyPages(form)) return [];
-  const fields = form.steps.flatMap(({ when, asks }) => [
-    ...fieldsIn(when),
-    ...(asks.type === 'field' ? [asks.field.id] : []),
-  ]);
-  return [...new Set(fields)].filter(isWatchable);
+/** The fields that an approval watches without their being listed. Confluence pages have no fields. */
+function watchedAmong(form: Form, fields: readonly string[]): readonly string[] {
+  if (hasOnlyPages(form) || form.terms.changes.onChange === 'ignore') return [];
+  return fields.filter((field) => isWatchable(field) && field !== 'assignee' && field !== 'attachment');
 }
+
+const shownFields = (form: Form): readonly string[] => [...(form.terms.details ?? []), ...conditionFields(form)];
+
+const approverFields = ({ steps }: Form): readonly string[] =>
+  steps.flatMap(({ asks }) => (asks.type === 'field' ? [asks.field.id] : []));
+
+export const impliedFields = (form: Form): readonly string[] =>
+  watchedAmong(form, [...approverFields(form), ...shownFields(form)]);
+
+/** What an approver without Jira reads besides the listed content. */
+export const fieldsForOutsiders = (form: Form): readonly string[] =>
+  watchedAmong(form, shownFields(form)).filter((field) => !isRestrictedField(field));
 
 /** Whether the option to send an edited page back to its approvers has any effect. */
 export const offersEditRenewal = ({ terms, scope, steps }: Form): boolean =>
   terms.changes.onChange === 'ask-again' && onlyProductIn(scope) !== 'jira' && canRenewEdits(steps);
 
 export const renewsEdits = (form: Form): boolean => form.terms.changes.renew === true && offersEditRenewal(form);
-
-const keepsDecisions = ({ terms: { changes } }: Form) => changes.onChange === 'ignore' || changes.onChange === 'tell';
-
-/** Returns the fields that steps depend on but that can change without invalidating earlier decisions. */
-export const unguardedFields = (form: Form): readonly string[] =>
-  fieldsReadBy(form).filter((field) => keepsDecisions(form) || !watchedIn(form.terms.changes).includes(field));
-
-const withChanges = (form: Form, changes: Partial<Form['terms']['changes']>): Form => ({
-  ...form,
-  terms: { ...form.terms, changes: { ...form.terms.changes, ...changes } },
-});
-
-export const withFieldsGuarded = (form: Form): Form =>
-  withChanges(form, {
-    onChange: keepsDecisions(form) ? 'ask-again' : form.terms.changes.onChange,
-    parts: [...new Set([...watchedIn(form.terms.changes), ...fieldsReadBy(form)])],
-  });
-
-/** `suggested` lists the watched fields that the editor added automatically. */
-export type WatchState = { form: Form; suggested: readonly string[] };
-
-/**
- * Starts watching a field when a step uses it, and stops when no step does. Fields that the admin selected are never
- * removed.
- */
-export function syncWatchedFields(before: WatchState, form: Form): WatchState {
-  const [wasRead, isRead, watched] = [fieldsReadBy(before.form), fieldsReadBy(form), watchedIn(form.terms.changes)];
-  const added = isRead.filter((field) => !wasRead.includes(field) && !watched.includes(field));
-  const dropped = before.suggested.filter((field) => !isRead.includes(field));
-  const parts = [...watched.filter((field) => !dropped.includes(field)), ...added];
-  return {
-    form: added.length + dropped.length === 0 ? form : withChanges(form, { parts }),
-    suggested: [...before.suggested, ...added].filter((field) => parts.includes(field)),
-  };
-}

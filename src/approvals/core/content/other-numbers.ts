@@ -1,0 +1,30 @@
+import type { SubjectContent } from '../../../site/subjects/core/model';
+import type { Approval } from '../model';
+
+/**
+ * The "other number fields" are those that the definition doesn't name. Only a person's change of a value is an edit.
+ * A first value, such as an order number, and an app's write, such as a score, become part of the basis instead.
+ */
+
+export const otherNumbersOf = ({ terms }: Pick<Approval, 'terms'>): readonly string[] =>
+  terms.changes.implied?.numbers ?? [];
+
+/** Later approvers see these values, so they are watched from then on. No one relies on one that follows the outcome. */
+export function firstValuesIn(approval: Approval, { parts }: SubjectContent): readonly string[] {
+  if (approval.status !== 'pending') return [];
+  const { numbers = {} } = approval.basis;
+  return otherNumbersOf(approval).filter((field) => Object.hasOwn(parts, field) && !Object.hasOwn(numbers, field));
+}
+
+/** `before` is the value in the basis. Both are formatted for display, and empty if there is none. */
+export type NumberChange = { readonly field: string; readonly before: string; readonly after: string };
+
+/** The watched numbers that differ from the basis, and aren't on record as an edit yet. */
+export function newNumberChangesIn({ basis, changed }: Approval, { parts }: SubjectContent): readonly NumberChange[] {
+  return Object.keys(basis.numbers ?? {}).flatMap((field) => {
+    const before = basis.parts[field]?.excerpt ?? '';
+    const recorded = (changed?.content ?? basis).parts[field]?.excerpt ?? '';
+    const after = parts[field] ?? '';
+    return after === before || after === recorded ? [] : [{ field, before, after }];
+  });
+}
