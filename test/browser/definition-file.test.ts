@@ -34,9 +34,13 @@ it('says what a file names that this site lacks, and doesn’t save it unchanged
   await page.getByText('This site needs a field named “Total”.').waitFor();
   await page.getByText('On this site, it is “Amount”.').waitFor();
   await press(page, 'Fix in the editor');
+  await page.getByRole('status').getByText('This site needs a field named “Total”.').waitFor();
   await press(page, 'Save');
 
-  await page.getByRole('alert').getByText(/3 problems/).waitFor();
+  await page
+    .getByRole('alert')
+    .getByText(/3 problems/)
+    .waitFor();
   const names = accepted(await storyOf(sandbox).admin('definitions/list')).map(({ name }) => name);
   expect(names).not.toContain('Order');
 });

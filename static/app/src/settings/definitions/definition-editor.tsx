@@ -2,7 +2,7 @@ import Button, { IconButton } from '@atlaskit/button/new';
 import EditIcon from '@atlaskit/icon/core/edit';
 import SectionMessage from '@atlaskit/section-message';
 import { type ReactElement, type ReactNode, useEffect, useRef, useState } from 'react';
-import type { DefinitionView, GalleryItem } from '../../../../../src/app/contract';
+import type { DefinitionView, GalleryItem, MissingReference } from '../../../../../src/app/contract';
 import { announce, useChange, whenAccepted } from '../../api';
 import type { Back } from '../../editor/back-link';
 import { useBase } from '../../editor/base';
@@ -24,6 +24,7 @@ import styles from './definitions.module.css';
 import { type EditorState, useEditor } from './editor-state';
 import { FieldWarnings, namesFieldValues, useWarnings, warningsIn } from './field-warnings';
 import type { Form } from './form';
+import { missingText } from './import-file';
 import { labelOf } from './labels';
 import { TestRun } from './test-run';
 
@@ -33,6 +34,8 @@ type Props = {
   initial: Form;
   blanks?: GalleryItem['blanks'];
   isImport?: boolean;
+  /** What an imported file names that this site lacks. The form has only blanks for it. */
+  missing?: readonly MissingReference[];
   back: Back;
   onSaved: (id: string) => void;
 };
@@ -48,7 +51,8 @@ const READING_ORDER = [
 
 const hasSentence = (path: string): boolean => /^(name|description|scope|startWhen|steps\[|terms)/.test(path);
 
-export function DefinitionEditor({ saved, initial, blanks = [], isImport, back, onSaved }: Props): ReactElement {
+export function DefinitionEditor(props: Props): ReactElement {
+  const { saved, initial, blanks = [], isImport, missing = [], back, onSaved } = props;
   const [base, rebase] = useBase(initial, ({ id }: DefinitionView) => onSaved(id));
   const stored = base.stored ?? saved;
   const editor = useEditor(base.draft, stored === undefined);
@@ -164,7 +168,7 @@ export function DefinitionEditor({ saved, initial, blanks = [], isImport, back, 
     >
       <Outcome change={check} retry={runCheck} what={texts.notChecked} />
       <FaultList faults={faults} showsPaths={isJson} goTo={goTo} />
-      <FieldWarnings warnings={warnings} />
+      <FieldWarnings warnings={[...missing.map((each) => ({ id: each.kind, text: missingText(each) })), ...warnings]} />
       {open.length === 0 ? null : (
         <p className={styles.blanks}>
           <strong>{texts.blanks}</strong>

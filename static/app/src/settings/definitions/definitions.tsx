@@ -1,5 +1,6 @@
 import { useQuery } from '@tanstack/react-query';
 import { type ReactElement, useEffect, useState } from 'react';
+import type { ImportedFile } from '../../../../../src/app/contract';
 import { query } from '../../api';
 import type { Back } from '../../editor/back-link';
 import { NotEditable, Opened } from '../../editor/opened';
@@ -9,7 +10,7 @@ import { definitionTexts as texts } from '../../texts/definitions';
 import { spaceDefinitionTexts } from '../../texts/space-definitions';
 import { withLocalZones } from './deadline-form';
 import { DefinitionEditor } from './definition-editor';
-import { type Form, inSpace, newForm } from './form';
+import { inSpace, newForm } from './form';
 import { Gallery } from './gallery';
 import { Overview } from './overview';
 import { SharedDefinition } from './shared-definition';
@@ -25,7 +26,7 @@ export function Definitions({ allowsDirect = false }: { allowsDirect?: boolean }
   const { route, below, goTo, leave } = useNavigation();
   const [id = '', detail = ''] = below;
   // An address can't hold a file, so after a reload `new/file` asks for it again.
-  const [imported, setImported] = useState<Form>();
+  const [imported, setImported] = useState<ImportedFile>();
   const [focused, setFocused] = useState<string>();
   useEffect(() => {
     if (id !== '') setFocused(id);
@@ -37,8 +38,8 @@ export function Definitions({ allowsDirect = false }: { allowsDirect?: boolean }
     setFocused(saved);
     leave(route);
   }
-  function openFile(form: Form): void {
-    setImported(form);
+  function openFile(file: ImportedFile): void {
+    setImported(file);
     begin('file');
   }
 
@@ -59,7 +60,15 @@ export function Definitions({ allowsDirect = false }: { allowsDirect?: boolean }
   if (id !== 'new') return <SavedDefinition key={key} {...editing} id={id} isCopy={detail === 'copy'} />;
   if (detail === 'blank') return <DefinitionEditor key={key} {...editing} initial={inSpace(newForm(), space)} />;
   if (detail === 'file' && imported)
-    return <DefinitionEditor key={key} {...editing} initial={inSpace(imported, space)} isImport />;
+    return (
+      <DefinitionEditor
+        key={key}
+        {...editing}
+        initial={inSpace(imported.form, space)}
+        missing={imported.missing}
+        isImport
+      />
+    );
   if (detail === 'file' || detail === '')
     return <Gallery back={back} asksForFile={detail === 'file'} begin={begin} openFile={openFile} />;
   return <FromExample key={key} {...editing} example={detail} />;

@@ -3,7 +3,7 @@ import ArrowIcon from '@atlaskit/icon/core/arrow-right';
 import ApprovedIcon from '@atlaskit/icon/core/status-success';
 import { type UseQueryResult, useQuery } from '@tanstack/react-query';
 import { Fragment, type ReactElement, type ReactNode } from 'react';
-import type { Answer, GalleryItem } from '../../../../../src/app/contract';
+import type { Answer, GalleryItem, ImportedFile } from '../../../../../src/app/contract';
 import { query } from '../../api';
 import { type Back, BackLink } from '../../editor/back-link';
 import { useSource } from '../../form/source';
@@ -17,7 +17,7 @@ import { ImportFile } from './import-file';
 
 /** Takes the key of an example, or `blank`. */
 type Begin = (start: string) => void;
-type Props = { back: Back; asksForFile: boolean; begin: Begin; openFile: (form: Form) => void };
+type Props = { back: Back; asksForFile: boolean; begin: Begin; openFile: (file: ImportedFile) => void };
 type ListProps = { examples: readonly GalleryItem[]; begin: Begin };
 
 const texts = definitionTexts.gallery;

@@ -12,13 +12,12 @@ import { FileField } from '../../ui/file-button';
 import { readFile } from '../../ui/file-text';
 import { TemplateImportDialog } from '../template-editor/template-import-dialog';
 import styles from './definitions.module.css';
-import type { Form } from './form';
 import { labelOf } from './labels';
 import { hasTemplates } from './read-json';
 
 const texts = definitionTexts.file;
 
-type Props = { begin: (form: Form) => void };
+type Props = { begin: (file: ImportedFile) => void };
 type Preview = { file?: ImportedFile; faults: PartFaults };
 
 const MAX_BYTES = 500_000;
@@ -51,7 +50,7 @@ export function ImportFile({ begin }: Props): ReactElement {
           if (!answer.ok) return setPreview(answer.faults && { faults: answer.faults });
           const { file, faults } = answer.value;
           const hasNothingToSay = file !== undefined && [faults, file.missing, file.notes].flat().length === 0;
-          if (hasNothingToSay) begin(file.form);
+          if (hasNothingToSay) begin(file);
           else setPreview({ file, faults });
         },
       },
@@ -106,12 +105,12 @@ function FilePreview({ file, faults, begin }: Props & Preview): ReactElement {
         <p className="subtle">{texts.fixFile}</p>
       ) : (
         <div className="actions">
-          <Button onClick={() => begin(file.form)}>{isReady ? texts.openInEditor : texts.fixInEditor}</Button>
+          <Button onClick={() => begin(file)}>{isReady ? texts.openInEditor : texts.fixInEditor}</Button>
         </div>
       )}
     </div>
   );
 }
 
-const missingText = ({ kind, name }: MissingReference): string =>
+export const missingText = ({ kind, name }: MissingReference): string =>
   kind === 'person' ? texts.missingPerson(name) : siteFileTexts.missing[kind](name);
