@@ -2,6 +2,7 @@ import { accountsAmong, type Instant } from '../../../base/shared/brand';
 import { err, ok, type Result } from '../../../base/shared/result';
 import { may } from '../authority';
 import type { ApprovalCommand, ApprovalRefusal } from '../command';
+import { sparedIn } from '../cover/spared-people';
 import { type Approver, MAX_REASON_CHARS, type OpenStep, type PendingApproval } from '../model';
 import { objectorsOf } from '../steps/chosen';
 import { answersAsEditor } from '../steps/editor-answers';
@@ -77,8 +78,11 @@ function withoutSeat(step: OpenStep, removedSeat: Approver): OpenStep {
  * request has only one step. Its requester can choose only accounts, so addresses that an admin added are left out.
  */
 export function withChosenStep(approval: PendingApproval, index: number, step: OpenStep): PendingApproval {
-  // A person whom a Jira admin removed (`removal`) is still part of the requester's choice.
-  const kept = step.approvers.filter(({ left, removal, onTop }) => !onTop && (!left || removal)).map(({ id }) => id);
+  // A person whom a Jira admin removed (`removal`), or whom the step spares, is still part of the requester's choice.
+  const spared = sparedIn(approval, index, step);
+  const kept = step.approvers
+    .filter(({ id, left, removal, onTop }) => !onTop && (!left || removal || spared.includes(id)))
+    .map(({ id }) => id);
   const people = accountsAmong([...kept, ...vacatedIn(step)]);
   return withStep({ ...approval, chosen: [{ step: index, people }] }, index, step);
 }

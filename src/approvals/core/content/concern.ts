@@ -51,10 +51,10 @@ const relevantFields = (approval: Approval): readonly string[] => [
   ...(approval.status === 'pending' ? approval.steps.flatMap(lookupFields) : []),
 ];
 
-/** The reporter matters as the customer of an open request, or as the person whose manager has approved. */
+/** The reporter matters as an open request's customer or author, or as the person whose manager has approved. */
 const tracksReporter = (approval: Approval): boolean =>
   approval.status === 'pending'
-    ? isShownToCustomer(approval)
+    ? isShownToCustomer(approval) || approval.authors !== undefined
     : approval.reporter !== undefined && asksManager(approval);
 
 function watchedFields(approval: Approval): readonly string[] {

@@ -2,11 +2,12 @@ import { describe, expect, it } from 'vitest';
 import type { ApprovalCommand, Staffing } from '../../../../src/approvals/core/command';
 import type { NewApproval } from '../../../../src/approvals/core/commands/start';
 import type { Quorum, StepDefinition } from '../../../../src/approvals/core/definition';
+import { directDefinition } from '../../../../src/approvals/core/direct';
 import { currentApprovers, LOOKUP_DUE } from '../../../../src/approvals/core/steps/steps';
 import type { AccountId, PersonId } from '../../../../src/base/shared/brand';
 import { NEVER } from '../../../../src/base/time/instant';
-import { ADA, ALL, ANY, BEN, CLEO, deadline, decision, OLGA, page, userStep, vote } from '../../../support/builders';
-import { ADMIN, addition, delegate, inactive, inStep, staffing, withdrawal } from '../../../support/commands';
+import { ADA, ALL, ANY, BEN, CLEO, deadline, decision, OLGA, page, RITA, userStep, vote } from '../../../support/builders';
+import { ADMIN, addition, asker, delegate, inactive, inStep, staffing, withdrawal } from '../../../support/commands';
 import { type Replay, replayed, startedApproval } from '../../../support/running-approvals';
 
 /** `spared-delegates.test.ts` has the limits of the rule, such as colleagues who abstain or lack access. */
@@ -154,6 +155,17 @@ describe('a person who has approved another step', () => {
     expect(play(steps, ...undone).next.steps[1]).toMatchObject({ staffedAt: LOOKUP_DUE });
     expect(askedIn(play(steps, ...undone, SECOND), 1)).toEqual(PAIR);
   });
+});
+
+it('keeps an author among the people of a direct request when its requester adds someone', () => {
+  const direct = directDefinition(
+    { details: [], watched: [], version: 1 },
+    { requester: RITA, mustApprove: 'anyone', people: 2 },
+  );
+  const started = startedApproval(direct, { ...BENS_ITEM, chosen: [{ step: 0, people: PAIR }] });
+  const { next } = replayed(started, [staffing(PAIR), addition(ADA, asker(RITA))]);
+
+  expect(next.chosen).toEqual([{ step: 0, people: [BEN, CLEO, ADA] }]);
 });
 
 it('keeps the terms of an approval that has no authors on record', () => {
