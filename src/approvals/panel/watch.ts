@@ -14,9 +14,10 @@ import { DIRECT_SETTINGS, type DirectSettingsStore } from '../definition/direct-
 import { AUTOMATIC_SUMMARY } from '../definition/scope-lists';
 import type { ComparisonDeps } from '../process/compare-subject';
 import type { ApprovalUpkeep } from '../process/upkeep';
+import type { Visit } from '../process/viewer-corrections';
 import type { Approvals } from '../store/approvals';
 import type { ApprovalQueries, StoredApproval } from '../store/store';
-import { entryRef, parseEntry } from '../store/subject-index';
+import { entryRef, isUncorrectedCopy, parseEntry, type SubjectEntry } from '../store/subject-index';
 import { waitingRef, waitingToStart } from '../store/waiting-row';
 import type { ApprovalView, SubjectView } from '../views/contract';
 import { toDefinitionSummary } from '../views/definition-view';
@@ -36,9 +37,11 @@ type Deps = HiddenSubjectDeps &
     directSettings: Pick<DirectSettingsStore, 'isStoredAsOn'>;
     upkeep: Pick<ApprovalUpkeep, 'catchUp'>;
     approvals: Pick<Approvals, 'queueRead'>;
+    correctMarks: (visit: Visit) => Promise<void>;
   };
 
 type PanelSnapshot = ViewSnapshot & {
+  readonly entry: SubjectEntry;
   readonly stored: readonly StoredApproval[];
   readonly content: Pick<
     SubjectView,
@@ -93,7 +96,7 @@ export function createPanelWatch(deps: Deps): Pick<FirstViews, 'panelRefs' | 'op
       slackConnected: connection !== undefined,
     };
     const states = shown.map(({ state }) => state);
-    return { stored, content, expiresAt: viewExpiryOf(states, deps.clock.now()) };
+    return { entry, stored, content, expiresAt: viewExpiryOf(states, deps.clock.now()) };
   }
 
   /** Updates the records that are behind, for example because the viewer has opened a newer version of the page. */
@@ -110,13 +113,24 @@ export function createPanelWatch(deps: Deps): Pick<FirstViews, 'panelRefs' | 'op
     });
   }
 
-  /** Has Baton read the work item itself for each approval that doesn't match what the viewer got. */
-  async function queueStaleApprovals(stored: readonly StoredApproval[], workItem: WorkItem): Promise<void> {
+  /** Has Baton read the work item itself for each approval that doesn't match what the viewer got. Returns whether there was one. */
+  async function queueStaleApprovals(stored: readonly StoredApproval[], workItem: WorkItem): Promise<boolean> {
     const { compareWithSubject, staleAmong } = await import('../process/compare-subject');
     const { toWorkItemState } = await import('../../site/subjects/reading/work-item');
     const state = toWorkItemState(workItem, '');
     const compare = (record: StoredApproval) => compareWithSubject(deps, record, state, deps.clock.now());
-    await deps.approvals.queueRead(staleAmong(await inParallel(1, stored, compare)));
+    const stale = staleAmong(await inParallel(1, stored, compare));
+    await deps.approvals.queueRead(stale);
+    return stale.length > 0;
+  }
+
+  /** On a healthy site, no write was refused and Baton can open everything, so this loads no code and reads nothing. */
+  async function correctMarksIfNeeded(visit: Visit): Promise<void> {
+    const { entry, stored, isAhead } = visit;
+    const isUnreadable = stored.some(({ state }) => state.unreadable !== undefined);
+    if (entry.refusedWrites === undefined && !isUncorrectedCopy(entry) && !isUnreadable && !isAhead) return;
+    deps.reads.endView();
+    await deps.correctMarks(visit);
   }
 
   return {
@@ -126,11 +140,12 @@ export function createPanelWatch(deps: Deps): Pick<FirstViews, 'panelRefs' | 'op
     async openPanel(viewer, opened, { isBrief }) {
       if (opened === undefined) return { part: { approvals: noSubject(viewer) }, content: null };
       const { subject, name, pageVersion, workItem } = opened;
-      const [{ stored, ...snapshot }, accessWarning] = await Promise.all([
+      const [{ entry, stored, ...snapshot }, accessWarning] = await Promise.all([
         loadSnapshot(viewer.accountId, subject, { isBrief }, (loaded) => catchUp(loaded, opened)),
         fetchAccessWarning(deps, subject, () => loadOpenedFacts(opened)),
       ]);
-      if (workItem !== undefined && stored.length > 0) await queueStaleApprovals(stored, workItem);
+      const isAhead = workItem !== undefined && stored.length > 0 && (await queueStaleApprovals(stored, workItem));
+      await correctMarksIfNeeded({ subject, entry, stored, isAhead });
 
       const { offered, allowsDirect } = snapshot.content;
       const listed = isBrief ? [] : await definitions.findAllActive(offered);

@@ -47,6 +47,13 @@ const notedCopy = z.object({
 });
 type NotedCopy = z.output<typeof notedCopy>;
 
+const labelRecord = z.object({
+  name: z.string(),
+  state: z.enum(LABEL_STATES),
+  at: z.number(),
+  isAsViewer: z.optional(z.literal(true)),
+});
+
 const refusedWrite = z.object({
   /** The key of the write's notification. */
   row: z.string(),
@@ -82,7 +89,7 @@ const row = z.object({
     v: z.literal(1),
     approvals: z.array(z.pipe(z.string(), z.transform(toApprovalId))),
     hasDropped: z.optional(z.boolean()),
-    labels: z.optional(z.array(z.object({ name: z.string(), state: z.enum(LABEL_STATES), at: z.number() }))),
+    labels: z.optional(z.array(labelRecord)),
     stateField: z.optional(z.object({ value: z.nullable(z.string()), writers: z.optional(z.array(z.string())) })),
     touchedAt: z.optional(z.number()),
     reported: z.optional(z.array(reportedChange)),

@@ -1,4 +1,5 @@
 import type { AccountId, Instant } from '../../../base/shared/brand';
+import { MINUTE_MS } from '../../../base/shared/durations';
 import type { Effect, SubjectFacts, SubjectKey, SubjectWithHistory } from '../../../site/subjects/core/model';
 import { effectsOf } from '../approval';
 import type { Approval } from '../model';
@@ -16,7 +17,13 @@ import { holdsIn, seriesOf, verdictOf } from './verdict';
  */
 export const LABEL_STATES = ['added', 'removed', 'changing', 'released'] as const;
 export type LabelState = (typeof LABEL_STATES)[number];
-export type LabelRecord = { readonly name: string; readonly state: LabelState; readonly at: Instant };
+export type LabelRecord = {
+  readonly name: string;
+  readonly state: LabelState;
+  readonly at: Instant;
+  /** Set if Baton's last write was a removal in a person's name, so that the product reports it as theirs. */
+  readonly isAsViewer?: true;
+};
 
 /** Confluence stores labels in lowercase, while Jira labels are case-sensitive. */
 export const labelName = ({ kind }: SubjectKey, label: string): string =>
@@ -68,15 +75,37 @@ export function wantedState(
 
 export const hasLabel = ({ label = [] }: SubjectFacts, name: string): boolean => label.includes(name);
 
-/** Compares the record with the subject. The label is `released` if anyone but Baton has set or removed it since. */
-export function observedState(
-  { name, state, at }: LabelRecord,
+/** The longest that a write takes to land. The products' clocks can also be a little behind. */
+const OWN_WRITE_MS = 3 * MINUTE_MS;
+
+/** Whether a removal of the label at this time is the one that Baton made in a person's name. */
+export const isOwnRemoval = (record: LabelRecord, removedAt: Instant): boolean =>
+  record.isAsViewer === true && Math.abs(removedAt - record.at) <= OWN_WRITE_MS;
+
+/** Names Baton as the author of the removals that it made in a person's name. */
+export function withOwnRemovals(
   history: SubjectWithHistory,
+  records: readonly LabelRecord[],
   baton: AccountId,
-): LabelState {
+): SubjectWithHistory {
+  const past = history.past.map((change, index) => {
+    const before = change.facts ?? {};
+    const after = history.past[index - 1]?.facts ?? history.state.facts;
+    const isOwn = records.some(
+      (record) => isOwnRemoval(record, change.at) && hasLabel(before, record.name) && !hasLabel(after, record.name),
+    );
+    return isOwn ? { ...change, by: baton } : change;
+  });
+  return { ...history, past };
+}
+
+/** Compares the record with the subject. The label is `released` if anyone but Baton has set or removed it since. */
+export function observedState(record: LabelRecord, history: SubjectWithHistory, baton: AccountId): LabelState {
+  const { name, state, at } = record;
   const isPresent = hasLabel(history.state.facts, name);
+  const { past } = withOwnRemovals(history, [record], baton);
   // `past` is newest first, and has the facts from before each change.
-  const lastToggle = history.past.find(({ facts }) => facts !== undefined && hasLabel(facts, name) !== isPresent);
+  const lastToggle = past.find(({ facts }) => facts !== undefined && hasLabel(facts, name) !== isPresent);
   if (lastToggle !== undefined && lastToggle.at >= at && lastToggle.by !== baton) return 'released';
   const actualState = isPresent ? 'added' : 'removed';
   // Even if the history shows no such change, a label that isn't as Baton left it was changed by someone else.

@@ -137,9 +137,16 @@ export async function loadAddedLabels(
 
 const mayBeAdded = ({ state }: LabelRecord): boolean => state === 'added' || state === 'changing';
 
-/** Removes labels that Baton added but no verdict supports. Returns whether there were any. */
-export async function removeUnfoundedLabels(deps: LabelDeps, onSubject: readonly Approval[]): Promise<boolean> {
-  const withLeasedLabel = createLabelLease(deps);
+/**
+ * Removes labels that Baton added but no verdict supports. Returns whether there were any. With `isAsViewer`,
+ * `deps.subjects` acts in a person's name, and `onSubject` may know of an edit that only they can read.
+ */
+export async function removeUnfoundedLabels(
+  deps: LabelDeps,
+  onSubject: readonly Approval[],
+  { isAsViewer = false } = {},
+): Promise<boolean> {
+  const withLeasedLabel = createLabelLease(deps, isAsViewer ? onSubject : undefined);
   const approvalByLabel = new Map(
     onSubject.flatMap((approval) => labelsOfSeries(approval, onSubject).map((name) => [name, approval])),
   );
@@ -153,7 +160,8 @@ export async function removeUnfoundedLabels(deps: LabelDeps, onSubject: readonly
   return written.includes(true);
 }
 
-function createLabelLease(deps: LabelDeps) {
+/** `seenByViewer` takes the place of the stored approvals, if Baton acts in a person's name. */
+function createLabelLease(deps: LabelDeps, seenByViewer?: readonly Approval[]) {
   const { store, clock, subjects, fetchOwnAccount } = deps;
   const { loadMany } = createApprovalQueries(store);
   const subjectIndex = createSubjectIndex(deps);
@@ -173,7 +181,7 @@ function createLabelLease(deps: LabelDeps) {
     return holdLease(keyPart(`label:${subjectRef(subject)}:${name}`), async ({ assertHeld }) => {
       const entry = await subjectIndex.load(subject);
       const stored = await loadMany([...new Set([...entry.approvals, id])]);
-      const all = stored.map(({ state }) => state);
+      const all = seenByViewer ?? stored.map(({ state }) => state);
       let record = entry.labels?.find((label) => label.name === name) ?? (await inferRecord(deps, stored, name));
       let isWritten = false;
       const state = await act({
@@ -185,7 +193,7 @@ function createLabelLease(deps: LabelDeps) {
           if (isPresent && context) await throwIfRestricted(context);
           const mayHaveAddedBefore = mayBeAdded(record);
           // Recorded first, so that a write without a response isn't later mistaken for a person's change.
-          record = { name, state: 'changing', at: clock.now() };
+          record = { name, state: 'changing', at: clock.now(), isAsViewer: seenByViewer && true };
           await subjectIndex.noteLabel(subject, record);
           assertHeld();
           await subjects.setLabel(subject, name, isPresent).catch(async (error: unknown) => {

@@ -38,6 +38,7 @@ export type WrongMarkDeps = Pick<Ports, 'clock'> &
 type Properties = Readonly<Record<string, unknown>>;
 
 export const FOR_SEARCHES = 'the value for searches';
+export const STATE_FIELD = 'the field “Baton approval”';
 
 type PropertySource = { readonly approval: Approval; readonly texts: Pick<Texts, 'properties'> };
 
@@ -94,7 +95,7 @@ export async function describeWrongField(deps: WrongMarkDeps, subject: SubjectKe
   if (subject.kind !== 'work-item') return undefined;
   const { entry, value } = await loadWantedField(deps, subject);
   const saysApproved = (text?: string | null): boolean => text?.startsWith(STATE_FIELD_VALUES.approved) === true;
-  return saysApproved(entry.stateField?.value) && !saysApproved(value) ? 'the field “Baton approval”' : undefined;
+  return saysApproved(entry.stateField?.value) && !saysApproved(value) ? STATE_FIELD : undefined;
 }
 
 async function describeWrongLabels(
@@ -142,6 +143,15 @@ export async function readProperties(
 /** Whether a property wrongly shows the subject as approved, either overall or for one definition. */
 export const overstatesApproval = (shown: Properties, wanted: Properties): boolean =>
   Object.keys(wanted).some((key) => claimsIn(shown[key]).some((claim) => !claimsIn(wanted[key]).includes(claim)));
+
+/** The `wanted` value of a property, but with no claim that the `shown` one lacks. Undefined if no claim is wrong. */
+export function withoutWrongClaims(shown: unknown, wanted: unknown): unknown {
+  if (claimsIn(shown).every((claim) => claimsIn(wanted).includes(claim))) return undefined;
+  const [before, after] = [asRecord(shown), asRecord(wanted)];
+  const base = after.state === 'approved' && before.state !== 'approved' ? before : after;
+  if (!Array.isArray(after.approved)) return base;
+  return { ...base, approved: after.approved.filter((name) => claimsIn(shown).includes(`by ${name}`)) };
+}
 
 /** What the property says is approved, in a form that can be compared: `['overall', 'by Launch check']`. */
 function claimsIn(property: unknown): readonly string[] {

@@ -71,6 +71,9 @@ export const isPageEditForbidden = isOneOf('confluence-403', 'page-restricted', 
 /** Whether Baton can't open the subject. A code with 404 is stored if no cause was found. */
 export const isSubjectUnseen = isOneOf('subject-gone', 'jira-404', 'confluence-404');
 
+/** Whether a person who may edit the subject is refused in the same way as Baton. */
+export const stopsPeopleToo = isOneOf('subject-archived', 'status-locked', 'field-not-editable');
+
 /** Whether two marks of a subject were refused for one cause. The code can change while the cause stays. */
 export const isSameObstacle = (first: string, second: string): boolean =>
   first === second ||
