@@ -19,8 +19,7 @@ export const APPROVAL_RULES = {
   'hasOtherReporter only if approved': ({ hasOtherReporter, status }) => needs(hasOtherReporter, status === 'approved'),
   'hasOtherReporter needs reporter': ({ hasOtherReporter, reporter }) => needs(hasOtherReporter, reporter),
   'edited only if approved': ({ edited, status }) => needs(edited, status === 'approved'),
-  'only a page has editors': ({ editors, earlierEditors, edited, subject }) =>
-    needs(editors ?? earlierEditors ?? edited, subject?.kind === 'page'),
+  'only a page has earlier editors': ({ earlierEditors, subject }) => needs(earlierEditors, subject?.kind === 'page'),
 
   'an answer follows its question': ({ questions = [] }) =>
     questions.every(({ sequence, answer }) => answer === undefined || answer.sequence > sequence),

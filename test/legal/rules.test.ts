@@ -35,7 +35,7 @@ const ILLEGAL_APPROVALS: Record<keyof typeof APPROVAL_RULES, object> = {
   'hasOtherReporter only if approved': { hasOtherReporter: true, reporter: null },
   'hasOtherReporter needs reporter': { ...APPROVED, hasOtherReporter: true },
   'edited only if approved': { edited: {} },
-  'only a page has editors': { subject: workItem(), editors: [] },
+  'only a page has earlier editors': { subject: workItem(), earlierEditors: [] },
   'an answer follows its question': { questions: [{ by: BEN, sequence: 5, answer: { sequence: 4 } }] },
   'a question that has ended for good has no answer': {
     questions: [{ by: BEN, sequence: 4, endedAt: 1, answer: { sequence: 5 } }],

@@ -9,6 +9,7 @@ import { actingRequester, requestersOf } from './steps/stand-in';
 import { hasNoSeat } from './steps/vacancies';
 import { leavesNoApprover } from './turns/asking-editors';
 import { isRespondingEditor, mayTakeOver } from './turns/edit-state';
+import { realRequestersOf } from './turns/passive-editors';
 import { mayVouch } from './turns/vouching';
 
 /**
@@ -68,7 +69,8 @@ function rolesOf(approval: Approval, caller: CommandCaller, power: Power, step?:
   const isRequester = caller.id === requester || caller.id === actingRequester(approval);
 
   const roles: Role[] = [];
-  if (caller.role !== undefined && adminRoleApplies(approval, caller.id, caller.role)) roles.push(caller.role.type);
+  if (caller.role !== undefined && adminRoleApplies(approval, caller.id, caller.role, power))
+    roles.push(caller.role.type);
   if (repairsOwnRun(approval, caller, power, step)) roles.push('run-admin');
   if (isRequester && isDirect(definition)) roles.push('direct-requester');
   if (isRequester) roles.push('requester');
@@ -81,11 +83,14 @@ function rolesOf(approval: Approval, caller: CommandCaller, power: Power, step?:
 
 /**
  * A space admin counts as an admin only within the definition's scope, and only in other people's requests. Otherwise,
- * they could pick their own approvers. `requestersOf` includes former requesters.
+ * they could pick their own approvers. `requestersOf` includes former requesters. An admin who has only edited the
+ * subject keeps the powers that any requester has.
  */
-function adminRoleApplies(approval: Approval, id: CommandCaller['id'], role: AdminRole): boolean {
+function adminRoleApplies(approval: Approval, id: CommandCaller['id'], role: AdminRole, power: Power): boolean {
   if (role.type !== 'space-admin') return true;
-  return !requestersOf(approval).includes(id) && inScope(role.scope, role.subject);
+  const isRequesterPower = REQUESTER_POWERS.some((each) => each === power);
+  const requesters = isRequesterPower ? realRequestersOf(approval) : requestersOf(approval);
+  return !requesters.includes(id) && inScope(role.scope, role.subject);
 }
 
 /**

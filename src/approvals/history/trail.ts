@@ -42,7 +42,7 @@ function whyNotAsked(approval: Approval, step: Step, person: PersonId): string |
   const because = shownReason(approval, person, exclusionReason(approval, step, person));
   const isCustomer = step.excluded.find(({ id }) => id === person)?.isCustomer;
   if (because !== undefined && !isAskedAsEditor(approval, step, person))
-    return `This person ${excludedText({ because, isCustomer })}, so they can’t decide.`;
+    return `This person ${excludedText({ because, isCustomer }, approval.subject.kind)}, so they can’t decide.`;
   // If another step has asked the person, a step that is for other people needs no explanation.
   const isForOthers = step.approvers.length > 0 && !readersOf(step).has(person);
   if (isForOthers && approval.steps.some((otherStep) => hasOpened(otherStep) && readersOf(otherStep).has(person)))

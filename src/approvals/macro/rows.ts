@@ -40,7 +40,7 @@ function decisionRow(
   const version = versionWith(approval, { digest: basis, version: decision.version });
   const decidedOn = version === undefined ? 'earlier text' : `version ${version}`;
   const versionSuffix = basis === digest ? '' : ` (${decidedOn})`;
-  const hadEdited = hadEditedText(decision);
+  const hadEdited = hadEditedText(decision, approval.subject);
   const editSuffix = delegate && hadEdited ? ` for the approver${hadEdited}` : hadEdited;
   return [
     {

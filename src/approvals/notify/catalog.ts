@@ -477,7 +477,7 @@ export const approvalCatalog = defineCatalog('approval', VARIABLES, ENTRIES, {
       'step-closed': 'Step closed',
       'not-yet': 'Earlier step reopened',
       removed: 'No longer an approver',
-      'removed-editor': 'Edited the page',
+      'removed-editor': 'Edited the content',
       reassigned: 'Reassigned to someone else',
       replaced: 'Replaced by a newer message',
       'channel-decided': 'All decided, in a channel',

@@ -37,7 +37,7 @@ export const EDIT_ENTRIES = {
     reader: 'Requester',
     variables: [...COMMON, 'changes', 'approver'],
     label: 'Content changed',
-    body: '{{approver}} edited the page that you sent for approval.',
+    body: '{{approver}} edited the {{item}} that you sent for approval.',
     example: ON_PAGE,
   },
   'removed-editor': {
@@ -45,7 +45,7 @@ export const EDIT_ENTRIES = {
     reader: 'Approver',
     variables: COMMON,
     label: 'No decision needed',
-    body: 'You edited the page, so you can’t approve it now. You’ll get a new request if that changes.',
+    body: 'You edited the {{item}}, so you can’t approve it now. You’ll get a new request if that changes.',
     example: ON_PAGE,
   },
   outdated: {

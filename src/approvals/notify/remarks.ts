@@ -30,6 +30,7 @@ import { needsEveryEditor } from '../core/turns/editors';
 import { DECIDED } from '../core/words';
 import { comparedParts } from './words/compared';
 import { shortFileName } from './words/files';
+import { itemOf } from './words/status';
 
 /**
  * Remarks are the lines in a request that tell an approver what happened before, such as "Ben Castle rejected" (the
@@ -246,7 +247,7 @@ function unknownEditorRemarks(approval: Approval, { step }: Seat): readonly Rema
   const { status, hasUnknownEditors, afterEdit } = approval;
   if (status !== 'pending' || !hasUnknownEditors || !(afterEdit || needsEveryEditor(approval))) return [];
   const advice = excludesEditors(step) ? ' If you edited it, leave approving it to someone else.' : '';
-  return [{ label: [`Baton couldn’t list everyone who edited the page.${advice}`] }];
+  return [{ label: [`Baton couldn’t list everyone who edited the ${itemOf(approval.subject)}.${advice}`] }];
 }
 
 /** For channels and outside readers, who get no file names. */

@@ -1,6 +1,6 @@
 import type { AccountId } from '../../base/shared/brand';
 import { err, ok, type Result } from '../../base/shared/result';
-import { fingerprintOf } from '../../site/subjects/content/fingerprint';
+import { fingerprintOf, fingerprintWithSameScheme } from '../../site/subjects/content/fingerprint';
 import type { SubjectState } from '../../site/subjects/core/model';
 import { may } from '../core/authority';
 import { start } from '../core/commands/start';
@@ -12,6 +12,7 @@ import { hasSharedTurn, restartedBy, turnRequestIdOf, withPeopleOf } from '../co
 import { editMarkOf, hasRead, mayVouch } from '../core/turns/vouching';
 import { restartsOnce } from '../core/verdict/follow-up';
 import type { RefusalReason } from '../notify/words/refusals';
+import { itemOf } from '../notify/words/status';
 import { type EditorPreviewDeps, previewEditors } from '../process/editors/starting-editors';
 import { resolveCommandRole } from '../process/read-fresh';
 import { checkRestart, chooseRestartDueDate, type RequestDeps } from '../process/request';
@@ -54,15 +55,15 @@ export const ALREADY_RESTARTED: RestartRefusal = {
   message: 'This request was already restarted. Restart the newest one, or request a new approval.',
 };
 
-const EDITED_AGAIN: RestartRefusal = {
+const editedAgain = ({ subject }: Approval): RestartRefusal => ({
   code: 'content-changed',
-  message: 'The page was edited again. Read the latest changes under Approvals, then request approval there.',
-};
+  message: `The ${itemOf(subject)} was edited again. Read the latest changes under Approvals, then request approval there.`,
+});
 
-const ONLY_IN_PERSON: RestartRefusal = {
+const onlyInPerson = ({ subject }: Approval): RestartRefusal => ({
   code: 'no-approver-left',
-  message: 'An approver edited the page. Read the changes under Approvals, then request approval there.',
-};
+  message: `An approver edited the ${itemOf(subject)}. Read the changes under Approvals, then request approval there.`,
+});
 
 /** Cancels the running approval and starts a new one with the current definition. */
 export async function restart(
@@ -121,9 +122,8 @@ export async function restart(
 
 /** No one vouches for an edit that Baton has missed. If that leaves the new approval stuck, its notice shows the edit. */
 const hasSeenEdits = (approval: Approval, { content }: SubjectState, editMark: string | undefined): boolean =>
-  approval.subject.kind === 'page' &&
   editMark === editMarkOf(approval) &&
-  hasRead(approval, fingerprintOf(content, approval.terms.changes));
+  hasRead(approval, fingerprintWithSameScheme(approval.basis, content, approval.terms.changes));
 
 /** A person vouches only for what they have in view, and a script for nothing. */
 function refusalToVouch(
@@ -133,13 +133,13 @@ function refusalToVouch(
 ): RestartRefusal | undefined {
   if (!mayVouch(approval, by)) return undefined;
   // A script may restart an open request, whose editors stay excluded.
-  if (token !== undefined) return approval.status === 'pending' ? undefined : ONLY_IN_PERSON;
-  return editMark === undefined || editMark === editMarkOf(approval) ? undefined : EDITED_AGAIN;
+  if (token !== undefined) return approval.status === 'pending' ? undefined : onlyInPerson(approval);
+  return editMark === undefined || editMark === editMarkOf(approval) ? undefined : editedAgain(approval);
 }
 
 /**
  * Tries the start. If it is in someone else's name, also finds the editors who count as its requesters. That takes a
- * look at the page's versions, because Baton may have missed an edit.
+ * look at the subject's history, because Baton may have missed an edit.
  */
 async function checkStart(
   deps: RestartDeps,
@@ -157,7 +157,8 @@ async function checkStart(
   if (by === request.requester && !isPassiveEditor) return ok({});
 
   const preview = await previewEditors(deps, started.value.next, state);
-  if (leavesNoApprover(preview, by)) return err('no-approver-left');
+  // The preview already counts its editors as requesters, but it is this restart that would exclude them.
+  if (leavesNoApprover({ ...preview, formerRequesters: request.formerRequesters }, by)) return err('no-approver-left');
   const { formerRequesters, firstRequester, passiveEditors } = askedAgainBy(preview, by);
   return ok({ formerRequesters, firstRequester, passiveEditors });
 }

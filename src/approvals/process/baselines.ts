@@ -23,8 +23,8 @@ import { withEarlierRejecters } from '../core/deadlines/series-rejections';
 import type { Approval } from '../core/model';
 import { earlierApprovals } from '../core/verdict/earlier-approvals';
 import { lastRejectedContent } from '../core/verdict/earlier-rejections';
-import type { WriterDeps } from './editors/page-writers';
 import { addStartingEditors } from './editors/starting-editors';
+import type { WorkItemEditorDeps } from './editors/work-item-editors';
 import { checkVersions, type VersionCheckDeps } from './version-check';
 
 /**
@@ -38,7 +38,7 @@ import { checkVersions, type VersionCheckDeps } from './version-check';
  */
 
 type Deps = EarlierDeps &
-  WriterDeps &
+  WorkItemEditorDeps &
   VersionCheckDeps & {
     store: Pick<Store, 'setMany' | 'listPlain' | 'deletePlain'>;
   };

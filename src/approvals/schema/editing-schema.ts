@@ -3,11 +3,11 @@ import { anyNumber, anyText, optionalLazy, optionalNumber, optionalTrue } from '
 import { account, instant, optionalInstant } from './common-schema';
 import { renewalFault } from './outcome-schema';
 
-/** What an approval stores about a page's editors. `approval-schema.ts` puts the groups together. */
+/** What an approval stores about its subject's editors. `approval-schema.ts` puts the groups together. */
 
 /** `isMember` is set for an active member of Confluence. Apps and guests can edit too. */
 const editor = { id: account, isMember: optionalTrue };
-/** The edits of a page after its approval, which make it someone's turn to get the page approved again. */
+/** The edits after the approval. Those of a page make it someone's turn to get it approved again. */
 const edited = optionalLazy(() =>
   z.object({
     /** When the turn about these edits began. */
@@ -38,7 +38,7 @@ const edited = optionalLazy(() =>
 );
 
 /**
- * Who edited the page. `turns/editors.ts` adds each read's authors to `editors` while the approval is pending, and to
+ * Who edited the subject. `turns/editors.ts` adds each read's authors to `editors` while the approval is pending, and to
  * `edited` while it is approved, so an approved approval can have both. `editors` loses no one.
  *
  * Restoring the approved text clears `edited`, unless a later request has failed and counts instead. So `edited` can be
@@ -46,13 +46,13 @@ const edited = optionalLazy(() =>
  */
 export const pageEditors = {
   /**
-   * Who edited the page between its last approval (or this request, if it has none) and the outcome. The latest editor
-   * comes last.
+   * Who edited the subject between its last approval (or its series' first request, if it has none) and the outcome.
+   * The latest editor comes last. A work item has editors only if a step excludes them.
    */
   editors: optionalLazy(() => z.array(z.object(editor))),
   /**
-   * If the page was never approved, who wrote the version that its series first requested, or edited it before this
-   * request. Set at the start, and only if a step excludes editors. If the approved content is requested again, and the
+   * If the page was never approved, who wrote the version that its series first requested. An older record also has
+   * the editors of the earlier requests here. Set at the start, and only if a step excludes editors. If the approved content is requested again, and the
    * latest version changed nothing, this has the author of the last one that did.
    */
   earlierEditors: optionalLazy(() => z.array(account)),
@@ -63,9 +63,9 @@ export const pageEditors = {
   formerEditors: optionalLazy(() => z.array(account)),
   /** Set if `editors` or `earlierEditors` lacks someone. */
   hasUnknownEditors: optionalTrue,
-  /** The edits of the page since this approval was approved. */
+  /** The edits since this approval was approved. */
   edited,
-  /** The page version up to which `editors` and `edited` have the authors. */
+  /** The page version, or the time in a work item's changelog, up to which `editors` and `edited` have the authors. */
   authorsKnownTo: optionalNumber,
   /**
    * The last version whose authors were read, with its content at that time. `isUnchanged` means that it made no one an
@@ -87,7 +87,7 @@ export const pageEditors = {
  * can add the last two. None is cleared.
  *
  * A person's own request can have `afterEdit` alone, and a later request inherits `firstRequester` even if it isn't
- * about an edit. With both, the editors count as requesters.
+ * about an edit.
  */
 export const afterEarlierApproval = {
   /** The page version that was last approved, if edits outdate that approval. */

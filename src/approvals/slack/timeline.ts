@@ -10,7 +10,7 @@ import type { Delegate } from '../../site/people/core/delegation';
 import type { People } from '../../site/people/core/model';
 import type { Approval, Approver, Decision, OpenStep, Step } from '../core/model';
 import { withShownReasons } from '../core/turns/editor-seats';
-import { DECIDED, EXCLUDED, excludedText } from '../core/words';
+import { DECIDED, excludedText } from '../core/words';
 import { dueDayOf } from '../notify/words/due';
 import { hadEditedText } from '../notify/words/had-edited';
 import { closingReason, progressText } from '../notify/words/status';
@@ -26,6 +26,8 @@ export type TimelineData = {
   readonly at: Instant;
   readonly due?: Approval['due'];
 };
+
+type Timeline = TimelineData & Pick<Approval, 'subject'>;
 
 const STATUS: Record<Step['status'], string> = {
   waiting: 'comes later',
@@ -54,7 +56,8 @@ const SHOWN_DELEGATES = 3;
 const OPTIONS_CHARS = 80;
 
 /** Renders the steps as at most `room` mrkdwn texts, each short enough for one section. */
-export function timelineOf(approval: Approval, timeline: TimelineData, room: number): readonly string[] {
+export function timelineOf(approval: Approval, data: TimelineData, room: number): readonly string[] {
+  const timeline = { ...data, subject: approval.subject };
   const steps = approval.steps.map((step) => withShownReasons(approval, step));
   const commentChars = Math.min(COMMENT_CHARS, Math.floor(COMMENTS_CHARS / Math.max(1, timeline.comments.size)));
   const texts: string[] = [];
@@ -84,7 +87,7 @@ function groupIntoSections(lines: readonly string[]): readonly string[] {
   return sections;
 }
 
-function stepLines(step: Step, name: string, timeline: TimelineData, commentChars: number): readonly string[] {
+function stepLines(step: Step, name: string, timeline: Timeline, commentChars: number): readonly string[] {
   const approverIds = new Set(step.approvers.map(({ id }) => id));
   const excluded = step.excluded.filter(({ id }) => !approverIds.has(id));
   const more = excluded.length - SHOWN_EXCLUDED;
@@ -95,18 +98,21 @@ function stepLines(step: Step, name: string, timeline: TimelineData, commentChar
     ),
     ...excluded
       .slice(0, SHOWN_EXCLUDED)
-      .map((each) => `• ${capitalizeUnnamedIn(personIn(timeline.people, each.id))} is left out: ${excludedText(each)}`),
+      .map(
+        (each) =>
+          `• ${capitalizeUnnamedIn(personIn(timeline.people, each.id))} is left out: ${excludedText(each, timeline.subject.kind)}`,
+      ),
     ...(more > 0 ? [`• ${more} more are left out`] : []),
   ];
 }
 
-function headingOf(timeline: TimelineData, step: Step, name: string): string {
+function headingOf(timeline: Timeline, step: Step, name: string): string {
   const isPassedVote = step.status === 'approved' && step.winner !== undefined;
   const facts = [isPassedVote ? 'vote closed' : STATUS[step.status], ...factsOf(timeline, step)];
   return `*${escapeMrkdwn(name, 150)}* ${facts.join(', ')}`;
 }
 
-function factsOf(timeline: TimelineData, step: Step): readonly string[] {
+function factsOf(timeline: Timeline, step: Step): readonly string[] {
   switch (step.status) {
     case 'waiting':
     case 'resolving':
@@ -131,7 +137,7 @@ function factsOf(timeline: TimelineData, step: Step): readonly string[] {
 }
 
 function runningFacts(
-  timeline: TimelineData,
+  timeline: Timeline,
   { clock, deadlock, reminders }: Pick<OpenStep, 'clock' | 'deadlock' | 'reminders'>,
 ): string[] {
   const dueLabel = clock?.overdue ? 'overdue since' : 'due';
@@ -152,25 +158,26 @@ const sortedApprovers = ({ approvers }: Step): readonly Approver[] =>
 
 const sequenceOf = ({ decision }: Approver) => decision?.sequence ?? Number.MAX_SAFE_INTEGER;
 
-function approverLine(step: Step, approver: Approver, timeline: TimelineData, commentChars: number): string {
+function approverLine(step: Step, approver: Approver, timeline: Timeline, commentChars: number): string {
   const { id, decision, left, delegates } = approver;
   const name = personIn(timeline.people, id);
   if (decision !== undefined) return decisionLine(step, { id, decision }, timeline, commentChars);
   if (left !== undefined) return `${name} ${leftText(step, { id, left }, timeline)} ${slackDate(left.at)}`;
-  if (approver.barred !== undefined) return `${name} cannot decide, and ${EXCLUDED[approver.barred]}`;
+  if (approver.barred !== undefined)
+    return `${name} cannot decide, and ${excludedText({ because: approver.barred }, timeline.subject.kind)}`;
   return `${name} ${undecidedText(step, approver)}${delegatesText(step, delegates, timeline)}`;
 }
 
 function decisionLine(
   step: Step,
   { id, decision }: { readonly id: PersonId; readonly decision: Decision },
-  { people, comments, addresses = [] }: TimelineData,
+  { people, comments, addresses = [], subject }: Timeline,
   commentChars: number,
 ): string {
   const { by, kind, at, options, commented, sequence } = decision;
   const onBehalf = by === undefined ? '' : ` for ${personIn(people, id)}`;
   const chosen = options === undefined ? '' : ` ${optionsText(step, options)}`;
-  const hadEdited = hadEditedText(decision);
+  const hadEdited = hadEditedText(decision, subject);
   const when = hadEdited === '' ? slackDate(at) : `(${slackDate(at)})`;
   const sentence = `${personIn(people, by ?? id)} ${DECIDED[kind]}${chosen}${onBehalf}${hadEdited} ${when}`;
   const comment = commented ? comments.get(sequence) : undefined;
@@ -191,7 +198,7 @@ const quoted = (comment: string, maxChars: number): string =>
 function leftText(
   { excluded }: Step,
   { id, left }: { readonly id: PersonId; readonly left: NonNullable<Approver['left']> },
-  { people }: TimelineData,
+  { people, subject }: Timeline,
 ): string {
   switch (left.reason) {
     case 'reassigned':
@@ -202,7 +209,9 @@ function leftText(
       return 'is no longer asked, without an active account, since';
     case 'no-longer-named': {
       const because = excluded.find((each) => each.id === id)?.because;
-      return because === undefined ? 'is no longer asked since' : `is no longer asked, and ${EXCLUDED[because]}, since`;
+      return because === undefined
+        ? 'is no longer asked since'
+        : `is no longer asked, and ${excludedText({ because }, subject.kind)}, since`;
     }
   }
 }
@@ -230,7 +239,7 @@ function undecidedText({ status }: Step, { added, onTop }: Approver): string {
  * Omits expired delegations. Shows each end time as the delegation's last minute, because midnight would appear as the
  * following day.
  */
-function delegatesText({ status }: Step, delegates: readonly Delegate[], { people, at }: TimelineData): string {
+function delegatesText({ status }: Step, delegates: readonly Delegate[], { people, at }: Timeline): string {
   const activeDelegates = status === 'open' ? delegates.filter(({ until }) => at < until) : [];
   if (activeDelegates.length === 0) return '';
   const shown = activeDelegates

@@ -50,7 +50,7 @@ import { asksText, barredText, extraApproversText, leftText, quorumText, tieText
  * Turns a stored approval into what the panel and the byline show. `contract.ts` describes the members of the views.
  */
 
-export type ApprovalContext = Omit<StepContext, 'aboutOf' | 'awayUntil' | 'stuck'> & {
+export type ApprovalContext = Omit<StepContext, 'aboutOf' | 'awayUntil' | 'stuck' | 'subject'> & {
   readonly may: AllowedActionsView;
   readonly viewer?: AccountId;
   /** The viewer's role, if it has been looked up. */
@@ -69,6 +69,7 @@ export function toApprovalView(approval: Approval, context: ApprovalContext): Ap
   const stepContext = {
     ...context,
     due: approval.due,
+    subject: approval.subject,
     stuck: unreadable ?? (lacksRequester(approval) ? requesterGoneText(approval.ownerStandsIn) : undefined),
     awayUntil: (id: PersonId, step: Step) => awayUntil(approval, id, step),
     aboutOf: (decision: Decision) => basisText(approval, decision),
@@ -97,6 +98,7 @@ export function toApprovalView(approval: Approval, context: ApprovalContext): Ap
     replies: toReplyViews(approval, context),
     version: versionWith(approval, basis),
     ...linksView(approval),
+    isPage: approval.subject.kind === 'page' || undefined,
     requester: approval.requester,
     standIn: standInOf(approval),
     paused: pausedText(approval),
@@ -145,14 +147,14 @@ function pausedText(approval: Approval): string | undefined {
 function missingPeopleIn(approval: Approval, step: Step): StepView['missing'] {
   if (approval.status !== 'pending' || !isRunning(step)) return undefined;
   const cause = lacksRequester(approval) ? waitStateOf(approval).cause : stuckCauseIn(approval, step);
-  return cause && missingPeopleText(cause);
+  return cause && missingPeopleText(approval, cause);
 }
 
 const restartView = (
   approval: Approval,
   viewer?: PersonId,
 ): Pick<ApprovalView, 'editMark' | 'awaitsRestart' | 'keepsEarlier'> => ({
-  editMark: approval.subject.kind === 'page' ? editMarkOf(approval) : undefined,
+  editMark: editMarkOf(approval),
   awaitsRestart: needsNewApproval(approval) || (viewer && mayVouch(approval, viewer)) || undefined,
   keepsEarlier: keepsEarlier(approval) || undefined,
 });
@@ -219,7 +221,7 @@ function closedView(approval: Approval, at: Instant): ClosedView {
 }
 
 /** Extra data for the view that isn't stored in the approval's record. */
-type StepContext = Pick<Approval, 'due'> & {
+type StepContext = Pick<Approval, 'due' | 'subject'> & {
   readonly at: Instant;
   /** Describes the version of the content that was decided on, if the content has changed since. */
   aboutOf(decision: Decision): string | undefined;
@@ -252,7 +254,10 @@ function toStepView(step: Step, index: number, context: StepContext): StepView {
     needsAnyOne: needsAnyOne(step) || undefined,
     planned: plannedApproverOf(step),
     approvers: step.approvers.map((approver) => toApproverView(approver, { step, index }, context)),
-    excluded: neverAsked(step).map((person) => ({ id: person.id, because: excludedText(person) })),
+    excluded: neverAsked(step).map((person) => ({
+      id: person.id,
+      because: excludedText(person, context.subject.kind),
+    })),
     vote,
     ...runningView(step, context.stuck),
     dueOn: step.status === 'open' ? dueDateOf(context, step.clock?.dueAt) : undefined,
@@ -319,7 +324,7 @@ function toApproverView(
     away: step.status === 'open' && isUndecided(approver) ? toAwayView(context.awayUntil(id, step)) : undefined,
     decision: decision && toDecisionView(decision, step, context),
     notice: request && toNoticeView(request, context.words),
-    left: notAskedText(step, approver),
+    left: notAskedText(step, approver, context),
     removal,
     added,
     onTop,
@@ -336,13 +341,18 @@ function predecessorOf({ approvers }: Step, person: PersonId): ApproverView['pre
 }
 
 /** Why this person is no longer asked or cannot answer. */
-function notAskedText({ excluded }: Step, { id, left, decision, barred }: Approver): string | undefined {
+function notAskedText(
+  { excluded }: Step,
+  { id, left, decision, barred }: Approver,
+  { subject }: StepContext,
+): string | undefined {
   if (left !== undefined)
     return leftText(
       left,
       excluded.find((person) => person.id === id),
+      subject.kind,
     );
-  return decision === undefined && barred !== undefined ? barredText(barred) : undefined;
+  return decision === undefined && barred !== undefined ? barredText(barred, subject.kind) : undefined;
 }
 
 function toDecisionView(decision: Decision, { vote }: Step, context: StepContext): DecisionView {

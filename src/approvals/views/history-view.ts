@@ -340,8 +340,8 @@ function closedText(approval: Approval, { by, outcome }: EventOf<'approval.close
 const inPlaceOf = (other: PersonId | undefined): TextWithPeople =>
   other === undefined ? [] : [', for ', person(other)];
 
-function decisionText({ steps }: Approval, event: EventOf<'decision.made'>, step: string): TextWithPeople {
-  const hadEdited = hadEditedText({ ...event, by: event.inPlaceOf && event.by });
+function decisionText({ steps, subject }: Approval, event: EventOf<'decision.made'>, step: string): TextWithPeople {
+  const hadEdited = hadEditedText({ ...event, by: event.inPlaceOf && event.by }, subject);
   return [
     person(event.by),
     ` ${decidedText(steps[event.step]?.vote, event)} in ${step}, ${VIA[event.via]}`,

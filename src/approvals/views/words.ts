@@ -13,7 +13,7 @@ import type {
   Vote,
 } from '../core/definition';
 import type { Approver, ExcludedPerson } from '../core/model';
-import { EXCLUDED, excludedText } from '../core/words';
+import { excludedText } from '../core/words';
 import { type RefusalReason, refusalText } from '../notify/words/refusals';
 import type { AwayView } from './contract';
 
@@ -131,14 +131,18 @@ const LEFT: Record<NonNullable<Approver['left']>['reason'], string> = {
 };
 
 /** `excluded` says why the step would not ask this person again. */
-export function leftText({ reason }: NonNullable<Approver['left']>, excluded?: ExcludedPerson): string {
+export function leftText(
+  { reason }: NonNullable<Approver['left']>,
+  excluded: ExcludedPerson | undefined,
+  kind: Subject['kind'],
+): string {
   if (reason !== 'no-longer-named' || excluded === undefined) return LEFT[reason];
-  return `No longer asked in this step: this person ${excludedText(excluded)}.`;
+  return `No longer asked in this step: this person ${excludedText(excluded, kind)}.`;
 }
 
 /** For an approver who was added by hand and is still listed. */
-export const barredText = (because: ExcludedPerson['because']): string =>
-  `Cannot decide: this person ${EXCLUDED[because]}. An admin can reassign it.`;
+export const barredText = (because: ExcludedPerson['because'], kind: Subject['kind']): string =>
+  `Cannot decide: this person ${excludedText({ because }, kind)}. An admin can reassign it.`;
 
 type Kind = Subject['kind'];
 

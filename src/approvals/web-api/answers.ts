@@ -51,7 +51,7 @@ const stepAnswer = z.object({
       options: withDescription(z.optional(z.array(z.string())), 'The names of the options that they voted for.'),
       hadEdited: withDescription(
         z.optional(z.literal(true)),
-        'The approver had edited the page, so their consent doesn’t count toward the quorum. Their objection does.',
+        'The approver had edited the work item or page, so their consent doesn’t count toward the quorum. Their objection does.',
       ),
       commented: withDescription(z.optional(z.literal(true)), 'The decision has a comment.'),
       comment: withDescription(

@@ -73,17 +73,17 @@ describe('a request for changes to several people’s edits', () => {
   });
 });
 
-describe('an approver whose edit the requester has vouched for', () => {
-  async function openVouched(...approvers: string[]): Promise<Policy> {
+describe('an approver whose edit the requester has asked about', () => {
+  async function openReturned(...approvers: ('ben' | 'lea')[]): Promise<Policy> {
     const policy = await openApproved({ step: { asks: asking(...approvers), exclude: ['requester'] } });
     await policy.edit('ben', 950);
     await policy.act('rita', 'restart');
-    await policy.decide('ben', 'request-changes');
+    await policy.decide(approvers.at(-1) ?? 'ben', 'request-changes');
     return policy;
   }
 
   it('can’t approve after submitting again', async () => {
-    const policy = await openVouched('ben', 'lea');
+    const policy = await openReturned('ben', 'lea');
     await policy.act('ben', 'resubmit', { step: 0 });
 
     expect((await policy.newest('ben')).may.decide).toBeUndefined();
@@ -91,7 +91,7 @@ describe('an approver whose edit the requester has vouched for', () => {
   });
 
   it('has no turn if no approver would be left', async () => {
-    const { may, turns } = await (await openVouched('ben')).newest('ben');
+    const { may, turns } = await (await openReturned('ben')).newest('ben');
 
     expect([may.resubmit, turns.flatMap(({ who }) => who)]).toEqual([undefined, [accountId('rita')]]);
   });

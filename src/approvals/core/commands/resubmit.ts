@@ -30,6 +30,7 @@ import {
 } from '../transition';
 import { askedAgainBy, resubmitsToNoOne } from '../turns/asking-editors';
 import { editNewsAfter } from '../turns/edit-news';
+import { asksAsRequester } from '../turns/passive-editors';
 import { editMarkOf, withVouching } from '../turns/vouching';
 import { askAgain, changeEvent, type ObservedContent } from './ask-again';
 
@@ -43,7 +44,7 @@ export function resubmit(
   { at, sequence }: ApprovalCommandTime,
 ): Result<ApprovalTransition, ApprovalRefusal> {
   const { by, step: index, seen, baselines = stored.baselines, comment: rawComment = '' } = command;
-  // An editor of the page who submits again counts as a requester, so a step that excludes the requester excludes them
+  // An editor who submits again counts as a requester, so a step that excludes the requester excludes them
   // too. If that would leave a step without approvers (`resubmitsToNoOne`), the command is refused.
   const isByEditor = unapprovedEditorsOf(stored).includes(by.id);
   const asked = isByEditor ? askedAgainBy(stored, by.id) : stored;
@@ -82,7 +83,7 @@ const withSeenEditsVouched = (
   approval: PendingApproval,
   { by, editMark }: Extract<ApprovalCommand, { type: 'resubmit' }>,
 ): PendingApproval =>
-  by.id === approval.requester && editMark === editMarkOf(approval) ? withVouching(approval, approval) : approval;
+  asksAsRequester(approval, by.id) && editMark === editMarkOf(approval) ? withVouching(approval, approval) : approval;
 
 /** Parallel steps look up their approvers again, because they may now exclude or admit an editor. */
 function withLookupsDue(approval: PendingApproval, asked: PendingApproval): PendingApproval {

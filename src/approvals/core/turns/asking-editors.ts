@@ -6,20 +6,34 @@ import { requestersOf, unapprovedEditorsOf } from '../steps/stand-in';
 import { currentApprovers } from '../steps/steps';
 import { excludesOnlyRequester } from './asked-editors';
 import { listedIn } from './editor-seats';
-import { countedAsRequesters, passiveEditorsBesides, passiveEditorsOf, realRequestersOf } from './passive-editors';
+import {
+  asksAsRequester,
+  countedAsRequesters,
+  countsEditorsAsRequesters,
+  passiveEditorsBesides,
+  passiveEditorsOf,
+  realRequestersOf,
+} from './passive-editors';
 
 /**
- * A step that excludes only the requester can ask an editor, because the requester vouches for the request. That ends
- * when someone else restarts it or submits it again, in whatever role. If Ben edits Ann's page and restarts her request
- * as an admin, she stays its requester, but he counts as one too.
+ * An editor's consent counts only while the requester vouches for their edit. That ends when someone else restarts the
+ * request or submits it again, in whatever role. If Ben edits Ann's page and restarts her request as an admin, she stays
+ * its requester, but he has asked too, so she can't vouch for him.
  */
 
-/** The approval once `by` has asked its approvers again. With `firstRequester`, later editors count as requesters too. */
+/** The approval once `by` has asked its approvers again. */
 export function askedAgainBy<A extends Approval>(approval: A, by: AccountId): A {
-  const { requester, firstRequester = requester } = approval;
+  const { requester, afterEdit } = approval;
   const editors = unvouchedEditors(approval, by);
-  if (editors.length === 0 && !isPassive(approval, by)) return approval;
-  const counted = { ...approval, firstRequester, ...countedAsRequesters(approval, editors, firstRequester) };
+  const isByEditor = editors.includes(by) || isPassive(approval, by);
+  if (editors.length === 0 && !isByEditor) return approval;
+  const hasEditLedToRequest = isByEditor || afterEdit !== undefined;
+  const firstRequester = approval.firstRequester ?? (hasEditLedToRequest ? requester : undefined);
+  const counted = {
+    ...approval,
+    firstRequester,
+    ...countedAsRequesters(approval, editors, firstRequester ?? requester),
+  };
   return { ...counted, passiveEditors: passiveEditorsBesides(counted, by) };
 }
 
@@ -59,20 +73,19 @@ export function resubmitsToNoOne(approval: Approval, editor: AccountId): boolean
 }
 
 /**
- * The editors who count as requesters if `by` asks again. If `by` has edited, they always do. If the request is about
- * edits of an approved page, so do the other editors, so that Ben's small correction doesn't let Cleo approve her own
- * edit. An editor whom the requester chose as an approver is still vouched for.
+ * The editors who count as requesters if `by` asks again. The writers of the version that was first requested aren't
+ * among them, unless `by` is one.
  */
 const unvouchedEditors = (approval: Approval, by: AccountId): readonly AccountId[] =>
   unapprovedEditorsOf(approval).filter((id) => isUnvouched(approval, by, id));
 
 function isUnvouched(approval: Approval, by: AccountId, person: PersonId): boolean {
-  const { status, requester, afterEdit, edited, steps, chosen = [] } = approval;
-  if (by === requester || !steps.some(({ exclude }) => exclude.includes('requester'))) return false;
+  const { requester, steps } = approval;
+  if (asksAsRequester(approval, by) || !steps.some(({ exclude }) => exclude.includes('requester'))) return false;
   if (person === requester || !isAmong(unapprovedEditorsOf(approval), person)) return false;
-  const isAboutEdit = status === 'approved' ? edited !== undefined : afterEdit !== undefined;
-  const isChosen = chosen.some(({ people }) => isAmong(people, person));
-  return person === by || (isAboutEdit && !isChosen);
+  if (person === by) return true;
+  const editors = unapprovedEditorsOf({ ...approval, earlierEditors: undefined });
+  return countsEditorsAsRequesters(approval) && isAmong(editors, person);
 }
 
 const isAmong = (people: readonly PersonId[], person: PersonId): boolean => people.includes(person);

@@ -11,7 +11,7 @@ import { authorsKnownTo } from './editors';
  * the last such message, so that a series of edits doesn't flood anyone.
  */
 
-/** `sequence` is that of the edit's event. A work item's `authors` are unknown. */
+/** `sequence` is that of the edit's event. A work item's `authors` are read only if a step excludes them. */
 type ReportedEdit = {
   readonly meaning: 'tell' | 'mark' | 'ask-again';
   readonly sequence: number;
@@ -41,15 +41,21 @@ export function quietEditNews(
   after: Approval,
   { sequence, at, authors }: Omit<ReportedEdit, 'meaning'>,
 ): Approval['editNews'] {
-  const { status, steps, changed, askedAgain, lastReadVersion: version } = after;
-  if (status !== 'pending' || version === undefined || version.isUnchanged) return undefined;
-  // The first read finds the authors of what was requested, and an ignored minor edit has no changes to show.
-  const isNewEdit = version.number > Math.max(authorsKnownTo(before), before.basis.version ?? 0);
-  if (!isNewEdit || version.digest !== currentContent(after).digest) return undefined;
+  const { status, steps, changed, askedAgain } = after;
+  if (status !== 'pending' || !hasReadNewEdit(before, after)) return undefined;
   const isReturned = steps.some((step) => step.status === 'returned');
   const hasChanges = isReturned ? changed !== undefined : askedAgain !== undefined && changed === undefined;
   const approvers = hasChanges ? approversToReport(before, authors) : undefined;
   return approvers && { sequence, at, approvers };
+}
+
+function hasReadNewEdit(before: Approval, after: Approval): boolean {
+  const { subject, lastReadVersion: version } = after;
+  if (subject.kind === 'work-item') return currentContent(before).digest !== currentContent(after).digest;
+  if (version === undefined || version.isUnchanged) return false;
+  // The first read finds the authors of what was requested, and an ignored minor edit has no changes to show.
+  const isNewVersion = version.number > Math.max(authorsKnownTo(before), before.basis.version ?? 0);
+  return isNewVersion && version.digest === currentContent(after).digest;
 }
 
 /** The requester hears once of each approver who edits. Returns all of them, or undefined if none is new to her. */

@@ -1,29 +1,31 @@
 import { type AccountId, type Instant, isFormer } from '../../../base/shared/brand';
 import { currentContent, isOutdatedByEdits, lastComparedVersion } from '../approval';
 import { closingContent } from '../content/page-versions';
-import { isDirect } from '../direct';
 import type { PageAuthors, SubjectReading } from '../fresh';
 import type { Approval, ClosedApproval, PageEditor, PageEdits } from '../model';
+import { LOOKUP_DUE, readersOf } from '../steps/steps';
 import { renewsEdits, withRenewalTime } from './edit-renewal';
 import { editorsOf } from './edit-state';
-import { countedAsRequesters, withoutVouching } from './passive-editors';
+import {
+  countedAsRequesters,
+  countsEditorsAsRequesters,
+  excludesEditorsAsRequesters,
+  withoutVouching,
+} from './passive-editors';
 
 /**
- * Records who has edited a page. An open approval keeps them in `editors`, so that its steps can exclude them. An
- * approved one keeps them in `edited`, because it becomes their turn to get the page approved again. Baton can miss a
- * version, so it never says who wrote which words.
+ * Records who has edited a page or work item. An open approval keeps them in `editors`, and they count as its
+ * requesters, so that no one approves their own edit. An approved one keeps them in `edited`, for the next request. On a
+ * page, it also becomes their turn to make that request. Baton can miss a version, so it never says who wrote which words.
  *
- * `changed` is set while the page differs from the requested content. `firstRequester` is set once an edit has led to
+ * `changed` is set while the subject differs from the requested content. `firstRequester` is set once an edit has led to
  * a request in the series: if Ann requested approval and Ben's edit renews it, Ben is the requester, and Ann the first.
  */
 
-/** Whether a step's exclusions depend on who has edited the page. Edits that are ignored make no one a requester. */
-export const needsEveryEditor = ({ subject, steps, terms }: Approval): boolean =>
-  subject.kind === 'page' &&
-  steps.some(
-    ({ exclude }) =>
-      exclude.includes('last-editor') || (exclude.includes('requester') && terms.changes.onChange !== 'ignore'),
-  );
+/** Whether a step's exclusions depend on who has edited the subject. */
+export const needsEveryEditor = (approval: Approval): boolean =>
+  excludesEditorsAsRequesters(approval) ||
+  (approval.subject.kind === 'page' && approval.steps.some(({ exclude }) => exclude.includes('last-editor')));
 
 /** The editors that the approval knows of: those since its approved content, if it is approved. */
 export const knownAuthorsOf = (approval: Approval): PageAuthors => ({
@@ -48,17 +50,38 @@ export function recordEditsWhileOpen(approval: Approval, reading: SubjectReading
   // An upload is new content without a new version.
   const isNewContent = content.digest !== currentContent(approval).digest;
   const current = isNewContent ? withVouchingEnded(withOwner) : withOwner;
-  if (authors === undefined || (content.version === authorsKnownTo(approval) && !isNewContent)) return current;
-  const read = versionReadBy(approval, reading);
+  const isNewVersion = content.version !== undefined && content.version !== authorsKnownTo(approval);
+  if (authors === undefined || !(isNewContent || isNewVersion)) return current;
+  const read = progressAfter(approval, reading);
   if (read.lastReadVersion?.isUnchanged) return { ...current, ...read };
 
   const isEdit = isNewContent && !reading.isMinor;
   const request = isEdit && approval.approvedBefore !== undefined ? asRequestAfterEdit(current) : current;
-  return withEditors({ ...request, ...read }, authors, { voucher: requesterBeforeEdit(approval, isNewContent) });
+  return withLookupsDue(withEditors({ ...request, ...read }, authors, requesterBeforeEdit(approval, isNewContent)));
 }
+
+/** An edit that begins no new round must still take its editor out of the steps that ask them. */
+function withLookupsDue(approval: Approval): Approval {
+  const { formerRequesters = [] } = approval;
+  const steps = approval.steps.map((step) => {
+    if (step.status !== 'open' || !step.exclude.includes('requester')) return step;
+    const readers = readersOf(step);
+    return formerRequesters.some((id) => readers.has(id)) ? { ...step, staffedAt: LOOKUP_DUE } : step;
+  });
+  return { ...approval, steps };
+}
+
+/** How far the approval knows its subject's authors after this read. */
+const progressAfter = (
+  approval: Approval,
+  reading: SubjectReading,
+): Pick<Approval, 'authorsKnownTo' | 'lastReadVersion'> =>
+  approval.subject.kind === 'page' ? versionReadBy(approval, reading) : { authorsKnownTo: reading.authors?.knownTo };
 
 /** Who made all the changes from the approval's content to the one that was read. Undefined unless that is certain. */
 export function soleAuthorOf(approval: Approval, { authors, state }: SubjectReading): AccountId | undefined {
+  // An app's write to a work item has no author.
+  if (approval.subject.kind !== 'page') return undefined;
   // Otherwise, Baton may not have asked who wrote in the shared draft. A live doc's text runs ahead of its authors.
   const areAllNamed = needsEveryEditor(approval) && authors?.isComplete && !state.content.isLive;
   // An ignored minor edit becomes part of the next edit, but its authors were read before.
@@ -73,8 +96,8 @@ const withVouchingEnded = (approval: Approval): Approval =>
     : approval;
 
 /** The first read, or a live doc's late version, can bring authors from before the present requester took over. */
-function requesterBeforeEdit(approval: Approval, isNewContent: boolean): AccountId | undefined {
-  const { basis, requester, firstRequester } = approval;
+function requesterBeforeEdit(approval: Approval, isNewContent: boolean): AccountId {
+  const { basis, requester, firstRequester = requester } = approval;
   const isSinceRequest = isNewContent && authorsKnownTo(approval) >= (basis.renumbered ?? basis.version ?? 0);
   return isSinceRequest ? requester : firstRequester;
 }
@@ -101,8 +124,7 @@ export function digestBefore(approval: Approval, number: number): string | undef
 
 /**
  * Marks a request as being about edits of an approved page. An automatic one, by a rule or at the end of the validity,
- * takes the place of the renewal that the edit would have started. Like that renewal, it gets a `firstRequester`, which
- * makes `withEditors` count the editors as requesters.
+ * takes the place of the renewal that the edit would have started. Like that renewal, it gets a `firstRequester`.
  */
 export function asRequestAfterEdit<A extends Approval>(approval: A): A {
   const { afterEdit = 'request', firstRequester, automatic, requester } = approval;
@@ -111,37 +133,26 @@ export function asRequestAfterEdit<A extends Approval>(approval: A): A {
 }
 
 /**
- * Adds editors to an open approval. If an edit led to the request, they all count as its requesters, so that a
- * colleague's small correction doesn't let anyone approve their own edit. `keepsChosen` is for approvers whom a person
- * has chosen with these edits in view, or can replace themselves. `voucher` was the requester before these edits.
+ * Adds editors to an open approval. They all count as its requesters, so that a colleague's small correction doesn't let
+ * anyone approve their own edit. `voucher` was the requester before these edits.
  */
 export function withEditors<A extends Approval>(
   approval: A,
   { people: added, isComplete }: PageAuthors,
-  {
-    keepsChosen = isDirect(approval.definition),
-    voucher = approval.firstRequester,
-  }: { keepsChosen?: boolean; voucher?: AccountId } = {},
+  voucher: AccountId = approval.firstRequester ?? approval.requester,
 ): A {
-  const { afterEdit, firstRequester, requester, passiveEditors = [], chosen = [] } = approval;
+  const { requester, passiveEditors = [] } = approval;
   const hasUnknownEditors = approval.hasUnknownEditors || !isComplete || undefined;
   if (added.length === 0) return isComplete ? approval : { ...approval, hasUnknownEditors };
   const editors = lastEntryPerEditor([...(approval.editors ?? []), ...added]).map(({ id, isMember }) => ({
     id,
     isMember,
   }));
-  const editorsCountAsRequesters = afterEdit !== undefined && firstRequester !== undefined;
-  if (!editorsCountAsRequesters) return { ...approval, editors, hasUnknownEditors };
-
+  const recorded = { ...approval, editors, hasUnknownEditors };
   const vouched = passiveEditors.flatMap(({ id, isVouched }) => (isVouched ? [id] : []));
-  const exempt = [requester, ...vouched, ...(keepsChosen ? chosen.flatMap(({ people }) => people) : [])];
-  const coRequesters = added.map(({ id }) => id).filter((id) => !exempt.includes(id));
-  return {
-    ...approval,
-    editors,
-    hasUnknownEditors,
-    ...countedAsRequesters(approval, coRequesters, voucher),
-  };
+  const coRequesters = added.map(({ id }) => id).filter((id) => id !== requester && !vouched.includes(id));
+  if (!countsEditorsAsRequesters(approval) || coRequesters.length === 0) return recorded;
+  return { ...recorded, ...countedAsRequesters(approval, coRequesters, voucher) };
 }
 
 const lastEntryPerEditor = <E extends PageEditor>(editors: readonly E[]): readonly E[] =>
@@ -164,7 +175,18 @@ export function recordEditsAfterApproval(
   // Once a newer approval is approved and final (`isRetired`), that one records the edits.
   if (status !== 'approved' || listing?.isRetired) return approval;
   const current = withDormancy(approval, reading, at);
-  return subject.kind === 'page' ? withPageEdits(before, current, reading, at) : current;
+  return subject.kind === 'page'
+    ? withPageEdits(before, current, reading, at)
+    : withWorkItemEdits(current, reading, at);
+}
+
+/** A work item's editors get no turn, and nothing is renewed. They matter only to the next request. */
+function withWorkItemEdits(approval: ClosedApproval, { authors }: SubjectReading, at: Instant): Approval {
+  const { changed, outdatedAt = at, edited = { since: outdatedAt, by: [] } } = approval;
+  const read = authors ? { ...approval, authorsKnownTo: authors.knownTo } : approval;
+  const isRestored = changed === undefined || hasApprovedText(approval);
+  if (isRestored) return approval.edited === undefined ? read : { ...read, edited: undefined };
+  return authors ? { ...read, edited: withAuthors(edited, authors, at) } : approval;
 }
 
 function withPageEdits(before: Approval, approval: ClosedApproval, reading: SubjectReading, at: Instant): Approval {

@@ -6,41 +6,41 @@ import { isDirect } from '../direct';
 import type { PageAuthors } from '../fresh';
 import type { Approval } from '../model';
 import type { CarriedOver } from '../steps/chosen';
-import { unapprovedEditorsOf, withRequester } from '../steps/stand-in';
+import { withRequester } from '../steps/stand-in';
 import { lastApprovedBefore } from '../verdict/after-edit';
 import { seriesIdOf, seriesOf, splitByAge } from '../verdict/verdict';
 import { editorsAmongRequesters } from './asked-editors';
 import { awaitsRevision, editorsOf, hasFailed, isRequestedByHand, mayTakeOver } from './edit-state';
 import { asRequestAfterEdit, authorsKnownTo, knownAuthorsOf, needsEveryEditor, withEditors } from './editors';
-import { passiveEditorsOf, withoutVouching } from './passive-editors';
+import { asksAsRequester, lastingRequestersOf, passiveEditorsOf, withoutVouching } from './passive-editors';
 import { mayVouch, withVouching } from './vouching';
 
 /**
- * What the next request takes over from an edited page: its requester, and the editors whom its steps may exclude.
+ * What the next request takes over from an edited subject: its requester, and the editors whom its steps may exclude.
  *
  * A step that excludes the requester also excludes the `formerRequesters`, who can include editors. `firstRequester` is
  * set once an edit has led to a request, and is the person who was the requester before that. If Ann got the page
  * approved, and Ben and Cleo edit it, Ben can take over: Ann is then `firstRequester`, and Cleo a former requester.
  *
  * `edited` is on an approved approval: who has edited since, and when Baton will ask again (`renewAt`). `afterEdit` is
- * on the request about those edits. Its editors count as requesters only if it also has a `firstRequester`.
+ * on a page's request about those edits.
  */
 
 /** Overrides what `carriedOver` passes on to the new approval. An explicit `undefined` clears a member. */
 export type NextRequester = CarriedOver & { readonly requester: AccountId };
 
-/** `hasSeenEdits` means that `by` asks in person, with the page's current content in view. Only then can they vouch. */
+/** `hasSeenEdits` means that `by` asks in person, with the current content in view. Only then can they vouch. */
 export function restartedBy(former: Approval, by: AccountId, hasSeenEdits: boolean): NextRequester {
-  const takesOverToVouch = hasSeenEdits && by !== former.requester && mayVouch(former, by);
+  const takesOverToVouch = hasSeenEdits && !asksAsRequester(former, by) && mayVouch(former, by);
   const passiveEditors = former.status === 'approved' ? [] : withoutVouching(passiveEditorsOf(former));
   const formerEditors = editorsAmongRequesters(former).filter((id) => id !== by || id !== former.requester);
   const next = {
-    formerRequesters: former.formerRequesters,
+    formerRequesters: lastingRequestersOf(former),
     formerEditors: formerEditors.length === 0 ? undefined : formerEditors,
     passiveEditors: passiveEditors.length === 0 ? undefined : passiveEditors,
     ...(takesOverToVouch ? takenOverBy(former, by) : nextRequesterOf(former, by)),
   };
-  const isRequesterAsking = hasSeenEdits && by === former.requester && !isEarlyRenewal(former, by);
+  const isRequesterAsking = hasSeenEdits && asksAsRequester(former, by) && !isEarlyRenewal(former, by);
   return takesOverToVouch || isRequesterAsking ? withVouching(former, next) : next;
 }
 
@@ -72,11 +72,11 @@ export const takenOverBy = (former: Approval, requester: AccountId): NextRequest
  * requester, and no longer excludes the editors, whose content was approved.
  */
 export function renewedByValidity(former: Approval): NextRequester {
-  const { requester, formerRequesters, firstRequester, subject } = former;
+  const { requester, firstRequester, subject } = former;
   if (firstRequester !== undefined) return { requester: firstRequester, formerRequesters: undefined };
   // If a person made the request, they stay the page's contact. Otherwise, that is the page's owner: see `contactOf`.
   const wasRequestedByHand = (subject.kind === 'page' && isRequestedByHand(former)) || undefined;
-  return { requester, formerRequesters, wasRequestedByHand };
+  return { requester, formerRequesters: lastingRequestersOf(former), wasRequestedByHand };
 }
 
 /** Whether several people, or Baton, may each request approval again. */
@@ -87,7 +87,7 @@ export const hasSharedTurn = (approval: Approval): boolean =>
 export const turnRequestIdOf = ({ id, edited, resumedAt }: Approval): string =>
   ['turn', id, edited?.since, edited?.after, resumedAt].join(':');
 
-/** The earlier approval from which a page's new one continues the list of editors. */
+/** The earlier approval from which a new one continues the list of editors. */
 export const editorSourceOf = (started: Approval, others: readonly Approval[]): Approval | undefined =>
   lastApprovedBefore(started, others) ?? earlierRequestsOf(started, others)[0];
 
@@ -101,15 +101,16 @@ function earlierRequestsOf(started: Approval, others: readonly Approval[]): read
 const NO_AUTHORS: PageAuthors = { people: [], isComplete: true };
 
 /**
- * Gives a page's new approval the editors since the last approved one. Its first read adds those of later versions.
- * `unseen` are the uploaders that its source hasn't seen or, without a source, the writers of the requested version.
+ * Gives a new approval the editors since the last approved one, or else since its series' first request. `unseen` are a
+ * work item's editors, or a page's uploaders, whom its source hasn't seen. Without a source, they are the writers of the
+ * requested page version. A page's first read adds the editors of later versions.
  */
 export function withInheritedEditors<A extends Approval>(
   started: A,
   others: readonly Approval[],
   unseen = NO_AUTHORS,
 ): A {
-  if (started.subject.kind !== 'page') return started;
+  if (started.subject.kind !== 'page') return withEditorsOfWorkItem(started, others, unseen);
   const { version, digest } = started.basis;
   const lastReadVersion = editorSourceOf(started, others)?.lastReadVersion;
   const isStillLatest = lastReadVersion?.number === version && lastReadVersion?.digest === digest;
@@ -119,6 +120,22 @@ export function withInheritedEditors<A extends Approval>(
     isApprovedRenumbered: lastApprovedBefore(started, others)?.quotesFrom !== undefined || undefined,
   };
 }
+
+function withEditorsOfWorkItem<A extends Approval>(started: A, others: readonly Approval[], unseen: PageAuthors): A {
+  if (!needsEveryEditor(started)) return started;
+  const approved = lastApprovedBefore(started, others);
+  if (approved === undefined) return withEditorsOfRequests(started, earlierRequestsOf(started, others), unseen);
+  // `isSameContent` would overlook a replaced file.
+  const isEdited = closingContent(approved).digest !== started.basis.digest;
+  return isEdited ? withEditorsOfRequests(started, [approved], unseen) : started;
+}
+
+/** `earlier` is newest first. A restart has brought its editors' vouchers. Otherwise, the requester can vouch. */
+const withEditorsOfRequests = <A extends Approval>(started: A, earlier: readonly Approval[], unseen: PageAuthors): A =>
+  [...earlier.map(knownAuthorsOf).toReversed(), unseen].reduce(
+    (request, authors) => withEditors(request, authors),
+    started,
+  );
 
 function withEditorsOfSeries<A extends Approval>(started: A, others: readonly Approval[], unseen: PageAuthors): A {
   const approved = lastApprovedBefore(started, others);
@@ -143,13 +160,17 @@ function withEditorsOfSeries<A extends Approval>(started: A, others: readonly Ap
 function withEarlierEditors<A extends Approval>(started: A, earlier: readonly Approval[], unseen: PageAuthors): A {
   if (!needsEveryEditor(started)) return started;
   const [latest] = earlier;
-  const editors = [...earlier.flatMap(unapprovedEditorsOf), ...unseen.people.map(({ id }) => id)];
-  const isComplete = [unseen, ...earlier.map(knownAuthorsOf)].every((authors) => authors.isComplete);
+  if (latest === undefined) {
+    const earlierEditors = [...new Set(unseen.people.map(({ id }) => id))];
+    return { ...started, earlierEditors, hasUnknownEditors: !unseen.isComplete || undefined };
+  }
+  const firstWriters = earlier.flatMap(({ status, earlierEditors = [] }) =>
+    status === 'approved' ? [] : earlierEditors,
+  );
   return {
-    ...started,
-    earlierEditors: [...new Set(editors)],
-    hasUnknownEditors: !isComplete || undefined,
-    authorsKnownTo: latest && everyEditorKnownTo(latest),
+    ...withEditorsOfRequests(started, earlier, unseen),
+    earlierEditors: [...new Set(firstWriters)],
+    authorsKnownTo: everyEditorKnownTo(latest),
   };
 }
 
@@ -169,7 +190,7 @@ function followsUnapprovedEdit(started: Approval, others: readonly Approval[]): 
   return others.some((other) => seriesIdOf(other) === seriesIdOf(started) && awaitsRevision(other));
 }
 
-/** Makes the editors count as requesters, unless someone who didn't edit has asked, and so vouches for the request. */
+/** Notes who was the requester before, if an editor takes over or no one has asked. */
 function withFirstRequester<A extends Approval>(approved: Approval, request: A): A {
   const { requester, definition, firstRequester = requester } = request;
   // An editor who uses the form instead of Request again takes over just the same. A direct request from the form
@@ -177,20 +198,18 @@ function withFirstRequester<A extends Approval>(approved: Approval, request: A):
   const takesOver =
     !isDirect(definition) && requester !== approved.requester && editorsOf(approved).some(({ id }) => id === requester);
   if (takesOver) return { ...request, firstRequester: approved.firstRequester ?? approved.requester };
-  // A renewal at the end of the validity starts by itself, so its requester hasn't vouched for the edits.
+  // A renewal at the end of the validity starts by itself.
   return isRenewal(request) ? { ...request, firstRequester } : request;
 }
 
 function withEditorsOf<A extends Approval>(approved: Approval, request: A, unseen: PageAuthors): A {
   const known = knownAuthorsOf(approved);
   const authors = { people: [...known.people, ...unseen.people], isComplete: known.isComplete && unseen.isComplete };
-  // If Ben chooses Cleo as an approver after she has edited, that edit doesn't make her count as a requester.
-  const keepsChosen = !request.automatic;
   const voucher = approved.requester;
   // Baton starts a renewal in the name of an editor, who hasn't asked for it.
   const isRequesterPassive = request.afterEdit === 'renewal' && request.requester !== voucher;
   const passiveEditors = isRequesterPassive ? [{ id: request.requester, voucher }] : request.passiveEditors;
-  const inherited = withEditors({ ...request, passiveEditors }, authors, { keepsChosen, voucher });
+  const inherited = withEditors({ ...request, passiveEditors }, authors, voucher);
   // The first read fetches the authors after `authorsKnownTo`. A step that excludes editors needs every one. Otherwise,
   // only a request about edits goes on from where the approved one stopped, because its editors share its turns.
   if (needsEveryEditor(request)) return { ...inherited, authorsKnownTo: everyEditorKnownTo(approved) };

@@ -1,6 +1,6 @@
-import type { AccountId } from '../../../base/shared/brand';
+import type { AccountId, PersonId } from '../../../base/shared/brand';
 import type { Approval } from '../model';
-import { requestersOf } from '../steps/stand-in';
+import { actingRequester, requestersOf, unapprovedEditorsOf } from '../steps/stand-in';
 
 /**
  * A "passive" editor counts as a requester only because of an edit: they never requested approval or submitted again.
@@ -8,6 +8,14 @@ import { requestersOf } from '../steps/stand-in';
  */
 
 export type PassiveEditor = NonNullable<Approval['passiveEditors']>[number];
+
+/** Edits that are ignored make no one a requester. */
+export const excludesEditorsAsRequesters = ({ steps, terms }: Approval): boolean =>
+  terms.changes.onChange !== 'ignore' && steps.some(({ exclude }) => exclude.includes('requester'));
+
+/** Whatever its steps exclude, a request that an edit has led to is its editors' request too. */
+export const countsEditorsAsRequesters = (approval: Approval): boolean =>
+  excludesEditorsAsRequesters(approval) || (approval.afterEdit !== undefined && approval.firstRequester !== undefined);
 
 export const passiveEditorsOf = (approval: Approval): readonly PassiveEditor[] =>
   approval.passiveEditors ?? inOlderRecord(approval);
@@ -42,6 +50,23 @@ export const passiveEditorsBesides = (approval: Approval, person: AccountId): re
 /** Vouching covers one content in one request. */
 export const withoutVouching = (editors: readonly PassiveEditor[]): readonly PassiveEditor[] =>
   editors.map(({ id, voucher }) => ({ id, voucher }));
+
+/**
+ * The former requesters whom the next request keeps. An approval frees the editors whose edits it has approved, unless
+ * it is the request that those edits led to.
+ */
+export function lastingRequestersOf(approval: Approval): Approval['formerRequesters'] {
+  const { status, firstRequester, formerRequesters } = approval;
+  if (status !== 'approved' || firstRequester !== undefined) return formerRequesters;
+  const real = realRequestersOf(approval);
+  const lasting = formerRequesters?.filter((id) => real.includes(id));
+  return lasting?.length ? lasting : undefined;
+}
+
+/** The definition's owner asks for a portal customer who can't open the work item, unless the owner has edited it. */
+export const asksAsRequester = (approval: Approval, person: PersonId): boolean =>
+  person === approval.requester ||
+  (person === actingRequester(approval) && !unapprovedEditorsOf(approval).some((id) => id === person));
 
 /** The requesters who have really asked, and stay excluded even after vouching. */
 export function realRequestersOf(approval: Approval): readonly AccountId[] {

@@ -7,7 +7,7 @@ import { absenceContactOf, closedTurnsOf, problemContactOf } from './closed-turn
 import { groupPassableTurns, type TurnGroup, withPassedOnTurns } from './passing-on';
 import { cancelTurns, requesterTurnsOf, responseTurns, turnsFor } from './requester-turns';
 import type { ApprovalTurn } from './turn';
-import { awaitsCancelling, vouchersFor } from './vouching';
+import { awaitsCancelling, isRepairedByRestart, vouchersFor } from './vouching';
 
 /**
  * Works out who has to do what before an approval can go on. Turns are derived from the record and never stored, so
@@ -53,7 +53,7 @@ function holdTurns(approval: PendingApproval): readonly ApprovalTurn[] {
 function stuckTurns(approval: PendingApproval, step: OpenStep, index: number): readonly ApprovalTurn[] {
   const exhaustedAt = isEscalationExhausted(step) ? step.clock?.escalations.at(-1)?.at : undefined;
   const since = step.deadlock?.since ?? exhaustedAt;
-  if (since === undefined) return [];
+  if (since === undefined || isRepairedByRestart(approval, step)) return [];
   const turn = { task: 'unblock', step: index, since } as const;
   if (awaitsCancelling(approval, step)) return turnsFor(approval, [approval.requester], turn);
   const vouchers = vouchersFor(approval, step);

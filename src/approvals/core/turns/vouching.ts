@@ -1,24 +1,25 @@
 import { type AccountId, accountsAmong, type PersonId } from '../../../base/shared/brand';
 import type { Fingerprint } from '../../../site/subjects/core/model';
-import { currentContent } from '../approval';
+import { currentContent, currentFingerprint } from '../approval';
+import { editsIn } from '../content/own-writes';
 import type { Approval, Step } from '../model';
 import { answersAsEditor } from '../steps/editor-answers';
 import { areEnough, isVetoed } from '../steps/quorum';
-import { requestersOf, unapprovedEditorsOf } from '../steps/stand-in';
+import { actingRequester, requestersOf, unapprovedEditorsOf } from '../steps/stand-in';
 import { currentApprovers } from '../steps/steps';
 import { isStuckForLackOfPeople, vacatedIn } from '../steps/vacancies';
 import { excludesOnlyRequester } from './asked-editors';
 import { awaitsRequest, awaitsRevision, contactOf } from './edit-state';
 import { hasTooFewWithout, isExcludedForEdit } from './editor-seats';
-import { type PassiveEditor, passiveEditorsOf } from './passive-editors';
+import { asksAsRequester, type PassiveEditor, passiveEditorsOf } from './passive-editors';
 
 /**
- * Ben is the only approver of Ann's request about an edit. He fixes a typo, and so counts as a requester. Ann "vouches"
+ * Ben is the only approver of Ann's request. He fixes a typo, and so counts as a requester. Ann "vouches"
  * for his edit by asking again in person, with the changes in view, and then his consent counts. So can a contact person who
  * didn't edit. A colleague who became the requester after his edit can't, and neither can an admin or a script.
  */
 
-/** The approvers who can't give the consent that this stuck step needs, because they edited the page. */
+/** The approvers who can't give the consent that this stuck step needs, because they edited the subject. */
 export function blockingEditorsIn(approval: Approval, step: Step): readonly AccountId[] {
   if (!isStuckForLackOfPeople(step) || isVetoed(step)) return [];
   const excluded = [
@@ -60,8 +61,15 @@ function needsVouchingFor(approval: Approval, editors: readonly AccountId[]): bo
 export function vouchersFor(approval: Approval, step: Step): readonly AccountId[] {
   if (!excludesOnlyRequester(step) || blockingEditorsIn(approval, step).length === 0) return [];
   const formerRequesters = passiveEditorsOf(approval).flatMap(({ voucher }) => voucher ?? []);
-  return [...new Set([...formerRequesters, contactOf(approval)])].filter((id) => mayVouch(approval, id));
+  const candidates = [...formerRequesters, contactOf(approval)].map((id) =>
+    id === approval.requester ? actingRequester(approval) : id,
+  );
+  return [...new Set(candidates)].filter((id) => mayVouch(approval, id));
 }
+
+/** An outdated approval waits for its requester's restart anyway, and that vouches for the edits too. */
+export const isRepairedByRestart = (approval: Approval, step: Step): boolean =>
+  approval.outdatedAt !== undefined && vouchersFor(approval, step).includes(actingRequester(approval));
 
 /** Whether this step would wait for someone to vouch, had a newer request not replaced the approval. */
 export const awaitsCancelling = (approval: Approval, step: Step): boolean =>
@@ -78,7 +86,10 @@ export const isStuckUntilRestart = (approval: Approval): boolean =>
   );
 
 /** The editors for whom this person can vouch. */
-function editorsVouchedBy(approval: Approval, person: PersonId): readonly AccountId[] {
+function editorsVouchedBy(approval: Approval, asker: PersonId): readonly AccountId[] {
+  const person = asksAsRequester(approval, asker) ? approval.requester : asker;
+  // A retired approval has stopped recording edits, so it can't show them.
+  if (approval.listing?.isRetired) return [];
   const isApproved = approval.status === 'approved';
   const isListComplete = !(isApproved ? approval.edited?.isIncomplete : approval.hasUnknownEditors);
   const isUninvolvedContact =
@@ -87,9 +98,6 @@ function editorsVouchedBy(approval: Approval, person: PersonId): readonly Accoun
     return isUninvolvedContact || person === approval.requester
       ? unapprovedEditorsOf(approval).filter((id) => id !== person)
       : [];
-  // These editors don't count as requesters yet, but could in the next request.
-  if (approval.afterEdit !== undefined && approval.firstRequester === undefined && person === approval.requester)
-    return unapprovedEditorsOf(approval).filter((id) => !requestersOf(approval).includes(id));
   return passiveEditorsOf(approval)
     .filter(({ id, voucher }) => id !== person && (isUninvolvedContact || voucher === person))
     .map(({ id }) => id);
@@ -119,8 +127,12 @@ const areNeeded = (approval: Approval, editors: readonly AccountId[], voucher: A
 export const editMarkOf = (approval: Approval): string =>
   `${currentContent(approval).digest}.${approval.lastReadVersion?.digest ?? currentContent(approval).digest}`;
 
-/** Whether the page has no edit that is new to the approval, and that it therefore can't have shown to anyone. */
-export const hasRead = (approval: Approval, { digest, formerDigest }: Fingerprint): boolean =>
-  [currentContent(approval), approval.lastReadVersion].some(
-    (known) => known !== undefined && (known.digest === digest || known.digest === formerDigest),
+/** Whether the subject has no edit that is new to the approval, and that it therefore can't have shown to anyone. */
+export function hasRead(approval: Approval, content: Fingerprint): boolean {
+  // Baton's own writes change a work item's digest.
+  if (approval.subject.kind === 'work-item')
+    return editsIn({ ...approval, basis: currentFingerprint(approval) }, content).length === 0;
+  return [currentContent(approval), approval.lastReadVersion].some(
+    (known) => known !== undefined && (known.digest === content.digest || known.digest === content.formerDigest),
   );
+}

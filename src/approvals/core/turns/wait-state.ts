@@ -81,7 +81,9 @@ const AWAITED_TASKS: Record<HoldUp, AwaitedTasks> = {
 /** The first that applies. */
 function holdUpOf(approval: PendingApproval, turns: readonly ApprovalTurn[]): HoldUp {
   if (approval.unreadable !== undefined) return 'on-hold';
-  if (isStuck(approval)) return 'stuck';
+  const needsOnlyRestart =
+    !lacksRequester(approval) && approval.outdatedAt !== undefined && turns.every(({ task }) => task !== 'unblock');
+  if (isStuck(approval) && !needsOnlyRestart) return 'stuck';
   if (approval.outdatedAt !== undefined) return 'outdated';
   if (approval.steps.some(({ status }) => status === 'returned')) return 'returned';
   if (hasEveryDeciderAsked(approval, turns)) return 'question';

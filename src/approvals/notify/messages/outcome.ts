@@ -200,7 +200,7 @@ export const removalNotes = ({ steps }: Approval, reader?: PersonId): readonly P
 export function editorConsentNotes({ approval, row }: MessageSource): readonly Phrase[] {
   if (row.kind === 'channel-request' || row.hidden || readsFromOutside(row)) return [];
   return decisionsIn(approval.steps).flatMap((entry) => {
-    const hadEdited = hadEditedText(entry.decision);
+    const hadEdited = hadEditedText(entry.decision, approval.subject);
     if (hadEdited === '') return [];
     const limit = entry.step.vote === undefined ? '' : ' That vote counts only for an option that rejects.';
     return [phrase`${stepPrefix(approval, entry.step)}${decisionPhrase(entry, row.recipient)}${hadEdited}.${limit}`];
@@ -219,7 +219,9 @@ function editorNotes(approval: Approval, reader: Reader): readonly Phrase[] {
       ),
     )
     .map(({ id }) => id);
-  return editors.length === 0 ? [] : [phrase`Decided without ${namesFor(reader, editors)}, who edited the page.`];
+  return editors.length === 0
+    ? []
+    : [phrase`Decided without ${namesFor(reader, editors)}, who edited the ${itemOf(approval.subject)}.`];
 }
 
 export const overruledNotes = (approval: Approval): readonly Phrase[] =>

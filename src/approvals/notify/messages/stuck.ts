@@ -22,6 +22,7 @@ import {
 } from '../../core/words';
 import { adviceOnFix, askToRequestAgain, availableVouchers, fixerOf, fixOfStuckStep } from '../words/advice';
 import { sectionsToVouchFor } from '../words/sections';
+import { itemOf } from '../words/status';
 import { type ApprovalMessage, type MessageSource, namesFor, say } from './message';
 import { waitsOnlyForAnswers, withOpenQuestions } from './open-questions';
 import { quoted, tiedOptionNames } from './outcome';
@@ -67,18 +68,20 @@ function remedyNotes({ approval }: MessageSource, step: Step, reason: DeadlockRe
   return fixer === 'reader' ? [] : [[remedyText(reason, step.asks)]];
 }
 
-/** A reader who can vouch gets the button, and all changes since the page was approved. */
+/** A reader who can vouch gets the button, and the changes to vouch for. */
 function stuckByEdit(source: MessageSource, step: Step, editors: readonly PersonId[]): ApprovalMessage {
   const { approval } = source;
   const reader = source.row.recipient;
   const remedy = editRemedyText(approval, step, reader, fixerOf(approval, reader, 'add-approver'));
-  const problem = phrase`Too few approvers are left, because ${namesFor(reader, editors)} edited the page.`;
+  const problem = phrase`Too few approvers are left, because ${namesFor(reader, editors)} edited the ${itemOf(approval.subject)}.`;
   const message = { ...say(source, 'stuck', { problem }), advice: [[remedy]] };
   if (reader === undefined || !mayVouch(approval, reader))
     return { ...message, advice: [...message.advice, ...adviceNotes(source, step)] };
   const sections = sectionsToVouchFor(approval, reader);
   const restart = approval.startObstacle === undefined ? { endsEarlier: keepsEarlier(approval) } : undefined;
-  return { ...message, changed: { sections, isFirst: false }, offers: { restart, remind: false } };
+  // A restart's record lacks the edits from before it.
+  const notes = sections.length === 0 ? [['Baton can’t show what changed. Read the whole text.']] : undefined;
+  return { ...message, notes, changed: { sections, isFirst: false }, offers: { restart, remind: false } };
 }
 
 function adviceNotes({ approval, row }: MessageSource, step: Step): readonly Phrase[] {
@@ -141,7 +144,7 @@ const EXCLUDED: Record<ExcludedPerson['because'], string> = {
   requester: 'they requested this approval',
   assignee: 'they were the assignee',
   reporter: 'they were the reporter',
-  'last-editor': 'they edited the page',
+  'last-editor': 'they edited the content',
   'earlier-deciders': 'they decided another step',
   reported: 'they reported the work item',
   wrote: 'they created or edited the page',

@@ -8,6 +8,7 @@ import type { Approval, OpenStep } from '../../core/model';
 import type { Seat } from '../../core/steps/seat';
 import { currentApprovers, isUndecided } from '../../core/steps/steps';
 import { duePhrase } from './due';
+import { itemOf } from './status';
 
 /**
  * Tells a person who is asked what their answer, or their silence, counts for. Every surface that asks takes these
@@ -32,9 +33,10 @@ export function answerNotes(
 ): readonly Phrase[] {
   const { step, approver } = seat;
   const principal = approver.id === reader ? undefined : { person: approver.id };
-  // Only people who can open the page learn who edited it.
+  // Only people who can open the subject learn who edited it.
   const namesEditor = approver.isEditor && !options.isHidden && !options.isOutside;
-  const notes = namesEditor ? [phrase`${principal ?? 'You'} edited this page, so ${editorLimit(step)}.`] : [];
+  const item = itemOf(approval.subject);
+  const notes = namesEditor ? [phrase`${principal ?? 'You'} edited this ${item}, so ${editorLimit(step)}.`] : [];
 
   const due = silenceDeadline(approval, step, options);
   if (due === undefined) return notes;
@@ -55,7 +57,7 @@ export function answerNotesForAll(approval: Approval, step: OpenStep): readonly 
   const notes = note ? [note] : [];
   if (!step.approvers.some((approver) => approver.isEditor && isUndecided(approver))) return notes;
   const ifSilent = due && !isObjected ? ', and your silence leaves the decision to the others' : '';
-  return [...notes, [`If you edited this page, ${editorLimit(step)}${ifSilent}.`]];
+  return [...notes, [`If you edited this ${itemOf(approval.subject)}, ${editorLimit(step)}${ifSilent}.`]];
 }
 
 /** Replaces the promise that silence approves, which the reader may have seen before someone objected. */

@@ -24,7 +24,9 @@ const ROLES: Record<ReaderRole, Role> = {
   },
   editor: {
     reason: 'you edited the page',
-    isHeldBy: ({ editors = [], edited }, person) => [...editors, ...(edited?.by ?? [])].some(({ id }) => id === person),
+    // A work item's editors get no message as such.
+    isHeldBy: ({ subject, editors = [], edited }, person) =>
+      subject.kind === 'page' && [...editors, ...(edited?.by ?? [])].some(({ id }) => id === person),
   },
   'page-owner': { reason: 'you own the page', isHeldBy: ({ pageOwner }, person) => pageOwner?.id === person },
   informed: {

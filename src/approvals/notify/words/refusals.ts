@@ -62,8 +62,8 @@ const REFUSALS: Record<RefusalReason, Text> = {
   'too-late-to-withdraw': 'Too late to undo: the approval has moved on.',
   'started-anew': 'This approval was restarted. Decide in the new one.',
   'not-the-requester': 'Only the requester or an admin can do this.',
-  'no-approver-left':
-    'No approver would be left, because they all edited the page. Only the requester can ask them to approve it.',
+  'no-approver-left': (about) =>
+    `No approver would be left, because they all edited ${about}. Only the requester can ask them to approve it.`,
   'not-allowed': 'You can’t do this here. Ask a Jira admin.',
   'not-the-moderator': 'Only the moderator or an admin can close this vote.',
   'tie-needs-choice': 'There’s a tie. Choose the winner.',

@@ -2,6 +2,7 @@ import { peopleText, type TextWithPeople } from '../../../base/shared/text/with-
 import type { Approval } from '../../core/model';
 import type { HoldUp, StuckCause, WaitState } from '../../core/turns/wait-state';
 import { stuckStepText } from '../../core/words';
+import { itemOf } from './status';
 
 /** The words for where an open approval stands. Each surface formats the people in them in its own way. */
 
@@ -23,7 +24,7 @@ type Obstacle = Pick<WaitState, 'holdUp' | 'cause'>;
 export function namedCauseOf(approval: Approval, obstacle: Obstacle): TextWithPeople | undefined {
   const text = unnamedCauseOf(approval, obstacle);
   if (text === undefined) return undefined;
-  return (obstacle.cause && missingPeopleText(obstacle.cause)) ?? [text];
+  return (obstacle.cause && missingPeopleText(approval, obstacle.cause)) ?? [text];
 }
 
 /** The same cause, without anyone's name. */
@@ -35,10 +36,10 @@ export function unnamedCauseOf(approval: Approval, { holdUp, cause }: Obstacle):
 }
 
 /** Undefined if the approval is stuck for another reason than a leaver or an editor, such as a tie. */
-export function missingPeopleText(cause: StuckCause): TextWithPeople | undefined {
+export function missingPeopleText({ subject }: Approval, cause: StuckCause): TextWithPeople | undefined {
   const { deactivated } = cause;
   if (deactivated.length > 0)
     return [...peopleText(deactivated), ` ${deactivated.length === 1 ? 'is' : 'are'} deactivated`];
   if (cause.type === 'requester' || cause.editors.length === 0) return undefined;
-  return [...peopleText(cause.editors), ' edited the page, so their approval doesn’t count'];
+  return [...peopleText(cause.editors), ` edited the ${itemOf(subject)}, so their approval doesn’t count`];
 }

@@ -22,17 +22,17 @@ import {
   toAuthors,
   uploadersIn,
   type WantedWriters,
-  type WriterDeps,
   type Writers,
 } from './page-writers';
 import { findStartObstacle, type StartObstacleDeps } from './start-obstacle';
+import { fetchNewEditors, type WorkItemEditorDeps } from './work-item-editors';
 
 /**
  * After an approved page is edited, its editors may have to request a new approval, or be excluded from deciding on it.
  * This file reads who they are, and what the definition now says about edits.
  */
 
-export type EditorDeps = WriterDeps &
+export type EditorDeps = WorkItemEditorDeps &
   StartObstacleDeps & {
     confluence: Pick<Confluence, 'fetchLicense'>;
     definitions: Pick<Definitions, 'load'>;
@@ -52,8 +52,12 @@ export async function addEditFacts(
 ): Promise<SubjectReading> {
   if (approval.listing?.isRetired) return reading;
   if (approval.subject.kind === 'work-item') {
-    const definition = approval.isDormant ? await readDefinitionState(deps, approval) : undefined;
-    return { ...reading, definition, startObstacle: await findStartObstacle(deps, approval, reading) };
+    const [authors, definition, startObstacle] = await Promise.all([
+      fetchNewEditors(deps, approval, reading),
+      approval.isDormant ? readDefinitionState(deps, approval) : undefined,
+      findStartObstacle(deps, approval, reading),
+    ]);
+    return { ...reading, authors, definition, startObstacle };
   }
   const { state } = reading;
   const [owner] = state.owner === approval.pageOwner?.id ? [state.owner] : await maskErased(deps, [state.owner]);

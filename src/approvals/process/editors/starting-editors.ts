@@ -16,20 +16,27 @@ import {
   uploadersIn,
   type WriterDeps,
 } from './page-writers';
+import { fetchUnseenEditors, type WorkItemEditorDeps } from './work-item-editors';
 
-export type EditorPreviewDeps = WriterDeps & VersionCheckDeps;
+export type EditorPreviewDeps = WorkItemEditorDeps & VersionCheckDeps;
 
 /**
- * Gives a new approval the editors of its page. It gets the writers that its first read couldn't find, because they are
+ * Gives a new approval the editors of its subject. It gets the writers that its first read couldn't find, because they are
  * behind the content with which it starts.
  */
 export async function addStartingEditors(
-  deps: WriterDeps,
+  deps: WorkItemEditorDeps,
   started: Approval,
   { state, others }: { readonly state: SubjectState; readonly others: readonly Approval[] },
 ): Promise<Approval> {
   if (!needsEveryEditor(started)) return withInheritedEditors(started, others);
   const source = editorSourceOf(started, others);
+  if (started.subject.kind === 'work-item')
+    return withInheritedEditors(
+      started,
+      others,
+      source && (await fetchUnseenEditors(deps, { source, started }, state)),
+    );
   if (source === undefined) return addFirstEditors(deps, started, state);
   const uploaders = started.basis.files === undefined ? NO_WRITERS : uploadersIn(state.content, source);
   const inherited = withInheritedEditors(started, others, await toAuthors(deps, uploaders));

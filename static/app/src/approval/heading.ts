@@ -175,7 +175,7 @@ function approvedHeading(approval: ApprovalView, reader: HeadingReader): Heading
   }
   if (approval.unreadable !== undefined) {
     const facts = [approversFact(approval, reader, version)];
-    const isPage = version !== undefined || approval.editMark !== undefined;
+    const isPage = version !== undefined || approval.isPage === true;
     return { tone: 'warning', label: texts.unreadable(isPage), facts, isAboutChange: true };
   }
   if (approval.setAside === 'replaced') return earlierHeading(approval, reader);

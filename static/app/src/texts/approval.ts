@@ -183,7 +183,7 @@ export const stepTexts = {
   removedBy: (name: string, reason?: string) => `Removed by ${name}${reason ? `: “${reason}”` : ''}`,
   addedBy: (name: string, reason: string) => `Added by ${name}: “${reason}”`,
   onTop: 'Needed in addition to the others',
-  hasEdited: 'Edited the page',
+  hasEdited: 'Edited the content',
   voteOnTop: 'Counts only for an option that rejects',
   added: { 'by-hand': 'Added by hand', escalation: 'Asked because the step is late; decides alone' },
   away: (day?: string) => (day === undefined ? 'Not available' : `Not available, back on ${day}`),
