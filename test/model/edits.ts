@@ -1,7 +1,17 @@
 /** The life of an edited page: who has edited it since it was approved, and when it goes back to its approvers. */
 
-import { type Editor, isMember, PAGE_OWNER, type Person } from './company';
-import { type Approval, at, hasObjection, isFinal, isGone, isWatched, type Memory, seriesIn } from './memory';
+import { EDITS, type Editor, isMember, PAGE_OWNER, type Person } from './company';
+import {
+  type Approval,
+  at,
+  editorsIn,
+  hasObjection,
+  isFinal,
+  isGone,
+  isWatched,
+  type Memory,
+  seriesIn,
+} from './memory';
 import { holderOf } from './series';
 import type { Setup } from './setups';
 
@@ -42,21 +52,48 @@ export function noteFirstEditors(memory: Memory, writers: readonly Editor[], isU
     if (request.firstEditors && !isFinal(request)) request.firstEditors = added(request.firstEditors);
 }
 
+/** Until the first approval, no restart or new request clears the people who have changed what was requested. */
+export function noteEditorsSinceRequest(memory: Memory, writers: readonly Editor[]): void {
+  const isPastFirstApproval = memory.approvals.some((each) => each.outcome === 'approved' && isFinal(each));
+  if (memory.approvals.length === 0 || isPastFirstApproval) return;
+  memory.editorsSinceRequest = joined(memory.editorsSinceRequest ?? [], writers);
+  for (const request of memory.approvals.filter((each) => !isFinal(each))) {
+    request.editorsSinceRequest = joined(request.editorsSinceRequest ?? [], writers);
+    noteUnvouched(request, writers);
+  }
+}
+
+/** A work item's edit between two requests makes no editor if it is undone before the second. */
+export function noteLastingEdits(memory: Memory): void {
+  const { content, editsSinceFailure = [] } = memory;
+  const changed = content ^ (failedRequestIn(memory)?.endedOn ?? content);
+  const editors = editsSinceFailure.flatMap(({ by, kind }) => (changed & EDITS[kind] ? [by] : []));
+  if (editors.length > 0) memory.editorsSinceRequest = joined(memory.editorsSinceRequest ?? [], editors);
+  memory.editsSinceFailure = undefined;
+}
+
+function noteUnvouched(request: Approval, authors: readonly Editor[]): void {
+  request.requesterBefore = { ...requesterBefore(authors, request.requester), ...request.requesterBefore };
+  request.vouched = request.vouched?.filter((who) => !authors.includes(who));
+}
+
+export const editorsSinceRequestIn = (memory: Memory): readonly Editor[] | undefined =>
+  lastApprovedIn(memory) ? undefined : memory.editorsSinceRequest;
+
 export const firstEditorsOfNextRequest = (memory: Memory): readonly Editor[] | undefined =>
   lastApprovedIn(memory) ? undefined : memory.firstEditors;
 
-type Asked = Pick<Approval, 'requester' | 'editors' | 'firstEditors'>;
+type Asked = Pick<Approval, 'requester' | 'editors' | 'firstEditors' | 'editorsSinceRequest'>;
 
 /**
- * Only a requester who asks again herself vouches for an editor. If someone else does, the editors of an approved page
- * count as requesters, except a direct request's approvers. An editor who asks always does.
+ * Only a requester who asks again herself vouches for an editor. If someone else does, all editors count as
+ * requesters. So does a writer of the first version who asks.
  */
-export function unvouchedIn({ isDirect, steps }: Setup, request: Asked, by: Person): Person[] {
-  const { requester, editors = [], firstEditors = [] } = request;
+export function unvouchedIn({ steps }: Setup, request: Asked, by: Person): Person[] {
+  const { requester, firstEditors = [] } = request;
   if (by === requester || !steps.some(({ excludes = ['requester'] }) => excludes.includes('requester'))) return [];
-  const isChosen = (who: Person) => isDirect && at(steps, 0).asks.includes(who);
-  const others = editors.filter(isMember).filter((who) => who !== requester && !isChosen(who));
-  return [...editors, ...firstEditors].includes(by) ? [by, ...others] : others;
+  const others = editorsIn(request).filter((who) => who !== requester);
+  return [...others, ...firstEditors].includes(by) ? [by, ...others] : others;
 }
 
 /** Whether a step has only approvers for whom no one would vouch. */
@@ -84,6 +121,7 @@ export const restartOf = (memory: Memory, { requester }: Approval): Asked => ({
   requester,
   editors: editorsOfNextRequest(memory),
   firstEditors: firstEditorsOfNextRequest(memory),
+  editorsSinceRequest: editorsSinceRequestIn(memory),
 });
 
 /** Notes new versions whose content is in `memory` already. */
@@ -104,8 +142,7 @@ export function noteVersions(setup: Setup, memory: Memory, authors: readonly Edi
 function addEditors(setup: Setup, memory: Memory, request: Approval, authors: readonly Editor[]): void {
   if (request.outcome === undefined) {
     request.editors = joined(request.editors ?? [], authors);
-    request.requesterBefore = { ...requesterBefore(authors, request.requester), ...request.requesterBefore };
-    request.vouched = request.vouched?.filter((who) => !authors.includes(who));
+    noteUnvouched(request, authors);
     // It takes the place of the renewal that the edit would have started.
     request.isTakenOver ||= request.isValidityRenewal && renewsAfterEdit(setup);
     return;

@@ -17,6 +17,7 @@ import {
   at,
   canPass,
   definedIn,
+  editorsIn,
   hasObjected,
   hasSay,
   isFinal,
@@ -114,8 +115,9 @@ const rolesOf = ({ setup, memory, approval, acted }: Target, by: Person, act: Ac
   rolesFor(
     {
       ...actorOf(memory, by, acted),
-      answersForEdit: answersForEdit(memory, approval, by) || isTurnToVouch(setup, memory, approval, by),
-      sharesRequest: approval.editors?.includes(by),
+      answersForEdit:
+        (setup.isPage && answersForEdit(memory, approval, by)) || isTurnToVouch(setup, memory, approval, by),
+      sharesRequest: setup.isPage && approval.editors?.includes(by),
     },
     requestOf(setup, memory, approval, acted),
     act,
@@ -229,14 +231,17 @@ function leavesNoApprover({ setup, memory, approval }: Target, { do: what, by }:
   if (what === 'restart' && isTurnToVouch(setup, memory, approval, by)) return false;
   if (isNeededEditor(setup, approval, by)) return true;
   const endsVouching = what === 'resubmit' && hasTooFewBesides(setup, approval.vouched ?? []);
-  if (approval.isTakenOver && !endsVouching) return false;
+  if (countsItsEditors(approval) && !endsVouching) return false;
   if (what === 'restart') return hasOnlyUnvouched(setup, restartOf(memory, approval), by);
-  const isEditor = [approval.editors, approval.firstEditors].flat().includes(by);
+  const isEditor = [editorsIn(approval), approval.firstEditors].flat().includes(by);
   return isEditor && hasOnlyUnvouched(setup, approval, by);
 }
 
-const isNeededEditor = (setup: Setup, { outcome, editors = [] }: Approval, who: Person): boolean =>
-  outcome !== 'approved' && editors.includes(who) && hasTooFewBesides(setup, [who]);
+const countsItsEditors = (approval: Approval): boolean =>
+  approval.isTakenOver === true || (approval.outcome !== 'approved' && editorsIn(approval).length > 0);
+
+const isNeededEditor = (setup: Setup, approval: Approval, who: Person): boolean =>
+  approval.outcome !== 'approved' && editorsIn(approval).includes(who) && hasTooFewBesides(setup, [who]);
 
 function canRestart({ setup, memory, approval }: Target): boolean {
   const isUsedUp =
@@ -249,8 +254,12 @@ function canRestart({ setup, memory, approval }: Target): boolean {
 function mustAllowRestart(target: Target, by: Person): boolean {
   if (!canRestart(target)) return false;
   const { setup, memory, approval } = target;
-  if (by !== approval.requester && hasTooFewBesides(setup, [...(memory.editors ?? []), ...(approval.editors ?? [])]))
-    return isTurnToVouch(setup, memory, approval, by);
+  const editors = [
+    ...editorsIn(memory),
+    ...editorsIn(approval),
+    ...(memory.editsSinceFailure ?? []).map((each) => each.by),
+  ];
+  if (by !== approval.requester && hasTooFewBesides(setup, editors)) return isTurnToVouch(setup, memory, approval, by);
   if (rolesOf(target, by, { do: 'restart' }).some((role) => role !== 'editor')) return true;
   return !costsChosenApprover(target.setup, target.memory, by);
 }

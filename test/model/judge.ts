@@ -71,7 +71,7 @@ export function judge(setup: Setup, before: Memory, action: Action, shown: Shown
   }
   const fault =
     faultOfLabels(scenes, shown) || faultOfStates(scenes, shown) || faultOfRequests(setup, before, action, shown);
-  return { memory, fault: fault || (shown.page && faultOfTurns(setup, memory, shown.page)) };
+  return { memory, fault: fault || (setup.isPage && shown.page ? faultOfTurns(setup, memory, shown.page) : undefined) };
 }
 
 const FIRST_SERIES = [{}] as const;

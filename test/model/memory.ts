@@ -2,6 +2,7 @@
 
 import {
   type Content,
+  type EditKind,
   type Editor,
   INVOLVED,
   isMember,
@@ -27,8 +28,10 @@ export type Approval = {
   reporter: Person;
   /** The author of the page's current version. */
   lastEditor?: Editor;
-  /** The people whose edits of an approved page it is about. */
+  /** The people whose edits of an approved subject it is about. */
   editors?: readonly Editor[];
+  /** If nothing was approved before it, everyone who has changed the subject since it was first requested. */
+  editorsSinceRequest?: readonly Editor[];
   /** If nothing was approved before it, everyone who wrote the version that was first requested, or a later one. */
   firstEditors?: readonly Editor[];
   /** Those whom an edit had made requesters of the approval that it restarts. */
@@ -97,7 +100,11 @@ export type Memory = {
   lastEditor?: Editor;
   /** Who wrote the page's current version and, once approval was requested, every version since. */
   firstEditors?: readonly Editor[];
-  /** Everyone who has edited the page since it was last approved as it stood, by their last edit. */
+  /** Everyone who has changed the subject between its first request and its first approval. */
+  editorsSinceRequest?: readonly Editor[];
+  /** A work item's edits since its newest request failed. */
+  editsSinceFailure?: readonly { readonly by: Editor; readonly kind: EditKind }[];
+  /** Everyone who has edited the subject since it was last approved as it stood, by their last edit. */
   editors?: readonly Editor[];
   /** Those of them who have edited since the last request ended. */
   newEditors?: readonly Editor[];
@@ -118,8 +125,8 @@ export type Memory = {
 export const emptyMemory = (setup: Setup): Memory => ({
   now: 0,
   content: 0,
-  lastEditor: followsEditors(setup) ? PAGE_OWNER : undefined,
-  firstEditors: followsEditors(setup) ? [PAGE_OWNER] : undefined,
+  lastEditor: setup.isPage && followsEditors(setup) ? PAGE_OWNER : undefined,
+  firstEditors: setup.isPage && followsEditors(setup) ? [PAGE_OWNER] : undefined,
   space: setup.beginsIn ?? 'HOME',
   on: [],
   rejections: 0,
@@ -201,8 +208,11 @@ function countsEveryone(rule: StepSetup['quorum']): boolean {
 }
 
 export function requestingEditorsOf(setup: Setup, approval: Approval): Person[] {
-  const { requester, editors = [], firstEditors = [], formerEditors = [] } = approval;
-  const all = [...editors, ...formerEditors, ...firstEditors.filter((who) => who !== requester)];
+  const { requester, editors = [], firstEditors = [], editorsSinceRequest = [], formerEditors = [] } = approval;
+  const beforeApproval = [...firstEditors, ...editorsSinceRequest].filter((who) => who !== requester);
+  // A work item's requester stays an ordinary one, because no request is ever made in its editors' names.
+  const afterApproval = editors.filter((who) => setup.isPage || who !== requester);
+  const all = [...afterApproval, ...formerEditors, ...beforeApproval];
   return all.length === 0 ? [] : requestersOf(setup, approval).filter((who) => all.includes(who));
 }
 
@@ -210,13 +220,16 @@ export function requestingEditorsOf(setup: Setup, approval: Approval): Person[] 
 export const hasSay = ({ excluded, askedEditors }: Defined, who: Person): boolean =>
   !excluded.includes(who) || askedEditors.includes(who);
 
-/** Once an edit has made someone the requester, all editors count as requesters, except a direct request's approvers. */
-export function requestersOf({ isDirect, steps }: Setup, approval: Approval): Person[] {
+/** Everyone who has changed the subject since it was requested, or last approved. */
+export const editorsIn = (request: Pick<Approval, 'editors' | 'editorsSinceRequest'>): Person[] =>
+  [...(request.editorsSinceRequest ?? []), ...(request.editors ?? [])].filter(isMember);
+
+/** All editors count as requesters, until someone vouches for them. */
+export function requestersOf({ steps }: Setup, approval: Approval): Person[] {
   const { requester, formerRequesters = [], isTakenOver, vouched = [] } = approval;
-  const editors = (approval.editors ?? []).filter((who) => !vouched.some((each) => each === who));
-  if (!isTakenOver) return [requester, ...formerRequesters];
-  const isChosen = (who: Person) => isDirect && at(steps, 0).asks.includes(who);
-  return [...new Set([requester, ...formerRequesters, ...editors.filter(isMember).filter((who) => !isChosen(who))])];
+  const excludesRequester = steps.some(({ excludes = ['requester'] }) => excludes.includes('requester'));
+  const editors = isTakenOver || excludesRequester ? editorsIn(approval).filter((who) => !vouched.includes(who)) : [];
+  return [...new Set([requester, ...formerRequesters, ...editors])];
 }
 
 /** A named person's seat exists even if they have left. A role or a group has only its active members. */

@@ -111,6 +111,15 @@ const editedPage = (step: Partial<StepSetup>, more: Partial<Narrow> = {}): Narro
   ...more,
 });
 
+/** Nothing was approved yet when people begin to edit. */
+const FIRST_REQUEST: Partial<Narrow> = {
+  opening: [{ do: 'start', by: 'rita' }],
+  plays: ['edit', 'approve', 'reject', 'request-changes', 'resubmit', 'restart', 'start'],
+};
+
+const editedWorkItem = (step: Partial<StepSetup>, more: Partial<Narrow> = {}): Narrow =>
+  editedPage(step, { ...FIRST_REQUEST, isPage: false, renewsAfterEdit: false, edits: ['title', 'minor'], ...more });
+
 /** Ben and Cleo must both approve Tom's edit, and Ben has edited since he was asked. */
 const askedEditor = (step: Partial<StepSetup>, more: Partial<Narrow>): Narrow =>
   editedPage(
@@ -362,6 +371,17 @@ export const NARROW = {
       depth: 5,
     },
   ),
+  'edited-first': editedPage({}, FIRST_REQUEST),
+  'edited-first-by-needed-approver': editedPage({ asks: ['ben'] }, FIRST_REQUEST),
+  'edited-work-item': editedWorkItem({}),
+  'edited-work-item-by-needed-approver': editedWorkItem({ asks: ['ben'] }),
+  'edited-work-item-by-one-of-all': editedWorkItem({ quorum: 'all' }),
+  'edited-work-item-by-app': editedWorkItem(
+    { asks: ['ben'] },
+    { versions: [{ by: 'app' }, { by: 'ben', kind: 'minor' }] },
+  ),
+  'edited-work-item-once-approved': editedWorkItem({ asks: ['ben'] }, { opening: APPROVED }),
+  'edited-work-item-directly': editedWorkItem({}, { ...direct, isPage: false }),
   'edited-by-admin': editedPage({ asks: ['ada', 'ben'] }, { ...BY_ADMIN, opening: APPROVED }),
   'edited-by-admin-first': editedPage({ asks: ['ada', 'ben'] }, BY_ADMIN),
   'edited-by-only-approver': editedPage(

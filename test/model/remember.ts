@@ -5,6 +5,7 @@ import {
   DAY,
   EDITS,
   type EditKind,
+  type Editor,
   INVOLVED,
   inField,
   isMember,
@@ -17,11 +18,16 @@ import { isPastDeadline } from './deadline';
 import {
   asksForOwnEdit,
   editorsOfNextRequest,
+  editorsSinceRequestIn,
+  failedRequestIn,
   firstEditorsOfNextRequest,
   forgetSettledEdits,
+  hasOpenRequest,
   isRenewalDue,
   lastApprovedIn,
+  noteEditorsSinceRequest,
   noteFirstEditors,
+  noteLastingEdits,
   noteReopening,
   noteVersions,
   renewerIn,
@@ -36,6 +42,7 @@ import {
   type Defined,
   definedIn,
   definedSeats,
+  editorsIn,
   hasObjected,
   hasRejection,
   isFinal,
@@ -178,6 +185,8 @@ function noteEffect(setup: Setup, memory: Memory, action: Action): void {
       return;
     case 'start':
     case 'restart':
+      noteLastingEdits(memory);
+      return;
     case 'cancel':
     case 'reject-unseen':
     case 'wait':
@@ -240,10 +249,10 @@ function noteEditor(
 ): void {
   const { lastEditor: former = INVOLVED['last-editor'] } = memory;
   const writers = [skipped, coWriter, by].filter((who) => who !== undefined);
-  noteFirstEditors(memory, writers, kind === 'file');
-  if (!setup.ignores?.includes(kind)) noteVersions(setup, memory, writers);
+  if (setup.isPage) noteFirstEditors(memory, writers, kind === 'file');
+  if (!setup.ignores?.includes(kind)) noteWatchedEdit(setup, memory, writers, kind);
   admitEditingRequesters(setup, memory);
-  if (by === former || kind === 'file') return;
+  if (!setup.isPage || by === former || kind === 'file') return;
   memory.lastEditor = by;
   for (const approval of memory.approvals.filter((each) => !isFinal(each))) {
     approval.lastEditor = by;
@@ -251,6 +260,14 @@ function noteEditor(
     for (const [index, step] of approval.steps.entries())
       admit(definedIn(setup, approval, index), memory, step, former);
   }
+}
+
+function noteWatchedEdit(setup: Setup, memory: Memory, writers: readonly Editor[], kind: EditKind): void {
+  const isBetweenRequests = !setup.isPage && !hasOpenRequest(memory) && failedRequestIn(memory);
+  if (isBetweenRequests)
+    memory.editsSinceFailure = [...(memory.editsSinceFailure ?? []), ...writers.map((by) => ({ by, kind }))];
+  else if (setup.onChange !== 'ignore') noteEditorsSinceRequest(memory, writers);
+  noteVersions(setup, memory, writers);
 }
 
 /** A requester whom a step names is asked once the request is about their own edit. */
@@ -263,7 +280,7 @@ function admitEditingRequesters(setup: Setup, memory: Memory): void {
 }
 
 function noteResubmitter(setup: Setup, memory: Memory, approval: Approval, by: Person): void {
-  if (approval.editors?.includes(by)) approval.askers = [...new Set([...(approval.askers ?? []), by])];
+  if (editorsIn(approval).includes(by)) approval.askers = [...new Set([...(approval.askers ?? []), by])];
   if (by === approval.requester) vouchWhileOpen(setup, memory, approval);
   if (!unvouchedIn(setup, approval, by).includes(by)) return;
   approval.formerRequesters = [...new Set([...(approval.formerRequesters ?? []), by])];
@@ -505,12 +522,17 @@ function newApproval(
     requester,
     ...origin,
     requesterBefore: {
-      ...requesterBefore(editorsOfNextRequest(memory) ?? [], lastApprovedIn(memory)?.requester),
+      ...requesterBefore(editorsSinceRequestIn(memory) ?? [], requester),
+      ...requesterBefore(
+        editorsOfNextRequest(memory) ?? [],
+        setup.isPage ? lastApprovedIn(memory)?.requester : requester,
+      ),
       ...origin?.requesterBefore,
     },
-    isTakenOver: origin?.isTakenOver || (!setup.isDirect && asksForOwnEdit(memory, requester)),
+    isTakenOver: origin?.isTakenOver || (setup.isPage && !setup.isDirect && asksForOwnEdit(memory, requester)),
     editors: editorsOfNextRequest(memory),
     firstEditors: firstEditorsOfNextRequest(memory),
+    editorsSinceRequest: editorsSinceRequestIn(memory),
     lastEditor: memory.lastEditor,
     reporter: reporterOf(setup, memory),
     isBeside,
@@ -547,7 +569,8 @@ function originOfRestart(setup: Setup, memory: Memory, action: Extract<Action, {
   const vouches = by === former.requester ? !isEarly : isTurnToVouch(setup, memory, former, by);
   const vouched = vouches ? vouchedBy(setup, memory, former, by) : [];
   const continued = former.outcome === 'approved' ? undefined : former;
-  const isAsker = by === origin.requester || memory.editors?.includes(by);
+  const isAsker =
+    by === origin.requester || editorsIn(restartOf(memory, former)).includes(by) || memory.editors?.includes(by);
   return {
     ...origin,
     vouched,
@@ -561,11 +584,16 @@ function originOfRestart(setup: Setup, memory: Memory, action: Extract<Action, {
 /** A restart keeps its requesters, unless an editor or the owner asks. Request now only brings the renewal forward. */
 function originWithoutVouching(setup: Setup, memory: Memory, action: Extract<Action, { n: number }>): Origin {
   const former = at(memory.approvals, action.n);
-  const { requester, formerRequesters, isTakenOver, outcome } = former;
+  const { requester, isTakenOver, outcome } = former;
   const isEarly = memory.renewal !== undefined && memory.editors?.includes(action.by);
   const takesOver = (action.by !== requester || isEarly) && rolesIn(setup, memory, action).includes('editor');
   const unvouched = takesOver ? [] : unvouchedIn(setup, restartOf(memory, former), action.by);
-  if (!takesOver && !isTakenOver && unvouched.length === 0) return { requester, formerRequesters };
+  const isAboutPageEdit = setup.isPage && unvouched.length > 0 && memory.editors !== undefined;
+  if (!takesOver && !isTakenOver && !isAboutPageEdit && !unvouched.includes(action.by)) {
+    // An approval frees the editors whose edits it has approved.
+    const freed = [requester, ...(outcome === 'approved' ? editorsIn(former) : [])];
+    return { requester, formerRequesters: requestersOf(setup, former).filter((who) => !freed.includes(who)) };
+  }
   const isAboutNewEdits = outcome === 'approved' && memory.editors !== undefined;
   return {
     requester: takesOver ? action.by : requester,

@@ -77,7 +77,7 @@ export type Setup = {
   readonly plays?: readonly Action['do'][];
   /** Without it, only the title is edited. */
   readonly edits?: readonly EditKind[];
-  /** The edits of a page with several editors. They and its owner also try to request approval again. */
+  /** The edits of a subject with several editors. They and a page's owner also try to request approval again. */
   readonly versions?: readonly Omit<Extract<Action, { do: 'edit' }>, 'do'>[];
   /** The actions with which every story begins. They don't count toward its depth. */
   readonly opening?: readonly Action[];
@@ -88,7 +88,7 @@ export type Setup = {
 };
 
 export const followsEditors = ({ isPage, versions, renewsAfterEdit }: Setup): boolean =>
-  isPage === true && (versions !== undefined || renewsAfterEdit === true);
+  versions !== undefined || (isPage === true && renewsAfterEdit === true);
 
 export const ben: StepSetup = { asks: ['ben'], quorum: 'all' };
 export const cleo: StepSetup = { asks: ['cleo'], quorum: 'all' };

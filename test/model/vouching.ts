@@ -1,6 +1,6 @@
 /** An approver who edits: who can vouch for them, so that their consent counts. */
 
-import { isMember, type Person } from './company';
+import type { Person } from './company';
 import {
   contactOf,
   editorsOfNextRequest,
@@ -9,14 +9,17 @@ import {
   hasTooFewBesides,
   lastApprovedIn,
 } from './edits';
-import { type Approval, awaitedIn, canPass, definedIn, type Memory } from './memory';
+import { type Approval, awaitedIn, canPass, definedIn, editorsIn, type Memory } from './memory';
 import type { Setup } from './setups';
 
 /** The requester from before an edit vouches for it, or a contact person who didn't edit. No one vouches for an asker. */
 function vouchableBy(memory: Memory, approval: Approval, by: Person): Person[] {
   const isApproved = approval.outcome === 'approved';
-  const editors = ((isApproved ? editorsOfNextRequest(memory) : approval.editors) ?? []).filter(isMember);
-  const isContact = by === contactOf(approval) && !editors.includes(by);
+  // An approval that a later one has retired doesn't show the latest edits.
+  if (isApproved && approval !== lastApprovedIn(memory)) return [];
+  const editors = editorsIn(isApproved ? { editors: editorsOfNextRequest(memory) } : approval);
+  const hasWritten = editors.includes(by) || (!isApproved && approval.firstEditors?.includes(by));
+  const isContact = by === contactOf(approval) && !hasWritten;
   if (isApproved) return isContact || by === approval.requester ? editors.filter((who) => who !== by) : [];
   return editors.filter(
     (who) => who !== by && !approval.askers?.includes(who) && (isContact || approval.requesterBefore?.[who] === by),

@@ -335,6 +335,13 @@ const PLANTED: readonly Planted[] = [
     story: 'rita: start > ada: edit > ada: restart #1',
   },
   {
+    fault: 'a work item has no editors',
+    name: 'edited-work-item',
+    core: withAuthors(() => []),
+    finding: 'Entitled: an excluded person is asked',
+    story: 'rita: start > ben: edit',
+  },
+  {
     fault: 'an editor loses their seat',
     name: 'edited-by-one-of-all',
     core: DROPPING_EDITORS,

@@ -56,6 +56,8 @@ export type Facts = {
   readonly coWriters: readonly (Person | undefined)[];
   /** Set if the last edit replaced a file that the page embeds. */
   readonly uploader?: Editor;
+  /** The edits of a work item, oldest first. Empty unless the search follows editors. */
+  readonly changelog: readonly { readonly at: number; readonly by: Editor; readonly kind: EditKind }[];
   readonly space: Space;
   readonly rules: readonly DelegationRule[];
   readonly isBenGone: boolean;

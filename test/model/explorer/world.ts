@@ -29,7 +29,7 @@ import { isPortalRequest } from '../../../src/approvals/core/steps/stand-in';
 import { indexesOf, isDelegate, isUndecided } from '../../../src/approvals/core/steps/steps';
 import { awaitsEditRenewal, editRenewalAt, renewalRequestersOf } from '../../../src/approvals/core/turns/edit-renewal';
 import { recordEditsWhileOpen } from '../../../src/approvals/core/turns/editors';
-import { renewedByValidity, takenOverBy } from '../../../src/approvals/core/turns/next-request';
+import { editorSourceOf, renewedByValidity, takenOverBy } from '../../../src/approvals/core/turns/next-request';
 import { editMarkOf, hasRead } from '../../../src/approvals/core/turns/vouching';
 import { needsRenewal, renewalOf, restartsOnce } from '../../../src/approvals/core/verdict/follow-up';
 import { listingsInSeries } from '../../../src/approvals/core/verdict/series';
@@ -62,6 +62,7 @@ import type { Core } from './core';
 import { isActiveMember, nextRenewalAt, readPage, readStartingAuthors, showTurns } from './page';
 import { showApproval, showSubject } from './show';
 import { createSite, type Facts, idOf, type Played, personOf, type Site } from './site';
+import { readUnseenEditors, readWorkItem } from './work-item';
 
 /** Midnight on a Monday, in the definitions' time zone. */
 export const ORIGIN = Date.UTC(2030, 0, 7, 10);
@@ -124,13 +125,15 @@ export function createWorld(played: Played, core: Core) {
   const second = played.beside && createSite(played, true);
   const sites: readonly [Site, ...Site[]] = second ? [first, second] : [first];
   const hasEditors = followsEditors(played);
+  const readWithEditors = played.isPage ? readPage : readWorkItem;
   const hasSilence = played.steps.some(approvesAtDeadline);
   const beginning: World = {
     at: ORIGIN,
     content: 0,
     isMinor: false,
-    authors: hasEditors ? [PAGE_OWNER] : [],
-    coWriters: hasEditors ? [undefined] : [],
+    authors: hasEditors && played.isPage ? [PAGE_OWNER] : [],
+    coWriters: hasEditors && played.isPage ? [undefined] : [],
+    changelog: [],
     space: played.beginsIn ?? 'HOME',
     rules: [],
     isBenGone: false,
@@ -151,7 +154,7 @@ export function createWorld(played: Played, core: Core) {
 
   function readingFor(world: Facts, { site, state }: Stored): FreshApprovalFacts['reading'] {
     if (world.on.includes('hide')) return undefined;
-    if (hasEditors) return readPage(world, site, state);
+    if (hasEditors) return readWithEditors(world, site, state);
     return lacksConditions(state) ? { ...site.read(world), definedSteps: site.definition.steps } : site.read(world);
   }
 
@@ -243,7 +246,7 @@ export function createWorld(played: Played, core: Core) {
   function once(facts: Facts, what: string, work: () => Settled | undefined): Settled | undefined {
     const { at: now, content, isMinor, authors, coWriters, uploader = '', space, rules, isBenGone, on } = facts;
     const absences = rules.length === 0 ? '' : rules.map(({ from, until, to }) => `${from}-${until}${to}`);
-    const key = `${what} ${now - ORIGIN}${space[0]}${content}${isMinor ? 'm' : ''}${isBenGone ? 'g' : ''}${on}${absences}${authors}${coWriters}${uploader}`;
+    const key = `${what} ${now - ORIGIN}${space[0]}${content}${isMinor ? 'm' : ''}${isBenGone ? 'g' : ''}${on}${absences}${authors}${coWriters}${uploader}${facts.changelog.map((each) => each.by + each.kind + (each.at - ORIGIN))}`;
     const known = results.get(key);
     if (known !== undefined) return known || undefined;
     if (results.size >= MAX_RESULTS) results.clear();
@@ -352,6 +355,7 @@ export function createWorld(played: Played, core: Core) {
   ): true {
     const edited = { content: play.content ^ EDITS[kind], isMinor: kind === 'minor' };
     if (!hasEditors) return change(play, edited);
+    if (!played.isPage) return change(play, { ...edited, changelog: [...play.changelog, { at: play.at, by, kind }] });
     if (kind === 'file') return change(play, { ...edited, uploader: by });
     const authors = play.authors.concat(skipped ?? [], by);
     const coWriters = [...play.coWriters, ...(skipped ? [undefined] : []), coWriter];
@@ -383,11 +387,16 @@ export function createWorld(played: Played, core: Core) {
   function withEditorsAtStart(facts: World, site: Site, started: Approval): Approval | undefined {
     if (!hasEditors) return started;
     const others = statesOf(facts);
-    const next = core.withInheritedEditors(started, others, readStartingAuthors(facts, started, others));
+    const unseen = played.isPage
+      ? readStartingAuthors(facts, started, others)
+      : readUnseenEditors(facts, site, editorSourceOf(started, others));
+    const next = core.withInheritedEditors(started, others, unseen);
     if (started.restart === undefined) return next;
     const { by } = started.restart;
-    const read = recordEditsWhileOpen(next, readPage(facts, site, next), facts.at);
-    return core.leavesNoApprover(read, by) ? undefined : core.askedAgainBy(read, by);
+    const read = recordEditsWhileOpen(next, readWithEditors(facts, site, next), facts.at);
+    return core.leavesNoApprover({ ...read, formerRequesters: started.formerRequesters }, by)
+      ? undefined
+      : core.askedAgainBy(read, by);
   }
 
   function request(play: Play, { by, isBeside }: Extract<Action, { do: 'start' }>): boolean | undefined {
@@ -571,6 +580,7 @@ export function createWorld(played: Played, core: Core) {
       authors,
       coWriters,
       uploader,
+      changelog: before.changelog,
       space,
       rules,
       isBenGone,
