@@ -49,7 +49,7 @@ import { createRoutingLog } from './routing/log';
 import { playScenario, type Scenario } from './routing/scenario';
 import { prepareRouting } from './routing/settings';
 import { prepareSite, subscribe } from './settings';
-import { playSilence } from './silence';
+import { playSentBack, playSilence } from './silence';
 import { connectOther } from './slack-connect';
 import type { Stage } from './stage';
 import { playVote } from './voting';
@@ -146,6 +146,7 @@ async function playAtRandom(day: Day, { routes, oversees, hasBursts, often = [] 
   for (const choice of [...choices, ...choices, ...choices]) await choice.run(day);
   await playSilence(day);
   stage.scheduler.hold();
+  await playSentBack(day);
   const ofOversight = oversees ? await beginOversight(day) : [];
   for (const plan of stage.plans.filter(asksCrowd)) day.asked.push(await startPlan(day, plan));
   await startEarly(day);

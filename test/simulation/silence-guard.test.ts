@@ -30,4 +30,10 @@ testDefects([
     sign: /Asked: .* while a question was unanswered/,
     change: { calls: forgetting('"questions":[', '"forgotten":[') },
   },
+  {
+    name: 'lets silence approve what was sent back',
+    stressesSilence: true,
+    sign: /Heard: Juniper.* chose to request-changes/,
+    change: { calls: forgetting('"rejectedBy":[', '"forgotten":[') },
+  },
 ]);

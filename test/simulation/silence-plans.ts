@@ -5,10 +5,10 @@ import { createDayRandom } from './random';
 const SEED_MASK = 0x51e;
 
 export const SILENT_MINUTES = 45;
-/** The definitions that ask an address that may be mistyped, an address that works, and a person in Slack. */
-export const SILENT = { lost: 'Ginkgo', reached: 'Hazel', inSlack: 'Ivy' } as const;
+/** The definitions that ask an address that may be mistyped, an address that works, a person in Slack, and one who objects. */
+export const SILENT = { lost: 'Ginkgo', reached: 'Hazel', inSlack: 'Ivy', sentBack: 'Juniper' } as const;
 
-/** Adds three definitions whose only step approves at its deadline. */
+/** Adds four definitions whose only step approves at its deadline. */
 export function withSilentSteps(plans: readonly Plan[], seed: number): readonly Plan[] {
   const random = createDayRandom(seed ^ SEED_MASK);
   const lost = random.pick(OUTSIDERS);
@@ -20,7 +20,7 @@ export function withSilentSteps(plans: readonly Plan[], seed: number): readonly 
         together: false,
         asks,
         quorum: { type: 'all' },
-        allow: { requestChanges: false, abstain: false },
+        allow: { requestChanges: name === SILENT.sentBack, abstain: false },
         comment: 'never',
         exclude: [],
         deadline: { dueInMinutes: SILENT_MINUTES, remindBeforeMinutes: [], escalate: [], onExpiry: 'approve' },
@@ -43,5 +43,6 @@ export function withSilentSteps(plans: readonly Plan[], seed: number): readonly 
     toPlan(SILENT.lost, { type: 'external', people: [lost] }),
     toPlan(SILENT.reached, { type: 'external', people: OUTSIDERS.filter((each) => each !== lost) }),
     toPlan(SILENT.inSlack, { type: 'user', people: [random.pick(['ben', 'cleo', 'finn'])] }),
+    toPlan(SILENT.sentBack, { type: 'user', people: ['dev'] }),
   ];
 }

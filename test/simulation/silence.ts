@@ -1,6 +1,8 @@
 import { DAY_MS, MINUTE_MS } from '../../src/base/shared/durations';
 import { accountOf, slackOf, TEAM } from './cast';
+import { catchUp, liveUntil } from './catch-up';
 import { type Day, latestPolls, requestIdOf } from './day-log';
+import { decideOnPanel, refreshed } from './deciding';
 import { linksIn, look, sendQuestion } from './outsiders';
 import { ask, startPlan } from './panel';
 import type { Plan } from './plan';
@@ -40,6 +42,31 @@ export async function playSilence(day: Day): Promise<void> {
   await sandbox.travel(dueAt + SWEEP_MS - day.stage.now());
   await outlast(day, inSlack);
   if (leaves !== 'never') setInSlack(day, leaver, true);
+}
+
+/** An approver requests changes, and is silent when asked again. Calls must be held, so that decisions can be traced. */
+export async function playSentBack(day: Day): Promise<void> {
+  const plan = day.stage.plans.find(({ name }) => name === SILENT.sentBack);
+  if (plan === undefined) return;
+  day.asked.push(await startPlan(day, plan));
+  await catchUp(day);
+  const known = latestPolls(day).find((each) => each.plan === plan);
+  if (known === undefined) return;
+  await decideOnPanel(day, known, { handle: approverOf(plan), step: 0, kind: 'request-changes' });
+  await catchUp(day);
+
+  const payload = {
+    approvalId: known.poll.approval,
+    action: { type: 'resubmit', step: 0 },
+    requestId: requestIdOf(day),
+  };
+  const question = { words: `resubmit ${plan.name}`, handle: plan.requester, where: plan.place, payload };
+  day.asked.push(await ask(day.stage, { ...question, functionKey: 'approvals/act' }));
+  await catchUp(day);
+  const { dueAt } = refreshed(day, known).poll.steps[0] ?? {};
+  if (dueAt === undefined) return;
+  await liveUntil(day, dueAt + SWEEP_MS, dueAt, plan.steps[0]?.deadline);
+  await catchUp(day);
 }
 
 const SWEEP_MS = 5 * MINUTE_MS;
