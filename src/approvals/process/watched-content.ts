@@ -4,16 +4,16 @@ import { fingerprintWithSameScheme } from '../../site/subjects/content/fingerpri
 import { ATTACHMENT } from '../../site/subjects/core/attachments';
 import { fieldsOf } from '../../site/subjects/core/changelog';
 import type { AttachedFile, SubjectState } from '../../site/subjects/core/model';
-import { formatValue } from '../../site/subjects/core/values/format-value';
 import type { Subjects } from '../../site/subjects/subjects';
+import { isWrittenByApps, newLabelChangesIn } from '../core/content/app-writes';
 import { isExcused, unjudgedFiles, withExcusedFiles } from '../core/content/new-files';
-import { firstValuesIn, type NumberChange, newNumberChangesIn } from '../core/content/other-numbers';
+import { firstValuesIn, newNumberChangesIn, otherNumbersOf } from '../core/content/other-numbers';
 import type { SubjectReading } from '../core/fresh';
 import type { Approval } from '../core/model';
 
 /**
  * Takes the fingerprint that is compared with an approval's basis, and tells edits from harmless changes, such as an
- * app's score or a later invoice. It asks Jira for the work item's history only if a number or a file is new.
+ * app's score or a later invoice. It asks Jira for the work item's history only if a number, a label, or a file is new.
  */
 
 export type ChangeHistory = Pick<Subjects, 'fetchChanges'>;
@@ -27,7 +27,8 @@ export async function readWatchedContent(
 ): Promise<Pick<SubjectReading, 'content' | 'harmless'>> {
   const harmless = mayBeEdited(approval) ? await findHarmlessChanges(subjects, approval, state) : undefined;
   const { basis, terms } = withExcusedFiles(approval, harmless?.files);
-  return { content: fingerprintWithSameScheme(basis, state.content, terms.changes, harmless?.numbers), harmless };
+  const numbers = harmless?.numbers.filter((field) => otherNumbersOf(approval).includes(field));
+  return { content: fingerprintWithSameScheme(basis, state.content, terms.changes, numbers), harmless };
 }
 
 /** An approval that a newer one has taken over from records only its first edit. */
@@ -39,36 +40,21 @@ async function findHarmlessChanges(
   approval: Approval,
   state: SubjectState,
 ): Promise<SubjectReading['harmless']> {
-  const changedNumbers = newNumberChangesIn(approval, state.content);
+  const changedFields = [...newNumberChangesIn(approval, state.content), ...newLabelChangesIn(approval, state.content)];
   const newFiles = unjudgedFiles(approval, state);
   const excused = newFiles.filter((file) => isExcused(approval, file, state));
   const approvedAt = approval.status === 'approved' ? approval.closedAt : undefined;
   const mayFollowMove = approvedAt === undefined ? [] : newFiles.filter((file) => !excused.includes(file));
 
-  const needsHistory = changedNumbers.length + mayFollowMove.length > 0;
+  const needsHistory = changedFields.length + mayFollowMove.length > 0;
   const changes = needsHistory ? await subjects.fetchChanges(state.subject.id) : [];
-  const writtenByApps = changedNumbers.filter((change) => isWrittenByApps(change, changes));
+  const writtenByApps = changedFields.filter((change) => isWrittenByApps(change, changes));
   const filedLater = mayFollowMove.filter((file) => followsStatusChange(file, changes, approvedAt));
   return {
     numbers: [...firstValuesIn(approval, state.content), ...writtenByApps.map(({ field }) => field)],
     files: [...excused, ...filedLater].map(({ id }) => id),
   };
 }
-
-/** Whether apps alone led from the earlier value to this one. An app can't make a person's change harmless. */
-function isWrittenByApps({ field, before, after }: NumberChange, newestFirst: Changes): boolean {
-  let value = after;
-  for (const { isByApp, items } of newestFirst) {
-    const entry = items.find((item) => item.field === field);
-    if (entry === undefined) continue;
-    if (!isByApp || shownNumber(entry.toText || entry.to) !== value) return false;
-    value = shownNumber(entry.fromText || entry.from);
-    if (value === before) return true;
-  }
-  return false;
-}
-
-const shownNumber = (logged: string): string => (logged === '' ? '' : formatValue(Number(logged)));
 
 /** A file from a transition's screen is older than the new status, but Jira logs the two together. */
 function followsStatusChange({ id, uploadedAt }: AttachedFile, changes: Changes, since: Instant = 0): boolean {

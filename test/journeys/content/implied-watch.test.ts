@@ -101,6 +101,17 @@ describe('after the approval', () => {
   });
 });
 
+it('takes an app’s label, such as another approval’s, for no edit of the shown labels, unlike a person’s', async () => {
+  const story = await ask({ details: ['labels'] });
+  await story.approve('ben');
+  await story.labelItem('SHOP-1', AUTOMATION, { add: 'triaged' });
+  await story.approve('cleo');
+  await story.labelItem('SHOP-1', AUTOMATION, { remove: 'triaged' });
+  expect([story.edits(), (await story.approval()).state]).toEqual([0, 'approved']);
+  await story.labelItem('SHOP-1', ADA, { add: 'urgent' });
+  expect(await story.finish()).toContain('is outdated');
+});
+
 describe('another number field', () => {
   it('is shown, and a person’s change of it asks again', async () => {
     const story = await ask();

@@ -1,5 +1,7 @@
 import type { SubjectContent } from '../../../site/subjects/core/model';
+import { formatValue } from '../../../site/subjects/core/values/format-value';
 import type { Approval } from '../model';
+import type { FieldChange } from './app-writes';
 
 /**
  * The "other number fields" are those that the definition doesn't name. Only a person's change of a value is an edit.
@@ -16,15 +18,14 @@ export function firstValuesIn(approval: Approval, { parts }: SubjectContent): re
   return otherNumbersOf(approval).filter((field) => Object.hasOwn(parts, field) && !Object.hasOwn(numbers, field));
 }
 
-/** `before` is the value in the basis. Both are formatted for display, and empty if there is none. */
-export type NumberChange = { readonly field: string; readonly before: string; readonly after: string };
-
 /** The watched numbers that differ from the basis, and aren't on record as an edit yet. */
-export function newNumberChangesIn({ basis, changed }: Approval, { parts }: SubjectContent): readonly NumberChange[] {
+export function newNumberChangesIn({ basis, changed }: Approval, { parts }: SubjectContent): readonly FieldChange[] {
   return Object.keys(basis.numbers ?? {}).flatMap((field) => {
     const before = basis.parts[field]?.excerpt ?? '';
     const recorded = (changed?.content ?? basis).parts[field]?.excerpt ?? '';
     const after = parts[field] ?? '';
-    return after === before || after === recorded ? [] : [{ field, before, after }];
+    return after === before || after === recorded ? [] : [{ field, before, after, fromLog: shownNumber }];
   });
 }
+
+const shownNumber = (logged: string): string => (logged === '' ? '' : formatValue(Number(logged)));

@@ -10,6 +10,9 @@ import { type KnownSpaces, type SpaceNames, spaceNames } from './known-spaces';
 const PAGE_SIZE = 250;
 const MAX_PAGES = 20;
 
+/** False if a page with this body neither embeds nor lists a file, which saves the call for its attachments. */
+export const mayShowFiles = (body: string): boolean => /<ri:attachment|ac:name=["']attachments["']/.test(body);
+
 const anyList = z.object({
   results: z.array(z.unknown()),
   _links: z._default(z.object({ next: z.optional(z.string()) }), {}),
@@ -267,7 +270,7 @@ export function confluencePages(calls: ProductCalls, spaceCache?: KnownSpaces) {
     async fetchPageAsApp(id: string, versionNumber?: number): Promise<ConfluencePage | undefined> {
       try {
         const found = await fetchPage('app', id, versionNumber);
-        if (!found?.body.includes('<ri:attachment')) return found;
+        if (found === undefined || !mayShowFiles(found.body)) return found;
         return { ...found, attachments: await fetchAllAttachments(id) };
       } catch (error) {
         if (isIncompleteList(error)) return undefined;

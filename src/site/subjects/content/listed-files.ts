@@ -1,17 +1,14 @@
 import { normalizeUnicode } from '../../../base/shared/names';
-import type { ConfluencePage } from '../../../clients/atlassian/confluence/pages';
+import { type ConfluencePage, mayShowFiles } from '../../../clients/atlassian/confluence/pages';
 import type { Upload } from '../core/model';
 import { linkTargetIn } from '../document/link-target';
 import { type Element, elementsIn, ownText, type Tree, walk } from './tree';
 
 /** The macro Attachments lists a page's files without naming them, so an upload changes what the page shows. */
 
-/** False if the page surely has no such macro. */
-export const mayListFiles = (body: string): boolean => /ac:name=["']attachments["']/.test(body);
-
 /** The page's own files that it lists, by name. Undefined if no macro lists them. */
 export function listedFilesIn(tree: Tree, page: ConfluencePage): readonly Upload[] | undefined {
-  if (!mayListFiles(page.body)) return undefined;
+  if (!mayShowFiles(page.body)) return undefined;
   const filters: NameFilter[] = [];
   for (const visit of walk(tree)) {
     if (typeof visit === 'string' || visit.isEnd) continue;

@@ -8,7 +8,7 @@ import { includedPagesIn } from '../document/included-pages';
 import { plainTextOf } from '../document/plain-text';
 import { fileVersionOf } from './fingerprint';
 import { isOwnFile } from './ignored-2';
-import { listedFilesIn, mayListFiles, textOfListedFiles, treeOfListedFiles } from './listed-files';
+import { listedFilesIn, textOfListedFiles, treeOfListedFiles } from './listed-files';
 import { storageTree } from './storage-tree';
 import { type Attributes, type Element, walk } from './tree';
 import { createTreeBuilder } from './tree-builder';
@@ -47,9 +47,6 @@ export function pageContent(page: ConfluencePage, findFile?: FindFile): SubjectC
     sources: { title, body: withoutOwnMacro(body) },
   };
 }
-
-/** False if the page's content doesn't depend on its attachments, which saves the call for them. */
-export const mayShowFiles = (body: string): boolean => body.includes('<ri:attachment') || mayListFiles(body);
 
 /** A page that outgrows the limit must count as changed, not as unreadable, or it would stay approved. */
 function oversizedContent({ title, body, version, attachments }: ConfluencePage, limit: string): SubjectContent {

@@ -1,7 +1,7 @@
 import type { Confluence } from '../../../clients/atlassian/confluence/confluence';
-import type { Attachment } from '../../../clients/atlassian/confluence/pages';
+import { type Attachment, mayShowFiles } from '../../../clients/atlassian/confluence/pages';
 import { fingerprintWithSameScheme, shortHashOf } from '../content/fingerprint';
-import { mayShowFiles, pageContent } from '../content/page-content';
+import { pageContent } from '../content/page-content';
 import type { ContentPolicy, Fingerprint, SubjectContent, SubjectState } from '../core/model';
 
 /** Two versions of a larger page don't fit into a function's memory. */

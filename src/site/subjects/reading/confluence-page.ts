@@ -1,5 +1,5 @@
 import type { Confluence } from '../../../clients/atlassian/confluence/confluence';
-import type { ConfluencePage, PageReader } from '../../../clients/atlassian/confluence/pages';
+import { type ConfluencePage, mayShowFiles, type PageReader } from '../../../clients/atlassian/confluence/pages';
 import type { PastState, ReportedChange, SubjectFacts, SubjectState } from '../core/model';
 import { spaceFacts } from '../core/spaces';
 import type { SubjectAdapter } from './subject-adapter';
@@ -118,7 +118,6 @@ export async function fetchShownState(
   page: ConfluencePage,
   reader: PageReader,
 ): Promise<SubjectState> {
-  const { mayShowFiles } = await import('../content/page-content');
   return toPageState({
     ...page,
     attachments: mayShowFiles(page.body) ? await confluence.fetchPageAttachments(reader, page.id) : [],

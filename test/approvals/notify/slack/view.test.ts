@@ -52,7 +52,10 @@ describe('a change', () => {
     [change('', 'Okapi', { extent: 'passage' }), 'The description changed.'],
     [change('Quokka…', 'Quokka…'), 'The description changed.'],
     [change('Quokka', 'Okapi', { part: 'summary' }), 'The summary changed.'],
-    [change('quokka.pdf', '', { part: 'attachment', name: 'Attachments' }), 'An attachment was removed or replaced.'],
+    [
+      change('quokka.pdf', '', { part: 'attachment', name: 'Attachments' }),
+      'An attachment was added, removed, or replaced.',
+    ],
     [
       change('Quokka', 'Quokka', { extent: 'structure' }),
       'The description changed, but reads the same. Check its layout, links, and embedded items.',
