@@ -82,7 +82,7 @@ export type Plan = {
     /** Whether an edited page goes back to its approvers by itself. */
     readonly renewsAfterEdit?: boolean;
     readonly ignoreMinorEdits: boolean;
-    /** Whether the amount is part of the watched content. */
+    /** Whether the definition lists the amount under "Content to watch", and watches files. */
     readonly watchesAmount: boolean;
     /** The IDs of the fields under "Details to show". */
     readonly details?: readonly string[];

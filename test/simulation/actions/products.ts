@@ -41,7 +41,7 @@ export const changeField: Action = {
   },
 };
 
-/** Never a change: where a plan watches files, each upload has a new name and none is deleted. */
+/** Never a change: where a plan watches files, each upload is a new picture, and none is deleted. */
 export const attachOrDetach: Action = {
   weight: 1.5,
   isPossible: (day) => here(day, ITEMS).length > 0,
@@ -51,7 +51,7 @@ export const attachOrDetach: Action = {
     const files = sandbox.jira.workItem(id)?.attachments ?? [];
     const isWatched = plans.some(({ place, direct, terms }) => place.id === id && (direct || terms.watchesAmount));
     const action = !isWatched && files.length > 0 && random.chance(0.5) ? 'detach' : 'attach';
-    const name = action === 'detach' ? random.pick(files).name : `scan-${files.length}.pdf`;
+    const name = action === 'detach' ? random.pick(files).name : `scan-${files.length}.${isWatched ? 'png' : 'pdf'}`;
     await happens(day, `ada ${action}es ${name} on ${key}`, () => sandbox.jira[action](id, name, accountOf('ada')));
   },
 };

@@ -1,6 +1,7 @@
 import { AMOUNT, APP, isAdmin, SPACE_ADMINS, VAULT } from '../cast';
 import type { Facts } from '../plan';
 import type { Poll } from '../polling';
+import { watchedFieldValues } from '../watched-fields';
 import { type Edit, isOpenToApp, lostEventsOf } from '../world-log';
 import { approvalsOf, type Observed, type ReadPeriod } from './observed';
 
@@ -42,10 +43,16 @@ export const overlaps = (some: readonly string[], others: readonly string[]): bo
   some.some((each) => others.includes(each));
 
 /** Whether the watched content was the same at some time in each of two periods. */
-export const isSameContent = (observed: Observed, one: ReadPeriod, other: ReadPeriod): boolean =>
-  [textsDuring, ...(observed.plan.terms.watchesAmount ? [amountsDuring] : [])].every((during) =>
-    overlaps(during(observed, one), during(observed, other)),
-  );
+export function isSameContent(observed: Observed, one: ReadPeriod, other: ReadPeriod): boolean {
+  const later = watchedDuring(observed, other);
+  return watchedDuring(observed, one).every((values, part) => overlaps(values, later[part] ?? []));
+}
+
+/** For each watched part, its values during the period. */
+export const watchedDuring = (observed: Observed, period: ReadPeriod): readonly (readonly string[])[] => [
+  textsDuring(observed, period),
+  ...watchedFieldValues(observed.day.world, observed.plan, period.readFrom, period.at),
+];
 
 export const isBoundToContent = ({ plan }: Observed): boolean => ['mark', 'ask-again'].includes(plan.terms.onChange);
 

@@ -5,7 +5,7 @@ import type { Day } from '../day-log';
 import { brokenOf } from '../routing/evidence';
 import { answersTo, kindOfChoice } from '../slack-message';
 import { commandsOn, hasUndone } from './commands';
-import { amountsDuring, factsDuring, textsDuring } from './facts';
+import { factsDuring, watchedDuring } from './facts';
 import { type Change, decisionsOnlyIn, isClickOn, type Observed } from './observed';
 import { hasSeatsOfSpace } from './seats';
 
@@ -34,7 +34,7 @@ function takenBack(observed: Observed, change: Change): string[] {
 
 function mayAskAgain(observed: Observed, { before, after }: Change): boolean {
   const sinceStart = { readFrom: observed.polls[0]?.readFrom ?? 0, at: after.at };
-  const isEdited = [textsDuring, amountsDuring].some((during) => new Set(during(observed, sinceStart)).size > 1);
+  const isEdited = watchedDuring(observed, sinceStart).some((values) => new Set(values).size > 1);
   const hasMoved = new Set(factsDuring(observed, sinceStart).map(({ space }) => space)).size > 1;
   const isResubmitted =
     before.steps.some(({ state }) => state === 'returned') &&

@@ -9,6 +9,7 @@ import {
 import type { Day } from '../day-log';
 import type { Plan } from '../plan';
 import type { Poll, PolledStep } from '../polling';
+import { watchedFieldValues } from '../watched-fields';
 import { commandsOn, hasUndone } from './commands';
 import { hasConsentHere } from './complete';
 import { factsDuring, isBoundToContent, isReadable, isSameContent, missingSteps } from './facts';
@@ -134,6 +135,7 @@ function isUntouched(observed: Observed, close: Poll, at: number): boolean {
   const states = [
     isBoundToContent(observed) ? edits.map((edit) => edit?.text) : [],
     facts.map(({ amount, priority }) => `${amount} ${priority}`),
+    ...(isBoundToContent(observed) ? watchedFieldValues(day.world, plan, from, at) : []),
     factsDuring(observed, { readFrom: startedAt, at }).map(({ space }) => space),
   ];
   return states.every((values) => new Set(values).size <= 1);

@@ -62,7 +62,7 @@ function faultInApproved(
   const { version, values = [] } = approvedContext.safeParse(context).data?.approved ?? {};
   if (place.kind === 'page') return version === undefined ? 'the log lacks the approved version' : undefined;
   const amount = values.find(({ part }) => part === AMOUNT.id)?.text.replaceAll(',', '');
-  const isWatched = terms.watchesAmount && terms.onChange !== 'ignore';
+  const isWatched = terms.onChange !== 'ignore';
   if (values.length === 0 || (isWatched && amount === undefined)) return 'the log lacks the approved values';
   const real = world.facts.get(place.id)?.between(at - SWEEP_MS, at) ?? [];
   const isReal = amount === undefined || real.some((facts) => String(facts.amount) === amount);

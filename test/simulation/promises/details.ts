@@ -15,13 +15,14 @@ const AMOUNT_VALUE = new RegExp(`${AMOUNT.name}(:| changed from)`);
  */
 export function detailPromises(evidence: Evidence): string[] {
   const { confidential } = evidence.day.messages;
+  const listsAmount = evidence.day.stage.plans.some(({ terms }) => terms.watchesAmount);
   const sent = [...inChannels(evidence), ...emailsTo(OUTSIDERS, evidence)];
   return [
     ...[...sent, ...externalPages(evidence)].flatMap((reading) =>
       confidential.flatMap(({ text }) => (firstWith(text, reading) ? [`${reading.reader} gets "${text}"`] : [])),
     ),
-    // An external approver's page may show the amount as watched content.
-    ...sent.flatMap(({ reader, versions }) =>
+    // An external approver's page may show the amount only if a definition lists it.
+    ...[...sent, ...(listsAmount ? [] : externalPages(evidence))].flatMap(({ reader, versions }) =>
       versions.some(({ text }) => AMOUNT_VALUE.test(text)) ? [`${reader} gets the amount`] : [],
     ),
     // The answer to their own question is typed like any remark, and is meant for them.

@@ -1,6 +1,5 @@
 import { z } from 'zod';
 import { FIGURE } from '../by-hand';
-import { AMOUNT } from '../cast';
 import { isSameContent, mayLag } from '../invariants/facts';
 import { approvalsOf, type Observed, observedOn } from '../invariants/observed';
 import { type Edit, isOpenToApp, labelKey, lostEventsOf } from '../world-log';
@@ -72,6 +71,8 @@ const change = z.object({
   changes: z.array(z.object({ part: z.string(), before: z.string(), after: z.string() })),
 });
 
+const TEXT_PARTS = ['summary', 'description', 'title', 'body'];
+
 type Edits = readonly (Edit | undefined)[];
 
 function textsSeen({ entries }: Case, before: Edits, since: Edits): readonly (string | undefined)[] {
@@ -80,7 +81,7 @@ function textsSeen({ entries }: Case, before: Edits, since: Edits): readonly (st
   const textOf = (quote: string, version?: number) =>
     quote.includes(FIGURE) ? since.find((edit) => edit?.version === version)?.text : quote;
   const ofText = told.map(({ changes, version }) =>
-    changes.filter(({ part }) => part !== AMOUNT.id).map(({ after }) => textOf(after, version)),
+    changes.filter(({ part }) => TEXT_PARTS.includes(part)).map(({ after }) => textOf(after, version)),
   );
   const last = ofText.at(-1) ?? [];
   if (last.length > 0) return last;

@@ -9,6 +9,7 @@ import { asksEditors, keepsWaiting } from '../plan';
 import type { StoredEntry } from '../records';
 import { mayHaveHitFault, type Operation } from '../scheduler';
 import { kindOfChoice } from '../slack-message';
+import { watchedFieldValues } from '../watched-fields';
 import { hasDecided, isExcluded, needsComment, offers } from './decisions';
 import { type Case, type Evidence, nameOf, requestersSince } from './evidence';
 
@@ -99,9 +100,8 @@ function wasEditedSinceRead({ world }: Evidence['day'], { plan }: Case, { click 
   const isDecision = isInDialog(click) && !click.action.startsWith('read');
   const readAt = click.on.versions().at(-1)?.from ?? to;
   const texts = world.text.get(plan.place.id)?.between(readAt, to) ?? [];
-  const facts = plan.terms.watchesAmount ? (world.facts.get(plan.place.id)?.between(readAt, to) ?? []) : [];
-  const watched = [new Set(texts.map((edit) => edit?.text)), new Set(facts.map(({ amount }) => amount))];
-  return isDecision && watched.some((values) => values.size > 1);
+  const watched = [texts.map((edit) => edit?.text), ...watchedFieldValues(world, plan, readAt, to)];
+  return isDecision && watched.some((values) => new Set(values).size > 1);
 }
 
 const NOT_KNOWN = /^Baton (does not know which Atlassian account is yours|is still looking up your account)/;
