@@ -83,7 +83,7 @@ const REASON_TEXTS: Record<string, string> = {
   cant_update_message: 'Slack doesn’t let Baton change the message any more.',
   edit_window_closed: 'Slack doesn’t let Baton change the message any more.',
   overruled: 'A rejection in another approval has overruled this one.',
-  'outcome-ended': 'The action had to wait, and by then its outcome no longer counted.',
+  'outcome-ended': 'By the time of the action, its outcome no longer counted.',
   'already-made': 'Baton’s attempt failed, but the change has been made since.',
   'outcome-taken-back': 'The outcome was undone before this could happen.',
 
