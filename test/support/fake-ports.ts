@@ -107,6 +107,8 @@ export const NO_VOCABULARY: Omit<Vocabulary, 'fetchDraftDictionary' | 'findUnmat
   resolveDraftValues: async (draft) => draft,
   findDeletedFields: async () => [],
   checkValues: async () => [],
+  judgeNames: async () => [],
+  noteMatches: async () => {},
   findGoneFacts: async () => ({}),
   areDeleted: async () => false,
 };

@@ -42,6 +42,7 @@ expectTypeOf({
   observe: 'edit',
   'sync-subject': 'move',
   'sync-conditions': 'edit',
+  'drop-steps': 'edit',
   'sync-sharing': 'secure',
   'sync-reporter': 'report',
   tick: 'wait',

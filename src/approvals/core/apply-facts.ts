@@ -33,6 +33,7 @@ export function applyFacts(
     // This is the first comparison for an outdated approval. For any other, it repeats the one before the lookups.
     compareContentCommand(withExcusedFiles(run.approval, reading.harmless?.files), reading),
     { type: 'note-access', isReadable: true },
+    { type: 'drop-steps', facts: reading.state.facts, content: reading.state.content },
   ]);
   // An edit that the approval ignores, such as a minor one, still changes the comparison that its requests show.
   const compared = append(observed, syncBaselinesAfterIgnoredEdit(observed.approval, reading, observed.now.sequence));

@@ -192,6 +192,8 @@ export type ApprovalCommand =
   | ({ readonly type: 'sync-sharing' } & Pick<SubjectState, 'subject' | 'facts'>)
   /** Baton read the facts that conditions test. */
   | ({ readonly type: 'sync-conditions' } & FieldSource)
+  /** The same facts, once the content has been compared. Steps that were asked for an empty field may leave. */
+  | ({ readonly type: 'drop-steps' } & FieldSource)
   /** `steps` holds the current definition's steps, and is empty if the definition is gone. */
   | { readonly type: 'adopt-conditions'; readonly steps: readonly StepDefinition[] }
   /** Records whether Baton can read the subject. */

@@ -4,6 +4,7 @@ import { adoptConditions } from './commands/adopt-conditions';
 import { cancel, cancelIfDeleted } from './commands/cancel';
 import { castDecision } from './commands/cast-decision';
 import { closeVote } from './commands/close-vote';
+import { dropSteps } from './commands/drop-steps';
 import { addApprover, reassign, remind } from './commands/manage-approvers';
 import { moveDueDate } from './commands/move-due-date';
 import { observe } from './commands/observe';
@@ -98,6 +99,8 @@ function dispatch(
       return syncReporter(approval, command, at);
     case 'sync-conditions':
       return syncConditions(approval, command, now);
+    case 'drop-steps':
+      return dropSteps(approval, command, at);
     case 'adopt-conditions':
       return adoptConditions(approval, command);
     case 'shelve':

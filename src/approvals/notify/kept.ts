@@ -82,7 +82,7 @@ type KeptOfStep = {
   barred: 'id because isCustomer isVoter';
   outsiders: 'domains';
   vote: { _: 'choice tie moderator'; options: 'name rejects' };
-  when: { _: 'op fact values ids spaceIds value'; of: KeptWhole; valueIds: 'name id' };
+  when: { _: 'op fact values ids spaceIds unconfirmed value'; of: KeptWhole; valueIds: 'name id' };
   deadline: { _: 'dueInMinutes remindBeforeMinutes onExpiry inWorkingDays timeZone'; escalate: 'afterMinutes to' };
   delivery: { _: 'mode workspace'; channel: 'id name' };
   clock: {

@@ -22,9 +22,9 @@ export function createTimedDryRun(deps: ApprovalServices): DryRunner {
     if (named.length > 1) await unlessRefused(profiles.fetchByIds(named.flat()));
 
     const unchecked = new Set<Step | undefined>();
-    const lookUp: ApproverLookup['lookUp'] = async (approval, index, state) => {
+    const lookUp: ApproverLookup['lookUp'] = async (approval, index, ...rest) => {
       const step = approval.steps[index];
-      if (step?.asks.type === 'user' || !isTimeUp(clock)) return approverLookup.lookUp(approval, index, state);
+      if (step?.asks.type === 'user' || !isTimeUp(clock)) return approverLookup.lookUp(approval, index, ...rest);
       unchecked.add(step);
       return undefined;
     };

@@ -3,6 +3,7 @@ import type { Vocabulary } from '../../site/subjects/conditions/vocabulary';
 import { fieldFacts } from '../../site/subjects/core/fact-fields';
 import type { SubjectState } from '../../site/subjects/core/model';
 import { mayHaveList } from '../../site/subjects/core/values/list-values';
+import { stepsAwaitingValues } from '../core/content/unchecked';
 import { currentFields } from '../core/fields/fields';
 import type { SubjectReading } from '../core/fresh';
 import type { Approval, FieldValue } from '../core/model';
@@ -11,14 +12,17 @@ import type { Approval, FieldValue } from '../core/model';
 
 export type DeletedValueDeps = { vocabulary: Pick<Vocabulary, 'findGoneFacts' | 'areDeleted'> };
 
-/** Finds the values that the left-out steps of an open approval name, but that Jira doesn't have. */
+/** Finds the values that Jira doesn't have, in the steps that an open approval leaves out or may drop. */
 export async function findGoneFacts(
   { vocabulary }: DeletedValueDeps,
-  { status, steps }: Approval,
+  approval: Approval,
   state: SubjectState,
 ): Promise<SubjectReading['goneFacts']> {
-  const conditions = steps.flatMap((step) => (step.status === 'left-out' && step.when ? [step.when] : []));
-  if (status !== 'pending' || conditions.length === 0) return undefined;
+  const droppable = stepsAwaitingValues(approval);
+  const conditions = approval.steps.flatMap(({ status, when }, index) =>
+    when && (status === 'left-out' || droppable.includes(index)) ? [when] : [],
+  );
+  if (approval.status !== 'pending' || conditions.length === 0) return undefined;
   const found = await vocabulary.findGoneFacts(state, conditions);
   return Object.keys(found).length === 0 ? undefined : found;
 }

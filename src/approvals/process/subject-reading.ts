@@ -9,6 +9,7 @@ import { isFileListStale } from '../core/content/attachments';
 import { isComparisonStale } from '../core/content/baselines';
 import { needsVersionCheck } from '../core/content/deleted-versions';
 import { missedByErasure } from '../core/content/quoted-people';
+import { stepsAwaitingValues } from '../core/content/unchecked';
 import type { SubjectReading } from '../core/fresh';
 import type { Approval } from '../core/model';
 import type { ApprovalPersonCommand } from '../core/person-command';
@@ -68,7 +69,8 @@ async function markMissingFields(
 ): Promise<SubjectState> {
   const mayGainStep = approval.status === 'pending' || !approval.settled;
   const hasLeftOutStep = approval.steps.some(({ status }) => status === 'left-out');
-  if (!mayGainStep || !hasLeftOutStep) return state;
+  const mayLackStep = hasLeftOutStep || stepsAwaitingValues(approval).length > 0;
+  if (!mayGainStep || !mayLackStep) return state;
   return deps.markMissing(state, { ...approval.definition, steps: approval.steps }, { isRunning: true });
 }
 

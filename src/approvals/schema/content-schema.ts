@@ -77,7 +77,8 @@ export const comparedContent = {
 
 /**
  * The subject's files and field values. The start sets all but `addedFiles`, and later reads update them. `unchecked`
- * only grows. An undo drops `fields.atClose` but keeps `addedFiles`, which a pending approval can therefore have.
+ * grows, except that an entry about an empty field ends when the field is filled in, and all of a step's do when it
+ * leaves. An undo drops `fields.atClose` but keeps `addedFiles`, which a pending approval can therefore have.
  */
 export const filesAndFields = {
   /** The files at the last read while pending, and those that an approved approval doesn't cover. */

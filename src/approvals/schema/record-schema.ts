@@ -210,6 +210,8 @@ export const approvalEvent = z.lazy(() =>
     z.object({ type: z.literal('steps.left-out'), ...byConditions }),
     z.object({ type: z.literal('steps.joined'), ...byConditions }),
     z.object({ type: z.literal('step.unchecked'), ...uncheckedStep() }),
+    /** The step was asked for an empty field, whose value has turned out not to meet its condition. */
+    z.object({ type: z.literal('step.dropped'), step: index, fields: fieldValues, ...endsTurn }),
     /**
      * These steps start over, because they had seats from one of the subject's former spaces, or for a former
      * reporter. The moderators' `turns` start over too.

@@ -225,6 +225,6 @@ export const uncheckedStep = () => ({
   step: index,
   part: anyText,
   name: anyText,
-  because: z.enum(['missing', 'unreadable', 'not-a-number', 'no-such-value']),
+  because: z.enum(['missing', 'unreadable', 'not-a-number', 'empty', 'no-such-value', 'unconfirmed']),
 });
 export type DeadlockReason = z.output<typeof deadlockReason>;

@@ -34,6 +34,7 @@ const cachedSpaces = z.object({ choices: z.array(z.object({ id: z.string(), name
 const text = z.string().check(z.overwrite(normalizeText), z.maxLength(255, 'must be at most 255 characters'));
 export const searchInput = z.object({ query: text });
 const NUMBER_AND_DATE_TYPES = new Set(['number', 'date', 'datetime']);
+const GROUP_TYPES = new Set(['group', 'group[]']);
 
 const fieldsInput = z.nullish(
   z.object({ projects: z.optional(z.array(text).check(z.maxLength(MAX_KEYS))), withOthers: z.optional(z.boolean()) }),
@@ -77,6 +78,7 @@ export function createChoiceCalls({ store, clock, jira, fieldList, confluence, m
               name,
               isOneLine,
               isNumberOrDate: NUMBER_AND_DATE_TYPES.has(type) || undefined,
+              isGroup: GROUP_TYPES.has(type) || undefined,
               people: PEOPLE_FIELD_TYPES.has(type),
               uses,
             })),

@@ -41,8 +41,9 @@ import { NO_DEFINITION, NO_SUCH_SUBJECT } from '../views/words';
 import { approverWarnings, checkApproverFields, faultsThatStopImport } from './approver-fields';
 import { createDeliveryCheck, type DeliveryCheckDeps } from './delivery-check';
 import { type ImportDeps, importFile } from './import-file';
-import { type CheckedDraft, readDraft, undefinedIfUnanswered } from './read-draft';
+import { type CheckedDraft, isFile, readDraft, undefinedIfUnanswered } from './read-draft';
 import { tryWrites } from './try-writes';
+import { type ReviewedDraft, reviewTypedValues, type TypedValueDeps } from './typed-values';
 
 /**
  * What the editor of definitions does: save, check, archive or restore, and try a draft on a subject. Jira's settings
@@ -53,13 +54,20 @@ import { tryWrites } from './try-writes';
 export type EditingDeps = DeliveryCheckDeps &
   ImportDeps &
   KeptTaskPorts &
+  TypedValueDeps &
   SpaceRuleDeps & {
-    definitions: Pick<Definitions, 'list' | 'find' | 'save' | 'archive' | 'restore' | 'isNameTaken' | 'refreshValues'>;
+    definitions: Pick<
+      Definitions,
+      'list' | 'find' | 'save' | 'archive' | 'restore' | 'isNameTaken' | 'refreshValues' | 'addShownIds'
+    >;
     spaces: Pick<Spaces, 'fetchById' | 'fetchByKey'>;
     profiles: Pick<Profiles, 'fetchActiveStatus' | 'fetchByIds'>;
     subjects: Pick<Subjects, 'readIfVisible' | 'diagnose'>;
     confluence: Pick<Confluence, 'isConnected'>;
-    vocabulary: Pick<Vocabulary, 'resolveDraft' | 'resolveDraftSpaces' | 'resolveDraftValues' | 'checkValues'>;
+    vocabulary: Pick<
+      Vocabulary,
+      'resolveDraft' | 'resolveDraftSpaces' | 'resolveDraftValues' | 'checkValues' | 'noteMatches'
+    >;
     fieldList: FieldList;
     dryRun: DryRunner;
     previewDelivery: PreviewDelivery;
@@ -113,6 +121,9 @@ type Target = { readonly space?: OwningSpace; readonly stored?: Definition; read
 /** All active definitions of a site are listed in one row, which a single space must not be able to fill. */
 const MAX_IN_SPACE = 30;
 
+const isFromFile = ({ isImport, definition }: z.output<typeof checkInput>): boolean =>
+  isImport === true || isFile(definition);
+
 export type Editing = ReturnType<typeof createEditing>;
 
 export function createEditing(deps: EditingDeps) {
@@ -136,7 +147,9 @@ export function createEditing(deps: EditingDeps) {
     const confirmsChannels = input.confirmsChannels && target.admin === undefined;
     const draft = await prepareToSave(input, target, confirmsChannels);
     if (!draft.ok) return draft.error;
-    const resolved = { ...(await resolveIds(draft.value, target)), id: input.id };
+    const reviewed = await resolveAndReview(draft.value, target);
+    if (reviewed.faults.length > 0 && !isFromFile(input)) return refusedFor(reviewed.faults);
+    const resolved = { ...reviewed.draft, id: input.id };
     if (confirmsChannels) await confirmChannels(draft.value, author.accountId);
     const options = { space: target.space, owner: await resolveOwner(target, author), newId };
     const saved = await definitions.save(resolved, author.accountId, input.version, options);
@@ -155,9 +168,10 @@ export function createEditing(deps: EditingDeps) {
     if (!draft.ok) return answered({ faults: draft.error, file });
     const nameFaults = target.space === undefined ? [] : await checkName(draft.value, target);
     const { faults, warnings } = await inspectFields(draft.value, target, input.isImport);
-    const allWarnings = [...(warnings ?? []), ...(await inspectValues(draft.value, target))];
+    const values = await inspectValues(draft.value, target, isFromFile(input));
+    const allWarnings = [...(warnings ?? []), ...(values.warnings ?? [])];
     return answered({
-      faults: [...nameFaults, ...faults, ...(await checkPeople(draft.value, target))],
+      faults: [...nameFaults, ...faults, ...values.faults, ...(await checkPeople(draft.value, target))],
       warnings: allWarnings.length === 0 ? undefined : allWarnings,
       file,
     });
@@ -190,10 +204,12 @@ export function createEditing(deps: EditingDeps) {
     if (!state.ok) return refused(state.error, 'subject.id');
 
     const owner = await resolveOwner(target, author);
-    const unsaved = { ...(await resolveIds(draft.value, target)), ...UNSAVED, owner, space };
+    const reviewed = await resolveAndReview(draft.value, target);
+    await confirmMatches(reviewed.draft, target, state.value);
+    const unsaved = { ...reviewed.draft, ...UNSAVED, owner, space };
     const { subject } = state.value;
     const tryingWrites = tryWrites(deps, unsaved.terms, state.value);
-    const run = await alongside(dryRun(unsaved, state.value, author.accountId), tryingWrites);
+    const run = await alongside(dryRun(unsaved, state.value, author.accountId, {}, SKIP_CACHE), tryingWrites);
     return answered({ ...(await buildDryRunView(run, subject, deps)), writes: await tryingWrites });
   }
 
@@ -263,21 +279,40 @@ export function createEditing(deps: EditingDeps) {
   }
 
   /** Adds the IDs of what the draft names. A Confluence space's definition needs only those of spaces. */
-  async function resolveIds(draft: UnsavedDraft, target: Target): Promise<UnsavedDraft> {
-    if (target.space?.product === 'confluence') return vocabulary.resolveDraftSpaces(draft, mapDefinitionIds);
-    return resolveValues(await vocabulary.resolveDraft(draft, mapDefinitionIds, target.stored?.owner), target);
+  async function resolveAndReview(draft: UnsavedDraft, target: Target): Promise<ReviewedDraft> {
+    if (target.space?.product === 'confluence')
+      return { draft: await vocabulary.resolveDraftSpaces(draft, mapDefinitionIds), faults: [], faultyFields: [] };
+    return reviewValues(await vocabulary.resolveDraft(draft, mapDefinitionIds, target.stored?.owner), target);
   }
 
-  const resolveValues = (draft: UnsavedDraft, { stored }: Target): Promise<UnsavedDraft> =>
-    vocabulary.resolveDraftValues<UnsavedDraft>(draft, mapDefinitionIds, valueScopeOf(draft), stored);
+  async function reviewValues(draft: UnsavedDraft, { stored }: Target): Promise<ReviewedDraft> {
+    const resolved = await vocabulary.resolveDraftValues<UnsavedDraft>(
+      draft,
+      mapDefinitionIds,
+      valueScopeOf(draft),
+      stored,
+    );
+    return reviewTypedValues(deps, resolved, stored);
+  }
 
-  /** Warns of the options and other list values that Jira doesn't have, or that Baton can't check. */
-  async function inspectValues(draft: UnsavedDraft, target: Target): Promise<NonNullable<DraftCheck['warnings']>> {
-    if (target.space?.product === 'confluence') return [];
-    const comparisons = valueComparisonsOf(await resolveValues(draft, target));
-    const found = await vocabulary.checkValues(comparisons, valueScopeOf(draft));
+  /** A value that matches in a test is spelled correctly, both in the draft and in the saved definition. */
+  async function confirmMatches({ steps }: UnsavedDraft, { stored }: Target, { facts }: SubjectState): Promise<void> {
+    await vocabulary.noteMatches(
+      steps.flatMap(({ when }) => when ?? []),
+      facts,
+    );
+    if (stored !== undefined) await definitions.addShownIds(stored.id, facts);
+  }
+
+  /** A new name that Jira doesn't have is a fault in the form. Other doubtful values get a warning. */
+  async function inspectValues(draft: UnsavedDraft, target: Target, isImport: boolean): Promise<DraftCheck> {
+    if (target.space?.product === 'confluence') return { faults: [] };
+    const reviewed = await reviewValues(draft, target);
+    const { faults, faultyFields } = isImport ? { faults: [], faultyFields: [] } : reviewed;
+    const found = await vocabulary.checkValues(valueComparisonsOf(reviewed.draft), valueScopeOf(draft));
     const byText = new Map(found.flatMap((warning) => (warning ? [[warning.text, warning] as const] : [])));
-    return [...byText.values()].map(({ field, text }) => ({ id: field, text, isAboutValue: true }));
+    const others = [...byText.values()].filter(({ field }) => !faultyFields.some((id) => id === field));
+    return { faults, warnings: others.map(({ field, text }) => ({ id: field, text, isAboutValue: true })) };
   }
 
   /** Like `find`, but a value that was renamed in Jira has its new name, unless Jira doesn't respond. */
@@ -351,9 +386,7 @@ export function createEditing(deps: EditingDeps) {
     if (draft === undefined) return err(refuseAsUnreachable(target));
     if (!draft.ok) return err(refusedFor(draft.error));
     const approverFaults = await checkApproverFields(deps.jira, draft.value);
-    // A text is an exported file.
-    const isFile = isImport || typeof formOrFile === 'string';
-    const fieldFaults = isFile
+    const fieldFaults = isFromFile({ isImport, definition: formOrFile })
       ? faultsThatStopImport(approverFaults)
       : [...(await checkFields(draft.value, target)), ...approverFaults];
     const faults = [

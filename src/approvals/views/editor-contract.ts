@@ -157,6 +157,7 @@ export type FieldOption = NamedChoice & {
   people: boolean;
   isOneLine?: boolean;
   isNumberOrDate?: boolean;
+  isGroup?: boolean;
   uses: readonly FieldUse[];
 };
 

@@ -215,6 +215,8 @@ export function historyText(approval: Approval, event: ApprovalEvent): TextWithP
       return [conditionsText(approval, event)];
     case 'step.unchecked':
       return [`${stepNames(approval, [event.step])} was included, because ${uncheckedText(event)}`];
+    case 'step.dropped':
+      return [`${stepNames(approval, [event.step])} left the approval, because its condition turned out not to be met`];
     case 'subject.unreadable':
       return ['Baton lost access to the work item or page'];
     case 'subject.readable':

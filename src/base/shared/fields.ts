@@ -36,9 +36,9 @@ export type FieldType = {
 
 /**
  * `searchable`: JQL knows the values by the names that work items show, so Jira can say whether one exists. `shown`:
- * Baton knows a value only from the work items that have it.
+ * Baton knows a value only from the work items that have it. `groups`: Jira's picker lists them.
  */
-export const LIST_KINDS = ['searchable', 'shown'] as const;
+export const LIST_KINDS = ['searchable', 'shown', 'groups'] as const;
 export type ListKind = (typeof LIST_KINDS)[number];
 
 /**
@@ -105,7 +105,7 @@ const TYPES: readonly (readonly [FieldType, string])[] = [
   [define('cascading choice', 'cascade', SEARCHABLE), '=option-with-child'],
   [define('person', 'ids', { tested: 'accounts' }), 'assignee reporter =user'],
   [define('people', 'ids', { tested: 'accounts' }), '=user[]'],
-  [define('group', 'names-and-ids', SHOWN), '=group =group[]'],
+  [define('group', 'names-and-ids', { list: 'groups' }), '=group =group[]'],
   [define('team', 'text', SHOWN), '=team :rm-teams-custom-field-team'],
   [define('sprint', 'names', SHOWN), ':gh-sprint'],
   [define('version', 'names', SEARCHABLE), '=version =version[]'],

@@ -22,7 +22,7 @@ async function givenApprovedOrder(quote: string | null, terms: object = {}) {
 it.each([
   ['50', '50,000 EUR'],
   ['50', '50.000'],
-  [null, '50,000 EUR'],
+  ['50', null],
 ])('outdates an approved order whose quote goes from %s to %s, until the edit is undone', async (approved, edited) => {
   const story = await givenApprovedOrder(approved);
 

@@ -17,13 +17,14 @@ const approvalsOn = async (place = SHOP_1) => (await story.look(place)).approval
 
 describe('a definition whose steps all have conditions', () => {
   async function withLabel(when: object = from(1_000)): Promise<void> {
+    await story.editItem('SHOP-1', dev, { [AMOUNT]: 500 });
     await story.define('Large purchase', [step(['ben'], { when })], { startWhen: label('purchase') });
     await story.settle(1);
     await story.labelItem('SHOP-1', dev, { add: 'purchase' });
     await story.settle(3);
   }
 
-  it('starts once when the amount is entered later, for the person who entered it', async () => {
+  it('starts once when a large amount is entered later, for the person who entered it', async () => {
     await withLabel();
     expect(await approvalsOn()).toEqual([]);
 
@@ -36,7 +37,6 @@ describe('a definition whose steps all have conditions', () => {
   });
 
   it('starts when an amount that was too small is raised', async () => {
-    await story.editItem('SHOP-1', dev, { [AMOUNT]: 500 });
     await withLabel();
 
     await story.editItem('SHOP-1', dev, { [AMOUNT]: 999 });

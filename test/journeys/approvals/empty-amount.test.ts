@@ -8,7 +8,7 @@ const findAmount = async (story: Story) =>
   accepted(await story.admin('choices/fields', { projects: ['SHOP'] })).find(({ name }) => name === 'Amount');
 const linksIn = ({ blocks }) => JSON.stringify(blocks).match(/"type":"link","url":"https:..files[^}]*/g);
 
-it('tells the requester and the manager that an empty amount skips Finance, and links the offer', async () => {
+it('tells the requester and the manager that an empty amount asks Finance, and links the offer', async () => {
   const story = await openFieldStory();
   const { id: definitionId } = await story.importDefinition(order(atLeast(await findAmount(story), 5_000)));
   const preview = accepted(await story.at(SHOP_1, 'approvals/preview', 'ada', { definitionId }));
@@ -17,9 +17,9 @@ it('tells the requester and the manager that an empty amount skips Finance, and 
   await story.settle(1);
 
   const lists = [await story.approval('ben'), await story.inbox('ben'), wordsOf(await story.openHome('ben'))];
-  for (const shown of [preview, ...lists])
-    expect(JSON.stringify(shown)).toContain('Amount: empty, so Finance isn’t asked');
-  expect(wordsOf(story.message('ben'))).toContain('empty, so Finance isn’t asked');
+  expect(JSON.stringify(preview)).toContain('Asked anyway, because “Amount” is empty.');
+  for (const shown of lists) expect(JSON.stringify(shown)).toContain('Amount: empty, so Finance is asked');
+  expect(wordsOf(story.message('ben'))).toContain('empty, so Finance is asked');
   expect(linksIn(story.message('ben'))).toEqual([`"type":"link","url":"${OFFER}","text":"${OFFER}"`]);
   expect(JSON.stringify(story.home('ben'))).toContain(`<${OFFER}>`);
 

@@ -136,12 +136,15 @@ describe('a renamed value', () => {
 describe('a name that exists nowhere', () => {
   const typo = order(is(DEPARTMENT, 'Enginering'));
 
-  it('is warned of before saving, with real values', async () => {
+  it('is refused in the form and warned of in a file, with real values', async () => {
     const story = await openFieldStory();
+    const offer = 'Choose one that exists, such as “Engineering”, “Marketing”, or “Warehouse”.';
 
-    expect(await warningsAbout(story, typo)).toEqual([
-      '“Department” has no value “Enginering” in Jira. Choose one that exists, such as “Engineering”, “Marketing”, or “Warehouse”.',
-    ]);
+    const { error } = await story.admin('definitions/save', { definition: typo });
+    const { warnings } = accepted(await story.admin('definitions/check', { definition: typo, isImport: true }));
+
+    expect(error).toContain(`must exist in Jira, which has no “Enginering”. ${offer}`);
+    expect(warnings).toMatchObject([{ text: `“Department” has no value “Enginering” in Jira. ${offer}` }]);
     expect(await warningsAbout(story, order(is(DEPARTMENT, 'engineering')))).toBeUndefined();
   });
 
@@ -150,7 +153,7 @@ describe('a name that exists nowhere', () => {
     async (listing) => {
       const story = await openFieldStory();
       if (listing === 'omits') story.sandbox.jira.unlistField(DEPARTMENT.id, [APP_ID]);
-      await save(story, typo);
+      await story.importDefinition(typo);
       await story.set(DEPARTMENT, ENGINEERING);
 
       await story.start('Order');
@@ -170,7 +173,7 @@ describe('a name that exists nowhere', () => {
 
   it.each(['type', 'status', 'priority'])('asks the step if it is a %s too', async (fact) => {
     const story = await openFieldStory();
-    await save(story, order({ op: 'is', fact, values: ['Mistyped'] }));
+    await story.importDefinition(order({ op: 'is', fact, values: ['Mistyped'] }));
 
     await story.start('Order');
 
@@ -182,8 +185,16 @@ describe('a name that exists nowhere', () => {
     const story = await openFieldStory();
     const when = is(DEPARTMENT, 'Enginering');
     const label = { op: 'is', fact: 'label', values: ['order'] };
-    await story.define('Never', [step(['ben'], { when })], { startWhen: { op: 'all', of: [label, when] } });
-    await story.define('Always', [step(['cleo'], { when })], { startWhen: { op: 'all', of: [label, not(when)] } });
+    await story.importDefinition({
+      name: 'Never',
+      steps: [step(['ben'], { when })],
+      startWhen: { op: 'all', of: [label, when] },
+    });
+    await story.importDefinition({
+      name: 'Always',
+      steps: [step(['cleo'], { when })],
+      startWhen: { op: 'all', of: [label, not(when)] },
+    });
 
     await story.labelItem('SHOP-1', PEOPLE.dev.accountId, { add: 'order' });
     await story.settle(5);
@@ -193,7 +204,7 @@ describe('a name that exists nowhere', () => {
 
   it('is reported in one list for many definitions, and again only for another value', async () => {
     const story = await openFieldStory();
-    for (let count = 1; count <= 14; count += 1) await save(story, { ...typo, name: `Order ${count}` });
+    for (let count = 1; count <= 14; count += 1) await story.importDefinition({ ...typo, name: `Order ${count}` });
     await save(story, { ...order(is(DEPARTMENT, 'Warehouse')), name: 'Stock' });
 
     await skipDays(story, 2);

@@ -160,7 +160,7 @@ describe('/baton request', () => {
     await choose('mode', 'definition');
     await choose('definitionId', id);
     expect(shown()).toContain('2. Finance\nCleo Dale or Dev Ellis');
-    expect(shown()).toContain('3. CFO\nOnly if Amount is at least 1,000. Amount: empty, so CFO isn’t asked.');
+    expect(shown()).toContain('Only if Amount is at least 1,000. Asked anyway, because “Amount” is empty.');
     expect(JSON.stringify(story.modal('ada').blocks)).toContain('You choose who approves. Due in 2 working days.');
     await story.submit('ada', {});
 

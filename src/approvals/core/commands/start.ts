@@ -2,7 +2,7 @@ import { type AccountId, type ApprovalId, type Instant, toListedPerson } from '.
 import { err, ok, type Result } from '../../../base/shared/result';
 import type { Archive } from '../../../site/subjects/core/archives';
 import { isNeeded } from '../../../site/subjects/core/doubts';
-import type { Fingerprint, Subject, SubjectFacts } from '../../../site/subjects/core/model';
+import type { Fingerprint, Subject } from '../../../site/subjects/core/model';
 import { toFileList } from '../content/attachments';
 import { readDisplay } from '../content/display';
 import { noteUnchecked } from '../content/unchecked';
@@ -60,7 +60,7 @@ export function start(
   );
   // Some steps exclude the requester and the reporter even if the definition doesn't, such as one that asks a manager.
   const steps = stepDefinitions
-    .map((step, index) => toStep(step, chosenFor(request, index), facts, at))
+    .map((step, index) => toStep(step, chosenFor(request, index), request, at))
     .map((step) => withImpliedExclusions({ terms: definition.terms, subject }, step, request));
   if (steps.every(({ status }) => status === 'left-out')) return err('no-step-applies');
 
@@ -130,9 +130,14 @@ function leftOutEvents(approval: PendingApproval): readonly ApprovalEvent[] {
   return steps.length === 0 ? [] : [{ type: 'steps.left-out', steps, fields: fieldsReadBySteps(approval, steps) }];
 }
 
-function toStep(terms: StepDefinition, chosen: readonly AccountId[], facts: SubjectFacts, at: Instant): Step {
+function toStep(
+  terms: StepDefinition,
+  chosen: readonly AccountId[],
+  { facts, content }: FieldSource,
+  at: Instant,
+): Step {
   const step = { ...terms, approvers: listedApprovers(terms.asks, chosen), excluded: [] };
-  const applies = step.when === undefined || isNeeded(step.when, facts);
+  const applies = step.when === undefined || isNeeded(step.when, facts, content.names);
   return applies ? { ...step, status: 'waiting' } : { ...step, status: 'left-out', closedAt: at };
 }
 

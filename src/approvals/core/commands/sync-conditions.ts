@@ -1,8 +1,8 @@
 import type { Instant } from '../../../base/shared/brand';
 import { err, ok, type Result } from '../../../base/shared/result';
 import type { Condition } from '../../../site/subjects/core/condition';
-import { isNeeded } from '../../../site/subjects/core/doubts';
 import type { ApprovalCommand, ApprovalRefusal } from '../command';
+import { isNowNeeded } from '../content/left-out';
 import { isNowMissing } from '../content/missing-step';
 import { withoutOutcomeChanges } from '../content/outcome-changes';
 import { withOutdated } from '../content/outdated';
@@ -17,6 +17,7 @@ import { currentApprovers, endOfGroup, indexesOf, termsOf, toWaitingStep } from 
 import { moderatorTurnsIn } from '../steps/vote';
 import type { ApprovalCommandTime, ApprovalTransition } from '../transition';
 import { andThen } from '../transition';
+import { keepSteps } from './drop-steps';
 
 /**
  * A step can have a condition, such as "the amount is over 1,000", and is `left-out` while that is false. If it becomes
@@ -36,16 +37,26 @@ export function syncConditions(
   // An approval must not outdate itself, so what its outcome changed, such as a field that it set, is ignored.
   const source = isPending ? command : withoutOutcomeChanges(approval, command);
   const applies = (when: Condition, index: number): boolean =>
-    isPending ? isNeeded(when, source.facts) : isNowMissing(approval, { when, index }, source);
+    (isPending ? isNowNeeded : isNowMissing)(approval, { when, index }, source);
   const needed = approval.steps.flatMap(({ status, when }, index) =>
     status === 'left-out' && when !== undefined && applies(when, index) ? [index] : [],
   );
   const noted = noteFields(approval, source, sequence);
   const { next: synced, events } = isPending
-    ? andThen(joinSteps(noted.next, needed, source, at), (current) => restartForeignSteps(current, at))
+    ? syncOpenSteps(noted.next, needed, source, at)
     : noteMissingSteps(noted.next, needed, at);
   const next = isPending ? withLeftOutSteps(synced, source.facts) : synced;
   return next === approval ? err('unchanged') : ok({ next, events: [...noted.events, ...events] });
+}
+
+function syncOpenSteps(
+  approval: Approval,
+  needed: readonly number[],
+  source: FieldSource,
+  at: Instant,
+): ApprovalTransition {
+  const joined = andThen(keepSteps(approval, source), (current) => joinSteps(current, needed, source, at));
+  return andThen(joined, (current) => restartForeignSteps(current, at));
 }
 
 const isReached = ({ status }: Step): boolean => status !== 'waiting' && status !== 'left-out';

@@ -1,13 +1,12 @@
 import { nameKey } from '../../../base/shared/names';
 import { type Condition, factsOf, outcomeOf } from '../../../site/subjects/core/condition';
-import { doubtsAbout, isNeeded } from '../../../site/subjects/core/doubts';
+import { doubtsAbout } from '../../../site/subjects/core/doubts';
 import { fieldChanges } from '../fields/field-changes';
 import { fieldValues } from '../fields/field-values';
 import { currentFields, type FieldSource, partOf } from '../fields/fields';
 import type { Approval, FieldValue } from '../model';
+import { isNowNeeded, type LeftOutStep } from './left-out';
 import { approvedFields } from './outcome-changes';
-
-type LeftOutStep = { readonly when: Condition; readonly index: number };
 
 /** Whether an approved approval would now need a step that it left out. */
 export function isNowMissing(approval: Approval, step: LeftOutStep, source: FieldSource): boolean {
@@ -15,7 +14,7 @@ export function isNowMissing(approval: Approval, step: LeftOutStep, source: Fiel
   if (hasLostItsNumber(approval, when, source)) return true;
   // A condition that can't be checked keeps its last result.
   if (outcomeOf(when, source.facts) === undefined) return wasMissing(approval, step);
-  return isNeeded(when, source.facts) && !matchesOnlySinceUpgrade(approval, step, source);
+  return isNowNeeded(approval, step, source) && !matchesOnlySinceUpgrade(approval, step, source);
 }
 
 const wasMissing = ({ missingSteps = [] }: Approval, { index }: LeftOutStep): boolean => missingSteps.includes(index);

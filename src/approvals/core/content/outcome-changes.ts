@@ -1,5 +1,5 @@
 import { isSameName } from '../../../base/shared/names';
-import { unknownFact } from '../../../site/subjects/core/fact-fields';
+import { emptyFact, unknownFact } from '../../../site/subjects/core/fact-fields';
 import type { SubjectFacts } from '../../../site/subjects/core/model';
 import type { Terms } from '../definition';
 import {
@@ -83,10 +83,10 @@ function termsStillInEffect(approval: Approval, content: FieldSource['content'])
   return { ...approval.terms, onApproved };
 }
 
-/** Three keys of `SubjectFacts` for each tested or shown fact: its values, their IDs, and its "unreadable" marker. */
+/** The keys of `SubjectFacts` for each tested or shown fact: its values, their IDs, and its markers. */
 function trackedFactKeys(approval: ApprovalSetup): readonly { key: string; part: string }[] {
   return [...conditionFacts(approval), ...detailFacts(approval)].flatMap((fact) => {
-    const keys = [fact, `id:${fact}`, unknownFact(fact)];
+    const keys = [fact, `id:${fact}`, unknownFact(fact), emptyFact(fact)];
     return keys.map((key) => ({ key, part: partOf(fact) }));
   });
 }

@@ -1,6 +1,6 @@
 import type { AccountId, Instant } from '../../../base/shared/brand';
 import { type Condition, factsOf, holds } from '../../../site/subjects/core/condition';
-import { doubtsAbout, isNeeded } from '../../../site/subjects/core/doubts';
+import { doubtsAbout, isNeeded, isNeededAsEntered } from '../../../site/subjects/core/doubts';
 import type { PastState, ReportedChange, Subject, SubjectFacts } from '../../../site/subjects/core/model';
 import { spaceIn } from '../../../site/subjects/core/spaces';
 import type { Definition } from '../definition';
@@ -54,7 +54,12 @@ export function lacksNumberToStart(definition: StartTerms, kind: Subject['kind']
 
 /** Returns the latest change that made the definition apply, if it still applies. */
 export function triggerOf(definition: StartTerms, { state, past }: FactHistory): Trigger | undefined {
-  const applies = (facts: SubjectFacts) => appliesTo(definition, state.subject.kind, facts);
+  const anyStep = anyStepCondition(definition);
+  const hasItsValues = (facts: SubjectFacts): boolean => anyStep === undefined || isNeededAsEntered(anyStep, facts);
+  // A large amount is a trigger even if it replaces an empty one, for which no approval may have started.
+  const needsValues = hasItsValues(state.facts);
+  const applies = (facts: SubjectFacts): boolean =>
+    appliesTo(definition, state.subject.kind, facts) && (!needsValues || hasItsValues(facts));
   return applies(state.facts) ? past.find(({ facts }) => facts === undefined || !applies(facts)) : undefined;
 }
 

@@ -7,8 +7,8 @@ import { nameOf } from './field-text';
 import { currentFields, partOf } from './fields';
 
 /**
- * An empty field meets no comparison, so an order without an amount skips Finance. This file finds such fields, so that
- * the requester and the approvers can read about them.
+ * An empty field can leave out a step, unless the step compares it as a number or a date. This file finds such fields, so
+ * that the requester and the approvers can read about them.
  */
 
 /** Notes each left-out step with the empty fields that it is left out for. Returns `approval` if nothing is new. */

@@ -123,6 +123,7 @@ export function messageForAllReaders(source: MessageSource, step: Step): Approva
 export function noDecisionMessage(source: MessageSource, step: Step, reader: PersonId): ApprovalMessage {
   const shared = messageForAllReaders(source, step);
   if (shared !== undefined) return shared;
+  if (step.status === 'left-out') return droppedStepMessage(source);
   const ownDecision = decisionOf(step, reader);
   const departure = step.approvers.find(({ id }) => id === reader)?.left;
   const latestRound = readersOf(step).get(reader) ?? 0;
@@ -132,6 +133,13 @@ export function noDecisionMessage(source: MessageSource, step: Step, reader: Per
     return say(source, 'decided', { decided: DECIDED[ownDecision.kind], next: nextActionText(source, step) });
   if (departure?.to !== undefined) return say(source, 'reassigned', { to: departure.to });
   return withoutOwnDecision(source, step, reader);
+}
+
+/** A left-out step has requests only if it was asked for an empty field. Why is only for those who see the fields. */
+function droppedStepMessage(source: MessageSource): ApprovalMessage {
+  const { row } = source;
+  const why = ['You were asked because a field was empty. It has been filled in, and the step doesn’t apply.'];
+  return { ...say(source, 'step-closed'), notes: row.hidden || readsFromOutside(row) ? [] : [why] };
 }
 
 /** For a reader who didn't decide: another person decided in their seat, they were removed, or the step closed. */

@@ -293,20 +293,23 @@ function delegatesWithoutAccessIn(
     .map((person) => phrase`${{ person }} is a delegate, but couldn’t open this ${itemOf(approval.subject)}.`);
 }
 
-const CONDITION_REMEDIES: Record<StepDoubt, string> = {
+const CONDITION_REMEDIES: Record<Exclude<StepDoubt, 'empty'>, string> = {
   missing:
     'The field was deleted, or belonged to other spaces or work types. If that still holds, choose the right one in the definition.',
   unreadable: 'If the definition still tests that field, choose another.',
   'not-a-number': 'If the definition still tests that field, choose a number field.',
   'no-such-value': 'The value was deleted or mistyped. If the definition still has it, choose one that exists.',
+  unconfirmed: 'Baton can’t look the value up. Check its spelling, or test the definition on a work item that has it.',
 };
 
 /** Says that a step is asked because Baton couldn't evaluate its condition. */
 export function unchecked(source: MessageSource, { name }: Step): ApprovalMessage {
   const doubts = source.approval.unchecked?.filter(({ step }) => step === source.row.step) ?? [];
   const step = source.approval.steps.length === 1 ? 'The step' : `“${name}”`;
-  const notes = doubts.map(
-    (doubt) => phrase`${step} was asked, because ${uncheckedText(doubt)}. ${CONDITION_REMEDIES[doubt.because]}`,
+  const notes = doubts.flatMap(({ name: field, because }) =>
+    because === 'empty'
+      ? []
+      : [phrase`${step} was asked, because ${uncheckedText({ name: field, because })}. ${CONDITION_REMEDIES[because]}`],
   );
   return { ...say(source, 'unchecked'), notes };
 }

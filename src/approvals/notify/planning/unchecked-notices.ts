@@ -5,6 +5,7 @@ import type { TaskQueue } from '../../../base/ports';
 import { inParallel } from '../../../base/shared/parallel';
 import { checkValuesTask } from '../../../features/health/tasks';
 import type { NotificationPlan } from '../../../messaging/core/notifier';
+import { isAboutEmpty } from '../../core/content/unchecked';
 import type { ApprovalEvent } from '../../core/event';
 import type { Approval } from '../../core/model';
 import { uncheckedConditionKey } from '../keys';
@@ -21,7 +22,10 @@ export async function claimUncheckedNotices(
   events: readonly { readonly event: ApprovalEvent }[],
   { store, queue }: { store: DocumentStore; queue: Pick<TaskQueue, 'push'> },
 ): Promise<NotificationPlan> {
-  const unchecked = events.flatMap(({ event }) => (event.type === 'step.unchecked' ? [event] : []));
+  // An empty field is no fault of the definition.
+  const unchecked = events.flatMap(({ event }) =>
+    event.type === 'step.unchecked' && !isAboutEmpty(event) ? [event] : [],
+  );
   const notices = await inParallel(1, unchecked, async ({ step, part, because }) => {
     const { data: first } = await definePinnedDocument({
       entity: 'subject',

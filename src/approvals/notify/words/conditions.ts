@@ -1,7 +1,9 @@
 import { list } from '../../../base/shared/format';
 import { quotedStepLabel } from '../../../base/shared/steps/step-names';
+import type { StepDoubt } from '../../../site/subjects/core/doubts';
 import { isWithheld } from '../../../site/subjects/core/values/withheld';
 import { isPassedByVote } from '../../core/approval';
+import { isAboutEmpty } from '../../core/content/unchecked';
 import { fieldChanges } from '../../core/fields/field-changes';
 import { nameOf, toSingleLine } from '../../core/fields/field-text';
 import { currentFields } from '../../core/fields/fields';
@@ -16,7 +18,7 @@ type FieldEntry = { readonly name: string; readonly text: string };
 
 /**
  * Each field's name and a text such as "50,000 (was 500)". An empty field is omitted, unless it had a value before, or
- * leaves out a step. `earlier` are the values to compare with, by default those at the start or at the approval.
+ * decides on a step. `earlier` are the values to compare with, by default those at the start or at the approval.
  */
 export function fieldEntries(approval: Approval, earlier?: readonly FieldValue[]): readonly FieldEntry[] {
   const fields = currentFields(approval);
@@ -30,7 +32,7 @@ export function fieldEntries(approval: Approval, earlier?: readonly FieldValue[]
     // A field that a condition couldn't find is shown as unknown, so that approvers don't take it to be empty.
     const missing = approval.unchecked?.find(({ part, because }) => part === field.part && because === 'missing');
     if (field.text === '' && missing) return [{ name: missing.name, text: `unknown, check in Jira${was}` }];
-    const remark = goneValueRemark(approval, field) + leftOutRemark(approval, field);
+    const remark = namedValueRemark(approval, field) + askedRemark(approval, field) + leftOutRemark(approval, field);
     if (field.text === '' && before === undefined && remark === '') return [];
     if (isWithheld(field.text)) return withheldEntries(field, before !== undefined, remark);
     return [{ name: nameOf(field), text: `${toSingleLine(field.text)}${was}${remark}` }];
@@ -48,6 +50,15 @@ function withheldEntries(field: FieldValue, isChanged: boolean, remark: string):
   return [{ name: nameOf(field), text: `${isChanged ? 'changed' : 'see Jira'}${remark}` }];
 }
 
+/** ", so Finance is asked". */
+function askedRemark({ unchecked = [], steps, status }: Approval, { part, text }: FieldValue): string {
+  const doubts = unchecked.filter((doubt) => doubt.part === part && isAboutEmpty(doubt));
+  const names = doubts.flatMap(({ step }) => steps[step]?.name ?? []);
+  if (text !== '' || names.length === 0) return '';
+  const [one, several] = status === 'pending' ? ['is', 'are'] : ['was', 'were'];
+  return `, so ${list(names)} ${names.length === 1 ? one : several} ${status === 'pending' ? 'asked' : 'included'}`;
+}
+
 function leftOutRemark({ fields, steps, status }: Approval, { part, text }: FieldValue): string {
   const names = (fields?.leftOut ?? []).flatMap(({ step, emptyParts }) =>
     emptyParts.includes(part) ? (steps[step]?.name ?? []) : [],
@@ -61,19 +72,27 @@ export function notAskedClause(names: readonly string[], { isPast = false } = {}
   return `, so ${list(names)} ${names.length === 1 ? one : several} asked`;
 }
 
+const VALUE_DOUBTS = {
+  'no-such-value': 'that Jira doesn’t have',
+  unconfirmed: 'that Baton can’t look up',
+} satisfies Partial<Record<StepDoubt, string>>;
+
 /** Explains a step that is asked although the field's value doesn't meet its condition. Empty if there is none. */
-function goneValueRemark(approval: Approval, { part }: FieldValue): string {
-  const doubts = approval.unchecked?.filter((each) => each.part === part && each.because === 'no-such-value') ?? [];
-  if (doubts.length === 0) return '';
-  const steps = stepsText(
-    approval,
-    doubts.map(({ step }) => step),
-  );
-  const reason =
-    doubts.length === 1
-      ? 'is asked because its condition names a value'
-      : 'are asked because their conditions name values';
-  return ` (${steps} ${reason} that Jira doesn’t have)`;
+function namedValueRemark(approval: Approval, { part }: FieldValue): string {
+  const remarks = Object.entries(VALUE_DOUBTS).map(([doubt, description]) => {
+    const doubts = approval.unchecked?.filter((each) => each.part === part && each.because === doubt) ?? [];
+    if (doubts.length === 0) return '';
+    const steps = stepsText(
+      approval,
+      doubts.map(({ step }) => step),
+    );
+    const reason =
+      doubts.length === 1
+        ? 'is asked because its condition names a value'
+        : 'are asked because their conditions name values';
+    return ` (${steps} ${reason} ${description})`;
+  });
+  return remarks.join('');
 }
 
 /** "Amount: 50,000 (was 500)". */

@@ -21,7 +21,7 @@ export function stepConditionText(
 ): string {
   const nameOfFact = (fact: string): string => readValues([fact], state).map(singularNameOf).join();
   const rule = `Only if ${conditionText(when, nameOfFact)}.`;
-  const [doubt] = doubtsAbout(when, state.facts);
+  const [doubt] = doubtsAbout(when, state.facts, state.content.names);
   if (doubt) return `${rule} Asked anyway, because ${uncheckedText({ ...doubt, name: nameOfFact(doubt.fact) })}.`;
   if (status !== 'left-out') return rule;
   const facts = factsOf(when).filter((fact) => isFactOf(state.subject.kind, fact));
@@ -40,7 +40,8 @@ export function stepConditionWithoutValues(
 ): string {
   const names = new Set(readValues(factsOf(when), state).map(singularNameOf));
   const rule = `Depends on ${list([...names])}.`;
-  if (doubtsAbout(when, state.facts).length > 0) return `${rule} Asked anyway, because Baton can’t check that.`;
+  if (doubtsAbout(when, state.facts, state.content.names).length > 0)
+    return `${rule} Asked anyway, because Baton can’t check that.`;
   return status === 'left-out' ? `${rule} Skipped for now.` : rule;
 }
 

@@ -11,9 +11,10 @@ export const spaceIds = z.optional(
 export const listValue = z.strictObject({ name: text, id: text });
 /** The IDs of options, components, and the like, each with the name that stands for it. */
 export const valueIds = z.optional(z.array(listValue));
+const unconfirmed = z.optional(z.array(text));
 const questions = () =>
   [
-    z.strictObject({ op: z.literal('is'), fact: text, values: z.array(text), ids, valueIds, spaceIds }),
+    z.strictObject({ op: z.literal('is'), fact: text, values: z.array(text), ids, valueIds, spaceIds, unconfirmed }),
     z.strictObject({ op: z.literal('contains'), fact: text, values: z.array(text) }),
     z.strictObject({ op: z.literal('exists'), fact: text }),
     z.strictObject({ op: z.enum(['at-least', 'below']), fact: text, value: z.number() }),

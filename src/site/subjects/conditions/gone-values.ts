@@ -4,7 +4,7 @@ import { DAY_MS, SKIP_CACHE } from '../../../base/shared/durations';
 import { TransientError } from '../../../base/shared/errors';
 import { inParallel } from '../../../base/shared/parallel';
 import { type Condition, comparisonsIn, idsNamedBy, outcomeOf } from '../core/condition';
-import { isNeeded } from '../core/doubts';
+import { isNeededAsEntered } from '../core/doubts';
 import { fieldOf, goneFact } from '../core/fact-fields';
 import type { SubjectFacts, SubjectState } from '../core/model';
 import { isTranslated } from '../core/naming';
@@ -60,7 +60,7 @@ export function createGoneValueCheck(deps: ValueLookupDeps, lookup: Pick<ValueLo
     async findGoneFacts({ subject, facts }, conditions, maxAgeMs) {
       if (subject.kind !== 'work-item') return {};
       const mismatches = conditions
-        .filter((condition) => !isNeeded(condition, facts))
+        .filter((condition) => !isNeededAsEntered(condition, facts))
         .flatMap(comparisonsIn)
         .flatMap((comparison) => {
           const field = fieldOf(comparison.fact) ?? '';

@@ -14,6 +14,7 @@ import { type GoneValues, type ListValue, savedValuesOf, uniqueById } from '../c
 import { createDailyCache } from '../daily-cache';
 import { listValuesOf } from '../reading/field-value';
 import { confirmDeletedFields } from './deleted-fields';
+import { createGroupLookup } from './group-lookup';
 
 /**
  * Asks Jira about the values of a field's list. Listing a field's options takes a scope that would let Baton change the
@@ -22,7 +23,7 @@ import { confirmDeletedFields } from './deleted-fields';
  */
 
 export type ValueLookupDeps = Parameters<typeof createDailyCache>[0] & {
-  jira: Pick<Jira, 'fetchFieldsAsApp' | 'fetchQueryErrors' | 'searchWorkItems' | 'fetchEditableFields'>;
+  jira: Pick<Jira, 'fetchFieldsAsApp' | 'fetchQueryErrors' | 'searchWorkItems' | 'fetchEditableFields' | 'findGroups'>;
 };
 
 export type ListField = { readonly id: string; readonly name: string; readonly list: ListKind };
@@ -63,6 +64,7 @@ export type ValueLookup = ReturnType<typeof createValueLookup>;
 
 export function createValueLookup({ jira, ...ports }: ValueLookupDeps) {
   const cached = createDailyCache(ports);
+  const groups = createGroupLookup({ jira, clock: ports.clock });
   const fetchSiteFields = lazily(() => unlessRefusedOrUnreadable(jira.fetchFieldsAsApp()));
 
   /** Undefined for a field whose values don't come from a list. */
@@ -90,8 +92,9 @@ export function createValueLookup({ jira, ...ports }: ValueLookupDeps) {
   /** Undefined if Jira can't say, or doesn't answer for every value. */
   const fetchGone = lazilyFor(async ({ field, names, ids }: WantedValues): Promise<GoneValues | undefined> => {
     const jqlName = jqlNameOf(field);
-    const isSearchable = isTranslated(field) || (await fetchListField(field))?.list === 'searchable';
-    if (jqlName === undefined || !isSearchable) return undefined;
+    const list = isTranslated(field) ? 'searchable' : (await fetchListField(field))?.list;
+    if (list === 'groups') return groups.fetchGone(names);
+    if (jqlName === undefined || list !== 'searchable') return undefined;
     const literals = [...names.map(quote), ...ids.map(quoteUnlessId)];
     const areRefused = await (await openRefusalCheck(jqlName))(literals);
     if (areRefused.includes(undefined)) return undefined;
@@ -174,15 +177,16 @@ export function createValueLookup({ jira, ...ports }: ValueLookupDeps) {
   const find = lazilyFor(async (wanted: WantedValues, scope: ValueScope): Promise<FoundValues> => {
     const { field, names, ids } = wanted;
     const jqlName = jqlNameOf(field);
-    if (jqlName === undefined || (await fetchListField(field)) === undefined) return { current: [], gone: undefined };
+    const list = (await fetchListField(field))?.list;
+    if (jqlName === undefined || list === undefined) return { current: [], gone: undefined };
     const place = scope.length === 0 ? ANY_ITEM : inSpaces(scope);
     const gone = await fetchGone(wanted);
     // A space without work items has no edit screen to read, but it often shares a field's options with other spaces.
-    const offeredHere = await fetchOffered(field, scope);
+    const offeredHere = list === 'groups' ? await groups.find(names) : await fetchOffered(field, scope);
     const offered = offeredHere.length > 0 ? offeredHere : savedValuesOf(names, await fetchOffered(field, []));
     const nameKeys = new Set(names.map(nameKey));
     const known = offered.filter(({ id, name }) => nameKeys.has(nameKey(name)) || ids.includes(id));
-    if (gone === undefined) {
+    if (gone === undefined || list === 'groups') {
       const hasAll = (found: readonly ListValue[]) => names.every((name) => savedValuesOf([name], found).length > 0);
       const shown = await searchInUse(field, `${place} AND ${jqlName} is not EMPTY`, known.slice(0, MAX_KNOWN), hasAll);
       return { current: uniqueById([...offered, ...shown]), gone };

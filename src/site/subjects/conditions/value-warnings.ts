@@ -5,7 +5,7 @@ import { textKey } from '../../../base/shared/names';
 import { inParallel } from '../../../base/shared/parallel';
 import { type FactCondition, holds, idsNamedBy } from '../core/condition';
 import { fieldOf } from '../core/fact-fields';
-import { goneNamesIn, type ListValue, mayHaveList, savedValuesOf } from '../core/values/list-values';
+import { goneNamesIn, type ListValue, mayHaveList, namesWithoutId } from '../core/values/list-values';
 import type { ListField, ValueLookup, ValueScope } from './value-lookup';
 
 /** What an editor says about the list values that a draft names. */
@@ -42,7 +42,7 @@ export function createCheckValues({ clock }: Pick<Ports, 'clock'>, lookup: Value
     };
     const gone = isTimeUp(clock) ? undefined : await lookup.fetchGone(wanted);
     if (gone === undefined) {
-      const unseen = names.filter((name) => savedValuesOf([name], saved).length === 0);
+      const unseen = namesWithoutId(names, saved);
       if (unseen.length === 0) return undefined;
       return `Baton can’t check whether “${field.name}” has the value ${quoted(unseen)}. Make sure that it is spelled as in Jira.`;
     }
@@ -83,14 +83,14 @@ export function createCheckValues({ clock }: Pick<Ports, 'clock'>, lookup: Value
     });
 }
 
-const quoted = (names: readonly string[]): string =>
+export const quoted = (names: readonly string[]): string =>
   list(
     names.map((name) => `“${name}”`),
     { conjunction: 'or' },
   );
 
 /** Offers real values, first those that begin like the first unknown one. */
-function offerText([typed = '']: readonly string[], offered: readonly ListValue[]): string {
+export function offerText([typed = '']: readonly string[], offered: readonly ListValue[]): string {
   const typedKey = textKey(typed);
   const ranked = [...new Set(offered.map(({ name }) => name))]
     .map((name) => ({ name, likeness: commonPrefixLength(typedKey, textKey(name)) }))

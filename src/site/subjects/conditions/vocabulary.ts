@@ -28,6 +28,7 @@ import { createDailyCache } from '../daily-cache';
 import { type BulkSpaceClients, findSpaces, type SpaceQuery } from '../reading/find-spaces';
 import type { PinnedJira } from '../reading/language';
 import { createGoneValueCheck, type GoneValueCheck } from './gone-values';
+import { createTypedNames, type TypedNames } from './typed-names';
 import { createValueIds, type ValueIds } from './value-ids';
 import { createValueLookup, type ValueLookupDeps } from './value-lookup';
 import { type CheckValues, createCheckValues } from './value-warnings';
@@ -52,7 +53,8 @@ type Deps = BulkSpaceClients &
  * account that saved the names.
  */
 export type Vocabulary = Omit<ValueIds, 'findUnmatchedValues' | 'prefetchGoneValues'> &
-  GoneValueCheck & {
+  GoneValueCheck &
+  TypedNames & {
     checkValues: CheckValues;
     /** The IDs of the custom fields that a condition tests, but that Jira no longer has. */
     findDeletedFields(condition: Condition | undefined): Promise<readonly string[]>;
@@ -170,6 +172,7 @@ export function createVocabulary({ store, clock, jira, confluence }: Deps): Voca
   return {
     ...valueIds,
     ...createGoneValueCheck({ store, clock, jira }, lookup),
+    ...createTypedNames({ store, clock, jira }, lookup),
     checkValues: createCheckValues({ clock }, lookup),
     findDeletedFields: (condition) =>
       lookup.fetchDeletedFields(condition ? fieldsReadBy(condition).filter(isCustomField) : []),

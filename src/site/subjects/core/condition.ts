@@ -17,7 +17,8 @@ export type Condition =
   | { readonly op: 'not'; readonly of: Condition }
   /**
    * True if any value of the fact is in `values`, ignoring case and width, or has a saved ID. `ids` are those of statuses and other
-   * translated values, and `valueIds` those of list values. Spaces go by `spaceIds`.
+   * translated values, and `valueIds` those of list values. Spaces go by `spaceIds`. `unconfirmed` are
+   * newly typed `values` that Baton couldn't look up, and that no work item has matched yet.
    */
   | {
       readonly op: 'is';
@@ -26,6 +27,7 @@ export type Condition =
       readonly ids?: readonly string[];
       readonly valueIds?: readonly ListValue[];
       readonly spaceIds?: SpaceIds;
+      readonly unconfirmed?: readonly string[];
     }
   /** True if any value of the fact has one of `values` in it, ignoring case and width. */
   | { readonly op: 'contains'; readonly fact: string; readonly values: readonly string[] }

@@ -4,10 +4,12 @@ import { fieldOf } from './fact-fields';
 import type { Effect, SubjectFacts } from './model';
 import type { NamedSpaces, SPACE_FACT } from './spaces';
 import {
+  hasValueNamed,
   type ListValue,
   listValuesIn,
   mayHaveList,
   type NamedListValues,
+  namesWithoutId,
   savedValuesOf,
   uniqueById,
   withFoundIds,
@@ -63,7 +65,9 @@ export const mapConditionIds: MapIds<Condition> = (condition, toIds, toSpaces, t
       const next = setsOrClearsSpaceIds ? { ...condition, values: spaces.keys, spaceIds: spaces.ids } : condition;
       const field = fieldOf(condition.fact);
       const list = mapList(next, field, next.values, toList);
-      const mapped = list ? { ...next, values: list.names, valueIds: list.valueIds } : next;
+      const mapped = list
+        ? { ...next, values: list.names, valueIds: list.valueIds, unconfirmed: list.unconfirmed }
+        : next;
       return withIds(mapped, field, condition.values, toIds);
     }
     case 'contains':
@@ -93,18 +97,25 @@ export const mapEffectIds: MapIds<Effect> = (effect, toIds, _toSpaces, toList) =
   }
 };
 
+type StoredList = { readonly valueIds?: readonly ListValue[]; readonly unconfirmed?: readonly string[] };
+
 /** Undefined if there is nothing to change. */
 function mapList(
-  { valueIds }: { readonly valueIds?: readonly ListValue[] },
+  { valueIds, unconfirmed }: StoredList,
   field: string | undefined,
   names: readonly string[],
   toList: ListMapper | undefined,
-): { readonly names: readonly string[]; readonly valueIds: readonly ListValue[] | undefined } | undefined {
+): (StoredList & { readonly names: readonly string[] }) | undefined {
   if (toList === undefined) return undefined;
   const hasList = field !== undefined && mayHaveList(field) && names.length > 0;
-  const next = hasList ? toList({ field, names, saved: savedValuesOf(names, valueIds) }) : { names, saved: [] };
-  if (next.saved.length > 0) return { names: next.names, valueIds: next.saved };
-  return valueIds && { names, valueIds: undefined };
+  const next: Omit<NamedListValues, 'field'> = hasList
+    ? toList({ field, names, saved: savedValuesOf(names, valueIds), unconfirmed })
+    : { names, saved: [] };
+  // An ID confirms its name.
+  const inDoubt = namesWithoutId(next.unconfirmed ?? [], next.saved);
+  const stillUnconfirmed = inDoubt.length === 0 ? undefined : inDoubt;
+  if (next.saved.length > 0) return { names: next.names, valueIds: next.saved, unconfirmed: stillUnconfirmed };
+  return (valueIds ?? unconfirmed ?? stillUnconfirmed) && { names, unconfirmed: stillUnconfirmed };
 }
 
 function withIds<T extends { readonly ids?: readonly string[] }>(
@@ -163,16 +174,18 @@ export function namedListValuesIn<T>(value: T, mapIds: MapIds<T>): readonly Name
  */
 export function withShownIds<T>(value: T, mapIds: MapIds<T>, items: readonly SubjectFacts[]): T | undefined {
   const shownByField = new Map<string, readonly ListValue[]>();
-  let hasNewId = false;
+  let hasNews = false;
   const next = mapListValues(value, mapIds, (named) => {
     const { field } = named;
     const shown = shownByField.get(field) ?? uniqueById(items.flatMap((facts) => listValuesIn(facts, field)));
     shownByField.set(field, shown);
     const completed = withFoundIds(named, shown);
-    hasNewId ||= completed !== named;
-    return completed;
+    // A value can match without showing an ID.
+    const unconfirmed = named.unconfirmed?.filter((name) => !items.some((facts) => hasValueNamed(facts, field, name)));
+    hasNews ||= completed !== named || unconfirmed?.length !== named.unconfirmed?.length;
+    return { ...completed, unconfirmed };
   });
-  return hasNewId ? next : undefined;
+  return hasNews ? next : undefined;
 }
 
 /** Removes the IDs for an export, because the same ID means something else on another site. */
@@ -181,7 +194,7 @@ export const withoutIds = <T>(value: T, mapIds: MapIds<T>): T =>
     value,
     () => [],
     ({ kind, keys }) => ({ kind, keys }),
-    (named) => ({ ...named, saved: [] }),
+    ({ field, names }) => ({ field, names, saved: [] }),
   );
 
 /** A site's values, each listed once per language. `name` is normalized with `nameKey`. */

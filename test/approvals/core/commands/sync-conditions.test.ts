@@ -193,7 +193,7 @@ describe('an approved approval', () => {
     const when: Condition = { op: 'all', of: [LARGE, is('status', 'Review')] };
     const play = given([manager, { ...finance, when }], {}, { status: ['Open'] });
     const { next } = play(
-      read({ status: ['Review'] }),
+      read({ status: ['Review'], 'field:amount': ['500'] }),
       decision(ADA),
       read({ status: ['Done'], 'field:amount': ['5000'] }),
     );

@@ -21,30 +21,32 @@ function play(when, values, ...commands) {
 
 describe('an empty field', () => {
   const EMPTY = 'Amount: empty, so Finance isn’t asked';
+  const ASKED = 'Amount: empty, so Finance is asked';
+  const ONE = { op: 'is', fact: LARGE.fact, values: ['1'] };
 
   it.each([
-    ['is at least', LARGE, {}, [EMPTY]],
-    ['is below', { ...LARGE, op: 'below' }, {}, [EMPTY]],
+    ['is at least', LARGE, {}, [ASKED]],
+    ['is below', { ...LARGE, op: 'below' }, {}, [ASKED]],
     ['is', { op: 'is', fact: LARGE.fact, values: ['1'] }, {}, [EMPTY]],
     ['contains', { op: 'contains', fact: LARGE.fact, values: ['1'] }, {}, [EMPTY]],
     ['has a value', { op: 'exists', fact: LARGE.fact }, {}, [EMPTY]],
-    ['a double negation', not(any(not(LARGE))), {}, [EMPTY]],
-    ['one of two alternatives', any(LARGE, SALES), { team: 'HR' }, [EMPTY, 'Team: HR']],
-    ['the only part that fails', all(LARGE, not(SALES)), {}, [EMPTY]],
+    ['a double negation', not(any(not(ONE))), {}, [EMPTY]],
+    ['one of two alternatives', any(ONE, SALES), { team: 'HR' }, [EMPTY, 'Team: HR']],
+    ['the only part that fails', all(ONE, not(SALES)), {}, [EMPTY]],
     ['a condition that fails anyway', all(LARGE, SALES), { team: 'HR' }, ['Team: HR']],
-    ['a step that is asked', not(LARGE), {}, []],
+    ['a step that is asked anyway', not(ONE), {}, []],
     ['another space’s namesake', any(LARGE, OTHER_LARGE), { other: '40' }, ['Amount: 40']],
-    ['two empty namesakes', any(LARGE, OTHER_LARGE), {}, [EMPTY]],
-  ])('is shown only if it leaves out a step: %s', (_, when, values, lines) => {
+    ['two empty namesakes', any(LARGE, OTHER_LARGE), {}, [ASKED]],
+  ])('is shown only if it decides on a step: %s', (_, when, values, lines) => {
     expect(fieldLines(play(when, values).next)).toEqual(lines);
   });
 
   it('follows edits and the outcome', () => {
-    expect(fieldLines(play(LARGE, { amount: '40' }, read({})).next)).toEqual([
+    expect(fieldLines(play(ONE, { amount: '40' }, read({})).next)).toEqual([
       'Amount: empty (was 40), so Finance isn’t asked',
     ]);
-    expect(fieldLines(play(LARGE, {}, read({ amount: '9000' }), read({})).next)).toEqual([]);
-    expect(fieldLines(play(LARGE, {}, decision(ADA)).next)).toEqual(['Amount: empty, so Finance wasn’t asked']);
+    expect(fieldLines(play(ONE, {}, read({ amount: '1' }), read({})).next)).toEqual([]);
+    expect(fieldLines(play(ONE, {}, decision(ADA)).next)).toEqual(['Amount: empty, so Finance wasn’t asked']);
   });
 
   it('is kept from readers without access, and from outside', () => {

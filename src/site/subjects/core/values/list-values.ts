@@ -1,5 +1,5 @@
 import { fieldTypeOf } from '../../../../base/shared/fields';
-import { isSameName, nameKey } from '../../../../base/shared/names';
+import { isSameName, nameKey, textKey } from '../../../../base/shared/names';
 import { isCustomField } from '../changelog';
 import { aliasFact } from '../fact-fields';
 import type { SubjectFacts } from '../model';
@@ -16,6 +16,8 @@ export type NamedListValues = {
   readonly field: string;
   readonly names: readonly string[];
   readonly saved: readonly ListValue[];
+  /** The names that may be mistyped. Only a step's condition has any. */
+  readonly unconfirmed?: readonly string[];
 };
 
 /** Whether a custom field has a list depends on its type, which its ID doesn't tell. */
@@ -36,6 +38,14 @@ export function listValuesIn(facts: SubjectFacts, field: string): readonly ListV
   // The two lists are in the same order, unless a value lacks its name or its ID.
   return names.length === ids.length ? ids.map((id, index) => ({ id, name: names[index] ?? '' })) : [];
 }
+
+/** Those of the names that have no saved ID. */
+export const namesWithoutId = (names: readonly string[], saved: readonly ListValue[] | undefined): readonly string[] =>
+  names.filter((name) => savedValuesOf([name], saved).length === 0);
+
+/** Whether a work item's field has a value of this name. */
+export const hasValueNamed = (facts: SubjectFacts, field: string, name: string): boolean =>
+  facts[`field:${field}`]?.some((text) => textKey(text) === textKey(name)) ?? false;
 
 /** Keeps a stored condition small, even if hundreds of spaces have a value of the same name. */
 const MAX_SAVED = 500;
@@ -79,7 +89,7 @@ export function withCurrentNames(
     return wasReplaced ? presentNames : [name, ...presentNames];
   });
   const distinctNames = names.filter((name, index) => names.findIndex((each) => isSameName(each, name)) === index);
-  return { field: named.field, names: distinctNames, saved };
+  return { ...named, names: distinctNames, saved };
 }
 
 /** Names and IDs of which Jira says that no space has them. */
