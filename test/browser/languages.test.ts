@@ -29,13 +29,12 @@ it.each(['de-DE', 'en-US'])('saves only an amount that can be read in one way, i
     expect(await number.inputValue()).toBe(typed);
   }
   await number.fill('1500.50');
-  await activate('Add “or has no value”');
-  await page.getByRole('button', { name: /or Amount has no value/ }).waitFor();
+  await page.getByText('An empty Amount doesn’t skip this step.').waitFor();
   await activate('Save');
 
   await expect
     .poll(async () => JSON.stringify(await story.admin('definitions/get', { id })))
-    .toMatch(/"any".*"value":1500\.5.*"exists"/);
+    .toMatch(/"value":1500\.5/);
 });
 
 it('lays out a Hebrew change from the right, links an address, and leaves an input method its keys', async () => {

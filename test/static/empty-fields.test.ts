@@ -1,31 +1,16 @@
 import { expect, it } from 'vitest';
-import { holds } from '../../src/site/subjects/core/condition';
-import { factsFailingWhenEmpty, withEmptyAllowed } from '../../static/app/src/form/empty-fields';
+import { factsAskingWhenEmpty } from '../../static/app/src/form/empty-fields';
 
 const LARGE = { op: 'at-least', fact: 'field:amount', value: 5_000 };
 const BUG = { op: 'is', fact: 'type', values: ['Bug'] };
 const DATES = ['field:duedate'];
 
 it.each([
-  ['a number', LARGE],
-  ['a date', { op: 'contains', fact: 'field:duedate', values: ['2027'] }],
-  ['one of several parts', { op: 'all', of: [BUG, LARGE] }],
-  ['a range', { op: 'all', of: [LARGE, { ...LARGE, op: 'below', value: 9_000 }] }],
-  ['each space’s own field', { op: 'any', of: [LARGE, { ...LARGE, fact: 'field:other' }] }],
-])('lets an empty field meet the comparison of %s, and nothing else', (_, condition) => {
-  const extended = withEmptyAllowed(condition, DATES, () => 'Amount');
-
-  expect(holds(extended, { type: ['Bug'] })).toBe(true);
-  expect(holds(extended, { type: ['Bug'], 'field:amount': ['40'], 'field:duedate': ['2026-01-05'] })).toBe(false);
-  expect(factsFailingWhenEmpty(extended, DATES)).toEqual([]);
-});
-
-it.each([BUG, { op: 'not', of: LARGE }])('offers nothing for %j', (condition) => {
-  expect(factsFailingWhenEmpty(condition, DATES)).toEqual([]);
-});
-
-it('lets either of two different fields be empty', () => {
-  const either = { op: 'any', of: [LARGE, { ...LARGE, fact: 'field:discount' }] };
-
-  expect(holds(withEmptyAllowed(either, [], String), { 'field:discount': ['5'] })).toBe(true);
+  ['a number', LARGE, ['field:amount']],
+  ['a date', { op: 'contains', fact: 'field:duedate', values: ['2027'] }, DATES],
+  ['a range', { op: 'all', of: [BUG, LARGE, { ...LARGE, op: 'below', value: 9_000 }] }, ['field:amount']],
+  ['a choice', BUG, []],
+  ['a number that must have a value', { op: 'all', of: [LARGE, { op: 'exists', fact: LARGE.fact }] }, []],
+])('names the fields that ask the step while they are empty, for %s', (_, condition, facts) => {
+  expect(factsAskingWhenEmpty(condition, DATES)).toEqual(facts);
 });

@@ -5,7 +5,7 @@ import { fieldTypeOf } from '../../../../src/base/shared/fields';
 import type { Condition } from '../../../../src/site/subjects/core/condition';
 import { formTexts } from '../texts/form';
 import { type Option, SelectField, toOption } from '../ui/field';
-import { KeysField, useFields } from './choice-fields';
+import { ChoiceSearchField, KeysField, useFields } from './choice-fields';
 import {
   comparisonOf,
   FACTS,
@@ -27,6 +27,7 @@ import {
 } from './condition';
 import { bind, ItemButtons, NumberField, OptionField, PartProblem, TextsField } from './fields';
 import styles from './form.module.css';
+import { useJiraValues } from './jira-values';
 import { optionsOf } from './lists';
 import type { FormLocation, FormPart } from './part';
 import { useSource } from './source';
@@ -206,10 +207,14 @@ function FactField({ part }: { part: FormPart<string> }): ReactElement {
   );
 }
 
-/** Searches for projects and spaces by name. Other values must be typed as Jira or Confluence displays them. */
+/** Searches for projects, spaces, and groups by name, and offers the other values that Jira lists. */
 function ValuesField({ part, fact }: { part: FormPart<readonly string[]>; fact: string }): ReactElement {
-  const known = useContext(VocabularyContext).values[fact];
+  const given = useContext(VocabularyContext).values[fact];
+  const isGroup = useFields().list.some((field) => field.isGroup && factOfField(field.id) === fact);
+  const listed = useJiraValues(fact, { isEnabled: given === undefined && !isGroup });
+  const known = given ?? listed;
   const canSearch = useSource().space === undefined;
+  if (isGroup) return <GroupNamesField part={part} />;
   if (canSearch && fact === 'project')
     return <KeysField part={part} label={texts.projects} search="choices/projects" />;
   if (canSearch && fact === 'space') return <KeysField part={part} label={texts.spaces} search="choices/spaces" />;
@@ -220,6 +225,22 @@ function ValuesField({ part, fact }: { part: FormPart<readonly string[]>; fact: 
       options={known?.map(toOption)}
       placeholder={known && texts.chooseOrType}
       isList={false}
+    />
+  );
+}
+
+/** A condition names groups as people know them. Their IDs are added on save. */
+function GroupNamesField({ part }: { part: FormPart<readonly string[]> }): ReactElement {
+  const { api } = useSource();
+  return (
+    <ChoiceSearchField
+      label={texts.values}
+      search={api === 'definitions' ? 'choices/groups' : 'space-definitions/groups'}
+      part={{
+        ...part,
+        value: part.value.map((name) => ({ id: name, name })),
+        onChange: (chosen) => part.onChange([...new Set(chosen.map(({ name }) => name))]),
+      }}
     />
   );
 }

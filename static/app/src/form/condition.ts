@@ -155,6 +155,8 @@ const FIELDS_OF_FACTS = new Map([
   ['priority', 'priority'],
 ]);
 
+export const fieldOfFact = (fact: string): string => FIELDS_OF_FACTS.get(fact) ?? fact.replace(FIELD, '');
+
 /** The fields not covered by these facts, so that a condition offers each field only once. */
 export function fieldsBesides(facts: readonly string[], fields: readonly NamedChoice[]): readonly NamedChoice[] {
   const covered = facts.map((fact) => FIELDS_OF_FACTS.get(fact));

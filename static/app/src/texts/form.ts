@@ -82,9 +82,8 @@ export const formTexts = {
     projects: 'Jira spaces',
     spaces: 'Confluence spaces',
     values: 'Values',
-    skippedIfEmpty: (fields: readonly string[]) =>
-      `An empty ${list(fields, { conjunction: 'or' })} doesn’t match, so it can skip this step.`,
-    allowEmpty: 'Add “or has no value”',
+    askedIfEmpty: (fields: readonly string[]) =>
+      `An empty ${list(fields, { conjunction: 'or' })} doesn’t skip this step.`,
     chooseOrType: 'Choose or type',
     group: (number: number) => `group ${number}`,
     question: (number: number) => `condition ${number}`,
