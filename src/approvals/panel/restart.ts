@@ -4,6 +4,7 @@ import { fingerprintOf, fingerprintWithSameScheme } from '../../site/subjects/co
 import type { SubjectState } from '../../site/subjects/core/model';
 import { may } from '../core/authority';
 import { start } from '../core/commands/start';
+import { withImpliedWatch } from '../core/content/watch-policy';
 import type { Definition } from '../core/definition';
 import type { Approval } from '../core/model';
 import { type CarriedOver, carriedOver } from '../core/steps/chosen';
@@ -148,8 +149,9 @@ async function checkStart(
   by: AccountId,
 ): Promise<Result<Pick<Approval, 'formerRequesters' | 'firstRequester' | 'passiveEditors'>, RefusalReason>> {
   const id = approvalId(state.subject, definition, requestId);
-  const basis = fingerprintOf(state.content, definition.terms.changes);
-  const started = start(definition, { ...state, ...request, id, basis, automatic: false }, deps.clock.now());
+  const watching = withImpliedWatch(definition, state);
+  const basis = fingerprintOf(state.content, watching.terms.changes);
+  const started = start(watching, { ...state, ...request, id, basis, automatic: false }, deps.clock.now());
   if (!started.ok) return started;
   const refusal = await deps.approvals.findStartRefusal(definition, state.subject);
   if (refusal !== undefined) return err(refusal);
