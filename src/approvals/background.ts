@@ -9,6 +9,7 @@ import { backlogRefsOf } from './events/event-backlog';
 import type { ApprovalServices } from './services';
 import { fillRequestTask, submitRequestTask } from './slack/request/tasks';
 import {
+  accessCheckTask,
   approversTask,
   archivedSpaceTask,
   archivedTask,
@@ -60,6 +61,10 @@ export function handleTasks(services: ApprovalServices): readonly TaskHandler[] 
     existingTask.handledBy(async ({ spaceId }) => (await import('./existing/portions')).continueRun(services, spaceId)),
     fillRequestTask.handledBy(async (task) => (await openRequestForm()).runFill(task)),
     submitRequestTask.handledBy(async (task) => (await openRequestForm()).runSubmit(task)),
+    accessCheckTask.handledBy(
+      async (task) => (await import('./notify/access-checks')).checkApproversAccess(services, task),
+      ({ isOnlyForLost }) => (isOnlyForLost ? 'routine' : 'one-off'),
+    ),
     approversTask.handledBy(({ approvers }) => upkeep.refreshApprovers(approvers)),
   ];
 }

@@ -34,6 +34,7 @@ const RECOVERIES: Record<string, Recovery | readonly Recovery[]> = {
   'read-subject': ['kept', { needless: 'If a view queued it, the next view finds the same difference.' }],
   upkeep: 'sweep',
   approvers: 'sweep',
+  'check-approver-access': ['kept', { needless: 'The next daily lookup queues a check for regained access again.' }],
   'fill-request': ASKS_AGAIN,
   'submit-request': ASKS_AGAIN,
 

@@ -1,9 +1,11 @@
 import type { Store, TaskQueue } from '../../base/ports';
 import type { AccountId } from '../../base/shared/brand';
+import { ownTopicOf } from '../../messaging/core/model';
 import { loadStateNotices } from '../../messaging/delivery/sending/state-notices';
 import { type NotificationStore, notificationKey } from '../../messaging/delivery/store';
 import type { Profiles } from '../../site/people/profiles';
 import type { Approval } from '../core/model';
+import { accessCheckTask } from '../store/tasks';
 
 type Deps = {
   store: Pick<Store, 'getMany'>;
@@ -26,6 +28,11 @@ export function createFaultHandover(deps: Deps) {
   async function passOn(approval: Approval): Promise<void> {
     const stored = await loadStateNotices(deps, approval.id);
     if (stored.every(({ isResolved }) => isResolved)) return;
+    // No event says that an approver has access again either.
+    if (stored.some((notice) => ownTopicOf(notice) === 'approver-no-access' && !notice.isResolved)) {
+      const task = accessCheckTask.of({ type: 'check-approver-access', approval: approval.id, isOnlyForLost: true });
+      await queue.push('commands', task);
+    }
     const { planFaultHandover } = await import('./planning/forwarding');
     const notices = await planFaultHandover({ profiles, contacts }, approval, stored);
     const planned = notices.filter((notice) => !stored.some(({ key }) => key === notificationKey(approval.id, notice)));

@@ -1,4 +1,5 @@
 import { LOOK_AHEAD_MS } from '../../base/ledger/alarm';
+import { type KeptTaskPorts, queueKeptTask } from '../../base/ledger/background/kept-tasks';
 import { delayClicks } from '../../base/ledger/delayed-clicks';
 import { retryAt } from '../../base/ledger/judge';
 import type { CommandId } from '../../base/ledger/record';
@@ -22,6 +23,7 @@ import type { SubjectState } from '../../site/subjects/core/model';
 import type { ApprovalRefusal } from '../core/command';
 import { assumesSubjectIsReadable } from '../core/commands/sync-subject';
 import { asksCustomerForChanges, unpromptedQuestions } from '../core/customer';
+import { hasAccessCheckBecomeDue } from '../core/deadlines/access-check';
 import { isOnlyRoutineDue, MAX_REQUESTER_REMINDERS, nextRequesterCheckAt } from '../core/deadlines/clock';
 import { hasStartObstacle, isAffectedByEdits, needsReadAtVisit } from '../core/deadlines/due';
 import { endUndoTime, undoEndsAt } from '../core/deadlines/undo-time';
@@ -33,7 +35,7 @@ import type { FaultHandover } from '../notify/fault-handover';
 import type { ClickAnswers } from '../notify/slack/click-answers';
 import type { Approvals } from '../store/approvals';
 import type { StoredApproval } from '../store/store';
-import { upkeepTask } from '../store/tasks';
+import { accessCheckTask, upkeepTask } from '../store/tasks';
 import type { ApproverLookup } from './approver-lookup';
 import { addWorkday, firstWorkingMoment } from './deadline-times';
 import { type EditRenewalDeps, renewAfterEdit, updateListing } from './editors/edit-renewal';
@@ -58,6 +60,7 @@ import { checkTurns, type TurnCheckDeps } from './turn-check';
  */
 
 type Deps = ProcessDeps &
+  KeptTaskPorts &
   TurnCheckDeps &
   EditRenewalDeps & {
     approvals: Pick<Approvals, 'load' | 'queueRelay'>;
@@ -90,7 +93,15 @@ const SETS_UNDO_TIME: readonly ApprovalEvent['type'][] = [
 
 export function createApprovalUpkeep(deps: Deps) {
   const { clock, log, approvals, approverLookup, answers, quota, queue } = deps;
-  const process = createProcess(deps);
+  const processOnce = createProcess(deps);
+
+  /** Any lookup, whatever caused it, can be the one that makes the weekly check of access due. */
+  const process: Process = async (stored, request) => {
+    const outcome = await processOnce(stored, request);
+    if (hasAccessCheckBecomeDue(stored.state, outcome.stored.state))
+      await queueKeptTask(deps, accessCheckTask.of({ type: 'check-approver-access', approval: stored.state.id }));
+    return outcome;
+  };
 
   /**
    * Handles a command whose caller waits for the answer. If a product doesn't respond, this throws and stores nothing.

@@ -15,6 +15,19 @@ export const upkeepTask = defineTask(
 /** Looks up the approvers of these approvals again, because someone's delegations have changed. */
 export const approversTask = defineTask(z.object({ type: z.literal('approvers'), approvers: z.array(approval) }));
 
+/**
+ * Checks that an approval's awaited approvers can still open its subject, beginning at the position `from`.
+ * `isOnlyForLost` checks only those who were found to have lost access.
+ */
+export const accessCheckTask = defineTask(
+  z.object({
+    type: z.literal('check-approver-access'),
+    approval,
+    from: z.optional(z.number()),
+    isOnlyForLost: z.optional(z.literal(true)),
+  }),
+);
+
 /** Makes these approvals reread their subject, which differs from what they last saw. */
 export const readTask = defineTask(z.object({ type: z.literal('read-subject'), approvals: z.array(approval) }));
 

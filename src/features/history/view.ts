@@ -6,6 +6,7 @@ import { detailsOf } from '../../messaging/core/failures/failure';
 import { isChannelNotice, isShownInSlack, type Notification } from '../../messaging/core/model';
 import { startsWithEmail } from '../../messaging/core/next-action';
 import { isSlackFailure } from '../../messaging/core/replay';
+import { mayLackAccess } from '../../messaging/core/stored-access';
 import { waitsForService } from '../../messaging/core/waiting';
 import type { NotificationDetails } from '../../messaging/delivery/describe';
 import type { NoticeView, NotificationView } from './contract';
@@ -24,10 +25,10 @@ export function toNoticeView(row: Notification, words: ReasonTexts): NoticeView 
   return { surface, status: statusOf(row), reason: joinSentences([reason, listNote(row), accessNote(row)]) };
 }
 
-/** Says why an open request hides its subject from its reader. */
-function accessNote({ hidden, asks, isAccessUnknown }: Notification): string | undefined {
-  if (!hidden || !asks) return undefined;
-  return isAccessUnknown ? 'Baton couldn’t confirm their access.' : 'They had no access when Baton last checked.';
+/** Says why the reader of an open request may be unable to decide. */
+function accessNote(row: Notification): string | undefined {
+  if (!mayLackAccess(row) || !row.asks) return undefined;
+  return row.isAccessUnknown ? 'Baton couldn’t confirm their access.' : 'They had no access when Baton last checked.';
 }
 
 const joinSentences = (sentences: readonly (string | undefined)[]): string | undefined =>

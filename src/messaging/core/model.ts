@@ -275,6 +275,11 @@ type RowAccess = {
   readonly isAccessUnknown?: true;
   /** Set if the reader was an outsider at the last check: a person who is asked without access to the subject. */
   readonly outside?: true;
+  /**
+   * Only for a request: a later check found that its reader can't open the subject, whatever the message shows. The next
+   * check that finds access clears it. See `delivery/hiding/lost-access.ts`.
+   */
+  readonly isAccessLost?: true;
   /** When the message first showed a subject that it had been hiding. */
   readonly revealedAt?: Instant;
 };

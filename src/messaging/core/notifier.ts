@@ -6,7 +6,7 @@ import type { AdfDocument } from '../../clients/atlassian/adf';
 import type { Mail } from '../../clients/mail/mail-api';
 import type { Message } from '../../clients/slack/client';
 import type { People, SlackPair } from '../../site/people/core/model';
-import type { ReaderAccess } from '../../site/subjects/core/access';
+import type { Access, ReaderAccess } from '../../site/subjects/core/access';
 import type { Start } from '../../site/subjects/core/closure';
 import type { Effect, Subject } from '../../site/subjects/core/model';
 import type { Delivery, SlackBehavior } from './delivery';
@@ -139,6 +139,11 @@ type SnapshotAccess = {
   findSlackUserByEmail?(email: string, isMemberNeeded: boolean): Promise<SlackPair | undefined>;
   /** Whether outsiders may not see the subject now, so that the links in their emails don't work. */
   readonly isSharingStopped?: boolean;
+  /** The requests of the people who are awaited, and a fresh check of whether such a reader can still respond. */
+  readonly awaitedAccess?: {
+    requests(): readonly PlannedNotification[];
+    fetchAccess(request: PlannedNotification): Promise<Access>;
+  };
   /** The notice to send, once, if the reader of this request cannot open the subject. */
   accessNoticeFor?(request: PlannedNotification): PlannedNotification | undefined;
 };

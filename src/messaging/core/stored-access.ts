@@ -19,6 +19,10 @@ export function accessIn({ hidden, isAccessUnknown }: StoredAccess): Access {
   return isAccessUnknown ? 'unknown' : 'no';
 }
 
+/** Whether the reader of a request isn't known to have access, by its own check or by a later one. */
+export const mayLackAccess = ({ hidden, isAccessLost }: Pick<Notification, 'hidden' | 'isAccessLost'>): boolean =>
+  hidden === true || isAccessLost === true;
+
 /** Whether the reader is an external approver or an outsider. Both are shown the same. */
 export const readsFromOutside = ({ recipient, outside }: Pick<Notification, 'recipient' | 'outside'>): boolean =>
   outside === true || (recipient !== undefined && isExternal(recipient));

@@ -78,6 +78,7 @@ const data = z.lazy(() =>
     directly: z.optional(reason),
     hidden: optionalTrue,
     isAccessUnknown: optionalTrue,
+    isAccessLost: optionalTrue,
     outside: optionalTrue,
     cause: z.optional(z.object({ at: anyNumber, correlation: anyText })),
     updateCause: optionalText,

@@ -1,8 +1,9 @@
 import { isExternal } from '../../../base/shared/brand';
+import { requestKey } from '../../../messaging/core/keys';
 import type { PlannedNotification } from '../../../messaging/core/model';
 import type { Approval } from '../../core/model';
 import { actingRequester } from '../../core/steps/stand-in';
-import { isUndecided } from '../../core/steps/steps';
+import { isUndecided, readersOf } from '../../core/steps/steps';
 import { lastAnswerIn } from '../../core/steps/vote';
 import { approverNoAccessKey, moderatorNoAccessKey, stepNoAccessKey } from '../keys';
 
@@ -29,6 +30,16 @@ export function accessNoticeFor(
   if (step.approvers.length > MAX_NOTICES) return stepNoAccessKey(stepIndex, requester);
   return approverNoAccessKey({ step: stepIndex, recipient: requester, index });
 }
+
+/** The requests of the approvers with an account who have yet to decide in an open step. */
+export const awaitedRequestsOf = ({ steps }: Approval): readonly PlannedNotification[] =>
+  steps.flatMap((step, index) => {
+    if (step.status !== 'open') return [];
+    const rounds = readersOf(step);
+    return step.approvers
+      .filter((approver) => isUndecided(approver) && !isExternal(approver.id))
+      .map(({ id }) => requestKey({ step: index, recipient: id, round: rounds.get(id) ?? 0 }));
+  });
 
 /**
  * The notice about a request that hides its subject. An email address has no access of its own, so its request is

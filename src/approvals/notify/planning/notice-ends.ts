@@ -2,6 +2,7 @@ import { requestKey } from '../../../messaging/core/keys';
 import type { Notification } from '../../../messaging/core/model';
 import type { EndCheck } from '../../../messaging/core/notifier';
 import { ONLY_PORTAL } from '../../../messaging/core/obsolete';
+import { mayLackAccess } from '../../../messaging/core/stored-access';
 import { isPageEditForbidden } from '../../../site/subjects/core/writes/obstacles';
 import { awaitsRestore, isSubjectGone } from '../../core/approval';
 import { readerSeat } from '../../core/steps/seat';
@@ -66,10 +67,11 @@ const endsWithRequests =
 
 export const isDone = ({ progress: { status } }: Notification): boolean => status !== 'pending' && status !== 'dead';
 
-/** Delivery checks the reader's access, and sets `hidden` unless it is confirmed. */
-function hasReaderAccess({ hidden, progress }: Notification): boolean {
+/** Delivery checks the reader's access, and notes the result on their request. */
+function hasReaderAccess(request: Notification): boolean {
+  const { progress } = request;
   const hasOnlyPortal = progress.status === 'suppressed' && progress.reason === ONLY_PORTAL;
-  return !hidden && progress.status !== 'pending' && !hasOnlyPortal;
+  return !mayLackAccess(request) && progress.status !== 'pending' && !hasOnlyPortal;
 }
 
 /** Whether the vote no longer waits for the moderator who got this notice. */

@@ -6,13 +6,14 @@ import type { Notification, PlannedNotification } from '../../core/model';
 import type { Snapshot } from '../../core/notifier';
 import { isDueAgain } from '../../core/obsolete';
 import { revive } from '../../core/progress';
+import { mayLackAccess } from '../../core/stored-access';
 import { needsCopy } from '../sending/email-copies';
 import { type NotificationStore, notificationKey } from '../store';
 import { noteHiddenRequests } from './hidden-requests';
 
 type Deps = { store: Pick<Store, 'getMany' | 'setMany'>; notifications: NotificationStore; access: SubjectAccess };
 
-/** An open request that hides its subject, and the notice that reports its reader's missing access. */
+/** An open request whose reader may lack access, and the notice that reports its reader's missing access. */
 type HiddenRequest = { readonly row: Notification; readonly reader: PersonId; readonly notice: PlannedNotification };
 
 /**
@@ -65,7 +66,7 @@ async function prepareNotice(
 
 function hiddenRequestsIn(rows: readonly (Notification | undefined)[], snapshot: Snapshot): readonly HiddenRequest[] {
   return rows.flatMap((row) => {
-    if (!row?.hidden || !row.asks) return [];
+    if (row === undefined || !mayLackAccess(row) || !row.asks) return [];
     if (row.recipient === undefined) return [];
     const notice = snapshot.accessNoticeFor?.(row);
     return notice === undefined ? [] : [{ row, reader: row.recipient, notice }];

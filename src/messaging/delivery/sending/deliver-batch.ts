@@ -28,6 +28,7 @@ import { type DeliveryTask, toDeliveryTasks } from '../due';
 import { planFailureReports } from '../failures/failure-reports';
 import type { Outages } from '../failures/outages';
 import { prepareAccessNotices } from '../hiding/access-notices';
+import { followAccessChanges } from '../hiding/lost-access';
 import { type PreferenceStore, quietHoursEnd } from '../preferences';
 import { notificationKey } from '../store';
 import { deliverInOrder, splitOffWrites } from '../writes/ordered-writes';
@@ -253,7 +254,10 @@ export function createBatchDelivery(deps: BatchDeliveryDeps) {
     delivered: DeliveredRows,
     { snapshot, values, retries, isBulk }: Batch,
   ): Promise<void> {
-    const missingAccess = await prepareAccessNotices(deps, snapshot, delivered);
+    const mayHaveNotice = stateNoticeRefs(snapshot).some(({ key }) => values.has(key));
+    const rechecked = await followAccessChanges(deps, snapshot, delivered, mayHaveNotice);
+    const others = delivered.filter((row) => !rechecked.some(({ key }) => key === row?.key));
+    const missingAccess = await prepareAccessNotices(deps, snapshot, [...others, ...rechecked]);
     const failureReports = await planFailureReports(deps, snapshot, delivered, missingAccess.unconfirmed);
     const stateNotices = await syncStateNotices(deps, snapshot, delivered, values);
     for (const key of stateNotices.unsure) {

@@ -58,6 +58,20 @@ function crowdTrials(where: string, place: Place): readonly Trial[] {
       },
     },
     {
+      name: `the weekly check of 100 approvers of ${where}`,
+      covers: ['check-approver-access'],
+      async prepare(site) {
+        await askHundred(site, place);
+        site.sandbox.jira.hideProject(WORK_ITEMS[400].projectId, HUNDRED);
+        site.sandbox.confluence.restrictSpace(PAGES[250].spaceId, { users: [ADA] });
+        site.sandbox.clock.advance(6 * DAY_MS + 60_000);
+      },
+      async play(site) {
+        await site.settle(10);
+        assert.match(JSON.stringify(site.messages('ada')), /Not all approvers could open/);
+      },
+    },
+    {
       name: `the silence of 100 approvers of ${where}`,
       covers: ['upkeep'],
       async play(site) {
