@@ -57,7 +57,7 @@ describe.each<[string, (approval: Approval) => unknown]>([
 
   it('says what an editor’s answer counts for', async () => {
     expect(await read(asking({ isEditor: true }))).toMatch(
-      /edited this page.+needs a colleague’s approval.+the others/,
+      /edited this work item.+needs a colleague’s approval.+the others/,
     );
   });
 });
@@ -74,7 +74,12 @@ it.each([
     {},
     `${DUE}, the approval expires.`,
   ],
-  ['an editor’s delegate', asking({ isEditor: true }), { recipient: DEV }, 'Ben edited this page, so it also needs'],
+  [
+    'an editor’s delegate',
+    asking({ isEditor: true }),
+    { recipient: DEV },
+    'Ben edited this work item, so it also needs',
+  ],
   [
     'a voter',
     asking({}, { vote: vote() }),

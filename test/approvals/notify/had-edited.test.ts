@@ -29,9 +29,11 @@ it.each<[string, (approval: Approval) => unknown]>([
   ['the macro', (approval) => rowsOf(approval, approval.basis.digest)],
 ])('says in %s that an approver had edited', async (_, render) => {
   const own = JSON.stringify(await render(after(decision(BEN), decision(CLEO))));
-  expect(own).toMatch(/approved, and had edited the page/i);
+  expect(own).toMatch(/approved, and had edited the work item/i);
   expect(own).not.toMatch(/abstain/i);
-  expect(JSON.stringify(await render(after(decision(DEV), decision(CLEO))))).toContain(', who had edited the page');
+  expect(JSON.stringify(await render(after(decision(DEV), decision(CLEO))))).toContain(
+    ', who had edited the work item',
+  );
 });
 
 it('tells neither a channel nor a reader without access who edited', () => {

@@ -11,6 +11,7 @@ const MO = toAccountId('mo');
 const started = approvalAfter([{ ...userStep([BEN]), vote: vote({ moderator: MO }) }]);
 const approval: Approval = {
   ...started,
+  subject: { ...started.subject, kind: 'page' },
   terms: { ...started.terms, tell: { people: [MO] } },
   pageOwner: { id: ADA, since: 0 },
   editors: [{ id: CLEO }],

@@ -107,7 +107,7 @@ describe('the timeline of an approval', () => {
     );
 
     expect(shown(approval)).toMatch(/<@U-ada> reassigned to <@U-dev> <!date/);
-    expect(shown(approval)).toMatch(/<@U-ben> is no longer asked, and edited the page, since <!date/);
+    expect(shown(approval)).toMatch(/<@U-ben> is no longer asked, and edited the work item, since <!date/);
     expect(shown(approval)).toContain('<@U-rita> is left out: asked for this approval');
     expect(shown(approval)).toContain('<@U-dev> is asked (added)');
     expect(shown(approval).match(/<@U-ben>/g)).toHaveLength(1);

@@ -187,7 +187,7 @@ describe('a step', () => {
     ).steps;
 
     expect(first?.approvers.map(({ id, left }) => [id, left])).toEqual([
-      [BEN, 'No longer asked in this step: this person edited the page.'],
+      [BEN, 'No longer asked in this step: this person edited the work item.'],
       [CLEO, undefined],
     ]);
     expect(first?.excluded).toEqual([]);

@@ -11,6 +11,8 @@ import { asking, PAGE } from './policy';
 type Options = { approvers: Name[]; quorum?: 'any' | 'all'; onChange?: string; isDirect?: boolean; exclude?: string[] };
 
 const NOUNS = { page: 'page', 'work-item': 'work item' };
+const AMOUNT = 'customfield_10500';
+const NUMBER = { type: 'number', custom: 'com.atlassian.jira.plugin.system.customfieldtypes:float' };
 const BEN_OR_CLEO: Options = { approvers: ['ben', 'cleo'] };
 const ONLY_BEN: Options = { approvers: ['ben'] };
 const titleWith = (amount: number) => `Payment of ${amount} euros`;
@@ -19,6 +21,7 @@ const titleWith = (amount: number) => `Payment of ${amount} euros`;
 async function openPayment(kind: Subject['kind'], options: Options) {
   const { approvers, quorum = 'any', onChange = 'ask-again', isDirect, exclude = ['requester'] } = options;
   const company = await createCompany({
+    fields: [{ id: AMOUNT, name: 'Amount', schema: NUMBER }],
     spaces: [{ id: '70001', key: 'POL', name: 'Handbook', admins: [] }],
     pages: [{ id: PAGE.id, spaceId: '70001', title: titleWith(500), text: 'Today.', author: accountId('rita') }],
   });
@@ -258,6 +261,30 @@ describe('the editors of a work item', () => {
     await payment.edit('dev', 600);
 
     await payment.expectApprovalBy('ben');
+  });
+
+  it('leave out a person who gave a number its first value, but not one who changes it', async () => {
+    const payment = await openPayment('work-item', BEN_OR_CLEO);
+    for (const [who, amount] of [
+      ['cleo', 500],
+      ['ben', 9500],
+    ] as const) {
+      payment.sandbox.clock.advance(1_000);
+      await payment.editItem(payment.id, accountId(who), { [AMOUNT]: amount });
+    }
+
+    await payment.expectTurn('decide', 'cleo');
+  });
+
+  it('include a person who added a file after the approval', async () => {
+    const payment = await openPayment('work-item', BEN_OR_CLEO);
+    await payment.decide('ben');
+    payment.sandbox.clock.advance(1_000);
+    payment.sandbox.jira.attach(payment.id, 'quote-final.pdf', accountId('ben'));
+    await payment.wait();
+    await payment.act('rita', 'restart');
+
+    await payment.expectTurn('decide', 'cleo');
   });
 
   it('include a person who replaced a file', async () => {

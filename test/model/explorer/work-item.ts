@@ -19,7 +19,7 @@ export function readUnseenEditors(facts: Facts, site: Site, approval?: Approval)
   const { content } = site.read(facts);
   const parts = editsIn({ ...approval, basis: currentFingerprint(approval) }, content).map(({ part }) => part);
   if (parts.length === 0) return undefined;
-  const { ids, ...found } = editorsInChangelog(historyOf(facts), { approval, parts, content, files: [] });
+  const { ids, ...found } = editorsInChangelog(historyOf(facts), { approval, parts, files: [] });
   return { ...found, people: ids.map((id) => ({ id })) };
 }
 

@@ -127,12 +127,12 @@ const areNeeded = (approval: Approval, editors: readonly AccountId[], voucher: A
 export const editMarkOf = (approval: Approval): string =>
   `${currentContent(approval).digest}.${approval.lastReadVersion?.digest ?? currentContent(approval).digest}`;
 
-/** Whether the subject has no edit that is new to the approval, and that it therefore can't have shown to anyone. */
+/** Whether the subject has no edit that is new to the approval, and that it therefore can't have shown to anyone. `content` is in the approval's scheme. */
 export function hasRead(approval: Approval, content: Fingerprint): boolean {
-  // Baton's own writes change a work item's digest.
-  if (approval.subject.kind === 'work-item')
-    return editsIn({ ...approval, basis: currentFingerprint(approval) }, content).length === 0;
-  return [currentContent(approval), approval.lastReadVersion].some(
-    (known) => known !== undefined && (known.digest === content.digest || known.digest === content.formerDigest),
+  const isKnown = [currentContent(approval), approval.lastReadVersion].some(
+    (known) => known?.digest === content.digest,
   );
+  if (isKnown || approval.subject.kind === 'page') return isKnown;
+  // Baton's own writes change a work item's digest.
+  return editsIn({ ...approval, basis: currentFingerprint(approval) }, content).length === 0;
 }

@@ -1,9 +1,18 @@
 import type { AccountId, Instant } from '../../../base/shared/brand';
 import { MINUTE_MS } from '../../../base/shared/durations';
 import type { ChangedField, WorkItemHistory } from '../../../clients/atlassian/jira/work-items';
-import { ATTACHMENT, coveredBy, lastIdIn, watchedMark, watchesFiles } from '../../../site/subjects/core/attachments';
+import {
+  ATTACHMENT,
+  countingFiles,
+  coveredBy,
+  lastIdIn,
+  watchedMark,
+  watchesFiles,
+} from '../../../site/subjects/core/attachments';
 import { fieldsOf } from '../../../site/subjects/core/changelog';
-import type { AttachedFile, Fingerprint } from '../../../site/subjects/core/model';
+import type { AttachedFile } from '../../../site/subjects/core/model';
+import { currentFingerprint } from '../approval';
+import { otherNumbersOf } from '../content/other-numbers';
 import { ownLabels } from '../content/own-writes';
 import type { Approval } from '../model';
 
@@ -16,8 +25,7 @@ export type NoticedEdit = {
   /** The approval that knew the content before the edit. */
   readonly approval: Approval;
   readonly parts: readonly string[];
-  /** The content and the files after the edit. */
-  readonly content: Fingerprint;
+  /** The files after the edit. */
   readonly files: readonly AttachedFile[];
 };
 
@@ -53,12 +61,16 @@ export function editorsInChangelog(history: WorkItemHistory, edit: NoticedEdit):
 export const reachesBackTo = ({ isComplete, changes }: WorkItemHistory, since: Instant): boolean =>
   isComplete || changes.some(({ at }) => at <= since);
 
-/** The part differs, so its newest entry counts even if it seems a little too old. */
 function changesOfPart({ changes }: WorkItemHistory, edit: NoticedEdit, part: string): readonly Change[] {
   const since = changesKnownTo(edit.approval);
-  return changes
-    .filter(({ items }) => items.some((item) => isAbout(item, part) && changesContent(item, edit, part)))
-    .filter(({ at }, index) => at > since - (index === 0 ? CLOCK_MARGIN_MS : 0));
+  const logged = changes.filter(({ items }) =>
+    items.some((item) => isAbout(item, part) && changesContent(item, edit, part)),
+  );
+  const beginsEmpty = logged.at(-1)?.items.some((item) => isAbout(item, part) && item.fromText === '');
+  const hasHarmlessFirstValue = beginsEmpty && otherNumbersOf(edit.approval).includes(part);
+  const edits = hasHarmlessFirstValue ? logged.slice(0, -1) : logged;
+  // The part differs, so its newest entry counts even if it seems a little too old.
+  return edits.filter(({ at }, index) => at > since - (index === 0 ? CLOCK_MARGIN_MS : 0));
 }
 
 const isAbout = ({ field, logged }: ChangedField, part: string): boolean =>
@@ -78,11 +90,11 @@ function differInWords({ fromText, toText }: ChangedField, ignored: readonly str
 }
 
 /** An entry has the ID of a removed file in `from`, and that of an upload in `to`. A file that is only listed is no edit. */
-function changesWatchedFile({ from, to }: ChangedField, { approval, content, files }: NoticedEdit): boolean {
-  const lastWatchedId = lastIdIn(watchedMark(approval.basis));
-  if (to === '')
-    return Number(from) <= Math.max(lastWatchedId, lastIdIn(watchedMark(approval.changed?.content ?? content)));
-  return (
-    Number(to) > lastWatchedId && coveredBy(watchedMark(approval.basis), files).some(({ id }) => id === Number(to))
-  );
+function changesWatchedFile({ from, to }: ChangedField, { approval, files }: NoticedEdit): boolean {
+  const { basis, terms } = approval;
+  const lastWatchedId = lastIdIn(watchedMark(basis));
+  if (to === '') return Number(from) <= Math.max(lastWatchedId, lastIdIn(watchedMark(currentFingerprint(approval))));
+  const replacements = coveredBy(watchedMark(basis), files).filter(({ id }) => id > lastWatchedId);
+  const newFiles = terms.changes.implied ? countingFiles(files, basis) : [];
+  return [...replacements, ...newFiles].some(({ id }) => id === Number(to));
 }

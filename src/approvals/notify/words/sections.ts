@@ -307,8 +307,11 @@ function without<T>(all: readonly T[], shown: readonly T[], textOf: (item: T) =>
   });
 }
 
-/** What a person vouches for by asking again: all changes since the page was approved, or else the latest ones. */
+/** What a person vouches for by asking again: all changes since the subject was approved, or else since the request. */
 export function sectionsToVouchFor(approval: Approval, reader: PersonId): readonly ChangeSection[] {
-  const sinceApproval = approval.status === 'approved' ? [] : sectionsFor(approval, undefined, { id: reader });
-  return sectionsAsReadBy(sinceApproval.length > 0 ? sinceApproval : latestSectionsOf(approval), reader);
+  const whileOpen =
+    approval.status === 'approved'
+      ? []
+      : [sectionsFor(approval, undefined, { id: reader }), sectionsSinceRequest(approval)];
+  return sectionsAsReadBy(whileOpen.find(({ length }) => length > 0) ?? latestSectionsOf(approval), reader);
 }
