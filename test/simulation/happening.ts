@@ -115,6 +115,7 @@ export async function editFields(day: Day, place: Place): Promise<void> {
   await changeFacts(day, place, { words, amount, priority }, () =>
     sandbox.jira.edit(place.id, { fields }, accountOf(by)),
   );
+  day.world.fieldEditor.get(place.id)?.set(day.stage.now(), by);
 }
 
 export async function moveElsewhere(day: Day, place: Place): Promise<void> {

@@ -62,6 +62,8 @@ export type WorldLog = {
   readonly field: ReadonlyMap<string, Timeline<People>>;
   readonly assignee: ReadonlyMap<string, Timeline<string | undefined>>;
   readonly editor: ReadonlyMap<string, Timeline<string>>;
+  /** Who last set a work item's amount and priority. */
+  readonly fieldEditor: ReadonlyMap<string, Timeline<string | undefined>>;
   /** Undefined until the first edit. */
   readonly text: Map<string, Timeline<Edit | undefined>>;
   readonly facts: Map<string, Timeline<Facts>>;
@@ -100,6 +102,7 @@ export const createWorldLog = (PEOPLE: readonly string[]): WorldLog => ({
   field: byId<People>(ITEMS, () => FIELD.handles),
   assignee: byId<string | undefined>(ITEMS, () => undefined),
   editor: byId(PAGES, () => PAGE_OWNER),
+  fieldEditor: byId<string | undefined>(ITEMS, () => undefined),
   text: byId<Edit | undefined>([...ITEMS, ...PAGES], () => undefined),
   facts: byId<Facts>(PLACES, ({ space }) => ({ space, amount: AMOUNT.first, priority: 'Medium', isClosed: false })),
   admins: createTimeline<People>(ADMINS),

@@ -98,7 +98,7 @@ function tookAdminForEdit(site: Site, { id, steps, requester, firstRequester = r
     const { deadlock = '', approvers = [] } = shown.steps[step] ?? {};
     // Vouching brings back no one who has left the company.
     const areAllActive = approvers.every((each) => !hasLeft(site, each.id));
-    return /edited the page/.test(deadlock) && areAllActive && canOpen(site, firstRequester, place);
+    return /edited the (page|work item)/.test(deadlock) && areAllActive && canOpen(site, firstRequester, place);
   });
 }
 

@@ -3,7 +3,7 @@ import type { Edit } from '../world-log';
 import { isBoundToContent } from './facts';
 import { approvalsOf, type Observed, observedOn } from './observed';
 
-/** Who has edited a page since it was approved, according to the simulation's own log. */
+/** Who has edited a subject since it was requested or approved, according to the simulation's own log. */
 
 export const formerOf = ({ day, polls }: Observed): Observed | undefined =>
   observedOn(day).find(({ id }) => id === polls[0]?.follows);
@@ -39,9 +39,36 @@ export function writersOf(edits: readonly (Edit | undefined)[]): readonly string
   );
 }
 
-/** Whether the person had a hand in any version of the page by then. */
-export const hasWritten = ({ day, plan }: Pick<Observed, 'day' | 'plan'>, who: string, at: number): boolean =>
-  plan.place.kind === 'page' && editsBetween({ day, plan }, 0, at).some((edit) => writersOf([edit]).includes(who));
+/** Whether the person had a hand in any text of the subject by then, or has set a work item's fields. */
+export function hasWritten({ day, plan }: Pick<Observed, 'day' | 'plan'>, who: string, at: number): boolean {
+  const { field, fieldEditor } = day.world;
+  // Only the admin changes the field that names approvers.
+  const hasNamedApprovers = who === ADMIN_HANDLE && (field.get(plan.place.id)?.between(0, at).length ?? 0) > 1;
+  const hasSetFields = hasNamedApprovers || fieldEditor.get(plan.place.id)?.between(0, at).includes(who) === true;
+  return hasSetFields || editsBetween({ day, plan }, 0, at).some((edit) => writersOf([edit]).includes(who));
+}
+
+const ADMIN_HANDLE = 'ada';
+
+/**
+ * The edits of the text since the subject was requested, or last approved, that no later edit has undone. The requests
+ * that this one restarts count too.
+ */
+export function lastingEditsOf(observed: Observed, at: number): readonly Edit[] {
+  const { place, terms } = observed.plan;
+  if (terms.onChange === 'ignore' || (place.kind === 'page' && terms.ignoreMinorEdits)) return [];
+  const edits = editsBetween(observed, watchedSince(observed), at);
+  const texts = edits.map((edit) => edit?.text ?? place.title);
+  const isLasting = (index: number) => !texts.slice(index).some((text) => texts.slice(0, index).includes(text));
+  return edits.flatMap((edit, index) => (edit !== undefined && index > 0 && isLasting(index) ? [edit] : []));
+}
+
+function watchedSince(observed: Observed): number {
+  const former = formerOf(observed);
+  if (former === undefined) return observed.polls[0]?.at ?? Number.POSITIVE_INFINITY;
+  const close = former.polls.at(-1)?.state === 'approved' ? approvalsOf(former).at(-1) : undefined;
+  return close?.at ?? watchedSince(former);
+}
 
 /** The people who may have the right to request approval again because of an edit: its editors, and the page's owner. */
 export function editorsAndOwnerOf(observed: Observed, at: number): readonly string[] {

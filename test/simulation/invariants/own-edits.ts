@@ -4,7 +4,7 @@ import { REQUEST_AGAIN } from '../slack-message';
 import type { Edit } from '../world-log';
 import { type Command, commandsOn, rolesOf } from './commands';
 import { hasQuorum, maySilenceApprove } from './complete';
-import { editorsBehind, editsBetween, formerOf, writersOf } from './edits';
+import { editorsBehind, editsBetween, formerOf, lastingEditsOf, writersOf } from './edits';
 import { type Applied, type Observed, observedOn, type Passed, passedSteps } from './observed';
 
 /**
@@ -13,7 +13,6 @@ import { type Applied, type Observed, observedOn, type Passed, passedSteps } fro
  * its editors, they may consent, but it never passes because of that.
  */
 export function approvalsOfOwnEdits(observed: Observed): string[] {
-  if (observed.plan.place.kind !== 'page') return [];
   const isAskedAnyway = ({ by, approver, step }: Applied) => by === approver && asksEditors(observed.plan.steps[step]);
   return [
     ...observed.applied
@@ -59,12 +58,26 @@ type Act = Pick<Applied, 'by' | 'step' | 'poll'>;
 function isExcludedEditor(observed: Observed, decision: Act): boolean {
   const { by, step, poll } = decision;
   const { exclude = [] } = observed.plan.steps[step] ?? {};
-  if (exclude.includes('last-editor') && editorsAt(observed, poll.readFrom).includes(by)) return true;
+  const isPage = observed.plan.place.kind === 'page';
+  if (isPage && exclude.includes('last-editor') && editorsAt(observed, poll.readFrom).includes(by)) return true;
   if (!exclude.includes('requester') || observed.plan.terms.onChange === 'ignore') return false;
   return (
-    hasAskedAsEditor(observed, decision) ||
-    (editorsBehind(observed).includes(by) && !isVouched(observed, step) && !hasVoucher(observed, decision))
+    hasUnacceptedEdit(observed, decision) ||
+    (isPage && hasAskedAsEditor(observed, decision)) ||
+    (editorsBehind(observed).includes(by) && !hasVoucher(observed, decision))
   );
+}
+
+/** Whether the person has changed the text, and its requester hasn't asked or submitted again since. */
+function hasUnacceptedEdit(observed: Observed, { by, poll }: Act): boolean {
+  const edit = lastingEditsOf(observed, poll.readFrom).findLast((each) => [each.by, each.coWriter].includes(by));
+  if (edit === undefined) return false;
+  const { requester = '' } = poll;
+  const wasRestarted = edit.at <= (observed.polls[0]?.at ?? 0) && restartersOf(observed).includes(requester);
+  const wasSubmitted = commandsOn(observed).some(
+    (each) => each.type === 'resubmit' && each.by === requester && edit.at <= each.at && each.readFrom <= poll.at,
+  );
+  return !wasRestarted && !wasSubmitted;
 }
 
 /** Those since the approved text or, if the page was never approved, since the last change before the first request. */
@@ -101,15 +114,6 @@ export function restartersOf(observed: Observed): readonly string[] {
     ({ click, sentAt }) => click.action === REQUEST_AGAIN && click.on.plan === plan.name && sentAt <= start.at,
   );
   return [...new Set([...restarts.map(({ by }) => by), ...clicks.map(({ click }) => click.handle)])];
-}
-
-/** The two exceptions of `limits.md`: the requester has asked again herself, or has chosen the step's approvers. */
-function isVouched(observed: Observed, step: number): boolean {
-  const { plan, polls } = observed;
-  const { requester = '' } = polls[0] ?? {};
-  const wasRequester = formerOf(observed)?.polls.some((each) => each.requester === requester) === true;
-  const isChosen = plan.direct !== undefined || plan.steps[step]?.isChosen === true;
-  return wasRequester && (isChosen || restartersOf(observed).includes(requester));
 }
 
 /** Whether someone has asked or submitted again who was the requester before the edit, or owns the page and didn't edit. */

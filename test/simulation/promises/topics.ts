@@ -153,7 +153,7 @@ function unblockersOf(scene: Scene): readonly string[] {
     ...asked.filter((id) => hasWritten({ day, plan: each.plan }, handleOf(id), entry.at)),
   ];
   const lacksEditors =
-    each.kept.approval.afterEdit !== undefined &&
+    editors.some((id) => hasWritten({ day, plan: each.plan }, handleOf(id), entry.at)) &&
     each.plan.steps[Number(step)]?.exclude.join() === 'requester' &&
     editors.some((id) => id !== requester);
   const vouchers = [requester, ...earlierRequestersOf(scene)].filter(
