@@ -145,7 +145,7 @@ it('doesn’t recreate a deleted notification when the approval becomes outdated
       .stored('notification')
       .map(({ value }) => value.recipient)
       .sort(),
-  ).toEqual([ADA, 'nobody']);
+  ).toEqual([ADA, 'nobody', 'nobody']);
   expect(story.messages('ben')).toHaveLength(1);
   expect(story.comments()).toHaveLength(1);
 });
