@@ -7,6 +7,7 @@ import { stepOverdueSince } from '../../core/deadlines/overdue';
 import type { Approval, OpenStep } from '../../core/model';
 import { readerSeat } from '../../core/steps/seat';
 import { exclusionReason, isUndecided, readersOf, roundOf } from '../../core/steps/steps';
+import { shownReason } from '../../core/turns/editor-seats';
 import { customerCommentOf } from '../customer-comments';
 import { isNews } from '../keys';
 import { hasNothingToReport } from '../messages/thread';
@@ -87,7 +88,7 @@ function pausedReason(
 export function notAskedReason(approval: Approval, index: number, person: PersonId): string {
   const step = approval.steps[index];
   if (step?.approvers.some(({ id, isEditor }) => id === person && isEditor)) return 'no-longer-asked';
-  const because = step && exclusionReason(approval, step, person);
+  const because = step && shownReason(approval, person, exclusionReason(approval, step, person));
   return because === undefined ? 'no-longer-asked' : `excluded-${because}`;
 }
 

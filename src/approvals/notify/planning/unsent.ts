@@ -4,6 +4,7 @@ import type { SkippedRecipient } from '../../../messaging/delivery/history/left-
 import type { ApprovalEvent } from '../../core/event';
 import type { Approval } from '../../core/model';
 import { readersOf } from '../../core/steps/steps';
+import { shownReason } from '../../core/turns/editor-seats';
 import { hasActionEnded } from '../../core/verdict/action-end';
 import { actionIndex } from '../keys';
 import { noticeTypeOf } from '../notices';
@@ -13,15 +14,19 @@ import { noticeTypeOf } from '../notices';
  * exclusion.
  */
 export const excludedRecipientsIn = (
-  { steps }: Approval,
+  approval: Approval,
   events: readonly { event: ApprovalEvent }[],
 ): readonly SkippedRecipient[] =>
   events.flatMap(({ event }) => {
     if (event.type !== 'step.staffed') return [];
-    const readers = readersOf(steps[event.step] ?? { approvers: [] });
+    const readers = readersOf(approval.steps[event.step] ?? { approvers: [] });
     return event.excluded
       .filter(({ id }) => !readers.has(id))
-      .map(({ id, because }) => ({ step: event.step, recipient: id, reason: `excluded-${because}` }));
+      .map(({ id, because }) => ({
+        step: event.step,
+        recipient: id,
+        reason: `excluded-${shownReason(approval, id, because)}`,
+      }));
   });
 
 /** Whether a message that failed some time ago would mislead its reader now, or an action is no longer called for. */

@@ -52,7 +52,7 @@ const REASON_TEXTS: Record<string, string> = {
   'excluded-requester': 'This person is the requester, and the step excludes the requester.',
   'excluded-assignee': 'This person was the assignee, and the step excludes the assignee.',
   'excluded-reporter': 'This person was the reporter, and the step excludes the reporter.',
-  'excluded-last-editor': 'This person edited the page, and the step excludes its editors.',
+  'excluded-last-editor': 'This person edited the page or work item, and the step excludes its editors.',
   'excluded-earlier-deciders': 'This person decided another step, so the step asked others.',
   'excluded-reported': 'This person reported the work item, and colleagues could decide instead.',
   'excluded-wrote': 'This person created or edited the page, and colleagues could decide instead.',
