@@ -54,6 +54,8 @@ it.each<[string, string, Case]>([
     { state: 'approved', final: { at: at(12, 13), following: '' }, may: { ...nothing, withdraw: { step: 0 } } },
   ],
   ['Changed since version 2 was approved', 'warning', { ...APPROVED, outdated: true }],
+  ['Approved, changed since', 'warning', { ...APPROVED, hasChanged: true }],
+  ['Vote closed, changed since', 'warning', { ...APPROVED, hasChanged: true, isPassedByVote: true }],
   ['Changed since it was approved', 'warning', { state: 'approved', outdated: true }],
   [
     `Changed, goes to the approvers at ${formatTime(LATER)}`,

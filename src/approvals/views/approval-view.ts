@@ -6,7 +6,7 @@ import type { Notification } from '../../messaging/core/model';
 import { changeText, partName } from '../../site/subjects/core/change-text';
 import type { ContentChange } from '../../site/subjects/core/model';
 import { splitAtPeople, withNames } from '../../site/subjects/core/person-token';
-import { isPassedByVote, isTrial } from '../core/approval';
+import { hasChangedSinceDecision, isPassedByVote, isTrial } from '../core/approval';
 import { isQuestionDropped, type Question } from '../core/commands/questions';
 import { approvedVersionOf, changesUrl, versionWith } from '../core/content/page-versions';
 import { overdueSince } from '../core/deadlines/overdue';
@@ -87,6 +87,7 @@ export function toApprovalView(approval: Approval, context: ApprovalContext): Ap
     state: approval.status,
     isPassedByVote: isPassedByVote(approval) || undefined,
     outdated: approval.outdatedAt !== undefined,
+    hasChanged: hasChangedSinceDecision(approval) || undefined,
     setAside: approval.listing?.setAside,
     ...toTurnsView(approval, viewer),
     ...restartView(approval, viewer),

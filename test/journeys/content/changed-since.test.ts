@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import type { ListedApproval } from '../../../src/app/contract';
 import { openApi } from '../../support/api-client';
 import { wordsOf } from '../../support/slack-reading';
 import { accepted, openStory, PEOPLE, SHOP_1 as place, RETURN_POLICY, step } from '../../support/story';
@@ -70,6 +71,23 @@ it('notes the change in the lozenge, but not in the property that JQL reads', as
 
   await retitle('Pay 900 euros');
   expect(await lozenge()).toEqual({ label: 'Approved', type: 'success' });
+});
+
+it('says that the content has changed in the panel and in My work, until the edit is undone', async () => {
+  const { story, approve, retitle } = await givenApproval();
+  async function marks() {
+    const { rows } = accepted(await story.own<{ rows: ListedApproval[] }>('approvals/done', 'ben'));
+    return [(await story.approval()).hasChanged, rows[0]?.progress?.hasChanged];
+  }
+  await retitle('Pay 900 euros');
+  await approve('ben');
+  await approve('cleo');
+
+  await retitle('Pay 90,000 euros');
+  expect(await marks()).toEqual([true, true]);
+
+  await retitle('Pay 900 euros');
+  expect(await marks()).toEqual([undefined, undefined]);
 });
 
 it('rewrites the byline of a page after an edit, and after the edit is undone', async () => {

@@ -159,9 +159,8 @@ function objectionsOf(
 const passedTexts = ({ isPassedByVote }: ApprovalView) => (isPassedByVote ? texts.vote : texts);
 
 function approvedHeading(approval: ApprovalView, reader: HeadingReader): Heading {
-  const { final, validUntil } = approval;
+  const { validUntil } = approval;
   const version = approval.approvedVersion?.version;
-  const request = requestFact(approval, reader);
   const until = validUntil === undefined ? undefined : formatDate(validUntil);
 
   // Baton records a lapse a few minutes after it.
@@ -178,7 +177,14 @@ function approvedHeading(approval: ApprovalView, reader: HeadingReader): Heading
     const isPage = version !== undefined || approval.isPage === true;
     return { tone: 'warning', label: texts.unreadable(isPage), facts, isAboutChange: true };
   }
-  if (approval.setAside === 'replaced') return earlierHeading(approval, reader);
+  return approval.setAside === 'replaced' ? earlierHeading(approval, reader) : countingHeading(approval, reader);
+}
+
+/** For an approval that counts, or will once it is final. */
+function countingHeading(approval: ApprovalView, reader: HeadingReader): Heading {
+  const { final, validUntil } = approval;
+  const request = requestFact(approval, reader);
+  const validity = validUntil !== undefined && approvalTexts.validUntil(formatDate(validUntil));
   const winners = winnerFacts(approval);
   if (final !== undefined)
     return {
@@ -186,10 +192,14 @@ function approvedHeading(approval: ApprovalView, reader: HeadingReader): Heading
       label: passedTexts(approval).provisional(atOrOn(final.at)),
       facts: [...winners, versionFact(approval), request],
     };
+  if (approval.hasChanged) {
+    const facts = [...winners, versionFact(approval), request, validity];
+    return { tone: 'warning', label: passedTexts(approval).edited, facts };
+  }
   return {
     tone: 'good',
-    label: passedTexts(approval).approved(version),
-    facts: [...winners, request, until && approvalTexts.validUntil(until)],
+    label: passedTexts(approval).approved(approval.approvedVersion?.version),
+    facts: [...winners, request, validity],
   };
 }
 
