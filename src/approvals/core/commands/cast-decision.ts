@@ -2,7 +2,7 @@ import { isExternal } from '../../../base/shared/brand';
 import { err, ok, type Result } from '../../../base/shared/result';
 import { currentContent } from '../approval';
 import type { ApprovalCommand, ApprovalRefusal } from '../command';
-import { isAboutToBeSpared } from '../cover/spared-people';
+import { aboutToBeSpared } from '../cover/spared-people';
 import { isForCustomer } from '../customer';
 import { withoutAttemptOf } from '../deadlines/objections';
 import type { ApprovalEvent } from '../event';
@@ -86,7 +86,7 @@ function findSeat(
   const found = checkDecision(approval, command, time);
   if (!found.ok || command.kind !== 'approve') return found;
   const { index, step } = found.value;
-  const isSpared = step.staffedAt === LOOKUP_DUE && isAboutToBeSpared(approval, index, step, command.by);
+  const isSpared = step.staffedAt === LOOKUP_DUE && aboutToBeSpared(approval, index).includes(command.by);
   return isSpared ? err('decided-other-step') : found;
 }
 

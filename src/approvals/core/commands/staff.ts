@@ -9,7 +9,7 @@ import type { Approval, Approver, OpenStep, PendingApproval, ResolvingStep, Step
 import { eligibleStaffing } from '../steps/eligibility';
 import { mergeApprovers, staffedEvent } from '../steps/merge-approvers';
 import { countSeats, seatsOnOpening } from '../steps/quorum';
-import { withRequestsSent } from '../steps/round';
+import { nextRequestAfterLookup, withRequestsSent } from '../steps/round';
 import { stepRefusal } from '../steps/seat';
 import { areApproversHidden, currentApprovers, isUndecided, toOpenStep } from '../steps/steps';
 import {
@@ -143,9 +143,11 @@ function withStaffing(
   const seatsGivenUp = currentApprovers(step).filter(({ id }) => spared.includes(id)).length;
   const keptSeats = countSeats(step) - seatsGivenUp;
   const { subject, passiveEditors = [] } = approval;
+  const approvers = withSpace(step, mergeApprovers(step, staffing, at), subject.containerId);
   const staffed = withEditorsMarked(approval, {
     ...step,
-    approvers: withSpace(step, mergeApprovers(step, staffing, at), subject.containerId),
+    approvers,
+    nextRequest: nextRequestAfterLookup(step, approvers),
     places: seatsGivenUp > 0 ? keptSeats : step.places,
     excluded: staffing.excluded,
     barred: staffing.barred,

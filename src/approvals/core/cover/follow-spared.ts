@@ -1,7 +1,7 @@
 import type { PersonId } from '../../../base/shared/brand';
 import type { Approval, Approver, Step } from '../model';
 import { LOOKUP_DUE } from '../steps/steps';
-import { peopleToSpare, sparableIn, sparedIn } from './spared-people';
+import { aboutToBeSpared, peopleToSpare, sparedIn } from './spared-people';
 
 /**
  * Runs after every command, because a decision, an undo, or a new reporter changes whom the other steps spare. Only a
@@ -10,16 +10,30 @@ import { peopleToSpare, sparableIn, sparedIn } from './spared-people';
 export function followSparedPeople(before: Approval, after: Approval): Approval {
   if (after.status !== 'pending') return after;
   const steps = after.steps.map((step, index): Step => {
-    const former = peopleToSpare(before, index);
-    const current = peopleToSpare(after, index);
-    const freed = sparedIn(before, index, step).filter((id) => former.includes(id) && !current.includes(id));
-    if (step.status === 'waiting') return withPeopleBack(step, freed);
-    if (step.status !== 'open') return step;
-    const hasNewlySpared = current.some((id) => !former.includes(id) && sparableIn(step).includes(id));
-    return hasNewlySpared || freed.length > 0 ? { ...step, staffedAt: LOOKUP_DUE } : step;
+    if (step.status === 'waiting') return withPeopleBack(step, freedIn(before, after, index));
+    return step.status === 'open' && mayAskOthers(before, after, index) ? { ...step, staffedAt: LOOKUP_DUE } : step;
   });
   return steps.every((step, index) => step === after.steps[index]) ? after : { ...after, steps };
 }
+
+function mayAskOthers(before: Approval, after: Approval, index: number): boolean {
+  if (addedTo(aboutToBeSpared(before, index), aboutToBeSpared(after, index)).length > 0) return true;
+  // If the colleague for whom Ben was left out approves another step too, both are asked.
+  const hasOthersToSpare = peopleToSpare(before, index).join() !== peopleToSpare(after, index).join();
+  return hasOthersToSpare && sparedAt(before, index).length > 0;
+}
+
+/** The people whom the step has spared, and has no reason to spare any more. */
+const freedIn = (before: Approval, after: Approval, index: number): readonly PersonId[] =>
+  addedTo(peopleToSpare(after, index), sparedAt(before, index));
+
+function sparedAt(approval: Approval, index: number): readonly PersonId[] {
+  const step = approval.steps[index];
+  return step === undefined ? [] : sparedIn(approval, index, step);
+}
+
+const addedTo = (former: readonly PersonId[], current: readonly PersonId[]): readonly PersonId[] =>
+  current.filter((id) => !former.includes(id));
 
 /** A step that went back to waiting has no lookup, and would go on saying that Ben has decided another step. */
 function withPeopleBack(step: Step, people: readonly PersonId[]): Step {

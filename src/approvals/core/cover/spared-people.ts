@@ -78,9 +78,13 @@ export function withoutSparedPeople(
   };
 }
 
-/** Whether the step's next lookup is going to spare this person, as far as the record can tell. */
-export const isAboutToBeSpared = (approval: Approval, index: number, step: OpenStep, person: PersonId): boolean =>
-  dispensableIn(approval, step, ranksToSpare(approval, index)).some(({ id }) => id === person);
+/** The people who are still asked, but whom the step's next lookup is going to spare, as far as the record can tell. */
+export function aboutToBeSpared(approval: Approval, index: number): readonly PersonId[] {
+  const step = approval.steps[index];
+  const ranks = ranksToSpare(approval, index);
+  if (step?.status !== 'open' || ranks.flat().length === 0) return [];
+  return dispensableIn(approval, step, ranks).map(({ id }) => id);
+}
 
 /** The people in as many of the first ranks as the step can do without. */
 function dispensableIn(approval: ApprovalWithAbsences, step: OpenStep, ranks: readonly Rank[]): Rank {
@@ -89,13 +93,17 @@ function dispensableIn(approval: ApprovalWithAbsences, step: OpenStep, ranks: re
     const ranked = ranks.slice(0, count).flat();
     // A person in several ranks gets the reason of the first.
     const spared = asked.flatMap((person) => ranked.find(({ id }) => id === person) ?? []);
-    if (canDoWith(approval, { ...step, approvers: withoutPeople(step.approvers, spared) })) return spared;
+    // If Ben and Cleo both had to be asked, her rejection doesn't make her a colleague who can take his place.
+    const isPeersRejection = ({ id, added, decision }: Approver): boolean =>
+      decision?.kind === 'reject' && !added && ranked.some((person) => person.id === id);
+    const others = withoutPeople(step.approvers, spared).filter((seat) => !isPeersRejection(seat));
+    if (canDoWith(approval, { ...step, approvers: others })) return spared;
   }
   return [];
 }
 
 /** The undecided approvers and their delegates. An approver who was given their seat by hand keeps it. */
-export function sparableIn(step: OpenStep): readonly PersonId[] {
+function sparableIn(step: OpenStep): readonly PersonId[] {
   const undecided = step.approvers.filter(isUndecided);
   const approvers = undecided.filter(({ added }) => !added).map(({ id }) => id);
   return [...new Set([...approvers, ...undecided.flatMap(({ id }) => runningDelegatesOf(step, id))])];

@@ -114,6 +114,16 @@ const decidesByEmailLink = ({ id, outside, delegates }: Approver): boolean =>
 export const getsNextRequest = ({ nextRequest, approvers }: OpenStep, approver: Approver): boolean =>
   nextRequest !== undefined && (nextRequest.only?.includes(approvers.indexOf(approver)) ?? true);
 
+/** A person who gets their seat back is asked at once, so they need none of the delayed requests. */
+export function nextRequestAfterLookup(before: OpenStep, approvers: readonly Approver[]): OpenStep['nextRequest'] {
+  const { nextRequest } = before;
+  const hasRejoined = (position: number): boolean =>
+    before.approvers[position]?.left !== undefined && approvers[position]?.left === undefined;
+  const planned = nextRequest?.only ?? [...before.approvers.keys()];
+  if (nextRequest === undefined || !planned.some(hasRejoined)) return nextRequest;
+  return { ...nextRequest, only: planned.filter((position) => !hasRejoined(position)) };
+}
+
 /** Sends the delayed requests, and starts `clock`. Escalations that were already scheduled keep their times. */
 export function withRequestsSent(step: OpenStep, clock: StepClock | undefined, at: Instant): OpenStep {
   const { nextRequest: _, ...rest } = step;

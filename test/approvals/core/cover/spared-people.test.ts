@@ -6,7 +6,20 @@ import { directDefinition } from '../../../../src/approvals/core/direct';
 import { currentApprovers, LOOKUP_DUE } from '../../../../src/approvals/core/steps/steps';
 import type { AccountId, PersonId } from '../../../../src/base/shared/brand';
 import { NEVER } from '../../../../src/base/time/instant';
-import { ADA, ALL, ANY, BEN, CLEO, deadline, decision, OLGA, page, RITA, userStep, vote } from '../../../support/builders';
+import {
+  ADA,
+  ALL,
+  ANY,
+  BEN,
+  CLEO,
+  deadline,
+  decision,
+  OLGA,
+  page,
+  RITA,
+  userStep,
+  vote,
+} from '../../../support/builders';
 import { ADMIN, addition, asker, delegate, inactive, inStep, staffing, withdrawal } from '../../../support/commands';
 import { type Replay, replayed, startedApproval } from '../../../support/running-approvals';
 
@@ -146,6 +159,15 @@ describe('a person who has approved another step', () => {
     expect(replay.answers.at(-1)).toBe('decided-other-step');
     expect(replay.next.steps[1]).toMatchObject({ staffedAt: LOOKUP_DUE });
     expect(askedIn(play(together, ...commands, SECOND), 1)).toEqual([CLEO]);
+  });
+
+  it('is asked again once the only colleague has approved another step too, and her rejection is no veto', () => {
+    const steps = [review(PAIR, { quorum: ALL }), review(PAIR, { together: true })];
+    const both = [staffing(PAIR), SECOND, inStep(0, decision(BEN)), SECOND, inStep(0, decision(CLEO))];
+    const answers = [SECOND, decision(CLEO, 'reject'), SECOND, decision(BEN)];
+
+    expect(play(steps, ...both).next.steps[1]).toMatchObject({ staffedAt: LOOKUP_DUE });
+    expect(play(steps, ...both, ...answers).next.status).toBe('approved');
   });
 
   it('is asked in a parallel one again after an undo', () => {
