@@ -26,6 +26,8 @@ export type Approval = {
   formerRequesters?: Person[];
   /** The subject's reporter now. */
   reporter: Person;
+  /** The subject's authors at the request, beginning with those who have most at stake. */
+  authors: readonly Person[][];
   /** The author of the page's current version. */
   lastEditor?: Editor;
   /** The people whose edits of an approved subject it is about. */
@@ -261,7 +263,7 @@ export function isRejected(defined: Defined, memory: Memory, step: Step): boolea
 
 /** The seat in which a person decides: their own, or else that of the person whom they stand in for. */
 export function seatOf({ ben }: Memory, step: Step, by: Person): Seat | undefined {
-  const isDelegate = by === 'tom' && ben === 'delegate';
+  const isDelegate = by === 'tom' && ben === 'delegate' && !step.spared?.includes('tom');
   return seatHeldBy(step, by) ?? (isDelegate ? seatHeldBy(step, 'ben') : undefined);
 }
 

@@ -70,6 +70,7 @@ import {
   rejectersInSeries,
   rejectionsAfter,
 } from './silence';
+import { authorsOfRequest, followSpared } from './spared';
 import type { Seat, Step } from './step';
 import { type Action, type Decision, flip, type Shown, type ShownApproval, type ShownStep, type Switch } from './story';
 import { isTurnToVouch, vouchedBy } from './vouching';
@@ -436,7 +437,7 @@ function give(setup: Setup, memory: Memory, action: Giving): void {
   const filled = asApprover ? undefined : vacancy;
   const former = action.do === 'add' ? filled : seatHeldBy(step, action.from);
   const { kind = asApprover ? 'on-top' : 'own', named } = former ?? {};
-  const seat: Seat = { who: action.to, named, kind, had: 0 };
+  const seat: Seat = { who: action.to, named, kind, isGiven: true, had: 0 };
   seat.admitsOutsider = admitsOutsider(at(setup.steps, action.step), roles);
   if (action.do !== 'add' && former) inherit(seat, former);
   if (roles.includes('space-admin') && !(asApprover && former)) markAsGiven(seat, memory.space, former);
@@ -535,6 +536,7 @@ function newApproval(
     editorsSinceRequest: editorsSinceRequestIn(memory),
     lastEditor: memory.lastEditor,
     reporter: reporterOf(setup, memory),
+    authors: authorsOfRequest(setup, memory),
     isBeside,
     follows,
     chosen: former?.chosen,
@@ -619,6 +621,7 @@ function noteApproval(setup: Setup, memory: Memory, seen: Seen): void {
   const approval = at(memory.approvals, n);
   const isEdited = takesEdit(setup, memory, approval, shown);
   if (isEdited) approval.content = memory.content;
+  const formerStatuses = approval.steps.map(({ status }) => status);
 
   for (const [index, step] of approval.steps.entries()) {
     const [defined, now] = [definedIn(setup, approval, index), at(shown.steps, index)];
@@ -636,6 +639,7 @@ function noteApproval(setup: Setup, memory: Memory, seen: Seen): void {
     step.status = now.status;
     endRequests(step, now);
   }
+  for (const [index, status] of formerStatuses.entries()) followSpared(setup, memory, approval, index, status);
   if (shown.outcome !== approval.outcome) noteOutcome(setup, memory, seen);
 }
 

@@ -70,6 +70,8 @@ export type Setup = {
   readonly requester?: Person;
   /** The reporter at first, and after a change. Without it, the requester has reported the subject. */
   readonly reporters?: readonly [Person, Person];
+  /** Who created the page. */
+  readonly creator?: Person;
   /** The requester starts the approvals in a run over the existing pages of their space. */
   readonly isRun?: true;
   readonly extras?: readonly Extra[];

@@ -25,6 +25,8 @@ export type Seat = {
   isForOther?: boolean;
   /** The person for whom the definition has this seat. Missing if it was added, or comes from a role. */
   named?: Person;
+  /** Set if a person gave the seat, which is then never left out. */
+  isGiven?: true;
   /** Set if the definition or an admin gave the seat, in a step that asks outsiders. */
   admitsOutsider?: boolean;
   /** A role needn't ask these people again while the seat exists. */
@@ -67,6 +69,8 @@ export type Step = {
   elsewhere?: Partial<Record<Person, 'stands' | 'answered'>>;
   /** If the step approves at its deadline: those who tried to reject in this round, and haven't taken that back. */
   failedObjectors?: readonly Person[];
+  /** Those who are left out for now, as approvers and as delegates, because colleagues can pass the step. */
+  spared?: readonly Person[];
   /** Those whom a Jira admin has removed. */
   removed?: Person[];
   /** An address has no seat for now, because of a security level or a move. An admin can give the seat away. */

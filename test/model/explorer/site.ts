@@ -93,6 +93,7 @@ function stateOf(setup: Setup, { space, content, authors, on }: SubjectFacts): S
     isClosed: !setup.isPage && on.includes('close'),
     archive: setup.isPage && on.includes('close') ? 'page' : undefined,
     involved: { reporter: toAccountId(reporter), assignee: toAccountId(assignee), 'last-editor': toAccountId(editor) },
+    creator: setup.creator && toAccountId(setup.creator),
     owner: authors.length > 0 ? toAccountId(PAGE_OWNER) : undefined,
     content: contentOf(setup, content, authors.length || undefined),
   });

@@ -8,6 +8,7 @@ import { isEscalationDue } from './escalation';
 import { couldOpen, factsDuring, isSpaceAdmin } from './facts';
 import { type Applied, type Observed, observedOn, type ReadPeriod, standingFor } from './observed';
 import { approvalsOfOwnEdits } from './own-edits';
+import { approvalsInPlaceOfColleagues } from './spared';
 
 /** A cached member list may still authorize a former member for this long. */
 const CACHED_MS = 300_000;
@@ -20,6 +21,7 @@ export const entitled = (observed: Observed): string[] => [
   ...unentitledStart(observed),
   ...returnsOfRemoved(observed),
   ...approvalsOfOwnEdits(observed),
+  ...approvalsInPlaceOfColleagues(observed),
   ...observed.applied.flatMap((decision) => unentitledDecision(observed, decision)),
   ...commandsOn(observed).flatMap((command) => (command.isConfirmed ? unentitledCommand(observed, command) : [])),
 ];
