@@ -304,7 +304,7 @@ const PLANTED: readonly Planted[] = [
       }),
     },
     finding: 'Entitled: a person without a seat is asked',
-    story: `${APPROVED} > ben: edit > sam: restart #1`,
+    story: `${APPROVED} > ben: edit > rita: start`,
   },
   {
     fault: 'the author of a skipped version is never read',
@@ -328,18 +328,18 @@ const PLANTED: readonly Planted[] = [
     story: 'tom: edit (with ben) > rita: start',
   },
   {
-    fault: 'an editor who restarts as an admin does not count as a requester',
-    name: 'edited-by-admin-first',
-    core: { askedAgainBy: (approval) => approval },
-    finding: 'Entitled: a person without a seat is asked',
-    story: 'rita: start > ada: edit > ada: restart #1',
+    fault: 'a page’s first request has no editors',
+    name: 'edited-first',
+    core: withAuthors(() => []),
+    finding: 'Entitled: an excluded person is asked',
+    story: 'rita: start > ben: edit > tom: edit (minor)',
   },
   {
     fault: 'a work item has no editors',
     name: 'edited-work-item',
     core: withAuthors(() => []),
     finding: 'Entitled: an excluded person is asked',
-    story: 'rita: start > ben: edit',
+    story: 'rita: start > ben: edit > tom: edit (minor)',
   },
   {
     fault: 'an editor loses their seat',
