@@ -405,11 +405,11 @@ const PLANTED: readonly Planted[] = [
     story: 'rita: start > rita: start > ben: reject #1 > ben: undo #1 > wait',
   },
   {
-    fault: 'a new round forgets a request for changes',
+    fault: 'a request for changes is forgotten',
     name: 'silence-returned',
     core: misread((approval) => ({ ...approval, steps: approval.steps.map((step) => ({ ...step, rejectedBy: [] })) })),
     finding: 'Heard: silence outweighed a no',
-    story: 'rita: start > ben: request-changes #1 > rita: resubmit #1 > wait',
+    story: 'rita: start > ben: request-changes #1 > rita: restart #1 > wait',
   },
   {
     fault: 'a deadline ignores an objection in a vote',
