@@ -16,7 +16,7 @@ import {
   type SubjectContent,
 } from '../core/model';
 import { withoutCutToken } from '../core/person-token';
-import { allWatchedParts, LISTED_FILES, watchedParts, watchesListedFiles } from '../core/watched';
+import { LISTED_FILES, watchedParts, watchesListedFiles } from '../core/watched';
 import { excerptOfRichText } from '../document/plain-text';
 import { frozenText } from './frozen-text';
 import { toTree2 } from './ignored-2';
@@ -86,7 +86,9 @@ const withWatchedFiles = (
 function fingerprintBy(scheme: Scheme, content: SubjectContent, policy: ContentPolicy, numbers: Numbers): Fingerprint {
   const listed = [...new Set(watchedParts(policy.parts))].sort();
   const listedFiles = watchesListedFiles(policy) ? content.listedFiles : undefined;
-  const watched = [...new Set([...allWatchedParts(policy), ...(listedFiles ? [LISTED_FILES] : [])])].sort();
+  const watched = [
+    ...new Set([...listed, ...(policy.implied?.parts ?? []).toSorted(), ...(listedFiles ? [LISTED_FILES] : [])]),
+  ];
   const hashedParts = [...watched, ...Object.keys(numbers)]
     .map((part) => hashPartByScheme(scheme, content, part, policy))
     .filter(({ hash }) => hash !== EMPTY_HASH);
