@@ -69,7 +69,7 @@ export async function askOutsider(
     name: 'Hardware order',
     scope: { type: 'chosen', projects: ['HELP'] },
     steps: [{ ...OUTSIDE_STEP, ...step }, ...later],
-    terms: { details: ['customfield_10103'], ...terms },
+    terms: { ...terms },
   };
   const definitionId = accepted(await story.admin('definitions/save', { definition })).id;
   const id = await desk.report({

@@ -161,25 +161,14 @@ it('keeps the manager while Slack is down, and follows a change at the next dail
   expect(await press('olga', 'approve')).toContain('The approval is complete');
 });
 
-it('adds the field with the address to the default watched content', async () => {
-  const { story, definitionId: id } = await askOutsider('pat');
-  expect(accepted(await story.admin('definitions/get', { id })).form.terms.changes.parts).toEqual([
-    'summary',
-    'description',
-    'title',
-    'body',
-    ADDRESS_FIELD,
-  ]);
-});
+it('watches the field with the address, without listing it for external approvers', async () => {
+  const asked = await askOutsider('pat', { terms: { changes: { onChange: 'mark' } } });
+  const { form } = accepted(await asked.story.admin('definitions/get', { id: asked.definitionId }));
+  expect(form.terms.changes.parts).toEqual([]);
 
-it('says before saving that the watched content has no room for the field with the address', async () => {
-  const { story } = await openOutsiders();
-  const parts = Array.from({ length: 50 }, (_, n) => `customfield_${20_000 + n}`);
-  const definition = { name: 'Order', steps: [OUTSIDE_STEP], terms: { changes: { parts } } };
-
-  expect(accepted(await story.admin('definitions/check', { definition })).faults).toEqual([
-    { field: 'terms.changes.parts', problem: expect.stringContaining('approver’s address') },
-  ]);
+  await asked.visit('decision=approve');
+  await asked.edit({ [ADDRESS_FIELD]: OUTSIDERS.olga.email });
+  expect(await asked.approval()).toMatchObject({ state: 'approved', outdated: true });
 });
 
 const fromField = (id: string) => ({ asks: { type: 'field', field: { id, name: 'Field' } } });
@@ -221,22 +210,6 @@ it('imports a field without approvers, with a warning in a site file', async () 
   );
   accepted(await story.admin('site/import', { item }));
   expect(JSON.stringify(await story.admin('definitions/list'))).toContain('"New"');
-});
-
-it('says why an import has no room to watch the field with the approver’s address', async () => {
-  const { story } = await openOutsiders();
-  const watching = (count: number) => ({
-    name: 'Many parts',
-    steps: [OUTSIDE_STEP],
-    terms: { changes: { parts: Array.from({ length: count }, (_, n) => `field${n}`) } },
-  });
-  const noRoom = { ok: false, error: expect.stringContaining('including each field with an approver’s address') };
-
-  expect(await story.admin('definitions/save', { definition: watching(50), isImport: true })).toMatchObject(noRoom);
-  expect(await story.admin('definitions/save', { definition: JSON.stringify(watching(50)) })).toMatchObject(noRoom);
-  expect(await story.admin('definitions/save', { definition: watching(49), isImport: true })).toMatchObject({
-    ok: true,
-  });
 });
 
 it('lets a space ask outsiders only while it may ask external approvers', async () => {

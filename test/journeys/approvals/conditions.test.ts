@@ -34,10 +34,12 @@ describe.each(['ignore', 'tell', 'mark', 'ask-again'])('500 edited to 50,000 und
   it('asks Finance after the manager', async () => {
     const story = await openOrder(terms);
     await setAmount(story, 50_000);
-    const shown = onChange === 'ignore' ? 'Amount: 50,000 (was 500)' : 'Amount changed from 500 to 50,000.';
-    expect(wordsOf(story.message('ben'))).toContain(shown);
+    if (onChange === 'mark') accepted(await story.act('ada', { type: 'restart' }));
+    const shown =
+      { ignore: 'Amount: 50,000 (was 500)', mark: '50,000' }[onChange] ?? 'Amount changed from 500 to 50,000.';
+    expect(story.requests('ben').map(wordsOf).at(-1)).toContain(shown);
 
-    await story.press('ben', 'approve');
+    accepted(await story.decide('ben', 'approve'));
     expect(await finish(story)).toContain('is still pending');
     await story.press('cleo', 'approve');
     expect(await finish(story)).toBe('Done');
@@ -136,7 +138,7 @@ describe('an approved order', () => {
   });
 
   it('shows both the current and the approved value of a field edited after approval', async () => {
-    const story = await openOrder();
+    const story = await openOrder({ changes: { onChange: 'ignore' } });
     await setAmount(story, 600);
     await story.press('ben', 'approve');
     await setAmount(story, 900);
@@ -286,6 +288,7 @@ describe('the fields used in conditions', () => {
       '“Finance” was left out, because its condition wasn’t met. Amount: 500.',
       'The conditions were checked after an edit. Amount changed from 500 to 50,000.',
       '“Finance” joined the approval, because its condition was met. Amount: 50,000.',
+      'Amount changed from 500 to 50,000. Earlier decisions still count.',
     ]);
 
     story.sandbox.jira.hideProject('SHOP', [ada.accountId]);

@@ -342,6 +342,7 @@ it('removes a label once when two approvals become outdated together', async () 
 it('removes a label for as long as a skipped step is required', async () => {
   const when = { op: 'at-least', fact: 'field:customfield_10103', value: 1_000 };
   await story.define('Buy', [step(['ben']), step(['cleo'], { name: 'Finance', when })], { terms: TERMS });
+  await story.editItem('SHOP-1', ADA, { customfield_10103: 500 });
   await story.start('Buy');
   await story.decide('ben', 'approve');
 

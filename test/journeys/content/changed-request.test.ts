@@ -17,6 +17,7 @@ import {
 
 const { ada, cleo } = PEOPLE;
 const HEADING = 'Changed since you were asked';
+const IGNORES_EDITS = { changes: { onChange: 'ignore' } };
 const SUPPLIER = 'eve@supplier.example';
 
 const confirmIn = (message: { blocks: readonly unknown[] }) =>
@@ -158,7 +159,7 @@ describe('a changed detail', () => {
 
   it('is mentioned without its values in a channel, and in the form opened from there', async () => {
     const delivery = { mode: 'channel', workspace: TEAM, channel: { id: RELEASES, name: 'releases' } };
-    const story = await order({}, { delivery, comment: 'on-reject' });
+    const story = await order(IGNORES_EDITS, { delivery, comment: 'on-reject' });
 
     await setAmount(story, 50_000);
 
@@ -174,7 +175,7 @@ describe('a changed detail', () => {
     ['approve-form', 'Approve the changed version?', { comment: 'always' }],
     ['vote-form', 'Vote on the changed version?', { vote: { options: [{ name: 'Red' }, { name: 'Blue' }] } }],
   ])('needs confirmation in the form that %s opens', async (button, question, more) => {
-    const story = await order({}, more);
+    const story = await order(IGNORES_EDITS, more);
     await setAmount(story, 50_000);
 
     await story.press('ben', button);
@@ -184,7 +185,7 @@ describe('a changed detail', () => {
   });
 });
 
-it('tells an external approver about an edit to watched content, even before its event arrives, but not about fields', async () => {
+it('tells an external approver about an edit to watched content, even before its event arrives, but shows no field', async () => {
   const story = await order({ changes: { onChange: 'ask-again' } });
   await add(story, SUPPLIER, { kind: 'work-item', id: '10001' });
   async function visit(): Promise<string> {
@@ -194,12 +195,13 @@ it('tells an external approver about an edit to watched content, even before its
   }
 
   await setAmount(story, 50_000);
-  expect(await visit()).not.toMatch(/Changed since|popovertarget|50,000/);
+  expect(await visit()).toContain('Changed since you were asked');
+  expect(await visit()).not.toMatch(/Amount|50,000/);
 
   story.sandbox.jira.edit('SHOP-1', { fields: { summary: 'Twice the price' } }, ada.accountId);
   expect(await visit()).toMatch(/Changed since you were asked.*Approve the changed version\?/s);
 
-  await story.sandbox.drain();
+  await story.settle(11);
   const html = await visit();
   expect(html).toMatch(/Changed since you were asked.*to “Twice the price”.*Approve the changed version\?/s);
   expect(html).not.toContain('50,000');

@@ -4,7 +4,7 @@ import { AMOUNT } from '../../../sandbox/world/definitions';
 import { defaultWorld } from '../../../sandbox/world/world';
 import { askOutsider, FROM_FIELD } from '../../support/outsiders';
 import { wordsOf } from '../../support/slack-reading';
-import { accepted, openStory, PEOPLE, type PersonName, RETURN_POLICY, step } from '../../support/story';
+import { accepted, openStory, PEOPLE, type PersonName, RETURN_POLICY, step, users } from '../../support/story';
 
 const [ADA, BEN, CLEO] = [PEOPLE.ada.accountId, PEOPLE.ben.accountId, PEOPLE.cleo.accountId];
 const AUTOMATION = AUTOMATION_ACCOUNT.accountId;
@@ -238,6 +238,30 @@ describe('a new file', () => {
   });
 });
 
+describe('the editors', () => {
+  const FINANCE = { asks: users('cleo', 'dev'), quorum: { type: 'any' }, exclude: ['requester'] };
+
+  it.each<[string, boolean, (story: Awaited<ReturnType<typeof ask>>) => Promise<unknown>]>([
+    ['attaches a file before her step opens', false, ({ attach }) => attach('quote-final.pdf', CLEO)],
+    ['changes a number', false, ({ set }) => set({ [AMOUNT]: 9_500 }, CLEO)],
+    [
+      'enters a first value just before someone else’s edit',
+      true,
+      async ({ set, loseEvents }) => {
+        loseEvents();
+        await set({ [ORDER_NUMBER]: 711 }, CLEO);
+        await set({ summary: 'Printers' });
+      },
+    ],
+  ])('if Cleo %s, she can pass Finance alone: %s', async (_, passes, change) => {
+    const story = await ask({ finance: FINANCE });
+    await change(story);
+    await story.hours(2);
+    await story.approve('ben');
+    expect((await story.decide('cleo', 'approve')).ok).toBe(passes);
+  });
+});
+
 describe('a page with the macro Attachments', () => {
   const setting = (name: string, value: string) => `<ac:parameter ac:name="${name}">${value}</ac:parameter>`;
   const OTHER_PAGE = setting('page', '<ac:link><ri:page ri:content-title="Other" /></ac:link>');
@@ -285,7 +309,7 @@ describe('a reader from outside', () => {
     ['an outsider reads no other number', 'olga', {}, {}, [], false],
   ])('%s, also after it has changed', async (_, name, asked, terms, parts, isRead) => {
     const changes = { ...ASK_AGAIN, parts };
-    const desk = await askOutsider(name, { step: asked, terms: { details: undefined, ...terms, changes } });
+    const desk = await askOutsider(name, { step: asked, terms: { ...terms, changes } });
     onTestFinished(() => desk.sandbox.close());
     expect((await desk.everything()).includes('424,242')).toBe(isRead);
 

@@ -58,15 +58,15 @@ it('allows no details other than labels for pages', async () => {
   expect(faults.map(({ field }) => field).filter((field) => field.startsWith('terms'))).toEqual(['terms.details[1]']);
 });
 
-describe.each(['ignore', 'tell', 'mark', 'ask-again'])('an edit of a detail under the policy "%s"', (onChange) => {
-  it('updates the requests and keeps earlier decisions', async () => {
+describe('an edit of a detail', () => {
+  it.each(['ignore', 'tell'])('updates the requests and keeps earlier decisions under "%s"', async (onChange) => {
     const story = await openOrder({ changes: { onChange } });
     await story.press('ben', 'approve');
 
     await setAmount(story, 4_200);
 
-    expect(wordsOf(story.message('cleo'))).toContain('Amount changed from 4,800 to 4,200.');
-    await story.press('cleo', 'approve');
+    expect(story.requests('cleo').map(wordsOf).at(-1)).toContain('Amount changed from 4,800 to 4,200.');
+    accepted(await story.decide('cleo', 'approve'));
     await setAmount(story, 4_000);
     expect(await story.approval()).toMatchObject({
       state: 'approved',
@@ -75,14 +75,17 @@ describe.each(['ignore', 'tell', 'mark', 'ask-again'])('an edit of a detail unde
     });
   });
 
-  it('refuses a decision on the old value if the event was lost', async () => {
-    const story = await openOrder({ changes: { onChange } });
-    story.sandbox.faults.add([{ at: 'event:avi:jira:updated:issue', kind: 'lost' }]);
-    await setAmount(story, 48_000);
+  it.each(['ignore', 'tell', 'mark', 'ask-again'])(
+    'refuses a decision on the old value under "%s", if the event was lost',
+    async (onChange) => {
+      const story = await openOrder({ changes: { onChange } });
+      story.sandbox.faults.add([{ at: 'event:avi:jira:updated:issue', kind: 'lost' }]);
+      await setAmount(story, 48_000);
 
-    expect((await story.press('ben', 'approve')).told).toContain('Amount changed from 4,800 to 48,000.');
-    expect((await story.press('ben', 'approve')).told).toContain('You approved');
-  });
+      expect((await story.press('ben', 'approve')).told).toContain('Amount changed from 4,800 to 48,000.');
+      expect((await story.decide('ben', 'approve')).ok).toBe(onChange !== 'mark');
+    },
+  );
 });
 
 describe('a second round', () => {

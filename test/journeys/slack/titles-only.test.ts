@@ -108,7 +108,7 @@ const WALKS = [
       expectIfOn(story.shown('ben'), /Labels changed\..*Approve the changed version\?/s);
       await story.submit('ben', { comment: 'Fine by me' });
 
-      story.sandbox.jira.attach('SHOP-1', 'wombat.pdf', ADA);
+      story.sandbox.jira.attach('SHOP-1', 'wombat.png', ADA);
       await story.settle(1);
       expectIfOn(wordsOf(story.request('cleo')), /A file was added after <@U0BEN0001>’s approval\.\nAttachments: 2/);
       await story.openHome('cleo');
