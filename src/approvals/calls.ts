@@ -59,6 +59,7 @@ export function createCallDeps(services: ApprovalServices) {
       isEmailSite: async () => isEmailSite((await connections.all()).mechanism),
       findEmailReaders: (accounts) => findEmailReaders(services, accounts),
       targetOf: deliveryTargets.describe,
+      isKnownAsClosed: services.channelReaders.isKnownAsClosed,
       find: directory.find,
       findExternal: createExternalLookup(services, 'ask'),
       reachesExternals: mail.isConfigured,

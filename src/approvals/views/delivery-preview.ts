@@ -9,10 +9,12 @@ import {
 import { PermanentError, TransientError } from '../../base/shared/errors';
 import { inParallel } from '../../base/shared/parallel';
 import type { Delivery, DeliveryMode } from '../../messaging/core/delivery';
+import type { ChannelReaders } from '../../messaging/delivery/default-channel/channel-readers';
 import type { ExternalLookup } from '../../messaging/delivery/sending/external-readers';
 import type { DeliveryTarget, DeliveryTargets } from '../../messaging/workspaces/delivery-targets';
 import type { SlackLookup } from '../../site/people/core/model';
 import type { Directory } from '../../site/people/directory';
+import type { Subject } from '../../site/subjects/core/model';
 
 /** How an approver is notified. `nobody` means that they can't be reached. */
 type ContactMethod = 'slack-message' | 'slack-channel' | 'email' | 'nobody';
@@ -27,6 +29,7 @@ export type PreviewDelivery = (
   people: readonly PersonId[],
   delivery: Delivery | undefined,
   externalApprovers?: readonly PersonId[],
+  subject?: Subject,
 ) => Promise<DeliveryPreview>;
 
 type Deps = {
@@ -34,6 +37,7 @@ type Deps = {
   isEmailSite: () => Promise<boolean>;
   findEmailReaders: (accounts: readonly AccountId[]) => Promise<readonly AccountId[]>;
   targetOf: DeliveryTargets['describe'];
+  isKnownAsClosed: ChannelReaders['isKnownAsClosed'];
   find: Directory['find'];
   findExternal: ExternalLookup;
   /** Whether a mail service is configured. Otherwise, only Slack reaches people without an account. */
@@ -48,15 +52,24 @@ export function createDeliveryPreview({
   isEmailSite,
   findEmailReaders,
   targetOf,
+  isKnownAsClosed,
   find,
   findExternal,
   reachesExternals,
 }: Deps): PreviewDelivery {
-  return async function previewDelivery(people, delivery, externalApprovers = []) {
+  /** Leaves out the default channel if it gets nothing of the subject's space. */
+  async function resolveTarget(settings: Delivery, subject: Subject | undefined): Promise<DeliveryTarget> {
+    const { workspace, channel } = await targetOf(settings);
+    if (settings.channel !== undefined || !workspace || !channel || !subject) return { workspace, channel };
+    const isClosed = await isKnownAsClosed({ team: workspace.team, channel }, subject);
+    return { workspace, channel: isClosed ? undefined : channel };
+  }
+
+  return async function previewDelivery(people, delivery, externalApprovers = [], subject = undefined) {
     const usesEmail = await isEmailSite();
     const settings: Delivery = usesEmail ? { mode: 'direct' } : (delivery ?? { mode: await siteMode() });
     const accounts = accountsAmong(people);
-    const target = await targetOf(settings);
+    const target = await resolveTarget(settings, subject);
     const preferredTeam = settings.mode === 'direct' ? settings.workspace : target.workspace?.team;
     const [directoryEntries, hasMailService, emailReaders] = await Promise.all([
       find(accounts, preferredTeam),
@@ -102,7 +115,7 @@ function slackContactMethod(slack: SlackLookup | undefined, channelTeam: SlackTe
   return slack.team === channelTeam ? 'slack-channel' : 'slack-message';
 }
 
-/** Falls back to direct messages if the channel no longer exists. */
+/** Falls back to direct messages if the channel can't be used. */
 function whereText({ mode, workspace: chosenWorkspace }: Delivery, { workspace, channel }: DeliveryTarget): string {
   if (workspace === undefined) return 'email, since Slack is not connected';
   if (mode === 'direct' || channel === undefined) {

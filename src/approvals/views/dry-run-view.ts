@@ -80,7 +80,7 @@ async function buildStepViews(
   const previews = await inParallel(MAX_CONCURRENT, [...deliveries], async ([settingsKey, delivery]) => {
     const sameDelivery = steps.filter((step) => deliveryKey(step.delivery) === settingsKey);
     const externalApprovers = peopleOf(sameDelivery.filter(({ step }) => step.asks.type === 'external'));
-    return [settingsKey, await previewDelivery(peopleOf(sameDelivery), delivery, externalApprovers)] as const;
+    return [settingsKey, await previewDelivery(peopleOf(sameDelivery), delivery, externalApprovers, subject)] as const;
   });
   const previewsByDelivery = new Map(previews);
   return steps.flatMap((step) => {

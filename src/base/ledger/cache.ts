@@ -24,6 +24,9 @@ import { asRecord } from '../shared/parse';
  * - Members of groups and roles: After five minutes for a command or a step that counts silence as approval, and before
  *   any refusal. After an hour when a step opens, and a day for routine lookups.
  * - Holders of a space's permissions: After an hour, and never sooner. After a day for routine lookups.
+ * - Whether the default channel's members can open a space: Before a message there, after a day for each 50 members, up to
+ *   a week. A space that they can't open: daily too.
+ * - Whether an awaited approver can open the subject: Each message to them, and weekly. Daily once they can't.
  * - A person's groups: After ten minutes, or five for a command, and before any refusal.
  * - An account's name, time zone, and status: A denial, and the daily check of routed work. An actor's rights are never
  *   cached.

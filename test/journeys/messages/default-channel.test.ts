@@ -92,6 +92,18 @@ describe('a space that a member of the default channel can’t open', () => {
     expect([await closedSpaces(story), await ask(story, SHOP_2)]).toEqual([[], POSTED]);
   });
 
+  it('is previewed with direct messages', async () => {
+    const story = await openSite();
+    const preview = async (): Promise<string> =>
+      JSON.stringify(accepted(await story.at(SHOP_2, 'approvals/preview', 'ada', { definitionId: story.definition })));
+    hideShop(story);
+    expect(await preview()).toContain('#releases');
+
+    await ask(story);
+
+    expect(await preview()).not.toContain('#releases');
+  });
+
   it('stays out for a step that names no channel, although its definition names one', async () => {
     const story = await openSite();
     hideShop(story);

@@ -93,6 +93,10 @@ export function createChannelReaders(deps: Deps) {
     if (await standsForSpace(stored)) await unlessRefused(takeTurn({ team, channel, sample, sampledAt }, stored));
   }
 
+  /** For previews. It goes by the last check, and asks no one. */
+  const isKnownAsClosed = async (place: ChannelMessage, subject: Subject): Promise<boolean> =>
+    (await loadCheck(store, checkKeyOf(toCheckTarget(place, subject, clock.now()))))?.obstacle !== undefined;
+
   const listInUse = async (): Promise<readonly StoredCheck[]> =>
     listChecksInUse(store, (await connections.all()).connections, clock.now());
 
@@ -108,7 +112,7 @@ export function createChannelReaders(deps: Deps) {
     );
   }
 
-  return { findObstacle, runTurn, queueDueTurns, listInUse };
+  return { findObstacle, isKnownAsClosed, runTurn, queueDueTurns, listInUse };
 }
 
 const taskFor = (check: StoredCheck) => channelTurnTask.of({ type: 'check-channel-members', check: checkKeyOf(check) });
