@@ -100,7 +100,7 @@ const compareContentCommand = (approval: Approval, reading: SubjectReading): App
   written: [
     ...writtenFields(approval, reading.state.content),
     ...(reading.fieldsWithDeletedValues ?? []),
-    ...(reading.harmless?.numbers ?? []),
+    ...(reading.harmless?.fields ?? []),
   ],
   baselines: reading.baselines,
 });

@@ -33,7 +33,7 @@ export type SubjectReading = {
   /** Set if the page has a version that is new to the approval, and deleted versions have been dealt with. */
   readonly checkedVersion?: Approval['checkedVersion'];
   /** The fields whose new values are no edit, and the IDs of the new files that are none. */
-  readonly harmless?: { readonly numbers: readonly string[]; readonly files: readonly number[] };
+  readonly harmless?: { readonly fields: readonly string[]; readonly files: readonly number[] };
   /** Whether every edit since the last read was minor. */
   readonly isMinor: boolean;
   /** Who made the edits, or uploaded the files, that are new to the approval. */

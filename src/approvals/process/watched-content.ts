@@ -27,7 +27,7 @@ export async function readWatchedContent(
 ): Promise<Pick<SubjectReading, 'content' | 'harmless'>> {
   const harmless = mayBeEdited(approval) ? await findHarmlessChanges(subjects, approval, state) : undefined;
   const { basis, terms } = withExcusedFiles(approval, harmless?.files);
-  const numbers = harmless?.numbers.filter((field) => otherNumbersOf(approval).includes(field));
+  const numbers = harmless?.fields.filter((field) => otherNumbersOf(approval).includes(field));
   return { content: fingerprintWithSameScheme(basis, state.content, terms.changes, numbers), harmless };
 }
 
@@ -51,7 +51,7 @@ async function findHarmlessChanges(
   const writtenByApps = changedFields.filter((change) => isWrittenByApps(change, changes));
   const filedLater = mayFollowMove.filter((file) => followsStatusChange(file, changes, approvedAt));
   return {
-    numbers: [...firstValuesIn(approval, state.content), ...writtenByApps.map(({ field }) => field)],
+    fields: [...firstValuesIn(approval, state.content), ...writtenByApps.map(({ field }) => field)],
     files: [...excused, ...filedLater].map(({ id }) => id),
   };
 }

@@ -56,11 +56,7 @@ function noticedEditIn(
   reading: Pick<SubjectReading, 'state' | 'content' | 'harmless' | 'fieldsWithDeletedValues'>,
 ): NoticedEdit {
   const { state, content, harmless, fieldsWithDeletedValues = [] } = reading;
-  const unedited = [
-    ...writtenFields(approval, state.content),
-    ...fieldsWithDeletedValues,
-    ...(harmless?.numbers ?? []),
-  ];
+  const unedited = [...writtenFields(approval, state.content), ...fieldsWithDeletedValues, ...(harmless?.fields ?? [])];
   const changed = editsIn({ ...approval, basis: currentFingerprint(approval) }, content).map(({ part }) => part);
   return {
     approval: withExcusedFiles(approval, harmless?.files),
