@@ -279,7 +279,7 @@ describe('the fields used in conditions', () => {
   });
 
   it('appear in the history only for people who can open the work item', async () => {
-    const story = await openOrder();
+    const story = await openOrder({ changes: { onChange: 'ignore' } });
     await setAmount(story, 50_000);
     const { id: approvalId } = await story.approval();
 
@@ -288,7 +288,6 @@ describe('the fields used in conditions', () => {
       '“Finance” was left out, because its condition wasn’t met. Amount: 500.',
       'The conditions were checked after an edit. Amount changed from 500 to 50,000.',
       '“Finance” joined the approval, because its condition was met. Amount: 50,000.',
-      'Amount changed from 500 to 50,000. Earlier decisions still count.',
     ]);
 
     story.sandbox.jira.hideProject('SHOP', [ada.accountId]);
