@@ -48,8 +48,8 @@ async function editOrder(when: object) {
   };
 }
 
-it('stops a mistyped value once before saving, and Health then lists it', async () => {
-  const { page, sandbox } = opened;
+it('refuses to save a mistyped value', async () => {
+  const { page } = opened;
   const { open, savedCondition } = await editOrder(is(DEPARTMENT, 'Engineering'));
   await open();
   await page.getByRole('button', { name: /Department is “Engineering”/ }).click();
@@ -57,14 +57,30 @@ it('stops a mistyped value once before saving, and Health then lists it', async 
   await page.keyboard.press('Enter');
 
   await press(page, 'Save');
-  await page.getByText(/“Markting”.*Marketing/).waitFor();
+  await page
+    .getByText(/“Markting”.*Marketing/)
+    .first()
+    .waitFor();
   expect(await savedCondition()).toMatchObject({ values: ['Engineering'] });
+});
 
+it.each([
+  ['an option', is(DEPARTMENT, 'Engineering'), 'Wareh', 'Warehouse'],
+  ['a status', { op: 'is', fact: 'status', values: ['Done'] }, 'In rev', 'In review'],
+  ['a priority', { op: 'is', fact: 'priority', values: ['High'] }, 'Highe', 'Highest'],
+  ['a group', is(MORE_FIELDS.groups, 'finance'), 'release', 'release-managers'],
+])('offers Jira’s own values for %s', async (_, when, typed, offered) => {
+  const { page } = opened;
+  const { open, savedCondition } = await editOrder(when);
+  await open();
+  await page.getByRole('button', { name: new RegExp(`is “${when.values[0]}”`) }).click();
+
+  await page.getByRole('combobox', { name: 'Values' }).fill(typed);
+  await page.getByRole('option', { name: new RegExp(`^${offered}$`, 'i') }).click();
   await press(page, 'Save');
-  await expect.poll(savedCondition).toMatchObject({ of: [{ values: ['Engineering', 'Markting'] }] });
-  await page.goto('about:blank');
-  await page.goto(`${addressOf('administration', sandbox, 'ada')}#/health`);
-  await page.getByText('Baton can’t find the value “Markting” of Department in Jira.').waitFor();
+
+  const names = async () => JSON.stringify(await savedCondition()).toLowerCase();
+  await expect.poll(names).toContain(`"${offered.toLowerCase()}"]`);
 });
 
 it('shows a renamed value by its new name, and saves it without a warning', async () => {

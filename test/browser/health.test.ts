@@ -162,7 +162,8 @@ it('names the permission that Baton lacks', async () => {
 
 it('lists a type name that doesn’t exist in Jira, and links to the definition', async () => {
   const { page, sandbox } = opened;
-  await storyOf(sandbox).define('Launch', [step(['cleo'], { when: { op: 'is', fact: 'type', values: ['Incident'] } })]);
+  const steps = [step(['cleo'], { when: { op: 'is', fact: 'type', values: ['Incident'] } })];
+  await storyOf(sandbox).admin('definitions/save', { definition: { name: 'Launch', steps }, isImport: true });
 
   await page.goto(`${addressOf('administration', sandbox, 'ada')}#/health`);
   await page.getByText('Baton can’t find the type “Incident” in Jira.').waitFor();

@@ -1,6 +1,6 @@
 import type { Strictness } from '../../sandbox/jira/strictness';
 import { wordsOf } from './slack-reading';
-import { openStory, type PersonName, type Place, SHOP_1, type Story, step } from './story';
+import { accepted, openStory, type PersonName, type Place, SHOP_1, type Story, step } from './story';
 
 export const TO_DONE = { type: 'transition', to: 'Done' } as const;
 export const HIGH_PRIORITY = { type: 'set-field', field: 'priority', value: 'High' } as const;
@@ -16,7 +16,9 @@ export async function openStrictRequest(onApproved: readonly object[], setting: 
   const { jira = {}, terms, place = SHOP_1 } = setting;
   const story = await openStory();
   story.sandbox.jira.setStrictness('SHOP', jira);
-  await story.define('Sign-off', [step(['ben'])], { terms: { onApproved, ...terms } });
+  // Only an import can name a value that Jira doesn't have.
+  const definition = { name: 'Sign-off', steps: [step(['ben'])], terms: { onApproved, ...terms } };
+  accepted(await story.admin('definitions/save', { definition, isImport: true }));
   await story.start('Sign-off', { by: 'cleo', place });
   return story;
 }
