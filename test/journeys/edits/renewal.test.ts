@@ -123,7 +123,11 @@ describe('the renewal after an edit', () => {
     await policy.days(5);
 
     expect(await policy.states()).toEqual(['pending', 'approved', 'approved']);
-    expect([await policy.tasks('dev'), policy.labels('cleo')]).toEqual([['decide'], ['No longer valid']]);
+    expect(policy.labels('cleo')).toEqual(['No longer valid']);
+    // Dev wrote the requested version, so he is asked only once his colleague can't decide.
+    policy.sandbox.jira.setActive(accountId('ben'), false);
+    await policy.days(2);
+    expect(await policy.tasks('dev')).toEqual(['decide']);
   });
 });
 
