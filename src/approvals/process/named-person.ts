@@ -24,7 +24,7 @@ import { addressProblem } from '../core/steps/outsiders';
 import { requestedFor } from '../core/steps/reporter';
 import { barredBy } from '../core/steps/staffing';
 import { currentApprovers } from '../core/steps/steps';
-import { isAskedAsEditor } from '../core/turns/asked-editors';
+import { editorsAmongRequesters } from '../core/turns/asked-editors';
 import type { StoredApproval } from '../store/store';
 import { involvedIn } from './involved-people';
 import { fetchEmailAddresses, type Outsiders } from './outsiders';
@@ -82,8 +82,10 @@ export function createNamedPeople(deps: Deps) {
     if (named === undefined) return { problem };
 
     const excluded = [...barredBy({ ...approval, involved: involvedIn(approval, step, state), exclude }).keys()];
+    // An edit is no fault of the address. The step treats its editor like any other, whose edit the requester can accept.
+    const hasEdited = editorsAmongRequesters(approval).some((id) => id === named.id);
     const barred = [
-      ...excluded.filter((id) => id !== named.id || !isAskedAsEditor(approval, step, id)),
+      ...excluded.filter((id) => id !== named.id || !hasEdited),
       ...excludedDeciders(approval, approval.steps.indexOf(step)),
     ];
     const hasSeat = currentApprovers(step).some(({ id }) => id === named.id);

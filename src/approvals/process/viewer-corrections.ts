@@ -18,6 +18,7 @@ import { voidReasonOf } from '../core/verdict/verdict';
 import { findArchivedDefinitions } from '../notify/archived';
 import { type InheritedMarkDeps, removeInheritedMarks } from '../notify/copies/inherited-marks';
 import { isMarkWrite } from '../notify/keys';
+import { withEnvironment } from '../notify/subject/environment';
 import { removeUnfoundedLabels } from '../notify/subject/labels';
 import { type RefusedWriteDeps, retryRefusedWrites } from '../notify/subject/refused-writes';
 import { toSubjectProperties } from '../notify/subject/state-property';
@@ -135,7 +136,7 @@ function removalsAsViewer(deps: Deps, viewer: ViewerSubjects, opened: SubjectKey
     async putProperty(subject, key, wanted) {
       const corrected = withoutWrongClaims(await viewer.fetchProperty(subject, key), wanted);
       if (corrected === undefined) return;
-      await viewer.putProperty(subject, key, corrected);
+      await withEnvironment(viewer, deps).putProperty(subject, key, corrected);
       hasWritten = true;
     },
   };

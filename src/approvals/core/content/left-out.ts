@@ -20,7 +20,7 @@ export const fieldNamesOf = ({ fields }: Approval, { content }: FieldSource): Fi
   ...content.names,
 });
 
-/** Up to version 0.9, an empty number or date left a step out. Such a step stays out until a tested field is edited. */
+/** A stored step that was left out for an empty number or date stays out until a tested field is edited. */
 function wasLeftOutAsItIs(approval: Approval, { when, index }: LeftOutStep, source: FieldSource): boolean {
   const { fields } = approval;
   if (fields === undefined) return true;

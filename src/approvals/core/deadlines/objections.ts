@@ -44,8 +44,8 @@ function earlierRejectersIn(step: Step): readonly PersonId[] {
 }
 
 /**
- * Earlier versions let silence approve after a request for changes, and promised that to the approvers. So a request
- * for changes that they stored counts only for rounds that begin later. This leaves it out for those that are running.
+ * A request for changes without `holdsSilence` was followed by requests which promise that silence approves. So it counts
+ * only for rounds that begin later, and this leaves it out for those that are running.
  */
 export function withoutOldRequestsForChanges(step: Step): Step {
   const approvers = step.approvers.map(({ decision, earlier, ...seat }) => ({

@@ -127,7 +127,10 @@ const areNeeded = (approval: Approval, editors: readonly AccountId[], voucher: A
 export const editMarkOf = (approval: Approval): string =>
   `${currentContent(approval).digest}.${approval.lastReadVersion?.digest ?? currentContent(approval).digest}`;
 
-/** Whether the subject has no edit that is new to the approval, and that it therefore can't have shown to anyone. `content` is in the approval's scheme. */
+/**
+ * Whether the subject has no edit that is new to the approval, and that it therefore can't have shown to anyone. `content`
+ * is in the approval's scheme.
+ */
 export function hasRead(approval: Approval, content: Fingerprint): boolean {
   const isKnown = [currentContent(approval), approval.lastReadVersion].some(
     (known) => known?.digest === content.digest,

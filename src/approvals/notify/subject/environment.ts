@@ -20,7 +20,7 @@ export const withEnvironment = (subjects: PropertyWriter, { tenant }: Environmen
   },
 });
 
-/** Older versions named no environment, so their properties count as this one's. */
+/** A property that names no environment counts as this one's. */
 export async function isOfOtherEnvironment({ tenant }: EnvironmentDeps, property: unknown): Promise<boolean> {
   const { environment } = asRecord(property);
   return typeof environment === 'string' && environment !== (await tenant()).environmentId;
