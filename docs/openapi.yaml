@@ -1051,7 +1051,8 @@ components:
                       type: array
                       items: { type: string }
                     hadEdited:
-                      description: The approver had edited the work item or page, so their consent doesn’t count toward the quorum. Their objection does.
+                      description: The approver had edited the work item or page, so their consent doesn’t count toward the quorum. Their
+                        objection does.
                       type: boolean
                       const: true
                     commented: { description: The decision has a comment., type: boolean, const: true }

@@ -62,7 +62,7 @@ export function handleTasks(services: ApprovalServices): readonly TaskHandler[] 
     fillRequestTask.handledBy(async (task) => (await openRequestForm()).runFill(task)),
     submitRequestTask.handledBy(async (task) => (await openRequestForm()).runSubmit(task)),
     accessCheckTask.handledBy(
-      async (task) => (await import('./notify/access-checks')).checkApproversAccess(services, task),
+      async (task) => (await import('./people/access-checks')).checkApproversAccess(services, task),
       ({ isOnlyForLost }) => (isOnlyForLost ? 'routine' : 'one-off'),
     ),
     approversTask.handledBy(({ approvers }) => upkeep.refreshApprovers(approvers)),

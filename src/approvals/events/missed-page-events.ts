@@ -10,7 +10,7 @@ import { isInSpace } from '../../site/subjects/core/spaces';
 import type { SearchPage, SearchWindow } from '../../site/subjects/events/lost-event-search';
 import { pageFacts, pageHistory } from '../../site/subjects/reading/confluence-page';
 import { isSubjectGone, lastComparedVersion } from '../core/approval';
-import { syncConditions } from '../core/commands/sync-conditions';
+import { syncConditions } from '../core/commands/conditions/sync-conditions';
 import { isConcernedBy } from '../core/content/concern';
 import { type Jql, join, startCql } from '../core/content/condition-jql';
 import { firstStartsSince } from '../core/content/trigger';

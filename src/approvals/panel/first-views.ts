@@ -1,7 +1,7 @@
 import { answered } from '../../base/shared/answer';
 import { onDemand } from '../../base/shared/lazily';
 import type { FirstViews } from '../../features/first-views/engine';
-import type { Visit } from '../process/viewer-corrections';
+import type { Visit } from '../process/outcome/viewer-corrections';
 import type { ApprovalServices } from '../services';
 import type { createInboxCalls } from './inbox';
 import type { createSubjectCalls } from './subject';
@@ -13,7 +13,7 @@ type Calls = { subject: ReturnType<typeof createSubjectCalls>; inbox: ReturnType
 export function firstViewsOf(services: ApprovalServices, openCalls: () => Promise<Calls>): FirstViews {
   const { presentUnchecked } = onDemand(async () => (await import('./present')).openPresentation(services));
   const correctMarks = async (visit: Visit): Promise<void> =>
-    (await import('../process/viewer-corrections')).correctMarksAsViewer(services, visit);
+    (await import('../process/outcome/viewer-corrections')).correctMarksAsViewer(services, visit);
   return {
     ...createPanelWatch({ ...services, presentUnchecked, correctMarks }),
     loadInboxSnapshot: async (viewer) =>

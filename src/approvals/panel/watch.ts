@@ -12,9 +12,9 @@ import { newestFirst } from '../core/verdict/order';
 import type { Definitions } from '../definition/definitions';
 import { DIRECT_SETTINGS, type DirectSettingsStore } from '../definition/direct-settings';
 import { AUTOMATIC_SUMMARY } from '../definition/scope-lists';
-import type { ComparisonDeps } from '../process/compare-subject';
+import type { ComparisonDeps } from '../process/content/compare-subject';
+import type { Visit } from '../process/outcome/viewer-corrections';
 import type { ApprovalUpkeep } from '../process/upkeep';
-import type { Visit } from '../process/viewer-corrections';
 import type { Approvals } from '../store/approvals';
 import type { ApprovalQueries, StoredApproval } from '../store/store';
 import { entryRef, isUncorrectedCopy, parseEntry, type SubjectEntry } from '../store/subject-index';
@@ -115,7 +115,7 @@ export function createPanelWatch(deps: Deps): Pick<FirstViews, 'panelRefs' | 'op
 
   /** Has Baton read the work item itself for each approval that doesn't match what the viewer got. Returns whether there was one. */
   async function queueStaleApprovals(stored: readonly StoredApproval[], workItem: WorkItem): Promise<boolean> {
-    const { compareWithSubject, staleAmong } = await import('../process/compare-subject');
+    const { compareWithSubject, staleAmong } = await import('../process/content/compare-subject');
     const { toWorkItemState } = await import('../../site/subjects/reading/work-item');
     const state = toWorkItemState(workItem, '');
     const compare = (record: StoredApproval) => compareWithSubject(deps, record, state, deps.clock.now());

@@ -15,7 +15,7 @@ import {
   listInput,
   saveInput,
 } from './editing';
-import { toFile } from './export-file';
+import { toFile } from './files/export-file';
 import { limits } from './read-draft';
 
 export type DefinitionCallDeps = EditingDeps & { templates: Pick<TemplateStore, 'load'> };

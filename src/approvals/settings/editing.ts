@@ -40,7 +40,7 @@ import { definitionId } from '../views/inputs';
 import { NO_DEFINITION, NO_SUCH_SUBJECT } from '../views/words';
 import { approverWarnings, checkApproverFields, faultsThatStopImport } from './approver-fields';
 import { createDeliveryCheck, type DeliveryCheckDeps } from './delivery-check';
-import { type ImportDeps, importFile } from './import-file';
+import { type FileImportDeps, importFile } from './files/import-file';
 import { type CheckedDraft, isFile, readDraft, undefinedIfUnanswered } from './read-draft';
 import { tryWrites } from './try-writes';
 import { type ReviewedDraft, reviewTypedValues, type TypedValueDeps } from './typed-values';
@@ -52,7 +52,7 @@ import { type ReviewedDraft, reviewTypedValues, type TypedValueDeps } from './ty
  */
 
 export type EditingDeps = DeliveryCheckDeps &
-  ImportDeps &
+  FileImportDeps &
   KeptTaskPorts &
   TypedValueDeps &
   SpaceRuleDeps & {

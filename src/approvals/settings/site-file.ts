@@ -17,9 +17,9 @@ import type { Definitions } from '../definition/definitions';
 import { deliveriesOf } from '../definition/deliveries';
 import { EXTERNAL_NOT_ALLOWED, OUTSIDERS_NOT_ALLOWED } from '../definition/space/check-rights';
 import { completeFile, FILE_MARK, parseDraft } from '../schema/definition-draft';
-import { adaptToSite } from './adapt-to-site';
 import { type DirectCalls, directInput } from './direct';
 import type { Editing } from './editing';
+import { adaptToSite } from './files/adapt-to-site';
 import { policyInput, type SpaceDefinitionCalls } from './space-definitions';
 
 /**

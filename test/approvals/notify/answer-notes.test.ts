@@ -57,7 +57,7 @@ describe.each<[string, (approval: Approval) => unknown]>([
 
   it('says what an editor’s answer counts for', async () => {
     expect(await read(asking({ isEditor: true }))).toMatch(
-      /edited this work item.+needs a colleague’s approval.+the others/,
+      /edited this .*work item.+needs a colleague’s approval.+the others/,
     );
   });
 });

@@ -5,7 +5,7 @@
 
 import { applyFactsBeforeLookups } from '../../../src/approvals/core/apply-facts';
 import type { ApprovalCommand } from '../../../src/approvals/core/command';
-import { lacksConditions } from '../../../src/approvals/core/commands/adopt-conditions';
+import { lacksConditions } from '../../../src/approvals/core/commands/conditions/adopt-conditions';
 import { questionsIn } from '../../../src/approvals/core/commands/questions';
 import { start } from '../../../src/approvals/core/commands/start';
 import { seenOf } from '../../../src/approvals/core/content/seen';

@@ -97,7 +97,7 @@ it.each([
   const approval = {
     subject: { kind: 'work-item' },
     steps: [{ when: { op: 'exists', fact: `field:${part}` } }],
-    terms: {},
+    terms: { changes: {} },
     fields: { atStart: [{ part, text }] },
   };
   const shown = (seconds: number) => fieldValues(approval, stateWith(seconds, undefined, part))[0]?.text;

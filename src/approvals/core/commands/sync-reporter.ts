@@ -8,7 +8,7 @@ import type { Approval, Approver, Step } from '../model';
 import { asksManager, withImpliedExclusions } from '../steps/reporter';
 import { currentApprovers, indexesOf } from '../steps/steps';
 import type { ApprovalTransition } from '../transition';
-import { startOver } from './sync-conditions';
+import { startOver } from './conditions/sync-conditions';
 
 /**
  * In a portal request, a "manager" step asks the manager of the work item's reporter. If the reporter changes, that

@@ -10,7 +10,7 @@ import {
 } from '../../../site/subjects/core/edit';
 import type { Edit, Subject } from '../../../site/subjects/core/model';
 import { isSubjectGone } from '../approval';
-import { lacksConditions } from '../commands/adopt-conditions';
+import { lacksConditions } from '../commands/conditions/adopt-conditions';
 import { isShownToCustomer } from '../customer';
 import { detailFields } from '../fields/fields';
 import type { Approval, Step } from '../model';

@@ -1,5 +1,5 @@
 import { type Condition, factsOf } from '../../../site/subjects/core/condition';
-import { type FieldNames, isNeeded, isNeededAsEntered } from '../../../site/subjects/core/doubts';
+import { isNeeded, isNeededAsEntered, type KnownFieldNames } from '../../../site/subjects/core/doubts';
 import { fieldChanges } from '../fields/field-changes';
 import { fieldValues } from '../fields/field-values';
 import { currentFields, type FieldSource, partOf } from '../fields/fields';
@@ -15,7 +15,7 @@ export function isNowNeeded(approval: Approval, step: LeftOutStep, source: Field
 }
 
 /** A read lacks the names of other spaces' fields, which the approval has from its start. */
-export const fieldNamesOf = ({ fields }: Approval, { content }: FieldSource): FieldNames => ({
+export const fieldNamesOf = ({ fields }: Approval, { content }: FieldSource): KnownFieldNames => ({
   ...Object.fromEntries((fields?.atStart ?? []).map(({ part, name }) => [part, name])),
   ...content.names,
 });

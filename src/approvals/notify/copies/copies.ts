@@ -30,7 +30,7 @@ import { type CopyNotifierDeps, handToDelivery, listedCorrection } from './notif
  */
 
 /** References to the original: the approval in the copy's property, and the ID in the product's event. */
-export type Origin = { readonly approval?: unknown; readonly copyOf?: string };
+export type CopyOrigin = { readonly approval?: unknown; readonly copyOf?: string };
 
 /** One key for each unread page, in case the event of its publication is lost. */
 const UNREAD_PREFIX = 'unread-copy:';
@@ -44,7 +44,7 @@ export function createCopies(deps: CopyNotifierDeps) {
   const subjectIndex = createSubjectIndex(deps);
 
   /** Corrects the labels and properties, and returns whether they are right now. Throws only if it should be repeated. */
-  async function correct(copy: SubjectKey, origin: Origin): Promise<boolean> {
+  async function correct(copy: SubjectKey, origin: CopyOrigin): Promise<boolean> {
     const entry = await subjectIndex.load(copy);
     if (entry.copy?.state === 'refused') {
       if (listedCorrection(copy, entry).length === 0) await handToDelivery(deps, copy);
@@ -91,7 +91,7 @@ export function createCopies(deps: CopyNotifierDeps) {
   }
 
   /** If nothing names an original, the copy's labels are left alone. */
-  async function findOriginals(copy: SubjectKey, entry: SubjectEntry, origin: Origin): Promise<readonly string[]> {
+  async function findOriginals(copy: SubjectKey, entry: SubjectEntry, origin: CopyOrigin): Promise<readonly string[]> {
     const { approval, copyOf } = origin;
     const [named] =
       typeof approval === 'string' ? await createApprovalQueries(store).loadMany([toApprovalId(approval)]) : [];
@@ -106,7 +106,7 @@ export function createCopies(deps: CopyNotifierDeps) {
   }
 
   /** For a page whose copy event may be late or lost. Returns undefined if its property is its own, or missing. */
-  async function fetchOrigin(page: SubjectKey): Promise<Origin | undefined> {
+  async function fetchOrigin(page: SubjectKey): Promise<CopyOrigin | undefined> {
     const approval = await readOwnApprovalId(deps, await confluence.fetchPageProperty(page.id, PROPERTY));
     return isForeign(approval, await subjectIndex.load(page)) ? { approval } : undefined;
   }

@@ -15,7 +15,7 @@ import {
   type NoticedEdit,
   reachesBackTo,
 } from '../../core/turns/work-item-editors';
-import { readWatchedContent } from '../watched-content';
+import { readWatchedContent } from '../content/watched-content';
 import { toAuthors, type WriterDeps } from './page-writers';
 
 /** Reads a work item's changelog, but only if watched content has changed and a step excludes its editors. */

@@ -29,10 +29,10 @@ import { SPACE_FACT } from './spaces';
 export type StepDoubt = Doubt | 'empty' | 'no-such-value' | 'unconfirmed';
 
 /** Jira's names of fields, by their IDs. Without them, an empty field is a doubt even beside a filled namesake. */
-export type FieldNames = Readonly<Record<string, string | undefined>>;
+export type KnownFieldNames = Readonly<Record<string, string | undefined>>;
 
 /** Whether an approval step with this condition is needed. It is skipped only if the condition is certainly false. */
-export const isNeeded = (condition: Condition, facts: SubjectFacts, names?: FieldNames): boolean =>
+export const isNeeded = (condition: Condition, facts: SubjectFacts, names?: KnownFieldNames): boolean =>
   outcomeForStep(condition, facts, unfilledFacts(condition, facts, names)) !== false;
 
 /** Like `isNeeded`, but an empty number or date meets no comparison, as in a start condition. */
@@ -43,7 +43,7 @@ export const isNeededAsEntered = (condition: Condition, facts: SubjectFacts): bo
 export function doubtsAbout(
   whole: Condition,
   facts: SubjectFacts,
-  names?: FieldNames,
+  names?: KnownFieldNames,
 ): readonly { fact: string; because: StepDoubt }[] {
   const unfilled = unfilledFacts(whole, facts, names);
 
@@ -80,7 +80,7 @@ function doubtOfMismatch(
 }
 
 /** The condition's Jira fields that have no value. A page has no such fields, so no one could fill them in. */
-function unfilledFacts(condition: Condition, facts: SubjectFacts, names: FieldNames = {}): readonly string[] {
+function unfilledFacts(condition: Condition, facts: SubjectFacts, names: KnownFieldNames = {}): readonly string[] {
   if (Object.hasOwn(facts, SPACE_FACT.page)) return [];
   const read = createFactReader(facts);
   const tested = factsOf(condition).filter((fact) => fact.startsWith('field:'));

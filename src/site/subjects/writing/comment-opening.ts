@@ -10,7 +10,7 @@ type Deps = {
 };
 
 /** A comment has such a paragraph if its first one begins with `prefix`. Without `block`, it is removed. */
-export type Opening = { readonly prefix: string; readonly block: AdfBlock | undefined };
+export type CommentOpening = { readonly prefix: string; readonly block: AdfBlock | undefined };
 
 /**
  * Adds, replaces, or removes the first paragraph of one of Baton's comments, and leaves the rest as it was posted.
@@ -20,7 +20,7 @@ export async function setCommentOpening(
   { jira, confluence }: Deps,
   { kind, id }: SubjectKey,
   marker: string,
-  opening: Opening,
+  opening: CommentOpening,
 ): Promise<boolean> {
   if (kind === 'page') {
     const comment = await confluence.findPageComment(id, marker);
@@ -35,7 +35,7 @@ export async function setCommentOpening(
 }
 
 /** Undefined if nothing changes. Only the words are compared, because the products reformat what they store. */
-function withOpening(blocks: readonly unknown[], { prefix, block }: Opening): readonly unknown[] | undefined {
+function withOpening(blocks: readonly unknown[], { prefix, block }: CommentOpening): readonly unknown[] | undefined {
   const shown = wordsIn(blocks[0]).startsWith(prefix) ? blocks[0] : undefined;
   if (wordsIn(shown) === wordsIn(block)) return undefined;
   const rest = blocks.slice(shown === undefined ? 0 : 1);

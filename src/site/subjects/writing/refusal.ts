@@ -1,7 +1,7 @@
 import { PermanentError, TransientError } from '../../../base/shared/errors';
 import { sentences } from '../core/writes/obstacle-words';
 import { dependsOnStatus, isObstacle } from '../core/writes/obstacles';
-import type { Outcome } from '../core/writes/transition-names';
+import type { ActionOutcome } from '../core/writes/transition-names';
 import type { Diagnose, Diagnosis, Write } from '../core/writes/write';
 
 /** Both products answer a write that they don't allow with any of these, so the status alone names no cause. */
@@ -15,7 +15,7 @@ export async function explainRefusal(
   diagnose: Diagnose,
   write: Write,
   error: unknown,
-  outcome?: Outcome,
+  outcome?: ActionOutcome,
 ): Promise<void> {
   if (!(error instanceof PermanentError) || error.code === 'subject-gone') throw error;
   const isOwnFinding = isObstacle(error.code);

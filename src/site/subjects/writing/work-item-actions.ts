@@ -2,7 +2,7 @@ import { PermanentError } from '../../../base/shared/errors';
 import type { Jira } from '../../../clients/atlassian/jira/jira';
 import { CLOSED_SINCE, isClosedAfter, type Start } from '../core/closure';
 import type { Effect } from '../core/model';
-import type { Outcome } from '../core/writes/transition-names';
+import type { ActionOutcome } from '../core/writes/transition-names';
 import { chooseTransition, isTarget, type Move } from '../core/writes/transitions';
 import { idOf, textsOf } from '../reading/field-value';
 import { closureOf } from '../reading/work-item';
@@ -11,7 +11,11 @@ import { toActionValue } from './set-field';
 /** The two actions that only a work item takes. */
 
 /** `after` are the actions of the same outcome that came before this one. */
-export type MoveOptions = { readonly start?: Start; readonly after?: readonly Effect[]; readonly outcome?: Outcome };
+export type MoveOptions = {
+  readonly start?: Start;
+  readonly after?: readonly Effect[];
+  readonly outcome?: ActionOutcome;
+};
 
 /**
  * Returns the name of the transition that it took. Does nothing if the work item has the status already, and refuses to

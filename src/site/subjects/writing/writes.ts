@@ -12,10 +12,10 @@ import {
 import type { Confluence } from '../../../clients/atlassian/confluence/confluence';
 import type { Jira } from '../../../clients/atlassian/jira/jira';
 import type { Effect, Subject, SubjectKey } from '../core/model';
-import type { Outcome } from '../core/writes/transition-names';
+import type { ActionOutcome } from '../core/writes/transition-names';
 import { type Diagnosis, type DiagnosisOptions, isApplied, type Write } from '../core/writes/write';
 import type { SubjectAdapter } from '../reading/subject-adapter';
-import { type Opening, setCommentOpening } from './comment-opening';
+import { type CommentOpening, setCommentOpening } from './comment-opening';
 import { type DiagnosisDeps, openDiagnosis } from './diagnose';
 import { explainRefusal } from './refusal';
 import { createSharedComments } from './shared-comment';
@@ -45,7 +45,7 @@ export function createSubjectWrites(deps: Deps) {
     subject: SubjectKey,
     write: Write,
     call: () => Promise<T>,
-    outcome?: Outcome,
+    outcome?: ActionOutcome,
   ): Promise<T | undefined> {
     try {
       return await call();
@@ -117,7 +117,7 @@ export function createSubjectWrites(deps: Deps) {
     mention,
     mentionOnce,
     rewordMention: sharedComments.reword,
-    setCommentOpening: async (subject: SubjectKey, marker: string, opening: Opening): Promise<boolean> =>
+    setCommentOpening: async (subject: SubjectKey, marker: string, opening: CommentOpening): Promise<boolean> =>
       (await send(subject, COMMENT, () => setCommentOpening(deps, subject, marker, opening))) === true,
     putProperty,
     setLabel,

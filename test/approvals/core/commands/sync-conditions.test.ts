@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { ApprovalCommand } from '../../../../src/approvals/core/command';
-import { lacksConditions } from '../../../../src/approvals/core/commands/adopt-conditions';
+import { lacksConditions } from '../../../../src/approvals/core/commands/conditions/adopt-conditions';
 import type { ChangePolicy, StepDefinition, Terms } from '../../../../src/approvals/core/definition';
 import { currentFields, fieldsRevision } from '../../../../src/approvals/core/fields/fields';
 import type { ApprovalTransition } from '../../../../src/approvals/core/transition';

@@ -71,6 +71,7 @@ describe('effect', () => {
         {
           marker: key,
           mayExist: false,
+          outcome: 'approved',
           start: { startedAt: approval.startedAt },
           after: [{ type: 'add-label', label: 'approved' }],
         },

@@ -2,7 +2,7 @@ import { searchKey } from '../../../../base/shared/names';
 
 /** Reads from the name of a transition or a status whether it speaks for the work or against it. */
 
-export type Outcome = 'approved' | 'rejected';
+export type ActionOutcome = 'approved' | 'rejected';
 
 /** In English, German, French, Spanish, and Portuguese, without accents or apostrophes. */
 const AGAINST = wholeWord([
@@ -26,7 +26,7 @@ function wholeWord(alternatives: readonly string[]): RegExp {
 }
 
 /** The first telling word decides, as in "Not approved". Undefined for a name such as "Finish". */
-export function outcomeInName(name = ''): Outcome | undefined {
+export function outcomeInName(name = ''): ActionOutcome | undefined {
   const words = searchKey(name)
     .replace(/['’]/g, '')
     .replace(/[ -]off\b/g, 'off')

@@ -2,7 +2,7 @@ import { isSameName } from '../../../../base/shared/names';
 import { err, ok, type Result } from '../../../../base/shared/result';
 import type { Effect } from '../model';
 import type { Obstacle } from './obstacles';
-import { type Outcome, outcomeInName } from './transition-names';
+import { type ActionOutcome, outcomeInName } from './transition-names';
 
 /** Chooses the transition for an action that changes a work item's status. Baton never guesses between two. */
 
@@ -26,7 +26,7 @@ export type NoTransition<T> = {
 export function chooseTransition<T extends Transition>(
   all: readonly T[],
   move: Move,
-  outcome: Outcome | undefined,
+  outcome: ActionOutcome | undefined,
 ): Result<T, NoTransition<T>> {
   const toTarget = all.filter(({ to }) => isTarget(move, to));
   if (toTarget.length === 0) return err({ obstacle: 'no-such-transition', among: [] });
@@ -45,13 +45,13 @@ export function chooseTransition<T extends Transition>(
 }
 
 /** Of several ways, the one that is named after its status is the usual end of work, which a rejection isn't. */
-function obviousAmong<T extends Transition>(ways: readonly T[], outcome: Outcome | undefined): T | undefined {
+function obviousAmong<T extends Transition>(ways: readonly T[], outcome: ActionOutcome | undefined): T | undefined {
   if (ways.length === 1) return ways[0];
   return outcome === 'rejected' ? undefined : onlyOne(ways.filter(isAvailable).filter(isNamedAfterItsStatus));
 }
 
 /** "Cancel" doesn't contradict an approval if it leads to Cancelled, because the action asks for that status. */
-function contradicts({ name, to }: Transition, outcome: Outcome | undefined): boolean {
+function contradicts({ name, to }: Transition, outcome: ActionOutcome | undefined): boolean {
   const named = outcomeInName(name);
   return named !== undefined && named !== outcome && named !== outcomeInName(to?.name);
 }

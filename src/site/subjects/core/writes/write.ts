@@ -1,7 +1,7 @@
 import type { Effect, SubjectState } from '../model';
 import { hasValue } from '../values/has-value';
 import type { Obstacle } from './obstacles';
-import type { Outcome } from './transition-names';
+import type { ActionOutcome } from './transition-names';
 import { isTarget } from './transitions';
 
 /** Everything that Baton changes on a work item or page, as far as a site's configuration can stand in its way. */
@@ -33,7 +33,7 @@ export type DiagnosisOptions = {
   /** Actions that would run first, but haven't. After a move, nothing that depends on the status is reported. */
   readonly after?: readonly Effect[];
   /** The outcome that an action follows. */
-  readonly outcome?: Outcome;
+  readonly outcome?: ActionOutcome;
 };
 
 export type Diagnose = (write: Write, options?: DiagnosisOptions) => Promise<Diagnosis>;

@@ -1,12 +1,12 @@
-import { inParallel } from '../../base/shared/parallel';
-import type { Vocabulary } from '../../site/subjects/conditions/vocabulary';
-import { fieldFacts } from '../../site/subjects/core/fact-fields';
-import type { SubjectState } from '../../site/subjects/core/model';
-import { mayHaveList } from '../../site/subjects/core/values/list-values';
-import { stepsAwaitingValues } from '../core/content/unchecked';
-import { currentFields } from '../core/fields/fields';
-import type { SubjectReading } from '../core/fresh';
-import type { Approval, FieldValue } from '../core/model';
+import { inParallel } from '../../../base/shared/parallel';
+import type { Vocabulary } from '../../../site/subjects/conditions/vocabulary';
+import { fieldFacts } from '../../../site/subjects/core/fact-fields';
+import type { SubjectState } from '../../../site/subjects/core/model';
+import { mayHaveList } from '../../../site/subjects/core/values/list-values';
+import { stepsAwaitingValues } from '../../core/content/unchecked';
+import { currentFields } from '../../core/fields/fields';
+import type { SubjectReading } from '../../core/fresh';
+import type { Approval, FieldValue } from '../../core/model';
 
 /** What it means for an approval that an admin has deleted an option, a component, or another list value. */
 

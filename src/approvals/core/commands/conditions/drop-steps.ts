@@ -1,17 +1,17 @@
-import type { Instant } from '../../../base/shared/brand';
-import { err, ok, type Result } from '../../../base/shared/result';
-import { doubtsAbout, isNeeded } from '../../../site/subjects/core/doubts';
-import type { ApprovalRefusal } from '../command';
-import { fieldNamesOf } from '../content/left-out';
-import { isAboutEmpty, noteUnchecked, stepsAwaitingValues, withoutUnchecked } from '../content/unchecked';
-import { standingObjectionIn } from '../deadlines/objections';
-import { withLeftOutSteps } from '../fields/empty-fields';
-import { type FieldSource, fieldsReadBySteps, partOf } from '../fields/fields';
-import type { Approval, PendingApproval, Step } from '../model';
-import { askLater, withoutKeptRejections } from '../steps/round';
-import { termsOf } from '../steps/steps';
-import { moderatorTurnsIn } from '../steps/vote';
-import { type ApprovalTransition, advance, andThen, reevaluateSteps, SYSTEM, withStep } from '../transition';
+import type { Instant } from '../../../../base/shared/brand';
+import { err, ok, type Result } from '../../../../base/shared/result';
+import { doubtsAbout, isNeeded } from '../../../../site/subjects/core/doubts';
+import type { ApprovalRefusal } from '../../command';
+import { fieldNamesOf } from '../../content/left-out';
+import { isAboutEmpty, noteUnchecked, stepsAwaitingValues, withoutUnchecked } from '../../content/unchecked';
+import { standingObjectionIn } from '../../deadlines/objections';
+import { withLeftOutSteps } from '../../fields/empty-fields';
+import { type FieldSource, fieldsReadBySteps, partOf } from '../../fields/fields';
+import type { Approval, PendingApproval, Step } from '../../model';
+import { askLater, withoutKeptRejections } from '../../steps/round';
+import { termsOf } from '../../steps/steps';
+import { moderatorTurnsIn } from '../../steps/vote';
+import { type ApprovalTransition, advance, andThen, reevaluateSteps, SYSTEM, withStep } from '../../transition';
 
 /**
  * Finance is asked from 5,000, and also while Amount is empty. If the forgotten amount turns out to be 500, Finance

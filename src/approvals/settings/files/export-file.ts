@@ -1,7 +1,7 @@
-import { nameKey } from '../../base/shared/names';
-import { addReferenceNames, type NamingDeps } from '../../features/site-file/references';
-import type { Definition } from '../core/definition';
-import { exportDefinition } from '../definition/definition-codec';
+import { nameKey } from '../../../base/shared/names';
+import { addReferenceNames, type NamingDeps } from '../../../features/site-file/references';
+import type { Definition } from '../../core/definition';
+import { exportDefinition } from '../../definition/definition-codec';
 
 /** `templates` are the site's own texts, which only Jira admins export. */
 export async function toFile(

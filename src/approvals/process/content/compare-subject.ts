@@ -1,15 +1,15 @@
-import type { ApprovalId, Instant } from '../../base/shared/brand';
-import type { Fingerprint, SubjectState } from '../../site/subjects/core/model';
-import type { Subjects } from '../../site/subjects/subjects';
-import { applyFacts } from '../core/apply-facts';
-import { currentContent, isDeleted, lastComparedVersion } from '../core/approval';
-import { needsVersionCheck } from '../core/content/deleted-versions';
-import { withQuotedPeople } from '../core/content/quoted-people';
-import type { SubjectReading } from '../core/fresh';
-import type { Approval } from '../core/model';
-import { startRun } from '../core/run';
-import { tracksSubject } from '../core/verdict/listing';
-import type { StoredApproval } from '../store/store';
+import type { ApprovalId, Instant } from '../../../base/shared/brand';
+import type { Fingerprint, SubjectState } from '../../../site/subjects/core/model';
+import type { Subjects } from '../../../site/subjects/subjects';
+import { applyFacts } from '../../core/apply-facts';
+import { currentContent, isDeleted, lastComparedVersion } from '../../core/approval';
+import { needsVersionCheck } from '../../core/content/deleted-versions';
+import { withQuotedPeople } from '../../core/content/quoted-people';
+import type { SubjectReading } from '../../core/fresh';
+import type { Approval } from '../../core/model';
+import { startRun } from '../../core/run';
+import { tracksSubject } from '../../core/verdict/listing';
+import type { StoredApproval } from '../../store/store';
 import { type DeletedValueDeps, restoreDeletedValues } from './deleted-values';
 import { type ChangeHistory, readWatchedContent } from './watched-content';
 

@@ -1,15 +1,15 @@
-import type { Instant } from '../../base/shared/brand';
-import type { WorkItemHistory } from '../../clients/atlassian/jira/work-items';
-import { fingerprintWithSameScheme } from '../../site/subjects/content/fingerprint';
-import { ATTACHMENT } from '../../site/subjects/core/attachments';
-import { fieldsOf } from '../../site/subjects/core/changelog';
-import type { AttachedFile, SubjectState } from '../../site/subjects/core/model';
-import type { Subjects } from '../../site/subjects/subjects';
-import { isWrittenByApps, newLabelChangesIn } from '../core/content/app-writes';
-import { isExcused, unjudgedFiles, withExcusedFiles } from '../core/content/new-files';
-import { firstValuesIn, newNumberChangesIn, otherNumbersOf } from '../core/content/other-numbers';
-import type { SubjectReading } from '../core/fresh';
-import type { Approval } from '../core/model';
+import type { Instant } from '../../../base/shared/brand';
+import type { WorkItemHistory } from '../../../clients/atlassian/jira/work-items';
+import { fingerprintWithSameScheme } from '../../../site/subjects/content/fingerprint';
+import { ATTACHMENT } from '../../../site/subjects/core/attachments';
+import { fieldsOf } from '../../../site/subjects/core/changelog';
+import type { AttachedFile, SubjectState } from '../../../site/subjects/core/model';
+import type { Subjects } from '../../../site/subjects/subjects';
+import { isWrittenByApps, newLabelChangesIn } from '../../core/content/app-writes';
+import { isExcused, unjudgedFiles, withExcusedFiles } from '../../core/content/new-files';
+import { firstValuesIn, newNumberChangesIn, otherNumbersOf } from '../../core/content/other-numbers';
+import type { SubjectReading } from '../../core/fresh';
+import type { Approval } from '../../core/model';
 
 /**
  * Takes the fingerprint that is compared with an approval's basis, and tells edits from harmless changes, such as an

@@ -1,18 +1,18 @@
-import { createReferences, findingsOf, type ReferenceDeps } from '../../features/site-file/references';
-import { isCustomField } from '../../site/subjects/core/changelog';
-import { withoutIds } from '../../site/subjects/core/naming';
-import type { DefinitionDraft } from '../core/definition';
-import { mapDefinitionIds } from '../core/definition-ids';
-import type { OwningSpace } from '../core/owning-space';
-import type { SpaceAdmin } from '../definition/space/rules';
-import { namesIn, parseDraft } from '../schema/definition-draft';
-import { toDefinitionForm } from '../views/definition-view';
-import type { ImportedFile } from '../views/editor-contract';
+import { createReferences, findingsOf, type ReferenceDeps } from '../../../features/site-file/references';
+import { isCustomField } from '../../../site/subjects/core/changelog';
+import { withoutIds } from '../../../site/subjects/core/naming';
+import type { DefinitionDraft } from '../../core/definition';
+import { mapDefinitionIds } from '../../core/definition-ids';
+import type { OwningSpace } from '../../core/owning-space';
+import type { SpaceAdmin } from '../../definition/space/rules';
+import { namesIn, parseDraft } from '../../schema/definition-draft';
+import { toDefinitionForm } from '../../views/definition-view';
+import type { ImportedFile } from '../../views/editor-contract';
+import { isFile, readInput } from '../read-draft';
 import { adaptToSite } from './adapt-to-site';
-import { isFile, readInput } from './read-draft';
 import { createSpaceAdminReferences, type SpaceReferenceDeps } from './space-references';
 
-export type ImportDeps = ReferenceDeps & SpaceReferenceDeps;
+export type FileImportDeps = ReferenceDeps & SpaceReferenceDeps;
 
 /** `admin` is set if the author acts as the admin of `space`. */
 type Destination = { readonly space?: OwningSpace; readonly admin?: SpaceAdmin };
@@ -22,7 +22,7 @@ type Destination = { readonly space?: OwningSpace; readonly admin?: SpaceAdmin }
  * that can't be parsed, whose faults `readDraft` reports.
  */
 export async function importFile(
-  deps: ImportDeps,
+  deps: FileImportDeps,
   formOrFile: unknown,
   { space, admin }: Destination,
 ): Promise<ImportedFile | undefined> {

@@ -1,8 +1,8 @@
-import { inParallel } from '../../base/shared/parallel';
-import type { References } from '../../features/site-file/references';
-import type { ApproverSource, DefinitionDraft, Terms } from '../core/definition';
-import { withToldChannel } from '../definition/deliveries';
-import { fieldUsageOf } from '../definition/used-fields';
+import { inParallel } from '../../../base/shared/parallel';
+import type { References } from '../../../features/site-file/references';
+import type { ApproverSource, DefinitionDraft, Terms } from '../../core/definition';
+import { withToldChannel } from '../../definition/deliveries';
+import { fieldUsageOf } from '../../definition/used-fields';
 
 const MAX_CONCURRENT = 10;
 

@@ -1,31 +1,31 @@
-import type { Ports } from '../../base/ports';
-import { describeError, PermanentError, unlessRefused } from '../../base/shared/errors';
-import { inParallel } from '../../base/shared/parallel';
-import type { Jira } from '../../clients/atlassian/jira/jira';
-import { isFailedWrite } from '../../messaging/core/failures/failed-writes';
-import { detailsOf } from '../../messaging/core/failures/failure';
-import type { Notification } from '../../messaging/core/model';
-import type { SubjectKey } from '../../site/subjects/core/model';
-import { stopsPeopleToo } from '../../site/subjects/core/writes/obstacles';
-import type { Subjects } from '../../site/subjects/subjects';
+import type { Ports } from '../../../base/ports';
+import { describeError, PermanentError, unlessRefused } from '../../../base/shared/errors';
+import { inParallel } from '../../../base/shared/parallel';
+import type { Jira } from '../../../clients/atlassian/jira/jira';
+import { isFailedWrite } from '../../../messaging/core/failures/failed-writes';
+import { detailsOf } from '../../../messaging/core/failures/failure';
+import type { Notification } from '../../../messaging/core/model';
+import type { SubjectKey } from '../../../site/subjects/core/model';
+import { stopsPeopleToo } from '../../../site/subjects/core/writes/obstacles';
+import type { Subjects } from '../../../site/subjects/subjects';
 import {
   openSubjectsAsViewer,
   type ViewerSubjectDeps,
   type ViewerSubjects,
-} from '../../site/subjects/writing/as-viewer';
-import type { Approval } from '../core/model';
-import { voidReasonOf } from '../core/verdict/verdict';
-import { findArchivedDefinitions } from '../notify/archived';
-import { type InheritedMarkDeps, removeInheritedMarks } from '../notify/copies/inherited-marks';
-import { isMarkWrite } from '../notify/keys';
-import { withEnvironment } from '../notify/subject/environment';
-import { removeUnfoundedLabels } from '../notify/subject/labels';
-import { type RefusedWriteDeps, retryRefusedWrites } from '../notify/subject/refused-writes';
-import { toSubjectProperties } from '../notify/subject/state-property';
-import { FOR_SEARCHES, STATE_FIELD, withoutWrongClaims } from '../notify/subject/wrong-marks';
-import type { StoredApproval } from '../store/store';
-import { isUncorrectedCopy, type SubjectEntry } from '../store/subject-index';
-import { type ComparisonDeps, compareWithSubject } from './compare-subject';
+} from '../../../site/subjects/writing/as-viewer';
+import type { Approval } from '../../core/model';
+import { voidReasonOf } from '../../core/verdict/verdict';
+import { findArchivedDefinitions } from '../../notify/archived';
+import { type InheritedMarkDeps, removeInheritedMarks } from '../../notify/copies/inherited-marks';
+import { isMarkWrite } from '../../notify/keys';
+import { withEnvironment } from '../../notify/subject/environment';
+import { removeUnfoundedLabels } from '../../notify/subject/labels';
+import { type RefusedWriteDeps, retryRefusedWrites } from '../../notify/subject/refused-writes';
+import { toSubjectProperties } from '../../notify/subject/state-property';
+import { FOR_SEARCHES, STATE_FIELD, withoutWrongClaims } from '../../notify/subject/wrong-marks';
+import type { StoredApproval } from '../../store/store';
+import { isUncorrectedCopy, type SubjectEntry } from '../../store/subject-index';
+import { type ComparisonDeps, compareWithSubject } from '../content/compare-subject';
 
 /**
  * A label or property can wrongly say "approved" where Baton may not edit the subject, or can't even open it. Baton then

@@ -1,8 +1,8 @@
-import { createReferences, type ReferenceDeps, type References } from '../../features/site-file/references';
-import type { Delivery } from '../../messaging/core/delivery';
-import type { DeliveryTargets } from '../../messaging/workspaces/delivery-targets';
-import { withoutPrivateChannels } from '../definition/space/check-rights';
-import type { SpaceAdmin } from '../definition/space/rules';
+import { createReferences, type ReferenceDeps, type References } from '../../../features/site-file/references';
+import type { Delivery } from '../../../messaging/core/delivery';
+import type { DeliveryTargets } from '../../../messaging/workspaces/delivery-targets';
+import { withoutPrivateChannels } from '../../definition/space/check-rights';
+import type { SpaceAdmin } from '../../definition/space/rules';
 
 export type SpaceReferenceDeps = { deliveryTargets: Pick<DeliveryTargets, 'listConfirmed'> };
 

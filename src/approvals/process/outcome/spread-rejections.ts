@@ -1,10 +1,10 @@
-import { inParallel } from '../../base/shared/parallel';
-import { err, ok } from '../../base/shared/result';
-import { noteRejectionsElsewhere } from '../core/deadlines/spread-rejections';
-import type { Approval } from '../core/model';
-import type { ApprovalCommandTime } from '../core/transition';
-import type { Approvals } from '../store/approvals';
-import type { StoredApproval } from '../store/store';
+import { inParallel } from '../../../base/shared/parallel';
+import { err, ok } from '../../../base/shared/result';
+import { noteRejectionsElsewhere } from '../../core/deadlines/spread-rejections';
+import type { Approval } from '../../core/model';
+import type { ApprovalCommandTime } from '../../core/transition';
+import type { Approvals } from '../../store/approvals';
+import type { StoredApproval } from '../../store/store';
 
 type Deps = { correlation: string; approvals: Pick<Approvals, 'records' | 'queueRelay'> };
 

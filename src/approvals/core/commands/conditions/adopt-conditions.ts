@@ -1,9 +1,9 @@
-import { isSameName } from '../../../base/shared/names';
-import { err, ok, type Result } from '../../../base/shared/result';
-import type { ApprovalCommand, ApprovalRefusal } from '../command';
-import type { Approval, Step } from '../model';
-import { indexesOf } from '../steps/steps';
-import type { ApprovalTransition } from '../transition';
+import { isSameName } from '../../../../base/shared/names';
+import { err, ok, type Result } from '../../../../base/shared/result';
+import type { ApprovalCommand, ApprovalRefusal } from '../../command';
+import type { Approval, Step } from '../../model';
+import { indexesOf } from '../../steps/steps';
+import type { ApprovalTransition } from '../../transition';
 
 const lacksCondition = (step: Step): boolean =>
   step.status === 'left-out' && step.when === undefined && step.isConditionUnknown === undefined;
