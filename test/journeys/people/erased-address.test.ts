@@ -90,8 +90,7 @@ describe('erasing an approver without an account', () => {
   it.each([PAT, 'Pat Doe <PAT@Lighthouse.example>', `mailto:${PAT}`, `'${PAT}'`, 'pat＠lighthouse．example'])(
     'erases the copies of a field that reads %s, and keeps the approval current',
     async (text) => {
-      const terms = { details: [ADDRESS_FIELD], changes: { ignoreNumbers: true } };
-      const desk = await asked('pat', { terms, fields: { [ADDRESS_FIELD]: text } });
+      const desk = await asked('pat', { terms: { details: [ADDRESS_FIELD] }, fields: { [ADDRESS_FIELD]: text } });
       await decide(desk, 'approve');
 
       await erase(desk.story);
@@ -144,7 +143,6 @@ describe('erasing an approver without an account', () => {
     const when = { op: 'not', of: { op: 'is', fact: `field:${ADDRESS_FIELD}`, values: [text] } };
     const desk = await asked('pat', {
       later: [step(['ada'], { name: 'IT', when })],
-      terms: { changes: { ignoreNumbers: true } },
       fields: { [ADDRESS_FIELD]: text },
     });
     const pool = await desk.pool();

@@ -51,8 +51,19 @@ export const fingerprintWithSameScheme = (
   harmlessNumbers: readonly string[] = [],
 ): Fingerprint => {
   const numbers = numbersSince(basis, content, harmlessNumbers);
-  return withWatchedFiles(fingerprintBy(schemeOf(basis), content, policy, numbers), content, policy, basis);
+  const fresh = fingerprintBy(schemeOf(basis), content, policy, numbers);
+  return withWatchedFiles(withStoredExcerpts(fresh, basis), content, policy, basis);
 };
+
+/** An erasure may have taken an address out of an excerpt. An edit of another part must not bring it back. */
+function withStoredExcerpts(fresh: Fingerprint, basis: Fingerprint): Fingerprint {
+  const parts = Object.entries(fresh.parts).map(([name, part]) => {
+    const stored = memberOf(basis.parts, name);
+    const isSameText = stored?.hash === part.hash && stored.textHash === part.textHash;
+    return [name, isSameText ? { ...part, excerpt: stored.excerpt } : part];
+  });
+  return { ...fresh, parts: Object.fromEntries(parts) };
+}
 
 type Numbers = NonNullable<Fingerprint['numbers']>;
 
