@@ -86,6 +86,7 @@ export function givenEngine(first: Partial<World> = {}, around: StoreInterceptor
   const subjectIndex = createSubjectIndex({ store, wait: noWait });
   const approvals = createApprovals({
     baselines: NO_BASELINES,
+    linkKey: { load: async () => 'a-key-for-links' },
     markMissing: async (state) => state,
     confinement: NO_CONFINEMENT,
     correlation: 'c-1',

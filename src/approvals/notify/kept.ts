@@ -19,7 +19,7 @@ export type KeptOfApproval = {
     _: 'undoMinutes details portal';
     changes: {
       _: 'onChange parts ignoreMinorEdits ignoreWhitespace files ignoreNumbers renew';
-      implied: 'parts numbers';
+      implied: 'parts numbers salt';
     };
     onApproved: KeptOfEffect;
     onRejected: KeptOfEffect;

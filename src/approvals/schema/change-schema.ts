@@ -9,7 +9,7 @@ import { fingerprint } from './fingerprint-schema';
  * records lack it. `ContentPolicy` explains it.
  */
 export const watchPolicy = z.extend(definedTerms.shape.changes.def.innerType, {
-  implied: z.optional(z.object({ parts: z.array(anyText), numbers: z.array(anyText) })),
+  implied: z.optional(z.object({ parts: z.array(anyText), numbers: z.array(anyText), salt: optionalText })),
 });
 
 /** One changed part of a subject, such as a field. `ContentChange` explains the values of `extent`. */

@@ -1,4 +1,4 @@
-import { createHash } from 'node:crypto';
+import { createHash, createHmac } from 'node:crypto';
 import { type CommandId, correlationAfter, createRecords } from '../../base/ledger/record';
 import { storeClick } from '../../base/ledger/stored-clicks';
 import type { ClickedRow } from '../../base/ledger/submission';
@@ -36,6 +36,7 @@ type Deps = Pick<Ports, 'store' | 'clock' | 'queue' | 'log' | 'isLicensed' | 'co
   subjectIndex: Pick<SubjectIndex, 'register'>;
   baselines: { initialize(approval: Approval, state: SubjectState): Promise<Approval> };
   markMissing: MarkMissing;
+  linkKey: { load(): Promise<string> };
   definitions: Pick<Definitions, 'addShownIds'>;
   confinement: Pick<Confinement, 'findStartRefusal'>;
 };
@@ -93,8 +94,9 @@ export function createApprovals(deps: Deps) {
   ): Promise<Result<StoredApproval, StartRefusal>> {
     const { fingerprintOf } = await import('../../site/subjects/content/fingerprint');
     const { start } = await import('../core/commands/start');
-    const { withImpliedWatch } = await import('../core/content/watch-policy');
-    const definition = withImpliedWatch(await addShownIds(saved, state), state);
+    const { needsSalt, withImpliedWatch } = await import('../core/content/watch-policy');
+    const salt = needsSalt(saved, state) ? await loadSalt(state.subject) : undefined;
+    const definition = withImpliedWatch(await addShownIds(saved, state), state, salt);
     const { subject, facts, content } = await deps.markMissing(state, definition);
     const id = approvalId(subject, definition, requestId);
     const basis = fingerprintOf(content, definition.terms.changes);
@@ -121,6 +123,13 @@ export function createApprovals(deps: Deps) {
       await onRepeat?.();
     }
     return ok(stored);
+  }
+
+  /** The same for all approvals of a work item, so that their digests can be compared. */
+  async function loadSalt({ id }: Subject): Promise<string> {
+    return createHmac('sha256', await deps.linkKey.load())
+      .update(`baton-salt:${id}`)
+      .digest('base64url');
   }
 
   /** Keeps the ID of a named value that the work item has, so that the condition survives the value's rename. */

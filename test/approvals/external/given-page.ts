@@ -30,6 +30,7 @@ export async function givenPage(what: Definition = forBoth(), given: Given = {})
   const log = fakeLog();
   const approvals = createApprovals({
     baselines: NO_BASELINES,
+    linkKey: { load: async () => 'a-key-for-links' },
     markMissing: async (state) => state,
     confinement: NO_CONFINEMENT,
     correlation: 'c-1',

@@ -26,6 +26,7 @@ export async function givenApi(definitions: readonly Definition[] = [RELEASE], f
   const subjectIndex = createSubjectIndex({ store, wait: noWait });
   const approvals = createApprovals({
     baselines: NO_BASELINES,
+    linkKey: { load: async () => 'a-key-for-links' },
     markMissing: async (state) => state,
     confinement: NO_CONFINEMENT,
     correlation: 'c-1',

@@ -2,6 +2,7 @@ import { describe, expect, it, onTestFinished } from 'vitest';
 import { AUTOMATION_ACCOUNT } from '../../../sandbox/atlassian/people';
 import { AMOUNT } from '../../../sandbox/world/definitions';
 import { defaultWorld } from '../../../sandbox/world/world';
+import { restore } from '../../stored/fixtures';
 import { askOutsider, FROM_FIELD } from '../../support/outsiders';
 import { wordsOf } from '../../support/slack-reading';
 import { accepted, openStory, PEOPLE, type PersonName, RETURN_POLICY, step, users } from '../../support/story';
@@ -318,5 +319,18 @@ describe('a reader from outside', () => {
     const everything = await desk.everything();
     expect(everything).toContain('Mine is five years old.');
     expect(/87,?654|424,?242|Amount/.test(everything)).toBe(isRead);
+  });
+
+  it('can’t confirm a guessed amount by the version code, which differs between two sites with the same work item', async () => {
+    async function versionCodeWith(key: string): Promise<string | undefined> {
+      const secret = { secret: 'links', value: { v: 1, key: key.repeat(32) } };
+      const desk = await askOutsider('pat', { step: EXTERNAL, before: ({ sandbox }) => restore(sandbox, [secret]) });
+      onTestFinished(() => desk.sandbox.close());
+      return /Version (\S+) \(this code/.exec((await desk.visit()).html)?.[1];
+    }
+
+    const [first, again, other] = [await versionCodeWith('a'), await versionCodeWith('a'), await versionCodeWith('b')];
+
+    expect([first === again, first === other]).toEqual([true, false]);
   });
 });

@@ -22,13 +22,22 @@ type Steps = readonly Pick<StepDefinition, 'when' | 'asks'>[];
 const MAX_NUMBER_FIELDS = 50;
 
 /** The definition with the terms that a new approval of this subject gets. */
-export function withImpliedWatch(definition: Definition, { subject, content }: SubjectState): WithPolicy {
+export function withImpliedWatch(
+  definition: Definition,
+  { subject, content }: SubjectState,
+  salt?: string,
+): WithPolicy {
   const { terms } = definition;
   if (terms.changes.onChange === 'ignore') return definition;
   const parts = subject.kind === 'page' ? [] : reliedOnFields(definition, content);
   const numbers = terms.changes.ignoreNumbers ? [] : otherNumberFields(content, [...terms.changes.parts, ...parts]);
-  return { ...definition, terms: { ...terms, changes: { ...terms.changes, implied: { parts, numbers } } } };
+  return { ...definition, terms: { ...terms, changes: { ...terms.changes, implied: { parts, numbers, salt } } } };
 }
+
+/** Whether a step may ask someone who doesn't get to read all that is watched. A page has no such fields. */
+export const needsSalt = ({ steps }: Definition, { subject }: SubjectState): boolean =>
+  subject.kind === 'work-item' &&
+  steps.some(({ asks, outsiders }) => asks.type === 'external' || outsiders !== undefined);
 
 function reliedOnFields({ terms, steps }: Definition, { unwatchable = [] }: SubjectContent): readonly string[] {
   const { changes, details = [] } = terms;

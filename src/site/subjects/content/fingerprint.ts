@@ -106,7 +106,8 @@ function fingerprintBy(scheme: Scheme, content: SubjectContent, policy: ContentP
   const hashesOf = (parts: readonly string[]) =>
     hashedParts.filter(({ part }) => parts.includes(part)).map(({ part, hash }) => [part, hash] as const);
   // Without this, content whose implied fields are all empty would match the `formerDigest` of any other values.
-  const marker = policy.implied?.parts.length ? [['', 'implied'] as const] : [];
+  const markerText = policy.implied?.salt ?? (policy.implied?.parts.length ? 'implied' : undefined);
+  const marker = markerText === undefined ? [] : [['', markerText] as const];
   const digest = digestOf([...hashesOf(watched), ...Object.entries(numbers).sort(), ...marker]);
   const listedDigest = digestOf(hashesOf(listed));
   const comparesWithTree1 = scheme === 'tree-2' && listedDigest === digest;

@@ -257,7 +257,12 @@ export type ContentPolicy = {
    * The fields that are watched without being listed. Of `numbers`, only those with a value are. A policy that has this
    * member also watches a work item's new files, and the files that a page lists.
    */
-  readonly implied?: { readonly parts: readonly string[]; readonly numbers: readonly string[] };
+  readonly implied?: {
+    readonly parts: readonly string[];
+    readonly numbers: readonly string[];
+    /** A secret in the digest. Readers from outside get the digest, and could otherwise try amounts until one fits. */
+    readonly salt?: string;
+  };
 };
 
 /** A change that Baton makes to a subject. */
