@@ -5,6 +5,7 @@ import { isDenial } from '../../site/subjects/core/rights';
 import type { Approval } from '../schema/approval-schema';
 import { applyFacts, applyFactsBeforeLookups } from './apply-facts';
 import type { ApprovalCommand, ApprovalRefusal } from './command';
+import { keepAfterUndo } from './commands/conditions/drop-steps';
 import { withAddedFiles } from './content/attachments';
 import { checksSeen, isFromQuote, seenOf } from './content/seen';
 import { isExpired } from './deadlines/due';
@@ -143,9 +144,10 @@ function handleCommand(run: ApprovalRun, call: DirectCall, fresh: FreshApprovalF
   const applied = append(run, result.value, id);
   // These two commands reopen steps that weren't open when the facts were applied, so the facts are applied again.
   if (command.type === 'resubmit') return { run: applyFacts(applied, fresh.reading) };
-  if (command.type === 'withdraw')
-    return { run: applyFacts(applied, fresh.reading, stillValidLookups(run.approval, applied, fresh)) };
-  return { run: applied };
+  const withdrawn = result.value.events.find((event) => event.type === 'decision.withdrawn');
+  if (command.type !== 'withdraw' || withdrawn === undefined) return { run: applied };
+  const kept = append(applied, keepAfterUndo(applied.approval, withdrawn.step, fresh.reading?.state));
+  return { run: applyFacts(kept, fresh.reading, stillValidLookups(run.approval, kept, fresh)) };
 }
 
 /** The approver lookups that can be used again after an undo. A stale one would add back people who were dropped. */

@@ -73,6 +73,38 @@ describe('an empty amount', () => {
     expect(await finish(story)).toBe('Done');
   });
 
+  describe.each(['approve', 'reject'] as const)('after Finance has undone its decision to %s', (kind) => {
+    async function decideInFinance() {
+      const story = await openOrder(order(LARGE, { terms: { undoMinutes: 30, changes: { onChange: 'ignore' } } }));
+      await story.start('Order');
+      await story.press('ben', 'approve');
+      accepted(await story.decide('cleo', kind, { comment: 'Checked' }));
+      return story;
+    }
+
+    it('lets Finance decide again if a small amount came before the undo', async () => {
+      const story = await decideInFinance();
+      await story.set(amount, 500);
+
+      accepted(await story.withdraw('cleo'));
+      await story.settle(10);
+
+      expect(await statesOf(story)).toEqual(['approved', 'open']);
+      accepted(await story.decide('cleo', 'approve'));
+      await story.settle(31);
+      expect(await finish(story)).toBe('Done');
+    });
+
+    it('goes on without Finance if a small amount follows the undo', async () => {
+      const story = await decideInFinance();
+      accepted(await story.withdraw('cleo'));
+
+      await story.set(amount, 500);
+
+      expect(await statesOf(story)).toEqual(['approved', 'left-out']);
+    });
+  });
+
   it('tells a channel nothing about the reason', async () => {
     const delivery = { mode: 'channel', workspace: TEAM, channel: { id: RELEASES, name: 'releases' } };
     const story = await openOrder(order(LARGE, { steps: [FINANCE, MANAGER], terms: { delivery } }));

@@ -23,12 +23,28 @@ import { type ApprovalTransition, advance, andThen, reevaluateSteps, SYSTEM, wit
 export function keepSteps(approval: Approval, source: FieldSource): ApprovalTransition {
   const unchanged: ApprovalTransition = { next: approval, events: [] };
   return stepsAwaitingValues(approval).reduce(
-    (transition, index) => andThen(transition, (current) => keepStep(current, index, source)),
+    (transition, index) => andThen(transition, (current) => keepIfWanted(current, index, source)),
     unchanged,
   );
 }
 
-function keepStep(approval: Approval, index: number, source: FieldSource): ApprovalTransition {
+function keepIfWanted(approval: Approval, index: number, source: FieldSource): ApprovalTransition {
+  const step = approval.steps[index];
+  const isWanted = step !== undefined && (isStillNeeded(approval, step, source) || hasObjection(step));
+  return isWanted ? keepIfFilledIn(approval, index, source) : { next: approval, events: [] };
+}
+
+/**
+ * People undo a decision to make another, so their step stays although its value arrived while it was closed.
+ * Otherwise, the undo itself would approve. Without a `source`, the value may have arrived.
+ */
+export function keepAfterUndo(approval: Approval, index: number, source: FieldSource | undefined): ApprovalTransition {
+  if (!stepsAwaitingValues(approval).includes(index)) return { next: approval, events: [] };
+  if (source !== undefined) return keepIfFilledIn(approval, index, source);
+  return { next: withoutUnchecked(approval, (doubt) => doubt.step === index && isAboutEmpty(doubt)), events: [] };
+}
+
+function keepIfFilledIn(approval: Approval, index: number, source: FieldSource): ApprovalTransition {
   const step = approval.steps[index];
   const awaited = approval.unchecked?.find((doubt) => doubt.step === index && isAboutEmpty(doubt));
   const unchanged: ApprovalTransition = { next: approval, events: [] };
@@ -36,7 +52,6 @@ function keepStep(approval: Approval, index: number, source: FieldSource): Appro
 
   const doubts = doubtsAbout(step.when, source.facts, fieldNamesOf(approval, source));
   if (doubts.some((doubt) => isAboutEmpty(doubt) && partOf(doubt.fact) === awaited?.part)) return unchanged;
-  if (!isStillNeeded(approval, step, source) && !hasObjection(step)) return unchanged;
   // The condition may have another doubt, such as a second empty field.
   const settled = withoutUnchecked(approval, (doubt) => doubt === awaited);
   return noteUnchecked(settled, [index], source);
