@@ -26,15 +26,30 @@ export type Editor = Person | 'app' | 'guest';
 export const isMember = (editor: Editor): editor is Person => editor !== 'app' && editor !== 'guest';
 
 /**
- * The kinds of edit: of the title, of a page's text without notifying watchers, of white space, of a custom field, and
- * of an attached file. Each flips one bit of the content, so a second edit of a kind goes back.
+ * The kinds of edit: of the title, of a page's text without notifying watchers, of white space, of a custom field, of
+ * an attached file, and of a number that no definition names. `small` and `large` add a sum to the field Amount. Each flips
+ * one bit of the content, so a second edit of a kind goes back.
  */
-export const EDITS = { title: 1, minor: 2, spaces: 4, field: 8, file: 16 } as const;
+export const EDITS = { title: 1, minor: 2, spaces: 4, field: 8, file: 16, number: 32, small: 64, large: 128 } as const;
 export type EditKind = keyof typeof EDITS;
 export type Content = number;
 
-/** The title says whether the amount is small or large. */
+/** The title says whether the order is small or large. */
 export const sizeOf = (content: Content): 'small' | 'large' => (content & EDITS.title ? 'large' : 'small');
+
+export const LARGE_AMOUNT = 5_000;
+
+/** The field Amount, which is empty at first. */
+export function amountOf(content: Content): number | undefined {
+  const sum = (content & EDITS.small ? 500 : 0) + (content & EDITS.large ? LARGE_AMOUNT : 0);
+  return sum === 0 ? undefined : sum;
+}
+
+export function amountSizeOf(content: Content): 'empty' | 'small' | 'large' {
+  const amount = amountOf(content);
+  if (amount === undefined) return 'empty';
+  return amount < LARGE_AMOUNT ? 'small' : 'large';
+}
 
 /** The address in the text field. The field is watched, so an edit of the content is an edit of the address. */
 export const inField = (content: Content): Person => (sizeOf(content) === 'small' ? 'oli' : 'pat');

@@ -1,5 +1,6 @@
 /** Judges one action: whether Baton was right to accept or refuse it, and whether what it shows then has grounds. */
 
+import { faultOfLeaving, faultOfStaying, hasLeft } from './amount';
 import { DAY, isMember, type Person } from './company';
 import { isPastDeadline } from './deadline';
 import { isEditUndone, isRenewalDue } from './edits';
@@ -25,7 +26,7 @@ import {
 } from './memory';
 import { faultOfMissingVoice } from './objections';
 import { hasOpenQuestion } from './questions';
-import { isDecision, isRequest, mayBeSilent, noteAction, noteShown, reachesClock, timeOf } from './remember';
+import { isDecision, isRequest, isUndoIn, mayBeSilent, noteAction, noteShown, reachesClock, timeOf } from './remember';
 import {
   type Cause,
   holderOf,
@@ -91,7 +92,11 @@ type Scene = {
 function faultOfSeries(scene: Scene, verdict: ShownVerdict): Fault {
   for (const { id } of scene.series) {
     const fault =
-      faultOfRequester(scene, id) || faultOfVoices(scene, id) || faultOfSteps(scene, id) || faultOfOutcome(scene, id);
+      faultOfRequester(scene, id) ||
+      faultOfAmount(scene, id) ||
+      faultOfVoices(scene, id) ||
+      faultOfSteps(scene, id) ||
+      faultOfOutcome(scene, id);
     if (fault) return fault;
   }
   return faultOfStarts(scene) || faultOfVerdict(scene, verdict) || faultOfCopies(verdict);
@@ -100,6 +105,19 @@ function faultOfSeries(scene: Scene, verdict: ShownVerdict): Fault {
 const faultOfRequester = ({ memory, shown }: Scene, n: number): Fault =>
   at(shown.approvals, n).requester !== at(memory.approvals, n).requester &&
   'Entitled: a request is in the wrong person’s name';
+
+function faultOfAmount({ setup, before, memory, action }: Scene, n: number): Fault {
+  const approval = at(memory.approvals, n);
+  for (const [index, step] of approval.steps.entries()) {
+    const former = before.approvals[n]?.steps[index];
+    const fault =
+      former && hasLeft(former, step)
+        ? faultOfLeaving(memory, former, isUndoIn(action, n, index))
+        : !isHeldUp(setup, memory, approval) && faultOfStaying(memory, approval, step);
+    if (fault) return fault;
+  }
+  return undefined;
+}
 
 function faultOfVoices(scene: Scene, n: number): Fault {
   const { setup, before, memory, action } = scene;
@@ -315,7 +333,11 @@ function faultOfVerdict(
   const earlier = seriesIn(setup, before, which);
   const isNew = holderOf(earlier) === undefined;
   const former = earlier.find(({ id }) => id === holder);
-  return isNew && isShortcut(former, causesOf(action, before, memory)) && `No shortcut: ${action.do} made it hold`;
+  const hasLostStep = at(memory.approvals, holder).steps.some((step, index) =>
+    hasLeft(before.approvals[holder]?.steps[index], step),
+  );
+  const causes = causesOf(action, before, memory).concat(hasLostStep ? ['step-left'] : []);
+  return isNew && isShortcut(former, causes) && `No shortcut: ${action.do} made it hold`;
 }
 
 function causesOf(action: Action, before: Memory, memory: Memory): Cause[] {
@@ -331,11 +353,16 @@ function causesOf(action: Action, before: Memory, memory: Memory): Cause[] {
 }
 
 /** An edit is news once: an approver who hasn't decided keeps their request, except where silence approves. */
-function faultOfRequests(setup: Setup, before: Memory, action: Action, { asked }: Shown): Fault {
+function faultOfRequests(setup: Setup, before: Memory, action: Action, { asked, approvals }: Shown): Fault {
   if (action.do !== 'edit' && action.do !== 'wait') return undefined;
   const isRepeated = ({ n, step, who }: Asked): boolean => {
     const approval = before.approvals[n];
     if (approval === undefined) return false;
+    // The edit sends the approval back to a step that had passed. If that one leaves, the next is reached anew at once.
+    const isReachedAnew = approval.steps
+      .slice(0, step)
+      .some(({ status }, index) => status === 'approved' && at(at(approvals, n).steps, index).status === 'left-out');
+    if (isReachedAnew) return false;
     const { deadline, escalateAfter } = definedIn(setup, approval, step);
     const mayBeEscalation = who === 'tom' && escalateAfter !== undefined;
     if (deadline?.does === 'approve' || mayBeEscalation) return false;

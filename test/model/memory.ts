@@ -1,6 +1,7 @@
 /** All that the model keeps of a story. Two stories that leave the same memory have the same future. */
 
 import {
+  amountSizeOf,
   type Content,
   type EditKind,
   type Editor,
@@ -167,7 +168,7 @@ export const isInScope = ({ scope }: Setup, { space }: Memory): boolean => (scop
 export const isOpenToOutsiders = (setup: Setup, memory: Memory): boolean =>
   !memory.on.includes('secure') && isInScope(setup, memory);
 export const isNeeded = ({ when }: StepSetup, { content }: Memory): boolean =>
-  when === undefined || when === sizeOf(content);
+  when === 'large-amount' ? amountSizeOf(content) !== 'small' : when === undefined || when === sizeOf(content);
 export const isWatched = ({ onChange }: Setup): boolean => onChange === 'mark' || onChange === 'ask-again';
 export const isFinal = ({ outcome, undo }: Approval): boolean => outcome !== undefined && undo === undefined;
 export const isObjection = (answer?: Answer): boolean =>

@@ -49,6 +49,9 @@ const edits = (onChange: Setup['onChange'], more: Pick<Setup, 'edits' | 'ignores
   most: 2,
 });
 
+/** The edits that a definition may watch or ignore. */
+const SIDE_EDITS = ['spaces', 'field', 'file', 'number'] as const;
+
 const deadline = (due: StepSetup['deadline']): Narrow => ({
   ...one,
   steps: [{ ...ben, deadline: due }],
@@ -126,6 +129,21 @@ const askedEditor = (step: Partial<StepSetup>, more: Partial<Narrow>): Narrow =>
     { quorum: 'all', ...step },
     { opening: [...APPROVED_BY_BOTH, ...SENT_BACK, { do: 'edit', by: 'ben' }], depth: 3, ...more },
   );
+
+/** Finance is for large amounts, and outlasts a single rejection. */
+const finance: StepSetup = { ...both, quorum: 'all-responded', when: 'large-amount' };
+const manager: StepSetup = { asks: ['tom'], quorum: 'all' };
+
+const emptyAmount = (steps: readonly StepSetup[], onChange: Setup['onChange']): Narrow => ({
+  steps,
+  onChange,
+  undo: 10,
+  edits: ['small', 'large'],
+  opening: [{ do: 'start', by: 'rita' }],
+  plays: ['approve', 'reject', 'request-changes', 'resubmit', 'undo', 'edit'],
+  depth: 5,
+  most: 1,
+});
 
 export const NARROW = {
   'beside-direct': {
@@ -316,8 +334,8 @@ export const NARROW = {
 
   'minor-edits': edits('mark', { isPage: true, edits: ['title', 'minor'] }),
   'ignored-minor-edits': edits('ask-again', { isPage: true, edits: ['title', 'minor'], ignores: ['minor'] }),
-  'all-watched': { ...edits('ask-again', { edits: ['spaces', 'field', 'file'] }), depth: 5 },
-  'little-watched': edits('mark', { edits: ['spaces', 'field', 'file'], ignores: ['spaces', 'field', 'file'] }),
+  'all-watched': { ...edits('ask-again', { edits: SIDE_EDITS }), depth: 5 },
+  'little-watched': edits('mark', { edits: SIDE_EDITS, ignores: SIDE_EDITS }),
 
   'edited-page': editedPage({}, { plays: ['edit', 'wait', 'approve', 'restart', 'start'] }),
   'edited-by-approver': editedPage(
@@ -641,6 +659,8 @@ export const NARROW = {
     plays: [...DECIDE, 'upgrade', 'edit', 'undo', 'wait'],
     depth: 6,
   },
+  'empty-amount-first': emptyAmount([finance, manager], 'ask-again'),
+  'empty-amount-last': emptyAmount([manager, finance], 'ignore'),
   'late-click': { ...deadline({ after: 240, does: 'expire' }), plays: ['start', 'late-click', 'edit', 'wait-almost'] },
   calendar: deadline({ after: 600, does: 'approve', counts: 'working-hours' }),
   'working-days': deadline({ after: 7_200, does: 'expire', counts: 'working-days' }),

@@ -1,5 +1,6 @@
 /** How the memory follows what people did, and then what they saw. */
 
+import { noteAmount } from './amount';
 import {
   type Content,
   DAY,
@@ -637,6 +638,7 @@ function noteApproval(setup: Setup, memory: Memory, seen: Seen): void {
     followEscalation(defined, step, now);
     noteClosing(setup, memory, seen, index);
     step.status = now.status;
+    noteAmount(defined, memory, step, { isOpen: !shown.outcome, isUndone: isUndoIn(seen.action, n, index) });
     endRequests(step, now);
   }
   for (const [index, status] of formerStatuses.entries()) followSpared(setup, memory, approval, index, status);
@@ -691,6 +693,9 @@ function noteClosing(setup: Setup, memory: Memory, { action, n, shown }: Seen, i
   if (setup.undo && isDecision(action) && action.n === n && action.step === index)
     approval.undo = { by: action.by, step: index, minutesLeft: setup.undo };
 }
+
+export const isUndoIn = (action: Action, n: number, step: number): boolean =>
+  action.do === 'undo' && action.n === n && action.step === step;
 
 export const reachesClock = (action: Action): boolean => action.do === 'wait' || action.do === 'late-click';
 

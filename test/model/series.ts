@@ -88,8 +88,11 @@ export function saysApproved<Id>(allSeries: readonly SubjectSeries<Id>[]): boole
   return (counting.length > 0 && counting.every(holds)) || undefined;
 }
 
-/** What can approve an approval. `removal` is that of the last undecided person, by a Jira admin or a direct requester. */
-const APPROVING = ['decision', 'deadline', 'removal', 'readable-again'] as const;
+/**
+ * What can approve an approval. `removal` is that of the last undecided person, by a Jira admin or a direct requester.
+ * `step-left` is for a step that was asked only because a number was empty.
+ */
+const APPROVING = ['decision', 'deadline', 'removal', 'readable-again', 'step-left'] as const;
 /** What can make the verdict hold by an approval that was already approved. */
 const RESTORING = [
   'undo-time-over',

@@ -27,8 +27,8 @@ export type StepSetup = {
   readonly excludes?: readonly ('requester' | 'reporter' | 'earlier-deciders' | keyof typeof INVOLVED)[];
   readonly forbids?: readonly ('request-changes' | 'abstain')[];
   readonly together?: boolean;
-  /** The step's condition. */
-  readonly when?: 'small' | 'large';
+  /** The step's condition, which tests the title or the field Amount. */
+  readonly when?: 'small' | 'large' | 'large-amount';
   readonly deadline?: {
     readonly after: number;
     readonly does: 'approve' | 'reject' | 'expire' | 'wait';

@@ -76,6 +76,9 @@ export type Step = {
   /** An address has no seat for now, because of a security level or a move. An admin can give the seat away. */
   keepsSeatForAddress?: true;
   isClosedByHand?: true;
+  /** If the step tests the amount: why it is part of the approval, and whether anyone has objected in it at any time. */
+  askedFor?: 'empty-amount' | 'large-amount' | 'new-decision';
+  wasEverObjectedTo?: boolean;
   /** Under "All of them": the content that each person last consented to, abstained on, or was silent about. */
   assents?: Partial<Record<Person, { readonly content: Content; readonly isAsDelegate: boolean }>>;
   /** Under "All of them": those whom a person with that right has replaced or removed. */

@@ -42,6 +42,7 @@ expectTypeOf({
   observe: 'edit',
   'sync-subject': 'move',
   'sync-conditions': 'edit',
+  // The searches `empty-amount-first` and `empty-amount-last` fill in the amount.
   'drop-steps': 'edit',
   'sync-sharing': 'secure',
   'sync-reporter': 'report',

@@ -11,7 +11,7 @@ import { directDefinition } from '../../../src/approvals/core/direct';
 import { toAccountId, toDefinitionId } from '../../../src/base/shared/brand';
 import { officeHoursIn } from '../../../src/base/time/office-hours';
 import * as build from '../../support/builders';
-import { OWNER, type Space } from '../company';
+import { LARGE_AMOUNT, OWNER, type Space } from '../company';
 import type { Rule, Setup, StepSetup } from '../setups';
 
 export const SPACE_IDS: Record<Space, string> = { HOME: '1', OTHER: '2' };
@@ -19,6 +19,8 @@ export const SPACE_IDS: Record<Space, string> = { HOME: '1', OTHER: '2' };
 const TIME_ZONE = 'Pacific/Honolulu';
 export const DOMAIN = 'lighthouse.example';
 export const CUSTOM_FIELD = 'customfield_2';
+export const AMOUNT_FIELD = 'customfield_3';
+export const NUMBER_FIELD = 'customfield_4';
 export const START_LABEL = 'review';
 export const REJECTION_LABEL = 'declined';
 
@@ -53,6 +55,11 @@ function quorumOf({ quorum, fail }: StepSetup): Quorum {
 
 const OPTIONS = ['First', 'Second', 'Neither'].map((name) => ({ name, rejects: name === 'Neither' }));
 
+const conditionOf = (when: NonNullable<StepSetup['when']>): StepDefinition['when'] =>
+  when === 'large-amount'
+    ? { op: 'at-least', fact: `field:${AMOUNT_FIELD}`, value: LARGE_AMOUNT }
+    : { op: 'is', fact: 'field:summary', values: [when] };
+
 function stepOf(step: StepSetup): StepDefinition {
   const { together = false, when, vote, excludes = ['requester'], deadline, escalateAfter: afterMinutes } = step;
   const escalate = afterMinutes === undefined ? [] : [{ afterMinutes, to: toAccountId('tom') }];
@@ -68,7 +75,7 @@ function stepOf(step: StepSetup): StepDefinition {
       moderator: vote.moderator && toAccountId(vote.moderator),
     },
     together,
-    when: when && { op: 'is', fact: 'field:summary', values: [when] },
+    when: when && conditionOf(when),
     exclude: excludes,
     deadline:
       deadline &&
@@ -88,6 +95,7 @@ const policyOf = ({ onChange, renewsAfterEdit, edits = [], ignores = [] }: Setup
   parts: edits.includes('field') && !ignores.includes('field') ? ['summary', 'description', CUSTOM_FIELD] : [],
   ignoreMinorEdits: ignores.includes('minor'),
   ignoreWhitespace: ignores.includes('spaces'),
+  ignoreNumbers: ignores.includes('number'),
   files: edits.includes('file') && !ignores.includes('file'),
 });
 

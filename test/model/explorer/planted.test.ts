@@ -7,6 +7,7 @@ import type { PendingCommands } from '../../../src/approvals/core/process';
 import { type ApprovalRun, append } from '../../../src/approvals/core/run';
 import { EVE } from '../../support/builders';
 import { CORE, type Core } from './core';
+import { AMOUNT_FIELD } from './definition';
 import { SEARCHES, type SetupName, search, textOf } from './search';
 
 type Input = { readonly run: ApprovalRun; readonly commands: PendingCommands; readonly fresh: FreshApprovalFacts };
@@ -75,6 +76,23 @@ const CLOSING_LATE: Partial<Core> = {
     const isPassed = run.approval.steps.every(({ status }) => status === 'approved');
     const next = { ...run.approval, status: commands.call ? 'pending' : 'approved' } as Approval;
     return { run: isPassed ? append(run, { next, events: [] }) : run, refusal };
+  },
+};
+
+const TAKING_AMOUNTS_FOR_SMALL = misled(({ fresh }) => {
+  const [{ reading }, amount] = [fresh, `field:${AMOUNT_FIELD}`];
+  if (reading?.state.facts[amount] === undefined) return {};
+  const state = { ...reading.state, facts: { ...reading.state.facts, [amount]: ['500'] } };
+  return { fresh: { ...fresh, reading: { ...reading, state } } };
+});
+
+/** The real core, in which a step still waits for its amount after an undo. */
+const DROPPING_AFTER_UNDO: Partial<Core> = {
+  processApproval(start, commands, fresh) {
+    const processed = CORE.processApproval(start, commands, fresh);
+    if (commands.call?.command.type !== 'withdraw' || processed.refusal) return processed;
+    const next = { ...processed.run.approval, unchecked: start.approval.unchecked };
+    return CORE.processApproval(append(processed.run, { next, events: [] }), { clicks: [] }, fresh);
   },
 };
 
@@ -438,6 +456,37 @@ const PLANTED: readonly Planted[] = [
     core: misread((approval) => ({ ...approval, steps: approval.steps.map(askingEveryone) })),
     finding: 'Honest: an undecided approver is asked twice',
     story: 'rita: start > edit > wait',
+  },
+  {
+    fault: 'a small amount takes a step away in which someone has rejected',
+    name: 'empty-amount-first',
+    core: misled(({ run, commands }) =>
+      commands.call ? {} : { run: { ...run, approval: withoutRejections(run.approval) } },
+    ),
+    finding: 'Heard: a step left despite an objection',
+    story: 'rita: start > ben: reject #1 > edit (small)',
+  },
+  {
+    fault: 'a large amount takes its step away',
+    name: 'empty-amount-last',
+    core: TAKING_AMOUNTS_FOR_SMALL,
+    finding: 'Complete: a step left although the amount is not small',
+    story: 'rita: start > edit (large)',
+  },
+  {
+    fault: 'an undo takes a step away whose amount came while it was closed',
+    name: 'empty-amount-last',
+    core: DROPPING_AFTER_UNDO,
+    finding: 'Heard: a step left before the person who undid could decide again',
+    story:
+      'rita: start > tom: approve #1 > ben: approve #1 step 2 > cleo: approve #1 step 2 > edit (small) > cleo: undo #1 step 2',
+  },
+  {
+    fault: 'a step forgets that it was asked for an empty amount',
+    name: 'empty-amount-last',
+    core: misread((approval) => ({ ...approval, unchecked: undefined })),
+    finding: 'Honest: a step stays although the amount is small',
+    story: 'rita: start > edit (small)',
   },
 ];
 

@@ -1,6 +1,7 @@
 /** The site around the core: its definition, its subject, and the facts that Baton reads there. */
 
 import { JIRA_ADMIN } from '../../../src/approvals/core/authority';
+import { withImpliedWatch } from '../../../src/approvals/core/content/watch-policy';
 import type { Definition, DefinitionDraft } from '../../../src/approvals/core/definition';
 import type { StaffCommand, SubjectReading } from '../../../src/approvals/core/fresh';
 import type { AdminRole, Approval, StepClock } from '../../../src/approvals/core/model';
@@ -17,6 +18,7 @@ import { fingerprintOf } from '../../../src/site/subjects/content/fingerprint';
 import type { SubjectContent, SubjectState } from '../../../src/site/subjects/core/model';
 import * as build from '../../support/builders';
 import {
+  amountOf,
   type Content,
   EDITS,
   type EditKind,
@@ -32,7 +34,7 @@ import {
 import { at, managerIn, reporterOf } from '../memory';
 import type { Setup } from '../setups';
 import type { Switch } from '../story';
-import { CUSTOM_FIELD, DOMAIN, definitionOf, SPACE_IDS, START_LABEL } from './definition';
+import { AMOUNT_FIELD, CUSTOM_FIELD, DOMAIN, definitionOf, NUMBER_FIELD, SPACE_IDS, START_LABEL } from './definition';
 
 const TIME = await loadWorkingTime();
 
@@ -73,8 +75,16 @@ function contentOf({ isPage, edits }: Setup, content: Content, version?: number)
   const text = `Pay${has('spaces') ? '  ' : ' '}${has('minor') ? 'twice' : 'once'}.`;
   if (isPage) return { version, parts: { title: sizeOf(content), body: has('file') ? `${text} [New file]` : text } };
   if (edits === undefined) return { parts: { summary: sizeOf(content) } };
+  const amount = amountOf(content);
   return {
-    parts: { summary: sizeOf(content), description: text, [CUSTOM_FIELD]: has('field') ? 'Sales' : 'Support' },
+    parts: {
+      summary: sizeOf(content),
+      description: text,
+      [CUSTOM_FIELD]: has('field') ? 'Sales' : 'Support',
+      [NUMBER_FIELD]: has('number') ? '8' : '3',
+      ...(amount && { [AMOUNT_FIELD]: `${amount}` }),
+    },
+    numberFields: [AMOUNT_FIELD, NUMBER_FIELD],
     attachments: has('file') ? [FILE, { ...FILE, id: 2 }] : [FILE],
   };
 }
@@ -83,10 +93,12 @@ function stateOf(setup: Setup, { space, content, authors, on }: SubjectFacts): S
   const { assignee } = INVOLVED;
   const editor = authors.at(-1) ?? INVOLVED['last-editor'];
   const reporter = reporterOf(setup, { on });
+  const amount = amountOf(content);
   return build.subjectState({
     subject: (setup.isPage ? build.page : build.workItem)({ container: space, containerId: SPACE_IDS[space] }),
     facts: {
       ...(setup.isPage ? { space: [space] } : { project: [space], 'field:summary': [sizeOf(content)] }),
+      ...(amount && { [`field:${AMOUNT_FIELD}`]: [`${amount}`] }),
       ...(on.includes('secure') && { 'field:security': ['Staff'] }),
       label: on.includes('label') ? [START_LABEL] : [],
     },
@@ -116,7 +128,8 @@ export function createSite(played: Played, isBeside?: true) {
     const { space, content, isMinor, authors, on } = facts;
     return remembered(readings, `${space}${content}${isMinor}${authors.length}${authors.at(-1)}${on}`, () => {
       const state = stateOf(played, facts);
-      return { state, content: fingerprintOf(state.content, definition.terms.changes), isMinor };
+      const { changes } = withImpliedWatch(definition, state).terms;
+      return { state, content: fingerprintOf(state.content, changes), isMinor };
     });
   }
 

@@ -9,6 +9,7 @@ import { lacksConditions } from '../../../src/approvals/core/commands/conditions
 import { questionsIn } from '../../../src/approvals/core/commands/questions';
 import { start } from '../../../src/approvals/core/commands/start';
 import { seenOf } from '../../../src/approvals/core/content/seen';
+import { withImpliedWatch } from '../../../src/approvals/core/content/watch-policy';
 import { nextRequesterCheckAt, nextTickAt } from '../../../src/approvals/core/deadlines/clock';
 import { isExpired, isLookupDue } from '../../../src/approvals/core/deadlines/due';
 import { nextReminderAt } from '../../../src/approvals/core/deadlines/last-call';
@@ -370,7 +371,9 @@ export function createWorld(played: Played, core: Core) {
     const settled = once(play, what, () => {
       const { state, content: basis } = site.read(play);
       const about = { ...state, chosen: chosenIn(site), automatic: false, ...how, id: idAt(n), basis };
-      const started = inScope(definition.scope, state.subject) ? start(definition, about, play.at) : undefined;
+      const started = inScope(definition.scope, state.subject)
+        ? start(withImpliedWatch(definition, state), about, play.at)
+        : undefined;
       if (!started?.ok) return undefined;
       const next = withEditorsAtStart(play, site, withRejectersAtStart(play, started.value.next));
       if (next === undefined) return undefined;
