@@ -308,6 +308,9 @@ describe('a reader from outside', () => {
     ['an outsider reads a tested field', 'olga', { asks: FROM_FIELD, ...tested }, {}, [], true],
     ['an outsider reads a shown field', 'olga', {}, shown, [], true],
     ['an outsider reads no other number', 'olga', {}, {}, [], false],
+    ['an outsider without an account reads a tested field', 'pat', tested, {}, [], true],
+    ['an outsider without an account reads a shown field', 'pat', {}, shown, [], true],
+    ['an outsider without an account reads no other number', 'pat', {}, {}, [], false],
   ])('%s, also after it has changed', async (_, name, asked, terms, parts, isRead) => {
     const changes = { ...ASK_AGAIN, parts };
     const desk = await askOutsider(name, { step: asked, terms: { ...terms, changes } });
@@ -319,6 +322,17 @@ describe('a reader from outside', () => {
     const everything = await desk.everything();
     expect(everything).toContain('Mine is five years old.');
     expect(/87,?654|424,?242|Amount/.test(everything)).toBe(isRead);
+  });
+
+  it('reads no shown field as an outsider while another step has them as an external approver', async () => {
+    const later = [{ name: 'Audit', asks: EXTERNAL.asks, quorum: { type: 'all' }, together: true }];
+    const desk = await askOutsider('pat', { later, terms: { ...shown, changes: ASK_AGAIN } });
+    onTestFinished(() => desk.sandbox.close());
+
+    const everything = await desk.everything();
+
+    expect(everything).toContain('Mine is five years old.');
+    expect(everything).not.toContain('424,242');
   });
 
   it('can’t confirm a guessed amount by the version code, which differs between two sites with the same work item', async () => {

@@ -79,7 +79,14 @@ export function isShownOutside({ terms, steps }: Approval, reader: PersonId, par
   if (implied === undefined || isProse(part)) return isListed;
 
   const isTested = testedFields(steps).includes(part);
-  if (isExternal(reader)) return isListed && !isTested;
+  if (isExternalApprover(steps, reader)) return isListed && !isTested;
   const isInRequests = isTested || terms.details?.includes(part) === true;
   return isListed || (isInRequests && implied.parts.includes(part) && !isRestrictedField(part));
+}
+
+/** An outsider without an account is an address too. An address that has both kinds of seat reads the lesser share. */
+function isExternalApprover(steps: Approval['steps'], reader: PersonId): boolean {
+  const seats = steps.flatMap(({ approvers }) => approvers.filter(({ id }) => id === reader));
+  const isOutsider = seats.length > 0 && seats.every(({ outside }) => outside);
+  return isExternal(reader) && !isOutsider;
 }
