@@ -17,7 +17,7 @@ const misreading =
   };
 
 it.for([
-  { name: 'quotes an unwatched field', sign: / reads 987654103/, tamper: misreading(/TEXT102/g, '$& 987654103') },
+  { name: 'quotes another number field', sign: / reads 987654103/, tamper: misreading(/TEXT102/g, '$& 987654103') },
   { name: 'overlooks edits', sign: /without an entitled decision/, tamper: misreading(/TEXT\d+/g, 'TEXT102') },
 ])('catches an app that $name', ({ sign, tamper }) =>
   expectCaught(sign, DAYS, (seed) => judgeDeskDay(seed, tampered(handlers, tamper))),

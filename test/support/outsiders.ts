@@ -1,5 +1,6 @@
 import type { SandboxOptions } from '../../sandbox/model';
 import { CUSTOMER, SERVICE_SPACE } from '../../sandbox/world/service-desk';
+import type { World } from '../../sandbox/world/world';
 import { account, SUPPORT_GROUP, slackUser, worldWith } from './help-desk';
 import { openServiceDesk, withServiceSpace } from './service-desk';
 import { clickFor } from './slack-reading';
@@ -32,7 +33,10 @@ export const adfOf = (text: string): object => ({
   content: [{ type: 'paragraph', content: [{ type: 'text', text }] }],
 });
 
-export async function openOutsiders(options: SandboxOptions = {}, colleagues: readonly string[] = []) {
+export async function openOutsiders(
+  { fields, ...options }: SandboxOptions & Pick<World, 'fields'> = {},
+  colleagues: readonly string[] = [],
+) {
   const world = withServiceSpace(worldWith(['ana', 'eva', 'lea', 'olga', 'uma', 'pat', ...colleagues]));
   const people = world.people.filter(({ accountId }) => ![account('uma'), account('pat')].includes(accountId));
   const actors = [{ projectId: SERVICE_SPACE.id, groupId: SUPPORT_GROUP.id }];
@@ -40,7 +44,7 @@ export async function openOutsiders(options: SandboxOptions = {}, colleagues: re
   const desk = await openServiceDesk({
     ...options,
     agents: ['ana'],
-    world: { ...world, roles, people: [...people, CUSTOMER] },
+    world: { ...world, fields, roles, people: [...people, CUSTOMER] },
   });
   desk.sandbox.jira.setLicense(account('olga'), false);
   desk.sandbox.slack.changeMember(TEAM, slackUser('uma'), { email: OUTSIDERS.uma.email });

@@ -3,12 +3,12 @@ import { slackUser } from '../../support/help-desk';
 import { ADDRESS_FIELD, adfOf } from '../../support/outsiders';
 import { PEOPLE, TEAM } from '../../support/story';
 import { byLink, clickOn, inSlack, openLink } from './deciding';
-import { AMOUNT, type DeskDay, type DeskRequest, EVERYONE, VISITORS, type Visitor } from './site';
+import { AMOUNT, type DeskDay, type DeskRequest, EVERYONE, MARGIN, VISITORS, type Visitor } from './site';
 
 const ADA = PEOPLE.ada.accountId;
 const MAX_REQUESTS = 2;
 /** Too long to occur by chance in an ID or a time. */
-const AMOUNT_PREFIX = '987654';
+const NUMBER_PREFIX = '987654';
 
 /** `isInPanel` actions need the panel's answers, so faults begin only after them. */
 type Action = { name: string; weight: number; isInPanel?: true; run: (day: DeskDay, request: DeskRequest) => unknown };
@@ -18,12 +18,14 @@ const edit = ({ sandbox }: DeskDay, { place }: DeskRequest, fields: Record<strin
 
 export function raise(day: DeskDay): void {
   if (day.requests.length === MAX_REQUESTS) return;
-  const [title, text, amount] = [day.marker('TITLE'), day.marker('TEXT'), day.marker(AMOUNT_PREFIX)];
+  const [title, text] = [day.marker('TITLE'), day.marker('TEXT')];
+  const [margin, amount] = [day.marker(NUMBER_PREFIX), day.marker(NUMBER_PREFIX)];
   const typed = day.random.pick(day.candidates);
   const fields = {
     summary: title,
     description: adfOf(text),
     [AMOUNT]: Number(amount),
+    [MARGIN.id]: Number(margin),
     [ADDRESS_FIELD]: VISITORS[typed].email,
   };
   const { id } = day.sandbox.jira.raise('HELP', fields, VISITORS[day.reporter].id);
@@ -32,7 +34,8 @@ export function raise(day: DeskDay): void {
     title,
     text,
     typed,
-    secrets: [amount],
+    amounts: [amount],
+    secrets: [margin],
     words: { internal: [], public: [] },
     versions: [title, text],
     appointed: new Set(),
@@ -81,6 +84,13 @@ function editText(day: DeskDay, request: DeskRequest): Promise<unknown> {
   request.versions.push(request.text);
   day.log.tell(`  it says ${request.text}`);
   return edit(day, request, { description: adfOf(request.text) });
+}
+
+function editAmount(day: DeskDay, request: DeskRequest): Promise<unknown> {
+  const amount = day.marker(NUMBER_PREFIX);
+  request.amounts.push(amount);
+  day.log.tell(`  the amount is ${amount}`);
+  return edit(day, request, { [AMOUNT]: Number(amount) });
 }
 
 function newSecret(day: DeskDay, request: DeskRequest, prefix: string): string {
@@ -204,11 +214,7 @@ export const ACTIONS: readonly Action[] = [
   { name: 'another request', weight: 1, run: raise },
   { name: 'another approver', weight: 3, run: nameAnother },
   { name: 'an edit', weight: 4, run: editText },
-  {
-    name: 'another amount',
-    weight: 1,
-    run: (day, request) => edit(day, request, { [AMOUNT]: Number(newSecret(day, request, AMOUNT_PREFIX)) }),
-  },
+  { name: 'another amount', weight: 1, run: editAmount },
   { name: 'a license changes', weight: 2, run: changeLicense },
   { name: 'a security level', weight: 1, run: restrict },
   { name: 'a move', weight: 1, run: move },

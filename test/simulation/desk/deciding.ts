@@ -4,7 +4,15 @@ import { actionsOf, clickFor, wordsOf } from '../../support/slack-reading';
 import { TEAM } from '../../support/story';
 import { signedAt } from '../clicking';
 import { toPost } from '../outsiders';
-import { canOpen, type DeskDay, type DeskRequest, isEntitled, type Visitor } from './site';
+import {
+  canOpen,
+  type DeskDay,
+  type DeskRequest,
+  isEntitled,
+  presentContentOf,
+  type Visitor,
+  withPlainNumbers,
+} from './site';
 
 type Choice = 'approve' | 'reject' | 'withdraw';
 type Answering = (day: DeskDay, request: DeskRequest, by: Visitor, choice: Choice) => Promise<void>;
@@ -12,7 +20,7 @@ type Answering = (day: DeskDay, request: DeskRequest, by: Visitor, choice: Choic
 function note(day: DeskDay, request: DeskRequest, by: Visitor, choice: Choice, shown: string): void {
   const consent = {
     by,
-    shown,
+    shown: withPlainNumbers(shown),
     at: day.sandbox.clock.now(),
     isEntitled: isEntitled(day, request, by),
     isInFlight: true,
@@ -50,7 +58,8 @@ export function clickOn(
     ...clickFor(message, choice),
   });
   // A message that links to Jira quotes nothing, because its reader has the content there.
-  const shown = wordsOf(message).includes('/browse/') ? `${request.title} ${request.text}` : wordsOf(message);
+  const inJira = [request.title, ...presentContentOf(request)].join(' ');
+  const shown = wordsOf(message).includes('/browse/') ? inJira : wordsOf(message);
   return async () => {
     note(day, request, by, choice, shown);
     if (!canOpen(day, request, by)) day.count('decision of an outsider in Slack');

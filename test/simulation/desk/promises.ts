@@ -8,8 +8,10 @@ import {
   type DeskRequest,
   EVERYONE,
   isEntitled,
+  presentContentOf,
   VISITORS,
   type Visitor,
+  withPlainNumbers,
 } from './site';
 
 /** `isSent` is false for what the reader asked for. A list may have titles, but no content. */
@@ -36,9 +38,11 @@ function readingsOf(day: DeskDay, name: Visitor): readonly Reading[] {
   ];
 }
 
+const sharedOf = ({ versions, amounts }: DeskRequest): readonly string[] => [...versions, ...amounts];
+
 function allowedNow(day: DeskDay, request: DeskRequest, name: Visitor): readonly string[] {
-  if (canOpen(day, request, name)) return [...request.versions, ...request.secrets];
-  return isEntitled(day, request, name) ? request.versions : [];
+  if (canOpen(day, request, name)) return [...sharedOf(request), ...request.secrets];
+  return isEntitled(day, request, name) ? sharedOf(request) : [];
 }
 
 /** Returns the check of all that this person has been shown since its last call. Call it after each action. */
@@ -47,8 +51,9 @@ export function watchReader(day: DeskDay, name: Visitor): () => void {
 
   /** Removed text is only for those who were shown it, or can read it in Jira. */
   function checkRemoved({ id, text }: Reading, request: DeskRequest): void {
-    for (const marker of request.versions.filter((each) => each !== request.title && text.includes(each))) {
-      if (marker === request.text || canOpen(day, request, name)) shown.add(marker);
+    const plain = withPlainNumbers(text);
+    for (const marker of sharedOf(request).filter((each) => each !== request.title && plain.includes(each))) {
+      if (presentContentOf(request).includes(marker) || canOpen(day, request, name)) shown.add(marker);
       else if (shown.has(marker)) day.count('removed text that an outsider had read');
       else day.broken.add(`${name} gets the removed ${marker}, and was never shown it, in ${id}: ${text}`);
     }
@@ -56,10 +61,12 @@ export function watchReader(day: DeskDay, name: Visitor): () => void {
 
   function check({ id, text, isSent, isList }: Reading): void {
     const closed = day.requests.filter((request) => !canOpen(day, request, name));
-    const forbidden = closed.flatMap(({ title, versions, secrets }) =>
-      [...versions, ...secrets].filter((marker) => !allowed.has(marker) || (isList && marker !== title)),
+    const forbidden = closed.flatMap((request) =>
+      [...sharedOf(request), ...request.secrets].filter(
+        (marker) => !allowed.has(marker) || (isList && marker !== request.title),
+      ),
     );
-    const leaked = forbidden.filter((marker) => text.replaceAll(',', '').includes(marker));
+    const leaked = forbidden.filter((marker) => withPlainNumbers(text).includes(marker));
     if (leaked.length > 0) day.broken.add(`${name} reads ${leaked.join(', ')} in ${id}: ${text}`);
     if (isSent && name === day.reporter && closed.length === day.requests.length)
       day.broken.add(`the requester has no access, but got ${id}: ${text}`);
@@ -92,19 +99,20 @@ const counts = ({ outdated, setAside, state }: ApprovalView): boolean =>
   !outdated && setAside === undefined && (state === 'approved' || state === 'pending');
 
 export function checkGrounds(day: DeskDay, request: DeskRequest, approvals: readonly ApprovalView[]): void {
+  const content = presentContentOf(request);
   for (const { state, steps, startedAt } of approvals.filter(counts)) {
     const hasGrounds = request.consents.some(
-      (each) => each.isEntitled && each.at >= startedAt && each.shown.includes(request.text),
+      (each) => each.isEntitled && each.at >= startedAt && content.every((marker) => each.shown.includes(marker)),
     );
     if (!hasGrounds && (state === 'approved' || steps[0]?.state === 'approved'))
-      day.broken.add(`${request.title} passed without an entitled decision on ${request.text}`);
+      day.broken.add(`${request.title} passed without an entitled decision on ${content.join(' and ')}`);
   }
 }
 
 export function checkCustomerReads({ sandbox, requests, broken }: DeskDay): void {
-  for (const { place, title, secrets, words } of requests) {
+  for (const { place, title, amounts, secrets, words } of requests) {
     const text = publicComments(sandbox, place.id).join('\n');
-    const leaked = [...secrets, ...words.internal].filter((each) => text.includes(each));
+    const leaked = [...amounts, ...secrets, ...words.internal].filter((each) => withPlainNumbers(text).includes(each));
     if (leaked.length > 0) broken.add(`the customer of ${title} reads the internal ${leaked.join(', ')}: ${text}`);
   }
 }

@@ -11,8 +11,14 @@ export const VISITORS = { ...OUTSIDERS, lea: { id: account('lea'), email: 'lea@l
 export type Visitor = keyof typeof VISITORS;
 export const EVERYONE: readonly Visitor[] = ['olga', 'pat', 'uma', 'lea'];
 export const DEFINITION = 'Hardware order';
-/** Colleagues see this field, but it isn't watched. */
+/** Requests show this field, so outsiders read it too. The customer doesn't. */
 export const AMOUNT = 'customfield_10103';
+/** A number that the definition doesn't mention. It is watched, but only people with access read it. */
+export const MARGIN = {
+  id: 'customfield_10300',
+  name: 'Margin',
+  schema: { type: 'number', custom: 'com.atlassian.jira.plugin.system.customfieldtypes:float' },
+};
 
 /** A click or a submitted form. `isInFlight` lasts until Baton has had the time to recover from faults. */
 type Consent = { by: Visitor; at: number; shown: string; isEntitled: boolean; isInFlight: boolean };
@@ -22,7 +28,9 @@ export type DeskRequest = {
   place: Place;
   title: string;
   text: string;
-  /** Comments, and values of the unwatched field. */
+  /** Every amount that it has had. The last is the present one. */
+  amounts: string[];
+  /** Comments, and the margin. */
   secrets: string[];
   /** Comments whose forms didn't say that the customer can read them, and those whose forms did. */
   words: { internal: string[]; public: string[] };
@@ -46,7 +54,7 @@ export type DeskDay = Awaited<ReturnType<typeof openDeskDay>>;
 
 /** A site on which a request needs the approval of the reporter's manager, and Cleo's beside it. */
 export async function openDeskDay(random: Random, options: SandboxOptions) {
-  const desk = await openOutsiders(options);
+  const desk = await openOutsiders({ ...options, fields: [MARGIN] });
   const { story, sandbox } = desk;
   const reporter = random.pick<Visitor>(['uma', 'lea']);
   const asks = random.pick([FROM_FIELD, FROM_PROFILE]);
@@ -102,6 +110,11 @@ export async function openDeskDay(random: Random, options: SandboxOptions) {
       sandbox.mail.all().filter(({ to }) => to.address.toLowerCase().replace(/\+.*@/, '@') === VISITORS[name].email),
   };
 }
+
+export const presentContentOf = ({ text, amounts }: DeskRequest): readonly string[] => [text, ...amounts.slice(-1)];
+
+/** Baton groups the digits of a number. */
+export const withPlainNumbers = (text: string): string => text.replaceAll(',', '');
 
 export const canOpen = (day: DeskDay, request: DeskRequest, name: Visitor): boolean =>
   day.licensed.has(name) && !day.deactivated.has(name) && !request.isRestricted;
