@@ -3,7 +3,8 @@ import type { Place } from './cast';
 /** The facts that conditions depend on, and whether the subject is done or archived. */
 export type Facts = {
   readonly space: string;
-  readonly amount: number;
+  /** A routed ticket has none. */
+  readonly amount?: number;
   readonly priority: string;
   readonly isClosed: boolean;
 };

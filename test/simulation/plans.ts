@@ -154,13 +154,14 @@ type When = NonNullable<PlannedStep['when']>;
 const IS_LARGE = { op: 'at-least', fact: `field:${AMOUNT.id}`, value: 1_000 };
 const IS_URGENT = { op: 'is', fact: 'priority', values: ['High'] };
 const IS_TASK = { op: 'is', fact: 'type', values: ['Task'] };
-export const WHEN_LARGE: When = { condition: IS_LARGE, holdsFor: ({ amount }) => amount >= 1_000 };
+const isLarge: When['holdsFor'] = ({ amount }) => amount !== undefined && amount >= 1_000;
+export const WHEN_LARGE: When = { condition: IS_LARGE, holdsFor: isLarge };
 const ON_FIELDS: readonly When[] = [
   WHEN_LARGE,
-  { condition: { op: 'all', of: [IS_TASK, IS_LARGE] }, holdsFor: ({ amount }) => amount >= 1_000 },
+  { condition: { op: 'all', of: [IS_TASK, IS_LARGE] }, holdsFor: isLarge },
   {
     condition: { op: 'any', of: [IS_URGENT, IS_LARGE] },
-    holdsFor: ({ priority, amount }) => priority === 'High' || amount >= 1_000,
+    holdsFor: (facts) => facts.priority === 'High' || isLarge(facts),
   },
   { condition: { op: 'not', of: IS_URGENT }, holdsFor: ({ priority }) => priority !== 'High' },
   { condition: IS_TASK, holdsFor: () => true },

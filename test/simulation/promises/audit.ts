@@ -62,9 +62,9 @@ function faultInApproved(
   const { version, values = [] } = approvedContext.safeParse(context).data?.approved ?? {};
   if (place.kind === 'page') return version === undefined ? 'the log lacks the approved version' : undefined;
   const amount = values.find(({ part }) => part === AMOUNT.id)?.text.replaceAll(',', '');
-  const isWatched = terms.onChange !== 'ignore';
-  if (values.length === 0 || (isWatched && amount === undefined)) return 'the log lacks the approved values';
   const real = world.facts.get(place.id)?.between(at - SWEEP_MS, at) ?? [];
+  const isWatched = terms.onChange !== 'ignore' && real.every((facts) => facts.amount !== undefined);
+  if (values.length === 0 || (isWatched && amount === undefined)) return 'the log lacks the approved values';
   const isReal = amount === undefined || real.some((facts) => String(facts.amount) === amount);
   return isReal ? undefined : `the log says that ${amount} was approved`;
 }

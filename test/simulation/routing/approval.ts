@@ -1,4 +1,4 @@
-import { AMOUNT, PEOPLE } from '../cast';
+import { PEOPLE } from '../cast';
 import type { Day } from '../day-log';
 import { allSeriesOf, mayHold } from '../invariants/series';
 import type { Facts, Plan } from '../plan';
@@ -49,7 +49,7 @@ export async function createTicketToApprove(day: Day, planned: Plan, definitionI
   stage.plans.push(ticket.approval);
   definitionIds.set(planned.name, definitionId);
   world.text.set(id, createTimeline<Edit | undefined>(undefined));
-  world.facts.set(id, createTimeline<Facts>({ space, amount: AMOUNT.first, priority, isClosed: false }));
+  world.facts.set(id, createTimeline<Facts>({ space, priority, isClosed: false }));
 }
 
 /** For each state that the web API showed in this period, returns whether the ticket lacked its approval. */
