@@ -207,9 +207,10 @@ it('reaches every setting of a step and of the whole approval', async () => {
   await second.getByText('Vote on “Tuesday” or “Thursday”', { exact: true }).waitFor();
   await add(second, 'Require a comment', 'Allow requesting changes', 'Allow abstaining', 'Slack channel');
 
-  await press(page, 'no extra fields');
+  await press(page, 'filled-in number fields');
   await choose(page, 'Details to show', 'Priority');
   await page.getByTitle('Content to watch').press('Enter');
+  await page.getByText('New pictures are only listed.').waitFor();
   for (const label of ['Ignore minor edits of a page', 'Ignore white space']) await input(label).press('Space');
   await whole().getByText('unless the author doesn’t notify watchers').waitFor();
   await press(page, 'notify approvers');

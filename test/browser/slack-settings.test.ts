@@ -98,7 +98,7 @@ it('moves no control when the delivery mode is changed', async () => {
 
   await page.getByRole('radio', { name: 'Channel' }).check();
 
-  await page.getByText('Everyone in the default channel can read titles').waitFor();
+  await page.getByText('default channel can read titles. If a member with an account can’t open a space').waitFor();
   expect(await placesOf(page.locator('input:visible'))).toEqual(places);
 });
 

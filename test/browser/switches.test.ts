@@ -96,7 +96,9 @@ it('starts a newly chosen channel in shadow mode', async () => {
   await open('slack');
   // With slow calls, the single read below also proves that a step ends only when the page is at rest.
   await page.route('**/__bridge*', (route) => setTimeout(250).then(() => route.continue()));
-  await page.getByText('Everyone in it can read the titles that Baton posts from any space').waitFor();
+  await page
+    .getByText('Everyone in it can read their titles. If a member with an account can’t open a space')
+    .waitFor();
   await pick(page, 'Default channel', 'releases');
   await activate(page, 'Try shadow mode first');
 

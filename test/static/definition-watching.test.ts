@@ -9,6 +9,7 @@ import {
   isWatchable,
   offersEditRenewal,
   renewsEdits,
+  showsNumbers,
   watchedIn,
 } from '../../static/app/src/settings/definitions/watching';
 import { subjectState } from '../support/builders';
@@ -68,4 +69,13 @@ describe('the option to send edited pages back to their approvers', () => {
     expect(offersEditRenewal(form)).toBe(false);
     expect(renewsEdits(form)).toBe(false);
   });
+});
+
+it.each<[Partial<Form['terms']['changes']>, 'jira' | 'confluence', boolean]>([
+  [{}, 'jira', true],
+  [{ ignoreNumbers: true }, 'jira', false],
+  [{ onChange: 'ignore' }, 'jira', false],
+  [{}, 'confluence', false],
+])('knows whether requests show number fields, with %j in %s', (changes, onlyIn, expected) => {
+  expect(showsNumbers(formWith(changes), { api: 'definitions', onlyIn })).toBe(expected);
 });

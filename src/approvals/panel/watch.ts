@@ -124,6 +124,22 @@ export function createPanelWatch(deps: Deps): Pick<FirstViews, 'panelRefs' | 'op
     return stale.length > 0;
   }
 
+  /** No record has these values, so they come from what the viewer has read, and a poll doesn't notice them. */
+  async function withLateNumbers(
+    views: readonly ApprovalView[],
+    stored: readonly StoredApproval[],
+    workItem: WorkItem | undefined,
+  ): Promise<readonly ApprovalView[]> {
+    if (workItem === undefined || !views.some(({ state }) => state === 'approved')) return views;
+    const { lateNumbersText } = await import('../views/late-numbers');
+    const { toWorkItemState } = await import('../../site/subjects/reading/work-item');
+    const { content } = toWorkItemState(workItem, '');
+    return views.map((view) => {
+      const approval = stored.find(({ state }) => state.id === view.id)?.state;
+      return { ...view, lateNumbers: approval && lateNumbersText(approval, content) };
+    });
+  }
+
   /** On a healthy site, no write was refused and Baton can open everything, so this loads no code and reads nothing. */
   async function correctMarksIfNeeded(visit: Visit): Promise<void> {
     const { entry, stored, isAhead } = visit;
@@ -152,7 +168,7 @@ export function createPanelWatch(deps: Deps): Pick<FirstViews, 'panelRefs' | 'op
       const view: SubjectView = {
         kind: subject.kind,
         subject: { ...name, version: pageVersion },
-        approvals: snapshot.content.approvals,
+        approvals: await withLateNumbers(snapshot.content.approvals, stored, workItem),
         earlier: snapshot.content.earlier,
         definitions: listed.map((definition) => toDefinitionSummary({ definition, state: 'active' })),
         omitsDefinitions: (isBrief && (allowsDirect || offered.length > 0)) || undefined,

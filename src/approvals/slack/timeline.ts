@@ -8,6 +8,7 @@ import { withMrkdwnLinks } from '../../messaging/blocks/links';
 import { capitalizeUnnamedIn } from '../../messaging/blocks/unnamed';
 import type { Delegate } from '../../site/people/core/delegation';
 import type { People } from '../../site/people/core/model';
+import { type NotAsked, notAskedIn } from '../core/cover/not-asked';
 import type { Approval, Approver, Decision, OpenStep, Step } from '../core/model';
 import { withShownReasons } from '../core/turns/editor-seats';
 import { DECIDED, excludedText } from '../core/words';
@@ -27,7 +28,8 @@ export type TimelineData = {
   readonly due?: Approval['due'];
 };
 
-type Timeline = TimelineData & Pick<Approval, 'subject'>;
+/** `notAsked` is about the step at hand. */
+type Timeline = TimelineData & Pick<Approval, 'subject'> & { readonly notAsked: readonly NotAsked[] };
 
 const STATUS: Record<Step['status'], string> = {
   waiting: 'comes later',
@@ -57,11 +59,11 @@ const OPTIONS_CHARS = 80;
 
 /** Renders the steps as at most `room` mrkdwn texts, each short enough for one section. */
 export function timelineOf(approval: Approval, data: TimelineData, room: number): readonly string[] {
-  const timeline = { ...data, subject: approval.subject };
   const steps = approval.steps.map((step) => withShownReasons(approval, step));
-  const commentChars = Math.min(COMMENT_CHARS, Math.floor(COMMENTS_CHARS / Math.max(1, timeline.comments.size)));
+  const commentChars = Math.min(COMMENT_CHARS, Math.floor(COMMENTS_CHARS / Math.max(1, data.comments.size)));
   const texts: string[] = [];
   for (const [index, step] of steps.entries()) {
+    const timeline = { ...data, subject: approval.subject, notAsked: notAskedIn(approval, index) };
     const name = steps.length === 1 ? 'Approvers' : numberedStep(index, step.name);
     const sections = groupIntoSections(stepLines(step, name, timeline, commentChars));
     // Leaves room for the heading of each later step.
@@ -162,6 +164,11 @@ function approverLine(step: Step, approver: Approver, timeline: Timeline, commen
   const { id, decision, left, delegates } = approver;
   const name = personIn(timeline.people, id);
   if (decision !== undefined) return decisionLine(step, { id, decision }, timeline, commentChars);
+  const notAsked = timeline.notAsked.find((each) => each.id === id);
+  if (notAsked !== undefined) {
+    const state = notAsked.mayBeAsked ? 'will be asked only if colleagues can’t decide' : 'is left out';
+    return `${name} ${state}: ${excludedText(notAsked, timeline.subject.kind)}`;
+  }
   if (left !== undefined) return `${name} ${leftText(step, { id, left }, timeline)} ${slackDate(left.at)}`;
   if (approver.barred !== undefined)
     return `${name} cannot decide, and ${excludedText({ because: approver.barred }, timeline.subject.kind)}`;

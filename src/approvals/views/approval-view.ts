@@ -9,6 +9,7 @@ import { splitAtPeople, withNames } from '../../site/subjects/core/person-token'
 import { hasChangedSinceDecision, isPassedByVote, isTrial } from '../core/approval';
 import { isQuestionDropped, type Question } from '../core/commands/questions';
 import { approvedVersionOf, changesUrl, versionWith } from '../core/content/page-versions';
+import { type NotAsked, notAskedIn } from '../core/cover/not-asked';
 import { overdueSince } from '../core/deadlines/overdue';
 import { isDirect } from '../core/direct';
 import type { AdminRole, Approval, Approver, ClosedStep, Decision, Step } from '../core/model';
@@ -44,13 +45,22 @@ import type {
 } from './contract';
 import { toStuckView } from './stuck-view';
 import { toTurnsView } from './turn-view';
-import { asksText, barredText, extraApproversText, leftText, quorumText, tieText, toAwayView } from './words';
+import {
+  asksText,
+  barredText,
+  extraApproversText,
+  leftText,
+  neverAskedText,
+  quorumText,
+  tieText,
+  toAwayView,
+} from './words';
 
 /**
  * Turns a stored approval into what the panel and the byline show. `contract.ts` describes the members of the views.
  */
 
-export type ApprovalContext = Omit<StepContext, 'aboutOf' | 'awayUntil' | 'stuck' | 'subject'> & {
+export type ApprovalContext = Omit<StepContext, 'aboutOf' | 'awayUntil' | 'notAsked' | 'stuck' | 'subject'> & {
   readonly may: AllowedActionsView;
   readonly viewer?: AccountId;
   /** The viewer's role, if it has been looked up. */
@@ -107,7 +117,10 @@ export function toApprovalView(approval: Approval, context: ApprovalContext): Ap
     startedAt: approval.startedAt,
     ...closedView(approval, context.at),
     steps: approval.steps.map((step, index) => ({
-      ...toStepView(withShownReasons(approval, step), index, stepContext),
+      ...toStepView(withShownReasons(approval, step), index, {
+        ...stepContext,
+        notAsked: notAskedIn(approval, index, (id) => hasAsked(context.noticeOf(index, id))),
+      }),
       ...toStuckView(approval, index, context),
       missing: missingPeopleIn(approval, step),
     })),
@@ -115,6 +128,14 @@ export function toApprovalView(approval: Approval, context: ApprovalContext): Ap
     failedActions: context.failedActions,
     may,
   };
+}
+
+/** A listed person whom a step leaves out has a row too, which is suppressed for that reason once it is due. */
+function hasAsked(request: Notification | undefined): boolean {
+  if (request === undefined) return false;
+  const { progress } = request;
+  if (progress.status !== 'suppressed') return progress.status !== 'pending';
+  return progress.reason !== 'no-longer-asked' && !progress.reason.startsWith('excluded-');
 }
 
 function toQuestionView(
@@ -229,6 +250,7 @@ type StepContext = Pick<Approval, 'due' | 'subject'> & {
   /** Advice to show if no step can go on, because of the subject or the requester. */
   readonly stuck?: string | undefined;
   awayUntil(id: PersonId, step: Step): Instant | undefined;
+  readonly notAsked: readonly NotAsked[];
   /** The request that was sent to this person for this step. */
   noticeOf(step: number, id: PersonId): Notification | undefined;
   /** The comment on the decision with this sequence number. */
@@ -242,7 +264,8 @@ function toStepView(step: Step, index: number, context: StepContext): StepView {
   const closedBy = closingReason(step);
   // Extra approvers must approve in addition to the quorum, so they are counted separately.
   const extraCount = extraApprovers(step).length;
-  const people = currentApprovers(step).length - extraCount;
+  const isAsked = ({ id }: Approver): boolean => !context.notAsked.some((each) => each.id === id && !each.mayBeAsked);
+  const people = currentApprovers(step).filter(isAsked).length - extraCount;
   const quorum = { vote: step.vote !== undefined, ...(people === 0 ? {} : { people }) };
   return {
     name: step.name,
@@ -319,13 +342,17 @@ function toApproverView(
 ): ApproverView {
   const { id, decision, delegates, added, onTop, called, removal } = approver;
   const request = context.noticeOf(index, id);
+  const notAsked = context.notAsked.find((each) => each.id === id);
+  const reason = notAsked && excludedText(notAsked, context.subject.kind);
   return {
     id,
     delegates: delegates.flatMap(({ id: who, until }) => (context.at < until ? [{ id: who, until }] : [])),
     away: step.status === 'open' && isUndecided(approver) ? toAwayView(context.awayUntil(id, step)) : undefined,
     decision: decision && toDecisionView(decision, step, context),
     notice: request && toNoticeView(request, context.words),
-    left: notAskedText(step, approver, context),
+    left: approver.left && reason ? neverAskedText(reason) : noLongerAskedText(step, approver, context),
+    notAsked: notAsked?.mayBeAsked ? undefined : reason,
+    spared: notAsked?.mayBeAsked ? reason : undefined,
     removal,
     added,
     onTop,
@@ -342,7 +369,7 @@ function predecessorOf({ approvers }: Step, person: PersonId): ApproverView['pre
 }
 
 /** Why this person is no longer asked or cannot answer. */
-function notAskedText(
+function noLongerAskedText(
   { excluded }: Step,
   { id, left, decision, barred }: Approver,
   { subject }: StepContext,

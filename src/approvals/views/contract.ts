@@ -65,6 +65,10 @@ export type ApproverView = {
   delegates: readonly { id: string; until: number }[];
   /** Why this person is no longer asked or cannot answer. */
   left?: string;
+  /** Why the step has never asked this person, or won't when it opens. Follows their name. */
+  notAsked?: string;
+  /** Why a step that hasn't opened will ask this person only if their colleagues can't decide. Follows their name. */
+  spared?: string;
   /** The Jira admin who removed this approver, and the reason. */
   removal?: { by: string; reason?: string };
   added?: 'by-hand' | 'escalation';
@@ -243,6 +247,8 @@ export type ApprovalView = {
   isPassedByVote?: boolean;
   /** The files for a viewer who has to decide, or those that an approved approval doesn't cover. */
   attachments?: ShownFiles;
+  /** Names the other number fields that got their first value after the approval. Only the panel has it. */
+  lateNumbers?: string;
   /** Tells a viewer who has to decide which included pages Baton doesn't check. */
   includedNote?: string;
   /** The due date that the requester chose, as `YYYY-MM-DD`. */

@@ -1,22 +1,33 @@
 import type { PersonId } from '../../base/shared/brand';
 import type { ApprovalEvent, HistoryEntry } from '../core/event';
-import type { Approval } from '../core/model';
+import type { Approval, ExcludedPerson } from '../core/model';
+
+/** A lookup's event, without the people in `left` whom the step had only listed. Those are in `neverAsked`. */
+export type StaffingNews = Extract<ApprovalEvent, { type: 'step.staffed' }> & {
+  readonly neverAsked?: readonly ExcludedPerson[];
+};
+
+type News = ApprovalEvent | StaffingNews;
 
 /**
  * What each entry tells a reader who has read those above it. Undefined for a step of the engine that another line tells
  * of, or that concerns no one. An approval's History leaves these out, and its export keeps them.
  */
-export function newsInEntries(
-  approval: Approval,
-  entries: readonly HistoryEntry[],
-): readonly (ApprovalEvent | undefined)[] {
+export function newsInEntries(approval: Approval, entries: readonly HistoryEntry[]): readonly (News | undefined)[] {
   const askedByStep = new Map<number, readonly PersonId[]>();
-  return entries.map(({ event }) => {
+  return entries.map(({ event }, position) => {
     const askedBefore = 'step' in event ? (askedByStep.get(event.step) ?? []) : [];
     if ('step' in event) askedByStep.set(event.step, askedAfter(event, askedBefore));
     const news = withoutRepeatedApprovers(event, askedBefore);
-    return isTechnical(approval, news) ? undefined : news;
+    if (isTechnical(approval, news)) return undefined;
+    const opensStep = entries[position - 1]?.event.type === 'step.opened';
+    return news.type === 'step.staffed' && opensStep ? withNeverAsked(news, askedBefore) : news;
   });
+}
+
+function withNeverAsked(event: StaffingNews, askedBefore: readonly PersonId[]): StaffingNews {
+  const neverAsked = event.excluded.filter(({ id }) => event.left.includes(id) && !askedBefore.includes(id));
+  return { ...event, neverAsked, left: event.left.filter((id) => !neverAsked.some((person) => person.id === id)) };
 }
 
 function askedAfter(event: ApprovalEvent, before: readonly PersonId[]): readonly PersonId[] {

@@ -11,14 +11,15 @@ import type { Vote } from '../core/definition';
 import type { ApprovalEvent, HistoryPage } from '../core/event';
 import type { Approval } from '../core/model';
 import { actingRequester } from '../core/steps/stand-in';
-import { deadlockCauseText, decidedText, noConsentText, VIA } from '../core/words';
+import { shownReason } from '../core/turns/editor-seats';
+import { deadlockCauseText, decidedText, excludedText, noConsentText, VIA } from '../core/words';
 import { colleaguesAddresses } from '../notify/words/addresses';
 import { missingText, stepNames, valuesText } from '../notify/words/conditions';
 import { hadEditedText } from '../notify/words/had-edited';
 import { refusalReason } from '../notify/words/refusals';
 import { approvedLines } from '../store/approved';
 import type { HistoryView } from './contract';
-import { newsInEntries } from './history-lines';
+import { newsInEntries, type StaffingNews } from './history-lines';
 import { approvalId } from './inputs';
 
 /** Describes the events of an approval as text. The front end fills in the names of people. */
@@ -118,7 +119,7 @@ export function historyText(approval: Approval, event: ApprovalEvent): TextWithP
     case 'step.opened':
       return openedText(event, step);
     case 'step.staffed':
-      return staffedText(event, step);
+      return staffedText(approval, event, step);
     case 'step.deadlocked':
       return [`${step} was stuck: it had ${deadlockCauseText(event.reason)}`];
     case 'decision.made':
@@ -395,11 +396,17 @@ const askedText = (asked: readonly PersonId[], step: string): TextWithPeople => 
 const openedText = ({ asked = [] }: EventOf<'step.opened'>, step: string): TextWithPeople =>
   asked.length === 0 ? [`${step} opened`] : askedText(asked, step);
 
-function staffedText({ asked, left }: EventOf<'step.staffed'>, step: string): TextWithPeople {
-  if (asked.length + left.length === 0) return [`The approvers and deadline of ${step} were refreshed`];
-  if (left.length === 0) return askedText(asked, step);
-  const leftText: TextWithPeople = [`No longer asked in ${step}: `, ...people(left)];
-  return asked.length === 0 ? leftText : [...askedText(asked, step), '. ', ...leftText];
+function staffedText(approval: Approval, { asked, left, neverAsked = [] }: StaffingNews, step: string): TextWithPeople {
+  const sentences: TextWithPeople[] = [];
+  if (asked.length > 0) sentences.push(askedText(asked, step));
+  if (left.length > 0) sentences.push([`No longer asked in ${step}: `, ...people(left)]);
+  for (const person of neverAsked) {
+    const because = shownReason(approval, person.id, person.because);
+    const reason = excludedText({ ...person, because }, approval.subject.kind);
+    sentences.push([`Not asked in ${step}: `, ...people([person.id]), ` (${reason})`]);
+  }
+  if (sentences.length === 0) return [`The approvers and deadline of ${step} were refreshed`];
+  return sentences.flatMap((sentence, position) => (position === 0 ? sentence : ['. ', ...sentence]));
 }
 
 /** The comment or reason that a person gave with the event. */

@@ -140,6 +140,9 @@ export function leftText(
   return `No longer asked in this step: this person ${excludedText(excluded, kind)}.`;
 }
 
+/** `reason` is an `excludedText`. */
+export const neverAskedText = (reason: string): string => `Not asked: this person ${reason}.`;
+
 /** For an approver who was added by hand and is still listed. */
 export const barredText = (because: ExcludedPerson['because'], kind: Subject['kind']): string =>
   `Cannot decide: this person ${excludedText({ because }, kind)}. An admin can reassign it.`;

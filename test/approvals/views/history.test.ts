@@ -111,6 +111,14 @@ describe('the lines that people read', () => {
       ['No longer asked in “Review”: ben', 'Asked in “Review”: ada, ben'],
     ],
     [
+      'a listed person whom a step leaves out as it opens',
+      [
+        { type: 'step.opened', step: 1 },
+        { type: 'step.staffed', step: 1, asked: [ADA], left: [RITA], excluded: [{ id: RITA, because: 'requester' }] },
+      ],
+      [expect.stringMatching(/^Asked in .+: ada\. Not asked in .+: rita \(asked for this approval\)$/)],
+    ],
+    [
       'an added approver',
       [{ type: 'approver.added', step: 0, by: ADA, who: RITA, reason: '' }, lookup([ADA, BEN, RITA])],
       ['ada added rita to “Review”'],

@@ -40,7 +40,7 @@ describe('an author', () => {
     const { story, place } = await requestBensLaptop();
 
     expect(story.messages('ben')).toEqual([]);
-    expect(await noteOnBen(story, place)).toContain('reported the work item');
+    expect(await noteOnBen(story, place)).toBe('Not asked: this person reported the work item.');
     expect(await story.decide('ben', 'approve', { place })).toMatchObject({ ok: false });
     expect(accepted(await story.decide('cleo', 'approve', { place })).state).toBe('approved');
   });
@@ -126,7 +126,7 @@ describe('the budget’s owner, who is also in Finance', () => {
     const story = await approveBudget();
 
     expect(story.messages('ben')).toHaveLength(1);
-    expect(await noteOnBen(story, undefined, 1)).toContain('decided another step');
+    expect(await noteOnBen(story, undefined, 1)).toBe('Not asked: this person decided another step.');
     expect(await story.decide('ben', 'approve', { step: 1 })).toMatchObject({ ok: false });
     expect(accepted(await story.decide('cleo', 'approve')).state).toBe('approved');
   });

@@ -6,6 +6,7 @@ import { readsFromOutside } from '../../../messaging/core/stored-access';
 import type { Statement } from '../../../messaging/templates/catalog';
 import type { MessageContent } from '../../../messaging/templates/content';
 import { type Phrase, phrase } from '../../../messaging/templates/phrase';
+import { ATTACHMENT, ATTACHMENTS } from '../../../site/subjects/core/attachments';
 import { partName } from '../../../site/subjects/core/change-text';
 import { sectionsAsReadBy } from '../../../site/subjects/core/comparison/change-section';
 import type { ContentChange } from '../../../site/subjects/core/model';
@@ -181,7 +182,11 @@ export const byName = (parts: Phrase): Phrase =>
   parts.map((part) => (typeof part === 'object' && 'person' in part ? { ...part, isByName: true } : part));
 
 export const changedParts = (changes: readonly ContentChange[] = []): Phrase =>
-  listPhrase(changes.map((change) => [partName(change)]));
+  listPhrase(changes.map((change) => [nameInSentence(change)]));
+
+/** Unlike a field's name, Baton's own word for the watched files has no capital there. */
+const nameInSentence = (change: ContentChange): string =>
+  change.part === ATTACHMENT && change.name === ATTACHMENTS ? 'attachments' : partName(change);
 
 /** A message that names the changed parts, and shows the changes as approvers get them. */
 export function sayChanged(source: MessageSource, type: MessageType, values: Values = {}): ApprovalMessage {

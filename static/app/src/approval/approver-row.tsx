@@ -44,11 +44,12 @@ const isAwaited = (approver: ApproverView, { state }: StepView): boolean =>
   approverBadge(approver, state).tone === 'waiting';
 
 function approverFacts(approver: ApproverView, step: StepView, people: PeopleNames): readonly Fact[] {
-  const { away, decision, left, removal, onTop, hasEdited } = approver;
+  const { away, decision, left, removal, onTop, hasEdited, spared } = approver;
   const delegates = isAwaited(approver, step) ? approver.delegates : [];
   return [
     ...(decision === undefined ? [] : decisionFacts(decision, people)),
     removal ? texts.removedBy(people.nameOf(removal.by), removal.reason) : left,
+    spared && texts.spared(spared),
     hasEdited && left === undefined && texts.hasEdited,
     hasEdited && !onTop && decision?.kind === 'vote' && texts.voteOnTop,
     away && awayText(away),

@@ -46,6 +46,7 @@ export function Reasons(props: Props & { heading: Heading; people: PeopleNames }
           <ChangeSections approval={approval} known={people} isAnnounced={isAboutChange} />
           <Conditions approval={approval} people={people} />
           <Files files={approval.attachments} />
+          {approval.lateNumbers && <p className={styles.files}>{approval.lateNumbers}</p>}
           <IncludedNote text={approval.includedNote} />
         </>
       )}

@@ -46,13 +46,14 @@ export type RowContext = {
 };
 
 export function approverBadge(
-  { decision, left }: ApproverView,
+  { decision, left, spared }: ApproverView,
   state: StepView['state'],
   context: RowContext = {},
 ): Badge {
   const { undecided } = texts;
   if (decision !== undefined) return decisionBadge(decision, context);
   if (left !== undefined || isFinished(state)) return { tone: 'quiet', label: undecided.never };
+  if (spared !== undefined) return { tone: 'quiet', label: undecided.ifNeeded };
   if (state !== 'open') return laterBadge(context);
   if (context.isWholeStep) return { tone: 'waiting', label: undecided.now, iconLabel: undecided.waiting };
   return { tone: 'waiting', label: undecided.waiting };
@@ -77,10 +78,20 @@ function decisionBadge({ kind, at }: DecisionView, { isApproved, isWholeStep }: 
  */
 export function listedApprovers({ approvers, state }: StepView): readonly ApproverView[] {
   const listsUndecided = !isFinished(state) || state === 'expired';
-  return approvers.filter(({ decision, left, removal }) => {
-    if (left !== undefined) return removal !== undefined;
+  return approvers.filter(({ decision, left, removal, notAsked }) => {
+    if (left !== undefined || notAsked !== undefined) return removal !== undefined;
     return decision !== undefined || listsUndecided;
   });
+}
+
+/** Who isn't asked matters only while a step runs. Afterward, the history has them. */
+export const formerApprovers = ({ state, approvers }: StepView): readonly ApproverView[] =>
+  isFinished(state) ? [] : approvers.filter(({ left, removal, notAsked }) => left && !removal && !notAsked);
+
+/** The people who got no request, or will get none, whether the definition lists them or a lookup found them. */
+export function excludedFrom({ state, approvers, excluded }: StepView): StepView['excluded'] {
+  const listed = approvers.flatMap(({ id, notAsked }) => (notAsked === undefined ? [] : [{ id, because: notAsked }]));
+  return isFinished(state) ? [] : [...listed, ...excluded];
 }
 
 /** Whether one person's row can stand for the step. Their "Approved" can't for a step that didn't pass. */

@@ -15,7 +15,9 @@ import { ExcludedPeople, FoldedList, StepGroups } from './step-lists';
 import {
   awayText,
   dueText,
+  excludedFrom,
   fitsOneRow,
+  formerApprovers,
   isFinished,
   laterBadge,
   listedApprovers,
@@ -88,12 +90,6 @@ function hasNews(step: StepView, { approval, people, heading }: Props): boolean 
   const hasNotes = (step.vote ?? step.deadlock ?? step.closedBy) !== undefined;
   return hasNotes || hasDetails(first, step, people) || formerApprovers(step).length + excludedFrom(step).length > 0;
 }
-
-/** Who isn't asked matters only while a step runs. Afterward, the history has them. */
-const formerApprovers = ({ state, approvers }: StepView): readonly ApproverView[] =>
-  isFinished(state) ? [] : approvers.filter(({ left, removal }) => left !== undefined && removal === undefined);
-
-const excludedFrom = ({ state, excluded }: StepView): StepView['excluded'] => (isFinished(state) ? [] : excluded);
 
 const namedInWarning = ({ missing = [] }: StepView, { unreadable }: ApprovalView): readonly string[] =>
   unreadable === undefined ? peopleIn({ text: missing }) : [];

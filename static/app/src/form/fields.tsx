@@ -95,14 +95,22 @@ export function NumberField({ part, min = 0, unit, ...field }: NumberProps): Rea
   );
 }
 
-export const CheckField = ({ part, label }: { part: FormPart<boolean>; label: string }): ReactElement => (
+type CheckProps = { part: FormPart<boolean>; label: string; hint?: string };
+
+export const CheckField = ({ part, label, hint }: CheckProps): ReactElement => (
   <>
     <Checkbox
       id={part.path}
+      aria-describedby={hint && `${part.path}-hint`}
       label={label}
       isChecked={part.value}
       onChange={(event) => part.onChange(event.currentTarget.checked)}
     />
+    {hint && (
+      <p id={`${part.path}-hint`} className="subtle">
+        {hint}
+      </p>
+    )}
     <PartProblem part={part} />
   </>
 );

@@ -42,7 +42,8 @@ function PanelSections({ view }: { view: PanelView }): ReactElement {
   const assigned = assignment.data?.ok ? assignment.data.value : null;
   const listed = approvals.data?.ok ? approvals.data.value : undefined;
   useRefreshedAssignee(assigned);
-  useWorkItemEdits(assigned?.isUntracked === true || listed?.accessWarning !== undefined);
+  const hasLateNumbers = listed?.approvals.some(({ lateNumbers }) => lateNumbers !== undefined) === true;
+  useWorkItemEdits(assigned?.isUntracked === true || listed?.accessWarning !== undefined || hasLateNumbers);
   return (
     <>
       {(listed || assigned) && <Cards view={listed} assignment={assigned} names={names} viewer={viewer} />}

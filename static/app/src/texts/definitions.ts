@@ -352,7 +352,11 @@ export const definitionTexts = {
     noParts: 'watched content (none yet)',
     partsHint:
       'External approvers can read what you list here, except tested fields and other number fields. Baton also watches the fields that requests show or steps use.',
-    files: { label: 'Count a new, removed, or replaced attachment as a change', words: 'Attachments' },
+    files: {
+      label: 'Count a new, removed, or replaced attachment as a change',
+      words: 'Attachments',
+      hint: 'New pictures are only listed. So are files added after the approved work item changes status.',
+    },
     numbers: { label: 'Other number fields', words: 'another number field' },
     ignoreMinorEdits: 'Ignore minor edits of a page',
     ignoreWhitespace: 'Ignore white space',
@@ -453,6 +457,7 @@ export const definitionTexts = {
     alwaysShown: (fields: readonly string[]) =>
       `Always shown, because a step’s condition uses ${fields.length === 1 ? 'it' : 'them'}: ${list(fields)}.`,
     none: 'no extra fields',
+    onlyNumbers: 'filled-in number fields',
   },
   paths: {
     items: {

@@ -100,7 +100,7 @@ export const slackTexts = {
     channel: 'Default channel',
     channelIn: (workspace: string) => `Default channel in ${workspace}`,
     channelHint:
-      'Requests for a channel go here, unless their definition names another. Everyone in it can read the titles that Baton posts from any space. Saves at once.',
+      'Requests for a channel go here, unless their definition names another. Everyone in it can read their titles. If a member with an account can’t open a space, its approvers get direct messages. Saves at once.',
     channelSaved: 'Default channel saved',
     rename: 'Rename',
     renameOf: (name: string) => `Rename ${name}`,
@@ -144,7 +144,7 @@ export const slackTexts = {
     directScope: 'Each approver gets their own request, unless a definition chooses a channel.',
     sendTo: 'Send requests to',
     modeScope:
-      'Everyone in the default channel can read titles. It gets none from a space that a member with an account can’t open. Direct requests always go by direct message.',
+      'Everyone in the default channel can read titles. If a member with an account can’t open a space, its approvers get direct messages. So do those of a direct request.',
     modes: {
       direct: { label: 'Direct message', about: 'Each person gets their own message.' },
       channel: { label: 'Channel', about: 'One message for all. People outside the channel get their own.' },

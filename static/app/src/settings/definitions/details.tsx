@@ -5,10 +5,11 @@ import { fieldOptions, useFields } from '../../form/choice-fields';
 import { nameOfField } from '../../form/condition';
 import { TextsField } from '../../form/fields';
 import { type FormPart, member } from '../../form/part';
+import type { EditorSource } from '../../form/source';
 import type { SentenceSetting } from '../../sentence/setting';
 import { definitionTexts } from '../../texts/definitions';
 import type { Form } from './form';
-import { conditionFields, hasOnlyPages } from './watching';
+import { conditionFields, hasOnlyPages, showsNumbers } from './watching';
 import { shortList } from './words';
 
 const texts = definitionTexts.details;
@@ -27,11 +28,16 @@ export const isDetail = (id: string): boolean => !CONTENT.includes(id);
 export const namesOf = (ids: readonly string[], fields: readonly NamedChoice[]): readonly string[] =>
   [...new Set(ids)].map((id) => BUILT_IN_NAMES.get(id) ?? nameOfField(id, fields));
 
-export const detailsSetting = (part: FormPart<Form>, fields: readonly NamedChoice[]): SentenceSetting => ({
+export const detailsSetting = (
+  part: FormPart<Form>,
+  fields: readonly NamedChoice[],
+  source: EditorSource,
+): SentenceSetting => ({
   path: 'terms.details',
   label: texts.label,
   words:
-    shortList(namesOf([...(part.value.terms.details ?? []), ...conditionFields(part.value)], fields)) || texts.none,
+    shortList(namesOf([...(part.value.terms.details ?? []), ...conditionFields(part.value)], fields)) ||
+    (showsNumbers(part.value, source) ? texts.onlyNumbers : texts.none),
   form: <DetailsField part={part} />,
 });
 

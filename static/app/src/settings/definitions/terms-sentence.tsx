@@ -17,7 +17,15 @@ import { effectOptions } from './effects';
 import { type Form, newForm, type TermsForm } from './form';
 import { isOffered, offeredAmong } from './offered';
 import { tellOption } from './tell-others';
-import { impliedFields, isOptionalPart, offersEditRenewal, renewsEdits, watchedIn } from './watching';
+import {
+  impliedFields,
+  isOptionalPart,
+  NUMBERS,
+  offersEditRenewal,
+  renewsEdits,
+  watchedIn,
+  watchesNumbers,
+} from './watching';
 import { shortList } from './words';
 
 type ChangesPart = FormPart<TermsForm['changes']>;
@@ -34,7 +42,7 @@ export function TermsSentence({ part }: { part: FormPart<Form> }): ReactElement 
   const source = useSource();
   const { ignoreMinorEdits, onChange } = changes.value;
   const parts = texts.sentence(
-    detailsSetting(part, fields),
+    detailsSetting(part, fields, source),
     watchedSetting(part, fields, source),
     policySetting(changes),
     ignoreMinorEdits && onChange !== 'ignore' && isOffered('ignoreMinorEdits', source),
@@ -80,12 +88,6 @@ function watchedSetting(form: FormPart<Form>, fields: readonly NamedChoice[], so
 const offersFiles = (shown: readonly string[], source: EditorSource): boolean =>
   isOffered('files', source) && !shown.includes('attachment');
 
-/** Stands for the other number fields in the list. It is no part, so it is stored as `ignoreNumbers`. */
-const NUMBERS = 'numbers';
-
-const watchesNumbers = ({ ignoreNumbers }: TermsForm['changes'], source: EditorSource): boolean =>
-  !ignoreNumbers && isOffered(NUMBERS, source);
-
 function WatchedFields({ part, shown }: { part: ChangesPart; shown: readonly string[] }): ReactElement {
   const { list, failure } = useFields();
   const source = useSource();
@@ -119,6 +121,7 @@ function WatchedFields({ part, shown }: { part: ChangesPart; shown: readonly str
           <CheckField
             part={{ ...files, value: files.value === true, onChange: (isOn) => files.onChange(isOn || undefined) }}
             label={texts.files.label}
+            hint={texts.files.hint}
           />
         ) : null}
         {isOffered('ignoreMinorEdits', source) ? (

@@ -1,7 +1,8 @@
 import { isContentField, isRestrictedField } from '../../../../../src/base/shared/fields';
 import { canRenewEdits } from '../../../../../src/base/shared/steps/edit-renewal';
+import type { EditorSource } from '../../form/source';
 import type { Form, StepForm } from './form';
-import { onlyProductIn } from './offered';
+import { isOffered, onlyProductIn } from './offered';
 
 /** The parts that Baton watches if a definition doesn't specify any. */
 const DEFAULT_PARTS = ['summary', 'description', 'title', 'body'];
@@ -13,6 +14,16 @@ export const isWatchable = (field: string): boolean => field !== '' && isContent
 
 /** Whether a field can be watched in addition to the default parts. */
 export const isOptionalPart = (field: string): boolean => isWatchable(field) && !DEFAULT_PARTS.includes(field);
+
+/** Stands for the other number fields in the list. It is no part, so it is stored as `ignoreNumbers`. */
+export const NUMBERS = 'numbers';
+
+export const watchesNumbers = ({ ignoreNumbers }: Form['terms']['changes'], source: EditorSource): boolean =>
+  !ignoreNumbers && isOffered(NUMBERS, source);
+
+/** Requests show the other number fields that the approval watches. */
+export const showsNumbers = (form: Form, source: EditorSource): boolean =>
+  !hasOnlyPages(form) && form.terms.changes.onChange !== 'ignore' && watchesNumbers(form.terms.changes, source);
 
 const FIELD_BY_FACT = new Map([
   ['type', 'issuetype'],
