@@ -4,16 +4,14 @@ import { atMost, type Line, type Section } from './budget';
 import { measured, sum } from './usage';
 
 export const POINTS_BY_EDITORS = [
-  [10, 153],
+  [10, 163],
   [100, 2_200],
 ] as const;
 
 export async function countEmails(): Promise<readonly Section[]> {
   const lines: Line[] = [];
   for (const [editors, budget] of POINTS_BY_EDITORS)
-    lines.push(
-      atMost(`REST points of delivery tasks for ${editors} editors`, (await emailEditors(editors)).points, budget),
-    );
+    lines.push(atMost(`REST points of delivering to ${editors} editors`, (await emailEditors(editors)).points, budget));
   return [{ title: 'Emails to a page’s editors, through a service that takes two a second', lines }];
 }
 
@@ -32,6 +30,7 @@ export async function emailEditors(editors: number): Promise<Record<'points' | '
   });
   const addresses = sandbox.mail.all().map(({ to }) => to.address);
   await sandbox.close();
-  const deliveries = invocations.filter((each) => each.function === 'run-delivery');
+  // The relay delivers a small batch itself.
+  const deliveries = invocations.filter((each) => ['run-relay', 'run-delivery'].includes(each.function));
   return { points: sum(deliveries).points, emails: addresses.length, readers: new Set(addresses).size };
 }
