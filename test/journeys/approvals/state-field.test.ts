@@ -57,9 +57,10 @@ it('follows an approval through a question, an undo, an edit, and a restart, wit
   ]);
   expect(countWrites()).toBe(values.length);
   expect(await story.search('"Baton approval" = "Waiting for approval"', ADA)).toEqual([SHOP_1.id]);
-  expect(
-    story.stored('notification').filter(({ value }) => /"state-property"/.test(JSON.stringify(value))),
-  ).toHaveLength(2);
+  const rows = story.stored('notification').map(({ value }) => JSON.stringify(value));
+  const writes = rows.filter((row) => row.includes('"state-property"'));
+  // One for each of the two approvals, and one that corrects the comment of the first.
+  expect(writes.map((row) => row.includes('"comments"')).sort()).toEqual([false, false, true]);
 });
 
 it('spends no REST point on the event of its own write', async () => {
