@@ -20,6 +20,7 @@ import type { PortalReply } from '../core/customer-asks';
 import { isDirect } from '../core/direct';
 import type { Approval } from '../core/model';
 import { chosenFor } from '../core/steps/chosen';
+import { realRequestersOf } from '../core/turns/passive-editors';
 import type { Definitions } from '../definition/definitions';
 import { findArchivedDefinitions } from './archived';
 import { customerCommentOf, renderCustomerComment } from './customer-comments';
@@ -293,11 +294,11 @@ async function fetchQuoteIfOutsider(
  * The page's title at the time of the request, which the outcome may show the requester even if the page is gone. A
  * person who took over the request doesn't get it, because they may never have seen the page.
  */
-const nameKnownTo = (
-  { requester, formerRequesters, requestedTitle }: Approval,
-  { recipient, topic }: Notification,
-): string | undefined =>
-  topic === 'outcome' && recipient === requester && !formerRequesters?.length ? requestedTitle : undefined;
+function nameKnownTo(approval: Approval, { recipient, topic }: Notification): string | undefined {
+  const isOnlyRequester =
+    recipient === approval.requester && realRequestersOf(approval).every((id) => id === recipient);
+  return topic === 'outcome' && isOnlyRequester ? approval.requestedTitle : undefined;
+}
 
 /**
  * Whether there are comments that the message may show. Comments on decisions appear once their step is closed, and with
