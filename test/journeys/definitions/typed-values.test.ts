@@ -35,7 +35,9 @@ it.each(LIST_KINDS)('lets no typo in a value of the kind "%s" skip a step', asyn
 it.each(TRANSLATED_FIELDS)('refuses a mistyped %s', async (id) => {
   const story = await openFieldStory();
 
-  expect((await save(story, order(is({ id }, 'Mistyped')))).faults).toMatchObject([{ field: 'steps[1].when.values' }]);
+  expect(await save(story, order(is({ id }, 'Mistyped')))).toMatchObject({
+    faults: [{ field: 'steps[1].when.values' }],
+  });
 });
 
 it('refuses a typo in a start condition and in an action, and says nothing else about it', async () => {

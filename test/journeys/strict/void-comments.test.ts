@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import type { Adf } from '../../../sandbox/atlassian/adf';
 import { adfToText } from '../../../sandbox/atlassian/adf-text';
 import type { VoidReason } from '../../../src/approvals/core/verdict/verdict';
 import { accepted, PEOPLE, type Place, RETURN_POLICY, SHOP_1, type Story } from '../../support/story';
@@ -20,7 +21,7 @@ async function openApproved(actions: readonly object[], setting: Setting = {}): 
 
 function commentsOn(story: Story, { kind, id }: Place = SHOP_1): readonly string[] {
   if (kind === 'page') return story.sandbox.confluence.page(id)?.comments.map(({ text }) => text) ?? [];
-  return story.comments().map(({ body }) => adfToText(body, () => undefined));
+  return story.comments().map(({ body }) => adfToText(body as Adf, () => undefined));
 }
 
 async function retitle(story: Story, summary: string | undefined): Promise<void> {
@@ -145,7 +146,7 @@ describe('the comments of an outdated approval', () => {
   it('name the version of a page', async () => {
     const place = RETURN_POLICY;
     const story = await openApproved([GO], { place });
-    const version = (await story.look(place)).subject.version;
+    const version = (await story.look(place)).subject?.version;
     const [before] = commentsOn(story, place);
     expect(before).toContain(`This is about version ${version} of the page.`);
 
