@@ -65,7 +65,7 @@ describe('the queued daily jobs', () => {
   it('run without a fault', async () => {
     // No approval meets this value, so only the job can find it.
     const when = { op: 'is', fact: 'field:customfield_10104', values: ['Marketting'] };
-    await site.define('Campaign', [step(['ben'], { when })]);
+    await site.defineByImport('Campaign', [step(['ben'], { when })]);
     await addRowsOfEarlierVersions();
     oldApproval = (await site.approval('ada', RETURN_POLICY)).id;
     expect(oldNotifications()).not.toEqual([]);

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { measured } from '../../../bench/usage';
 import { DAY_MS } from '../../../src/base/shared/durations';
-import { accepted, openStory, PEOPLE, type Story, step } from '../../support/story';
+import { openStory, PEOPLE, type Story, step } from '../../support/story';
 
 const { dev } = PEOPLE;
 const is = (fact: string, ...values: string[]) => ({ op: 'is', fact, values });
@@ -11,9 +11,7 @@ const AN_HOUR = 65;
 async function startsWhen(startWhen: object): Promise<Story> {
   const story = await openStory();
   await story.settle(1);
-  const definition = { name: 'Automatic', steps: [step(['ben'])], startWhen };
-  // Only an import can name an option that Jira doesn't have.
-  accepted(await story.admin('definitions/save', { definition, isImport: true }));
+  await story.defineByImport('Automatic', [step(['ben'])], { startWhen });
   await story.settle(1);
   return story;
 }

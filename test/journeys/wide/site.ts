@@ -77,7 +77,10 @@ async function defineForSite(story: Story): Promise<readonly string[]> {
       step([], { name: 'Finance', ...asking(STAFF[nth + 1]), ...(nth < 30 && { when }) }),
     ];
     const startWhen = { op: 'is', fact: 'label', values: ['review'] };
-    return story.define(`Purchase ${100 + nth}`, steps, { scope: { type: 'chosen', projects: [key] }, startWhen });
+    return story.defineByImport(`Purchase ${100 + nth}`, steps, {
+      scope: { type: 'chosen', projects: [key] },
+      startWhen,
+    });
   });
   const inConfluence = await inTurn(story, WIKI_SPACES.slice(0, 24), ({ key }, nth) =>
     story.define(`Policy ${100 + nth}`, [step([], asking(STAFF[nth]))], {

@@ -63,9 +63,7 @@ it('names each typo in Health, or says that it had no time to check that definit
   const story = await openStory();
   for (const nth of times(60, (each) => each)) {
     const when = { op: 'is', fact: DEPARTMENT, values: [`Unit ${nth}`] };
-    const definition = { name: `Order ${nth}`, steps: [step(['ben']), step(['cleo'], { name: 'Finance', when })] };
-    // Only an import can name an option that Jira doesn't have.
-    accepted(await story.admin('definitions/save', { definition, isImport: true }));
+    await story.defineByImport(`Order ${nth}`, [step(['ben']), step(['cleo'], { name: 'Finance', when })]);
     story.sandbox.clock.advance(2_000);
   }
   // Jira's values are cached for a day.

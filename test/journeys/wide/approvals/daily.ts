@@ -19,7 +19,7 @@ export const DAILY_TRIALS: readonly Trial[] = [
     covers: ['job check-values', 'check-values', 'job follow-spaces', 'job relist-definitions'],
     async prepare(site) {
       await defineMany(site, 100, (nth) => (nth % 50 === 49 ? `Typo ${nth}` : 'Engineering'));
-      accepted(await site.admin('definitions/save', { definition: LARGEST_DEFINITION }));
+      accepted(await site.admin('definitions/save', { definition: LARGEST_DEFINITION, isImport: true }));
       site.sandbox.jira.renameProject('TEAM200', 'MOVED', PEOPLE.ada.accountId);
       site.sandbox.confluence.renameSpace('WIKI54', 'RULES');
     },

@@ -38,12 +38,13 @@ export const DEFINITION_TRIALS: readonly Trial[] = [
       const definition = LARGEST_DEFINITION;
       expect(accepted(await admin('choices/fields', { projects: WIDEST_SCOPE.projects }))).not.toEqual([]);
       expect(accepted(await admin('choices/spaces', { query: 'Wiki' }))).toHaveLength(50);
-      const { faults, warnings } = accepted(await admin('definitions/check', { definition }));
+      expect(accepted(await admin('definitions/check', { definition })).faults).toHaveLength(46);
+      const { faults, warnings } = accepted(await admin('definitions/check', { definition, isImport: true }));
       expect(faults).toEqual([]);
       expect(warnings?.filter(({ text }) => text.includes('has no value'))).toHaveLength(46);
       for (const subject of [itemAt(0), pageAt(0)])
         expect(peopleIn(accepted(await admin('definitions/dry-run', { definition, subject })))).toBeGreaterThan(95);
-      const { id } = accepted(await admin('definitions/save', { definition }));
+      const { id } = accepted(await admin('definitions/save', { definition, isImport: true }));
       expect(JSON.stringify(accepted(await admin('definitions/get', { id })))).toContain('"WIKI100":"41099"');
       accepted(await admin('definitions/export', { id }));
       accepted(await admin('definitions/archive', { id, archived: true }));

@@ -48,7 +48,7 @@ export const LARGEST_DEFINITION = {
 export async function defineMany(site: WideSite, count: number, valueFor: (nth: number) => string): Promise<void> {
   for (const [nth, { key }] of JIRA_SPACES.slice(100, 100 + count).entries()) {
     const steps = [asking(staffFrom(nth, 1)), asking(staffFrom(nth + 1, 1), { when: departmentIs(valueFor(nth)) })];
-    await site.define(`Order ${100 + nth}`, steps, { scope: { type: 'chosen', projects: [key] } });
+    await site.defineByImport(`Order ${100 + nth}`, steps, { scope: { type: 'chosen', projects: [key] } });
     site.sandbox.clock.advance(2_000);
   }
 }
