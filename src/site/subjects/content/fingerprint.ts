@@ -105,10 +105,7 @@ function fingerprintBy(scheme: Scheme, content: SubjectContent, policy: ContentP
     .filter(({ hash }) => hash !== EMPTY_HASH);
   const hashesOf = (parts: readonly string[]) =>
     hashedParts.filter(({ part }) => parts.includes(part)).map(({ part, hash }) => [part, hash] as const);
-  // Without this, content whose implied fields are all empty would match the `formerDigest` of any other values.
-  const markerText = policy.implied?.salt ?? (policy.implied?.parts.length ? 'implied' : undefined);
-  const marker = markerText === undefined ? [] : [['', markerText] as const];
-  const digest = digestOf([...hashesOf(watched), ...Object.entries(numbers).sort(), ...marker]);
+  const digest = digestOf([...hashesOf(watched), ...Object.entries(numbers).sort(), ...markerOf(policy)]);
   const listedDigest = digestOf(hashesOf(listed));
   const comparesWithTree1 = scheme === 'tree-2' && listedDigest === digest;
   const formerDigest = comparesWithTree1 ? tree1DigestOf(listed, content, policy) : listedDigest;
@@ -125,6 +122,12 @@ function fingerprintBy(scheme: Scheme, content: SubjectContent, policy: ContentP
     files: isTreeScheme(scheme) && watched.includes('body') ? hashShownFiles(content, listedFiles) : undefined,
     numbers: Object.keys(numbers).length === 0 ? undefined : numbers,
   };
+}
+
+/** Without this, content whose implied fields are all empty would match the `formerDigest` of any other values. */
+function markerOf({ implied }: ContentPolicy): readonly (readonly [part: string, hash: string])[] {
+  const text = implied?.salt ?? (implied?.parts.length ? 'implied' : undefined);
+  return text === undefined ? [] : [['', text]];
 }
 
 type HashedPart = { readonly part: string; readonly hash: string; readonly text: string; readonly hashedTree?: Tree };
