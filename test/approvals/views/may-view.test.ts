@@ -121,6 +121,7 @@ function askerOf(command: ApprovalCommand): CommandCaller | undefined {
     case 'replace':
     case 'note-access':
     case 'sync-conditions':
+    case 'drop-steps':
     case 'adopt-conditions':
     case 'plan-prompts':
     case 'staff':
@@ -182,6 +183,7 @@ function isOffered(may: AllowedActionsView, command: ApprovalCommand): boolean {
     case 'replace':
     case 'note-access':
     case 'sync-conditions':
+    case 'drop-steps':
     case 'adopt-conditions':
     case 'plan-prompts':
     case 'staff':
