@@ -144,7 +144,7 @@ export const slackTexts = {
     directScope: 'Each approver gets their own request, unless a definition chooses a channel.',
     sendTo: 'Send requests to',
     modeScope:
-      'Everyone in the default channel can read titles. If a member with an account can’t open a space, its approvers get direct messages. So do those of a direct request.',
+      'Everyone in the default channel can read titles. If a member with an account can’t open a space, its approvers get direct messages. Direct requests always go by direct message.',
     modes: {
       direct: { label: 'Direct message', about: 'Each person gets their own message.' },
       channel: { label: 'Channel', about: 'One message for all. People outside the channel get their own.' },
