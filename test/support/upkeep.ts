@@ -35,6 +35,7 @@ export const upkeepWith = (given: Pick<Deps, 'clock' | 'log' | 'approvals'> & Pa
     vocabulary: NO_VOCABULARY,
     store: { getMany: async () => new Map() },
     confluence: { fetchPageVersions: async () => [], fetchLicense: async () => 'member' },
+    jira: { fetchWorkItemWithHistory: async () => ({ history: { isComplete: true, changes: [] } }) },
     marks: { update: async () => [] },
     correlation: 'c-1',
     definitions: { load: async () => undefined },
