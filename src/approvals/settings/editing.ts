@@ -8,28 +8,20 @@ import { unlessRefused } from '../../base/shared/errors';
 import { CONNECT_CONFLUENCE } from '../../base/shared/known-states';
 import { alongside } from '../../base/shared/parallel';
 import { err, ok, type Result } from '../../base/shared/result';
-import { newChannelWarnings } from '../../base/shared/steps/new-channels';
-import { toldChannelWarnings } from '../../base/shared/steps/told-channel';
 import type { Confluence } from '../../clients/atlassian/confluence/confluence';
 import { refuseOlderVersion } from '../../site/people/newer-version';
 import type { Profiles } from '../../site/people/profiles';
-import type { Vocabulary } from '../../site/subjects/conditions/vocabulary';
 import { SUBJECT_KINDS, type SubjectKey, type SubjectState } from '../../site/subjects/core/model';
 import { namedListValuesIn } from '../../site/subjects/core/naming';
-import { problemText, withoutRepeatedProblems } from '../../site/subjects/fields/check-fields';
-import type { FieldList } from '../../site/subjects/fields/field-list';
-import { findFieldProblems, findNewFieldFaults } from '../../site/subjects/fields/field-problems';
 import type { Subjects } from '../../site/subjects/subjects';
 import type { Definition, DefinitionDraft } from '../core/definition';
-import { mapDefinitionIds, valueScopeOf } from '../core/definition-ids';
+import { mapDefinitionIds } from '../core/definition-ids';
 import { isSameSpace, nameInSpace, type OwningSpace, spaceText, subjectKindOf } from '../core/owning-space';
-import { renewalWarnings } from '../definition/check/renewal';
 import { checkNewToldPeople } from '../definition/check/told-people';
 import type { StoredDefinition } from '../definition/definition-codec';
 import type { Definitions, SaveRefusal } from '../definition/definitions';
 import { checkInSpace, type SpaceAdmin, type SpaceRuleDeps } from '../definition/space/rules';
 import type { Spaces } from '../definition/space/spaces';
-import { fieldUsageOf, valueComparisonsOf } from '../definition/used-fields';
 import type { DryRunner } from '../process/dry-run';
 import { archivedTask } from '../store/tasks';
 import { toDefinitionRow, toDefinitionView } from '../views/definition-view';
@@ -38,12 +30,12 @@ import { buildDryRunView } from '../views/dry-run-view';
 import type { DefinitionRow, DefinitionView, DraftCheck, DryRunView } from '../views/editor-contract';
 import { definitionId } from '../views/inputs';
 import { NO_DEFINITION, NO_SUCH_SUBJECT } from '../views/words';
-import { approverWarnings, checkApproverFields, faultsThatStopImport } from './approver-fields';
+import { checkApproverFields, faultsThatStopImport } from './approver-fields';
 import { createDeliveryCheck, type DeliveryCheckDeps } from './delivery-check';
+import { createDraftFieldCheck, type DraftFieldDeps } from './draft-fields';
 import { type FileImportDeps, importFile } from './files/import-file';
 import { type CheckedDraft, isFile, readDraft, undefinedIfUnanswered } from './read-draft';
 import { tryWrites } from './try-writes';
-import { type ReviewedDraft, reviewTypedValues, type TypedValueDeps } from './typed-values';
 
 /**
  * What the editor of definitions does: save, check, archive or restore, and try a draft on a subject. Jira's settings
@@ -54,21 +46,13 @@ import { type ReviewedDraft, reviewTypedValues, type TypedValueDeps } from './ty
 export type EditingDeps = DeliveryCheckDeps &
   FileImportDeps &
   KeptTaskPorts &
-  TypedValueDeps &
+  DraftFieldDeps &
   SpaceRuleDeps & {
-    definitions: Pick<
-      Definitions,
-      'list' | 'find' | 'save' | 'archive' | 'restore' | 'isNameTaken' | 'refreshValues' | 'addShownIds'
-    >;
+    definitions: Pick<Definitions, 'list' | 'find' | 'save' | 'archive' | 'restore' | 'isNameTaken' | 'refreshValues'>;
     spaces: Pick<Spaces, 'fetchById' | 'fetchByKey'>;
     profiles: Pick<Profiles, 'fetchActiveStatus' | 'fetchByIds'>;
     subjects: Pick<Subjects, 'readIfVisible' | 'diagnose'>;
     confluence: Pick<Confluence, 'isConnected'>;
-    vocabulary: Pick<
-      Vocabulary,
-      'resolveDraft' | 'resolveDraftSpaces' | 'resolveDraftValues' | 'checkValues' | 'noteMatches'
-    >;
-    fieldList: FieldList;
     dryRun: DryRunner;
     previewDelivery: PreviewDelivery;
   };
@@ -127,7 +111,8 @@ const isFromFile = ({ isImport, definition }: z.output<typeof checkInput>): bool
 export type Editing = ReturnType<typeof createEditing>;
 
 export function createEditing(deps: EditingDeps) {
-  const { definitions, deliveryTargets, spaces, profiles, subjects, vocabulary, dryRun } = deps;
+  const { definitions, deliveryTargets, spaces, profiles, subjects, dryRun } = deps;
+  const { checkFields, inspectFields, inspectValues, resolveAndReview, confirmMatches } = createDraftFieldCheck(deps);
   const {
     inspect,
     inspectConfirmed,
@@ -252,68 +237,6 @@ export function createEditing(deps: EditingDeps) {
   /** An outage blocks no save, because each person's access is checked before they are told. */
   const checkPeople = async ({ terms }: UnsavedDraft, { stored }: Target): Promise<readonly Fault[]> =>
     (await undefinedIfUnanswered(() => checkNewToldPeople(profiles, terms, stored?.terms))) ?? [];
-
-  const checkFields = (draft: UnsavedDraft, { stored }: Target): Promise<readonly Fault[]> =>
-    findNewFieldFaults(deps.fieldList, fieldUsageOf(draft), async () => stored && fieldUsageOf(stored));
-
-  /**
-   * Checks the Jira fields that the draft uses. An unfit field is a fault in the form, but only a warning in an import.
-   */
-  async function inspectFields(draft: UnsavedDraft, target: Target, isImport = false): Promise<DraftCheck> {
-    const approverFaults = await checkApproverFields(deps.jira, draft);
-    const faults = isImport
-      ? faultsThatStopImport(approverFaults)
-      : [...approverFaults, ...(await checkFields(draft, target))];
-    const problems = await findFieldProblems(deps.fieldList, fieldUsageOf(draft));
-    // Maps each text to the ID of what it is about, so that no text appears twice.
-    const warnings = new Map([
-      ...renewalWarnings(draft).map((text) => [text, 'renew'] as const),
-      ...toldChannelWarnings(draft).map((text) => [text, 'tell'] as const),
-      ...newChannelWarnings(draft, target.stored).map((text) => [text, 'channel'] as const),
-      ...(isImport ? approverWarnings(draft, approverFaults) : []),
-      ...withoutRepeatedProblems(problems)
-        .filter(({ path }) => !faults.some(({ field }) => field === path))
-        .map((problem) => [problemText(problem), problem.id] as const),
-    ]);
-    return { faults, warnings: warnings.size === 0 ? undefined : [...warnings].map(([text, id]) => ({ id, text })) };
-  }
-
-  /** Adds the IDs of what the draft names. A Confluence space's definition needs only those of spaces. */
-  async function resolveAndReview(draft: UnsavedDraft, target: Target): Promise<ReviewedDraft> {
-    if (target.space?.product === 'confluence')
-      return { draft: await vocabulary.resolveDraftSpaces(draft, mapDefinitionIds), faults: [], faultyFields: [] };
-    return reviewValues(await vocabulary.resolveDraft(draft, mapDefinitionIds, target.stored?.owner), target);
-  }
-
-  async function reviewValues(draft: UnsavedDraft, { stored }: Target): Promise<ReviewedDraft> {
-    const resolved = await vocabulary.resolveDraftValues<UnsavedDraft>(
-      draft,
-      mapDefinitionIds,
-      valueScopeOf(draft),
-      stored,
-    );
-    return reviewTypedValues(deps, resolved, stored);
-  }
-
-  /** A value that matches in a test is spelled correctly, both in the draft and in the saved definition. */
-  async function confirmMatches({ steps }: UnsavedDraft, { stored }: Target, { facts }: SubjectState): Promise<void> {
-    await vocabulary.noteMatches(
-      steps.flatMap(({ when }) => when ?? []),
-      facts,
-    );
-    if (stored !== undefined) await definitions.addShownIds(stored.id, facts);
-  }
-
-  /** A new name that Jira doesn't have is a fault in the form. Other doubtful values get a warning. */
-  async function inspectValues(draft: UnsavedDraft, target: Target, isImport: boolean): Promise<DraftCheck> {
-    if (target.space?.product === 'confluence') return { faults: [] };
-    const reviewed = await reviewValues(draft, target);
-    const { faults, faultyFields } = isImport ? { faults: [], faultyFields: [] } : reviewed;
-    const found = await vocabulary.checkValues(valueComparisonsOf(reviewed.draft), valueScopeOf(draft));
-    const byText = new Map(found.flatMap((warning) => (warning ? [[warning.text, warning] as const] : [])));
-    const others = [...byText.values()].filter(({ field }) => !faultyFields.some((id) => id === field));
-    return { faults, warnings: others.map(({ field, text }) => ({ id: field, text, isAboutValue: true })) };
-  }
 
   /** Like `find`, but a value that was renamed in Jira has its new name, unless Jira doesn't respond. */
   async function open(id: DefinitionId, author: Author): Promise<StoredDefinition | undefined> {
