@@ -1,7 +1,7 @@
 import { defaultWorld } from '../sandbox/world/world';
 import { createMissedEventSearch } from '../src/approvals/events/missed-events';
 import { createMissedPageSearch } from '../src/approvals/events/missed-page-events';
-import { MAX_FOUND } from '../src/approvals/process/approver-lookup';
+import { MAX_FOUND } from '../src/approvals/process/step-members';
 import { searchTask } from '../src/approvals/store/tasks';
 import { MAX_MEMBERS } from '../src/assignments/schema/limits';
 import { toSlackUserId } from '../src/base/shared/brand';

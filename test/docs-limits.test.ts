@@ -5,7 +5,7 @@ import { MAX_OPTIONS, MAX_PEOPLE } from '../src/approvals/core/definition';
 import { MAX_COMMENT_CHARS } from '../src/approvals/core/model';
 import { MAX_KEYS } from '../src/approvals/definition/check/scope';
 import { MAX_PARTS } from '../src/approvals/definition/check/terms';
-import { MAX_FOUND } from '../src/approvals/process/approver-lookup';
+import { MAX_FOUND } from '../src/approvals/process/step-members';
 import { MAX_STEPS } from '../src/approvals/schema/definition-contract';
 import { startInput } from '../src/approvals/web-api/inputs';
 import { LIMITS as ON_CALL } from '../src/assignments/core/on-call/limits';

@@ -6,7 +6,7 @@ import { inParallel } from '../../base/shared/parallel';
 import type { SubjectState } from '../../site/subjects/core/model';
 import type { Approval, Step } from '../core/model';
 import { isReplacedIn } from '../core/steps/succession';
-import { emptyStateOf } from '../process/approver-lookup';
+import { emptyStateOf } from '../process/step-members';
 import type { ApprovalServices } from '../services';
 
 type Deps = Pick<ApprovalServices, 'approverLookup' | 'lists' | 'subjects'>;

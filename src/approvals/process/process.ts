@@ -28,9 +28,9 @@ import { withEndedTurns } from '../core/turns/sync-turns';
 import type { ClickAnswers } from '../notify/slack/click-answers';
 import type { Approvals } from '../store/approvals';
 import type { StoredApproval } from '../store/store';
-import { emptyStateOf } from './approver-lookup';
 import { computeClock, computeWorkdays, lacksClock } from './deadline-times';
 import { type CommandCall, createReadFresh, type FreshDeps, resolveCommandRole } from './read-fresh';
+import { emptyStateOf } from './step-members';
 
 /**
  * Every outcome goes through `process`, which reads the facts, lets the core decide, and stores the new state with its
