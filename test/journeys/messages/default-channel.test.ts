@@ -1,5 +1,6 @@
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { accountId, defaultWorld, slackUserId, type World, withColleagues } from '../../../sandbox/world/world';
+import { DAY_MS } from '../../../src/base/shared/durations';
 import { isInChannel } from '../../../src/messaging/core/channel/requests';
 import { DELIVERY_MODES } from '../../../src/messaging/core/delivery';
 import { KINDS } from '../../../src/messaging/core/model';
@@ -220,29 +221,75 @@ describe('unknown access', () => {
   });
 });
 
-it('checks the members of a large channel in turns, and opens a space only after a whole pass', async () => {
-  const colleagues = Array.from({ length: 110 }, (_, nth) => ({
-    handle: `p${100 + nth}`,
-    name: `Person ${100 + nth}`,
-  }));
-  const story = await openSite({ world: withColleagues(defaultWorld, colleagues) });
-  for (const { handle } of colleagues)
-    story.sandbox.slack.join({ team: TEAM, channel: RELEASES, user: slackUserId(handle) });
-  for (const name of ['Second', 'Third']) await story.define(name, [step(['ben'])]);
-  hideShop(story, [accountId('p209')]);
+describe('a channel with more members than one turn checks', () => {
+  const inChannel = (handle: string) => ({ team: TEAM, channel: RELEASES, user: slackUserId(handle) });
+  const HANDLES = Array.from({ length: 110 }, (_, nth) => `p${100 + nth}`);
+  const LAST_MEMBER = accountId('p209');
 
-  expect(await ask(story)).toEqual(POSTED);
-  await story.settle(5);
-  expect(await ask(story, SHOP_2)).toEqual(DIRECT);
+  async function openLargeSite() {
+    const colleagues = HANDLES.map((handle) => ({ handle, name: `Person ${handle}` }));
+    const story = await openSite({ world: withColleagues(defaultWorld, colleagues) });
+    for (const handle of HANDLES) story.sandbox.slack.join(inChannel(handle));
+    for (const name of ['Second', 'Third']) await story.define(name, [step(['ben'])]);
+    return story;
+  }
 
-  // The next pass finds nothing in its first turn.
-  story.sandbox.clock.advance(4 * 86_400_000);
-  expect(await ask(story, SHOP_1, 'Second')).toEqual(DIRECT);
-  await story.settle(20);
-  expect(await closedSpaces(story)).toHaveLength(1);
+  it('gets no title until all have been checked, and stays open while they are checked again', async () => {
+    const story = await openLargeSite();
 
-  hideShop(story, []);
-  story.sandbox.clock.advance(4 * 86_400_000);
-  await story.settle(30);
-  expect([await closedSpaces(story), await ask(story, SHOP_1, 'Third')]).toEqual([[], POSTED]);
+    expect([await ask(story), await closedSpaces(story)]).toEqual([DIRECT, []]);
+    expect(JSON.stringify(await story.history())).toContain('Baton was still checking');
+    await story.settle(5);
+    expect([posts(story), bensRequests(story)]).toEqual([[], 1]);
+    await story.press('ben', 'approve');
+    await story.settle(10);
+    expect([(await story.approval()).state, posts(story)]).toEqual(['approved', []]);
+    expect(await ask(story, SHOP_2)).toEqual(POSTED);
+
+    story.sandbox.clock.advance(4 * DAY_MS);
+    expect([await ask(story, SHOP_1, 'Second'), await ask(story, SHOP_1, 'Third')]).toEqual([POSTED, POSTED]);
+  });
+
+  it('gets no title of a space that its last member can’t open, until a whole pass finds no one', async () => {
+    const story = await openLargeSite();
+    hideShop(story, [LAST_MEMBER]);
+
+    expect(await ask(story)).toEqual(DIRECT);
+    await story.settle(5);
+    expect(await closedSpaces(story)).toMatchObject([{ cause: 'space-closed-to-channel', spaces: ['SHOP'] }]);
+    expect(await ask(story, SHOP_2)).toEqual(DIRECT);
+
+    // The next pass finds nothing in its first turn.
+    story.sandbox.clock.advance(4 * DAY_MS);
+    expect(await ask(story, SHOP_1, 'Second')).toEqual(DIRECT);
+    await story.settle(20);
+    expect(await closedSpaces(story)).toHaveLength(1);
+
+    hideShop(story, []);
+    story.sandbox.clock.advance(4 * DAY_MS);
+    await story.settle(30);
+    expect([await closedSpaces(story), await ask(story, SHOP_1, 'Third')]).toEqual([[], POSTED]);
+  });
+
+  it('has no member skipped if others leave between two turns', async () => {
+    const story = await openLargeSite();
+    hideShop(story, [accountId('p155')]);
+    await story.start('Review');
+
+    for (const handle of HANDLES.slice(0, 20)) story.sandbox.slack.leave(inChannel(handle));
+    await story.settle(5);
+
+    expect([await ask(story, SHOP_2), posts(story)]).toEqual([DIRECT, []]);
+  });
+
+  it('has a member checked again who could open the first work item as its reporter', async () => {
+    const story = await openLargeSite();
+    const id = await story.createItem(CLEO, { project: { key: 'SHOP' }, summary: 'Cleo’s vacation' });
+    story.sandbox.jira.limitToOwnWork('SHOP', [CLEO]);
+    await story.start('Review', { place: { kind: 'work-item', id: story.sandbox.jira.workItem(id)?.id ?? id } });
+    await story.start('Second');
+    await story.settle(5);
+
+    expect([await ask(story, SHOP_1, 'Third'), posts(story)]).toEqual([DIRECT, []]);
+  });
 });

@@ -17,14 +17,19 @@ const MAX_FRESH_DAYS = 7;
 export const CHANNEL_OBSTACLES = ['space-closed-to-channel', 'channel-access-unknown'] as const satisfies Reason[];
 export type ChannelObstacle = (typeof CHANNEL_OBSTACLES)[number];
 
+/** The reason during a space's first pass. It ends by itself, so Health doesn't list it. */
+export const FIRST_PASS = 'channel-being-checked' satisfies Reason;
+
 /** What Baton knows about one channel and one space. */
 export type SpaceCheck = {
   /** Stays until a whole pass has found none. */
-  readonly obstacle?: ChannelObstacle;
+  readonly obstacle?: ChannelObstacle | typeof FIRST_PASS;
   /** The number of turns in the latest pass, and when the last of them ended. */
   readonly turns: number;
   readonly checkedAt: Instant;
   readonly isUnfinished?: true;
+  /** The member after whom an unfinished pass continues. A position would skip someone if an earlier member left. */
+  readonly lastMember?: SlackUserId;
   /**
    * The members who were checked on a work item that they had reported, or were assigned. A space can show people only
    * their own work, so these are checked again on the next one.
@@ -32,7 +37,8 @@ export type SpaceCheck = {
   readonly unproven: readonly SlackUserId[];
 };
 
-export type TurnResult = Pick<SpaceCheck, 'obstacle' | 'unproven'> & { readonly hasMore?: boolean };
+/** `lastMember` is set if more members follow. */
+export type TurnResult = Pick<SpaceCheck, 'unproven' | 'lastMember'> & { readonly obstacle?: ChannelObstacle };
 
 /** Whether the message is in a channel that its step didn't name. A notice to a channel always names it. */
 export const isInDefaultChannel = (
@@ -50,17 +56,19 @@ export function isTurnDue({ obstacle, turns, checkedAt, isUnfinished }: SpaceChe
   return ageMs >= Math.min(turns, MAX_FRESH_DAYS) * DAY_MS;
 }
 
-/** The number of turns that the next one follows. */
-export const turnsDone = (check: SpaceCheck | undefined): number => (check?.isUnfinished ? check.turns : 0);
-
 export function afterTurn(before: SpaceCheck | undefined, result: TurnResult, at: Instant): SpaceCheck {
-  const turn = { turns: turnsDone(before) + 1, checkedAt: at };
+  const turn = { turns: before?.isUnfinished ? before.turns + 1 : 1, checkedAt: at };
   if (result.obstacle !== undefined) return { ...turn, obstacle: result.obstacle, unproven: [] };
 
   const unproven = [...(before?.isUnfinished ? before.unproven : []), ...result.unproven];
-  return result.hasMore ? { ...turn, unproven, obstacle: before?.obstacle, isUnfinished: true } : { ...turn, unproven };
+  const { lastMember } = result;
+  if (lastMember === undefined) return { ...turn, unproven };
+  const obstacle = before === undefined ? FIRST_PASS : before.obstacle;
+  return { ...turn, unproven, obstacle, isUnfinished: true, lastMember };
 }
 
 /** Applies the result of checking the `unproven` members on another work item. */
 export const afterRecheck = (before: SpaceCheck, { obstacle, unproven }: TurnResult): SpaceCheck =>
-  obstacle === undefined ? { ...before, unproven } : { ...before, obstacle, unproven: [], isUnfinished: undefined };
+  obstacle === undefined
+    ? { ...before, unproven }
+    : { ...before, obstacle, unproven: [], isUnfinished: undefined, lastMember: undefined };

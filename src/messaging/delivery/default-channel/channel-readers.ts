@@ -2,8 +2,8 @@ import type { Store, TaskQueue } from '../../../base/ports';
 import { DAY_MS, MAX_DELAY_SECONDS } from '../../../base/shared/durations';
 import { unlessRefused } from '../../../base/shared/errors';
 import type { Subject } from '../../../site/subjects/core/model';
-import { afterRecheck, afterTurn, type ChannelObstacle, isTurnDue, turnsDone } from '../../core/channel/space-check';
-import type { ChannelMessage } from '../../core/model';
+import { afterRecheck, afterTurn, isTurnDue } from '../../core/channel/space-check';
+import type { ChannelMessage, Reason } from '../../core/model';
 import type { Connections } from '../../workspaces/connections';
 import { createMemberAccess, type MemberAccessDeps } from './member-access';
 import {
@@ -38,11 +38,7 @@ export function createChannelReaders(deps: Deps) {
   const { checkTurn, recheckUsers, standsForSpace } = createMemberAccess(deps);
 
   /** Why the channel may not read the title of this unrestricted subject. `setting` has led to the message. */
-  async function findObstacle(
-    place: ChannelMessage,
-    subject: Subject,
-    setting?: string,
-  ): Promise<ChannelObstacle | undefined> {
+  async function findObstacle(place: ChannelMessage, subject: Subject, setting?: string): Promise<Reason | undefined> {
     const target = toCheckTarget(place, subject, clock.now());
     const stored = await loadCheck(store, checkKeyOf(target));
     const current = stored && (await recheckUnproven(target, stored));
@@ -59,14 +55,14 @@ export function createChannelReaders(deps: Deps) {
   }
 
   async function recheckUnproven(target: CheckTarget, stored: StoredCheck): Promise<StoredCheck> {
-    const { obstacle, unproven, sample } = stored;
-    if (obstacle !== undefined || unproven.length === 0 || sample.id === target.sample.id) return stored;
+    const { unproven, sample } = stored;
+    if (unproven.length === 0 || sample.id === target.sample.id) return stored;
     const result = await recheckUsers(target, unproven);
     return saveUnlessOvertaken(stored, { ...stored, ...afterRecheck(stored, result), ...target });
   }
 
   async function takeTurn(target: CheckTarget, before: StoredCheck | undefined): Promise<StoredCheck> {
-    const result = await checkTurn(target, turnsDone(before));
+    const result = await checkTurn(target, before?.lastMember);
     const check = afterTurn(before, result, clock.now());
     const keptOut = check.obstacle === undefined ? [] : (before?.keptOut ?? []);
     const next: StoredCheck = { v: 1, ...target, ...check, keptOut };

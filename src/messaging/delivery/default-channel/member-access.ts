@@ -31,26 +31,32 @@ export function createMemberAccess(deps: MemberAccessDeps) {
   const loadClient = createClientLoader(deps);
   const findAccounts = createMemberAccounts(deps);
 
-  /** Checks the members who come after those of the earlier turns. */
-  const checkTurn = (target: CheckTarget, turnsDone: number): Promise<TurnResult> =>
+  /** Checks the members who come after `lastMember`. Starts over if that member has left. */
+  const checkTurn = (target: CheckTarget, lastMember: SlackUserId | undefined): Promise<TurnResult> =>
     unlessForbidden(async () => {
-      const end = (turnsDone + 1) * MEMBERS_PER_TURN;
-      const members = await fetchFirstMembers(target, end + 1);
-      const result = await checkUsers(target, members.slice(end - MEMBERS_PER_TURN, end));
-      return { ...result, hasMore: members.length > end };
+      const remaining = await fetchMembersAfter(target, lastMember);
+      const members = remaining.slice(0, MEMBERS_PER_TURN);
+      const result = await checkUsers(target, members);
+      return { ...result, lastMember: remaining.length > members.length ? members.at(-1) : undefined };
     });
 
-  /** Returns at least `count` members, unless the channel has fewer. */
-  async function fetchFirstMembers({ team, channel }: CheckTarget, count: number): Promise<readonly SlackUserId[]> {
+  /** Returns more members than one turn takes, unless the channel has no more. */
+  async function fetchMembersAfter(
+    { team, channel }: CheckTarget,
+    lastMember: SlackUserId | undefined,
+  ): Promise<readonly SlackUserId[]> {
     const client = await loadClient(team);
     const members: SlackUserId[] = [];
     let cursor: string | undefined;
-    do {
+    for (;;) {
       const page = await client.listChannelMembers(channel, cursor);
       members.push(...page.items);
       cursor = page.cursor;
-    } while (cursor !== undefined && members.length < count);
-    return members;
+      const checkedCount = lastMember === undefined ? 0 : members.indexOf(lastMember) + 1;
+      const hasFoundStart = lastMember === undefined || checkedCount > 0;
+      const remaining = members.slice(checkedCount);
+      if (cursor === undefined || (hasFoundStart && remaining.length > MEMBERS_PER_TURN)) return remaining;
+    }
   }
 
   async function checkUsers({ team, sample }: CheckTarget, users: readonly SlackUserId[]): Promise<TurnResult> {

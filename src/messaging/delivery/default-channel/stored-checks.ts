@@ -5,7 +5,7 @@ import { type Instant, toSlackTeamId, toSlackUserId } from '../../../base/shared
 import { DAY_MS } from '../../../base/shared/durations';
 import type { DeepReadonly } from '../../../base/shared/parse';
 import { SUBJECT_KINDS, type Subject } from '../../../site/subjects/core/model';
-import { CHANNEL_OBSTACLES } from '../../core/channel/space-check';
+import { CHANNEL_OBSTACLES, FIRST_PASS } from '../../core/channel/space-check';
 import type { ChannelMessage } from '../../core/model';
 import { hasChannel } from '../../workspaces/confirmed-channels';
 import { type Connection, isUsable } from '../../workspaces/model';
@@ -18,6 +18,8 @@ const TTL_SECONDS = 90 * 86_400;
 const IN_USE_MS = 30 * DAY_MS;
 /** Stands for the key of any personal space, which contains its owner's account ID. */
 export const PERSONAL_SPACE = '~';
+
+const slackUser = z.pipe(z.string(), z.transform(toSlackUserId));
 
 const storedCheck = z.object({
   v: z.literal(1),
@@ -34,11 +36,12 @@ const storedCheck = z.object({
   sampledAt: z.number(),
   /** The settings whose messages the obstacle has kept out, latest last. */
   keptOut: z.array(z.string()),
-  obstacle: z.optional(z.enum(CHANNEL_OBSTACLES)),
+  obstacle: z.optional(z.enum([...CHANNEL_OBSTACLES, FIRST_PASS])),
   turns: z.number(),
   checkedAt: z.number(),
   isUnfinished: z.optional(z.literal(true)),
-  unproven: z.array(z.pipe(z.string(), z.transform(toSlackUserId))),
+  lastMember: z.optional(slackUser),
+  unproven: z.array(slackUser),
 });
 export type StoredCheck = DeepReadonly<z.output<typeof storedCheck>>;
 export type CheckTarget = Pick<StoredCheck, 'team' | 'channel' | 'sample' | 'sampledAt'>;

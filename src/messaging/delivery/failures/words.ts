@@ -71,6 +71,8 @@ const REASON_TEXTS: Record<string, string> = {
     'Not everyone in the default channel can open its space, so each person was asked directly. Choosing the channel in the definition allows it.',
   'channel-access-unknown':
     'Baton couldn’t confirm that everyone in the default channel can open its space, so each person was asked directly. Choosing the channel in the definition allows it.',
+  'channel-being-checked':
+    'Baton was still checking whether everyone in the default channel can open its space, so each person was asked directly.',
   'channel-not-confirmed':
     'No admin has confirmed that the channel’s members may read titles. Confirm it under Site settings, in Switches.',
   'channel-in-shadow': 'The channel was in shadow mode, so nothing was posted there.',
