@@ -111,6 +111,7 @@ export const NO_VOCABULARY: Omit<Vocabulary, 'fetchDraftDictionary' | 'findUnmat
   noteMatches: async () => {},
   findGoneFacts: async () => ({}),
   areDeleted: async () => false,
+  isGroupField: async () => false,
 };
 
 /** For tests in which no definition belongs to a space. */

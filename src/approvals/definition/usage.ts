@@ -55,7 +55,7 @@ export async function listNameRefreshes({
     const namesValues = namedListValuesIn(listed, mapDefinitionIds).length > 0;
     const refreshed = namesValues ? await definitions.refreshValues(id) : undefined;
     const definition = refreshed?.ok ? refreshed.value : listed;
-    const unmatched = await vocabulary.findUnmatched(definition, mapDefinitionIds, owner, { skipsSpaces: true });
+    const unmatched = await vocabulary.findUnmatched(definition, mapDefinitionIds, owner, { isDailyCheck: true });
     const deletedFields = await vocabulary.findDeletedFields(definition.startWhen);
     return { id, label: `The definition “${name}”`, responsible: owner, unmatched, deletedFields };
   }

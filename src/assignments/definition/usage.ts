@@ -43,7 +43,7 @@ export async function listNameRefreshes({ tables, pools, vocabulary }: Deps): Pr
     const { id, key, isOn, savedBy } = space;
     const rules = (await tables.refreshValues(space)).filter(({ mode }) => isOn && mode !== 'off');
     const findIn = (some: readonly RoutingRule[]) =>
-      vocabulary.findUnmatched(some, mapRuleIds, savedBy, { skipsSpaces: true });
+      vocabulary.findUnmatched(some, mapRuleIds, savedBy, { isDailyCheck: true });
     // One question for all rules costs least, and usually finds nothing.
     const hasUnmatched = (await findIn(rules)).length > 0;
     return inParallel(1, rules, async (rule) => ({

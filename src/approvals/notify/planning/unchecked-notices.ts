@@ -5,10 +5,13 @@ import type { TaskQueue } from '../../../base/ports';
 import { inParallel } from '../../../base/shared/parallel';
 import { checkValuesTask } from '../../../features/health/tasks';
 import type { NotificationPlan } from '../../../messaging/core/notifier';
+import type { Vocabulary } from '../../../site/subjects/conditions/vocabulary';
 import { isAboutEmpty } from '../../core/content/unchecked';
 import type { ApprovalEvent } from '../../core/event';
 import type { Approval } from '../../core/model';
 import { uncheckedConditionKey } from '../keys';
+
+type Deps = { store: DocumentStore; queue: Pick<TaskQueue, 'push'>; vocabulary: Pick<Vocabulary, 'isGroupField'> };
 
 const firstStep = z.object({ v: z.literal(1), approval: z.string(), step: z.number() });
 
@@ -20,7 +23,7 @@ export async function claimUncheckedNotices(
   plan: NotificationPlan,
   { id, definition }: Approval,
   events: readonly { readonly event: ApprovalEvent }[],
-  { store, queue }: { store: DocumentStore; queue: Pick<TaskQueue, 'push'> },
+  { store, queue, vocabulary }: Deps,
 ): Promise<NotificationPlan> {
   // An empty field is no fault of the definition.
   const unchecked = events.flatMap(({ event }) =>
@@ -35,7 +38,8 @@ export async function claimUncheckedNotices(
     }).load({ store });
     const isFirst = first.approval === id && first.step === step;
     if (!isFirst) return [];
-    if (because !== 'no-such-value') return [uncheckedConditionKey(step, definition.owner)];
+    const isCheckedDaily = because === 'no-such-value' && !(await vocabulary.isGroupField(part));
+    if (!isCheckedDaily) return [uncheckedConditionKey(step, definition.owner)];
     // The check reports each value once, also if it has found it before this approval did.
     await queue.push('daily', checkValuesTask.of({ type: 'check-values' }));
     return [];

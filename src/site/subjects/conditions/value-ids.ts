@@ -5,6 +5,7 @@ import { type MapIds, mapListValues, namedListValuesIn, type UnmatchedName } fro
 import {
   goneNamesIn,
   type ListValue,
+  mayHaveList,
   type NamedListValues,
   renamedAmong,
   savedValuesOf,
@@ -37,7 +38,12 @@ export type ValueIds = {
    */
   resolveDraftValues<T>(draft: T, mapIds: MapIds<T>, scope: ValueScope, former?: T): Promise<T>;
   /** The names of which Jira now says that they stand for nothing. */
-  findUnmatchedValues<T>(saved: T, mapIds: MapIds<T>): Promise<readonly UnmatchedName[]>;
+  findUnmatchedValues<T>(
+    saved: T,
+    mapIds: MapIds<T>,
+    options: { skipsGroups?: boolean },
+  ): Promise<readonly UnmatchedName[]>;
+  isGroupField(field: string): Promise<boolean>;
   /** Asks once for each field what `findUnmatchedValues` will need for all of these. */
   prefetchGoneValues<T>(all: readonly T[], mapIds: MapIds<T>): Promise<void>;
 };
@@ -91,8 +97,12 @@ export function createValueIds(deps: ValueLookupDeps, lookup: ValueLookup): Valu
     });
   };
 
+  const isGroupField: ValueIds['isGroupField'] = async (field) =>
+    mayHaveList(field) && (await lookup.fetchListField(field))?.list === 'groups';
+
   return {
     refreshValues,
+    isGroupField,
     async resolveValues(saved, mapIds, scope) {
       const found = await lookUpByField(namedListValuesIn(saved, mapIds), ({ field, names }) =>
         cached(valueCacheKey(field, names, scope), listValues, async () => [
@@ -114,8 +124,9 @@ export function createValueIds(deps: ValueLookupDeps, lookup: ValueLookup): Valu
       const named = all.flatMap((saved) => namedListValuesIn(saved, mapIds));
       await lookUpByField(named, async (wanted) => (isTimeUp(deps.clock) ? undefined : lookup.fetchGone(wanted)));
     },
-    async findUnmatchedValues(saved, mapIds) {
+    async findUnmatchedValues(saved, mapIds, { skipsGroups }) {
       const unmatched = await lookUpByField(namedListValuesIn(saved, mapIds), async (wanted, own) => {
+        if (skipsGroups && (await isGroupField(wanted.field))) return [];
         const [field, gone] = [await lookup.fetchListField(wanted.field), await lookup.fetchGone(wanted)];
         if (field === undefined || gone === undefined) return [];
         const names = own.flatMap((named) => goneNamesIn(named, gone));

@@ -74,12 +74,15 @@ export type Vocabulary = Omit<ValueIds, 'findUnmatchedValues' | 'prefetchGoneVal
     prefetchNames<T>(all: readonly T[], mapIds: MapIds<T>): Promise<void>;
     /** Returns the up-to-date lists that apply to the current person's edits. */
     fetchDraftDictionary(fields: readonly TranslatedField[], owner?: AccountId): Promise<Dictionary>;
-    /** Returns the names that match nothing on the site. A space among them may only be hidden from Baton. */
+    /**
+     * Returns the names that match nothing on the site. The daily check, which sends messages, leaves out spaces and
+     * groups: a space may only be hidden from Baton, and a group may have been mistyped before an upgrade.
+     */
     findUnmatched<T>(
       saved: T,
       mapIds: MapIds<T>,
       owner: AccountId,
-      options?: { skipsSpaces: boolean },
+      options?: { isDailyCheck: boolean },
     ): Promise<readonly UnmatchedName[]>;
   };
 
@@ -212,8 +215,9 @@ export function createVocabulary({ store, clock, jira, confluence }: Deps): Voca
       const values = namedValuesIn(saved, mapIds).flatMap((namedValues) =>
         unmatchedNames(dictionary, namedValues).map((name) => ({ field: namedValues.field, name })),
       );
-      const spaces = options?.skipsSpaces ? [] : await findUnmatchedSpaces(saved, mapIds);
-      const unmatched = [...values, ...(await findUnmatchedValues(saved, mapIds)), ...spaces];
+      const spaces = options?.isDailyCheck ? [] : await findUnmatchedSpaces(saved, mapIds);
+      const listValues = await findUnmatchedValues(saved, mapIds, { skipsGroups: options?.isDailyCheck });
+      const unmatched = [...values, ...listValues, ...spaces];
       const keyOf = ({ field, fieldName = field, name }: UnmatchedName) => `${fieldName} ${nameKey(name)}`;
       return [...new Map(unmatched.map((entry) => [keyOf(entry), entry])).values()];
     },
