@@ -10,7 +10,7 @@ import type { Jira } from '../../../clients/atlassian/jira/jira';
 import { isCustomField } from '../core/changelog';
 import { jqlNameOf, quote, quoteUnlessId } from '../core/jql';
 import { isTranslated } from '../core/naming';
-import { type GoneValues, type ListValue, savedValuesOf, uniqueById } from '../core/values/list-values';
+import { type GoneValues, type ListValue, namesWithoutId, savedValuesOf, uniqueById } from '../core/values/list-values';
 import { createDailyCache } from '../daily-cache';
 import { listValuesOf } from '../reading/field-value';
 import { confirmDeletedFields } from './deleted-fields';
@@ -141,7 +141,7 @@ export function createValueLookup({ jira, ...ports }: ValueLookupDeps) {
 
   /** Values that people can choose in these spaces. The list can lack some, so it never shows that one is gone. */
   async function fetchOffered(field: string, scope: ValueScope): Promise<readonly ListValue[]> {
-    const jqlName = jqlNameOf(field);
+    const jqlName = searchNameOf(field);
     const places = scope.length === 0 ? [ANY_ITEM] : scope.slice(0, MAX_EDIT_SCREENS).map((space) => inSpaces([space]));
     const lists = await inParallel(MAX_CONCURRENT, places, async (place) => {
       const offered = await fetchOfferedBy(field, place);
@@ -161,7 +161,7 @@ export function createValueLookup({ jira, ...ports }: ValueLookupDeps) {
     let found = known;
     for (let searches = 0; searches < MAX_SEARCHES && !isComplete(found); searches += 1) {
       const ids = found.map(({ id }) => quoteUnlessId(id));
-      const jql = ids.length === 0 ? filter : `${filter} AND ${jqlNameOf(field)} not in (${ids.join(', ')})`;
+      const jql = ids.length === 0 ? filter : `${filter} AND ${searchNameOf(field)} not in (${ids.join(', ')})`;
       const page = await unlessRefusedOrUnreadable(
         jira.searchWorkItems({ jql, fields: [field], limit: ITEMS_PER_SEARCH }),
       );
@@ -173,10 +173,27 @@ export function createValueLookup({ jira, ...ports }: ValueLookupDeps) {
     return found;
   }
 
+  /** Looks on work items for names that Jira can't confirm. */
+  async function searchShown(
+    { field, names }: WantedValues,
+    list: ListKind,
+    place: string,
+    known: readonly ListValue[],
+  ): Promise<readonly ListValue[]> {
+    const jqlName = searchNameOf(field);
+    const hasAll = (found: readonly ListValue[]): boolean => namesWithoutId(names, found).length === 0;
+    const found = await searchInUse(field, `${place} AND ${jqlName} is not EMPTY`, known, hasAll);
+    if (list !== 'shown' || hasAll(found) || isTimeUp(ports.clock)) return found;
+
+    // That reaches only a few of the values in use. Jira searches some kinds by name too, and may refuse the others.
+    const missing = namesWithoutId(names, found).slice(0, VALUES_PER_CALL).map(quote);
+    return searchInUse(field, `${place} AND ${jqlName} in (${missing.join(', ')})`, found, hasAll);
+  }
+
   /** Looks for the values by name and by ID. */
   const find = lazilyFor(async (wanted: WantedValues, scope: ValueScope): Promise<FoundValues> => {
     const { field, names, ids } = wanted;
-    const jqlName = jqlNameOf(field);
+    const jqlName = searchNameOf(field);
     const list = (await fetchListField(field))?.list;
     if (jqlName === undefined || list === undefined) return { current: [], gone: undefined };
     const place = scope.length === 0 ? ANY_ITEM : inSpaces(scope);
@@ -187,8 +204,7 @@ export function createValueLookup({ jira, ...ports }: ValueLookupDeps) {
     const nameKeys = new Set(names.map(nameKey));
     const known = offered.filter(({ id, name }) => nameKeys.has(nameKey(name)) || ids.includes(id));
     if (gone === undefined || list === 'groups') {
-      const hasAll = (found: readonly ListValue[]) => names.every((name) => savedValuesOf([name], found).length > 0);
-      const shown = await searchInUse(field, `${place} AND ${jqlName} is not EMPTY`, known.slice(0, MAX_KNOWN), hasAll);
+      const shown = await searchShown(wanted, list, place, known.slice(0, MAX_KNOWN));
       return { current: uniqueById([...offered, ...shown]), gone };
     }
 
@@ -215,6 +231,9 @@ export function createValueLookup({ jira, ...ports }: ValueLookupDeps) {
 
 /** Keeps a query short enough for Jira. */
 const MAX_KNOWN = 200;
+
+/** Only this lookup searches by security level. A start condition's query leaves it out. */
+const searchNameOf = (field: string): string | undefined => (field === 'security' ? 'level' : jqlNameOf(field));
 
 const inSpaces = (spaces: ValueScope): string => `project in (${spaces.map(quoteUnlessId).join(', ')})`;
 
