@@ -38,7 +38,7 @@ export type PanelDeps = RequestDeps &
     clock: Clock;
     correlation: string;
     words: ReasonTexts;
-    approvals: Pick<Approvals, 'load' | 'begin' | 'findStartRefusal' | 'noteRefused'>;
+    approvals: Pick<Approvals, 'load' | 'begin' | 'addImpliedWatch' | 'findStartRefusal' | 'noteRefused'>;
     loadApprovals: (subject: SubjectKey) => Promise<readonly StoredApproval[]>;
     definitions: Pick<Definitions, 'load' | 'list' | 'listOffered'>;
     dryRun: DryRunner;

@@ -4,7 +4,6 @@ import { fingerprintOf, fingerprintWithSameScheme } from '../../site/subjects/co
 import type { SubjectState } from '../../site/subjects/core/model';
 import { may } from '../core/authority';
 import { start } from '../core/commands/start';
-import { withImpliedWatch } from '../core/content/watch-policy';
 import type { Definition } from '../core/definition';
 import type { Approval } from '../core/model';
 import { type CarriedOver, carriedOver } from '../core/steps/chosen';
@@ -32,7 +31,7 @@ export type RestartCause = Parameters<ApprovalUpkeep['handle']>[2];
 
 export type RestartDeps = RequestDeps &
   EditorPreviewDeps & {
-    approvals: Pick<Approvals, 'findStartRefusal'>;
+    approvals: Pick<Approvals, 'addImpliedWatch' | 'findStartRefusal'>;
     roles: Pick<Roles, 'fetchRole'>;
     upkeep: Pick<ApprovalUpkeep, 'handle'>;
   };
@@ -149,7 +148,7 @@ async function checkStart(
   by: AccountId,
 ): Promise<Result<Pick<Approval, 'formerRequesters' | 'firstRequester' | 'passiveEditors'>, RefusalReason>> {
   const id = approvalId(state.subject, definition, requestId);
-  const watching = withImpliedWatch(definition, state);
+  const watching = await deps.approvals.addImpliedWatch(definition, state);
   const basis = fingerprintOf(state.content, watching.terms.changes);
   const started = start(watching, { ...state, ...request, id, basis, automatic: false }, deps.clock.now());
   if (!started.ok) return started;

@@ -5,7 +5,7 @@ import { definedTerms } from './definition-contract';
 import { fingerprint } from './fingerprint-schema';
 
 /**
- * The definition's policy for edits. The start adds `implied`, unless edits are ignored, and nothing changes it. Older
+ * The definition's policy for edits. The start adds `implied` where it is needed, and nothing changes it. Older
  * records lack it. `ContentPolicy` explains it.
  */
 export const watchPolicy = z.extend(definedTerms.shape.changes.def.innerType, {

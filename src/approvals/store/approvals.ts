@@ -94,9 +94,7 @@ export function createApprovals(deps: Deps) {
   ): Promise<Result<StoredApproval, StartRefusal>> {
     const { fingerprintOf } = await import('../../site/subjects/content/fingerprint');
     const { start } = await import('../core/commands/start');
-    const { needsSalt, withImpliedWatch } = await import('../core/content/watch-policy');
-    const salt = needsSalt(saved, state) ? await loadSalt(state.subject) : undefined;
-    const definition = withImpliedWatch(await addShownIds(saved, state), state, salt);
+    const definition = await addImpliedWatch(await addShownIds(saved, state), state);
     const { subject, facts, content } = await deps.markMissing(state, definition);
     const id = approvalId(subject, definition, requestId);
     const basis = fingerprintOf(content, definition.terms.changes);
@@ -123,6 +121,13 @@ export function createApprovals(deps: Deps) {
       await onRepeat?.();
     }
     return ok(stored);
+  }
+
+  /** Anyone can be asked from outside later, so every work item gets a salt. A page has no fields to hide. */
+  async function addImpliedWatch(definition: Definition, state: SubjectState): Promise<Definition> {
+    const { withImpliedWatch } = await import('../core/content/watch-policy');
+    const salt = state.subject.kind === 'page' ? undefined : await loadSalt(state.subject);
+    return withImpliedWatch(definition, state, salt);
   }
 
   /** The same for all approvals of a work item, so that their digests can be compared. */
@@ -224,6 +229,7 @@ export function createApprovals(deps: Deps) {
   return {
     queueRead,
     begin,
+    addImpliedWatch,
     findStartRefusal,
     submit: submitClick,
     /**

@@ -1,5 +1,6 @@
 import type { ApprovalRefusal } from '../../../src/approvals/core/command';
 import type { StartRefusal } from '../../../src/approvals/core/commands/start';
+import { withImpliedWatch } from '../../../src/approvals/core/content/watch-policy';
 import type { Definition } from '../../../src/approvals/core/definition';
 import type { Approval } from '../../../src/approvals/core/model';
 import type { ApprovalPersonCommand } from '../../../src/approvals/core/person-command';
@@ -100,6 +101,7 @@ export function given(scenario: Scenario = {}) {
     },
     approvals: {
       noteRefused: async () => {},
+      addImpliedWatch: async (definition, state) => withImpliedWatch(definition, state),
       findStartRefusal: async () => scenario.startRefusal,
       load: async (id) => [find(id)].flatMap((each) => (each === undefined ? [] : [storedOf(each)]))[0],
       async begin(_definition, about) {

@@ -24,6 +24,7 @@ function given(around: StoreInterceptor = async (_call, effect) => effect()) {
   const queue = fakeQueue();
   const subjectIndex = createSubjectIndex({ store, wait: noWait });
   const approvals = createApprovals({
+    linkKey: { load: async () => 'a-key-for-links' },
     baselines: NO_BASELINES,
     markMissing: async (state) => state,
     confinement: NO_CONFINEMENT,
@@ -37,6 +38,7 @@ function given(around: StoreInterceptor = async (_call, effect) => effect()) {
   });
   const broken = brokenQueue(new TransientError('queue: 500'));
   const withoutQueue = createApprovals({
+    linkKey: { load: async () => 'a-key-for-links' },
     baselines: NO_BASELINES,
     markMissing: async (state) => state,
     confinement: NO_CONFINEMENT,

@@ -28,16 +28,18 @@ export function withImpliedWatch(
   salt?: string,
 ): WithPolicy {
   const { terms } = definition;
-  if (terms.changes.onChange === 'ignore') return definition;
+  const withImplied = (parts: readonly string[], numbers: readonly string[]): WithPolicy => ({
+    ...definition,
+    terms: { ...terms, changes: { ...terms.changes, implied: { parts, numbers, salt } } },
+  });
+  // Readers from outside then read all that the digest covers, except the names of files, which need the salt.
+  if (terms.changes.onChange === 'ignore')
+    return terms.changes.parts.includes(ATTACHMENT) ? withImplied([], []) : definition;
+
   const parts = subject.kind === 'page' ? [] : reliedOnFields(definition, content);
   const numbers = terms.changes.ignoreNumbers ? [] : otherNumberFields(content, [...terms.changes.parts, ...parts]);
-  return { ...definition, terms: { ...terms, changes: { ...terms.changes, implied: { parts, numbers, salt } } } };
+  return withImplied(parts, numbers);
 }
-
-/** Whether a step may ask someone who doesn't get to read all that is watched. A page has no such fields. */
-export const needsSalt = ({ steps }: Definition, { subject }: SubjectState): boolean =>
-  subject.kind === 'work-item' &&
-  steps.some(({ asks, outsiders }) => asks.type === 'external' || outsiders !== undefined);
 
 function reliedOnFields({ terms, steps }: Definition, { unwatchable = [] }: SubjectContent): readonly string[] {
   const { changes, details = [] } = terms;

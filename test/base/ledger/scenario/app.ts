@@ -38,6 +38,7 @@ type Ports = {
 export function createParts({ clock, log, store, queue, surfaces, personOf, ask, subject }: Ports) {
   const subjectIndex = createSubjectIndex({ store, wait: noWait });
   const approvals = createApprovals({
+    linkKey: { load: async () => 'a-key-for-links' },
     baselines: NO_BASELINES,
     markMissing: async (state) => state,
     confinement: NO_CONFINEMENT,
