@@ -272,7 +272,6 @@ describe('a content check', () => {
 
   it('keeps the later of two simultaneous results', async () => {
     const engine = givenEngine();
-    const policy = changePolicy({ onChange: 'mark' });
     const id = await engine.start(watched('mark'));
     await engine.relay(id);
     const loaded = await engine.load(id);
@@ -283,7 +282,8 @@ describe('a content check', () => {
     engine.world.subject = later;
     await engine.upkeep().refresh(loaded, changedState);
 
-    expect((await engine.stateOf(id)).changed?.digest).toBe(fingerprintOf(later.content, policy).digest);
+    const { changed, terms } = await engine.stateOf(id);
+    expect(changed?.digest).toBe(fingerprintOf(later.content, terms.changes).digest);
   });
 
   it('detects each time that the content is restored', async () => {
