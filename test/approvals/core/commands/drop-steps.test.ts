@@ -1,9 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import { MORE_FIELDS } from '../../../../sandbox/world/fields';
+import { keepAfterUndo } from '../../../../src/approvals/core/commands/conditions/drop-steps';
 import { condition } from '../../../../src/site/subjects/conditions/condition-schema';
 import { isNeeded } from '../../../../src/site/subjects/core/doubts';
 import { toWorkItemState } from '../../../../src/site/subjects/reading/work-item';
-import { ADA, ALL, BEN, CLEO, decision, definition, userStep } from '../../../support/builders';
+import { ADA, ALL, ANY, BEN, CLEO, decision, definition, RITA, terms, userStep } from '../../../support/builders';
+import { asker, resubmission, withdrawal } from '../../../support/commands';
+import { START } from '../../../support/fake-ports';
 import { replayed, startedApproval } from '../../../support/running-approvals';
 
 const content = { parts: {}, names: { amount: 'Amount', other: 'Amount', fee: 'Fee', team: 'Team' } };
@@ -112,6 +115,51 @@ describe('a step that is asked for an empty amount', () => {
     const { next } = replayed(begin(steps, {}), [decision(ADA), objection, ...small]);
 
     expect([next.status, next.steps[1].approvers[0].decision?.kind]).toEqual(['pending', kind]);
+  });
+
+  it('stays after a request for changes whose maker has approved since', () => {
+    const sentBack = [
+      { ...decision(BEN, 'request-changes'), comment: 'Too vague' },
+      resubmission(asker(RITA), content),
+    ];
+
+    const replay = replayed(begin([finance(LARGE), MANAGER], {}), [...sentBack, decision(BEN), ...small]);
+
+    expect(replay.answers.slice(0, 3)).toEqual(['accepted', 'accepted', 'accepted']);
+    expect(states(replay)).toEqual(['open', 'waiting']);
+  });
+
+  it.each([
+    ['stays after an undo at which Baton couldn’t read the amount', undefined, ['open', 'waiting']],
+    ['still leaves after an undo at which the amount was empty', { facts: {}, content }, ['left-out', 'open']],
+  ])('%s', (_, source, expected) => {
+    const steps = [{ ...finance(LARGE), quorum: ANY }, MANAGER];
+    const started = startedApproval(definition({ steps, terms: terms({ undoMinutes: 10 }) }), { facts: {}, content });
+    const undone = replayed(started, [decision(BEN), withdrawal(BEN)]).next;
+
+    expect(states(replayed(keepAfterUndo(undone, 0, source), small))).toEqual(expected);
+  });
+
+  it('stays while the approval is outdated', () => {
+    const outdated = { next: { ...play(LARGE, {}, decision(ADA)).next, outdatedAt: START }, events: [] };
+
+    expect(states(replayed(outdated, small.slice(1)))).toEqual(['approved', 'open']);
+  });
+
+  it('has no decision from before if it joins again', () => {
+    const commands = [decision(BEN), ...small, ...read({ amount: '9000' })];
+
+    const [{ status, approvers }] = replayed(begin([finance(LARGE), MANAGER], {}), commands).next.steps;
+
+    expect(status).not.toBe('left-out');
+    expect(approvers.map(({ decision, round }) => [decision, round > 0])).toEqual([
+      [undefined, true],
+      [undefined, true],
+    ]);
+  });
+
+  it('notes the other empty field that would have kept it', () => {
+    expect(play(any(LARGE, SALES), {}, small).next.fields.leftOut).toEqual([{ step: 1, emptyParts: ['team'] }]);
   });
 
   it('stays if no other step would be left to decide', () => {

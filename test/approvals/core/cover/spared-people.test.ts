@@ -1,10 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import type { ApprovalCommand, Staffing } from '../../../../src/approvals/core/command';
 import type { NewApproval } from '../../../../src/approvals/core/commands/start';
+import { followSparedPeople } from '../../../../src/approvals/core/cover/follow-spared';
+import { aboutToBeSpared, peopleToSpare } from '../../../../src/approvals/core/cover/spared-people';
 import type { Quorum, StepDefinition } from '../../../../src/approvals/core/definition';
 import { directDefinition } from '../../../../src/approvals/core/direct';
+import { askLater } from '../../../../src/approvals/core/steps/round';
 import { currentApprovers, LOOKUP_DUE } from '../../../../src/approvals/core/steps/steps';
-import type { AccountId, PersonId } from '../../../../src/base/shared/brand';
+import { type AccountId, type PersonId, toFormerId } from '../../../../src/base/shared/brand';
 import { NEVER } from '../../../../src/base/time/instant';
 import {
   ADA,
@@ -21,6 +24,7 @@ import {
   vote,
 } from '../../../support/builders';
 import { ADMIN, addition, asker, delegate, inactive, inStep, staffing, withdrawal } from '../../../support/commands';
+import { START } from '../../../support/fake-ports';
 import { type Replay, replayed, startedApproval } from '../../../support/running-approvals';
 
 /** `spared-delegates.test.ts` has the limits of the rule, such as colleagues who abstain or lack access. */
@@ -104,6 +108,32 @@ it('asks a page’s creator rather than its writer', () => {
   expect(askedIn(replayed(started, [staffing(PAIR)]))).toEqual([CLEO]);
 });
 
+it('leaves out a page’s earlier editor, who is neither its creator nor its last writer', () => {
+  const started = startedApproval([review(PAIR)], { subject: page(), creator: ADA });
+  const edited = { ...started, next: { ...started.next, earlierEditors: [BEN] } };
+
+  expect(askedIn(replayed(edited, [staffing(PAIR)]))).toEqual([CLEO]);
+});
+
+it('asks the author in a step that allows the requester, although a later one doesn’t', () => {
+  expect(askedIn(onBensItem([review(PAIR, { exclude: [] }), review(PAIR)], staffing(PAIR)))).toEqual(PAIR);
+});
+
+it('asks the author if the only colleague holds a seat in which she may not decide', () => {
+  const { next } = startedApproval([review(PAIR)]);
+  const [step] = replayed({ next, events: [] }, [staffing(PAIR)]).next.steps;
+  const approvers = step.approvers.map((seat) => (seat.id === CLEO ? { ...seat, barred: 'assignee' as const } : seat));
+
+  expect(aboutToBeSpared({ ...next, authors: [BEN], steps: [step] }, 0)).toEqual([BEN]);
+  expect(aboutToBeSpared({ ...next, authors: [BEN], steps: [{ ...step, approvers }] }, 0)).toEqual([]);
+});
+
+it('records no erased account as an author', () => {
+  const { next } = startedApproval([review(PAIR)], { involved: { reporter: toFormerId('1a2b') } });
+
+  expect(next.authors).toEqual([]);
+});
+
 describe('a change of reporter', () => {
   const TRIO = [ADA, BEN, CLEO];
 
@@ -116,6 +146,16 @@ describe('a change of reporter', () => {
 
   it('doesn’t let the author in by naming his only colleague', () => {
     expect(askedIn(onBensItem([review(PAIR)], staffing(PAIR), newReporter(CLEO), staffing(PAIR)))).toEqual([CLEO]);
+  });
+
+  it('leaves a page’s authors as they are', () => {
+    const started = startedApproval([review(TRIO)], {
+      subject: page(),
+      creator: CLEO,
+      involved: { 'last-editor': BEN },
+    });
+
+    expect(replayed(started, [newReporter(ADA)]).next.authors).toEqual([BEN, CLEO]);
   });
 
   it('asks a person again who was the reporter by mistake', () => {
@@ -138,6 +178,27 @@ describe('a person who has approved another step', () => {
 
     expect(replay.answers.slice(-2)).toEqual(['decided-other-step', 'accepted']);
     expect(replay.next.status).toBe('approved');
+  });
+
+  it('is the delegate who decided, and not the approver whom he stood in for', () => {
+    const first = [staffing([[CLEO, delegate(BEN)]]), decision(BEN)];
+
+    expect(askedIn(play([review([CLEO]), review(PAIR)], ...first, SECOND), 1)).toEqual([CLEO]);
+  });
+
+  it('is spared only in the other steps', () => {
+    const { next } = play([review(PAIR, { quorum: TWO }), review(PAIR)], staffing(PAIR), decision(BEN));
+
+    expect([peopleToSpare(next, 0), peopleToSpare(next, 1)]).toEqual([[], [BEN]]);
+  });
+
+  it('has his seat back in a step that waits again, once his approval is gone', () => {
+    const before = play(inOrder, staffing(PAIR), decision(BEN), SECOND).next;
+    const after = { ...before, steps: before.steps.map((step) => askLater(step, START)) };
+
+    const [, second] = followSparedPeople(before, after).steps;
+
+    expect([currentApprovers(second).map(({ id }) => id), second.excluded]).toEqual([PAIR, []]);
   });
 
   it('passes both if the second has no one else', () => {

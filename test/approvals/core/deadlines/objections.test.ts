@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { ApprovalCommand } from '../../../../src/approvals/core/command';
-import { standingObjectionIn } from '../../../../src/approvals/core/deadlines/objections';
+import { objectedSince, standingObjectionIn } from '../../../../src/approvals/core/deadlines/objections';
 import { withEarlierRejecters } from '../../../../src/approvals/core/deadlines/series-rejections';
 import { noteObjection } from '../../../../src/approvals/core/deadlines/silence';
 import { noteRejectionsElsewhere } from '../../../../src/approvals/core/deadlines/spread-rejections';
@@ -193,6 +193,15 @@ describe('silence beside an objection of the same round', () => {
 
     expect(timeToObject(played(step, ...moves), 0, readers).get(CLEO)).toBe(0.5);
   });
+
+  it('takes no time to object away for a request for changes that was undone, since the clock stood still', () => {
+    const readers = new Map(THREE.map((id) => [id, { arrivedAt: START, rules: [] }]));
+    const step = silent(ANY, { deadline: deadline({ onExpiry: 'approve', dueInMinutes: 240 }) });
+    const undone = played(step, later(HOUR_MS, SEND_BACK), later(HOUR_MS + 5 * 60_000, withdrawal(ADA)));
+
+    expect(timeToObject(undone, 0, readers).get(CLEO)).toBe(1);
+    expect(objectedSince(played(step, SEND_BACK).steps[0])).toBe(Number.POSITIVE_INFINITY);
+  });
 });
 
 describe('silence after an objection in an earlier round', () => {
@@ -315,6 +324,12 @@ describe('silence beside another open request', () => {
     ['they had approved here before', [rejection], [later(HOUR_MS, decision(ADA))], 'earlier-rejection'],
     ['they have approved here since', [rejection], [later(3 * HOUR_MS, decision(ADA))], 'approved'],
     ['they have requested changes there', [SEND_BACK], [], 'earlier-rejection'],
+    [
+      'they had approved here before they sent back a past round there',
+      [later(2 * HOUR_MS, SEND_BACK), ...RESUBMIT],
+      [later(HOUR_MS, decision(ADA))],
+      'earlier-rejection',
+    ],
   ])('if %s', (_name, there, here, result) => {
     const other = begin([silent(TWO)]);
     const own = continued(begin([silent(TWO)], [other.next]), here);
