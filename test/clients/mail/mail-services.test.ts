@@ -22,11 +22,15 @@ function given(provider: MailProvider, apiKey = SANDBOX_MAIL_KEY, from = 'Baton 
   const mailbox = createMailbox(site);
   const services = openServices({ mailbox, ...site });
   const settings = { provider, apiKey, from, changedAt: 0 };
+  const bodies: string[] = [];
   const api = createMailApi({
-    http: (url, init) => services.fetch(new Request(url, init)),
+    http(url, init) {
+      bodies.push(String(init?.body));
+      return services.fetch(new Request(url, init));
+    },
     settings: { load: async () => settings },
   });
-  return { api, mailbox };
+  return { api, mailbox, bodies };
 }
 
 it.each(MAIL_PROVIDERS)('delivers to the mailbox through the emulated %s', async (provider) => {
@@ -51,7 +55,19 @@ it.each(MAIL_PROVIDERS)('reaches a person who has left the company’s newslette
 
   await api.send({ ...mail, to: 'ben@unsubscribed.example' });
 
-  expect(mailbox.all()).toMatchObject([{ to: { address: 'ben@unsubscribed.example' }, text: mail.text }]);
+  expect(mailbox.all()).toMatchObject([
+    { to: { address: 'ben@unsubscribed.example' }, text: mail.text, html: mail.html },
+  ]);
+});
+
+it('asks SendGrid to bypass its list of unsubscribes, but not bounces or spam reports', async () => {
+  const { api, bodies } = given('sendgrid');
+
+  await api.send(mail);
+
+  expect(bodies.map((body) => JSON.parse(body).mail_settings)).toEqual([
+    { bypass_unsubscribe_management: { enable: true } },
+  ]);
 });
 
 it.each(MAIL_PROVIDERS)('throws if the emulated %s rejects the API key', async (provider) => {

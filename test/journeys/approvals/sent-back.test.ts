@@ -71,23 +71,38 @@ describe.each(['reject', 'request-changes'])('a decision to %s in one of two ope
     await story.settle(1);
   };
 
-  it('reaches the other one’s request and last call, and the same approver can still pass it', async () => {
+  /** Returns the IDs of the two requests. */
+  async function requestTwice(): Promise<readonly [string, string]> {
     await story.define('Go', [step(['ben', 'cleo'], { deadline, allow, quorum: { type: 'any' } })]);
     await story.start('Go');
     const first = await story.approval();
     await story.settle(1);
     await story.start('Go', { by: 'dev' });
     const second = (await story.look(SHOP_1)).approvals.find(({ id }) => id !== first.id);
+    return [first.id, second?.id ?? ''];
+  }
+
+  it('makes the other one expire', async () => {
+    const [first, second] = await requestTwice();
+
+    await decideIn(first, decision);
+    await story.settle(190);
+
+    expect((await story.look(SHOP_1)).approvals.find(({ id }) => id === second)?.state).toBe('expired');
+  });
+
+  it('reaches the other one’s request and last call, and the same approver can still pass it', async () => {
+    const [first, second] = await requestTwice();
     expect(lastWords('cleo')).toContain('that counts as approval');
 
-    await decideIn(first.id, decision);
+    await decideIn(first, decision);
 
     expect(lastWords('cleo')).toContain('this request expires');
     await story.settle(130);
     expect(lastWords('cleo')).toMatch(/still needed.*this request expires/s);
     expect(story.messages('cleo').map(wordsOf).join()).not.toContain('as approval');
     expect(JSON.stringify(await story.inbox('cleo'))).not.toContain('as approval');
-    await decideIn(second?.id ?? '', 'approve');
+    await decideIn(second, 'approve');
     expect(await states()).toContain('approved');
   });
 });

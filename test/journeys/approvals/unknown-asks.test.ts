@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { AMOUNT } from '../../../sandbox/world/definitions';
 import { MORE_FIELDS } from '../../../sandbox/world/fields';
+import { openApi } from '../../support/api-client';
 import { atLeast, is, not, openFieldStory, order } from '../../support/field-story';
 import { DEPARTMENT } from '../../support/list-values';
 import { actionsOf, wordsOf } from '../../support/slack-reading';
@@ -170,7 +171,7 @@ describe('a group whose members have changed', () => {
   });
 });
 
-it('lets an approval pass the workflow rule after the option that left out a step was deleted', async () => {
+it('counts an approval in the panel, searches, the web API, and the workflow rule after the option that left out a step was deleted', async () => {
   const story = await openOrder(order(not(is(DEPARTMENT, 'Engineering', 'Warehouse'))));
   await story.set(DEPARTMENT, { value: 'Engineering' });
   await story.start('Order');
@@ -179,5 +180,9 @@ it('lets an approval pass the workflow rule after the option that left out a ste
   story.sandbox.jira.deleteValue(DEPARTMENT.id, 'Engineering');
 
   expect(await story.approval()).toMatchObject({ state: 'approved', outdated: false });
+  const api = await openApi(story);
+  expect((await api.get(`/v1/approvals/${(await story.approval()).id}`)).approval.holds).toBe(true);
+  await story.settle(6);
+  expect(story.property()).toMatchObject({ state: 'approved', approved: ['Order'] });
   expect(await finish(story)).toBe('Done');
 });

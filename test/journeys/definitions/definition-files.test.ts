@@ -76,6 +76,15 @@ it('says what an ID without a name is on this site', async () => {
   ]);
 });
 
+it('warns of each ID without a name', async () => {
+  const story = await open(OTHER_SITE);
+  const json = fileOf({ when: atLeast({ id: AMOUNT }) }, { terms: { details: [OTHER_AMOUNT] } });
+
+  const { notes } = await preview(story, json);
+
+  expect(notes.toSorted()).toEqual([expect.stringContaining(AMOUNT), expect.stringContaining(OTHER_AMOUNT)]);
+});
+
 it('finds the approvers’ field of an older file by the name beside its ID', async () => {
   const story = await open();
   const asks = { type: 'field', field: { id: AMOUNT, name: 'Approvers' } };

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
-import { expect, it } from 'vitest';
+import { expect, it, onTestFinished } from 'vitest';
 import { companyWorld } from '../../../sandbox/world/service-desk';
-import { openStory, step } from '../../support/story';
+import { accepted, openStory, PEOPLE, step } from '../../support/story';
 
 const examples = readFileSync('docs/reference/definitions.md', 'utf8').match(/(?<=```json)[^`]+/g) ?? [];
 const [definition, condition, ...untested] = examples.map((example) => JSON.parse(example));
@@ -15,4 +15,19 @@ it('accepts the manual’s definition and condition in the company of `npm start
 
   expect(await story.approval()).toMatchObject({ state: 'pending' });
   expect(untested).toEqual([]);
+});
+
+it('keeps the requester out of the manual’s definition, and outdates its approval after a rewrite', async () => {
+  const story = await openStory({ world: companyWorld });
+  onTestFinished(() => story.sandbox.close());
+  accepted(await story.admin('definitions/save', { definition: JSON.stringify(definition), isImport: true }));
+  await story.start(definition.name, { by: 'dev' });
+
+  expect(await story.decide('dev', 'approve')).toMatchObject({ ok: false });
+  for (const approver of ['ben', 'cleo'] as const) accepted(await story.decide(approver, 'approve'));
+  await story.settle(6);
+  expect(await story.approval()).toMatchObject({ state: 'approved', outdated: false });
+
+  await story.editItem('SHOP-1', PEOPLE.dev.accountId, { summary: 'Drop the table of orders' });
+  expect(await story.approval()).toMatchObject({ state: 'approved', outdated: true });
 });
