@@ -398,7 +398,7 @@ export const definitionTexts = {
     unknownWorkspace: (id: string) => `Not connected here (${id})`,
     noDefaultChannel: (workspace: string) => `${workspace} has no default channel, so choose one here.`,
     defaultChannel: (channel: string, workspace: string) =>
-      `Leave it empty for #${channel}, the default channel of ${workspace}.`,
+      `Leave it empty for #${channel}, the default channel of ${workspace}. It then gets requests only from spaces that its members can open.`,
     joins: (channel: string) => `Baton joins #${channel} when you save.`,
     isMember: (channel: string) => `Baton is in #${channel}.`,
   },

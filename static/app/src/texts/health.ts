@@ -214,17 +214,17 @@ export const healthTexts = {
 
   closedSpaces: {
     title: (channel: string, count: number): string =>
-      `#${channel} gets no requests from ${plural(count, '# space', '# spaces')}`,
+      `Baton keeps requests from ${plural(count, '# space', '# spaces')} out of #${channel}`,
     spaces: (keys: readonly string[], personal: number): string =>
       list(personal === 0 ? keys : [...keys, plural(personal, '# personal space', '# personal spaces')]),
     causes: {
       'space-closed-to-channel': (spaces: string): string =>
-        `Not everyone in this default channel can open ${spaces}, so approvers get direct messages.`,
+        `Not everyone in this default channel can open ${spaces}, so approvers get direct messages. Once all members can, Baton notices at its next check.`,
       'channel-access-unknown': (spaces: string): string =>
         `Baton can’t confirm that everyone in this default channel can open ${spaces}, so approvers get direct messages.`,
     },
     remedy: (channel: string, definitions: readonly string[]): string =>
-      `To let everyone there read the titles, choose #${channel} in ${listNames(definitions)}. Otherwise, choose another channel or direct messages there.`,
+      `To post there anyway, choose #${channel} in ${listNames(definitions)}, under the option Slack workspace and channel. You can also choose another channel, or direct messages.`,
     openOne: 'Open the definition',
     openAll: 'Open the definitions',
   },

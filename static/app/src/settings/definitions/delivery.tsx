@@ -104,14 +104,16 @@ function Channel({ part, connection: { teamId, name, defaultChannel } }: Channel
   const { value, path, faults, onChange } = part;
   const { channel } = value;
   const defaultHint =
-    defaultChannel === undefined ? texts.noDefaultChannel(name) : texts.defaultChannel(defaultChannel.name, name);
+    defaultChannel === undefined
+      ? `${texts.noDefaultChannel(name)} ${texts.readers}`
+      : texts.defaultChannel(defaultChannel.name, name);
   return (
     <>
       <ChannelField
         id={`${path}.channel`}
         teamId={teamId}
         label={texts.channel}
-        hint={channel === undefined ? `${defaultHint} ${texts.readers}` : texts.readers}
+        hint={channel === undefined ? defaultHint : texts.readers}
         error={problemAt(faults, `${path}.channel`, { deep: true })}
         chosen={channel}
         onChange={(next) => onChange(withChannel(value, teamId, next))}
