@@ -51,6 +51,15 @@ it.each<[string, (sandbox: Story['sandbox']) => void]>([
   expect(await isPosted(story, RETURN_POLICY)).toBe(true);
 });
 
+it('posts a page if that member’s account was deactivated after Baton had found it', async () => {
+  const story = await openSite();
+  expect(await isPosted(story)).toBe(true);
+  closePolicies(story);
+  story.sandbox.jira.setActive(CLEO, false);
+
+  expect(await isPosted(story, RETURN_POLICY)).toBe(true);
+});
+
 it('posts nothing if Baton knows the members’ accounts, but may not ask Jira about their access', async () => {
   const story = await openSite();
   expect(await isPosted(story, RETURN_POLICY)).toBe(true);
