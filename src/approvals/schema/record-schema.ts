@@ -273,8 +273,8 @@ export const approvalEvent = z.lazy(() =>
 export const approvalRecord = z.object({
   version: z.number(),
   data: z.object({
-    /** The format. `store/upgrade.ts` converts format 1 when it is read. */
-    v: z.literal([1, 2]),
+    /** The format. `store/upgrade.ts` converts earlier ones when they are read. */
+    v: z.literal([1, 2, 3]),
     /** The number of the latest event. */
     sequence: z.number(),
     approval,
