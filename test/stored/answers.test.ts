@@ -4,9 +4,8 @@ import { readJsonLines } from './fixtures';
 import { breakingChanges, ROOT, readShapes, type Shapes } from './shapes';
 
 /**
- * `answers.jsonl` has what `readShapes` returned at commits e43797b3, 7c39e691, 5bcd8685, bdcd8190, 8699ac95a, and
- * ed446db0a, except that `notifications/list` keeps the kind `approval-request` of commit 26606d9. Pin a new call or member
- * with new lines; never change existing ones.
+ * `answers.jsonl` has what `readShapes` returned for earlier versions. Pin a new route, action, or member with new lines.
+ * Changing a line breaks programs that follow the manual.
  */
 const released: Shapes = {};
 for (const [name, members] of readJsonLines('answers.jsonl', z.tuple([z.string(), z.record(z.string(), z.string())]))) {
@@ -22,7 +21,7 @@ it('keeps the members and types of every released response', () => {
   expect(breakingChanges(released, present)).toEqual([]);
 });
 
-it('has a pinned response shape for every call, action and route', () => {
+it('has a pinned response shape for every action and route', () => {
   expect(Object.entries(present[ROOT] ?? {}).filter(([name]) => released[ROOT]?.[name] === undefined)).toEqual([]);
 });
 

@@ -1,6 +1,5 @@
 import type * as z from 'zod/mini';
 import { parseDraft } from '../../src/approvals/schema/definition-draft';
-import { portalReplyInput } from '../../src/approvals/views/inputs';
 import { approvalEndpoints } from '../../src/approvals/web-api/endpoints';
 import { approvalInput, startInput, subjectInput } from '../../src/approvals/web-api/inputs';
 import { poolDraft } from '../../src/assignments/schema/pool-schema';
@@ -13,6 +12,10 @@ import { throwIfOversized } from '../../src/base/shared/size';
 import { givenApp } from '../support/given-app';
 
 type Schema = z.ZodMiniType | undefined;
+
+export const ROUTE_SCHEMAS = Object.values({ ...approvalEndpoints, ...assignmentEndpoints }).map(
+  ({ method, path, input }) => [`${method} ${path}`, input] as const,
+);
 
 /** The web API without a version, in which `action` names the operation. */
 const UNVERSIONED = {
@@ -41,11 +44,8 @@ export async function loadSchemas(): Promise<readonly (readonly [name: string, s
     ...calls.map(
       ([name, { input }]) => [name, name in HANDED_ON ? schemaOf(HANDED_ON[name] ?? '') : (input as Schema)] as const,
     ),
-    ...Object.values({ ...approvalEndpoints, ...assignmentEndpoints }).map(
-      ({ method, path, input }) => [`${method} ${path}`, input] as const,
-    ),
+    ...ROUTE_SCHEMAS,
     ...Object.entries(UNVERSIONED),
-    ['portal/reply', portalReplyInput],
   ];
 }
 

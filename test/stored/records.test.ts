@@ -1,13 +1,11 @@
 import { expect, it } from 'vitest';
 import { parseStored, toStored } from '../../src/approvals/definition/definition-codec';
 import { approval } from '../../src/approvals/schema/approval-schema';
-import { queuedCommand } from '../../src/approvals/slack/commands';
 import { approvalCodec } from '../../src/approvals/store/store';
 import { createSubjectIndex } from '../../src/approvals/store/subject-index';
 import { assignment } from '../../src/assignments/schema/assignment-schema';
-import { scheduleRecord, swapAnswer } from '../../src/assignments/schema/schedule-schema';
+import { scheduleRecord } from '../../src/assignments/schema/schedule-schema';
 import { createBundles } from '../../src/assignments/slack/bundles/bundles';
-import { queuedCommandSchema } from '../../src/assignments/slack/queued-commands';
 import { assignmentCodec } from '../../src/assignments/store/store';
 import { createAudit, toAuditWrite } from '../../src/base/ledger/audit';
 import { ENTITIES, type EntityName } from '../../src/base/ports';
@@ -15,23 +13,20 @@ import { toAccountId, toApprovalId, toPersonId } from '../../src/base/shared/bra
 import { asRecord } from '../../src/base/shared/parse';
 import { createPreferences } from '../../src/messaging/delivery/preferences';
 import { createNotificationStore } from '../../src/messaging/delivery/store';
-import { deliveryTask } from '../../src/messaging/delivery/tasks';
 import { parseSecrets, toStoredSecrets } from '../../src/messaging/workspaces/model';
 import { DEFAULT_SETTINGS } from '../../src/messaging/workspaces/settings';
 import { createDelegations } from '../../src/site/people/delegations';
 import { parseEnd, toEndWrite } from '../../src/site/people/links';
 import { fakeClock, noWait } from '../support/fake-ports';
 import { createMemoryStore, type MemoryStore } from '../support/memory-store';
-import { pendingApproval } from '../support/running-approvals';
-import { readCommandTask } from '../support/tasks';
 import { type Line, readLines, type Value } from './fixtures';
 import { membersWithoutExample } from './members';
 
 /**
- * Records and tasks written by commit 26606d9, which must stay readable for as long as Baton exists. They were selected
- * from its journeys and simulations to cover every union member, enum value and optional member that occurred. Later
- * lines of `tasks.jsonl` cover every kind of task up to commit 8699ac95a. Add new shapes as new lines; never change
- * existing ones. `upgrade.jsonl` was written by commit e43797b3, `running.jsonl` by dcd7f67d, `busy.jsonl` by 7c39e691,
+ * Records written by commit 26606d9, which must stay readable for as long as Baton exists. They were selected
+ * from its journeys and simulations to cover every union member, enum value and optional member that occurred.
+ * Add new shapes as new lines; never change existing ones.
+ * `upgrade.jsonl` was written by commit e43797b3, `running.jsonl` by dcd7f67d, `busy.jsonl` by 7c39e691,
  * and `notices.jsonl` by 5bcd8685, as were a shift's reminder and an offer's closing email in `records.jsonl`.
  * Commit bdcd8190 wrote `waiting.jsonl`, and `more-records.jsonl` was selected from its runs to cover what those lack.
  * `members.jsonl` comes from runs of version 0.5.0. From its line 66 on, members that no run wrote were added by hand.
@@ -42,7 +37,6 @@ import { membersWithoutExample } from './members';
  */
 const lines: readonly Line[] = [
   'records.jsonl',
-  'tasks.jsonl',
   'site.jsonl',
   'upgrade.jsonl',
   'running.jsonl',
@@ -231,41 +225,6 @@ it('keeps the approvals and handled changes of every stored subject', async () =
 
     const { approvals, ...data } = Object(value.data);
     expect(stored(), key).toMatchObject({ data: { ...data, approvals: [...approvals, 'apr-new'] } });
-  }
-});
-
-it('reads every queued command', () => {
-  const tasks = lines.flatMap((each) => ('queue' in each && each.queue === 'commands' ? [each.task] : []));
-  expect(tasks.length).toBeGreaterThan(1);
-  for (const task of tasks) {
-    // Queued Slack commands use the engine-independent name of the approval id.
-    // Whether an edit was minor is read from the page's versions.
-    // The dispatcher reads `keptAs`, and `asking.test.ts` shows that.
-    const { minor: _, keptAs: __, ...expected } = JSON.parse(JSON.stringify(task).replace('"approvalId"', '"record"'));
-    const read = readCommandTask(task);
-    expect(read).toMatchObject(expected);
-    if (read?.type !== 'slack' || read.slack.type !== 'command') continue;
-    const { record, what } = read.slack;
-    // This one starts another approval, so it is no command of its record.
-    if (what.type === 'request-again') continue;
-    const type = record.startsWith('apr-') && what.type === 'reassign' ? 'reassign-in-slack' : what.type;
-    expect(parseCommand(record, what)).toMatchObject({ ...expected.slack.what, type });
-  }
-});
-
-function parseCommand(record: string, what: unknown): unknown {
-  if (record.startsWith('apr-')) return queuedCommand(pendingApproval(), what);
-  return (record.startsWith('sch-') ? swapAnswer : queuedCommandSchema).parse(what);
-}
-
-it('reads every queued delivery', () => {
-  const tasks = lines.flatMap((each) => ('queue' in each && each.queue === 'delivery' ? [each.task] : []));
-  expect(tasks.length).toBeGreaterThan(1);
-  for (const task of tasks) {
-    const { approvalId, ...rest } = task;
-    // Rows use the engine-independent name for approval requests.
-    const expected = JSON.parse(JSON.stringify(rest).replaceAll('"approval-request"', '"request"'));
-    expect(deliveryTask.parse(task)).toMatchObject({ ...expected, record: task.record ?? approvalId });
   }
 });
 

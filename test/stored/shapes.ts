@@ -7,7 +7,7 @@ import ts from 'typescript';
  */
 export type Shapes = Record<string, Record<string, string>>;
 
-/** The object that has a member for each call. */
+/** The object that has a member for each action and route. */
 export const ROOT = '@Answers';
 
 /** Reads the shapes from the compiler, because no sample of responses would have every optional member and variant. */

@@ -1,6 +1,5 @@
 import * as z from 'zod/mini';
 import { jobTask } from '../../src/app/jobs';
-import { withType } from '../../src/app/tasks';
 import { fillRequestTask, submitRequestTask } from '../../src/approvals/slack/request/tasks';
 import * as ofApprovals from '../../src/approvals/store/tasks';
 import * as ofAssignments from '../../src/assignments/store/tasks';
@@ -35,10 +34,6 @@ export const TASKS = [
   checkValuesTask,
   ...FILES.flatMap((each) => Object.values(each)),
 ];
-
-/** Parses a task body into the form that its handler receives. */
-export const readCommandTask = (body: unknown) =>
-  TASKS.map(({ schema }) => schema.safeParse(withType(body)).data).find(Boolean);
 
 /** The types that a schema accepts. Those of Slack's tasks are nested. */
 export function typesOf(schema: unknown): readonly string[] {

@@ -6,6 +6,7 @@ import { defaultWorld } from '../../../sandbox/world/world';
 import type { AdminApi } from '../../../src/app/contract';
 import { gather } from '../../../src/features/module';
 import { readJsonLines } from '../../stored/fixtures';
+import { faultsIn, loadSchemas } from '../../stored/inputs';
 import { givenApp } from '../../support/given-app';
 import {
   accepted,
@@ -33,7 +34,8 @@ const tables = await gather(services.modules, (module) => module.calls?.(service
 const CALLS = tables.flatMap((table) => Object.entries(table).map(([name, { access }]) => ({ name, access })));
 type Call = (typeof CALLS)[number];
 
-const PINNED_INPUTS = readJsonLines('inputs.jsonl', z.tuple([z.string(), z.unknown()]));
+/** One valid input for each call that needs one. */
+const INPUTS = new Map(readJsonLines('../journeys/access/call-inputs.jsonl', z.tuple([z.string(), z.unknown()])));
 
 type Subject = {
   /** Creates the subject, and returns where it is and what an admin would search for. */
@@ -88,12 +90,12 @@ async function givenSecret({ create, restrict }: Subject) {
 
 type Secret = Awaited<ReturnType<typeof givenSecret>>;
 
-/** All real IDs at once, of which a schema drops those that it doesn't know, and the call's pinned input with real IDs. */
+/** All real IDs at once, of which a schema drops those that it doesn't know, and the call's valid input with real IDs. */
 function payloadsOf({ name }: Call, { real }: Secret): readonly unknown[] {
-  const pinned = JSON.stringify(PINNED_INPUTS.find(([each]) => each === name)?.[1] ?? {})
+  const valid = JSON.stringify(INPUTS.get(name) ?? {})
     .replace(/"apr-\w+"/g, `"${real.approvalId}"`)
     .replace(/"def-[\w-]+"/g, `"${real.definitionId}"`);
-  return [real, JSON.parse(pinned, (member, value) => (Object.hasOwn(real, member) ? Object(real)[member] : value))];
+  return [real, JSON.parse(valid, (member, value) => (Object.hasOwn(real, member) ? Object(real)[member] : value))];
 }
 
 /** Makes the call from each page that has it. */
@@ -110,6 +112,16 @@ async function answersTo(call: Call, by: PersonName, secret: Secret, story: Stor
   }
   return JSON.stringify(answers);
 }
+
+it('has a valid input for every call, and none for a call that doesn’t exist', async () => {
+  const names = new Set(CALLS.map(({ name }) => name));
+  const faults = (await loadSchemas())
+    .filter(([name]) => names.has(name))
+    .flatMap(([name, schema]) => faultsIn(schema, INPUTS.get(name) ?? {}).map((fault) => `${name}: ${fault}`));
+
+  expect(faults).toEqual([]);
+  expect([...INPUTS.keys()].filter((name) => !names.has(name))).toEqual([]);
+});
 
 describe.each(Object.entries(SUBJECTS))('%s', (_, subject) => {
   it('is shown by no call to an admin who can’t open it, even right after it was shown to someone else', async () => {
