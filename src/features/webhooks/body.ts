@@ -1,5 +1,5 @@
 import type { Store } from '../../base/ports';
-import { type AccountId, isFormer } from '../../base/shared/brand';
+import { type AccountId, type Instant, isFormer } from '../../base/shared/brand';
 import { SKIP_CACHE } from '../../base/shared/durations';
 import { lazilyFor } from '../../base/shared/lazily';
 import { err, ok, type Result } from '../../base/shared/result';
@@ -67,5 +67,12 @@ export function createBodyBuilder(store: Store, { access, profiles }: Parts): Bo
     return ok(bodyWith({ hidden: true }));
   };
 }
+
+/** The body of the event that an admin sends to try a webhook. */
+export const testEventBody = (webhookId: string, at: Instant): object => ({
+  type: 'webhook.tested',
+  timestamp: new Date(at).toISOString(),
+  data: { id: webhookId },
+});
 
 const isWithheld = ({ progress }: Notification): boolean => 'reason' in progress && progress.reason === WITHHELD;

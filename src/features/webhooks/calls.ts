@@ -190,12 +190,12 @@ export function createWebhookCalls(
         withWebhook(id, async (webhook) => {
           const url = await loadFullUrl(ports, webhook);
           const { post } = await import('./post');
-          const body = { type: 'webhook.tested', timestamp: new Date(clock.now()).toISOString(), data: { id } };
+          const { testEventBody } = await import('./body');
           const failure = await post(ports, {
             url,
             secrets: await loadSigningSecrets(ports, id),
             id: ids.next('test'),
-            body,
+            body: testEventBody(id, clock.now()),
           });
           await saveReceiver(store, id, receiverAfterAttempt(await loadReceiver(store, id), failure, clock.now()));
           if (failure !== undefined) return refused(reasonText(failure.reason));
