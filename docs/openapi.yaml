@@ -862,8 +862,7 @@ components:
     token:
       type: http
       scheme: bearer
-      description: Each call names the scope that it needs. An "Unnamed token" has only `approvals:read` and
-        `approvals:write`, and never expires. Health says if it also sees restricted work items and pages.
+      description: Each call names the scope that it needs.
   parameters:
     IdempotencyKey:
       name: Idempotency-Key

@@ -1,5 +1,4 @@
 import { createAudit } from '../base/ledger/audit';
-import { saveHealthSample } from '../base/ledger/samples';
 import type { AccountId, PersonId } from '../base/shared/brand';
 import { createPersonFinder } from '../features/web-api/people';
 import { createVisibility } from '../features/web-api/visibility';
@@ -93,7 +92,6 @@ export function createIntegrations(services: ApprovalServices) {
         definitions,
         loadComments,
         visibility,
-        countRepeat: () => saveHealthSample(services, { apiRepeats: 1 }),
         read: subjects.read,
       });
     },

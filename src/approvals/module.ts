@@ -6,7 +6,7 @@ import { COPY_PREFIX } from './notify/copies/ids';
 import { approvalButtons } from './notify/slack/actions';
 import { REFUSAL_PREFIX, RUN_PREFIX } from './notify/starts/ids';
 import { subjectShownBy } from './store/shown-subject';
-import { APPROVAL_SCOPES, UNNAMED_SCOPES } from './web-api/scopes';
+import { APPROVAL_SCOPES } from './web-api/scopes';
 
 /**
  * What the approval engine adds to the app. `features/module.ts` and `features/engine.ts` describe the members. Each
@@ -16,11 +16,6 @@ import { APPROVAL_SCOPES, UNNAMED_SCOPES } from './web-api/scopes';
 const openApprovals = async (services: Services) => services.once((await import('./services')).createApprovalServices);
 const openCalls = async (services: Services) =>
   (await import('./calls')).createApprovalCalls(await openApprovals(services));
-
-async function openWebApi(services: Services) {
-  const integrations = await services.once(openIntegrations);
-  return integrations.webApi();
-}
 
 /**
  * The external approver's page, the automation actions and the workflow rule, which run as separate Forge functions.
@@ -147,11 +142,7 @@ export const approvals = {
   subjectShownBy,
   webApi: {
     scopes: APPROVAL_SCOPES,
-    routes: async (services) => (await openWebApi(services)).routes,
-    unversioned: {
-      scopes: UNNAMED_SCOPES,
-      handler: async (services) => (await openWebApi(services)).unversioned,
-    },
+    routes: async (services) => (await services.once(openIntegrations)).webApi(),
   },
 
   tasks: async (services) => (await import('./background')).handleTasks(await openApprovals(services)),

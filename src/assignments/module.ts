@@ -43,7 +43,6 @@ export const assignments = {
   webApi: {
     scopes: ASSIGNMENT_SCOPES,
     routes: async (services) => (await import('./web-api/routes')).createRoutes(await openAssignments(services)),
-    unversioned: null,
   },
 
   tasks: async (services) => (await import('./background')).handleTasks(await openAssignments(services)),

@@ -11,7 +11,7 @@ import { accountOf } from './cast';
 import { playSeed } from './days';
 import { misread, pretended, rewritten, showAllWorkItems, tampered, twice } from './defects';
 import { isHandler, testDefects } from './guarding';
-import { UNNAMED_TOKEN } from './settings';
+import { API_TOKEN } from './settings';
 
 it.each([2, 7, 8])('produces the same story when day %i is played twice', async (seed) => {
   const [first, again] = [await playSeed(seed), await playSeed(seed)];
@@ -106,7 +106,7 @@ testDefects([
     change: ({ approvalsApi }) => ({
       approvalsApi: (request: { headers: Record<string, unknown> }) =>
         isHandler(approvalsApi)
-          ? approvalsApi({ ...request, headers: { ...request.headers, authorization: [`Bearer ${UNNAMED_TOKEN}`] } })
+          ? approvalsApi({ ...request, headers: { ...request.headers, authorization: [`Bearer ${API_TOKEN}`] } })
           : undefined,
     }),
   },
@@ -117,10 +117,10 @@ testDefects([
     change({ approvalsApi }) {
       let count = 0;
       return {
-        approvalsApi(request: { body?: string }) {
+        approvalsApi(request: { headers: Record<string, unknown> }) {
           count += 1;
-          const body = request.body?.replace('"requestId":"', `"requestId":"${count}`);
-          return isHandler(approvalsApi) ? approvalsApi({ ...request, body }) : undefined;
+          const headers = { ...request.headers, 'idempotency-key': [`key-${count}`] };
+          return isHandler(approvalsApi) ? approvalsApi({ ...request, headers }) : undefined;
         },
       };
     },

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { DAY_MS } from '../../src/base/shared/durations';
 import { ADMIN, accountOf, nameOfPlace } from './cast';
 import type { Plan } from './plan';
 import type { ApiAccess } from './settings';
@@ -8,10 +9,17 @@ export type StartMethod = 'web API' | 'automation';
 /** A valid request, or the reason why an invalid one must be refused. */
 export type StartKind = 'genuine' | 'wrong token' | 'no token' | 'for another requester';
 
-type Start = { readonly way: StartMethod; readonly kind: StartKind; readonly plan: Plan };
+type Start = {
+  readonly way: StartMethod;
+  readonly kind: StartKind;
+  readonly plan: Plan;
+  /** A rule's request ID, or a script's idempotency key. Calls that share it are one request. */
+  readonly request: string;
+};
 type ScriptResult = {
   /** The HTTP status, for calls to the web API. */
   readonly status?: number;
+  readonly errorCode?: string;
   /** The ID of the approval that this call or an earlier one started. */
   readonly approval?: string | undefined;
   readonly refused: boolean;
@@ -19,8 +27,10 @@ type ScriptResult = {
 /** A call by a script or an automation rule to start an approval. */
 export type ScriptCall = Start & Attempt<ScriptResult>;
 
-/** Every call for a plan uses the same request ID. */
+/** Every rule for a plan uses the same request ID. */
 const requestIdOf = ({ requestId }: Plan) => `script-${requestId}`;
+/** Baton remembers an idempotency key for seven days, so a script takes a new one each week. */
+const keyOf = (stage: Stage, { requestId }: Plan) => `key-${requestId}-${Math.floor(stage.now() / (7 * DAY_MS))}`;
 
 const start = (stage: Stage, about: Start, call: () => Promise<ScriptResult>): Promise<ScriptCall> =>
   stage.attempt(about, `${about.way}: start ${about.plan.name} on ${nameOfPlace(about.plan.place)} (${about.kind})`, {
@@ -29,6 +39,7 @@ const start = (stage: Stage, about: Start, call: () => Promise<ScriptResult>): P
   });
 
 const answer = z.object({ approval: z.object({ approval: z.string() }).optional() });
+const failure = z.object({ error: z.object({ code: z.string() }) });
 
 const HEADERS: Readonly<Record<StartKind, (secret: string) => Record<string, string>>> = {
   genuine: (secret) => ({ authorization: `Bearer ${secret}` }),
@@ -38,21 +49,24 @@ const HEADERS: Readonly<Record<StartKind, (secret: string) => Record<string, str
 };
 
 /** The token acts as an administrator, who may name any requester. */
-export const startByApi = (stage: Stage, plan: Plan, { url, secret }: ApiAccess, kind: StartKind) =>
-  start(stage, { way: 'web API', kind, plan }, async () => {
+export function startByApi(stage: Stage, plan: Plan, { url, secret }: ApiAccess, kind: StartKind) {
+  const key = keyOf(stage, plan);
+  return start(stage, { way: 'web API', kind, plan, request: key }, async () => {
     const { place, requester } = plan;
     const subject = place.kind === 'page' ? { kind: 'page', id: place.id } : { kind: 'work-item', key: place.key };
-    const request = { action: 'start', definition: plan.name, subject, requester: accountOf(requester) };
-    const response = await stage.sandbox.webTrigger(url, {
+    const request = { definition: plan.name, subject, requester: accountOf(requester) };
+    const response = await stage.sandbox.webTrigger(`${url}/v1/approvals`, {
       method: 'POST',
-      headers: { 'content-type': 'application/json', ...HEADERS[kind](secret) },
-      body: JSON.stringify({ ...request, requestId: requestIdOf(plan) }),
+      headers: { 'content-type': 'application/json', 'idempotency-key': key, ...HEADERS[kind](secret) },
+      body: JSON.stringify(request),
     });
     const { status } = response;
     const text = await response.text();
-    const approval = status === 200 ? answer.parse(JSON.parse(text)).approval?.approval : undefined;
-    return { status, approval, refused: status >= 400 && status < 500 };
+    const approval = response.ok ? answer.parse(JSON.parse(text)).approval?.approval : undefined;
+    const errorCode = status === 409 ? failure.parse(JSON.parse(text)).error.code : undefined;
+    return { status, errorCode, approval, refused: status >= 400 && status < 500 };
   });
+}
 
 const output = z.object({ approvalId: z.string() });
 
@@ -61,7 +75,7 @@ const output = z.object({ approvalId: z.string() });
  * requester.
  */
 export const startByRule = (stage: Stage, plan: Plan, kind: StartKind, owner: string) =>
-  start(stage, { way: 'automation', kind, plan }, async () => {
+  start(stage, { way: 'automation', kind, plan, request: requestIdOf(plan) }, async () => {
     const { place, requester, name: definition } = plan;
     const where = place.kind === 'page' ? { pageId: place.id } : { workItemKey: place.key };
     const inputs = { definition, ...where, requester: accountOf(requester), requestId: requestIdOf(plan) };

@@ -1,5 +1,6 @@
 import { createHash } from 'node:crypto';
 import { z } from 'zod';
+import { DAY_MS } from '../../src/base/shared/durations';
 import { ADMIN, accountOf, CHANNELS, PROJECTS, SPACES, TEAM, VAULT } from './cast';
 import { toForm } from './definition-form';
 import type { Plan } from './plan';
@@ -88,16 +89,17 @@ export async function prepareSite(
     definitionIds.set(plan.name, plan.direct ? DIRECT.id : await saveDefinition(stage, plan));
   const { clientId, clientSecret, signingSecret } = stage.sandbox.slack.app();
   await accepted(stage, 'slack/save-app', { clientId, clientSecret, signingSecret });
-  await storeUnnamedToken(stage);
+  await storeToken(stage);
   const { url } = made.pick({ url: true }).parse(await accepted(stage, 'api/get'));
-  return { definitionIds, api: { url, secret: UNNAMED_TOKEN } };
+  return { definitionIds, api: { url, secret: API_TOKEN } };
 }
 
-export const UNNAMED_TOKEN = 'baton_of-an-earlier-version';
+export const API_TOKEN = 'baton_of-the-simulated-days';
 
-/** Stores a token in the legacy format. Such a token can also see approvals whose subject is hidden or deleted. */
-async function storeUnnamedToken({ sandbox: { kvs, world }, now }: Stage): Promise<void> {
-  const sha256 = createHash('sha256').update(UNNAMED_TOKEN).digest('base64url');
-  const value = { v: 1, token: { sha256, createdAt: now(), createdBy: ADMIN } };
+/** Stores the token directly, so that a planted defect can know its secret. */
+async function storeToken({ sandbox: { kvs, world }, now }: Stage): Promise<void> {
+  const sha256 = createHash('sha256').update(API_TOKEN).digest('base64url');
+  const terms = { scopes: ['approvals:read', 'approvals:write'], createdAt: now(), expiresAt: now() + 365 * DAY_MS };
+  const value = { v: 2, tokens: [{ id: 'tok-scripts', name: 'Release script', sha256, createdBy: ADMIN, ...terms }] };
   await kvs.handle(world.site.installationId, '/api/v1/secret/set', { key: 'api', value });
 }

@@ -36,7 +36,7 @@ const HEALTHY: Findings = {
   stuck: [],
   slack: { connections: [connection], warnings: [] },
   mail: { configured: true, provider: 'resend', from: 'baton@lighthouse.example', changedAt: NOW - 89 * DAY_MS },
-  api: { token: { createdAt: NOW - 89 * DAY_MS, createdBy: 'ada' } },
+  api: { tokens: [] },
   dead: [],
 };
 const nameOf = (id: string) => id.toUpperCase();
@@ -74,7 +74,7 @@ describe('the attention list', () => {
       stuck: [stuck],
       slack: { connections: [connection], warnings: [warning] },
       mail: { configured: false, neededBy: ['Supplier contract'] },
-      api: { token: { createdAt: NOW - 90 * DAY_MS, createdBy: 'ada' } },
+      ...tokenFor(14),
       dead: [dead('ben')],
     });
 
@@ -83,7 +83,7 @@ describe('the attention list', () => {
       ['bad', 'OPS-1 Open the new bridge', stuck.subject.url],
       ['warning', 'Lighthouse', 'slack'],
       ['warning', 'Email service', 'slack'],
-      ['warning', 'API token', 'automation'],
+      ['warning', expect.stringContaining('The API token “CI” expires'), 'automation'],
     ]);
     expect(new Set(items.map(({ id }) => id)).size).toBe(items.length);
   });
@@ -126,11 +126,6 @@ describe('the attention list', () => {
     ],
     ['reports a token that expires in 14 days', tokenFor(14), 'Create a new token'],
     ['ignores a token that expires in 15 days', tokenFor(15), undefined],
-    [
-      'reports a token that can see restricted work items, even if it is new',
-      { api: { ...HEALTHY.api, tokens: tokenFor(100).api?.tokens?.map((each) => ({ ...each, seesAll: true })) } },
-      'restricted work items',
-    ],
     [
       'reports names that match nothing in Jira',
       { names: [{ kind: 'routing', id: '1', name: 'SHOP', unmatched: [{ field: 'issuetype', name: 'Incident' }] }] },

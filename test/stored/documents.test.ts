@@ -58,7 +58,7 @@ it('keeps that someone was warned of a token’s expiry', async () => {
   const store = createMemoryStore({ clock: fakeClock() });
   await store.setSecret('api', lines.flatMap((each) => ('secret' in each ? [each.value] : []))[0]);
 
-  const tokens = createApiTokens({ store, clock: fakeClock(), ids: fakeIds(), log: fakeLog() }, []);
+  const tokens = createApiTokens({ store, clock: fakeClock(), ids: fakeIds(), log: fakeLog() });
 
   expect(await tokens.list()).toMatchObject([{ name: 'CI', warnedAt: 1_791_792_000_000 }]);
 });

@@ -1,7 +1,6 @@
 import type * as z from 'zod/mini';
 import { parseDraft } from '../../src/approvals/schema/definition-draft';
 import { approvalEndpoints } from '../../src/approvals/web-api/endpoints';
-import { approvalInput, startInput, subjectInput } from '../../src/approvals/web-api/inputs';
 import { poolDraft } from '../../src/assignments/schema/pool-schema';
 import { rotationDraft } from '../../src/assignments/schema/schedule-schema';
 import { tableDraft } from '../../src/assignments/schema/table-schema';
@@ -16,14 +15,6 @@ type Schema = z.ZodMiniType | undefined;
 export const ROUTE_SCHEMAS = Object.values({ ...approvalEndpoints, ...assignmentEndpoints }).map(
   ({ method, path, input }) => [`${method} ${path}`, input] as const,
 );
-
-/** The web API without a version, in which `action` names the operation. */
-const UNVERSIONED = {
-  'unversioned start': startInput,
-  'unversioned cancel': approvalInput,
-  'unversioned read': approvalInput,
-  'unversioned read all': subjectInput,
-};
 
 /** These calls hand their input to another. */
 const HANDED_ON: Readonly<Record<string, string>> = {
@@ -45,7 +36,6 @@ export async function loadSchemas(): Promise<readonly (readonly [name: string, s
       ([name, { input }]) => [name, name in HANDED_ON ? schemaOf(HANDED_ON[name] ?? '') : (input as Schema)] as const,
     ),
     ...ROUTE_SCHEMAS,
-    ...Object.entries(UNVERSIONED),
   ];
 }
 

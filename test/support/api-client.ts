@@ -40,7 +40,7 @@ export async function openApi(story: Story, token: object = {}): Promise<ApiClie
   return clientWith(story, { url: accepted(await story.admin('api/get')).url, secret });
 }
 
-/** A client that checks every response under /v1 against docs/openapi.yaml. */
+/** A client that checks every response against docs/openapi.yaml. */
 export function clientWith({ sandbox }: Story, { url, secret }: Pick<ApiClient, 'url' | 'secret'>): ApiClient {
   let requests = 0;
   async function send(method: string, target: string, sent?: object, key?: string): Promise<ApiResponse> {
@@ -50,8 +50,7 @@ export function clientWith({ sandbox }: Story, { url, secret }: Pick<ApiClient, 
     const { status } = response;
     const body: Body = JSON.parse(await response.text());
     const isFromBaton = response.headers.has('correlation-id');
-    if (isFromBaton && target !== '')
-      assertDocumented({ method, path: target.replace(/\?.*/, ''), sent, status, body });
+    if (isFromBaton) assertDocumented({ method, path: target.replace(/\?.*/, ''), sent, status, body });
     return { ...body, outcome: `${status} ${body.error?.code ?? ''}`.trim() };
   }
   return { url, secret, get: (target) => send('GET', target), post: (...request) => send('POST', ...request) };

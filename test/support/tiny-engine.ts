@@ -361,7 +361,7 @@ export const errands = {
     loadInboxSnapshot: async () => ({ content: null, size: 0 }),
   }),
   subjectShownBy: () => undefined,
-  webApi: { scopes: [], routes: none, unversioned: null },
+  webApi: { scopes: [], routes: none },
   tasks: none,
   jobs: [],
   productEvents: async () => async () => ({ refs: [], handle: async () => {} }),

@@ -70,7 +70,7 @@ type CheckedRequest = {
 /** Starts an approval for a person, from any surface. Repeating a `requestId` returns the same approval. */
 export async function requestApproval(
   deps: RequestDeps,
-  request: Request & Pick<StartRequest, 'requestId' | 'token' | 'onRepeat'>,
+  request: Request & Pick<StartRequest, 'requestId' | 'token'>,
 ): Promise<Result<StoredApproval, RequestRefusals>> {
   const { input, definition: _, ...startFields } = request;
   const { subject } = startFields.state;
@@ -78,9 +78,7 @@ export async function requestApproval(
   /** A request that has succeeded must not be refused when it is repeated, whatever has changed since. */
   async function refuseUnlessRepeated(refusals: RequestRefusals): Promise<Result<StoredApproval, RequestRefusals>> {
     const earlier = await deps.approvals.load(approvalId(subject, { id: input.definitionId }, startFields.requestId));
-    if (earlier === undefined) return err(refusals);
-    await startFields.onRepeat?.();
-    return ok(earlier);
+    return earlier === undefined ? err(refusals) : ok(earlier);
   }
 
   const checked = await checkRequest(deps, request);

@@ -53,8 +53,6 @@ export type StartRequest = CarriedOver & {
   /** The person or app whose change started the approval. */
   readonly changedBy?: AccountId;
   readonly token?: CommandId['token'];
-  /** Called if an earlier request has already started the approval. */
-  readonly onRepeat?: () => Promise<void>;
 };
 
 /** Internal commands that need no fresh facts and can't approve anything. */
@@ -89,7 +87,7 @@ export function createApprovals(deps: Deps) {
   /** Creates the approval and queues its relay, which asks the approvers. */
   async function begin(
     saved: Definition,
-    { state, requestId, automatic = false, token, isBulk, onRepeat, ...requestDetails }: StartRequest,
+    { state, requestId, automatic = false, token, isBulk, ...requestDetails }: StartRequest,
     correlation: string,
   ): Promise<Result<StoredApproval, StartRefusal>> {
     const { fingerprintOf } = await import('../../site/subjects/content/fingerprint');
@@ -116,10 +114,7 @@ export function createApprovals(deps: Deps) {
       { ...started.value, next },
     );
     await queueRelay(id);
-    if (repeated) {
-      noteOnReceipt({ outcome: 'duplicate' });
-      await onRepeat?.();
-    }
+    if (repeated) noteOnReceipt({ outcome: 'duplicate' });
     return ok(stored);
   }
 

@@ -3,7 +3,6 @@ import { type ApiRoute, route } from '../../features/web-api/endpoint';
 import { type ApiOutcome, fail, refusalIfMissingScope } from '../../features/web-api/outcome';
 import { type ApiToken, toTokenUse } from '../../features/web-api/tokens';
 import type { TokenVisibility } from '../../features/web-api/visibility';
-import type { UnversionedHandler } from '../../features/web-api/web-api';
 import type { SubjectKey, SubjectState } from '../../site/subjects/core/model';
 import type { Definitions } from '../definition/definitions';
 import type { StoredApproval } from '../store/store';
@@ -22,8 +21,6 @@ type Deps = {
   definitions: Pick<Definitions, 'list'>;
   loadComments: (stored: StoredApproval) => Promise<Comments>;
   visibility: TokenVisibility;
-  /** Counts a repeated `requestId` for Health. The web API itself counts the repeats under /v1. */
-  countRepeat: () => Promise<void>;
   /** Reads as the app. */
   read: (subject: SubjectKey) => Promise<SubjectState | undefined>;
 };
@@ -31,16 +28,13 @@ type Deps = {
 /**
  * The web API for approvals. A token acts on behalf of the admin who created it, but it can never approve or reject.
  */
-export function createApprovalsApi(deps: Deps): { routes: readonly ApiRoute[]; unversioned: UnversionedHandler } {
-  const { operations, management, listAcross, definitions, loadComments, visibility, countRepeat, read } = deps;
+export function createApprovalsApi(deps: Deps): readonly ApiRoute[] {
+  const { operations, management, listAcross, definitions, loadComments, visibility, read } = deps;
 
-  function callerOf(token: ApiToken, creatorSees: ScriptCaller['maySee']): ScriptCaller {
-    // Scripts that use an unnamed token from an earlier version rely on seeing everything that Baton sees.
-    const maySee: ScriptCaller['maySee'] = async (subject) => token.seesAll || creatorSees(subject);
+  function callerOf(token: ApiToken, maySee: ScriptCaller['maySee']): ScriptCaller {
     return {
       accountId: token.createdBy,
       token: toTokenUse(token),
-      proof: token.seesAll ? 'unnamed-token' : undefined,
       isAdmin: async () => true,
       maySee,
       async read(subject) {
@@ -78,7 +72,7 @@ export function createApprovalsApi(deps: Deps): { routes: readonly ApiRoute[]; u
     return found.ok ? ok({ approvals: found.value }) : err({ ...found.error, field });
   }
 
-  const routes = [
+  return [
     route(endpoints.startApproval, async (input, { token, commandId }) =>
       toWriteOutcome(await operations.startFrom({ ...input, requestId: commandId }, callerForWrite(token))),
     ),
@@ -111,31 +105,6 @@ export function createApprovalsApi(deps: Deps): { routes: readonly ApiRoute[]; u
     ),
     route(endpoints.listDefinitions, async ({ cursor }) => ok(pageOfDefinitions(await definitions.list(), cursor))),
   ];
-
-  /** Handles requests outside /v1, which name their operation in `action`. */
-  const unversioned: UnversionedHandler = async ({ action, ...input }, token) => {
-    switch (action) {
-      case 'start':
-        return (
-          refusalIfMissingScope('approvals:write', token) ??
-          toApprovalBody(await operations.startFrom(input, callerForWrite(token), countRepeat))
-        );
-      case 'cancel':
-        return (
-          refusalIfMissingScope('approvals:write', token) ??
-          toApprovalBody(await operations.cancelFrom(input, callerForWrite(token)))
-        );
-      case 'read': {
-        const found =
-          refusalIfMissingScope('approvals:read', token) ?? (await operations.readFrom(input, callerForRead(token)));
-        return found.ok ? ok({ approvals: found.value }) : found;
-      }
-      default:
-        return fail(400, 'invalid', 'action must be one of start, cancel, read', 'action');
-    }
-  };
-
-  return { routes, unversioned };
 }
 
 const NO_SUBJECT = fail(

@@ -49,11 +49,10 @@ export function createManagement(deps: Deps) {
     deps;
 
   /** A record keeps the IDs of its commands, so a retry with the same ID applies nothing twice. */
-  const causeOf = ({ caller: { token, proof }, commandId }: Write, idSuffix = ''): RestartCause => ({
+  const causeOf = ({ caller: { token }, commandId }: Write, idSuffix = ''): RestartCause => ({
     id: `api:${commandId}${idSuffix}`,
     correlation,
     token,
-    proof,
   });
 
   async function remind(

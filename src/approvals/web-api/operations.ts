@@ -40,10 +40,7 @@ import { approvalInput, type DirectInput, endInput, type SubjectInput, startInpu
 export type ScriptCaller = {
   readonly accountId: AccountId;
   readonly token?: TokenUse;
-  /**
-   * Why the caller's access needs no further check: a rule reads as its person, and an unnamed token may see
-   * everything.
-   */
+  /** Why the caller's access needs no further check: a rule reads as its person. */
   readonly proof?: AccessProof;
   readonly maySee: (subject: Subject) => Promise<boolean>;
   /** Jira admins can start approvals on behalf of others. */
@@ -79,11 +76,7 @@ export function createOperations(deps: Deps) {
     return (await hasConfluence()) ? NO_PAGE : NO_CONFLUENCE;
   }
 
-  async function startFrom(
-    rawInput: unknown,
-    caller: ScriptCaller,
-    onRepeat?: () => Promise<void>,
-  ): Promise<ApiOutcome<ApprovalAnswer>> {
+  async function startFrom(rawInput: unknown, caller: ScriptCaller): Promise<ApiOutcome<ApprovalAnswer>> {
     const input = startInput.safeParse(rawInput);
     if (!input.success) return invalid(input.error);
 
@@ -103,7 +96,6 @@ export function createOperations(deps: Deps) {
       definition: found.value,
       input: { definitionId: found.value.id, note, chosen },
       token: caller.token,
-      onRepeat,
     });
     return begun.ok ? ok(await refreshAndAnswer(begun.value.state)) : err(toFailure(begun.error[0]));
   }
@@ -148,14 +140,9 @@ export function createOperations(deps: Deps) {
   }
 
   /** Whether a request would be made in the name of someone who can't open its subject. */
-  async function isShutOut(
-    requester: AccountId,
-    subject: Subject,
-    { accountId, proof }: ScriptCaller,
-  ): Promise<boolean> {
-    // The caller's own access was checked when the subject was read, unless their token sees everything.
-    const isAccessProven = requester === accountId && proof !== 'unnamed-token';
-    if (isAccessProven) return false;
+  async function isShutOut(requester: AccountId, subject: Subject, { accountId }: ScriptCaller): Promise<boolean> {
+    // The caller's own access was checked when the subject was read.
+    if (requester === accountId) return false;
     return (await deps.access.fetchAccess(subject, requester)) === 'no';
   }
 

@@ -1,9 +1,3 @@
-/**
- * The fixed scopes of a site's unnamed token. This list must never grow, because the token would gain the new scope
- * without an admin's consent.
- */
-export const UNNAMED_SCOPES = ['approvals:read', 'approvals:write'] as const;
-
 /** `list` and `comments` widen what `read` returns, and do nothing without it. */
 export const APPROVAL_SCOPES = [
   'approvals:read',

@@ -2,14 +2,13 @@ import * as z from 'zod/mini';
 import { type ChangeLogPorts, logChange } from '../../base/ledger/change-log';
 import type { Ports } from '../../base/ports';
 import { type Answer, answered, type RefusedAnswer, refused } from '../../base/shared/answer';
-import type { AccountId } from '../../base/shared/brand';
 import { DAY_MS } from '../../base/shared/durations';
 import { normalizeText } from '../../base/shared/names';
 import { formatUtc } from '../../base/time/instant';
 import type { OwnerCheck } from '../../site/people/former-admins';
 import { call } from '../call';
 import type { ApiView } from './contract';
-import { type ApiTokens, isStopped, labelOf, MAX_TOKENS, type TokenRefusal, UNNAMED } from './tokens';
+import { type ApiTokens, isStopped, labelOf, MAX_TOKENS, type TokenRefusal } from './tokens';
 
 const MAX_DAYS = 365;
 const MAX_NAME_CHARS = 60;
@@ -19,10 +18,7 @@ const REFUSED: Record<TokenRefusal, RefusedAnswer> = {
   'too-many': refused(`A site can have ${MAX_TOKENS} tokens. Revoke one first.`),
 };
 
-/**
- * Creates the calls that manage API tokens. An admin gives each token a name, scopes, and a lifetime. A site can also
- * have one unnamed token, which has fixed scopes and never expires.
- */
+/** Creates the calls that manage API tokens. An admin gives each token a name, scopes, and a lifetime. */
 export function createTokenCalls<Scope extends string>(
   ports: ChangeLogPorts & Pick<Ports, 'webTriggerUrl'> & { ownerCheck: Pick<OwnerCheck, 'checkOwners'> },
   tokens: ApiTokens,
@@ -40,7 +36,6 @@ export function createTokenCalls<Scope extends string>(
     // This check also stops the tokens of former admins, so it must come before the tokens are listed.
     const formerAdmins = await ports.ownerCheck.checkOwners();
     const [url, allTokens] = await Promise.all([ports.webTriggerUrl('approvals-api'), tokens.list()]);
-    const unnamed = allTokens.find(({ id }) => id === UNNAMED);
     return {
       url,
       now: ports.clock.now(),
@@ -50,17 +45,7 @@ export function createTokenCalls<Scope extends string>(
         isOrphaned: isStopped(token) || formerAdmins.includes(token.createdBy),
         isStopped: isStopped(token),
       })),
-      token: unnamed && { createdAt: unnamed.createdAt, createdBy: unnamed.createdBy },
     };
-  }
-
-  async function revoke(id: string, by: AccountId): Promise<Answer<ApiView<Scope>>> {
-    const token = await tokens.revoke(id);
-    if (token !== undefined) {
-      const what = labelOf(id === UNNAMED ? undefined : token.name);
-      await logChange(ports, by, [{ what, before: 'active', after: 'revoked' }]);
-    }
-    return answered(await buildView());
   }
 
   return {
@@ -88,25 +73,12 @@ export function createTokenCalls<Scope extends string>(
     'api/remove-token': call({
       access: 'admin',
       input: z.object({ id: z.string() }),
-      run: async ({ id }, { accountId }) => revoke(id, accountId),
-    }),
-
-    /** Replaces the unnamed token. */
-    'api/create-token': call({
-      access: 'admin',
-      async run(_input, { accountId }): Promise<Answer<ApiView<Scope> & { secret: string }>> {
-        const exists = (await tokens.list()).some(({ id }) => id === UNNAMED);
-        const secret = await tokens.replaceUnnamed(accountId);
-        const change = exists ? { before: 'active', after: 'replaced' } : { after: 'created' };
-        await logChange(ports, accountId, [{ what: labelOf(), ...change }]);
-        return answered({ ...(await buildView()), secret });
+      async run({ id }, { accountId }): Promise<Answer<ApiView<Scope>>> {
+        const token = await tokens.revoke(id);
+        if (token !== undefined)
+          await logChange(ports, accountId, [{ what: labelOf(token.name), before: 'active', after: 'revoked' }]);
+        return answered(await buildView());
       },
-    }),
-
-    /** Revokes the unnamed token. */
-    'api/revoke-token': call({
-      access: 'admin',
-      run: (_input, { accountId }) => revoke(UNNAMED, accountId),
     }),
   };
 }

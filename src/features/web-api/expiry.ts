@@ -13,8 +13,6 @@ const MIN_NOTICE_MS = 2 * DAY_MS;
 
 const WHY_CREATOR = 'Baton sent this email because you created this token.';
 
-type ExpiringToken = ApiToken & { readonly expiresAt: Instant };
-
 /** Warns once of each token that expires soon. A warning that reaches no one is tried again at the next run. */
 export async function warnOfExpiringTokens(services: Services, tokens: ApiTokens): Promise<void> {
   const now = services.clock.now();
@@ -25,15 +23,15 @@ export async function warnOfExpiringTokens(services: Services, tokens: ApiTokens
 }
 
 /** A short-lived token is announced halfway through its life, and not right after it was created. */
-export function isWarningDue(token: ApiToken, now: Instant): token is ExpiringToken {
+export function isWarningDue(token: ApiToken, now: Instant): boolean {
   const { createdAt, expiresAt, warnedAt } = token;
-  if (expiresAt === undefined || warnedAt !== undefined || now >= expiresAt) return false;
+  if (warnedAt !== undefined || now >= expiresAt) return false;
   const halfLifeMs = (expiresAt - createdAt) / 2;
   return expiresAt - now <= Math.min(MAX_NOTICE_MS, Math.max(MIN_NOTICE_MS, halfLifeMs));
 }
 
 /** Tells the creator, or else the contacts. Returns whether the warning reached anyone. */
-async function sendWarning(services: Services, token: ExpiringToken): Promise<boolean> {
+async function sendWarning(services: Services, token: ApiToken): Promise<boolean> {
   const { profiles, workspaceMaintenance } = services;
   const { createdBy } = token;
 
@@ -51,7 +49,7 @@ async function sendWarning(services: Services, token: ExpiringToken): Promise<bo
   return hasArrived;
 }
 
-function expiryAlert({ id, name, expiresAt, createdBy }: ExpiringToken, reader: AccountId, timeZone?: string): Alert {
+function expiryAlert({ id, name, expiresAt, createdBy }: ApiToken, reader: AccountId, timeZone?: string): Alert {
   const expiry = `The ${labelOf(name)} expires on ${dayAndTime(expiresAt, timeZone)}`;
   return {
     key: `expiry-${id}`,

@@ -13,8 +13,6 @@ export const loadTokenGrants = async (ports: ChangeLogPorts, tokens: ApiTokens):
     owner: token.createdBy,
     isStopped: isStopped(token),
     async setStopped(shouldStop) {
-      // Such a token belongs to the site, and never stops. It is listed only so that Health can name its creator.
-      if (token.seesAll) return;
       const change = shouldStop ? { before: 'active', after: STOPPED } : { before: STOPPED, after: 'active' };
       const changed = await tokens.setOrphaned(token.createdBy, shouldStop);
       const lines = changed.map(({ name }) => ({ what: labelOf(name), ...change }));

@@ -13,7 +13,7 @@ export type ApiRequest = {
 
 const MAX_BODY_CHARS = 64 * 1_024;
 
-export function readBody(body: string): ApiOutcome<Json> {
+function readBody(body: string): ApiOutcome<Json> {
   if (body.length > MAX_BODY_CHARS) return fail(413, 'too-large', 'Send at most 64 KiB.');
   const json = parseBoundedJson(body);
   if (!json.ok) return fail(400, 'no-json', `The body ${json.error}.`);

@@ -8,25 +8,20 @@ import { ok } from '../../base/shared/result';
 import { formatUtc } from '../../base/time/instant';
 import { type ApiRoute, parametersIn } from './endpoint';
 import { createIdempotentRunner, KEY_FORMAT, KEY_HEADER } from './idempotency';
-import { type ApiOutcome, type ApiReply, fail, type Json, refusalIfMissingScope, toReply } from './outcome';
-import { type ApiRequest, readBody, readInput } from './request';
+import { type ApiOutcome, type ApiReply, fail, refusalIfMissingScope, toReply } from './outcome';
+import { type ApiRequest, readInput } from './request';
 import { type ApiToken, type ApiTokens, isStopped } from './tokens';
 
 /**
  * Takes a request to the web API through its checks: the site, the token, the route, its scope, and the input. The
- * engines provide the routes, under paths such as `/v1/…`. The unversioned base URL instead takes a POST whose body
- * names an `action`.
+ * engines provide the routes, under paths such as `/v1/…`.
  */
 
 type ApiAnswer = { readonly status: number; readonly headers: Readonly<Record<string, string>>; readonly body: string };
 export type WebApi = (request: ApiRequest) => Promise<ApiAnswer>;
 
-/** Handles a `POST` to the unversioned base URL. The handler must check the token's scopes itself. */
-export type UnversionedHandler = (body: Json, token: ApiToken) => Promise<ApiOutcome<Json>>;
+type Parts = { tokens: Pick<ApiTokens, 'identify'>; routes: readonly ApiRoute[] };
 
-type Parts = { tokens: Pick<ApiTokens, 'identify'>; routes: readonly ApiRoute[]; unversioned: UnversionedHandler };
-
-const VERSIONED = /^\/v\d+(\/|$)/;
 const HEADERS = {
   'content-type': 'application/json; charset=utf-8',
   'cache-control': 'no-store',
@@ -41,7 +36,7 @@ const NO_KEY = fail(
 
 /** How often a token may repeat the same read in a minute. Reads cost REST points, which all sites share. */
 const MAX_REPEATS_PER_MINUTE = 60;
-/** This is a 503, because scripts that were written for earlier versions don't expect a 429. */
+/** This is a 503, because the manual tells scripts that a 429 comes from Forge, and lacks Baton's `error`. */
 const POLLING_TOO_FAST = toReply(
   fail(
     503,
@@ -62,24 +57,15 @@ function retryAfter(error: unknown): Record<string, string> {
 
 export function createWebApi(
   ports: Pick<Ports, 'store' | 'clock' | 'ids' | 'wait' | 'log' | 'correlation' | 'tenant' | 'countInMinute'>,
-  { tokens, routes, unversioned }: Parts,
+  { tokens, routes }: Parts,
 ): WebApi {
   const { clock, log, correlation } = ports;
   const runOncePerKey = createIdempotentRunner(ports);
 
   async function respond(request: ApiRequest): Promise<ApiReply> {
-    const isVersioned = VERSIONED.test(request.path);
-    if (!isVersioned && request.method !== 'POST') return wrongMethod(['POST']);
     const token = await authenticate(request);
     if (!token.ok) return toReply(token, { 'www-authenticate': 'Bearer' });
-    return isVersioned ? dispatch(request, token.value) : serveUnversioned(request, token.value);
-  }
-
-  async function serveUnversioned(request: ApiRequest, token: ApiToken): Promise<ApiReply> {
-    const body = readBody(request.body);
-    if (!body.ok) return toReply(body);
-    const work = async (): Promise<ApiReply> => toReply(await unversioned(body.value, token));
-    return body.value.action === 'read' ? serveRead(token, body.value, work) : work();
+    return dispatch(request, token.value);
   }
 
   /** Two reads are the same if their `content` is. The next page of a list has another cursor, so it is no repeat. */
@@ -107,7 +93,7 @@ export function createWebApi(
         `The creator of the token “${token.name}” is no longer a Jira admin. Ask an admin for a new token.`,
       );
     }
-    if (token.expiresAt === undefined || clock.now() < token.expiresAt) return ok(token);
+    if (clock.now() < token.expiresAt) return ok(token);
     return unauthorized(
       'token-expired',
       `The token “${token.name}” expired on ${formatUtc(token.expiresAt)}. Create a new one.`,
@@ -119,8 +105,8 @@ export function createWebApi(
     const route = routesAtPath.find(({ method }) => method === request.method);
     if (route !== undefined) return serve(route, request, token);
     if (routesAtPath.length > 0) return wrongMethod(routesAtPath.map(({ method }) => method));
-    const paths = [...new Set(routes.map(({ path }) => path))];
-    return toReply(fail(404, 'no-path', `There is no such path. Use one of ${paths.join(', ')}.`));
+    const calls = routes.map(({ method, path }) => `${method} ${path}`).join(', ');
+    return toReply(fail(404, 'no-path', `There is no call at this path. Add a path to the API’s address: ${calls}.`));
   }
 
   async function serve(route: ApiRoute, request: ApiRequest, token: ApiToken): Promise<ApiReply> {

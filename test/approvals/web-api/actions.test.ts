@@ -25,7 +25,7 @@ const INPUTS = { definition: 'Release', workItemKey: 'OPS-1', pageId: '', reques
 const idIn = (answer: object): string => ('approvalId' in answer ? String(answer.approvalId) : '');
 
 it('starts an approval as the person whose connection the rule uses', async () => {
-  const { actions, approvals, started } = await given();
+  const { actions, approvals } = await given();
 
   const answer = await actions.start(INPUTS, RITA);
 
@@ -38,14 +38,14 @@ it('starts an approval as the person whose connection the rule uses', async () =
     outdated: false,
     changed: false,
   });
-  expect(await approvals.load(toApprovalId(await started({ requestId: 'rule-1' })))).toMatchObject({
+  expect(await approvals.load(toApprovalId(idIn(answer)))).toMatchObject({
     state: { requester: RITA, id: idIn(answer) },
   });
 });
 
 it('starts one approval per run or request ID', async () => {
   const { actionsNow } = await given();
-  const runs = [INPUTS, INPUTS, { ...INPUTS, requestId: 'r' }, { ...INPUTS, requestId: 'r' }];
+  const runs = [INPUTS, INPUTS, { ...INPUTS, requestId: '17' }, { ...INPUTS, requestId: 17 }];
 
   const ids: string[] = [];
   for (const inputs of runs) ids.push(idIn(await actionsNow().start(inputs, RITA)));

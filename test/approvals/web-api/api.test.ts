@@ -1,7 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { toDefinitionId } from '../../../src/base/shared/brand';
-import { UNNAMED } from '../../../src/features/web-api/tokens';
+import { toApprovalId, toDefinitionId } from '../../../src/base/shared/brand';
 import { ADA, CLEO, decision, definition, OLGA, page, RITA, step } from '../../support/builders';
 import { START } from '../../support/fake-ports';
 import { arrange } from '../../support/upkeep';
@@ -28,10 +27,10 @@ describe('starting an approval', () => {
     });
   });
 
-  it('starts one approval per request ID', async () => {
+  it('starts one approval per idempotency key', async () => {
     const { started } = await givenApi();
 
-    const ids = [await started(), await started(), await started({ requestId: 'r-2' })];
+    const ids = [await started(), await started(), await started('r-2')];
 
     expect(ids[1]).toBe(ids[0]);
     expect(ids[2]).not.toBe(ids[0]);
@@ -42,7 +41,6 @@ describe('starting an approval', () => {
     ['with the definition’s name in different letter case', { definition: ' rELEASE ' }],
     ['with extra whitespace in the definition’s name', { definition: 'Release\u00a0\u200b' }],
     ['with a number as the page ID', { subject: { kind: 'page', id: Number(page().id) } }],
-    ['with a number as the request ID', { requestId: 17 }],
     ['on a page', { subject: { kind: 'page', id: page().id } }],
     ['with a lowercase work item key', { subject: { kind: 'work-item', key: 'ops-1' } }],
     ['without a requester, who defaults to the token’s creator', { requester: undefined }],
@@ -64,7 +62,7 @@ describe('starting an approval', () => {
     ['a missing work item', { subject: { kind: 'work-item', key: 'OPS-2' } }, 404, 'no-subject', 'subject.key'],
     ['a missing page', { subject: { kind: 'page', id: '9' } }, 404, 'no-subject', 'subject.id'],
     ['an inactive requester', { requester: CLEO }, 400, 'requester-unknown', 'requester'],
-    ['a missing request ID', { requestId: undefined }, 400, 'invalid', 'requestId'],
+    ['a request ID in the body', { requestId: 'r-1' }, 400, 'invalid', 'requestId'],
     ['an unknown field', { urgent: true }, 400, 'invalid', 'urgent'],
   ])('refuses %s', async (_what, more, status, code, field) => {
     const { send, store } = await givenApi();
@@ -104,12 +102,12 @@ describe('starting an approval', () => {
 
 describe('canceling an approval', () => {
   it('succeeds again when repeated', async () => {
-    const { send, started, approvals, clock } = await givenApi();
+    const { cancel, started, approvals, clock } = await givenApi();
     const approval = await started();
 
-    const first = await send({ action: 'cancel', approval });
+    const first = await cancel(approval);
     clock.advance(1_000);
-    const second = await send({ action: 'cancel', approval });
+    const second = await cancel(approval, 'c-2');
 
     expect(first.body.approval).toMatchObject({
       approval,
@@ -121,23 +119,22 @@ describe('canceling an approval', () => {
   });
 
   it('is refused for a decided approval', async () => {
-    const { send, started, approvals } = await givenApi();
+    const { cancel, started, approvals } = await givenApi();
     const approval = await started();
-    const [stored] = (await send({ action: 'read', approval })).body.approvals;
-    await arrange(approvals, stored.approval, decision(ADA), { id: 'd-1', correlation: 'c' });
+    await arrange(approvals, toApprovalId(approval), decision(ADA), { id: 'd-1', correlation: 'c' });
 
-    const answer = await send({ action: 'cancel', approval });
+    const answer = await cancel(approval);
 
     expect(answer).toMatchObject({ status: 409, body: { error: { code: 'approval-closed' } } });
   });
 
   it.each([
     ['a missing approval', 'apr-0', 404, 'no-approval'],
-    ['an invalid ID', '../apr', 400, 'invalid'],
+    ['an invalid ID', 'apr_0', 400, 'invalid'],
   ])('refuses %s', async (_what, approval, status, code) => {
-    const { send } = await givenApi();
+    const { cancel } = await givenApi();
 
-    expect(await send({ action: 'cancel', approval })).toMatchObject({
+    expect(await cancel(approval)).toMatchObject({
       status,
       body: { error: { code, field: 'approval' } },
     });
@@ -146,24 +143,24 @@ describe('canceling an approval', () => {
 
 describe('reading approvals', () => {
   it('returns one approval by ID, or a subject’s approvals with the newest first', async () => {
-    const { send, started } = await givenApi();
-    const [old, young] = [await started(), await started({ requestId: 'r-2' })];
+    const { get, started } = await givenApi();
+    const [old, young] = [await started(), await started('r-2')];
     const idsIn = (answer: { body: { approvals: { approval: string }[] } }) =>
       answer.body.approvals.map((each) => each.approval);
 
-    expect(idsIn(await send({ action: 'read', approval: old }))).toEqual([old]);
-    expect(idsIn(await send({ action: 'read', subject: START_BODY.subject }))).toEqual([young, old]);
-    expect(idsIn(await send({ action: 'read', subject: { kind: 'page', id: page().id } }))).toEqual([]);
+    expect((await get(`/${old}`)).body.approval.approval).toBe(old);
+    expect(idsIn(await get('', { workItem: ['OPS-1'] }))).toEqual([young, old]);
+    expect(idsIn(await get('', { page: [page().id] }))).toEqual([]);
   });
 
   it.each([
-    ['a request with neither an approval nor a subject', {}, 'subject'],
-    ['a request with both an approval and a subject', { approval: 'apr-1', subject: START_BODY.subject }, 'subject'],
-    ['a subject without a key', { subject: { kind: 'work-item' } }, 'subject.key'],
-  ])('refuses %s', async (_what, more, field) => {
-    const { send } = await givenApi();
+    ['a request with neither an approval nor a subject', '', {}, 'workItem'],
+    ['a request with both an approval and a subject', '/apr-1', { workItem: ['OPS-1'] }, 'workItem'],
+    ['a subject without a key', '', { workItem: [''] }, 'workItem'],
+  ])('refuses %s', async (_what, path, query, field) => {
+    const { get } = await givenApi();
 
-    expect(await send({ action: 'read', ...more })).toMatchObject({ status: 400, body: { error: { field } } });
+    expect(await get(path, query)).toMatchObject({ status: 400, body: { error: { field } } });
   });
 });
 
@@ -182,17 +179,16 @@ describe('the API', () => {
     expect(store.all('approval').size).toBe(0);
   });
 
-  it('refuses a duplicated, altered, replaced or revoked token', async () => {
-    const { send, secret, tokens } = await givenApi();
+  it('refuses a duplicated, altered or revoked token', async () => {
+    const { send, secret, tokens, tokenId, addToken } = await givenApi();
     const header = `Bearer ${secret}`;
 
     expect((await send(START_BODY, { authorization: [header, header] })).status).toBe(401);
     expect((await send(START_BODY, { authorization: [`${header}x`] })).status).toBe(401);
-    const next = await tokens.replaceUnnamed(OLGA);
+    const next = await addToken('Next');
+    await tokens.revoke(tokenId);
     expect((await send(START_BODY)).status).toBe(401);
-    expect((await send(START_BODY, { authorization: [`Bearer ${next}`] })).status).toBe(200);
-    await tokens.revoke(UNNAMED);
-    expect((await send(START_BODY, { authorization: [`Bearer ${next}`] })).status).toBe(401);
+    expect((await send(START_BODY, { authorization: [`Bearer ${next.secret}`] })).status).toBe(200);
   });
 
   it('never stores the token in plain text', async () => {
@@ -202,11 +198,10 @@ describe('the API', () => {
   });
 
   it.each([
-    ['a GET request', 'GET', '', 405],
+    ['a PUT request', 'PUT', '', 405],
     ['invalid JSON', 'POST', '{', 400],
     ['a body that is a list', 'POST', '[]', 400],
     ['a body that is null', 'POST', 'null', 400],
-    ['an unknown action', 'POST', '{"action":"approve"}', 400],
     ['a body that is too large', 'POST', `"${'x'.repeat(70_000)}"`, 413],
   ])('refuses %s', async (_what, method, body, status) => {
     const { send } = await givenApi();
@@ -221,18 +216,12 @@ describe('the API', () => {
   });
 
   it.each([
-    ['characters that were not UTF-8', '{"action":"start","definition":"Pr\ufffdfung"}', 'UTF-8'],
-    ['a trailing comma', '{"action":"read",}', 'position 17'],
+    ['characters that were not UTF-8', '{"definition":"Pr\ufffdfung"}', 'UTF-8'],
+    ['a trailing comma', '{"note":"Urgent",}', 'position 17'],
   ])('explains the error in a body with %s', async (_what, body, cause) => {
     const { send } = await givenApi();
 
     expect((await send(body)).body.error.message).toContain(cause);
-  });
-
-  it('names the "action" field when the action is unknown', async () => {
-    const { send } = await givenApi();
-
-    expect((await send({ action: 'decide' })).body.error).toMatchObject({ code: 'invalid', field: 'action' });
   });
 
   it('returns an error instead of throwing for arbitrary requests', async () => {
@@ -245,10 +234,11 @@ describe('the API', () => {
     await fc.assert(
       fc.asyncProperty(
         fc.constantFrom('POST', 'GET', ''),
+        fc.constantFrom('', '/v1/approvals'),
         headers,
         fc.oneof(fc.json(), fc.string()),
-        async (method, given, body) => {
-          const answer = await api({ path: '', query: {}, method, headers: given, body });
+        async (method, path, given, body) => {
+          const answer = await api({ path, query: {}, method, headers: given, body });
 
           expect(answer.status).toBeGreaterThanOrEqual(400);
           expect(JSON.parse(answer.body)).toMatchObject({ ok: false });

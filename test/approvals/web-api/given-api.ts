@@ -4,9 +4,9 @@ import { createApprovalQueries } from '../../../src/approvals/store/store';
 import { createSubjectIndex } from '../../../src/approvals/store/subject-index';
 import { createApprovalsApi } from '../../../src/approvals/web-api/api';
 import { createOperations, type ScriptCaller } from '../../../src/approvals/web-api/operations';
-import { UNNAMED_SCOPES } from '../../../src/approvals/web-api/scopes';
 import type { AccountId } from '../../../src/base/shared/brand';
 import { toAccountId } from '../../../src/base/shared/brand';
+import { DAY_MS } from '../../../src/base/shared/durations';
 import { ok } from '../../../src/base/shared/result';
 import { createApiTokens } from '../../../src/features/web-api/tokens';
 import { createWebApi } from '../../../src/features/web-api/web-api';
@@ -39,7 +39,7 @@ export async function givenApi(definitions: readonly Definition[] = [RELEASE], f
   });
   const queries = createApprovalQueries(store);
   const ids = fakeIds();
-  const tokens = createApiTokens({ store, clock, ids, log }, UNNAMED_SCOPES);
+  const tokens = createApiTokens({ store, clock, ids, log });
 
   const workItem = subjectState();
   const travel: SubjectState = { ...subjectState(), subject: page(), content: { version: 3, parts: { title: 'T' } } };
@@ -82,20 +82,34 @@ export async function givenApi(definitions: readonly Definition[] = [RELEASE], f
   };
   const api = createWebApi(withTenant, {
     tokens,
-    ...createApprovalsApi({ operations, visibility, countRepeat: async () => undefined, read }),
+    routes: createApprovalsApi({ operations, visibility, read }),
   });
-  const secret = await tokens.replaceUnnamed(OLGA);
+  async function addToken(name: string) {
+    const scopes = ['approvals:read', 'approvals:write'];
+    const added = await tokens.add({ name, scopes, expiresAt: clock.now() + DAY_MS, createdBy: OLGA });
+    if (!added.ok) throw new Error(added.error);
+    return added.value;
+  }
+  const { id: tokenId, secret } = await addToken('CI');
 
+  /** Starts an approval, unless the options name another call. */
   async function send(
     body: unknown,
-    { method = 'POST', authorization = [`Bearer ${secret}`] as readonly string[] } = {},
+    {
+      method = 'POST',
+      path = '/v1/approvals',
+      query = {},
+      key = 'r-1',
+      authorization = [`Bearer ${secret}`] as readonly string[],
+    } = {},
   ) {
     const text = typeof body === 'string' ? body : JSON.stringify(body);
-    const answer = await api({ method, path: '', query: {}, headers: { authorization }, body: text });
+    const answer = await api({ method, path, query, headers: { authorization, 'idempotency-key': [key] }, body: text });
     return { status: answer.status, headers: answer.headers, body: JSON.parse(answer.body) };
   }
-  const started = async (more: object = {}) =>
-    (await send({ ...START_BODY, ...more })).body.approval.approval as string;
+  const started = async (key?: string) => (await send(START_BODY, { key })).body.approval.approval as string;
+  const cancel = (id: string, key = 'c-1') => send({}, { path: `/v1/approvals/${id}/cancel`, key });
+  const get = (path: string, query = {}) => send('', { method: 'GET', path: `/v1/approvals${path}`, query });
 
   const callerOf = (accountId: AccountId, isAdmin = false): ScriptCaller => ({
     accountId,
@@ -104,13 +118,29 @@ export async function givenApi(definitions: readonly Definition[] = [RELEASE], f
     read: accountId === CLEO ? async () => undefined : read,
   });
 
-  return { api, send, started, secret, tokens, store, clock, ids, log, approvals, operations, read, callerOf };
+  return {
+    api,
+    send,
+    started,
+    cancel,
+    get,
+    addToken,
+    tokenId,
+    secret,
+    tokens,
+    store,
+    clock,
+    ids,
+    log,
+    approvals,
+    operations,
+    read,
+    callerOf,
+  };
 }
 
 export const START_BODY = {
-  action: 'start',
   definition: 'Release',
   subject: { kind: 'work-item', key: 'OPS-1' },
   requester: RITA,
-  requestId: 'r-1',
 };

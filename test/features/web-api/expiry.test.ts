@@ -17,7 +17,6 @@ it.each([
   expect(isWarningDue({ ...TOKEN, expiresAt: days * DAY_MS }, onDay * DAY_MS)).toBe(isDue);
 });
 
-it('returns false after a warning, and for a token that never expires', () => {
+it('returns false after a warning', () => {
   expect(isWarningDue({ ...TOKEN, expiresAt: DAY_MS, warnedAt: 0 }, 1)).toBe(false);
-  expect(isWarningDue(TOKEN, 1)).toBe(false);
 });

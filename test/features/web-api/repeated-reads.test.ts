@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { approvalEndpoints } from '../../../src/approvals/web-api/endpoints';
 import { assignmentEndpoints } from '../../../src/assignments/web-api/endpoints';
 import { ok } from '../../../src/base/shared/result';
+import { NEVER } from '../../../src/base/time/instant';
 import type { ApiRoute, Endpoint } from '../../../src/features/web-api/endpoint';
 import type { ApiRequest } from '../../../src/features/web-api/request';
 import { createWebApi } from '../../../src/features/web-api/web-api';
@@ -15,25 +16,16 @@ import { createMemoryStore } from '../../support/memory-store';
 type Call = Pick<ApiRequest, 'method' | 'path'> & Partial<Pick<ApiRequest, 'query' | 'body'>>;
 
 const ENDPOINTS: readonly Endpoint[] = Object.values({ ...approvalEndpoints, ...assignmentEndpoints });
-const SUBJECT = { kind: 'work-item', key: 'SHOP-1' };
 const LIST: Call = { method: 'GET', path: '/v1/approvals', query: { workItem: ['SHOP-1'] } };
 
-const versioned = (method: Endpoint['method']): [string, Call][] =>
+const callsWith = (method: Endpoint['method']): [string, Call][] =>
   ENDPOINTS.filter((endpoint) => endpoint.method === method).map(({ path }) => [
     `${method} ${path}`,
     { method, path: path.replace(/\{\w+\}/, '1') },
   ]);
-const unversioned = (body: object): [string, Call] => [
-  JSON.stringify(body),
-  { method: 'POST', path: '', body: JSON.stringify(body) },
-];
 
-const READS = [
-  ...versioned('GET'),
-  unversioned({ action: 'read', approval: 'apr-1' }),
-  unversioned({ action: 'read', subject: SUBJECT }),
-];
-const WRITES = [...versioned('POST'), unversioned({ action: 'start' }), unversioned({ action: 'cancel' })];
+const READS = callsWith('GET');
+const WRITES = callsWith('POST');
 
 /** The web API with all its routes, which take any input and only count their runs. A token's secret is its ID. */
 function givenApi() {
@@ -56,9 +48,17 @@ function givenApi() {
       countInMinute: async (event) => inProcess(() => countInMinute(event)),
     },
     {
-      tokens: { identify: async ([id = '']) => ({ id, name: id, scopes: API_SCOPES, createdAt: 0, createdBy: ADA }) },
+      tokens: {
+        identify: async ([id = '']) => ({
+          id,
+          name: id,
+          scopes: API_SCOPES,
+          createdAt: 0,
+          createdBy: ADA,
+          expiresAt: NEVER,
+        }),
+      },
       routes: ENDPOINTS.map((endpoint): ApiRoute => ({ ...endpoint, prepare: (input) => ok({ input, run }) })),
-      unversioned: run,
     },
   );
 

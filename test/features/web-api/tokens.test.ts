@@ -1,7 +1,6 @@
-import { createHash } from 'node:crypto';
 import { expect, it } from 'vitest';
 import { createTokenCalls } from '../../../src/features/web-api/calls';
-import { createApiTokens, MAX_TOKENS, UNNAMED } from '../../../src/features/web-api/tokens';
+import { createApiTokens, MAX_TOKENS } from '../../../src/features/web-api/tokens';
 import { BEN, RITA } from '../../support/builders';
 import { fakeClock, fakeIds, fakeLog } from '../../support/fake-ports';
 import { createMemoryStore } from '../../support/memory-store';
@@ -10,28 +9,12 @@ function given() {
   const clock = fakeClock();
   const store = createMemoryStore({ clock });
   const ports = { store, clock, ids: fakeIds(), log: fakeLog(), correlation: 'c-1', webTriggerUrl: async () => '' };
-  const tokens = createApiTokens(ports, ['read']);
+  const tokens = createApiTokens(ports);
   const calls = createTokenCalls({ ...ports, ownerCheck: { checkOwners: async () => [] } }, tokens, ['read', 'write']);
   const add = (more = {}) =>
     calls['api/add-token']({ accountId: RITA }, { name: 'CI', scopes: ['read'], days: 1, ...more });
-  return { store, tokens, add };
+  return { tokens, add };
 }
-
-it('keeps a token that was stored before tokens had names', async () => {
-  const { store, tokens, add } = given();
-  const secret = `baton_${'a'.repeat(43)}`;
-  const sha256 = createHash('sha256').update(secret).digest('base64url');
-  await store.setSecret('api', { v: 1, token: { sha256, createdAt: 1, createdBy: BEN } });
-
-  await add();
-
-  expect(await tokens.identify([`Bearer ${secret}`])).toMatchObject({
-    id: UNNAMED,
-    createdBy: BEN,
-    scopes: ['read'],
-    seesAll: true,
-  });
-});
 
 it('creates a token for the caller, regardless of the payload', async () => {
   const { tokens, add } = given();
@@ -62,5 +45,5 @@ it('refuses a new token once the maximum number is reached', async () => {
 it('throws instead of reporting success if a token is revoked while the secret is locked', async () => {
   const { tokens } = given();
 
-  await expect(tokens.exclusively(() => tokens.revoke(UNNAMED))).rejects.toThrow('is held');
+  await expect(tokens.exclusively(() => tokens.revoke('tok-1'))).rejects.toThrow('is held');
 });

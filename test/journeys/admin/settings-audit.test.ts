@@ -35,14 +35,14 @@ it('logs each changed field of a definition, and logs when the definition is arc
 it('logs changes to tokens, mail settings and retention, without any secrets', async () => {
   await change('mail/save', { provider: 'resend', apiKey: 'first-key', from: 'old@example.com' });
   await change('mail/save', { provider: 'resend', apiKey: 'second-key', from: 'new@example.com' });
-  await change('api/create-token');
-  await change('api/revoke-token');
+  const { id } = accepted(await change('api/add-token', { name: 'CI', scopes: ['approvals:read'], days: 30 }));
+  await change('api/remove-token', { id });
   await change('retention/save', { days: 90 });
 
   expect((await logOf(/./)).slice(0, 5)).toEqual([
     ['Retention of notifications', '30 days', '90 days'],
-    ['API token', 'active', 'revoked'],
-    ['API token', undefined, 'created'],
+    ['API token “CI”', 'active', 'revoked'],
+    ['API token “CI”', undefined, expect.stringContaining('created with approvals:read')],
     ['Sender of emails', 'old@example.com', 'new@example.com'],
     ['API key of the email service', undefined, 'replaced'],
   ]);

@@ -51,16 +51,6 @@ it('counts each repeat of a request to the web API', async () => {
   expect((await figures(desk.story)).day.calls).toEqual({ retries: 0, rateLimits: 0, apiRepeats: 2 });
 });
 
-it('counts each repeated requestId on the unversioned endpoint', async () => {
-  const story = await openStory();
-  const [api, definition] = [await openApi(story), await story.define('Go', [step(['ben'])])];
-  const start = { action: 'start', definition, subject: { kind: 'work-item', key: 'SHOP-1' } };
-
-  for (const requestId of ['a', 'a', 'a', 'b']) await api.post('', { ...start, requestId });
-
-  expect((await figures(story)).day.calls.apiRepeats).toBe(2);
-});
-
 it('includes the work item, rules version and correlation ID in each log line for an assignment', async () => {
   const desk = await givenDesk();
   await desk.rules([{ pool: desk.poolId, name: 'Renamed' }]);

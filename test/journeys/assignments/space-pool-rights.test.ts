@@ -119,7 +119,7 @@ describe('the calls about a pool', () => {
   it('keep tokens, switches and further pools for Jira admins', async () => {
     const refusal = { error: expect.stringContaining('Only a Jira admin') };
     const input = { id: pools.own, position: 'off', name: 'CI', scopes: API_SCOPES, days: 30 };
-    for (const name of ['api/get', 'api/add-token', 'api/create-token', 'pools/switch', 'site/export'] as const)
+    for (const name of ['api/get', 'api/add-token', 'api/remove-token', 'pools/switch', 'site/export'] as const)
       expect(await story.admin(name, input, 'ben'), name).toMatchObject(refusal);
     expect(await edit('ben', { name: 'Second' }, { id: undefined, space: 'SHOP' })).toMatchObject(refusal);
   });

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { APP_ACCOUNT } from '../../../sandbox/atlassian/people';
 import { restore } from '../../stored/fixtures';
-import { type ApiClient, clientWith, openApi } from '../../support/api-client';
+import { type ApiClient, openApi } from '../../support/api-client';
 import { accepted, openStory, PEOPLE, RETURN_POLICY, SHOP_2, type Story, step } from '../../support/story';
 
 const { ada, ben, cleo, dev } = PEOPLE;
@@ -30,26 +30,19 @@ const listed = async (query: string): Promise<readonly string[]> =>
 const hideShop1FromAda = (): Promise<unknown> =>
   Promise.resolve(story.sandbox.jira.restrict('SHOP-1', { users: [BEN, CLEO, APP_ACCOUNT.accountId] }, ADA));
 
-it('grants no new access to the unnamed token or a token with the earlier scopes', async () => {
+it('lets a token that may read and write neither list, manage, nor read comments', async () => {
   await story.define('Review', [step(['ben'])]);
   const id = await start('Review');
   await story.decide('ben', 'reject', 'Too risky');
-  const earlier = await openApi(story, { name: 'Earlier', scopes: ['approvals:read', 'approvals:write'] });
-  const unnamed = clientWith(story, accepted(await story.admin('api/create-token')));
+  const client = await openApi(story, { name: 'Narrow', scopes: ['approvals:read', 'approvals:write'] });
 
-  for (const client of [earlier, unnamed]) {
-    expect((await client.get('/v1/approvals?state=closed')).outcome).toBe('403 missing-scope');
-    expect((await client.get('/v1/approvals')).outcome).toBe('400 invalid');
-    for (const path of ['direct-requests', ...['remind', 'reassign', 'restart'].map((it) => `approvals/${id}/${it}`)])
-      expect((await client.post(`/v1/${path}`)).outcome).toBe('403 missing-scope');
-    const reads = [
-      await client.get(`/v1/approvals/${id}`),
-      await client.get('/v1/approvals?workItem=SHOP-1'),
-      await client.post('', { action: 'read', approval: id }),
-    ];
-    for (const read of reads) expect(JSON.stringify(read)).toContain('"commented":true');
-    expect(JSON.stringify(reads)).not.toContain('Too risky');
-  }
+  expect((await client.get('/v1/approvals?state=closed')).outcome).toBe('403 missing-scope');
+  expect((await client.get('/v1/approvals')).outcome).toBe('400 invalid');
+  for (const path of ['direct-requests', ...['remind', 'reassign', 'restart'].map((it) => `approvals/${id}/${it}`)])
+    expect((await client.post(`/v1/${path}`)).outcome).toBe('403 missing-scope');
+  const reads = [await client.get(`/v1/approvals/${id}`), await client.get('/v1/approvals?workItem=SHOP-1')];
+  for (const read of reads) expect(JSON.stringify(read)).toContain('"commented":true');
+  expect(JSON.stringify(reads)).not.toContain('Too risky');
 });
 
 describe('reading', () => {

@@ -1,35 +1,20 @@
-import { createHash } from 'node:crypto';
 import { expect, it } from 'vitest';
 import { measured } from '../../../bench/usage';
 import { APP_ACCOUNT } from '../../../sandbox/atlassian/people';
-import { restore } from '../../stored/fixtures';
-import { API_SCOPES, clientWith, openApi } from '../../support/api-client';
+import { API_SCOPES, openApi } from '../../support/api-client';
 import { OPERATIONS } from '../../support/documented-api';
-import { accepted, openStory, PEOPLE, RETURN_POLICY, type Story, step } from '../../support/story';
+import { accepted, openStory, PEOPLE, RETURN_POLICY, step } from '../../support/story';
 
 const [ADA, BEN] = [PEOPLE.ada.accountId, PEOPLE.ben.accountId];
 const START = { definition: 'Release approval', subject: { kind: 'work-item', key: 'SHOP-1' } };
 const LIST = '/v1/approvals?workItem=SHOP-1';
 
-/** Stores an unnamed token for Ada in the format of an earlier version. */
-async function openEarlierToken(story: Story) {
-  const secret = `baton_${'a'.repeat(43)}`;
-  const token = { sha256: createHash('sha256').update(secret).digest('base64url'), createdAt: 1, createdBy: ADA };
-  await restore(story.sandbox, [{ secret: 'api', value: { v: 1, token } }]);
-  return clientWith(story, { ...accepted(await story.admin('api/get')), secret });
-}
-
-it.each(API_SCOPES)('refuses only the calls and actions that need %s if the token lacks that scope', async (scope) => {
+it.each(API_SCOPES)('refuses only the calls that need %s if the token lacks that scope', async (scope) => {
   const story = await openStory();
   const api = await openApi(story, { scopes: API_SCOPES.filter((each) => each !== scope) });
   for (const { method, path, security } of OPERATIONS) {
     const { outcome } = await (method === 'GET' ? api.get : api.post)(path.replace(/\{\w+\}/, '1'));
     expect(outcome, path).toMatch(security[0].token[0] === scope ? '403 missing-scope' : /invalid|no-a|^200$/);
-  }
-  for (const [action, needed] of Object.entries({ start: 'write', cancel: 'write', read: 'read' })) {
-    expect((await api.post('', { action })).outcome).toBe(
-      scope === `approvals:${needed}` ? '403 missing-scope' : '400 invalid',
-    );
   }
 });
 
@@ -44,7 +29,6 @@ it('rejects an expired or revoked token, keeps other tokens working, and logs no
   expect((await brief.get(LIST)).outcome).toBe('200');
 
   await story.admin('api/remove-token', { id: tokens[1]?.id });
-  await story.admin('api/revoke-token');
   await story.hours(24);
 
   expect((await brief.get(LIST)).error?.message).toContain('“Brief” expired');
@@ -56,18 +40,16 @@ it('rejects an expired or revoked token, keeps other tokens working, and logs no
   expect(JSON.stringify(tokens)).not.toContain('sha256');
 });
 
-it('limits a named token to its creator’s access, and an old unnamed token to the approval scopes', async () => {
+it('limits a token to its creator’s access', async () => {
   const story = await openStory();
-  const [unnamed, named] = [await openEarlierToken(story), await openApi(story)];
-  const { approval } = (await named.post('/v1/approvals', START)).approval;
+  const api = await openApi(story);
+  const { approval } = (await api.post('/v1/approvals', START)).approval;
   await story.sandbox.jira.restrict('SHOP-1', { users: [BEN, APP_ACCOUNT.accountId] }, ADA);
 
-  expect((await named.get(LIST)).outcome).toBe('404 no-subject');
-  expect((await named.post('/v1/approvals', START)).outcome).toBe('404 no-subject');
-  expect((await named.get(`/v1/approvals/${approval}`)).outcome).toBe('404 no-approval');
-  expect((await named.post('', { action: 'cancel', approval })).outcome).toBe('404 no-approval');
-  expect((await unnamed.get(LIST)).approvals).toHaveLength(1);
-  expect((await unnamed.get('/v1/assignments?list=open')).outcome).toBe('403 missing-scope');
+  expect((await api.get(LIST)).outcome).toBe('404 no-subject');
+  expect((await api.post('/v1/approvals', START)).outcome).toBe('404 no-subject');
+  expect((await api.get(`/v1/approvals/${approval}`)).outcome).toBe('404 no-approval');
+  expect((await api.post(`/v1/approvals/${approval}/cancel`)).outcome).toBe('404 no-approval');
 });
 
 it('starts, lists and cancels a page’s approvals until the token’s creator is deactivated', async () => {
@@ -149,25 +131,24 @@ it('returns the first response to a repeated request, in any property order, unt
   expect(story.stored('request')).toEqual([]);
 });
 
-it('disables the named tokens of a confirmed former admin until they are an admin again', async () => {
+it('disables the tokens of a confirmed former admin until they are an admin again', async () => {
   const story = await openStory();
   const { jira, faults } = story.sandbox;
-  const [unnamed, named] = [await openEarlierToken(story), await openApi(story)];
+  const api = await openApi(story);
   jira.setAdmin(BEN, true);
   async function afterAdminVisit({ isJiraBusy = false } = {}): Promise<unknown> {
     if (isJiraBusy) faults.add([{ at: 'jira:POST /rest/api/3/permissions/check', kind: 'rate-limited' }]);
     const { tokens } = accepted(await story.admin('api/get', {}, 'ben'));
-    return [tokens.map(({ isStopped }) => isStopped), (await named.get(LIST)).outcome];
+    return [tokens.map(({ isStopped }) => isStopped), (await api.get(LIST)).outcome];
   }
   const [working, stopped] = [
-    [[false, false], '200'],
-    [[false, true], '401 unauthorized'],
+    [[false], '200'],
+    [[true], '401 unauthorized'],
   ];
 
   jira.setAdmin(ADA, false);
   expect(await afterAdminVisit({ isJiraBusy: true })).toEqual(working);
   expect(await afterAdminVisit()).toEqual(stopped);
-  expect((await unnamed.get(LIST)).outcome).toBe('200');
 
   jira.setAdmin(ADA, true);
   expect(await afterAdminVisit({ isJiraBusy: true })).toEqual(stopped);
@@ -195,19 +176,4 @@ it('disables a token when its creator is denied the settings page, but not when 
   await story.admin('slack/get');
 
   expect((await api.post('/v1/approvals', START)).error?.message).toContain('no longer a Jira admin');
-});
-
-it('limits a new unnamed token to its creator’s permissions', async () => {
-  const story = await openStory();
-  await openEarlierToken(story);
-  const api = clientWith(story, accepted(await story.admin('api/create-token')));
-  const { approval } = (await api.post('/v1/approvals', START)).approval;
-
-  story.sandbox.jira.restrict('SHOP-1', { users: [BEN, APP_ACCOUNT.accountId] }, ADA);
-  expect((await api.get(LIST)).outcome).toBe('404 no-subject');
-  expect((await api.post('', { action: 'cancel', approval })).outcome).toBe('404 no-approval');
-
-  story.sandbox.jira.setAdmin(ADA, false);
-  await story.admin('api/get');
-  expect((await api.get(LIST)).outcome).toBe('401 unauthorized');
 });

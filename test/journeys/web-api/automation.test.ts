@@ -1,51 +1,47 @@
 import { expect, it } from 'vitest';
+import { clientWith, openApi } from '../../support/api-client';
 import { choicesOf } from '../../support/slack-reading';
-import { accepted, openStory, PEOPLE, type PersonName, type Story } from '../../support/story';
+import { accepted, openStory, PEOPLE, type PersonName } from '../../support/story';
 
 const { ada, cleo } = PEOPLE;
-const subject = { kind: 'work-item', key: 'shop-1' };
-const START = { action: 'start', definition: 'Release approval', subject, requestId: 'deploy-4711' };
+const START = { definition: 'Release approval', subject: { kind: 'work-item', key: 'shop-1' } };
 
-async function callApi(story: Story, url: string, secret: string | undefined, body: object) {
-  const headers = { 'content-type': 'application/json', ...(secret && { authorization: `Bearer ${secret}` }) };
-  const response = await story.sandbox.webTrigger(url, { method: 'POST', headers, body: JSON.stringify(body) });
-  await story.sandbox.drain();
-  return { status: response.status, body: JSON.parse(await response.text()) };
-}
-
-it('starts an approval once per request id through the web API, reads it and cancels it', async () => {
+it('starts an approval once per idempotency key through the web API, reads it and cancels it', async () => {
   const story = await openStory();
-  const { url, secret } = accepted(await story.admin('api/create-token'));
-  const call = (body: object) => callApi(story, url, secret, body);
+  const api = await openApi(story);
 
-  const first = await call(START);
-  const second = await call(START);
+  const first = await api.post('/v1/approvals', START, 'deploy-4711');
+  await story.sandbox.drain();
+  const second = await api.post('/v1/approvals', START, 'deploy-4711');
+  await story.sandbox.drain();
 
-  expect(first).toMatchObject({ status: 200, body: { approval: { state: 'pending', requester: ada.accountId } } });
-  expect(second.body.approval).toEqual(first.body.approval);
+  expect(first).toMatchObject({ outcome: '200', approval: { state: 'pending', requester: ada.accountId } });
+  expect(second.approval).toEqual(first.approval);
   expect(story.messages('ben')).toHaveLength(1);
   await story.decide('ben', 'approve');
-  expect(await call({ action: 'read', subject })).toMatchObject({
-    body: { approvals: [{ waitingFor: [cleo.accountId], steps: [{ approvers: [{ decision: 'approve' }, {}] }] }] },
+  expect(await api.get('/v1/approvals?workItem=shop-1')).toMatchObject({
+    approvals: [{ waitingFor: [cleo.accountId], steps: [{ approvers: [{ decision: 'approve' }, {}] }] }],
   });
-  expect(await call({ action: 'cancel', approval: first.body.approval.approval })).toMatchObject({
-    status: 200,
-    body: { approval: { state: 'cancelled' } },
+  expect(await api.post(`/v1/approvals/${first.approval.approval}/cancel`)).toMatchObject({
+    outcome: '200',
+    approval: { state: 'cancelled' },
   });
+  await story.sandbox.drain();
   expect(choicesOf(story.message('cleo'))).toEqual([]);
 });
 
-it('rejects web API calls without the current token', async () => {
+it('rejects web API calls without a current token', async () => {
   const story = await openStory();
-  const { url, secret } = accepted(await story.admin('api/create-token'));
-  const fresh = accepted(await story.admin('api/create-token')).secret;
-  const statusWith = async (token?: string) => (await callApi(story, url, token, START)).status;
+  const { url, secret } = await openApi(story);
+  const outcomeWith = async (sent: string) =>
+    (await clientWith(story, { url, secret: sent }).post('/v1/approvals', START)).outcome;
 
-  expect([await statusWith(), await statusWith(secret), await statusWith(`${fresh}x`)]).toEqual([401, 401, 401]);
+  expect([await outcomeWith(''), await outcomeWith(`${secret}x`)]).toEqual(['401 unauthorized', '401 unauthorized']);
   expect(story.stored('approval')).toEqual([]);
-  expect(await statusWith(fresh)).toBe(200);
-  await story.admin('api/revoke-token');
-  expect(await statusWith(fresh)).toBe(401);
+  expect(await outcomeWith(secret)).toBe('200');
+  const [{ id }] = accepted(await story.admin('api/get')).tokens;
+  await story.admin('api/remove-token', { id });
+  expect(await outcomeWith(secret)).toBe('401 unauthorized');
 });
 
 it('starts, reads and cancels approvals in automation rules with the connected person’s permissions', async () => {
@@ -74,12 +70,12 @@ it('starts, reads and cancels approvals in automation rules with the connected p
 
 it('accepts a requester as soon as their account is active again', async () => {
   const story = await openStory();
-  const { url, secret } = accepted(await story.admin('api/create-token'));
-  const start = async () => (await callApi(story, url, secret, { ...START, requester: cleo.accountId })).status;
+  const api = await openApi(story);
+  const start = async () => (await api.post('/v1/approvals', { ...START, requester: cleo.accountId })).outcome;
   story.sandbox.jira.setActive(cleo.accountId, false);
-  expect(await start()).toBe(400);
+  expect(await start()).toBe('400 requester-unknown');
 
   story.sandbox.jira.setActive(cleo.accountId, true);
 
-  expect(await start()).toBe(200);
+  expect(await start()).toBe('200');
 });

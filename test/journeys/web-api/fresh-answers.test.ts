@@ -40,12 +40,11 @@ async function holdsOf(approval: string): Promise<unknown[]> {
   return [
     (await api.get(`/v1/approvals/${approval}`)).approval.holds,
     (await api.get('/v1/approvals?workItem=SHOP-1')).approvals[0]?.holds,
-    (await api.post('', { action: 'read', approval })).approvals[0]?.holds,
     await rule({ approvalId: approval }),
     await rule({ workItemKey: 'SHOP-1' }),
   ];
 }
-const all = (holds: boolean) => Array.from({ length: 5 }, () => holds);
+const all = (holds: boolean) => Array.from({ length: 4 }, () => holds);
 const loseEvents = () => story.sandbox.faults.add([{ at: 'event:*', kind: 'lost', times: 100 }]);
 
 describe('an answer about one approval or subject', () => {
@@ -125,13 +124,9 @@ describe('an answer about one approval or subject', () => {
     await holdsOf(approval);
     stopJira();
 
-    const answers = [
-      await api.get(`/v1/approvals/${approval}`),
-      await api.get('/v1/approvals?workItem=SHOP-1'),
-      await api.post('', { action: 'read', approval }),
-    ];
+    const answers = [await api.get(`/v1/approvals/${approval}`), await api.get('/v1/approvals?workItem=SHOP-1')];
 
-    expect(answers.map((each) => each.outcome)).toEqual([outcome, outcome, outcome]);
+    expect(answers.map((each) => each.outcome)).toEqual([outcome, outcome]);
     const headers = { Authorization: `Bearer ${api.secret}` };
     const response = await story.sandbox.webTrigger(`${api.url}/v1/approvals/${approval}`, { method: 'GET', headers });
     expect(Number(response.headers.get('retry-after'))).toBeGreaterThan(0);

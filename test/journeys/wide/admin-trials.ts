@@ -96,8 +96,6 @@ export const SMALL_ADMIN_CALLS: readonly string[] = [
   // These ask Jira about the admins who own at most 50 tokens and 10 webhooks, or who are contacts.
   'api/get',
   'api/remove-token',
-  'api/create-token',
-  'api/revoke-token',
   'webhooks/list',
   'setup/contacts',
   'slack/contacts',

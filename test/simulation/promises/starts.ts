@@ -23,18 +23,26 @@ function planPromises(plan: Case['plan'], { day, cases }: Evidence): string[] {
     ({ functionKey, words }) => functionKey === 'approvals/start' && words.startsWith(`start ${plan.name} `),
   );
   const genuine = day.calls.filter((each) => each.plan === plan && each.kind === 'genuine');
-  // Each request ID of the panel starts at most one approval, and the scripts share one more.
-  const most = requestsIn(asked) + Math.min(1, genuine.length);
-  const told = new Set(genuine.flatMap(({ answer }) => answer?.approval ?? []));
+  // Each request ID of the panel or a rule, and each idempotency key, starts at most one approval.
+  const requests = [...Map.groupBy(genuine, ({ request }) => request).values()];
+  const most = requestsIn(asked) + requests.length;
   const least = requestsIn(asked.filter(({ answer }) => answer?.ok));
   return [
     ...(byHand > most ? [`${plan.name} was started ${byHand} times, and ${most} were asked for`] : []),
     ...(byHand < least ? [`${plan.name} was started, and is not there`] : []),
-    ...(told.size > 1 ? [`scripts were told of ${told.size} approvals of ${plan.name} for one request`] : []),
-    ...[...told].flatMap((id) => (own.some(({ kept }) => kept.approval.id === id) ? [] : [`${id} is not there`])),
+    ...requests
+      .map(approvalsToldIn)
+      .filter(({ size }) => size > 1)
+      .map(({ size }) => `scripts were told of ${size} approvals of ${plan.name} for one request`),
+    ...[...approvalsToldIn(genuine)].flatMap((id) =>
+      own.some(({ kept }) => kept.approval.id === id) ? [] : [`${id} is not there`],
+    ),
     ...(plan.label === undefined ? stray.map((each) => `${nameOf(each)} started without a label`) : []),
   ];
 }
+
+const approvalsToldIn = (calls: readonly ScriptCall[]): ReadonlySet<string> =>
+  new Set(calls.flatMap(({ answer }) => answer?.approval ?? []));
 
 const requestsIn = (asked: readonly Asked[]): number => new Set(asked.map(({ payload }) => payload.requestId)).size;
 
@@ -64,8 +72,23 @@ function wrongAnswer(call: ScriptCall, day: Evidence['day']): string[] {
     case 'for another requester':
       return answer?.refused ? [] : ['was not refused'];
     case 'genuine':
+      if (answer?.errorCode === 'still-running' && mayFollowUnfinishedCall(call, day)) return [];
       return isPossible(call, day) && answer?.approval === undefined ? ['was not told of an approval'] : [];
   }
+}
+
+/** How long a call that never finished keeps its idempotency key. */
+const KEY_HELD_MS = 60_000;
+
+/** Whether another call with the same key was under way, or had just been hit by a fault. */
+function mayFollowUnfinishedCall(call: ScriptCall, { calls, stage }: Evidence['day']): boolean {
+  const { request, sentAt, answeredAt = sentAt } = call;
+  return calls.some((other) => {
+    if (other === call || other.kind !== 'genuine' || other.request !== request) return false;
+    const mayBeUnfinished = mayHaveHitFault(other.operation) || wasHeldUntilTimeout(stage, other.operation);
+    const heldUntil = (other.answeredAt ?? other.sentAt) + (mayBeUnfinished ? KEY_HELD_MS : 0);
+    return other.sentAt <= answeredAt && sentAt <= heldUntil;
+  });
 }
 
 /** Baton and the requester can open the subject. A space's definition also needs it in that space, and open to its owner. */

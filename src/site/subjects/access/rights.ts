@@ -13,9 +13,7 @@ export type AccessProof =
   /** This invocation has read the subject as the person. Jira and Confluence allow that only for active accounts. */
   | 'read-as-person'
   /** This invocation has found that the portal's visitor is the reporter, who needs no other access to reply. */
-  | 'reporter-in-portal'
-  /** The unnamed API token from earlier versions, which can see everything that Baton can. */
-  | 'unnamed-token';
+  | 'reporter-in-portal';
 
 type Deps = { access: Pick<SubjectAccess, 'fetchAccess'>; profiles: Pick<Profiles, 'fetchActiveStatus'> };
 

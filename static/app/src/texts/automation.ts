@@ -16,8 +16,6 @@ export const automationTexts = {
     stoppedHint: 'Replace it with a new token.',
     expiresIn: (days: number) => plural(days, 'Within a day', 'In # days'),
     expired: 'Expired',
-    never: 'Never',
-    unnamedHint: 'Sees all approvals. Replace it with a new token.',
   },
 
   scopes: {

@@ -155,9 +155,6 @@ export const healthTexts = {
     correctNames: 'Enter the names that Jira shows you now.',
     correctSpaces:
       'Choose the space again, or give Baton access to it. Until then, a step with a condition on an unknown space is never left out.',
-    token: 'API token',
-    oldToken: 'This token is older than 90 days.',
-    tokenSeesAll: 'The unnamed token sees the approvals of restricted work items and pages, and never expires.',
     tokenExpires: (name: string, day: string): string => `The API token “${name}” expires on ${day}`,
     tokenExpired: (name: string, day: string): string => `The API token “${name}” expired on ${day}`,
     tokenOrphaned: (name: string): string => `The creator of the API token “${name}” is no longer an admin`,

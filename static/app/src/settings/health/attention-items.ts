@@ -46,7 +46,7 @@ export type Findings = {
   webhooks?: readonly WebhookView[];
   names?: readonly UnmatchedNamesView[];
   retention?: RetentionView;
-  api?: Partial<Pick<ApiView, 'token' | 'tokens'>>;
+  api?: Pick<ApiView, 'tokens'>;
   /** The first page of undelivered notifications, newest first. */
   dead?: readonly ListedNotification[];
 };
@@ -104,7 +104,6 @@ const itemsByImpact = (
   ...inactiveItems(people),
   ...withoutSlackItems(people.withoutSlack),
   ...failedChangeItems(dead),
-  ...tokenItems(api ?? {}, now),
   ...(api?.tokens ?? []).flatMap((token) => orphanedTokenItem(token, now) ?? expiryItems(token, now)),
   ...(retention === undefined ? [] : retentionItems(retention)),
   ...withoutAccessItems(
@@ -369,34 +368,18 @@ function retentionItems({ days, startsAt, hasBacklog }: RetentionView): Attentio
   ];
 }
 
-function tokenItems({ token, tokens = [] }: NonNullable<Findings['api']>, now: number): AttentionItem[] {
-  const seesAll = tokens.some((each) => each.seesAll);
-  if (token === undefined || (!seesAll && now - token.createdAt < MAX_SECRET_AGE_MS)) return [];
-  return [
-    {
-      tone: 'warning',
-      id: 'token',
-      title: texts.token,
-      since: token.createdAt,
-      text: seesAll ? texts.tokenSeesAll : texts.oldToken,
-      remedy: texts.renewToken,
-      link: { route: 'automation', label: texts.openApi },
-    },
-  ];
-}
-
 function orphanedTokenItem(
   { id, name, isOrphaned, isStopped, expiresAt }: ApiView['tokens'][number],
   now: number,
 ): AttentionItem | undefined {
-  if (!isOrphaned || (expiresAt !== undefined && expiresAt <= now)) return undefined;
+  if (!isOrphaned || expiresAt <= now) return undefined;
   const link = { route: 'automation', label: texts.openApi };
   const title = (isStopped ? texts.tokenStopped : texts.tokenOrphaned)(name);
   return { tone: 'warning', id: `token ${id}`, title, text: texts.renewToken, link };
 }
 
 function expiryItems({ id, name, expiresAt }: ApiView['tokens'][number], now: number): AttentionItem[] {
-  if (expiresAt === undefined || Math.abs(expiresAt - now) > EXPIRY_NOTICE_MS) return [];
+  if (Math.abs(expiresAt - now) > EXPIRY_NOTICE_MS) return [];
   const title = (expiresAt > now ? texts.tokenExpires : texts.tokenExpired)(name, formatDate(expiresAt));
   return [
     {

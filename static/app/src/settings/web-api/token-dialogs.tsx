@@ -80,7 +80,7 @@ export function RevokeDialog({ token: { id, name, expiresAt }, now, done, close 
       send={send}
       close={close}
     >
-      <p>{expiresAt !== undefined && expiresAt <= now ? texts.revoke.expired : texts.revoke.warning}</p>
+      <p>{expiresAt <= now ? texts.revoke.expired : texts.revoke.warning}</p>
       <Outcome change={remove} what={texts.revoke.failed} />
     </FormDialog>
   );

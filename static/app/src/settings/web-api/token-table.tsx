@@ -22,7 +22,7 @@ export function TokenTable({ tokens, now, revoke }: Props): ReactElement {
       columns={[
         {
           title: texts.columns.name,
-          cell: ({ name, seesAll, isStopped }) => (
+          cell: ({ name, isStopped }) => (
             <div>
               <strong>{name}</strong>
               {isStopped ? (
@@ -31,7 +31,6 @@ export function TokenTable({ tokens, now, revoke }: Props): ReactElement {
                   <div className="subtle">{texts.stoppedHint}</div>
                 </div>
               ) : null}
-              {seesAll ? <div className="subtle">{texts.unnamedHint}</div> : null}
             </div>
           ),
         },
@@ -75,8 +74,7 @@ export function TokenTable({ tokens, now, revoke }: Props): ReactElement {
   );
 }
 
-function Expiry({ at, now }: { at: number | undefined; now: number }): ReactElement {
-  if (at === undefined) return <Status tone="warning" label={texts.never} />;
+function Expiry({ at, now }: { at: number; now: number }): ReactElement {
   const days = Math.ceil((at - now) / DAY_MS);
   const label = days > 0 ? texts.expiresIn(days) : texts.expired;
   return (
