@@ -193,7 +193,7 @@ it('previews and resends failed messages with two button presses, by keyboard', 
 
 it('downloads the filtered rows as CSV', async () => {
   const { page } = opened;
-  await openHistory('/status=dead&from=2020-01-01&type=unknown');
+  await openHistory('/messages/status=dead&from=2020-01-01&type=unknown');
 
   await page.getByRole('button', { name: 'More actions' }).click();
   const download = page.waitForEvent('download');

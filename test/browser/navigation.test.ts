@@ -17,14 +17,13 @@ const heading = (name: string, level = 1) => opened.page.getByRole('heading', { 
 const tab = (name: string) => opened.page.getByRole('tab', { name });
 const route = (): string => new URL(opened.page.url()).hash.slice('#/'.length);
 
-it('finds a page by its title, and keeps the search across History tabs and redirects from old URLs', async () => {
+it('finds a page by its title, and keeps the search across History tabs', async () => {
   const { page, sandbox } = opened;
   await company.start('Policy page', { place: RETURN_POLICY });
   await company.start('Release approval');
   const search = page.getByRole('searchbox');
-  await page.goto(`${addressOf('administration', sandbox, 'ada')}#/changes/trace/q=SHOP-1`);
+  await page.goto(`${addressOf('administration', sandbox, 'ada')}#/history/timeline/q=SHOP-1`);
   await page.getByRole('heading', { name: /^SHOP-1 /, level: 2 }).waitFor();
-  await expect.poll(route).toBe('history/timeline/q=SHOP-1');
 
   await typeInto(search, 'return pol');
   await page.keyboard.press('Enter');

@@ -121,9 +121,9 @@ it('says on each page that Slack is down, and links to Health', async () => {
   expect(await line.count()).toBe(0);
 });
 
-it('opens the email service at its former URL, and changes and tests it by keyboard', async () => {
+it('changes and tests the email service by keyboard', async () => {
   const { page, sandbox } = opened;
-  await page.goto(`${addressOf('administration', sandbox, 'ada')}#/mail`);
+  await page.goto(`${addressOf('administration', sandbox, 'ada')}#/slack`);
   await pressOn(page.locator('summary', { hasText: 'Email service' }));
   await activate(page, 'Change service');
   await tabTo(page.getByLabel('API key'));

@@ -80,7 +80,7 @@ it('lists where a channel is used, and switches it to off, shadow mode, and on',
 
   await story.start('Launch');
   await story.sandbox.travel(10_000);
-  await open('history/status=fallen-back');
+  await open('history/messages/status=fallen-back');
   await pressOn(page.getByRole('row', { name: '#releases' }).getByRole('button').first());
   await page.getByRole('heading', { name: 'What Baton would have posted' }).waitFor();
   await page.getByRole('blockquote').getByText('SHOP-1').waitFor();

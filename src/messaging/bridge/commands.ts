@@ -185,7 +185,7 @@ export function createCommands(deps: Deps): SlackRoute {
     const minutes = Math.max(1, Math.round((expiresAt - clock.now()) / 60_000));
     const places = homes.map(({ product, url }) => ({
       name: product === 'jira' ? 'Jira' : 'Confluence',
-      link: escapeUrl(`${url}/approvals/link/${encodeURIComponent(code)}`),
+      link: escapeUrl(`${url}/settings/link/${encodeURIComponent(code)}`),
     }));
     const links = places.map(
       ({ name, link }) => `<${link}|Link your Atlassian account${places.length > 1 ? ` in ${name}` : ''}>`,

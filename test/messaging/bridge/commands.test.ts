@@ -90,7 +90,7 @@ describe('/baton link', () => {
     const text = textIn(await givenBridge().command('link'));
 
     expect(text).toContain(
-      '<https://lighthouse.example/link?a=1&amp;b=2/approvals/link/K7Q-42P|Link your Atlassian account>',
+      '<https://lighthouse.example/link?a=1&amp;b=2/settings/link/K7Q-42P|Link your Atlassian account>',
     );
     expect(text).toContain('`K7Q-42P`');
     expect(text).toContain('for 10 minutes');

@@ -2,7 +2,6 @@ import type { ComponentType } from 'react';
 import type { ModuleContext } from '../api';
 import { Frame, type FramePage } from '../frame/frame';
 import { sidebarRoutes } from '../frame/navigation';
-import { withOldAddresses } from '../frame/old-addresses';
 import { pageTitles as titles } from '../texts/my-approvals';
 
 const MY_WORK: FramePage = {
@@ -42,6 +41,6 @@ const PAGES: Record<ModuleContext['product'], readonly [FramePage, ...FramePage[
 };
 
 export async function loadGlobalPage({ product }: ModuleContext): Promise<ComponentType> {
-  const routes = withOldAddresses('global', await sidebarRoutes(MY_WORK.route));
+  const routes = await sidebarRoutes(MY_WORK.route);
   return () => <Frame pages={PAGES[product]} routes={routes} hasLinks={product === 'confluence'} />;
 }

@@ -2,7 +2,6 @@ import type { ComponentType } from 'react';
 import { AdminsOnly } from '../frame/admins-only';
 import { Frame, type FramePage } from '../frame/frame';
 import { localRoutes, sidebarRoutes } from '../frame/navigation';
-import { withOldAddresses } from '../frame/old-addresses';
 import { settingsTexts } from '../texts/settings';
 import { OutageLine } from './outage-line';
 
@@ -73,7 +72,7 @@ const PAGES: readonly [FramePage, ...FramePage[]] = [
 export async function loadSettings(module: string): Promise<ComponentType> {
   const hasSidebar = module === 'administration';
   const first = module === 'get-started' ? module : 'approvals';
-  const routes = withOldAddresses('settings', hasSidebar ? await sidebarRoutes(first) : localRoutes(first));
+  const routes = hasSidebar ? await sidebarRoutes(first) : localRoutes(first);
   return () => (
     <AdminsOnly>
       <Frame pages={PAGES} routes={routes} hasTabs={!hasSidebar} Notice={OutageLine} />
