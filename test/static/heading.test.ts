@@ -47,11 +47,11 @@ it.each<[string, string, Case]>([
   ['Cancelled', 'quiet', { state: 'cancelled', outdated: true }],
   ['Approved', 'good', { state: 'approved' }],
   ['Version 2 is approved', 'good', APPROVED],
-  [`Approved, final at ${formatTime(LATER)}`, 'waiting', { ...APPROVED, final: { at: LATER, following: '' } }],
+  [`Approved, final at ${formatTime(LATER)}`, 'waiting', { ...APPROVED, final: { at: LATER } }],
   [
     `Approved, final at ${formatTime(at(12, 13))}`,
     'waiting',
-    { state: 'approved', final: { at: at(12, 13), following: '' }, may: { ...nothing, withdraw: { step: 0 } } },
+    { state: 'approved', final: { at: at(12, 13) }, may: { ...nothing, withdraw: { step: 0 } } },
   ],
   ['Changed since version 2 was approved', 'warning', { ...APPROVED, outdated: true }],
   ['Approved, changed since', 'warning', { ...APPROVED, hasChanged: true }],

@@ -34,7 +34,6 @@ export const approval = (id: string, more: Partial<ApprovalView> = {}): Approval
   state: 'pending',
   outdated: false,
   turns: [],
-  changes: [],
   requester: 'ada',
   automatic: false,
   startedAt: NOW,

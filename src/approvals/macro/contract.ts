@@ -37,8 +37,6 @@ export type SignOff = {
   action?: 'decide' | 'resubmit' | 'request';
   /** The step that `resubmit` submits again. */
   returned?: { approvalId: string; definitionName: string; subjectTitle?: string; step: number };
-  /** Whether a person or Baton is expected to change it soon. */
-  isAwaiting: boolean;
 };
 
 export type SignOffsView = {

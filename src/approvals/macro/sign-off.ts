@@ -69,7 +69,6 @@ export const baseSignOff = (approval: Approval, digest: string): Omit<SignOff, '
     approval.automatic ? ' · Started automatically for ' : ' · Requested by ',
     { person: approval.requester },
   ],
-  isAwaiting: approval.status === 'pending' || !approval.settled,
 });
 
 export const isSameText = (compared: PageComparison): boolean => isClosingText(compared.approval, compared);

@@ -42,7 +42,6 @@ export const pageStatement = (headline: string, note?: string): SignOff => ({
   layout: 'none',
   links: [],
   origin: [],
-  isAwaiting: false,
 });
 
 export const NO_APPROVAL = pageStatement('No approval yet');

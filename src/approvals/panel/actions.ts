@@ -45,7 +45,7 @@ const retryInput = z.object({ approvalId, index: z.int() });
 const withdrawInput = z.object({ approvalId, step: z.optional(step), requestId });
 
 const reason = z.string().check(z.trim());
-/** Older front ends don't send this. They showed the stored content, so that is the default. */
+/** Identifies the edits that the page showed. The default is the stored ones. */
 const editMark = z.optional(z.string());
 export const approvalAction = z.discriminatedUnion('type', [
   z.object({ type: z.enum(['archive', 'unarchive', 'delete']) }),
@@ -218,7 +218,7 @@ export function createActionCalls(deps: PanelContext) {
         };
         const receivedAt = clock.now();
         try {
-          // Older front ends don't send `seen`. They always showed the stored content, so that is the default.
+          // Without `seen`, the decision is about the stored content.
           return await loadAndRun(viewer, input, (approval) => ({
             type: 'decide',
             ...decision,

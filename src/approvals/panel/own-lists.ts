@@ -120,7 +120,6 @@ export function progressOf(approval: Approval): ListedApproval['progress'] {
     outdated: approval.outdatedAt !== undefined,
     hasChanged: hasChangedSinceDecision(approval) || undefined,
     overdueSince: overdueSince(approval),
-    isReturned: approval.steps.some(({ status }) => status === 'returned'),
   };
   if (approval.status !== 'pending')
     return { ...common, lapsed: approval.validity === 'lapsed', waitingFor: [], since: approval.closedAt };

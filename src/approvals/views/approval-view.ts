@@ -3,9 +3,6 @@ import { DEACTIVATED_REASON } from '../../base/shared/replacement-limits';
 import { dateFormatterFor } from '../../base/time/dates';
 import { type ReasonTexts, toNoticeView } from '../../features/history/view';
 import type { Notification } from '../../messaging/core/model';
-import { changeText, partName } from '../../site/subjects/core/change-text';
-import type { ContentChange } from '../../site/subjects/core/model';
-import { splitAtPeople, withNames } from '../../site/subjects/core/person-token';
 import { hasChangedSinceDecision, isPassedByVote, isTrial } from '../core/approval';
 import { isQuestionDropped, type Question } from '../core/commands/questions';
 import { approvedVersionOf, changesUrl, versionWith } from '../core/content/page-versions';
@@ -31,18 +28,10 @@ import { type Remark, reasonsOf, remarksOf } from '../notify/remarks';
 import { colleaguesAddresses } from '../notify/words/addresses';
 import { missingNote } from '../notify/words/conditions';
 import { dueDateOf } from '../notify/words/due';
-import { basisText, closingReason, pendingEffectsText, shownTally } from '../notify/words/status';
+import { basisText, closingReason, shownTally } from '../notify/words/status';
 import { missingPeopleText } from '../notify/words/wait-state';
 import { toCardView, toRemarkViews } from './card-view';
-import type {
-  AllowedActionsView,
-  ApprovalView,
-  ApproverView,
-  ChangeView,
-  DecisionView,
-  QuestionView,
-  StepView,
-} from './contract';
+import type { AllowedActionsView, ApprovalView, ApproverView, DecisionView, QuestionView, StepView } from './contract';
 import { toStuckView } from './stuck-view';
 import { toTurnsView } from './turn-view';
 import {
@@ -71,7 +60,6 @@ export type ApprovalContext = Omit<StepContext, 'aboutOf' | 'awayUntil' | 'notAs
 const standInOf = ({ ownerStandsIn, definition }: Approval): string | undefined => ownerStandsIn && definition.owner;
 
 export function toApprovalView(approval: Approval, context: ApprovalContext): ApprovalView {
-  const { basis, changed, askedAgain } = approval;
   const { viewer, may } = context;
   const seat = decidingSeatOf(approval, context);
   const card = cardOf(approval, { id: viewer, seat });
@@ -103,11 +91,9 @@ export function toApprovalView(approval: Approval, context: ApprovalContext): Ap
     ...restartView(approval, viewer),
     overdueSince: overdueSince(approval),
     missing: missingNote(approval),
-    changes: (changed?.changes ?? []).map(toChangeView),
-    askedAgain: askedAgain && { at: askedAgain.at, changes: askedAgain.changes.map(toChangeView) },
     remarks: toRemarkViews(remarksFor(approval, seat, context)),
     replies: toReplyViews(approval, context),
-    version: versionWith(approval, basis),
+    version: versionWith(approval, approval.basis),
     ...linksView(approval),
     isPage: approval.subject.kind === 'page' || undefined,
     requester: approval.requester,
@@ -212,22 +198,6 @@ const toReplyViews = ({ replies, steps }: Approval, { commentOf }: ApprovalConte
     return text === undefined || steps[step]?.status !== 'open' ? [] : [{ step, by, text }];
   });
 
-/**
- * A change is shown as its values before and after. It gets a sentence too if those aren't enough, or it names people.
- */
-function toChangeView(change: ContentChange): ChangeView {
-  const { before, after, extent } = change;
-  const text = splitAtPeople(changeText(change));
-  const isSelfExplanatory =
-    before !== after && extent !== 'passages' && text.every((piece) => typeof piece === 'string');
-  return {
-    part: partName(change),
-    before: withNames(before, String),
-    after: withNames(after, String),
-    text: isSelfExplanatory ? undefined : text,
-  };
-}
-
 type ClosedView = Pick<ApprovalView, 'closedAt' | 'final' | 'validUntil' | 'lapsed' | 'archived'>;
 
 function closedView(approval: Approval, at: Instant): ClosedView {
@@ -235,7 +205,7 @@ function closedView(approval: Approval, at: Instant): ClosedView {
   const { closedAt, finalAt, settled, validUntil, validity, shelved } = approval;
   return {
     closedAt,
-    final: settled || at >= finalAt ? undefined : { at: finalAt, following: pendingEffectsText(approval) },
+    final: settled || at >= finalAt ? undefined : { at: finalAt },
     validUntil,
     lapsed: validity === 'lapsed',
     archived: shelved?.as === 'archived',

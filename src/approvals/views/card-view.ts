@@ -49,7 +49,7 @@ export const withoutTimes = (label: Remark['label']): TextWithPeople =>
 /** What the panel, the byline and My work need for the viewer's decision. */
 export function toDecideView(
   approval: Approval,
-  { step, approver }: Seat,
+  { step }: Seat,
   card: ApprovalCard,
 ): Omit<NonNullable<AllowedActionsView['decide']>, 'step'> {
   const kinds = KINDS.filter((kind) => isDecisionOffered(step, kind));
@@ -60,7 +60,6 @@ export function toDecideView(
     explain: kinds.filter((kind) => needsComment(step, kind)),
     customer: publicKinds.length === 0 ? undefined : { id: customerOf(approval), reads: publicKinds },
     inPlaceOf: card.principal,
-    wasCleared: approver.wasCleared,
     ends: card.offers.ends,
     change: toShownChangeView(card),
     isOwnRequest: card.isOwnRequest || undefined,

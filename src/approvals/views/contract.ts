@@ -148,8 +148,6 @@ export type AllowedActionsView = {
     isOwnRequest?: boolean;
     /** What the viewer's answer, or their silence, counts for. */
     answerNotes?: readonly TimedText[];
-    /** Set if the approver's last decision was cleared when an earlier step reopened. */
-    wasCleared?: boolean;
     change?: ShownChangeView;
     ends?: EndedView;
   };
@@ -177,12 +175,6 @@ export type AllowedActionsView = {
   unarchive: boolean;
   delete: boolean;
 };
-
-/**
- * `text` describes a change that `before` and `after` alone don't explain. In `before` and `after`, people appear as
- * account IDs.
- */
-export type ChangeView = { part: string; before: string; after: string; text?: TextWithPeople };
 
 /** What changed since one baseline. */
 export type ChangeSectionView = {
@@ -280,12 +272,8 @@ export type ApprovalView = {
   fields?: readonly TextWithPeople[];
   /** Names the steps that have become required since the request was approved. */
   missing?: string;
-  /** Changes since the approval was started or decided. */
-  changes: readonly ChangeView[];
-  /** The same changes, word by word. A viewer who can decide has theirs in `may.decide`. */
+  /** The changes since the approval was started or decided. A viewer who can decide has theirs in `may.decide`. */
   sections?: readonly ChangeSectionView[];
-  /** The changes that caused people to be asked again. */
-  askedAgain?: { at: number; changes: readonly ChangeView[] };
   /**
    * Why the approval was restarted or cancelled, who had objected before its outcome, and, for a viewer who is asked,
    * the comments of earlier steps and rounds.
@@ -311,8 +299,8 @@ export type ApprovalView = {
   automatic: boolean;
   startedAt: number;
   closedAt?: number;
-  /** The deadline for undoing the last decision. `following` says what happens after that. */
-  final?: { at: number; following: string };
+  /** The deadline for undoing the last decision. */
+  final?: { at: number };
   validUntil?: number;
   lapsed: boolean;
   archived: boolean;
@@ -397,7 +385,6 @@ export type InboxTask =
       inPlaceOf?: string;
       isOwnRequest?: boolean;
       answerNotes?: readonly TimedText[];
-      wasCleared?: boolean;
       change?: ShownChangeView;
       ends?: EndedView;
       vote?: StepView['vote'];
@@ -436,7 +423,6 @@ export type ListedApproval = Pick<
   /** Omitted if the viewer can't open the subject. */
   progress?: Pick<ApprovalView, 'state' | 'outdated' | 'hasChanged' | 'lapsed' | 'overdueSince'> &
     Partial<WaitView> & {
-      isReturned: boolean;
       isPassedByVote?: boolean;
       isStuck?: true;
       waitingFor: readonly string[];

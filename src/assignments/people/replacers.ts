@@ -158,13 +158,11 @@ export function createAssignmentReplacers(services: AssignmentServices): readonl
       const { from, to } = handover;
       const found = await pools.load(id);
       if (found === undefined || !namesPerson(found, from)) return { obstacle: 'gone' };
-      const skills = skillsToPassOn(found, handover);
       return {
         obstacle: await findObstacleInPool(found, handover),
         joins: namedEntryOf(found, from) !== undefined && !isMember(found, to),
         leads: found.lead === from,
-        getsSkills: skills.length > 0,
-        skills,
+        skills: skillsToPassOn(found, handover),
       };
     },
     apply: (id, replacement) => retryOnConflict(`pool ${id}`, () => replaceInPool(id, replacement)),

@@ -16,6 +16,4 @@ export type WatchResponse<View> = {
   heldUntil?: number;
   /** The number of records that each poll of "My work" reads. */
   size?: number;
-  /** Never set. Pages of earlier versions read it. */
-  slowdown?: number;
 };

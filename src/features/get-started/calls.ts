@@ -28,7 +28,7 @@ type Deps = ChangeLogPorts & {
   };
 };
 
-const choicesInput = z.partial(z.object({ isDeliveryChosen: z.boolean(), isEmailOnly: z.boolean() }));
+const choicesInput = z.object({ isEmailOnly: z.boolean() });
 const credential = z.string().check(z.trim(), z.maxLength(200, 'must be at most 200 characters'));
 const clientInput = z.object({ clientId: credential, clientSecret: credential });
 
@@ -40,7 +40,7 @@ export function createSetupCalls(deps: Deps) {
     const [progress, secrets] = await Promise.all([loadProgress(store), connections.all()]);
     const isEmailOnly = hasChosenEmailOnly(secrets);
     const wasEmailOnly = progress.isEmailOnly && !isEmailOnly;
-    return answered({ isDeliveryChosen: progress.isDeliveryChosen, isEmailOnly, wasEmailOnly });
+    return answered({ isEmailOnly, wasEmailOnly });
   }
 
   /** Returns the Slack user who approved the installation of the Slack app that this account began. */
@@ -81,10 +81,8 @@ export function createSetupCalls(deps: Deps) {
       access: 'admin',
       input: choicesInput,
       async run(input, { accountId }): Promise<Answer<SetupChoices>> {
-        if (input.isEmailOnly !== undefined) {
-          const change = input.isEmailOnly ? chooseEmailOnly : endEmailOnly;
-          await connections.change((secrets) => ok(change(secrets)), accountId);
-        }
+        const change = input.isEmailOnly ? chooseEmailOnly : endEmailOnly;
+        await connections.change((secrets) => ok(change(secrets)), accountId);
         await saveProgress(deps, accountId, input);
         return loadChoices();
       },

@@ -1,5 +1,5 @@
 /** The admin's choices on "Get started". `wasEmailOnly` is true if Slack has since replaced that choice. */
-export type SetupChoices = { isDeliveryChosen: boolean; isEmailOnly: boolean; wasEmailOnly: boolean };
+export type SetupChoices = { isEmailOnly: boolean; wasEmailOnly: boolean };
 
 /** `installer` is the Slack user who approved the installation that the caller began. That user may be a colleague. */
 export type OwnSlackView =

@@ -6,7 +6,6 @@ import type { AccountId } from '../../base/shared/brand';
 
 const schema = z.object({
   v: z.literal(1),
-  isDeliveryChosen: z._default(z.boolean(), false),
   /** What an admin last selected. The site's mechanism says whether it still applies. */
   isEmailOnly: z._default(z.boolean(), false),
   /** The ID of the latest test approval, which `approvals/settings/trial.ts` starts. */

@@ -10,7 +10,7 @@ import { HIDDEN_SUBJECT, NO_SUBJECT, type ViewerNames } from '../../site/subject
 import { subjectRef } from '../../site/subjects/core/model';
 import { call } from '../call';
 import { type AdminViewDeps, createAdminViews } from './admin-views';
-import type { ListedNotification, MessagesPage, NotificationDetail, NotificationRow } from './contract';
+import type { MessagesPage, NotificationDetail, NotificationRow, NotificationView } from './contract';
 import type { LaterRequests, LaterSearch } from './engine';
 import { filterInput } from './filter';
 import { buildLaterView } from './later';
@@ -51,7 +51,7 @@ export function createHistoryCalls(deps: Deps) {
   const { buildVisibleRows, buildReplayPreview, buildSlackPreview, loadDetail } = createAdminViews(deps);
 
   return {
-    /** Lists notifications in this call's original, simpler format. */
+    /** The short rows that Health shows, newest first. */
     'notifications/list': call({
       access: 'admin',
       input: listInput,
@@ -59,14 +59,11 @@ export function createHistoryCalls(deps: Deps) {
         status,
         cursor,
         withoutTitles,
-      }): Promise<Answer<{ rows: readonly ListedNotification[]; cursor?: string }>> {
+      }): Promise<Answer<{ rows: readonly NotificationView[]; cursor?: string }>> {
         const page = await deps.notifications.list({ limit: PAGE_SIZE, status, cursor });
         const details = await hidePageTitles(await engine.describe(page.rows), withoutTitles ? NO_NAMES : names);
         return answered({
-          rows: page.rows.map((row) => ({
-            ...toNotificationView(row, words, details.get(row.key)),
-            kind: row.kind === 'request' ? ('approval-request' as const) : row.kind,
-          })),
+          rows: page.rows.map((row) => toNotificationView(row, words, details.get(row.key))),
           cursor: page.cursor,
         });
       },

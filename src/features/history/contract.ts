@@ -36,10 +36,7 @@ export type NotificationView = {
   approvalId: string;
 };
 
-/** `notifications/list` still reports the `request` kind under its original name, `approval-request`. */
-export type ListedNotification = Omit<NotificationView, 'kind'> & {
-  kind: Exclude<Kind, 'request'> | 'approval-request';
-};
+export type ListedNotification = NotificationView;
 
 /** The delivery state of a request sent to one person. A shortened form of a notification history row. */
 export type NoticeView = {

@@ -28,7 +28,6 @@ export type FoundPlaces = {
 export type Takeover = {
   joins?: boolean;
   leads?: boolean;
-  getsSkills?: boolean;
   /** The replaced person's skills that the new person lacks. */
   skills?: readonly string[];
   /** The new person is already in the rotation, so the replaced person is simply removed. */

@@ -61,10 +61,10 @@ export type SlackView = {
   /** The manifest for the site's own Slack app, and a link to Slack's app creation page with the manifest prefilled. */
   manifest: { yaml: string; json: string; createUrl: string };
   scopes: readonly { scope: string; why: string }[];
-  /** Never includes the client secret. `isOld` is true if the secret is due for replacement. */
-  client?: { id: string; changedAt: number; isOld: boolean };
+  /** Never includes the client secret. */
+  client?: { id: string; changedAt: number };
   /** Newest last. A replaced secret is valid until `validUntil`. */
-  signingSecrets: readonly { since: number; validUntil?: number; isOld: boolean }[];
+  signingSecrets: readonly { since: number; validUntil?: number }[];
   connections: readonly ConnectionView[];
   /** The maximum number of workspaces. */
   most: number;

@@ -37,10 +37,10 @@ export function toSlackView(
     appId: client?.appId,
     manifest: { yaml: toYamlText(manifest), json: toJsonText(manifest), createUrl: createAppUrl(manifest) },
     scopes: SCOPES,
-    client: client && { id: client.id, changedAt: client.changedAt, isOld: isOld(client.changedAt, at) },
+    client: client && { id: client.id, changedAt: client.changedAt },
     signingSecrets: signingSecrets
       .filter(({ validUntil }) => validUntil === undefined || at < validUntil)
-      .map(({ since, validUntil }) => ({ since, isOld: isOld(since, at), validUntil })),
+      .map(({ since, validUntil }) => ({ since, validUntil })),
     connections: connections.map((connection) => toConnectionView(connection, secrets)),
     most: MAX_CONNECTIONS,
     settings,

@@ -33,6 +33,7 @@ import {
 import { ADMIN, addition, delegate, observation, staffing, stepClock, voteFor } from '../../support/commands';
 import { fakeClock, START } from '../../support/fake-ports';
 import { approvalAfter, approvalOf, closedApproval, DEV, played, type Terms } from '../../support/running-approvals';
+import { shownChanges } from '../../support/shown-changes';
 
 const words = { reason: (code: string) => `because of ${code}` };
 
@@ -70,14 +71,11 @@ describe('the state of an approval', () => {
     expect(view.closedAt).toBe(state === 'pending' ? undefined : START);
   });
 
-  it('includes when the outcome becomes final and what happens then', () => {
-    const following = terms({ undoMinutes: 60, onApproved: [{ type: 'add-label', label: 'approved' }] });
-    const { next } = played(definition({ steps: [userStep([BEN])], terms: following }), decision(BEN));
+  it('includes when the outcome becomes final', () => {
+    const withUndo = terms({ undoMinutes: 60 });
+    const { next } = played(definition({ steps: [userStep([BEN])], terms: withUndo }), decision(BEN));
 
-    expect(viewOf(next).final).toEqual({
-      at: START + HOUR_MS,
-      following: 'the label and the comment follow then',
-    });
+    expect(viewOf(next).final).toEqual({ at: START + HOUR_MS });
     expect(viewOf(next, { at: START + HOUR_MS }).final).toBeUndefined();
     expect(viewOf(closedApproval()).final).toBeUndefined();
   });
@@ -96,8 +94,8 @@ describe('the state of an approval', () => {
 
     const view = viewOf({ ...approvalOf(), subject: page(), basis, changed, outdatedAt: START });
 
-    expect(view.askedAgain).toBeUndefined();
-    expect(view).toMatchObject({ outdated: true, changes: [{ ...changes[0], part: 'text of the page' }], version: 4 });
+    expect(view).toMatchObject({ outdated: true, version: 4 });
+    expect(shownChanges(view)).toEqual(['The text changed from “Fly.” to “Take the train.”']);
   });
 });
 
@@ -110,10 +108,10 @@ it('shows the content change that caused the approvers to be asked again', () =>
     observation(fresh),
   );
 
-  expect(viewOf(next)).toMatchObject({
-    changes: [],
-    askedAgain: { at: START, changes: [{ part: 'summary', after: 'Close it' }, { part: 'description' }] },
-  });
+  expect(shownChanges(viewOf(next))).toEqual([
+    'The summary changed from “Open the new bridge” to “Close it”.',
+    'The description changed: “On Monday.” was removed.',
+  ]);
 });
 
 describe('a step', () => {

@@ -93,7 +93,7 @@ describe('Slack settings', () => {
     const after = await call('slack/attempt', { attempt, token });
 
     expect(before).toMatchObject({ connections: [], signingSecrets: [], most: 10, warnings: [] });
-    expect(saved).toMatchObject({ client: { id: CLIENT_ID, isOld: false }, signingSecrets: [{ isOld: false }] });
+    expect(saved).toMatchObject({ client: { id: CLIENT_ID }, signingSecrets: [{ since: expect.any(Number) }] });
     expect(waiting).toEqual({ ok: true, value: { state: 'waiting' } });
     expect(ready).toEqual({ ok: true, value: { state: 'ready', teamName: 'Lantern', again: false } });
     expect(claimed.connections).toMatchObject([{ teamId: 'T3', name: 'Lantern', isDefault: true, state: 'healthy' }]);
@@ -152,10 +152,10 @@ describe('Slack settings', () => {
     const one = valueOfAnswer(await call('slack/end-overlap'));
 
     expect(both.signingSecrets).toEqual([
-      { since: clock.now(), validUntil: clock.now() + 24 * 3_600_000, isOld: false },
-      { since: clock.now(), isOld: false },
+      { since: clock.now(), validUntil: clock.now() + 24 * 3_600_000 },
+      { since: clock.now() },
     ]);
-    expect(one.signingSecrets).toEqual([{ since: clock.now(), isOld: false }]);
+    expect(one.signingSecrets).toEqual([{ since: clock.now() }]);
   });
 
   it('hide an expired signing secret', async () => {

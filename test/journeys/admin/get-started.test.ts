@@ -111,7 +111,7 @@ it('counts an email as sent only while “Use email only” is chosen, and offer
     await start('Go', { place });
     await sandbox.travel(60_000);
   }
-  expect((await history()).filter(({ kind }) => kind === 'approval-request')).toMatchObject([
+  expect((await history()).filter(({ kind }) => kind === 'request')).toMatchObject([
     { subject: 'SHOP-2', status: 'fallen-back' },
     { subject: 'SHOP-1', status: 'sent', surface: 'email' },
   ]);

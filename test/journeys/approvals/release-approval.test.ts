@@ -140,10 +140,10 @@ describe('an approval by two people in Slack', () => {
     const rows = await story.history();
 
     expect(rows.map(({ kind, status }) => `${kind} ${status}`).sort()).toEqual([
-      'approval-request updated',
-      'approval-request updated',
       'notice sent',
       'outcome-comment sent',
+      'request updated',
+      'request updated',
       'state-property updated',
     ]);
     expect(story.stored('approval')[0]?.value).toMatchObject({ owedSince: 0, data: { owed: [] } });

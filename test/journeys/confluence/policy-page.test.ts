@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { shownChanges } from '../../support/shown-changes';
 import { choicesOf, wordsOf } from '../../support/slack-reading';
 import { accepted, openStory, PEOPLE, RETURN_POLICY as place, type Story, step } from '../../support/story';
 
@@ -109,11 +110,9 @@ it('marks an approved page as outdated after an edit, even a minor one', async (
 
   await edit(story, 'Customers may return goods within ten days.', true);
 
-  expect(await story.approval('ada', place)).toMatchObject({
-    state: 'approved',
-    outdated: true,
-    changes: [{ part: 'text of the page', before: expect.stringContaining('thirty days') }],
-  });
+  const approval = await story.approval('ada', place);
+  expect(approval).toMatchObject({ state: 'approved', outdated: true });
+  expect(shownChanges(approval)).toEqual(['Customers may return goods within [-thirty-] → [+ten+] days.']);
   expect(page(story)?.properties['baton-approval']).toMatchObject({ state: 'outdated', approved: [] });
 });
 

@@ -5,6 +5,7 @@ import type { MacroExport } from '../../../sandbox/forge/macro-export';
 import { DAY_MS } from '../../../src/base/shared/durations';
 import { validateAdf } from '../../support/adf-schema';
 import { fillStore } from '../../support/fill-store';
+import { shownChanges } from '../../support/shown-changes';
 import { openMacro } from '../../support/sign-offs';
 import { accepted, openStory, PEOPLE, RETURN_POLICY, SHOP_1, type Story, step } from '../../support/story';
 
@@ -137,7 +138,8 @@ describe('the macro', () => {
       points: 2,
     });
     await edit(story, TEXT);
-    expect(await story.approval('dev', place)).toMatchObject({ outdated: false, changes: [] });
+    const approval = await story.approval('dev', place);
+    expect([approval.outdated, shownChanges(approval)]).toEqual([false, []]);
   });
 
   it('shows the state of the version on screen even if the page has newer versions', async () => {

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { shownChanges } from '../../support/shown-changes';
 import { wordsOf } from '../../support/slack-reading';
 import {
   accepted,
@@ -130,8 +131,7 @@ it.each(['tell', 'mark', 'ask-again'])(
     expect(wordsIn(true)).not.toContain('50,000');
     if (onChange !== 'mark')
       expect(story.mailsTo('dev').at(-1)?.text).toMatch(/Assignee changed from .+ to Cleo Dale\./);
-    const { changes, askedAgain } = await story.approval();
-    expect(askedAgain?.changes ?? changes).toContainEqual({ part: 'Amount', before: '500', after: '50,000' });
+    expect(shownChanges(await story.approval())).toContain(sentence);
     expect(JSON.stringify(await story.onItem('approvals/history', 'ben', { approvalId }))).toContain(sentence);
     expect(JSON.stringify([story.messages('ben'), story.sandbox.mail.all()])).not.toMatch(/customfield|accountid:/);
   },

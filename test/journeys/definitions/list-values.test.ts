@@ -261,7 +261,9 @@ describe('a deleted value', () => {
     await story.set({ id: 'summary' }, 'Makes Baton read the work item');
     await story.set(COMPONENTS, []);
 
-    expect((await story.approval()).changes).toEqual([{ part: 'Components', before: 'Payments', after }]);
+    expect(story.stored('approval')).toMatchObject([
+      { value: { data: { changed: { changes: [{ name: 'Components', before: 'Payments', after }] } } } },
+    ]);
   });
 
   it.each([

@@ -111,7 +111,7 @@ it('sends a direct message to an approver who is not in the channel', async () =
 
   expect(wordsOf(requestIn(story, SHOP_FLOOR))).toContain(`Approved: ${SHOP_1_NAME}`);
   expect(wordsOf(story.message('cleo'))).toContain(`Approved: ${SHOP_1_NAME}`);
-  const requests = (await story.history()).filter(({ kind }) => kind === 'approval-request');
+  const requests = (await story.history()).filter(({ kind }) => kind === 'request');
   expect(requests.map(({ surface, status }) => [surface, status]).sort()).toEqual([
     ['slack-channel', 'suppressed'],
     ['slack-message', 'updated'],

@@ -6,7 +6,7 @@ const POST = 'slack:chat.postMessage';
 
 async function requestTo(story: Story, person: PersonName) {
   const rows = await story.history();
-  return rows.find(({ recipient, kind }) => kind === 'approval-request' && recipient === PEOPLE[person].accountId);
+  return rows.find(({ recipient, kind }) => kind === 'request' && recipient === PEOPLE[person].accountId);
 }
 
 async function startForBen(story: Story): Promise<void> {
@@ -139,7 +139,7 @@ it('reports a request as failed when neither Slack nor email works, and still ac
   await story.settle(60);
 
   expect(await story.history('dead')).toMatchObject([
-    { kind: 'approval-request', recipient: PEOPLE.ben.accountId, reason: expect.stringMatching(/./) },
+    { kind: 'request', recipient: PEOPLE.ben.accountId, reason: expect.stringMatching(/./) },
   ]);
   expect(await story.decide('ben', 'approve')).toMatchObject({ ok: true, value: { state: 'approved' } });
 });

@@ -173,7 +173,7 @@ it('removes the buttons from messages that missed their update while Slack was d
   await saveApp(story);
   await story.start('Release approval');
   const status = async () =>
-    accepted(await story.admin('notifications/list')).rows.find(({ kind }) => kind === 'approval-request')?.status;
+    accepted(await story.admin('notifications/list')).rows.find(({ kind }) => kind === 'request')?.status;
   story.sandbox.clock.advance(60_000);
 
   story.sandbox.slack.revoke(TEAM);

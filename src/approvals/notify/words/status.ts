@@ -2,7 +2,7 @@ import { HOUR_MS } from '../../../base/shared/durations';
 import { plural } from '../../../base/shared/format';
 import { type Phrase, phrase } from '../../../messaging/templates/phrase';
 import type { Effect, Subject } from '../../../site/subjects/core/model';
-import { expectedEffects, isPassedByVote, olderContentOf } from '../../core/approval';
+import { isPassedByVote, olderContentOf } from '../../core/approval';
 import { versionWith } from '../../core/content/page-versions';
 import type { Approval, ApprovalOutcome, ClosedApproval, ClosedStep, Decision, Step } from '../../core/model';
 import { hasEditorConsent } from '../../core/steps/editor-answers';
@@ -109,21 +109,6 @@ export const decisionCounts = (step: Step): readonly string[] =>
   });
 
 const approvals = (count: number): string => plural(count, '# approval', '# approvals');
-
-const EFFECT_NAMES: Record<Effect['type'], string> = {
-  'add-label': 'the label',
-  'set-field': 'the field',
-  transition: 'the new status',
-  comment: 'the comment',
-};
-
-/** Names the effects that are delayed until the decision can no longer be withdrawn. */
-export function pendingEffectsText(approval: Approval): string {
-  const effects = expectedEffects(approval);
-  const parts = [...new Set([...effects.map(({ type }) => EFFECT_NAMES[type]), EFFECT_NAMES.comment])];
-  const last = parts.pop();
-  return parts.length === 0 ? `${last} follows then` : `${parts.join(', ')} and ${last} follow then`;
-}
 
 /** A sentence that says why the step closed. Undefined if its decisions show that. */
 export function closingReason(step: Step): string | undefined {

@@ -57,7 +57,6 @@ function firstStepOf(steps: readonly StepDefinition[]): FirstStepView | undefine
     asks,
     description: `Asks ${asks}${steps.length > 1 ? ' in the first step' : ''}.${dueText(first)}`,
     people: first.asks.type === 'user' ? first.asks.people : [],
-    asksOwner: first.asks.type === 'page-owner',
   };
 }
 

@@ -39,7 +39,7 @@ export type SpaceRow = {
 };
 
 /** Who a definition asks first. `people` are the accounts that it names. */
-export type FirstStepView = { asks: string; description: string; people: readonly string[]; asksOwner: boolean };
+export type FirstStepView = { asks: string; description: string; people: readonly string[] };
 
 export type SpaceOverview = {
   space: { id: string; key: string; name: string };

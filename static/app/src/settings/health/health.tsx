@@ -5,7 +5,7 @@ import type {
   Answer,
   AttentionEntry,
   FiguresView,
-  ListedNotification,
+  NotificationView,
   PeopleAttention,
   ProductHealth,
   ServiceView,
@@ -298,7 +298,7 @@ async function loadPeopleAttention(): Promise<Answer<PeopleAttention>> {
 const rowsOf = (pages: readonly Answer<{ rows: readonly AttentionEntry[] }>[] = []): readonly AttentionEntry[] =>
   pages.flatMap((page) => (page.ok ? page.value.rows : []));
 
-const recipientsOf = (rows: readonly ListedNotification[] = []): readonly (string | undefined)[] =>
+const recipientsOf = (rows: readonly NotificationView[] = []): readonly (string | undefined)[] =>
   rows.map(({ recipient }) => recipient);
 
 const peopleIn = ({ withoutAccess = [], unconfirmed = [] }: AttentionEntry): readonly string[] => [
