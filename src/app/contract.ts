@@ -76,8 +76,6 @@ export type InboxView = OpenWorkView & { approvals: readonly InboxEntry[]; names
 
 /** These calls merge the views of all engines, so their types can't be inferred from their declarations. */
 type FirstViews = {
-  'panel/get': () => Answer<PanelView>;
-  'inbox/get': () => Answer<InboxView>;
   'panel/watch': (input: { version?: string; isBrief?: boolean }) => Answer<WatchResponse<PanelView>>;
   'inbox/watch': (input: { version?: string }) => Answer<WatchResponse<InboxView>>;
 };

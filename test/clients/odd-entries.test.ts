@@ -105,6 +105,12 @@ const UNHARMED: readonly (readonly [name: string, found: string, read: Read])[] 
   ['groups in a picker', 'Team', (list) => jira({ groups: list(GROUP) }).findGroups('t')],
   ['groups in the site check', 'true', (list) => jira({ groups: list(GROUP) }).mayReadGroups()],
   ['spaces in a picker', 'SHOP', (list) => jira({ values: list(SPACE) }).findProjects('s')],
+  ['Jira’s spaces in a filter', 'SHOP', (list) => jira({ values: list(SPACE) }).listProjects('asApp', PAGING)],
+  [
+    'Confluence’s spaces by key',
+    'SHOP',
+    (list) => confluence({ results: list(SPACE) }).fetchSpacesAsUser({ keys: 'SHOP' }),
+  ],
   ['spaces by ID', 'SHOP', (list) => jira({ values: list(SPACE) }).fetchProjectsById(['1'])],
   ['spaces in the site check', 'true', (list) => jira({ values: list(SPACE) }).mayReadRoles()],
   ['a space’s roles', '"7"', (list) => jira(keyed(list('/role/7'))).fetchProjectRoles('SHOP')],
@@ -316,16 +322,6 @@ const UNSURE: readonly (readonly [name: string, answer: object, read: Read])[] =
     (list) => jira({ issues: [], queries: list({}) }).searchWorkItems({ jql: '', fields: [], limit: 1 }),
   ],
   [
-    'all of Jira’s spaces',
-    { value: { projects: [SPACE], isCut: true } },
-    (list) => jira({ values: list(SPACE) }).listProjects('asApp', PAGING),
-  ],
-  [
-    'all of Confluence’s spaces',
-    { value: { spaces: [SPACE], isCut: true } },
-    (list) => confluence({ results: list(SPACE) }).fetchSpacesAsUser({ keys: 'SHOP' }),
-  ],
-  [
     'the changes in an event, for approvals',
     { value: undefined },
     (list) => toWorkItemEdit(editEvent(list({ field: 'summary' }))).fields,
@@ -377,14 +373,4 @@ it('keeps a profile whose name and time zone are odd', async () => {
   const values = [{ ...USER, displayName: null, timeZone: 1 }];
 
   expect(await jira({ values }).fetchProfiles([BEN])).toMatchObject([{ accountId: BEN, active: true }]);
-});
-
-it('reads on after a page of nothing but odd entries, from the right offset', async () => {
-  const pages = [[null, null], [SPACE]];
-  const client = jira(({ query }: ProductRequest) => {
-    const isFirst = new Map(query).get('startAt') !== '2';
-    return { values: pages[isFirst ? 0 : 1], isLast: !isFirst };
-  });
-
-  expect(await client.listProjects('asApp', PAGING)).toEqual({ projects: [SPACE], isCut: true });
 });

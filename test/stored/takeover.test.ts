@@ -110,8 +110,8 @@ it('sends a postponed request and accepts a decision from its buttons', async ()
 });
 
 it('keeps the settings', async () => {
-  const { people } = accepted(await story.admin('people/list'));
-  expect(people[0]).toMatchObject({ accountId: PEOPLE.cleo.accountId, state: 'linked', trust: 'admin' });
+  const { rows } = accepted(await story.admin('people/search', { text: 'Cleo' }));
+  expect(rows[0]?.slack).toMatchObject({ accountId: PEOPLE.cleo.accountId, state: 'linked', trust: 'admin' });
   expect(accepted(await story.admin('people/settings'))).toEqual({ actTrust: 'email-match' });
   expect(accepted(await story.admin('mail/get'))).toMatchObject({ provider: 'resend', changedAt: expect.any(Number) });
   expect(accepted(await story.own('delegations/list', 'ben'))).toMatchObject([{ to: [PEOPLE.cleo.accountId] }]);

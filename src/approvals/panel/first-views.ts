@@ -4,10 +4,9 @@ import type { FirstViews } from '../../features/first-views/engine';
 import type { Visit } from '../process/outcome/viewer-corrections';
 import type { ApprovalServices } from '../services';
 import type { createInboxCalls } from './inbox';
-import type { createSubjectCalls } from './subject';
 import { createPanelWatch } from './watch';
 
-type Calls = { subject: ReturnType<typeof createSubjectCalls>; inbox: ReturnType<typeof createInboxCalls> };
+type Calls = { inbox: ReturnType<typeof createInboxCalls> };
 
 /** Most panels are empty, so the code that shows an approval is loaded only if there is one. */
 export function firstViewsOf(services: ApprovalServices, openCalls: () => Promise<Calls>): FirstViews {
@@ -22,7 +21,6 @@ export function firstViewsOf(services: ApprovalServices, openCalls: () => Promis
         viewer,
         services.clock.now(),
       ),
-    panel: async (viewer) => ({ approvals: await (await openCalls()).subject['approvals/list'](viewer, {}) }),
     async inbox(viewer) {
       const answer = await (await openCalls()).inbox['approvals/inbox'](viewer, {});
       return answer.ok ? answered({ approvals: answer.value }) : answer;

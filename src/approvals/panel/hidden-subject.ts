@@ -1,5 +1,5 @@
 import type { Store } from '../../base/ports';
-import { ifAvailable } from '../../features/first-views/calls';
+import { ifAvailable } from '../../features/first-views/if-available';
 import { mayHold } from '../../site/subjects/core/edit';
 import type { SubjectFacts } from '../../site/subjects/core/model';
 import type { LocatedSubject } from '../../site/subjects/reading/opened-subject';

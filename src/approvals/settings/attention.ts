@@ -51,12 +51,6 @@ export function createAttentionCalls({ approvals, upkeep, queries, audit, messag
   }
 
   return {
-    /** Returns only the newest stuck approvals. `approvals/stuck` pages through all of them. */
-    'approvals/attention': call({
-      access: 'admin',
-      run: async (): Promise<Answer<readonly AttentionEntry[]>> => answered((await listStuck()).rows),
-    }),
-
     /** Newest first. */
     'approvals/stuck': call({
       access: 'admin',

@@ -20,12 +20,11 @@ export type PanelOptions = { readonly isBrief?: boolean };
 
 /** The parts that an engine contributes to the panel and to "My work". */
 export type FirstViews = {
-  /** For `panel/get`. */
-  panel(viewer: Viewer): Promise<object>;
+  panel?(viewer: Viewer): Promise<object>;
   /** The rows that `openPanel` reads first. They are read before the viewer's access is checked, and shown only after. */
   panelRefs(viewer: Viewer, subject: SubjectKey): readonly StoreRef[];
   /**
-   * For `panel/watch`, so it checks no further permissions. `opened` is undefined if the viewer can't open the subject.
+   * Checks no further permissions. `opened` is undefined if the viewer can't open the subject.
    */
   openPanel(
     viewer: Viewer,

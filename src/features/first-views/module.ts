@@ -6,11 +6,8 @@ export const firstViews = (engines: readonly EngineWithFirstViews[]) =>
   ({
     callPrefixes: ['inbox/', 'panel/'],
     async calls(services) {
-      const [{ createFirstViewCalls }, { createWatchCalls }] = await Promise.all([
-        import('./calls'),
-        import('./watch'),
-      ]);
+      const { createWatchCalls } = await import('./watch');
       const views = await Promise.all(engines.map((engine) => engine.firstViews(services)));
-      return [createFirstViewCalls(views, services), createWatchCalls(views, services)];
+      return [createWatchCalls(views, services)];
     },
   }) satisfies Module;

@@ -3,9 +3,9 @@ import { accountsIn } from '../../site/people/core/erasure';
 import type { LocatedSubject } from '../../site/subjects/reading/opened-subject';
 import type { Viewer } from '../../site/subjects/viewer';
 import type { Services } from '../module';
-import { ifAvailable } from './calls';
 import type { WatchResponse } from './contract';
 import type { ViewSnapshot } from './engine';
+import { ifAvailable } from './if-available';
 import { subjectChannel } from './signals';
 import { createVersions, type Version } from './versions';
 

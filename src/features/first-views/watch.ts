@@ -1,12 +1,13 @@
 import * as z from 'zod/mini';
 import { type Answer, answered } from '../../base/shared/answer';
+import { inParallel } from '../../base/shared/parallel';
 import { openSubject } from '../../site/subjects/reading/opened-subject';
 import type { Viewer } from '../../site/subjects/viewer';
 import { call } from '../call';
 import type { Services } from '../module';
-import { ifAvailable, joinInboxes } from './calls';
 import type { WatchResponse } from './contract';
 import type { FirstViews } from './engine';
+import { ifAvailable } from './if-available';
 import { inboxChannel } from './signals';
 import { createWatch, type WatchDeps, watchInput } from './subject-watch';
 
@@ -73,4 +74,14 @@ export function createWatchCalls(engines: readonly FirstViews[], deps: Deps) {
       },
     }),
   };
+}
+
+/** The engines load side by side, so that neither uses up the other's time. */
+async function joinInboxes(engines: readonly FirstViews[], viewer: Viewer): Promise<Answer<object>> {
+  const parts: object[] = [];
+  for (const part of await inParallel(engines.length, engines, (engine) => engine.inbox(viewer))) {
+    if (!part.ok) return part;
+    parts.push(part.value);
+  }
+  return answered(Object.assign({}, ...parts));
 }

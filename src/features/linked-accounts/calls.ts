@@ -1,10 +1,9 @@
 import * as z from 'zod/mini';
 import { type Answer, answered, refused } from '../../base/shared/answer';
-import { type AccountId, accountsAmong, toAccountId } from '../../base/shared/brand';
+import { toAccountId } from '../../base/shared/brand';
 import { csvText } from '../../base/shared/csv';
 import { OutOfTimeError, TransientError } from '../../base/shared/errors';
 import { normalizeText } from '../../base/shared/names';
-import type { NotificationStore } from '../../messaging/delivery/store';
 import type { CheckedMappingRow, MappingRow } from '../../site/people/core/mapping';
 import { TRUSTS } from '../../site/people/core/model';
 import type { Links } from '../../site/people/links';
@@ -24,27 +23,17 @@ import { createSlackViews, type SlackViewDeps } from './slack-views';
  * email, with which a person may act from Slack.
  */
 
-type Page<T> = { readonly items: readonly T[]; readonly cursor: string | undefined };
-
 type Deps = SlackViewDeps & {
   people: {
-    links: Pick<Links, 'list' | 'unlink'>;
+    links: Pick<Links, 'unlink'>;
     actTrust: Pick<ActTrustStore, 'loadActTrust' | 'setActTrust'>;
     mapping: Mapping;
   };
-  notifications: Pick<NotificationStore, 'list'>;
 };
 
 /** Keeps the payload under the 500 KB limit. */
 const MAX_CHARS = 300_000;
-/** Cursor prefixes. Linked people are paged through first, then recent recipients of notifications. */
-const LINKS_CURSOR = 'links ';
-const RECIPIENTS_CURSOR = 'told ';
-const RECIPIENTS_PER_PAGE = 100;
 
-const listInput = z.object({
-  cursor: z.optional(z.string().check(z.maxLength(4_000, 'must be the cursor of a page'))),
-});
 const settingsInput = z.object({ actTrust: z.enum(TRUSTS) });
 const importInput = z.object({
   csv: z.string().check(z.maxLength(MAX_CHARS, 'must be at most 300,000 characters')),
@@ -66,52 +55,16 @@ const linkInput = z.extend(removeInput, {
     ),
 });
 
-export const createLinkedAccountCalls = ({ people, notifications, connections }: Services) => ({
-  people: createPeopleCalls({ people, notifications, words: REASONS }),
+export const createLinkedAccountCalls = ({ people, connections }: Services) => ({
+  people: createPeopleCalls({ people, words: REASONS }),
   ownLink: createOwnLinkCalls({ people, connections }),
 });
 
-export function createPeopleCalls({ people, notifications, words }: Deps) {
+export function createPeopleCalls({ people, words }: Deps) {
   const { links, actTrust, mapping } = people;
   const fetchSlackViews = createSlackViews({ people, words });
 
-  /** The last page of linked people also includes the first page of recipients. */
-  async function loadLinkedPage(cursor: string | undefined): Promise<Page<AccountId>> {
-    const page = await links.list(cursor?.slice(LINKS_CURSOR.length));
-    const items = page.links.map(({ account }) => account);
-    if (page.cursor !== undefined) return { items, cursor: `${LINKS_CURSOR}${page.cursor}` };
-    const recipients = await loadRecipientPage(undefined);
-    return { items: [...items, ...recipients.items], cursor: recipients.cursor };
-  }
-
-  async function loadRecipientPage(cursor: string | undefined): Promise<Page<AccountId>> {
-    const page = await notifications.list({ limit: RECIPIENTS_PER_PAGE, cursor });
-    const items = accountsAmong(page.rows.map(({ recipient }) => recipient));
-    return { items, cursor: page.cursor === undefined ? undefined : `${RECIPIENTS_CURSOR}${page.cursor}` };
-  }
-
-  async function buildViews(ids: readonly AccountId[]): Promise<readonly PersonView[]> {
-    const uniqueIds = [...new Set(ids)];
-    const viewOf = await fetchSlackViews(uniqueIds);
-    return uniqueIds.map(viewOf);
-  }
-
   return {
-    /** Lists linked people first, then recent recipients of notifications. A person can appear twice. */
-    'people/list': call({
-      access: 'admin',
-      input: listInput,
-      async run({ cursor }): Promise<Answer<{ people: readonly PersonView[]; cursor?: string }>> {
-        const page = cursor?.startsWith(RECIPIENTS_CURSOR)
-          ? await loadRecipientPage(cursor.slice(RECIPIENTS_CURSOR.length))
-          : await loadLinkedPage(cursor);
-        return answered({
-          people: await buildViews(page.items),
-          cursor: page.cursor,
-        });
-      },
-    }),
-
     'people/settings': call({
       access: 'admin',
       run: async (): Promise<Answer<PeopleSettings>> => answered({ actTrust: await actTrust.loadActTrust() }),
@@ -167,8 +120,8 @@ export function createPeopleCalls({ people, notifications, words }: Deps) {
       async run({ accountId }, { accountId: by }): Promise<Answer<PersonView>> {
         const removed = await links.unlink(accountId, by);
         if (!removed.ok) return refused(NOT_LINKED, 'accountId');
-        const [view] = await buildViews([accountId]);
-        return view === undefined ? refused(NOT_LINKED, 'accountId') : answered(view);
+        const viewOf = await fetchSlackViews([accountId]);
+        return answered(viewOf(accountId));
       },
     }),
   };

@@ -169,7 +169,6 @@ it('lists stuck approvals with the reason and the remedy', async () => {
 
   const entry = { approvalId: 'apr-1', step: 'Review', since: START };
   const rows = [{ ...entry, problem: expect.stringContaining('can add an approver') }];
-  expect(await api['approvals/attention'](ADMIN, undefined)).toMatchObject({ ok: true, value: rows });
   expect(await api['approvals/stuck'](ADMIN, { cursor: 'first' })).toMatchObject({
     value: { rows, cursor: 'after first' },
   });

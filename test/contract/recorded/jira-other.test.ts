@@ -39,7 +39,7 @@ describe.skipIf(lacksRecordings)('Jira’s recorded answers', () => {
     const space = { id: '10000', key: 'BTS' };
 
     expect(await jira().fetchProject('BTS')).toMatchObject({ ...space, projectTypeKey: 'software' });
-    expect(await jira().listProjects('asApp', { limit: 9 })).toMatchObject({ projects: [space], isCut: false });
+    expect(await jira().listProjects('asApp', { limit: 9 })).toMatchObject([space]);
     expect(await jira().isBrowsedAsWhole('BTS')).toBe(false);
   });
 

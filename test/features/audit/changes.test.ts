@@ -16,7 +16,6 @@ it('lists changes to settings page by page', async () => {
   });
   const rows = [{ at: 7, by: 'ada', what: 'People who may decide' }];
 
-  expect(await calls['settings/changes'](ADMIN, undefined)).toMatchObject({ value: rows });
   expect(await calls['settings/history'](ADMIN, {})).toMatchObject({ value: { rows, cursor: 'next' } });
   expect(await calls['settings/history'](ADMIN, { cursor: 'next' })).toMatchObject({
     value: { rows, cursor: undefined },

@@ -3,9 +3,10 @@ import { type AccountId, toSlackTeamId, toSlackUserId } from '../../../src/base/
 import { InvalidInputError, TransientError } from '../../../src/base/shared/errors';
 import { err, ok, type Result } from '../../../src/base/shared/result';
 import { createPeopleCalls } from '../../../src/features/linked-accounts/calls';
+import { createSlackViews } from '../../../src/features/linked-accounts/slack-views';
 import type { CheckedMappingRow, FileRefusal } from '../../../src/site/people/core/mapping';
 import type { Link, Person, Trust } from '../../../src/site/people/core/model';
-import { ADA, BEN, CLEO, notification, OLGA, RITA } from '../../support/builders';
+import { ADA, BEN, CLEO, OLGA, RITA } from '../../support/builders';
 import { START } from '../../support/fake-ports';
 
 const CALLER = { accountId: OLGA, siteUrl: 'https://lighthouse.example' };
@@ -21,32 +22,23 @@ const linkOf = (account: AccountId): Link => ({
 const personOf = (accountId: AccountId, slack: Person['slack']): Person => ({ accountId, slack });
 
 type Options = {
-  links?: readonly (readonly Link[])[];
-  recipients?: readonly (readonly AccountId[])[];
+  links?: readonly Link[];
   people?: readonly Person[];
   judged?: Result<readonly CheckedMappingRow[], FileRefusal> | Error;
 };
 
-function given({ links = [], recipients = [], people = [], judged = ok([]) }: Options = {}) {
+function given({ links = [], people = [], judged = ok([]) }: Options = {}) {
   const did: unknown[] = [];
-  const pageOf = <T>(pages: readonly (readonly T[])[], cursor: string | undefined) => {
-    const nth = Number(cursor ?? 0);
-    return { items: pages[nth] ?? [], cursor: nth + 1 < pages.length ? String(nth + 1) : undefined };
-  };
-  let linked = new Map(links.flat().map((each) => [each.account, each]));
+  let linked = new Map(links.map((each) => [each.account, each]));
   const run = (what: string) => async (csv: string, by?: AccountId) => {
     did.push([what, csv, by]);
     if (judged instanceof Error) throw judged;
     return judged;
   };
-  const calls = createPeopleCalls({
+  const deps: Parameters<typeof createPeopleCalls>[0] = {
     words: { reason: (code) => `because of ${code}` },
     people: {
       links: {
-        async list(cursor) {
-          const page = pageOf(links, cursor);
-          return { links: page.items, cursor: page.cursor };
-        },
         loadByUsers: async () => new Map(),
         loadByAccounts: async () => linked,
         async unlink(account, by) {
@@ -70,59 +62,34 @@ function given({ links = [], recipients = [], people = [], judged = ok([]) }: Op
       },
       mapping: { check: run('judge'), apply: run('apply'), exportAll: async () => 'accountId\r\n' },
     },
-    notifications: {
-      async list({ cursor }) {
-        const page = pageOf(recipients, cursor);
-        return { rows: page.items.map((recipient) => notification({ recipient })), cursor: page.cursor };
-      },
-    },
-  });
-  return { calls, did };
+  };
+  return { calls: createPeopleCalls(deps), fetchSlackViews: createSlackViews(deps), did };
 }
 
-describe('the list of people', () => {
+describe('the Slack user of a person', () => {
   it('shows how each person is matched in Slack, or why not', async () => {
-    const { calls } = given({
-      links: [[linkOf(ADA)]],
-      recipients: [[ADA, BEN, CLEO, RITA, BEN]],
+    const { fetchSlackViews } = given({
+      links: [linkOf(ADA)],
       people: [
         personOf(BEN, { type: 'user', team: T1, user: toSlackUserId('UBEN') }),
         personOf(CLEO, { type: 'none', reason: 'slack-guest' }),
       ],
     });
+    const accounts = [ADA, BEN, CLEO, RITA];
 
-    expect(await calls['people/list'](CALLER, {})).toEqual({
-      ok: true,
-      value: {
-        people: [
-          {
-            accountId: ADA,
-            state: 'linked',
-            slack: { user: 'Ada', workspace: 'Lighthouse' },
-            trust: 'admin',
-            since: START,
-            by: OLGA,
-          },
-          { accountId: BEN, state: 'matched', slack: { user: 'UBEN', workspace: 'Lighthouse' }, trust: 'email-match' },
-          { accountId: CLEO, state: 'unreachable', reason: 'because of slack-guest' },
-          { accountId: RITA, state: 'not-known', reason: 'because of person-not-resolved' },
-        ],
+    expect(accounts.map(await fetchSlackViews(accounts))).toEqual([
+      {
+        accountId: ADA,
+        state: 'linked',
+        slack: { user: 'Ada', workspace: 'Lighthouse' },
+        trust: 'admin',
+        since: START,
+        by: OLGA,
       },
-    });
-  });
-
-  it('pages through links first, then recipients', async () => {
-    const { calls } = given({ links: [[linkOf(ADA)], [linkOf(BEN)]], recipients: [[CLEO], [RITA]] });
-    const seen: string[][] = [];
-    let cursor: string | undefined;
-    do {
-      const answer = await calls['people/list'](CALLER, { cursor });
-      if (!answer.ok) throw new Error(answer.error);
-      seen.push(answer.value.people.map(({ accountId }) => accountId));
-      cursor = answer.value.cursor;
-    } while (cursor !== undefined);
-
-    expect(seen).toEqual([[ADA], [BEN, CLEO], [RITA]]);
+      { accountId: BEN, state: 'matched', slack: { user: 'UBEN', workspace: 'Lighthouse' }, trust: 'email-match' },
+      { accountId: CLEO, state: 'unreachable', reason: 'because of slack-guest' },
+      { accountId: RITA, state: 'not-known', reason: 'because of person-not-resolved' },
+    ]);
   });
 });
 
@@ -177,7 +144,7 @@ describe('importing a file', () => {
 
 describe('other calls', () => {
   it('removes a link, and refuses to remove it a second time', async () => {
-    const { calls, did } = given({ links: [[linkOf(ADA)]] });
+    const { calls, did } = given({ links: [linkOf(ADA)] });
 
     expect(await calls['people/remove'](CALLER, { accountId: ADA })).toMatchObject({
       ok: true,

@@ -57,7 +57,7 @@ const SUBJECTS: Readonly<Record<string, Subject>> = {
     restrict({ sandbox }) {
       for (const key of ['SHOP-3', 'SHOP-4']) sandbox.jira.restrict(key, READERS, CLEO);
     },
-    shownBy: ['panel/get', 'inbox/get', 'audit/trace', 'notifications/get', 'assignments/offers', 'load/now'],
+    shownBy: ['panel/watch', 'inbox/watch', 'audit/trace', 'notifications/get', 'assignments/offers', 'load/now'],
   },
   'a restricted page': {
     async create(story) {
@@ -65,7 +65,7 @@ const SUBJECTS: Readonly<Record<string, Subject>> = {
       return { place: RETURN_POLICY, text: `${world.site.url}/wiki/spaces/POL/pages/${RETURN_POLICY.id}` };
     },
     restrict: ({ sandbox }) => sandbox.confluence.restrict(RETURN_POLICY.id, READERS, CLEO),
-    shownBy: ['panel/get', 'inbox/get', 'audit/trace', 'notifications/get', 'space/approvals'],
+    shownBy: ['panel/watch', 'inbox/watch', 'audit/trace', 'notifications/get', 'space/approvals'],
   },
 };
 

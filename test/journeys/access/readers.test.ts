@@ -90,7 +90,7 @@ const where = (shown: Record<string, boolean>, value: boolean): readonly string[
 const listsOf = (story: Story): Surfaces => ({
   'App Home': () => story.openHome('ben'),
   '/baton': () => story.command('ben', 'list'),
-  'My work': () => story.own('inbox/get', 'ben'),
+  'My work': () => story.own('inbox/watch', 'ben'),
   digest: () => story.messages('ben').filter(({ text }) => text.startsWith('Waiting for you')),
 });
 

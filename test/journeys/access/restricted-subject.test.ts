@@ -226,7 +226,6 @@ it('doesn’t open the next step based on a click that fails its access check', 
 
 it.each([
   ['approvals/stuck', TITLE],
-  ['approvals/attention', TITLE],
   ['approvals/history', 'Sixty days'],
 ] as const)('shows content in %s only to an admin who can open the page', async (call, content) => {
   const story = await openStory();

@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { wordsOf } from '../../support/slack-reading';
 import { accepted, openStory, PEOPLE, RETURN_POLICY, SHOP_1, type Story, step } from '../../support/story';
+import { watchInbox } from '../../support/watching';
 import { openWorkStory } from '../../support/work-story';
 
 const [ADA, BEN] = [PEOPLE.ada.accountId, PEOPLE.ben.accountId];
@@ -68,7 +69,7 @@ it.each([1, 6])('offers %i work item(s) without summaries if Baton may not brows
 
   expect(story.read('ben').at(-1)).toMatch(/Decide in Jira\.\n\[check-access\] \[open\]/);
   expect(story.read('ben').join()).not.toMatch(/Cart is empty|can’t open/);
-  expect(accepted(await story.own<{ offers: unknown[] }>('inbox/get', 'ben')).offers).toHaveLength(count);
+  expect((await watchInbox(story, 'ben')()).view?.offers).toHaveLength(count);
   expect(accepted(await story.admin('health/permissions')).missing).toEqual(['Browse users and groups']);
 
   story.sandbox.jira.letAppBrowseUsers(true);

@@ -88,9 +88,9 @@ it('never lets requesters approve their own request, and waits for an administra
     [`Approval stuck: ${SHOP_1_NAME}`],
     [`Approval stuck: ${SHOP_1_NAME}`],
   ]);
-  expect(await story.admin('approvals/attention')).toMatchObject({ value: [{ definitionName: 'Own request' }] });
+  expect(accepted(await story.admin('approvals/stuck')).rows).toMatchObject([{ definitionName: 'Own request' }]);
   const reason = 'Ben asks himself';
   await story.act('ada', { type: 'add-approver', step: 0, who: cleo.accountId, reason });
-  expect(await story.admin('approvals/attention')).toEqual({ ok: true, value: [] });
+  expect(accepted(await story.admin('approvals/stuck')).rows).toEqual([]);
   expect(await story.decide('cleo', 'approve')).toMatchObject({ ok: true, value: { requester: ben.accountId } });
 });

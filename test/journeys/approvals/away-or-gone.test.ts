@@ -259,7 +259,7 @@ describe('a person who is away', () => {
 
 describe('a requester who is deactivated', () => {
   const deactivate = (who: PersonName) => story.sandbox.jira.setActive(PEOPLE[who].accountId, false);
-  const stuck = async () => accepted(await story.admin('approvals/attention')).map(({ problem }) => problem);
+  const stuck = async () => accepted(await story.admin('approvals/stuck')).rows.map(({ problem }) => problem);
   const STUCK = [expect.stringContaining('its requester, who is deactivated')];
 
   async function cleoRequests(more: object = {}, steps = [step(['ben'], { ...MAY_RETURN, exclude: ['requester'] })]) {
@@ -428,7 +428,7 @@ describe('an erased account', () => {
     await days(3);
     await story.decide('ben', 'request-changes', 'Add the date');
 
-    expect(accepted(await story.admin('approvals/attention'))).toHaveLength(1);
+    expect(accepted(await story.admin('approvals/stuck')).rows).toHaveLength(1);
     expect(told('ada', 'Changes requested')).toHaveLength(1);
   });
 });

@@ -178,7 +178,7 @@ it('finishes open requests after an admin turns direct requests off, and include
   accepted(await call(SHOP_2, 'approvals/decide', 'cleo', { approvalId: id, decision: 'approve' }));
   await story.editItem('SHOP-2', ada.accountId, { [AMOUNT]: 4_900 });
   expect(await story.approval('ada', SHOP_2)).toMatchObject({ id, state: 'approved', outdated: true });
-  expect(JSON.stringify(await story.admin('settings/changes'))).toContain('Direct requests: Watched fields');
+  expect(JSON.stringify(await story.admin('settings/history'))).toContain('Direct requests: Watched fields');
 
   const item = items.find(({ kind }) => kind === 'direct-requests');
   expect(accepted(await story.admin('site/import', { item })).outcome).toBe('changed');

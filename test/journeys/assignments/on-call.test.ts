@@ -115,7 +115,7 @@ describe('a schedule', () => {
     }
     accepted(await call('ada', 'schedule/override', { ...EVENING, person: TOM }));
 
-    expect(accepted(await story.admin('settings/changes'))).toContainEqual(
+    expect(accepted(await story.admin('settings/history')).rows).toContainEqual(
       expect.objectContaining({ what: 'On call in Platform: override', by: accountId('ada'), person: TOM }),
     );
   });

@@ -293,7 +293,7 @@ describe('external approvers in a space', () => {
 
     expect(mailsToSupplier()).toEqual([]);
     expect(story.messages('ada').map(wordsOf).join()).toContain('hasn’t allowed external approvers');
-    expect(accepted(await story.admin('settings/changes'))).toEqual(
+    expect(accepted(await story.admin('settings/history')).rows).toEqual(
       expect.arrayContaining([
         expect.objectContaining({ by: ada.accountId, after: 'not allowed' }),
         expect.objectContaining({ by: cleo.accountId, after: 'Policies (Confluence space POL)' }),

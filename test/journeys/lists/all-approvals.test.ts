@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { measured } from '../../../bench/usage';
-import type { ApprovalList, BulkResult, ListOptions, StepTimesView } from '../../../src/app/contract';
+import type { ApprovalList, BulkResult, DefinitionOption, ListedSpace, StepTimesView } from '../../../src/app/contract';
 import { allApprovals, countsOf, hideFromOthers, openFilledSite, subjectAt } from '../../support/filled-site';
 import { createPage, forgetLists, WATCHED } from '../../support/filled-space';
 import {
@@ -125,10 +125,11 @@ describe('a site with approvals in every state', () => {
 
     for (const from of [story.own, story.inConfluence]) {
       const [hidden, missing] = ['jira:SHOP', 'jira:NONE'].map((space) => from('all/approvals', 'dev', { space }));
-      const { spaces, definitions } = accepted(await from<ListOptions>('all/options', 'dev'));
+      const spaces = accepted(await from<readonly ListedSpace[]>('all/spaces', 'dev'));
+      const definitions = accepted(await from<readonly DefinitionOption[]>('all/definitions', 'dev'));
 
       expect(await hidden).toEqual(await missing);
-      expect(spaces.map(({ ref }) => ref)).toEqual(['confluence:ENG', 'confluence:POL', 'jira:WARE']);
+      expect(spaces.map(({ ref }) => ref).toSorted()).toEqual(['confluence:ENG', 'confluence:POL', 'jira:WARE']);
       expect(definitions.map(({ name }) => name)).toEqual(expect.arrayContaining(['Direct request', 'Urgent']));
     }
   });
@@ -184,8 +185,6 @@ describe('a site with many approvals', () => {
   });
 
   it('shows a page of a Jira space in Confluence for at most 40 REST points', async () => {
-    accepted(await story.inConfluence('all/options', 'cleo'));
-
     const { usage } = await measured(story.sandbox, () => inConfluence(story, { space: 'jira:WARE' }, 'cleo'));
 
     expect(usage.points).toBeLessThanOrEqual(40);

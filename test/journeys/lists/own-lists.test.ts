@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import type { ListedApproval, PanelView } from '../../../src/app/contract';
+import type { ListedApproval, PanelView, WatchResponse } from '../../../src/app/contract';
 import { type Checkout, openCheckout } from '../../support/checkout';
 import { accepted, PEOPLE, RETURN_POLICY, SHOP_1, SHOP_2, step } from '../../support/story';
 
@@ -63,7 +63,7 @@ it('names no one in the panel of a work item that the viewer can’t open', asyn
   await company.start('Quick', { place: SHOP_2 });
   company.sandbox.jira.restrict(SHOP_2.id, { users: [PEOPLE.ada.accountId] }, PEOPLE.ada.accountId);
 
-  const { approvals, names } = accepted(await company.at<PanelView>(SHOP_2, 'panel/get', 'dev'));
+  const { view } = accepted(await company.at<WatchResponse<PanelView>>(SHOP_2, 'panel/watch', 'dev'));
 
-  expect([approvals?.ok, names]).toEqual([false, {}]);
+  expect([view?.approvals?.ok, view?.names]).toEqual([false, {}]);
 });

@@ -39,7 +39,7 @@ it('refuses a channel in the editor until an administrator confirms it', async (
 
   expect(await whereBenIsAsked()).toEqual(['channel']);
   expect(await listed()).toMatchObject([{ name: 'releases', isConfirmed: true }]);
-  expect(accepted(await story.admin('settings/changes'))).toContainEqual(
+  expect(accepted(await story.admin('settings/history')).rows).toContainEqual(
     expect.objectContaining({ by: PEOPLE.ada.accountId, after: '#releases' }),
   );
 });
@@ -126,7 +126,7 @@ describe('a channel in shadow mode', () => {
     accepted(await story.admin('slack/confirm-channel', releases));
 
     expect(await whereBenIsAsked()).toEqual(['channel']);
-    const changes = accepted(await story.admin('settings/changes'));
+    const changes = accepted(await story.admin('settings/history')).rows;
     expect(changes.filter(({ what }) => what.includes('shadow mode'))).toHaveLength(2);
   });
 

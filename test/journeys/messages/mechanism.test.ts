@@ -238,7 +238,7 @@ it('announces the switch to Slack when the first workspace is connected, and log
   const undone = accepted(await story.admin('mechanism/save', { ...switched, usual: 'email' }));
 
   expect(undone).toMatchObject({ usual: 'email', isJustSwitched: false });
-  expect(accepted(await story.admin('settings/changes'))).toContainEqual(
+  expect(accepted(await story.admin('settings/history')).rows).toContainEqual(
     expect.objectContaining({ what: 'Notification mechanism', before: 'Slack', after: 'Email' }),
   );
 });

@@ -103,7 +103,7 @@ it('lets an admin name a delegate, and attributes it to the admin in the audit l
   expect(accepted(await story.admin('person/remove-absence', { accountId: BEN, id: saved?.id }))).toEqual([]);
   await story.settle(1);
   expect(await story.decide('cleo', 'approve')).toMatchObject({ ok: false });
-  expect(accepted(await story.admin('settings/changes')).filter(({ what }) => what === 'Delegate')).toMatchObject([
+  expect(accepted(await story.admin('settings/history')).rows.filter(({ what }) => what === 'Delegate')).toMatchObject([
     { by: ADA, person: BEN, before: CLEO },
     { by: ADA, person: BEN, after: CLEO },
   ]);

@@ -69,7 +69,7 @@ describe('a closed account', () => {
     expect([ben.accountId, ben.slack, 'Ben Castle'].flatMap(keysWith)).toEqual([]);
     expect(story.stored('audit')).toHaveLength(entries);
     expect(keysWith(cleo.accountId)).not.toEqual([]);
-    expect(accepted(await story.admin('settings/changes')).flatMap(({ person }) => person ?? [])).toEqual([
+    expect(accepted(await story.admin('settings/history')).rows.flatMap(({ person }) => person ?? [])).toEqual([
       expect.stringMatching(/^former:/),
     ]);
   });

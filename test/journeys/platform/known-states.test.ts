@@ -42,7 +42,7 @@ describe.each(['disconnected', 'absent'] as const)('if Confluence is %s', (state
 
     story.sandbox.confluence.setConnection(state);
     await story.hours(26);
-    expect(await story.own('inbox/get', 'ben')).toMatchObject({ ok: true });
+    expect(await story.own('inbox/watch', 'ben')).toMatchObject({ ok: true });
     expect(await story.admin('notifications/list')).toMatchObject({ ok: true });
 
     story.sandbox.confluence.setConnection('connected');
@@ -81,7 +81,9 @@ describe('a person who has Confluence but no Jira', () => {
     const place = RETURN_POLICY;
     const definitionId = (await story.look(place, 'cleo')).definitions.find(({ name }) => name === 'Policy')?.id;
 
-    expect(await story.at(place, 'panel/get', 'cleo')).toMatchObject({ value: { approvals: { ok: true } } });
+    expect(await story.at(place, 'panel/watch', 'cleo')).toMatchObject({
+      value: { view: { approvals: { ok: true } } },
+    });
     accepted(await story.at(place, 'approvals/preview', 'cleo', { definitionId }));
     const { id: approvalId }: ApprovalView = await story.start('Policy', { by: 'cleo', place });
     accepted(await story.act('cleo', { type: 'remind', step: 0 }, place));

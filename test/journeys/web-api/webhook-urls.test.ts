@@ -17,7 +17,7 @@ const app = {
 const rowsOf = ({ sandbox }: Story) => sandbox.kvs.dump(sandbox.world.site.installationId);
 const hasPlainUrl = (story: Story): boolean => JSON.stringify(rowsOf(story)).includes('s3cret');
 const changesOf = async (story: Story): Promise<string> =>
-  JSON.stringify(accepted(await story.admin('settings/changes')));
+  JSON.stringify(accepted(await story.admin('settings/history')).rows);
 
 async function secretUrls(story: Story): Promise<readonly string[]> {
   const { kvs, world } = story.sandbox;

@@ -20,7 +20,7 @@ import { createViewerSpaces, toListedSpace } from '../search/spaces';
 import { createVisibility } from '../search/visibility';
 import { loadBackfillView } from '../space/calls';
 import { createBulkActions } from './bulk';
-import type { ApprovalList, ApprovalRow, BulkResult, ListOptions } from './contract';
+import type { ApprovalList, ApprovalRow, BulkResult, DefinitionOption, ListedSpace } from './contract';
 import { countListed, countsOf } from './counts';
 import {
   type ListInput,
@@ -137,7 +137,7 @@ export function createListCalls(deps: Deps) {
   }
 
   /** Definition names are visible site-wide. */
-  async function listDefinitionOptions(): Promise<ListOptions['definitions']> {
+  async function listDefinitionOptions(): Promise<readonly DefinitionOption[]> {
     const [active, archived] = await Promise.all([definitions.list(), definitions.list('archived')]);
     return [
       ...[{ id: DIRECT, name: DIRECT_NAME }, ...active].map(({ id, name }) => ({ id, name, isArchived: false })),
@@ -159,22 +159,10 @@ export function createListCalls(deps: Deps) {
       },
     }),
 
-    /** The options of both filters at once. The page uses the next two calls, because each space costs a REST point. */
-    'all/options': call({
-      access: 'user',
-      async run(_input, viewer): Promise<Answer<ListOptions>> {
-        const [{ spaces, isCut }, definitionOptions] = await Promise.all([
-          createViewerSpaces(deps, viewer).list(),
-          listDefinitionOptions(),
-        ]);
-        return answered({ spaces: spaces.map(toListedSpace), areSpacesCut: isCut, definitions: definitionOptions });
-      },
-    }),
-
     'all/spaces': call({
       access: 'user',
       input: spacesInput,
-      run: async ({ search = '' }, viewer): Promise<Answer<ListOptions['spaces']>> =>
+      run: async ({ search = '' }, viewer): Promise<Answer<readonly ListedSpace[]>> =>
         answered(await createViewerSpaces(deps, viewer).search(search.trim())),
     }),
 

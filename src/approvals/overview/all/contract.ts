@@ -86,11 +86,7 @@ export type ApprovalList = {
   backfill?: BackfillView;
 };
 
-export type ListOptions = {
-  spaces: readonly ListedSpace[];
-  areSpacesCut: boolean;
-  definitions: readonly { id: string; name: string; isArchived: boolean }[];
-};
+export type DefinitionOption = { id: string; name: string; isArchived: boolean };
 
 export type SkipReason =
   /** The approval doesn't exist, or the viewer can't open its subject. */

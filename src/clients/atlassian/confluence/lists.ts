@@ -8,7 +8,7 @@ import { cursorOf, EXISTING_STATUSES } from './pages';
 
 const links = z._default(z.object({ next: z.optional(z.string()) }), {});
 const space = z.object({ id: z.string(), key: z.string(), name: z.string() });
-const spaces = z.object({ results: outsideList(space), _links: links });
+const spaces = z.object({ results: outsideList(space) });
 const pages = z.object({
   results: readableEntries(
     z.object({
@@ -41,7 +41,6 @@ export type ListedPage = PageLink & {
   readonly editedBy?: AccountId;
 };
 
-type SpaceType = 'global' | 'collaboration' | 'knowledge_base';
 type Paging = { readonly limit: number; readonly cursor?: string };
 type PageLinks = { readonly pages: readonly PageLink[]; readonly cursor?: string };
 
@@ -66,13 +65,10 @@ export function confluenceLists(calls: ProductCalls) {
       return body === undefined ? undefined : readOrThrow(space, body, 'confluence space');
     },
 
-    /** At most 250 spaces that the person can open, at a REST point each. */
-    async fetchSpacesAsUser(
-      wanted: { readonly keys: string } | { readonly type: SpaceType; readonly status: 'current' },
-    ): Promise<{ spaces: readonly ConfluenceSpace[]; isCut: boolean }> {
-      const body = await calls.asUser(getConfluence(['spaces'], { ...wanted, limit: 250 }));
-      const { results, _links } = readOrThrow(spaces, body, 'confluence spaces');
-      return { spaces: results.entries, isCut: _links.next !== undefined || !results.isWhole };
+    /** Those of the spaces that the person can open, at a REST point each. */
+    async fetchSpacesAsUser({ keys }: { readonly keys: string }): Promise<readonly ConfluenceSpace[]> {
+      const body = await calls.asUser(getConfluence(['spaces'], { keys, limit: 250 }));
+      return readOrThrow(spaces, body, 'confluence spaces').results.entries;
     },
 
     /** Searches the names of spaces that are neither personal nor archived. Each result costs a REST point. */

@@ -10,7 +10,7 @@ import type { AccountKinds } from './people';
 const counted = z.object({ count: z.number() });
 const totaled = z.object({ total: z.number() });
 const project = z.object({ id: z.string(), key: z.string(), name: z.string(), simplified: z.optional(z.boolean()) });
-const projectPage = z.object({ values: outsideList(project), isLast: z._default(z.boolean(), true) });
+const projectPage = z.object({ values: outsideList(project) });
 const managementType = z.object({ simplified: z.optional(z.boolean()) });
 /** An odd grant could be one that differs between work items, so it makes the whole scheme unknown. */
 const scheme = z.object({
@@ -39,7 +39,6 @@ export type WorkItemCount = { readonly count: number; readonly missing: readonly
 
 type CountAttempt = { readonly count: number } | { readonly rejectedIds: readonly string[] };
 
-const PAGE_SIZE = 100;
 const COUNT_ATTEMPTS = 3;
 /** Permission holder types that are the same for every work item, unlike the reporter or a user field. */
 const FIXED_HOLDERS = ['anyone', 'applicationRole', 'group', 'projectLead', 'projectRole', 'user'];
@@ -139,23 +138,9 @@ export function jiraLists(calls: ProductCalls) {
     async listProjects(
       as: AuthMode,
       { limit, keys, text }: { readonly limit: number; readonly keys?: string; readonly text?: string },
-    ): Promise<{ projects: readonly ListedProject[]; isCut: boolean }> {
-      const projects: ListedProject[] = [];
-      let startAt = 0;
-      for (;;) {
-        const query = {
-          keys,
-          query: text,
-          startAt,
-          maxResults: Math.min(PAGE_SIZE, limit - startAt),
-        };
-        const body = await calls[as](getJira(['project', 'search'], query));
-        const { values, isLast } = readOrThrow(projectPage, body, 'jira projects');
-        projects.push(...values.entries);
-        startAt += values.size;
-        const isCut = !isLast || projects.length < startAt;
-        if (isLast || values.size === 0 || startAt >= limit) return { projects, isCut };
-      }
+    ): Promise<readonly ListedProject[]> {
+      const body = await calls[as](getJira(['project', 'search'], { keys, query: text, maxResults: limit }));
+      return readOrThrow(projectPage, body, 'jira projects').values.entries;
     },
   };
 }

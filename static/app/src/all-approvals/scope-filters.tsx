@@ -1,6 +1,6 @@
 import { useQuery } from '@tanstack/react-query';
 import { type ReactElement, useState } from 'react';
-import type { ListedSpace, ListOptions } from '../../../../src/app/contract';
+import type { DefinitionOption, ListedSpace } from '../../../../src/app/contract';
 import { ask, query } from '../api';
 import { AppError } from '../retries';
 import { allApprovalsTexts as texts } from '../texts/all-approvals';
@@ -23,7 +23,7 @@ const byLabel = (one: { label: string }, other: { label: string }): number => on
 
 /** Loads the definitions once their filter opens or needs to display a name. */
 function useDefinitions(isNeeded: boolean): {
-  options?: ListOptions['definitions'];
+  options?: readonly DefinitionOption[];
   note?: string;
   onOpen: () => void;
 } {
@@ -41,7 +41,7 @@ function useDefinitions(isNeeded: boolean): {
     : { note: texts.loadingOptions, onOpen: () => setOpened(true) };
 }
 
-function namesOf(shown: readonly Named[] = [], all: ListOptions['definitions'] = []): ReadonlyMap<string, string> {
+function namesOf(shown: readonly Named[] = [], all: readonly DefinitionOption[] = []): ReadonlyMap<string, string> {
   return new Map([
     ...shown.map(({ id, name }) => [id, name] as const),
     ...all.map(({ id, name, isArchived }) => [id, isArchived ? texts.definition.archived(name) : name] as const),

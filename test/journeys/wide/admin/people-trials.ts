@@ -26,7 +26,7 @@ async function importLinks({ admin }: WideSite, apply: boolean): Promise<void> {
 export const PEOPLE_TRIALS: readonly Trial[] = [
   {
     name: 'previewing and importing a file of 500 links',
-    covers: ['people/import', 'people/list', 'people/export'],
+    covers: ['people/import', 'people/export'],
     async play(site) {
       await importLinks(site, false);
       // Slack lets an app read a list of 3,000 members only once a minute.
@@ -39,7 +39,6 @@ export const PEOPLE_TRIALS: readonly Trial[] = [
           .csv.trim()
           .split('\n'),
       ).toHaveLength(501);
-      expect(accepted(await site.admin('people/list')).people).toHaveLength(100);
     },
   },
   {

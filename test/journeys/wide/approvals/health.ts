@@ -62,8 +62,7 @@ export const HEALTH_TRIALS: readonly Trial[] = [
 
       for (const call of ['health/names', 'health/products', 'health/services', 'health/figures'] as const)
         accepted(await admin(call));
-      for (const call of ['approvals/stuck', 'approvals/attention', 'approvals/without-access'] as const)
-        accepted(await admin(call));
+      for (const call of ['approvals/stuck', 'approvals/without-access'] as const) accepted(await admin(call));
     },
   },
   {

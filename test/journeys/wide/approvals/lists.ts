@@ -17,8 +17,8 @@ export const LIST_TRIALS: readonly Trial[] = PRODUCTS.flatMap(({ product, page, 
   {
     name: `My work and the first page of All approvals in ${product}`,
     covers: [
-      ...['inbox/watch', 'inbox/get', 'approvals/inbox', 'approvals/requested', 'approvals/done'],
-      ...['all/approvals', 'all/definitions', 'all/options', 'delegations/definitions'],
+      ...['inbox/watch', 'approvals/inbox', 'approvals/requested', 'approvals/done'],
+      ...['all/approvals', 'all/definitions', 'delegations/definitions'],
     ],
     withinSeconds,
     async play(site) {
@@ -26,7 +26,7 @@ export const LIST_TRIALS: readonly Trial[] = PRODUCTS.flatMap(({ product, page, 
       const { view } = accepted(await call<{ view: { approvals: readonly InboxEntry[] } }>('inbox/watch', 'ben'));
       expect(view.approvals).toHaveLength(300);
       expect(view.approvals.filter(({ isHidden }) => !isHidden)).toHaveLength(openIn(site).length);
-      for (const name of ['inbox/get', 'approvals/inbox', 'approvals/done']) accepted(await call(name, 'ben'));
+      for (const name of ['approvals/inbox', 'approvals/done']) accepted(await call(name, 'ben'));
       expect(accepted(await call<{ rows: readonly unknown[] }>('approvals/requested', 'ada')).rows).toHaveLength(25);
 
       for (const order of ['oldest', 'newest']) {
@@ -36,8 +36,7 @@ export const LIST_TRIALS: readonly Trial[] = PRODUCTS.flatMap(({ product, page, 
         expect(rows).toHaveLength(25);
         expect(counts?.open).toEqual({ value: 100, isCut: true });
       }
-      for (const name of ['all/definitions', 'all/options', 'delegations/definitions'])
-        accepted(await call(name, 'ben'));
+      for (const name of ['all/definitions', 'delegations/definitions']) accepted(await call(name, 'ben'));
     },
   },
   {

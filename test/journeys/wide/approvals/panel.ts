@@ -25,7 +25,7 @@ async function requestAndDecide({ at, look, sandbox }: WideSite, place: Place, n
 
   const { approvals } = accepted(await at<SubjectView>(place, 'approvals/list', 'ben'));
   expect(approvals.map(({ id }) => id)).toContain(approvalId);
-  for (const call of ['panel/watch', 'panel/get', 'approvals/visit']) accepted(await at(place, call, 'cleo'));
+  for (const call of ['panel/watch', 'approvals/visit']) accepted(await at(place, call, 'cleo'));
   for (const call of ['approvals/get', 'approvals/history']) accepted(await at(place, call, 'ben', { approvalId }));
 
   const run = async (call: string, by: 'ada' | 'ben', nth: number, input: object): Promise<ApprovalView> =>
@@ -48,7 +48,6 @@ export const PANEL_TRIALS: readonly Trial[] = [
           (call) => `approvals/${call}`,
         ),
         'panel/watch',
-        'panel/get',
       ],
       prepare: async (site) => void (await site.define(name, steps)),
       async play(site) {
