@@ -1,11 +1,10 @@
 import * as z from 'zod/mini';
 import { observeRefusal } from '../base/ledger/observations';
-import { defineTask, type TaskWork } from '../base/ledger/task';
+import { defineTask } from '../base/ledger/task';
 import type { Instant } from '../base/shared/brand';
 import { DAY_MS, HOUR_MS, MAX_DELAY_SECONDS } from '../base/shared/durations';
 import { describeError, PermanentError } from '../base/shared/errors';
 import { inParallel } from '../base/shared/parallel';
-import { asRecord } from '../base/shared/parse';
 import type { ScheduledJob, Services } from '../features/module';
 
 export const jobTask = defineTask(z.object({ type: z.literal('job'), name: z.string(), queuedAt: z.number() }));
@@ -61,10 +60,8 @@ export function createJobs({ modules, store, clock, queue, log }: Deps, run: (jo
     }
   }
 
-  const findJob = (wanted: unknown): ScheduledJob | undefined => allJobs.find(({ name }) => name === wanted);
-
   const handleJob = jobTask.handledBy(async ({ name, queuedAt }) => {
-    const job = findJob(name);
+    const job = allJobs.find((each) => each.name === name);
     if (job === undefined) log.error('task-unknown');
     else await runQueued(job, queuedAt);
   });
@@ -77,10 +74,7 @@ export function createJobs({ modules, store, clock, queue, log }: Deps, run: (jo
       else await pushOrRun(when, due);
     },
 
-    handler(body: unknown): TaskWork | undefined {
-      const work = handleJob(body);
-      return work && { ...work, isLong: findJob(asRecord(body).name)?.when === 'daily' };
-    },
+    handler: handleJob,
   };
 }
 

@@ -7,11 +7,12 @@ import type { CommandTask } from '../base/ports';
 import { MAX_DELAY_SECONDS } from '../base/shared/durations';
 import { lazily } from '../base/shared/lazily';
 import { inParallel } from '../base/shared/parallel';
-import { asRecord, parseOrThrow } from '../base/shared/parse';
+import { parseOrThrow } from '../base/shared/parse';
 import { chargeTo } from '../clients/atlassian/usage';
 import { gather, type Services } from '../features/module';
 import { byPrefix } from '../messaging/bridge/engine';
 import { createJobs } from './jobs';
+import { upgradeDeliveryTask, upgradeTask } from './upgrade-task';
 import { usageCauseOf, usageCauseOfRecord } from './usage';
 
 /**
@@ -25,16 +26,8 @@ import { usageCauseOf, usageCauseOfRecord } from './usage';
  */
 const relayTask = z.object({ id: z.union([z.string(), z.array(z.string())]), clicked: z.optional(clickedRow) });
 
-/** Version 0.1.0 queued these tasks without `type`. Each body has a single key, which is used as the type. */
-const UNTAGGED_TYPES = ['upkeep', 'digests', 'relinked', 'slack'];
-
-export function withType(body: unknown): unknown {
-  const [firstKey = ''] = Object.keys(Object(body));
-  return UNTAGGED_TYPES.includes(firstKey) ? { type: firstKey, ...Object(body) } : body;
-}
-
 export function createDispatch(services: Services) {
-  const { store, queue, log, modules } = services;
+  const { store, clock, log, modules } = services;
   const jobs = createJobs(services, (job) => chargeTo('background', () => job.run(services)));
 
   /** Asks the jobs, and then the handlers of each module, until one recognizes the task. */
@@ -72,22 +65,18 @@ export function createDispatch(services: Services) {
       await inParallel(plans.length, plans, ({ handle, cause }) => chargeTo(cause, () => handle(rows)));
     },
 
-    /** Earlier versions queued daily jobs on `commands` too. */
+    /** Runs a task of the queue `commands` or `daily`, which differ only in their time limit. */
     async runCommand(body: unknown): Promise<void> {
-      const work = await findWork(withType(body));
-      await (work?.isLong ? queue.push('daily', body as CommandTask) : work?.run());
-    },
-
-    async runDailyTask(task: unknown): Promise<void> {
-      await (await findWork(task))?.run();
+      const task = upgradeTask(body, clock.now());
+      if (task !== undefined) await (await findWork(task))?.run();
     },
 
     runRelay: (task: unknown): Promise<void> => runRelayTask(services, task),
 
-    async runDelivery(task: unknown): Promise<void> {
+    async runDelivery(body: unknown): Promise<void> {
       const { runTask } = services.delivery;
-      const record = String(asRecord(task).record);
-      await chargeTo(usageCauseOfRecord(modules, record), () => runTask(task));
+      const task = upgradeDeliveryTask(body);
+      await chargeTo(usageCauseOfRecord(modules, String(task.record)), () => runTask(task));
     },
 
     runJobs: jobs.start,

@@ -54,15 +54,12 @@ function bulkKindOf(task: RoutingTask): BulkKind | undefined {
     case 'search-space':
       // Work that is already assigned is imported once, when routing is turned on.
       return task.what === 'assigned' ? 'one-off' : 'routine';
-    case 'review-assignments':
-      // A task with `page` is part of the daily comparison with Jira, as is the lane `check`.
-      if (task.page !== undefined) return 'routine';
-      return task.isBulk ? 'one-off' : undefined;
     case 'review-lane':
       if (task.lane === 'check') return 'routine';
       return task.lane === 'bulk' ? 'one-off' : undefined;
     case 'route':
     case 'review-routing':
+    case 'review-assignments':
       return undefined;
   }
 }

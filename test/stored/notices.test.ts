@@ -67,9 +67,8 @@ describe('when three hours pass after the upgrade', () => {
     expect(after.approvals).toBe(before.approvals + 2);
   });
 
-  it('finishes the daily check', () => {
-    expect(before.check).toMatchObject({ state: 'running', checked: 100, total: 102 });
-    expect(after.check).toMatchObject({ state: 'done', checked: 102, startedAt: before.check?.startedAt });
+  it('shows the daily check that was under way as neither running nor interrupted', () => {
+    expect([before.check, after.check]).toEqual([undefined, undefined]);
   });
 
   it.each([
@@ -89,6 +88,13 @@ describe('when three hours pass after the upgrade', () => {
     await site.hours(1);
 
     expect(await observe()).toEqual(after);
+  });
+
+  it('compares all open work with Jira in the next daily check', async () => {
+    await site.sandbox.runSchedule('daily');
+    await site.settle(30);
+
+    expect((await observe()).check).toMatchObject({ state: 'done', checked: 102 });
   });
 });
 

@@ -27,8 +27,8 @@ type Deps = SearchDeps & {
   backlog: Pick<EventBacklog, 'addAll'>;
 };
 
-/** Earlier versions kept one mark for all clauses. */
-const SHARED_MARK = { key: 'events:searched' } as const;
+/** Begins the key of each clause's mark. */
+const MARK_PREFIX = 'events:searched';
 /** Keeps a query short enough for Jira. */
 const CLAUSES_PER_SEARCH = 50;
 const PAGE = 100;
@@ -52,16 +52,12 @@ export function createMissedEventSearch(deps: Deps) {
   return async function searchForMissedEvents(task?: SearchTask): Promise<void> {
     const automatic = await definitions.listAutomatic({ kind: 'work-item' });
     const hasApprovals = await queries.hasAny();
-    const approvalClauses = hasApprovals ? [{ key: `${SHARED_MARK.key}:approvals`, forms: WITH_APPROVAL }] : [];
+    const approvalClauses = hasApprovals ? [{ key: `${MARK_PREFIX}:approvals`, forms: WITH_APPROVAL }] : [];
     const canMatch = (definition: Definition) => startJql(definition, 'strict') !== false;
     const clauses = [...approvalClauses, ...automatic.filter(canMatch).map(toClause)];
     if (clauses.length === 0) return;
 
-    const firstFrom = (await store.getMany([SHARED_MARK])).get(SHARED_MARK.key);
-    await search(
-      clauses.map((clause) => (typeof firstFrom === 'number' ? { ...clause, firstFrom } : clause)),
-      task,
-    );
+    await search(clauses, task);
     if (!hasApprovals) return;
     // A space that was hidden from Baton sent no events, so the time of its absence is searched too.
     const regained = await (task === undefined ? detectRegainedSpaces(deps) : loadRegainedSearch(deps));
@@ -124,7 +120,7 @@ export function createMissedEventSearch(deps: Deps) {
 
 /** Finds the work items that meet the start condition. The lenient form is tried if Jira refuses the strict one. */
 const toClause = (definition: Definition): Clause => ({
-  key: `${SHARED_MARK.key}:${definition.id}`,
+  key: `${MARK_PREFIX}:${definition.id}`,
   since: firstStartsSince(definition),
   definition,
   forms: [() => startJql(definition, 'strict'), () => startJql(definition, 'lenient')],

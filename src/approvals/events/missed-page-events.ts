@@ -45,12 +45,10 @@ type Deps = SearchDeps &
 
 type KnownPage = FoundPage & { readonly entry: SubjectEntry; readonly approvals: readonly Approval[] };
 
-/** Earlier versions kept one mark for all definitions. */
-const SHARED_MARK = { key: 'events:pages-searched' } as const;
-/** Earlier versions looked for copies and compared all pages in one daily search. */
-const COMBINED_MARK = { key: `${SHARED_MARK.key}:compared` } as const;
+/** Begins the key of each clause's mark. */
+const MARK_PREFIX = 'events:pages-searched';
 /** The rows that tell whether there is anything to search for. */
-export const PAGE_SEARCH_REFS = [AUTOMATIC_LIST, PAGES_IN_USE, SHARED_MARK, WALK_REF];
+export const PAGE_SEARCH_REFS = [AUTOMATIC_LIST, PAGES_IN_USE, WALK_REF];
 /** Keeps the URL short enough, because Confluence takes a query only in a GET request. */
 const CLAUSES_PER_SEARCH = 20;
 /** Labeling or moving a page doesn't count as modifying it, so new pages are searched this long without an edit. */
@@ -73,16 +71,16 @@ const since = (field: 'created' | 'lastmodified', at: Instant, { ago }: SearchWi
 
 /** Includes all states, because a page whose state is "rejected" can still be approved under another definition. */
 const EDITED: Clause = {
-  key: `${SHARED_MARK.key}:edited`,
+  key: `${MARK_PREFIX}:edited`,
   forms: [(window) => join('AND', [inState(ALL_STATES), since('lastmodified', window.from, window)])],
 };
 
 /** Confluence doesn't record when a page was labeled or moved, or when it became visible, so these have no window. */
-const LIVE: Clause = { key: `${SHARED_MARK.key}:live`, forms: [() => inState(LIVE_STATES)] };
+const LIVE: Clause = { key: `${MARK_PREFIX}:live`, forms: [() => inState(LIVE_STATES)] };
 
 /** A copy is a new page that has inherited a state. One that was hidden while someone worked on it has a recent edit. */
 const COPIED: Clause = {
-  key: `${SHARED_MARK.key}:copied`,
+  key: `${MARK_PREFIX}:copied`,
   call: 'page-comparison',
   forms: [
     (window) =>
@@ -94,10 +92,9 @@ const COPIED: Clause = {
 };
 
 /** Finds pages that meet the start condition. It skips pages older than the condition, which may always have met it. */
-const toClause = (definition: Definition, firstFrom?: Instant): Clause => ({
-  key: `${SHARED_MARK.key}:${definition.id}`,
+const toClause = (definition: Definition): Clause => ({
+  key: `${MARK_PREFIX}:${definition.id}`,
   since: firstStartsSince(definition),
-  firstFrom,
   definition,
   forms: [
     (window) =>
@@ -200,22 +197,18 @@ export function createMissedPageSearch(deps: Deps) {
   /** Finds lost starts and edits. */
   async function searchRecent(rows: ReadonlyMap<string, unknown>, task?: SearchTask): Promise<void> {
     const automatic = await definitions.listAutomatic({ kind: 'page' }, rows);
-    const mark = rows.get(SHARED_MARK.key);
-    const starts = automatic
-      .filter((each) => startCql(each) !== false)
-      .map((each) => toClause(each, typeof mark === 'number' ? mark : undefined));
+    const starts = automatic.filter((each) => startCql(each) !== false).map(toClause);
     await searchOf(readRecent)([...(rows.has(PAGES_IN_USE.key) ? [EDITED] : []), ...starts], task);
   }
 
   /** Corrects new copies. They don't wait for the round, because they show an approval that they never had. */
   async function daily(): Promise<void> {
-    const rows = await store.getMany([PAGES_IN_USE, COMBINED_MARK]);
+    const rows = await store.getMany([PAGES_IN_USE]);
     if (!rows.has(PAGES_IN_USE.key)) return;
     await notePagesInUse(store);
     // No search finds a published draft that has inherited only labels.
     await backlog.addAll((await copies.listUnread()).map((page) => eventOf(page, { startsNothing: true })));
-    const mark = rows.get(COMBINED_MARK.key);
-    await searchOf(readCopies)([{ ...COPIED, firstFrom: typeof mark === 'number' ? mark : undefined }]);
+    await searchOf(readCopies)([COPIED]);
   }
 
   return {
@@ -237,7 +230,6 @@ export function createMissedPageSearch(deps: Deps) {
 
     /** Reads the next results. Each search does nothing unless the task names one of its clauses. */
     async resume(task: SearchTask): Promise<void> {
-      if (task.keys.includes(COMBINED_MARK.key)) return daily();
       await searchOf(readCopies)([COPIED], task);
       await searchRecent(await store.getMany(PAGE_SEARCH_REFS), task);
     },

@@ -21,17 +21,9 @@ import { DECISION_KINDS, type SlackCommand, slackCommand } from '../schema/submi
  * came from. Whether the person may take it is checked later.
  */
 
-/**
- * Parses a queued command. Earlier app versions used a different name for reassignments, and omitted `seen` from
- * decisions. A decision without `seen` counts only if the content hasn't changed.
- */
+/** Parses a queued command. A decision without `seen` counts only if the content hasn't changed. */
 export function queuedCommand(approval: Approval, queued: unknown): SlackCommand {
-  const { type, ...rest } = { seen: seenIn(approval, {}), ...Object(queued) };
-  return readOrThrow(
-    slackCommand,
-    { ...rest, type: type === 'reassign' ? 'reassign-in-slack' : type },
-    'Slack command',
-  );
+  return readOrThrow(slackCommand, { seen: seenIn(approval, {}), ...Object(queued) }, 'Slack command');
 }
 
 /** The decision that a button or form stands for. */

@@ -7,7 +7,7 @@ import { SUBJECT_KINDS } from '../../site/subjects/core/model';
 
 const approval = z.pipe(z.string(), z.transform(toApprovalId));
 
-/** Does what is due in these approvals, such as reminders. Earlier versions queued one approval per task. */
+/** Does what is due in these approvals, such as reminders. The sweep lists several, and other callers name one. */
 export const upkeepTask = defineTask(
   z.object({ type: z.literal('upkeep'), upkeep: z.union([approval, z.array(approval)]) }),
 );

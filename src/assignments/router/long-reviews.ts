@@ -126,7 +126,7 @@ export const triesAfter = (earlierTries: number, reviewed: readonly string[]): n
   reviewed.length > 0 ? 1 : earlierTries + 1;
 
 /** Counts the work items that Jira didn't return: those postponed for another reason than the share of REST points. */
-export async function countUnreadable(store: Deps['store'], ids: readonly string[]): Promise<number> {
+async function countUnreadable(store: Deps['store'], ids: readonly string[]): Promise<number> {
   const assignments = await createAssignmentQueries(store).loadMany(ids);
   return assignments.filter(({ state }) => state.postponed !== undefined && !state.postponed.isForShare).length;
 }

@@ -12,14 +12,13 @@ import type { LaneName } from '../core/codes';
 import { urgentStateOf } from '../core/urgent/state';
 import type { Pools } from '../definition/pools';
 import type { Tables } from '../definition/tables';
-import { finishEarlierPage } from '../events/reconcile/earlier-check';
 import { createProgress } from '../events/reconcile/progress';
 import { createSearch, findMovedOffers, findStalledSearches, type SpaceSearchDeps } from '../events/reconcile/search';
 import { type ListToRead, openListsOf, REVIEW_PAGE, readPage } from '../store/list-reader';
 import type { AssignmentQueries, ReviewScope, StoredAssignment } from '../store/store';
 import { type RoutingTask, routingTask } from '../store/tasks';
 import { loadWorkers } from '../store/workers';
-import { countUnreadable, createLongReviews, REVIEW_TRIES, triesAfter } from './long-reviews';
+import { createLongReviews, REVIEW_TRIES, triesAfter } from './long-reviews';
 import { queueRelays } from './relays';
 import type { Router } from './router';
 import { addPartnerPools, findPoolsAffectedByAbsence, findPoolsToWake, type LeadDeps } from './waking';
@@ -144,19 +143,11 @@ export function createRoutingUpkeep(deps: Deps): RoutingUpkeep {
   /** Runs the router on the task's assignments, and queues another try for those that it didn't get to. */
   async function reviewPage(task: TaskOf<'review-assignments'>): Promise<void> {
     const unfinished = [...(await router.run(task))];
+    if (unfinished.length === 0) return;
     const reviewed = task.ids.filter((id) => !unfinished.includes(id));
-    // Only a task of a daily comparison that an earlier version queued has `page`, in which it counts its progress.
-    const page = task.page && {
-      ...task.page,
-      unreadable: task.page.unreadable + (await countUnreadable(store, reviewed)),
-    };
-    if (unfinished.length === 0) {
-      if (page !== undefined) await finishEarlierPage(store, page);
-      return;
-    }
     const tries = triesAfter(task.tries, reviewed);
     if (tries === REVIEW_TRIES) return log.error('review-given-up', { assignments: unfinished.length });
-    await pushPaced([{ ...task, ids: unfinished, tries, page }], tries * INDEX_LAG_SECONDS);
+    await pushPaced([{ ...task, ids: unfinished, tries }], tries * INDEX_LAG_SECONDS);
   }
 
   /** Compares each open assignment with Jira, searches for work items that have none, and looks at each schedule. */

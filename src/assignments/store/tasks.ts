@@ -21,13 +21,7 @@ const routing = z.discriminatedUnion('type', [
     type: z.literal('review-assignments'),
     ids: z.array(z.string()),
     reads: z.optional(z.boolean()),
-    /** When the last complete comparison began. */
-    since: z.optional(z.number()),
     tries: z._default(z.number(), 0),
-    /** The task waits for the site's share of REST points. */
-    isBulk: z.optional(z.boolean()),
-    /** The position of this page in a check that an earlier version began. */
-    page: z.optional(z.object({ startedAt: z.number(), index: z.number(), unreadable: z.number() })),
   }),
   /** Reviews the next page of a long review, if its stored lane still has this `version`. See `lanes.ts`. */
   z.object({

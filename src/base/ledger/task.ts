@@ -11,8 +11,7 @@ type Body<S extends Schema> = DeepReadonly<z.input<S>>;
  */
 export type BulkKind = 'routine' | 'one-off';
 
-/** `isLong` work needs the time of the queue `daily`. */
-export type TaskWork = { run(): Promise<void>; readonly bulk?: BulkKind; readonly isLong?: boolean };
+export type TaskWork = { run(): Promise<void>; readonly bulk?: BulkKind };
 
 /** Returns the work for a queued body, or undefined if the body belongs to another task. */
 export type TaskHandler = (body: unknown) => TaskWork | undefined;
@@ -29,9 +28,7 @@ export type Task<S extends Schema> = {
   ): TaskHandler;
 };
 
-/**
- * Queued tasks outlive a deployment, so the schema must keep accepting every body that a released version has queued.
- */
+/** Queued tasks outlive a deployment. If a schema stops accepting a body, convert it in `app/upgrade-task.ts`. */
 export const defineTask = <S extends Schema>(schema: S): Task<S> => ({
   schema,
   of: (body) => taskBody<Task<Schema>>(body as Body<Schema>),
@@ -40,14 +37,6 @@ export const defineTask = <S extends Schema>(schema: S): Task<S> => ({
     return parsed.success ? { run: () => run(parsed.data), bulk: bulkOf?.(parsed.data) } : undefined;
   },
 });
-
-/** Marks tasks that belong on the queue `daily`. One that arrives on `commands` is forwarded there. */
-export const asLongTask =
-  (handler: TaskHandler): TaskHandler =>
-  (body) => {
-    const work = handler(body);
-    return work && { ...work, isLong: true };
-  };
 
 /**
  * Equivalent to `task.of(body)`. Write `taskBody<typeof task>(body)` in code that must start without loading the

@@ -1,4 +1,3 @@
-import { asLongTask } from '../../base/ledger/task';
 import { gather, type Module, type Services } from '../module';
 import type { EngineWithHealthChecks } from './engine';
 import { UNKNOWN_VALUES_RECORD } from './keys';
@@ -47,7 +46,7 @@ export const health = (engines: readonly EngineWithHealthChecks[]) =>
       const { figuresTask, checkValuesTask } = await import('./tasks');
       return [
         figuresTask.handledBy(async (task) => (await openHealth(services)).update(task)),
-        asLongTask(checkValuesTask.handledBy(({ from }) => checkValues(services, engines, from))),
+        checkValuesTask.handledBy(({ from }) => checkValues(services, engines, from)),
       ];
     },
     grants: async (services) => (await import('../../messaging/workspaces/known-admins')).loadContactGrants(services),

@@ -2,17 +2,11 @@ import { createHash, timingSafeEqual } from 'node:crypto';
 import * as z from 'zod/mini';
 import type { Clock, Ids, Store } from '../../base/ports';
 import { type AccountId, type SlackTeamId, toAccountId, toSlackTeamId } from '../../base/shared/brand';
-import { readOrThrow } from '../../base/shared/parse';
 
 const progress = z.discriminatedUnion('type', [
   z.object({ type: z.literal('begun') }),
   z.object({ type: z.literal('called-back') }),
-  /** Version 0.1.0 stored a code instead of the text. */
-  z.object({
-    type: z.literal('refused'),
-    title: z._default(z.string(), 'Slack was not connected'),
-    text: z._default(z.string(), 'Select “Connect a workspace” again.'),
-  }),
+  z.object({ type: z.literal('refused'), title: z.string(), text: z.string() }),
   /** The installation is stored with the secrets until the administrator confirms it. */
   z.object({
     type: z.literal('ready'),
@@ -71,11 +65,11 @@ export function createAttempts({ store, clock, ids }: { store: Store; clock: Clo
     await store.setMany([{ key: keyOf(id), value: { v: 1, ...attempt } }], ttlSeconds);
   }
 
-  /** Undefined for an unknown or expired attempt. */
+  /** Undefined for an unknown, unreadable, or expired attempt, which the admin begins again. */
   async function load(id: string): Promise<OAuthAttempt | undefined> {
-    const value = (await store.getMany([{ key: keyOf(id) }])).get(keyOf(id));
-    if (value === undefined) return undefined;
-    const { v: _, ...attempt } = readOrThrow(stored, value, 'attempt to connect Slack');
+    const { data } = stored.safeParse((await store.getMany([{ key: keyOf(id) }])).get(keyOf(id)));
+    if (data === undefined) return undefined;
+    const { v: _, ...attempt } = data;
     return clock.now() < attempt.expiresAt ? { id, ...attempt } : undefined;
   }
 

@@ -37,7 +37,7 @@ type CommandTask = Extract<SlackTask, { type: 'command' }>;
 
 /** Runs the tasks that the bridge has queued. Slack isn't waiting for them, so this file is loaded on demand. */
 export function createTaskRunner(deps: Deps) {
-  const { clock, log, engines, connections, clientOf, progress, answers, forms, home, connectionChanged } = deps;
+  const { log, engines, connections, clientOf, progress, answers, forms, home, connectionChanged } = deps;
 
   /** Runs a task. Tasks are safe to repeat, and the queue retries any task that throws. */
   async function runTask(task: SlackTask): Promise<void> {
@@ -60,7 +60,7 @@ export function createTaskRunner(deps: Deps) {
       case 'home':
         return task.showsDelay ? home.showDelay(task.team, task.user) : home.publish(task.team, task.user, task);
       case 'list':
-        return task.id ? answers.sendOnce(task.id, task, () => sendTaskList(deps, task)) : sendTaskList(deps, task);
+        return answers.sendOnce(task.id, task, () => sendTaskList(deps, task));
       case 'delegations':
         return deps.delegationsChanged(task.whose);
       case 'connection':
@@ -75,7 +75,7 @@ export function createTaskRunner(deps: Deps) {
     await forms.noteNotShown(form);
   }
 
-  async function runCommand({ record, command, what, to, receivedAt = clock.now() }: CommandTask): Promise<void> {
+  async function runCommand({ record, command, what, to, receivedAt }: CommandTask): Promise<void> {
     const engine = byPrefix(engines, record);
     if (engine === undefined) return log.error('slack-task-dropped', { reason: 'no-engine', record });
     const outcome = await engine.run(record, what, command, { receivedAt, answerTo: to });

@@ -13,22 +13,10 @@ const planned = z.object({
   failure: reportedFailure,
 });
 
-export const deliveryTask = z.pipe(
-  z
-    .object({
-      record: z.optional(z.string()),
-      /** The name of `record` in tasks queued by earlier versions. */
-      approvalId: z.optional(z.string()),
-      planned: z._default(z.array(planned), []),
-      rows: z._default(z.array(z.string()), []),
-      clicked: z.optional(clickedRow),
-      isBulk: z.optional(z.literal(true)),
-    })
-    .check(
-      z.refine(({ record, approvalId }) => (record ?? approvalId) !== undefined, {
-        path: ['record'],
-        error: 'must be given',
-      }),
-    ),
-  z.transform(({ record, approvalId, ...task }) => ({ ...task, record: record ?? approvalId ?? '' })),
-);
+export const deliveryTask = z.object({
+  record: z.string(),
+  planned: z._default(z.array(planned), []),
+  rows: z._default(z.array(z.string()), []),
+  clicked: z.optional(clickedRow),
+  isBulk: z.optional(z.literal(true)),
+});

@@ -25,7 +25,7 @@ const SENT = {
   wanted: 1,
 } as const;
 const JOB: ExportJob = {
-  v: 1,
+  v: 2,
   id: 'exp',
   by: 'ada',
   startedAt: 9,

@@ -306,16 +306,14 @@ describe('handling a failed installation', () => {
   });
 });
 
-it('reads a refused attempt stored by an earlier version of the app', async () => {
+it('treats an unreadable attempt as expired', async () => {
   const { begin, store, oauth } = await givenOAuth();
   const { attempt, token } = await begin();
   const key = `slack-oauth:${attempt}`;
   const kept = z.looseObject({}).parse((await store.getMany([{ key }])).get(key));
   await store.setMany([{ key, value: { ...kept, progress: { type: 'refused', why: { reason: 'busy' } } } }], 60);
 
-  expect((await oauth().loadAttempt(attempt, AMY, token))?.progress).toMatchObject({
-    title: 'Slack was not connected',
-  });
+  expect(await oauth().loadAttempt(attempt, AMY, token)).toBeUndefined();
 });
 
 describe('an unconfirmed installation', () => {

@@ -202,6 +202,19 @@ describe('an export', () => {
     expect((await exported(story, { format: 'html' })).text).toContain('&lt;b&gt;expert');
   });
 
+  it('is refused if it was begun in another format, with the advice to export again', async () => {
+    const story = await openStory();
+    const { kvs, world, clock } = story.sandbox;
+    const scope = { to: clock.now() };
+    const job = { id: 'exp', by: ada.accountId, startedAt: clock.now(), scope, format: 'csv', read: 300, entries: 300 };
+    const value = { v: 1, ...job, timeZone: 'UTC', separator: ',', cursor: 'next' };
+    await kvs.seed(world.site.installationId, '/api/v1/set', { key: 'export:part-1', value });
+
+    const answer = await story.admin('audit/export-more', { ticket: 'part-1' });
+
+    expect(JSON.stringify(answer)).toContain('This export has expired. Export again.');
+  });
+
   it('records the whole file’s hash only once, even if a call is repeated', async () => {
     const story = await openStory();
     await addOlderEntries(story, 350);

@@ -88,18 +88,6 @@ it('finds a lost start after Jira has refused the search for ten days', async ()
   expect(started(story)).toBe(1);
 });
 
-it('continues from the mark that an earlier version stored for all definitions', async () => {
-  const story = await startsWhen(LEGAL);
-  const { kvs, world, clock } = story.sandbox;
-  await kvs.handle(world.site.installationId, '/api/v1/set', { key: 'events:searched', value: clock.now() });
-  await editUnnoticed(story, { labels: ['legal'] });
-  clock.advance(10 * DAY_MS);
-
-  await story.settle(AN_HOUR);
-
-  expect(started(story)).toBe(1);
-});
-
 it('starts nothing on an edited work item that met the condition before the definition was saved', async () => {
   const story = await openStory();
   await story.editItem('SHOP-1', dev.accountId, { labels: ['legal'] });

@@ -29,7 +29,7 @@ const app = {
   adminResolver: resolver('admin'),
   slackInteractions: handleWebRequest((_shipped, request) => openApp().slack.interactions(request)),
   runCommand: ({ body }: AsyncEvent) => openApp().tasks.runCommand(body),
-  runDailyTask: ({ body }: AsyncEvent) => openApp().tasks.runDailyTask(body),
+  runDailyTask: ({ body }: AsyncEvent) => openApp().tasks.runCommand(body),
   runRelay: ({ body }: AsyncEvent) => openApp().tasks.runRelay(body),
   runDelivery: ({ body }: AsyncEvent) => openApp().tasks.runDelivery(body),
   runDaily: () => openApp().tasks.runJobs('daily'),

@@ -12,6 +12,7 @@ const taskFor = (id: string): SlackTask => ({
   record: 'apr-1',
   command: { id, correlation: 'correlation-1' },
   what: {},
+  receivedAt: 0,
   to: { team, user, responseUrl: RESPONSE_URL },
 });
 

@@ -4,7 +4,6 @@ import { DAY_MS } from '../../../base/shared/durations';
 import { hasWork, laneDocument, type ReviewLane } from '../../store/lanes';
 import { openListsOf } from '../../store/list-reader';
 import type { CheckView } from './contract';
-import { loadEarlierCheck } from './earlier-check';
 
 /** A check that stands still for this long counts as interrupted. */
 const LONGEST_PAUSE_MS = 30 * 60_000;
@@ -27,14 +26,6 @@ export function createProgress(deps: Pick<Ports, 'store' | 'clock'>) {
   const { store, clock } = deps;
   const document = laneDocument('check');
 
-  async function loadCheck(lane: ReviewLane): Promise<Check | undefined> {
-    if (lane.check === undefined) return loadEarlierCheck(store);
-    const { hasGaps, ...counts } = lane.check;
-    const check = { ...counts, advancedAt: lane.advancedAt };
-    if (hasWork(lane)) return check;
-    return hasGaps ? { ...check, isAbandoned: true } : { ...check, total: check.checked };
-  }
-
   return {
     /** An unfinished check goes on instead, because one that always starts over might never reach its end. */
     async begin(startedAt: Instant, spaces: readonly string[]): Promise<void> {
@@ -47,7 +38,7 @@ export function createProgress(deps: Pick<Ports, 'store' | 'clock'>) {
         await document.save(store, { version, data: { ...data, advancedAt } });
         return;
       }
-      const previous = await loadCheck(data);
+      const previous = checkOf(data);
       const wasCompleted = previous !== undefined && previous.checked === previous.total;
       const since = wasCompleted ? previous.startedAt : previous?.since;
       const lists = spaces.flatMap((space) => openListsOf({ space }));
@@ -57,12 +48,20 @@ export function createProgress(deps: Pick<Ports, 'store' | 'clock'>) {
 
     /** `heldUntil` is the end of the current or latest wait for the quota. */
     async loadView(heldUntil: Instant): Promise<CheckView | undefined> {
-      const check = await loadCheck((await document.load(store)).data);
+      const check = checkOf((await document.load(store)).data);
       if (check === undefined) return undefined;
       const { startedAt, total, checked, unreadable } = check;
       return { startedAt, total, checked, unreadable, ...stateOf(check, heldUntil, clock.now()) };
     },
   };
+}
+
+function checkOf(lane: ReviewLane): Check | undefined {
+  if (lane.check === undefined) return undefined;
+  const { hasGaps, ...counts } = lane.check;
+  const check = { ...counts, advancedAt: lane.advancedAt };
+  if (hasWork(lane)) return check;
+  return hasGaps ? { ...check, isAbandoned: true } : { ...check, total: check.checked };
 }
 
 /** Time spent waiting for the quota doesn't count as a pause. */

@@ -75,7 +75,7 @@ export async function startExport(
   const scope = { subject: subject && { kind: subject.kind, id: subject.id }, pool, person, from, to };
   const { accountId: by, siteUrl: site } = caller;
   const job: ExportJob = {
-    v: 1,
+    v: 2,
     id: deps.ids.next('exp'),
     by,
     startedAt,

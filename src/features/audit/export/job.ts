@@ -18,12 +18,12 @@ export const scope = z.object({
 });
 export type ExportScope = z.output<typeof scope>;
 
-/** Only earlier versions stored a `cursor`. */
-const listPosition = z.object({ from: z.number(), cursor: z.optional(z.string()) });
+const listPosition = z.object({ from: z.number() });
 export type ListPosition = z.output<typeof listPosition>;
 
 const job = z.object({
-  v: z.literal(1),
+  /** A job in another format counts as expired, because continuing it could leave entries out of the file. */
+  v: z.literal(2),
   id: z.string(),
   by: z.string(),
   startedAt: z.number(),

@@ -19,7 +19,7 @@ const PAGES_PER_LIST = 3;
  */
 export async function readPeriod(deps: MessageDeps, job: ExportJob) {
   const { from = 0, to } = job.scope;
-  const start = job.lists ?? { notification: { from }, audit: { from, cursor: job.cursor } };
+  const start = job.lists ?? { notification: { from }, audit: { from } };
   // Retention moves messages from the notifications to the audit log. In this order, a move can't hide one.
   const notifications = await readAhead(deps, 'notification', start.notification, to);
   const auditLog = await readAhead(deps, 'audit', start.audit, to);
@@ -51,10 +51,10 @@ async function readAhead(deps: MessageDeps, entity: Entity, position: ListPositi
 /** A page can be empty even though more follow, so this exceeds `maxPages` until it has a row. */
 async function readPages(
   deps: MessageDeps,
-  { entity, from, to, cursor }: ListPosition & { entity: Entity; to: Instant },
+  { entity, from, to }: ListPosition & { entity: Entity; to: Instant },
   maxPages: number,
 ): Promise<ListChunk> {
-  let chunk: ListChunk = { items: [], chars: 0, cursor };
+  let chunk: ListChunk = { items: [], chars: 0 };
   for (let pages = 1; ; pages += 1) {
     const page = await readPage(deps, { entity, index: 'by-time', range: { from, to }, cursor: chunk.cursor });
     chunk = { items: [...chunk.items, ...page.items], chars: chunk.chars + page.chars, cursor: page.cursor };

@@ -13,9 +13,8 @@ type Entity = (typeof ENTITIES)[number];
 export const messagePosition = z.object({
   record: z.string(),
   entity: z.enum(ENTITIES),
-  /** The last key that was read. Only earlier versions stored a `cursor`, which Forge doesn't keep stable. */
+  /** The last key that was read. Forge's cursors aren't stable enough to store. */
   after: z.optional(z.string()),
-  cursor: z.optional(z.string()),
 });
 type Position = z.output<typeof messagePosition>;
 
@@ -72,7 +71,8 @@ function remainingPositions(records: readonly string[], entities: readonly Entit
 }
 
 /** Reads the next page that has any rows. */
-async function readFrom(deps: MessageDeps, { record, entity, after, cursor }: Position): Promise<Messages> {
+async function readFrom(deps: MessageDeps, position: Position, cursor?: string): Promise<Messages> {
+  const { record, entity, after } = position;
   const prefix = entity === 'audit' ? evidencePrefix(record) : `${record}:`;
   const page = await readPage(deps, {
     entity,
@@ -81,8 +81,7 @@ async function readFrom(deps: MessageDeps, { record, entity, after, cursor }: Po
     ...(after === undefined ? { prefix } : { after }),
   });
   const lastKey = page.items.at(-1)?.key;
-  if (lastKey === undefined && page.cursor !== undefined)
-    return readFrom(deps, { record, entity, after, cursor: page.cursor });
+  if (lastKey === undefined && page.cursor !== undefined) return readFrom(deps, position, page.cursor);
 
   // A query with `after` has no prefix, so it can run on into the keys of the next record.
   const hasMore = page.cursor !== undefined && lastKey?.startsWith(prefix);

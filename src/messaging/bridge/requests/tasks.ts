@@ -15,19 +15,17 @@ const message = z.object({ channel: z.string(), ts: z.string() });
 const answerSurface = z.enum(['reply', 'ephemeral']);
 export type AnswerSurface = z.output<typeof answerSurface>;
 
-const commandFields = {
-  type: z.literal('command'),
-  command: z.object({ id: z.string(), correlation: z.string() }),
-  /** Parsed by the engine that owns the record. */
-  what: z.looseObject({}),
-  to: answerTo,
-  /** Not set in tasks queued by earlier versions. */
-  receivedAt: z.optional(z.number()),
-};
-
 const task = z.discriminatedUnion('type', [
   // Runs a click's command that couldn't be run or answered while Slack waited.
-  z.object({ ...commandFields, record: z.string() }),
+  z.object({
+    type: z.literal('command'),
+    record: z.string(),
+    command: z.object({ id: z.string(), correlation: z.string() }),
+    /** Parsed by the engine that owns the record. */
+    what: z.looseObject({}),
+    to: answerTo,
+    receivedAt: z.number(),
+  }),
   // Sends an answer as a direct message.
   z.object({ type: z.literal('answer'), team, user, userTeam: z.optional(team), text: z.string() }),
   // Tells Health that Slack refused an answer.
@@ -71,18 +69,13 @@ const task = z.discriminatedUnion('type', [
     token: z.optional(z.string()),
     showsDelay: z.optional(z.literal(true)),
   }),
-  // Answers `/baton list`. Earlier versions queued lists without an `id`.
-  z.object({ type: z.literal('list'), id: z.optional(z.string()), team, user, responseUrl: z.optional(z.string()) }),
+  // Answers `/baton list`.
+  z.object({ type: z.literal('list'), id: z.string(), team, user, responseUrl: z.optional(z.string()) }),
   // Has the engines recheck who decides for this person.
   z.object({ type: z.literal('delegations'), whose: account }),
   z.object({ type: z.literal('connection'), event: connectionEvent }),
 ]);
-/** The format used by earlier versions, in which every record was an approval. */
-const legacyCommand = z.pipe(
-  z.object({ ...commandFields, approvalId: z.string() }),
-  z.transform(({ approvalId, ...rest }) => ({ ...rest, record: approvalId })),
-);
 
-export const slackTask = defineTask(z.object({ type: z.literal('slack'), slack: z.union([task, legacyCommand]) }));
+export const slackTask = defineTask(z.object({ type: z.literal('slack'), slack: task }));
 
 export type SlackTask = z.output<typeof task>;

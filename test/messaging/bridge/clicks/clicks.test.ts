@@ -8,7 +8,6 @@ import {
   UnknownOutcomeError,
   UnreadableError,
 } from '../../../../src/base/shared/errors';
-import { slackTask } from '../../../../src/messaging/bridge/requests/tasks';
 import { inSlack, noticeTo } from '../../../support/approval-messages';
 import { BEN, CLEO, definition, RITA, terms, userStep } from '../../../support/builders';
 import { START } from '../../../support/fake-ports';
@@ -210,16 +209,6 @@ describe('a click that is slow or fails to save', () => {
     await click();
 
     expect([tasks, told]).toMatchObject([[{ type: 'command' }], [expect.stringContaining('hasn’t saved')]]);
-  });
-
-  it('can be read in the queue format of earlier versions', async () => {
-    const { bridge, handled } = givenBridge();
-    const { record, ...rest } = task;
-
-    const read = slackTask.schema.safeParse({ type: 'slack', slack: { ...rest, approvalId: record } }).data?.slack;
-    if (read !== undefined) await bridge.runTask(read);
-
-    expect(handled).toMatchObject([{ what: task.what, command: task.command }]);
   });
 
   it('is processed from the queue, which replies only if it is refused', async () => {

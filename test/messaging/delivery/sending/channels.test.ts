@@ -45,7 +45,7 @@ function given({ snapshot = first, site = TOGETHER, ...more }: Setting = {}) {
         notificationKey(snapshot.approval.id, { kind: 'channel-outcome', step, round: 0, topic: `decided-${START}` }),
       ),
     wakeChannel: (round = 0) =>
-      messenger.runTask({ approvalId: snapshot.approval.id, rows: [key('channel-request', 0, round)] }),
+      messenger.runTask({ record: snapshot.approval.id, rows: [key('channel-request', 0, round)] }),
     async runQueue() {
       for (const { task } of messenger.queue.take('delivery')) await messenger.runTask(task);
     },

@@ -226,12 +226,12 @@ describe('a row claimed by another invocation', () => {
   it('is checked again when the claim expires', async () => {
     const messenger = givenMessenger({
       snapshot: first,
-      answers: { post: () => messenger.runTask({ approvalId: 'apr-1', rows: [messenger.keyFor(ADA)] }) },
+      answers: { post: () => messenger.runTask({ record: 'apr-1', rows: [messenger.keyFor(ADA)] }) },
     });
     messenger.moveTo(newer);
 
     await messenger.runTask({
-      approvalId: 'apr-1',
+      record: 'apr-1',
       planned: [{ kind: 'request', step: 0, recipient: ADA, round: 0 }],
     });
 
