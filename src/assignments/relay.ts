@@ -3,7 +3,7 @@ import { createRecords, type OutboxEntry } from '../base/ledger/record';
 import { createRelay } from '../base/ledger/relay';
 import type { Reads } from '../base/ledger/shared-reads';
 import type { Ports } from '../base/ports';
-import { describeError, PermanentError, UnreadableError } from '../base/shared/errors';
+import { describeError, PermanentError } from '../base/shared/errors';
 import { lazily, lazilyFor } from '../base/shared/lazily';
 import type { Publish } from '../features/webhooks/publish';
 import { createPublisher } from '../features/webhooks/publish';
@@ -28,7 +28,7 @@ import { assignmentPublication } from './notify/webhook-events';
 import type { AssignmentEvent } from './schema/event-schema';
 import type { BundleNotifier } from './slack/bundles/notifier';
 import { toAuditEntry } from './store/entries';
-import { assignmentCodec, type StoredAssignment } from './store/store';
+import { assignmentCodec, parseIfReadable, type StoredAssignment } from './store/store';
 
 /**
  * Turns the events in an assignment's outbox into messages, webhook events, audit entries, and updates to the work
@@ -145,16 +145,6 @@ export function createAssignmentNotifier(deps: Deps): Notifier {
       return stored && buildSnapshot(stored);
     },
   };
-}
-
-/** Skips an unreadable record, so that it fails in its own relay and doesn't fail the whole task. */
-function parseIfReadable(value: unknown): readonly StoredAssignment[] {
-  try {
-    return [assignmentCodec.parse(value)];
-  } catch (error) {
-    if (error instanceof UnreadableError) return [];
-    throw error;
-  }
 }
 
 /** Creates the notifier, and loads the webhooks and the site's rows in a read that the relay makes anyway. */

@@ -125,19 +125,20 @@ export const isPaused = ({ routing, withdrawn }: Assignment): boolean =>
   routing !== undefined && (withdrawn === 'shadow' || withdrawn === 'no-rule');
 
 /** Whether a person removed the assignee of routed work in Jira, and no one has decided yet what becomes of it. */
-export function isEmptied({ released, routing, write, withdrawn }: Assignment): boolean {
-  if (released === undefined || routing === undefined || isStopped({ withdrawn })) return false;
-  // An older record doesn't say where it happened, but a release through Baton always comes with a write.
-  return released.isInJira ?? write === undefined;
-}
+export const isEmptied = ({ released, routing, withdrawn }: Assignment): boolean =>
+  released?.isInJira === true && routing !== undefined && !isStopped({ withdrawn });
+
+/** Whether the assignee was removed in Jira, and Baton has followed the work item's edits ever since. */
+export const isFollowedRemoval = (released: Assignment['released']): boolean =>
+  released?.isInJira === true && !released.isOnlyListed;
 
 /** Whether the lead can let the removal of the assignee stand. That also ends the paging of urgent work. */
 export const mayStayUnassigned = (assignment: Assignment): boolean =>
   isEmptied(assignment) || (assignment.search?.cause === 'emptied' && isUnanswered(assignment));
 
-/** The question about work that was emptied before the upgrade is only on the lead's lists, so that it wakes no one. */
+/** Whether this round's question about emptied work is only on the lead's lists, and isn't sent. */
 export const isOnlyListed = ({ escalation, released }: Assignment, round: number): boolean =>
-  escalation?.round === round && escalation.because === 'emptied' && !released?.isInJira;
+  escalation?.round === round && escalation.because === 'emptied' && released?.isOnlyListed === true;
 
 export function stateOf(assignment: Assignment): State {
   const { closed, holder, search } = assignment;

@@ -62,7 +62,7 @@ type KeptOfSearch = {
   change: 'what at priority';
 };
 
-type KeptOfRelease = 'at by wasUnassigned isInJira isByHolder wasForOnCall hadNoRule escalateAt';
+type KeptOfRelease = 'at by wasUnassigned isInJira isByHolder wasForOnCall hadNoRule isOnlyListed escalateAt';
 
 type KeptOfRouting =
   | 'table rule ruleName pool poolName lead standIns standInsChangeAt isOnCall takesBack comments startMinutes'

@@ -166,6 +166,7 @@ export function startSearch(
   const replacesRelief = transition.next.search?.cause === 'unattended' && request.cause !== 'unattended';
   const started = set(endSearch(KEEPING_HOLDER.includes(request.cause) ? rememberRule(noted) : noted), {
     asked: skipped,
+    urgent: transition.next.urgent ?? urgencyUntilRead(transition.next, request),
     attention: replacesRelief ? { ...transition.next.attention, handled: undefined } : transition.next.attention,
     search: {
       ...request,
@@ -176,6 +177,18 @@ export function startSearch(
     },
   });
   return emit(started, { type: 'assignment.requested', key: transition.next.item.key, ...request });
+}
+
+/**
+ * On-call work has no state between its reopening and the router's next read, and held work has none until its first.
+ * If it needs a person meanwhile, it counts as unanswered, or that read would leave it quiet.
+ */
+function urgencyUntilRead(
+  { routing }: Assignment,
+  { cause, to }: Pick<HolderSearch, 'cause' | 'to'>,
+): Assignment['urgent'] {
+  const needsPersonOnCall = routing?.isOnCall && cause !== 'hand-over' && cause !== 'unattended' && to === undefined;
+  return needsPersonOnCall ? { state: 'unanswered' } : undefined;
 }
 
 /** When the lead is to hear that the work item waits, unless they have heard already. */

@@ -121,7 +121,7 @@ export const release = z.object({
   at: instant,
   by: maybeAccount,
   wasUnassigned: flag,
-  /** They did so in Jira, not through Baton. Older records don't have it. */
+  /** They did so in Jira, not through Baton. */
   isInJira: flag,
   /** They were the assignee themselves. */
   isByHolder: flag,
@@ -129,6 +129,8 @@ export const release = z.object({
   wasForOnCall: flag,
   /** The work came with its assignee, and no rule was on for it at the router's first look. Cleared once it has one. */
   hadNoRule: flag,
+  /** Baton didn't follow the work item after the removal. The lead's lists show the question, but it isn't sent. */
+  isOnlyListed: flag,
   /** When the lead is asked. The router sets it at its first look. */
   escalateAt: z.optional(instant),
 });

@@ -2,6 +2,7 @@ import { queryPages } from '../../base/ledger/paging';
 import type { Codec, StoredRecord } from '../../base/ledger/record';
 import type { EntityPage, EntityQuery, Store } from '../../base/ports';
 import type { AccountId, Instant } from '../../base/shared/brand';
+import { UnreadableError } from '../../base/shared/errors';
 import { asRecord, readOrThrow } from '../../base/shared/parse';
 import { NEVER } from '../../base/time/instant';
 import {
@@ -21,6 +22,7 @@ import { dueAt, dueTimesOf, IMMEDIATELY, isWatched } from '../core/waiting/due';
 import type { Assignment } from '../schema/assignment-schema';
 import type { AssignmentEvent, ClickCommand } from '../schema/event-schema';
 import { assignmentRecord } from '../schema/record-schema';
+import { upgradeAssignment } from './upgrade';
 
 /**
  * How assignments are stored and found. Each is in exactly one list (`listOf`), which can be queried for the whole
@@ -65,7 +67,8 @@ export const assignmentCodec: Codec<Assignment, AssignmentEvent, ClickCommand> =
 
   parse(value) {
     const { version, data } = readOrThrow(assignmentRecord, value, 'stored assignment');
-    const { assignment: state, sequence, owed: outbox, submitted, pausedUntil, commands } = data;
+    const { sequence, owed: outbox, submitted, pausedUntil, commands } = data;
+    const state = upgradeAssignment(data.assignment, data.v);
     return { id: assignmentId(state.item.id), version, sequence, state, outbox, submitted, pausedUntil, commands };
   },
 
@@ -81,6 +84,16 @@ export const assignmentCodec: Codec<Assignment, AssignmentEvent, ClickCommand> =
     data: { v: 3, sequence, assignment: state, owed: outbox, submitted, pausedUntil, commands },
   }),
 };
+
+/** Skips an unreadable record, so that it fails in its own relay and doesn't fail the whole task. */
+export function parseIfReadable(value: unknown): readonly StoredAssignment[] {
+  try {
+    return [assignmentCodec.parse(value)];
+  } catch (error) {
+    if (error instanceof UnreadableError) return [];
+    throw error;
+  }
+}
 
 /** When the router must next process the record. Pending clicks come before every deadline. */
 export const nextLookAt = ({

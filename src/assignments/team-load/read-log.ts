@@ -4,7 +4,7 @@ import type { Store } from '../../base/ports';
 import type { Instant } from '../../base/shared/brand';
 import { asRecord } from '../../base/shared/parse';
 import { assignmentEvent } from '../schema/event-schema';
-import { assignmentRecord } from '../schema/record-schema';
+import { parseIfReadable } from '../store/store';
 import { matchesOf, type RuleMatch } from './core/matches';
 import { type Sample, samplesOf, type TimedEvent } from './core/samples';
 
@@ -74,7 +74,7 @@ async function loadFindings(store: Store, entries: readonly AuditEntry[]): Promi
       ...earlierKeys.filter((entryKey) => rows.has(entryKey)).map((entryKey) => parseEntry(rows.get(entryKey))),
       ...newEntries,
     ];
-    const item = assignmentRecord.safeParse(rows.get(key)).data?.data.assignment.item;
+    const item = parseIfReadable(rows.get(key))[0]?.state.item;
     return item ? [{ item, events: all.sort((a, b) => a.sequence - b.sequence).flatMap(toEvent) }] : [];
   });
   return {

@@ -99,6 +99,9 @@ function play({ rule: draft, actions }: Story): readonly Moment[] {
   let at = NOW;
   const open = (n: number) => begin(all[n]?.next ?? assignment(), { at, sequence: all[n]?.sequence ?? 0 });
 
+  const isNewlyUrgent = ({ urgent, search }: Assignment): boolean =>
+    draft.strategy === 'on-call' && urgent === undefined && search !== undefined;
+
   function keep(t: AssignmentTransition, team?: Team) {
     const n = Number(t.next.item.id);
     const earlier = all[n]?.events ?? [];
@@ -121,6 +124,7 @@ function play({ rule: draft, actions }: Story): readonly Moment[] {
       .map((t) => (hasPendingWrite(t.next) ? confirmWrite(t) : t))
       // The walk in `walk/` covers what the router makes of this.
       .map((t) => set(t, { mayNeedYes: undefined }))
+      .map((t) => (isNewlyUrgent(t.next) ? set(t, { urgent: { state: 'unanswered' } }) : t))
       .map((t) => watchEmptied(t, { ...roster, ...read }))
       .map((t) => (t.next.closed ? t : repeatEscalationIfResumed(reviewNomineeAndHolder(t, roster))))
       .map((transition) => ({ transition, roster, match: needsPerson(transition.next) ? match : undefined }));

@@ -1,6 +1,15 @@
 import type { AccountId, Instant } from '../../../base/shared/brand';
 import type { AssignedItem, Assignment, WriteRefusal } from '../../schema/assignment-schema';
-import { deferralOf, hasBegun, hasPendingWrite, isStarted, isWriteRefused, leadsOf, nomineeOf } from '../assignment';
+import {
+  deferralOf,
+  hasBegun,
+  hasPendingWrite,
+  isFollowedRemoval,
+  isStarted,
+  isWriteRefused,
+  leadsOf,
+  nomineeOf,
+} from '../assignment';
 import {
   type AssignmentTransition,
   adoptJiraAssignee,
@@ -162,7 +171,7 @@ export function override(
   const released = item.assignee === undefined ? removal : undefined;
   // Work that was assigned during a rule's short wait hasn't been matched yet, and the edits of work that was released in
   // Baton aren't followed. An empty `unread` has it read again.
-  const wasReleased = transition.next.released !== undefined && !transition.next.released.isInJira;
+  const wasReleased = transition.next.released !== undefined && !isFollowedRemoval(transition.next.released);
   const isUnmatched = released === undefined && (wasReleased || deferralOf(transition.next)?.until !== undefined);
   const adopted = set(markMayNeedYes(noteYes(endSearch(adoptJiraAssignee(transition, by)), by, at)), {
     released,

@@ -30,9 +30,7 @@ export function syncStarted(
   change: StatusChange,
 ): AssignmentTransition {
   const { item } = transition.next;
-  // Older records have no status ID, and didn't mark work that arrived in an in-progress status.
-  const isMarkReliable = before.item.status !== undefined || (before.holder ?? before.item.assignee) !== undefined;
-  const hasStarted = (isMarkReliable && hasBegun(before)) || isStart(before, item, change);
+  const hasStarted = hasBegun(before) || isStart(before, item, change);
   return hasStarted ? set(transition, { unstarted: undefined }) : markUnstarted(transition);
 }
 

@@ -105,9 +105,9 @@ const withReportedAssignee = (
         unread: { ...transition.next.unread, assigned: { at: change.at, to: change.to, by: change.by } },
       });
 
-/** Whether a write of this assignee may have been sent. Older records have no targets, but list who was asked. */
-export function mayHaveWritten({ targets, asks, write }: Assignment, assignee: AccountId | undefined): boolean {
-  return [...(targets ?? asks.map(({ to }) => to)), ...(write?.replaces ?? [])].includes(assignee ?? null);
+/** Whether a write of this assignee may have been sent. */
+export function mayHaveWritten({ targets = [], write }: Assignment, assignee: AccountId | undefined): boolean {
+  return [...targets, ...(write?.replaces ?? [])].includes(assignee ?? null);
 }
 
 /**

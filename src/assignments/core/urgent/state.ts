@@ -7,16 +7,7 @@ export type UrgentState = NonNullable<Assignment['urgent']>['state'];
 type Facts = Pick<Assignment, 'urgent' | 'routing' | 'search' | 'holder'>;
 
 /** Undefined if the work isn't known to have been for the person on call. */
-export function urgentStateOf(assignment: Facts): UrgentState | undefined {
-  return assignment.urgent?.state ?? (wasPagedByEarlierVersion(assignment) ? 'unanswered' : undefined);
-}
-
-/** An older record doesn't store the state. What was being paged goes on, and what had come to rest wakes no one. */
-function wasPagedByEarlierVersion({ routing, search }: Facts): boolean {
-  if (routing?.isOnCall !== true || search === undefined || search.cause === 'unattended') return false;
-  const restsInOtherPool = search.phase.type === 'waiting' && search.pool !== undefined;
-  return search.paging !== undefined || (search.cause !== 'hand-over' && search.to === undefined && !restsInOtherPool);
-}
+export const urgentStateOf = ({ urgent }: Facts): UrgentState | undefined => urgent?.state;
 
 export const isUnanswered = (assignment: Facts): boolean => urgentStateOf(assignment) === 'unanswered';
 

@@ -151,8 +151,7 @@ function enter(transition: AssignmentTransition, development: Development, conte
 function stateOfOnCallWork(transition: AssignmentTransition, { former, beginsAnew }: Development): UrgentState {
   const { holder, released } = transition.next;
   if (holder?.yes !== undefined) return 'answered';
-  // An older record doesn't say where the assignee was removed, so a release through Baton is known by its write.
-  const isReleasedInBaton = released !== undefined && !(released.isInJira ?? transition.next.write === undefined);
+  const isReleasedInBaton = released !== undefined && !released.isInJira;
   if (waitsForOthers(transition.next) || isReleasedInBaton) return 'quiet';
   return beginsAnew || (former === 'unanswered' && !hasRunDown(transition)) ? 'unanswered' : 'quiet';
 }

@@ -28,8 +28,6 @@ export function watchEmptied(transition: AssignmentTransition, context: EmptiedC
 
 /** The time to accept counts the lead's working hours, or clock time for on-call work. */
 function escalationTime({ next, at }: AssignmentTransition, routing: Routing, context: EmptiedContext): Instant {
-  const isFromEarlierVersion = !next.released?.isInJira;
-  if (isFromEarlierVersion) return at;
   const minutes = (formerRuleIn(context.rules, routing) ?? context.match?.rule)?.acceptMinutes ?? 0;
   const team = context.teams.get(routing.pool);
   if (team === undefined || (routing.isOnCall && mayWakePeople(next))) return at + minutes * MINUTE_MS;

@@ -1,6 +1,6 @@
 import { MINUTE_MS } from '../../../base/shared/durations';
 import type { Assignment, Routing } from '../../schema/assignment-schema';
-import { hasBegun } from '../assignment';
+import { hasBegun, isFollowedRemoval } from '../assignment';
 import { leadsIn } from '../choose/lead';
 import { hasPool, type ItemFacts, type Match, type NotYet, type RulesInForce } from '../choose/match';
 import { routingOf } from '../choose/resolve';
@@ -26,8 +26,10 @@ export const isHeldOutsideRules = (assignment: Assignment, since: number): boole
   assignment.holder !== undefined && isOutsideRules(assignment, since);
 
 /** Whether the work item was held outside the rules until a person removed its assignee in Jira. */
-export const isEmptiedOutsideRules = (assignment: Assignment, since: number): boolean =>
-  assignment.holder === undefined && assignment.released?.isInJira === true && isOutsideRules(assignment, since);
+export function isEmptiedOutsideRules(assignment: Assignment, since: number): boolean {
+  const { holder, released } = assignment;
+  return holder === undefined && isFollowedRemoval(released) && isOutsideRules(assignment, since);
+}
 
 export const isStranded = (assignment: Assignment, since: number): boolean =>
   isHeldOutsideRules(assignment, since) || isEmptiedOutsideRules(assignment, since);
@@ -124,13 +126,15 @@ const heldBackRoutingOf = (table: number, { index, rule }: NotYet, team: Team): 
 const JUST_ASSIGNED_MS = 60 * MINUTE_MS;
 const ANY_CREATION_TIME = 0;
 
+type AdoptingRule = Match & { readonly table: number; readonly isFormer?: boolean };
+
 /**
  * Applies the rule to stranded work if the holder has left, has an absence of a day or more, or has a time to start or
  * an SLA ahead, or if it is only the work's former rule (see `homeRuleOf`).
  */
 export function adoptUnderRule(
   transition: AssignmentTransition,
-  match: Match & { table: number; isFormer?: boolean },
+  match: AdoptingRule,
   roster: Roster,
 ): AssignmentTransition {
   const { holder } = transition.next;
@@ -139,7 +143,8 @@ export function adoptUnderRule(
     return transition;
   const isTimed = !match.isFormer && !hasBegun(transition.next) && transition.at - holder.since < JUST_ASSIGNED_MS;
   const startMinutes = isTimed ? match.rule.startMinutes : undefined;
-  const routed = set(transition, { routing: { ...routingOf(match.table, match, team), startMinutes } });
+  const routing = { ...routingOf(match.table, match, team), startMinutes };
+  const routed = set(transition, { routing, urgent: transition.next.urgent ?? urgencyUnderFormerRule(match) });
   const reviewed = reviewNomineeAndHolder(routed, roster);
   const hasHolderLeft = reviewed.events.length > transition.events.length;
   if (hasHolderLeft) return reviewed;
@@ -151,3 +156,7 @@ export function adoptUnderRule(
   // The first read of a new work item doesn't check its assignee's access.
   return transition.next.item.security === undefined ? adopted : recheckHolder(adopted);
 }
+
+/** A former on-call rule only lends its pool, so a search under it pages no one. */
+const urgencyUnderFormerRule = ({ rule, table, isFormer }: AdoptingRule): Assignment['urgent'] =>
+  isFormer && rule.strategy === 'on-call' ? { state: 'over', table } : undefined;

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { noteDisplayEdit } from '../../../../src/assignments/core/jira/display';
 import { observe } from '../../../../src/assignments/core/jira/observe';
+import { reconcile } from '../../../../src/assignments/core/jira/repair';
 import { applyReport } from '../../../../src/assignments/core/jira/report';
 import { begin } from '../../../../src/assignments/core/transition';
 import { type AccountId, toAccountId } from '../../../../src/base/shared/brand';
@@ -38,6 +39,23 @@ describe('the event of a write of Baton’s', () => {
 
     expect([next.holder?.id, events.map(({ type }) => type)]).toEqual([EVA, ['assignment.overridden']]);
   });
+});
+
+it('keeps an assignee whom an approval sets while they have the offer, because routing has written no one', () => {
+  const offered = assignment({
+    search: {
+      cause: 'created',
+      since: NOW,
+      phase: { type: 'offered', round: 2, to: ANA, why: 'named', at: NOW, until: NOW + 900 },
+    },
+    asks: [{ kind: 'offer', round: 2, to: ANA }],
+  });
+  const read = item({ assignee: ANA, updatedAt: NOW + 100 });
+  const changelog = [{ at: NOW + 100, isOwn: true, replaced: {}, isMove: false }];
+
+  const { next } = reconcile(begin(offered, { at: NOW + 300, sequence: 7 }), read, changelog);
+
+  expect([next.holder?.id, next.write]).toEqual([ANA, undefined]);
 });
 
 describe('unstarted work that is back in its status in progress when Baton next reads it', () => {
