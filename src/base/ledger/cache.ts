@@ -20,7 +20,7 @@ import { asRecord } from '../shared/parse';
  *   comparison, at two calls for each person and space.
  * - Keys of spaces, and IDs in start conditions and of SLA fields: Each save, and daily.
  * - Types, statuses, priorities, and the site's address: After a day.
- * - The language of Baton's reads: Nothing, because saved names and older fingerprints depend on it.
+ * - The language of Baton's reads: Nothing, because saved names and stored fingerprints depend on it.
  * - Members of groups and roles: After five minutes for a command or a step that counts silence as approval, and before
  *   any refusal. After an hour when a step opens, and a day for routine lookups.
  * - Holders of a space's permissions: After an hour, and never sooner. After a day for routine lookups.

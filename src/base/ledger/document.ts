@@ -54,7 +54,7 @@ export async function writeNext(
 const UNSET = 'unset';
 
 /**
- * The indexed attributes that some kinds of rows have no use for, or that rows of earlier versions lack. Add each new
+ * The indexed attributes that some kinds of rows have no use for, or lack until their next write. Add each new
  * one, because the sandbox refuses a row without it. An attribute that has no value needs a placeholder, such as 0 for
  * an empty outbox, or the last instant of time for never due.
  */

@@ -60,7 +60,7 @@ export type Submission<C> = {
   readonly receivedAt: Instant;
   readonly by: PersonId;
   readonly command: C;
-  /** Missing for clicks stored by an earlier version of Baton. */
+  /** Missing if it was never recorded. A refusal is then sent as a notice. */
   readonly answerTo?: ReplyTarget;
   /** Set once the check has been deferred, which the clicked message then says. */
   readonly isDelayed?: true;

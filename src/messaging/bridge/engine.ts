@@ -31,7 +31,7 @@ export type SlackEngine = SlackButtons & {
 /** The part of an engine that is loaded on the first click. */
 export type SlackClicks = {
   parse(stored: unknown): SlackRecord | Promise<SlackRecord>;
-  /** Runs a command from the queue. An earlier version of Baton may have queued it. */
+  /** Runs a command from the queue. */
   run(record: string, command: unknown, id: CommandId, receipt: Receipt): Promise<ClickOutcome>;
 };
 

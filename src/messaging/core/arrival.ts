@@ -30,7 +30,7 @@ export function firstSentAt(request: Notification, others: readonly Notification
 export const isLeftToChannel = ({ progress }: Notification): boolean =>
   progress.status === 'suppressed' && progress.reason === TOLD_IN_CHANNEL;
 
-/** Older rows have no send time, and neither does a post that was confirmed only by a click. */
+/** The send time is missing if it was never recorded, as for a post that was confirmed only by a click. */
 const sendTimeOf = ({ sent, createdAt }: Notification): Instant => sent?.at ?? createdAt;
 
 function isAccepted(row: Notification): boolean {
@@ -63,7 +63,7 @@ const hadWrongSlackUser = ({ misdelivered, former = [], directly }: Notification
 
 function peopleMentionedIn({ sent }: Notification): readonly string[] {
   if (sent === undefined) return [];
-  // Older rows store only the text, so treat everyone named in the text as mentioned.
+  // If the mentions were never recorded, everyone named in the text counts as mentioned.
   return sent.mentioned ?? sent.text.flatMap((part) => (typeof part === 'string' ? [] : [part.person]));
 }
 

@@ -334,7 +334,7 @@ type RowListing = {
   readonly goesAlone?: true;
   /** Set if the row was sent in a list. `posted` is where that list was first posted in Slack. */
   readonly list?: { readonly size: number; readonly posted?: SlackPost['posted'] };
-  /** The key of the list whose line follows this row. Lists from earlier versions have none, and stay as they are. */
+  /** The key of the list whose line follows this row. If it was never recorded, the line stays as it is. */
   readonly listedIn?: string;
 };
 

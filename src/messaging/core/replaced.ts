@@ -12,7 +12,7 @@ import type { Notification, PlannedNotification } from './model';
 
 type Row = PlannedNotification & Partial<Notification>;
 
-/** The round of requests that a message belongs to. Undefined for a reminder stored by an earlier version of Baton. */
+/** The round of requests that a message belongs to. Undefined for a reminder whose round was never recorded. */
 export const requestRoundOf = ({ kind, round, asking }: Row): number | undefined =>
   kind === 'reminder' ? asking : round;
 

@@ -18,7 +18,7 @@ export function endEmailOnly(secrets: SlackSecrets): SlackSecrets {
   return untilSlack === undefined ? secrets : { ...secrets, mechanism: untilSlack.former };
 }
 
-/** Versions before 0.7 stored the choice only with the progress of "Get started". The next change stores it here. */
+/** Finds a choice that is stored only with the progress of "Get started". The next change stores it in the secret. */
 export async function loadEarlierEmailChoice(store: Store, secrets: SlackSecrets): Promise<SlackSecrets> {
   if (secrets.mechanism !== undefined || secrets.connections.length > 0) return secrets;
   const progressWithChoice = z.object({ data: z.object({ isEmailOnly: z.literal(true) }) });

@@ -3,7 +3,7 @@ import { DELIVERY_MODES } from '../core/delivery';
 
 export type Setting<T extends string | boolean = string | boolean> = {
   readonly schema: z.ZodMiniType<T>;
-  /** Also used when a secret or a site file predates the setting. */
+  /** Also used when a secret or a site file lacks the setting. */
   readonly default: NoInfer<T>;
   /** Its name in the audit log. */
   readonly label: string;
@@ -51,7 +51,7 @@ export const DEFAULT_SETTINGS = mapSettings((each) => each.default) as SlackSett
 /** The schema in which every setting is required. */
 export const requiredSettings = () => mapSettings((each) => each.schema) as Shape;
 
-/** The schema for input. A missing setting keeps its value, because a page or a script may be older than the setting. */
+/** The schema for input. A missing setting keeps its value. */
 export const changedSettings = () => z.partial(z.object(requiredSettings()));
 
 /** The schema for stored or exported settings, in which a missing setting gets its default. */

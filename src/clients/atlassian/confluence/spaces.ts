@@ -90,7 +90,7 @@ export function confluenceSpaces(calls: ProductCalls) {
         },
       ),
 
-    /** Older records have no `spaceId`. */
+    /** Without `spaceId`, the space is looked up by its key. */
     async isSpaceAdmin(spaceKey: string, spaceId?: string): Promise<boolean> {
       if (spaceId !== undefined) return administers(spaceId);
       const found = await find(calls.asUserIfVisible, 'key', spaceKey);

@@ -52,7 +52,7 @@ export function toCheckTarget({ team, channel }: ChannelMessage, subject: Subjec
   return { team, channel: channel.id, sample: { kind, id, key, container, containerId }, sampledAt: at };
 }
 
-/** An older approval doesn't know the ID of its space, so it has a check of its own. */
+/** Until an approval knows the ID of its space, it has a check of its own. */
 export const checkKeyOf = ({ team, channel, sample: { kind, id, containerId } }: CheckTarget): string =>
   PREFIX + keyPart([team, channel, kind, containerId ?? `of-${id}`].join(':'));
 

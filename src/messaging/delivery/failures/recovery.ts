@@ -119,7 +119,7 @@ export async function tryEarly(
 /** For one call. The sweep spreads their tries over a few minutes. */
 const MAX_RESUMED = 50;
 
-/** Earlier versions of Baton stored most failed writes as never due. Storing one again puts it before the sweep. */
+/** The sweep can't find a failed write that is indexed as never due. Storing it again makes it due. */
 export async function resumeAbandonedWrites(
   { clock, notifications }: Pick<Deps, 'clock' | 'notifications'>,
   rows: readonly Notification[],

@@ -19,7 +19,7 @@ const MAX_CONCURRENT = 4;
 
 /**
  * Where people can't decide in Slack, those without an account are asked by email. If they are in a connected workspace,
- * a copy there points to it. Earlier versions sent such copies on every site.
+ * a copy there points to it.
  */
 export function withSlackCopies(
   notify: Notify,
