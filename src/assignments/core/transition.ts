@@ -126,7 +126,7 @@ function patchAsks(
 export const endSearch = (transition: AssignmentTransition): AssignmentTransition =>
   set(transition, { search: undefined, escalation: undefined, released: undefined, withdrawn: undefined });
 
-/** A reason always comes with its author. The author is unknown only if the reason comes from an older record. */
+/** A reason always comes with its author. The author is unknown only if they were never recorded. */
 type AuthoredReason =
   | { readonly reason?: undefined }
   | { readonly reason: string; readonly writtenBy: AccountId | undefined };

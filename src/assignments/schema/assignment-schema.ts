@@ -28,7 +28,7 @@ const item = z.object({
   createdAt: instant,
   updatedAt: instant,
   assignee: maybeAccount,
-  /** The id of its status. Older records don't have it. */
+  /** The id of its status. It can be missing until the next read. */
   status: maybeText,
   /** Derived from the status only, without the flag. */
   progress: z.enum(PROGRESSES),
@@ -91,7 +91,7 @@ const holder = z.object({
       isOnCall: flag,
       /** The on-call rule asks the pool that has the work already. */
       isOwnPool: flag,
-      /** When that rule's time to accept ends. Older records don't have it. */
+      /** When that rule's time to accept ends. Missing if it was never recorded. */
       dueAt: z.optional(instant),
     }),
   ),
@@ -127,12 +127,12 @@ const ask = z.object({
   isBackup: flag,
   /** The recipient answered or got the work item, so they know that the ask is over. */
   isAnswered: flag,
-  /** The recipient accepted this offer. Older records don't have it. */
+  /** The recipient accepted this offer. Without it, they may have too, if that was never recorded. */
   isAccepted: flag,
   declinedAt: z.optional(instant),
   /** The offer moved on because the recipient's shift had ended. */
   isShiftOver: flag,
-  /** The offer moved on because the time to accept ran out. Older records don't have it. */
+  /** The offer moved on because the time to accept ran out. Missing if the cause was never recorded. */
   isTimedOut: flag,
   /** The offer repeats or widens an on-call question. */
   isPage: flag,
@@ -208,7 +208,7 @@ const mirrored = {
   siteUrl: z.string(),
   /** Set if the work hasn't started although its status is past to-do. `status` is the one that it arrived in. */
   unstarted: z.optional(z.object({ status: maybeText })),
-  /** An older record gets this with its next read. */
+  /** It can be missing until the next read. */
   attention: z.optional(attention),
   closed: z.optional(z.object({ at: instant, by: maybeAccount, isDeleted: flag })),
 };
@@ -224,7 +224,7 @@ const matching = {
   matched: z.optional(
     z.object({
       table: z.number(),
-      /** The index of the rule that selected the pool. Older records don't have it. */
+      /** The index of the rule that selected the pool. Missing if none did, or it was never recorded. */
       rule: z.optional(z.number()),
       pool: maybeText,
       checksums: z.record(z.string(), z.string()),
@@ -257,8 +257,8 @@ const searching = {
 
 /**
  * Who has the work. A choice in Baton writes `holder`, `write`, and `targets` together, and a `write` without a holder
- * removes the assignee. A choice in Jira sets `holder` and clears `write`. `targets` is never cleared. The router
- * updates `counted` with people's loads, so it can lag behind the holder.
+ * removes the assignee. A choice in Jira sets `holder` and clears `write`. `targets` is missing until the
+ * first write, and never cleared. The router updates `counted` with people's loads, so it can lag behind the holder.
  */
 const holding = {
   holder: z.optional(holder),

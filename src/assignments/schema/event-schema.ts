@@ -54,7 +54,7 @@ export const assignmentEvent = z.discriminatedUnion('type', [
     why: z.optional(why),
     isBackup: flag,
     occasions: z.optional(z.array(z.enum(OCCASIONS))),
-    /** The details of the occasion `shift-end`. Older events don't have them. */
+    /** The details of the occasion `shift-end`. Missing if they were never recorded. */
     endedShift: z.optional(z.object({ who: account, at: instant })),
     until: z.optional(instant),
     table: z.number(),

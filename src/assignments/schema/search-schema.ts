@@ -84,7 +84,7 @@ export const cause = z.enum([
   'emptied',
   'urgent',
 ]);
-/** A reason is passed on with the work item, so its author may differ from the actor. Older records have no author. */
+/** A reason is passed on with the work item, so its author, if one was recorded, may differ from the actor. */
 export const authoredReasonShape = { reason: maybeText, writtenBy: maybeAccount };
 /** The person who requested the search and the pool or person they named, or the change that led to it. */
 export const searchRequest = {
@@ -95,7 +95,7 @@ export const searchRequest = {
   change: z.optional(change),
 };
 
-/** An on-call offer that has no deadline. `round` is the person's latest message. Older records lack `askedAt`. */
+/** An on-call offer that has no deadline. `round` is the person's latest message. `askedAt` may be unrecorded. */
 const page = z.object({
   to: account,
   round: z.number(),

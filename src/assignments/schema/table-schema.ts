@@ -69,7 +69,7 @@ export const routedSpace = z.object({
   since: z.number(),
   tableVersion: z.number(),
   savedBy: z.pipe(z.string(), z.transform(toAccountId)),
-  /** An older row gets it when its rules are next published. */
+  /** It can be missing until the rules are next published. */
   savedAt: z.optional(z.number()),
   /** Identifies the setup that published these rules, so that its repetition is recognized. */
   setupId: z.optional(z.string()),
@@ -79,7 +79,7 @@ export const routedSpace = z.object({
   doneStatuses: z.array(z.string()),
   /** The names of the priorities, the most urgent first. */
   priorities: z.array(z.string()),
-  /** Their IDs, in the same order. An older row gets them with its next daily refresh. */
+  /** Their IDs, in the same order. They can be missing until the next daily refresh. */
   priorityIds: z.optional(z.array(z.string())),
   /** The id of the "Flagged" field, which differs between sites. */
   flagField: z.optional(z.string()),
@@ -87,7 +87,7 @@ export const routedSpace = z.object({
   slaFields: z.optional(z.array(z.string())),
   /** Set if a rule tests an approval. */
   testsApprovals: z.optional(z.boolean()),
-  /** The fields that the rules test. An older row gets them with its next daily refresh. */
+  /** The fields that the rules test. They can be missing until the next daily refresh. */
   testedFields: z.optional(z.array(z.string())),
   /** For each field in a rule's condition, the version since which it has always been in one. Publishing sets it. */
   testedSince: z.optional(z.record(z.string(), z.number())),

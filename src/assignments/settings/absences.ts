@@ -24,7 +24,7 @@ const NOT_ENTERED_HERE = refused('You can end only an absence that a lead of thi
 export function isLeadsEntry({ pools, createdBy, person }: DelegationRule, { id, lead, space }: Pool): boolean {
   if (space !== undefined) return false;
   if (pools !== undefined) return pools.includes(id);
-  // Older absences have no pools, so they are identified by their author.
+  // An absence whose pools were never recorded is identified by its author.
   return createdBy === lead && createdBy !== person;
 }
 

@@ -18,7 +18,7 @@ export const POSITION_TEXTS: Record<SwitchPosition, string> = {
   off: 'turned off',
 };
 
-/** Older files have no position. Existing switches then stay unchanged, and only new ones default to on. */
+/** If a file has no position, existing switches stay unchanged, and only new ones default to on. */
 export const switchShape = { position: z.optional(z.enum(POSITIONS)) };
 export const ifTurnedOn = (
   what: string,

@@ -14,7 +14,7 @@ import { nextAtWork, type Team } from './team';
  * rule's fallback pool. A member has a `layer` (their position among those on call) only while they are on call.
  */
 
-/** Whether the person was asked for being on call, not for being at work. Older offers don't store this. */
+/** Whether the person was asked for being on call, not for being at work. Without the flag, `why` tells. */
 const isByRota = (offer: Offer): boolean => offer.isByRota ?? offer.why === 'on-call';
 
 const ifBefore = (until: Instant, at: Instant): Instant | undefined => (at < until ? at : undefined);

@@ -59,7 +59,7 @@ export function checksumsOf(facts: SubjectFacts, tested: readonly string[]): Che
   // Jira translates some values, so their IDs are used where they exist.
   const valuesOf = (field: string) =>
     (isTranslated(field) ? facts[`id:field:${field}`] : undefined) ?? facts[`field:${field}`] ?? [];
-  // Older assignments have only the checksum of a list value's name, so that of its ID has a key of its own.
+  // A stored match may have only the checksum of a list value's name, so that of its ID has a key of its own.
   const ofIds = tested.filter(mayHaveList).flatMap((field) => {
     const ids = facts[`id:field:${field}`];
     return ids === undefined ? [] : [[`${BY_ID}${field}`, checksum(ids)]];

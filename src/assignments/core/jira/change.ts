@@ -104,7 +104,7 @@ export function changeOf(
 
 /**
  * The edit that has brought the work item under the rule that matches now. Undefined if the rule is the same as before,
- * or matches only because it was published, so that neither publishing nor an upgrade wakes anyone.
+ * or matches only because it was published, so that neither publishing nor a read of unchanged work wakes anyone.
  */
 export function editToNewRule(transition: AssignmentTransition, context: MatchContext): AssignmentChange | undefined {
   const { rules, item } = context;

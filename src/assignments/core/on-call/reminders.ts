@@ -41,7 +41,8 @@ export function remindOfTurns(
     (stored) => turns.find((turn) => isSameTurn(stored, turn)) ?? [],
   );
   const running = turns.filter(({ from }) => from <= at);
-  // `announceShift` tells the person on call, but not that they are a backup. An upgrade announces no running turn.
+  // `announceShift` tells the person on call, but not that they are a backup.
+  // Until `knownTurns` is first stored, no running turn is announced.
   const started =
     schedule.knownTurns === undefined ? running : running.filter((turn) => !hasBackupShift(turn, coverage));
   const knownTurns = new Set([...alreadyKnown, ...started]);

@@ -9,7 +9,7 @@ import type { AssignmentTransition } from '../transition';
 
 /**
  * Tells what has happened to a work item from what has happened to its rules. If the work item is raised, arrives, or is
- * passed on, someone is paged. Publishing, a switch, and an upgrade wake no one.
+ * passed on, someone is paged. Publishing, a switch, and the first read of unchanged work wake no one.
  */
 
 /** The rule that matches now asks the person on call. */
@@ -22,7 +22,7 @@ export const asksPersonOnCall = (rule: RoutingRule | undefined): boolean =>
 export function raiseOf(transition: AssignmentTransition, context: OnCallMatch): AssignmentChange | undefined {
   const { rules, match } = context;
   const { unmatched, routing, search } = transition.next;
-  // An earlier version didn't follow the edits of work that it didn't route, so only a reported edit is new.
+  // The stored facts of work that isn't routed may be long outdated, so only a reported edit is new.
   if ((routing ?? search ?? unmatched) === undefined) return undefined;
   const hadOtherRule = hadOtherRuleIn(transition.next, context);
   if (hadOtherRule === undefined)
@@ -44,7 +44,7 @@ function hadOtherRuleIn(assignment: Assignment, { rules, item, match }: OnCallMa
 /** Whether something has happened that calls for a new yes, should the work be urgent. */
 export function callsForYes({ next, at }: AssignmentTransition, roster: Roster): boolean {
   if (next.mayNeedYes) return !arrivesTakenCareOf(next, at);
-  // Without a state, the work is from an earlier version, or is only urgent because of its rules.
+  // Without a state, the work is yet to be read under this rule, or is only urgent because of its rules.
   return next.urgent === undefined && (next.released?.wasForOnCall ?? hasJustGoneAway(next, roster));
 }
 

@@ -62,7 +62,7 @@ function trackWithoutRead(before: AssignmentTransition, rules: RulesInForce, ros
   const transition = state === 'answered' ? reviewYes(before, roster) : before;
   const { holder, unread = {}, mayNeedYes } = transition.next;
   const hasLostYes = state === 'answered' && holder?.yes === undefined;
-  // After an upgrade or a switch, the holder counts as having said yes. That has to be stored before it can end.
+  // A holder of on-call work without a state counts as having said yes. That has to be stored before it can end.
   const lacksState = state === undefined && holder !== undefined && lastRuleAsksOnCall(transition.next, rules);
   if (hasLostYes || lacksState || (callsForYes(transition, roster) && mayBeUrgent(transition.next, rules)))
     return set(transition, { unread });

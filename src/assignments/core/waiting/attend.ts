@@ -55,7 +55,7 @@ export function syncUrgency(transition: AssignmentTransition, { item }: Attentio
   return isReprioritized ? setAttention(updated, { handled: undefined, reprioritizedAt: transition.at }) : updated;
 }
 
-/** Work that an earlier version left overdue appears only in the summary, so that an upgrade wakes no one. */
+/** Work that is already overdue when its `attention` is first stored wakes no one, and appears only in the summary. */
 function skipOverdue(transition: AssignmentTransition): AssignmentTransition {
   const overdue = dueTimesOf(transition.next).filter(({ at }) => at < transition.at);
   const skipped = markHandled(transition, overdue);

@@ -53,7 +53,7 @@ export function standbyRuleOf(assignment: Assignment, { rules, isLicensed, item 
 export function homeRuleOf(transition: AssignmentTransition, { rules, item }: Facts, match: Match): Match | undefined {
   const { matched, unmatched, attention } = transition.next;
   // Needs a reported change that is yet to be matched (`unmatched`), or facts stored by a read (`attention`).
-  // An earlier version didn't follow these edits, and an upgrade wakes no one.
+  // Without either, the edit may be long past, and must wake no one.
   if (!rules || !item || (unmatched ?? attention) === undefined) return undefined;
   const edit = editToNewRule(transition, { rules, item, match });
   const change = edit ?? changeOf(transition, { rules, item, match });

@@ -76,7 +76,7 @@ export type Vocabulary = Omit<ValueIds, 'findUnmatchedValues' | 'prefetchGoneVal
     fetchDraftDictionary(fields: readonly TranslatedField[], owner?: AccountId): Promise<Dictionary>;
     /**
      * Returns the names that match nothing on the site. The daily check, which sends messages, leaves out spaces and
-     * groups: a space may only be hidden from Baton, and a group may have been mistyped before an upgrade.
+     * groups: a space may only be hidden from Baton, and a group may have been mistyped from the start.
      */
     findUnmatched<T>(
       saved: T,

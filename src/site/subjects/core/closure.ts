@@ -7,7 +7,7 @@ export type Closure = Pick<SubjectState, 'isClosed' | 'closedSince'>;
 export type Start = { readonly startedAt: Instant; readonly startedClosed?: true };
 
 /**
- * Whether the subject was closed after work started. Older records don't store whether it was closed at the start, so
+ * Whether the subject was closed after work started. Whether it was closed at the start may be unrecorded, so
  * this also checks the product's closing date. If there is no date, it assumes that the subject was closed later.
  */
 export const isClosedAfter = ({ startedAt, startedClosed }: Start, { isClosed, closedSince }: Closure): boolean =>

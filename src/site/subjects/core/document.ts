@@ -66,7 +66,7 @@ export type Passage = {
 export type ChangedLine = Passage & {
   /** The kind of change, as one of `RANKS`. */
   readonly rank: number;
-  /** The checksum that a stored line had when it was whole. Not set in older records. */
+  /** The checksum that a stored line had when it was whole. Missing if it was never recorded. */
   readonly sum?: string;
   /** Set if it was added in place of the line before it. */
   readonly isReplacement?: boolean;

@@ -15,7 +15,7 @@ export type Subject = {
   readonly url: string;
   /** The key of its project or space. */
   readonly container: string;
-  /** The project or space ID, which survives a key change. Older records have neither this nor `containerName`. */
+  /** The project or space ID, which survives a key change. It and `containerName` can be missing until the next read. */
   readonly containerId?: string;
   /** The name of a page's space. */
   readonly containerName?: string;
@@ -224,9 +224,9 @@ export type Fingerprint = {
    */
   readonly numbers?: Readonly<Record<string, string>>;
   readonly scheme?: Scheme;
-  /** The digest without the implied parts, or else in the scheme `tree-1`, for comparing with older approvals. */
+  /** The digest without the implied parts, or else in the scheme `tree-1`, for approvals that stored such a one. */
   readonly formerDigest?: string;
-  /** Distinguishes the two text schemes in older records, which have no `scheme`. */
+  /** Distinguishes the two text schemes if there is no `scheme`. */
   readonly formatted?: boolean;
 };
 
