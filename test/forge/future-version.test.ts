@@ -39,7 +39,7 @@ it('responds to a click on an approval from a later version without changing it'
 
   expect(outcome).toMatchObject({
     status: 200,
-    told: expect.stringContaining('Baton cannot read this at the moment'),
+    told: expect.stringContaining('An admin must upgrade Baton'),
   });
   expect(everything()).toEqual(before);
   expect(written.lines().at(-1)).toMatchObject({ event: 'request-receipt', outcome: 'rejected' });
@@ -53,7 +53,7 @@ it('refuses to show or decide an approval from a later version in the panel', as
 
   const answers = [await story.onItem('approvals/list', 'ben'), await story.onItem('approvals/decide', 'ben', input)];
 
-  const words = expect.stringContaining('Baton cannot read this stored approval. Nothing was changed');
+  const words = expect.stringContaining('nothing was changed. An admin must upgrade Baton');
   expect(answers).toMatchObject([
     { ok: false, error: words },
     { ok: false, error: words },

@@ -223,7 +223,7 @@ it('keeps the approvals and handled changes of every stored subject', async () =
     const subject = { kind: kind === 'page' ? ('page' as const) : ('work-item' as const), id };
     await createSubjectIndex({ store, wait: noWait }).register(subject, toApprovalId('apr-new'));
 
-    const { approvals, ...data } = Object(value.data);
+    const { v: _format, approvals, ...data } = Object(value.data);
     expect(stored(), key).toMatchObject({ data: { ...data, approvals: [...approvals, 'apr-new'] } });
   }
 });

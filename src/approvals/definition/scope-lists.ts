@@ -42,7 +42,7 @@ const entrySchema = z.object({
 });
 const listSchema = z.object({
   version: z.number(),
-  data: z.object({ v: z.literal(1), entries: z.array(entrySchema) }),
+  data: z.object({ v: z.literal([1, 2]), entries: z.array(entrySchema) }),
 });
 
 /**
@@ -69,7 +69,7 @@ const MAX_SUMMARY_FIELDS = 150;
 const refOf = (mode: StartMode) => ({ entity: 'subject', key: `definitions:${mode}` }) as const;
 export const AUTOMATIC_LIST: StoreRef = refOf('automatic');
 export const AUTOMATIC_SUMMARY: StoreRef = summary.ref;
-const startModeOf = ({ startWhen }: Pick<Definition, 'startWhen'>): StartMode =>
+export const startModeOf = ({ startWhen }: Pick<Definition, 'startWhen'>): StartMode =>
   startWhen === undefined ? 'manual' : 'automatic';
 
 export function createScopeLists({
@@ -179,7 +179,7 @@ function writesFor(mode: StartMode, { version, entries }: ScopeList): readonly E
   return [list, { ...summary.ref, value: toSummaryValue({ version: version + 1, entries }) }];
 }
 
-const toValue = ({ version, entries }: ScopeList) => ({ version, data: { v: 1, entries } });
+const toValue = ({ version, entries }: ScopeList) => ({ version, data: { v: 2, entries } });
 
 const toSummaryValue = ({ version, entries }: ScopeList) => ({
   version,

@@ -5,6 +5,7 @@ import { queryPages } from '../../base/ledger/paging';
 import type { Ports } from '../../base/ports';
 import type { AccountId, Instant } from '../../base/shared/brand';
 import { DAY_MS } from '../../base/shared/durations';
+import { withoutNewer } from '../../base/shared/newer-rows';
 import { inParallel } from '../../base/shared/parallel';
 import { type SubjectKey, subjectRef } from '../../site/subjects/core/model';
 import { parseWaiting, WAITING_PREFIX, type WaitingRow, type WaitingWork, waitingRef } from '../store/waiting-row';
@@ -94,7 +95,7 @@ export function createWaitingRows({ store, clock }: Pick<Ports, 'store' | 'clock
     if (lanes.size >= most || from >= to) return;
     const range = { from, to };
     const { rows, cursor } = await store.query({ entity: 'subject', index: 'by-turn', range, limit: most });
-    const found = rows.map(({ value }) => parseWaiting(value).data);
+    const found = withoutNewer(rows, ({ value }) => parseWaiting(value).data);
     for (const { lane = NO_PERSON, subject } of found) lanes.set(lane, [...(lanes.get(lane) ?? []), { lane, subject }]);
     const last = found.at(-1);
     if (last && cursor !== undefined)
@@ -118,7 +119,7 @@ export function createWaitingRows({ store, clock }: Pick<Ports, 'store' | 'clock
   async function loadFirst(most: number): Promise<{ rows: readonly WaitingRow[]; isCut: boolean }> {
     const rows: WaitingRow[] = [];
     for await (const page of queryPages(store, ALL)) {
-      rows.push(...page.map(({ value }) => parseWaiting(value)));
+      rows.push(...withoutNewer(page, ({ value }) => parseWaiting(value)));
       if (rows.length >= most) return { rows, isCut: true };
     }
     return { rows, isCut: false };
@@ -133,13 +134,13 @@ export function createWaitingRows({ store, clock }: Pick<Ports, 'store' | 'clock
       query('events:', `events:${END}`, 1),
       query('starts:', `starts:${END}`, 1),
     ]);
-    return pages.flatMap(({ rows }) => rows.map(({ value }) => parseWaiting(value)));
+    return pages.flatMap(({ rows }) => withoutNewer(rows, ({ value }) => parseWaiting(value)));
   }
 
   async function countStarts(most: number): Promise<number> {
     let count = 0;
     for await (const rows of queryPages(store, ALL)) {
-      const all = rows.map(({ value }) => parseWaiting(value).data);
+      const all = withoutNewer(rows, ({ value }) => parseWaiting(value).data);
       count += all.filter(({ starts, restsUntil }) => starts.length > 0 && restsUntil === undefined).length;
       if (count >= most) break;
     }

@@ -1,4 +1,5 @@
 import type { Instant } from '../../base/shared/brand';
+import { UPGRADE_NEEDED } from '../../base/shared/known-states';
 import { clockTime } from '../../base/time/instant';
 import type { ExternalNotice } from './words';
 
@@ -31,6 +32,11 @@ export const pausedNotice = (until: Instant, timeZone?: string): ExternalNotice 
     'Atlassian’s hourly API limit is used up, so Baton can’t check this request or save a decision. Try again then.',
   ],
 });
+export const NEWER_FORMAT: ExternalNotice = {
+  status: 503,
+  title: 'Baton must be upgraded',
+  sentences: [UPGRADE_NEEDED, 'Tell the person who asked you, and keep this link.'],
+};
 export const TOO_LARGE = {
   status: 413,
   title: 'The comment is too long',

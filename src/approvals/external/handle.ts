@@ -1,7 +1,14 @@
 import { describeRefusal } from '../../base/ledger/tracing';
 import type { Log } from '../../base/ports';
 import type { Instant, PersonId } from '../../base/shared/brand';
-import { ConflictError, describeError, PausedError, TransientError, unlessRefused } from '../../base/shared/errors';
+import {
+  ConflictError,
+  describeError,
+  NewerFormatError,
+  PausedError,
+  TransientError,
+  unlessRefused,
+} from '../../base/shared/errors';
 import { NOTHING } from '../../base/shared/html';
 import type { PageAnswer } from '../../base/shared/html-page';
 import { fingerprintWithSameScheme } from '../../site/subjects/content/fingerprint';
@@ -19,7 +26,16 @@ import { deadlineZoneOf } from '../notify/words/due';
 import type { ApprovalUpkeep } from '../process/upkeep';
 import type { Approvals } from '../store/approvals';
 import type { StoredApproval } from '../store/store';
-import { BUSY, failureNotice, NO_PRINCIPAL, NOT_ALLOWED, pausedNotice, TOO_LARGE, WITHHELD } from './error-notices';
+import {
+  BUSY,
+  failureNotice,
+  NEWER_FORMAT,
+  NO_PRINCIPAL,
+  NOT_ALLOWED,
+  pausedNotice,
+  TOO_LARGE,
+  WITHHELD,
+} from './error-notices';
 import { type FormInput, parseForm, renderTypedText, retryForm } from './form';
 import { resultOfRefusal, toCommand, toCommandId } from './form-command';
 import { toNoticePage } from './layout';
@@ -71,6 +87,7 @@ export function createExternalPage(deps: Deps) {
     const isBusy = error instanceof TransientError || error instanceof ConflictError;
     if (isBusy) log.warn('external-page-busy', describeError(error));
     else log.error('external-page-failed', describeError(error));
+    if (error instanceof NewerFormatError) return NEWER_FORMAT;
     return isBusy ? BUSY : failureNotice(correlation);
   }
 

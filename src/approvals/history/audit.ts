@@ -12,7 +12,7 @@ import { mayLackApprovals, type SubjectIndex } from '../store/subject-index';
 import { historyText, quoteIn, remarkIn } from '../views/history-view';
 
 type Deps = {
-  queries: Pick<ApprovalQueries, 'loadMany'>;
+  queries: Pick<ApprovalQueries, 'loadListed'>;
   subjectIndex: Pick<SubjectIndex, 'load'>;
   loadApprovals(subject: SubjectKey): Promise<readonly StoredApproval[]>;
 };
@@ -22,7 +22,9 @@ export const approvalAuditWords =
   ({ queries }: Deps): DescriberFor =>
   async (entries) => {
     const ids = new Set(entries.map(({ record }) => record).filter((id) => id.startsWith(approvalButtons.prefix)));
-    const approvals = new Map((await queries.loadMany([...ids].map(toApprovalId))).map(({ id, state }) => [id, state]));
+    const approvals = new Map(
+      (await queries.loadListed([...ids].map(toApprovalId))).map(({ id, state }) => [id, state]),
+    );
     return (entry) => {
       const approval = approvals.get(entry.record);
       return approval && describe(approval, entry);

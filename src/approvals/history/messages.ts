@@ -16,7 +16,7 @@ export type MessageHistoryLoader = (
 ) => Promise<Pick<HistoryView, 'messages' | 'areMessagesCut'>>;
 
 export const createMessageHistoryLoader =
-  (deps: MessageDeps & { queries: Pick<ApprovalQueries, 'loadMany'> }): MessageHistoryLoader =>
+  (deps: MessageDeps & { queries: Pick<ApprovalQueries, 'loadListed'> }): MessageHistoryLoader =>
   async (id, which) => {
     const { entries, next } = await readMessages(deps, [id]);
     const shown = entries.filter((entry) => which === 'all' || isRequestOrReminder(evidenceIn(entry)));

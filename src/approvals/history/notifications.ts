@@ -11,7 +11,7 @@ import type { ApprovalQueries } from '../store/store';
 import { effectText } from '../views/words';
 import { type RetryDeps, retryFailedAction, TOO_LATE } from './retry-action';
 
-type Deps = { queries: Pick<ApprovalQueries, 'loadMany'> };
+type Deps = { queries: Pick<ApprovalQueries, 'loadListed'> };
 
 /** Only work items have a key, such as ABC-1. */
 const KEY_OF_PAGES = '';
@@ -20,7 +20,7 @@ const KEY_OF_PAGES = '';
 export const createApprovalHistory = ({ queries }: Deps): RecordHistory => ({
   async describe(notifications) {
     const ids = [...new Set(notifications.map(({ record }) => toApprovalId(record)))];
-    const found = await queries.loadMany(ids);
+    const found = await queries.loadListed(ids);
     const approvals = new Map(found.map(({ state }) => [state.id, state]));
     return new Map(notifications.map((row) => [row.key, describe(row, approvals.get(toApprovalId(row.record)))]));
   },
@@ -29,7 +29,9 @@ export const createApprovalHistory = ({ queries }: Deps): RecordHistory => ({
 });
 
 /** Also lets History retry an outcome's failed action, such as a transition. */
-export const openApprovalHistory = (deps: Deps & RetryDeps): RecordHistory => ({
+export const openApprovalHistory = (
+  deps: Deps & RetryDeps & { queries: Pick<ApprovalQueries, 'loadMany'> },
+): RecordHistory => ({
   ...createApprovalHistory(deps),
   async retryAction(row, by) {
     const [stored] = await deps.queries.loadMany([toApprovalId(row.record)]);

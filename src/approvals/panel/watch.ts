@@ -33,7 +33,7 @@ type Deps = HiddenSubjectDeps &
     store: Pick<Store, 'getMany'>;
     reads: Pick<Reads, 'endView'>;
     queries: Pick<ApprovalQueries, 'loadMany'>;
-    definitions: Pick<Definitions, 'listOfferedIds' | 'findAllActive'>;
+    definitions: Pick<Definitions, 'listOfferedIds' | 'findListed'>;
     directSettings: Pick<DirectSettingsStore, 'isStoredAsOn'>;
     upkeep: Pick<ApprovalUpkeep, 'catchUp'>;
     approvals: Pick<Approvals, 'queueRead'>;
@@ -164,7 +164,7 @@ export function createPanelWatch(deps: Deps): Pick<FirstViews, 'panelRefs' | 'op
       await correctMarksIfNeeded({ subject, entry, stored, isAhead });
 
       const { offered, allowsDirect } = snapshot.content;
-      const listed = isBrief ? [] : await definitions.findAllActive(offered);
+      const listed = isBrief ? [] : await definitions.findListed(offered);
       const view: SubjectView = {
         kind: subject.kind,
         subject: { ...name, version: pageVersion },

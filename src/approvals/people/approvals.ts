@@ -118,7 +118,7 @@ export function createApprovalReplacer(services: ApprovalServices): Replacer {
     },
 
     findNames: async (ids) =>
-      fetchVisibleNames((await queries.loadMany(ids.map(toApprovalId))).map(({ state }) => state)),
+      fetchVisibleNames((await queries.loadListed(ids.map(toApprovalId))).map(({ state }) => state)),
 
     async apply(approvalId, { id, by, from, to, reason, isBulk }) {
       const stored = await approvals.load(approvalId);

@@ -4,6 +4,7 @@ import type { Ports } from '../../base/ports';
 import { type Answer, answered } from '../../base/shared/answer';
 import { type AccountId, toAccountId } from '../../base/shared/brand';
 import { unlessRefused } from '../../base/shared/errors';
+import { withoutNewer } from '../../base/shared/newer-rows';
 import { inChunks, inParallel } from '../../base/shared/parallel';
 import { namedPeople } from '../../base/shared/steps/named-people';
 import { call } from '../../features/call';
@@ -107,7 +108,7 @@ export function createActivityCalls(deps: Deps) {
     const entries = await store.getMany(
       all.map(({ id, version }) => ({ entity: 'audit', key: auditKey(id, version) })),
     );
-    return Object.fromEntries([...entries.values()].map(parseEntry).map(({ record, at }) => [record, at]));
+    return Object.fromEntries(withoutNewer([...entries.values()], parseEntry).map(({ record, at }) => [record, at]));
   }
 
   return {

@@ -57,19 +57,22 @@ const SPACE_POLICY = 'space-definitions';
  * refer to it, and they can outlive an installation.
  */
 export const definitionSection = (
-  definitions: Pick<Definitions, 'list' | 'find'>,
+  definitions: Pick<Definitions, 'listEvery' | 'find'>,
   editing: Pick<Editing, 'check' | 'save'>,
 ): Section => ({
   kind: 'definition',
   items: async () =>
-    (await definitions.list()).map((stored) => ({ name: stored.name, value: { id: stored.id, ...contentOf(stored) } })),
+    (await definitions.listEvery()).map((stored) => ({
+      name: stored.name,
+      value: { id: stored.id, ...contentOf(stored) },
+    })),
 
   async plan({ name, value: { id: idInFile, space: rawSpace, ...value } }, { caller, references, earlier }) {
     const space = parseOrThrow(spaceInFile, rawSpace, 'space');
     const draft = parseDraft(completeFile({ ...FILE_MARK, ...value, name }));
     if (!draft.ok) return refusedFor(draft.error);
     const definition = await adaptToSite(draft.value, references, { isOfSpace: space !== undefined });
-    const existing = (await definitions.list()).find((stored) => isSameName(stored.name, name));
+    const existing = (await definitions.listEvery()).find((stored) => isSameName(stored.name, name));
     if (existing !== undefined && placeText(existing.space) !== placeText(space))
       return refused(`A definition of ${placeText(existing.space)} has this name. Rename one of the two.`);
     const checked = await editing.check({ id: existing?.id, space, definition, isImport: true }, caller);

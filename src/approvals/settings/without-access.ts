@@ -24,7 +24,7 @@ import { attentionHeadingOf, pageInput } from './attention';
 type Deps = {
   clock: Clock;
   store: Store;
-  queries: Pick<ApprovalQueries, 'loadMany'>;
+  queries: Pick<ApprovalQueries, 'loadListed'>;
   access: Pick<AccessDiagnosis, 'openDiagnosis'>;
   outsiders: Pick<ApprovalServices['outsiders'], 'fetchAccess'>;
   profiles: Pick<Profiles, 'fetchByIds'>;
@@ -105,7 +105,7 @@ export function createWithoutAccessCalls({ clock, store, queries, access, outsid
       input: pageInput,
       async run(input): Promise<Answer<{ rows: readonly AttentionEntry[]; cursor?: string }>> {
         const { rows, cursor } = await loadHiddenRequests(store, input.cursor);
-        const stored = await queries.loadMany([...new Set(rows.map(({ record }) => toApprovalId(record)))]);
+        const stored = await queries.loadListed([...new Set(rows.map(({ record }) => toApprovalId(record)))]);
         const checks = stored.flatMap(({ state }) => accessChecksFor(state, rows));
         const visible = await names.fetchVisible(checks.map(({ approval }) => approval.subject));
         const findingsOf = await diagnoseAll(checks);

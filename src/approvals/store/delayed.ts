@@ -1,5 +1,6 @@
 import { queryPages } from '../../base/ledger/paging';
 import type { Ports } from '../../base/ports';
+import { withoutNewer } from '../../base/shared/newer-rows';
 import type { DelayedWork } from '../../features/health/engine';
 import { approvalCodec } from './store';
 
@@ -14,8 +15,8 @@ export async function* listDelayedDecisions({
     // The index has the time of a record's oldest waiting click or event, and 0 if nothing waits.
     range: { from: 1, to: clock.now() },
   })) {
-    yield rows.flatMap(({ value }) => {
-      const { state, submitted = [] } = approvalCodec.parse(value);
+    const records = withoutNewer(rows, ({ value }) => approvalCodec.parse(value));
+    yield records.flatMap(({ state, submitted = [] }) => {
       return submitted
         .filter(({ isDelayed, command }) => isDelayed && command.type === 'decide')
         .map(({ receivedAt }): DelayedWork => ({ kind: 'decision', on: state.subject, since: receivedAt }));

@@ -1,6 +1,7 @@
 import type { Clock, Store } from '../../base/ports';
 import type { AccountId } from '../../base/shared/brand';
 import { StaleCursorError } from '../../base/shared/errors';
+import { withoutNewer } from '../../base/shared/newer-rows';
 import { NEVER } from '../../base/time/instant';
 import { isTrial } from '../core/approval';
 import { nextUpkeepAt } from '../core/deadlines/clock';
@@ -14,7 +15,7 @@ import { type ApprovalQueries, approvalCodec } from './store';
 type Deps = {
   clock: Clock;
   store: Pick<Store, 'query'>;
-  queries: Pick<ApprovalQueries, 'loadMany'>;
+  queries: Pick<ApprovalQueries, 'loadListed'>;
   definitions: Pick<Definitions, 'list'>;
 };
 
@@ -61,7 +62,7 @@ export function createApprovalReferences({ clock, store, queries, definitions }:
         limit: PAGE_SIZE,
         cursor: position.cursor,
       });
-      const listed = page.rows.map(({ value }) => approvalCodec.parse(value).state);
+      const listed = withoutNewer(page.rows, ({ value }) => approvalCodec.parse(value).state);
       for (const approval of listed.filter((candidate) => !isTrial(candidate) && isMatch(candidate)))
         found.set(approval.id, approval);
       cursor = cursorAfter(position, page.cursor);
@@ -83,7 +84,7 @@ export function createApprovalReferences({ clock, store, queries, definitions }:
         limit: PAGE_SIZE,
         cursor,
       });
-      const listed = page.rows.map(({ value }) => approvalCodec.parse(value).state);
+      const listed = withoutNewer(page.rows, ({ value }) => approvalCodec.parse(value).state);
       approvals.push(...listed.filter((each) => each.status !== 'pending' && !isTrial(each) && isMatch(each)));
       cursor = page.cursor;
       if (cursor === undefined || listed.some((each) => (nextUpkeepAt(each) ?? 0) > latestDueAt)) return { approvals };
@@ -93,7 +94,7 @@ export function createApprovalReferences({ clock, store, queries, definitions }:
 
   /** The index lags, so each approval is reread by key. One that changes during a search may appear on two pages. */
   async function reload({ approvals, cursor }: ApprovalPage, isMatch: ApprovalPredicate): Promise<ApprovalPage> {
-    const reloaded = await queries.loadMany([...new Set(approvals.map(({ id }) => id))]);
+    const reloaded = await queries.loadListed([...new Set(approvals.map(({ id }) => id))]);
     return { approvals: reloaded.map(({ state }) => state).filter(isMatch), cursor };
   }
 

@@ -2,6 +2,7 @@ import { queryPages } from '../../base/ledger/paging';
 import { type Codec, oldestPendingAt } from '../../base/ledger/record';
 import type { EntityPage, Store } from '../../base/ports';
 import { type AccountId, type ApprovalId, toApprovalId } from '../../base/shared/brand';
+import { withoutNewer } from '../../base/shared/newer-rows';
 import { readOrThrow } from '../../base/shared/parse';
 import { NEVER } from '../../base/time/instant';
 import { approvedContentOf } from '../core/content/approved';
@@ -71,11 +72,20 @@ export const PENDING_LISTS = ['open', 'stuck'] as const satisfies readonly Appro
 export function createApprovalQueries(store: Store) {
   /** Reads by key, in the order of the IDs. Missing approvals are left out. */
   async function loadMany(ids: readonly ApprovalId[]): Promise<readonly StoredApproval[]> {
-    const values = await store.getMany(ids.map((key) => ({ entity: 'approval', key })));
-    return ids.flatMap((id) => (values.has(id) ? [approvalCodec.parse(values.get(id))] : []));
+    return (await loadRows(ids)).map(approvalCodec.parse);
   }
 
-  const reloadByKey = async (rows: EntityPage['rows']) => loadMany(rows.map(({ key }) => toApprovalId(key)));
+  /** Like `loadMany`, for a list. Also leaves out approvals in a newer format, so no verdict may rest on it. */
+  async function loadListed(ids: readonly ApprovalId[]): Promise<readonly StoredApproval[]> {
+    return withoutNewer(await loadRows(ids), approvalCodec.parse);
+  }
+
+  async function loadRows(ids: readonly ApprovalId[]): Promise<readonly unknown[]> {
+    const values = await store.getMany(ids.map((key) => ({ entity: 'approval', key })));
+    return ids.filter((id) => values.has(id)).map((id) => values.get(id));
+  }
+
+  const reloadByKey = async (rows: EntityPage['rows']) => loadListed(rows.map(({ key }) => toApprovalId(key)));
 
   /** Newest first. */
   async function listByRequester(list: ApprovalListName, requester: AccountId): Promise<readonly Approval[]> {
@@ -95,6 +105,7 @@ export function createApprovalQueries(store: Store) {
 
   return {
     loadMany,
+    loadListed,
 
     /**
      * A person's open approvals, newest first. Each is reread by key, because the index lags and may list an approval

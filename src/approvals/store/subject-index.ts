@@ -86,7 +86,7 @@ type HandledChange = {
 const row = z.object({
   version: z.number(),
   data: z.object({
-    v: z.literal(1),
+    v: z.literal([1, 2]),
     approvals: z.array(z.pipe(z.string(), z.transform(toApprovalId))),
     hasDropped: z.optional(z.boolean()),
     labels: z.optional(z.array(labelRecord)),
@@ -259,7 +259,7 @@ export function createSubjectIndex({ store, wait }: { store: Store; wait: Wait }
     const isWritten = await writeNext(
       store,
       { ...entryRef(subject), version },
-      { data: { ...rest, v: 1, matches: starts } },
+      { data: { ...rest, v: 2, matches: starts } },
     );
     return isWritten ? { ...entry, version: version + 1 } : undefined;
   }

@@ -7,6 +7,7 @@ import {
   toDefinitionId,
   toExternalId,
 } from '../../base/shared/brand';
+import { unlessNewer } from '../../base/shared/newer-rows';
 import { inParallel } from '../../base/shared/parallel';
 import { ok } from '../../base/shared/result';
 import { type ApiOutcome, fail } from '../../features/web-api/outcome';
@@ -31,7 +32,7 @@ import { type FilterInput, PAGE_SIZE } from './inputs';
 import type { Operations, ScriptCaller } from './operations';
 
 type Deps = Pick<Ports, 'store' | 'ids' | 'clock'> & {
-  queries: Pick<ApprovalQueries, 'loadMany'>;
+  queries: Pick<ApprovalQueries, 'loadMany' | 'loadListed'>;
   definitions: Pick<Definitions, 'find'>;
   operations: Pick<Operations, 'findDefinition' | 'storedAnswerOf'>;
   spaces: Pick<Spaces, 'fetchByKey'>;
@@ -117,23 +118,25 @@ export function createApprovalLister(deps: Deps): ApprovalLister {
 
   /**
    * An answer's verdict depends on all approvals of its subject. Most subjects have only one, which a single read of
-   * their index entries shows for the whole page.
+   * their index entries shows for the whole page. An answer is undefined if it depends on a row in a newer format.
    */
   async function buildAnswers(
     approvals: readonly Approval[],
     { loadComments }: ScriptCaller,
-  ): Promise<readonly ApprovalAnswer[]> {
+  ): Promise<readonly (ApprovalAnswer | undefined)[]> {
     const entries = await deps.store.getMany(approvals.map(({ subject }) => entryRef(subject)));
     // Comments need the whole record, because a new one is still in its outbox.
     const records = loadComments === undefined ? [] : await queries.loadMany(approvals.map(({ id }) => id));
-    return inParallel(MAX_CONCURRENT, approvals, async (listed) => {
+    return inParallel(MAX_CONCURRENT, approvals, (listed) => unlessNewer(buildAnswer(listed)));
+
+    async function buildAnswer(listed: Approval): Promise<ApprovalAnswer> {
       const stored = records.find(({ id }) => id === listed.id);
       const approval = stored?.state ?? listed;
       const ids = parseEntry(entries.get(entryRef(approval.subject).key)).approvals;
       const isOnlyApproval = ids.length === 1 && ids[0] === approval.id;
       const onSubject = isOnlyApproval ? [approval] : (await queries.loadMany(ids)).map(({ state }) => state);
       return operations.storedAnswerOf(approval, onSubject, stored && (await loadComments?.(stored)));
-    });
+    }
   }
 
   return async (input, token, caller) => {
@@ -158,12 +161,15 @@ export function createApprovalLister(deps: Deps): ApprovalLister {
         return subjects.map((subject, index) => (isVisible[index] ? subject : undefined));
       },
     });
-    const approvals = found.map(({ approval }) => approval);
+    const answers = await buildAnswers(
+      found.map(({ approval }) => approval),
+      caller,
+    );
     const isBackfillRunning = backfillPercent !== undefined;
     return ok({
-      approvals: await buildAnswers(approvals, caller),
+      approvals: answers.filter((answer) => answer !== undefined),
       cursor: after === undefined ? undefined : await cursors.seal(filterHash + after),
-      incomplete: isBackfillRunning || hasUnchecked() || undefined,
+      incomplete: isBackfillRunning || hasUnchecked() || answers.includes(undefined) || undefined,
     });
   };
 }

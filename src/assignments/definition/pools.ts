@@ -5,6 +5,7 @@ import { retryOnConflict } from '../../base/ledger/document';
 import type { EntityWrite, Ports } from '../../base/ports';
 import { type AccountId, type Instant, toAccountId } from '../../base/shared/brand';
 import { isSameName } from '../../base/shared/names';
+import { withoutNewer } from '../../base/shared/newer-rows';
 import { type DeepReadonly, readOrThrow } from '../../base/shared/parse';
 import { err, ok, type Result } from '../../base/shared/result';
 import type { Jira } from '../../clients/atlassian/jira/jira';
@@ -64,8 +65,10 @@ export type Pools = {
   load(id: string): Promise<Pool | undefined>;
   find(id: string): Promise<StoredPool | undefined>;
   loadMany(ids: readonly string[]): Promise<readonly Pool[]>;
-  /** Sorted by name. */
+  /** Sorted by name. Leaves out those in a newer format. */
   loadAll(): Promise<readonly Pool[]>;
+  /** Like `loadAll`, but throws if one is in a newer format. */
+  loadEvery(): Promise<readonly Pool[]>;
   /** Lists the pools from the catalog, without reading each one. */
   list(): Promise<RoutingCatalog['pools']>;
   /** Returns the named people and the current members of the groups, or undefined if they are too many. */
@@ -87,15 +90,19 @@ type Change = 'pool.created' | 'pool.changed' | 'pool.archived';
 export function createPools({ store, clock, ids, correlation, jira }: Deps): Pools {
   const find: Pools['find'] = async (id) => parseActive(await store.getEntity('pool', id));
   const list: Pools['list'] = async () => (await loadCatalog(store)).pools;
+  const listIds = async (): Promise<readonly string[]> => (await list()).map(({ id }) => id);
 
-  async function loadMany(poolIds: readonly string[]): Promise<Pool[]> {
+  async function loadRows(poolIds: readonly string[]): Promise<readonly unknown[]> {
     const values = await store.getMany(poolIds.map((key) => ({ entity: 'pool', key })));
-    return poolIds.flatMap((id) => parseActive(values.get(id))?.pool ?? []);
+    return poolIds.map((id) => values.get(id));
   }
 
+  const loadMany: Pools['loadMany'] = async (poolIds) =>
+    (await loadRows(poolIds)).flatMap((value) => parseActive(value)?.pool ?? []);
+
   async function loadAll(): Promise<readonly Pool[]> {
-    const pools = await loadMany((await list()).map(({ id }) => id));
-    return pools.sort((a, b) => a.name.localeCompare(b.name, 'en'));
+    const stored = withoutNewer(await loadRows(await listIds()), parseActive);
+    return sortedByName(stored.flatMap((each) => each?.pool ?? []));
   }
 
   function fetchMembers({ people, groups }: PoolDraft): Promise<readonly AccountId[] | undefined> {
@@ -194,6 +201,7 @@ export function createPools({ store, clock, ids, correlation, jira }: Deps): Poo
     find,
     loadMany,
     loadAll,
+    loadEvery: async () => sortedByName(await loadMany(await listIds())),
     list,
     fetchMembers,
     save(save) {
@@ -206,6 +214,9 @@ export function createPools({ store, clock, ids, correlation, jira }: Deps): Poo
     refresh,
   };
 }
+
+const sortedByName = (pools: readonly Pool[]): readonly Pool[] =>
+  [...pools].sort((a, b) => a.name.localeCompare(b.name, 'en'));
 
 function parseActive(value: unknown): StoredPool | undefined {
   if (value === undefined) return undefined;

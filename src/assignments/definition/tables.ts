@@ -5,6 +5,7 @@ import { retryOnConflict } from '../../base/ledger/document';
 import type { EntityWrite, Ports, StoreRef } from '../../base/ports';
 import type { AccountId } from '../../base/shared/brand';
 import { lazilyFor } from '../../base/shared/lazily';
+import { withoutNewer } from '../../base/shared/newer-rows';
 import { type DeepReadonly, readOrThrow } from '../../base/shared/parse';
 import { err, ok, type Result } from '../../base/shared/result';
 import type { Jira } from '../../clients/atlassian/jira/jira';
@@ -42,7 +43,7 @@ const tableVersion = z.object({
   savedBy: routedSpace.shape.savedBy,
   table: tableDraft,
 });
-const versionRow = z.object({ data: z.object({ v: z.literal(1), ...tableVersion.shape }) });
+const versionRow = z.object({ data: z.object({ v: z.literal([1, 2]), ...tableVersion.shape }) });
 
 export type TableVersion = DeepReadonly<z.output<typeof tableVersion>>;
 export type TableRefusal =
@@ -74,9 +75,11 @@ type CurrentRules = Pick<RoutedSpace, 'id' | 'tableVersion'>;
 
 export type Tables = {
   loadSpace(projectId: string): Promise<RoutedSpace | undefined>;
-  /** Includes spaces where routing is turned off. */
+  /** Includes spaces where routing is turned off, but none in a newer format. */
   loadSpaces(): Promise<readonly RoutedSpace[]>;
-  /** Sorted by name. */
+  /** Like `loadSpaces`, but throws if one is in a newer format. */
+  loadEverySpace(): Promise<readonly RoutedSpace[]>;
+  /** Sorted by name. Leaves out those in a newer format. */
   list(): Promise<readonly StoredSpace[]>;
   /** Returns the rules ready for matching, with the IDs of all names in them. */
   loadRules(space: CurrentRules): Promise<readonly RoutingRule[]>;
@@ -116,10 +119,11 @@ export function createTables({ store, clock, correlation, jira, vocabulary, pool
     return value === undefined ? undefined : parseStoredSpace(value);
   }
 
-  async function list(): Promise<readonly StoredSpace[]> {
-    const values = await store.getMany((await loadCatalog(store)).spaces.map(spaceRef));
-    return [...values.values()].map(parseStoredSpace).sort((a, b) => a.name.localeCompare(b.name, 'en'));
+  async function loadSpaceRows(): Promise<readonly unknown[]> {
+    return [...(await store.getMany((await loadCatalog(store)).spaces.map(spaceRef))).values()];
   }
+
+  const list: Tables['list'] = async () => withoutNewer(await loadSpaceRows(), parseStoredSpace).sort(byName);
 
   // The meaning of a saved version never changes.
   const loadVersion: Tables['loadVersion'] = lazilyFor(readVersion);
@@ -289,6 +293,11 @@ export function createTables({ store, clock, correlation, jira, vocabulary, pool
     loadSpace: async (projectId) => (await find(projectId))?.space,
     loadSpaces: async () => (await list()).map(({ space }) => space),
     list,
+    loadEverySpace: async () =>
+      (await loadSpaceRows())
+        .map(parseStoredSpace)
+        .sort(byName)
+        .map(({ space }) => space),
     async loadRules(space) {
       const { table, savedBy } = await loadVersion(space.id, space.tableVersion);
       return vocabulary.resolve(table.rules, mapRuleIds, savedBy);
@@ -307,6 +316,8 @@ export function createTables({ store, clock, correlation, jira, vocabulary, pool
   };
 }
 
+const byName = (a: StoredSpace, b: StoredSpace): number => a.name.localeCompare(b.name, 'en');
+
 const versionRef = (projectId: string, version: number): Required<StoreRef> => ({
   entity: 'routing-table',
   key: auditKey(`rules-${projectId}`, version),
@@ -314,7 +325,7 @@ const versionRef = (projectId: string, version: number): Required<StoreRef> => (
 
 const toVersionWrite = (space: string, saved: TableVersion): EntityWrite => ({
   ...versionRef(space, saved.version),
-  value: { version: RULES_ROW_VERSION, state: 'version', space, savedAt: saved.savedAt, data: { v: 1, ...saved } },
+  value: { version: RULES_ROW_VERSION, state: 'version', space, savedAt: saved.savedAt, data: { v: 2, ...saved } },
 });
 
 const withPoolUses = (catalog: RoutingCatalog, space: string, usedPools: readonly string[]): RoutingCatalog => ({

@@ -73,7 +73,7 @@ export function createPersonPage(services: AssignmentServices): PersonReferences
     },
 
     async listMentions() {
-      const found = (await personReferences.loadAll()).flatMap(({ pool, schedule }) => {
+      const found = (await personReferences.loadListed()).flatMap(({ pool, schedule }) => {
         const named = namedIn(pool, schedule, clock.now());
         return [...new Set([...named, ...pool.members.map(({ id }) => id)])].map(
           (person): Mention => ({ person, kind: named.includes(person) ? 'pool' : 'pool-group', id: pool.id }),

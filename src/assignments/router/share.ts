@@ -2,6 +2,7 @@ import { queryPages } from '../../base/ledger/paging';
 import type { Ports } from '../../base/ports';
 import type { Instant } from '../../base/shared/brand';
 import { hourOf } from '../../base/shared/durations';
+import { withoutNewer } from '../../base/shared/newer-rows';
 import { nextHour } from '../../clients/atlassian/share';
 import { ASSIGNMENT_PREFIX, queueRankOf } from '../core/assignment';
 import { type AssignmentTransition, set } from '../core/transition';
@@ -51,7 +52,8 @@ export async function countWaiting({ store, clock }: Pick<Ports, 'store' | 'cloc
   for (const hour of [hourOf(clock.now()), nextHour(clock.now())]) {
     for await (const rows of queryPostponedTo(hour)) {
       const assignments = rows.filter(({ key }) => key.startsWith(ASSIGNMENT_PREFIX));
-      count += assignments.filter(({ value }) => waitsForShare(assignmentCodec.parse(value).state)).length;
+      const stored = withoutNewer(assignments, ({ value }) => assignmentCodec.parse(value));
+      count += stored.filter(({ state }) => waitsForShare(state)).length;
       if (count >= most) return most;
     }
   }

@@ -48,7 +48,7 @@ export const poolSection = (
 
   async items() {
     const positions = new Map((await pools.list()).map(({ id, position }) => [id, position]));
-    const all = await pools.loadAll();
+    const all = await pools.loadEvery();
     const ownerIds = [...new Set(all.flatMap(({ space }) => space ?? []))];
     // A space that Baton can't open any more may still have its key in a stored row.
     const owners =

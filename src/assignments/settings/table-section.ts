@@ -119,7 +119,7 @@ async function exportTables({
   tables,
   approvalFacts,
 }: Omit<Deps, 'schedules'>): ReturnType<Section['items']> {
-  const [listed, spaces] = await Promise.all([pools.list(), tables.loadSpaces()]);
+  const [listed, spaces] = await Promise.all([pools.list(), tables.loadEverySpace()]);
   const [projects, saved] = await Promise.all([
     jira.fetchProjectsById(spaces.map(({ id }) => id)),
     inParallel(MAX_CONCURRENT, spaces, async (space) => {

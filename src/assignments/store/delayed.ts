@@ -1,6 +1,7 @@
 import { queryPages } from '../../base/ledger/paging';
 import type { Ports } from '../../base/ports';
 import { HOUR_MS } from '../../base/shared/durations';
+import { withoutNewer } from '../../base/shared/newer-rows';
 import type { DelayedWork } from '../../features/health/engine';
 import { ASSIGNMENT_PREFIX } from '../core/assignment';
 import { IMMEDIATELY } from '../core/waiting/due';
@@ -13,9 +14,8 @@ export async function* listDelayedRouting({
 }: Pick<Ports, 'store' | 'clock'>): AsyncGenerator<readonly DelayedWork[]> {
   const range = { from: IMMEDIATELY, to: clock.now() + HOUR_MS };
   for await (const rows of queryPages(store, { entity: 'assignment', index: 'by-due', range })) {
-    yield rows.flatMap(({ key, value }) =>
-      key.startsWith(ASSIGNMENT_PREFIX) ? delayedIn(assignmentCodec.parse(value)) : [],
-    );
+    const assignments = rows.filter(({ key }) => key.startsWith(ASSIGNMENT_PREFIX));
+    yield withoutNewer(assignments, ({ value }) => assignmentCodec.parse(value)).flatMap(delayedIn);
   }
 }
 

@@ -1,6 +1,7 @@
 import * as z from 'zod/mini';
 import type { EntityQuery, EntityWrite, Store } from '../ports';
 import type { Instant } from '../shared/brand';
+import { withoutNewer } from '../shared/newer-rows';
 import { readOrThrow } from '../shared/parse';
 import type { OutboxEntry } from './record';
 
@@ -91,7 +92,7 @@ export function createAudit({ store }: { store: Store }) {
   /** Queries an index, so the newest entries may be missing. */
   async function loadPage(query: AuditQuery): Promise<AuditPage> {
     const { rows, cursor } = await store.query({ ...query, entity: 'audit' });
-    return { entries: rows.map(({ value }) => parseEntry(value)), cursor };
+    return { entries: withoutNewer(rows, ({ value }) => parseEntry(value)), cursor };
   }
 
   const loadLatest = (list: AuditList, limit: number, cursor?: string): Promise<AuditPage> =>

@@ -25,6 +25,9 @@ export class UnreadableError extends Error {
   }
 }
 
+/** A stored row whose `v` is higher than any that this version of Baton knows. */
+export class NewerFormatError extends UnreadableError {}
+
 /** A failure that a retry may fix. `retryAfterMs` is the delay that the remote service asked for. */
 export class TransientError extends Error {
   override readonly name = 'TransientError';

@@ -1,5 +1,6 @@
 import {
   ConflictError,
+  NewerFormatError,
   NotConnectedError,
   OutOfTimeError,
   PermanentError,
@@ -19,6 +20,9 @@ export const CONNECT_CONFLUENCE =
 
 export const STALE_CURSOR = 'This list is out of date. Reload the page.';
 
+export const UPGRADE_NEEDED =
+  'A newer version of Baton wrote data that this version canâ€™t read, so nothing was changed. An admin must upgrade Baton.';
+
 /** `isTemporary` is true if the same request may succeed later without anyone's help. */
 export type KnownState = { readonly text: string; readonly isTemporary: boolean };
 
@@ -31,9 +35,10 @@ const notResponding = (product: string | undefined): string => `${product} isnâ€
 export const productDownIn = (text = ''): 'jira' | 'confluence' | undefined =>
   (['jira', 'confluence'] as const).find((product) => text.startsWith(notResponding(PRODUCTS[product])));
 
-/** Names the state of Jira, Confluence or Forge that caused an error. Returns undefined for a defect in Baton. */
+/** Names the state of Jira, Confluence, Forge or the site that caused an error. Returns undefined for a defect in Baton. */
 export function knownStateOf(error: unknown): KnownState | undefined {
   if (error instanceof NotConnectedError) return { text: CONNECT_CONFLUENCE, isTemporary: false };
+  if (error instanceof NewerFormatError) return { text: UPGRADE_NEEDED, isTemporary: false };
   if (error instanceof StaleCursorError) return { text: STALE_CURSOR, isTemporary: false };
   if (error instanceof PermanentError) return missingPermissionOf(error.code);
   const text = outageText(error);

@@ -1,4 +1,4 @@
-import { type InputIssue, InvalidInputError, UnreadableError } from './errors';
+import { type InputIssue, InvalidInputError, NewerFormatError, UnreadableError } from './errors';
 
 /** The parts of a zod issue that Baton puts into words. */
 type Issue = {
@@ -16,6 +16,8 @@ type Issue = {
   options?: readonly unknown[];
   /** Unknown members. */
   keys?: readonly string[];
+  /** The issues of each variant of a union. */
+  errors?: readonly (readonly Issue[])[];
 };
 type Schema<T> = {
   safeParse(value: unknown): { success: true; data: T } | { success: false; error: { issues: readonly Issue[] } };
@@ -32,7 +34,18 @@ export function parseOrThrow<T>(schema: Schema<T>, value: unknown, what: string)
 export function readOrThrow<T>(schema: Schema<T>, value: unknown, what: string): T {
   const parsed = schema.safeParse(value);
   if (parsed.success) return parsed.data;
-  throw new UnreadableError(what, toIssues(parsed.error.issues));
+  const { issues } = parsed.error;
+  if (issues.some((issue) => isAboutNewerFormat(issue, value))) throw new NewerFormatError(what, toIssues(issues));
+  throw new UnreadableError(what, toIssues(issues));
+}
+
+/** Everything that Baton stores has the number of its format in `v`. */
+function isAboutNewerFormat({ path, values, errors = [] }: Issue, parsed: unknown): boolean {
+  const found = path.reduce<unknown>((parent, key) => Object(parent)[key], parsed);
+  const isUnion = errors.length > 0;
+  if (isUnion) return errors.every((issues) => issues.some((issue) => isAboutNewerFormat(issue, found)));
+  if (path.at(-1) !== 'v' || values === undefined) return false;
+  return typeof found === 'number' && values.every((known) => found > Number(known));
 }
 
 export function toIssues(issues: readonly Issue[]): InputIssue[] {

@@ -22,7 +22,7 @@ import { failureBundleAlert, failureSummaryAlert } from './failure-words';
 
 type Deps = Omit<AlertFallbackDeps, 'jira'> &
   Pick<Ports, 'store' | 'clock'> & {
-    notifications: Pick<NotificationStore, 'parse' | 'loadAll' | 'replace'>;
+    notifications: Pick<NotificationStore, 'parseListed' | 'loadAll' | 'replace'>;
   };
 
 /** Returns whether the alert arrived. */
@@ -69,7 +69,7 @@ export function createFailures(deps: Deps): Failures {
     const query = { entity: 'notification', index: 'by-status', partition: [status], range, descending: true } as const;
     const pages: Notification[][] = [];
     for await (const page of queryPages(store, query)) {
-      pages.push(page.map(({ key, value }) => notifications.parse(key, value)));
+      pages.push(notifications.parseListed(page));
       if (pages.length >= maxPages) break;
     }
     return pages.flat();

@@ -56,7 +56,7 @@ export type HealthFigures = {
 /** Computes a week of figures from the stored notifications and samples, so that no one has to keep counters. */
 export function createFigures(ports: Pick<Ports, 'store' | 'clock' | 'queue' | 'log'>): HealthFigures {
   const { store, clock } = ports;
-  const { parse } = createNotificationStore(store);
+  const { parseListed } = createNotificationStore(store);
   const oldestHour = (): Instant => hourOf(clock.now() - WEEK_MS);
 
   /** Counts backward from `to`. Messages of one instant stay together, so that the next step counts none twice. */
@@ -65,7 +65,7 @@ export function createFigures(ports: Pick<Ports, 'store' | 'clock' | 'queue' | '
     const range = { from: Math.min(to, firstUnsettledHour), to };
     const rows: Notification[] = [];
     for await (const page of queryPages(store, { entity: 'notification', index: 'by-time', range, descending: true })) {
-      for (const row of page.map(({ key, value }) => parse(key, value))) {
+      for (const row of parseListed(page)) {
         if (rows.length >= maxRows && row.createdAt !== rows.at(-1)?.createdAt)
           return { hours: toHours(rows), next: row.createdAt };
         rows.push(row);

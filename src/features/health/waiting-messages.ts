@@ -24,6 +24,5 @@ export async function* listWaitingMessages({
   notifications,
 }: Pick<Services, 'store' | 'notifications'>): AsyncIterable<readonly WaitingMessage[]> {
   const query = { entity: 'notification', index: 'by-status', partition: ['pending'], descending: true } as const;
-  for await (const page of queryPages(store, query))
-    yield waitingMessagesIn(page.map(({ key, value }) => notifications.parse(key, value)));
+  for await (const page of queryPages(store, query)) yield waitingMessagesIn(notifications.parseListed(page));
 }

@@ -2,7 +2,8 @@ import type { ReplyTarget } from '../../base/ledger/submission';
 import { noteOnReceipt } from '../../base/ledger/tracing';
 import type { Log } from '../../base/ports';
 import type { Instant } from '../../base/shared/brand';
-import { describeError } from '../../base/shared/errors';
+import { describeError, NewerFormatError } from '../../base/shared/errors';
+import { UPGRADE_NEEDED } from '../../base/shared/known-states';
 import { CHECK_ACCESS, DELEGATE, FINISH_CHECK } from '../blocks/actions';
 import type { Connection } from '../workspaces/model';
 import type { ActionRunner } from './clicks/action-runner';
@@ -191,6 +192,7 @@ export function createInteractions({
       const log = await loadLogger(sender.token);
       noteOnReceipt({ outcome: 'rejected' });
       log.error('interaction-failed', { ...describeError(error) });
+      if (error instanceof NewerFormatError) return UPGRADE_NEEDED;
       return (await pause.refusal()) ?? FAILED;
     }
   }

@@ -18,7 +18,7 @@ import { slackTask } from './requests/tasks';
  */
 
 export type LateUpdateDeps = Pick<Ports, 'clock' | 'queue' | 'store' | 'log'> & {
-  notifications: Pick<NotificationStore, 'parse' | 'load' | 'replace'>;
+  notifications: Pick<NotificationStore, 'parseListed' | 'load' | 'replace'>;
   /** Tells the row's record that its message is out of date. */
   noteStale: (row: Notification) => Promise<void>;
 };
@@ -66,7 +66,7 @@ async function findNextUpdates(
   const keys: string[] = [];
   let rowsRead = 0;
   for await (const page of queryPages(store, failedRows)) {
-    for (const row of page.map(({ key, value }) => notifications.parse(key, value))) {
+    for (const row of notifications.parseListed(page)) {
       const isFull = rowsRead >= MAX_ROWS_READ || keys.length >= MAX_UPDATES_FOUND;
       // The next task must start later than this one did, or it would read the same rows forever.
       if (isFull && row.createdAt > from) return { keys, next: row.createdAt };

@@ -60,7 +60,7 @@ const transcript = z.object({
 // Built on first use, because a form opens without reading a notification.
 const data = z.lazy(() =>
   z.object({
-    v: z.literal(1),
+    v: z.literal([1, 2]),
     kind: notificationKindSchema,
     approvalId: anyText,
     subjectKey: anyText,

@@ -1,8 +1,9 @@
 import { createHash } from 'node:crypto';
 import { queryPages } from '../../base/ledger/paging';
-import type { EntityQuery, EntityWrite, Store } from '../../base/ports';
+import type { EntityPage, EntityQuery, EntityWrite, Store } from '../../base/ports';
 import { type Instant, isExternal, type PersonId, toPersonId } from '../../base/shared/brand';
 import { ConflictError } from '../../base/shared/errors';
+import { withoutNewer } from '../../base/shared/newer-rows';
 import { NEVER } from '../../base/time/instant';
 import { isFailedWrite } from '../core/failures/failed-writes';
 import { requestKey } from '../core/keys';
@@ -52,6 +53,10 @@ export function notificationKey(record: string, planned: PlannedNotification): s
   return `${record}:${digest.digest('hex').slice(0, 24)}`;
 }
 
+/** Parses the rows of a list, which goes on without those in a newer format. */
+const parseListed = (rows: EntityPage['rows']): Notification[] =>
+  withoutNewer(rows, ({ key, value }) => parseRow(key, value));
+
 export function createNotificationStore(store: Store) {
   const ref = (key: string) => ({ entity: 'notification' as const, key });
 
@@ -64,6 +69,7 @@ export function createNotificationStore(store: Store) {
   return {
     ref,
     parse: parseRow,
+    parseListed,
 
     /** The distinct references to these rows, for a batch read. */
     refsTo: (record: string, all: readonly PlannedNotification[]) =>
@@ -82,13 +88,19 @@ export function createNotificationStore(store: Store) {
 
     loadAll,
 
+    /** Like `loadAll`, for a list. Also leaves out rows in a newer format. */
+    async loadListed(keys: readonly string[]): Promise<readonly Notification[]> {
+      const found = await store.getMany(keys.map(ref));
+      return parseListed(keys.filter((key) => found.has(key)).map((key) => ({ key, value: found.get(key) })));
+    },
+
     /** The reader's unsent rows of one kind that were created since `from`. The index can lag, so each is read again. */
     async loadUnsent(list: ListRef, from: Instant): Promise<readonly Notification[]> {
       const keys = new Set<string>();
       for (const inbox of [OPEN, DONE]) {
         const query = { entity: 'notification', index: 'by-inbox', partition: [list.reader, inbox] } as const;
         for await (const page of queryPages(store, { ...query, range: { from, to: NEVER } })) {
-          const found = page.map(({ key, value }) => parseRow(key, value));
+          const found = parseListed(page);
           for (const { key } of found.filter((row) => belongsToList(row, list) && isUnsent(row))) keys.add(key);
         }
       }
@@ -133,7 +145,7 @@ export function createNotificationStore(store: Store) {
         descending: true,
       } as const;
       for await (const page of queryPages(store, newest)) {
-        requests.push(...page.map(({ key, value }) => parseRow(key, value)));
+        requests.push(...parseListed(page));
         if (requests.length >= MAX_INBOX_ROWS) break;
       }
       return requests;
@@ -150,7 +162,7 @@ export function createNotificationStore(store: Store) {
     ): Promise<{ records: readonly string[]; cursor?: string }> {
       const newest = { entity: 'notification', index: 'by-inbox', descending: true } as const;
       const page = await store.query({ ...newest, partition: [recipient, DONE], limit, cursor });
-      return { records: page.rows.map(({ key, value }) => parseRow(key, value).record), cursor: page.cursor };
+      return { records: parseListed(page.rows).map(({ record }) => record), cursor: page.cursor };
     },
 
     create: (notification: Notification) =>
@@ -181,7 +193,7 @@ export function createNotificationStore(store: Store) {
         ...(cursor === undefined ? {} : { cursor }),
       };
       const page = await store.query(query);
-      return { rows: page.rows.map(({ key, value }) => parseRow(key, value)), cursor: page.cursor };
+      return { rows: parseListed(page.rows), cursor: page.cursor };
     },
   };
 }
@@ -220,7 +232,7 @@ export function toWrite(notification: Notification): EntityWrite {
       step: `${record}#${rest.step}`,
       dueAt: dueAtOf(notification),
       // `approvalId` is the stored name for the ID of any record.
-      data: { v: 1, ...rest, kind: toStoredKind(rest.kind), approvalId: record, astray: misdelivered },
+      data: { v: 2, ...rest, kind: toStoredKind(rest.kind), approvalId: record, astray: misdelivered },
     },
   };
 }

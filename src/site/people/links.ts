@@ -4,6 +4,7 @@ import { type KeptTaskPorts, queueKeptTask } from '../../base/ledger/background/
 import { keyPart, retryOnConflict, writeNext } from '../../base/ledger/document';
 import type { Clock, EntityWrite, Store, StoreRef } from '../../base/ports';
 import { type AccountId, toAccountId, toSlackTeamId, toSlackUserId } from '../../base/shared/brand';
+import { withoutNewer } from '../../base/shared/newer-rows';
 import { inChunks, inParallel } from '../../base/shared/parallel';
 import { readOrThrow } from '../../base/shared/parse';
 import { err, ok, type Result } from '../../base/shared/result';
@@ -224,7 +225,7 @@ export function createLinks({ store, clock, correlation, forget, scheduleRelink,
   async function list(cursor?: string): Promise<{ links: readonly Link[]; cursor: string | undefined }> {
     const newest = { index: 'by-list', partition: [LISTED], descending: true, limit: PAGE_SIZE };
     const page = await store.query({ entity: 'link', ...newest, cursor });
-    const links = page.rows.flatMap(({ key, value }) => parseEnd(key, value).link ?? []);
+    const links = withoutNewer(page.rows, ({ key, value }) => parseEnd(key, value)).flatMap((end) => end.link ?? []);
     return { links, cursor: page.cursor };
   }
 

@@ -293,7 +293,7 @@ describe('queries', () => {
   });
 
   it('fail on data written by a newer app version', async () => {
-    const value = { version: 1, name: 'New', state: 'active', trigger: 'manual', data: { v: 2 } };
+    const value = { version: 1, name: 'New', state: 'active', trigger: 'manual', data: { v: 99 } };
     await store.createEntity('definition', 'def-new', value);
 
     await expect(definitions.load(toDefinitionId('def-new'))).rejects.toBeInstanceOf(UnreadableError);

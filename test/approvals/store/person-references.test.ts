@@ -26,7 +26,7 @@ it('searches a bounded number of pages, continues where it stopped, and rereads 
   }
   const places = createApprovalReferences({
     store: { query },
-    queries: { loadMany: async (ids) => ids.map((id) => storedFor(id === 'apr-reassigned' ? BEN : ADA, id)) },
+    queries: { loadListed: async (ids) => ids.map((id) => storedFor(id === 'apr-reassigned' ? BEN : ADA, id)) },
     definitions: { list: async () => [] },
   });
 

@@ -215,7 +215,7 @@ describe('the subject index', () => {
 
   it('refuses to read or overwrite entries written by a newer app version', async () => {
     const { memory, subjectIndex } = given();
-    const value = { version: 1, data: { v: 2, approvals: 'all' } };
+    const value = { version: 1, data: { v: 99, approvals: 'all' } };
     memory.seed('subject', 'work-item:10001', value);
 
     await expect(subjectIndex.register(SUBJECT, approval(1))).rejects.toBeInstanceOf(UnreadableError);

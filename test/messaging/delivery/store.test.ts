@@ -175,7 +175,7 @@ describe('a stored notification', () => {
   });
 
   it.each([
-    ['a newer format', { v: 2 }, 'data.v'],
+    ['a newer format', { v: 99 }, 'data.v'],
     ['an unknown kind', { kind: 'poem' }, 'data.kind'],
     ['no round', { round: undefined }, 'data.round'],
     ['an unknown status', { progress: { status: 'lost' } }, 'data.progress.status'],

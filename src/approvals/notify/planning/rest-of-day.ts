@@ -2,6 +2,7 @@ import { queryPages } from '../../../base/ledger/paging';
 import type { Ports } from '../../../base/ports';
 import type { Instant } from '../../../base/shared/brand';
 import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../../base/shared/durations';
+import { withoutNewer } from '../../../base/shared/newer-rows';
 import { type Notification, ownTopicOf } from '../../../messaging/core/model';
 import { isDeleted, isRenewal, renewalTimeOf } from '../../core/approval';
 import { nextRequesterCheckAt } from '../../core/deadlines/clock';
@@ -90,7 +91,9 @@ async function findLast(
       range: { from: 1, to: limit },
       descending: true,
     })) {
-      const found = rows.map(({ value }) => timeOf(approvalCodec.parse(value))).find((time) => time !== undefined);
+      const found = withoutNewer(rows, ({ value }) => timeOf(approvalCodec.parse(value))).find(
+        (time) => time !== undefined,
+      );
       if (found !== undefined) return found;
       searched += rows.length;
       if (searched >= MAX_SEARCHED) break;

@@ -16,7 +16,7 @@ import type { ViewerVisibility } from '../search/visibility';
 export type ListRowDeps = {
   clock: Clock;
   store: Pick<Store, 'query'>;
-  queries: Pick<ApprovalQueries, 'loadMany'>;
+  queries: Pick<ApprovalQueries, 'loadListed'>;
   loadApprovals: (subject: SubjectKey) => Promise<readonly StoredApproval[]>;
   names: Pick<ViewerNames, 'find'>;
   spaces: Pick<ViewerSpaces, 'unlessDenied'>;
@@ -48,12 +48,12 @@ export function createSiteRowSearch(
 ) {
   const freshById = new Map<ApprovalId, Approval>();
 
-  async function loadMany(ids: readonly ApprovalId[]): Promise<readonly StoredApproval[]> {
-    const stored = await queries.loadMany(ids);
+  async function loadListed(ids: readonly ApprovalId[]): Promise<readonly StoredApproval[]> {
+    const stored = await queries.loadListed(ids);
     for (const { state } of stored) freshById.set(state.id, state);
     return stored;
   }
-  const deps = { store, queries: { loadMany } };
+  const deps = { store, queries: { loadListed } };
 
   /** Returns one page of rows, after the position `after`. */
   async function find(filter: ListFilter, limit: number, after?: string): Promise<FoundRows<Hit<FoundSubject>>> {

@@ -12,7 +12,7 @@ import { createScan, type Scan } from './scan';
  * confirmed in batches until the page is full, the list ends, or a limit is reached.
  */
 
-type Deps = { store: Pick<Store, 'query'>; queries: Pick<ApprovalQueries, 'loadMany'> };
+type Deps = { store: Pick<Store, 'query'>; queries: Pick<ApprovalQueries, 'loadListed'> };
 
 /** Checks the reader's access. Returns each approval's subject in the same order, or undefined if it is hidden. */
 type SubjectOpener<Shown> = (approvals: readonly Approval[]) => Promise<readonly (Shown | undefined)[]>;
@@ -139,7 +139,7 @@ export async function confirmListed<Shown extends SubjectName>(
     const subject = subjects[index];
     return subject !== undefined && matchesName(filter, subject) ? [{ listed, subject }] : [];
   });
-  const stored = await queries.loadMany(shown.map(({ listed }) => listed.id));
+  const stored = await queries.loadListed(shown.map(({ listed }) => listed.id));
   const current = new Map(stored.map(({ state }) => [state.id, state]));
   return shown.flatMap(({ listed, subject }) => {
     const approval = current.get(listed.id);

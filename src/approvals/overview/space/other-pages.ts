@@ -1,5 +1,6 @@
 import type { Store } from '../../../base/ports';
 import type { ApprovalId } from '../../../base/shared/brand';
+import { withoutNewer } from '../../../base/shared/newer-rows';
 import type { Confluence } from '../../../clients/atlassian/confluence/confluence';
 import type { ConfluenceSpace, PageLink } from '../../../clients/atlassian/confluence/lists';
 import type { Approval } from '../../core/model';
@@ -11,7 +12,7 @@ import type { OtherPages } from './contract';
 
 export type OtherPageDeps = {
   store: Pick<Store, 'getMany'>;
-  queries: Pick<ApprovalQueries, 'loadMany'>;
+  queries: Pick<ApprovalQueries, 'loadListed'>;
   confluence: Pick<Confluence, 'fetchSpacePagesAsUser' | 'findPagesAsUser'>;
   catchUp: CatchUp;
 };
@@ -27,13 +28,15 @@ const ENOUGH_PAGES = 15;
 export function createOtherPages({ store, queries, confluence, catchUp }: OtherPageDeps, space: ConfluenceSpace) {
   /** Loads the approvals, and keeps those that have a row on a space's Approvals page. */
   const loadListed = async (ids: readonly ApprovalId[]): Promise<readonly Approval[]> =>
-    (await queries.loadMany(ids)).map(({ state }) => state).filter((approval) => rankedStageOf(approval) !== undefined);
+    (await queries.loadListed(ids))
+      .map(({ state }) => state)
+      .filter((approval) => rankedStageOf(approval) !== undefined);
 
   /** The newest approval of a page nearly always has a row, so older ones are read only if it doesn't. */
   async function loadListedOnPages(pages: readonly PageLink[]): Promise<readonly Approval[]> {
     const refs = pages.map(({ id }) => entryRef({ kind: 'page', id }));
     const values = await store.getMany(refs);
-    const idsByPage = refs.map(({ key }) => parseEntry(values.get(key)).approvals);
+    const idsByPage = withoutNewer(refs, ({ key }) => parseEntry(values.get(key)).approvals);
     const newest = await loadListed(idsByPage.flatMap((ids) => ids.slice(-1)));
     const idsOfRemainingPages = idsByPage.filter((ids) => !newest.some(({ id }) => id === ids.at(-1)));
     return [...newest, ...(await loadListed(idsOfRemainingPages.flatMap((ids) => ids.slice(0, -1))))];

@@ -21,7 +21,7 @@ import { toSpaceRow } from './row-view';
 type Deps = {
   clock: Clock;
   listed: Pick<ListQueries, 'listByRank'>;
-  queries: Pick<ApprovalQueries, 'loadMany'>;
+  queries: Pick<ApprovalQueries, 'loadListed'>;
   visibility: Pick<ViewerVisibility, 'read'>;
   catchUp: CatchUp;
 };
@@ -89,7 +89,7 @@ export function createSpaceRowSearch({ clock, listed, queries, visibility, catch
     // A row also shows the last approved version, which can belong to an earlier approval.
     const ids = batch.flatMap(({ id, listing }) => [id, ...(listing?.earlier ? [listing.earlier.id] : [])]);
     const [stored, subjects] = await Promise.all([
-      queries.loadMany([...new Set(ids)]),
+      queries.loadListed([...new Set(ids)]),
       visibility.read(batch.map(listedSubject)),
     ]);
     remember(stored.map(({ state }) => state));

@@ -32,7 +32,7 @@ import { findCrew } from './site-file';
 type Deps = {
   clock: Clock;
   pools: Pools;
-  personReferences: Pick<PoolReferences, 'loadAll'>;
+  personReferences: Pick<PoolReferences, 'loadListed'>;
   changes: Pick<ScheduleChanges, 'load' | 'handle'>;
 };
 
@@ -114,7 +114,7 @@ function emptyPlan({ references }: PlanContext): Answer<ImportPlan> {
  */
 export function shiftSections({ clock, pools, personReferences, changes }: Deps): readonly Section[] {
   async function loadItems(toValue: (schedule: Schedule, pool: Pool) => SiteItem['value'] | undefined) {
-    return (await personReferences.loadAll()).flatMap(({ pool, schedule }) => {
+    return (await personReferences.loadListed()).flatMap(({ pool, schedule }) => {
       const value = schedule && toValue(schedule, pool);
       return value === undefined ? [] : [{ name: pool.name, value }];
     });

@@ -21,7 +21,7 @@ export async function loadHiddenRequests(
   pagesLeft = MAX_PAGES,
 ): Promise<{ rows: readonly Notification[]; cursor?: string }> {
   const { rows: notes, cursor } = await store.listPlain(PREFIX, from);
-  const noted = await createNotificationStore(store).loadAll(notes.map(({ key }) => key.slice(PREFIX.length)));
+  const noted = await createNotificationStore(store).loadListed(notes.map(({ key }) => key.slice(PREFIX.length)));
   const rows = noted.filter((row) => mayLackAccess(row) && row.asks);
   const isEnough = rows.length > 0 || cursor === undefined || pagesLeft === 1;
   return isEnough ? { rows, cursor } : loadHiddenRequests(store, cursor, pagesLeft - 1);

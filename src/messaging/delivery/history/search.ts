@@ -33,7 +33,7 @@ export type SearchResult = {
   readonly searchedTo?: Instant;
 };
 
-type Deps = { store: Pick<Store, 'query'>; notifications: Pick<NotificationStore, 'parse'> };
+type Deps = { store: Pick<Store, 'query'>; notifications: Pick<NotificationStore, 'parseListed'> };
 
 const MAX_STORE_PAGES = 10;
 const ENOUGH_ROWS = 50;
@@ -156,7 +156,7 @@ async function searchByRecords(
 
 async function loadPage({ store, notifications }: Deps, query: EntityQuery): Promise<SearchResult> {
   const page = await store.query(query);
-  return { rows: page.rows.map(({ key, value }) => notifications.parse(key, value)), cursor: page.cursor };
+  return { rows: notifications.parseListed(page.rows), cursor: page.cursor };
 }
 
 const matches = (
