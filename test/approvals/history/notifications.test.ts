@@ -6,7 +6,7 @@ import { approvalOf, played, storedOf } from '../../support/running-approvals';
 
 const given = (approvals: readonly Approval[] = []) =>
   createApprovalHistory({
-    queries: { loadMany: async (ids) => approvals.filter(({ id }) => ids.includes(id)).map(storedOf) },
+    queries: { loadListed: async (ids) => approvals.filter(({ id }) => ids.includes(id)).map(storedOf) },
   });
 
 const aboutOf = async (row = notification(), ...approvals: readonly Approval[]) =>

@@ -20,7 +20,7 @@ const given = (account: AccountId, { approval, rows = [{}] }: World) =>
         rows.map((each) => notification({ record: approval.id, recipient: account, ...each })),
     },
     queries: {
-      loadMany: async () => [storedOf(approval)],
+      loadListed: async () => [storedOf(approval)],
       listOpenRequests: async (whose) =>
         approval.requester === whose && approval.status === 'pending' ? [approval] : [],
     },

@@ -107,7 +107,7 @@ function loadInbox(approval, account) {
     clock: fakeClock(at),
     notifications: { loadOpenRequests: async () => rows },
     queries: {
-      loadMany: async (ids) => ids.map(() => storedOf(approval)),
+      loadListed: async (ids) => ids.map(() => storedOf(approval)),
       listOpenRequests: async () => (account === RITA ? [approval] : []),
     },
     remarks: { loadChangeRequestComment: async () => undefined },

@@ -229,7 +229,7 @@ export function givenBridge(setting: Setting = {}) {
     clock,
     notifications: { loadOpenRequests: async () => setting.inbox ?? [row] },
     queries: {
-      loadMany: async (ids) =>
+      loadListed: async (ids) =>
         [present.state, ...(setting.others ?? [])]
           .filter((each) => ids.includes(each.id))
           .map((each) => storedOf(each)),
