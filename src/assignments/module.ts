@@ -31,9 +31,6 @@ export const assignments = {
   calls: async (services) => Object.values(await services.once(openCalls)),
   firstViews: async (services) => ({
     ...(await import('./panel/watch')).createWatch(await openAssignments(services)),
-    panel: async (viewer) => ({
-      assignment: await (await services.once(openCalls)).panel['assignments/view'](viewer, {}),
-    }),
     inbox: async (viewer) => (await services.once(openCalls)).panel['assignments/offers'](viewer, {}),
   }),
   subjectShownBy: ({ entity, key }) =>

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { AttentionEntry, ConnectionView, ListedNotification } from '../../src/app/contract';
+import type { AttentionEntry, ConnectionView, NotificationView } from '../../src/app/contract';
 import { type Findings, toItems } from '../../static/app/src/settings/health/attention-items';
 
 const NOW = Date.UTC(2026, 2, 2);
@@ -21,10 +21,10 @@ const connection: ConnectionView = {
   installedAt: NOW,
   state: 'healthy',
 };
-const dead = (recipient: string | undefined, createdAt = NOW - DAY_MS): ListedNotification => ({
+const dead = (recipient: string | undefined, createdAt = NOW - DAY_MS): NotificationView => ({
   key: `row-${recipient}-${createdAt}`,
   createdAt,
-  kind: 'approval-request',
+  kind: 'request',
   surface: 'email',
   status: 'dead',
   attempts: 3,
@@ -146,7 +146,7 @@ describe('the attention list', () => {
 
 it('shows one row for each cause of failed changes, whatever their age, unless they are dismissed', () => {
   const old = dead(undefined, NOW - 20 * DAY_MS);
-  const rows: ListedNotification[] = [
+  const rows: NotificationView[] = [
     { ...old, kind: 'effect', reason: 'Not allowed.' },
     { ...old, kind: 'state-property', reason: 'Not allowed.' },
     { ...old, kind: 'outcome-comment', reason: 'Refused.' },
@@ -161,7 +161,7 @@ it('shows one row for each cause of failed changes, whatever their age, unless t
 });
 
 it('lists each label or property that wrongly shows a subject as approved, even if the failure is dismissed', () => {
-  const row: ListedNotification = { ...dead(undefined), kind: 'state-property', reason: 'Not allowed.' };
+  const row: NotificationView = { ...dead(undefined), kind: 'state-property', reason: 'Not allowed.' };
   const rows = [
     { ...row, wrongMark: 'the label “ok”' },
     { ...row, key: 'other', wrongMark: 'the value for searches', isDismissed: true },

@@ -353,7 +353,6 @@ export const errands = {
 
   // Errands add nothing to the other features.
   firstViews: async () => ({
-    panel: async () => ({}),
     panelRefs: () => [],
     openPanel: async () => ({ part: {}, content: null }),
     loadPanelSnapshot: async () => ({ content: null }),

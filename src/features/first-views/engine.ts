@@ -20,7 +20,6 @@ export type PanelOptions = { readonly isBrief?: boolean };
 
 /** The parts that an engine contributes to the panel and to "My work". */
 export type FirstViews = {
-  panel?(viewer: Viewer): Promise<object>;
   /** The rows that `openPanel` reads first. They are read before the viewer's access is checked, and shown only after. */
   panelRefs(viewer: Viewer, subject: SubjectKey): readonly StoreRef[];
   /**

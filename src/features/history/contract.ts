@@ -36,8 +36,6 @@ export type NotificationView = {
   approvalId: string;
 };
 
-export type ListedNotification = NotificationView;
-
 /** The delivery state of a request sent to one person. A shortened form of a notification history row. */
 export type NoticeView = {
   surface: 'slack-message' | 'slack-channel' | 'email';

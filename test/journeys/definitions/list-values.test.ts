@@ -261,9 +261,8 @@ describe('a deleted value', () => {
     await story.set({ id: 'summary' }, 'Makes Baton read the work item');
     await story.set(COMPONENTS, []);
 
-    expect(story.stored('approval')).toMatchObject([
-      { value: { data: { changed: { changes: [{ name: 'Components', before: 'Payments', after }] } } } },
-    ]);
+    const changes = [{ name: 'Components', before: 'Payments', after }];
+    expect(story.stored('approval')).toMatchObject([{ value: { data: { approval: { changed: { changes } } } } }]);
   });
 
   it.each([

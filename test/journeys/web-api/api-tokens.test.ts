@@ -153,7 +153,9 @@ it('disables the tokens of a confirmed former admin until they are an admin agai
   jira.setAdmin(ADA, true);
   expect(await afterAdminVisit({ isJiraBusy: true })).toEqual(stopped);
   expect(await afterAdminVisit()).toEqual(working);
-  expect(JSON.stringify(accepted(await story.admin('settings/changes'))).match(/no longer an admin/g)).toHaveLength(2);
+  expect(
+    JSON.stringify(accepted(await story.admin('settings/history')).rows).match(/no longer an admin/g),
+  ).toHaveLength(2);
 });
 
 it('disables a closed account’s token even if no admin opens the settings', async () => {

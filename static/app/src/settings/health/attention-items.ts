@@ -2,9 +2,9 @@ import type {
   ApiView,
   AttentionEntry,
   ChannelUseView,
-  ListedNotification,
   MailView,
   MechanismPolicy,
+  NotificationView,
   PeopleAttention,
   RetentionView,
   ServiceView,
@@ -48,7 +48,7 @@ export type Findings = {
   retention?: RetentionView;
   api?: Pick<ApiView, 'tokens'>;
   /** The first page of undelivered notifications, newest first. */
-  dead?: readonly ListedNotification[];
+  dead?: readonly NotificationView[];
 };
 
 const NO_PEOPLE: PeopleAttention = { inactive: [], withoutSlack: [], isCut: false };
@@ -232,7 +232,7 @@ function mailItems(mail: MailView, now: number): AttentionItem[] {
 }
 
 function undeliveredItems(
-  dead: readonly ListedNotification[],
+  dead: readonly NotificationView[],
   now: number,
   nameOf: (id: string) => string,
 ): AttentionItem[] {
@@ -249,7 +249,7 @@ function undeliveredItems(
 }
 
 /** Dismissing the failure doesn't hide this, because people still rely on the mark. */
-function wrongMarkItems({ key, subject, definitionName, wrongMark, reason }: ListedNotification): AttentionItem[] {
+function wrongMarkItems({ key, subject, definitionName, wrongMark, reason }: NotificationView): AttentionItem[] {
   if (wrongMark === undefined) return [];
   const link = { route: 'history/messages/status=dead', label: texts.openHistory };
   const [title, text] = [texts.stillMarked(subject), texts.notTakenBack(wrongMark, reason)];
@@ -258,10 +258,10 @@ function wrongMarkItems({ key, subject, definitionName, wrongMark, reason }: Lis
   ];
 }
 
-const CHANGES: readonly ListedNotification['kind'][] = ['effect', 'outcome-comment', 'state-property'];
+const CHANGES: readonly NotificationView['kind'][] = ['effect', 'outcome-comment', 'state-property'];
 
 /** One row for each cause. It has no age limit, because the work item or page stays wrong until someone acts. */
-function failedChangeItems(dead: readonly ListedNotification[]): AttentionItem[] {
+function failedChangeItems(dead: readonly NotificationView[]): AttentionItem[] {
   const failed = dead.filter(
     ({ kind, isDismissed, wrongMark }) => CHANGES.includes(kind) && !isDismissed && !wrongMark,
   );
