@@ -24,7 +24,7 @@ type Outcome = Omit<KvsAnswer, 'units'>;
 export type Kvs = {
   /** `path`: for example `/api/v1/entity/set`. `body`: the parsed JSON from the SDK. */
   handle(installationId: string, path: string, body: unknown): Promise<KvsAnswer>;
-  /** Like `handle`, but accepts rows that lack an indexed attribute, as earlier versions of an app stored them. */
+  /** Like `handle`, but accepts rows that lack an indexed attribute, like those that predate their index. */
   seed: Kvs['handle'];
   /** All stored values of an installation. Secrets are listed without their values. */
   dump(installationId: string): { key: string; entity?: string; value: unknown }[];

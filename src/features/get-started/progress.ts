@@ -11,8 +11,8 @@ const schema = z.object({
   /** The ID of the latest test approval, which `approvals/settings/trial.ts` starts. */
   trial: z.optional(z.string()),
   /**
-   * For each kind of subject, the last test whose writes arrived. It outlasts their notifications. Each start sets it, so
-   * a `trial` without it is from a version in which the decision alone passed the test.
+   * For each kind of subject, the last test whose writes arrived. It outlasts their notifications. Each start sets it.
+   * While it is missing, the decision alone passes the `trial`.
    */
   passedTrials: z.optional(z.partial(z.object({ 'work-item': z.string(), page: z.string() }))),
 });

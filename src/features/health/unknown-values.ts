@@ -23,7 +23,7 @@ const report = z.object({
   notice: z.number(),
   line: z.string(),
   isQueued: z.optional(z.literal(true)),
-  /** When the notice got its number. Earlier versions didn't store this. */
+  /** When the notice got its number. Missing if it was never recorded. */
   reportedAt: z.optional(z.number()),
 });
 type Report = z.output<typeof report>;

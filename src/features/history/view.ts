@@ -157,7 +157,7 @@ function withSlackNote(
 
 const UNCONFIRMED_EMAIL = 'The email may have arrived, but wasn’t confirmed, so Baton turned to Slack.';
 
-/** Older rows use `too-many-attempts`. */
+/** A stored row names an outage of Slack with either of these reasons. */
 const OUTAGE_REASONS = [POST_FAILED, 'too-many-attempts'];
 
 const isEmailedInOutage = ({ progress, slack }: Notification): boolean =>

@@ -1,4 +1,4 @@
-/** The last weekly report that finished. Reports by earlier versions have no counts. */
+/** The last weekly report that finished. The counts are missing if they were never recorded. */
 export type FinishedReport = { finishedAt: number; reported?: number; refused?: number; closed?: number };
 
 /** `isOverdue` is true if the current report has been running for so long that it is probably stuck. */

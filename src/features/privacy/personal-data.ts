@@ -255,7 +255,7 @@ export function createPersonalData(deps: Deps): PersonalData {
   return { startOrResume, runStep, view, eraseAddress };
 }
 
-/** Earlier versions stored only when a cycle started. */
+/** If a finished cycle has no `last`, its start stands in for its end. */
 const lastReportOf = ({ last, phase, startedAt }: Cycle): Cycle['last'] =>
   last ?? (phase === 'done' && startedAt > 0 ? { finishedAt: startedAt } : undefined);
 

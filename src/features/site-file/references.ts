@@ -148,7 +148,7 @@ export function createReferences(deps: ReferenceDeps, { names = {} }: Pick<SiteI
     return usableFields.length > 0 ? usableFields : sameNamed;
   }
 
-  /** An ID without a name counts as this site's, as in older files and in those that people write. */
+  /** An ID without a name counts as this site's, as in a file that someone wrote by hand. */
   async function findLocalFieldId(id: string, spaces: readonly SpaceName[]): Promise<string> {
     const unnamed = names[id] === undefined ? (await deps.fieldList.fetchAll()).get(id) : undefined;
     if (unnamed === undefined)

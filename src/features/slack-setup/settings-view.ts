@@ -215,7 +215,7 @@ function formerApp(connection: Connection, secrets: SlackSecrets, remedy: string
   return [{ about: connection.name, text, remedy }];
 }
 
-/** A connection from an earlier version has no known scopes, so none are reported missing. */
+/** If a connection's scopes were never recorded, none are reported missing. */
 function ungrantedScopes(connection: Connection, reconnect: string): readonly SlackWarning[] {
   const { name: about, scopes } = connection;
   const missing = isUsable(connection) && scopes.length > 0 ? missingScopes(scopes) : [];

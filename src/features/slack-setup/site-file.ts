@@ -56,7 +56,7 @@ export function slackSection(calls: SlackCalls): Section {
       // Without such a channel, the site keeps its default channel, and people get direct messages.
       const wanted = {
         ...imported,
-        // A file from another site, or from before the setting, must not let content into Slack.
+        // A file from another site, or one without the setting, must not let content into Slack.
         titlesOnly: present.titlesOnly || imported.titlesOnly,
         delivery: channel ? imported.delivery : 'direct',
         channel: channel ?? present.channel,

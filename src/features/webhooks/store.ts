@@ -10,7 +10,7 @@ import { ok, type Result } from '../../base/shared/result';
 const webhookSchema = z.object({
   id: z.string(),
   name: z.string(),
-  /** The URL's origin. The full URL is in the secret that `urlKey` names. Older rows have no key, and the full URL. */
+  /** The URL's origin. The full URL is in the secret that `urlKey` names. Until it has a key, this is the full URL. */
   url: z.string(),
   urlKey: z.optional(z.string()),
   events: z.array(z.string()),
@@ -68,7 +68,7 @@ export async function changeWebhook(
 export type StoredUrl = Pick<Webhook, 'url' | 'urlKey'>;
 
 /**
- * Replaces the full URL in an older row with the key of its secret. The URL stays the same, so this writes no audit
+ * Replaces the full URL in a row with the key of its secret. The URL stays the same, so this writes no audit
  * entry. Returns false if the webhook was deleted or already has a key.
  */
 export const replacePlainUrl = (store: DocumentStore, id: string, stored: StoredUrl): Promise<boolean> =>

@@ -124,7 +124,7 @@ export function policyChapter(sandbox: SandboxView): Chapter | undefined {
 
 function endingOf(sandbox: SandboxView, hasNews: boolean): readonly Step[] {
   const title = 'Cleo approved exactly what she read.';
-  // The past of an earlier version has no openings, and its definition tells no one.
+  // If the site's past has no openings, its definition tells no one.
   if (openingOf(sandbox, 'vote') === undefined) return [outcome(title, 'She never had to leave Slack.')];
   return [
     {

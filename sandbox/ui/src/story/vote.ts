@@ -22,7 +22,7 @@ const VOTERS = [
   { name: 'Cleo', news: 'Each reply says how many have voted.' },
 ];
 
-/** In the smaller worlds, and in the databases of earlier versions, the vote is in direct messages. */
+/** If the site's past has no opening for the vote, as in the smaller worlds, the vote is in direct messages. */
 export function voteChapter(sandbox: SandboxView): Chapter {
   const approval = openingOf(sandbox, 'vote') ?? WITHOUT_PAST;
   const votes = VOTERS.map(({ name, news }): Step => {

@@ -11,10 +11,7 @@ const ERASED = '[Erased with the account]';
 /** A message may truncate or reformat a text, so this many consecutive words from the text count as a quote. */
 const QUOTE_WORDS = 3;
 
-/**
- * Older accepted hand-overs name no author. Their reason is by or about the former holder, so `from` counts as the
- * author.
- */
+/** If an accepted hand-over names no author, `from` counts as one: the reason is by or about the former holder. */
 export function authorOf(value: unknown): unknown {
   const { writtenBy, by, from } = asRecord(value);
   return writtenBy ?? by ?? from;
@@ -40,8 +37,8 @@ export const withoutCopies = <T>(stored: T, text: string): T =>
   });
 
 /**
- * Whether the value is an unattributed copy of a reason. Records that predate `writtenBy` copied the reason, but not
- * its author, to the next search and to the accepted hand-over.
+ * Whether the value is an unattributed copy of a reason. Without `writtenBy`, the next search and the accepted
+ * hand-over have the reason, but not its author.
  */
 function isUnattributedCopy(value: unknown): boolean {
   const { writtenBy, by, cause, how } = asRecord(value);

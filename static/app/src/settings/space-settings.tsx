@@ -4,7 +4,7 @@ import { Frame, type FramePage } from '../frame/frame';
 import { sidebarRoutes } from '../frame/navigation';
 import { spaceDefinitionTexts as texts } from '../texts/space-definitions';
 
-/** The pages in the settings of a Jira space. Routing comes first, because older links to it have no route. */
+/** The pages in the settings of a Jira space. Routing comes first, because links to it have no route. */
 export async function loadSpaceSettings(space: string): Promise<ComponentType> {
   const pages: readonly [FramePage, FramePage] = [
     {
