@@ -2,7 +2,6 @@ import { describe, expect, it } from 'vitest';
 import { exportDefinition } from '../../src/approvals/definition/definition-codec';
 import { GALLERY } from '../../src/approvals/definition/gallery';
 import { readJson, writeJson } from '../../static/app/src/settings/definitions/read-json';
-import { decode } from '../../static/app/src/ui/file-text';
 import { draft } from '../approvals/definition/drafts';
 import { everything } from './definition-forms';
 
@@ -32,8 +31,11 @@ describe('readJson', () => {
     expect(readJson(`\ufeff${writeJson(everything)}`)).toEqual({ ok: true, value: everything });
   });
 
-  it('refuses a file that is not UTF-8, and says how to save it', () => {
-    const json = decode(Buffer.from(JSON.stringify({ ...everything, name: 'Größere Änderung' }), 'latin1'));
+  it.each([
+    ['latin1', 'Größere Änderung'],
+    ['utf16le', 'Large change'],
+  ] as const)('refuses %s that was read as UTF-8, and says how to save it', (encoding, name) => {
+    const json = Buffer.from(JSON.stringify({ name, steps: [] }), encoding).toString();
 
     expect(readJson(json)).toMatchObject({ ok: false, faults: [{ problem: expect.stringContaining('UTF-8') }] });
   });

@@ -1,3 +1,4 @@
+import { hasLostCharacters, isMisreadUtf16 } from './encoding';
 import { type InputIssue, InvalidInputError } from './errors';
 import { toPath, truncateKey } from './parse';
 import { err, ok, type Result } from './result';
@@ -83,8 +84,7 @@ export function throwIfOversized(value: unknown, what: string, options?: SizeOpt
  * "… must be JSON".
  */
 export function parseBoundedJson(text: string, options?: SizeOptions): Result<unknown, string> {
-  // A decoder puts this character in the place of bytes that aren't valid UTF-8.
-  if (text.includes('\uFFFD')) {
+  if (hasLostCharacters(text) || isMisreadUtf16(text)) {
     return err('must be UTF-8, but characters were lost. Save or send it again with the encoding UTF-8');
   }
   try {

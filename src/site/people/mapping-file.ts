@@ -1,5 +1,6 @@
 import { ACCOUNT_ID } from '../../base/shared/brand';
 import { csvText } from '../../base/shared/csv';
+import { hasLostCharacters, isMisreadUtf16 } from '../../base/shared/encoding';
 import { normalizeText } from '../../base/shared/names';
 import { err, ok, type Result } from '../../base/shared/result';
 import { type FileRefusal, MAX_LINES, type MappingRow, type RowFault } from './core/mapping';
@@ -41,7 +42,8 @@ const MAX_HEADING_LINES = 20;
  * because other cells can contain any of the separators.
  */
 export async function parseMappingCsv(csv: string): Promise<Result<readonly MappingRow[], FileRefusal>> {
-  const lines = csv.replace(/^\uFEFF/, '').split(/\r\n?|\n/);
+  if (isMisreadUtf16(csv)) return err({ type: 'wrong-encoding' });
+  const lines = csv.split(/\r\n?|\n/);
   const table = findTable(lines);
   if (table === undefined) return err({ type: 'no-columns' });
 
@@ -50,6 +52,7 @@ export async function parseMappingCsv(csv: string): Promise<Result<readonly Mapp
   try {
     const records: CsvRecord[] = [];
     parse(lines.slice(linesAbove).join('\n'), {
+      bom: true,
       delimiter: separator,
       record_delimiter: '\n',
       trim: true,
@@ -108,7 +111,6 @@ function toRow(cells: readonly string[], columns: readonly (Column | undefined)[
   return { line, ...values, fault: cells.length > columns.length ? 'too-many-cells' : faultIn(values) };
 }
 
-const REPLACEMENT_CHARACTER = '\uFFFD';
 const SLACK_USER = /^[UW][A-Z0-9]+$/i;
 const EMAIL = /^[^\s@]+@[^\s@]+$/;
 
@@ -121,7 +123,7 @@ function faultIn({
 }: Partial<Record<Column, string>>): RowFault | undefined {
   const isMalformed = (shape: RegExp, value: string | undefined) => value !== undefined && !shape.test(value);
   const cells = [accountId, email, slackUserId, slackEmail, team];
-  if (cells.some((cell) => cell?.includes(REPLACEMENT_CHARACTER))) return 'unreadable-text';
+  if (cells.some((cell) => hasLostCharacters(cell ?? ''))) return 'unreadable-text';
   if (isMalformed(ACCOUNT_ID, accountId)) return 'not-an-account-id';
   if (isMalformed(SLACK_USER, slackUserId)) return 'not-a-slack-id';
   if (isMalformed(EMAIL, email) || isMalformed(EMAIL, slackEmail)) return 'not-an-email';

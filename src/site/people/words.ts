@@ -41,6 +41,8 @@ export function fileProblem(refusal: FileRefusal): string {
   switch (refusal.type) {
     case 'too-long':
       return `A file can have ${MAX_LINES} lines. Split it, and import one part after the other.`;
+    case 'wrong-encoding':
+      return 'The file is in an encoding that Baton can’t read. Save it as “CSV UTF-8”.';
     case 'no-columns':
       return 'The first line must name the columns: accountId or email, slackUserId or slackEmail, and optionally team.';
     case 'no-rows':

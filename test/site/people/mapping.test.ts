@@ -212,6 +212,11 @@ describe('an imported file', () => {
     ],
     ['without the required columns', 'name,colour\nada,red', { type: 'no-columns' }],
     ['with only a header row', 'accountId,slackUserId\r\n,\r\n', { type: 'no-rows' }],
+    [
+      'in UTF-16 that was read as UTF-8',
+      Buffer.from('accountId,slackEmail\r\nada,paweł@lighthouse.example', 'utf16le').toString(),
+      { type: 'wrong-encoding' },
+    ],
     ['that is empty', '', { type: 'no-columns' }],
     ['with an unclosed quotation mark', 'accountId,slackUserId\n"ada,UADA\n', { type: 'unreadable', line: 2 }],
     ['of more than 500 lines', `accountId,slackUserId\n${'ada,UADA\n'.repeat(501)}`, { type: 'too-long' }],

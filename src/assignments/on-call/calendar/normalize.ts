@@ -1,4 +1,5 @@
 import type { Instant } from '../../../base/shared/brand';
+import { hasLostCharacters, isMisreadUtf16 } from '../../../base/shared/encoding';
 import {
   componentsIn,
   isComplete,
@@ -50,7 +51,9 @@ export function normalizeCalendar(text: string, at: Instant): NormalizedCalendar
       `is larger than ${MAX_CALENDAR_CHARS / 1_000} KB without its past events. Export a shorter period`,
     );
   }
-  if (trimmed.includes('\uFFFD')) throw unreadable('has characters that were lost. Save it with the encoding UTF-8');
+  if (hasLostCharacters(trimmed) || isMisreadUtf16(trimmed)) {
+    throw unreadable('has characters that were lost. Save it with the encoding UTF-8');
+  }
   const lines = linesOf(normalizeUnicode(trimmed));
   if (!lines.includes('BEGIN:VCALENDAR')) throw unreadable('isn’t a calendar. Choose an iCalendar file (.ics)');
   if (!isComplete(lines)) throw unreadable('is incomplete. Export it again');

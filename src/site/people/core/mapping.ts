@@ -51,7 +51,7 @@ export type CheckedMappingRow = { readonly row: MappingRow; readonly verdict: Ma
 
 export type FileRefusal =
   | { readonly type: 'too-long' }
-  | { readonly type: 'no-columns' | 'no-rows' }
+  | { readonly type: 'wrong-encoding' | 'no-columns' | 'no-rows' }
   /** Several column titles have the same meaning. */
   | { readonly type: 'repeated-column'; readonly titles: readonly string[] }
   | { readonly type: 'unreadable'; readonly line: number };

@@ -1,17 +1,16 @@
 /**
- * Returns a file's text, or undefined if it is larger than `maxBytes`. Bytes that aren't valid UTF-8 or UTF-16 become
- * U+FFFD, which the parsers for definitions and account links reject.
+ * Returns a file's text, or undefined if it is larger than `maxBytes`. Unlike `file.text()`, a `FileReader` also reads UTF-16
+ * with a byte order mark, which Excel's “Unicode text” and Windows PowerShell write. The parsers refuse what other encodings
+ * garble.
  */
 export async function readFile(file: File, maxBytes: number): Promise<string | undefined> {
-  return file.size > maxBytes ? undefined : decode(new Uint8Array(await file.arrayBuffer()));
-}
-
-/** Decodes UTF-8 or UTF-16. Excel's “Unicode text” format and Windows PowerShell both produce UTF-16. */
-export function decode(bytes: Uint8Array): string {
-  const [first, second] = bytes;
-  if ((first === 0xff && second === 0xfe) || second === 0) return new TextDecoder('utf-16le').decode(bytes);
-  if ((first === 0xfe && second === 0xff) || first === 0) return new TextDecoder('utf-16be').decode(bytes);
-  return new TextDecoder().decode(bytes);
+  if (file.size > maxBytes) return undefined;
+  return new Promise((resolve, reject) => {
+    const reader = new FileReader();
+    reader.addEventListener('load', () => resolve(String(reader.result)));
+    reader.addEventListener('error', () => reject(reader.error));
+    reader.readAsText(file);
+  });
 }
 
 /**

@@ -95,6 +95,8 @@ describe('reading a calendar', () => {
 
   it.each([
     ['isn’t a calendar', 'Name,From,Until'],
+    ['Save it with the encoding UTF-8', Buffer.from(calendar([...SHIFT, 'SUMMARY:Jörg']), 'latin1').toString()],
+    ['Save it with the encoding UTF-8', Buffer.from(calendar(SHIFT), 'utf16le').toString()],
     ['is incomplete', calendar(SHIFT).slice(0, -20)],
     ['is larger than 400 KB', calendar([...SHIFT, 'SUMMARY:'.padEnd(400_001, 'a')])],
     ['names the unknown time zone “Moon/Tycho”', calendar(hours('20270301', ';TZID=Moon/Tycho'))],
