@@ -1,4 +1,5 @@
-import { it } from 'vitest';
+import { buffer as bytesOf } from 'node:stream/consumers';
+import { expect, it } from 'vitest';
 import { PEOPLE } from '../support/story';
 import { addressOf, pageForEach } from './page';
 
@@ -34,4 +35,18 @@ it('reads a file in each encoding that Excel writes, or says how to save it', as
 
     await page.getByText(shown).waitFor();
   }
+});
+
+it('saves CSV with a byte order mark, and with the separator of the browser’s language', async () => {
+  const { page, sandbox } = opened;
+  await page.addInitScript("Object.defineProperty(navigator, 'language', { value: 'de-DE' })");
+  await page.goto(addressOf('settings', sandbox, 'ada'));
+  await page.getByRole('tab', { name: 'People', exact: true }).click();
+  await page.getByText('Import or export links').click();
+
+  const download = page.waitForEvent('download');
+  await page.getByRole('button', { name: 'Export links' }).click();
+
+  const bytes = await bytesOf(await (await download).createReadStream());
+  expect(bytes.toString()).toMatch(/^\ufeffaccountId;slackUserId;team;trust;since\r\n/);
 });

@@ -1,4 +1,6 @@
-type CsvStyle = {
+export type CsvRows = readonly (readonly string[])[];
+
+export type CsvStyle = {
   readonly separator?: string;
   /** By default, only cells that contain a separator, a quote or a line break are quoted. */
   readonly quoteAll?: boolean;
@@ -7,8 +9,7 @@ type CsvStyle = {
 export const csvLine = (cells: readonly string[], { separator = ',', quoteAll = false }: CsvStyle = {}): string =>
   `${cells.map((text) => toCell(text, quoteAll)).join(separator)}\r\n`;
 
-export const csvText = (rows: readonly (readonly string[])[], style?: CsvStyle): string =>
-  rows.map((cells) => csvLine(cells, style)).join('');
+export const csvText = (rows: CsvRows, style?: CsvStyle): string => rows.map((cells) => csvLine(cells, style)).join('');
 
 /** Escapes values that a spreadsheet would run as a formula. */
 function toCell(text: string, isAlwaysQuoted: boolean): string {

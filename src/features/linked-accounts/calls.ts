@@ -110,7 +110,7 @@ export function createPeopleCalls({ people, words }: Deps) {
 
     'people/export': call({
       access: 'admin',
-      run: async () => answered({ fileName: 'slack-links.csv', csv: await mapping.exportAll() }),
+      run: async () => answered({ fileName: 'slack-links.csv', rows: await mapping.exportAll() }),
     }),
 
     /** Removes the link; the person is matched by email address again. */

@@ -1,5 +1,5 @@
 import { ACCOUNT_ID } from '../../base/shared/brand';
-import { csvText } from '../../base/shared/csv';
+import type { CsvRows } from '../../base/shared/csv';
 import { hasLostCharacters, isMisreadUtf16 } from '../../base/shared/encoding';
 import { normalizeText } from '../../base/shared/names';
 import { err, ok, type Result } from '../../base/shared/result';
@@ -131,10 +131,9 @@ function faultIn({
 }
 
 /** Identifies people by id only, because the file may be shared with others. */
-export const toMappingCsv = (links: readonly Link[]): string =>
-  csvText([
-    ['accountId', 'slackUserId', 'team', 'trust', 'since'],
-    ...links.map(({ account, user, team, trust, since }) => [account, user, team, trust, isoOf(since)]),
-  ]);
+export const toExportRows = (links: readonly Link[]): CsvRows => [
+  ['accountId', 'slackUserId', 'team', 'trust', 'since'],
+  ...links.map(({ account, user, team, trust, since }) => [account, user, team, trust, isoOf(since)]),
+];
 
 const isoOf = (at: number) => new Date(at).toISOString();

@@ -1,4 +1,5 @@
 import { type AccountId, type SlackUserId, toAccountId } from '../../base/shared/brand';
+import type { CsvRows } from '../../base/shared/csv';
 import { isSameName } from '../../base/shared/names';
 import { alongside, inParallel } from '../../base/shared/parallel';
 import { err, ok, type Result } from '../../base/shared/result';
@@ -16,7 +17,7 @@ import {
 } from './core/mapping';
 import type { Link, SlackMember } from './core/model';
 import type { Links } from './links';
-import { parseMappingCsv, toMappingCsv } from './mapping-file';
+import { parseMappingCsv, toExportRows } from './mapping-file';
 import type { Profiles } from './profiles';
 import { fetchMemberList, type MemberList, type SearchedWorkspace } from './slack-members';
 
@@ -169,8 +170,8 @@ export function createMapping({ jira, profiles, links, workspaces }: Deps) {
     return slackEmail === undefined ? undefined : workspace.fetchUserByEmail(slackEmail);
   }
 
-  /** All links, in the format that `apply` reads. */
-  async function exportAll(): Promise<string> {
+  /** All links, in the columns that `apply` reads. */
+  async function exportAll(): Promise<CsvRows> {
     const all: Link[] = [];
     let cursor: string | undefined;
     do {
@@ -178,7 +179,7 @@ export function createMapping({ jira, profiles, links, workspaces }: Deps) {
       all.push(...read.links);
       cursor = read.cursor;
     } while (cursor !== undefined);
-    return toMappingCsv(all);
+    return toExportRows(all);
   }
 
   return { check, apply, exportAll };

@@ -3,7 +3,8 @@ import type { ApprovalEvent } from '../../../src/approvals/core/event';
 import { readHistory, toAuditEntry } from '../../../src/approvals/store/entries';
 import { toHistoryView } from '../../../src/approvals/views/history-view';
 import type { AuditEntry } from '../../../src/base/ledger/audit';
-import { toCsv } from '../../../static/app/src/approval/history-csv';
+import { csvText } from '../../../src/base/shared/csv';
+import { toCsvRows } from '../../../static/app/src/approval/history-csv';
 import { textOf } from '../../../static/app/src/approval/history-text';
 import { ADA, BEN, cancelBy, decision, RITA, step, vote } from '../../support/builders';
 import { reassignment, reminder } from '../../support/commands';
@@ -85,9 +86,14 @@ describe('the history of an approval', () => {
   });
 
   it('escapes formulas in CSV', () => {
-    const csv = toCsv([{ sequence: 1, at: START, text: [{ person: '=1+1' }, ' “x”'], remark: '@a "b"' }], idsAsNames);
+    const rows = toCsvRows(
+      [{ sequence: 1, at: START, text: [{ person: '=1+1' }, ' “x”'], remark: '@a "b"' }],
+      idsAsNames,
+    );
 
-    expect(csv.split('\r\n')[1]).toBe(`"${new Date(START).toISOString()}","'=1+1 “x”","'@a ""b""","",""`);
+    expect(csvText(rows, { quoteAll: true }).split('\r\n')[1]).toBe(
+      `"${new Date(START).toISOString()}","'=1+1 “x”","'@a ""b""","",""`,
+    );
   });
 });
 

@@ -60,7 +60,7 @@ function given({ links = [], people = [], judged = ok([]) }: Options = {}) {
           did.push(['trust', trust, by]);
         },
       },
-      mapping: { check: run('judge'), apply: run('apply'), exportAll: async () => 'accountId\r\n' },
+      mapping: { check: run('judge'), apply: run('apply'), exportAll: async () => [['accountId']] },
     },
   };
   return { calls: createPeopleCalls(deps), fetchSlackViews: createSlackViews(deps), did };
@@ -173,7 +173,7 @@ describe('other calls', () => {
   it('returns the export as a file', async () => {
     expect(await given().calls['people/export'](CALLER, undefined)).toEqual({
       ok: true,
-      value: { fileName: 'slack-links.csv', csv: 'accountId\r\n' },
+      value: { fileName: 'slack-links.csv', rows: [['accountId']] },
     });
   });
 });

@@ -2,7 +2,8 @@ import { parse } from 'csv-parse/sync';
 import { afterEach, describe, expect, it } from 'vitest';
 import { AMOUNT } from '../../../sandbox/world/definitions';
 import type { ExportRequest, HistoryView } from '../../../src/app/contract';
-import { toCsv } from '../../../static/app/src/approval/history-csv';
+import { csvText } from '../../../src/base/shared/csv';
+import { toCsvRows } from '../../../static/app/src/approval/history-csv';
 import { entriesOf, exported } from '../../support/audit-export';
 import { whileRefused } from '../../support/failed-messages';
 import { accepted, openStory, PEOPLE, RELEASES, RETURN_POLICY, type Story, step, TEAM } from '../../support/story';
@@ -98,7 +99,7 @@ describe('the evidence of a message', () => {
     );
     expect((await exported(story, { format: 'html' })).text).toContain('to Ben Castle: Failed.');
     const inPanel = accepted(await story.onItem<HistoryView>('approvals/history', 'cleo', { approvalId }));
-    const file = toCsv(inPanel.entries, { nameOf: String }, inPanel);
+    const file = csvText(toCsvRows(inPanel.entries, { nameOf: String }, inPanel));
     expect(file).toMatch(/“Approval request” \(Order\) to \S+: Failed/);
     expect(file).toContain('Summary: ');
     expect(file).not.toContain('Notice');

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { type AccountId, toAccountId, toSlackTeamId } from '../../../src/base/shared/brand';
+import { csvText } from '../../../src/base/shared/csv';
 import type { SlackMember } from '../../../src/site/people/core/model';
 import { createMapping } from '../../../src/site/people/mapping';
 import { ADA, BEN, CLEO, OLGA } from '../../support/builders';
@@ -262,13 +263,13 @@ describe('an imported file', () => {
     await apply('ada,,UADA,,\nben,,UBEN,,');
     await map(toAccountId('=cmd'), pairOf('UEVIL'), OLGA);
 
-    const csv = await mapping.exportAll();
+    const csv = csvText(await mapping.exportAll());
 
     expect(csv).toContain('ada,UADA,T1,admin,2026-03-02T09:00:00.000Z\r\n');
     expect(csv).toContain("'=cmd,UEVIL");
     expect(csv).not.toContain('@');
     await links.unlink(toAccountId('=cmd'), OLGA);
-    expect(await raw(await mapping.exportAll())).toEqual(['unchanged', 'unchanged']);
+    expect(await raw(csvText(await mapping.exportAll()))).toEqual(['unchanged', 'unchanged']);
   });
 });
 
@@ -276,7 +277,7 @@ it('exports every link of a site with more than 5,000', async () => {
   const { map, mapping } = given();
   for (let n = 0; n < 5_001; n += 1) await map(toAccountId(`person-${n}`), pairOf(`U${n}`), OLGA);
 
-  const csv = await mapping.exportAll();
+  const csv = csvText(await mapping.exportAll());
 
   expect(new Set(csv.match(/^person-\d+/gm)).size).toBe(5_001);
 });

@@ -1,5 +1,4 @@
 import type { Instant } from '../../../base/shared/brand';
-import { hasLostCharacters, isMisreadUtf16 } from '../../../base/shared/encoding';
 import {
   componentsIn,
   isComplete,
@@ -13,6 +12,7 @@ import {
   wallTimeOf,
 } from '../../../base/shared/calendar-text';
 import { DAY_MS, MINUTE_MS } from '../../../base/shared/durations';
+import { hasLostCharacters, isMisreadUtf16 } from '../../../base/shared/encoding';
 import { InvalidInputError } from '../../../base/shared/errors';
 import { normalizeUnicode } from '../../../base/shared/names';
 

@@ -1,15 +1,15 @@
 import type { HistoryEntryView, HistoryView } from '../../../../src/app/contract';
-import { csvText } from '../../../../src/base/shared/csv';
+import type { CsvRows } from '../../../../src/base/shared/csv';
 import type { PeopleNames } from '../people/people';
 import { approvalHistoryTexts as texts } from '../texts/approval-history';
 import { textOf } from './history-text';
 
-/** Converts the history to CSV, with times in ISO 8601. */
-export function toCsv(
+/** Converts the history to rows of CSV, with times in ISO 8601. */
+export function toCsvRows(
   entries: readonly HistoryEntryView[],
   people: Pick<PeopleNames, 'nameOf'>,
   { messages = [], areMessagesCut }: Pick<HistoryView, 'messages' | 'areMessagesCut'> = {},
-): string {
+): CsvRows {
   const all: readonly Omit<HistoryEntryView, 'sequence'>[] = [...entries, ...messages];
   const rows = all
     .toSorted((one, other) => one.at - other.at)
@@ -21,5 +21,5 @@ export function toCsv(
       entry.approved?.map((text) => textOf({ text }, people)).join('\n') ?? '',
     ]);
   if (areMessagesCut) rows.push(['', texts.messagesCut, '', '', '']);
-  return csvText([texts.columns, ...rows], { quoteAll: true });
+  return [texts.columns, ...rows];
 }

@@ -7,11 +7,11 @@ import { Loaded, Refusal } from '../ui/feedback';
 import { Fold } from '../ui/fold';
 import { AddressContext, LinkedText } from '../ui/linked-text';
 import { PlainButton } from '../ui/plain-button';
-import { saveFile } from '../ui/save-file';
+import { saveRows } from '../ui/save-file';
 import { Instant } from '../ui/time';
 import styles from './approval.module.css';
 import { ApprovedValues } from './approved-values';
-import { toCsv } from './history-csv';
+import { toCsvRows } from './history-csv';
 import { peopleIn, textOf } from './history-text';
 
 /** Shows an approval's history, oldest first. Technical entries and correlation IDs appear only in the downloaded file. */
@@ -48,8 +48,7 @@ function Entries({ entries, last }: { entries: readonly HistoryEntryView[]; last
   const values = entries.flatMap(({ approved = [] }) => approved.map((text) => ({ text })));
   const people = usePeople([...entries, ...values, ...messages].flatMap(peopleIn));
   const lines = entries.filter(({ isTechnical }) => !isTechnical);
-  const save = () =>
-    saveFile({ fileName: 'approval-history.csv', text: toCsv(entries, people, last), type: 'text/csv' });
+  const save = () => saveRows('approval-history.csv', toCsvRows(entries, people, last), { quoteAll: true });
   return (
     <>
       <ol className={styles.history}>

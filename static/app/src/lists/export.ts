@@ -1,8 +1,7 @@
 import type { Answer, BackfillView } from '../../../../src/app/contract';
-import { csvText } from '../../../../src/base/shared/csv';
 import { AppError, PauseRefusal } from '../retries';
 import { listTexts } from '../texts/lists';
-import { saveFile } from '../ui/save-file';
+import { saveRows } from '../ui/save-file';
 
 const texts = listTexts.csv;
 
@@ -119,5 +118,5 @@ const pause = (ms: number, signal: AbortSignal): Promise<unknown> =>
 
 export function saveLines(name: string, lines: readonly (readonly string[])[], isPartial: boolean): void {
   const fileName = `${name}${isPartial ? '-partial' : ''}.csv`;
-  saveFile({ fileName, text: csvText(lines, { quoteAll: true }), type: 'text/csv' });
+  saveRows(fileName, lines, { quoteAll: true });
 }

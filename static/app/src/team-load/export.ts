@@ -1,10 +1,9 @@
 import type { LoadView, PeriodFigures, RoutingFigures } from '../../../../src/assignments/team-load/contract';
 import type { UnroutedView } from '../../../../src/assignments/unrouted/contract';
-import { csvText } from '../../../../src/base/shared/csv';
 import { loadPeople } from '../people/people';
 import { openWorkOf } from '../routing/pools/load-bars';
 import { teamLoadTexts as texts } from '../texts/team-load';
-import { saveFile } from '../ui/save-file';
+import { saveRows } from '../ui/save-file';
 
 /** `now` and `unrouted` are missing if they couldn't be loaded. */
 export type PoolFigures = { poolName: string; period: PeriodFigures; now?: LoadView; unrouted?: UnroutedView };
@@ -67,6 +66,5 @@ export async function exportFigures(figures: PoolFigures): Promise<void> {
     const values = new Map(cells);
     return [...names, ...titles.map((title) => String(values.get(title) ?? ''))];
   });
-  const text = csvText([[...file.headings, ...titles], ...lines], { quoteAll: true });
-  saveFile({ fileName: file.name(poolName), text, type: 'text/csv' });
+  saveRows(file.name(poolName), [[...file.headings, ...titles], ...lines], { quoteAll: true });
 }

@@ -1,3 +1,5 @@
+import { type CsvRows, type CsvStyle, csvText } from '../../../../src/base/shared/csv';
+
 /**
  * Returns a file's text, or undefined if it is larger than `maxBytes`. Unlike `file.text()`, a `FileReader` also reads UTF-16
  * with a byte order mark, which Excel's “Unicode text” and Windows PowerShell write. The parsers refuse what other encodings
@@ -14,15 +16,11 @@ export async function readFile(file: File, maxBytes: number): Promise<string | u
 }
 
 /**
- * Prepares text for download. Excel reads CSV as UTF-8 only if it begins with a byte order mark, and it expects
- * semicolons between cells in locales that use a decimal comma.
+ * Excel reads CSV as UTF-8 only if it begins with a byte order mark, and it expects semicolons between cells in locales that
+ * use a decimal comma.
  */
-export function contentOf({ text, type }: { text: string; type: string }, language: string): string {
-  if (type !== 'text/csv') return text;
-  const cells =
-    csvSeparatorFor(language) === ';' ? text.replace(/"(?:[^"]|"")*"|,/g, (part) => (part === ',' ? ';' : part)) : text;
-  return `\uFEFF${cells}`;
-}
+export const csvForExcel = (rows: CsvRows, language: string, style?: Pick<CsvStyle, 'quoteAll'>): string =>
+  `\uFEFF${csvText(rows, { ...style, separator: csvSeparatorFor(language) })}`;
 
 export const csvSeparatorFor = (language: string): ',' | ';' =>
   new Intl.NumberFormat(language).format(0.5).includes(',') ? ';' : ',';

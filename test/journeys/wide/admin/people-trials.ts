@@ -34,11 +34,7 @@ export const PEOPLE_TRIALS: readonly Trial[] = [
       await importLinks(site, true);
 
       await site.settle(1);
-      expect(
-        accepted(await site.admin('people/export'))
-          .csv.trim()
-          .split('\n'),
-      ).toHaveLength(501);
+      expect(accepted(await site.admin('people/export')).rows).toHaveLength(501);
     },
   },
   {

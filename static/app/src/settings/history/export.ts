@@ -1,9 +1,9 @@
 import type { Answer, NotificationFilter, NotificationRow } from '../../../../../src/app/contract';
-import { csvText, csvTime } from '../../../../../src/base/shared/csv';
+import { csvTime } from '../../../../../src/base/shared/csv';
 import { load } from '../../api';
 import { loadPeople } from '../../people/people';
 import { historyTexts } from '../../texts/history';
-import { saveFile } from '../../ui/save-file';
+import { saveRows } from '../../ui/save-file';
 import { fallbackOf, recipientLabel, subjectOf, surfaceLabel, typeOf } from './labels';
 import { searchWithTitles } from './titles';
 
@@ -29,24 +29,19 @@ export async function saveCsv(filter: NotificationFilter): Promise<Answer<undefi
     cursor = page.value.cursor;
   }
   const { nameOf } = await loadPeople(rows.map(({ recipient }) => recipient));
-  const text = csvText(
-    [
-      texts.columns,
-      ...rows.map((row) => [
-        csvTime(row.createdAt),
-        subjectOf(row),
-        typeOf(row),
-        recipientLabel(row, nameOf),
-        surfaceLabel(row),
-        ((row.surface !== 'email' || row.isMention) && fallbackOf(row)) || texts.results[row.status],
-        row.reason ?? '',
-        String(row.attempts),
-        row.key,
-      ]),
-    ],
-    { quoteAll: true },
-  );
-  saveFile({ fileName: `notifications${cursor === undefined ? '' : '-partial'}.csv`, text, type: 'text/csv' });
+  const lines = rows.map((row) => [
+    csvTime(row.createdAt),
+    subjectOf(row),
+    typeOf(row),
+    recipientLabel(row, nameOf),
+    surfaceLabel(row),
+    ((row.surface !== 'email' || row.isMention) && fallbackOf(row)) || texts.results[row.status],
+    row.reason ?? '',
+    String(row.attempts),
+    row.key,
+  ]);
+  const fileName = `notifications${cursor === undefined ? '' : '-partial'}.csv`;
+  saveRows(fileName, [texts.columns, ...lines], { quoteAll: true });
   if (cursor === undefined) return { ok: true, value: undefined };
   return { ok: false, error: texts.cut(rows.length) };
 }

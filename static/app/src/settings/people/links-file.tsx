@@ -7,7 +7,7 @@ import { Outcome, Refusal } from '../../ui/feedback';
 import { FileButton } from '../../ui/file-button';
 import { readFile } from '../../ui/file-text';
 import { Fold } from '../../ui/fold';
-import { saveFile } from '../../ui/save-file';
+import { saveRows } from '../../ui/save-file';
 import { Table } from '../../ui/table';
 import { PERSON_READS } from './reads';
 
@@ -31,7 +31,7 @@ export function LinksFile(): ReactElement {
   const exportAll = (): void =>
     download.mutate(
       undefined,
-      whenAccepted(({ fileName, csv }) => saveFile({ fileName, text: csv, type: 'text/csv' })),
+      whenAccepted(({ fileName, rows }) => saveRows(fileName, rows)),
     );
 
   const applied = apply.data?.ok ? apply.data.value.lines : undefined;
