@@ -217,8 +217,6 @@ const ADMIN_CALLS: Record<keyof AdminApi, true> = {
   'api/get': true,
   'api/add-token': true,
   'api/remove-token': true,
-  'api/create-token': true,
-  'api/revoke-token': true,
   'notifications/list': true,
   'notifications/search': true,
   'notifications/view': true,

@@ -124,8 +124,7 @@ it('accepts existing external links and API tokens', async () => {
   const page = await sandbox.webTrigger(link, { method: 'GET' });
   expect([page.status, await page.text()]).toEqual([200, expect.stringContaining('Supplier contract')]);
 
-  const headers = { 'content-type': 'application/json', authorization: `Bearer ${API_TOKEN}` };
-  const body = JSON.stringify({ action: 'read', subject: { kind: 'work-item', key: 'SHOP-1' } });
-  const answer = await sandbox.webTrigger(urlOf(sandbox, 'approvals-api'), { headers, body });
+  const request = { method: 'GET', headers: { authorization: `Bearer ${API_TOKEN}` } };
+  const answer = await sandbox.webTrigger(`${urlOf(sandbox, 'approvals-api')}/v1/approvals?workItem=SHOP-1`, request);
   expect(await answer.json()).toMatchObject({ ok: true, approvals: [{}, {}] });
 });

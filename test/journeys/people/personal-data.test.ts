@@ -1,5 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { accountId } from '../../../sandbox/world/world';
+import { openApi } from '../../support/api-client';
 import { openCheckout } from '../../support/checkout';
 import { forgetMember } from '../../support/fill-store';
 import { account, berlin, OFFICE_HOURS, openHelpDesk } from '../../support/help-desk';
@@ -116,7 +117,7 @@ describe('a closed account', () => {
   });
 
   it('doesn’t break definitions and approvals that its owner created as an administrator', async () => {
-    accepted(await story.admin('api/create-token'));
+    await openApi(story);
     story.sandbox.closeAccount(ada.accountId);
     await days(5);
 
