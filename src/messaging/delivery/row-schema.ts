@@ -162,8 +162,8 @@ const rowSchema = z.object({ version: anyNumber, createdAt: anyNumber, data });
 export function parseRow(key: string, value: unknown): Notification {
   const { version, createdAt, data: stored } = readOrThrow(rowSchema, value, `stored notification ${key}`);
   const { v: _, approvalId: record, astray: misdelivered, isKept, ...rest } = stored;
-  // Rows from earlier versions have no `isKept`, so it is derived from the topic.
-  return { key, version, createdAt, ...rest, record, misdelivered, isKept: isKept ?? legacyIsKept(stored.topic) };
+  // If `isKept` was never recorded, it is derived from the topic.
+  return { key, version, createdAt, ...rest, record, misdelivered, isKept: isKept ?? isKeptByTopic(stored.topic) };
 }
 
-const legacyIsKept = (topic: string | undefined) => (topic === 'vote-turn' ? true : undefined);
+const isKeptByTopic = (topic: string | undefined) => (topic === 'vote-turn' ? true : undefined);
