@@ -5,8 +5,8 @@ import { definedTerms } from './definition-contract';
 import { fingerprint } from './fingerprint-schema';
 
 /**
- * The definition's policy for edits. The start adds `implied` where it is needed, and nothing changes it. Older
- * records lack it. `ContentPolicy` explains it.
+ * The definition's policy for edits. The start adds `implied` where it is needed, and nothing changes it. An
+ * approval without it watches and shares only the listed `parts`. `ContentPolicy` explains it.
  */
 export const watchPolicy = z.extend(definedTerms.shape.changes.def.innerType, {
   implied: z.optional(z.object({ parts: z.array(anyText), numbers: z.array(anyText), salt: optionalText })),

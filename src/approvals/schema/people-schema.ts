@@ -40,8 +40,8 @@ export const checkedPeople = {
   /** The reporter at the last read while pending, or null for none. Only if the definition is for the portal. */
   reporter: z.optional(z.nullable(account)),
   /**
-   * Who wrote the subject: see `cover/authors.ts`. Set at the start, if a step excludes the requester. Missing in older
-   * records, which keep their terms: they spare neither authors nor the approvers of other steps.
+   * Who wrote the subject: see `cover/authors.ts`. Set at the start, if a step excludes the requester. It is one of the
+   * approval's terms: without it, steps spare neither authors nor the approvers of other steps.
    */
   authors: optionalLazy(() => z.array(account)),
   /** `since` is when Baton first saw this person as the owner. */

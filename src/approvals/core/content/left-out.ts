@@ -11,7 +11,9 @@ export type LeftOutStep = { readonly when: Condition; readonly index: number };
 export function isNowNeeded(approval: Approval, step: LeftOutStep, source: FieldSource): boolean {
   if (isNeededAsEntered(step.when, source.facts)) return true;
   if (approval.subject.kind === 'page') return false;
-  return isNeeded(step.when, source.facts, fieldNamesOf(approval, source)) && !wasLeftOutAsItIs(approval, step, source);
+  return (
+    isNeeded(step.when, source.facts, fieldNamesOf(approval, source)) && !staysOutUntilEdited(approval, step, source)
+  );
 }
 
 /** A read lacks the names of other spaces' fields, which the approval has from its start. */
@@ -20,8 +22,11 @@ export const fieldNamesOf = ({ fields }: Approval, { content }: FieldSource): Kn
   ...content.names,
 });
 
-/** A stored step that was left out for an empty number or date stays out until a tested field is edited. */
-function wasLeftOutAsItIs(approval: Approval, { when, index }: LeftOutStep, source: FieldSource): boolean {
+/**
+ * A step that is left out although a tested number or date is empty stays out until a tested field is edited, because
+ * the approval was requested on those terms. Without `leftOut`, any tested field may have been empty.
+ */
+function staysOutUntilEdited(approval: Approval, { when, index }: LeftOutStep, source: FieldSource): boolean {
   const { fields } = approval;
   if (fields === undefined) return true;
   const wasLeftOutForValues = fields.leftOut?.find(({ step }) => step === index)?.emptyParts.length === 0;

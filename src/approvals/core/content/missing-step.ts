@@ -14,13 +14,16 @@ export function isNowMissing(approval: Approval, step: LeftOutStep, source: Fiel
   if (hasLostItsNumber(approval, when, source)) return true;
   // A condition that can't be checked keeps its last result.
   if (outcomeOf(when, source.facts) === undefined) return wasMissing(approval, step);
-  return isNowNeeded(approval, step, source) && !matchesOnlySinceUpgrade(approval, step, source);
+  return isNowNeeded(approval, step, source) && !wasApprovedAsMismatch(approval, step, source);
 }
 
 const wasMissing = ({ missingSteps = [] }: Approval, { index }: LeftOutStep): boolean => missingSteps.includes(index);
 
-/** Before version 0.6, "ＶＰＮ" didn't match "VPN". What was approved then stays so until a tested field is edited. */
-function matchesOnlySinceUpgrade(approval: Approval, step: LeftOutStep, source: FieldSource): boolean {
+/**
+ * An approval without `fields.leftOut` tested its conditions with `formerKey`, by which "ＶＰＮ" doesn't match "VPN". It
+ * stays approved until a tested field is edited.
+ */
+function wasApprovedAsMismatch(approval: Approval, step: LeftOutStep, source: FieldSource): boolean {
   const { fields } = approval;
   const isNewMatch = outcomeOf(step.when, source.facts) && !outcomeOf(step.when, source.facts, formerKey);
   if (fields?.leftOut !== undefined || !isNewMatch) return false;
@@ -40,7 +43,7 @@ const formerKey = (text: string): string => nameKey(text).replaceAll('ς', 'σ')
  * "50". Other values that Baton can't check don't count, because those of an SLA or an app change without an edit.
  */
 function hasLostItsNumber(approval: Approval, when: Condition, source: FieldSource): boolean {
-  // An older record doesn't say which values were approved.
+  // Without `fields`, the approved values are unknown.
   if (approval.fields === undefined) return false;
   const withoutNumber = doubtsAbout(when, source.facts).filter(({ because }) => because === 'not-a-number');
   if (withoutNumber.length === 0) return false;

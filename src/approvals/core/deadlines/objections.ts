@@ -44,10 +44,10 @@ function earlierRejectersIn(step: Step): readonly PersonId[] {
 }
 
 /**
- * A request for changes without `holdsSilence` was followed by requests which promise that silence approves. So it counts
- * only for rounds that begin later, and this leaves it out for those that are running.
+ * A request for changes allows silence if it lacks `holdsSilence`, or if its round has ended without a `rejectedBy`. The
+ * running rounds then promise that silence approves, so this leaves it out for them. It counts for rounds that begin later.
  */
-export function withoutOldRequestsForChanges(step: Step): Step {
+export function withoutRequestsThatAllowSilence(step: Step): Step {
   const approvers = step.approvers.map(({ decision, earlier, ...seat }) => ({
     ...seat,
     decision: decision?.kind === 'request-changes' && !decision.holdsSilence ? undefined : decision,
@@ -59,7 +59,7 @@ export function withoutOldRequestsForChanges(step: Step): Step {
 /** Whose rejection stands in this request itself: from this round, or from before it began. */
 export const ownRejectersIn = (step: Step): readonly PersonId[] => [
   ...rejectionsInRound(step).map(({ by }) => by),
-  ...earlierRejectersIn(withoutOldRequestsForChanges(step)),
+  ...earlierRejectersIn(withoutRequestsThatAllowSilence(step)),
 ];
 
 export const standingRejectionsElsewhere = (step: Step): readonly RejectionElsewhere[] =>
@@ -86,7 +86,7 @@ export const objectedSince = (step: Step): Instant =>
     ...rejectionsInRound(step).flatMap(({ at }) => (step.status === 'returned' && at === step.returnedAt ? [] : at)),
     ...standingRejectionsElsewhere(step).map(({ at }) => at),
     ...step.approvers.flatMap(({ objectedIn, attempt }) => (objectedIn === undefined ? [] : (attempt?.at ?? 0))),
-    ...earlierRejectersIn(withoutOldRequestsForChanges(step)).map(() => 0),
+    ...earlierRejectersIn(withoutRequestsThatAllowSilence(step)).map(() => 0),
   );
 
 export const isPassedByPeople = (step: Step): boolean =>

@@ -8,7 +8,7 @@ import {
   rejectersAfter,
   rejectionsInRound,
   rejectionsOfPastRounds,
-  withoutOldRequestsForChanges,
+  withoutRequestsThatAllowSilence,
 } from './objections';
 
 /**
@@ -36,7 +36,7 @@ export function withEarlierRejecters(started: Approval, onSubject: readonly Appr
 export function rejectersInSeries(step: Step, approval: Approval, onSubject: readonly Approval[]): readonly PersonId[] {
   const series = seriesOf(onSubject, approval).map((other) => ({
     ...other,
-    steps: other.steps.map(withoutOldRequestsForChanges),
+    steps: other.steps.map(withoutRequestsThatAllowSilence),
   }));
   return rejectersAmong(series, step, approval);
 }

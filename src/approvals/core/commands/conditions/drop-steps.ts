@@ -96,5 +96,4 @@ const isStillNeeded = (approval: Approval, { when }: Step, source: FieldSource):
 
 /** Includes a request for changes, also one from an earlier round. */
 const hasObjection = (step: Step): boolean =>
-  standingObjectionIn(step) !== undefined ||
-  step.approvers.some(({ decision, hasObjected }) => hasObjected || decision?.kind === 'request-changes');
+  standingObjectionIn(step) !== undefined || step.approvers.some(({ hasObjected }) => hasObjected);
