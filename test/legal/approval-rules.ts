@@ -35,6 +35,8 @@ export const APPROVAL_RULES = {
   }) => subjectArchive !== undefined || excludes(startedClosed, subjectClosedAt),
   'subjectArchive needs subjectClosedAt': ({ subjectArchive, subjectClosedAt }) =>
     needs(subjectArchive, subjectClosedAt),
+  'a closed page needs subjectArchive': ({ subject, subjectClosedAt, subjectArchive }) =>
+    subject?.kind !== 'page' || needs(subjectClosedAt, subjectArchive),
   'subjectDeleted only if closed': ({ subjectDeleted, status }) => needs(subjectDeleted, status !== 'pending'),
   'isDormant only if closed': ({ isDormant, status }) => needs(isDormant, status !== 'pending'),
 

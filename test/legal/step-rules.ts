@@ -15,6 +15,8 @@ export const STEP_RULES = {
     together(because, status === 'approved' || status === 'rejected' || status === 'expired'),
   'expired only by expiry': ({ status, because }) => needs(status === 'expired', because === 'expiry'),
   'basis only by expiry': ({ basis, because }) => needs(basis, because === 'expiry'),
+  'approval by expiry needs basis': ({ status, because, basis }) =>
+    needs(status === 'approved' && because === 'expiry', basis),
   'noConsent only if expired': ({ noConsent, status }) => needs(noConsent, status === 'expired'),
   'unreached needs not-reached': ({ unreached, noConsent }) => needs(unreached, noConsent === 'not-reached'),
   'winner needs vote': ({ winner, vote }) => needs(winner, vote),

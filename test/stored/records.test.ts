@@ -139,6 +139,10 @@ it('keeps a delegation that names an email address, or has been ended or announc
   }
 });
 
+/** Nothing reads an approval's `lostAccess`, or an approver's `wasCleared`, so a rewrite drops them. */
+const withoutUnreadMembers = (data: unknown): unknown =>
+  JSON.parse(JSON.stringify(data), (key, member) => (['lostAccess', 'wasCleared'].includes(key) ? undefined : member));
+
 it.each(Object.entries(rewrites))('loses no data when rewriting any stored %s', async (name, rewrite) => {
   // A run on existing pages is stored among the definitions, and a bundle among the assignments.
   const records = recordsOf(name).filter(({ key, value }) => !isMigrated(name, value) && !/^(existing|bdl)-/.test(key));
@@ -150,7 +154,7 @@ it.each(Object.entries(rewrites))('loses no data when rewriting any stored %s', 
 
     // Every write recalculates when the record is next due.
     const { dueAt, ...lasting } = value;
-    const { v: _format, ...data } = Object(value.data);
+    const { v: _format, ...data } = Object(name === 'approval' ? withoutUnreadMembers(value.data) : value.data);
     // Held work that is hidden from Baton gets the sort key by which Health finds it.
     const { postponed, routing, search } = Object(data.assignment);
     const sortKey = postponed?.isHidden && routing && !search ? { since: 0 } : {};

@@ -1,6 +1,5 @@
 import { type Instant, toDefinitionId } from '../../base/shared/brand';
 import { DAY_MS } from '../../base/shared/durations';
-import type { Archive } from '../../site/subjects/core/archives';
 import { withoutFiles } from '../../site/subjects/core/attachments';
 import type { Effect, Fingerprint } from '../../site/subjects/core/model';
 import type { Approval, Decision, Step } from './model';
@@ -74,14 +73,12 @@ export function olderContentOf(approval: Approval, { basis: digest, version }: D
  */
 export function hasChangedSinceDecision(approval: Approval): boolean {
   const { digest } = currentContent(approval);
-  const changedAt = approval.changed?.at ?? 0;
-  return approval.steps.some((step) => {
-    if (step.approvers.some(({ decision }) => decision !== undefined && decision.basis !== digest)) return true;
-    if (step.status !== 'approved' || step.because !== 'expiry') return false;
-    // An older record doesn't say which content the deadline approved, so any later change counts.
-    return step.basis === undefined ? step.closedAt < changedAt : step.basis !== digest;
-  });
+  return approval.steps.some((step) => isDecidedOnOtherContent(step, digest));
 }
+
+const isDecidedOnOtherContent = (step: Step, digest: string): boolean =>
+  step.approvers.some(({ decision }) => decision !== undefined && decision.basis !== digest) ||
+  (step.status === 'approved' && step.because === 'expiry' && step.basis !== digest);
 
 export const isDeleted = (approval: Approval): boolean =>
   approval.status !== 'pending' && approval.shelved?.as === 'deleted';
@@ -129,11 +126,7 @@ export const lastComparedVersion = (approval: Approval): number =>
  */
 export function hasConsentToOtherContent(approval: Approval, digest: string, exceptStep: number): boolean {
   if (!isOutdatedByEdits(approval)) return false;
-  const { steps, basis } = approval;
-  const isAboutOtherContent = (step: Step) =>
-    step.approvers.some(({ decision }) => decision !== undefined && decision.basis !== digest) ||
-    (step.status === 'approved' && step.because === 'expiry' && (step.basis ?? basis.digest) !== digest);
-  return steps.some((step, index) => index !== exceptStep && isAboutOtherContent(step));
+  return approval.steps.some((step, index) => index !== exceptStep && isDecidedOnOtherContent(step, digest));
 }
 
 /** Whether Baton starts a new approval when this one's validity ends. */
@@ -174,12 +167,6 @@ export function tellsOthers({ status, terms }: Approval): boolean {
 /** Whether an edit after the outcome outdates the approval. */
 export const isOutdatedByEdits = ({ terms }: Approval): boolean =>
   terms.changes.onChange === 'mark' || terms.changes.onChange === 'ask-again';
-
-/** The archive that pauses the approval. An older record doesn't name it, but a page can be closed in no other way. */
-export function archiveOf({ subjectArchive, subjectClosedAt, subject }: Approval): Archive | undefined {
-  const isClosedPage = subject.kind === 'page' && subjectClosedAt !== undefined;
-  return subjectArchive ?? (isClosedPage ? 'page' : undefined);
-}
 
 /** Whether the renewal was deferred until the subject leaves the archive. */
 export const awaitsUnarchiving = (approval: Approval): boolean =>

@@ -4,7 +4,7 @@ import { type KeptTaskPorts, queueKeptTask } from '../../base/ledger/background/
 import { isTimeUp } from '../../base/ledger/time-left';
 import type { ArchivedSpaces } from '../../site/subjects/archived-spaces';
 import { archiveOfSpace, type SpaceRef } from '../../site/subjects/core/archives';
-import { archiveOf, awaitsUnarchiving } from '../core/approval';
+import { awaitsUnarchiving } from '../core/approval';
 import type { Approval } from '../core/model';
 import { hasReasonForTurn } from '../core/turns/commands';
 import { type IndexedStage, OPEN_STAGES, positionOf, positionsBetween } from '../core/verdict/listing';
@@ -85,12 +85,12 @@ async function* scanSpace(
 
 /** Any other approved approval finds out by itself, when it reads its subject for an edit or a renewal. */
 function needsPause(approval: Approval): boolean {
-  if (approval.status === 'pending') return archiveOf(approval) === undefined;
+  if (approval.status === 'pending') return approval.subjectArchive === undefined;
   return approval.status === 'approved' && !approval.isDormant && hasReasonForTurn(approval);
 }
 
 function needsResuming(approval: Approval): boolean {
-  if (approval.status === 'pending') return archiveOf(approval) === archiveOfSpace(approval.subject.kind);
+  if (approval.status === 'pending') return approval.subjectArchive === archiveOfSpace(approval.subject.kind);
   return awaitsUnarchiving(approval) || (approval.isDormant === true && !approval.listing?.isRetired);
 }
 

@@ -2,7 +2,6 @@ import { type Instant, isExternal, type PersonId } from '../../base/shared/brand
 import { peopleText, type TextWithPeople } from '../../base/shared/text/with-people';
 import { type Notification, ownTopicOf } from '../../messaging/core/model';
 import { ARCHIVE_NAMES } from '../../site/subjects/core/archives';
-import { archiveOf } from '../core/approval';
 import { mayRestart } from '../core/authority';
 import { questionAt } from '../core/commands/questions';
 import { isDirect } from '../core/direct';
@@ -108,7 +107,7 @@ function detailsOf(approval: Approval, turn: ApprovalTurn, step: Step): Details 
 }
 
 function needlessText(approval: Approval): string {
-  const archive = approval.listing?.replacedBy === undefined ? archiveOf(approval) : undefined;
+  const archive = approval.listing?.replacedBy === undefined ? approval.subjectArchive : undefined;
   return archive === undefined ? 'A newer request has replaced it' : `The ${ARCHIVE_NAMES[archive]} was archived`;
 }
 

@@ -8,7 +8,7 @@ import type { KeptWhole } from '../../site/subjects/core/undecided';
 export type KeptOfApproval = {
   _:
     | 'status id requester startedAt unchangedIn changedFrom lastDenial movedFrom onlySpace missingSteps outdatedAt'
-    | 'lostAccess subjectDeleted startedClosed subjectClosedAt undoEndedAt reopenedIn routineAfter quotesFrom reporter'
+    | 'subjectDeleted startedClosed subjectClosedAt undoEndedAt reopenedIn routineAfter quotesFrom reporter'
     | 'hasOtherReporter formerRequesters requesterSince firstRequester wasRequestedByHand afterEdit approvedBefore'
     | 'hasUnknownEditors authorsKnownTo isDormant resumedAt startObstacle objectors ownerStandsIn automatic runBy'
     | 'follows line closedAt finalAt settled cancelled keepsStatus subjectRestored validUntil validity notRenewed isApprovedRenumbered'
@@ -100,7 +100,7 @@ type KeptOfStep = {
 /** A hidden message quotes no one's `reason`. A reader from outside gets only the one for which they were `called`. */
 type KeptOfApprover = {
   _:
-    | 'id round addressIgnored barred outside isUnnamed byAdmin objectedIn hasObjected askedAbout wasCleared space'
+    | 'id round addressIgnored barred outside isUnnamed byAdmin objectedIn hasObjected askedAbout space'
     | 'formerReporter inPlaceOf added onTop isEditor';
   delegates: 'id until enteredBy';
   called: 'by reason';

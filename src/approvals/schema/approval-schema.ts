@@ -108,7 +108,7 @@ const subjectCondition = {
   startedClosed: optionalTrue,
   /** When Baton saw that the subject was archived, or done after the start. Kept up to date until the outcome is final. */
   subjectClosedAt: optionalInstant,
-  /** Set if that is because of an archive. Read it with `archiveOf`, because older records lack it. */
+  /** Set if that is because of an archive, as it always is for a page. */
   subjectArchive: z.optional(z.enum(ARCHIVES)),
   /** The space's ID, if the definition applies to only one space. */
   onlySpace: optionalText,
@@ -149,8 +149,8 @@ const forMessages = {
   /** The first sequence whose messages show the latest title and changes. Omitted if nothing has changed. */
   changedFrom: optionalNumber,
   /**
-   * The last edit that was announced. `sequence` is its event, and is missing if no one was told. `from` identifies the
-   * content before the edit. `approvers` are those whose edits the requester has been told of.
+   * The last edit that was announced. `sequence` is its event: 0 if that is unknown, and missing if no one was told.
+   * `from` identifies the content before the edit. `approvers` are those whose edits the requester has been told of.
    */
   editNews: optionalLazy(() =>
     z.object({ at: instant, sequence: optionalNumber, from: optionalText, approvers: z.optional(z.array(account)) }),
@@ -179,14 +179,6 @@ const forMessages = {
   reopenedBy: z.optional(person),
 };
 
-/** Only older records have these. No new approval gets them. */
-const legacy = {
-  /** Only in records from format 1. Nothing depends on it. */
-  lostAccess: z.optional(z.array(person)),
-  /** Still read, to tell whose an address was before. */
-  addressOwners,
-};
-
 /** What an approval has whether it is pending or closed. */
 const commonToApprovals = {
   ...identity,
@@ -204,7 +196,8 @@ const commonToApprovals = {
   ...turnObstacles,
   ...quoteSources,
   ...forMessages,
-  ...legacy,
+  /** Nothing writes this. It is read to tell whose an address was before. */
+  addressOwners,
   /** Notes for the lists of approvals. No decision depends on them. */
   listing,
   steps: z.array(storedStep),

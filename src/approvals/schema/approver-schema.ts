@@ -32,7 +32,7 @@ const decision = z.object({
   asEditor: optionalTrue,
   /** Set while the step no longer names the approver, so that the decision can't be undone. Lookups set and clear it. */
   isLocked: optionalTrue,
-  /** Set on every request for changes, except in older records. See `withoutOldRequestsForChanges`. */
+  /** Set if this request for changes also stops silence in running rounds. See `withoutRequestsThatAllowSilence`. */
   holdsSilence: optionalTrue,
   /** Indexes of the options voted for. */
   options: z.optional(z.array(index)),
@@ -87,8 +87,6 @@ const earlierRounds = {
   earlier: optionalLazy(() =>
     z.object({ ...textRef, by: z.optional(person), kind: z.optional(decisionKind), basis: optionalText }),
   ),
-  /** Only in format 1 records. The front end still receives this field for those records. */
-  wasCleared: optionalTrue,
 };
 
 /**

@@ -290,4 +290,5 @@ export const approvalRecord = z.object({
 });
 
 export type ApprovalEvent = DeepReadonly<z.output<typeof approvalEvent>>;
+export type ApprovalFormat = z.output<typeof approvalRecord>['data']['v'];
 export type StoredApproval = StoredRecord<Approval, ApprovalEvent, SlackCommand>;

@@ -198,11 +198,11 @@ const closed = {
   closedAt: instant,
   clock: z.optional(clock),
   nextRequest,
-  /** The content's digest at the deadline, if the deadline decided the step. Missing in older records. */
+  /** The content's digest at the deadline, if the deadline decided the step. A step that it approved always has one. */
   basis: optionalText,
   /** The winning option of a vote. */
   winner: z.optional(index),
-  /** Omitted if the step never ran, and in older records. */
+  /** Omitted if the step never ran, or if it was never recorded. A rejected step always has one. */
   because: z.optional(closedBecause),
   noConsent: z.optional(noConsent),
   /** Only with `not-reached`: the positions of the approvers who weren't. Missing in older records. */

@@ -30,8 +30,7 @@ export const slackCommand = z.lazy(() =>
     z.object({ type: z.literal('ask'), by: person, step, comment: z.string(), isPublic: z.optional(z.boolean()) }),
     z.object({ type: z.literal('answer'), by: person, step, question: z.number(), comment: z.string() }),
     z.object({ type: z.literal('withdraw'), by: person, step }),
-    /** `admin` is only in older clicks. Nothing depends on it. */
-    z.object({ type: z.literal('remind'), by: z.object({ id: account, admin: z.optional(z.literal(false)) }), step }),
+    z.object({ type: z.literal('remind'), by: z.object({ id: account }), step }),
     /** Carries a Slack user ID, because finding the matching account may take longer than Slack's timeout. */
     z.object({
       type: z.literal('reassign-in-slack'),

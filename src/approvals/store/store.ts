@@ -14,7 +14,7 @@ import { isStuck, listAttributesOf } from '../core/verdict/listing';
 import { newestFirst } from '../core/verdict/order';
 import { approvalRecord, type StoredApproval } from '../schema/record-schema';
 import type { SlackCommand } from '../schema/submission-schema';
-import { withUncheckedClicks } from './upgrade';
+import { upgrade } from './upgrade';
 
 export type { StoredApproval };
 
@@ -28,8 +28,7 @@ export const approvalCodec: Codec<Approval, ApprovalEvent, SlackCommand> = {
   parse(value) {
     const { version, data } = readOrThrow(approvalRecord, value, 'stored approval');
     const { v, approval: state, owed: outbox, ...rest } = data;
-    const stored = { ...rest, id: state.id, version, state, outbox };
-    return v === 1 ? withUncheckedClicks(stored) : stored;
+    return upgrade({ ...rest, id: state.id, version, state, outbox }, v);
   },
 
   write(stored) {

@@ -2,7 +2,7 @@ import type { Instant } from '../../../base/shared/brand';
 import { err, ok, type Result } from '../../../base/shared/result';
 import type { Archive } from '../../../site/subjects/core/archives';
 import { type Closure, isClosedAfter } from '../../../site/subjects/core/closure';
-import { archiveOf, awaitsRestore, awaitsUnarchiving, isDeleted, isSubjectGone, tellsOthers } from '../approval';
+import { awaitsRestore, awaitsUnarchiving, isDeleted, isSubjectGone, tellsOthers } from '../approval';
 import type { ApprovalCommand, ApprovalRefusal } from '../command';
 import type { Approval } from '../model';
 import type { ApprovalCommandTime, ApprovalTransition } from '../transition';
@@ -106,7 +106,7 @@ export function noteClosed(
     return ok({ next: { ...approval, notRenewed: undefined }, events: [{ type: 'approval.renewing' }] });
   }
   if (closure.archive !== undefined) return noteArchived(approval, closure.archive, at);
-  const formerArchive = archiveOf(approval);
+  const formerArchive = approval.subjectArchive;
   return formerArchive === undefined
     ? noteDone(approval, closure, at)
     : ok(noteRestored(approval, formerArchive, closure));
@@ -124,7 +124,7 @@ function noteDone(approval: Approval, closure: Closure, at: Instant): Result<App
 }
 
 function noteArchived(approval: Approval, archive: Archive, at: Instant): Result<ApprovalTransition, ApprovalRefusal> {
-  if (archiveOf(approval) === archive) return err('unchanged');
+  if (approval.subjectArchive === archive) return err('unchanged');
   const next = { ...approval, subjectClosedAt: approval.subjectClosedAt ?? at, subjectArchive: archive };
   return ok({ next, events: [{ type: 'subject.closed', archive }] });
 }

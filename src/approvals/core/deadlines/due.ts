@@ -1,6 +1,6 @@
 import type { Instant } from '../../../base/shared/brand';
 import { DAY_MS } from '../../../base/shared/durations';
-import { archiveOf, awaitsUnarchiving, isDeleted, isSubjectGone, lastComparedVersion } from '../approval';
+import { awaitsUnarchiving, isDeleted, isSubjectGone, lastComparedVersion } from '../approval';
 import { nextArchiveCheckAt } from '../commands/renewal';
 import { checksSeen } from '../content/seen';
 import { APPROVER_LOOKUP_INTERVAL_MS, type Approval, type Step } from '../model';
@@ -41,7 +41,7 @@ export function isReadDue(approval: Approval, at: Instant): boolean {
     return [nextAccessRetryAt(approval), nextArchiveCheckAt(approval)].some((time) => time !== undefined && at >= time);
   if (unreadable !== undefined) return at >= readAgainAt(unreadable);
   // An approval that ignores edits is still read weekly, to notice that its subject is gone.
-  const isDaily = subject.kind === 'page' ? isAffectedByEdits(approval) : archiveOf(approval) === 'work-item';
+  const isDaily = subject.kind === 'page' ? isAffectedByEdits(approval) : approval.subjectArchive === 'work-item';
   return steps.some((step) => mayHaveMissedEvent(step, isDaily, at));
 }
 
@@ -84,7 +84,7 @@ export const needsReadAtVisit = (approval: Approval, pageVersion = 0): boolean =
 
 /** No event says that a single work item has left the archive. */
 const isPausedUntilRead = (approval: Approval): boolean =>
-  approval.status === 'pending' && archiveOf(approval) === 'work-item';
+  approval.status === 'pending' && approval.subjectArchive === 'work-item';
 
 /** No event says that an obstacle such as a missing license has passed. Only a read of the subject clears it. */
 export const hasStartObstacle = (approval: Approval): boolean =>

@@ -22,9 +22,8 @@ type ReportedEdit = {
 /** The approval's next `editNews`: this edit if it is news, or else the last one that was. */
 export function editNewsAfter(before: Approval, edit: ReportedEdit): Approval['editNews'] {
   const { sequence, at } = edit;
-  // An older record can have a change without `editNews`. That change was reported, but its event is unknown. With no
-  // change either, no one has been told yet, so `last` has no sequence.
-  const last = before.editNews ?? (before.changed ? { at: before.changed.at, sequence: UNKNOWN_SEQUENCE } : { at });
+  // Until someone has been told of an edit, `last` has no sequence.
+  const last = before.editNews ?? { at };
   const news = { sequence, at, from: currentContent(before).digest };
   // The other policies tell the requester anyway.
   const approvers = edit.meaning === 'ask-again' ? approversToReport(before, edit.authors) : undefined;
@@ -70,8 +69,6 @@ function approversToReport(approval: Approval, authors: readonly PageEditor[]): 
   return unreported.length === 0 ? undefined : [...reported, ...unreported];
 }
 
-const UNKNOWN_SEQUENCE = 0;
-
 type LastNews = NonNullable<Approval['editNews']>;
 
 function isNews(before: Approval, { meaning, authors }: ReportedEdit, last: LastNews): boolean {
@@ -94,7 +91,7 @@ function isNews(before: Approval, { meaning, authors }: ReportedEdit, last: Last
 const hasAnswer = ({ status, approvers }: Step): boolean =>
   status === 'approved' || approvers.some(({ decision }) => decision !== undefined);
 
-/** Compares by sequence where there is one, and by time for a step's closing and for `UNKNOWN_SEQUENCE`. */
+/** Compares by sequence where there is one, and by time for a step's closing and for news whose event is unknown. */
 const isDecidedSince = (step: Step, { at, sequence }: LastNews): boolean =>
   (step.status === 'approved' && step.closedAt > at) ||
   step.approvers.some(({ decision }) => decision && (sequence ? decision.sequence > sequence : decision.at > at));

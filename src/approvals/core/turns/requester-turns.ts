@@ -1,5 +1,4 @@
 import type { Instant, PersonId } from '../../../base/shared/brand';
-import { archiveOf } from '../approval';
 import { customerOf, withOwner } from '../customer';
 import type { Approval, PendingApproval, Step } from '../model';
 import { actingRequester, standInsFor } from '../steps/stand-in';
@@ -20,7 +19,7 @@ export function requesterTurnsOf(approval: Approval): readonly ApprovalTurn[] {
 
 /** A newer request has replaced this one, or its subject is archived and so out of use. */
 const isNeedless = (approval: Approval): boolean =>
-  approval.listing?.replacedBy !== undefined || archiveOf(approval) !== undefined;
+  approval.listing?.replacedBy !== undefined || approval.subjectArchive !== undefined;
 
 /** An outdated request that needs no restart stays open until it is cancelled. Its requester finds that on their list. */
 export function cancelTurns(approval: PendingApproval): readonly ApprovalTurn[] {

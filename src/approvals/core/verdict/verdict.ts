@@ -135,7 +135,7 @@ export const isCancelledAfterObjection = ({ status, steps }: Approval): boolean 
   status === 'cancelled' && steps.some(hasObjection);
 
 /** Whether anyone's last decision was a rejection or a request for changes, even one that a new round has cleared. */
-const hasObjection = (step: Step): boolean =>
+export const hasObjection = (step: Step): boolean =>
   step.approvers.some(({ decision, hasObjected }) => (decision ? isObjection(step, decision) : hasObjected));
 
 /** The approvals that have replaced this one in its series, newest first. A renewal does so as soon as it starts. */
@@ -192,8 +192,6 @@ function isStepRejectedByPeople(step: Step): boolean {
   if (step.status !== 'rejected') return false;
   // A lost vote counts, even if the deadline closed it.
   if (step.winner !== undefined) return true;
-  // Older records don't store why a step closed.
-  if (step.because === undefined) return hasObjection(step);
   return step.because !== 'expiry';
 }
 

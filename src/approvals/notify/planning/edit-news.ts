@@ -30,8 +30,7 @@ export function planEditNews(approval: Approval, { sequence, event }: Edit): Not
   // An edit that marks the approval as outdated begins a turn, which `turn-notices.ts` reports.
   if (event.meaning === 'mark') return nothing;
 
-  // An approval that an earlier version of Baton stored has no `editNews`, so its edit is reported.
-  const reportedSequence = approval.editNews ? approval.editNews.sequence : sequence;
+  const reportedSequence = approval.editNews?.sequence;
   if (reportedSequence === undefined) return nothing;
 
   const keepsDecisions = event.meaning === 'tell';

@@ -5,6 +5,7 @@ import type { Definition, StepDefinition } from '../../../../src/approvals/core/
 import type { ApprovalEvent } from '../../../../src/approvals/core/event';
 import type { Approval } from '../../../../src/approvals/core/model';
 import { readersOf, roundOf } from '../../../../src/approvals/core/steps/steps';
+import { editNewsAfter } from '../../../../src/approvals/core/turns/edit-news';
 import { isAwaited, obsoleteReason } from '../../../../src/approvals/notify/planning/obsolete';
 import { type NumberedEvent, plan as planned } from '../../../../src/approvals/notify/planning/plan';
 import { isInChannel } from '../../../../src/messaging/core/channel/requests';
@@ -70,9 +71,18 @@ function plannedFor(what: Definition | readonly StepDefinition[], ...commands: r
   const before = replayed(first, commands.slice(0, -1));
   const after = replayed(first, commands);
   const from = commands.length === 0 ? 0 : before.events.length;
-  return plan(after.next, numbered(after.events.slice(from), from + 1))
+  const events = numbered(after.events.slice(from), from + 1);
+  return plan(withEditNews(before.next, after.next, events), events)
     .filter(({ kind }) => kind !== 'state-property')
     .map(named);
+}
+
+/** A read of the subject records this after the command that finds the edit. */
+function withEditNews(before: Approval, after: Approval, events: readonly NumberedEvent[]): Approval {
+  const [edit] = events.flatMap(({ sequence, event }) =>
+    event.type === 'content.changed' && event.changes.length > 0 ? [{ sequence, meaning: event.meaning }] : [],
+  );
+  return edit ? { ...after, editNews: editNewsAfter(before, { ...edit, at: START, authors: [] }) } : after;
 }
 
 const request = (index: number, by: string, round = 0) => `request ${index} ${by}${round > 0 ? ` #${round}` : ''}`;
