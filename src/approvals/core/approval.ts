@@ -46,7 +46,7 @@ type Content = { readonly digest: string; readonly formerDigest?: string; readon
  */
 export const currentContent = ({ basis, changed }: Pick<Approval, 'basis' | 'changed'>): Content => changed ?? basis;
 
-/** The fingerprint of that content. An older record has only the one of its basis. */
+/** The fingerprint of that content. If `changed.content` was never recorded, this is the one of the basis. */
 export const currentFingerprint = ({ basis, changed }: Approval): Fingerprint => changed?.content ?? basis;
 
 /**
@@ -88,8 +88,8 @@ export const awaitsRestore = (approval: Approval): boolean =>
   approval.status === 'cancelled' && approval.cancelled === 'subject-deleted' && !approval.subjectRestored;
 
 /**
- * Whether the subject was deleted after the outcome, and Baton hasn't seen it since. An older approved record can still
- * say `subjectDeleted` after a restoration, but isn't dormant then.
+ * Whether the subject was deleted after the outcome, and Baton hasn't seen it since. An approved approval that says
+ * `subjectDeleted` but isn't dormant has its subject back.
  */
 export const isSubjectGone = ({ subjectDeleted, status, isDormant }: Approval): boolean =>
   subjectDeleted === true && (status !== 'approved' || isDormant === true);

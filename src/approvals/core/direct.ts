@@ -7,7 +7,7 @@ import type { Definition } from './definition';
 export const DIRECT = toDefinitionId('def-direct');
 export const DIRECT_NAME = 'Direct request';
 
-/** Compares IDs, because an older saved definition may have the same name. */
+/** Compares IDs, because a saved definition may have the same name. */
 export const isDirect = ({ id }: { readonly id: DefinitionId }): boolean => id === DIRECT;
 
 export const MUST_APPROVE = ['everyone', 'anyone'] as const;

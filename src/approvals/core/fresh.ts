@@ -46,7 +46,7 @@ export type SubjectReading = {
   readonly startObstacle?: StartObstacle;
   /** For each step, the key of the address in its field. Only if the approval has outsiders. */
   readonly addressKeys?: readonly string[];
-  /** The current definition's steps, for an older record that doesn't store its step conditions. */
+  /** The current definition's steps, for an approval whose left-out steps lack their conditions. */
   readonly definedSteps?: readonly StepDefinition[];
   /** Notes the values that left-out steps name but Jira doesn't have. Only for an open approval. */
   readonly goneFacts?: SubjectState['facts'];

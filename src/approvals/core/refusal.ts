@@ -42,7 +42,7 @@ export const REFUSALS = [
   'one-option-only',
   'nothing-to-withdraw',
   'too-late-to-withdraw',
-  /** Only in older entries. */
+  /** No command is refused with this, but the audit log can have it. */
   'started-anew',
   'not-the-requester',
   /** Editors would count as requesters, and they are a step's only approvers. */

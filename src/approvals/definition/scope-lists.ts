@@ -32,7 +32,7 @@ const entrySchema = z.object({
   id: z.pipe(z.string(), z.transform(toDefinitionId)),
   scope: definitionParts.scope,
   fields,
-  /** Omitted if the condition is long, or if an earlier version of Baton wrote the list. */
+  /** Omitted if the condition is long, or until the list is completed. */
   startWhen: z.optional(condition),
   /** The fields that decide whether any step applies. Omitted if they are many, or unknown. */
   stepFields: fields,
@@ -47,7 +47,7 @@ const listSchema = z.object({
 
 /**
  * The scopes and fields of all automatic definitions together. Every product event reads this row. `coversSteps` says
- * that `fields` includes those of the steps' conditions. A summary without it is missing or old, and is rebuilt.
+ * that `fields` includes those of the steps' conditions. A summary without it is rebuilt.
  */
 const summary = defineDocument({
   entity: 'subject',
@@ -98,7 +98,7 @@ export function createScopeLists({
   }
 
   /**
-   * Also completes a list that an earlier version of Baton wrote. If the commit fails, a concurrent write has
+   * Also completes a list whose entries lack their conditions or fields. If the commit fails, a concurrent write has
    * stored a newer summary.
    */
   async function createSummary(): Promise<Summary> {

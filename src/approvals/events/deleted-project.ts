@@ -43,7 +43,10 @@ export function cancelInDeletedProject(deps: Deps, progress: Progress): Promise<
   });
 }
 
-/** Looks through all pending approvals, because the index of a space leaves out trials and some old approvals. */
+/**
+ * Looks through all pending approvals, because the index of a space leaves out trials, and approvals that the backfill
+ * hasn't listed.
+ */
 async function findPortion(store: Store, progress: Progress): Promise<Portion> {
   const found: Approval[] = [];
   let rows = 0;

@@ -63,7 +63,7 @@ function eventDetailsOf({ steps }: Approval, event: ApprovalEvent, sequence: num
     return { from: event.from, to: event.to };
   if (event.type === 'approval.closed') return { before: 'pending', after: event.outcome };
   if (event.type !== 'decision.made') return {};
-  // Older entries lack the version, but the record has it for a decision that still stands.
+  // An entry can lack the version, but the record has it for a decision that still stands.
   const standing = steps[event.step]?.approvers.find(({ decision }) => decision?.sequence === sequence)?.decision;
   return { source: event.via, content: { fingerprint: event.basis, version: event.version ?? standing?.version } };
 }

@@ -60,8 +60,8 @@ function topicOf(row: DescribedRow, approval: Approval | undefined): string | un
 }
 
 /**
- * Derives the exact reason from the approval, because rows written by earlier versions don't record that the recipient
- * was excluded.
+ * Derives the exact reason from the approval, because a row that says `no-longer-asked` may mean that the recipient was
+ * excluded.
  */
 function exactReason({ progress, step, recipient }: DescribedRow, approval: Approval): string | undefined {
   const isVague = progress?.status === 'suppressed' && progress.reason === 'no-longer-asked';

@@ -57,7 +57,7 @@ export async function buildSubjectReading(
   };
   const reading = await addEditFacts(deps, approval, compared);
   if (!lacksConditions(approval)) return reading;
-  // An older record doesn't store its step conditions, and takes them from the definition.
+  // Left-out steps that lack their conditions take them from the definition.
   return { ...reading, definedSteps: (await definitions.load(approval.definition.id))?.steps ?? [] };
 }
 
@@ -118,7 +118,7 @@ export async function updateBaselines(
       return { ...reading, baselines: await deps.baselines.rebuildAfterEdit(before, after, reading) };
   }
   const isBehind = isFileListStale(before, reading.state.content) || isComparisonStale(before, reading.content);
-  // An older record has no baselines, and its work item no copy yet.
+  // Until an approval has baselines, its work item has no copy either.
   const needsRefresh = isBehind || before.baselines === undefined;
   return needsRefresh ? { ...reading, baselines: await deps.baselines.refresh(before, reading) } : reading;
 }

@@ -175,7 +175,7 @@ const forMessages = {
   undoEndedAt: optionalInstant,
   /** The sequence at which an undo last reopened the approval. The outcomes before it were undone. */
   reopenedIn: optionalNumber,
-  /** Who undid their decision then. Older records have `reopenedIn` without it. */
+  /** Who undid their decision then. Missing if it was never recorded. */
   reopenedBy: z.optional(person),
 };
 

@@ -30,7 +30,7 @@ const fields = optionalLazy(() =>
     revisionAtClose: optionalNumber,
     /**
      * The left-out steps, and the empty fields that they are left out for. Each read sets it while the approval is
-     * pending, so only one that closed before version 0.6 has such steps without it.
+     * pending, so only one that closed without such a read has left-out steps without it.
      */
     leftOut: z.optional(z.array(z.object({ step: index, emptyParts: texts }))),
     /** The facts that stay frozen once the approval is approved. */

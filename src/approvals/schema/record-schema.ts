@@ -13,7 +13,9 @@ import { type SlackCommand, submission } from './submission-schema';
 
 /** An approval's events, and the record that stores them with the approval. */
 
-/** Only in entries of format 1, which removed a decision that failed its check. */
+/**
+ * Why a decision that had been applied was removed at its check. No command does that, but the audit log can have it.
+ */
 const revokedBecause = z.enum(['no-longer-named', 'inactive', 'no-access']);
 const onStep = { step: index };
 /** Identifies the moderator's turn that the event ends. */
@@ -41,7 +43,7 @@ export const approvalEvent = z.lazy(() =>
     z.object({ type: z.literal('approval.restarted'), by: account, reason: z.optional(z.string()) }),
     /** The step opens once its approvers are looked up. */
     z.object({ type: z.literal('step.reached'), ...onStep }),
-    /** `asked` is missing in older entries, and after a lookup, whose `step.staffed` names the approvers. */
+    /** `asked` is missing if it was never recorded, and after a lookup, whose `step.staffed` names the approvers. */
     z.object({ type: z.literal('step.opened'), ...onStep, asked: z.optional(z.array(person)) }),
     /** A lookup changed the approvers, their delegates or the deadline. */
     z.object({
@@ -66,7 +68,7 @@ export const approvalEvent = z.lazy(() =>
       comment: z.optional(z.string()),
       options: z.optional(z.array(index)),
       basis: z.string(),
-      /** The page version. Missing in older entries. */
+      /** The page version. Missing for a work item, or if it was never recorded. */
       version: z.optional(z.number()),
     }),
     /** A click that was stored but then failed its check. `submission` is not copied to the audit log. */
@@ -78,7 +80,7 @@ export const approvalEvent = z.lazy(() =>
       because: z.enum(REFUSALS),
       submission: z.optional(submission),
     }),
-    /** Replaces a decision that format 1 had applied but not yet checked. */
+    /** Stands for a decision that `store/upgrade.ts` has turned back into a click, which waits for its check. */
     z.object({ type: z.literal('decision.received'), ...onStep, by: person }),
     z.object({
       type: z.literal('decision.withdrawn'),
@@ -224,7 +226,7 @@ export const approvalEvent = z.lazy(() =>
     }),
     /** Lists all steps that an approved approval now lacks. An empty list means that it is complete again. */
     z.object({ type: z.literal('steps.missing'), ...byConditions }),
-    /** The conditions of these steps in an older record are unknown, so the steps stay left out. */
+    /** The conditions of these steps are unknown, so the steps stay left out. */
     z.object({ type: z.literal('conditions.unknown'), steps: z.array(index) }),
     z.object({ type: z.literal('subject.unreadable') }),
     z.object({ type: z.literal('subject.readable') }),

@@ -110,7 +110,7 @@ const people = {
   named: namedPerson,
   /**
    * The minimum number of approvers that the quorum is based on: the number when the step opened, or more if people
-   * have since been added to the approver field. Missing in older records.
+   * have since been added to the approver field. Missing if it was never recorded.
    */
   places: optionalNumber,
   /** The people whom the step would ask, but who may not decide, and an inactive moderator. */
@@ -175,7 +175,7 @@ const running = {
   reminders: anyNumber,
   /** Time of the last reminder sent by hand. */
   remindedAt: optionalInstant,
-  /** Who sent that reminder, and its number among `reminders`. Missing in older records. */
+  /** Who sent that reminder, and its number among `reminders`. Missing if it was never recorded. */
   remindedBy: optionalLazy(() => z.object({ id: account, number: anyNumber })),
 };
 
@@ -205,7 +205,7 @@ const closed = {
   /** Omitted if the step never ran, or if it was never recorded. A rejected step always has one. */
   because: z.optional(closedBecause),
   noConsent: z.optional(noConsent),
-  /** Only with `not-reached`: the positions of the approvers who weren't. Missing in older records. */
+  /** Only with `not-reached`: the positions of the approvers who weren't. Missing if it was never recorded. */
   unreached: z.optional(z.array(index)),
   /** Set if the step was left out by a condition that neither the record nor the current definition contains. */
   isConditionUnknown: optionalTrue,

@@ -8,8 +8,8 @@ const SHOWN_MS = 30 * DAY_MS;
 
 export const createCorrectedCalls = ({ clock, backfill }: Pick<ApprovalServices, 'clock' | 'backfill'>) => ({
   /**
-   * After an upgrade, background passes work out the stored verdicts again. Returns how many subjects show a different
-   * state as a result. A pass counts until a month after its end.
+   * The backfill's passes work out the stored verdicts again. Returns how many subjects show a different state as a
+   * result. A pass counts until a month after its end.
    */
   'approvals/corrected': call({
     access: 'admin',

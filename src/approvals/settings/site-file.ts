@@ -118,7 +118,7 @@ const idNotKept = (reason: string): IdPlan => ({
   notes: [`${reason} If a workflow rule or a script should use this definition, choose it there again.`],
 });
 
-/** Decides whether a definition gets the ID that it has in the file. Older files have none. */
+/** Decides whether a definition gets the ID that it has in the file. A file may have none. */
 async function planId(
   definitions: Pick<Definitions, 'find'>,
   idInFile: unknown,

@@ -18,7 +18,7 @@ const auditContext = z.object({
   }),
 });
 
-/** Only the entry that closed an approval as approved has this context, and older entries lack it. */
+/** Only the entry that closed an approval as approved has this context, and even that one can lack it. */
 export const parseApprovedContent = (context: unknown): ApprovedContent | undefined =>
   context === undefined ? undefined : auditContext.safeParse(context).data?.approved;
 

@@ -108,8 +108,8 @@ function compact(listing: Listing): Listing | undefined {
 }
 
 /**
- * Patches the row instead of encoding it again, which would convert an older format and could make work due. The
- * version stays the same unless the listing changes, because any other write computes the same attributes.
+ * Patches the row instead of encoding it again, which would store what `upgrade.ts` has converted, and could make work
+ * due. The version stays the same unless the listing changes, because any other write computes the same attributes.
  */
 function toWrite({ raw, stored: { id, version, state } }: Row, next: Approval): EntityWrite {
   const data = asRecord(raw.data);

@@ -279,8 +279,8 @@ export function createSubjectIndex({ store, wait }: { store: Store; wait: Wait }
 }
 
 /**
- * Whether the subject may have had approvals that its entry no longer lists. Earlier versions of Baton didn't record
- * that. But they dropped only from a full list, and each approval that they registered took one write.
+ * Whether the subject may have had approvals that its entry no longer lists. Without `hasDropped`, that is inferred:
+ * approvals are dropped only from a full list, and registering one takes one write.
  */
 export const mayLackApprovals = ({ hasDropped, approvals, version }: SubjectEntry): boolean =>
   hasDropped ?? (approvals.length >= MAX_SETTLED && version > approvals.length);

@@ -32,8 +32,8 @@ export const accessCheckTask = defineTask(
 export const readTask = defineTask(z.object({ type: z.literal('read-subject'), approvals: z.array(approval) }));
 
 /**
- * Continues the backfill, which updates the rows of older approvals. `version` is the backfill document's version, so
- * that a repeated task does nothing.
+ * Continues the backfill, which completes the rows of stored approvals. `version` is the backfill document's version,
+ * so that a repeated task does nothing.
  */
 export const backfillTask = defineTask(
   z.object({ type: z.literal('approval-backfill'), version: z.number(), isBulk: z.optional(z.boolean()) }),

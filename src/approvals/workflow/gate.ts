@@ -10,7 +10,7 @@ import type { RefreshApprovals } from '../events/current-approvals';
 import { missingText } from '../notify/words/conditions';
 import type { StoredApproval } from '../store/store';
 
-/** The workflow rule's settings. Older rules may contain arbitrary data. */
+/** The workflow rule's settings. Jira stores them, and they may contain arbitrary data. */
 const configuration = z.object({ definitionId: z.pipe(z.string().check(z.minLength(1)), z.transform(toDefinitionId)) });
 
 /** Jira passes the settings of some rules as text. */

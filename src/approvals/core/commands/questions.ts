@@ -39,7 +39,7 @@ export const internalQuestionsOf = ({ questions = [] }: Approval): readonly Ques
 export const questionAt = ({ questions }: Approval, sequence: number | undefined): Question | undefined =>
   questions?.find((question) => question.sequence === sequence);
 
-/** Older records don't say, because only the requester or their stand-in could answer. */
+/** An answer without an author is from the requester or their stand-in. */
 export const answererOf = (approval: Approval, question: Question | undefined): PersonId =>
   question?.answer?.by ?? actingRequester(approval);
 

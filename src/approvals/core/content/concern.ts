@@ -31,7 +31,7 @@ export function isConcernedBy(approval: Approval, edit: Edit): boolean {
   if (status !== 'pending' && !isApproved) return false;
 
   const isRenamed = edit.title !== undefined && edit.title !== subject.title;
-  // Any event may mean that the subject is readable again. An older record gets its steps' conditions at a read.
+  // Any event may mean that the subject is readable again. Steps that lack their conditions get them at a read.
   const needsReadAnyway = unreadable !== undefined || isSubjectGone(approval) || lacksConditions(approval);
   return isRenamed || needsReadAnyway || mayChange(edit, relevantFields(approval));
 }

@@ -30,7 +30,7 @@ export type VersionDeletion = {
 export const toStamp = ({ version, versionAt }: ReadVersion): VersionStamp | undefined =>
   version === undefined || versionAt === undefined ? undefined : { number: version, at: versionAt };
 
-/** The version at the last check for deletions. An older record knows only a time by which its version existed. */
+/** The version at the last check for deletions. Until the first check, only a time by which it existed is known. */
 export function checkedVersionOf(approval: Approval): VersionStamp {
   const { checkedVersion, startedAt, changed, askedAgain, steps } = approval;
   if (checkedVersion !== undefined) return checkedVersion;
@@ -41,7 +41,7 @@ export function checkedVersionOf(approval: Approval): VersionStamp {
   };
 }
 
-/** `<=`, because an older record's `known.at` can be later than the creation of its version. */
+/** `<=`, because until the first check, `known.at` can be later than the creation of its version. */
 export const isStillLatest = (known: VersionStamp, latest: VersionStamp): boolean =>
   latest.number === known.number && latest.at <= known.at;
 

@@ -64,8 +64,8 @@ export const ownLabels = ({ onApproved }: Approval['terms']): readonly string[] 
   onApproved.flatMap((effect) => (effect.type === 'add-label' ? [effect.label] : []));
 
 /**
- * A fingerprint stores each label as a "passage": a short hash, followed by the label. Older fingerprints have only an
- * excerpt, so the text of the remaining labels serves as their hash.
+ * A fingerprint stores each label as a "passage": a short hash, followed by the label. A fingerprint without passages
+ * has only an excerpt, so the text of the remaining labels serves as their hash.
  */
 function withoutLabels(fingerprint: Fingerprint, ignoredLabels: readonly string[]): Fingerprint {
   const { labels, ...parts } = fingerprint.parts;

@@ -18,7 +18,10 @@ export function withLastCall(clock: StepClock, dueInMinutes: number, now: Instan
   return at <= now || at === lastCall?.at ? clock : { ...clock, lastCall: { at } };
 }
 
-/** For deadlines that have moved, and steps that an earlier version opened. Returns the same approval if there are none. */
+/**
+ * For deadlines that have moved, and open steps that have no last call yet. Returns the same approval if there are
+ * none.
+ */
 export function planLastCalls<T extends Approval>(approval: T, now: Instant): T {
   const steps = approval.steps.map((step) => {
     const clock = silenceClockOf(step);

@@ -1,4 +1,7 @@
-/** Older records spell the tables, tasks, statuses, and files of a rich text in another way, which is not an edit. */
+/**
+ * A stored rich text without `isRichText` spells its tables, tasks, statuses, and files in another way. That is not an
+ * edit.
+ */
 
 /** Replacements that reduce both spellings to the same text. */
 const SPELLINGS: readonly (readonly [RegExp, string])[] = [

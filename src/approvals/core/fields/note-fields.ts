@@ -14,7 +14,7 @@ import { currentFields, type FieldSource } from './fields';
 export function noteFields(approval: Approval, source: FieldSource, sequence: number): ApprovalTransition {
   const fields = trackedFieldsOf(approval);
   if (fields === undefined) {
-    // The approval has no fields to track, or is an older record that was created without them.
+    // The approval has no fields to track, or hasn't read them yet.
     const firstRead = readFields(approval, source);
     if (firstRead === undefined) return { next: approval, events: [] };
     return { next: { ...approval, fields: { ...firstRead, shownFrom: sequence } }, events: [] };
@@ -44,8 +44,8 @@ const trackedFieldsOf = (approval: Approval): Approval['fields'] =>
   approval.fields ?? (otherNumbersOf(approval).length > 0 ? { atStart: [], kept: {} } : undefined);
 
 /**
- * An older record has only the names of options and the like. With their IDs, a later rename is no change. That
- * concerns only fields whose values may come from a list.
+ * Adds the IDs to stored values that have only the names of options and the like, so that a later rename is no change.
+ * That concerns only fields whose values may come from a list.
  */
 function withValueIds(approval: Approval, fresh: readonly FieldValue[]): Approval {
   const { fields } = approval;

@@ -60,7 +60,7 @@ function stuckTurns(approval: PendingApproval, step: OpenStep, index: number): r
   if (vouchers.length > 0 && approval.passiveEditors !== undefined) return turnsFor(approval, vouchers, turn);
 
   const told = [problemContactOf(approval), approval.definition.owner];
-  // A step that an earlier version of Baton found stuck stays with those whom it told, and sends no further notice.
+  // Without `passiveEditors`, the turn stays with those who were told of it, and those who can vouch get no notice.
   const untold = vouchers.filter((id) => !told.includes(id));
   return [...turnsFor(approval, told, turn), ...turnsFor(approval, untold, { ...turn, isSilent: true })];
 }

@@ -6,8 +6,8 @@ import { holdsIn, overrulerOf, seriesOf, type Verdict, verdictOf } from './verdi
 export type ScriptVerdict = { readonly holds: boolean; readonly outdated: boolean; readonly verdict: Verdict };
 
 /**
- * `outdated` is wider here than elsewhere: it also covers an approval that has lapsed, or that a rejection overrules.
- * Older scripts test for approved, final and not outdated, so that must mean the same as `holds`.
+ * `outdated` is wider here than elsewhere: it also covers an approval that has lapsed, or that a rejection overrules. A
+ * script may test for approved, final and not outdated, so that must mean the same as `holds`.
  */
 export function scriptVerdictOf(approval: Approval, onSubject: readonly Approval[], at: Instant): ScriptVerdict {
   // The given approval takes precedence over its copy in the list, which may have been read at another time.

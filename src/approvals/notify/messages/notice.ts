@@ -44,7 +44,7 @@ import { outcomeMessage, stepResult, tiedOptionNames } from './outcome';
 const closedApprovalIn = ({ approval }: MessageSource): ClosedApproval | undefined =>
   approval.status === 'pending' ? undefined : approval;
 
-/** Says why a renewal didn't start. Only rows from earlier versions report one that did. */
+/** Says why a renewal didn't start. No notice is planned for one that did, but a stored one can be redrawn. */
 export function renewing(source: MessageSource): ApprovalMessage {
   const { validUntil: until, notRenewed } = closedApprovalIn(source) ?? {};
   return say(source, notRenewed ? 'renewal-needed' : 'renewal-started', {

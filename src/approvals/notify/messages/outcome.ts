@@ -207,7 +207,7 @@ export function editorConsentNotes({ approval, row }: MessageSource): readonly P
   });
 }
 
-/** In an older record, a step that counts everyone may have passed without the approvers who edited. */
+/** A step that counts everyone, but kept no seats for editors, has passed without the approvers who edited. */
 function editorNotes(approval: Approval, reader: Reader): readonly Phrase[] {
   // Channels aren't told who edited.
   if (reader === undefined) return [];
@@ -301,7 +301,7 @@ function resultWithoutWinner(step: ClosedStep, reader: Reader): Phrase {
     const change = phrase`in place of ${nameFor(reader, former)}`;
     return all.length === 1 ? phrase`${name}, ${change}` : phrase`${name} (${change})`;
   });
-  // There may be no names, because older records don't indicate when a step was closed by its deadline.
+  // There may be no names, because a step without `because` may have been closed by its deadline.
   if (names.length === 0) return [`${verdict}.`];
   return phrase`${verdict} by ${listPhrase(names)}${step.because === 'escalation' ? ' after escalation' : ''}.`;
 }

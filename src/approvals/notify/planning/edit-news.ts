@@ -44,7 +44,7 @@ export function planEditNews(approval: Approval, { sequence, event }: Edit): Not
 function changeRecipients(approval: Approval): readonly PersonId[] {
   if (approval.status !== 'pending') return [contactOf(approval)];
   const approvers = approval.steps.flatMap((step) => (step.status === 'open' ? currentApprovers(step) : []));
-  // Only the log of edits says who was asked about what, and an earlier version of Baton kept none.
+  // Only the log of edits says who was asked about what. Without it, everyone is told.
   if (approval.edits === undefined) return [approval.requester, ...approvers.map(({ id }) => id)];
   // An approver whom the edit itself brought in, as by a corrected address, reads the new content in their request.
   const askedBefore = approvers.filter(

@@ -53,7 +53,10 @@ export async function findRestOfDayWait(
   return Math.min(waitUntil, limit);
 }
 
-/** A turn that has passed on waits while the people of other turns are being checked, as after an upgrade. */
+/**
+ * A turn that has passed on waits while the people of other turns are being checked, as in the first check of all
+ * turns.
+ */
 async function findHandoverWait(deps: Deps, row: Notification): Promise<Instant | undefined> {
   const now = deps.clock.now();
   const limit = row.createdAt + LONGEST_RENEWAL_WAIT_MS;

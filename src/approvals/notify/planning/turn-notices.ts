@@ -76,7 +76,7 @@ export const isHandover = ({ event }: TimedEvent): boolean =>
   event.type === 'requester.deactivated' ||
   event.type === 'person.replaced';
 
-/** Delivery doesn't track the requests for changes that an earlier version of Baton sent, so the plan names them. */
+/** Delivery doesn't track every stored notice of a request for changes, so the plan names them. */
 function endedChangeRequests(
   approval: Approval,
   events: readonly TimedEvent[],

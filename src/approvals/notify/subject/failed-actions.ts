@@ -24,7 +24,7 @@ export async function reviewAction(
   const { subject } = approval;
   const action = effectsOf(approval)[actionIndex(row)];
   if (action === undefined || action.type === 'comment') return 'unrecognizable';
-  // An action that failed in an outage, or under an earlier version, isn't listed yet.
+  // The action may not be listed yet, such as one that failed in an outage.
   await listRefusal(deps, subject, row, action);
 
   if (!isLabelMark(approval, action))

@@ -223,8 +223,8 @@ function createLabelLease(deps: LabelDeps, seenByViewer?: readonly Approval[]) {
 }
 
 /**
- * Earlier versions of Baton didn't record labels, so a label counts as Baton's if the action that adds it ran. Neither is
- * there a record if that action failed before its write. The label is then still Baton's to add.
+ * A label without a record counts as Baton's if the action that adds it ran. If that action failed before its write,
+ * the label is still Baton's to add.
  */
 export async function inferRecord(
   deps: RecordDeps,

@@ -55,7 +55,7 @@ export async function syncVoidComments(deps: Deps, { row, snapshot }: DeliveryCo
   else if (!wasOverruledLongBefore(source)) await writeVoid(deps, source, reason);
 }
 
-/** The repair of an old record can be the first to notice a rejection, which is no news by then. */
+/** The repair of stored verdicts can be the first to notice a rejection, which is no news by then. */
 function wasOverruledLongBefore({ approval, series, row }: Source): boolean {
   const rejection = overrulerOf(approval, series);
   return rejection !== undefined && rejection.closedAt < row.createdAt - DAY_MS;

@@ -60,9 +60,7 @@ function firstStepOf(steps: readonly StepDefinition[]): FirstStepView | undefine
   };
 }
 
-/**
- * The progress of the backfill, which adds older approvals to the lists after an upgrade. Undefined once it is done.
- */
+/** The progress of the backfill, which adds the approvals that the lists lack. Undefined once it is done. */
 export async function loadBackfillView(backfill: ApprovalServices['backfill']): Promise<BackfillView | undefined> {
   const percent = await backfill.resumeAndGetPercent(LISTS_PASS);
   return percent === undefined ? undefined : { percent };

@@ -48,7 +48,7 @@ export type SpaceOverview = {
   definitions: readonly { id: string; name: string; firstStep?: FirstStepView }[];
 };
 
-/** Set while older approvals are still being added to the lists. */
+/** Set while the backfill is still adding approvals to the lists. */
 export type BackfillView = { percent: number };
 
 /** `isCut` means that the search stopped at a limit, so the next page may be empty. */

@@ -74,7 +74,7 @@ const withValues = (content: SubjectState['content'], values: readonly FieldValu
   valueIds: { ...content.valueIds, ...Object.fromEntries(values.map(({ part, ids = [] }) => [part, ids])) },
 });
 
-/** A fingerprint from before version 0.6 has no IDs, so there a deletion counts as an edit of a field that is only watched. */
+/** If the fingerprint has no IDs, a deletion counts as an edit of a field that is only watched. */
 function shownAndWatchedValues(approval: Approval): readonly FieldValue[] {
   const shown = currentFields(approval);
   const watched = Object.entries((approval.changed?.content ?? approval.basis).parts)

@@ -8,10 +8,7 @@ import type { ApprovalTransition } from '../../transition';
 const lacksCondition = (step: Step): boolean =>
   step.status === 'left-out' && step.when === undefined && step.isConditionUnknown === undefined;
 
-/**
- * Whether the approval must take its conditions from its definition, because it was started by a version of Baton that
- * didn't store them.
- */
+/** Whether the approval must take its conditions from its definition, because a left-out step has none. */
 export const lacksConditions = ({ status, steps }: Approval): boolean =>
   status === 'pending' && steps.some(lacksCondition);
 
