@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { actionsOf, choicesOf, wordsOf } from '../../support/slack-reading';
-import { openStory, PEOPLE, SHOP_1_NAME, type Story, step } from '../../support/story';
+import { accepted, openStory, PEOPLE, SHOP_1_NAME, type Story, step } from '../../support/story';
 
 const { ben, cleo, dev } = PEOPLE;
 const RELEASE_MANAGERS = { id: '3a5e0a52-6f35-4b2e-9d0c-1c6f9f2d7a01', name: 'release-managers' };
