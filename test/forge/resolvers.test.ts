@@ -227,7 +227,6 @@ const ADMIN_CALLS: Record<keyof AdminApi, true> = {
   'notifications/retry-action': true,
   'notifications/preview-slack': true,
   'notifications/send-to-slack': true,
-  'settings/changes': true,
   'settings/history': true,
   'audit/find': true,
   'audit/trace': true,

@@ -106,12 +106,6 @@ export function createChangeCalls({ audit, changeWords }: ChangeDeps) {
   }
 
   return {
-    /** Returns only the newest changes. `settings/history` returns all of them. */
-    'settings/changes': call({
-      access: 'admin',
-      run: async () => answered((await loadChangesPage()).rows),
-    }),
-
     /** Returns one page of changes, newest first. */
     'settings/history': call({
       access: 'admin',

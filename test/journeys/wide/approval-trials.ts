@@ -39,7 +39,6 @@ export const SMALL_APPROVAL_CALLS: readonly string[] = [
   'notifications/resolve',
   'notifications/retry-action',
   'people/find',
-  'settings/changes',
   'settings/history',
   'site/pause',
   'site/usage',
