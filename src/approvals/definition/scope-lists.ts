@@ -3,6 +3,7 @@ import { defineDocument } from '../../base/ledger/define-document';
 import type { EntityWrite, Store, StoreRef } from '../../base/ports';
 import { type DefinitionId, toDefinitionId } from '../../base/shared/brand';
 import { type DeepReadonly, readOrThrow } from '../../base/shared/parse';
+import { isSameJson } from '../../base/shared/same-json';
 import { condition } from '../../site/subjects/conditions/condition-schema';
 import type { Condition } from '../../site/subjects/core/condition';
 import { fieldsReadBy, mayChange } from '../../site/subjects/core/edit';
@@ -208,8 +209,6 @@ function toEntry({ id, scope, startWhen, steps, terms }: Definition): ScopeListE
     anyStep: areShort(startWhen, anyStep) ? anyStep : undefined,
   });
 }
-
-const isSameJson = (one: unknown, other: unknown): boolean => JSON.stringify(one) === JSON.stringify(other);
 
 function summaryOf(entries: readonly ScopeListEntry[]): Summary {
   const testedFields = [...new Set(entries.flatMap(({ fields = [], stepFields = [] }) => [...fields, ...stepFields]))];

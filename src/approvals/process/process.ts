@@ -5,6 +5,7 @@ import type { Clock, Log } from '../../base/ports';
 import type { Instant } from '../../base/shared/brand';
 import { describeError, PermanentError } from '../../base/shared/errors';
 import { inParallel } from '../../base/shared/parallel';
+import { isSameJson } from '../../base/shared/same-json';
 import type { Quota } from '../../clients/atlassian/quota';
 import type { SubjectState } from '../../site/subjects/core/model';
 import type { ApprovalRefusal } from '../core/command';
@@ -142,7 +143,7 @@ export function createProcess(deps: ProcessDeps) {
     async function reload(): Promise<void> {
       const current = (await records.load(stored.id)) ?? stored;
       // If another write changed the state, it may have used newer facts, so the cached facts must be discarded.
-      const hasChanged = JSON.stringify(current.state) !== JSON.stringify(stored.state);
+      const hasChanged = !isSameJson(current.state, stored.state);
       // Also discard them if a step has expired: the run that finds an edit must handle the deadline too, so it can't
       // leave newer clicks to the next run.
       if (hasChanged || current.state.steps.some((step) => isExpired(step, clock.now()))) cachedFacts = undefined;

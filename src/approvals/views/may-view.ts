@@ -1,4 +1,5 @@
 import { type Instant, type PersonId, toAccountId, toExternalId } from '../../base/shared/brand';
+import { isSameJson } from '../../base/shared/same-json';
 import { undoableUntil } from '../core/approval';
 import { JIRA_ADMIN, may, mayRestart } from '../core/authority';
 import type { ApprovalCommand, ApprovalRefusal } from '../core/command';
@@ -81,7 +82,7 @@ export function allowedActionsWithoutRole(
 ): { readonly plain: AllowedActionsView; readonly dependsOnRole: boolean } {
   const plain = allowedActionsOf(approval, { id }, at);
   const asJiraAdmin = allowedActionsOf(approval, { id, role: JIRA_ADMIN }, at);
-  return { plain, dependsOnRole: JSON.stringify(plain) !== JSON.stringify(asJiraAdmin) };
+  return { plain, dependsOnRole: !isSameJson(plain, asJiraAdmin) };
 }
 
 /** Takes a role, because a person whom an approver adds comes on top of the quorum, and so doesn't help. */

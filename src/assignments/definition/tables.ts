@@ -8,6 +8,7 @@ import { lazilyFor } from '../../base/shared/lazily';
 import { withoutNewer } from '../../base/shared/newer-rows';
 import { type DeepReadonly, readOrThrow } from '../../base/shared/parse';
 import { err, ok, type Result } from '../../base/shared/result';
+import { isSameJson } from '../../base/shared/same-json';
 import type { Jira } from '../../clients/atlassian/jira/jira';
 import type { Project } from '../../clients/atlassian/jira/routing';
 import { confirmDeletedFields } from '../../site/subjects/conditions/deleted-fields';
@@ -235,7 +236,7 @@ export function createTables({ store, clock, correlation, jira, vocabulary, pool
         existing.space.testedFields ??
         fieldsTestedBy((await loadVersion(projectId, existing.space.tableVersion)).table.rules);
       const next = { ...existing, name: project.name, space: { ...existing.space, ...facts, testedFields } };
-      if (JSON.stringify(next) === JSON.stringify(existing)) return true;
+      if (isSameJson(next, existing)) return true;
       return (await store.commit([toSpaceWrite({ ...next, version: next.version + 1 })])) === 'committed' || undefined;
     });
     await refreshNamedSpaces(projectId);

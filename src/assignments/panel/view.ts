@@ -1,5 +1,6 @@
 import type { AccountId } from '../../base/shared/brand';
 import { type Instant, toAccountId } from '../../base/shared/brand';
+import { isSameJson } from '../../base/shared/same-json';
 import type { WorkItem } from '../../clients/atlassian/jira/work-items';
 import { joinPhrases, phrase } from '../../messaging/templates/phrase';
 import {
@@ -301,7 +302,7 @@ function likelyActions(state: Assignment, { by }: AssignmentActor): readonly Ass
 export function uncheckedView(state: Assignment, by: AccountId, context: Omit<ViewContext, 'actor'>): AssignmentView {
   const plain = toView(state, { ...context, actor: { by } });
   const asAdmin = toView(state, { ...context, actor: { by, isAdmin: true, mayAssign: true } });
-  const differsIn = (part: keyof AssignmentView) => JSON.stringify(plain[part]) !== JSON.stringify(asAdmin[part]);
+  const differsIn = (part: keyof AssignmentView) => !isSameJson(plain[part], asAdmin[part]);
   const explanation = plain.explanation && { ...plain.explanation, isUnchecked: differsIn('explanation') };
   return { ...plain, explanation, isUnchecked: differsIn('actions') };
 }

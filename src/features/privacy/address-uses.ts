@@ -2,6 +2,7 @@ import * as z from 'zod/mini';
 import { pauseMsAfter, queryPages } from '../../base/ledger/paging';
 import type { EntityName, Store } from '../../base/ports';
 import type { ExternalId } from '../../base/shared/brand';
+import { isSameJson } from '../../base/shared/same-json';
 import type { AddressUses } from './contract';
 import { type Codes, mentionsErasedPerson, withCodes } from './core/accounts';
 import { erasedRow } from './erase';
@@ -69,14 +70,12 @@ async function loadAllValues(store: Store, entity: EntityName): Promise<readonly
 
 const namesOf = (rows: readonly unknown[]) => rows.flatMap((row) => definition.safeParse(row).data?.name ?? []);
 
-const differs = (after: unknown, before: unknown): boolean => JSON.stringify(after) !== JSON.stringify(before);
-
 const isChangedByErasure = (approval: unknown, codes: Codes): boolean =>
-  differs(erasedRow('approval', approval, codes), approval);
+  !isSameJson(erasedRow('approval', approval, codes), approval);
 
 /** Whether the row has the address as a person's ID, and not merely in a text. */
 const namesApprover = (codes: Codes) => (row: unknown) =>
-  mentionsErasedPerson(row, codes) && differs(withCodes(row, codes), row);
+  mentionsErasedPerson(row, codes) && !isSameJson(withCodes(row, codes), row);
 
 const keepsAddressAfterErasure = (entity: EntityName, codes: Codes) => (row: unknown) =>
   mentionsErasedPerson(row, codes) && mentionsErasedPerson(erasedRow(entity, row, codes), codes);

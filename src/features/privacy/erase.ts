@@ -5,6 +5,7 @@ import type { EntityName, EntityWrite, Store } from '../../base/ports';
 import { UnreadableError } from '../../base/shared/errors';
 import { parseJson } from '../../base/shared/http-answer';
 import { readOrThrow } from '../../base/shared/parse';
+import { isSameJson } from '../../base/shared/same-json';
 import { toEvidenceWrite } from '../../messaging/delivery/history/evidence';
 import { createNotificationStore } from '../../messaging/delivery/store';
 import { type NameToErase, namesToErase, withoutMentioned } from '../../site/people/core/mentions';
@@ -113,7 +114,7 @@ export async function eraseMentions(store: ErasingStore, record: string, names: 
 export type ErasingStore = Pick<Store, 'query' | 'getEntity' | 'commit'>;
 type Eraser = <T>(row: T) => T;
 
-const isChangedBy = (erase: Eraser, row: unknown): boolean => JSON.stringify(erase(row)) !== JSON.stringify(row);
+const isChangedBy = (erase: Eraser, row: unknown): boolean => !isSameJson(erase(row), row);
 
 const rewriteRow = (store: ErasingStore, entity: EntityName, key: string, erase: Eraser) =>
   retryOnConflict(`${entity} to erase`, async () => {

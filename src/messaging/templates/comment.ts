@@ -1,4 +1,5 @@
 import { type AccountId, isExternal } from '../../base/shared/brand';
+import { isSameJson } from '../../base/shared/same-json';
 import { dayAndTime } from '../../base/time/instant';
 import {
   type AdfBlock,
@@ -71,8 +72,7 @@ function mergeTextNodes(nodes: readonly AdfInline[]): readonly AdfInline[] {
   const merged: AdfInline[] = [];
   for (const node of nodes) {
     const last = merged.at(-1);
-    const isAlike =
-      last?.type === 'text' && node.type === 'text' && JSON.stringify(last.marks) === JSON.stringify(node.marks);
+    const isAlike = last?.type === 'text' && node.type === 'text' && isSameJson(last.marks, node.marks);
     if (isAlike) merged[merged.length - 1] = { ...last, text: `${last.text}${node.text}` };
     else merged.push(node);
   }

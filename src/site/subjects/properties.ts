@@ -1,4 +1,5 @@
 import { TransientError } from '../../base/shared/errors';
+import { isSameJson } from '../../base/shared/same-json';
 import type { SubjectKey } from './core/model';
 import type { Subjects } from './subjects';
 
@@ -17,7 +18,7 @@ export async function writeProperties(
   for (let round = 0; round < MAX_ROUNDS; round += 1) {
     for (const [key, value] of Object.entries(properties)) await subjects.putProperty(subject, key, value);
     const latest = await read();
-    if (JSON.stringify(latest) === JSON.stringify(properties)) return;
+    if (isSameJson(latest, properties)) return;
     properties = latest;
   }
   throw new TransientError('the state of the subject kept changing');

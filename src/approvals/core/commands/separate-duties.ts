@@ -1,4 +1,5 @@
 import type { Instant, PersonId } from '../../../base/shared/brand';
+import { isSameJson } from '../../../base/shared/same-json';
 import type { Approval, Approver, OpenStep, PendingApproval } from '../model';
 import {
   barredWithDeciders,
@@ -57,8 +58,7 @@ function separateInStep(
     staffedAt: hasLostPeople || hasFreed ? LOOKUP_DUE : step.staffedAt,
   };
   const changesMessages = hasLostPeople || haveDelegateRightsChanged(before, approval, index);
-  if (!changesMessages && !hasFreed && JSON.stringify(after.barred) === JSON.stringify(step.barred))
-    return { next: approval, events: [] };
+  if (!changesMessages && !hasFreed && isSameJson(after.barred, step.barred)) return { next: approval, events: [] };
   // On this event, the relay updates the step's messages.
   const events = changesMessages ? [staffedEvent(index, step, after)] : [];
   const next = withStep(approval, index, after);

@@ -1,5 +1,6 @@
 import type { Instant } from '../../../base/shared/brand';
 import { err, ok, type Result } from '../../../base/shared/result';
+import { isSameJson } from '../../../base/shared/same-json';
 import type { ApprovalCommand, ApprovalRefusal, Staffing } from '../command';
 import { sparedIn, withoutSparedPeople } from '../cover/spared-people';
 import { dueNoEarlier, hasDelegationEnded, nextApproverLookupAt } from '../deadlines/clock';
@@ -233,10 +234,8 @@ function withApproversFound(step: OpenStep): OpenStep {
 }
 
 const hasSamePeopleAndClock = (before: OpenStep, after: OpenStep) =>
-  JSON.stringify([before.approvers, before.excluded, before.clock]) ===
-  JSON.stringify([after.approvers, after.excluded, after.clock]);
+  isSameJson([before.approvers, before.excluded, before.clock], [after.approvers, after.excluded, after.clock]);
 
 /** Compared separately, because a change to these doesn't affect the approvers and emits no event. */
 const hasSameBookkeeping = (before: OpenStep, after: OpenStep) =>
-  JSON.stringify([before.barred, before.named, before.withoutAccess]) ===
-  JSON.stringify([after.barred, after.named, after.withoutAccess]);
+  isSameJson([before.barred, before.named, before.withoutAccess], [after.barred, after.named, after.withoutAccess]);

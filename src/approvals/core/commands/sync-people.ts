@@ -1,5 +1,6 @@
 import type { Instant, PersonId } from '../../../base/shared/brand';
 import { err, ok, type Result } from '../../../base/shared/result';
+import { isSameJson } from '../../../base/shared/same-json';
 import { isWithinProposedTime } from '../../../base/shared/steps/proposed-due-date';
 import type { ApprovalCommand, ApprovalRefusal, Staffing } from '../command';
 import type { ApprovalEvent } from '../event';
@@ -38,7 +39,7 @@ export function syncAbsences(
 
   const updated = withAbsences(next, { lookedUp, absences: staffing.away ?? [] }, at);
   const notified = notifyRequester(updated, index, staffing.workdayEnd, at);
-  const isUnchanged = JSON.stringify(notified.next.away) === JSON.stringify(next.away);
+  const isUnchanged = isSameJson(notified.next.away, next.away);
   return isUnchanged ? staffed : ok({ next: notified.next, events: [...events, ...notified.events] });
 }
 

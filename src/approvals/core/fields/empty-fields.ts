@@ -1,4 +1,5 @@
 import { isSameName } from '../../../base/shared/names';
+import { isSameJson } from '../../../base/shared/same-json';
 import { type Condition, factsOf, outcomeOf } from '../../../site/subjects/core/condition';
 import { evaluateCondition } from '../../../site/subjects/core/edit';
 import type { SubjectFacts } from '../../../site/subjects/core/model';
@@ -18,7 +19,7 @@ export function withLeftOutSteps(approval: Approval, facts: SubjectFacts): Appro
     if (status !== 'left-out' || when === undefined) return [];
     return [{ step, emptyParts: decisiveEmptyFields(when, currentFields(approval), facts).map(({ part }) => part) }];
   });
-  const isSame = JSON.stringify(leftOut) === JSON.stringify(fields?.leftOut ?? []);
+  const isSame = isSameJson(leftOut, fields?.leftOut ?? []);
   return fields === undefined || isSame ? approval : { ...approval, fields: { ...fields, leftOut } };
 }
 

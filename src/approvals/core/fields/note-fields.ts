@@ -1,3 +1,4 @@
+import { isSameJson } from '../../../base/shared/same-json';
 import { mayHaveList } from '../../../site/subjects/core/values/list-values';
 import { otherNumbersOf } from '../content/other-numbers';
 import { approvedRevision, factsToKeep } from '../content/outcome-changes';
@@ -25,7 +26,7 @@ export function noteFields(approval: Approval, source: FieldSource, sequence: nu
   // `kept` holds the facts that the outcome itself may change, such as the status. They freeze at approval.
   const kept = factsToKeep(approval, approval.status === 'pending' ? source.facts : fields.kept);
   if (changes.length === 0) {
-    const isSame = JSON.stringify(kept) === JSON.stringify(factsToKeep(approval, fields.kept));
+    const isSame = isSameJson(kept, factsToKeep(approval, fields.kept));
     const next = isSame ? approval : { ...approval, fields: { ...fields, kept } };
     return { next: withValueIds(next, values), events: [] };
   }

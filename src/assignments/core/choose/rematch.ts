@@ -1,4 +1,5 @@
 import type { AccountId, Instant } from '../../../base/shared/brand';
+import { isSameJson } from '../../../base/shared/same-json';
 import type { Assignment, AssignmentChange, Demand, Routing } from '../../schema/assignment-schema';
 import { isAwaited, nomineeOf } from '../assignment';
 import { changeOf, isFormerRule, type MatchContext, markMatched, markUnmatched } from '../jira/change';
@@ -61,7 +62,7 @@ function applyDemandChange(
 ): AssignmentTransition {
   const { rules, match, skillsOf } = context;
   const nominee = nomineeOf(transition.next);
-  const isNewDemand = !isSame(requirementsOf(transition.next.search?.demand), requirementsOf(match.demand));
+  const isNewDemand = !isSameJson(requirementsOf(transition.next.search?.demand), requirementsOf(match.demand));
   if (nominee === undefined) return isNewDemand ? setSearch(transition, { change }) : transition;
   if (isNewDemand && !meetsDemand(nominee, skillsOf(routing.pool, nominee), match.demand))
     return setSearch(withdrawAsks(transition, change), { change });
@@ -125,8 +126,6 @@ const meetsDemand = (
   person !== excluded &&
   (personSkills === undefined || skills.every((skill) => hasSkill(personSkills, skill, formerSkills)));
 
-const isSame = (one: unknown, other: unknown): boolean => JSON.stringify(one) === JSON.stringify(other);
-
 /** The event updates the open message, so it is needed only if a fact in that message has changed. */
 function updateDemand(
   transition: AssignmentTransition,
@@ -134,7 +133,7 @@ function updateDemand(
   change: AssignmentChange,
 ): AssignmentTransition {
   const isShown =
-    nomineeOf(transition.next) !== undefined && !isSame(transition.next.search?.demand?.brief, demand.brief);
+    nomineeOf(transition.next) !== undefined && !isSameJson(transition.next.search?.demand?.brief, demand.brief);
   const updated = setSearch(transition, { demand });
   return isShown ? emit(updated, { type: 'assignment.rechecked', change }) : updated;
 }

@@ -1,5 +1,6 @@
 import type { AccountId, Instant } from '../../../base/shared/brand';
 import { err, ok, type Result } from '../../../base/shared/result';
+import { isSameJson } from '../../../base/shared/same-json';
 import type { Override, Schedule, ShiftSwap, TimeSpan } from '../../schema/schedule-schema';
 import {
   andThen,
@@ -119,8 +120,7 @@ export function answerSwap(
  */
 export function outdateSwaps(before: Schedule, change: ScheduleChange, context: ScheduleContext): ScheduleChange {
   const isTouched = (swap: ShiftSwap): boolean =>
-    JSON.stringify(replacedSpansOf(before, swap, context)) !==
-    JSON.stringify(replacedSpansOf(change.next, swap, context));
+    !isSameJson(replacedSpansOf(before, swap, context), replacedSpansOf(change.next, swap, context));
   return andThen(change, context, (next) =>
     endSwaps(next, (swap) => (isOpen(swap) && isTouched(swap) ? 'outdated' : undefined)),
   );

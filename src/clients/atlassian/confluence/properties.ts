@@ -2,6 +2,7 @@ import * as z from 'zod/mini';
 import { findOrRuleOut, outsideList } from '../../../base/outside-lists';
 import type { ProductApi, ProductRequest } from '../../../base/ports';
 import { readOrThrow } from '../../../base/shared/parse';
+import { isSameJson } from '../../../base/shared/same-json';
 import { type ProductCalls, throwIfFailed } from '../calls';
 
 const properties = z.object({
@@ -34,7 +35,7 @@ export function confluenceProperties(calls: ProductCalls, { asApp }: Pick<Produc
     { key, value }: { key: string; value: unknown },
     existing: Awaited<ReturnType<typeof fetchProperty>>,
   ): ProductRequest | undefined {
-    if (existing !== undefined && JSON.stringify(existing.value) === JSON.stringify(value)) return undefined;
+    if (existing !== undefined && isSameJson(existing.value, value)) return undefined;
     if (existing === undefined) return { method: 'POST', path: pathTo(pageId), body: { key, value } };
     const version = { number: existing.version.number + 1 };
     return { method: 'PUT', path: pathTo(pageId, existing.id), body: { key, value, version } };

@@ -2,6 +2,7 @@ import type { HomeView } from '@slack/types';
 import type { Clock, Log, Store } from '../../../base/ports';
 import type { AccountId, PersonId, SlackTeamId, SlackUserId } from '../../../base/shared/brand';
 import { describeError, PermanentError } from '../../../base/shared/errors';
+import { isSameJson } from '../../../base/shared/same-json';
 import type { SlackClient } from '../../../clients/slack/client';
 import type { DelegationRule } from '../../../site/people/core/delegation';
 import { BACK, DIGEST, DIGEST_FORM, END_DELEGATION, REFRESH, SETTINGS, SETTINGS_FORM } from '../../blocks/actions';
@@ -94,7 +95,7 @@ export function createHome(deps: AppHomeDeps) {
     let { hash } = await client.publishHome(user, shown);
     for (let correction = 1; correction <= MAX_CORRECTIONS; correction += 1) {
       const latest = await render(deps.fetchPeople);
-      if (JSON.stringify(latest) === JSON.stringify(shown)) return;
+      if (isSameJson(latest, shown)) return;
       shown = latest;
       ({ hash } = await client.publishHome(user, shown, hash));
     }

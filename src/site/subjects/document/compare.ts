@@ -1,3 +1,4 @@
+import { isSameJson } from '../../../base/shared/same-json';
 import { joinPieces } from '../core/comparison/changed-lines';
 import {
   type Block,
@@ -193,8 +194,7 @@ function withFormattingNote(drafts: readonly Draft[], matches: readonly BlockMat
 
 /** Whether a block's formatting changed in a way that its passage, if it has one, doesn't show. */
 function isReformatted({ old, now }: Pair): boolean {
-  if (blockKey(old) === blockKey(now) && !isSplitOrMerged({ old, now }))
-    return JSON.stringify(old.formats) !== JSON.stringify(now.formats);
+  if (blockKey(old) === blockKey(now) && !isSplitOrMerged({ old, now })) return !isSameJson(old.formats, now.formats);
   // A format counts only if the other version has the same words without it. Otherwise it is part of their edit.
   const hasExtraFormat = (block: Block, other: Block) =>
     Object.entries(block.formats ?? {}).some(

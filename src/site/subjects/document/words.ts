@@ -1,4 +1,5 @@
 import { type ChangeObject, diffArrays } from 'diff';
+import { isSameJson } from '../../../base/shared/same-json';
 import { type Piece, type Run, textOfRuns } from '../core/document';
 import { withoutTypedTokens } from './runs';
 import { splitWords } from './split-words';
@@ -83,7 +84,7 @@ function alignWithSentences(parts: readonly ChangeObject<Run[]>[]): void {
 
     // In the example, this is "Every ".
     const opening = words.slice(lastSentenceGap + 1);
-    const alsoPrecedesEdit = JSON.stringify(before.slice(-opening.length)) === JSON.stringify(opening);
+    const alsoPrecedesEdit = isSameJson(before.slice(-opening.length), opening);
     if (!alsoPrecedesEdit) continue;
     edit.value = [...before.splice(-opening.length), ...words.slice(0, lastSentenceGap + 1)];
     after.unshift(...opening);

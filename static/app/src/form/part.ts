@@ -1,4 +1,5 @@
 import type { Fault } from '../../../../src/app/contract';
+import { isSameJson } from '../../../../src/base/shared/same-json';
 import type { PeopleNames } from '../people/people';
 import { problemText } from '../texts/faults';
 import { formTexts } from '../texts/form';
@@ -61,7 +62,7 @@ export const remainingFaults = <F extends { field: string }>(
   faults.filter(({ field }) => {
     // Delivery is validated as a whole, because choosing another mode can fix a missing channel.
     const path = field.replace(/\.delivery\..*$/, '.delivery');
-    return JSON.stringify(valueAt(before, path)) === JSON.stringify(valueAt(after, path));
+    return isSameJson(valueAt(before, path), valueAt(after, path));
   });
 
 export const isWithin = (path: string, container: string): boolean =>
