@@ -24,7 +24,7 @@ import { toWaitView } from '../views/wait-view';
 import { toRowSubject } from './viewer';
 
 type Deps = {
-  queries: Pick<ApprovalQueries, 'listOpenRequests' | 'loadMany'>;
+  queries: Pick<ApprovalQueries, 'listOpenRequests' | 'loadListed'>;
   notifications: Pick<NotificationStore, 'listDoneRecords'>;
   names: Pick<ViewerNames, 'fetchVisible'>;
   accessToUnread: MissingSubjectAccessCheck;
@@ -77,7 +77,7 @@ export function createOwnListCalls({ queries, notifications, names, accessToUnre
         const done = new Map<string, Approval>();
         for (let queryCount = 0; queryCount < MAX_QUERIES && done.size < PAGE_SIZE; queryCount += 1) {
           const page = await notifications.listDoneRecords(viewer.accountId, PAGE_SIZE, cursor);
-          const stored = await queries.loadMany([...new Set(page.records)].map(toApprovalId));
+          const stored = await queries.loadListed([...new Set(page.records)].map(toApprovalId));
           const doneRecords = stored.filter(({ state }) => isDoneFor(state, viewer.accountId));
           for (const { state } of doneRecords) done.set(state.id, state);
           cursor = page.cursor;

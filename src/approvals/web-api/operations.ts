@@ -54,7 +54,7 @@ export type ScriptCaller = {
 type Deps = RequestDeps & {
   refreshApprovals: RefreshApprovals;
   subjects: Pick<Subjects, 'read'>;
-  definitions: Pick<Definitions, 'load' | 'list' | 'resolve'>;
+  definitions: Pick<Definitions, 'load' | 'list' | 'listEvery' | 'resolve'>;
   approvals: Pick<Approvals, 'begin' | 'load'>;
   upkeep: Pick<ApprovalUpkeep, 'handle'>;
   /** Oldest first. */
@@ -267,7 +267,10 @@ export function createOperations(deps: Deps) {
     if (isDirect({ id: toDefinitionId(idOrName) })) return NO_DIRECT;
     const byId = looksLikeId(idOrName) ? await definitions.load(toDefinitionId(idOrName)) : undefined;
     if (byId !== undefined) return ok(byId);
-    const [listed, another] = (await definitions.list()).filter(({ name }) => isSameName(name, idOrName));
+    const hasName = ({ name }: Definition): boolean => isSameName(name, idOrName);
+    const readable = (await definitions.list()).filter(hasName);
+    // A definition in a newer format must be refused, and not reported as missing.
+    const [listed, another] = readable.length > 0 ? readable : (await definitions.listEvery()).filter(hasName);
     if (another !== undefined) {
       return fail(400, 'ambiguous', 'Several definitions have this name. Use the id instead.', 'definition');
     }

@@ -59,7 +59,7 @@ async function loadPoolLookup(
   const keys = new Set(causes.map(auditKeyOf));
   const entries = await store.getMany([...keys].map((key) => ({ entity: 'audit', key })));
   const idsWithoutEntry = new Set(causes.filter((cause) => !entries.has(auditKeyOf(cause))).map(({ id }) => id));
-  const assignments = await createAssignmentQueries(store).loadMany([...idsWithoutEntry]);
+  const assignments = await createAssignmentQueries(store).loadListed([...idsWithoutEntry]);
   const currentPools = new Map(assignments.map(({ id, state }) => [id, state.routing?.pool]));
 
   return (cause) => {

@@ -127,7 +127,7 @@ export const triesAfter = (earlierTries: number, reviewed: readonly string[]): n
 
 /** Counts the work items that Jira didn't return: those postponed for another reason than the share of REST points. */
 async function countUnreadable(store: Deps['store'], ids: readonly string[]): Promise<number> {
-  const assignments = await createAssignmentQueries(store).loadMany(ids);
+  const assignments = await createAssignmentQueries(store).loadListed(ids);
   return assignments.filter(({ state }) => state.postponed !== undefined && !state.postponed.isForShare).length;
 }
 

@@ -32,7 +32,7 @@ import { isForLead } from './bundles/bundles';
 import { loadOpenAsks } from './open-asks';
 
 type Deps = Pick<Ports, 'store' | 'clock' | 'correlation'> & {
-  queries: Pick<AssignmentQueries, 'loadMany' | 'loadWaiting' | 'loadOffered'>;
+  queries: Pick<AssignmentQueries, 'loadListed' | 'loadWaiting' | 'loadOffered'>;
   notifications: Pick<NotificationStore, 'loadOpenRequests'>;
   pools: Pick<Pools, 'loadAll'>;
 };

@@ -8,7 +8,7 @@ import type { AssignmentQueries, StoredAssignment } from '../store/store';
 import { BUNDLE_PREFIX, createBundles, membersAt } from './bundles/bundles';
 
 export type OpenAskDeps = Pick<Ports, 'store' | 'clock' | 'correlation'> & {
-  queries: Pick<AssignmentQueries, 'loadMany'>;
+  queries: Pick<AssignmentQueries, 'loadListed'>;
 };
 
 export type AwaitedAsk = StoredAssignment & { readonly ask: Ask };
@@ -25,7 +25,7 @@ export async function loadOpenAsks(
     loadOpenMemberIds(deps, id),
   );
   const ids = new Set([...recordIdsIn(rows, ASSIGNMENT_PREFIX), ...bundledIds.flat()]);
-  return (await deps.queries.loadMany([...ids])).flatMap((stored) =>
+  return (await deps.queries.loadListed([...ids])).flatMap((stored) =>
     stored.state.asks
       .filter((ask) => ask.to === account && isAwaited(stored.state, ask))
       .map((ask) => ({ ...stored, ask })),

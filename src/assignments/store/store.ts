@@ -1,3 +1,4 @@
+import { withoutNewer } from '../../base/shared/newer-rows';
 import { queryPages } from '../../base/ledger/paging';
 import type { Codec, StoredRecord } from '../../base/ledger/record';
 import type { EntityPage, EntityQuery, Store } from '../../base/ports';
@@ -132,8 +133,17 @@ export function queryOf(list: AssignmentListName, { pool, space, person }: Revie
 export function createAssignmentQueries(store: Store) {
   /** Reads by key, in the order of the ids. Missing assignments are left out. */
   async function loadMany(ids: readonly string[]): Promise<readonly StoredAssignment[]> {
+    return (await loadRows(ids)).map(assignmentCodec.parse);
+  }
+
+  /** Like `loadMany`, for a list. Also leaves out assignments in a newer format. */
+  async function loadListed(ids: readonly string[]): Promise<readonly StoredAssignment[]> {
+    return withoutNewer(await loadRows(ids), assignmentCodec.parse);
+  }
+
+  async function loadRows(ids: readonly string[]): Promise<readonly unknown[]> {
     const values = await store.getMany(ids.map((key) => ({ entity: 'assignment', key })));
-    return ids.flatMap((id) => (values.has(id) ? [assignmentCodec.parse(values.get(id))] : []));
+    return ids.filter((id) => values.has(id)).map((id) => values.get(id));
   }
 
   /** Sorted by `sortKeyOf`. The index may be slightly out of date. */
@@ -164,7 +174,7 @@ export function createAssignmentQueries(store: Store) {
     scope: ReviewScope,
     most = MAX_LISTED,
   ): Promise<readonly StoredAssignment[]> =>
-    (await loadMany(await listIds(list, scope, most))).filter(({ state }) => listOf(state) === list);
+    (await loadListed(await listIds(list, scope, most))).filter(({ state }) => listOf(state) === list);
 
   /** Reads from the index alone, for counts that may be slightly out of date. */
   async function scan(
@@ -174,7 +184,7 @@ export function createAssignmentQueries(store: Store) {
     range?: EntityQuery['range'],
   ): Promise<{ found: readonly Assignment[]; isCut: boolean }> {
     const rows = await queryRows({ ...queryOf(list, scope), range }, most);
-    return { found: rows.map(({ value }) => assignmentCodec.parse(value).state), isCut: rows.length === most };
+    return { found: withoutNewer(rows, ({ value }) => assignmentCodec.parse(value).state), isCut: rows.length === most };
   }
 
   /** Returns a page from the index, which may be slightly out of date. */
@@ -184,7 +194,7 @@ export function createAssignmentQueries(store: Store) {
     page: Pick<EntityQuery, 'limit' | 'cursor'>,
   ): Promise<AssignmentPage> {
     const { rows, cursor } = await store.query({ ...queryOf(list, scope), descending: list === 'closed', ...page });
-    return { found: rows.map(({ value }) => assignmentCodec.parse(value)), cursor };
+    return { found: withoutNewer(rows, ({ value }) => assignmentCodec.parse(value)), cursor };
   }
 
   /** Returns the assignments that are due at `at`, and the next due time if it is before `to`. */
@@ -208,6 +218,7 @@ export function createAssignmentQueries(store: Store) {
 
   return {
     loadMany,
+    loadListed,
     listIds,
     listRestingIds,
     loadPage,
@@ -220,7 +231,7 @@ export function createAssignmentQueries(store: Store) {
     /** The index may still list work as waiting that was offered a moment ago. */
     async loadOffered(pool: string, most: number): Promise<readonly StoredAssignment[]> {
       const ids = await Promise.all([listIds('offered', { pool }, most), listIds('waiting', { pool }, most)]);
-      return (await loadMany([...new Set(ids.flat())])).filter(({ state }) => listOf(state) === 'offered');
+      return (await loadListed([...new Set(ids.flat())])).filter(({ state }) => listOf(state) === 'offered');
     },
     /** Counts the work that waits under "not yet" for this pool. Undefined if there is none. */
     async countNotYet(pool: string): Promise<{ count: number; oldestSince: Instant; isCut: boolean } | undefined> {
@@ -243,7 +254,7 @@ export function createAssignmentQueries(store: Store) {
         listPagedIds('offered'),
         listPagedIds('waiting'),
       ]);
-      return (await loadMany([...new Set(ids.flat())])).filter(({ state }) => isOfferedTo(state, person));
+      return (await loadListed([...new Set(ids.flat())])).filter(({ state }) => isOfferedTo(state, person));
     },
   };
 }

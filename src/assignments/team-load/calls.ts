@@ -18,7 +18,7 @@ import type { Metrics } from './metrics';
 
 type Deps = SettingsDeps & {
   jira: Pick<Jira, 'fetchWorkItemsAsUser'>;
-  queries: Pick<AssignmentQueries, 'loadMany' | 'listIds' | 'countNotYet'>;
+  queries: Pick<AssignmentQueries, 'loadListed' | 'listIds' | 'countNotYet'>;
   metrics: Metrics;
 };
 
@@ -55,7 +55,7 @@ export function createTeamLoadCalls(deps: Deps) {
     );
     const ids = new Set([...workers.values()].flatMap(({ open }) => open.map(assignmentId)));
     if (ids.size > MAX_OPEN_READ) return undefined;
-    const all = (await queries.loadMany([...ids])).map(({ state }) => state);
+    const all = (await queries.loadListed([...ids])).map(({ state }) => state);
     return Object.fromEntries(
       [...workers].map(([id, { open }]) => {
         const held = all.filter(({ holder, item }) => holder?.id === id && open.includes(item.id));
@@ -72,7 +72,7 @@ export function createTeamLoadCalls(deps: Deps) {
     const lists = await Promise.all(
       (['waiting', 'offered'] as const).map((list) => queries.listIds(list, { pool }, MAX_LISTED + 1)),
     );
-    const found = await queries.loadMany([...new Set(lists.flatMap((ids) => ids.slice(0, MAX_LISTED)))]);
+    const found = await queries.loadListed([...new Set(lists.flatMap((ids) => ids.slice(0, MAX_LISTED)))]);
     const visible = await jira.fetchWorkItemsAsUser(
       found.map(({ state }) => state.item.id),
       ['summary'],

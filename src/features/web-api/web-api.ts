@@ -1,8 +1,8 @@
 import { saveHealthSample } from '../../base/ledger/samples';
 import { describeRefusal, noteOnReceipt, tenantHeaders } from '../../base/ledger/tracing';
 import type { Ports } from '../../base/ports';
-import { describeError, PausedError, TransientError } from '../../base/shared/errors';
-import { knownStateOf } from '../../base/shared/known-states';
+import { describeError, PausedError, TransientError, NewerFormatError } from '../../base/shared/errors';
+import { knownStateOf, UPGRADE_NEEDED } from '../../base/shared/known-states';
 import { clockTimeInUtc, pausedUntilText } from '../../base/shared/pause';
 import { ok } from '../../base/shared/result';
 import { formatUtc } from '../../base/time/instant';
@@ -141,6 +141,7 @@ export function createWebApi(
       return toReply(fail(503, 'paused', message), headers);
     }
     log.error('api-failed', describeError(error));
+    if (error instanceof NewerFormatError) return toReply(fail(500, 'failed', UPGRADE_NEEDED));
     const cause = knownStateOf(error)?.text ?? 'Something went wrong.';
     const message = `${cause} Send the same request again. Reference: ${correlation}`;
     return toReply(fail(500, 'failed', message), headers);

@@ -1,3 +1,4 @@
+import { UPGRADE_NEEDED } from '../../base/shared/known-states';
 import * as z from 'zod/mini';
 import { APP_NAME } from '../../base/app-names';
 import { noteOnReceipt } from '../../base/ledger/tracing';
@@ -9,7 +10,7 @@ import {
   toSlackTeamId,
   toSlackUserId,
 } from '../../base/shared/brand';
-import { describeError } from '../../base/shared/errors';
+import { describeError, NewerFormatError } from '../../base/shared/errors';
 import { textKey } from '../../base/shared/names';
 import type { ProductHome } from '../../site/subjects/homes';
 import { escapeUrl } from '../blocks/elements';
@@ -129,7 +130,7 @@ export function createCommands(deps: Deps): SlackRoute {
     } catch (error) {
       noteOnReceipt({ outcome: 'rejected' });
       log.error('command-failed', { ...describeError(error) });
-      return [await failureText()];
+      return [error instanceof NewerFormatError ? UPGRADE_NEEDED : await failureText()];
     }
   }
 
