@@ -14,9 +14,9 @@ import type { Definition } from '../core/definition';
 import type { Approval } from '../core/model';
 import type { Definitions } from '../definition/definitions';
 import type { ApprovalQueries } from '../store/store';
-import { entryRef, parseEntry } from '../store/subject-index';
 import { mayBeDue } from './automatic-start';
 import type { EventBacklog } from './event-backlog';
+import { loadFoundSubjects } from './found-subjects';
 import { detectRegainedSpaces, loadRegainedSearch } from './regained-spaces';
 import { type Clause, createClauseSearch, type SearchDeps, type SearchTask } from './search-clauses';
 
@@ -40,7 +40,7 @@ const WITH_APPROVAL = [() => 'batonStates in (pending, approved)'];
  * so the search asks only for recently edited work items that have an approval or meet a start condition.
  */
 export function createMissedEventSearch(deps: Deps) {
-  const { store, clock, jira, definitions, queries, backlog } = deps;
+  const { clock, jira, definitions, queries, backlog } = deps;
   const search = createClauseSearch(deps, {
     kind: 'work-item',
     perQuery: CLAUSES_PER_SEARCH,
@@ -91,16 +91,23 @@ export function createMissedEventSearch(deps: Deps) {
     automatic: readonly Definition[],
     missedSince: Instant,
   ): Promise<readonly KnownSubjectEvent[]> {
-    const refOf = ({ id }: FoundWorkItem) => entryRef({ kind: 'work-item', id });
-    const rows = await store.getMany(items.map(refOf));
-    const entryOf = (item: FoundWorkItem) => parseEntry(rows.get(refOf(item).key));
-    const stored = await queries.loadMany(items.flatMap((item) => entryOf(item).approvals));
+    const known = await loadFoundSubjects(
+      deps,
+      items.map(({ id }) => ({ kind: 'work-item', id })),
+    );
 
     return items.flatMap((item): readonly KnownSubjectEvent[] => {
       const changelog = item.history ?? { isComplete: false, changes: [] };
       const state = toWorkItemState(item, '');
+      const { kind, id, container, containerId } = state.subject;
+      const event = { type: 'subject-changed', subject: { kind, id }, container, containerId, missedSince } as const;
+      const stored = known.get(item.id);
+      // The event waits in the backlog until Baton can read the work item's rows.
+      if (stored === undefined) return [event];
+
+      const { entry, approvals } = stored;
       const history = { state, past: workItemHistory({ ...item, history: changelog }, state.facts), owners: [] };
-      const context = { history, entry: entryOf(item), lookedAt: clock.now(), missedSince };
+      const context = { history, entry, lookedAt: clock.now(), missedSince };
       const isDue = automatic.some((definition) => mayBeDue(definition, context));
       const wasEditedSinceStart = (approval: Approval): boolean =>
         changelog.changes.some((change) => {
@@ -109,11 +116,8 @@ export function createMissedEventSearch(deps: Deps) {
             isRecent && isConcernedBy(approval, { fields: changedFields(change.items.map(({ logged }) => logged)) })
           );
         });
-      const approvals = stored.map((record) => record.state).filter(({ subject }) => subject.id === item.id);
       const isEdited = changelog.hasGaps ? approvals.length > 0 : approvals.some(wasEditedSinceStart);
-      if (!isDue && !isEdited) return [];
-      const { kind, id, container, containerId } = state.subject;
-      return [{ type: 'subject-changed', subject: { kind, id }, container, containerId, missedSince }];
+      return isDue || isEdited ? [event] : [];
     });
   }
 }

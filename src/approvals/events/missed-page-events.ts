@@ -21,9 +21,10 @@ import { AUTOMATIC_LIST } from '../definition/scope-lists';
 import type { Copies } from '../notify/copies/copies';
 import { notePagesInUse, PAGES_IN_USE } from '../notify/subject/page-properties';
 import { toSearchProperty } from '../notify/subject/state-property';
-import { entryRef, parseEntry, type SubjectEntry } from '../store/subject-index';
+import type { SubjectEntry } from '../store/subject-index';
 import { mayBeDue } from './automatic-start';
 import type { EventBacklog } from './event-backlog';
+import { loadFoundSubjects } from './found-subjects';
 import { type Clause, createClauseSearch, type SearchDeps, type SearchTask } from './search-clauses';
 import { createUnreturnedPages, type UnreturnedPageDeps, WALK_REF } from './unreturned-pages';
 
@@ -108,7 +109,7 @@ const toClause = (definition: Definition): Clause => ({
 
 /** Search results can be stale, so they only select the pages to read again. */
 export function createMissedPageSearch(deps: Deps) {
-  const { store, clock, confluence, definitions, queries, copies, backlog } = deps;
+  const { store, clock, confluence, definitions, copies, backlog } = deps;
   const unreturned = createUnreturnedPages(deps);
 
   async function fetchPages(filter: Jql, window: SearchWindow, { startsNothing = true } = {}) {
@@ -118,17 +119,18 @@ export function createMissedPageSearch(deps: Deps) {
     const cql = `${join('AND', [unreadFilter, filter])} ORDER BY created ASC`;
     const found = await confluence.searchPages({ cql, limit: LIMIT, cursor });
     if (found === undefined) return undefined;
+    const known = await loadFoundSubjects(
+      deps,
+      found.pages.map(({ id }) => ({ kind: 'page', id })),
+    );
+    const unreadIds = found.pages.map(({ id }) => id).filter((id) => !known.has(id));
     // Nothing shows that these pages are unchanged, or that no start is due.
-    await backlog.addAll(found.oddIds.map((id) => eventOf({ id }, { startsNothing })));
-    const refOf = ({ id }: FoundPage) => entryRef({ kind: 'page', id });
-    const rows = await store.getMany(found.pages.map(refOf));
-    const stored = await queries.loadMany([...rows.values()].flatMap((each) => parseEntry(each).approvals));
-    const pages = found.pages.map((page) => ({
-      ...page,
-      entry: parseEntry(rows.get(refOf(page).key)),
-      approvals: stored.map(({ state }) => state).filter(({ subject }) => subject.id === page.id),
-    }));
-    return { pages, cursor: found.cursor, createdAt: pages.at(-1)?.createdAt };
+    await backlog.addAll([...found.oddIds, ...unreadIds].map((id) => eventOf({ id }, { startsNothing })));
+    const pages = found.pages.flatMap((page): readonly KnownPage[] => {
+      const stored = known.get(page.id);
+      return stored === undefined ? [] : [{ ...page, ...stored }];
+    });
+    return { pages, cursor: found.cursor, createdAt: found.pages.at(-1)?.createdAt };
   }
 
   async function readRecent(filter: Jql, automatic: readonly Definition[], window: SearchWindow) {

@@ -1,3 +1,4 @@
+import { withoutNewer } from '../../base/shared/newer-rows';
 import * as z from 'zod/mini';
 import type { Ports } from '../../base/ports';
 import type { Instant } from '../../base/shared/brand';
@@ -24,7 +25,7 @@ import { parseEntry, type SubjectEntry } from '../store/subject-index';
 
 export type UnreturnedPageDeps = Pick<Ports, 'store' | 'clock' | 'log'> & {
   quota: Pick<Quota, 'admitBulk'>;
-  queries: Pick<ApprovalQueries, 'loadMany'>;
+  queries: Pick<ApprovalQueries, 'loadMany' | 'loadListed'>;
   subjects: Pick<Subjects, 'read'>;
   upkeep: Pick<ApprovalUpkeep, 'refresh' | 'noteUnreadable'>;
 };
@@ -86,26 +87,31 @@ export function createUnreturnedPages({ store, clock, log, quota, queries, subje
 
   /** Checks the pages after a key. Returns the key of the last one, unless no more follow. */
   async function checkPages(after: string, round: Instant): Promise<string | undefined> {
-    const { pages, hasMore } = await listPages(after);
+    const { pages, next } = await listPages(after);
     const unreturned = await findUnreturned(pages, round);
     const due = unreturned.slice(0, READS_PER_HOUR);
     await readAll(due);
     if (unreturned.length > due.length) return due.at(-1)?.key;
-    return hasMore ? (pages.at(-1)?.key ?? after) : undefined;
+    return next;
   }
 
-  async function listPages(after: string): Promise<{ pages: readonly ListedPage[]; hasMore: boolean }> {
+  /** `next` is the key to go on after, if more pages follow. */
+  async function listPages(after: string): Promise<{ pages: readonly ListedPage[]; next: string | undefined }> {
     const { rows, cursor } = await store.query({ entity: 'subject', index: 'by-key', after, limit: PAGES_PER_HOUR });
-    const pages = rows
-      .filter(({ key }) => key.startsWith(PAGE_PREFIX))
-      .map(({ key, value }) => ({ key, id: key.slice(PAGE_PREFIX.length), entry: parseEntry(value) }));
-    return { pages, hasMore: cursor !== undefined && pages.length === rows.length };
+    const pageRows = rows.filter(({ key }) => key.startsWith(PAGE_PREFIX));
+    const pages = withoutNewer(pageRows, ({ key, value }) => ({
+      key,
+      id: key.slice(PAGE_PREFIX.length),
+      entry: parseEntry(value),
+    }));
+    const hasMore = cursor !== undefined && pageRows.length === rows.length;
+    return { pages, next: hasMore ? (pageRows.at(-1)?.key ?? after) : undefined };
   }
 
   async function findUnreturned(pages: readonly ListedPage[], round: Instant): Promise<readonly ListedPage[]> {
     const notes = await store.getMany(pages.map(({ id }) => ({ key: noteKey(id) })));
     const withoutNote = pages.filter(({ id }) => Number(notes.get(noteKey(id)) ?? 0) < round);
-    const stored = await queries.loadMany(withoutNote.flatMap(({ entry }) => entry.approvals));
+    const stored = await queries.loadListed(withoutNote.flatMap(({ entry }) => entry.approvals));
     return withoutNote.filter(({ id }) =>
       wasApprovedBefore(
         round,

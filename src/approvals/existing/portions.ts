@@ -1,3 +1,4 @@
+import { withoutNewer } from '../../base/shared/newer-rows';
 import type { Versioned } from '../../base/ledger/define-document';
 import { queryPages } from '../../base/ledger/paging';
 import type { Store } from '../../base/ports';
@@ -107,9 +108,9 @@ async function loadDueRuns(store: Store, at: Instant): Promise<readonly { spaceI
   const found = new Map<string, unknown>();
   for await (const rows of queryPages(store, { entity: 'definition', index: 'by-state', partition: [RUN_STATE] }))
     for (const { key, value } of rows) found.set(key, value);
-  return [...found.values()].flatMap((value) => {
+  const runs = withoutNewer([...found.values()], (value) => {
     const spaceId = String(asRecord(value).name);
-    const run = runIn(runDocumentOf(spaceId).from(found).data);
-    return isDue(run, at) ? [{ spaceId, run }] : [];
+    return { spaceId, run: runIn(runDocumentOf(spaceId).from(found).data) };
   });
+  return runs.flatMap(({ spaceId, run }) => (isDue(run, at) ? [{ spaceId, run }] : []));
 }

@@ -1,3 +1,4 @@
+import { unlessNewer } from '../../base/shared/newer-rows';
 import { isTimeUp } from '../../base/ledger/time-left';
 import type { Clock } from '../../base/ports';
 import { inChunks, inParallel } from '../../base/shared/parallel';
@@ -16,18 +17,21 @@ type NameCheck<Setting> = {
 const PORTION_SIZE = 50;
 const MAX_CONCURRENT = 8;
 
-/** Checks an engine's definitions or routed spaces for Health. Those for which no time is left are marked so. */
+/**
+ * Checks an engine's definitions or routed spaces for Health. One is marked as unchecked if no time is left, or if it
+ * depends on a row in a newer format.
+ */
 export async function checkNamesInTime<Setting>(
   clock: Clock,
   settings: readonly Setting[],
   { headingOf, prefetch, check }: NameCheck<Setting>,
 ): Promise<readonly UnmatchedNamesView[]> {
   const portions = await inParallel(1, inChunks(PORTION_SIZE, settings), async (portion) => {
-    if (!isTimeUp(clock)) await prefetch(portion);
-    return inParallel(MAX_CONCURRENT, portion, async (setting) => ({
-      ...headingOf(setting),
-      ...(isTimeUp(clock) ? { unmatched: [], isUnchecked: true } : await check(setting)),
-    }));
+    if (!isTimeUp(clock)) await unlessNewer(prefetch(portion));
+    return inParallel(MAX_CONCURRENT, portion, async (setting) => {
+      const findings = isTimeUp(clock) ? undefined : await unlessNewer(check(setting));
+      return { ...headingOf(setting), ...(findings ?? { unmatched: [], isUnchecked: true }) };
+    });
   });
   return portions.flat();
 }

@@ -1,3 +1,4 @@
+import { unlessNewer } from '../../../base/shared/newer-rows';
 import { type AccountId, isExternal, toDefinitionId } from '../../../base/shared/brand';
 import { SKIP_CACHE } from '../../../base/shared/durations';
 import { unlessRefused } from '../../../base/shared/errors';
@@ -37,9 +38,14 @@ export const startNoticeTopic = (
   { id, version }: Pick<Definition, 'id'> & { version?: number },
 ): string => [what, id, version ?? ''].join(':');
 
+function splitTopic(topic: string | undefined): { what: string; id: string } {
+  const [what = '', id = ''] = topic?.split(':') ?? [];
+  return { what, id };
+}
+
 const createTopicLoader = ({ definitions }: Pick<StartNoticeDeps, 'definitions'>) =>
   lazilyFor(async (topic: string | undefined): Promise<Topic> => {
-    const [what = '', id = ''] = topic?.split(':') ?? [];
+    const { what, id } = splitTopic(topic);
     return { what, definition: (await definitions.find(toDefinitionId(id)))?.definition };
   });
 
@@ -104,7 +110,7 @@ export const startNoticeHistory = (
   async describe(rows) {
     const loadTopic = createTopicLoader(deps);
     const described = rows.map(async ({ key, record, topic }): Promise<[string, NotificationDetails]> => {
-      const { what, definition } = await loadTopic(topic);
+      const { what, definition } = (await unlessNewer(loadTopic(topic))) ?? { what: splitTopic(topic).what };
       const details = detailsOf(what, record);
       if (details.on) return [key, { ...details, definitionName: definition?.name }];
       return [key, { ...details, subject: definition?.name, subjectKinds: definition && kindsOf(definition.scope) }];
