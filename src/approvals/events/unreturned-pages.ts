@@ -1,9 +1,9 @@
-import { withoutNewer } from '../../base/shared/newer-rows';
 import * as z from 'zod/mini';
 import type { Ports } from '../../base/ports';
 import type { Instant } from '../../base/shared/brand';
 import { DAY_MS, MINUTE_MS } from '../../base/shared/durations';
 import { describeError, PermanentError, UnreadableError } from '../../base/shared/errors';
+import { withoutNewer } from '../../base/shared/newer-rows';
 import { inParallel } from '../../base/shared/parallel';
 import type { Quota } from '../../clients/atlassian/quota';
 import { MAX_SINGLE_MESSAGES } from '../../messaging/core/model';

@@ -1,9 +1,9 @@
-import { withoutNewer } from '../../base/shared/newer-rows';
 import type { Versioned } from '../../base/ledger/define-document';
 import { queryPages } from '../../base/ledger/paging';
 import type { Store } from '../../base/ports';
 import type { Instant } from '../../base/shared/brand';
 import { hourOf } from '../../base/shared/durations';
+import { withoutNewer } from '../../base/shared/newer-rows';
 import { inParallel } from '../../base/shared/parallel';
 import { asRecord } from '../../base/shared/parse';
 import { loadWallClock } from '../../base/time/wall-clock';

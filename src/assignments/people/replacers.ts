@@ -61,7 +61,8 @@ export function createAssignmentReplacers(services: AssignmentServices): readonl
     const staying = pool.members.filter(({ id }) => !namedEntryOf(pool, id) || namedEntryOf(draft, id));
     if (!isMember(pool, person) && staying.length >= MAX_MEMBERS) return 'full';
     const spaceIds = (await pools.list()).find(({ id }) => id === pool.id)?.spaces ?? [];
-    const spaces = spaceIds.length === 0 ? [] : (await tables.loadEverySpace()).filter(({ id }) => spaceIds.includes(id));
+    const spaces =
+      spaceIds.length === 0 ? [] : (await tables.loadEverySpace()).filter(({ id }) => spaceIds.includes(id));
     return spaces.length === 0 || (await isAssignableInAny(spaces, person)) ? undefined : 'no-access';
   }
 

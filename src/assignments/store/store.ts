@@ -1,9 +1,9 @@
-import { withoutNewer } from '../../base/shared/newer-rows';
 import { queryPages } from '../../base/ledger/paging';
 import type { Codec, StoredRecord } from '../../base/ledger/record';
 import type { EntityPage, EntityQuery, Store } from '../../base/ports';
 import type { AccountId, Instant } from '../../base/shared/brand';
 import { UnreadableError } from '../../base/shared/errors';
+import { withoutNewer } from '../../base/shared/newer-rows';
 import { asRecord, readOrThrow } from '../../base/shared/parse';
 import { NEVER } from '../../base/time/instant';
 import {
@@ -184,7 +184,10 @@ export function createAssignmentQueries(store: Store) {
     range?: EntityQuery['range'],
   ): Promise<{ found: readonly Assignment[]; isCut: boolean }> {
     const rows = await queryRows({ ...queryOf(list, scope), range }, most);
-    return { found: withoutNewer(rows, ({ value }) => assignmentCodec.parse(value).state), isCut: rows.length === most };
+    return {
+      found: withoutNewer(rows, ({ value }) => assignmentCodec.parse(value).state),
+      isCut: rows.length === most,
+    };
   }
 
   /** Returns a page from the index, which may be slightly out of date. */

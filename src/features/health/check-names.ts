@@ -1,6 +1,6 @@
-import { unlessNewer } from '../../base/shared/newer-rows';
 import { isTimeUp } from '../../base/ledger/time-left';
 import type { Clock } from '../../base/ports';
+import { unlessNewer } from '../../base/shared/newer-rows';
 import { inChunks, inParallel } from '../../base/shared/parallel';
 import type { UnmatchedNamesView } from './contract';
 

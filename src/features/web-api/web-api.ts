@@ -1,7 +1,7 @@
 import { saveHealthSample } from '../../base/ledger/samples';
 import { describeRefusal, noteOnReceipt, tenantHeaders } from '../../base/ledger/tracing';
 import type { Ports } from '../../base/ports';
-import { describeError, PausedError, TransientError, NewerFormatError } from '../../base/shared/errors';
+import { describeError, NewerFormatError, PausedError, TransientError } from '../../base/shared/errors';
 import { knownStateOf, UPGRADE_NEEDED } from '../../base/shared/known-states';
 import { clockTimeInUtc, pausedUntilText } from '../../base/shared/pause';
 import { ok } from '../../base/shared/result';

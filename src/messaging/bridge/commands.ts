@@ -1,4 +1,3 @@
-import { UPGRADE_NEEDED } from '../../base/shared/known-states';
 import * as z from 'zod/mini';
 import { APP_NAME } from '../../base/app-names';
 import { noteOnReceipt } from '../../base/ledger/tracing';
@@ -11,6 +10,7 @@ import {
   toSlackUserId,
 } from '../../base/shared/brand';
 import { describeError, NewerFormatError } from '../../base/shared/errors';
+import { UPGRADE_NEEDED } from '../../base/shared/known-states';
 import { textKey } from '../../base/shared/names';
 import type { ProductHome } from '../../site/subjects/homes';
 import { escapeUrl } from '../blocks/elements';

@@ -1,8 +1,8 @@
-import { unlessNewer } from '../../../base/shared/newer-rows';
 import { type AccountId, isExternal, toDefinitionId } from '../../../base/shared/brand';
 import { SKIP_CACHE } from '../../../base/shared/durations';
 import { unlessRefused } from '../../../base/shared/errors';
 import { lazilyFor } from '../../../base/shared/lazily';
+import { unlessNewer } from '../../../base/shared/newer-rows';
 import type { Services } from '../../../features/module';
 import { DEACTIVATED } from '../../../messaging/core/digest/digest';
 import type { Notification, PlannedNotification } from '../../../messaging/core/model';
