@@ -1,4 +1,4 @@
-import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, afterEach, beforeAll, expect, it } from 'vitest';
 import { ENTITIES, type EntityName } from '../../../src/base/ports';
 import { asRecord } from '../../../src/base/shared/parse';
 import { readLines, restore, type Value } from '../../stored/fixtures';
@@ -88,22 +88,27 @@ beforeAll(async () => {
 afterEach(() => write(raised));
 afterAll(() => site.close());
 
-describe.each(ENTITIES)('rows of the entity %s in a newer format', (entity) => {
-  it('block no list, and stay as they are', async () => {
-    expect(rowsOf(entity)).not.toEqual([]);
-    await raise(rowsOf(entity).filter((row) => !isSiteWide(row)));
+it.each(ENTITIES)('blocks no list for newer rows of the entity %s, and leaves them as they are', async (entity) => {
+  expect(rowsOf(entity)).not.toEqual([]);
+  await raise(rowsOf(entity).filter((row) => !isSiteWide(row)));
 
-    expect(await refusals()).toEqual({});
-    expect(changedKeys()).toEqual([]);
-  });
+  expect(await refusals()).toEqual({});
+  expect(changedKeys()).toEqual([]);
+});
 
-  it('are refused with the advice to upgrade if they hold a setting of the site', async () => {
+it('refuses only with the advice to upgrade if a setting of the site is newer', async () => {
+  const texts: string[] = [];
+  for (const entity of ENTITIES) {
     await raise(rowsOf(entity).filter(isSiteWide));
-    if (raised.length === 0) return;
+    if (raised.length === 0) continue;
 
-    expect(Object.entries(await refusals()).filter(([, text]) => !text.includes(UPGRADE))).toEqual([]);
+    texts.push(...Object.values(await refusals()));
     expect(changedKeys()).toEqual([]);
-  });
+    await write(raised);
+  }
+
+  expect(texts).not.toEqual([]);
+  expect(texts.filter((text) => !text.includes(UPGRADE))).toEqual([]);
 });
 
 it('lets the jobs run and App Home open, and changes no such row in a day', async () => {
