@@ -1,6 +1,7 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { z } from 'zod';
 import { handleOf } from './cast';
+import { observeApproval } from './observer';
 import type { Operation } from './scheduler';
 import type { ApiAccess } from './settings';
 import type { Stage } from './stage';
@@ -77,7 +78,7 @@ const writes = z.union([
 /**
  * Simulates a script that polls so often that it misses no state. To avoid idle polls, it polls after each store write.
  */
-export function startPolling(stage: Stage, { url, secret }: ApiAccess): Polls {
+export function startPolling(stage: Stage, api: ApiAccess): Polls {
   const polls = new Map<string, readonly Poll[]>();
   const texts = new Map<string, string>();
   /** The approvals to poll. Each stays here until a poll gets through, which a rate limit or a pause can prevent. */
@@ -86,7 +87,6 @@ export function startPolling(stage: Stage, { url, secret }: ApiAccess): Polls {
   const written = new Map<string, string>();
   /** A poll can write too, and must not poll again for that. */
   const polling = new AsyncLocalStorage<true>();
-  const request = { method: 'GET', headers: { authorization: `Bearer ${secret}` } };
 
   function approvedBeside(id: string): readonly string[] {
     const name = polls.get(id)?.[0]?.definition.name;
@@ -101,7 +101,7 @@ export function startPolling(stage: Stage, { url, secret }: ApiAccess): Polls {
   }
 
   async function pollOne(id: string, change: Cause): Promise<void> {
-    const response = await stage.sandbox.webTrigger(`${url}/v1/approvals/${id}`, request);
+    const response = await observeApproval(stage.sandbox, api, id);
     const text = await response.text();
     if (response.status >= 500) missed.add(id);
     else for (const each of [due, missed]) each.delete(id);

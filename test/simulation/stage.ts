@@ -5,6 +5,7 @@ import { withListedRequests } from './burst-plans';
 import { createWorld, TEAMS } from './cast';
 import { type ClickResponse, createClickResponses } from './click-responses';
 import { withEditedPage } from './edit-plans';
+import { withObserverAccess } from './observer';
 import type { Plan } from './plan';
 import { createPlans, inChannels, withDetails, withWaiting } from './plans';
 import { createQuotaTrouble, type Pause, type Shortage } from './quota';
@@ -163,7 +164,7 @@ export async function openStage({
   async function open(): Promise<Sandbox> {
     const opened = await createSandbox(options);
     opened.setDurations(REAL_DURATIONS);
-    return withStoreListener(responses.watch(opened), async (request, isWrite) => {
+    return withStoreListener(withObserverAccess(responses.watch(opened)), async (request, isWrite) => {
       quota.afterStoreCall(sandbox, request, released?.operation);
       if (isWrite && released && JSON.stringify(request).includes('"owed":[{'))
         released.operation.hasStoredEvent = true;

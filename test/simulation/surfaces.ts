@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { ADMIN, type Place } from './cast';
 import type { Day } from './day-log';
+import { observeApproval } from './observer';
 import { callAs, readAnswer } from './oversight/pages';
 import { answer } from './settings';
 
@@ -18,8 +19,7 @@ export type ApiAnswer = z.infer<typeof scripted>;
 
 /** Undefined for a deleted approval. */
 export async function askWebApi({ stage, api }: Day, id: string): Promise<ApiAnswer | undefined> {
-  const request = { method: 'GET', headers: { authorization: `Bearer ${api.secret}` } };
-  const response = await stage.sandbox.webTrigger(`${api.url}/v1/approvals/${id}`, request);
+  const response = await observeApproval(stage.sandbox, api, id);
   return response.status === 404 ? undefined : z.object({ approval: scripted }).parse(await response.json()).approval;
 }
 

@@ -48,10 +48,10 @@ const textsOf = ({ slack }: StoredRow, { messages, work }: Evidence): readonly s
     .filter(({ channel, ts }) => channel === slack?.posted?.channel && ts === slack.posted.ts)
     .flatMap(({ versions }) => versions().map(({ text }) => text));
 
-/** A message that hides its subject has no copy. If it names the subject only as deleted, nothing is left to email. */
+/** A message that hides its subject has no copy. If it names the subject only as deleted or archived, nothing is left to email. */
 function wasOnlyShownHidden(row: StoredRow, evidence: Evidence): boolean {
-  const beforeDeletion = textsOf(row, evidence).filter((text) => !text.startsWith('Deleted: '));
-  return row.hidden || (beforeDeletion.length > 0 && beforeDeletion.every((text) => HIDDEN.test(text)));
+  const beforeRemoval = textsOf(row, evidence).filter((text) => !/^(Deleted|Archived): /.test(text));
+  return row.hidden || (beforeRemoval.length > 0 && beforeRemoval.every((text) => HIDDEN.test(text)));
 }
 
 /** If a fault has delayed a notice's email until its cause has ended, that email would be untrue. */
