@@ -45,6 +45,18 @@ it('links a Slack account from the reply to /baton link, without typing the code
   await app.getByRole('button', { name: 'Remove link' }).waitFor();
 });
 
+it('fills in the code of a second link that is opened on the same page', async () => {
+  const { page, sandbox } = opened;
+  const address = `${addressOf('my-approvals', sandbox, 'ada')}#/settings/link`;
+  const field = page.getByRole('textbox', { name: 'Code' });
+  await page.goto(`${address}/FIRST111`);
+  await expect.poll(() => field.inputValue()).toBe('FIRST111');
+
+  await page.goto(`${address}/SECOND22`);
+
+  await expect.poll(() => field.inputValue()).toBe('SECOND22');
+});
+
 it('sets quiet hours, refuses an empty period, and turns them off', async () => {
   const { page, sandbox } = opened;
   await page.goto(`${addressOf('my-approvals', sandbox, 'ben')}#/settings`);

@@ -20,22 +20,29 @@ export function useLinkedCode(): string | undefined {
   return part === 'link' ? code : undefined;
 }
 
-export const OwnSlackLink = (): ReactElement => (
-  <Answered query={useAnswer('link/get')} what={texts.loading}>
-    {({ link, slackConnected }) => {
-      if (link !== undefined) return <LinkedAccount link={link} />;
-      return slackConnected ? <CodeForm /> : <p className="subtle">{texts.noSlack}</p>;
-    }}
-  </Answered>
-);
+export function OwnSlackLink(): ReactElement {
+  const linkedCode = useLinkedCode();
+  return (
+    <Answered query={useAnswer('link/get')} what={texts.loading}>
+      {({ link, slackConnected }) => {
+        if (link !== undefined) return <LinkedAccount link={link} />;
+        return slackConnected ? (
+          <CodeForm key={linkedCode} linkedCode={linkedCode} />
+        ) : (
+          <p className="subtle">{texts.noSlack}</p>
+        );
+      }}
+    </Answered>
+  );
+}
 
 /** Only measures the sentence that names the site's command, until that has loaded. */
 const USUAL_COMMAND = '/baton';
 
-function CodeForm(): ReactElement {
+function CodeForm({ linkedCode = '' }: { linkedCode?: string }): ReactElement {
   const { data: names } = useAnswer('slack/names');
   const check = useChange('link/look');
-  const [code, setCode] = useState(useLinkedCode() ?? '');
+  const [code, setCode] = useState(linkedCode);
   if (check.data?.ok) return <ConfirmOwner owner={check.data.value} code={code} back={check.reset} />;
 
   function send(event: FormEvent): void {
