@@ -37,7 +37,7 @@ export const HEALTH_TRIALS: readonly Trial[] = [
     name: 'Health with 275 definitions, and 100 approvers without access',
     covers: [
       ...['batch', 'names', 'products', 'services', 'figures'].map((name) => `health/${name}`),
-      ...['stuck', 'attention', 'without-access'].map((name) => `approvals/${name}`),
+      ...['stuck', 'without-access'].map((name) => `approvals/${name}`),
     ],
     withinSeconds: 10,
     async prepare(site) {
