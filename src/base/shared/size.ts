@@ -1,7 +1,7 @@
-import { hasLostCharacters, isMisreadUtf16 } from './encoding';
 import { type InputIssue, InvalidInputError } from './errors';
 import { toPath, truncateKey } from './parse';
 import { err, ok, type Result } from './result';
+import { hasLostCharacters, isMisreadUtf16 } from './text/encoding';
 
 /**
  * Refuses JSON from outside that is too deep or too large, before a schema parses it. The check stops at the first

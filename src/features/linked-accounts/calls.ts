@@ -1,9 +1,9 @@
 import * as z from 'zod/mini';
 import { type Answer, answered, refused } from '../../base/shared/answer';
 import { toAccountId } from '../../base/shared/brand';
-import { csvText } from '../../base/shared/csv';
 import { OutOfTimeError, TransientError } from '../../base/shared/errors';
 import { normalizeText } from '../../base/shared/names';
+import { csvText } from '../../base/shared/text/csv';
 import type { CheckedMappingRow, MappingRow } from '../../site/people/core/mapping';
 import { TRUSTS } from '../../site/people/core/model';
 import type { Links } from '../../site/people/links';

@@ -1,8 +1,8 @@
 import { ACCOUNT_ID } from '../../base/shared/brand';
-import type { CsvRows } from '../../base/shared/csv';
-import { hasLostCharacters, isMisreadUtf16 } from '../../base/shared/encoding';
 import { normalizeText } from '../../base/shared/names';
 import { err, ok, type Result } from '../../base/shared/result';
+import type { CsvRows } from '../../base/shared/text/csv';
+import { hasLostCharacters, isMisreadUtf16 } from '../../base/shared/text/encoding';
 import { type FileRefusal, MAX_LINES, type MappingRow, type RowFault } from './core/mapping';
 import type { Link } from './core/model';
 

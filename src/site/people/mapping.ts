@@ -1,8 +1,8 @@
 import { type AccountId, type SlackUserId, toAccountId } from '../../base/shared/brand';
-import type { CsvRows } from '../../base/shared/csv';
 import { isSameName } from '../../base/shared/names';
 import { alongside, inParallel } from '../../base/shared/parallel';
 import { err, ok, type Result } from '../../base/shared/result';
+import type { CsvRows } from '../../base/shared/text/csv';
 import { type AccountSearch, findAccountsByEmails } from './account-search';
 import { mismatchOf, normalizeEmail } from './core/identity';
 import {

@@ -3,7 +3,7 @@ import type { ApprovalEvent } from '../../../src/approvals/core/event';
 import { readHistory, toAuditEntry } from '../../../src/approvals/store/entries';
 import { toHistoryView } from '../../../src/approvals/views/history-view';
 import type { AuditEntry } from '../../../src/base/ledger/audit';
-import { csvText } from '../../../src/base/shared/csv';
+import { csvText } from '../../../src/base/shared/text/csv';
 import { toCsvRows } from '../../../static/app/src/approval/history-csv';
 import { textOf } from '../../../static/app/src/approval/history-text';
 import { ADA, BEN, cancelBy, decision, RITA, step, vote } from '../../support/builders';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { csvText } from '../../../src/base/shared/csv';
+import { csvText } from '../../../src/base/shared/text/csv';
 
 it.each([
   [{}, `plain,"a ""b""",'=1+1\r\n`],

@@ -2,7 +2,7 @@ import { parse } from 'csv-parse/sync';
 import { afterEach, describe, expect, it } from 'vitest';
 import { AMOUNT } from '../../../sandbox/world/definitions';
 import type { ExportRequest, HistoryView } from '../../../src/app/contract';
-import { csvText } from '../../../src/base/shared/csv';
+import { csvText } from '../../../src/base/shared/text/csv';
 import { toCsvRows } from '../../../static/app/src/approval/history-csv';
 import { entriesOf, exported } from '../../support/audit-export';
 import { whileRefused } from '../../support/failed-messages';

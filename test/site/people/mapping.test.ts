@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { type AccountId, toAccountId, toSlackTeamId } from '../../../src/base/shared/brand';
-import { csvText } from '../../../src/base/shared/csv';
+import { csvText } from '../../../src/base/shared/text/csv';
 import type { SlackMember } from '../../../src/site/people/core/model';
 import { createMapping } from '../../../src/site/people/mapping';
 import { ADA, BEN, CLEO, OLGA } from '../../support/builders';

@@ -1,8 +1,8 @@
 import type { VEvent } from 'node-ical';
 import { Temporal } from 'temporal-polyfill';
 import type { Instant } from '../../../base/shared/brand';
-import { lineOf } from '../../../base/shared/calendar-text';
 import { err, ok, type Result } from '../../../base/shared/result';
+import { lineOf } from '../../../base/shared/text/calendar-text';
 import { isTimeZone } from '../../../base/time/wall-clock';
 import type { TimeSpan } from '../../schema/schedule-schema';
 import { endOfRepeat } from './instances';

@@ -1,4 +1,4 @@
-import { lineOf } from '../../../base/shared/calendar-text';
+import { lineOf } from '../../../base/shared/text/calendar-text';
 import { isDate } from '../../../base/time/check-calendar';
 import { DATE_PROPERTY, type Lines, linesNamed, MAX_GUESTS, quotedExcerpt, splitLine } from './normalize';
 

@@ -1,4 +1,7 @@
 import type { Instant } from '../../../base/shared/brand';
+import { DAY_MS, MINUTE_MS } from '../../../base/shared/durations';
+import { InvalidInputError } from '../../../base/shared/errors';
+import { normalizeUnicode } from '../../../base/shared/names';
 import {
   componentsIn,
   isComplete,
@@ -10,11 +13,8 @@ import {
   revisionKey,
   trimCalendar,
   wallTimeOf,
-} from '../../../base/shared/calendar-text';
-import { DAY_MS, MINUTE_MS } from '../../../base/shared/durations';
-import { hasLostCharacters, isMisreadUtf16 } from '../../../base/shared/encoding';
-import { InvalidInputError } from '../../../base/shared/errors';
-import { normalizeUnicode } from '../../../base/shared/names';
+} from '../../../base/shared/text/calendar-text';
+import { hasLostCharacters, isMisreadUtf16 } from '../../../base/shared/text/encoding';
 
 /**
  * Rewrites the lines of an iCalendar file so that the library, node-ical, reads them correctly. A series is an event

@@ -1,9 +1,9 @@
 import { expandRecurringEvent, sync, type VEvent } from 'node-ical';
 import { Temporal } from 'temporal-polyfill';
 import type { Instant } from '../../../base/shared/brand';
-import { lineOf, wrap } from '../../../base/shared/calendar-text';
 import { DAY_MS } from '../../../base/shared/durations';
 import { err, ok, type Result } from '../../../base/shared/result';
+import { lineOf, wrap } from '../../../base/shared/text/calendar-text';
 import { LIMITS } from '../../core/on-call/limits';
 import { daysFrom, overlap } from '../../core/on-call/spans';
 import type { TimeSpan } from '../../schema/schedule-schema';

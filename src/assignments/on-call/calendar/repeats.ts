@@ -1,6 +1,6 @@
-import { lastStartOf, lengthOf, lineOf, partOf, wallTimeOf } from '../../../base/shared/calendar-text';
 import { DAY_MS } from '../../../base/shared/durations';
 import { entryOf } from '../../../base/shared/parse';
+import { lastStartOf, lengthOf, lineOf, partOf, wallTimeOf } from '../../../base/shared/text/calendar-text';
 import type { TimeSpan } from '../../schema/schedule-schema';
 import type { Lines } from './normalize';
 

@@ -1,5 +1,5 @@
-import { csvLine } from '../../../base/shared/csv';
 import { type Html, html } from '../../../base/shared/html';
+import { csvLine } from '../../../base/shared/text/csv';
 import type { ExportFormat, ExportGaps } from '../contract';
 import type { ExportJob } from './job';
 import { COLUMNS, type ExportRow } from './rows';

@@ -1,5 +1,5 @@
 import type { HistoryEntryView, HistoryView } from '../../../../src/app/contract';
-import type { CsvRows } from '../../../../src/base/shared/csv';
+import type { CsvRows } from '../../../../src/base/shared/text/csv';
 import type { PeopleNames } from '../people/people';
 import { approvalHistoryTexts as texts } from '../texts/approval-history';
 import { textOf } from './history-text';

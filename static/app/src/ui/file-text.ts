@@ -1,4 +1,4 @@
-import { type CsvRows, type CsvStyle, csvText } from '../../../../src/base/shared/csv';
+import { type CsvRows, type CsvStyle, csvText } from '../../../../src/base/shared/text/csv';
 
 /**
  * Returns a file's text, or undefined if it is larger than `maxBytes`. Unlike `file.text()`, a `FileReader` also reads UTF-16

@@ -1,4 +1,4 @@
-import type { CsvRows, CsvStyle } from '../../../../src/base/shared/csv';
+import type { CsvRows, CsvStyle } from '../../../../src/base/shared/text/csv';
 import { csvForExcel, csvSeparatorFor } from './file-text';
 
 /** Strips the `@` suffix, because Chromium on Linux can report `en-US@posix`, which Intl rejects. */

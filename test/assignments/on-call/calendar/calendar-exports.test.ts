@@ -5,7 +5,7 @@ import { coverageOf, gapsIn } from '../../../../src/assignments/core/on-call/cov
 import { readCalendar } from '../../../../src/assignments/on-call/calendar/read-calendar';
 import { type ImportDeps, previewImport, readImport } from '../../../../src/assignments/settings/on-call/import';
 import { type AccountId, toAccountId } from '../../../../src/base/shared/brand';
-import { trimCalendar } from '../../../../src/base/shared/calendar-text';
+import { trimCalendar } from '../../../../src/base/shared/text/calendar-text';
 import { GivenSchedule, LEAD, time, zones } from '../../core/on-call/given-schedule';
 
 const AT = time('2027-01-02');

@@ -1,5 +1,5 @@
 import type { Answer, ApprovalList, ApprovalRow } from '../../../../../src/app/contract';
-import { csvTime } from '../../../../../src/base/shared/csv';
+import { csvTime } from '../../../../../src/base/shared/text/csv';
 import { ask, type Input, load, loadContext } from '../../api';
 import { type Exported, type ExportProgress, saveCsv } from '../../lists/export';
 import { loadPeople, type PeopleNames } from '../../people/people';

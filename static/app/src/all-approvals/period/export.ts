@@ -1,5 +1,5 @@
 import type { ApprovalRow, HiddenApprovalRow } from '../../../../../src/app/contract';
-import { csvTime } from '../../../../../src/base/shared/csv';
+import { csvTime } from '../../../../../src/base/shared/text/csv';
 import { type Exported, type ExportProgress, joinWarnings, saveCsv } from '../../lists/export';
 import { passedLabel } from '../../lists/passed-label';
 import { allApprovalsTexts } from '../../texts/all-approvals';

@@ -1,5 +1,5 @@
-import { csvTime } from '../../../../../src/base/shared/csv';
 import { MINUTE_MS } from '../../../../../src/base/shared/durations';
+import { csvTime } from '../../../../../src/base/shared/text/csv';
 import { queries } from '../../api';
 import { type Exported, type ExportProgress, joinWarnings, saveLines } from '../../lists/export';
 import { allApprovalsTexts } from '../../texts/all-approvals';

@@ -1,6 +1,6 @@
 import { type ReactElement, useState } from 'react';
 import type { CalendarPreview } from '../../../../../src/assignments/settings/on-call/contract';
-import { MAX_CALENDAR_CHARS, trimCalendar } from '../../../../../src/base/shared/calendar-text';
+import { MAX_CALENDAR_CHARS, trimCalendar } from '../../../../../src/base/shared/text/calendar-text';
 import { useChange, whenAccepted } from '../../api';
 import { calendarImportTexts as texts } from '../../texts/on-call';
 import { Loading, Outcome, Refusal } from '../../ui/feedback';

@@ -1,5 +1,5 @@
 import type { Answer, NotificationFilter, NotificationRow } from '../../../../../src/app/contract';
-import { csvTime } from '../../../../../src/base/shared/csv';
+import { csvTime } from '../../../../../src/base/shared/text/csv';
 import { load } from '../../api';
 import { loadPeople } from '../../people/people';
 import { historyTexts } from '../../texts/history';

@@ -1,4 +1,4 @@
-import { DAY_MS } from './durations';
+import { DAY_MS } from '../durations';
 
 /**
  * Reads iCalendar files (RFC 5545) of on-call shifts as plain lines, so that a page can drop past events before it
