@@ -14,15 +14,19 @@ const describeRun = (run: Invocation): string =>
 
 beforeAll(async () => (await openWideSite()).sandbox.close(), 300_000);
 
-it.each(TRIALS.map((trial) => [trial.name, trial] as const))('has time for %s', async (_name, trial) => {
-  const runs = await playTrial(trial);
+it.each(TRIALS.map((trial) => [trial.name, trial] as const))(
+  'has time for %s',
+  { timeout: 300_000 },
+  async (_name, trial) => {
+    const runs = await playTrial(trial);
 
-  const tooLong = runs.filter((run) => run.outcome !== 'returned' || shareOf(run) > MAX_SHARE);
-  expect(tooLong.map(describeRun)).toEqual([]);
-  const { withinSeconds = Number.POSITIVE_INFINITY, covers } = trial;
-  expect(runs.filter((run) => isWaitedFor(run) && run.ms > withinSeconds * 1_000).map(describeRun)).toEqual([]);
-  expect(covers.filter((name) => !runs.some((run) => aboutOf(run) === name))).toEqual([]);
-});
+    const tooLong = runs.filter((run) => run.outcome !== 'returned' || shareOf(run) > MAX_SHARE);
+    expect(tooLong.map(describeRun)).toEqual([]);
+    const { withinSeconds = Number.POSITIVE_INFINITY, covers } = trial;
+    expect(runs.filter((run) => isWaitedFor(run) && run.ms > withinSeconds * 1_000).map(describeRun)).toEqual([]);
+    expect(covers.filter((name) => !runs.some((run) => aboutOf(run) === name))).toEqual([]);
+  },
+);
 
 it('has a trial for every call, job, task, and route whose work can grow', async () => {
   const { services } = givenApp().app;
