@@ -66,6 +66,7 @@ export async function givenApi(definitions: readonly Definition[] = [RELEASE], f
       load: async (id) => definitions.find((each) => each.id === id),
       resolve: async (listed) => listed,
       list: async () => definitions,
+      listEvery: async () => definitions,
     },
     approvals,
     upkeep: upkeepWith({ clock, log, approvals }),
