@@ -53,10 +53,11 @@ it('serves each good save with its data kept, and names the source of syntax err
   expect(await request('/sandbox/invoke', call)).toContain('"ok":true');
 
   save(FILE, (text) => text.replace('loadPolicy(host)', 'host.missing()'));
-  await expect.poll(starts, PATIENCE).toBe(2);
-  expect(await past()).toBe(pastAtFirstStart);
-  await request('/sandbox/invoke', call);
-  await expect.poll(output, PATIENCE).toMatch(new RegExp(`resolver-failed: TypeError\n +at .*${FILE}:\\d+`));
+  // A save empties the file before it fills it. On a busy machine both are built, so the first restart may not be the last.
+  const outputAfterCall = () => request('/sandbox/invoke', call).then(output);
+  await expect.poll(outputAfterCall, PATIENCE).toMatch(new RegExp(`resolver-failed: TypeError\n +at .*${FILE}:\\d+`));
+  expect(starts()).toBeGreaterThan(1);
+  await expect.poll(past, PATIENCE).toBe(pastAtFirstStart);
 
   save('static/app/index.html', (html) => html.replace('<body', '<body data-saved'));
   await expect.poll(() => request('/apps/settings/'), PATIENCE).toContain('data-saved');
