@@ -1,12 +1,18 @@
 import type { AccountId, DefinitionId, Instant } from '../../base/shared/brand';
-import type { OwningSpace, StepDefinition, Terms } from '../schema/definition-contract';
+import type { ApproverSource, OwningSpace, StepDefinition, Terms } from '../schema/definition-contract';
 import type { DefinitionDraft } from '../schema/definition-draft';
 
-export type { QuorumRule, StepDefinition, Terms } from '../schema/definition-contract';
+export type {
+  ApproverSource,
+  ApproverTable,
+  PlainStepDefinition,
+  QuorumRule,
+  StepDefinition,
+  Terms,
+} from '../schema/definition-contract';
 export type { DefinitionDraft } from '../schema/definition-draft';
 export type { Scope } from '../schema/scope-schema';
 
-export type ApproverSource = StepDefinition['asks'];
 export type SpacePermission = Extract<ApproverSource, { type: 'space-permission' }>['permission'];
 export type Quorum = StepDefinition['quorum'];
 export type Vote = NonNullable<StepDefinition['vote']>;

@@ -5,7 +5,7 @@ import { nameKey, normalizeText, normalizeUnicode } from '../../base/shared/name
 import type { DeepReadonly } from '../../base/shared/parse';
 import { calendar } from '../../base/time/calendar-schema';
 import { DELIVERY_MODES } from '../../messaging/core/delivery';
-import { condition, ids, valueIds } from '../../site/subjects/conditions/condition-schema';
+import { condition, ids, namedValues, valueIds } from '../../site/subjects/conditions/condition-schema';
 import { scope } from './scope-schema';
 
 /**
@@ -16,18 +16,22 @@ export const text = z.string().check(z.overwrite<string>(normalizeUnicode));
 const account = z.pipe(z.string(), z.transform(toAccountId));
 const named = z.strictObject({ id: text, name: text });
 
+const people = z.strictObject({ type: z.literal('user'), people: z.array(account) });
+const groups = z.strictObject({ type: z.literal('group'), groups: z.array(named) });
+/** A role in the work item's project. */
+const role = z.strictObject({ type: z.literal('role'), role: named });
+
 /**
  * The approvers. Groups, fields, roles and permissions are looked up when the step is reached, and again while it runs.
  */
-const asks = z.discriminatedUnion('type', [
-  z.strictObject({ type: z.literal('user'), people: z.array(account) }),
-  z.strictObject({ type: z.literal('group'), groups: z.array(named) }),
+export const approverSource = z.discriminatedUnion('type', [
+  people,
+  groups,
   /** The person in the requester's Slack profile field with this label. */
   z.strictObject({ type: z.literal('manager'), field: text }),
   /** A user or group field of the work item, or a text field with one email address. */
   z.strictObject({ type: z.literal('field'), field: named }),
-  /** A role in the work item's project. */
-  z.strictObject({ type: z.literal('role'), role: named }),
+  role,
   /** People with this permission in the page's space. */
   z.strictObject({
     type: z.literal('space-permission'),
@@ -39,6 +43,18 @@ const asks = z.discriminatedUnion('type', [
   /** People without an Atlassian account. */
   z.strictObject({ type: z.literal('external'), emails: z.array(z.string().check(z.overwrite(normalizeText))) }),
 ]);
+
+const rowApprovers = z.lazy(() => z.discriminatedUnion('type', [people, groups, role]));
+/**
+ * Approvers by the value of a field. A row matches as an `is` condition does. `otherwise` takes an empty, unlisted,
+ * deleted, or unknown value, so that no value skips the step. An approval stores only the rows that applied, as steps.
+ */
+const approverTable = z.strictObject({
+  type: z.literal('table'),
+  fact: text,
+  rows: z.array(z.lazy(() => z.strictObject({ ...namedValues, asks: rowApprovers }))),
+  otherwise: rowApprovers,
+});
 
 /** `all-responded`: all approvers have answered, and at least one approved. */
 const plain = z.strictObject({ type: z.enum(['all', 'any', 'all-responded']) });
@@ -101,7 +117,9 @@ export const definedStep = z.strictObject({
   name: text,
   /** Runs at the same time as the step before it. */
   together: z._default(z.boolean(), false),
-  asks,
+  asks: z.discriminatedUnion('type', [...approverSource.def.options, approverTable]),
+  /** These people join the step if its exclusions leave too few approvers, or only the author. */
+  instead: optionalLazy(() => z.discriminatedUnion('type', [people, groups])),
   /** Also asks people at these email domains who can't open the work item. */
   outsiders: optionalLazy(() => z.strictObject({ domains: z.array(z.string().check(z.overwrite(nameKey))) })),
   quorum,
@@ -146,6 +164,8 @@ const changes = z.strictObject({
 });
 /** Settings for the whole approval. A running approval keeps the settings it started with. */
 export const definedTerms = z.strictObject({
+  /** If this is certainly true at the start, the approval closes as approved, and no one is asked. */
+  approveWhen: optionalLazy(() => condition),
   calendar: optionalLazy(() => calendar),
   changes: z.prefault(changes, {}),
   /** The IDs of the fields that requests show, in addition to those that conditions read. */
@@ -181,7 +201,12 @@ export const owningSpace = optionalLazy(() =>
 
 export type OwningSpace = Readonly<NonNullable<z.output<typeof owningSpace>>>;
 export type StepDefinition = DeepReadonly<z.output<typeof definedStep>>;
+export type ApproverSource = DeepReadonly<z.output<typeof approverSource>>;
+export type ApproverTable = DeepReadonly<z.output<typeof approverTable>>;
+/** A step that names one source of approvers, as every step of an approval does. */
+export type PlainStepDefinition = Omit<StepDefinition, 'asks'> & { readonly asks: ApproverSource };
 export type QuorumRule = DeepReadonly<z.output<typeof rule>>;
 export type Terms = DeepReadonly<z.output<typeof definedTerms>>;
 
 export const MAX_STEPS = 50;
+export const MAX_TABLE_ROWS = 200;

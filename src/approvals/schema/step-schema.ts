@@ -10,7 +10,7 @@ import {
 import { NAMING_PROBLEMS } from '../core/steps/naming-problems';
 import { approver, excluded } from './approver-schema';
 import { account, index, instant, optionalInstant, person } from './common-schema';
-import { definedStep, onExpiry } from './definition-contract';
+import { approverSource, definedStep, onExpiry } from './definition-contract';
 import { namedPerson } from './outsider-schema';
 
 /**
@@ -147,7 +147,7 @@ const acrossRounds = {
 };
 
 /** What a step has in every status. A change of status keeps only the members that `termsOf` lists. */
-const commonToSteps = { ...definedStep.shape, ...people, ...acrossRounds };
+const commonToSteps = { ...definedStep.shape, asks: approverSource, ...people, ...acrossRounds };
 
 /**
  * Set after an edit, until the new round's requests go out at `at`. `since` is the time of the first edit. `only` has

@@ -12,9 +12,11 @@ export const listValue = z.strictObject({ name: text, id: text });
 /** The IDs of options, components, and the like, each with the name that stands for it. */
 export const valueIds = z.optional(z.array(listValue));
 const unconfirmed = z.optional(z.array(text));
+/** The values that an `is` comparison or a row of a table names, with what Baton has found out about them. */
+export const namedValues = { values: z.array(text), ids, valueIds, spaceIds, unconfirmed };
 const questions = () =>
   [
-    z.strictObject({ op: z.literal('is'), fact: text, values: z.array(text), ids, valueIds, spaceIds, unconfirmed }),
+    z.strictObject({ op: z.literal('is'), fact: text, ...namedValues }),
     z.strictObject({ op: z.literal('contains'), fact: text, values: z.array(text) }),
     z.strictObject({ op: z.literal('exists'), fact: text }),
     z.strictObject({ op: z.enum(['at-least', 'below']), fact: text, value: z.number() }),
