@@ -76,6 +76,7 @@ type KeptOfStep = {
   approvers: KeptOfApprover;
   excluded: 'id because isCustomer isVoter';
   asks: { _: 'type people permission emails'; groups: 'id name'; field: 'id name'; role: 'id name' };
+  instead: { _: 'type people'; groups: 'id name' };
   quorum: { _: 'type fail pass percent people'; rules: 'type pass percent people' };
   allow: 'requestChanges abstain';
   named: 'id key at requester';

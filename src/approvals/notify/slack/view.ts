@@ -53,6 +53,7 @@ function withoutValues(approval: Approval) {
   const hide = createHiding();
   return {
     ...approval,
+    terms: { ...approval.terms, approveWhen: undefined },
     basis: withoutExcerpts(basis),
     changed: changed && {
       ...changed,
