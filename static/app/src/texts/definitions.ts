@@ -205,6 +205,7 @@ export const definitionTexts = {
       external: 'Email addresses',
     },
     explanations: {
+      table: 'Each row of the table names the approvers for some values of a field.',
       chosen: 'The requester picks people in the request, so this approval can’t start automatically.',
       'space-permission':
         'Asks those who have the permission by name or through a group, but not through a team or “All Confluence admins”.',
@@ -431,6 +432,7 @@ export const definitionTexts = {
     groups: (names: string, count: number) => `the ${count > 1 ? 'groups' : 'group'} ${names || '…'}`,
     address: (name: string) => `the address in ${name}`,
     field: (name: string) => `the people in ${name || '…'}`,
+    table: (name: string) => `the approver for its ${name || '…'}`,
     role: (name: string) => `the role ${name || '…'}`,
     permission: (name: string) => `everyone who can ${name.toLowerCase()}`,
     quorums: { all: 'all of them', any: 'one of them', 'all-responded': 'one of them (once all decide)' },

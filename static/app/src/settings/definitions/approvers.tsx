@@ -103,6 +103,7 @@ function Details({ part, project, isAddress }: Props): ReactElement {
           hint={texts.emailsHint}
         />
       );
+    case 'table':
     case 'chosen':
     case 'page-owner':
       return <p className="subtle">{texts.explanations[value.type]}</p>;

@@ -56,13 +56,15 @@ export function newApprovers(type: Approvers['type']): Approvers {
       return { type, permission: 'administer-space' };
     case 'external':
       return { type, emails: [] };
+    case 'table':
+      return { type, fact: '', rows: [], otherwise: { type: 'user', people: [] } };
     case 'chosen':
     case 'page-owner':
       return { type };
   }
 }
 
-export type FieldKinds = readonly { id: string; isOneLine?: boolean }[];
+export type FieldKinds = readonly { id: string; name: string; isOneLine?: boolean }[];
 
 export const asksAddress = (asks: Approvers, fields: FieldKinds): boolean =>
   asks.type === 'field' && fields.some(({ id, isOneLine }) => isOneLine && id === asks.field.id);

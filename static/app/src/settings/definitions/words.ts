@@ -1,7 +1,7 @@
 import type { DefinitionRow, NamedChoice } from '../../../../../src/app/contract';
 import { list } from '../../../../../src/base/shared/format';
 import { formatMinutes } from '../../form/calendar-hours';
-import { nameOfField } from '../../form/condition';
+import { nameOfFact, nameOfField } from '../../form/condition';
 import { capitalize } from '../../form/part';
 import type { PeopleNames } from '../../people/people';
 import { definitionTexts } from '../../texts/definitions';
@@ -85,6 +85,8 @@ export function approverWords(asks: Approvers, nameOf: NameOf, fields: FieldKind
       return texts.permission(definitionTexts.approvers.permissions[asks.permission]);
     case 'external':
       return shortList(asks.emails) || texts.nobody;
+    case 'table':
+      return texts.table(asks.fact && nameOfFact(asks.fact, fields));
     case 'chosen':
     case 'manager':
     case 'page-owner':
