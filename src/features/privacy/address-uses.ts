@@ -1,6 +1,6 @@
 import * as z from 'zod/mini';
 import { pauseMsAfter, queryPages } from '../../base/ledger/paging';
-import type { EntityName, Store } from '../../base/ports';
+import type { EntityName, EntityQuery, Store } from '../../base/ports';
 import type { ExternalId } from '../../base/shared/brand';
 import { isSameJson } from '../../base/shared/same-json';
 import type { AddressUses } from './contract';
@@ -23,7 +23,7 @@ const routingTable = z.object({ space: z.string(), data: z.object({ version: z.n
 export async function findAddressUses(store: Store, person: ExternalId, after?: string): Promise<AddressUses> {
   // Nothing is saved, so the code that replaces the address doesn't matter.
   const codes = { [person]: '' };
-  const definitions = after === undefined ? await loadAllValues(store, 'definition') : [];
+  const definitions = after === undefined ? await loadDefinitions(store) : [];
   const spaces = after === undefined ? await findSpacesWithAddress(store, codes) : [];
 
   const stays = {
@@ -49,7 +49,7 @@ export async function findAddressUses(store: Store, person: ExternalId, after?: 
 /** The spaces whose current routing rules hold the address. */
 async function findSpacesWithAddress(store: Store, codes: Codes): Promise<readonly string[]> {
   // This entity holds two kinds of rows: the routed spaces, and the versions of their tables.
-  const rows = await loadAllValues(store, 'routing-table');
+  const rows = await loadAllValues(store, { entity: 'routing-table', index: 'by-key' });
   const tablesWithAddress = rows
     .filter(keepsAddressAfterErasure('routing-table', codes))
     .flatMap((row) => routingTable.safeParse(row).data ?? []);
@@ -61,10 +61,16 @@ async function findSpacesWithAddress(store: Store, codes: Codes): Promise<readon
     .map(({ name }) => name);
 }
 
-async function loadAllValues(store: Store, entity: EntityName): Promise<readonly unknown[]> {
+/** Leaves out the kept versions, from which the erasure removes the address wherever it stands. */
+async function loadDefinitions(store: Store): Promise<readonly unknown[]> {
+  const inState = (state: string) =>
+    loadAllValues(store, { entity: 'definition', index: 'by-state', partition: [state] });
+  return [...(await inState('active')), ...(await inState('archived'))];
+}
+
+async function loadAllValues(store: Store, query: Omit<EntityQuery, 'limit' | 'cursor'>): Promise<readonly unknown[]> {
   const values: unknown[] = [];
-  for await (const rows of queryPages(store, { entity, index: 'by-key' }))
-    values.push(...rows.map(({ value }) => value));
+  for await (const rows of queryPages(store, query)) values.push(...rows.map(({ value }) => value));
   return values;
 }
 

@@ -57,12 +57,13 @@ export async function eraseRow(store: Store, entity: EntityName, key: string, co
 
 /**
  * Returns the row with codes in place of IDs. Approvals, assignments, and their history also lose the erased addresses
- * in their texts. Other rows, such as definitions, keep their texts, because an admin can edit them.
+ * in their texts. So do the kept versions of definitions. Other rows keep their texts, because an admin can edit them.
  */
 export function erasedRow<T>(entity: EntityName, row: T, codes: Codes): T {
   const coded = withCodes(row, codes);
   const isComparedWithJira = entity === 'approval' || entity === 'assignment';
-  const isHistory = entity === 'audit' || entity === 'notification';
+  const isKeptVersion = entity === 'definition' && Object(row).state === 'version';
+  const isHistory = entity === 'audit' || entity === 'notification' || isKeptVersion;
   if (!isComparedWithJira && !isHistory) return coded;
   return withoutTypedAddresses(coded, codes, isComparedWithJira) as T;
 }
