@@ -1087,6 +1087,10 @@ components:
           type: array
           items: { type: string }
         automatic: { type: boolean, description: It starts by itself when its condition becomes true. }
+        approvesByRule:
+          description: A start can close at once as approved, if the definition’s rule applies. Missing if it has no rule.
+          type: boolean
+          const: true
         steps:
           type: array
           items:
@@ -1095,8 +1099,9 @@ components:
               name: { type: string }
               asks:
                 type: string
-                enum: [ user, group, field, role, space-permission, chosen, page-owner, external, manager ]
-                description: Where its approvers come from. For `chosen`, a start must name them.
+                enum: [ user, group, field, role, space-permission, chosen, page-owner, external, manager, table ]
+                description: Where its approvers come from. For `chosen`, a start must name them. For `table`, they depend on the value
+                  of a field.
               together: { type: boolean, description: It runs at the same time as the step before it. }
               conditional: { type: boolean, description: It is left out unless its condition is true. }
               options:

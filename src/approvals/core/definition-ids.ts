@@ -1,4 +1,3 @@
-import type { Condition } from '../../site/subjects/core/condition';
 import type { Effect } from '../../site/subjects/core/model';
 import {
   type IdResolver,
@@ -10,35 +9,37 @@ import {
 import { spacesOf } from '../../site/subjects/core/spaces';
 import type { Scope } from '../schema/scope-schema';
 import { spacesIn, toScope } from './scope';
+import { mapConditions, type WithConditions } from './table/definition-conditions';
 
 /** A definition refers to spaces, statuses, and the like by key or name, and stores their IDs beside these. */
 
 /** The parts that an approval copies from its definition. */
-type StepsAndActions = {
-  readonly steps: readonly { readonly when?: Condition }[];
+type StepsAndActions = WithConditions & {
   readonly terms: Readonly<Record<'onApproved' | 'onRejected', readonly Effect[]>>;
 };
-type MappableDefinition = StepsAndActions & { readonly scope: Scope; readonly startWhen?: Condition };
+type MappableDefinition = StepsAndActions & { readonly scope: Scope };
 
 type Mappers = [toIds: IdResolver, toSpaces?: SpaceMapper, toList?: ListMapper];
 
-/** Maps the IDs in the scope and in every condition and action of a definition. */
+/** Maps the IDs in the scope and in every condition, row, and action of a definition. */
 export function mapDefinitionIds<T extends MappableDefinition>(draft: T, ...mappers: Mappers): T {
   const [, toSpaces] = mappers;
   const scope = mapScope(draft.scope, toSpaces);
-  const start = draft.startWhen && { startWhen: mapConditionIds(draft.startWhen, ...mappers) };
-  return { ...mapStepAndActionIds(draft, ...mappers), scope, ...start };
+  return { ...mapStepAndActionIds(draft, ...mappers), scope };
 }
 
-export const mapStepAndActionIds = <T extends StepsAndActions>(value: T, ...mappers: Mappers): T => ({
-  ...value,
-  steps: value.steps.map((step) => (step.when ? { ...step, when: mapConditionIds(step.when, ...mappers) } : step)),
-  terms: {
-    ...value.terms,
-    onApproved: value.terms.onApproved.map((effect) => mapEffectIds(effect, ...mappers)),
-    onRejected: value.terms.onRejected.map((effect) => mapEffectIds(effect, ...mappers)),
-  },
-});
+export function mapStepAndActionIds<T extends StepsAndActions>(value: T, ...mappers: Mappers): T {
+  const mapped = mapConditions(value, (condition) => mapConditionIds(condition, ...mappers));
+  const { terms } = mapped;
+  return {
+    ...mapped,
+    terms: {
+      ...terms,
+      onApproved: terms.onApproved.map((effect) => mapEffectIds(effect, ...mappers)),
+      onRejected: terms.onRejected.map((effect) => mapEffectIds(effect, ...mappers)),
+    },
+  };
+}
 
 /** The Jira spaces whose options and components a definition can meet. Empty if it applies in all of them. */
 export const valueScopeOf = ({ scope }: Pick<MappableDefinition, 'scope'>): readonly string[] =>

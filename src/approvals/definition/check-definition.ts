@@ -14,7 +14,7 @@ import { DIRECT_NAME } from '../core/direct';
 import { MAX_STEPS } from '../schema/definition-contract';
 import type { DraftParts } from '../schema/definition-draft';
 import { checkScope, checkWithinScope } from './check/scope';
-import { approverCountOf, checkStep, MAX_NAME_CHARS } from './check/step';
+import { checkStep, MAX_NAME_CHARS, namedCountOf } from './check/step';
 import { checkTerms } from './check/terms';
 
 export type { DefinitionFault } from '../../base/shared/faults';
@@ -22,6 +22,8 @@ export type { DefinitionFault } from '../../base/shared/faults';
 const MAX_DESCRIPTION_CHARS = 1_000;
 /** A running approval stores its steps, and a record holds at most 240 KiB. */
 const MAX_BYTES = 100_000;
+/** The rows of tables stay in the definition. Its own record has the same limit, and also holds its former starts. */
+const MAX_BYTES_WITH_ROWS = 180_000;
 
 type Zones = { readonly isTimeZone: (name: string) => boolean };
 
@@ -38,7 +40,12 @@ export function checkDefinition(draft: DefinitionDraft, zones: Zones): Result<tr
         'must not be chosen by the requester, since the approval starts automatically',
       ),
     ),
-    ...faultIf(bytesOf(draft) > MAX_BYTES, 'steps', 'must be shorter: the definition is larger than 100 KB'),
+    ...faultIf(
+      draft.terms.approveWhen !== undefined && draft.steps.every(({ when }) => when !== undefined),
+      'terms.approveWhen',
+      'needs one step without a condition, so that someone is asked whenever it doesn’t apply',
+    ),
+    ...checkSize(draft),
   ];
   return faults.length === 0 ? ok(true) : err(faults);
 }
@@ -67,17 +74,37 @@ export const checkReservedName = (name: string, formerName = ''): DefinitionFaul
   );
 
 function checkSteps(steps: readonly StepDefinition[]): DefinitionFaults {
-  const people = steps.reduce(
-    (sum, step) => sum + (approverCountOf(step.asks) ?? 0) + (step.deadline?.escalate.length ?? 0),
-    0,
-  );
+  const people = steps.reduce((sum, step) => sum + namedCountOf(step), 0);
+  const hasChosenStep = steps.some(({ asks }) => asks.type === 'chosen');
   return [
     ...faultIf(steps.length === 0, 'steps', 'must have at least one step'),
     ...faultIf(steps.length > MAX_STEPS, 'steps', `must have at most ${MAX_STEPS} steps`),
     ...faultIf(people > MAX_PEOPLE, 'steps', `must name at most ${MAX_PEOPLE} people in all, not ${people}`),
     ...faultIf(steps[0]?.together === true, 'steps[0].together', 'must not be set: no step is before it'),
+    ...checkEach('steps', steps, (field, { asks }) =>
+      faultIf(
+        asks.type === 'table' && hasChosenStep,
+        `${field}.asks`,
+        'must not be a table, since the requester chooses the approvers of another step',
+      ),
+    ),
   ];
 }
+
+function checkSize(draft: DefinitionDraft): DefinitionFaults {
+  const steps = draft.steps.map((step) =>
+    step.asks.type === 'table' ? { ...step, asks: { ...step.asks, rows: [] } } : step,
+  );
+  if (bytesOf({ ...draft, steps }) > MAX_BYTES)
+    return [{ field: 'steps', problem: 'must be shorter: the definition is larger than 100 KB' }];
+  return faultIf(
+    !fitsInRecord(draft),
+    'steps',
+    'must have smaller tables: with them, the definition is larger than 180 KB. Ask groups instead of many people',
+  );
+}
+
+export const fitsInRecord = (draft: DefinitionDraft): boolean => bytesOf(draft) <= MAX_BYTES_WITH_ROWS;
 
 /** An upper bound for the stored size, which counts three bytes for each character outside ASCII. */
 function bytesOf(draft: DefinitionDraft): number {

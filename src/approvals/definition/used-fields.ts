@@ -1,10 +1,12 @@
 import { isCustomField } from '../../site/subjects/core/changelog';
 import { comparisonsIn, type FactCondition } from '../../site/subjects/core/condition';
+import { fieldOf } from '../../site/subjects/core/fact-fields';
 import { spacesOf } from '../../site/subjects/core/spaces';
 import { fieldsInCondition, type UsedField } from '../../site/subjects/fields/check-fields';
 import type { FieldUsage } from '../../site/subjects/fields/field-problems';
 import type { DefinitionDraft, StepDefinition, Terms } from '../core/definition';
 import { spacesIn } from '../core/scope';
+import { conditionsIn } from '../core/table/definition-conditions';
 
 /**
  * Lists the Jira fields that a definition uses, and the spaces that must have them. Empty for a definition that covers
@@ -19,7 +21,11 @@ export function fieldUsageOf({ name, scope, startWhen, steps, terms }: Omit<Defi
     ...field,
     conditionOf: name,
   }));
-  return { used: [...startFields, ...steps.flatMap(fieldsInStep), ...fieldsInTerms(terms)], spaces };
+  const ruleFields = fieldsInCondition('terms.approveWhen', terms.approveWhen, 'test').map((field) => ({
+    ...field,
+    conditionOf: name,
+  }));
+  return { used: [...startFields, ...steps.flatMap(fieldsInStep), ...ruleFields, ...fieldsInTerms(terms)], spaces };
 }
 
 function fieldsInStep({ name, when, asks }: StepDefinition, index: number): readonly UsedField[] {
@@ -28,6 +34,8 @@ function fieldsInStep({ name, when, asks }: StepDefinition, index: number): read
     conditionOf: name,
     stepCondition: when,
   }));
+  if (asks.type === 'table')
+    return [...tested, ...listIfCustom(`steps[${index}].asks.fact`, fieldOf(asks.fact) ?? '', 'table')];
   if (asks.type !== 'field') return tested;
   return [...tested, ...listIfCustom(`steps[${index}].asks.field`, asks.field.id, 'other')];
 }
@@ -54,9 +62,10 @@ function fieldsInTerms(terms: Terms): readonly UsedField[] {
 const listIfCustom = (path: string, id: string, use: UsedField['use']): readonly UsedField[] =>
   isCustomField(id) ? [{ path, id, use }] : [];
 
-/** The comparisons of all conditions. An action that sets a field counts as a comparison with its value. */
-export function valueComparisonsOf({ startWhen, steps, terms }: DefinitionDraft): readonly FactCondition[] {
-  const conditions = [startWhen, ...steps.map(({ when }) => when)].filter((condition) => condition !== undefined);
+/** The comparisons of all conditions and rows. An action that sets a field counts as a comparison with its value. */
+export function valueComparisonsOf(draft: DefinitionDraft): readonly FactCondition[] {
+  const { terms } = draft;
+  const conditions = conditionsIn(draft).map(({ condition }) => condition);
   const writes = [...terms.onApproved, ...terms.onRejected].flatMap((action): readonly FactCondition[] =>
     action.type === 'set-field' && action.value.trim() !== ''
       ? [{ op: 'is', fact: `field:${action.field}`, values: [action.value], valueIds: action.valueIds }]

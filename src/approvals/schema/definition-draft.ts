@@ -7,10 +7,20 @@ import { parseBoundedJson } from '../../base/shared/size';
 import { withFileDefaults } from '../../base/shared/steps/file-defaults';
 import { withoutIds } from '../../site/subjects/core/naming';
 import { mapDefinitionIds } from '../core/definition-ids';
-import { definedStep, definitionParts, MAX_STEPS, type StepDefinition, text } from './definition-contract';
+import {
+  definedStep,
+  definitionParts,
+  MAX_STEPS,
+  MAX_TABLE_ROWS,
+  type StepDefinition,
+  text,
+} from './definition-contract';
 
 /** Marks a file as an exported definition. */
 export const FILE_MARK = { baton: 'approval-definition', format: 1 } as const;
+
+export const LIST_LIMITS = { steps: MAX_STEPS, rows: MAX_TABLE_ROWS };
+export const TOO_MANY_ROWS = `must have at most ${MAX_TABLE_ROWS} rows. Put values with the same approvers in one row`;
 
 /** Maps the IDs of the people and custom fields in a file to their names on the exporting site. */
 const fileNames = z.optional(z.record(z.string(), text));
@@ -48,8 +58,10 @@ export const completeFile = (file: unknown): unknown =>
 export function parseDraft(input: unknown): Result<DefinitionDraft, DefinitionFault[]> {
   // Check the count first, because validating thousands of steps would take seconds.
   if (hasTooManySteps(input)) return err([{ field: 'steps', problem: `must have at most ${MAX_STEPS} steps` }]);
+  const longTables = findLongTables(input);
+  if (longTables.length > 0) return err(longTables);
   const parsed = draft.safeParse(input);
-  if (!parsed.success) return err(toIssues(parsed.error.issues));
+  if (!parsed.success) return err(toIssues(parsed.error.issues).map(explainMissingLastRow));
   const { baton: fileMark, format: _format, templates: _templates, names: _names, ...parts } = parsed.data;
   // A file may come from another site, where the same names have other IDs.
   return ok(fileMark === undefined ? parts : withoutIds<DefinitionDraft>(parts, mapDefinitionIds));
@@ -60,7 +72,7 @@ export const namesIn = (file: unknown): Readonly<Record<string, string>> => file
 
 /** Parses a draft from a file's text. */
 export function parseDraftFile(text: string): Result<DefinitionDraft, DefinitionFault[]> {
-  const json = parseBoundedJson(text, { limits: { steps: MAX_STEPS } });
+  const json = parseBoundedJson(text, { limits: LIST_LIMITS });
   const parsed = json.ok
     ? parseDraft(completeFile(json.value))
     : err([{ field: '', problem: `The file ${json.error}` }]);
@@ -69,9 +81,8 @@ export function parseDraftFile(text: string): Result<DefinitionDraft, Definition
 
 /** Returns the valid parts of an invalid draft, so that their other faults can be reported too. */
 export function readableParts(input: unknown): DraftParts {
-  const { steps, ...rest } = asRecord(
-    withoutUnknown(hasTooManySteps(input) ? { ...asRecord(input), steps: [] } : input),
-  );
+  const isTooLong = hasTooManySteps(input) || findLongTables(input).length > 0;
+  const { steps, ...rest } = asRecord(withoutUnknown(isTooLong ? { ...asRecord(input), steps: [] } : input));
   const { name, description, scope, startWhen, terms } = definitionParts;
   return {
     name: name.safeParse(rest.name).data,
@@ -87,6 +98,19 @@ function hasTooManySteps(input: unknown): boolean {
   const { steps } = asRecord(input);
   return Array.isArray(steps) && steps.length > MAX_STEPS;
 }
+
+function findLongTables(input: unknown): DefinitionFault[] {
+  return [asRecord(input).steps].flat().flatMap((step, index) => {
+    const { rows } = asRecord(asRecord(step).asks);
+    const isTooLong = Array.isArray(rows) && rows.length > MAX_TABLE_ROWS;
+    return isTooLong ? [{ field: `steps[${index}].asks.rows`, problem: TOO_MANY_ROWS }] : [];
+  });
+}
+
+const explainMissingLastRow = (fault: DefinitionFault): DefinitionFault =>
+  fault.field.endsWith('.asks.otherwise')
+    ? { ...fault, problem: 'must name the approvers for “Anything else”, so that no value skips the step' }
+    : fault;
 
 /** Removes unknown properties, which would otherwise hide other faults in the same object. */
 function withoutUnknown(input: unknown): unknown {

@@ -10,7 +10,9 @@ import { findFieldProblems, findNewFieldFaults } from '../../site/subjects/field
 import type { Definition, DefinitionDraft } from '../core/definition';
 import { mapDefinitionIds, valueScopeOf } from '../core/definition-ids';
 import type { OwningSpace } from '../core/owning-space';
+import { conditionsIn } from '../core/table/definition-conditions';
 import { renewalWarnings } from '../definition/check/renewal';
+import { checkRepeatedIds } from '../definition/check/table';
 import type { Definitions } from '../definition/definitions';
 import { fieldUsageOf, valueComparisonsOf } from '../definition/used-fields';
 import type { DraftCheck } from '../views/editor-contract';
@@ -63,6 +65,11 @@ export function createDraftFieldCheck(deps: DraftFieldDeps) {
 
   /** Adds the IDs of what the draft names. A Confluence space's definition needs only those of spaces. */
   async function resolveAndReview(draft: UnsavedDraft, target: Target): Promise<ReviewedDraft> {
+    const reviewed = await resolveNames(draft, target);
+    return { ...reviewed, faults: [...reviewed.faults, ...checkRepeatedIds(reviewed.draft)] };
+  }
+
+  async function resolveNames(draft: UnsavedDraft, target: Target): Promise<ReviewedDraft> {
     if (target.space?.product === 'confluence')
       return { draft: await vocabulary.resolveDraftSpaces(draft, mapDefinitionIds), faults: [], faultyFields: [] };
     return reviewValues(await vocabulary.resolveDraft(draft, mapDefinitionIds, target.stored?.owner), target);
@@ -79,9 +86,9 @@ export function createDraftFieldCheck(deps: DraftFieldDeps) {
   }
 
   /** A value that matches in a test is spelled correctly, both in the draft and in the saved definition. */
-  async function confirmMatches({ steps }: UnsavedDraft, { stored }: Target, { facts }: SubjectState): Promise<void> {
+  async function confirmMatches(draft: UnsavedDraft, { stored }: Target, { facts }: SubjectState): Promise<void> {
     await vocabulary.noteMatches(
-      steps.flatMap(({ when }) => when ?? []),
+      conditionsIn(draft).map(({ condition }) => condition),
       facts,
     );
     if (stored !== undefined) await definitions.addShownIds(stored.id, facts);
@@ -90,7 +97,9 @@ export function createDraftFieldCheck(deps: DraftFieldDeps) {
   /** A new name that Jira doesn't have is a fault in the form. Other doubtful values get a warning. */
   async function inspectValues(draft: UnsavedDraft, target: Target, isImport: boolean): Promise<DraftCheck> {
     if (target.space?.product === 'confluence') return { faults: [] };
-    const reviewed = await reviewValues(draft, target);
+    // Rows are compared by their IDs, and only a table needs those of spaces and work types before it is saved.
+    const hasTable = draft.steps.some(({ asks }) => asks.type === 'table');
+    const reviewed = await (hasTable ? resolveAndReview(draft, target) : reviewValues(draft, target));
     const { faults, faultyFields } = isImport ? { faults: [], faultyFields: [] } : reviewed;
     const found = await vocabulary.checkValues(valueComparisonsOf(reviewed.draft), valueScopeOf(draft));
     const byText = new Map(found.flatMap((warning) => (warning ? [[warning.text, warning] as const] : [])));

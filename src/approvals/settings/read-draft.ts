@@ -6,10 +6,9 @@ import { loadWorkingTime } from '../../base/time/calendar';
 import type { DefinitionDraft } from '../core/definition';
 import { type OwningSpace, scopeOf } from '../core/owning-space';
 import { checkDefinition, checkParts } from '../definition/check-definition';
-import { MAX_STEPS } from '../schema/definition-contract';
-import { completeFile, parseDraft, readableParts } from '../schema/definition-draft';
+import { completeFile, LIST_LIMITS, parseDraft, readableParts } from '../schema/definition-draft';
 
-export const limits = { steps: MAX_STEPS };
+export const limits = LIST_LIMITS;
 
 export type CheckedDraft = Result<Omit<DefinitionDraft, 'id'>, readonly InputIssue[]>;
 

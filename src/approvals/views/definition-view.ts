@@ -1,12 +1,17 @@
 import type { Definition, StepDefinition } from '../core/definition';
 import type { GALLERY } from '../definition/gallery';
 import type { DefinitionSummary } from './contract';
+import { definedAsksText, type FieldNames } from './defined-asks';
 import type { DefinitionForm, DefinitionRow, DefinitionView, GalleryItem } from './editor-contract';
-import { approverCountIn, asksText, quorumText, scopeText } from './words';
+import { approverCountIn, quorumText, scopeText } from './words';
 
 type StoredDefinition = { readonly definition: Definition; readonly state: 'active' | 'archived' };
 
-export function toDefinitionSummary({ definition, state }: StoredDefinition): DefinitionSummary {
+/** `fieldNames` are those of the subject that the definition is offered for. */
+export function toDefinitionSummary(
+  { definition, state }: StoredDefinition,
+  fieldNames?: FieldNames,
+): DefinitionSummary {
   const { id, name, description, version, scope, startWhen, steps } = definition;
   return {
     id,
@@ -19,7 +24,7 @@ export function toDefinitionSummary({ definition, state }: StoredDefinition): De
     automatic: startWhen !== undefined,
     steps: steps.map((step) => ({
       name: step.name,
-      asks: asksText(step.asks),
+      asks: definedAsksText(step.asks, fieldNames),
       quorum: stepQuorumText(step),
       together: step.together,
       isChosen: step.asks.type === 'chosen' || undefined,
@@ -35,7 +40,7 @@ export const toDefinitionRow = (stored: StoredDefinition): DefinitionRow => ({
 });
 
 const stepQuorumText = ({ quorum, vote, asks }: StepDefinition) =>
-  quorumText(quorum, { vote: vote !== undefined, ...approverCountIn(asks) });
+  quorumText(quorum, { vote: vote !== undefined, ...(asks.type !== 'table' && approverCountIn(asks)) });
 
 export const toDefinitionView = ({ definition, state }: StoredDefinition): DefinitionView => ({
   id: definition.id,

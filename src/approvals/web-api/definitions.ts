@@ -21,12 +21,27 @@ export const definitionAnswer = z.object({
     'Where it can be started, such as `jira:FIN` or `confluence:POL`. Missing if everywhere.',
   ),
   automatic: withDescription(z.boolean(), 'It starts by itself when its condition becomes true.'),
+  approvesByRule: withDescription(
+    z.optional(z.literal(true)),
+    'A start can close at once as approved, if the definition’s rule applies. Missing if it has no rule.',
+  ),
   steps: z.array(
     z.object({
       name: z.string(),
       asks: withDescription(
-        z.enum(['user', 'group', 'field', 'role', 'space-permission', 'chosen', 'page-owner', 'external', 'manager']),
-        'Where its approvers come from. For `chosen`, a start must name them.',
+        z.enum([
+          'user',
+          'group',
+          'field',
+          'role',
+          'space-permission',
+          'chosen',
+          'page-owner',
+          'external',
+          'manager',
+          'table',
+        ]),
+        'Where its approvers come from. For `chosen`, a start must name them. For `table`, they depend on the value of a field.',
       ),
       together: withDescription(z.boolean(), 'It runs at the same time as the step before it.'),
       conditional: withDescription(z.boolean(), 'It is left out unless its condition is true.'),
@@ -74,6 +89,7 @@ const toDefinitionAnswer = ({
   version,
   spaces: spacesIn(scope),
   automatic: startWhen !== undefined,
+  approvesByRule: terms.approveWhen && true,
   steps: steps.map((step) => ({
     name: step.name,
     asks: step.asks.type,

@@ -28,6 +28,8 @@ export type FieldType = {
   readonly logged: LogFormat | false;
   /** Set if the values come from a list that admins manage. Jira's translated lists have their own: see `naming.ts`. */
   readonly list?: ListKind;
+  /** Set if people choose the values from one flat list, so that a table of approvers can have a row for each. */
+  readonly isChoice?: true;
   /** Set for a number or a date. An empty one isn't "none", but a value that no one has entered yet. */
   readonly isQuantity?: true;
   /** The value can name comments or other work items that a reader of the subject isn't allowed to see. */
@@ -72,6 +74,7 @@ const NOT_LOGGED = false;
 const SET_BY_JIRA = { isShown: false, isWatched: false };
 const SEARCHABLE = { list: 'searchable' } as const;
 const SHOWN = { list: 'shown' } as const;
+const CHOICE = { isChoice: true } as const;
 const QUANTITY = { isQuantity: true } as const;
 const DATE = { ...QUANTITY, tested: 'date' } as const;
 const DURATION = { ...QUANTITY, format: 'seconds' } as const;
@@ -97,11 +100,11 @@ const TYPES: readonly (readonly [FieldType, string])[] = [
   [define('number', 'number'), ':boolean'],
   [define('date', 'ids', DATE), 'duedate =date =datetime'],
   [define('labels', 'words'), 'labels =string[]'],
-  [define('choice', 'text'), 'issuetype priority'],
-  [define('choice', 'text', SEARCHABLE), '=option'],
-  [define('choice', 'text', SHOWN), 'security =option2 =sd-customerrequesttype =project'],
-  [define('choices', 'names', SEARCHABLE), '=option[]'],
-  [define('choices', 'names', SHOWN), '=sd-customerorganization[]'],
+  [define('choice', 'text', CHOICE), 'issuetype priority'],
+  [define('choice', 'text', { ...SEARCHABLE, ...CHOICE }), '=option'],
+  [define('choice', 'text', { ...SHOWN, ...CHOICE }), 'security =option2 =sd-customerrequesttype =project'],
+  [define('choices', 'names', { ...SEARCHABLE, ...CHOICE }), '=option[]'],
+  [define('choices', 'names', { ...SHOWN, ...CHOICE }), '=sd-customerorganization[]'],
   [define('cascading choice', 'cascade', SEARCHABLE), '=option-with-child'],
   [define('person', 'ids', { tested: 'accounts' }), 'assignee reporter =user'],
   [define('people', 'ids', { tested: 'accounts' }), '=user[]'],
@@ -109,7 +112,8 @@ const TYPES: readonly (readonly [FieldType, string])[] = [
   [define('team', 'text', SHOWN), '=team :rm-teams-custom-field-team'],
   [define('sprint', 'names', SHOWN), ':gh-sprint'],
   [define('version', 'names', SEARCHABLE), '=version =version[]'],
-  [define('list', 'each-name', SEARCHABLE), 'components fixVersions versions'],
+  [define('list', 'each-name', { ...SEARCHABLE, ...CHOICE }), 'components'],
+  [define('list', 'each-name', SEARCHABLE), 'fixVersions versions'],
   [define('list', 'each-name'), 'attachment'],
   [define('work item', 'key'), 'parent :gh-epic-link'],
   [define('work item', 'key', { format: 'parent-link' }), ':jpo-custom-field-parent'],
@@ -174,17 +178,19 @@ export function fieldTypeOf(field: string, schema?: FieldSchema): FieldType | un
 
 /**
  * `test` is use in a condition. `start` is use in the condition of an automatic start, which needs the changelog too.
+ * `table` is use as the field of a table of approvers.
  */
-export const FIELD_USES = ['start', 'test', 'show', 'watch'] as const;
+export const FIELD_USES = ['start', 'test', 'show', 'watch', 'table'] as const;
 export type FieldUse = (typeof FIELD_USES)[number];
 
-export function allows({ tested, logged, isShown, isWatched }: FieldType, use: FieldUse): boolean {
+export function allows({ tested, logged, isShown, isWatched, isChoice }: FieldType, use: FieldUse): boolean {
   const isTestable = tested !== false;
   const isAllowedFor = {
     start: isTestable && logged !== NOT_LOGGED,
     test: isTestable,
     show: isShown,
     watch: isWatched,
+    table: isChoice === true,
   };
   return isAllowedFor[use];
 }

@@ -122,7 +122,7 @@ describe('a fault', () => {
     ],
     [
       'steps[1].asks.type',
-      'must be one of user, group, manager, field, role, space-permission, chosen, page-owner, external',
+      'must be one of user, group, manager, field, role, space-permission, chosen, page-owner, external, table',
       withStep({ asks: { type: 'robot' } }),
     ],
     ['steps[1].asks.people[1]', 'must be of type string', withStep({ asks: { type: 'user', people: ['a', 7] } })],

@@ -1,5 +1,6 @@
 import { type AccountId, accountsAmong, type PersonId } from '../../../base/shared/brand';
-import type { Definition, StepDefinition } from '../definition';
+import { sourcesIn } from '../../../base/shared/steps/approver-sources';
+import type { ApproverSource, Definition, StepDefinition } from '../definition';
 import type { Approval, Approver, Step } from '../model';
 import { type QuorumInput, quorumResultOf } from './quorum';
 import { isToBeTold, neededIn, roleOutsideSteps } from './replaceable';
@@ -181,7 +182,10 @@ type RoleInDefinition =
   | { readonly role: 'told' }
   | { readonly role: DefinedRole; readonly step: number };
 
-const listedIn = ({ asks }: StepDefinition): readonly AccountId[] => (asks.type === 'user' ? asks.people : []);
+const peopleOf = (source: ApproverSource): readonly AccountId[] => (source.type === 'user' ? source.people : []);
+
+const listedIn = (step: StepDefinition): readonly AccountId[] =>
+  sourcesIn(step).flatMap(({ source }) => peopleOf(source));
 
 function definedRolesIn({ owner, steps, terms }: Definition): readonly { id: PersonId; heldRole: RoleInDefinition }[] {
   const inSteps = steps.flatMap((step, index) => {
@@ -204,9 +208,13 @@ export const rolesInDefinition = (definition: Definition, person: AccountId): re
 export const peopleInDefinition = (definition: Definition): readonly AccountId[] =>
   distinctAccountsOf(definedRolesIn(definition));
 
-/** Whether a new approval of this definition can't pass the step without the person. */
+/** Whether a new approval of this definition can't pass the step without the person, for at least one row of a table. */
 export function isNeededByDefinition(step: StepDefinition, role: DefinedRole, person: AccountId): boolean {
-  const approvers = listedIn(step).map((id) => ({ id, round: 0, delegates: [] }));
-  const waiting: Step = { ...step, status: 'waiting', approvers, excluded: [] };
-  return isNeeded(waiting, role === 'approver' || role === 'required' ? 'later' : role, person);
+  const sources = sourcesIn({ asks: step.asks }).map(({ source }) => source);
+  const relevant = role === 'approver' ? sources.filter((source) => peopleOf(source).includes(person)) : sources;
+  return relevant.some((asks) => {
+    const approvers = peopleOf(asks).map((id) => ({ id, round: 0, delegates: [] }));
+    const waiting: Step = { ...step, asks, status: 'waiting', approvers, excluded: [] };
+    return isNeeded(waiting, role === 'approver' || role === 'required' ? 'later' : role, person);
+  });
 }

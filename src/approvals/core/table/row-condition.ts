@@ -1,5 +1,5 @@
 import type { Condition } from '../../../site/subjects/core/condition';
-import type { ApproverTable } from '../definition';
+import type { ApproverTable } from '../../schema/definition-contract';
 
 export type TableRow = ApproverTable['rows'][number];
 

@@ -1,10 +1,12 @@
 import { checkCount, checkEach, checkUnique, type DefinitionFaults, faultIf } from '../../../base/shared/faults';
 import { checkProject, checkSpace } from '../../../base/shared/shapes';
+import { sourcesIn } from '../../../base/shared/steps/approver-sources';
 import { checkCondition } from '../../../site/subjects/conditions/check-condition';
 import type { Condition } from '../../../site/subjects/core/condition';
 import type { Effect, Subject } from '../../../site/subjects/core/model';
-import type { ApproverSource, DefinitionDraft, Scope } from '../../core/definition';
-import { canHold, kindsOf } from '../../core/scope';
+import type { ApproverSource, DefinitionDraft, Scope, StepDefinition } from '../../core/definition';
+import { canHold, isFactOf, kindsOf } from '../../core/scope';
+import { conditionsIn } from '../../core/table/definition-conditions';
 
 export const MAX_KEYS = 100;
 
@@ -28,7 +30,8 @@ export function checkScope(field: string, scope: Scope): DefinitionFaults {
 }
 
 /** Finds fields and conditions that can't apply within the definition's scope. */
-export function checkWithinScope({ scope, steps, startWhen, terms }: DefinitionDraft): DefinitionFaults {
+export function checkWithinScope(draft: DefinitionDraft): DefinitionFaults {
+  const { scope, steps, terms } = draft;
   const kinds = kindsOf(scope);
   if (kinds.length === 0) return [];
 
@@ -39,14 +42,22 @@ export function checkWithinScope({ scope, steps, startWhen, terms }: DefinitionD
       `must not be there: the scope has no ${SPACE_NAMES[kind ?? 'page']}`,
     );
   const checkEffect = (path: string, { type }: Effect) => checkScopeHas(path, KIND_OF_EFFECT[type]);
+  const lacksFact = (asks: StepDefinition['asks'] | undefined): boolean =>
+    asks?.type === 'table' && !kinds.some((kind) => isFactOf(kind, asks.fact));
 
   return [
-    ...checkEach('steps', steps, (path, { asks, outsiders, when }) => [
-      ...checkScopeHas(`${path}.outsiders`, outsiders && 'work-item'),
-      ...checkScopeHas(`${path}.asks`, KIND_OF_ASKED[asks.type]),
-      ...(when === undefined ? [] : checkFeasible(`${path}.when`, when, scope)),
+    ...checkEach('steps', steps, (path, step) => [
+      ...checkScopeHas(`${path}.outsiders`, step.outsiders && 'work-item'),
+      ...sourcesIn(step).flatMap((placed) =>
+        checkScopeHas(`${path}.${placed.path}`, KIND_OF_ASKED[placed.source.type]),
+      ),
+      ...faultIf(lacksFact(step.asks), `${path}.asks.fact`, 'must be a field that something in the scope has'),
     ]),
-    ...(startWhen === undefined ? [] : checkFeasible('startWhen', startWhen, scope)),
+    ...conditionsIn(draft).flatMap((placed) => {
+      if (placed.kind !== 'row') return checkFeasible(placed.path, placed.condition, scope);
+      // A wrong field is one fault, not one in each row.
+      return lacksFact(steps[placed.step]?.asks) ? [] : checkFeasible(`${placed.path}.values`, placed.condition, scope);
+    }),
     ...checkEach('terms.details', terms.details ?? [], (path, id) =>
       id === 'labels' ? [] : checkScopeHas(path, 'work-item'),
     ),

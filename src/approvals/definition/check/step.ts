@@ -9,6 +9,7 @@ import {
 } from '../../../base/shared/faults';
 import { nameKey } from '../../../base/shared/names';
 import { checkAccount, checkEmail, checkFieldId, checkSlackChannel, checkSlackTeam } from '../../../base/shared/shapes';
+import { sourcesIn } from '../../../base/shared/steps/approver-sources';
 import type { Delivery } from '../../../messaging/core/delivery';
 import { isDomain } from '../../../site/people/core/addresses';
 import { checkCondition } from '../../../site/subjects/conditions/check-condition';
@@ -22,6 +23,7 @@ import {
   type StepDefinition,
   type Vote,
 } from '../../core/definition';
+import { checkTable } from './table';
 
 export const MAX_NAME_CHARS = 100;
 
@@ -31,9 +33,11 @@ export const checkStep = (
   isTimeZone: (name: string) => boolean,
 ): DefinitionFaults => [
   ...checkText(`${field}.name`, step.name, MAX_NAME_CHARS),
-  ...checkAsked(`${field}.asks`, step.asks),
+  ...(step.asks.type === 'table' ? checkTable(`${field}.asks`, step.asks) : []),
+  ...sourcesIn(step).flatMap(({ path, source }) => checkAsked(`${field}.${path}`, source)),
   ...checkOutsiders(`${field}.outsiders`, step),
   ...checkQuorum(`${field}.quorum`, step),
+  ...checkRowsMeetQuorum(field, step),
   ...(step.vote === undefined ? [] : checkVote(`${field}.vote`, step.vote)),
   ...checkUnique(`${field}.exclude`, step.exclude),
   ...(step.when === undefined ? [] : checkCondition(`${field}.when`, step.when)),
@@ -79,8 +83,9 @@ function checkAsked(field: string, asks: ApproverSource): DefinitionFaults {
 
 const DOMAINS = { min: 1, max: 10, one: 'domain', many: 'domains' };
 
-function checkOutsiders(field: string, { outsiders, deadline }: StepDefinition): DefinitionFaults {
+function checkOutsiders(field: string, { asks, outsiders, deadline }: StepDefinition): DefinitionFaults {
   if (outsiders === undefined) return [];
+  if (asks.type === 'table') return [{ field, problem: 'must be off in a step with a table of approvers' }];
   return [
     ...checkCount(`${field}.domains`, outsiders.domains, DOMAINS),
     ...checkEach(`${field}.domains`, outsiders.domains, (path, domain) =>
@@ -97,8 +102,17 @@ const checkPeople = (field: string, people: readonly string[]): DefinitionFaults
   ...checkUnique(field, people),
 ];
 
+type Asks = StepDefinition['asks'];
+
+/** The people that the step adds to an approval by name. Of a table, an approval holds only the row that applies. */
+export function namedCountOf({ asks, instead, deadline }: StepDefinition): number {
+  const counts = sourcesIn({ asks }).map(({ source }) => approverCountOf(source) ?? 0);
+  const standingBy = instead?.type === 'user' ? instead.people.length : 0;
+  return counts.reduce((most, count) => Math.max(most, count), 0) + standingBy + (deadline?.escalate.length ?? 0);
+}
+
 /** The number of people that the step asks. Undefined if the definition doesn't specify it. */
-export function approverCountOf(asks: ApproverSource): number | undefined {
+function approverCountOf(asks: Asks): number | undefined {
   if (asks.type === 'user') return asks.people.length;
   if (asks.type === 'page-owner' || asks.type === 'manager') return 1;
   return asks.type === 'external' ? asks.emails.length : undefined;
@@ -125,12 +139,12 @@ function checkQuorum(field: string, { quorum, asks, vote }: StepDefinition): Def
   ];
 }
 
-const checkAnyOf = (field: string, rules: readonly QuorumRule[], asks: ApproverSource): DefinitionFaults => [
+const checkAnyOf = (field: string, rules: readonly QuorumRule[], asks: Asks): DefinitionFaults => [
   ...checkCount(field, rules, { min: 1, max: MAX_RULES, one: 'rule', many: 'rules' }),
   ...checkEach(field, rules, (path, rule) => checkRule(path, rule, asks)),
 ];
 
-function checkRule(field: string, rule: QuorumRule, asks: ApproverSource): DefinitionFaults {
+function checkRule(field: string, rule: QuorumRule, asks: Asks): DefinitionFaults {
   switch (rule.type) {
     case 'all':
     case 'any':
@@ -141,6 +155,8 @@ function checkRule(field: string, rule: QuorumRule, asks: ApproverSource): Defin
     case 'percent':
       return checkInteger(`${field}.percent`, rule.percent, 1, 100);
     case 'named':
+      if (asks.type === 'table')
+        return [{ field: `${field}.type`, problem: 'must not name people, since each row of the table asks others' }];
       if (asks.type === 'chosen' || asks.type === 'page-owner' || asks.type === 'manager')
         return [{ field: `${field}.type`, problem: 'must not name people, since the step may not ask them' }];
       return [
@@ -152,11 +168,27 @@ function checkRule(field: string, rule: QuorumRule, asks: ApproverSource): Defin
   }
 }
 
-function checkNumber(field: string, value: number, asks: ApproverSource): DefinitionFaults {
+function checkNumber(field: string, value: number, asks: Asks): DefinitionFaults {
   const faults = checkInteger(field, value, 1, MAX_PEOPLE);
   const people = approverCountOf(asks);
   if (faults.length > 0 || people === undefined || people === 0) return faults;
   return faultIf(value > people, field, `must be at most ${people}, since the step asks no more people`);
+}
+
+/** The quorum applies to each row of a table. The fault is the row's, because that is where a person is missing. */
+function checkRowsMeetQuorum(field: string, { instead: _, ...step }: StepDefinition): DefinitionFaults {
+  const { asks, quorum } = step;
+  if (asks.type !== 'table') return [];
+  const rules: readonly QuorumRule[] = quorum.type === 'any-of' ? quorum.rules : [quorum];
+  const needed = Math.max(quorum.fail ?? 0, ...rules.map((rule) => (rule.type === 'number' ? rule.pass : 0)));
+  if (needed > MAX_PEOPLE) return [];
+  return sourcesIn(step).flatMap(({ path, source }) =>
+    faultIf(
+      source.type === 'user' && source.people.length > 0 && source.people.length < needed,
+      `${field}.${path}.people`,
+      `must name at least ${needed} people, since the step needs ${needed} decisions`,
+    ),
+  );
 }
 
 /** A vote has no rejections, and its quorum counts votes instead of approvals. */

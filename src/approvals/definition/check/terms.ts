@@ -10,6 +10,8 @@ import {
 import { isShowable, MAX_DETAILS } from '../../../base/shared/fields';
 import { checkAccount, checkFieldId, checkLabel } from '../../../base/shared/shapes';
 import { checkCalendar } from '../../../base/time/check-calendar';
+import { checkCondition } from '../../../site/subjects/conditions/check-condition';
+import type { Condition } from '../../../site/subjects/core/condition';
 import type { Effect } from '../../../site/subjects/core/model';
 import type { Terms } from '../../core/definition';
 import type { DirectSettings } from '../../core/direct';
@@ -21,6 +23,7 @@ const MAX_VALID_DAYS = 3_650;
 const MAX_TOLD_PEOPLE = 20;
 
 export const checkTerms = (field: string, terms: Terms, isTimeZone: (name: string) => boolean): DefinitionFaults => [
+  ...(terms.approveWhen === undefined ? [] : checkApproveWhen(`${field}.approveWhen`, terms.approveWhen)),
   ...(terms.calendar === undefined ? [] : checkCalendar(`${field}.calendar`, terms.calendar, isTimeZone)),
   ...checkWatched(`${field}.changes.parts`, terms.changes.parts),
   ...checkDetails(`${field}.details`, terms.details ?? []),
@@ -31,6 +34,23 @@ export const checkTerms = (field: string, terms: Terms, isTimeZone: (name: strin
   ...(terms.delivery === undefined ? [] : checkDelivery(`${field}.delivery`, terms.delivery)),
   ...(terms.tell === undefined ? [] : checkTell(`${field}.tell`, terms.tell)),
 ];
+
+function checkApproveWhen(field: string, condition: Condition): DefinitionFaults {
+  const faults = checkCondition(field, condition);
+  if (faults.length > 0) return faults;
+  return faultIf(
+    hasEmptyGroup(condition),
+    field,
+    'must have a condition in each group, or it could approve everything',
+  );
+}
+
+/** An empty `all` is true. */
+function hasEmptyGroup(condition: Condition): boolean {
+  if (!('of' in condition)) return false;
+  const parts = [condition.of].flat();
+  return parts.length === 0 || parts.some(hasEmptyGroup);
+}
 
 /** Naming no one is valid, and leaves the option off. */
 const checkTell = (field: string, { people = [], channel }: NonNullable<Terms['tell']>): DefinitionFaults => [

@@ -1,5 +1,6 @@
 import { checkEach, type DefinitionFaults, faultIf } from '../../../base/shared/faults';
 import { isRestrictedField } from '../../../base/shared/fields';
+import { sourcesIn } from '../../../base/shared/steps/approver-sources';
 import type { ProjectPermission } from '../../../clients/atlassian/jira/people';
 import type { Delivery } from '../../../messaging/core/delivery';
 import type { ConfirmedWorkspace } from '../../../messaging/workspaces/delivery-targets';
@@ -8,6 +9,7 @@ import { fieldsReadBy } from '../../../site/subjects/core/edit';
 import type { Effect } from '../../../site/subjects/core/model';
 import { PERMISSION_NAMES } from '../../../site/subjects/core/writes/obstacle-words';
 import type { ApproverSource, DefinitionDraft } from '../../core/definition';
+import { conditionsIn } from '../../core/table/definition-conditions';
 import { deliveriesOf, deliveriesWithPaths } from '../deliveries';
 
 type Parts = Pick<DefinitionDraft, 'steps' | 'startWhen' | 'terms'>;
@@ -38,12 +40,13 @@ export const EXTERNAL_NOT_ALLOWED =
 export function checkSpaceRights({ steps, startWhen, terms }: Parts, rights: SpaceRights): DefinitionFaults {
   const checkAction = (path: string, effect: Effect): DefinitionFaults => checkEffect(path, effect, rights);
   return [
-    ...checkEach('steps', steps, (path, { asks, outsiders, when }) => [
-      ...faultIf(outsiders !== undefined && !rights.allowsExternal, `${path}.outsiders`, OUTSIDERS_NOT_ALLOWED),
-      ...checkAsked(`${path}.asks`, asks, rights),
-      ...checkFieldsRead(`${path}.when`, when),
+    ...checkEach('steps', steps, (path, step) => [
+      ...faultIf(step.outsiders !== undefined && !rights.allowsExternal, `${path}.outsiders`, OUTSIDERS_NOT_ALLOWED),
+      ...sourcesIn(step).flatMap((placed) => checkAsked(`${path}.${placed.path}`, placed.source, rights)),
     ]),
-    ...checkFieldsRead('startWhen', startWhen),
+    ...conditionsIn({ steps, startWhen, terms }).flatMap(({ path, condition }) =>
+      checkReadable(path, fieldsReadBy(condition)),
+    ),
     ...checkListedSize('startWhen', startWhen),
     ...checkEach('terms.changes.parts', terms.changes.parts, (path, id) => checkReadable(path, [id])),
     ...checkEach('terms.onApproved', terms.onApproved, checkAction),
@@ -69,9 +72,6 @@ function checkAsked(
     'must not list the members of groups: you don’t have the permission “Browse users and groups”',
   );
 }
-
-const checkFieldsRead = (path: string, condition: Condition | undefined): DefinitionFaults =>
-  condition === undefined ? [] : checkReadable(path, fieldsReadBy(condition));
 
 const checkReadable = (path: string, fields: readonly string[]): DefinitionFaults =>
   faultIf(

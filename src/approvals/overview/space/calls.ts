@@ -11,7 +11,8 @@ import type { StepDefinition } from '../../core/definition';
 import { DIRECT, DIRECT_NAME } from '../../core/direct';
 import { LISTS_PASS } from '../../events/backfill/passes';
 import type { ApprovalServices } from '../../services';
-import { asksText, dueText } from '../../views/words';
+import { definedAsksText } from '../../views/defined-asks';
+import { dueText } from '../../views/words';
 import { createCatchUp } from '../search/catch-up';
 import { createCursors } from '../search/cursors';
 import { createVisibility } from '../search/visibility';
@@ -52,7 +53,7 @@ const locationOf = ({ id, key }: ConfluenceSpace) => ({ kind: 'page', container:
 function firstStepOf(steps: readonly StepDefinition[]): FirstStepView | undefined {
   const [first] = steps;
   if (first === undefined || steps.some((step) => step.asks.type === 'chosen')) return undefined;
-  const asks = asksText(first.asks);
+  const asks = definedAsksText(first.asks);
   return {
     asks,
     description: `Asks ${asks}${steps.length > 1 ? ' in the first step' : ''}.${dueText(first)}`,

@@ -1,4 +1,5 @@
 import { inParallel } from '../../../base/shared/parallel';
+import { mapSources, sourcesIn } from '../../../base/shared/steps/approver-sources';
 import type { References } from '../../../features/site-file/references';
 import type { ApproverSource, DefinitionDraft, Terms } from '../../core/definition';
 import { withToldChannel } from '../../definition/deliveries';
@@ -48,9 +49,19 @@ async function adaptGroupsRolesAndChannels(
     return asks.type === 'role' ? { ...asks, role: await references.role(asks.role, projectForRoles) } : asks;
   }
 
+  // Many rows of a table can ask the same group or role, which is looked up once.
+  const sources = draft.steps.flatMap((step) => sourcesIn(step).map(({ source }) => source));
+  const distinct = new Map(sources.map((source) => [JSON.stringify(source), source]));
+  const adapted = new Map(
+    await inParallel(
+      MAX_CONCURRENT,
+      [...distinct],
+      async ([key, source]) => [key, await adaptApprovers(source)] as const,
+    ),
+  );
+
   const steps = await inParallel(MAX_CONCURRENT, draft.steps, async (step) => ({
-    ...step,
-    asks: await adaptApprovers(step.asks),
+    ...mapSources(step, (source) => adapted.get(JSON.stringify(source)) ?? source),
     delivery: step.delivery && (await references.delivery(step.delivery)),
   }));
   return { ...draft, steps, terms: await adaptTerms(terms, references) };

@@ -1,7 +1,10 @@
+import { sourcesIn } from './approver-sources';
+
 type Rule = { readonly type: string; readonly people?: readonly string[] };
 
 type Step = {
   readonly asks: Rule;
+  readonly instead?: Rule;
   readonly quorum: Rule & { readonly rules?: readonly Rule[] };
   readonly vote?: { readonly moderator?: string };
   readonly deadline?: { readonly escalate: readonly { readonly to: string }[] };
@@ -21,8 +24,8 @@ export const namedPeople = ({ steps, terms }: Naming): readonly NamedPerson[] =>
   ...namedAt('terms.tell.people', terms.tell?.people),
 ];
 
-const namedInStep = (path: string, { asks, quorum, vote, deadline }: Step): readonly NamedPerson[] => [
-  ...namedAt(`${path}.asks.people`, asks.people),
+const namedInStep = (path: string, { asks, instead, quorum, vote, deadline }: Step): readonly NamedPerson[] => [
+  ...sourcesIn({ asks, instead }).flatMap((placed) => namedAt(`${path}.${placed.path}.people`, placed.source.people)),
   ...namedAt(`${path}.quorum.people`, quorum.people),
   ...(quorum.rules ?? []).flatMap(({ people }, index) => namedAt(`${path}.quorum.rules[${index}].people`, people)),
   ...namedAt(`${path}.vote.moderator`, [vote?.moderator]),

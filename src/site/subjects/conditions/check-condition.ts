@@ -102,7 +102,7 @@ export function checkFact(field: string, fact: string): DefinitionFaults {
   );
 }
 
-const checkValues = (field: string, values: readonly string[]): DefinitionFaults => [
+export const checkValues = (field: string, values: readonly string[]): DefinitionFaults => [
   ...checkCount(field, values, { min: 1, max: MAX_VALUES, one: 'value', many: 'values' }),
   ...checkEach(field, values, (path, value) => checkText(path, value, MAX_VALUE_CHARS)),
 ];
