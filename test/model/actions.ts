@@ -1,7 +1,7 @@
 /** What anyone might try. */
 
 import { isMember, PAGE_OWNER, type Person } from './company';
-import { type Approval, at, type Memory, setupOf } from './memory';
+import { type Approval, at, type Memory, setupOf, stepSetupOf } from './memory';
 import { answerersOf, countQuestionsOf } from './questions';
 import type { Extra, Setup } from './setups';
 import type { Seat, Step } from './step';
@@ -30,6 +30,7 @@ export function actionsIn(setup: Setup, memory: Memory, most: number): Action[] 
     { do: 'wait-almost' },
     ...onlyIf(has(setup, 'pause'), { do: 'pause' }),
     ...editsIn(setup),
+    ...departmentsIn(setup, memory),
     { do: 'move' },
     ...onlyIf(has(setup, 'outsiders'), { do: 'access' }, { do: 'secure' }),
     ...switchesIn(setup, memory),
@@ -42,6 +43,11 @@ export function actionsIn(setup: Setup, memory: Memory, most: number): Action[] 
   ];
   return setup.plays ? all.filter((action) => plays(setup, action.do)) : all;
 }
+
+const departmentsIn = ({ departments = [] }: Setup, memory: Memory): Action[] =>
+  departments.flatMap((each) =>
+    onlyIf(`${each}` !== `${memory.departments}`, { do: 'set-department', departments: each }),
+  );
 
 const switchesIn = (setup: Setup, { on }: Memory): Action[] =>
   SWITCHES.filter((name) => plays(setup, name) && !(name === 'lose-slack' && on.includes(name))).map((name) => ({
@@ -119,7 +125,7 @@ function actionsInStep(setup: Setup, approval: Approval, where: Where): Action[]
     );
   if (status !== 'open') return actions;
   const deciders = has(setup, 'delegate') && !awaited.includes('tom') ? [...awaited, 'tom' as const] : awaited;
-  const { vote } = at(setupOf(setup, approval).steps, where.step);
+  const { vote } = stepSetupOf(setupOf(setup, approval), at(approval.steps, where.step));
   const closers = vote?.moderator ? [...new Set([vote.moderator, ...managersOf(setup)])] : [];
   return actions.concat(
     ...deciders.map((by) => decisionsOf(setup, where, by)),

@@ -51,6 +51,11 @@ export function amountSizeOf(content: Content): 'empty' | 'small' | 'large' {
   return amount < LARGE_AMOUNT ? 'small' : 'large';
 }
 
+/** The values of the field Department, which can have several. No table lists Legal. */
+export type Department = 'Sales' | 'Marketing' | 'Support' | 'Legal';
+/** A table takes an empty field for a value of its own. */
+export type Value = Department | 'empty';
+
 /** The address in the text field. The field is watched, so an edit of the content is an edit of the address. */
 export const inField = (content: Content): Person => (sizeOf(content) === 'small' ? 'oli' : 'pat');
 export const otherSpace = (space: Space): Space => (space === 'HOME' ? 'OTHER' : 'HOME');

@@ -99,18 +99,18 @@ export function unvouchedIn({ steps }: Setup, request: Asked, by: Person): Perso
 /** Whether a step has only approvers for whom no one would vouch. */
 export const hasOnlyUnvouched = (setup: Setup, request: Asked, by: Person): boolean =>
   setup.steps.some(
-    ({ asks, excludes = ['requester'] }) =>
+    ({ asks, instead = [], excludes = ['requester'] }) =>
       typeof asks === 'object' &&
       excludes.includes('requester') &&
-      asks.every((who) => unvouchedIn(setup, request, by).includes(who)),
+      [...asks, ...instead].every((who) => unvouchedIn(setup, request, by).includes(who)),
   );
 
 /** Whether a step that excludes only the requester could not pass without these people. */
 export const hasTooFewBesides = ({ steps }: Setup, people: readonly Editor[]): boolean =>
-  steps.some(({ asks, quorum, excludes = ['requester'] }) => {
+  steps.some(({ asks, instead = [], quorum, excludes = ['requester'] }) => {
     if (typeof asks !== 'object' || !excludes.includes('requester') || excludes.includes('last-editor')) return false;
     const needed = typeof quorum === 'object' && 'pass' in quorum ? quorum.pass : 1;
-    return asks.filter((who) => !people.includes(who)).length < needed;
+    return [...asks, ...instead].filter((who) => !people.includes(who)).length < needed;
   });
 
 export const requesterBefore = (editors: readonly Editor[], requester?: Person): Approval['requesterBefore'] =>

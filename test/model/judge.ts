@@ -23,10 +23,12 @@ import {
   seatOf,
   seriesIn,
   setupOf,
+  stepSetupOf,
 } from './memory';
 import { faultOfMissingVoice } from './objections';
 import { hasOpenQuestion } from './questions';
 import { isDecision, isRequest, isUndoIn, mayBeSilent, noteAction, noteShown, reachesClock, timeOf } from './remember';
+import { faultOfRule, hasOutgrownRule } from './rule';
 import {
   type Cause,
   holderOf,
@@ -39,10 +41,11 @@ import {
   saysApproved,
   type Told,
 } from './series';
-import type { Setup, StepSetup } from './setups';
+import type { Setup } from './setups';
 import { approvesAtDeadline, isHeldByObjection, withSilentAs } from './silence';
 import { passes, type Seat, type Step, winnerOf } from './step';
 import type { Action, Asked, Shown, ShownStep, ShownVerdict } from './story';
+import { faultOfRows, hasNewValue, valuesOf } from './table';
 import { faultOfTurns } from './turns';
 
 /** A fault begins with the invariant that it breaks, or with "Honest" if Baton holds up people who did nothing wrong. */
@@ -93,9 +96,8 @@ function faultOfSeries(scene: Scene, verdict: ShownVerdict): Fault {
   for (const { id } of scene.series) {
     const fault =
       faultOfRequester(scene, id) ||
-      faultOfAmount(scene, id) ||
-      faultOfVoices(scene, id) ||
-      faultOfSteps(scene, id) ||
+      faultOfRule(scene.setup, scene.before, scene.memory, id) ||
+      faultOfPeople(scene, id) ||
       faultOfOutcome(scene, id);
     if (fault) return fault;
   }
@@ -105,6 +107,27 @@ function faultOfSeries(scene: Scene, verdict: ShownVerdict): Fault {
 const faultOfRequester = ({ memory, shown }: Scene, n: number): Fault =>
   at(shown.approvals, n).requester !== at(memory.approvals, n).requester &&
   'Entitled: a request is in the wrong person’s name';
+
+function faultOfPeople(scene: Scene, n: number): Fault {
+  const { isByRule } = at(scene.memory.approvals, n);
+  if (isByRule)
+    return scene.shown.asked.some((each) => each.n === n) && 'Honest: people are asked although the rule approved';
+  return faultOfTables(scene, n) || faultOfAmount(scene, n) || faultOfVoices(scene, n) || faultOfSteps(scene, n);
+}
+
+function faultOfTables({ setup, before, memory }: Scene, n: number): Fault {
+  const { outcome } = at(memory.approvals, n);
+  for (const [index, defined] of setup.steps.entries()) {
+    if (outcome || defined.rows === undefined || !isNeeded(defined, memory)) continue;
+    const rowsIn = ({ approvals, departments }: Memory) => ({
+      steps: approvals[n]?.steps.filter(({ of }) => of === index) ?? [],
+      values: valuesOf(departments),
+    });
+    const fault = faultOfRows(defined, rowsIn(before), rowsIn(memory));
+    if (fault) return fault;
+  }
+  return undefined;
+}
 
 function faultOfAmount({ setup, before, memory, action }: Scene, n: number): Fault {
   const approval = at(memory.approvals, n);
@@ -139,6 +162,8 @@ function faultOfStarts(scene: Scene): Fault {
   const started = isRequest(action) ? [] : series.filter(({ id }) => id >= before.approvals.length);
   if (isRenewalDue(before, memory.now))
     return started.length !== 1 && 'Started: an edit did not go to the approvers once';
+  if (series.some((told) => hasOutgrownRule(before, memory, told.id) && isLastWordIn(scene, told.id)))
+    return started.length !== 1 && 'Started: an amount outgrew the rule, and did not go to the approvers once';
   const isDue = memory.isStartDue && !which.isBeside && !memory.on.includes('delay');
   if (isDue) memory.isStartDue = false;
   const due = [...(isDue ? [undefined] : []), ...renewalsDue(scene)];
@@ -146,6 +171,9 @@ function faultOfStarts(scene: Scene): Fault {
     return 'Started: a start that was due did not happen';
   return started.length > due.length && 'Entitled: an approval started by itself';
 }
+
+const isLastWordIn = ({ setup, before, which }: Scene, n: number): boolean =>
+  holderOf(seriesIn(setup, before, which))?.id === n && before.approvals.every(({ outcome }) => outcome !== undefined);
 
 /**
  * If a newer approval has taken its place when a renewal is due, or its subject is outside the definition's spaces, it is
@@ -196,14 +224,14 @@ const isFinallyOverruled = (series: Series<number>, n: number): boolean =>
 function faultOfGrounds({ setup, which, before, memory, action }: Scene, n: number): Fault {
   const approval = at(memory.approvals, n);
   const { outcome, steps } = approval;
-  const isDue = (does: string) =>
-    setup.steps.some((each, index) => each.deadline?.does === does && isPastDeadline(memory, each, at(steps, index)));
+  const overdue = steps.filter((step) => isPastDeadline(memory, stepSetupOf(setup, step), step));
+  const isDue = (does: string) => overdue.some((step) => stepSetupOf(setup, step).deadline?.does === does);
   const isByPeople = () => steps.some((step, index) => isRejected(definedIn(setup, approval, index), memory, step));
-  const isLostVote = (defined: StepSetup, index: number) =>
-    defined.vote !== undefined &&
-    isPastDeadline(memory, defined, at(steps, index)) &&
-    winnerOf(defined.vote, at(steps, index)) === 'rejecting';
-  const isRejectedByDeadline = () => isDue('reject') || setup.steps.some(isLostVote);
+  const isLostVote = (step: Step) => {
+    const { vote } = stepSetupOf(setup, step);
+    return vote !== undefined && winnerOf(vote, step) === 'rejecting';
+  };
+  const isRejectedByDeadline = () => isDue('reject') || overdue.some(isLostVote);
   switch (outcome) {
     case undefined:
       return undefined;
@@ -264,7 +292,12 @@ function faultOfOpenStep(scene: Scene, { approval, step, former, defined, shown 
   if (shown.awaited.some((who) => !seatHeldBy(step, who))) return 'Entitled: a person without a seat is asked';
   if (shown.awaited.some((who) => !hasSay(defined, who))) return 'Entitled: an excluded person is asked';
   if (awaited.some(({ who }) => !shown.awaited.includes(who))) return 'Honest: the holder of a seat is not asked';
-  if (former && !mayClear(scene) && awaited.some(({ who }) => seatHeldBy(former, who)?.answer))
+  if (
+    former &&
+    !mayClear(scene) &&
+    !hasNewValue(former, step) &&
+    awaited.some(({ who }) => seatHeldBy(former, who)?.answer)
+  )
     return 'Answered: a decision was lost';
   if (isHeldUp(setup, memory, approval)) return undefined;
   const isMisled = (who: Person, knows = memory.content) => knows !== memory.content && !shown.warned.includes(who);
@@ -336,7 +369,10 @@ function faultOfVerdict(
   const hasLostStep = at(memory.approvals, holder).steps.some((step, index) =>
     hasLeft(before.approvals[holder]?.steps[index], step),
   );
-  const causes = causesOf(action, before, memory).concat(hasLostStep ? ['step-left'] : []);
+  const causes = causesOf(action, before, memory).concat(
+    hasLostStep ? ['step-left'] : [],
+    at(memory.approvals, holder).isByRule ? ['rule'] : [],
+  );
   return isNew && isShortcut(former, causes) && `No shortcut: ${action.do} made it hold`;
 }
 
@@ -345,6 +381,7 @@ function causesOf(action: Action, before: Memory, memory: Memory): Cause[] {
   if (isDecision(action) || action.do === 'close-vote') return ['decision'];
   if (action.do === 'hide') return ['readable-again'];
   if (action.do === 'edit' || action.do === 'move' || action.do === 'report') return [action.do];
+  if (action.do === 'set-department') return ['edit'];
   if (action.do === 'remove') return ['removal'];
   const withdrawn = ({ approvals }: Memory) => approvals.filter(({ isWithdrawn }) => isWithdrawn).length;
   if (action.do === 'cancel' || withdrawn(memory) > withdrawn(before)) return ['cancelled'];
@@ -417,8 +454,8 @@ export function nextHonestAction(setup: Setup, { approvals, page }: Shown): Acti
 }
 
 function repairByAdmin(setup: Setup, approvals: Shown['approvals'], n: number, step: number): Action {
-  const { decided } = at(at(approvals, n).steps, step);
-  const { vote, quorum } = at(setup.steps, step);
+  const { decided, of = step } = at(at(approvals, n).steps, step);
+  const { vote, quorum } = at(setup.steps, of);
   if (vote?.moderator && decided.length > 0) return { do: 'close-vote', n, step, by: 'ada' };
   const to = decided.includes('sam') || at(approvals, n).requester === 'sam' ? 'ada' : 'sam';
   const [from] = typeof quorum === 'object' && 'named' in quorum ? quorum.named : [];

@@ -3,6 +3,7 @@
 import {
   amountSizeOf,
   type Content,
+  type Department,
   type EditKind,
   type Editor,
   INVOLVED,
@@ -21,6 +22,7 @@ import { followsEditors, type Setup, type StepSetup } from './setups';
 import type { WithEditors } from './step';
 import { type Answer, fails, isConsent, isReachable, passes, type Seat, type Step } from './step';
 import type { Outcome, Switch } from './story';
+import { approversFor, isFor, valuesOf } from './table';
 
 export type Approval = {
   requester: Person;
@@ -71,6 +73,13 @@ export type Approval = {
   isSubjectClosed?: boolean;
   steps: Step[];
   outcome?: Outcome;
+  isByRule?: true;
+  /** Whether the rule that approved it has ever stopped being true. That outdates it for good. */
+  hasLostRule?: boolean;
+  /** Under a rule: whether it started by itself. */
+  isAutomatic?: boolean;
+  /** Under a rule: whether it has never had an amount or a decision. */
+  isUntouched?: boolean;
   /** The last decision, if it closed its step and can still be undone. */
   undo?: { by: Person; step: number; minutesLeft: number };
   /** Its number among the series' rejections by people. */
@@ -98,6 +107,7 @@ export type Memory = {
   now: number;
   /** Without the edits that the definition never counts. */
   content: Content;
+  departments?: readonly Department[];
   /** The edits that Baton can't have seen, because the subject is hidden from it. */
   hiddenEdits?: Content;
   lastEditor?: Editor;
@@ -119,7 +129,7 @@ export type Memory = {
   isUpgraded?: true;
   isStartDue?: boolean;
   rejections: number;
-  /** What people said in steps that approve at their deadline, in all rounds and requests, oldest first. */
+  /** What people said under a rule, or in steps that approve at their deadline, in all rounds and requests, oldest first. */
   said?: readonly Said[];
   /** Those of both series, in the order of their starts. */
   approvals: Approval[];
@@ -128,6 +138,7 @@ export type Memory = {
 export const emptyMemory = (setup: Setup): Memory => ({
   now: 0,
   content: 0,
+  departments: setup.departments?.[0],
   lastEditor: setup.isPage && followsEditors(setup) ? PAGE_OWNER : undefined,
   firstEditors: setup.isPage && followsEditors(setup) ? [PAGE_OWNER] : undefined,
   space: setup.beginsIn ?? 'HOME',
@@ -169,6 +180,9 @@ export const isOpenToOutsiders = (setup: Setup, memory: Memory): boolean =>
   !memory.on.includes('secure') && isInScope(setup, memory);
 export const isNeeded = ({ when }: StepSetup, { content }: Memory): boolean =>
   when === 'large-amount' ? amountSizeOf(content) !== 'small' : when === undefined || when === sizeOf(content);
+/** Either wording of the rule means the same, because an empty amount is no evidence. */
+export const isRuleTrue = ({ approveWhen }: Setup, { content }: Memory): boolean =>
+  approveWhen !== undefined && amountSizeOf(content) === 'small';
 export const isWatched = ({ onChange }: Setup): boolean => onChange === 'mark' || onChange === 'ask-again';
 export const isFinal = ({ outcome, undo }: Approval): boolean => outcome !== undefined && undo === undefined;
 export const isObjection = (answer?: Answer): boolean =>
@@ -176,13 +190,23 @@ export const isObjection = (answer?: Answer): boolean =>
 
 export const seatHeldBy = ({ seats }: Step, who: Person): Seat | undefined => seats.find((each) => each.who === who);
 
+/** What the definition says about a step of an approval. One that comes from a table asks the people of its row. */
+export function stepSetupOf({ steps }: Setup, { of, values }: Pick<Step, 'of' | 'values'>): StepSetup {
+  const defined = at(steps, of);
+  return defined.rows ? { ...defined, asks: approversFor(defined, values?.[0]) } : defined;
+}
+
+/** For exclusions, all rows of a table are one step. */
+export const otherStepsIn = ({ steps }: Approval, index: number): Step[] =>
+  steps.filter(({ of }) => of !== at(steps, index).of);
+
 /** A step of one approval: with the people whom its requester chose, and those whom it excludes now. */
 export type Defined = WithEditors & { readonly excluded: readonly Person[] };
 
 export function definedIn(setup: Setup, approval: Approval, index: number): Defined {
   const { requester, formerRequesters = [], reporter, chosen, steps } = approval;
-  const own = setupOf(setup, approval).steps;
-  const defined = at(own, index);
+  const own = setupOf(setup, approval);
+  const defined = stepSetupOf(own, at(steps, index));
   const { excludes = ['requester'] } = defined;
   const excluded = excludes.flatMap((each) => {
     if (each === 'earlier-deciders') return [];
@@ -196,9 +220,9 @@ export function definedIn(setup: Setup, approval: Approval, index: number): Defi
   if (defined.from === 'manager' || (setupOf(setup, approval).isPortal && excludes.includes('requester')))
     excluded.push(requester, ...formerRequesters, reporter);
   // No one decides in two steps if either excludes the deciders of others.
-  for (const [other, { excludes: its }] of own.entries())
-    if (other !== index && (excludes.includes('earlier-deciders') || its?.includes('earlier-deciders')))
-      excluded.push(...at(steps, other).seats.flatMap(({ answer }) => answer?.by ?? []));
+  for (const { of, seats } of otherStepsIn(approval, index))
+    if (excludes.includes('earlier-deciders') || at(own.steps, of).excludes?.includes('earlier-deciders'))
+      excluded.push(...seats.flatMap(({ answer }) => answer?.by ?? []));
   const manager = managerIn(setupOf(setup, approval), defined, reporter);
   const askedEditors =
     excludes.join() === 'requester' && countsEveryone(defined.quorum) ? requestingEditorsOf(setup, approval) : [];
@@ -236,11 +260,12 @@ export function requestersOf({ steps }: Setup, approval: Approval): Person[] {
 }
 
 /** A named person's seat exists even if they have left. A role or a group has only its active members. */
-export function definedSeats(defined: Defined, memory: Memory, { removed }: Step): Seat[] {
-  const { asks, from } = defined;
+export function definedSeats(defined: Defined, memory: Memory, { removed, hasInstead }: Step): Seat[] {
+  const { asks, from, instead = [] } = defined;
   if (asks === 'field') return [];
   const space = asks === 'role' ? memory.space : undefined;
-  const all = asks === 'role' ? ROLE[memory.space] : asks;
+  const own = asks === 'role' ? ROLE[memory.space] : asks;
+  const all = hasInstead ? [...new Set([...own, ...instead])] : own;
   const people = all.filter((who) => hasSay(defined, who) && !removed?.includes(who));
   if (asks !== 'role' && from !== 'group') return people.map((who) => ({ who, named: who, kind: 'own', had: 0 }));
   return people.filter((who) => !isGone(memory, who)).map((who) => ({ who, kind: 'own', space, had: 0 }));
@@ -269,13 +294,17 @@ export function seatOf({ ben }: Memory, step: Step, by: Person): Seat | undefine
 }
 
 /** Why the answers of an approval don't approve the subject as it is now, and where it is now. */
-export function doubtAbout(setup: Setup, memory: Memory, { steps, outcome }: Approval): string | undefined {
+export function doubtAbout(setup: Setup, memory: Memory, { steps, outcome, isByRule }: Approval): string | undefined {
+  if (isByRule) return isRuleTrue(setup, memory) ? undefined : 'Complete: the rule approved without evidence';
   const { content, space } = memory;
   const approvedFor = outcome === 'approved' ? setup.scope : undefined;
   const allPass = (counts?: (seat: Seat) => boolean) =>
     setup.steps.every((defined, index) => {
-      const step = at(steps, index);
-      return (step.status === 'left-out' && !isNeeded(defined, memory)) || passes(defined, step, counts);
+      const own = steps.filter(({ of, status }) => of === index && !(defined.rows && status === 'left-out'));
+      if (own.every(({ status }) => status === 'left-out') && !isNeeded(defined, memory)) return true;
+      const isPassed = (step: Step) => passes(defined, step, counts);
+      if (defined.rows === undefined || !isNeeded(defined, memory)) return own.every(isPassed);
+      return valuesOf(memory.departments).every((value) => own.some((step) => isFor(step, value) && isPassed(step)));
     });
   if (!allPass()) return 'Complete: a step lacks its quorum';
   if (isWatched(setup) && !allPass(({ answer }) => answer?.content === content))
@@ -298,10 +327,10 @@ export const hasObjection = (step: Step): boolean =>
 
 function consentSince(setup: Setup, { steps }: Approval): number {
   let first = Number.POSITIVE_INFINITY;
-  for (const [index, { status, seats, since }] of steps.entries()) {
+  for (const { of, status, seats, since } of steps) {
     // Undoing a request for changes lets the same silence go on.
     const isRunning = status === 'open' || status === 'returned';
-    if (isRunning && setup.steps[index]?.deadline?.does === 'approve') first = Math.min(first, since);
+    if (isRunning && at(setup.steps, of).deadline?.does === 'approve') first = Math.min(first, since);
     for (const { answer } of seats) if (answer && isConsent(answer.kind)) first = Math.min(first, answer.since);
   }
   return first;
@@ -314,7 +343,7 @@ const toldOf = (setup: Setup, memory: Memory, approval: Approval, id: number): T
   isFinal: isFinal(approval),
   isCurrent:
     approval.outcome !== 'approved' ||
-    (approval.minutesValid !== 0 && doubtAbout(setup, memory, approval) === undefined),
+    (approval.minutesValid !== 0 && !approval.hasLostRule && doubtAbout(setup, memory, approval) === undefined),
   isDeleted: approval.shelved === 'delete',
   hasObjection: approval.steps.some(hasObjection),
   rejectedByPeopleAt: approval.rejection,

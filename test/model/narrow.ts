@@ -145,7 +145,170 @@ const emptyAmount = (steps: readonly StepSetup[], onChange: Setup['onChange']): 
   most: 1,
 });
 
+/** Ben owns Sales and Marketing, and Cleo owns Support. Sam takes anything else. */
+const budget: StepSetup = {
+  rows: [
+    { values: ['Sales'], asks: ['ben'] },
+    { values: ['Support'], asks: ['cleo'] },
+    { values: ['Marketing'], asks: ['ben'] },
+  ],
+  asks: ['sam'],
+  quorum: 'all',
+};
+/** Each row outlasts a single rejection. */
+const sharedBudget: StepSetup = {
+  rows: [{ values: ['Sales'], asks: ['ben', 'cleo'] }],
+  asks: ['sam', 'cleo'],
+  quorum: 'any',
+};
+
+const table = (steps: readonly StepSetup[], more: Partial<Narrow>): Narrow => ({
+  ...one,
+  steps,
+  departments: [['Sales'], ['Support'], ['Sales', 'Support']],
+  opening: [{ do: 'start', by: 'rita' }],
+  plays: ['set-department', 'approve'],
+  depth: 4,
+  ...more,
+});
+
+const rule = (more: Partial<Narrow>): Narrow => ({
+  steps: [ben],
+  approveWhen: 'below',
+  onChange: 'ignore',
+  edits: ['small', 'large'],
+  plays: ['start', 'edit', 'approve', 'reject', 'request-changes', 'cancel', 'restart'],
+  depth: 5,
+  most: 3,
+  ...more,
+});
+
+/** Ben owns the budget, and Sam is asked if no one is left. */
+const instead = (step: Partial<StepSetup>, more: Partial<Narrow>): Narrow => ({
+  ...one,
+  steps: [{ ...ben, instead: ['sam'], ...step }],
+  plays: [...DECIDE, 'abstain', 'undo'],
+  depth: 4,
+  ...more,
+});
+
+/** The searches about a table of approvers, Approve without asking, and If no one is left. */
+export const PROCESSES = {
+  'table-values': table([budget], {
+    departments: [
+      ['Sales'],
+      ['Marketing'],
+      ['Legal'],
+      [],
+      ['Sales', 'Marketing'],
+      ['Sales', 'Support'],
+      ['Sales', 'Legal'],
+    ],
+    opening: [],
+    plays: ['start', 'set-department', 'approve'],
+    depth: 5,
+  }),
+  'table-between-steps': table([manager, budget, { asks: ['ada'], quorum: 'all' }], {
+    onChange: 'ask-again',
+    plays: ['set-department', 'approve', 'edit'],
+    depth: 6,
+  }),
+  'table-undo': table([budget], {
+    onChange: 'mark',
+    undo: 10,
+    plays: ['set-department', 'approve', 'reject', 'request-changes', 'resubmit', 'undo', 'wait', 'restart'],
+    most: 2,
+  }),
+  'table-objections': table([sharedBudget], {
+    departments: [['Sales'], ['Legal'], ['Sales', 'Legal']],
+    plays: ['set-department', 'approve', 'reject', 'undo', 'cancel', 'restart'],
+    most: 2,
+  }),
+  'table-silence': table([{ ...sharedBudget, deadline: silent.deadline }], {
+    departments: [['Sales'], ['Legal'], ['Sales', 'Legal']],
+    plays: ['set-department', 'reject', 'restart', 'wait', 'wait-almost'],
+    most: 2,
+  }),
+  'table-exclusions': table([either, { ...sharedBudget, excludes: ['requester', 'earlier-deciders'] }], {
+    departments: [['Sales'], ['Legal'], ['Sales', 'Legal']],
+  }),
+  'table-amount': table([manager, { ...budget, when: 'large-amount' }], {
+    edits: ['small', 'large'],
+    opening: [],
+    plays: ['start', 'set-department', 'approve', 'edit'],
+    depth: 5,
+  }),
+  'table-renewal': table([budget], {
+    validDays: 2,
+    renewDaysBefore: 1,
+    opening: APPROVED,
+    plays: ['set-department', 'approve', 'wait'],
+  }),
+
+  rule: rule({}),
+  'rule-not': rule({ approveWhen: 'not-at-least', plays: ['start', 'edit', 'approve'], depth: 4 }),
+  'rule-objections': rule({
+    steps: [either],
+    undo: 10,
+    opening: [
+      { do: 'edit', kind: 'small' },
+      { do: 'edit', kind: 'large' },
+      { do: 'start', by: 'rita' },
+    ],
+    edits: ['large'],
+    plays: ['start', 'edit', 'approve', 'reject', 'undo', 'cancel', 'wait'],
+  }),
+  'rule-forgotten-amount': rule({
+    steps: [
+      { ...both, quorum: 'all-responded' },
+      { ...manager, when: 'large-amount' },
+    ],
+    onChange: 'ask-again',
+    undo: 10,
+    opening: [{ do: 'start', by: 'rita' }],
+    plays: ['start', 'edit', 'approve', 'reject', 'request-changes', 'resubmit', 'undo'],
+    depth: 4,
+    most: 2,
+  }),
+  'rule-watched': rule({ onChange: 'mark', edits: ['small', 'title', 'file'], plays: ['start', 'edit'], depth: 4 }),
+  'rule-automatic': rule({
+    isAutomatic: true,
+    opening: [{ do: 'edit', kind: 'small' }, { do: 'label' }],
+    plays: ['edit', 'approve', 'reject', 'request-changes', 'cancel'],
+  }),
+  'rule-renewal': rule({
+    validDays: 2,
+    renewDaysBefore: 1,
+    opening: [{ do: 'edit', kind: 'small' }],
+    edits: ['large'],
+    plays: ['start', 'edit', 'approve', 'request-changes', 'wait'],
+    depth: 6,
+    most: 2,
+  }),
+
+  instead: instead({}, { requester: 'ben' }),
+  'instead-unneeded': instead({}, { plays: [...DECIDE, 'abstain', 'leave', 'away'] }),
+  'instead-of-author': instead(
+    { quorum: 'any' },
+    { reporters: ['ben', 'tom'], plays: [...DECIDE, 'abstain', 'report'] },
+  ),
+  'instead-beside-author': instead({}, { reporters: ['ben', 'ben'] }),
+  'instead-number': instead({ ...both, quorum: { pass: 2 }, instead: ['sam', 'tom'] }, { requester: 'cleo' }),
+  'instead-excluded': instead(
+    { asks: ['cleo'], instead: ['cleo', 'ben'] },
+    { requester: 'cleo', plays: [...DECIDE, 'delegate', 'leave'] },
+  ),
+  'instead-of-editor': editedWorkItem({ ...ben, quorum: 'any', fail: undefined, instead: ['cleo'] }, { depth: 3 }),
+  'instead-beside-editor': editedWorkItem({ ...ben, instead: ['cleo'] }, { depth: 3 }),
+  'instead-in-table': table([{ ...budget, instead: ['ada'] }], {
+    requester: 'ben',
+    opening: [{ do: 'start', by: 'ben' }],
+  }),
+} as const satisfies Record<string, Narrow>;
+
 export const NARROW = {
+  ...PROCESSES,
+
   'beside-direct': {
     steps: [either],
     onChange: 'mark',

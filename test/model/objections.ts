@@ -5,7 +5,7 @@
  */
 
 import { EDITS, INVOLVED, inField, type Person, ROLE } from './company';
-import { type Approval, at, isGone, isWatched, type Memory, managerIn } from './memory';
+import { type Approval, at, isGone, isWatched, type Memory, managerIn, otherStepsIn, stepSetupOf } from './memory';
 import type { Setup, StepSetup } from './setups';
 import type { Step } from './step';
 import type { Action } from './story';
@@ -14,7 +14,7 @@ import type { Action } from './story';
 export function noteVoice(setup: Setup, memory: Memory, action: Action): void {
   if (!('n' in action)) return;
   for (const [index, step] of at(memory.approvals, action.n).steps.entries()) {
-    const defined = at(setup.steps, index);
+    const defined = stepSetupOf(setup, step);
     if (defined.quorum !== 'all' || ('step' in action && action.step !== index)) continue;
     if ('from' in action) noteReplaced(step, action.from);
     else if (action.do === 'add' && isGone(memory, 'ben')) noteReplaced(step, 'ben');
@@ -41,10 +41,11 @@ export function noteAssent({ content, ben }: Memory, step: Step, by: Person): vo
 
 /** Judges an approval that has just been approved. */
 export function faultOfMissingVoice(setup: Setup, memory: Memory, approval: Approval): string | undefined {
-  const lacksVoice = setup.steps.some((defined, index) => {
-    const step = at(approval.steps, index);
+  const lacksVoice = approval.steps.some((step, index) => {
+    const defined = stepSetupOf(setup, step);
     if (defined.quorum !== 'all' || step.status === 'left-out' || isClosedByAuthority(defined, step)) return false;
-    return namedBy(setup, defined, memory, approval).some(
+    const joined = (step.hasInstead && defined.instead) || [];
+    return [...namedBy(setup, defined, memory, approval), ...joined].some(
       (who) =>
         !hasAssented(setup, memory, step, who) &&
         !step.replaced?.[who] &&
@@ -81,13 +82,15 @@ type Named = { readonly approval: Approval; readonly index: number; readonly who
 
 function isExcludedByDefinition(setup: Setup, memory: Memory, { approval, index, who }: Named): boolean {
   const { reporter, lastEditor = INVOLVED['last-editor'], steps } = approval;
-  const { excludes = ['requester'] } = at(setup.steps, index);
+  const { excludes = ['requester'] } = stepSetupOf(setup, at(steps, index));
   const applies = {
     requester: isRequesterWithoutEdit(memory, approval, who) || (setup.isPortal && who === reporter),
     reporter: who === reporter,
     assignee: who === INVOLVED.assignee,
     'last-editor': who === lastEditor || hasEdited(approval, who),
-    'earlier-deciders': steps.some((other, n) => n !== index && other.seats.some(({ answer }) => answer?.by === who)),
+    'earlier-deciders': otherStepsIn(approval, index).some(({ seats }) =>
+      seats.some(({ answer }) => answer?.by === who),
+    ),
   };
   return excludes.some((exclusion) => applies[exclusion]);
 }

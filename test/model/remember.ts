@@ -2,6 +2,7 @@
 
 import { noteAmount } from './amount';
 import {
+  amountSizeOf,
   type Content,
   DAY,
   EDITS,
@@ -37,6 +38,7 @@ import {
   unvouchedIn,
 } from './edits';
 import { applies, isHeldUp, minutesGivenBy, rolesIn } from './expect';
+import { followInstead } from './instead';
 import {
   type Approval,
   at,
@@ -58,10 +60,12 @@ import {
   seatHeldBy,
   seatOf,
   setupOf,
+  stepSetupOf,
 } from './memory';
 import { noteAssent, noteVoice } from './objections';
 import { endQuestionsOf, hasOpenQuestion, isWaitingForAnswer } from './questions';
 import { isSilenceConsent, type Role } from './rights';
+import { followRule } from './rule';
 import { followsEditors, type Setup, type StepSetup } from './setups';
 import {
   hasStandingNo,
@@ -74,6 +78,7 @@ import {
 import { authorsOfRequest, followSpared } from './spared';
 import type { Seat, Step } from './step';
 import { type Action, type Decision, flip, type Shown, type ShownApproval, type ShownStep, type Switch } from './story';
+import { hasNewValue } from './table';
 import { isTurnToVouch, vouchedBy } from './vouching';
 
 /** After an edit, the new request waits for this long. */
@@ -154,6 +159,9 @@ function noteEffect(setup: Setup, memory: Memory, action: Action): void {
     case 'edit':
       edit(setup, memory, action.kind);
       if (followsEditors(setup)) noteEditor(setup, memory, action);
+      return;
+    case 'set-department':
+      memory.departments = action.departments;
       return;
     case 'move':
       memory.space = otherSpace(memory.space);
@@ -316,8 +324,8 @@ function pass(setup: Setup, memory: Memory, approval: Approval, minutes: number)
   const { undo, minutesValid } = approval;
   approval.undo = undo && undo.minutesLeft > minutes ? { ...undo, minutesLeft: undo.minutesLeft - minutes } : undefined;
   approval.minutesValid = minutesValid && Math.max(0, minutesValid - minutes);
-  for (const [index, step] of approval.steps.entries()) {
-    const defined = at(setup.steps, index);
+  for (const step of approval.steps) {
+    const defined = stepSetupOf(setup, step);
     step.age = ageAfter(defined, step, minutes);
     const isStopped = isHeldUp(setup, memory, approval) || memory.on.includes('hide');
     if (step.status !== 'open' || defined.deadline?.does !== 'approve' || isStopped) continue;
@@ -377,6 +385,7 @@ function answer(setup: Setup, memory: Memory, action: Answering, kind: Decision)
   seat.hasUnansweredRequest = false;
   seat[seat.who === action.by ? 'knows' : 'delegateKnows'] = content;
   at(memory.approvals, action.n).undo = undefined;
+  at(memory.approvals, action.n).isUntouched = undefined;
 }
 
 const isEscalated = ({ escalateAfter = Number.POSITIVE_INFINITY }: StepSetup, { age }: Step) => age >= escalateAfter;
@@ -439,7 +448,7 @@ function give(setup: Setup, memory: Memory, action: Giving): void {
   const former = action.do === 'add' ? filled : seatHeldBy(step, action.from);
   const { kind = asApprover ? 'on-top' : 'own', named } = former ?? {};
   const seat: Seat = { who: action.to, named, kind, isGiven: true, had: 0 };
-  seat.admitsOutsider = admitsOutsider(at(setup.steps, action.step), roles);
+  seat.admitsOutsider = admitsOutsider(stepSetupOf(setup, step), roles);
   if (action.do !== 'add' && former) inherit(seat, former);
   if (roles.includes('space-admin') && !(asApprover && former)) markAsGiven(seat, memory.space, former);
   // A delegate who gets a seat has the request already.
@@ -490,7 +499,10 @@ export function noteShown(setup: Setup, memory: Memory, action: Action, { approv
       ? originOfRestart(setupOf(setup, at(memory.approvals, action.n)), memory, action)
       : undefined;
   for (const [n, shown] of approvals.entries()) {
-    memory.approvals[n] ??= newApproval(setupOf(setup, shown), memory, restart, shown);
+    memory.approvals[n] ??= {
+      ...newApproval(setupOf(setup, shown), memory, restart, shown),
+      ...underRule(setup, memory, action),
+    };
     noteApproval(setupOf(setup, shown), memory, { action, n, shown });
   }
   for (const [n, shown] of approvals.entries()) noteRejectionsElsewhere(setupOf(setup, shown), memory, n);
@@ -543,11 +555,43 @@ function newApproval(
     chosen: former?.chosen,
     objectors: setup.isDirect && former && objectorsIn(former),
     content: memory.content,
-    steps: setup.steps.map((_, index): Step => {
-      const rejecters = rejectersInSeries(memory, index, isBeside);
-      return { status: 'waiting', seats: [], objectors: [], rejecters, age: 0, since: 0 };
-    }),
+    steps: [],
   };
+}
+
+const underRule = ({ approveWhen }: Setup, { content }: Memory, action: Action): Partial<Approval> | undefined =>
+  approveWhen && { isAutomatic: !isRequest(action), isUntouched: amountSizeOf(content) === 'empty' };
+
+/** A request gets its steps at the start, and one more for each further department. */
+function followSteps(setup: Setup, memory: Memory, approval: Approval, shown: ShownApproval): void {
+  const { steps, isBeside } = approval;
+  for (const [index, { of = index }] of shown.steps.entries()) {
+    if (index < steps.length) continue;
+    const rejecters = rejectersInSeries(memory, of, isBeside);
+    steps.push({ status: 'waiting', of, seats: [], objectors: [], rejecters, age: 0, since: 0 });
+  }
+  for (const [index, now] of shown.steps.entries()) followDepartments(setup, memory, approval, index, now);
+}
+
+/** A step starts over for a new department, with the people of its row. Objections stay. */
+function followDepartments(setup: Setup, memory: Memory, approval: Approval, index: number, now: ShownStep): void {
+  const step = at(approval.steps, index);
+  const startsOver = step.values !== undefined && hasNewValue(step, now);
+  step.values = now.values;
+  if (!startsOver) return;
+  const defined = definedIn(setup, approval, index);
+  const objecting = step.seats.filter(({ who, answer }) => isObjection(answer) && now.decided.includes(who));
+  clearAnswers(defined, memory, step, { ...now, status: 'open', decided: objecting.map(({ who }) => who) });
+  Object.assign(step, {
+    seats: objecting,
+    assents: undefined,
+    replaced: undefined,
+    spared: undefined,
+    hasInstead: undefined,
+  });
+  if (now.status !== 'waiting')
+    step.seats.push(...definedSeats(defined, memory, step).filter(({ who }) => !seatHeldBy(step, who)));
+  beginRound(memory, step, 0);
 }
 
 type Origin = Pick<
@@ -622,6 +666,7 @@ function noteApproval(setup: Setup, memory: Memory, seen: Seen): void {
   const approval = at(memory.approvals, n);
   const isEdited = takesEdit(setup, memory, approval, shown);
   if (isEdited) approval.content = memory.content;
+  followSteps(setup, memory, approval, shown);
   const formerStatuses = approval.steps.map(({ status }) => status);
 
   for (const [index, step] of approval.steps.entries()) {
@@ -638,11 +683,13 @@ function noteApproval(setup: Setup, memory: Memory, seen: Seen): void {
     followEscalation(defined, step, now);
     noteClosing(setup, memory, seen, index);
     step.status = now.status;
+    followInstead(setup, memory, approval, index, now);
     noteAmount(defined, memory, step, { isOpen: !shown.outcome, isUndone: isUndoIn(seen.action, n, index) });
     endRequests(step, now);
   }
   for (const [index, status] of formerStatuses.entries()) followSpared(setup, memory, approval, index, status);
   if (shown.outcome !== approval.outcome) noteOutcome(setup, memory, seen);
+  followRule(setup, memory, approval);
 }
 
 /** An edit that was requested takes effect with Submit again. */
@@ -688,7 +735,7 @@ function noteClosing(setup: Setup, memory: Memory, { action, n, shown }: Seen, i
   if (!isClosed && approval.undo?.step === index) approval.undo = undefined;
   if (!isClosed) step.isClosedByHand = undefined;
   if (!isClosed || step.status !== 'open') return;
-  if (status === 'approved') notePassing(at(setup.steps, index), memory, { n, step: index });
+  if (status === 'approved') notePassing(setup, memory, { n, step: index });
   if (status === 'approved' && reachesClock(action)) noteSilences(setup, memory, approval, index);
   if (setup.undo && isDecision(action) && action.n === n && action.step === index)
     approval.undo = { by: action.by, step: index, minutesLeft: setup.undo };
@@ -794,11 +841,12 @@ export const timeOf = ({ had, hadBesideNo = 0 }: Seat): number => had + hadBesid
 export const mayBeSilent = (setup: Setup, memory: Memory, approval: Approval, seat: Seat): boolean =>
   hasRequest(setup, memory, seat) && !isGone(memory, seat.who) && !approval.isSubjectClosed;
 
-function noteOutcome(setup: Setup, memory: Memory, { action, n, shown: { outcome } }: Seen): void {
+function noteOutcome(setup: Setup, memory: Memory, { action, n, shown: { outcome, isByRule } }: Seen): void {
   const approval = at(memory.approvals, n);
   const isByPeople = outcome === 'rejected' && hasRejection(approval);
   if (isByPeople) memory.rejections += 1;
   approval.outcome = outcome;
+  approval.isByRule = isByRule;
   if (followsEditors(setup)) noteOutcomeOfEdits(memory, approval, action);
   approval.rejection = isByPeople ? memory.rejections : undefined;
   approval.minutesValid = outcome === 'approved' && setup.validDays ? setup.validDays * DAY : undefined;

@@ -90,9 +90,9 @@ export function saysApproved<Id>(allSeries: readonly SubjectSeries<Id>[]): boole
 
 /**
  * What can approve an approval. `removal` is that of the last undecided person, by a Jira admin or a direct requester.
- * `step-left` is for a step that was asked only because a number was empty.
+ * `step-left` is for a step that was asked only because a number was empty. `rule` is Approve without asking.
  */
-const APPROVING = ['decision', 'deadline', 'removal', 'readable-again', 'step-left'] as const;
+const APPROVING = ['decision', 'deadline', 'removal', 'readable-again', 'step-left', 'rule'] as const;
 /** What can make the verdict hold by an approval that was already approved. */
 const RESTORING = [
   'undo-time-over',

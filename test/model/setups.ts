@@ -1,5 +1,5 @@
 /** The definitions that are explored. */
-import type { EditKind, INVOLVED, Person, Space } from './company';
+import type { Department, EditKind, INVOLVED, Person, Space } from './company';
 import type { Action } from './story';
 
 export type Rule =
@@ -18,6 +18,10 @@ export type Vote = { readonly tie: 'first' | 'reject' | 'moderator' | 'deadlock'
 export type StepSetup = {
   /** A step that asks the text field also asks outsiders. */
   readonly asks: readonly Person[] | 'role' | 'field';
+  /** A table by the field Department. `asks` is then its last row, Anything else. */
+  readonly rows?: readonly { readonly values: readonly Department[]; readonly asks: readonly Person[] }[];
+  /** If no one is left, ask these people. */
+  readonly instead?: readonly Person[];
   /** Where Baton finds these people, unless the definition lists them or names a role. */
   readonly from?: 'group' | 'manager' | 'page-owner' | 'reporter' | 'space-permission';
   readonly quorum: Rule;
@@ -43,6 +47,8 @@ export type Extra = 'abstain' | 'delegate' | 'late-click' | 'pause' | 'give-anyo
 
 export type Setup = {
   readonly steps: readonly StepSetup[];
+  /** Approve without asking if the amount is below a large one, or if it is not at least that. */
+  readonly approveWhen?: 'below' | 'not-at-least';
   readonly onChange: 'ignore' | 'tell' | 'mark' | 'ask-again';
   /** The kinds of edit that the definition takes for no change. */
   readonly ignores?: readonly EditKind[];
@@ -81,6 +87,8 @@ export type Setup = {
   readonly edits?: readonly EditKind[];
   /** The edits of a subject with several editors. They and a page's owner also try to request approval again. */
   readonly versions?: readonly Omit<Extract<Action, { do: 'edit' }>, 'do'>[];
+  /** What people put into the field Department, beginning with what it has at first. */
+  readonly departments?: readonly (readonly Department[])[];
   /** The actions with which every story begins. They don't count toward its depth. */
   readonly opening?: readonly Action[];
   /** The colleagues who try to ask questions. The first also tries to answer them. */

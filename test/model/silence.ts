@@ -19,7 +19,7 @@ export const approvesAtDeadline = ({ deadline }: StepSetup): boolean => deadline
 export function isHeldByObjection(defined: StepSetup, memory: Memory, { n, step: index }: Where): boolean {
   const { steps, isBeside } = at(memory.approvals, n);
   const step = at(steps, index);
-  const hasObjection = hasStandingNo(step) || rejectersInSeries(memory, index, isBeside).length > 0;
+  const hasObjection = hasStandingNo(step) || rejectersInSeries(memory, step.of, isBeside).length > 0;
   const couldSilentChangeIt = !passesByPeople(defined, step) && !passes(defined, withSilentAs('reject', step));
   return hasObjection && couldSilentChangeIt;
 }
@@ -34,9 +34,14 @@ export function withSilentAs(kind: Answer['kind'], step: Step): Step {
 const passesByPeople = (defined: StepSetup, step: Step): boolean =>
   passes(defined, step, ({ answer }) => answer?.kind !== 'silence');
 
-/** Those who have rejected the step in any request, unless they have approved it since, or people have passed it. */
+/**
+ * Those who have rejected the definition's step in any request, unless they have approved it since, or people have passed
+ * it. All rows of a table are one step.
+ */
 export function rejectersInSeries({ said = [], approvals }: Memory, index: number, isBeside?: true): Person[] {
-  const aboutStep = said.filter(({ n, step }) => step === index && at(approvals, n).isBeside === isBeside);
+  const aboutStep = said.filter(
+    ({ n, step }) => at(at(approvals, n).steps, step).of === index && at(approvals, n).isBeside === isBeside,
+  );
   const lastWordFor = (who: Person) => aboutStep.findLast(({ by, what }) => by === who || what === 'passed');
   return PEOPLE.filter((who) => lastWordFor(who)?.what === 'reject');
 }
@@ -54,10 +59,10 @@ const rejectersElsewhereOf = ({ elsewhere }: Step): readonly Person[] =>
  */
 export function noteRejectionsElsewhere(setup: Setup, memory: Memory, n: number): void {
   const { steps, outcome, isBeside } = at(memory.approvals, n);
-  for (const [index, step] of steps.entries()) {
-    if (outcome || step.status === 'approved' || !approvesAtDeadline(at(setup.steps, index))) continue;
+  for (const step of steps) {
+    if (outcome || step.status === 'approved' || !approvesAtDeadline(at(setup.steps, step.of))) continue;
     if (step.status !== 'open' && step.status !== 'returned') step.elsewhere = undefined;
-    for (const who of rejectersInSeries(memory, index, isBeside))
+    for (const who of rejectersInSeries(memory, step.of, isBeside))
       if (!rejectersIn(step).includes(who)) markElsewhere(step, who, 'stands');
   }
 }
@@ -82,11 +87,16 @@ export function rejectionsAfter(defined: StepSetup, step: Step): Pick<Step, 'rej
   return { rejecters: rejectersIn(step), elsewhere };
 }
 
-/** Notes what a person says in a step that approves at its deadline. Call it before the action changes their seat. */
+/** An objection stops silence, and Approve without asking. */
+const heedsObjections = ({ steps, approveWhen }: Setup, { of }: Step): boolean =>
+  approveWhen !== undefined || approvesAtDeadline(at(steps, of));
+
+/** Notes what a person says. Call it before the action changes their seat. */
 export function noteSaid(setup: Setup, memory: Memory, action: Action): void {
-  if (!('step' in action) || !approvesAtDeadline(at(setup.steps, action.step))) return;
+  if (!('step' in action)) return;
   const { n, step: index, by } = action;
   const step = at(at(memory.approvals, n).steps, index);
+  if (!heedsObjections(setup, step)) return;
   if (['reject', 'request-changes', 'late-click'].includes(action.do))
     addSaid(memory, { n, step: index, by, what: 'reject' });
   if (action.do === 'reject-unseen')
@@ -121,9 +131,10 @@ function takeBackObjection(step: Step, by: Person): void {
 }
 
 /** Notes a step that has just been approved, if it didn't need silence for that. */
-export function notePassing(defined: StepSetup, memory: Memory, where: Where): void {
+export function notePassing(setup: Setup, memory: Memory, where: Where): void {
   const step = at(at(memory.approvals, where.n).steps, where.step);
-  if (approvesAtDeadline(defined) && passesByPeople(defined, step)) addSaid(memory, { ...where, what: 'passed' });
+  if (heedsObjections(setup, step) && passesByPeople(at(setup.steps, step.of), step))
+    addSaid(memory, { ...where, what: 'passed' });
 }
 
 /** Nothing matters before the first rejection, and keeping it would multiply the states. */

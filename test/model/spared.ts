@@ -12,7 +12,9 @@ import {
   hasSay,
   isGone,
   type Memory,
+  otherStepsIn,
   reporterOf,
+  stepSetupOf,
 } from './memory';
 import type { Rule, Setup } from './setups';
 import type { Seat, Step } from './step';
@@ -55,14 +57,21 @@ const withoutSeatsOf = (seats: readonly Seat[], people: readonly Person[]): Seat
 
 /** If the step can't do without all of them, it asks the last ones. */
 function ranksOf(setup: Setup, approval: Approval, index: number): Person[][] {
-  const { quorum, fail, vote, escalateAfter, from, excludes = ['requester'] } = at(setup.steps, index);
+  const {
+    quorum,
+    fail,
+    vote,
+    escalateAfter,
+    from,
+    excludes = ['requester'],
+  } = stepSetupOf(setup, at(approval.steps, index));
   const rules = rulesIn(quorum);
   const hasVetoes = vote !== undefined || fail !== undefined || !rules.every(takesFixedNumber);
   if (hasVetoes) return [];
 
-  const { authors, reporter, steps } = approval;
-  const consents = steps.flatMap(({ seats }, other) =>
-    seats.flatMap(({ who, answer }) => (other !== index && answer?.kind === 'approve' ? [{ who, by: answer.by }] : [])),
+  const { authors, reporter } = approval;
+  const consents = otherStepsIn(approval, index).flatMap(({ seats }) =>
+    seats.flatMap(({ who, answer }) => (answer?.kind === 'approve' ? [{ who, by: answer.by }] : [])),
   );
   const [first = [], ...others] = authors;
   const written = setup.isPage ? [[...first, ...editorsIn(approval)], ...others] : [first, [reporter]];

@@ -1,5 +1,5 @@
 /** The seats of a step, and what their answers add up to. */
-import type { Content, Person, Space } from './company';
+import type { Content, Person, Space, Value } from './company';
 import type { Rule, StepSetup, Vote } from './setups';
 import type { Decision, ShownStep } from './story';
 
@@ -57,7 +57,13 @@ export type Question = { readonly by: Person; readonly isAnswered?: true; readon
 
 export type Step = {
   status: ShownStep['status'];
+  /** The position of its step in the definition. All rows of a table have the same. */
+  readonly of: number;
+  /** If it comes from a table, the departments that it is for. */
+  values?: readonly Value[];
   seats: Seat[];
+  /** Whether those have joined who are asked if no one is left. */
+  hasInstead?: true;
   questions?: readonly Question[];
   /** The space whose role the step has asked. */
   roleOf?: Space;

@@ -1,5 +1,5 @@
 /** What people do, and what they see afterward. The model knows nothing else. */
-import type { EditKind, Editor, Person } from './company';
+import type { Department, EditKind, Editor, Person, Value } from './company';
 
 /** `n` is the approval's position among the subject's approvals. */
 type On = { readonly n: number; readonly by: Person };
@@ -70,6 +70,7 @@ export type Action =
       readonly skipped?: Person;
       readonly coWriter?: Person;
     }
+  | { readonly do: 'set-department'; readonly departments: readonly Department[] }
   | { readonly do: 'move' }
   | { readonly do: Switch }
   /** The open approvals turn out to be from a version of Baton that didn't store the conditions of steps. */
@@ -83,6 +84,9 @@ export type Outcome = 'approved' | 'rejected' | 'expired' | 'cancelled';
 
 export type ShownStep = {
   readonly status: 'waiting' | 'left-out' | 'open' | 'returned' | 'approved' | 'rejected' | 'expired' | 'skipped';
+  /** In a definition with a table: the position of the step that it is named after, and the departments that it is for. */
+  readonly of?: number;
+  readonly values?: readonly Value[];
   readonly awaited: readonly Person[];
   /** The holders of the seats whose decisions stand. */
   readonly decided: readonly Person[];
@@ -95,6 +99,8 @@ export type ShownApproval = {
   readonly isBeside?: true;
   readonly follows?: number;
   readonly outcome?: Outcome;
+  /** Whether it reads "Approved by rule". */
+  readonly isByRule?: true;
   readonly steps: readonly ShownStep[];
 };
 
@@ -155,6 +161,7 @@ function detailsOf(action: Action): string[] {
   if (action.do === 'start' && action.isBeside) return ['(second series)'];
   if (action.do === 'approve' && action.option) return ['(second option)'];
   if (action.do === 'answer' && action.question > 0) return [`(question ${action.question + 1})`];
+  if (action.do === 'set-department') return [`(${action.departments.join(' and ') || 'empty'})`];
   if (action.do !== 'edit') return [];
   const { kind, skipped, coWriter } = action;
   return [kind, skipped && `right after ${skipped}`, coWriter && `with ${coWriter}`].flatMap((each) =>

@@ -6,7 +6,6 @@
 import { expectTypeOf } from 'vitest';
 import type { ApprovalCommand } from '../../src/approvals/core/command';
 import type {
-  ApproverSource,
   ChangePolicy,
   Deadline,
   DefinitionDraft,
@@ -82,6 +81,7 @@ expectTypeOf({
 } satisfies Defined<keyof DefinitionDraft>);
 
 expectTypeOf({
+  approveWhen: 'rule',
   changes: 'either',
   undoMinutes: 'undo',
   validity: 'validity',
@@ -111,6 +111,7 @@ expectTypeOf({
 expectTypeOf({
   together: 'parallel',
   asks: 'plain',
+  instead: 'instead',
   outsiders: 'outsiders',
   quorum: 'either',
   requestChanges: 'plain',
@@ -148,7 +149,8 @@ expectTypeOf({
   manager: 'manager',
   'space-permission': 'space-permission',
   'page-owner': 'page-owner',
-} satisfies Defined<ApproverSource['type']>);
+  table: 'table-values',
+} satisfies Defined<StepDefinition['asks']['type']>);
 
 expectTypeOf({
   all: 'whole-role',

@@ -6,12 +6,13 @@ import type {
   Quorum,
   QuorumRule,
   StepDefinition,
+  Terms,
 } from '../../../src/approvals/core/definition';
 import { directDefinition } from '../../../src/approvals/core/direct';
 import { toAccountId, toDefinitionId } from '../../../src/base/shared/brand';
 import { officeHoursIn } from '../../../src/base/time/office-hours';
 import * as build from '../../support/builders';
-import { LARGE_AMOUNT, OWNER, type Space } from '../company';
+import { LARGE_AMOUNT, OWNER, type Person, type Space } from '../company';
 import type { Rule, Setup, StepSetup } from '../setups';
 
 export const SPACE_IDS: Record<Space, string> = { HOME: '1', OTHER: '2' };
@@ -21,6 +22,7 @@ export const DOMAIN = 'lighthouse.example';
 export const CUSTOM_FIELD = 'customfield_2';
 export const AMOUNT_FIELD = 'customfield_3';
 export const NUMBER_FIELD = 'customfield_4';
+export const DEPARTMENT_FACT = 'field:customfield_5';
 export const START_LABEL = 'review';
 export const REJECTION_LABEL = 'declined';
 
@@ -32,13 +34,17 @@ const SOURCES: Record<NonNullable<StepSetup['from']>, ApproverSource> = {
   'space-permission': { type: 'space-permission', permission: 'create-page' },
 };
 
-function askedBy({ asks, from }: StepSetup): ApproverSource {
+const listed = (people: readonly Person[]) => ({ type: 'user', people: people.map(toAccountId) }) as const;
+
+function askedBy({ asks, rows, from }: StepSetup): StepDefinition['asks'] {
+  if (rows && typeof asks === 'object') {
+    const listedRows = rows.map((row) => ({ values: row.values, asks: listed(row.asks) }));
+    return { type: 'table', fact: DEPARTMENT_FACT, rows: listedRows, otherwise: listed(asks) };
+  }
   if (from) return SOURCES[from];
   if (asks === 'field') return { type: 'field', field: { id: 'customfield_1', name: 'Manager email' } };
   if (asks === 'role') return { type: 'role', role: { id: '1', name: 'Role' } };
-  return asks.includes('eve')
-    ? { type: 'external', emails: [build.EVE] }
-    : { type: 'user', people: asks.map(toAccountId) };
+  return asks.includes('eve') ? { type: 'external', emails: [build.EVE] } : listed(asks);
 }
 
 function rulesOf(rule: Rule): readonly QuorumRule[] {
@@ -60,12 +66,19 @@ const conditionOf = (when: NonNullable<StepSetup['when']>): StepDefinition['when
     ? { op: 'at-least', fact: `field:${AMOUNT_FIELD}`, value: LARGE_AMOUNT }
     : { op: 'is', fact: 'field:summary', values: [when] };
 
-function stepOf(step: StepSetup): StepDefinition {
+const RULES: Record<NonNullable<Setup['approveWhen']>, Terms['approveWhen']> = {
+  below: { op: 'below', fact: `field:${AMOUNT_FIELD}`, value: LARGE_AMOUNT },
+  'not-at-least': { op: 'not', of: { op: 'at-least', fact: `field:${AMOUNT_FIELD}`, value: LARGE_AMOUNT } },
+};
+
+function stepOf(step: StepSetup, index: number): StepDefinition {
   const { together = false, when, vote, excludes = ['requester'], deadline, escalateAfter: afterMinutes } = step;
   const escalate = afterMinutes === undefined ? [] : [{ afterMinutes, to: toAccountId('tom') }];
   const inWorkingDays = deadline?.counts === 'working-days';
   return build.step({
+    name: `Step ${index + 1}`,
     asks: askedBy(step),
+    instead: step.instead && listed(step.instead),
     outsiders: step.asks === 'field' ? { domains: [DOMAIN] } : undefined,
     quorum: quorumOf(step),
     vote: vote && {
@@ -115,6 +128,7 @@ export function definitionOf(setup: Setup, name: string): Definition {
     steps: steps.map(stepOf),
     startWhen: setup.isAutomatic && { op: 'is', fact: 'label', values: [START_LABEL] },
     terms: build.terms({
+      approveWhen: setup.approveWhen && RULES[setup.approveWhen],
       calendar: steps.some(({ deadline }) => deadline?.counts === 'working-hours')
         ? officeHoursIn(TIME_ZONE)
         : undefined,

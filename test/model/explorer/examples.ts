@@ -46,6 +46,8 @@ function peopleOf({ asks }: StepDefinition): Pick<StepSetup, 'asks' | 'from'> {
     case 'manager':
     case 'page-owner':
       return { asks: ['ben'] };
+    case 'table':
+      return unknown('a table');
     case 'chosen':
       return unknown('people whom the requester chooses');
   }

@@ -1,12 +1,18 @@
 /** `npm run explore`. Prints the shortest story of each fault, and the states and time of each definition. */
 import { parseArgs } from 'node:util';
-import { NARROW } from '../narrow';
+import { NARROW, PROCESSES } from '../narrow';
 import { SETUPS } from '../setups';
 import { EXAMPLES } from './examples';
 import { type Finding, SEARCHES, search, textOf } from './search';
 
 const EDITED = Object.fromEntries(Object.entries(NARROW).filter(([name]) => name.startsWith('edited-')));
-const GROUPS: Readonly<Record<string, object>> = { wide: SETUPS, narrow: NARROW, edited: EDITED, examples: EXAMPLES };
+const GROUPS: Readonly<Record<string, object>> = {
+  wide: SETUPS,
+  narrow: NARROW,
+  edited: EDITED,
+  processes: PROCESSES,
+  examples: EXAMPLES,
+};
 
 const text = { type: 'string' } as const;
 const { values } = parseArgs({ options: { depth: text, line: text, only: text, without: text } });

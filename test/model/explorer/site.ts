@@ -20,6 +20,7 @@ import * as build from '../../support/builders';
 import {
   amountOf,
   type Content,
+  type Department,
   EDITS,
   type EditKind,
   type Editor,
@@ -34,7 +35,16 @@ import {
 import { at, managerIn, reporterOf } from '../memory';
 import type { Setup } from '../setups';
 import type { Switch } from '../story';
-import { AMOUNT_FIELD, CUSTOM_FIELD, DOMAIN, definitionOf, NUMBER_FIELD, SPACE_IDS, START_LABEL } from './definition';
+import {
+  AMOUNT_FIELD,
+  CUSTOM_FIELD,
+  DEPARTMENT_FACT,
+  DOMAIN,
+  definitionOf,
+  NUMBER_FIELD,
+  SPACE_IDS,
+  START_LABEL,
+} from './definition';
 
 const TIME = await loadWorkingTime();
 
@@ -50,6 +60,7 @@ export const personOf = (id: PersonId): Person => {
 export type Facts = {
   readonly at: number;
   readonly content: Content;
+  readonly departments: readonly Department[];
   /** Whether the last edit was a minor one. */
   readonly isMinor: boolean;
   /** The author of each version of the page. Empty unless the search follows editors, because states multiply. */
@@ -66,7 +77,7 @@ export type Facts = {
   readonly on: readonly Switch[];
 };
 
-type SubjectFacts = Pick<Facts, 'space' | 'content' | 'isMinor' | 'authors' | 'on'>;
+type SubjectFacts = Pick<Facts, 'space' | 'content' | 'departments' | 'isMinor' | 'authors' | 'on'>;
 
 const FILE = { id: 1, name: 'offer.pdf' };
 
@@ -89,7 +100,11 @@ function contentOf({ isPage, edits }: Setup, content: Content, version?: number)
   };
 }
 
-function stateOf(setup: Setup, { space, content, authors, on }: SubjectFacts): SubjectState {
+/** An empty field has no fact. */
+const departmentFacts = (departments: readonly Department[]): SubjectState['facts'] =>
+  departments.length > 0 ? { [DEPARTMENT_FACT]: departments } : {};
+
+function stateOf(setup: Setup, { space, content, departments, authors, on }: SubjectFacts): SubjectState {
   const { assignee } = INVOLVED;
   const editor = authors.at(-1) ?? INVOLVED['last-editor'];
   const reporter = reporterOf(setup, { on });
@@ -99,6 +114,7 @@ function stateOf(setup: Setup, { space, content, authors, on }: SubjectFacts): S
     facts: {
       ...(setup.isPage ? { space: [space] } : { project: [space], 'field:summary': [sizeOf(content)] }),
       ...(amount && { [`field:${AMOUNT_FIELD}`]: [`${amount}`] }),
+      ...departmentFacts(departments),
       ...(on.includes('secure') && { 'field:security': ['Staff'] }),
       label: on.includes('label') ? [START_LABEL] : [],
     },
@@ -125,12 +141,16 @@ export function createSite(played: Played, isBeside?: true) {
   const readings = new Map<string, SubjectReading>();
 
   function read(facts: SubjectFacts): SubjectReading {
-    const { space, content, isMinor, authors, on } = facts;
-    return remembered(readings, `${space}${content}${isMinor}${authors.length}${authors.at(-1)}${on}`, () => {
-      const state = stateOf(played, facts);
-      const { changes } = withImpliedWatch(definition, state).terms;
-      return { state, content: fingerprintOf(state.content, changes), isMinor };
-    });
+    const { space, content, departments, isMinor, authors, on } = facts;
+    return remembered(
+      readings,
+      `${space}${content}${departments}${isMinor}${authors.length}${authors.at(-1)}${on}`,
+      () => {
+        const state = stateOf(played, facts);
+        const { changes } = withImpliedWatch(definition, state).terms;
+        return { state, content: fingerprintOf(state.content, changes), isMinor };
+      },
+    );
   }
 
   /** Calendars are slow. */
@@ -150,10 +170,11 @@ export function createSite(played: Played, isBeside?: true) {
   }
 
   function namedIn(facts: Facts, approval: Approval, index: number): readonly PersonId[] {
-    const { asks } = at(setup.steps, index);
+    const defined = at(setup.steps, positionIn(definition, approval, index));
+    const { asks } = defined;
     if (asks === 'field')
       return [idOf(inField(facts.content))].filter((id) => !addressProblem(approval, at(approval.steps, index), id));
-    const manager = managerIn(setup, at(setup.steps, index), reporterOf(played, facts));
+    const manager = managerIn(setup, defined, reporterOf(played, facts));
     if (manager) return [idOf(manager)];
     const source = at(approval.steps, index).asks;
     if (source.type === 'chosen' || source.type === 'user')
@@ -195,6 +216,10 @@ export function createSite(played: Played, isBeside?: true) {
 
   return { setup, isBeside, definition, label, read, roleOf, lookUp };
 }
+
+/** The steps of a table are named after their step in the definition. */
+export const positionIn = ({ steps }: Definition, approval: Approval, index: number): number =>
+  steps.findIndex(({ name }) => name === at(approval.steps, index).name);
 
 function remembered<T>(known: Map<string, T>, key: string, compute: () => T): T {
   const value = known.get(key) ?? compute();

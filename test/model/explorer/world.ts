@@ -131,6 +131,7 @@ export function createWorld(played: Played, core: Core) {
   const beginning: World = {
     at: ORIGIN,
     content: 0,
+    departments: played.departments?.[0] ?? [],
     isMinor: false,
     authors: hasEditors && played.isPage ? [PAGE_OWNER] : [],
     coWriters: hasEditors && played.isPage ? [undefined] : [],
@@ -247,7 +248,7 @@ export function createWorld(played: Played, core: Core) {
   function once(facts: Facts, what: string, work: () => Settled | undefined): Settled | undefined {
     const { at: now, content, isMinor, authors, coWriters, uploader = '', space, rules, isBenGone, on } = facts;
     const absences = rules.length === 0 ? '' : rules.map(({ from, until, to }) => `${from}-${until}${to}`);
-    const key = `${what} ${now - ORIGIN}${space[0]}${content}${isMinor ? 'm' : ''}${isBenGone ? 'g' : ''}${on}${absences}${authors}${coWriters}${uploader}${facts.changelog.map((each) => each.by + each.kind + (each.at - ORIGIN))}`;
+    const key = `${what} ${now - ORIGIN}${space[0]}${content}${facts.departments}${isMinor ? 'm' : ''}${isBenGone ? 'g' : ''}${on}${absences}${authors}${coWriters}${uploader}${facts.changelog.map((each) => each.by + each.kind + (each.at - ORIGIN))}`;
     const known = results.get(key);
     if (known !== undefined) return known || undefined;
     if (results.size >= MAX_RESULTS) results.clear();
@@ -519,6 +520,8 @@ export function createWorld(played: Played, core: Core) {
         return restart(play, action);
       case 'edit':
         return edit(play, action);
+      case 'set-department':
+        return change(play, { departments: action.departments });
       case 'move':
         return change(play, { space: otherSpace(play.space) });
       case 'secure':
@@ -579,6 +582,7 @@ export function createWorld(played: Played, core: Core) {
     const play: Play = {
       at: before.at + 1,
       content,
+      departments: before.departments,
       isMinor,
       authors,
       coWriters,
