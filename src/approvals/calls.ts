@@ -32,6 +32,7 @@ import { createClosedSpaceCalls } from './settings/closed-spaces';
 import { createCorrectedCalls } from './settings/corrected';
 import { createDefinitionCalls } from './settings/definitions';
 import { createDirectCalls } from './settings/direct';
+import { createFindApproverCalls } from './settings/find-approvers';
 import { createSpaceDefinitionCalls } from './settings/space-definitions';
 import { createTrialCalls } from './settings/trial';
 import { createWithoutAccessCalls } from './settings/without-access';
@@ -84,6 +85,7 @@ export function createApprovalCalls(services: ApprovalServices) {
     choices: createChoiceCalls(deps),
     definitions: createDefinitionCalls(deps),
     spaceDefinitions: createSpaceDefinitionCalls(deps),
+    findApprovers: createFindApproverCalls(deps),
     direct: createDirectCalls(deps),
     activity: createActivityCalls(deps),
     attention: createAttentionCalls(deps),

@@ -70,7 +70,12 @@ export const KeysField = ({
 );
 
 /** A list loaded from Jira. `failure` is the error message if loading failed. */
-type Choices<C extends NamedChoice> = { list: readonly C[]; isLoading: boolean; failure?: string; retry: () => void };
+export type Choices<C extends NamedChoice> = {
+  list: readonly C[];
+  isLoading: boolean;
+  failure?: string;
+  retry: () => void;
+};
 
 type ChoicesQuery<C> = {
   data: Answer<readonly C[]> | undefined;

@@ -207,21 +207,28 @@ function FactField({ part }: { part: FormPart<string> }): ReactElement {
   );
 }
 
+type ValuesProps = {
+  part: FormPart<readonly string[]>;
+  fact: string;
+  label?: string;
+  /** Offers only these of Jira's values. */
+  offered?: readonly string[];
+};
+
 /** Searches for projects, spaces, and groups by name, and offers the other values that Jira lists. */
-function ValuesField({ part, fact }: { part: FormPart<readonly string[]>; fact: string }): ReactElement {
+export function ValuesField({ part, fact, label, offered }: ValuesProps): ReactElement {
   const given = useContext(VocabularyContext).values[fact];
   const isGroup = useFields().list.some((field) => field.isGroup && factOfField(field.id) === fact);
   const listed = useJiraValues(fact, { isEnabled: given === undefined && !isGroup });
-  const known = given ?? listed;
+  const known = given ?? (listed.list && (offered ?? listed.list));
   const canSearch = useSource().space === undefined;
   if (isGroup) return <GroupNamesField part={part} />;
-  if (canSearch && fact === 'project')
-    return <KeysField part={part} label={texts.projects} search="choices/projects" />;
-  if (canSearch && fact === 'space') return <KeysField part={part} label={texts.spaces} search="choices/spaces" />;
+  if (canSearch && (fact === 'project' || fact === 'space'))
+    return <KeysField part={part} label={label ?? texts[`${fact}s`]} search={`choices/${fact}s`} />;
   return (
     <TextsField
       part={part}
-      label={texts.values}
+      label={label ?? texts.values}
       options={known?.map(toOption)}
       placeholder={known && texts.chooseOrType}
       isList={false}

@@ -122,10 +122,10 @@ export function withFact(node: QuestionNode, fact: string): QuestionNode {
 /**
  * Drops all saved IDs when a value is removed, since they include that value's ID. The IDs are looked up again on save.
  */
-export function withValues(
-  question: Extract<ConditionQuestion, { op: 'is' }>,
+export function withValues<T extends { values: readonly string[]; ids?: readonly string[] }>(
+  question: T,
   values: readonly string[],
-): ConditionQuestion {
+): T {
   return {
     ...question,
     values,

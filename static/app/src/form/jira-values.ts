@@ -20,19 +20,22 @@ const isTranslated = (field: string): field is TranslatedField => Object.hasOwn(
 const isCustom = (field: string): boolean => field.startsWith('customfield_');
 const mayHaveList = (field: string): boolean => isCustom(field) || fieldTypeOf(field)?.list !== undefined;
 
-/** The values that Jira lists for a fact. Undefined while they load, and if it lists none. */
-export function useJiraValues(fact: string, { isEnabled }: { isEnabled: boolean }): readonly string[] | undefined {
+/** `list` is undefined while it loads, and if Jira lists no values. */
+export type JiraValues = { list?: readonly string[]; isLoading: boolean };
+
+/** The values that Jira lists for a fact. */
+export function useJiraValues(fact: string, { isEnabled }: { isEnabled: boolean }): JiraValues {
   const field = fieldOfFact(fact);
   const { projects = [] } = useSource();
   const isForPages = useIsForPages();
-  const { data: names } = useQuery({
+  const { data: names, isLoading } = useQuery({
     queryKey: ['jira-values', field, projects],
     queryFn: () => (isTranslated(field) ? readList(field) : readOptions(field, projects)),
     enabled: isEnabled && !isForPages && (isTranslated(field) || mayHaveList(field)),
     staleTime: CACHE_MS,
     retry: false,
   });
-  return names?.length ? [...new Set(names)] : undefined;
+  return { list: names?.length ? [...new Set(names)] : undefined, isLoading };
 }
 
 async function readList(field: TranslatedField): Promise<readonly string[]> {

@@ -28,6 +28,8 @@ type Props<O, IsMulti extends boolean> = Pick<SelectProps<O, IsMulti>, PassedPro
   search: (text: string) => Promise<readonly O[]>;
   /** The options before anything is typed. Without them, the select searches for the empty text. */
   suggested?: readonly O[];
+  /** Adds to or filters what was found, by something that can change while the results stay cached. */
+  toOffered?: (found: readonly O[], text: string) => readonly O[];
   pauseMs?: number;
   typed?: TypedSearch;
   /** Offers the typed text as an option. */
@@ -43,7 +45,16 @@ type Props<O, IsMulti extends boolean> = Pick<SelectProps<O, IsMulti>, PassedPro
 export function SearchSelect<O extends Option, IsMulti extends boolean = false>(
   props: Props<O, IsMulti>,
 ): ReactElement {
-  const { search, suggested, pauseMs, typed, creates, isNavigation = false, ...select } = props;
+  const {
+    search,
+    suggested,
+    toOffered = (all) => all,
+    pauseMs,
+    typed,
+    creates,
+    isNavigation = false,
+    ...select
+  } = props;
   const [ownText, setOwnText] = useState('');
   const { text, onChange: setText, refusal }: TypedSearch = typed ?? { text: ownText, onChange: setOwnText };
   const given = text === '' ? suggested : undefined;
@@ -65,7 +76,7 @@ export function SearchSelect<O extends Option, IsMulti extends boolean = false>(
         {...select}
         isValidNewOption={() => false}
         {...creates}
-        options={found ?? []}
+        options={found === undefined ? [] : toOffered(found, text)}
         filterOption={null}
         isLoading={select.isLoading || (found === undefined && !isError)}
         isInvalid={select.isInvalid || isRefused}

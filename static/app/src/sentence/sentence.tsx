@@ -75,6 +75,9 @@ export function Sentence({ parts, options = [], others = [], faults, path }: Pro
     <div ref={frame} className={styles.frame} tabIndex={-1}>
       <p className={styles.sentence}>{parts.map((part) => (typeof part === 'string' ? part : words(part)))}</p>
       {isOptionOpen ? null : form}
+      {settings.map((setting) =>
+        setting.below && setting !== open ? <div key={setting.path}>{setting.below}</div> : null,
+      )}
       <div className={styles.options}>
         {shown.map(words)}
         <AddOption groups={options.map((group) => group.filter((option) => !shown.includes(option)))} />

@@ -13,6 +13,8 @@ export type SentenceSetting = {
   words: string;
   /** A text takes the place of fields if there is nothing to enter. */
   form: ReactNode;
+  /** What the words can't say, such as a table. It stands below the sentence while the form is closed. */
+  below?: ReactNode;
   /** Swaps an item of a list with the one before it, and returns its new path. */
   moveUp?: () => string;
   remove?: () => void;

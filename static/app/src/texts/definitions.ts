@@ -168,6 +168,12 @@ export const definitionTexts = {
     onlyIf: (condition: string) => `Only if ${condition}`,
     condition: (number: number) => `Condition of step ${number}`,
     delivery: 'Slack channel',
+    instead: {
+      label: 'If no one is left, ask…',
+      words: (who: string) => `If no one is left, ask ${who}`,
+      field: 'Then ask',
+      hint: 'They join if too few approvers may decide, such as when the only one is the requester.',
+    },
   },
   approvers: {
     label: 'Approvers',
@@ -203,9 +209,9 @@ export const definitionTexts = {
       field: 'People in a field',
       address: 'An email address in a field',
       external: 'Email addresses',
+      table: 'A table, by a field’s value',
     },
     explanations: {
-      table: 'Each row of the table names the approvers for some values of a field.',
       chosen: 'The requester picks people in the request, so this approval can’t start automatically.',
       'space-permission':
         'Asks those who have the permission by name or through a group, but not through a team or “All Confluence admins”.',
@@ -310,6 +316,12 @@ export const definitionTexts = {
       ...['Requests show ', details, '. '],
       ...['If ', watched, ' changes, ', policy, skipsMinorEdits ? ', unless the author doesn’t notify watchers.' : '.'],
     ],
+    approveWhen: {
+      label: 'Approve without asking if…',
+      words: (condition: string) => `Approve without asking if ${condition}`,
+      condition: 'Condition for approving without asking',
+      hint: 'An empty field is never enough. After a rejection, people are asked. Baton watches only the fields of this condition, and the approval is outdated when it stops being true.',
+    },
     delivery: 'Slack workspace and channel',
     calendar: 'Working hours and holidays',
     counts: (hours: string) => `Deadlines count ${hours}`,
@@ -457,7 +469,7 @@ export const definitionTexts = {
     hint: (max: number) =>
       `Up to ${max}. Channels and external approvers don’t see them. Baton watches them for changes.`,
     alwaysShown: (fields: readonly string[]) =>
-      `Always shown, because a step’s condition uses ${fields.length === 1 ? 'it' : 'them'}: ${list(fields)}.`,
+      `Always shown, because a step’s condition or table uses ${fields.length === 1 ? 'it' : 'them'}: ${list(fields)}.`,
     none: 'no extra fields',
     onlyNumbers: 'filled-in number fields',
   },
@@ -470,6 +482,7 @@ export const definitionTexts = {
       rules: 'rule',
       options: 'option',
       values: 'value',
+      rows: 'row',
       of: 'condition',
       hours: 'hours',
       holidays: 'holiday',
@@ -489,6 +502,9 @@ export const definitionTexts = {
       fail: 'rejections that fail it',
       startWhen: 'automatic start',
       when: 'condition',
+      otherwise: 'anything else',
+      instead: 'if no one is left',
+      approveWhen: 'approve without asking',
       exclude: 'can’t approve',
       allow: 'decisions',
       op: 'kind',

@@ -1,5 +1,5 @@
-/** A number that `useTypedNumber` refuses, or text in a `SearchSelect` that hasn't led to a choice. */
-const UNFINISHED = 'input[data-unfinished="true"], [data-unfinished="true"] input';
+/** A number that `useTypedNumber` refuses, pasted rows that aren't added, or a `SearchSelect` with text but no choice. */
+const UNFINISHED = ':is(input, textarea)[data-unfinished="true"], [data-unfinished="true"] input';
 
 /** Moves the focus to the first unfinished field, and lets it say what is wrong. Returns false if there is none. */
 export function focusUnfinished(scope: ParentNode): boolean {

@@ -6,11 +6,14 @@ import { optionsOf } from '../../form/lists';
 import { type FormPart, member } from '../../form/part';
 import { useSource } from '../../form/source';
 import type { SentenceSetting } from '../../sentence/setting';
+import { tableTexts } from '../../texts/approver-table';
 import { definitionTexts } from '../../texts/definitions';
-import { type Approvers, asksAddress, type Form, newApprovers, type StepForm } from './form';
+import { type Approvers, asksAddress, type Form, newApprovers, type StepForm, type TableForm } from './form';
 import { ManagerField } from './manager';
 import { isOffered, offeredAmong } from './offered';
 import { OutsiderFields } from './outsiders';
+import { TableField } from './table/table-field';
+import { TableView } from './table/table-view';
 import { approverWords } from './words';
 
 const texts = definitionTexts.approvers;
@@ -22,13 +25,15 @@ const PERMISSIONS = optionsOf(texts.permissions);
 type Props = { part: FormPart<Approvers>; project: string; isAddress: boolean };
 
 export function useApproverSetting(step: FormPart<StepForm>, form: Form): SentenceSetting {
-  const { path, value, people } = member(step, 'asks');
+  const part = member(step, 'asks');
+  const { path, value, people } = part;
   const words = approverWords(value, people.nameOf, useFields().list);
   return {
     path,
     label: texts.label,
     words: value.type === 'manager' && form.terms.portal ? texts.reportersManager : words,
     form: <ApproverFields step={step} form={form} />,
+    below: value.type === 'table' && <TableView part={{ ...part, value }} />,
   };
 }
 
@@ -39,9 +44,13 @@ function ApproverFields({ step, form }: { step: FormPart<StepForm>; form: Form }
   const isAddress = asksAddress(part.value, useFields().list) || chosen === 'address';
   const type = isAddress ? 'address' : part.value.type;
 
+  const [dropped, setDropped] = useState<TableForm>();
+
   function choose(next: { type: typeof type }): void {
     setChosen(next.type);
-    part.onChange(newApprovers(next.type === 'address' ? 'field' : next.type));
+    if (part.value.type === 'table' && part.value.rows.length > 0) setDropped(part.value);
+    if (next.type === 'table') setDropped(undefined);
+    part.onChange((next.type === 'table' && dropped) || newApprovers(next.type === 'address' ? 'field' : next.type));
   }
 
   return (
@@ -49,6 +58,7 @@ function ApproverFields({ step, form }: { step: FormPart<StepForm>; form: Form }
       <TypeField<{ type: typeof type }>
         part={{ ...part, value: { type }, onChange: choose }}
         label={texts.type}
+        hint={dropped && tableTexts.dropped(dropped.rows.length, texts.types.table)}
         options={offeredAmong(TYPES, source, [type])}
         create={(next) => ({ type: next })}
       />
@@ -57,7 +67,7 @@ function ApproverFields({ step, form }: { step: FormPart<StepForm>; form: Form }
         project={(form.scope.type === 'chosen' && form.scope.projects[0]) || ''}
         isAddress={isAddress}
       />
-      {outsiders.value || (type !== 'external' && isOffered('outsiders', source)) ? (
+      {outsiders.value || (type !== 'external' && type !== 'table' && isOffered('outsiders', source)) ? (
         <OutsiderFields part={outsiders} form={form} />
       ) : null}
     </>
@@ -104,6 +114,7 @@ function Details({ part, project, isAddress }: Props): ReactElement {
         />
       );
     case 'table':
+      return <TableField part={{ ...part, value }} />;
     case 'chosen':
     case 'page-owner':
       return <p className="subtle">{texts.explanations[value.type]}</p>;

@@ -45,8 +45,21 @@ const JSON_FIELD = 'definition-as-json';
 const FAULT_LIST = 'definition-faults';
 const READING_ORDER = [
   ...['name', 'description', 'scope', 'startWhen', 'steps', 'terms'],
-  ...['together', 'asks', 'quorum', 'when', 'deadline', 'exclude', 'vote'],
-  ...['details', 'changes', 'onApproved', 'onRejected', 'tell', 'undoMinutes', 'validity', 'calendar'],
+  ...[
+    'together',
+    'fact',
+    'rows',
+    'values',
+    'asks',
+    'otherwise',
+    'quorum',
+    'when',
+    'deadline',
+    'exclude',
+    'instead',
+    'vote',
+  ],
+  ...['details', 'changes', 'approveWhen', 'onApproved', 'onRejected', 'tell', 'undoMinutes', 'validity', 'calendar'],
 ];
 
 const hasSentence = (path: string): boolean => /^(name|description|scope|startWhen|steps\[|terms)/.test(path);

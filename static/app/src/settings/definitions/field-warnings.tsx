@@ -38,10 +38,12 @@ export function useWarnings(
   return [...aboutChannels.map((text) => ({ id: 'channel', text })), ...others];
 }
 
-/** Whether a condition or an action names a value of a Jira field, which can be mistyped. */
+/** Whether a condition, a table, or an action names a value of a Jira field, which can be mistyped. */
 export function namesFieldValues({ startWhen, steps, terms }: Form): boolean {
   const setsField = [...terms.onApproved, ...terms.onRejected].some(({ type }) => type === 'set-field');
-  return setsField || [startWhen, ...steps.map(({ when }) => when)].some(comparesFieldWithText);
+  const hasTable = steps.some(({ asks }) => asks.type === 'table' && asks.fact.startsWith('field:'));
+  const conditions = [startWhen, terms.approveWhen, ...steps.map(({ when }) => when)];
+  return setsField || hasTable || conditions.some(comparesFieldWithText);
 }
 
 function comparesFieldWithText(condition: Condition | undefined): boolean {

@@ -12,6 +12,9 @@ import { localZone } from '../../form/calendar-hours';
 export type Form = DefinitionForm;
 export type StepForm = Form['steps'][number];
 export type Approvers = StepForm['asks'];
+export type TableForm = Extract<Approvers, { type: 'table' }>;
+export type RowForm = TableForm['rows'][number];
+export type RowApprovers = RowForm['asks'];
 export type QuorumForm = StepForm['quorum'];
 export type QuorumRuleForm = Extract<QuorumForm, { type: 'any-of' }>['rules'][number];
 export type VoteForm = NonNullable<StepForm['vote']>;
@@ -20,6 +23,8 @@ export type DeliveryForm = NonNullable<StepForm['delivery']>;
 export type ScopeForm = Form['scope'];
 export type TermsForm = Form['terms'];
 export type EffectForm = TermsForm['onApproved'][number];
+
+export const NOBODY: Extract<Approvers, { type: 'user' }> = { type: 'user', people: [] };
 
 export const newDeadline = (): DeadlineForm => ({ ...DEFAULT_DEADLINE, timeZone: localZone() });
 
@@ -57,7 +62,7 @@ export function newApprovers(type: Approvers['type']): Approvers {
     case 'external':
       return { type, emails: [] };
     case 'table':
-      return { type, fact: '', rows: [], otherwise: { type: 'user', people: [] } };
+      return { type, fact: '', rows: [], otherwise: NOBODY };
     case 'chosen':
     case 'page-owner':
       return { type };

@@ -24,6 +24,8 @@ export function onlyProductIn(scope: ScopeForm): EditorSource['onlyIn'] {
 export function isOffered(value: string, source: EditorSource): boolean {
   if ((value === 'external' || value === 'outsiders') && !source.allowsExternal) return false;
   if (source.space !== undefined && ABOUT_SPACES.includes(value)) return false;
+  // A page has no fields, so only its space could pick a row.
+  if (value === 'table' && source.space?.product === 'confluence') return false;
   const product = productOf(source);
   return product === undefined || !ONLY_IN[product === 'jira' ? 'confluence' : 'jira'].includes(value);
 }

@@ -4,7 +4,15 @@ import { optionsOf } from '../../form/lists';
 import { capitalize, type FormPart, member } from '../../form/part';
 import { type OptionalSetting, optional, type SentenceSetting } from '../../sentence/setting';
 import { definitionTexts } from '../../texts/definitions';
-import { asksAddress, type FieldKinds, newRule, type QuorumRuleForm, type StepForm, withQuorumType } from './form';
+import {
+  asksAddress,
+  type FieldKinds,
+  newRule,
+  type QuorumRuleForm,
+  type RowApprovers,
+  type StepForm,
+  withQuorumType,
+} from './form';
 import { quorumWords } from './words';
 
 const texts = definitionTexts.quorum;
@@ -18,15 +26,22 @@ const VOTE_QUORUMS = QUORUMS.filter(({ value }) => value !== 'named' && value !=
 export function isQuorumShown({ asks, quorum }: StepForm, fields: FieldKinds): boolean {
   if (quorum.type !== 'all' && quorum.type !== 'any') return true;
   if (asks.type === 'manager' || asksAddress(asks, fields)) return false;
-  if (asks.type === 'user') return asks.people.length > 1;
+  if (asks.type === 'table') return [...asks.rows.map((row) => row.asks), asks.otherwise].some(canBeSeveral);
+  if (asks.type === 'user') return canBeSeveral(asks);
   return asks.type === 'external' ? asks.emails.length > 1 : asks.type !== 'page-owner';
 }
+
+const canBeSeveral = (asks: RowApprovers): boolean => asks.type !== 'user' || asks.people.length > 1;
 
 export function quorumSetting(step: FormPart<StepForm>): SentenceSetting {
   const part = member(step, 'quorum');
   const isVote = step.value.vote !== undefined;
   const label = isVote ? texts.mustVote : texts.mustApprove;
   const { value } = part;
+  // No one is an approver in every row of a table.
+  const rules = value.type === 'any-of' ? value.rules : [value];
+  const offersNamed = step.value.asks.type !== 'table' || rules.some(({ type }) => type === 'named');
+  const isPossible = (option: { value: string }): boolean => option.value !== 'named' || offersNamed;
   return {
     path: part.path,
     label,
@@ -36,7 +51,7 @@ export function quorumSetting(step: FormPart<StepForm>): SentenceSetting {
         <TypeField
           part={part}
           label={label}
-          options={isVote ? VOTE_QUORUMS : QUORUMS}
+          options={(isVote ? VOTE_QUORUMS : QUORUMS).filter(isPossible)}
           create={(type) => withQuorumType(value, type)}
         />
         {value.type === 'any-of' ? (
@@ -48,7 +63,7 @@ export function quorumSetting(step: FormPart<StepForm>): SentenceSetting {
           >
             {(rule) => (
               <>
-                <TypeField part={rule} label={texts.rule} options={RULES} create={newRule} />
+                <TypeField part={rule} label={texts.rule} options={RULES.filter(isPossible)} create={newRule} />
                 <RuleDetails part={rule} />
               </>
             )}

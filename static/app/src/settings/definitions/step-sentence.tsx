@@ -22,6 +22,8 @@ import { offeredAmong } from './offered';
 import { useOutsidersOption } from './outsiders';
 import { isQuorumShown, quorumSetting, rejectionsOption } from './quorum';
 import type { StepDefaults } from './step-defaults';
+import { insteadOption } from './table/instead';
+import { withRowFaultsCounted } from './table/rows';
 import { voteOption } from './vote';
 
 type StepPart = FormPart<StepForm>;
@@ -61,6 +63,7 @@ export function StepSentence({ part, index, form, defaults }: Props): ReactEleme
     ],
     [
       exclusionOption(member(part, 'exclude'), defaults, useSource()),
+      insteadOption(part),
       commentOption(member(part, 'comment'), defaults),
       changesOption(member(allow, 'requestChanges'), defaults.requestChanges && !isVote),
       flag(member(allow, 'abstain'), texts.abstain),
@@ -69,7 +72,8 @@ export function StepSentence({ part, index, form, defaults }: Props): ReactEleme
   ];
   // The quorum's form stays open when a choice takes its words out of the sentence.
   const others = [nameSetting(member(part, 'name')), quorum];
-  const faults = [...part.faults, ...useManagerFaults(member(part, 'asks'))];
+  const asks = member(part, 'asks');
+  const faults = [...withRowFaultsCounted(part.faults, asks.path), ...useManagerFaults(asks)];
   return <Sentence path={part.path} faults={faults} parts={parts} options={options} others={others} />;
 }
 

@@ -3,6 +3,8 @@ import type { NamedChoice } from '../../../../../src/app/contract';
 import { CalendarFields } from '../../form/calendar';
 import { describeHours, localHours } from '../../form/calendar-hours';
 import { fieldOptions, useFields } from '../../form/choice-fields';
+import { ConditionField, useNewCondition } from '../../form/condition-field';
+import { describeCondition } from '../../form/describe-condition';
 import { CheckField, NumberField, OptionField, TextsField } from '../../form/fields';
 import { optionsOf } from '../../form/lists';
 import { type FormPart, member } from '../../form/part';
@@ -58,7 +60,19 @@ export function TermsSentence({ part }: { part: FormPart<Form> }): ReactElement 
     { ...portal, value: portal.value === true, onChange: (isOn) => portal.onChange(isOn || undefined) },
     { ...texts.portal, applies: isOffered('portal', source) },
   );
+  const rule = optional(member(terms, 'approveWhen'), {
+    label: texts.approveWhen.label,
+    create: useNewCondition(),
+    words: (when) => texts.approveWhen.words(describeCondition(when, fields)),
+    form: (when) => (
+      <>
+        <ConditionField part={when} label={texts.approveWhen.condition} />
+        <p className="secondary">{texts.approveWhen.hint}</p>
+      </>
+    ),
+  });
   const options = [
+    [rule],
     [...effectOptions(terms, 'onApproved', fields), ...effectOptions(terms, 'onRejected', fields), tellOption(terms)],
     [undoOption(member(terms, 'undoMinutes')), validityOption(member(terms, 'validity')), editRenewalOption(part)],
     [calendar, deliveryOption(member(terms, 'delivery'), texts.delivery), inPortal],

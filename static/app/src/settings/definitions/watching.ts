@@ -35,11 +35,17 @@ const FIELD_BY_FACT = new Map([
 function fieldsIn(condition: StepForm['when']): readonly string[] {
   if (condition === undefined) return [];
   if ('of' in condition) return [condition.of].flat().flatMap(fieldsIn);
-  const field = FIELD_BY_FACT.get(condition.fact) ?? /^field:(.+)/.exec(condition.fact)?.[1];
+  return fieldsOfFact(condition.fact);
+}
+
+function fieldsOfFact(fact: string): readonly string[] {
+  const field = FIELD_BY_FACT.get(fact) ?? /^field:(.+)/.exec(fact)?.[1];
   return field === undefined ? [] : [field];
 }
 
-export const conditionFields = ({ steps }: Form): readonly string[] => steps.flatMap(({ when }) => fieldsIn(when));
+/** The fields that decide whether a step is asked, or which row of its table. */
+export const conditionFields = ({ steps }: Form): readonly string[] =>
+  steps.flatMap(({ when, asks }) => [...fieldsIn(when), ...(asks.type === 'table' ? fieldsOfFact(asks.fact) : [])]);
 
 export const hasOnlyPages = ({ scope }: Form): boolean => onlyProductIn(scope) === 'confluence';
 

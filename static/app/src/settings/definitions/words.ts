@@ -29,9 +29,9 @@ export const shortList = (names: readonly string[], conjunction: 'and' | 'or' = 
   );
 
 /** Who approves, for a list of definitions: “Tom Okafor, then Dev Ellis”. */
-export function flowWords({ flow }: Pick<DefinitionRow, 'flow'>, nameOf: NameOf): string {
+export function flowWords({ flow }: Pick<DefinitionRow, 'flow'>, nameOf: NameOf, fields: FieldKinds = []): string {
   const listed = flow.slice(0, MAX_LISTED_STEPS).map(({ asks, quorum, together }, index) => {
-    const who = deciderWords(asks, quorum, nameOf);
+    const who = asks.type === 'table' ? approverWords(asks, nameOf, fields) : deciderWords(asks, quorum, nameOf);
     if (index > 0) return (together ? texts.meanwhile : texts.next)(who);
     return asks.type === 'external' ? who : capitalize(who);
   });

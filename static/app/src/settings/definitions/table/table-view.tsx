@@ -1,0 +1,60 @@
+import { type ReactElement, type ReactNode, useState } from 'react';
+import { useFields } from '../../../form/choice-fields';
+import { nameOfFact } from '../../../form/condition';
+import { capitalize, type FormPart, problemAt } from '../../../form/part';
+import { tableTexts as texts } from '../../../texts/approver-table';
+import type { RowApprovers, TableForm } from '../form';
+import { namedApprovers } from './named-approvers';
+import styles from './table.module.css';
+
+const FIRST_ROWS = 5;
+
+/** The table for reading. Of a long one it shows the first rows, and those with a fault. */
+export function TableView({ part }: { part: FormPart<TableForm> }): ReactNode {
+  const { path, value: table, faults, people } = part;
+  const [isWhole, setWhole] = useState(false);
+  const field = nameOfFact(table.fact, useFields().list);
+  if (table.fact === '') return null;
+
+  const rows = table.rows.map((row, index) => ({ ...row, index, place: `${path}.rows[${index}]` }));
+  const problemIn = (place: string): string | undefined => problemAt(faults, place, { deep: true });
+  const shown = rows.filter(({ index, place }) => isWhole || index < FIRST_ROWS || problemIn(place) !== undefined);
+  const rowOf = (place: string, title: string, asks: RowApprovers): ReactElement => (
+    <tr key={place}>
+      <th scope="row">{title || '…'}</th>
+      <td>
+        {approverNames(asks, people.nameOf) || '…'}
+        <p className="error">{problemIn(place)}</p>
+      </td>
+    </tr>
+  );
+  return (
+    <table className={styles.view}>
+      <thead>
+        <tr>
+          <th scope="col">{capitalize(field)}</th>
+          <th scope="col">{texts.approvers}</th>
+        </tr>
+      </thead>
+      <tbody>
+        {shown.map(({ place, values, asks }) => rowOf(place, values.join(', '), asks))}
+        {isWhole || shown.length < rows.length ? (
+          <tr>
+            <td colSpan={2}>
+              <button type="button" className="link" aria-expanded={isWhole} onClick={() => setWhole(!isWhole)}>
+                {isWhole ? texts.showFewer : texts.showAll(rows.length)}
+              </button>
+            </td>
+          </tr>
+        ) : null}
+        {rowOf(`${path}.otherwise`, texts.otherwise, table.otherwise)}
+      </tbody>
+    </table>
+  );
+}
+
+/** Names all of a row's approvers. Empty if it has none yet. */
+export const approverNames = (asks: RowApprovers, nameOf: (accountId: string) => string): string =>
+  namedApprovers(asks, nameOf)
+    .map(({ type, name }) => (type === 'user' ? name : `${name} (${texts.picker[type].toLowerCase()})`))
+    .join(', ');
