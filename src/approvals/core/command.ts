@@ -41,6 +41,11 @@ export type Staffing = {
   /** The people who are outsiders if they can't open the work item. */
   readonly outside?: readonly PersonId[];
   readonly named?: Step['named'];
+  /**
+   * Set if the lookup has included the step's `instead`. `people` are those whom only that names, and `ownProblem` is
+   * the `problem` without them.
+   */
+  readonly instead?: { readonly people: readonly PersonId[]; readonly ownProblem?: Staffing['problem'] };
   readonly problem?:
     | NamingProblem
     | 'nobody-to-ask'

@@ -20,7 +20,10 @@ export type DryRunStep = {
   /** The step's condition in words, with the values that skip the step. */
   readonly condition?: string;
   /** `awayUntil` is set if no one stands in for the person. */
-  readonly people: readonly (Staffing['people'][number] & { readonly awayUntil?: Instant })[];
+  readonly people: readonly (Staffing['people'][number] & {
+    readonly awayUntil?: Instant;
+    readonly isInstead?: true;
+  })[];
   /** Approvers who can't open the subject. */
   readonly cannotOpen?: readonly AccountId[];
   readonly excluded: readonly ExcludedPerson[];

@@ -177,7 +177,7 @@ export function reevaluateStep(
         events: [],
       };
     case 'deadlock':
-      return needsSparedPeople(approval, index, step)
+      return mayLookupHelp(approval, index, step)
         ? { next: withStep(approval, index, { ...step, staffedAt: LOOKUP_DUE }), events: [] }
         : markDeadlocked(approval, index, evaluation.reason, at);
     case 'over':
@@ -185,6 +185,10 @@ export function reevaluateStep(
       return closeStep(approval, index, { ...evaluation, by }, at);
   }
 }
+
+/** A lookup may bring in people whom the step has spared. One that is due anyway may bring in those of `instead`. */
+const mayLookupHelp = (approval: Approval, index: number, step: OpenStep): boolean =>
+  needsSparedPeople(approval, index, step) || (step.instead !== undefined && step.staffedAt === LOOKUP_DUE);
 
 export function closeStep(
   approval: PendingApproval,

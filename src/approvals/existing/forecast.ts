@@ -9,9 +9,9 @@ import type { SubjectState } from '../../site/subjects/core/model';
 import { pageFacts } from '../../site/subjects/reading/confluence-page';
 import type { Staffing } from '../core/command';
 import { start } from '../core/commands/start';
+import { neededStaffing } from '../core/cover/instead';
 import type { Definition } from '../core/definition';
 import type { Approval, ExcludedPerson, Step } from '../core/model';
-import { eligibleStaffing } from '../core/steps/eligibility';
 import { problemOf } from '../process/dry-run';
 import type { ApprovalServices } from '../services';
 import { dryRunProblemText } from '../views/dry-run-view';
@@ -42,7 +42,7 @@ export async function forecastStarts(
     const index = approval.steps.indexOf(step);
     const found = await approverLookup.lookUp(approval, index, state);
     if (found === undefined) return { approvers: [] };
-    const staffing = eligibleStaffing(approval, index, found.staffing);
+    const staffing = neededStaffing(approval, index, found.staffing);
     // A manager who can't open this page still counts as the approver. Other pages share this result, and checking
     // the access to each would cost too many REST points.
     if (staffing.problem === 'named-without-access' && staffing.named) return { approvers: [staffing.named.id] };
@@ -70,16 +70,21 @@ export async function forecastStarts(
   return mergeEqualForecasts(byPage);
 }
 
-/** Pages share a step's lookup unless they differ in something that the step reads: the owner or the last editor. */
-function lookupKeyOf({ steps }: Approval, step: Step, { owner, involved }: SubjectState): string {
+/** Pages share a step's lookup unless they differ in something that the step reads: its owner, editor, or authors. */
+function lookupKeyOf({ steps, authors }: Approval, step: Step, { owner, involved }: SubjectState): string {
   const readsOwner = step.asks.type === 'page-owner';
   const readsLastEditor = step.exclude.includes('last-editor') && mayAsk(step, involved['last-editor']);
-  return JSON.stringify([steps.indexOf(step), readsOwner && owner, readsLastEditor && involved]);
+  return JSON.stringify([
+    steps.indexOf(step),
+    readsOwner && owner,
+    readsLastEditor && involved,
+    step.instead && authors,
+  ]);
 }
 
 /** False only if the step names its people, and this isn't one of them. */
-const mayAsk = ({ asks, vote }: Step, person: AccountId | undefined): boolean =>
-  asks.type !== 'user' || vote !== undefined || asks.people.some((id) => id === person);
+const mayAsk = ({ asks, instead, vote }: Step, person: AccountId | undefined): boolean =>
+  asks.type !== 'user' || instead !== undefined || vote !== undefined || asks.people.some((id) => id === person);
 
 function mergeEqualForecasts(byPage: readonly (readonly [string, Forecast])[]): readonly ExistingForecast[] {
   const merged = new Map<string, ExistingForecast>();

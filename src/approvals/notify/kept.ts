@@ -102,7 +102,7 @@ type KeptOfStep = {
 type KeptOfApprover = {
   _:
     | 'id round addressIgnored barred outside isUnnamed byAdmin objectedIn hasObjected askedAbout space'
-    | 'formerReporter inPlaceOf added onTop isEditor';
+    | 'formerReporter inPlaceOf added onTop isEditor isInstead';
   delegates: 'id until enteredBy';
   called: 'by reason';
   successor: 'to by reason at';

@@ -10,13 +10,13 @@ import type { Subject, SubjectState } from '../../site/subjects/core/model';
 import type { MarkMissing } from '../../site/subjects/fields/missing-fields';
 import type { Staffing } from '../core/command';
 import { start } from '../core/commands/start';
+import { neededStaffing } from '../core/cover/instead';
 import { withoutSparedPeople } from '../core/cover/spared-people';
 import type { Definition } from '../core/definition';
 import type { DryRun, DryRunProblem, DryRunStep } from '../core/dry-run';
 import type { Approval, Step } from '../core/model';
 import { inScope } from '../core/scope';
 import type { RequesterChoices } from '../core/steps/chosen';
-import { eligibleStaffing } from '../core/steps/eligibility';
 import { quorumResultOf, seatsOnOpening } from '../core/steps/quorum';
 import { awayUntil } from '../core/steps/stand-in';
 import { groupsOf, toOpenStep } from '../core/steps/steps';
@@ -93,13 +93,14 @@ export function createDryRun({
     const isUnchosen = step.asks.type === 'chosen' && step.approvers.length === 0;
     if (lookup === undefined || isUnchosen) return { ...outline, people: [], excluded: [], clock: lookup?.clock };
 
-    const eligible = eligibleStaffing(approval, index, lookup.staffing);
+    const eligible = neededStaffing(approval, index, lookup.staffing);
     const opening = { ...toOpenStep(step, clock.now()), withoutAccess: eligible.withoutAccess };
     const staffing = withoutSparedPeople(approval, { index, step: opening }, eligible, clock.now());
     const { excluded, away } = staffing;
     const stepSeats = { approvers: staffing.people, withoutAccess: staffing.withoutAccess };
     const people = staffing.people.map((person) => ({
       ...person,
+      isInstead: staffing.instead?.people.includes(person.id) || undefined,
       awayUntil: awayUntil({ ...approval, away }, person.id, stepSeats),
     }));
     // Outsiders decide without access to the work item, unless sharing it with them has stopped.
@@ -130,9 +131,14 @@ export function createDryRun({
 export type DryRunner = ReturnType<typeof createDryRun>;
 
 /** Also reports a quorum that these approvers could never reach. */
-export function problemOf(step: Step, { people, excluded, problem }: Staffing): DryRunProblem | undefined {
+export function problemOf(step: Step, { people, excluded, problem, instead }: Staffing): DryRunProblem | undefined {
   if (problem !== undefined) return problem;
-  const approvers = people.map(({ id, delegates }) => ({ id, delegates, round: 0 }));
+  const approvers = people.map(({ id, delegates }) => ({
+    id,
+    delegates,
+    round: 0,
+    isInstead: instead?.people.includes(id) || undefined,
+  }));
   const opening = { ...step, approvers, excluded };
   const quorumResult = quorumResultOf({ ...opening, places: seatsOnOpening(opening) });
   return quorumResult === 'out-of-reach' ? 'quorum-out-of-reach' : undefined;

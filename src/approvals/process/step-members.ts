@@ -14,6 +14,8 @@ import type { Approval, Step } from '../core/model';
 import { chosenFor } from '../core/steps/chosen';
 import { countsEveryone } from '../core/steps/quorum';
 import { namesOnePerson } from '../core/steps/reporter';
+import { hasInsteadSeats } from '../core/steps/steps';
+import { isStuckForLackOfPeople } from '../core/steps/vacancies';
 import { hasFixedSeats, isKnownToStep } from './approver-lists';
 import type { NamedPeople } from './named-person';
 
@@ -141,7 +143,12 @@ export function createStepMembers({ jira, lists, namedPeople }: StepMemberDeps) 
     const awaitsAccess = (step: Step): boolean =>
       step.status === 'open' && step.deadlock?.reason === 'named-without-access' && step.named?.id === person;
     if (approval.steps.some(awaitsAccess)) return true;
-    const steps = approval.steps.filter(
+    const mayAskInstead = (step: Step): boolean => hasInsteadSeats(step) || isStuckForLackOfPeople(step);
+    const sources = [
+      ...approval.steps,
+      ...approval.steps.filter(mayAskInstead).flatMap((step) => askingInstead(step) ?? []),
+    ];
+    const steps = sources.filter(
       (step) => step.status === 'open' && MEMBER_LIST_TYPES.includes(step.asks.type) && !isKnownToStep(step, person),
     );
     const named = await inParallel(1, steps, (step) =>
@@ -159,15 +166,20 @@ export function createStepMembers({ jira, lists, namedPeople }: StepMemberDeps) 
     state: SubjectState,
     person: PersonId,
   ): Promise<boolean> {
-    const { asks } = step;
+    const isInstead = step.approvers.some((seat) => seat.id === person && seat.isInstead);
+    const source = (isInstead && askingInstead(step)) || step;
+    const { asks } = source;
     const hasGroups = asks.type === 'field' && state.peopleFields[asks.field.id]?.groups.length;
     if (!hasGroups && !MEMBER_LIST_TYPES.includes(asks.type)) return false;
-    const named = await fetchNamedPeople(approval, step, state, { maxAgeMs: MEMBERSHIP_MS, only: [person] });
+    const named = await fetchNamedPeople(approval, source, state, { maxAgeMs: MEMBERSHIP_MS, only: [person] });
     return named.ok && named.value?.includes(person) === false;
   }
 
   return { fetchNamedPeople, fetchPrincipals, dependsOnDeletedGroup, isNewcomer, isFormerMember, dropCachedReads };
 }
+
+/** The step as if it asked the people of "If no one is left, ask…". Only for looking them up. */
+export const askingInstead = (step: Step): Step | undefined => step.instead && { ...step, asks: step.instead };
 
 function hiddenReasonOf(error: PermanentError): HiddenReason {
   if (isIncompleteList(error)) return 'list-incomplete';

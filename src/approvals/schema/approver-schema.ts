@@ -131,6 +131,8 @@ const lookedUp = {
   barred: z.optional(exclusion),
   /** Set while the approver has edited the page, and is asked only so that they can object. */
   isEditor: optionalTrue,
+  /** Set if only the step's `instead` names the approver. See `cover/instead.ts`. */
+  isInstead: optionalTrue,
 };
 
 /**

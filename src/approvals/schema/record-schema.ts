@@ -50,6 +50,8 @@ export const approvalEvent = z.lazy(() =>
       type: z.literal('step.staffed'),
       ...onStep,
       asked: z.array(person),
+      /** Those among them who are asked because too few are left. Omitted if there are none. */
+      instead: z.optional(z.array(person)),
       left: z.array(person),
       excluded: z.array(excluded),
       dueAt: z.optional(instant),

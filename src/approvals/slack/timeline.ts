@@ -223,9 +223,10 @@ function leftText(
   }
 }
 
-function undecidedText({ status }: Step, { added, onTop }: Approver): string {
+function undecidedText({ status }: Step, { added, onTop, isInstead }: Approver): string {
   const how = { 'by-hand': onTop ? ' (added, and needed too)' : ' (added)', escalation: ' (after escalation)' };
-  const suffix = added === undefined ? '' : how[added];
+  const whyNamed = isInstead ? ' (too few other approvers are left)' : '';
+  const suffix = added === undefined ? whyNamed : how[added];
   switch (status) {
     case 'open':
       return `is asked${suffix}`;

@@ -326,6 +326,7 @@ function toApproverView(
     removal,
     added,
     onTop,
+    isInstead: approver.isInstead,
     hasEdited: decision ? decision.asEditor : approver.isEditor,
     called,
     predecessor: called && predecessorOf(step, id),

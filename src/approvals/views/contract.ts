@@ -76,6 +76,8 @@ export type ApproverView = {
   onTop?: true;
   /** Set if this person edited the page, so that their consent isn't enough without a colleague's. */
   hasEdited?: true;
+  /** Set if this person is asked because too few of the step's own approvers are left. */
+  isInstead?: true;
   /** The person who added this approver, and the reason. */
   called?: { by: string; reason: string };
   /** The person who had this seat before. `hasLeft` is true if they were replaced for being deactivated. */

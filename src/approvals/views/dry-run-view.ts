@@ -116,8 +116,9 @@ function toDryStepView(
     asks: asksText(step.asks),
     where: step.asks.type === 'external' ? whereExternal : where,
     quorum: quorumText(step.quorum, { vote: step.vote !== undefined, ...approverCount }),
-    people: people.map(({ id, delegates, awayUntil }) => ({
+    people: people.map(({ id, delegates, awayUntil, isInstead }) => ({
       id,
+      isInstead,
       away: toAwayView(awayUntil),
       delegates: delegates.map((delegate) => delegate.id),
       reachedBy: to.get(id) ?? 'nobody',

@@ -99,6 +99,8 @@ export type DryRunView = {
       reachedBy: 'slack-message' | 'slack-channel' | 'email' | 'nobody';
       /** Set if the person can't open the subject, and therefore cannot decide. */
       cannotOpen?: boolean;
+      /** Set if the person is asked because too few of the step's own approvers are left. */
+      isInstead?: true;
       away?: AwayView;
     }[];
     excluded: readonly { id: string; because: string }[];

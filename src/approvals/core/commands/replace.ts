@@ -193,6 +193,8 @@ function replaceInStep(step: Step, { role, when }: ReplaceableRole, command: Rep
       return substituteModerator(step, command);
     case 'escalation':
       return replaceInClock(substituteInEscalations(step, command), command);
+    case 'instead':
+      return substituteInstead(step, command);
     case 'heir':
       return { ...step, approvers: withHeir((approver) => heirOf(approver) === from) };
     case 'approver': {
@@ -211,6 +213,12 @@ function replaceInStep(step: Step, { role, when }: ReplaceableRole, command: Rep
   }
 }
 
+function substituteInstead(step: Step, command: ReplaceCommand): Step {
+  if (step.instead?.type !== 'user') return step;
+  const people = [...new Set(step.instead.people.map((id) => substituteId(id, command)))];
+  return { ...step, instead: { ...step.instead, people } };
+}
+
 /**
  * Replaces the person in the escalations that are still to come. The first `escalated` levels have happened, and stay
  * as the record of whom the step was escalated to. Such a person's decision closes the step without a quorum.
@@ -224,9 +232,9 @@ function replaceInClock(step: Step, command: ReplaceCommand): Step {
   return { ...step, clock: { ...step.clock, escalations: levels } };
 }
 
-/** Stops listing the replaced person as inactive, and schedules a lookup for the new person's delegates. */
-function withLookupDue(step: Step, { when }: ReplaceableRole, { from }: ReplaceCommand): Step {
-  if (when !== 'now' || (step.status !== 'open' && step.status !== 'returned')) return step;
+/** Stops listing the replaced person as inactive, and schedules a lookup for the new person and their delegates. */
+function withLookupDue(step: Step, { role, when }: ReplaceableRole, { from }: ReplaceCommand): Step {
+  if ((when !== 'now' && role !== 'instead') || (step.status !== 'open' && step.status !== 'returned')) return step;
   const excluded = step.excluded.filter(({ id, because }) => id !== from || because !== 'inactive');
   return { ...step, excluded, staffedAt: LOOKUP_DUE };
 }

@@ -2,17 +2,17 @@ import type { Instant } from '../../../base/shared/brand';
 import { err, ok, type Result } from '../../../base/shared/result';
 import { isSameJson } from '../../../base/shared/same-json';
 import type { ApprovalCommand, ApprovalRefusal, Staffing } from '../command';
+import { neededStaffing } from '../cover/instead';
 import { sparedIn, withoutSparedPeople } from '../cover/spared-people';
 import { dueNoEarlier, hasDelegationEnded, nextApproverLookupAt } from '../deadlines/clock';
 import { exhaustedEvents, isEscalationBlocked, passDueLevels } from '../deadlines/escalate';
 import type { ApprovalEvent } from '../event';
 import type { Approval, Approver, OpenStep, PendingApproval, ResolvingStep, StepClock } from '../model';
-import { eligibleStaffing } from '../steps/eligibility';
 import { mergeApprovers, staffedEvent } from '../steps/merge-approvers';
 import { countSeats, seatsOnOpening } from '../steps/quorum';
 import { nextRequestAfterLookup, withRequestsSent } from '../steps/round';
 import { stepRefusal } from '../steps/seat';
-import { areApproversHidden, currentApprovers, isUndecided, toOpenStep } from '../steps/steps';
+import { areApproversHidden, currentApprovers, hasInsteadSeats, isUndecided, toOpenStep } from '../steps/steps';
 import {
   type ApprovalTransition,
   andThen,
@@ -42,8 +42,8 @@ export function staff(
   const step = approval.steps[unfiltered.step];
   // `extendedTo` is a later due date that an admin has granted.
   const clock = unfiltered.clock && dueNoEarlier(unfiltered.clock, step?.extendedTo ?? 0, at);
-  // `eligibleStaffing` drops the people whom this approval rules out, such as for their part in another step.
-  const command = { ...unfiltered, clock, staffing: eligibleStaffing(approval, unfiltered.step, unfiltered.staffing) };
+  // `neededStaffing` drops the people whom this approval rules out, such as for their part in another step.
+  const command = { ...unfiltered, clock, staffing: neededStaffing(approval, unfiltered.step, unfiltered.staffing) };
   if (step?.status === 'resolving') return ok(openStep(approval, step, command, at));
   if (step?.status !== 'open') return err('unchanged');
   const areDelayedRequestsDue = step.nextRequest !== undefined && at >= step.nextRequest.at;
@@ -162,9 +162,11 @@ function withStaffing(
   const hasSeatedEditor = currentApprovers(staffed).some(
     (seat) => seat.isEditor || passiveEditors.some(({ id }) => id === seat.id),
   );
-  if (step.asks.type !== 'field' && !hasSeatedEditor) return staffed;
+  // The people of `instead` take over every seat that was given up, so that they never lower what is needed.
+  const hasInstead = hasInsteadSeats(staffed);
+  if (step.asks.type !== 'field' && !hasSeatedEditor && !hasInstead) return staffed;
   // Anyone who can edit the subject can edit the field, so the number of seats (`places`) may grow but never shrink.
-  const fewestSeats = keptSeats + countJoinedEditors(step, staffed);
+  const fewestSeats = (hasInstead ? countSeats(step) : keptSeats) + countJoinedEditors(step, staffed);
   return { ...staffed, places: countSeats({ ...staffed, places: fewestSeats }) };
 }
 

@@ -5,7 +5,7 @@ import { excludedDeciders } from '../steps/eligibility';
 import { mergeApprovers } from '../steps/merge-approvers';
 import { areEnough, countsEveryone, namedIn, seatsIn } from '../steps/quorum';
 import { unapprovedEditorsOf } from '../steps/stand-in';
-import { isConsent, isUndecided } from '../steps/steps';
+import { hasInsteadSeats, isConsent, isUndecided } from '../steps/steps';
 import { type ApprovalWithAbsences, canAnyoneActFor, runningDelegatesOf } from './inability';
 
 /**
@@ -26,7 +26,17 @@ type Rank = readonly ExcludedPerson[];
  */
 export function ranksToSpare(approval: Approval, index: number): readonly Rank[] {
   const step = approval.steps[index];
-  if (step === undefined || givesEveryoneVeto(step)) return [];
+  return step === undefined || givesEveryoneVeto(step) ? [] : ranksIn(approval, step);
+}
+
+/** The subject's authors, if the step would rather not ask them, whatever its quorum. */
+export function authorsToSpare(approval: Approval, index: number): Rank {
+  const step = approval.steps[index];
+  const ranked = step === undefined ? [] : ranksIn(approval, step).flat();
+  return ranked.filter(({ because }) => isAuthorship(because));
+}
+
+function ranksIn(approval: Approval, step: Step): readonly Rank[] {
   const needed = [...namedIn(step.quorum), ...(step.deadline?.escalate.map(({ to }) => to) ?? [])];
   const toRank = (people: readonly PersonId[], because: ExcludedPerson['because']): Rank =>
     people.filter((id) => !needed.includes(id)).map((id) => ({ id, because }));
@@ -132,8 +142,12 @@ function canDoWith(approval: ApprovalWithAbsences, step: OpenStep): boolean {
 }
 
 /** Whether the others have ceased to be enough, so that the next lookup asks the spared people after all. */
-export const needsSparedPeople = (approval: Approval, index: number, step: OpenStep): boolean =>
-  sparedIn(approval, index, step).length > 0 && !canDoWith(approval, step);
+export function needsSparedPeople(approval: Approval, index: number, step: OpenStep): boolean {
+  // An author whose place the people of `instead` have taken stays out, even if those are away or abstain.
+  const replaced = hasInsteadSeats(step) ? step.excluded.filter(({ because }) => isAuthorship(because)) : [];
+  const spared = sparedIn(approval, index, step).filter((person) => !replaced.some(({ id }) => id === person));
+  return spared.length > 0 && !canDoWith(approval, step);
+}
 
 /** The people who are listed as `excluded` only because the step spares them. */
 export function sparedIn(approval: Approval, index: number, { excluded }: Step): readonly PersonId[] {

@@ -10,8 +10,8 @@ import { areApproversHidden, currentApprovers, deciderOf, exclusionReason, isEsc
  * Merges a lookup's result into a step's approvers. New people are added, and those no longer found are marked as
  * `left`, unless they have decided or were added later. People who were reassigned or removed are not added back.
  */
-export function mergeApprovers(step: OpenStep, staffing: Staffing, at: Instant): readonly Approver[] {
-  const { people, excluded, outside } = staffing;
+export function mergeApprovers(step: Step, staffing: Staffing, at: Instant): readonly Approver[] {
+  const { people, excluded, outside, instead } = staffing;
   const delegatesByFoundPerson = new Map(people.map(({ id, delegates }) => [id, delegates]));
   const exclusionReasons = new Map(excluded.map(({ id, because }) => [id, because]));
   const listedIds = new Set(step.approvers.map(({ id }) => id));
@@ -34,27 +34,34 @@ export function mergeApprovers(step: OpenStep, staffing: Staffing, at: Instant):
     if (!outside || !delegatesByFoundPerson.has(approver.id)) return approver;
     return { ...approver, outside: outside.includes(approver.id) || undefined };
   };
+  const markInstead = (approver: Approver): Approver => {
+    const isInstead = instead?.people.includes(approver.id) || undefined;
+    const isUnchanged = !delegatesByFoundPerson.has(approver.id) || isInstead === approver.isInstead;
+    return isUnchanged ? approver : { ...approver, isInstead };
+  };
   // These people delegate to an email address that isn't allowed to decide in this approval. The mark only causes a
   // notice to them, which isn't repeated, so it needn't be cleared.
   const idsWithIgnoredAddress = new Set(people.filter(({ addressIgnored }) => addressIgnored).map(({ id }) => id));
   return [...existing, ...newcomers]
     .map(markOutsider)
+    .map(markInstead)
     .map((approver) => withDecisionLock(step, approver, staffing))
     .map((approver) => (idsWithIgnoredAddress.has(approver.id) ? { ...approver, addressIgnored: true } : approver));
 }
 
 /** Whether the lookup confirms that the approver may still use their seat. */
 export function keepsSeat(step: Step, approver: Approver, { people, excluded, problem }: Staffing): boolean {
-  const clock = 'clock' in step ? step.clock : undefined;
   // A person who was added by hand or by an escalation doesn't have to be named by the step.
-  if (approver.added !== undefined || isEscalatedTo({ clock }, approver)) return true;
+  if (approver.added !== undefined || isEscalatedTo(clockOf(step), approver)) return true;
   if (areApproversHidden(problem)) return false;
   // `excluded` are people whom the step would otherwise ask, such as the requester. They may still undo a decision.
   return [...people, ...excluded].some(({ id }) => id === approver.id);
 }
 
+const clockOf = (step: Step): Pick<OpenStep, 'clock'> => ({ clock: 'clock' in step ? step.clock : undefined });
+
 /** A decision still counts when the step no longer names its approver, but no surface may offer to undo it. */
-function withDecisionLock(step: OpenStep, approver: Approver, staffing: Staffing): Approver {
+function withDecisionLock(step: Step, approver: Approver, staffing: Staffing): Approver {
   const { decision } = approver;
   if (decision === undefined) return approver;
   const isLocked = keepsSeat(step, approver, staffing) ? undefined : true;
@@ -79,7 +86,7 @@ function mergeFound(
 
 /** Handles an approver whom the lookup didn't return. `because` is set if it excluded them. */
 function mergeMissing(
-  step: OpenStep,
+  step: Step,
   approver: Approver,
   because: ExcludedPerson['because'] | undefined,
   at: Instant,
@@ -88,7 +95,7 @@ function mergeMissing(
   if (left !== undefined || decision !== undefined) return approver;
   // These seats don't depend on whom the step names, so only an exclusion ends them. A person who already had a seat
   // when the step was escalated to them isn't marked as `added`.
-  const wasAddedOrEscalatedTo = added !== undefined || isEscalatedTo(step, approver);
+  const wasAddedOrEscalatedTo = added !== undefined || isEscalatedTo(clockOf(step), approver);
   if (because === undefined && wasAddedOrEscalatedTo) return approver;
   return dropOrBarApprover(approver, because, at);
 }
@@ -141,10 +148,12 @@ export function withFormerDelegates(
 export function staffedEvent(index: number, before: Step, after: OpenStep): ApprovalEvent {
   const asked = idsOf(after);
   const left = [...idsOf(before)].filter((id) => !asked.has(id));
+  const instead = currentApprovers(after).flatMap(({ id, isInstead }) => (isInstead ? [id] : []));
   return {
     type: 'step.staffed',
     step: index,
     asked: [...asked],
+    instead: instead.length === 0 ? undefined : instead,
     left,
     excluded: after.excluded,
     dueAt: after.clock?.dueAt,

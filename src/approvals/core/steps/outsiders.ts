@@ -58,8 +58,9 @@ export function withUnnamedSeats(
       return named?.id === person && named.key === addressKeys[index];
     };
     const approvers = step.approvers.map((seat) => {
-      // A seat that was `added` by hand or by an escalation doesn't depend on the field.
-      const isUnnamed = (seat.outside && !seat.added && !seat.left && !isStillNamed(seat.id)) || undefined;
+      // A seat that was `added` by hand or by an escalation doesn't depend on the field, nor does one of `instead`.
+      const isFromField = !seat.added && !seat.isInstead;
+      const isUnnamed = (seat.outside && isFromField && !seat.left && !isStillNamed(seat.id)) || undefined;
       return isUnnamed === seat.isUnnamed ? seat : { ...seat, isUnnamed };
     });
     return approvers.every((seat, n) => seat === step.approvers[n]) ? step : { ...step, approvers };

@@ -61,7 +61,8 @@ export function openRolesIn(approval: Approval, person: AccountId): readonly Rol
   // No step waits for the person, but one may be stuck without them, or need them if it starts over.
   const [neededRole] = neededIn(approval, person);
   if (neededRole === undefined) return approvalRoles;
-  return [...requesterRoles, { step: neededRole.step, role: neededRole.when === 'again' ? 'again' : 'missed' }];
+  if (neededRole.when === 'again') return [...requesterRoles, { step: neededRole.step, role: 'again' }];
+  return [...requesterRoles, { step: neededRole.step, role: neededRole.role === 'instead' ? 'later' : 'missed' }];
 }
 
 /** Everyone who may have an open role. */
@@ -77,6 +78,7 @@ export const peopleInApproval = (approval: Approval): readonly AccountId[] =>
 const everyoneIn = (step: Step): readonly { readonly id: PersonId }[] => [
   ...step.approvers.flatMap(({ id, successor }) => (successor ? [{ id }, { id: successor.to }] : [{ id }])),
   ...step.excluded,
+  ...toHolders('later', step.instead?.type === 'user' ? step.instead.people : []),
   ...overseersOf(step),
 ];
 

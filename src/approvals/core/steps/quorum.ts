@@ -185,6 +185,10 @@ function toBallots(step: QuorumInput): readonly Ballot[] {
 export const seatsIn = (approvers: readonly Approver[]): readonly Approver[] =>
   approvers.filter(({ left, added, onTop }) => left === undefined && added !== 'escalation' && !onTop);
 
+/** Whether the seat was given to a person of the step's `instead`, who may have passed it on. */
+export const isInsteadSeat = ({ approvers }: Pick<QuorumInput, 'approvers'>, seat: Approver): boolean =>
+  seat.isInstead === true || approvers.some(({ id, isInstead }) => isInstead && id === seat.inPlaceOf);
+
 export const extraApprovers = ({ approvers }: Pick<QuorumInput, 'approvers'>): readonly Approver[] =>
   approvers.filter(({ left, onTop }) => left === undefined && onTop);
 
@@ -204,17 +208,20 @@ export const countSeats = (step: QuorumInput): number => toBallots(step).length;
 
 /**
  * Counts the seats in a step that is opening after an approver lookup. People who are named one by one count
- * even if their account is inactive, unless their seat was handed on or removed; inactive group members do not.
+ * even if their account is inactive, unless their seat was handed on or removed; inactive group members do not. The
+ * people of `instead` take such seats before they add any.
  */
 export function seatsOnOpening({ asks, vote, approvers, excluded }: OpeningStep): number {
   const occupied = seatsIn(approvers);
   const handedOn = approvers.filter(({ left }) => left?.reason === 'reassigned' || left?.reason === 'removed');
+  const insteadSeats = approvers.filter((seat) => isInsteadSeat({ approvers }, seat));
   const accountedFor = new Set([
-    ...handedOn.map(({ id }) => id),
+    ...[...handedOn, ...insteadSeats].map(({ id }) => id),
     ...occupied.flatMap(({ id, inPlaceOf }) => [id, inPlaceOf]),
   ]);
   const inactive = inactiveCandidates({ excluded, vote }).filter(({ id }) => !accountedFor.has(id));
-  return occupied.length + (namesEachPerson(asks) ? inactive.length : 0);
+  const empty = (namesEachPerson(asks) ? inactive.length : 0) - seatsIn(insteadSeats).length;
+  return occupied.length + Math.max(0, empty);
 }
 
 /** The people whom the step would ask if their accounts were active. Moderating alone gives no seat. */

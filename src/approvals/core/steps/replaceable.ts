@@ -9,7 +9,7 @@ import { exclusionRefusal } from './seat';
 import { actingRequester, requestersOf } from './stand-in';
 import { countPeople, currentApprovers, deciderOf, isDelegate, isUndecided, listsPeople } from './steps';
 import { hasSeatIn, heirOf } from './succession';
-import { requiredBy, vacatedIn } from './vacancies';
+import { isStuckForLackOfPeople, requiredBy, vacatedIn } from './vacancies';
 
 /**
  * The rules of "Replace everywhere", with which a Jira admin hands a person's work (`from`) to a successor (`to`):
@@ -18,8 +18,8 @@ import { requiredBy, vacatedIn } from './vacancies';
 
 export type ReplaceableRole = {
   readonly step: number;
-  /** An `heir` is the successor of an approver who was replaced earlier. */
-  readonly role: 'approver' | 'escalation' | 'moderator' | 'heir';
+  /** An `heir` is the successor of an approver who was replaced earlier. `instead` is for a person without a seat yet. */
+  readonly role: 'approver' | 'escalation' | 'moderator' | 'heir' | 'instead';
   /** `ahead`: the step or level isn't reached yet. `again`: the role matters only if its step starts over. */
   readonly when: 'now' | 'ahead' | 'again';
 };
@@ -44,6 +44,7 @@ export function replaceableStepRoles({ status, steps }: Approval, person: Accoun
       escalation: whenNeededForEscalation(step, person),
       moderator: whenNeededAsModerator(step, person),
       heir: step.approvers.some((approver) => heirOf(approver) === person) ? 'again' : undefined,
+      instead: whenNeededInstead(step, person),
     } as const;
     return ROLES.flatMap((role) => {
       const when = whenByRole[role];
@@ -52,7 +53,7 @@ export function replaceableStepRoles({ status, steps }: Approval, person: Accoun
   });
 }
 
-const ROLES = ['approver', 'escalation', 'moderator', 'heir'] as const;
+const ROLES = ['approver', 'escalation', 'moderator', 'heir', 'instead'] as const;
 
 function whenNeededAsApprover(step: Step, person: AccountId): ReplaceableRole['when'] | undefined {
   const seat = currentApprovers(step).find(({ id }) => id === person);
@@ -78,6 +79,15 @@ function isMissedIn(step: Step, person: AccountId): boolean {
   if (entry !== undefined) return step.deadlock !== undefined && hasEmptySeat(step);
   // A deactivated person who was never asked is missed only if the step has no one else.
   return inactiveCandidates(step).some(({ id }) => id === person) && currentApprovers(step).length === 0;
+}
+
+/** A person who has a seat hands that over. Listing their successor too would give the seat a second vote. */
+function whenNeededInstead(step: Step, person: AccountId): ReplaceableRole['when'] | undefined {
+  if (step.instead?.type !== 'user' || !step.instead.people.includes(person)) return undefined;
+  const hasHandedOver = step.approvers.some(({ id, successor }) => id === person && successor !== undefined);
+  if (hasHandedOver || whenNeededAsApprover(step, person) !== undefined) return undefined;
+  if (isStuckForLackOfPeople(step)) return 'now';
+  return whenStepRuns(step) === 'again' ? 'again' : 'ahead';
 }
 
 const escalationTargetsOf = ({ deadline }: Step): readonly AccountId[] => deadline?.escalate.map(({ to }) => to) ?? [];

@@ -15,7 +15,7 @@ import type {
   StepTerms,
 } from '../model';
 import { answersAsEditor } from './editor-answers';
-import { countSeats } from './quorum';
+import { countSeats, isInsteadSeat } from './quorum';
 import { requestersOf, unapprovedEditorsOf, type WithEditors } from './stand-in';
 import { withSuccessors } from './succession';
 
@@ -109,12 +109,16 @@ export const isPassed = (step: Step | undefined) => step?.status === 'approved' 
 export const listsPeople = ({ asks }: Pick<StepDefinition, 'asks'>): boolean =>
   asks.type === 'user' || asks.type === 'external' || asks.type === 'chosen';
 
-/** A lookup is needed if the definition doesn't list the approvers, or if some of them may be excluded or outsiders. */
-export const needsLookup = (step: Pick<StepDefinition, 'asks' | 'exclude' | 'outsiders'>) =>
-  !listsPeople(step) || step.exclude.length > 0 || step.outsiders !== undefined;
+/** A lookup is needed unless the definition lists the approvers, and none may be excluded, replaced, or an outsider. */
+export const needsLookup = (step: Pick<StepDefinition, 'asks' | 'exclude' | 'instead' | 'outsiders'>) =>
+  !listsPeople(step) || step.exclude.length > 0 || step.instead !== undefined || step.outsiders !== undefined;
 
 export const currentApprovers = (step: Pick<Step, 'approvers'>): readonly Approver[] =>
   step.approvers.filter(({ left }) => left === undefined);
+
+/** Whether the people of "If no one is left, ask…" have joined the step. */
+export const hasInsteadSeats = (step: Pick<Step, 'approvers'>): boolean =>
+  currentApprovers(step).some((seat) => isInsteadSeat(step, seat));
 
 /** Whether a Jira admin has removed the person from the step. No lookup or escalation brings them back. */
 export const isRemovedFrom = ({ approvers }: Pick<Step, 'approvers'>, person: PersonId): boolean =>

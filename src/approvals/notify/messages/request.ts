@@ -31,6 +31,7 @@ import {
 } from './message';
 import { passedStepNotes } from './passed-steps';
 import { toReview, withOneRejectionNote } from './review';
+import { whyAskedNotes } from './why-asked';
 
 /** A request or reminder to one person, showing the current state. It offers only actions that its reader may take. */
 export function requestMessage(source: MessageSource, step: Step, reader: PersonId): ApprovalMessage {
@@ -99,7 +100,7 @@ function openRequest(source: MessageSource, seat: Seat, reader: PersonId): Appro
       ...(message.notes ?? []),
       ...card.answerNotes,
       ...(card.renewal ? [card.renewal] : []),
-      ...(isOutside ? notesForOutside(source, reader) : []),
+      ...(isOutside ? notesForOutside(source, reader) : whyAskedNotes(approval, seat, reader)),
       ...(formerHolder === undefined ? [] : [phrase`You decide in place of ${{ person: formerHolder }}.`]),
       ...(card.isOwnRequest ? [['This is your own request.']] : []),
       ...earlierStepNotes(source),

@@ -1,8 +1,10 @@
 import type { PersonId } from '../../../base/shared/brand';
 import { stepLabel } from '../../../base/shared/steps/step-names';
 import { type Phrase, phrase } from '../../../messaging/templates/phrase';
+import { wouldInsteadHelp } from '../../core/cover/instead';
 import { isEscalationExhausted } from '../../core/deadlines/escalate';
 import { MAX_PEOPLE } from '../../core/definition';
+import { isDirect } from '../../core/direct';
 import type { DeadlockReason, ExcludedPerson, Step } from '../../core/model';
 import { isNamingProblem } from '../../core/steps/naming-problems';
 import { isVetoed } from '../../core/steps/quorum';
@@ -58,7 +60,7 @@ function stuckStep(source: MessageSource, step: Step, reason: DeadlockReason): A
   return {
     ...say(source, 'stuck', { problem }),
     notes: otherCauses,
-    advice: [...remedies, ...adviceNotes(source, step)],
+    advice: [...remedies, ...adviceNotes(source, step), ...preventionNotes(source, step)],
   };
 }
 
@@ -76,7 +78,7 @@ function stuckByEdit(source: MessageSource, step: Step, editors: readonly Person
   const problem = phrase`Too few approvers are left, because ${namesFor(reader, editors)} edited the ${itemOf(approval.subject)}.`;
   const message = { ...say(source, 'stuck', { problem }), advice: [[remedy]] };
   if (reader === undefined || !mayVouch(approval, reader))
-    return { ...message, advice: [...message.advice, ...adviceNotes(source, step)] };
+    return { ...message, advice: [...message.advice, ...adviceNotes(source, step), ...preventionNotes(source, step)] };
   const sections = sectionsToVouchFor(approval, reader);
   const restart = approval.startObstacle === undefined ? { endsEarlier: keepsEarlier(approval) } : undefined;
   // A restart's record lacks the edits from before it.
@@ -90,6 +92,13 @@ function adviceNotes({ approval, row }: MessageSource, step: Step): readonly Phr
   if (vouchers.length > 0) return [askToRequestAgain(vouchers)];
   const advice = adviceOnFix(approval, row.recipient, fixOfStuckStep(approval, step, step.deadlock.reason));
   return advice === undefined ? [] : [advice];
+}
+
+/** Only the definition's owner can keep the next approval from getting stuck in the same way. */
+function preventionNotes({ approval: { definition }, row }: MessageSource, step: Step): readonly Phrase[] {
+  const isOwner = row.recipient === definition.owner && !isDirect(definition);
+  if (!isOwner || row.hidden || !wouldInsteadHelp(step)) return [];
+  return [['To avoid this next time, add “If no one is left, ask…” to this step of the definition.']];
 }
 
 function deactivatedNotes({ row }: MessageSource, step: Step): readonly Phrase[] {

@@ -59,7 +59,11 @@ function approverFacts(approver: ApproverView, step: StepView, people: PeopleNam
   ];
 }
 
-const originFacts = ({ added, called, predecessor }: ApproverView, { nameOf }: PeopleNames): readonly Fact[] => [
+const originFacts = (
+  { added, called, predecessor, isInstead, left }: ApproverView,
+  { nameOf }: PeopleNames,
+): readonly Fact[] => [
+  isInstead && left === undefined && texts.isInstead,
   predecessor && texts.inPlaceOf(nameOf(predecessor.id), predecessor.hasLeft),
   called === undefined
     ? added && texts.added[added]

@@ -60,10 +60,11 @@ const PlannedStep = ({ step, people }: { step: Step; people: PeopleNames }): Rea
     <Facts items={deadlinesOf(step, people)} />
     {step.problem === undefined ? null : <p className="error">{step.problem}</p>}
     <FoldedList items={step.people}>
-      {({ id, delegates, reachedBy, cannotOpen, away }) => (
+      {({ id, delegates, reachedBy, cannotOpen, away, isInstead }) => (
         <li key={id} className={styles.approver}>
           <PersonLine id={id} people={people} />
           <span className={reachedBy === 'nobody' ? 'error' : 'subtle'}>{texts.reachedBy[reachedBy]}</span>
+          {isInstead && <p className="subtle">{stepTexts.isInstead}</p>}
           {away && <p className="subtle">{awayText(away)}</p>}
           {cannotOpen ? <p className="error">{texts.cannotOpen}</p> : null}
           {delegates.length === 0 ? null : (

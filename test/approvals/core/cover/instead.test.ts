@@ -1,0 +1,233 @@
+import { describe, expect, it } from 'vitest';
+import type { ApprovalCommand, Staffing } from '../../../../src/approvals/core/command';
+import type { NewApproval } from '../../../../src/approvals/core/commands/start';
+import { mayAskInstead, withInsteadFound } from '../../../../src/approvals/core/cover/instead';
+import type { Quorum, StepDefinition } from '../../../../src/approvals/core/definition';
+import type { Approval } from '../../../../src/approvals/core/model';
+import { peopleInApproval } from '../../../../src/approvals/core/steps/person-references';
+import { askNow } from '../../../../src/approvals/core/steps/round';
+import { staffingOf } from '../../../../src/approvals/core/steps/staffing';
+import { currentApprovers, LOOKUP_DUE } from '../../../../src/approvals/core/steps/steps';
+import { type AccountId, toAccountId, toDefinitionId } from '../../../../src/base/shared/brand';
+import { NEVER } from '../../../../src/base/time/instant';
+import { ADA, ALL, ANY, BEN, CLEO, decision, RITA, userStep, vote } from '../../../support/builders';
+import { ADMIN, addition, inStep, staffing } from '../../../support/commands';
+import { START } from '../../../support/fake-ports';
+import { type Replay, replayed, startedApproval } from '../../../support/running-approvals';
+
+/** Rita requests. The CFO, and in some cases the CEO, are asked if no one is left. */
+const CFO = toAccountId('cfo');
+const CEO = toAccountId('ceo');
+const TWO: Quorum = { type: 'number', pass: 2 };
+
+const budget = (people: readonly AccountId[], more: Partial<StepDefinition> = {}): StepDefinition => ({
+  ...userStep(people, ANY),
+  exclude: ['requester', 'assignee'],
+  instead: { type: 'user', people: [CFO] },
+  ...more,
+});
+
+type Site = { instead?: readonly AccountId[]; gone?: readonly AccountId[]; assignee?: AccountId };
+
+function found(people: readonly AccountId[], { gone = [], assignee }: Site = {}): Staffing {
+  return staffingOf(
+    { people: people.map((id) => ({ id, active: !gone.includes(id) })) },
+    {
+      exclude: ['requester', 'assignee'],
+      requester: RITA,
+      involved: { assignee },
+      delegations: new Map(),
+      definition: toDefinitionId('purchase'),
+      at: START,
+      room: 100,
+    },
+  );
+}
+
+function lookup(own: readonly AccountId[], site: Site = {}, more: Partial<Staffing> = {}): ApprovalCommand {
+  const wider = found([...own, ...(site.instead ?? [CFO])], site);
+  return { type: 'staff', step: 0, staffing: { ...withInsteadFound(found(own, site), wider), ...more } };
+}
+
+const play = (step: StepDefinition, commands: readonly ApprovalCommand[], request?: Partial<NewApproval>) =>
+  replayed(startedApproval([step], request), commands);
+const askedIn = ({ next }: Replay, step = 0) => currentApprovers(next.steps[step]).map(({ id }) => id);
+const BENS_ITEM: Partial<NewApproval> = { involved: { reporter: BEN } };
+const BOTH: Site = { instead: [CFO, CEO] };
+
+/** Each quorum that one person can meet. `named` needs its own people, and has its own test. */
+const QUORUMS: Record<Exclude<Quorum['type'], 'named'>, Quorum> = {
+  all: ALL,
+  any: ANY,
+  'all-responded': { type: 'all-responded' },
+  number: { type: 'number', pass: 1 },
+  percent: { type: 'percent', percent: 50 },
+  'any-of': { type: 'any-of', rules: [{ type: 'named', people: [ADA] }, { type: 'any' }] },
+};
+
+describe.each(Object.entries(QUORUMS))('with the quorum %s, the people of “instead”', (_type, quorum) => {
+  it.each<[string, readonly AccountId[], Site, Partial<NewApproval>]>([
+    ['has requested', [RITA], {}, {}],
+    ['is the assignee', [BEN], { assignee: BEN }, {}],
+    ['is the author', [BEN], {}, BENS_ITEM],
+    ['is deactivated', [BEN], { gone: [BEN] }, {}],
+    ['is missing', [], {}, {}],
+  ])('decide alone if the only approver %s', (_case, own, site, request) => {
+    const replay = play(budget(own, { quorum }), [lookup(own, site), decision(BEN), decision(CFO)], request);
+
+    expect(replay.answers[1]).not.toBe('accepted');
+    expect(replay.next).toMatchObject({ status: 'approved' });
+    expect(currentApprovers(replay.next.steps[0])).toMatchObject([{ id: CFO, isInstead: true }]);
+  });
+
+  it('are neither looked up nor asked while an approver is left', () => {
+    const step = budget([RITA, BEN], { quorum });
+
+    expect(mayAskInstead(startedApproval([step]).next, 0, found([RITA, BEN]))).toBe(false);
+    expect(askedIn(play(step, [lookup([RITA, BEN])]))).toEqual([BEN]);
+  });
+
+  it('take over when the approver is excluded later, and leave when he no longer is', () => {
+    const joined = play(budget([BEN], { quorum }), [lookup([BEN]), lookup([BEN], { assignee: BEN })]);
+
+    expect(askedIn(joined)).toEqual([CFO]);
+    expect(replayed(joined, [decision(CFO)]).next.status).toBe('approved');
+    expect(askedIn(replayed(joined, [lookup([BEN])]))).toEqual([BEN]);
+  });
+});
+
+describe('the people of “instead”', () => {
+  it('make up a number, beside the author if it takes him too', () => {
+    expect(askedIn(play(budget([RITA, BEN], { quorum: TWO }), [lookup([RITA, BEN])]))).toEqual([BEN, CFO]);
+    expect(askedIn(play(budget([RITA, BEN], { quorum: TWO }), [lookup([RITA, BEN])], BENS_ITEM))).toEqual([BEN, CFO]);
+  });
+
+  it('fill the seat of a leaver whom all must join', () => {
+    const commands = [lookup([ADA, BEN], { gone: [BEN] }), decision(ADA)];
+    const replay = play(budget([ADA, BEN], { quorum: ALL }), commands);
+
+    expect(replay.next.status).toBe('pending');
+    expect(replayed(replay, [decision(CFO)]).next.status).toBe('approved');
+  });
+
+  it('don’t lower what is needed by taking the place of two', () => {
+    const commands = [lookup([ADA, BEN]), lookup([ADA, BEN], { gone: [ADA, BEN] }), decision(CFO)];
+
+    expect(play(budget([ADA, BEN], { quorum: ALL }), commands).next).toMatchObject({
+      status: 'pending',
+      steps: [{ deadlock: { reason: 'nobody-active' } }],
+    });
+  });
+
+  it('must all approve under “all”, even after one has left', () => {
+    const site = { ...BOTH, assignee: BEN };
+    const commands = [lookup([BEN], BOTH), lookup([BEN], site), decision(CFO), lookup([BEN], { ...site, gone: [CEO] })];
+
+    expect(play(budget([BEN], { quorum: ALL }), commands).next.status).toBe('pending');
+  });
+
+  it('don’t stand in for a person whom the quorum names', () => {
+    const step = budget([RITA, BEN], { quorum: { type: 'named', people: [RITA] } });
+
+    expect(askedIn(play(step, [lookup([RITA, BEN])]))).toEqual([BEN]);
+  });
+
+  it('vote in place of the author', () => {
+    expect(askedIn(play(budget([BEN], { vote: vote() }), [lookup([BEN])], BENS_ITEM))).toEqual([CFO]);
+  });
+
+  it('are excluded like anyone, which the stuck step shows', () => {
+    expect(play(budget([RITA]), [lookup([RITA], { assignee: CFO })]).next.steps[0]).toMatchObject({
+      deadlock: { reason: 'nobody-active' },
+      excluded: [{ id: RITA }, { id: CFO, because: 'assignee' }],
+    });
+  });
+
+  it('leave no seat empty if one of them was deactivated before being asked', () => {
+    const commands = [lookup([RITA], { ...BOTH, gone: [CEO] }), decision(CFO)];
+
+    expect(play(budget([RITA], { quorum: ALL }), commands).next.status).toBe('approved');
+  });
+
+  it.each(['reject', 'abstain'] as const)('aren’t brought in by the answer %s', (kind) => {
+    const step = budget([ADA, BEN], { quorum: { ...TWO, fail: 2 }, allow: { abstain: true, requestChanges: true } });
+    const replay = play(step, [lookup([ADA, BEN]), decision(ADA, kind), lookup([ADA, BEN])]);
+
+    expect(replay.answers[1]).toBe('accepted');
+    expect(askedIn(replay)).toEqual([ADA, BEN]);
+  });
+
+  it.each<[string, Partial<Staffing>, readonly ApprovalCommand[]]>([
+    ['are away', { away: [{ id: CFO, until: NEVER }] }, []],
+    ['have no access', { withoutAccess: [CFO] }, []],
+    ['abstain', {}, [decision(CFO, 'abstain')]],
+  ])('keep the author out if they %s', (_case, more, answers) => {
+    const step = budget([BEN], { allow: { abstain: true, requestChanges: true } });
+    const replay = play(step, [lookup([BEN], {}, more), ...answers, lookup([BEN], {}, more)], BENS_ITEM);
+
+    expect(askedIn(replay)).toEqual([CFO]);
+    expect(replay.next.steps[0]).not.toMatchObject({ staffedAt: LOOKUP_DUE });
+  });
+
+  it('leave the step stuck rather than to the author if Baton can’t see them', () => {
+    const hidden = withInsteadFound(found([BEN]), { people: [], excluded: [], problem: 'group-hidden' });
+    const replay = play(budget([BEN]), [staffing([], hidden), decision(BEN)], BENS_ITEM);
+
+    expect(replay.next).toMatchObject({ status: 'pending', steps: [{ deadlock: { reason: 'group-hidden' } }] });
+  });
+
+  it('stay after an objection, also in a new round with the approver back', () => {
+    const rejected = play(budget([BEN]), [lookup([BEN], { ...BOTH, assignee: BEN }), decision(CFO, 'reject')]).next;
+    const newRound: Approval = { ...rejected, steps: rejected.steps.map((step) => askNow(step, START)) };
+
+    expect(askedIn(replayed({ next: newRound, events: [] }, [lookup([BEN], BOTH)]))).toEqual([BEN, CFO, CEO]);
+  });
+
+  it('don’t replace an objector who is then named as the reporter', () => {
+    const rejected = play(budget([ADA, BEN]), [lookup([ADA, BEN]), decision(BEN, 'reject')]).next;
+    const newRound: Approval = {
+      ...rejected,
+      authors: [BEN],
+      steps: rejected.steps.map((step) => askNow(step, START)),
+    };
+
+    expect(askedIn(replayed({ next: newRound, events: [] }, [lookup([BEN])]))).toEqual([BEN]);
+  });
+
+  it('stay beside a person whom an admin adds', () => {
+    expect(askedIn(play(budget([RITA]), [lookup([RITA]), addition(ADA), lookup([RITA, ADA])]))).toEqual([CFO, ADA]);
+  });
+
+  it('are looked up before a step that has lost its approver to another step counts as stuck', () => {
+    const steps = [budget([BEN], { exclude: ['earlier-deciders'] }), { ...userStep([BEN], ANY), together: true }];
+    const replay = replayed(startedApproval(steps), [lookup([BEN]), inStep(1, decision(BEN))]);
+
+    expect(replay.next.steps[0]).toMatchObject({ status: 'open', staffedAt: LOOKUP_DUE });
+    expect(replay.next.steps[0]).not.toHaveProperty('deadlock');
+    expect(askedIn(replayed(replay, [lookup([BEN])]))).toEqual([CFO]);
+  });
+});
+
+describe('Replace everywhere', () => {
+  const replacement: ApprovalCommand = {
+    type: 'replace',
+    by: ADMIN,
+    from: CFO,
+    to: CLEO,
+    reason: 'Left',
+    involved: {},
+  };
+
+  it('reaches a person of “instead” who hasn’t been asked', () => {
+    const open = play(budget([BEN]), [lookup([BEN])]);
+
+    expect(peopleInApproval(open.next)).toContain(CFO);
+    expect(replayed(open, [replacement]).next.steps[0].instead).toEqual({ type: 'user', people: [CLEO] });
+  });
+
+  it('passes on the seat of one who has, and keeps the author out', () => {
+    const replay = play(budget([BEN]), [lookup([BEN]), replacement, lookup([BEN, CLEO], { instead: [] })], BENS_ITEM);
+
+    expect(askedIn(replay)).toEqual([CLEO]);
+  });
+});

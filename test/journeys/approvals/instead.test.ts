@@ -1,0 +1,65 @@
+import { describe, expect, it } from 'vitest';
+import { accepted, openStory, PEOPLE, type PersonName, type Place, step } from '../../support/story';
+
+const { ben, cleo } = PEOPLE;
+
+const anyOf = (name: string, people: readonly PersonName[], more = {}) =>
+  step(people, { name, quorum: { type: 'any' }, exclude: ['requester'], ...more });
+const OR_CLEO = { instead: { type: 'user', people: [cleo.accountId] } };
+const TERMS = { terms: { changes: { onChange: 'ask-again' }, undoMinutes: 5 } };
+
+describe('“If no one is left, ask…”', () => {
+  it('asks Cleo about the budget owner’s own order, and says why', async () => {
+    const story = await openStory();
+    const place: Place = { kind: 'work-item', id: await story.createItem(ben.accountId, { summary: 'A laptop' }) };
+    await story.define('Order', [anyOf('Budget', ['ben'], OR_CLEO)], TERMS);
+    await story.start('Order', { place });
+
+    expect(story.messages('ben')).toEqual([]);
+    expect(JSON.stringify(story.requests('cleo'))).toMatch(/You’re asked because \S.* can’t approve their own work\./);
+    expect((await story.approval('ada', place)).steps[0]?.approvers).toMatchObject([
+      { id: ben.accountId, left: 'Not asked: this person reported the work item.' },
+      { id: cleo.accountId, isInstead: true },
+    ]);
+    expect(await story.decide('ben', 'approve', { place })).toMatchObject({ ok: false });
+    expect(accepted(await story.decide('cleo', 'approve', { place })).state).toBe('approved');
+  });
+
+  it('asks Cleo once the only approver has edited the work item', async () => {
+    const story = await openStory();
+    const place: Place = {
+      kind: 'work-item',
+      id: await story.createItem(PEOPLE.ada.accountId, { summary: 'A laptop' }),
+    };
+    await story.define('Order', [anyOf('Budget', ['ben'], OR_CLEO)], TERMS);
+    await story.start('Order', { place });
+    expect(story.messages('cleo')).toEqual([]);
+
+    await story.editItem(place.id, ben.accountId, { summary: 'Two laptops' });
+    await story.settle(10);
+
+    expect(JSON.stringify(story.messages('ada'))).not.toContain('stuck');
+    expect(story.requests('cleo')).toHaveLength(1);
+    expect(accepted(await story.decide('cleo', 'approve', { place })).state).toBe('approved');
+  });
+
+  it('is named to the definition’s owner when a step is stuck without it', async () => {
+    const story = await openStory();
+    await story.define('Order', [anyOf('Manager', ['ben']), anyOf('Budget', ['ada'])]);
+    await story.start('Order');
+    await story.decide('ben', 'approve');
+    await story.settle(10);
+
+    expect(JSON.stringify(story.messages('ada'))).toContain('add “If no one is left, ask…” to this step');
+  });
+});
+
+it('tells the only approver of two steps why he is asked again', async () => {
+  const story = await openStory();
+  await story.define('Order', [anyOf('Manager', ['ben']), anyOf('Budget', ['ben'])]);
+  await story.start('Order');
+  accepted(await story.decide('ben', 'approve'));
+  await story.settle(10);
+
+  expect(JSON.stringify(story.messages('ben'))).toContain('You approved as Manager. You are also asked as Budget.');
+});
