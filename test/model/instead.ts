@@ -23,16 +23,10 @@ export function followInstead(setup: Setup, memory: Memory, approval: Approval, 
   if (instead === undefined || step.status !== 'open') return;
   const own = ownPeopleOf(defined, memory, step);
   const isAsked = instead.some((who) => !own.includes(who) && [...now.awaited, ...now.decided].includes(who));
-  // Where a leaver is missing besides an excluded person, it is open which of the two has left too few.
-  const isShort =
-    own.some((who) => !canConsent(defined, who)) &&
-    hasTooFew(
-      defined,
-      approval,
-      step,
-      own.filter((who) => !isGone(memory, who)),
-    );
-  const joins = hasTooFew(defined, approval, step, own) || (isAsked && (isShort || step.hasInstead === true));
+  const present = own.filter((who) => !isGone(memory, who));
+  // They must join where exclusions leave too few, and may where leavers do.
+  const mayJoin = step.hasInstead === true || hasTooFew(defined, approval, step, present);
+  const joins = hasTooFew(defined, approval, step, own) || (isAsked && mayJoin);
   const isStaying = ({ who, answer, isGiven }: Seat) =>
     own.includes(who) || !instead.includes(who) || answer || isGiven;
   if (joins && !step.hasInstead)
@@ -41,8 +35,16 @@ export function followInstead(setup: Setup, memory: Memory, approval: Approval, 
         ({ who }) => !seatHeldBy(step, who),
       ),
     );
+  if (joins && !step.hasInstead) takeLeaversPlace(memory, step);
   if (!joins) step.seats = step.seats.filter(isStaying);
   step.hasInstead = joins || undefined;
+}
+
+function takeLeaversPlace(memory: Memory, step: Step): void {
+  const vacancy = step.seats.find(({ who, answer }) => isGone(memory, who) && !answer);
+  if (vacancy === undefined) return;
+  step.seats = step.seats.filter((seat) => seat !== vacancy);
+  step.replaced = { ...step.replaced, [vacancy.who]: true };
 }
 
 /** Everyone whom the step names, also if it excludes them. */

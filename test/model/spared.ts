@@ -44,11 +44,14 @@ export function followSpared(
   const isBack = ({ who }: Seat) => step.spared?.includes(who) && !step.seats.some((seat) => seat.who === who);
   const seats = [...step.seats, ...definedSeats(defined, memory, step).filter(isBack)];
   const ranks = isRunning ? ranksOf(setup, approval, index) : [];
+  // Those who are asked if no one is left are there so that the author never decides alone.
+  const authors = step.hasInstead && ranks.length > 0 ? [approval.reporter, ...approval.authors.flat()] : undefined;
   const spared = ranks
     .map((_, count) => ranks.slice(0, count + 1).flat())
     .findLast((people) => canColleaguesPass(defined, memory, withoutSeatsOf(seats, people), people));
-  step.seats = withoutSeatsOf(seats, spared ?? []);
-  step.spared = spared?.length ? [...new Set(spared)].sort() : undefined;
+  const leftOut = spared ?? authors ?? [];
+  step.seats = withoutSeatsOf(seats, leftOut);
+  step.spared = leftOut.length > 0 ? [...new Set(leftOut)].sort() : undefined;
 }
 
 /** A decision stands, and so does a seat that a person has given. */

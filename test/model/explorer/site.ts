@@ -1,10 +1,12 @@
 /** The site around the core: its definition, its subject, and the facts that Baton reads there. */
 
 import { JIRA_ADMIN } from '../../../src/approvals/core/authority';
+import type { Staffing } from '../../../src/approvals/core/command';
 import { withImpliedWatch } from '../../../src/approvals/core/content/watch-policy';
+import { withInsteadFound } from '../../../src/approvals/core/cover/instead';
 import type { Definition, DefinitionDraft } from '../../../src/approvals/core/definition';
 import type { StaffCommand, SubjectReading } from '../../../src/approvals/core/fresh';
-import type { AdminRole, Approval, StepClock } from '../../../src/approvals/core/model';
+import type { AdminRole, Approval, Step, StepClock } from '../../../src/approvals/core/model';
 import { chosenFor } from '../../../src/approvals/core/steps/chosen';
 import { addressProblem, mayBecomeOutsider } from '../../../src/approvals/core/steps/outsiders';
 import { staffingOf } from '../../../src/approvals/core/steps/staffing';
@@ -182,13 +184,9 @@ export function createSite(played: Played, isBeside?: true) {
     return (asks === 'role' ? ROLE[facts.space] : asks).map(idOf);
   }
 
-  function lookUp(facts: Facts, approval: Approval, index: number): StaffCommand {
-    const step = at(approval.steps, index);
-    const added = step.approvers.filter((each) => each.added && !each.left).map(({ id }) => id);
-    const named = namedIn(facts, approval, index).filter((id) => !isReplacedIn(step, id));
-    const people = [...added, ...named].map((id) => ({ id, active: id !== build.BEN || !facts.isBenGone }));
-    const staffing = staffingOf(
-      { people },
+  function staffingFor(facts: Facts, approval: Approval, step: Step, found: readonly PersonId[]): Staffing {
+    return staffingOf(
+      { people: found.map((id) => ({ id, active: id !== build.BEN || !facts.isBenGone })) },
       {
         exclude: step.exclude,
         requester: approval.requester,
@@ -204,6 +202,18 @@ export function createSite(played: Played, isBeside?: true) {
         room: 100,
       },
     );
+  }
+
+  function lookUp(facts: Facts, approval: Approval, index: number): StaffCommand {
+    const step = at(approval.steps, index);
+    const added = step.approvers.filter((each) => each.added && !each.left).map(({ id }) => id);
+    const named = namedIn(facts, approval, index).filter((id) => !isReplacedIn(step, id));
+    const own = staffingFor(facts, approval, step, [...added, ...named]);
+    const instead =
+      step.instead?.type === 'user' ? step.instead.people.filter((id) => !isReplacedIn(step, id)) : undefined;
+    const staffing = instead
+      ? withInsteadFound(own, staffingFor(facts, approval, step, [...added, ...named, ...instead]))
+      : own;
     const outside = step.outsiders && [idOf('oli'), PAT].filter((id) => mayBecomeOutsider(approval, step, id));
     const typed = idOf(inField(facts.content));
     return {
