@@ -210,8 +210,9 @@ export const approvals = {
   webhookEvents: async () => (await import('./notify/webhook-events')).APPROVAL_EVENTS,
 
   audit: async (services) => (await import('./history/audit')).createApprovalAudit(await openApprovals(services)),
-  // Changes to a definition are already stored as readable text.
   changeWords: async () => [],
+  versionComparer: async (services) =>
+    (await import('./definition/compare/changes')).createDefinitionComparer(services),
   async loadTrail(services, subject, person) {
     const { approvalTrail } = await import('./history/trail');
     const { loadApprovals } = await openApprovals(services);

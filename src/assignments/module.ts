@@ -94,6 +94,7 @@ export const assignments = {
   webhookEvents: async () => (await import('./notify/webhook-events')).ASSIGNMENT_EVENTS,
 
   audit: async (services) => (await import('./history/audit')).createAssignmentAudit(await openAssignments(services)),
+  versionComparer: null,
   changeWords: async () => [
     (await import('./definition/changes')).routingChangeWords,
     (await import('./on-call/history')).scheduleChangeWords,

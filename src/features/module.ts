@@ -1,5 +1,5 @@
 import type { Config } from '../base/config';
-import type { ChangeDescriber } from '../base/ledger/change-log';
+import type { ChangeDescriber, VersionComparer } from '../base/ledger/change-log';
 import type { Reads } from '../base/ledger/shared-reads';
 import type { TaskHandler } from '../base/ledger/task';
 import type { Host, ProductApi, RecordEntity, StoreRef } from '../base/ports';
@@ -62,6 +62,8 @@ export type Module = {
   readonly slackExamples?: Lazy<readonly SlackExample[]>;
   /** Describes changes to the module's settings for the audit log. */
   readonly changeWords?: Lazy<readonly ChangeDescriber[]>;
+  /** For settings whose versions are kept, so that the audit log needn't store their differences. */
+  readonly versionComparer?: Lazy<VersionComparer> | null;
   /** Returns a person's open items, for App Home, `/baton` and the digest. */
   readonly inbox?: (services: Services, account: AccountId) => Promise<InboxEntries>;
   readonly onDelegationsChanged?: (services: Services, whose: PersonId) => Promise<void>;

@@ -1,7 +1,10 @@
 import * as z from 'zod/mini';
+import { type ChangeLogPorts, changeWrites } from '../../base/ledger/change-log';
 import type { EntityWrite, Store } from '../../base/ports';
-import type { DefinitionId } from '../../base/shared/brand';
+import type { AccountId, DefinitionId } from '../../base/shared/brand';
+import { withoutNewer } from '../../base/shared/newer-rows';
 import { readOrThrow } from '../../base/shared/parse';
+import { spaceText } from '../core/owning-space';
 import { parseStored, type StoredDefinition, toStored } from './definition-codec';
 
 /**
@@ -18,15 +21,45 @@ export const versionKeyOf = ({ id, version }: VersionRef): string => `${id}#${ve
 
 export const isVersionKey = (key: string): boolean => key.includes('#');
 
-/** The writes to commit with `saved`. They also keep `former` if it was saved before Baton kept versions. */
+/**
+ * The writes that keep and log `saved`. They also keep `former` if it was saved before Baton kept versions. A save that
+ * only fills in IDs keeps its version number, and isn't logged.
+ */
 export async function planVersionWrites(
-  store: Pick<Store, 'getEntity'>,
+  ports: ChangeLogPorts,
+  by: AccountId | 'system',
   saved: StoredDefinition,
   former: StoredDefinition | undefined,
 ): Promise<readonly EntityWrite[]> {
-  if (former === undefined || former.definition.version === saved.definition.version) return [toWrite(saved)];
-  const isFormerKept = (await store.getEntity('definition', versionKeyOf(former.definition))) !== undefined;
-  return isFormerKept ? [toWrite(saved)] : [toWrite(former), toWrite(saved)];
+  const { id, version, name, space } = saved.definition;
+  const write = toWrite(saved);
+  if (former?.definition.version === version) return [write];
+
+  const what = `Definition ${name}`;
+  const entry = { record: id, sequence: version };
+  if (former === undefined) {
+    const spaceLine = { what: `${what}: Space`, after: space && `${space.name} (${spaceText(space)})` };
+    return [write, ...changeWrites(ports, by, [{ what, after: 'created' }, spaceLine], entry)];
+  }
+
+  const formerWrite = toWrite(former);
+  const isFormerKept = (await ports.store.getEntity('definition', formerWrite.key)) !== undefined;
+  const line = { what, before: `version ${former.definition.version}`, after: `version ${version}` };
+  const comparedChars = JSON.stringify([formerWrite, write]).length;
+  return [
+    write,
+    ...(isFormerKept ? [] : [formerWrite]),
+    ...changeWrites(ports, by, [line], { ...entry, comparedChars }),
+  ];
+}
+
+/** Returns the versions by `versionKeyOf`, without those that weren't kept, or are in a newer format. */
+export async function loadKeptVersions(
+  store: Pick<Store, 'getMany'>,
+  refs: readonly VersionRef[],
+): Promise<ReadonlyMap<string, StoredDefinition>> {
+  const rows = await store.getMany(refs.map((ref) => ({ entity: 'definition', key: versionKeyOf(ref) })));
+  return new Map(withoutNewer([...rows], ([key, value]) => [key, parseKeptVersion(value)] as const));
 }
 
 export const parseKeptVersion = (value: unknown): StoredDefinition =>

@@ -1,6 +1,7 @@
 import * as z from 'zod/mini';
 import type { EntityWrite, Ports } from '../ports';
 import type { AccountId } from '../shared/brand';
+import type { TextWithPeople } from '../shared/text/with-people';
 import { type AuditEntry, toAuditWrite } from './audit';
 
 const text = z.optional(z.string());
@@ -15,6 +16,18 @@ export type ChangeLine = z.output<typeof line>;
 /** Describes a change to a module's own settings. Returns no lines for other events. */
 export type ChangeDescriber = (event: AuditEntry['event']) => readonly (ChangeLine & { person?: string })[];
 
+/** A line that is worked out when the log is read, by comparing two versions of a setting. */
+export type ComparedLine = { what: string; before?: string | TextWithPeople; after?: string | TextWithPeople };
+
+/** Compares the versions that a module's entries saved with those before them. Returns the lines by `auditKey`. */
+export type VersionComparer = (entries: readonly AuditEntry[]) => Promise<ReadonlyMap<string, readonly ComparedLine[]>>;
+
+/** The size of the versions that a reader of this entry has to compare. It is 0 if the entry has all its lines. */
+export const comparedCharsOf = ({ event }: AuditEntry): number =>
+  typeof event.comparedChars === 'number' ? event.comparedChars : 0;
+
+type EntryOptions = Pick<AuditEntry, 'record' | 'sequence'> & { readonly comparedChars?: number };
+
 export type ChangeLogPorts = Pick<Ports, 'store' | 'clock' | 'ids' | 'correlation'>;
 
 /** Returns the audit entry to commit with a setting, or none if nothing changed. */
@@ -22,12 +35,12 @@ export function changeWrites(
   { clock, ids, correlation }: ChangeLogPorts,
   actor: AccountId | 'system',
   all: readonly ChangeLine[],
-  { record, sequence } = { record: ids.next('set'), sequence: 1 },
+  { record, sequence, comparedChars }: EntryOptions = { record: ids.next('set'), sequence: 1 },
 ): readonly EntityWrite[] {
   const lines = all.filter(({ before, after }) => before !== after);
   if (lines.length === 0) return [];
   const entry = { record, sequence, at: clock.now(), actor, correlation };
-  return [toAuditWrite({ ...entry, list: 'settings', event: { type: 'setting.changed', lines } })];
+  return [toAuditWrite({ ...entry, list: 'settings', event: { type: 'setting.changed', lines, comparedChars } })];
 }
 
 /** Writes the audit entry separately from the setting. Used for secrets, which Forge can't write in a transaction. */

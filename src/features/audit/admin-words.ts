@@ -1,10 +1,9 @@
-import type { ChangeDescriber } from '../../base/ledger/change-log';
 import { arrowFor } from '../../base/shared/text/arrow';
 import type { TextWithPeople } from '../../base/shared/text/with-people';
 import { type ReplayEvent, replayEvent } from '../history/replay-log';
-import { toChangeViews } from './changes';
+import { type ChangeSources, loadChanges } from './changes';
 import type { SettingChangeView } from './contract';
-import type { EntryDescriber } from './engine';
+import type { DescriberFor, EntryDescriber } from './engine';
 
 /** Describes the entry that an admin leaves by resending a message or retrying an action. */
 export const describeReplay: EntryDescriber = ({ actor, event }) => {
@@ -22,20 +21,25 @@ function describeTarget({ to, channel, webhook, toSlack }: ReplayEvent): TextWit
 
 /** Describes changes to settings with the same wording as the list of changes. */
 export const createSettingsDescriber =
-  (changeWords: readonly ChangeDescriber[]): EntryDescriber =>
-  (entry) => {
-    const changes = toChangeViews(entry, changeWords);
-    if (changes.length === 0) return undefined;
-    const text = changes.flatMap((change, index) => (index === 0 ? textOf(change) : ['; ', ...textOf(change)]));
-    return { kind: 'setting', text };
+  (sources: ChangeSources): DescriberFor =>
+  async (entries) => {
+    const changesOf = await loadChanges(sources, entries);
+    return (entry) => {
+      const changes = changesOf(entry);
+      if (changes.length === 0) return undefined;
+      const text = changes.flatMap((change, index) => (index === 0 ? textOf(change) : ['; ', ...textOf(change)]));
+      return { kind: 'setting', text };
+    };
   };
 
 /** For example, "Retention of notifications: 30 days → 90 days". */
 function textOf({ what, person, before, after, arePeople }: SettingChangeView): TextWithPeople {
-  const toTextPart = (value: string | undefined): TextWithPeople[number] =>
-    arePeople && value ? { person: value } : (value ?? '–');
+  function toText(value: SettingChangeView['after']): TextWithPeople {
+    if (typeof value !== 'string') return value ?? ['–'];
+    return [arePeople && value ? { person: value } : value];
+  }
   const label = person === undefined ? [what] : [`${what} (`, { person }, ')'];
   if (before !== undefined)
-    return [...label, ': ', toTextPart(before), arrowFor(JSON.stringify([before, after])), toTextPart(after)];
-  return after === undefined ? label : [...label, ': ', toTextPart(after)];
+    return [...label, ': ', ...toText(before), arrowFor(JSON.stringify([before, after])), ...toText(after)];
+  return after === undefined ? label : [...label, ': ', ...toText(after)];
 }

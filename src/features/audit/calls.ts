@@ -1,6 +1,5 @@
 import * as z from 'zod/mini';
 import { type Audit, createAudit } from '../../base/ledger/audit';
-import type { ChangeDescriber } from '../../base/ledger/change-log';
 import { answered, refused } from '../../base/shared/answer';
 import { EXPORT_WAITS } from '../../base/shared/pause';
 import { createViewerNames } from '../../site/subjects/access/viewer-names';
@@ -11,7 +10,7 @@ import type { EngineWithTrail } from '../history/engine';
 import { openEngineHistory } from '../history/services';
 import { gather, type Services } from '../module';
 import { createSettingsDescriber, describeReplay } from './admin-words';
-import { toChangeViews } from './changes';
+import { type ChangeSources, loadChanges, loadComparablePage } from './changes';
 import type { SettingChangeView } from './contract';
 import type { AuditedEngine, PoolAudit } from './engine';
 import { continueExport, exportInput, startExport, ticketInput } from './export/export';
@@ -21,7 +20,7 @@ import { messageWords } from './messages/words';
 import { createReader } from './reader';
 import { trace, traceInput } from './trace';
 
-type ChangeDeps = { audit: Pick<Audit, 'loadLatest'>; changeWords: readonly ChangeDescriber[] };
+type ChangeDeps = ChangeSources & { audit: Pick<Audit, 'loadLatest'> };
 
 const CHANGES_PER_PAGE = 50;
 
@@ -38,6 +37,7 @@ export async function createAuditCalls(
   // "Words" are the functions with which a module turns its audit entries into sentences.
   const recordWords = await Promise.all(recordTypes.flatMap(({ auditWords }) => auditWords?.(services) ?? []));
   const changeWords = await gather(services.modules, (module) => module.changeWords?.(services));
+  const comparers = await Promise.all(services.modules.flatMap((module) => module.versionComparer?.(services) ?? []));
   const audit = createAudit(services);
   const names = createViewerNames(services);
   const messageHistory = await openEngineHistory(services, audited);
@@ -49,8 +49,8 @@ export async function createAuditCalls(
       audit,
       names,
       engines,
-      recordWords: [messageWords(messageHistory), ...recordWords],
-      others: [describeReceipt, describeReplay, createSettingsDescriber(changeWords)],
+      recordWords: [messageWords(messageHistory), ...recordWords, createSettingsDescriber({ changeWords, comparers })],
+      others: [describeReceipt, describeReplay],
     }),
     listMessageRecords: async (subject: SubjectKey) => (await messageHistory.loadTrail(subject, undefined)).records,
     entitiesWithOutbox: [...new Set(services.recordTypes.flatMap(({ entity }) => entity ?? []))],
@@ -95,14 +95,14 @@ export async function createAuditCalls(
       run: async (input) => answered(await listReceipts(deps, input)),
     }),
   };
-  return [traceAndExport, createChangeCalls({ audit, changeWords })];
+  return [traceAndExport, createChangeCalls({ audit, changeWords, comparers })];
 }
 
 /** Creates the calls that list changes to settings. */
-export function createChangeCalls({ audit, changeWords }: ChangeDeps) {
+export function createChangeCalls({ audit, ...sources }: ChangeDeps) {
   async function loadChangesPage(cursor?: string): Promise<{ rows: readonly SettingChangeView[]; cursor?: string }> {
-    const page = await audit.loadLatest('settings', CHANGES_PER_PAGE, cursor);
-    return { rows: page.entries.flatMap((entry) => toChangeViews(entry, changeWords)), cursor: page.cursor };
+    const page = await loadComparablePage((from) => audit.loadLatest('settings', CHANGES_PER_PAGE, from), cursor);
+    return { rows: page.entries.flatMap(await loadChanges(sources, page.entries)), cursor: page.cursor };
   }
 
   return {

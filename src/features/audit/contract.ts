@@ -128,6 +128,6 @@ export type SettingChangeView = {
   what: string;
   /** The person affected by the change. */
   person?: string;
-  before?: string;
-  after?: string;
+  before?: string | TextWithPeople;
+  after?: string | TextWithPeople;
 };

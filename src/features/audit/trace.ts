@@ -5,6 +5,7 @@ import { type Answer, answered, refused } from '../../base/shared/answer';
 import { NO_SUBJECT, type ViewerNames } from '../../site/subjects/access/viewer-names';
 import type { NotificationFilter, NotificationPage } from '../history/contract';
 import { loadReplays } from '../history/replay-log';
+import { loadComparablePage } from './changes';
 import type { TracePage } from './contract';
 import type { BatchDeps } from './export/batch';
 import { readMessages } from './messages/read';
@@ -121,4 +122,8 @@ const loadNewestEntries = (
   index: AuditQuery['index'],
   value: string,
   cursor?: string,
-): Promise<AuditPage> => audit.loadPage({ index, partition: [value], descending: true, limit: PAGE_SIZE, cursor });
+): Promise<AuditPage> =>
+  loadComparablePage(
+    (from) => audit.loadPage({ index, partition: [value], descending: true, limit: PAGE_SIZE, cursor: from }),
+    cursor,
+  );

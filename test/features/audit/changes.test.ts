@@ -13,6 +13,7 @@ it('lists changes to settings page by page', async () => {
       },
     },
     changeWords: [trustChangeWords],
+    comparers: [],
   });
   const rows = [{ at: 7, by: 'ada', what: 'People who may decide' }];
 

@@ -26,8 +26,14 @@ it('logs each changed field of a definition, and logs when the definition is arc
   await change('definitions/archive', { id, archived: true });
 
   expect(await logOf(/Launch/)).toEqual([
+    ['Definition Launch', 'version 2', 'version 3'],
     ['Definition Launch', 'active', 'archived'],
-    ['Definition Launch: Step 1, asks, people 1', PEOPLE.ben.accountId, PEOPLE.cleo.accountId],
+    ['Definition Launch', 'version 1', 'version 2'],
+    [
+      'Definition Launch: Step “Review”: Approvers',
+      [{ person: PEOPLE.ben.accountId }],
+      [{ person: PEOPLE.cleo.accountId }],
+    ],
     ['Definition Launch', undefined, 'created'],
   ]);
 });

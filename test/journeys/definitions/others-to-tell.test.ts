@@ -87,7 +87,7 @@ describe('saving the others to tell', () => {
     await story.settle(1);
 
     expect(accepted(await story.admin('settings/history')).rows).toContainEqual(
-      expect.objectContaining({ what: 'Definition Order: Tell others when approved, person 1', after: CLEO }),
+      expect.objectContaining({ what: 'Definition Order: Tell others when approved', after: [{ person: CLEO }] }),
     );
     expect(JSON.parse(accepted(await story.admin('definitions/export', { id })).json).terms.tell).toEqual(tell);
     expect(await listed()).toMatchObject({ tell });

@@ -1,4 +1,5 @@
 import { type AuditEntry, auditKey } from '../../../base/ledger/audit';
+import { comparedCharsOf } from '../../../base/ledger/change-log';
 import { evidenceIn } from '../../../messaging/delivery/history/evidence';
 import type { SubjectKey } from '../../../site/subjects/core/model';
 import { loadReplays } from '../../history/replay-log';
@@ -32,14 +33,18 @@ export async function loadNextBatch(deps: BatchDeps, job: ExportJob): Promise<Ba
   const { subject, pool, person, from = 0, to } = job.scope;
   const batch = await (subject === undefined ? readPeriod(deps, job) : readSubject(deps, subject, job));
   const inScope = batch.read.filter(
-    (entry) => entry.at >= from && entry.at <= to && (person === undefined || mentionsPerson(entry, person)),
+    (entry) => entry.at >= from && entry.at <= to && (person === undefined || mayMentionPerson(entry, person)),
   );
-  return { ...batch, entries: pool === undefined ? inScope : await filterByPool(deps.pools, inScope, pool.id) };
+  const entries = pool === undefined ? inScope : await filterByPool(deps.pools, inScope, pool.id);
+  return { ...batch, entries, chars: entries.reduce((chars, entry) => chars + comparedCharsOf(entry), batch.chars) };
 }
 
-/** Each event type stores people in different fields, so this searches all values for the ID. */
-const mentionsPerson = ({ actor, event }: AuditEntry, person: string): boolean =>
-  actor === person || JSON.stringify(event).includes(JSON.stringify(person));
+/**
+ * Each event type stores people in different fields, so this searches all values for the ID. Whom a saved version
+ * names is known only after it has been compared.
+ */
+const mayMentionPerson = (entry: AuditEntry, person: string): boolean =>
+  entry.actor === person || JSON.stringify(entry.event).includes(JSON.stringify(person)) || comparedCharsOf(entry) > 0;
 
 /** Keeps the pool's events and messages. A message's entry (its evidence) names no pool, so the engine looks it up. */
 async function filterByPool(

@@ -1,4 +1,6 @@
 import * as z from 'zod/mini';
+import type { AuditEntry } from '../../../base/ledger/audit';
+import { comparedCharsOf } from '../../../base/ledger/change-log';
 import { pauseMsAfter, queryPages } from '../../../base/ledger/paging';
 import type { EntityName, Ports, Store } from '../../../base/ports';
 import { type Answer, answered, refused } from '../../../base/shared/answer';
@@ -10,7 +12,7 @@ import { isTimeZone } from '../../../base/time/wall-clock';
 import type { Quota } from '../../../clients/atlassian/quota';
 import type { Profiles } from '../../../site/people/profiles';
 import { NO_SUBJECT, type ViewerNames } from '../../../site/subjects/access/viewer-names';
-import type { ExportPart } from '../contract';
+import type { AuditLine, ExportPart } from '../contract';
 import { toAuditSubject } from '../reader';
 import { type BatchDeps, loadNextBatch } from './batch';
 import { type ExportHeading, WRITERS } from './formats';
@@ -122,7 +124,7 @@ export async function continueExport(deps: Deps, caller: Administrator, ticket: 
 /** Returns the last part only after the export has been recorded in the audit log. */
 async function writePart(deps: Deps, previous: ExportJob, head = ''): Promise<ExportPart> {
   const { read, entries, chars, next } = await loadNextBatch(deps, previous);
-  const lines = await deps.reader.describeEntries(entries);
+  const lines = await describeInScope(deps, entries, previous.scope);
   const nameOf = await fetchNames(deps.profiles, lines.flatMap(peopleIn));
   const writer = WRITERS[previous.format](previous);
   const rows = lines.map((line, index) => writer.row(toRow(line, nameOf), previous.entries + index));
@@ -157,6 +159,18 @@ async function writePart(deps: Deps, previous: ExportJob, head = ''): Promise<Ex
   const foot = writer.foot(job.entries, gaps);
   const done = await writeReceipt(deps, job, { sha256: hash.update(Buffer.from(foot)).digest('hex'), ...gaps });
   return { text: text + foot, done };
+}
+
+/** A person's export has only those saved versions whose changes name the person. */
+async function describeInScope(
+  { reader }: Deps,
+  entries: readonly AuditEntry[],
+  { person }: ExportScope,
+): Promise<readonly AuditLine[]> {
+  const lines = await reader.describeEntries(entries);
+  if (person === undefined) return lines;
+  const isCompared = entries.map((entry) => comparedCharsOf(entry) > 0);
+  return lines.filter((line, index) => !isCompared[index] || peopleIn(line).includes(person));
 }
 
 function isFileFull({ scope, format, entries, read }: ExportJob): boolean {

@@ -1,5 +1,6 @@
 import type { AuditEntry } from '../../../base/ledger/audit';
 import type { Instant } from '../../../base/shared/brand';
+import { countComparable } from '../changes';
 import { type MessageDeps, readPage, withoutRepeatedEntries } from '../messages/read';
 import { inTimeOrder } from '../reader';
 import type { ExportJob, ListPosition } from './job';
@@ -23,7 +24,7 @@ export async function readPeriod(deps: MessageDeps, job: ExportJob) {
   // Retention moves messages from the notifications to the audit log. In this order, a move can't hide one.
   const notifications = await readAhead(deps, 'notification', start.notification, to);
   const auditLog = await readAhead(deps, 'audit', start.audit, to);
-  const until = Math.min(reachedTimeOf(notifications), reachedTimeOf(auditLog));
+  const until = Math.min(reachedTimeOf(notifications), reachedTimeOf(auditLog), comparableUntil(auditLog));
   const items = [...notifications.items, ...auditLog.items];
   const entries = items.flatMap(({ at, entry }) => (entry && at <= until ? [entry] : []));
   // Forge's cursors aren't stable enough to store, so a part ends with a whole instant, and the next begins after it.
@@ -60,6 +61,13 @@ async function readPages(
     chunk = { items: [...chunk.items, ...page.items], chars: chunk.chars + page.chars, cursor: page.cursor };
     if (chunk.cursor === undefined || (pages >= maxPages && chunk.items.length > 0)) return chunk;
   }
+}
+
+/** The time up to which one part can compare the saved versions, or infinity if it can compare all. */
+function comparableUntil({ items }: ListChunk): Instant {
+  const entries = items.flatMap(({ entry }) => entry ?? []);
+  const count = countComparable(entries);
+  return count === entries.length ? Number.POSITIVE_INFINITY : (entries[count - 1]?.at ?? 0);
 }
 
 /** The time up to which a list has been read, or infinity if no rows are left. */

@@ -7,6 +7,7 @@ import { Empty } from '../../ui/feedback';
 import styles from '../../ui/layout.module.css';
 import { PagedList, Table } from '../../ui/table';
 import { Instant } from '../../ui/time';
+import { changedValue, peopleInChange } from '../changed-value';
 
 const texts = siteSettingsTexts.log;
 
@@ -22,18 +23,14 @@ export const ChangeLog = (): ReactElement => (
 );
 
 function ChangeTable({ rows }: { rows: readonly SettingChangeView[] }): ReactElement {
-  const { nameOf } = usePeople(
-    rows.flatMap(({ by, person, arePeople, before, after }) => [by, person, ...(arePeople ? [before, after] : [])]),
-  );
-  const textOf = (value: string | undefined, arePeople = false): string =>
-    arePeople && value !== undefined ? nameOf(value) : (value ?? '–');
+  const { nameOf } = usePeople(rows.flatMap((row) => [row.by, row.person, ...peopleInChange(row)]));
   if (rows.length === 0) {
     return <Empty title={texts.empty}>{texts.emptyHint}</Empty>;
   }
   return (
     <Table
-      rows={rows}
-      keyOf={({ at, what, person, before, after }) => `${at} ${what} ${person} ${before} ${after}`}
+      rows={rows.map((row, index) => ({ ...row, index }))}
+      keyOf={({ index }) => index}
       columns={[
         { title: texts.columns.time, cell: ({ at }) => <Instant at={at} /> },
         {
@@ -44,8 +41,8 @@ function ChangeTable({ rows }: { rows: readonly SettingChangeView[] }): ReactEle
           title: texts.columns.what,
           cell: ({ what, person }) => (person === undefined ? what : `${what} (${nameOf(person)})`),
         },
-        { title: texts.columns.before, cell: ({ before, arePeople }) => textOf(before, arePeople) },
-        { title: texts.columns.after, cell: ({ after, arePeople }) => textOf(after, arePeople) },
+        { title: texts.columns.before, cell: (row) => changedValue(row, 'before', nameOf) },
+        { title: texts.columns.after, cell: (row) => changedValue(row, 'after', nameOf) },
       ]}
     />
   );
