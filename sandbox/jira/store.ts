@@ -183,7 +183,7 @@ export function createJiraStore({ documents, clock }: { documents: Documents; cl
     listsAppFields: (): boolean => !isBroken('app-field'),
     isUnlistedFor: (field: string, account: string) => unlisted.get(field)?.includes(account) === true,
     setUnlistedFor: (field: string, accounts: readonly string[]) => unlisted.put(field, accounts),
-    /** Undefined until an admin has changed the field's values. */
+    /** Undefined unless the world or an admin has set the field's values. */
     valuesOf: (field: string) => values.get(field),
     setValues: (field: string, list: readonly ListValue[]) => values.put(field, list),
     nextValueId: () => String(70_000 + documents.next('jira:field-value')),
@@ -192,6 +192,7 @@ export function createJiraStore({ documents, clock }: { documents: Documents; cl
     setRules: (projectId: string, transition: string, given: Rule[]) => rules.put(`${projectId} ${transition}`, given),
     seed(world: World): void {
       listed.put('all', world.fields ?? []);
+      for (const [field, list] of Object.entries(world.fieldValues ?? {})) values.put(field, list);
       for (const project of world.projects)
         projects.put(project.id, { ...project, lastNumber: lastNumber(world, project.id) });
       for (const role of world.roles) roles.put(String(role.id), role);

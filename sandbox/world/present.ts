@@ -4,9 +4,10 @@ import type { Sandbox } from '../model';
 
 /** The response of `GET /sandbox/world`: the current people and contents of the sandbox. */
 export function presentWorld(sandbox: Sandbox, manifest: Manifest) {
-  const { site, spaces } = sandbox.world;
+  const { site, spaces, fieldValues } = sandbox.world;
   return {
     site,
+    fieldValues,
     spaces: sandbox.confluence.spaces().map((space) => ({ ...spaces.find(({ id }) => id === space.id), ...space })),
     ...sandbox.jira.directory(),
     /** The account that restrictions must include for the app. */

@@ -5,6 +5,7 @@ import { withAuthor } from './author';
 import { routingWorld } from './checkout';
 import { withContent } from './content/content';
 import { withMoreFields } from './fields';
+import { withPurchaseFields } from './purchases';
 import { type SetupTime, weeklyLayer } from './rotation';
 import { accountId, type Person, type Project, slackUserId, type World, withColleagues } from './world';
 
@@ -85,7 +86,7 @@ const withDesk: World = {
 };
 
 /** The world of `npm start`, without its past: the Checkout team's company, with a service desk and an author without Jira. */
-export const companyWorld: World = withContent(withMoreFields(withDesk));
+export const companyWorld: World = withContent(withPurchaseFields(withMoreFields(withDesk)));
 
 const TIME_ZONE = 'UTC';
 const EVERY_DAY = [1, 2, 3, 4, 5, 6, 7];

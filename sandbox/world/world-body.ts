@@ -63,6 +63,7 @@ export const worldBody: z.ZodType<World> = z.object({
     }),
   ),
   fields: z.array(listedField).optional(),
+  fieldValues: z.record(z.string(), z.array(z.object({ id, name: z.string() }))).optional(),
   workItems: z.array(
     z.object({
       id,

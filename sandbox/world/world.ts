@@ -16,6 +16,8 @@ export type World = {
   projects: readonly Project[];
   /** More Jira fields. One with the ID of a built-in custom field replaces it; built-in system fields stay. */
   fields?: readonly ListedField[];
+  /** The options of select fields, by the field's ID. They replace a built-in field's own. */
+  fieldValues?: Readonly<Record<string, readonly { id: string; name: string }[]>>;
   workItems: readonly WorkItem[];
   spaces: readonly Space[];
   pages: readonly WikiPage[];

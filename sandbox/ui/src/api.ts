@@ -28,6 +28,7 @@ const world = z.object({
     .array(z.object({ id: z.string(), key: text, name: text, hiddenFrom: z.array(z.string()).default([]) }))
     .default([]),
   spaces: z.array(z.object({ id: z.string(), key: text, name: text })).default([]),
+  fieldValues: z.record(z.string(), z.array(z.object({ id: z.string(), name: z.string() }))).default({}),
   /** Baton's pages, as declared in its manifest. */
   surfaces: z
     .array(

@@ -1,9 +1,12 @@
 import type { FormEvent, ReactNode } from 'react';
 import { REQUEST_TYPE, REQUEST_TYPES } from '../../../jira/service-desk/catalog';
+import { AMOUNT } from '../../../world/definitions';
 import { SERVICE_SPACE } from '../../../world/service-desk';
 import { createWorkItem, useAction } from '../api';
+import { useTestControl } from '../controls';
 import { Failure } from '../parts';
 import { hrefOf, useChoices } from '../places';
+import { amountValue, OptionSelect, optionValue, usePurchaseFields } from './purchase-fields';
 
 type Props = { project: string; viewerId: string; onClose: () => void };
 
@@ -16,6 +19,9 @@ export function ReportForm({ project, viewerId, onClose }: Props): ReactNode {
   const create = useAction((fields: object) => createWorkItem(fields, viewerId));
   // That chapter needs an urgent bug.
   const priority = useChoices().chapter === 'bug' ? 'Highest' : 'Medium';
+  const purchaseFields = usePurchaseFields();
+  // No chapter needs these fields.
+  const asksForPurchase = useTestControl() && purchaseFields.length > 0;
 
   function submit(event: FormEvent<HTMLFormElement>): void {
     event.preventDefault();
@@ -26,6 +32,10 @@ export function ReportForm({ project, viewerId, onClose }: Props): ReactNode {
       priority: { name: entered.get('priority') },
       summary: entered.get('summary'),
       [REQUEST_TYPE]: requestTypes.find(({ name }) => name === entered.get('requestType'))?.id,
+      [AMOUNT]: amountValue(entered.get(AMOUNT)) ?? undefined,
+      ...Object.fromEntries(
+        purchaseFields.map((field) => [field.id, optionValue(field, entered.get(field.id)) ?? undefined]),
+      ),
     };
     create.mutate(fields, { onSuccess: ({ key }) => location.assign(hrefOf(key)) });
   }
@@ -36,6 +46,17 @@ export function ReportForm({ project, viewerId, onClose }: Props): ReactNode {
         Summary
         <input name="summary" required maxLength={255} ref={takeFocus} />
       </label>
+      {asksForPurchase ? (
+        <div className="controls">
+          {purchaseFields.map((field) => (
+            <OptionSelect key={field.id} field={field} />
+          ))}
+          <label>
+            Amount
+            <input name={AMOUNT} type="number" step="any" />
+          </label>
+        </div>
+      ) : null}
       <div className="controls">
         {project === SERVICE_SPACE.key ? (
           <Choice

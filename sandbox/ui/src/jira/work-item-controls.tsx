@@ -8,6 +8,7 @@ import { call, type ShownWorkItem, useAction, useWorld } from '../api';
 import { TestControls } from '../controls';
 import { Failure } from '../parts';
 import { hrefOf } from '../places';
+import { amountValue, OptionSelect, usePurchaseFields } from './purchase-fields';
 
 type Props = { item: ShownWorkItem; viewerId: string };
 
@@ -37,7 +38,9 @@ export function WorkItemControls({ item, viewerId }: Props): ReactNode {
     </button>
   );
   const assignees = people.filter(({ accountId, active }) => active || accountId === item.assignee);
-  const amount = item.fields[AMOUNT];
+  const amount = String(item.fields[AMOUNT] ?? '');
+  const purchaseFields = usePurchaseFields();
+  const setField = (id: string) => (value: unknown) => change.mutate({ action: 'edit', fields: { [id]: value } });
   const targets = projects.filter(({ key, hiddenFrom }) => key !== projectOf(item) && !hiddenFrom.includes(viewerId));
 
   return (
@@ -87,35 +90,40 @@ export function WorkItemControls({ item, viewerId }: Props): ReactNode {
           {targets.map(({ key, name }) => button(`Move to ${name}`, 'move', { project: key }))}
         </div>
       </TestControls>
-      {typeof amount === 'number' ? (
-        <TestControls name="amount">
-          <AmountForm
-            key={`${item.id} ${amount}`}
-            amount={amount}
-            save={(value) => change.mutate({ action: 'edit', fields: { [AMOUNT]: value } })}
-          />
+      {purchaseFields.length === 0 ? null : (
+        <TestControls>
+          <div className="controls">
+            {purchaseFields.map((field) => (
+              <OptionSelect key={field.id} field={field} item={item} save={setField(field.id)} />
+            ))}
+          </div>
         </TestControls>
-      ) : null}
+      )}
+      {amount === '' && purchaseFields.length === 0 ? null : (
+        <TestControls name="amount">
+          <AmountForm key={`${item.id} ${amount}`} amount={amount} save={setField(AMOUNT)} />
+        </TestControls>
+      )}
       <Failure errors={[change.error]} />
     </>
   );
 }
 
-function AmountForm({ amount, save }: { amount: number; save: (amount: number) => void }): ReactNode {
-  const [typed, setTyped] = useState(String(amount));
+function AmountForm({ amount, save }: { amount: string; save: (amount: number | null) => void }): ReactNode {
+  const [typed, setTyped] = useState(amount);
   return (
     <form
       className="controls"
       onSubmit={(event) => {
         event.preventDefault();
-        save(Number(typed));
+        save(amountValue(typed));
       }}
     >
       <label>
         Amount
-        <input type="number" required value={typed} onChange={(event) => setTyped(event.target.value)} />
+        <input type="number" step="any" value={typed} onChange={(event) => setTyped(event.target.value)} />
       </label>
-      <button type="submit" disabled={Number(typed) === amount}>
+      <button type="submit" disabled={typed === amount}>
         Save
       </button>
     </form>
