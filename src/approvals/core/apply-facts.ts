@@ -11,6 +11,7 @@ import type { Approval } from './model';
 import { type ApprovalRun, append, applyAll, eventsOf } from './run';
 import { mustStartOver } from './steps/foreign-seats';
 import { withUnnamedSeats } from './steps/outsiders';
+import { fieldsWithApprovedValues } from './table/coverage';
 import type { ApprovalTransition } from './transition';
 import { recordEditsWhileOpen, soleAuthorOf } from './turns/editors';
 import { syncTurns } from './turns/sync-turns';
@@ -65,8 +66,8 @@ const withQuoteSources = (approval: Approval, { checkedVersion, state }: Subject
 /** Applies the facts that determine which steps are open, and therefore which need an approver lookup. */
 export function applyFactsBeforeLookups(run: ApprovalRun, reading: SubjectReading): ApprovalRun {
   const { subject, facts, content, involved, isClosed, closedSince, archive } = reading.state;
-  const { definedSteps: steps } = reading;
-  const syncConditions = { type: 'sync-conditions', facts, content } as const;
+  const { definedSteps: steps, tables } = reading;
+  const syncConditions = { type: 'sync-conditions', facts, content, tables } as const;
   const excused = withExcusedFiles(run.approval, reading.harmless?.files);
   const withAuthors = append(run, { next: recordEditsWhileOpen(excused, reading, run.now.at), events: [] });
   const observed = applyAll(withAuthors, [
@@ -96,11 +97,12 @@ const compareContentCommand = (approval: Approval, reading: SubjectReading): App
   seen: contentIn(approval, reading),
   minor: reading.isMinor,
   // These don't count as edits: a value that the approval's own action set, one that an admin deleted from Jira,
-  // and a number's first value or one from an app.
+  // a number's first value or one from an app, and one value fewer in a table's field after the approval.
   written: [
     ...writtenFields(approval, reading.state.content),
     ...(reading.fieldsWithDeletedValues ?? []),
     ...(reading.harmless?.fields ?? []),
+    ...fieldsWithApprovedValues(approval, reading.state.facts),
   ],
   baselines: reading.baselines,
 });

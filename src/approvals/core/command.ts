@@ -18,6 +18,7 @@ import type {
   StepClock,
 } from './model';
 import type { NamingProblem } from './steps/naming-problems';
+import type { FoundTable } from './table/coverage';
 import type { CheckedPerson } from './turns/passing-on';
 
 /** The result of looking up a step's approvers. */
@@ -195,8 +196,8 @@ export type ApprovalCommand =
   | ({ readonly type: 'sync-reporter' } & Pick<SubjectState, 'involved' | 'content'>)
   /** Baton read the facts that decide whether outsiders may see the work item. */
   | ({ readonly type: 'sync-sharing' } & Pick<SubjectState, 'subject' | 'facts'>)
-  /** Baton read the facts that conditions test. */
-  | ({ readonly type: 'sync-conditions' } & FieldSource)
+  /** Baton read the facts that conditions and tables test. A new value that is without its table makes its step stuck. */
+  | ({ readonly type: 'sync-conditions'; readonly tables?: readonly FoundTable[] } & FieldSource)
   /** The same facts, once the content has been compared. Steps that were asked for an empty field may leave. */
   | ({ readonly type: 'drop-steps' } & FieldSource)
   /** `steps` holds the current definition's steps, and is empty if the definition is gone. */

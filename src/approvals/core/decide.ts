@@ -29,7 +29,8 @@ import { startRestartReminders } from './deadlines/overdue-reminders';
 import { tick } from './deadlines/tick';
 import type { Approval, ClosedApproval, PendingApproval } from './model';
 import { updateSilencePeriods } from './steps/round';
-import type { ApprovalCommandTime, ApprovalTransition } from './transition';
+import { noteRowObjections } from './table/row-objections';
+import { type ApprovalCommandTime, type ApprovalTransition, andThen } from './transition';
 import { endEditRenewal, makeDormant } from './turns/commands';
 
 /** Applies one command. Pure: the same approval, command and instant always give the same transition or refusal. */
@@ -41,16 +42,13 @@ export function decide(
   const decided = dispatch(approval, command, now);
   if (!decided.ok) return decided;
   if (approval.status === 'pending' || !approval.settled) {
+    const noted = andThen(decided.value, (current) => noteRowObjections(current, now));
     // Any command can affect when approvers are able to object, and who is excluded for having decided another step.
-    const updated = updateSilencePeriods(approval, forgetUnsentAbsenceNotices(decided.value.next, now.at), now.at);
+    const updated = updateSilencePeriods(approval, forgetUnsentAbsenceNotices(noted.next, now.at), now.at);
     const next = trackTimers(approval, updated, now.at);
     const isOneFewerAwaited = command.type === 'decide' || command.type === 'remove-approver';
     const covered = isOneFewerAwaited ? withLookupsForUncoveredSeats(approval, next) : next;
-    const separated = separateDuties(
-      approval,
-      { ...decided.value, next: followSparedPeople(approval, covered) },
-      now.at,
-    );
+    const separated = separateDuties(approval, { ...noted, next: followSparedPeople(approval, covered) }, now.at);
     return ok(startRestartReminders(approval, endClearedQuestions(approval, separated, now.at)));
   }
   return ok({ ...decided.value, next: keepFinalOutcome(approval, decided.value.next) });

@@ -7,6 +7,7 @@ import type { Workday } from './deadlines/overdue';
 import type { Readers } from './deadlines/time-to-object';
 import type { StepDefinition } from './definition';
 import type { AdminRole, Approval, PageEditor, StartObstacle } from './model';
+import type { FoundTable } from './table/coverage';
 
 /** Exists only as a type, so that other code can't build `FreshApprovalFacts` by accident. */
 declare const fresh: unique symbol;
@@ -48,6 +49,8 @@ export type SubjectReading = {
   readonly addressKeys?: readonly string[];
   /** The current definition's steps, for an approval whose left-out steps lack their conditions. */
   readonly definedSteps?: readonly StepDefinition[];
+  /** The definition's tables, if one of their fields has a value for which no one is asked yet. */
+  readonly tables?: readonly FoundTable[];
   /** Notes the values that left-out steps name but Jira doesn't have. Only for an open approval. */
   readonly goneFacts?: SubjectState['facts'];
   /** The fields that have only lost values that an admin deleted. Only for an approved approval. */

@@ -162,8 +162,11 @@ function stillValidLookups(
   if (hasNewEditors) return [];
 
   const newEvents = eventsOf(preview).slice(eventsOf(run).length);
-  const stepsRestartedByMove = newEvents.flatMap((event) => (event.type === 'steps.moved' ? event.steps : []));
-  return lookups.filter(({ step }) => !stepsRestartedByMove.includes(step));
+  const restartedSteps = newEvents.flatMap((event) => {
+    if (event.type === 'row.changed') return [event.step];
+    return event.type === 'steps.moved' ? event.steps : [];
+  });
+  return lookups.filter(({ step }) => !restartedSteps.includes(step));
 }
 
 function applyOrRefuse(

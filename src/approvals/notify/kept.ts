@@ -72,6 +72,7 @@ type KeptOfStep = {
     | 'status name together comment exclude aheadOf places reminders autoRemindedAt extendedTo reachedAt openedAt'
     | 'staffedAt delegatingFrom withoutAccess remindedAt returnedAt prompted promptAt closedAt basis winner because noConsent'
     | 'unreached isConditionUnknown rejectedBy';
+  row: 'table fact isRetired';
   rejectedElsewhere: 'by at sequence endedAt';
   approvers: KeptOfApprover;
   excluded: 'id because isCustomer isVoter';
@@ -102,7 +103,7 @@ type KeptOfStep = {
 type KeptOfApprover = {
   _:
     | 'id round addressIgnored barred outside isUnnamed byAdmin objectedIn hasObjected askedAbout space'
-    | 'formerReporter inPlaceOf added onTop isEditor isInstead';
+    | 'formerReporter isForFormerRow inPlaceOf added onTop isEditor isInstead';
   delegates: 'id until enteredBy';
   called: 'by reason';
   successor: 'to by reason at';

@@ -18,6 +18,7 @@ import type { StoredApproval } from '../store/store';
 import type { Baselines } from './baselines';
 import { type ComparisonDeps, readAsApproval } from './content/compare-subject';
 import { findGoneFacts } from './content/deleted-values';
+import { loadTables, type TableDeps } from './content/tables';
 import { addEditFacts, type EditorDeps } from './editors/page-editors';
 import { addressKeysIn } from './typed-address';
 import { checkVersions, type VersionCheckDeps } from './version-check';
@@ -29,6 +30,7 @@ import { checkVersions, type VersionCheckDeps } from './version-check';
 
 export type SubjectReadingDeps = EditorDeps &
   ComparisonDeps &
+  TableDeps &
   VersionCheckDeps & {
     store: ErasingStore;
     baselines: Pick<Baselines, 'rebuildAfterEdit' | 'refresh'>;
@@ -53,6 +55,7 @@ export async function buildSubjectReading(
     ...seen,
     checkedVersion,
     goneFacts,
+    tables: await loadTables(deps, approval, state.facts),
     addressKeys: approval.sharing && addressKeysIn(approval, state),
   };
   const reading = await addEditFacts(deps, approval, compared);

@@ -113,6 +113,8 @@ const origin = {
   space: optionalText,
   /** Set while the seat is for someone who is no longer the reporter. Null if it was given while there was none. */
   formerReporter: z.optional(z.nullable(account)),
+  /** Set if the seat is from a row of a table that no longer applies. It is kept only for its objection. */
+  isForFormerRow: optionalTrue,
 };
 
 /** What lookups found. `steps/merge-approvers.ts` writes these while the step is open. */

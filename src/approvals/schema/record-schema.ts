@@ -216,15 +216,24 @@ export const approvalEvent = z.lazy(() =>
     z.object({ type: z.literal('step.unchecked'), ...uncheckedStep() }),
     /** The step was asked for an empty field, whose value has turned out not to meet its condition. */
     z.object({ type: z.literal('step.dropped'), step: index, fields: fieldValues, ...endsTurn }),
+    /** The field of the step's table has changed. `fields` has its new value. */
+    z.object({
+      type: z.literal('row.changed'),
+      step: index,
+      how: z.enum(['restarted', 'added', 'retired']),
+      fields: fieldValues,
+      ...endsTurn,
+    }),
     /**
      * These steps start over, because they had seats from one of the subject's former spaces, or for a former
-     * reporter. The moderators' `turns` start over too.
+     * reporter, or for a former value of a table's field. The moderators' `turns` start over too.
      */
     z.object({
       type: z.literal('steps.moved'),
       steps: z.array(index),
       turns: z.optional(z.array(z.number())),
       hasNewReporter: z.optional(z.literal(true)),
+      hasNewValue: z.optional(z.literal(true)),
     }),
     /** Lists all steps that an approved approval now lacks. An empty list means that it is complete again. */
     z.object({ type: z.literal('steps.missing'), ...byConditions }),

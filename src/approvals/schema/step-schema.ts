@@ -146,8 +146,27 @@ const acrossRounds = {
   ),
 };
 
+/**
+ * Set on each step that a definition's table has led to. The start writes it, and `core/table/` keeps it up to date while
+ * the approval is open. `asks` has the row's approvers, and `name` is the definition's, which gives no value away.
+ */
+const row = optionalLazy(() =>
+  z.object({
+    /** The position of the table's step in the definition at the start. Steps that share it count as one. */
+    table: index,
+    fact: anyText,
+    /**
+     * The subject's values that the step is asked for. `isUnlisted` means that the table's last row took the value. An
+     * empty `name` stands for no value, or one that Baton can't read.
+     */
+    values: z.array(z.object({ name: anyText, id: optionalText, isUnlisted: optionalTrue })),
+    /** Set if the step was left out because its values have gone. It then has no `values`, and no `when`. */
+    isRetired: optionalTrue,
+  }),
+);
+
 /** What a step has in every status. A change of status keeps only the members that `termsOf` lists. */
-const commonToSteps = { ...definedStep.shape, asks: approverSource, ...people, ...acrossRounds };
+const commonToSteps = { ...definedStep.shape, asks: approverSource, row, ...people, ...acrossRounds };
 
 /**
  * Set after an edit, until the new round's requests go out at `at`. `since` is the time of the first edit. `only` has

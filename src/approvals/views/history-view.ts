@@ -191,6 +191,8 @@ export function historyText(approval: Approval, event: ApprovalEvent): TextWithP
       return [`The time to undo the decision in ${step} ended`];
     case 'step.asked-again':
       return [`${step} asked its approvers again after the change`];
+    case 'row.changed':
+      return [rowChangeText(approval, event)];
     case 'steps.moved':
       return [startedOverText(approval, event)];
     case 'content.changed':
@@ -243,7 +245,21 @@ export function historyText(approval: Approval, event: ApprovalEvent): TextWithP
   }
 }
 
-function startedOverText(approval: Approval, { steps, hasNewReporter }: EventOf<'steps.moved'>): string {
+/** The field's new value follows as a quote. */
+function rowChangeText(approval: Approval, { step, how }: EventOf<'row.changed'>): string {
+  const name = stepNames(approval, [step]);
+  switch (how) {
+    case 'restarted':
+      return `${name} started over, because the field that chooses its approvers changed`;
+    case 'added':
+      return `${name} joined the approval, because the field that chooses its approvers got another value`;
+    case 'retired':
+      return `${name} left the approval, because the value that it was asked for was removed`;
+  }
+}
+
+function startedOverText(approval: Approval, { steps, hasNewReporter, hasNewValue }: EventOf<'steps.moved'>): string {
+  if (hasNewValue) return `${stepNames(approval, steps)} started over without the approvers for its former value`;
   const cause = hasNewReporter ? 'the request has another reporter' : 'the work item or page moved to another space';
   return `${stepNames(approval, steps)} started over, because ${cause}`;
 }

@@ -7,7 +7,7 @@ import { toFileList } from '../content/attachments';
 import { readDisplay } from '../content/display';
 import { noteUnchecked } from '../content/unchecked';
 import { type AuthorSource, authorsAtStart } from '../cover/authors';
-import type { Definition, StepDefinition } from '../definition';
+import type { ApproverSource, Definition } from '../definition';
 import type { ApprovalEvent } from '../event';
 import { withLeftOutSteps } from '../fields/empty-fields';
 import { readFields } from '../fields/field-values';
@@ -18,6 +18,7 @@ import { hasOneSpace } from '../scope';
 import { type CarriedOver, chosenFor } from '../steps/chosen';
 import { withImpliedExclusions } from '../steps/reporter';
 import { indexesOf } from '../steps/steps';
+import { type ExpandedStep, expandTables } from '../table/expand';
 import { type ApprovalTransition, advance, andThen, reevaluateSteps, SYSTEM } from '../transition';
 import { sharingOf } from './sync-sharing';
 
@@ -59,8 +60,8 @@ export function start(
     subject.kind === 'page' ? { ...step, outsiders: undefined } : step,
   );
   // Some steps exclude the requester and the reporter even if the definition doesn't, such as one that asks a manager.
-  const steps = stepDefinitions
-    .map((step, index) => toStep(step, chosenFor(request, index), request, at))
+  const steps = expandTables(stepDefinitions, facts)
+    .map(({ terms, position }) => toStep(terms, chosenFor(request, position), request, at))
     .map((step) => withImpliedExclusions({ terms: definition.terms, subject }, step, request));
   if (steps.every(({ status }) => status === 'left-out')) return err('no-step-applies');
 
@@ -131,7 +132,7 @@ function leftOutEvents(approval: PendingApproval): readonly ApprovalEvent[] {
 }
 
 function toStep(
-  terms: StepDefinition,
+  terms: ExpandedStep['terms'],
   chosen: readonly AccountId[],
   { facts, content }: FieldSource,
   at: Instant,
@@ -142,7 +143,7 @@ function toStep(
 }
 
 /** The approvers listed by the definition or the requester. Others are looked up when their step is reached. */
-function listedApprovers(asks: StepDefinition['asks'], chosen: readonly AccountId[]): readonly Approver[] {
+function listedApprovers(asks: ApproverSource, chosen: readonly AccountId[]): readonly Approver[] {
   switch (asks.type) {
     case 'user':
       return asks.people.map((id) => ({ id, round: 0, delegates: [] }));

@@ -1,6 +1,5 @@
 import type { Condition } from '../../../site/subjects/core/condition';
 import {
-  fieldsReadBy,
   type KnownFacts,
   mayAffect,
   mayChange,
@@ -12,10 +11,11 @@ import type { Edit, Subject } from '../../../site/subjects/core/model';
 import { isSubjectGone } from '../approval';
 import { lacksConditions } from '../commands/conditions/adopt-conditions';
 import { isShownToCustomer } from '../customer';
-import { detailFields } from '../fields/fields';
+import { detailFields, partOf } from '../fields/fields';
 import type { Approval, Step } from '../model';
 import { isFactOf } from '../scope';
 import { asksManager } from '../steps/reporter';
+import { factsTestedBy } from '../table/rows';
 import { isWatchingFiles } from './attachments';
 import { DISPLAY_FIELDS } from './display';
 import { otherNumbersOf } from './other-numbers';
@@ -47,7 +47,7 @@ const relevantFields = (approval: Approval): readonly string[] => [
   ...(approval.status === 'pending' ? [...DISPLAY_FIELDS, ...otherNumbersOf(approval)] : []),
   // An open request lists the files, even if a change of them doesn't count as an edit.
   ...(approval.status === 'pending' || isWatchingFiles(approval) ? ['attachment'] : []),
-  ...approval.steps.flatMap(({ when }) => (when === undefined ? [] : fieldsReadBy(when))),
+  ...approval.steps.flatMap(factsTestedBy).map(partOf),
   ...(approval.status === 'pending' ? approval.steps.flatMap(lookupFields) : []),
 ];
 

@@ -1,5 +1,5 @@
 import { isSameName } from '../../../base/shared/names';
-import { emptyFact, unknownFact } from '../../../site/subjects/core/fact-fields';
+import { aliasFact, emptyFact, unknownFact } from '../../../site/subjects/core/fact-fields';
 import type { SubjectFacts } from '../../../site/subjects/core/model';
 import type { Terms } from '../definition';
 import {
@@ -86,7 +86,7 @@ function termsStillInEffect(approval: Approval, content: FieldSource['content'])
 /** The keys of `SubjectFacts` for each tested or shown fact: its values, their IDs, and its markers. */
 function trackedFactKeys(approval: ApprovalSetup): readonly { key: string; part: string }[] {
   return [...conditionFacts(approval), ...detailFacts(approval)].flatMap((fact) => {
-    const keys = [fact, `id:${fact}`, unknownFact(fact), emptyFact(fact)];
+    const keys = [fact, `id:${fact}`, aliasFact(fact), unknownFact(fact), emptyFact(fact)];
     return keys.map((key) => ({ key, part: partOf(fact) }));
   });
 }

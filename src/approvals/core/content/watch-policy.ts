@@ -2,12 +2,12 @@ import { isExternal, type PersonId } from '../../../base/shared/brand';
 import { isContentField, isRestrictedField } from '../../../base/shared/fields';
 import { ATTACHMENT } from '../../../site/subjects/core/attachments';
 import { isProse } from '../../../site/subjects/core/change-text';
-import { factsOf } from '../../../site/subjects/core/condition';
 import { fieldOf } from '../../../site/subjects/core/fact-fields';
 import type { SubjectContent, SubjectState } from '../../../site/subjects/core/model';
 import { allWatchedParts, watchedParts } from '../../../site/subjects/core/watched';
-import type { Definition, StepDefinition } from '../definition';
+import type { Definition } from '../definition';
 import type { Approval } from '../model';
+import { factsTestedBy, type TestingStep } from '../table/rows';
 
 /**
  * An approval watches what its approvers rely on. `parts` has what an admin listed, and `implied` the rest: the fields
@@ -16,7 +16,7 @@ import type { Approval } from '../model';
  */
 
 type WithPolicy = Definition & Pick<Approval, 'terms'>;
-type Steps = readonly Pick<StepDefinition, 'when' | 'asks'>[];
+type Steps = readonly TestingStep[];
 
 /** Every decision rewrites the whole record, and requests show these fields. */
 const MAX_NUMBER_FIELDS = 50;
@@ -51,7 +51,7 @@ function reliedOnFields({ terms, steps }: Definition, { unwatchable = [] }: Subj
 }
 
 const testedFields = (steps: Steps): readonly string[] =>
-  steps.flatMap(({ when }) => (when ? factsOf(when) : [])).flatMap((fact) => fieldOf(fact) ?? []);
+  steps.flatMap(factsTestedBy).flatMap((fact) => fieldOf(fact) ?? []);
 
 /** Includes the empty ones, which may get their first value later. Those with a value come first. */
 function otherNumberFields(

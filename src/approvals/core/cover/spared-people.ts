@@ -6,6 +6,7 @@ import { mergeApprovers } from '../steps/merge-approvers';
 import { areEnough, countsEveryone, namedIn, seatsIn } from '../steps/quorum';
 import { unapprovedEditorsOf } from '../steps/stand-in';
 import { hasInsteadSeats, isConsent, isUndecided } from '../steps/steps';
+import { isSameDefinedStep } from '../table/rows';
 import { type ApprovalWithAbsences, canAnyoneActFor, runningDelegatesOf } from './inability';
 
 /**
@@ -60,10 +61,10 @@ function ranksIn(approval: Approval, step: Step): readonly Rank[] {
 const givesEveryoneVeto = ({ vote, quorum }: Step): boolean =>
   vote !== undefined || quorum.fail !== undefined || countsEveryone(quorum);
 
-/** The seats that have approved in the approval's other steps. */
+/** The seats that have approved in the approval's other steps. A table's rows count as one. */
 const consentsOutside = ({ steps }: Approval, step: Step): readonly Approver[] =>
   steps
-    .filter((other) => other !== step)
+    .filter((other) => !isSameDefinedStep(step, other))
     .flatMap((other) => other.approvers.filter(({ decision }) => decision && isConsent(other, decision)));
 
 /** Everyone in `ranksToSpare`. */

@@ -1,6 +1,8 @@
 import type { Instant, PersonId } from '../../../base/shared/brand';
 import type { Approval, Step } from '../model';
 import { roundOf } from '../steps/steps';
+import { objectorsInOtherRows } from '../table/row-objections';
+import { indexesByDefinedStep, isSameDefinedStep, withOtherRows } from '../table/rows';
 import { seriesOf } from '../verdict/verdict';
 import {
   consentsInRound,
@@ -17,8 +19,8 @@ import {
  * deadline reads them all again, as they are then.
  */
 
-/** A step of the same name, in a request of the series. */
-type Namesake = { readonly step: Step; readonly startedAt: Instant };
+/** A step of the same name, in a request of the series. `rows` has the step, and the other rows of its table. */
+type Namesake = { readonly step: Step; readonly rows: readonly Step[]; readonly startedAt: Instant };
 
 /** When something happened. Of two things in one millisecond, that in the newer request counts as the later one. */
 type Moment = { readonly at: Instant; readonly startedAt: Instant };
@@ -32,21 +34,19 @@ export function withEarlierRejecters(started: Approval, onSubject: readonly Appr
   return { ...started, steps };
 }
 
-/** Who has rejected this step in another request, without approving since, and without people passing it since. */
+/** Who has rejected this step in another request or row, without approving since, and without people passing it since. */
 export function rejectersInSeries(step: Step, approval: Approval, onSubject: readonly Approval[]): readonly PersonId[] {
   const series = seriesOf(onSubject, approval).map((other) => ({
     ...other,
     steps: other.steps.map(withoutRequestsThatAllowSilence),
   }));
-  return rejectersAmong(series, step, approval);
+  return [...new Set([...rejectersAmong(series, step, approval), ...objectorsInOtherRows(approval, step)])];
 }
 
 function rejectersAmong(series: readonly Approval[], step: Step, approval: Approval): readonly PersonId[] {
   const others = series
     .filter(({ id }) => id !== approval.id)
-    .flatMap((other) =>
-      counterpartsOf(step, approval, other).map((each) => ({ step: each, startedAt: other.startedAt })),
-    );
+    .flatMap((other) => counterpartsOf(step, approval, other).map((each) => namesakeIn(other, each)));
   const latestByPerson = new Map<PersonId, Moment & { readonly namesake: Namesake }>();
   for (const namesake of others) {
     for (const person of rejectersIn(namesake, series)) {
@@ -55,11 +55,17 @@ function rejectersAmong(series: readonly Approval[], step: Step, approval: Appro
       if (known === undefined || isNoEarlier(rejection, known)) latestByPerson.set(person, rejection);
     }
   }
-  const all = [...others, { step, startedAt: approval.startedAt }];
+  const all = [...others, ...withOtherRows(approval.steps, step).map((each) => namesakeIn(approval, each))];
   return [...latestByPerson]
     .filter(([person, rejection]) => !all.some((each) => each !== rejection.namesake && ends(each, person, rejection)))
     .map(([person]) => person);
 }
+
+const namesakeIn = ({ steps, startedAt }: Approval, step: Step): Namesake => ({
+  step,
+  rows: withOtherRows(steps, step),
+  startedAt,
+});
 
 /**
  * What a request copied at its start stands in for requests that are no longer stored. But if an older one wasn't final
@@ -75,10 +81,18 @@ function rejectersIn({ step, startedAt }: Namesake, series: readonly Approval[])
   return rejecters.filter((person) => own.some(({ by }) => by === person));
 }
 
-/** Steps have no IDs, so they match by name. Several of one name match by their order, unless their number has changed. */
+/**
+ * Steps have no IDs, so they match by name. Several of one name match by their order, unless their number has changed. A
+ * table's rows count as one step.
+ */
 function counterpartsOf(step: Step, approval: Approval, other: Approval): readonly Step[] {
-  const [own = [], others = []] = [approval, other].map(({ steps }) => steps.filter(({ name }) => name === step.name));
-  return own.length === others.length ? others.filter((_, rank) => own[rank] === step) : others;
+  const [own = [], others = []] = [approval, other].map(({ steps }) =>
+    indexesByDefinedStep(steps)
+      .map((indexes) => indexes.flatMap((index) => steps[index] ?? []))
+      .filter(([first]) => first?.name === step.name),
+  );
+  const isCounterpart = (rank: number) => own.length !== others.length || isSameDefinedStep(step, own[rank]?.[0]);
+  return others.filter((_, rank) => isCounterpart(rank)).flat();
 }
 
 /** If no seat remembers the time, this is the latest at which the rejection can have been made. */
@@ -89,10 +103,12 @@ function rejectedAt(person: PersonId, { step, startedAt }: Namesake): Instant {
 }
 
 /** Whether the person has approved in this request since their rejection, or people have passed its step. */
-function ends({ step, startedAt }: Namesake, person: PersonId, rejection: Moment): boolean {
+function ends({ step, rows, startedAt }: Namesake, person: PersonId, rejection: Moment): boolean {
   const times = consentsInRound(step).flatMap(({ by, at }) => (by === person ? [at] : []));
-  if (isPassedByPeople(step) && 'closedAt' in step) times.push(step.closedAt);
-  if (hasEndedInPastRound(step, person)) times.push(startedAt);
+  const isWholePassed = rows.every((row) => row.status === 'left-out' || isPassedByPeople(row));
+  if (isWholePassed && isPassedByPeople(step) && 'closedAt' in step) times.push(step.closedAt);
+  const askedRows = rows.filter((row) => row === step || row.status !== 'left-out');
+  if (askedRows.every((row) => hasEndedInPastRound(row, person))) times.push(startedAt);
   for (const { by, endedAt } of step.rejectedElsewhere ?? []) if (by === person && endedAt) times.push(endedAt);
   return times.some((at) => isNoEarlier({ at, startedAt }, rejection));
 }

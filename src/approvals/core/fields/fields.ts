@@ -1,12 +1,12 @@
-import { factsOf } from '../../../site/subjects/core/condition';
 import { fieldOf } from '../../../site/subjects/core/fact-fields';
 import type { SubjectState } from '../../../site/subjects/core/model';
 import type { Approval, FieldValue } from '../model';
 import { isFactOf } from '../scope';
+import { factsTestedBy } from '../table/rows';
 
 /**
  * A request shows some fields of its subject: those that the definition lists as details, and those that the steps'
- * conditions test. This file says which they are, and returns their stored values.
+ * conditions and tables test. This file says which they are, and returns their stored values.
  *
  * A "fact" is a field as a condition names it, such as `label` or `field:duedate`. A "part" is the field's ID, such as
  * `labels` or `duedate`.
@@ -22,7 +22,10 @@ export type FieldSource = Pick<SubjectState, 'facts' | 'content'>;
 const MAX_CONDITION_FIELDS = 30;
 
 export function shownFacts(approval: ApprovalSetup): readonly string[] {
-  const tested = uniqueByField(conditionFacts(approval)).slice(0, MAX_CONDITION_FIELDS);
+  const ofTables = approval.steps.flatMap(({ row }) => row?.fact ?? []);
+  const tested = uniqueByField(conditionFacts(approval)).filter(
+    (fact, rank) => rank < MAX_CONDITION_FIELDS || ofTables.includes(fact),
+  );
   return uniqueByField([...detailFacts(approval), ...tested]);
 }
 
@@ -36,7 +39,7 @@ export const detailFacts = ({ terms, subject }: ApprovalSetup): readonly string[
     .filter((fact) => isFactOf(subject.kind, fact));
 
 export const conditionFacts = ({ steps, subject }: ApprovalSetup): readonly string[] =>
-  steps.flatMap(({ when }) => (when === undefined ? [] : factsOf(when))).filter((fact) => isFactOf(subject.kind, fact));
+  steps.flatMap(factsTestedBy).filter((fact) => isFactOf(subject.kind, fact));
 
 function uniqueByField(factNames: readonly string[]): readonly string[] {
   const factByPart = new Map(factNames.map((fact) => [partOf(fact), fact]));
@@ -50,6 +53,10 @@ export const currentFields = ({ fields }: Pick<Approval, 'fields'>): readonly Fi
 
 /** The version of the current values: 0 for the initial ones, otherwise the sequence number of their last change. */
 export const fieldsRevision = ({ fields }: Pick<Approval, 'fields'>): number => fields?.changed?.sequence ?? 0;
+
+/** The current value of a table's field, unless the subject has no such field. */
+export const tableFieldOf = (approval: Approval, fact: string): readonly FieldValue[] =>
+  currentFields(approval).filter(({ part }) => part === partOf(fact));
 
 /** The current values of the fields that these steps' conditions test. */
 export function fieldsReadBySteps(approval: Approval, stepIndexes: readonly number[]): readonly FieldValue[] {

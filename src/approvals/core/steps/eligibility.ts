@@ -1,6 +1,7 @@
 import { isExternal, type PersonId } from '../../../base/shared/brand';
 import type { ApprovalRefusal, Staffing } from '../command';
 import type { Approval, Approver, ExcludedPerson, Step } from '../model';
+import { isSameDefinedStep, placeOf } from '../table/rows';
 import { areEnough } from './quorum';
 import { requestersOf } from './stand-in';
 import { currentApprovers, deciderOf, groupsOf, isUndecided, listsPeople } from './steps';
@@ -26,14 +27,18 @@ function awaitedIn({ status, approvers }: Step): readonly PersonId[] {
 /**
  * The people whom `earlier-deciders` excludes from a step. If step 2 has it, no one may decide in both 1 and 2. Steps
  * can run in parallel or join late, so Ann is also excluded from 1 if she decided in 2 first. She may still decide in a
- * step 3 that runs after 2, unless that has the exclusion too.
+ * step 3 that runs after 2, unless that has the exclusion too. A table's rows count as one step, in the table's place.
  */
 export function excludedDeciders({ steps }: Steps, index: number): ReadonlySet<PersonId> {
   const hasExclusion = (position: number) => steps[position]?.exclude.includes('earlier-deciders') === true;
-  const [firstParallelIndex = index] = groupsOf(steps).find((group) => group.includes(index)) ?? [];
+  const [firstParallelIndex = index] = groupsOf(steps).find((group) => group.includes(placeOf(steps, index))) ?? [];
   const isKeptApart = (otherIndex: number) =>
-    hasExclusion(index) || (otherIndex >= firstParallelIndex && hasExclusion(otherIndex));
-  return new Set(steps.filter((_, otherIndex) => otherIndex !== index && isKeptApart(otherIndex)).flatMap(decidersIn));
+    hasExclusion(index) || (placeOf(steps, otherIndex) >= firstParallelIndex && hasExclusion(otherIndex));
+  return new Set(
+    steps
+      .filter((other, otherIndex) => !isSameDefinedStep(steps[index], other) && isKeptApart(otherIndex))
+      .flatMap(decidersIn),
+  );
 }
 
 /**
@@ -63,8 +68,13 @@ export function delegateRefusal(approval: Steps, index: number, person: PersonId
 
 /** Whether a waiting step can't pass without the person, and would exclude them for deciding in this one. */
 const isNeededLater = ({ steps }: Steps, index: number, person: PersonId): boolean =>
-  steps.some((step, other) => {
-    if (other === index || step.status !== 'waiting' || !step.exclude.includes('earlier-deciders')) return false;
+  steps.some((step) => {
+    if (
+      isSameDefinedStep(steps[index], step) ||
+      step.status !== 'waiting' ||
+      !step.exclude.includes('earlier-deciders')
+    )
+      return false;
     const listed = listsPeople(step) ? currentApprovers(step).map(({ id }) => id) : [];
     return (
       listed.includes(person) &&

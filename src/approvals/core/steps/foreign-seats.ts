@@ -7,8 +7,9 @@ import { replaceInQuorum } from './succession';
 
 /**
  * A seat that came from a role, a space permission or a space admin counts only while the subject is in that space. In
- * the portal, a seat in a manager's step counts only for the reporter for whom it was given. After a move or a change
- * of reporter, such a seat is "foreign": its consent no longer counts, but its objection does.
+ * the portal, a seat in a manager's step counts only for the reporter for whom it was given. A seat from a table counts
+ * only for its row. After a move, or a change of reporter or row, such a seat is "foreign": its consent no longer counts,
+ * but its objection does.
  */
 
 /** `containerId` is the ID of the subject's present space. A seat is foreign only if both IDs are known. */
@@ -16,7 +17,7 @@ const isFromOtherSpace = ({ subject: { containerId } }: Approval, { space }: App
   space !== undefined && containerId !== undefined && space !== containerId;
 
 const isForeign = (approval: Approval, seat: Approver): boolean =>
-  isForFormerReporter(seat) || isFromOtherSpace(approval, seat);
+  isForFormerReporter(seat) || seat.isForFormerRow === true || isFromOtherSpace(approval, seat);
 
 /** A person who objected in another space stays listed, but has no rights from that seat. Nor has an editor. */
 export const hasSeatHere = (approval: Approval, step: Step, person: PersonId): boolean =>
@@ -49,7 +50,11 @@ export const mustStartOver = (approval: Approval, step: Step): boolean =>
 
 /** Resets the step to waiting. `askLater` clears its decisions and escalations, so the objections are put back. */
 export function resetWithoutForeignSeats(approval: Approval, step: Step, at: Instant): Step {
-  const cleanedStep = withoutForeignSeats(approval, withoutForeignConsent(approval, step), at);
+  const cleanedStep = withoutForeignSeats(
+    approval,
+    withoutConsentOf(step, (seat) => isForeign(approval, seat)),
+    at,
+  );
   const waiting = askLater(cleanedStep, at);
   const objectingSeatOf = ({ id }: Approver) =>
     cleanedStep.approvers.find((seat) => seat.id === id && seat.decision && isObjection(step, seat.decision));
@@ -58,11 +63,19 @@ export function resetWithoutForeignSeats(approval: Approval, step: Step, at: Ins
   return { ...waiting, approvers, rejectedBy: step.rejectedBy };
 }
 
-/** A vote for several options can both consent and object. In a foreign seat, only its rejecting options stay. */
-function withoutForeignConsent(approval: Approval, step: Step): Step {
+/** Like `resetWithoutForeignSeats`, if what is asked has changed, so that no one's consent may stay. */
+export const resetToObjections = (approval: Approval, step: Step, at: Instant): Step =>
+  resetWithoutForeignSeats(
+    approval,
+    withoutConsentOf(step, () => true),
+    at,
+  );
+
+/** A vote for several options can both consent and object. In these seats, only its rejecting options stay. */
+function withoutConsentOf(step: Step, isAffected: (seat: Approver) => boolean): Step {
   const approvers = step.approvers.map((seat): Approver => {
     const { decision } = seat;
-    if (decision?.options === undefined || !isForeign(approval, seat) || !isObjection(step, decision)) return seat;
+    if (decision?.options === undefined || !isAffected(seat) || !isObjection(step, decision)) return seat;
     const options = decision.options.filter((option) => isRejectingOption(step, option));
     return { ...seat, decision: { ...decision, options } };
   });
@@ -102,7 +115,7 @@ function withoutForeignSeats(approval: Approval, step: Step, at: Instant): Step 
  * - `successor` is whom an admin chose in "Replace everywhere". It is dropped for a seat tied to a space or reporter,
  *   or the successor would inherit the seat without that tie, and count everywhere.
  */
-const withoutSeat = (
+export const withoutSeat = (
   { id, round, delegates, hasObjected, askedAbout, successor, space, formerReporter }: Approver,
   at: Instant,
 ): Approver => ({

@@ -1,10 +1,11 @@
 import type { PersonId } from '../../../base/shared/brand';
-import type { StepDefinition } from '../definition';
+import type { PlainStepDefinition, StepDefinition } from '../definition';
 import type { Approval, ExcludedPerson, Step } from '../model';
 import { areEnough } from '../steps/quorum';
 import { unapprovedEditorsOf } from '../steps/stand-in';
 import { exclusionReason } from '../steps/steps';
 import { latestSuccessorOf } from '../steps/succession';
+import { indexesByDefinedStep } from '../table/rows';
 import { excludesOnlyRequester } from './asked-editors';
 import { passiveEditorsOf } from './passive-editors';
 
@@ -45,7 +46,7 @@ export function hasTooFewWithout(
   definedSteps?: readonly StepDefinition[],
 ): boolean {
   const excluded = new Set(people);
-  return (definedSteps ?? approval.steps).some((defined, index) => {
+  return stepsOfNewRequest(approval, definedSteps).some(({ defined, index }) => {
     const step = approval.steps[index];
     const applies = step === undefined ? defined.when === undefined : step.status !== 'left-out';
     if (!applies || !excludesOnlyRequester(defined)) return false;
@@ -53,6 +54,23 @@ export function hasTooFewWithout(
     const approvers = expectedApprovers(approval, defined, index).filter((id) => !inactive.includes(id));
     const remaining = approvers.filter((id) => !excluded.has(id));
     return areEnough(defined.quorum, approvers) && !areEnough(defined.quorum, remaining);
+  });
+}
+
+/** Each with the index of its counterpart in this approval. A table is expected to ask the rows that it asks here. */
+function stepsOfNewRequest(
+  { steps }: Approval,
+  definedSteps: readonly StepDefinition[] | undefined,
+): readonly { readonly defined: PlainStepDefinition; readonly index: number }[] {
+  if (definedSteps === undefined) return steps.map((defined, index) => ({ defined, index }));
+  const counterparts = indexesByDefinedStep(steps);
+  return definedSteps.flatMap(({ asks, ...terms }, position) => {
+    const indexes = counterparts[position] ?? [steps.length];
+    if (asks.type !== 'table') return indexes.slice(0, 1).map((index) => ({ defined: { ...terms, asks }, index }));
+    return indexes.flatMap((index) => {
+      const step = steps[index];
+      return step?.row === undefined ? [] : [{ defined: { ...terms, asks: step.asks }, index }];
+    });
   });
 }
 

@@ -154,6 +154,7 @@ const EVENT_RULES: { readonly [T in ApprovalEvent['type']]: EventRule<Extract<Ap
   // Several approvals share one notice: see unchecked-notices.ts.
   'step.unchecked': {},
   'step.dropped': { steps: ownStep, startsNewRound: isOwnStep, opensOrCloses: always },
+  'row.changed': { steps: ownStep, startsNewRound: isOwnStep, opensOrCloses: always },
   'steps.moved': {
     steps: ({ steps }) => steps,
     startsNewRound: ({ steps }, step) => steps.includes(step),

@@ -7,6 +7,7 @@ import type { FileList } from '../../core/content/attachments';
 import type { Baseline } from '../../core/content/baselines';
 import { fieldChanges } from '../../core/fields/field-changes';
 import type { Approval, FieldValue } from '../../core/model';
+import { withoutRowValues } from '../../core/table/rows';
 import { approvalView } from '../hidden';
 import type { WaitingApproval } from '../inbox';
 import type { KeptWithTitlesOnly } from '../kept';
@@ -33,7 +34,9 @@ export const listView = (approval: Approval): ViewForSlack<Approval> =>
 
 /** `slackView` for an entry of a person's tasks. */
 export const slackTaskView = (view: View<WaitingApproval>, policy: SlackContentPolicy): ViewForSlack<WaitingApproval> =>
-  (policy.titlesOnly ? { ...view, approval: withTitlesOnly(view.approval) } : view) as ViewForSlack<WaitingApproval>;
+  (policy.titlesOnly
+    ? { ...view, approval: withTitlesOnly(view.approval), step: withoutRowValues(view.step) }
+    : view) as ViewForSlack<WaitingApproval>;
 
 /** Doesn't compile while a member of the approval is neither replaced below, nor listed in `kept.ts`. */
 const withTitlesOnly: <_Undecided extends never = UndecidedMembers>(approval: Approval) => Approval = withoutValues;
@@ -54,6 +57,7 @@ function withoutValues(approval: Approval) {
   return {
     ...approval,
     terms: { ...approval.terms, approveWhen: undefined },
+    steps: approval.steps.map(withoutRowValues),
     basis: withoutExcerpts(basis),
     changed: changed && {
       ...changed,

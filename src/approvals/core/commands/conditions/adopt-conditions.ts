@@ -6,7 +6,10 @@ import { indexesOf } from '../../steps/steps';
 import type { ApprovalTransition } from '../../transition';
 
 const lacksCondition = (step: Step): boolean =>
-  step.status === 'left-out' && step.when === undefined && step.isConditionUnknown === undefined;
+  step.status === 'left-out' &&
+  step.when === undefined &&
+  step.row === undefined &&
+  step.isConditionUnknown === undefined;
 
 /** Whether the approval must take its conditions from its definition, because a left-out step has none. */
 export const lacksConditions = ({ status, steps }: Approval): boolean =>

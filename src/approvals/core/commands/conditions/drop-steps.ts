@@ -11,6 +11,8 @@ import type { Approval, PendingApproval, Step } from '../../model';
 import { askLater, withoutKeptRejections } from '../../steps/round';
 import { termsOf } from '../../steps/steps';
 import { moderatorTurnsIn } from '../../steps/vote';
+import { retireRows } from '../../table/retire-rows';
+import { isSameDefinedStep, withOtherRows } from '../../table/rows';
 import { type ApprovalTransition, advance, andThen, reevaluateSteps, SYSTEM, withStep } from '../../transition';
 
 /**
@@ -30,7 +32,9 @@ export function keepSteps(approval: Approval, source: FieldSource): ApprovalTran
 
 function keepIfWanted(approval: Approval, index: number, source: FieldSource): ApprovalTransition {
   const step = approval.steps[index];
-  const isWanted = step !== undefined && (isStillNeeded(approval, step, source) || hasObjection(step));
+  const isWanted =
+    step !== undefined &&
+    (isStillNeeded(approval, step, source) || withOtherRows(approval.steps, step).some(hasObjection));
   return isWanted ? keepIfFilledIn(approval, index, source) : { next: approval, events: [] };
 }
 
@@ -57,7 +61,7 @@ function keepIfFilledIn(approval: Approval, index: number, source: FieldSource):
   return noteUnchecked(settled, [index], source);
 }
 
-/** Leaves out the steps that were asked only for an empty field, and goes on without them. */
+/** Leaves out the steps that were asked only for an empty field or for a value that has gone, and goes on without them. */
 export function dropSteps(
   approval: Approval,
   source: FieldSource,
@@ -69,15 +73,16 @@ export function dropSteps(
     (transition, index) => andThen(transition, (current) => dropStep(current, index, source, at)),
     unchanged,
   );
-  if (dropped.events.length === 0) return err('unchanged');
-  const advanced = andThen(dropped, (current) => advance(current, at, SYSTEM));
+  const retired = andThen(dropped, (current) => retireRows(current, source.facts, at));
+  if (retired.next === approval) return err('unchanged');
+  const advanced = andThen(retired, (current) => advance(current, at, SYSTEM));
   return ok(reevaluateSteps(advanced, { at, by: SYSTEM }));
 }
 
 function dropStep(approval: PendingApproval, index: number, source: FieldSource, at: Instant): ApprovalTransition {
   const step = approval.steps[index];
   // Without any step, the approval would count as approved although no one has decided.
-  const isOnlyStep = approval.steps.every((other) => other === step || other.status === 'left-out');
+  const isOnlyStep = approval.steps.every((other) => isSameDefinedStep(step, other) || other.status === 'left-out');
   const stays = step === undefined || 'closedAt' in step || isOnlyStep || isStillNeeded(approval, step, source);
   if (stays) return { next: approval, events: [] };
 

@@ -13,16 +13,20 @@ import { noteFields } from '../../fields/note-fields';
 import type { Approval, Step } from '../../model';
 import { mustStartOver, resetWithoutForeignSeats, restsOnForeignSeat } from '../../steps/foreign-seats';
 import { isForFormerReporter, passedForOtherReporter } from '../../steps/reporter';
-import { currentApprovers, endOfGroup, indexesOf, termsOf, toWaitingStep } from '../../steps/steps';
+import { currentApprovers, indexesOf } from '../../steps/steps';
 import { moderatorTurnsIn } from '../../steps/vote';
+import { changeRows } from '../../table/change-rows';
+import { rowsMissingValues } from '../../table/coverage';
 import type { ApprovalCommandTime, ApprovalTransition } from '../../transition';
 import { andThen } from '../../transition';
 import { keepSteps } from './drop-steps';
+import { furthestReachedIndex, isReached, scheduleSteps } from './schedule-steps';
 
 /**
  * A step can have a condition, such as "the amount is over 1,000", and is `left-out` while that is false. If it becomes
  * true, the step joins a pending approval, while an approved one becomes outdated because the step is missing.
- * Likewise, a step whose approvers came from a former space or reporter starts over, or counts as missing.
+ * Likewise, a step whose approvers came from a former space or reporter starts over, or counts as missing. So
+ * does one whose table's field has a new value.
  */
 
 /** Applies the subject's current field values and space. Never removes a step or closes anything. */
@@ -43,8 +47,8 @@ export function syncConditions(
   );
   const noted = noteFields(approval, source, sequence);
   const { next: synced, events } = isPending
-    ? syncOpenSteps(noted.next, needed, source, at)
-    : noteMissingSteps(noted.next, needed, at);
+    ? syncOpenSteps(noted.next, needed, command, at)
+    : noteMissingSteps(noted.next, [...needed, ...rowsMissingValues(approval, source.facts)], at);
   const next = isPending ? withLeftOutSteps(synced, source.facts) : synced;
   return next === approval ? err('unchanged') : ok({ next, events: [...noted.events, ...events] });
 }
@@ -52,14 +56,13 @@ export function syncConditions(
 function syncOpenSteps(
   approval: Approval,
   needed: readonly number[],
-  source: FieldSource,
+  source: Extract<ApprovalCommand, { type: 'sync-conditions' }>,
   at: Instant,
 ): ApprovalTransition {
   const joined = andThen(keepSteps(approval, source), (current) => joinSteps(current, needed, source, at));
-  return andThen(joined, (current) => restartForeignSteps(current, at));
+  const changed = andThen(joined, (current) => changeRows(current, source, at));
+  return andThen(changed, (current) => restartForeignSteps(current, at));
 }
-
-const isReached = ({ status }: Step): boolean => status !== 'waiting' && status !== 'left-out';
 
 /** Adds the steps whose conditions have become true, or can't be checked any more. */
 function joinSteps(
@@ -78,17 +81,22 @@ function joinSteps(
   return { next, events: met.length === 0 ? events : [joined, ...events] };
 }
 
-/** Restarts the steps that have seats from one of the subject's former spaces, or for a former reporter. */
+/** Restarts the steps that have seats from one of the subject's former spaces, or for a former reporter or value. */
 function restartForeignSteps(approval: Approval, at: Instant): ApprovalTransition {
   const foreign = indexesOf(approval.steps, (step) => mustStartOver(approval, step));
   const seats = approval.steps.filter((_, index) => foreign.includes(index)).flatMap(currentApprovers);
-  return startOver(approval, { indexes: foreign, hasNewReporter: seats.some(isForFormerReporter) }, at);
+  const hasNewValue = seats.some(({ isForFormerRow }) => isForFormerRow) || undefined;
+  return startOver(approval, { indexes: foreign, hasNewReporter: seats.some(isForFormerReporter), hasNewValue }, at);
 }
 
 /** Restarts the given steps with the definition's own approvers. Other steps keep their decisions. */
 export function startOver(
   approval: Approval,
-  { indexes, hasNewReporter }: { readonly indexes: readonly number[]; readonly hasNewReporter: boolean },
+  {
+    indexes,
+    hasNewReporter,
+    hasNewValue,
+  }: { readonly indexes: readonly number[]; readonly hasNewReporter: boolean; readonly hasNewValue?: true },
   at: Instant,
 ): ApprovalTransition {
   if (indexes.length === 0) return { next: approval, events: [] };
@@ -105,32 +113,9 @@ export function startOver(
     steps: indexes,
     turns: turns.length === 0 ? undefined : turns,
     hasNewReporter: hasNewReporter || undefined,
+    hasNewValue,
   } as const;
   return { next, events: [moved, ...events] };
-}
-
-const furthestReachedIndex = ({ steps }: Approval): number => Math.max(...indexesOf(steps, isReached));
-
-/**
- * Puts steps into the running order. A step whose turn is still to come waits. One whose turn has come or passed is
- * "late", and is reached at once. It opens only after its approver lookup, so that it sends no requests if the same
- * edit restarts the approval.
- */
-function scheduleSteps(
-  approval: Approval,
-  needed: readonly number[],
-  at: Instant,
-  furthest = furthestReachedIndex(approval),
-): ApprovalTransition {
-  const late = needed.filter((index) => index <= endOfGroup(approval.steps, furthest));
-  const steps = approval.steps.map((step, index): Step => {
-    // The furthest step remembers the late ones, so that undoing a decision in them doesn't send it back to waiting.
-    const aheadOf = [...new Set([...(step.aheadOf ?? []), ...late])].filter((lateIndex) => lateIndex !== index);
-    const marked = index === furthest && aheadOf.length > 0 ? { ...step, aheadOf } : step;
-    if (late.includes(index)) return { ...termsOf(marked), status: 'resolving', reachedAt: at };
-    return needed.includes(index) ? toWaitingStep(step) : marked;
-  });
-  return { next: { ...approval, steps }, events: late.map((step) => ({ type: 'step.reached', step })) };
 }
 
 /**
