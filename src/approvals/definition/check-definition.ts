@@ -22,8 +22,8 @@ export type { DefinitionFault } from '../../base/shared/faults';
 const MAX_DESCRIPTION_CHARS = 1_000;
 /** A running approval stores its steps, and a record holds at most 240 KiB. */
 const MAX_BYTES = 100_000;
-/** The rows of tables stay in the definition. Its own record has the same limit, and also holds its former starts. */
-const MAX_BYTES_WITH_ROWS = 180_000;
+/** The rows of tables stay in the definition. Its record has the same limit, and up to 100 KB of former starts. */
+const MAX_BYTES_WITH_ROWS = 140_000;
 
 type Zones = { readonly isTimeZone: (name: string) => boolean };
 
@@ -100,7 +100,7 @@ function checkSize(draft: DefinitionDraft): DefinitionFaults {
   return faultIf(
     !fitsInRecord(draft),
     'steps',
-    'must have smaller tables: with them, the definition is larger than 180 KB. Ask groups instead of many people',
+    'must have smaller tables: with them, the definition is larger than 140 KB. Ask groups instead of many people',
   );
 }
 

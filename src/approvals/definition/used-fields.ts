@@ -4,7 +4,7 @@ import { fieldOf } from '../../site/subjects/core/fact-fields';
 import { spacesOf } from '../../site/subjects/core/spaces';
 import { fieldsInCondition, type UsedField } from '../../site/subjects/fields/check-fields';
 import type { FieldUsage } from '../../site/subjects/fields/field-problems';
-import type { DefinitionDraft, StepDefinition, Terms } from '../core/definition';
+import type { ApproverTable, DefinitionDraft, StepDefinition, Terms } from '../core/definition';
 import { spacesIn } from '../core/scope';
 import { conditionsIn } from '../core/table/definition-conditions';
 
@@ -62,14 +62,24 @@ function fieldsInTerms(terms: Terms): readonly UsedField[] {
 const listIfCustom = (path: string, id: string, use: UsedField['use']): readonly UsedField[] =>
   isCustomField(id) ? [{ path, id, use }] : [];
 
-/** The comparisons of all conditions and rows. An action that sets a field counts as a comparison with its value. */
+/** The comparisons of all conditions and tables. An action that sets a field counts as a comparison with its value. */
 export function valueComparisonsOf(draft: DefinitionDraft): readonly FactCondition[] {
   const { terms } = draft;
-  const conditions = conditionsIn(draft).map(({ condition }) => condition);
+  const conditions = conditionsIn(draft).flatMap(({ kind, condition }) => (kind === 'row' ? [] : [condition]));
+  const tables = draft.steps.flatMap(({ asks }) => (asks.type === 'table' ? [asOneComparison(asks)] : []));
   const writes = [...terms.onApproved, ...terms.onRejected].flatMap((action): readonly FactCondition[] =>
     action.type === 'set-field' && action.value.trim() !== ''
       ? [{ op: 'is', fact: `field:${action.field}`, values: [action.value], valueIds: action.valueIds }]
       : [],
   );
-  return [...conditions.flatMap(comparisonsIn), ...writes];
+  return [...conditions.flatMap(comparisonsIn), ...tables, ...writes];
 }
+
+/** So that a table gets one warning about its values, and not one for each row. */
+const asOneComparison = ({ fact, rows }: ApproverTable): FactCondition => ({
+  op: 'is',
+  fact,
+  values: rows.flatMap(({ values }) => values),
+  valueIds: rows.flatMap(({ valueIds = [] }) => valueIds),
+  unconfirmed: rows.flatMap(({ unconfirmed = [] }) => unconfirmed),
+});

@@ -4,6 +4,7 @@ import { SKIP_CACHE } from '../../base/shared/durations';
 import { unlessRefused } from '../../base/shared/errors';
 import { lazilyFor } from '../../base/shared/lazily';
 import { inParallel } from '../../base/shared/parallel';
+import { sourcesIn } from '../../base/shared/steps/approver-sources';
 import type { PlaceName, ReplacementObstacle } from '../../features/replacement/contract';
 import type { Handover, Replacement, Replacer } from '../../features/replacement/engine';
 import type { PlaceResult } from '../../features/replacement/kinds';
@@ -40,7 +41,7 @@ export function createDefinitionReplacer({ definitions, personReferences, lists,
   /** Calls Jira once per invocation. */
   const fetchGroupsOnce = lazilyFor((person: AccountId) => unlessRefused(lists.fetchGroups(person, SKIP_CACHE)));
   const fetchGroupsIfNeeded = async ({ steps }: Definition, person: AccountId) =>
-    steps.some(({ asks }) => asks.type === 'group') ? fetchGroupsOnce(person) : [];
+    steps.flatMap(sourcesIn).some(({ source }) => source.type === 'group') ? fetchGroupsOnce(person) : [];
 
   async function findObstacle(definition: Definition, handover: Handover): Promise<ReplacementObstacle | undefined> {
     // A space's definition acts with its owner's access, so a new owner must be able to open the space.

@@ -11,6 +11,7 @@ import {
   peopleInApproval,
   peopleInDefinition,
   rolesInDefinition,
+  sourcesListing,
 } from '../core/steps/person-references';
 import { requesterTurnsOf } from '../core/turns/requester-turns';
 import type { ApprovalServices } from '../services';
@@ -72,6 +73,7 @@ function toView(definition: Definition, person: AccountId): DefinitionPlaceView 
     if (step === undefined) return [];
     const stepDetails = { stepName: step.name, isNeeded: isNeededByDefinition(step, heldRole.role, person) };
     if (heldRole.role !== 'approver') return [{ ...stepDetails, role: heldRole.role }];
+    if (step.asks.type === 'table') return [{ ...stepDetails, role: 'row', rows: sourcesListing(step, person).length }];
     return [{ ...stepDetails, role: 'approver', approvers: step.asks.type === 'user' ? step.asks.people.length : 0 }];
   });
   return { id: definition.id, name: definition.name, space: definition.space?.name, roles };

@@ -35,6 +35,12 @@ type UnsavedDraft = Omit<DefinitionDraft, 'id'>;
 /** The space that a draft belongs to (none for the site), and the definition that it would replace. */
 type Target = { readonly space?: OwningSpace; readonly stored?: Definition };
 
+/** An import only warns of a name that Jira doesn't have. One value in two rows is always a fault. */
+export const valueFaultsOf = ({ draft, faults }: ReviewedDraft, isImport: boolean): readonly Fault[] => [
+  ...(isImport ? [] : faults),
+  ...checkRepeatedIds(draft),
+];
+
 export function createDraftFieldCheck(deps: DraftFieldDeps) {
   const { definitions, vocabulary } = deps;
 
@@ -65,11 +71,6 @@ export function createDraftFieldCheck(deps: DraftFieldDeps) {
 
   /** Adds the IDs of what the draft names. A Confluence space's definition needs only those of spaces. */
   async function resolveAndReview(draft: UnsavedDraft, target: Target): Promise<ReviewedDraft> {
-    const reviewed = await resolveNames(draft, target);
-    return { ...reviewed, faults: [...reviewed.faults, ...checkRepeatedIds(reviewed.draft)] };
-  }
-
-  async function resolveNames(draft: UnsavedDraft, target: Target): Promise<ReviewedDraft> {
     if (target.space?.product === 'confluence')
       return { draft: await vocabulary.resolveDraftSpaces(draft, mapDefinitionIds), faults: [], faultyFields: [] };
     return reviewValues(await vocabulary.resolveDraft(draft, mapDefinitionIds, target.stored?.owner), target);
@@ -100,11 +101,14 @@ export function createDraftFieldCheck(deps: DraftFieldDeps) {
     // Rows are compared by their IDs, and only a table needs those of spaces and work types before it is saved.
     const hasTable = draft.steps.some(({ asks }) => asks.type === 'table');
     const reviewed = await (hasTable ? resolveAndReview(draft, target) : reviewValues(draft, target));
-    const { faults, faultyFields } = isImport ? { faults: [], faultyFields: [] } : reviewed;
+    const faultyFields = isImport ? [] : reviewed.faultyFields;
     const found = await vocabulary.checkValues(valueComparisonsOf(reviewed.draft), valueScopeOf(draft));
     const byText = new Map(found.flatMap((warning) => (warning ? [[warning.text, warning] as const] : [])));
     const others = [...byText.values()].filter(({ field }) => !faultyFields.some((id) => id === field));
-    return { faults, warnings: others.map(({ field, text }) => ({ id: field, text, isAboutValue: true })) };
+    return {
+      faults: valueFaultsOf(reviewed, isImport),
+      warnings: others.map(({ field, text }) => ({ id: field, text, isAboutValue: true })),
+    };
   }
 
   return { checkFields, inspectFields, inspectValues, resolveAndReview, confirmMatches };

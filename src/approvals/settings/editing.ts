@@ -32,7 +32,7 @@ import { definitionId } from '../views/inputs';
 import { NO_DEFINITION, NO_SUCH_SUBJECT } from '../views/words';
 import { checkApproverFields, faultsThatStopImport } from './approver-fields';
 import { createDeliveryCheck, type DeliveryCheckDeps } from './delivery-check';
-import { createDraftFieldCheck, type DraftFieldDeps } from './draft-fields';
+import { createDraftFieldCheck, type DraftFieldDeps, valueFaultsOf } from './draft-fields';
 import { type FileImportDeps, importFile } from './files/import-file';
 import { type CheckedDraft, isFile, readDraft, undefinedIfUnanswered } from './read-draft';
 import { tryWrites } from './try-writes';
@@ -133,7 +133,8 @@ export function createEditing(deps: EditingDeps) {
     const draft = await prepareToSave(input, target, confirmsChannels);
     if (!draft.ok) return draft.error;
     const reviewed = await resolveAndReview(draft.value, target);
-    if (reviewed.faults.length > 0 && !isFromFile(input)) return refusedFor(reviewed.faults);
+    const faults = valueFaultsOf(reviewed, isFromFile(input));
+    if (faults.length > 0) return refusedFor(faults);
     const resolved = { ...reviewed.draft, id: input.id };
     if (confirmsChannels) await confirmChannels(draft.value, author.accountId);
     const options = { space: target.space, owner: await resolveOwner(target, author), newId };

@@ -172,6 +172,7 @@ export const directSection = (calls: DirectCalls): Section => ({
 
 const notesOn = ({ startWhen, terms, steps }: DefinitionDraft): readonly string[] => [
   ...(startWhen ? ['Starts automatically.'] : []),
+  ...(terms.approveWhen ? ['Approves without asking anyone if its rule applies.'] : []),
   ...new Set(deliveriesOf({ steps, terms }).flatMap(({ channel }) => (channel ? channelNote(channel) : []))),
   ...steps.flatMap(({ outsiders }) =>
     outsiders ? `Shows the content to approvers at ${outsiders.domains.join(', ')} who can’t open it in Jira.` : [],

@@ -1,17 +1,13 @@
 import type { Definition, StepDefinition } from '../core/definition';
 import type { GALLERY } from '../definition/gallery';
 import type { DefinitionSummary } from './contract';
-import { definedAsksText, type FieldNames } from './defined-asks';
+import { definedAsksText } from './defined-asks';
 import type { DefinitionForm, DefinitionRow, DefinitionView, GalleryItem } from './editor-contract';
 import { approverCountIn, quorumText, scopeText } from './words';
 
 type StoredDefinition = { readonly definition: Definition; readonly state: 'active' | 'archived' };
 
-/** `fieldNames` are those of the subject that the definition is offered for. */
-export function toDefinitionSummary(
-  { definition, state }: StoredDefinition,
-  fieldNames?: FieldNames,
-): DefinitionSummary {
+export function toDefinitionSummary({ definition, state }: StoredDefinition): DefinitionSummary {
   const { id, name, description, version, scope, startWhen, steps } = definition;
   return {
     id,
@@ -24,7 +20,7 @@ export function toDefinitionSummary(
     automatic: startWhen !== undefined,
     steps: steps.map((step) => ({
       name: step.name,
-      asks: definedAsksText(step.asks, fieldNames),
+      asks: definedAsksText(step.asks),
       quorum: stepQuorumText(step),
       together: step.together,
       isChosen: step.asks.type === 'chosen' || undefined,
@@ -36,7 +32,12 @@ export const toDefinitionRow = (stored: StoredDefinition): DefinitionRow => ({
   ...toDefinitionSummary(stored),
   space: stored.definition.space,
   startWhen: stored.definition.startWhen,
-  flow: stored.definition.steps.map(({ asks, quorum, together }) => ({ asks, quorum, together })),
+  flow: stored.definition.steps.map(({ asks, quorum, together }) => ({
+    // A list names only a table's field, and the rows of many definitions wouldn't fit into one response.
+    asks: asks.type === 'table' ? { ...asks, rows: [] } : asks,
+    quorum,
+    together,
+  })),
 });
 
 const stepQuorumText = ({ quorum, vote, asks }: StepDefinition) =>

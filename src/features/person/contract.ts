@@ -72,7 +72,9 @@ export type ApprovalPlaceView = {
 export type DefinitionRoleView =
   | { role: 'owner' | 'told'; isNeeded: boolean }
   | { role: 'approver'; isNeeded: boolean; stepName: string; approvers: number }
-  | { role: 'required' | 'escalation' | 'moderator'; isNeeded: boolean; stepName: string };
+  /** `rows` counts those of the step's table that name the person, including “Anything else”. */
+  | { role: 'row'; isNeeded: boolean; stepName: string; rows: number }
+  | { role: 'required' | 'instead' | 'escalation' | 'moderator'; isNeeded: boolean; stepName: string };
 
 export type DefinitionPlaceView = { id: string; name: string; space?: string; roles: readonly DefinitionRoleView[] };
 

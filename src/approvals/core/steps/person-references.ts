@@ -177,24 +177,29 @@ function cannotPassWithout(step: QuorumInput & Pick<Step, 'vote'>, person: Perso
 }
 
 /** `required` means that the quorum names the person. */
-type DefinedRole = 'approver' | 'required' | 'escalation' | 'moderator';
+type DefinedRole = 'approver' | 'required' | 'instead' | 'escalation' | 'moderator';
 
 type RoleInDefinition =
   | { readonly role: 'owner' }
   | { readonly role: 'told' }
   | { readonly role: DefinedRole; readonly step: number };
 
-const peopleOf = (source: ApproverSource): readonly AccountId[] => (source.type === 'user' ? source.people : []);
+const peopleOf = (source?: ApproverSource): readonly AccountId[] => (source?.type === 'user' ? source.people : []);
 
-const listedIn = (step: StepDefinition): readonly AccountId[] =>
-  sourcesIn(step).flatMap(({ source }) => peopleOf(source));
+/** Whom the step asks, or each row of its table. */
+const askedSources = ({ asks }: StepDefinition): readonly ApproverSource[] =>
+  sourcesIn({ asks }).map(({ source }) => source);
+
+export const sourcesListing = (step: StepDefinition, person: AccountId): readonly ApproverSource[] =>
+  askedSources(step).filter((source) => peopleOf(source).includes(person));
 
 function definedRolesIn({ owner, steps, terms }: Definition): readonly { id: PersonId; heldRole: RoleInDefinition }[] {
   const inSteps = steps.flatMap((step, index) => {
     const withRole = (role: DefinedRole, people: readonly PersonId[]) =>
       [...new Set(people)].map((id) => ({ id, heldRole: { role, step: index } }));
     return [
-      ...withRole('approver', listedIn(step)),
+      ...withRole('approver', askedSources(step).flatMap(peopleOf)),
+      ...withRole('instead', peopleOf(step.instead)),
       ...withRole('required', requiredBy(step.quorum)),
       ...withRole('escalation', step.deadline?.escalate.map(({ to }) => to) ?? []),
       ...withRole('moderator', step.vote?.moderator ? [step.vote.moderator] : []),
@@ -212,8 +217,8 @@ export const peopleInDefinition = (definition: Definition): readonly AccountId[]
 
 /** Whether a new approval of this definition can't pass the step without the person, for at least one row of a table. */
 export function isNeededByDefinition(step: StepDefinition, role: DefinedRole, person: AccountId): boolean {
-  const sources = sourcesIn({ asks: step.asks }).map(({ source }) => source);
-  const relevant = role === 'approver' ? sources.filter((source) => peopleOf(source).includes(person)) : sources;
+  if (role === 'instead') return false;
+  const relevant = role === 'approver' ? sourcesListing(step, person) : askedSources(step);
   return relevant.some((asks) => {
     const approvers = peopleOf(asks).map((id) => ({ id, round: 0, delegates: [] }));
     const waiting: Step = { ...step, asks, status: 'waiting', approvers, excluded: [] };

@@ -1,5 +1,6 @@
 import type { AccountId } from '../../../base/shared/brand';
-import type { Definition, StepDefinition, Terms } from '../definition';
+import { mapSources, sourcesIn } from '../../../base/shared/steps/approver-sources';
+import type { ApproverSource, Definition, StepDefinition, Terms } from '../definition';
 import type { Substitution } from './replaceable';
 import { replaceInQuorum } from './succession';
 import { requiredBy } from './vacancies';
@@ -9,12 +10,14 @@ import { requiredBy } from './vacancies';
 export const substituteId = <Id extends string>(id: Id, { from, to }: Substitution): Id | AccountId =>
   (id as string) === from ? to : id;
 
+/** Reaches each row of a table, and `instead`. A successor who is in a list already stays there once. */
 export const substituteInApprovers = <S extends StepDefinition>(step: S, swap: Substitution): S => ({
   ...step,
-  asks:
-    step.asks.type === 'user'
-      ? { ...step.asks, people: step.asks.people.map((id) => substituteId(id, swap)) }
-      : step.asks,
+  ...mapSources<StepDefinition>(step, (source) =>
+    source.type === 'user'
+      ? { ...source, people: [...new Set(source.people.map((id) => substituteId(id, swap)))] }
+      : source,
+  ),
   quorum: replaceInQuorum(step.quorum, swap.from, swap.to),
 });
 
@@ -48,8 +51,13 @@ export const substituteInDefinition = (definition: Definition, swap: Substitutio
 });
 
 /** Whether the step lists the person, or its quorum names them (`requiredBy`). */
-const namesApprover = ({ asks, quorum }: StepDefinition, person: AccountId): boolean =>
-  (asks.type === 'user' && asks.people.includes(person)) || requiredBy(quorum).includes(person);
+const namesApprover = (step: StepDefinition, person: AccountId): boolean =>
+  sourcesOf(step).some((source) => lists(source, person)) || requiredBy(step.quorum).includes(person);
+
+const sourcesOf = (step: StepDefinition): readonly ApproverSource[] => sourcesIn(step).map(({ source }) => source);
+
+const lists = (source: ApproverSource | undefined, person: AccountId): boolean =>
+  source?.type === 'user' && source.people.includes(person);
 
 const namesEscalationTarget = ({ deadline }: StepDefinition, person: AccountId): boolean =>
   deadline?.escalate.some(({ to }) => to === person) === true;
@@ -64,19 +72,32 @@ export function wouldHoldTwoSeats(
   groupsOfTo: readonly string[],
 ): boolean {
   // A group doesn't count in a step that names `from`, because that is the seat which `to` takes over.
-  const isAlreadyAsked = steps.some(
+  const alreadyAsking = steps.filter(
     (step) => namesApprover(step, to) || (!namesApprover(step, from) && asksAnyOf(step, groupsOfTo)),
   );
-  const becomesApprover = steps.some((step) => namesApprover(step, from));
-  if (becomesApprover && isAlreadyAsked) return true;
+  const takenOver = steps.filter((step) => namesApprover(step, from));
+  const getsSecondSeat = takenOver.some((step) =>
+    alreadyAsking.some((other) => other !== step || !areInDifferentRows(step, { from, to })),
+  );
+  if (getsSecondSeat) return true;
   // An escalation target conflicts only with roles in the same step.
   return steps.some(
     (step) => namesEscalationTarget(step, from) && (namesApprover(step, to) || namesEscalationTarget(step, to)),
   );
 }
 
-const asksAnyOf = ({ asks }: StepDefinition, groups: readonly string[]): boolean =>
-  asks.type === 'group' && asks.groups.some(({ id }) => groups.includes(id));
+/** One person may approve for several rows of a table, as when a department's owner takes on a second one. */
+function areInDifferentRows(step: StepDefinition, { from, to }: Substitution): boolean {
+  if (step.asks.type !== 'table' || lists(step.instead, from) || lists(step.instead, to)) return false;
+  return !sourcesOf(step).some((source) => lists(source, from) && lists(source, to));
+}
+
+const hasAnyOf = (source: ApproverSource, groups: readonly string[]): boolean =>
+  source.type === 'group' && source.groups.some(({ id }) => groups.includes(id));
+
+/** The group under `instead` doesn't count, because the step seldom asks it. */
+const asksAnyOf = (step: StepDefinition, groups: readonly string[]): boolean =>
+  sourcesOf({ ...step, instead: undefined }).some((source) => hasAnyOf(source, groups));
 
 const namesPerson = (step: StepDefinition, person: AccountId): boolean =>
   namesApprover(step, person) || namesEscalationTarget(step, person) || step.vote?.moderator === person;
@@ -91,12 +112,12 @@ export function mayBeInTwoSteps(
   { from, to }: Substitution,
   groupsOfTo?: readonly string[],
 ): boolean {
-  const mayLookUpSuccessor = (step: StepDefinition): boolean =>
-    step.asks.type === 'group' && groupsOfTo !== undefined
-      ? asksAnyOf(step, groupsOfTo)
-      : step.asks.type !== 'user' && step.asks.type !== 'external';
+  const mayLookUpSuccessor = (source: ApproverSource): boolean =>
+    source.type === 'group' && groupsOfTo !== undefined
+      ? hasAnyOf(source, groupsOfTo)
+      : source.type !== 'user' && source.type !== 'external';
   const possibleSteps = steps.filter(
-    (step) => namesPerson(step, from) || namesPerson(step, to) || mayLookUpSuccessor(step),
+    (step) => namesPerson(step, from) || namesPerson(step, to) || sourcesOf(step).some(mayLookUpSuccessor),
   );
   return steps.some((step) => namesPerson(step, from)) && possibleSteps.length > 1;
 }

@@ -1,3 +1,4 @@
+import { sourcesIn } from '../../../base/shared/steps/approver-sources';
 import type { Definition, StepDefinition } from '../../core/definition';
 import { kindsOf } from '../../core/scope';
 import { renewsEdits } from '../../core/turns/edit-renewal';
@@ -13,5 +14,8 @@ export function renewalWarnings(draft: Pick<Definition, 'terms' | 'steps' | 'sco
     );
 }
 
-const hasOneApprover = ({ asks }: StepDefinition): boolean =>
-  asks.type === 'page-owner' || (asks.type === 'user' && asks.people.length === 1);
+const hasOneApprover = (step: StepDefinition): boolean =>
+  step.instead === undefined &&
+  sourcesIn(step).some(
+    ({ source }) => source.type === 'page-owner' || (source.type === 'user' && source.people.length === 1),
+  );

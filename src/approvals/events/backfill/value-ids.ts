@@ -38,8 +38,8 @@ export const addValueIds = ({ store, vocabulary }: Deps, { id }: Approval): Prom
     const data = asRecord(asRecord(row).data);
     const old = asRecord(data.approval);
     const steps = [old.steps].flat().map((step, index) => ({ ...asRecord(step), when: next.steps[index]?.when }));
-    const { onApproved, onRejected } = next.terms;
-    const approval = { ...old, steps, terms: { ...asRecord(old.terms), onApproved, onRejected } };
+    const { approveWhen, onApproved, onRejected } = next.terms;
+    const approval = { ...old, steps, terms: { ...asRecord(old.terms), approveWhen, onApproved, onRejected } };
     const value = { ...asRecord(row), version: version + 1, data: { ...data, approval } };
     const result = await store.commit([{ entity: 'approval', key: id, value, ifVersion: version }]);
     // Undefined makes `retryOnConflict` try again.

@@ -1,6 +1,5 @@
 import { allows, type FieldType, type FieldUse, SLA_TYPE, STATE_FIELD_TYPE } from '../../../base/shared/fields';
 import { textKey } from '../../../base/shared/names';
-import { NO_TABLE_FACT } from '../../../base/shared/steps/table-facts';
 import { howToWriteNumber, isWritableNumber, parseTypedNumber } from '../../../base/shared/text/numbers';
 import type { Condition, FactCondition } from '../core/condition';
 import { fieldOf } from '../core/fact-fields';
@@ -64,9 +63,10 @@ const mayBeAccountId = (value: string): boolean => /^[\w:-]+$/.test(value.trim()
 
 /** Why a field of this type can't be used in this way. */
 export function problemWithType({ use, question, written = '' }: UsedField, type: FieldType): string | undefined {
+  // The check of the approvers' fields refuses a table's wrong type, also in an import.
+  if (use === 'table') return undefined;
   if (type === STATE_FIELD_TYPE) return IS_STATE;
   if (use === 'other') return problemWithWrite(written, type);
-  if (use === 'table') return allows(type, 'table') ? undefined : NO_TABLE_FACT;
   if (!allows(type, 'test')) return type === SLA_TYPE ? IS_SLA : UNREADABLE;
   return question === undefined || question.op === 'exists' ? undefined : problemWithComparison(question, type);
 }

@@ -62,6 +62,10 @@ function definitionRole(place: DefinitionRoleView): string {
       return 'told when it’s approved';
     case 'approver':
       return `${place.approvers === 1 ? 'the only approver' : `one of ${place.approvers} approvers`} in step ${stepLabel(place.stepName)}`;
+    case 'row':
+      return `approver in ${place.rows === 1 ? 'one row' : `${place.rows} rows`} of step ${stepLabel(place.stepName)}`;
+    case 'instead':
+      return `asked in step ${stepLabel(place.stepName)} if no one is left`;
     case 'required':
       return `must approve step ${stepLabel(place.stepName)}`;
     case 'escalation':
