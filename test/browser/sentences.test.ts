@@ -91,6 +91,7 @@ it('builds three steps from nothing by keyboard, within 200 words and 30 fields'
       'People in a field',
       'An email address in a field',
       'Email addresses',
+      'A table, by a field’s value',
     ],
   ]);
   await pick(page, 'Field', 'Approvers');
@@ -201,6 +202,8 @@ it('reaches every setting of a step and of the whole approval', async () => {
   await choose(page, 'Escalate to', 'Tom');
   await add(second, 'Who can’t approve');
   await page.keyboard.press('Space');
+  await add(second, 'If no one is left, ask…');
+  await choose(page, 'Then ask', 'finance');
   await add(second, 'Make it a vote');
   await input('Option 1').fill('Tuesday');
   await input('Option 2').fill('Thursday');
@@ -224,6 +227,9 @@ it('reaches every setting of a step and of the whole approval', async () => {
     await input('Label').fill(label);
   }
   await press(page, 'Move earlier');
+  await add(whole(), 'Approve without asking if…');
+  await choose(page, 'Field', 'Labels');
+  await select('Comparison', 'has a value');
   await add(
     whole(),
     'Time to undo',
@@ -243,6 +249,7 @@ it('reaches every setting of a step and of the whole approval', async () => {
     { quorum: { fail: 1 } },
     {
       allow: { requestChanges: true, abstain: true },
+      instead: { type: 'group', groups: [{ name: 'finance' }] },
       vote: { options: [{ rejects: false }, { rejects: false }] },
       deadline: { remindBeforeMinutes: [60, 1_440, 720], escalate: [{ to: accountId('tom') }] },
     },

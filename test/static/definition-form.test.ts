@@ -79,7 +79,7 @@ describe('a form', () => {
   });
 
   it('lists each person it names once', () => {
-    expect(peopleIn(everything)).toEqual(['ada', 'ben', 'cleo', 'dora', 'finn']);
+    expect(peopleIn(everything)).toEqual(['ada', 'ben', 'cleo', 'dora', 'gus', 'hana', 'ivo', 'finn']);
   });
 
   it('knows the place of every person in a definition', () => {
@@ -200,9 +200,10 @@ it.each([
   ],
   ['People the requester chooses', [step({ asks: { type: 'chosen' } })]],
   ['eve@partner.example', [step({ asks: { type: 'external', emails: ['eve@partner.example'] } })]],
-  ['Some of ADA and BEN + the group Finance, then the people in Approvers, and 5 more steps', everything.steps],
+  ['Some of ADA and BEN + the group Finance, then the people in Approvers, and 6 more steps', everything.steps],
+  ['The approver for its Department', everything.steps.filter(({ asks }) => asks.type === 'table')],
 ])('says who approves: %s', (words, flow) => {
-  expect(flowWords({ flow }, (id) => id.toUpperCase())).toBe(words);
+  expect(flowWords({ flow }, (id) => id.toUpperCase(), [{ id: 'customfield_3', name: 'Department' }])).toBe(words);
 });
 
 it.each([

@@ -57,6 +57,19 @@ export const everything: Form = {
       exclude: ['requester', 'last-editor'],
     }),
     step({
+      name: 'Table',
+      asks: {
+        type: 'table',
+        fact: 'field:customfield_3',
+        rows: [
+          { values: ['Sales'], valueIds: [{ id: '1', name: 'Sales' }], asks: { type: 'user', people: ['gus'] } },
+          { values: ['Legal', 'Tax'], asks: { type: 'role', role: { id: '10', name: 'Lead' } } },
+        ],
+        otherwise: { type: 'user', people: ['hana'] },
+      },
+      instead: { type: 'user', people: ['ivo'] },
+    }),
+    step({
       name: 'Vote',
       quorum: { type: 'all-responded' },
       vote: {
@@ -71,6 +84,7 @@ export const everything: Form = {
     }),
   ],
   terms: {
+    approveWhen: { op: 'below', fact: 'field:amount', value: 2 },
     calendar: { timeZone: 'Europe/Berlin', hours: [{ day: 1, from: '09:00', to: '17:00' }], holidays: ['2026-12-25'] },
     changes: { onChange: 'ask-again', parts: ['title'], ignoreMinorEdits: true, ignoreWhitespace: false },
     undoMinutes: 10,

@@ -320,7 +320,7 @@ export const definitionTexts = {
       label: 'Approve without asking if…',
       words: (condition: string) => `Approve without asking if ${condition}`,
       condition: 'Condition for approving without asking',
-      hint: 'An empty field is never enough. After a rejection, people are asked. Baton watches only the fields of this condition, and the approval is outdated when it stops being true.',
+      hint: 'An empty field is never enough. After a rejection, people are asked. Such an approval watches only this condition, and is outdated when it stops being true.',
     },
     delivery: 'Slack workspace and channel',
     calendar: 'Working hours and holidays',
@@ -469,7 +469,7 @@ export const definitionTexts = {
     hint: (max: number) =>
       `Up to ${max}. Channels and external approvers don’t see them. Baton watches them for changes.`,
     alwaysShown: (fields: readonly string[]) =>
-      `Always shown, because a step’s condition or table uses ${fields.length === 1 ? 'it' : 'them'}: ${list(fields)}.`,
+      `Always shown, because a condition or table uses ${fields.length === 1 ? 'it' : 'them'}: ${list(fields)}.`,
     none: 'no extra fields',
     onlyNumbers: 'filled-in number fields',
   },

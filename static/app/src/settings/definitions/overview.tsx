@@ -295,9 +295,10 @@ const Warning = ({ text }: { text: string | undefined }): ReactNode =>
 
 function Approvers({ row, activity, people }: CellProps & { people: LoadedPeople }): ReactElement {
   const deactivated = activity?.deactivated[row.id];
+  const fields = useFields().list;
   return (
     <>
-      {people.hasFailed && peopleInFlow(row).length > 0 ? texts.noNames : flowWords(row, people.nameOf)}
+      {people.hasFailed && peopleInFlow(row).length > 0 ? texts.noNames : flowWords(row, people.nameOf, fields)}
       <Warning text={deactivated && spaceTexts.deactivated(deactivated)} />
     </>
   );

@@ -43,9 +43,11 @@ function fieldsOfFact(fact: string): readonly string[] {
   return field === undefined ? [] : [field];
 }
 
-/** The fields that decide whether a step is asked, or which row of its table. */
-export const conditionFields = ({ steps }: Form): readonly string[] =>
-  steps.flatMap(({ when, asks }) => [...fieldsIn(when), ...(asks.type === 'table' ? fieldsOfFact(asks.fact) : [])]);
+/** The fields that decide whether anyone is asked, whether a step is, and which row of its table. */
+export const conditionFields = ({ steps, terms }: Form): readonly string[] => [
+  ...fieldsIn(terms.approveWhen),
+  ...steps.flatMap(({ when, asks }) => [...fieldsIn(when), ...(asks.type === 'table' ? fieldsOfFact(asks.fact) : [])]),
+];
 
 export const hasOnlyPages = ({ scope }: Form): boolean => onlyProductIn(scope) === 'confluence';
 

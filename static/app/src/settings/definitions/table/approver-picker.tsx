@@ -14,7 +14,7 @@ import { approversOf, type NamedApprover, namedApprovers } from './named-approve
 
 const texts = tableTexts.picker;
 
-type ApproverOption = Option & { approver: NamedApprover; description?: string };
+type ApproverOption = Option & { approver: NamedApprover };
 
 type Props = FieldProps & {
   value: RowApprovers;
@@ -43,11 +43,12 @@ export function ApproverPicker({ value, nameOf, roles, onChange, ...field }: Pro
       throw error;
     });
     setFailure(undefined);
+    const hasNamesake = (name: string): boolean => people.filter((each) => each.name === name).length > 1;
     return [
       ...people.map((person) => ({
         ...toOption(person),
         ...optionOf({ type: 'user', id: person.accountId, name: person.name }),
-        description: person.email,
+        label: hasNamesake(person.name) ? texts.withAddress(person.name, person.email) : person.name,
       })),
       ...groups.map((group) => optionOf({ type: 'group', ...group })),
     ];
@@ -90,7 +91,6 @@ export function ApproverPicker({ value, nameOf, roles, onChange, ...field }: Pro
 
 const optionOf = (approver: NamedApprover): ApproverOption => ({
   value: `${approver.type}:${approver.id}`,
-  label: approver.name,
-  description: approver.type === 'user' ? undefined : texts[approver.type],
+  label: tableTexts.withKind(approver.name, approver.type),
   approver,
 });

@@ -1,6 +1,7 @@
 import { useState } from 'react';
 import type { NamedChoice } from '../../../../../../src/app/contract';
 import type { PeopleNames } from '../../../people/people';
+import { tableTexts } from '../../../texts/approver-table';
 import type { RowApprovers } from '../form';
 
 type NameOf = PeopleNames['nameOf'];
@@ -19,6 +20,12 @@ export function namedApprovers(asks: RowApprovers, nameOf: NameOf): readonly Nam
       return asks.role.id === '' && asks.role.name === '' ? [] : [{ type, ...asks.role }];
   }
 }
+
+/** Names all of a row's approvers. Empty if it has none yet. */
+export const approverNames = (asks: RowApprovers, nameOf: NameOf): string =>
+  namedApprovers(asks, nameOf)
+    .map(({ type, name }) => tableTexts.withKind(name, type))
+    .join(', ');
 
 /** They must be of one kind. Of several roles, the last one counts. */
 export function approversOf(chosen: readonly NamedApprover[]): RowApprovers {

@@ -12,9 +12,8 @@ import { PlainButton } from '../../../ui/plain-button';
 import { focusUnfinished } from '../../../ui/unfinished';
 import type { RowApprovers, RowForm, TableForm } from '../form';
 import { ApproverPicker } from './approver-picker';
-import type { RecentNames } from './named-approvers';
+import { approverNames, type RecentNames } from './named-approvers';
 import styles from './table.module.css';
-import { approverNames } from './table-view';
 
 /**
  * The rows of a table in the editor. Hundreds of pickers would make each key slow, so a cell is a button, which turns

@@ -4,7 +4,7 @@ import { nameOfFact } from '../../../form/condition';
 import { capitalize, type FormPart, problemAt } from '../../../form/part';
 import { tableTexts as texts } from '../../../texts/approver-table';
 import type { RowApprovers, TableForm } from '../form';
-import { namedApprovers } from './named-approvers';
+import { approverNames } from './named-approvers';
 import styles from './table.module.css';
 
 const FIRST_ROWS = 5;
@@ -52,9 +52,3 @@ export function TableView({ part }: { part: FormPart<TableForm> }): ReactNode {
     </table>
   );
 }
-
-/** Names all of a row's approvers. Empty if it has none yet. */
-export const approverNames = (asks: RowApprovers, nameOf: (accountId: string) => string): string =>
-  namedApprovers(asks, nameOf)
-    .map(({ type, name }) => (type === 'user' ? name : `${name} (${texts.picker[type].toLowerCase()})`))
-    .join(', ');

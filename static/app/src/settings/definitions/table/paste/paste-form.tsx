@@ -16,6 +16,7 @@ import styles from '../table.module.css';
 import type { FoundNames, PasteTarget } from './paste';
 
 const texts = tableTexts.paste;
+const CALL_INTERVAL_MS = 1_000;
 
 type Props = {
   initial: string;
@@ -69,7 +70,7 @@ export function PasteForm(props: Props): ReactElement {
       <TextAreaField
         id={id}
         label={texts.label(props.target.field)}
-        hint={texts.hint}
+        hint={lookUp.isPending ? texts.lookingUp : texts.hint}
         error={refusal}
         isMonospaced
         isReadOnly={lookUp.isPending}
@@ -108,12 +109,14 @@ export function PasteForm(props: Props): ReactElement {
   );
 }
 
-/** The calls run one after the other, because each makes many requests to Jira at once. */
 async function fetchMatches(api: EditorSource['api'], names: readonly string[]): Promise<FoundNames> {
   const call = `${api}/find-approvers` as const;
   const found = new Map<string, readonly NamedApprover[]>();
   const possible = names.filter((name) => name !== '' && name.length <= MAX_NAME_CHARS);
+  let pause: Promise<unknown> | undefined;
   for (const chunk of inChunks(MAX_NAMES_AT_ONCE, possible)) {
+    await pause;
+    pause = new Promise((resolve) => setTimeout(resolve, CALL_INTERVAL_MS));
     const answer = await load([call, chunk], () => ask(call, { names: chunk }));
     if (!answer.ok) throw new AppError(answer.error);
     for (const { name, matches } of answer.value) found.set(name, matches);

@@ -14,7 +14,7 @@ export type Matches = (name: string) => readonly NamedApprover[];
 type Found = Result<readonly NamedApprover[], readonly string[]>;
 
 /** These always stand between two approvers. An address ends its approver, whatever follows. */
-const BETWEEN = /[;\n|]|(?<=@[^\s<>(),]+[>)])\s*(?:,|&|and\b)?|(?<=@[^\s<>(),]+)(?:\s*[,&/]|\s+and\b|\s)/;
+const BETWEEN = /[;\n|]|(?<=@[^\s<>(),]+[>)])\s*(?:,|&|and\b)?|(?<=\S@[^\s<>(),]+)(?:\s*[,&/]|\s+and\b|\s)/;
 /** These can also be part of one name, as in "Lee, Ada" or "Research and Development". */
 const MAYBE_BETWEEN = /[,&/+](?=(?:[^"]*"[^"]*")*[^"]*$)(?!\S*@[^\s@]*>)|\sand\s/;
 const WITH_ADDRESS = /^(.*?)[<(](?:mailto:)?([^\s<>()]+@[^\s<>()]+)[>)]$/;

@@ -114,8 +114,10 @@ function splitAt(separator: string, text: string): Result<Split, string> {
 /** The row with the columns' titles is the first that has two cells. A row with one of the field's values never is. */
 function findHeading(lines: readonly Line[], { isValue, isValueTitle }: Words): Line | undefined {
   const isTitle = (cell: string): boolean => isValueTitle(cell) || APPROVER_TITLE.test(textKey(cell));
-  const first = lines.find(({ cells }) => cells.some(isValue) || cells.filter(isFilled).length > 1);
+  const [first, second] = lines.filter(({ cells }) => cells.some(isValue) || cells.filter(isFilled).length > 1);
   if (first === undefined || first.cells.some(isValue)) return undefined;
+  // A title above the heading can have a separator in it.
+  if (second?.cells.some(isValueTitle) && !second.cells.some(isValue)) return second;
   // "Sales" and "managers" can be a value that Jira doesn't list, and a group.
   const isSure = first.cells.some((cell) => isValueTitle(cell) || /^approver/.test(textKey(cell)));
   const hasValuesBelow = lines.some(({ cells }) => cells.some((cell) => isValue(cell) && !isOtherwise(cell)));
