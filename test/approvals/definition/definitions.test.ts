@@ -6,7 +6,7 @@ import { toAccountId, toDefinitionId } from '../../../src/base/shared/brand';
 import { UnreadableError } from '../../../src/base/shared/errors';
 import { type FakeClock, fakeClock, fakeIds, NO_VOCABULARY, START } from '../../support/fake-ports';
 import { createMemoryStore, type MemoryStore, type StoreInterceptor } from '../../support/memory-store';
-import { draft } from './drafts';
+import { draft, draftStep } from './drafts';
 
 const ADA = toAccountId('ada');
 const BEN = toAccountId('ben');
@@ -34,6 +34,25 @@ const chosen = (projects: readonly string[], spaces: readonly string[] = []): Sc
   type: 'chosen',
   projects,
   spaces,
+});
+
+it('stops saving the IDs that work items show before they outgrow the definition’s record', async () => {
+  const values = Array.from({ length: 200 }, (_, index) => `Component ${index}`);
+  const asks = { type: 'user', people: [BEN] } as const;
+  const rows = values.map((value) => ({ values: [value], asks }));
+  const { id } = await saved({
+    steps: [draftStep({ asks: { type: 'table', fact: 'field:components', rows, otherwise: asks } })],
+  });
+
+  // Each of 40 spaces has its own components with these names.
+  for (let space = 1; space <= 40; space += 1) {
+    const ids = values.map((_, index) => `${space * 1_000 + index}`);
+    await definitions.addShownIds(id, { 'field:components': values, 'id:field:components': ids });
+  }
+
+  const { definition } = (await definitions.find(id)) ?? {};
+  expect(JSON.stringify(definition)).toContain('"id":"1199"');
+  expect(await definitions.save({ ...draft(), ...definition }, ADA)).toMatchObject({ ok: true });
 });
 
 describe('saving a new definition with a given ID', () => {
