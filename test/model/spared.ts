@@ -45,11 +45,11 @@ export function followSpared(
   const seats = [...step.seats, ...definedSeats(defined, memory, step).filter(isBack)];
   const ranks = isRunning ? ranksOf(setup, approval, index) : [];
   // Those who are asked if no one is left are there so that the author never decides alone.
-  const authors = step.hasInstead && ranks.length > 0 ? [approval.reporter, ...approval.authors.flat()] : undefined;
+  const authors = step.hasInstead && ranks.length > 0 ? [approval.reporter, ...approval.authors.flat()] : [];
   const spared = ranks
     .map((_, count) => ranks.slice(0, count + 1).flat())
     .findLast((people) => canColleaguesPass(defined, memory, withoutSeatsOf(seats, people), people));
-  const leftOut = spared ?? authors ?? [];
+  const leftOut = [...(spared ?? []), ...authors];
   step.seats = withoutSeatsOf(seats, leftOut);
   step.spared = leftOut.length > 0 ? [...new Set(leftOut)].sort() : undefined;
 }
