@@ -1,6 +1,6 @@
 /** What anyone might try. */
 
-import { isMember, PAGE_OWNER, type Person } from './company';
+import { isMember, PAGE_OWNER, type Person, withDepartments } from './company';
 import { type Approval, at, type Memory, setupOf, stepSetupOf } from './memory';
 import { answerersOf, countQuestionsOf } from './questions';
 import type { Extra, Setup } from './setups';
@@ -44,9 +44,9 @@ export function actionsIn(setup: Setup, memory: Memory, most: number): Action[] 
   return setup.plays ? all.filter((action) => plays(setup, action.do)) : all;
 }
 
-const departmentsIn = ({ departments = [] }: Setup, memory: Memory): Action[] =>
+const departmentsIn = ({ departments = [] }: Setup, { content }: Memory): Action[] =>
   departments.flatMap((each) =>
-    onlyIf(`${each}` !== `${memory.departments}`, { do: 'set-department', departments: each }),
+    onlyIf(withDepartments(content, each) !== content, { do: 'set-department', departments: each }),
   );
 
 const switchesIn = (setup: Setup, { on }: Memory): Action[] =>

@@ -19,8 +19,9 @@ export function noteAmount({ when }: StepSetup, { content }: Memory, step: Step,
   step.wasEverObjectedTo ||= hasObjection(step);
 }
 
-export const hasLeft = (former: Step | undefined, { status }: Step): boolean =>
-  former !== undefined && former.status !== 'left-out' && status === 'left-out';
+/** A step that is for no department any more has left because of its table. */
+export const hasLeft = (former: Step | undefined, { status, values }: Step): boolean =>
+  former !== undefined && former.status !== 'left-out' && status === 'left-out' && values?.length !== 0;
 
 /** Judges a step that has just left its approval. `former` is how it stood before. */
 export function faultOfLeaving({ content }: Memory, former: Step, isUndone: boolean): string | undefined {

@@ -51,10 +51,21 @@ export function amountSizeOf(content: Content): 'empty' | 'small' | 'large' {
   return amount < LARGE_AMOUNT ? 'small' : 'large';
 }
 
-/** The values of the field Department, which can have several. No table lists Legal. */
-export type Department = 'Sales' | 'Marketing' | 'Support' | 'Legal';
+/** The values of the field Department, which can have several. Each is a bit of the content. No table lists Legal. */
+const DEPARTMENTS = { Sales: 256, Marketing: 512, Support: 1_024, Legal: 2_048 } as const;
+const ALL_DEPARTMENTS = Object.keys(DEPARTMENTS) as Department[];
+export type Department = keyof typeof DEPARTMENTS;
 /** A table takes an empty field for a value of its own. */
 export type Value = Department | 'empty';
+
+export const departmentsOf = (content: Content): Department[] =>
+  ALL_DEPARTMENTS.filter((each) => content & DEPARTMENTS[each]);
+
+export const valuesOf = (content: Content): Value[] =>
+  content < DEPARTMENTS.Sales ? ['empty'] : departmentsOf(content);
+
+export const withDepartments = (content: Content, departments: readonly Department[] = []): Content =>
+  departments.reduce((sum, each) => sum + DEPARTMENTS[each], content % DEPARTMENTS.Sales);
 
 /** The address in the text field. The field is watched, so an edit of the content is an edit of the address. */
 export const inField = (content: Content): Person => (sizeOf(content) === 'small' ? 'oli' : 'pat');

@@ -1,7 +1,7 @@
 /** Judges one action: whether Baton was right to accept or refuse it, and whether what it shows then has grounds. */
 
 import { faultOfLeaving, faultOfStaying, hasLeft } from './amount';
-import { DAY, isMember, type Person } from './company';
+import { DAY, isMember, type Person, valuesOf } from './company';
 import { isPastDeadline } from './deadline';
 import { isEditUndone, isRenewalDue } from './edits';
 import { expected, isHeldUp } from './expect';
@@ -13,6 +13,7 @@ import {
   type Defined,
   definedIn,
   doubtAbout,
+  hasObjection,
   hasSay,
   isFinal,
   isInScope,
@@ -45,7 +46,7 @@ import type { Setup } from './setups';
 import { approvesAtDeadline, isHeldByObjection, withSilentAs } from './silence';
 import { passes, type Seat, type Step, winnerOf } from './step';
 import type { Action, Asked, Shown, ShownStep, ShownVerdict } from './story';
-import { faultOfRows, hasNewValue, valuesOf } from './table';
+import { faultOfRows } from './table';
 import { faultOfTurns } from './turns';
 
 /** A fault begins with the invariant that it breaks, or with "Honest" if Baton holds up people who did nothing wrong. */
@@ -116,12 +117,16 @@ function faultOfPeople(scene: Scene, n: number): Fault {
 }
 
 function faultOfTables({ setup, before, memory }: Scene, n: number): Fault {
-  const { outcome } = at(memory.approvals, n);
+  const { outcome, steps } = at(memory.approvals, n);
+  if (steps.some((step) => step.values?.length === 0 && hasObjection(step)))
+    return 'Heard: a step left despite an objection';
   for (const [index, defined] of setup.steps.entries()) {
-    if (outcome || defined.rows === undefined || !isNeeded(defined, memory)) continue;
-    const rowsIn = ({ approvals, departments }: Memory) => ({
+    const takesPart =
+      isNeeded(defined, memory) || steps.some(({ of, status }) => of === index && status !== 'left-out');
+    if (outcome || defined.rows === undefined || !takesPart) continue;
+    const rowsIn = ({ approvals, content }: Memory) => ({
       steps: approvals[n]?.steps.filter(({ of }) => of === index) ?? [],
-      values: valuesOf(departments),
+      values: valuesOf(content),
     });
     const fault = faultOfRows(defined, rowsIn(before), rowsIn(memory));
     if (fault) return fault;
@@ -292,12 +297,7 @@ function faultOfOpenStep(scene: Scene, { approval, step, former, defined, shown 
   if (shown.awaited.some((who) => !seatHeldBy(step, who))) return 'Entitled: a person without a seat is asked';
   if (shown.awaited.some((who) => !hasSay(defined, who))) return 'Entitled: an excluded person is asked';
   if (awaited.some(({ who }) => !shown.awaited.includes(who))) return 'Honest: the holder of a seat is not asked';
-  if (
-    former &&
-    !mayClear(scene) &&
-    !hasNewValue(former, step) &&
-    awaited.some(({ who }) => seatHeldBy(former, who)?.answer)
-  )
+  if (former && !mayClear(scene) && awaited.some(({ who }) => seatHeldBy(former, who)?.answer))
     return 'Answered: a decision was lost';
   if (isHeldUp(setup, memory, approval)) return undefined;
   const isMisled = (who: Person, knows = memory.content) => knows !== memory.content && !shown.warned.includes(who);
@@ -454,7 +454,7 @@ export function nextHonestAction(setup: Setup, { approvals, page }: Shown): Acti
 }
 
 function repairByAdmin(setup: Setup, approvals: Shown['approvals'], n: number, step: number): Action {
-  const { decided, of = step } = at(at(approvals, n).steps, step);
+  const { decided, of } = at(at(approvals, n).steps, step);
   const { vote, quorum } = at(setup.steps, of);
   if (vote?.moderator && decided.length > 0) return { do: 'close-vote', n, step, by: 'ada' };
   const to = decided.includes('sam') || at(approvals, n).requester === 'sam' ? 'ada' : 'sam';

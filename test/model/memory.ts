@@ -3,7 +3,6 @@
 import {
   amountSizeOf,
   type Content,
-  type Department,
   type EditKind,
   type Editor,
   INVOLVED,
@@ -15,6 +14,8 @@ import {
   ROLE,
   type Space,
   sizeOf,
+  valuesOf,
+  withDepartments,
 } from './company';
 import { type Actor, countsIn, type Request } from './rights';
 import type { Told } from './series';
@@ -22,7 +23,7 @@ import { followsEditors, type Setup, type StepSetup } from './setups';
 import type { WithEditors } from './step';
 import { type Answer, fails, isConsent, isReachable, passes, type Seat, type Step } from './step';
 import type { Outcome, Switch } from './story';
-import { approversFor, isFor, valuesOf } from './table';
+import { approversFor, isFor, isWithin } from './table';
 
 export type Approval = {
   requester: Person;
@@ -107,7 +108,6 @@ export type Memory = {
   now: number;
   /** Without the edits that the definition never counts. */
   content: Content;
-  departments?: readonly Department[];
   /** The edits that Baton can't have seen, because the subject is hidden from it. */
   hiddenEdits?: Content;
   lastEditor?: Editor;
@@ -137,8 +137,7 @@ export type Memory = {
 
 export const emptyMemory = (setup: Setup): Memory => ({
   now: 0,
-  content: 0,
-  departments: setup.departments?.[0],
+  content: withDepartments(0, setup.departments?.[0]),
   lastEditor: setup.isPage && followsEditors(setup) ? PAGE_OWNER : undefined,
   firstEditors: setup.isPage && followsEditors(setup) ? [PAGE_OWNER] : undefined,
   space: setup.beginsIn ?? 'HOME',
@@ -300,15 +299,17 @@ export function doubtAbout(setup: Setup, memory: Memory, { steps, outcome, isByR
   const approvedFor = outcome === 'approved' ? setup.scope : undefined;
   const allPass = (counts?: (seat: Seat) => boolean) =>
     setup.steps.every((defined, index) => {
-      const own = steps.filter(({ of, status }) => of === index && !(defined.rows && status === 'left-out'));
-      if (own.every(({ status }) => status === 'left-out') && !isNeeded(defined, memory)) return true;
-      const isPassed = (step: Step) => passes(defined, step, counts);
-      if (defined.rows === undefined || !isNeeded(defined, memory)) return own.every(isPassed);
-      return valuesOf(memory.departments).every((value) => own.some((step) => isFor(step, value) && isPassed(step)));
+      const own = steps.filter(({ of }) => of === index);
+      const isSpare = ({ status }: Step) => status === 'left-out' && !isNeeded(defined, memory);
+      const isDone = (step: Step) => isSpare(step) || passes(defined, step, counts);
+      if (defined.rows === undefined || own.every(isSpare)) return own.every(isDone);
+      return valuesOf(content).every((value) => own.some((step) => isFor(step, value) && isDone(step)));
     });
   if (!allPass()) return 'Complete: a step lacks its quorum';
-  if (isWatched(setup) && !allPass(({ answer }) => answer?.content === content))
-    return 'Seen: the consent was to other content';
+  const isForThisContent = ({ answer }: Seat) =>
+    answer !== undefined &&
+    (answer.content === content || (outcome === 'approved' && isWithin(answer.content, content)));
+  if (isWatched(setup) && !allPass(isForThisContent)) return 'Seen: the consent was to other content';
   if (!allPass(({ isForOther }) => !isForOther)) return 'Entitled: the consent was given for another reporter';
   const isAtHome = allPass((seat) => countsIn(space, seat.space, approvedFor));
   return isAtHome ? undefined : 'Entitled: the consent comes from a seat of another space';

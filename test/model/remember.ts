@@ -15,6 +15,7 @@ import {
   PEOPLE,
   type Person,
   type Space,
+  withDepartments,
 } from './company';
 import { isPastDeadline } from './deadline';
 import {
@@ -161,7 +162,7 @@ function noteEffect(setup: Setup, memory: Memory, action: Action): void {
       if (followsEditors(setup)) noteEditor(setup, memory, action);
       return;
     case 'set-department':
-      memory.departments = action.departments;
+      memory.content = withDepartments(memory.content, action.departments);
       return;
     case 'move':
       memory.space = otherSpace(memory.space);
@@ -565,10 +566,20 @@ const underRule = ({ approveWhen }: Setup, { content }: Memory, action: Action):
 /** A request gets its steps at the start, and one more for each further department. */
 function followSteps(setup: Setup, memory: Memory, approval: Approval, shown: ShownApproval): void {
   const { steps, isBeside } = approval;
-  for (const [index, { of = index }] of shown.steps.entries()) {
-    if (index < steps.length) continue;
+  for (const { of } of shown.steps.slice(steps.length)) {
     const rejecters = rejectersInSeries(memory, of, isBeside);
-    steps.push({ status: 'waiting', of, seats: [], objectors: [], rejecters, age: 0, since: 0 });
+    const { askedFor, wasEverObjectedTo } = steps.find((step) => step.of === of && step.status !== 'left-out') ?? {};
+    steps.push({
+      status: 'waiting',
+      of,
+      askedFor,
+      wasEverObjectedTo,
+      seats: [],
+      objectors: [],
+      rejecters,
+      age: 0,
+      since: 0,
+    });
   }
   for (const [index, now] of shown.steps.entries()) followDepartments(setup, memory, approval, index, now);
 }
@@ -581,6 +592,7 @@ function followDepartments(setup: Setup, memory: Memory, approval: Approval, ind
   if (!startsOver) return;
   const defined = definedIn(setup, approval, index);
   const objecting = step.seats.filter(({ who, answer }) => isObjection(answer) && now.decided.includes(who));
+  for (const seat of objecting) seat.isForOther = !defined.asks.includes(seat.who);
   clearAnswers(defined, memory, step, { ...now, status: 'open', decided: objecting.map(({ who }) => who) });
   Object.assign(step, {
     seats: objecting,

@@ -21,7 +21,7 @@ export type Seat = {
   kind: 'own' | 'on-top' | 'escalation';
   /** The space whose role or admin gave the seat. */
   space?: Space;
-  /** Set while the reporter isn't the one for whom the seat was given. */
+  /** Set while the reporter or the department isn't the one for which the seat was given. */
   isForOther?: boolean;
   /** The person for whom the definition has this seat. Missing if it was added, or comes from a role. */
   named?: Person;

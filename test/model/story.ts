@@ -84,8 +84,9 @@ export type Outcome = 'approved' | 'rejected' | 'expired' | 'cancelled';
 
 export type ShownStep = {
   readonly status: 'waiting' | 'left-out' | 'open' | 'returned' | 'approved' | 'rejected' | 'expired' | 'skipped';
-  /** In a definition with a table: the position of the step that it is named after, and the departments that it is for. */
-  readonly of?: number;
+  /** The position of the definition's step that it is named after. */
+  readonly of: number;
+  /** If it comes from a table, the departments that it is for. */
   readonly values?: readonly Value[];
   readonly awaited: readonly Person[];
   /** The holders of the seats whose decisions stand. */

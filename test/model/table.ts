@@ -3,13 +3,15 @@
  * department when they gave it. People read which departments a step is for, and the model's own table says whom it asks.
  */
 
-import type { Department, Value } from './company';
+import { type Content, type Value, valuesOf, withDepartments } from './company';
 import type { StepSetup } from './setups';
 import type { Step } from './step';
 import type { ShownStep } from './story';
 
-export const valuesOf = (departments: readonly Department[] = []): readonly Value[] =>
-  departments.length === 0 ? ['empty'] : departments;
+/** Whether the content is the approved one, or differs only in having fewer departments. */
+export const isWithin = (approved: Content, content: Content): boolean =>
+  withDepartments(approved) === withDepartments(content) &&
+  valuesOf(content).every((value) => valuesOf(approved).includes(value));
 
 export const approversFor = ({ rows = [], asks }: StepSetup, value: Value | undefined): StepSetup['asks'] =>
   rows.find(({ values }) => values.some((each) => each === value))?.asks ?? asks;

@@ -22,7 +22,7 @@ export const DOMAIN = 'lighthouse.example';
 export const CUSTOM_FIELD = 'customfield_2';
 export const AMOUNT_FIELD = 'customfield_3';
 export const NUMBER_FIELD = 'customfield_4';
-export const DEPARTMENT_FACT = 'field:customfield_5';
+export const DEPARTMENT_FIELD = 'customfield_5';
 export const START_LABEL = 'review';
 export const REJECTION_LABEL = 'declined';
 
@@ -39,7 +39,7 @@ const listed = (people: readonly Person[]) => ({ type: 'user', people: people.ma
 function askedBy({ asks, rows, from }: StepSetup): StepDefinition['asks'] {
   if (rows && typeof asks === 'object') {
     const listedRows = rows.map((row) => ({ values: row.values, asks: listed(row.asks) }));
-    return { type: 'table', fact: DEPARTMENT_FACT, rows: listedRows, otherwise: listed(asks) };
+    return { type: 'table', fact: `field:${DEPARTMENT_FIELD}`, rows: listedRows, otherwise: listed(asks) };
   }
   if (from) return SOURCES[from];
   if (asks === 'field') return { type: 'field', field: { id: 'customfield_1', name: 'Manager email' } };

@@ -4,28 +4,30 @@ import { currentApprovers, isUndecided } from '../../../src/approvals/core/steps
 import { labelsOf } from '../../../src/approvals/core/verdict/label-state';
 import { actionClearanceOf } from '../../../src/approvals/core/verdict/verdict';
 import type { DefinitionId, PersonId } from '../../../src/base/shared/brand';
+import type { Value } from '../company';
 import type { Shown, ShownApproval, ShownStep, ShownVerdict } from '../story';
 import type { Core } from './core';
 import { REJECTION_LABEL } from './definition';
-import { personOf, type Site } from './site';
+import { personOf, positionIn, type Site } from './site';
 
-export function showApproval(core: Core, approval: Approval, isBeside?: true): ShownApproval {
+export function showApproval(core: Core, approval: Approval, { definition, isBeside }: Site): ShownApproval {
   const { requester, follows, status, steps } = approval;
   return {
     requester: personOf(requester),
     isBeside,
     follows: follows && Number(follows.slice('apr-'.length)),
     outcome: status === 'pending' ? undefined : status,
-    steps: steps.map((step, index) => showStep(core, approval, step, index)),
+    steps: steps.map((step, index) => ({ ...showStep(core, approval, step, index), of: positionIn(definition, step) })),
   };
 }
 
-function showStep(core: Core, approval: Approval, step: Step, index: number): ShownStep {
+function showStep(core: Core, approval: Approval, step: Step, index: number): Omit<ShownStep, 'of'> {
   const awaited = step.status === 'open' ? step.approvers.filter(isUndecided) : [];
   const readers = awaited.flatMap((each) => [each, ...each.delegates]);
   const namesOf = (approvers: readonly { id: PersonId }[]) => approvers.map(({ id }) => personOf(id));
   return {
     status: step.status === 'resolving' ? 'waiting' : step.status,
+    values: step.row?.values.map(({ name }) => (name || 'empty') as Value),
     awaited: namesOf(awaited),
     decided: namesOf(currentApprovers(step).filter(({ decision }) => decision)),
     warned: namesOf(readers.filter(({ id }) => core.changedSinceAsked(approval, index, id))),

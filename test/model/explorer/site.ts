@@ -22,7 +22,7 @@ import * as build from '../../support/builders';
 import {
   amountOf,
   type Content,
-  type Department,
+  departmentsOf,
   EDITS,
   type EditKind,
   type Editor,
@@ -40,7 +40,7 @@ import type { Switch } from '../story';
 import {
   AMOUNT_FIELD,
   CUSTOM_FIELD,
-  DEPARTMENT_FACT,
+  DEPARTMENT_FIELD,
   DOMAIN,
   definitionOf,
   NUMBER_FIELD,
@@ -62,7 +62,6 @@ export const personOf = (id: PersonId): Person => {
 export type Facts = {
   readonly at: number;
   readonly content: Content;
-  readonly departments: readonly Department[];
   /** Whether the last edit was a minor one. */
   readonly isMinor: boolean;
   /** The author of each version of the page. Empty unless the search follows editors, because states multiply. */
@@ -79,7 +78,7 @@ export type Facts = {
   readonly on: readonly Switch[];
 };
 
-type SubjectFacts = Pick<Facts, 'space' | 'content' | 'departments' | 'isMinor' | 'authors' | 'on'>;
+type SubjectFacts = Pick<Facts, 'space' | 'content' | 'isMinor' | 'authors' | 'on'>;
 
 const FILE = { id: 1, name: 'offer.pdf' };
 
@@ -87,11 +86,13 @@ function contentOf({ isPage, edits }: Setup, content: Content, version?: number)
   const has = (kind: EditKind) => (content & EDITS[kind]) !== 0;
   const text = `Pay${has('spaces') ? '  ' : ' '}${has('minor') ? 'twice' : 'once'}.`;
   if (isPage) return { version, parts: { title: sizeOf(content), body: has('file') ? `${text} [New file]` : text } };
-  if (edits === undefined) return { parts: { summary: sizeOf(content) } };
+  const { parts } = departmentFieldOf(content);
+  if (edits === undefined) return { parts: { summary: sizeOf(content), ...parts } };
   const amount = amountOf(content);
   return {
     parts: {
       summary: sizeOf(content),
+      ...parts,
       description: text,
       [CUSTOM_FIELD]: has('field') ? 'Sales' : 'Support',
       [NUMBER_FIELD]: has('number') ? '8' : '3',
@@ -102,11 +103,17 @@ function contentOf({ isPage, edits }: Setup, content: Content, version?: number)
   };
 }
 
-/** An empty field has no fact. */
-const departmentFacts = (departments: readonly Department[]): SubjectState['facts'] =>
-  departments.length > 0 ? { [DEPARTMENT_FACT]: departments } : {};
+/** An empty field has neither a fact nor a part. */
+function departmentFieldOf(content: Content) {
+  const departments = departmentsOf(content);
+  if (departments.length === 0) return {};
+  return {
+    facts: { [`field:${DEPARTMENT_FIELD}`]: departments },
+    parts: { [DEPARTMENT_FIELD]: departments.join(', ') },
+  };
+}
 
-function stateOf(setup: Setup, { space, content, departments, authors, on }: SubjectFacts): SubjectState {
+function stateOf(setup: Setup, { space, content, authors, on }: SubjectFacts): SubjectState {
   const { assignee } = INVOLVED;
   const editor = authors.at(-1) ?? INVOLVED['last-editor'];
   const reporter = reporterOf(setup, { on });
@@ -116,7 +123,7 @@ function stateOf(setup: Setup, { space, content, departments, authors, on }: Sub
     facts: {
       ...(setup.isPage ? { space: [space] } : { project: [space], 'field:summary': [sizeOf(content)] }),
       ...(amount && { [`field:${AMOUNT_FIELD}`]: [`${amount}`] }),
-      ...departmentFacts(departments),
+      ...departmentFieldOf(content).facts,
       ...(on.includes('secure') && { 'field:security': ['Staff'] }),
       label: on.includes('label') ? [START_LABEL] : [],
     },
@@ -143,16 +150,12 @@ export function createSite(played: Played, isBeside?: true) {
   const readings = new Map<string, SubjectReading>();
 
   function read(facts: SubjectFacts): SubjectReading {
-    const { space, content, departments, isMinor, authors, on } = facts;
-    return remembered(
-      readings,
-      `${space}${content}${departments}${isMinor}${authors.length}${authors.at(-1)}${on}`,
-      () => {
-        const state = stateOf(played, facts);
-        const { changes } = withImpliedWatch(definition, state).terms;
-        return { state, content: fingerprintOf(state.content, changes), isMinor };
-      },
-    );
+    const { space, content, isMinor, authors, on } = facts;
+    return remembered(readings, `${space}${content}${isMinor}${authors.length}${authors.at(-1)}${on}`, () => {
+      const state = stateOf(played, facts);
+      const { changes } = withImpliedWatch(definition, state).terms;
+      return { state, content: fingerprintOf(state.content, changes), isMinor };
+    });
   }
 
   /** Calendars are slow. */
@@ -172,7 +175,7 @@ export function createSite(played: Played, isBeside?: true) {
   }
 
   function namedIn(facts: Facts, approval: Approval, index: number): readonly PersonId[] {
-    const defined = at(setup.steps, positionIn(definition, approval, index));
+    const defined = at(setup.steps, positionIn(definition, at(approval.steps, index)));
     const { asks } = defined;
     if (asks === 'field')
       return [idOf(inField(facts.content))].filter((id) => !addressProblem(approval, at(approval.steps, index), id));
@@ -228,8 +231,8 @@ export function createSite(played: Played, isBeside?: true) {
 }
 
 /** The steps of a table are named after their step in the definition. */
-export const positionIn = ({ steps }: Definition, approval: Approval, index: number): number =>
-  steps.findIndex(({ name }) => name === at(approval.steps, index).name);
+export const positionIn = ({ steps }: Definition, { name }: Step): number =>
+  steps.findIndex((each) => each.name === name);
 
 function remembered<T>(known: Map<string, T>, key: string, compute: () => T): T {
   const value = known.get(key) ?? compute();

@@ -28,6 +28,7 @@ import { inScope } from '../../../src/approvals/core/scope';
 import type { CarriedOver } from '../../../src/approvals/core/steps/chosen';
 import { isPortalRequest } from '../../../src/approvals/core/steps/stand-in';
 import { indexesOf, isDelegate, isUndecided } from '../../../src/approvals/core/steps/steps';
+import { findTables } from '../../../src/approvals/core/table/coverage';
 import { awaitsEditRenewal, editRenewalAt, renewalRequestersOf } from '../../../src/approvals/core/turns/edit-renewal';
 import { recordEditsWhileOpen } from '../../../src/approvals/core/turns/editors';
 import { editorSourceOf, renewedByValidity, takenOverBy } from '../../../src/approvals/core/turns/next-request';
@@ -53,7 +54,7 @@ import type { SlackPair } from '../../../src/site/people/core/model';
 import type { PastState } from '../../../src/site/subjects/core/model';
 import type { ActorRights, VerifiedActor } from '../../../src/site/subjects/core/rights';
 import { BEN, notification, RITA } from '../../support/builders';
-import { EDITS, INVOLVED, otherSpace, PAGE_OWNER, PEOPLE } from '../company';
+import { EDITS, INVOLVED, otherSpace, PAGE_OWNER, PEOPLE, withDepartments } from '../company';
 import { at } from '../memory';
 import { followsEditors } from '../setups';
 import { approvesAtDeadline } from '../silence';
@@ -130,8 +131,7 @@ export function createWorld(played: Played, core: Core) {
   const hasSilence = played.steps.some(approvesAtDeadline);
   const beginning: World = {
     at: ORIGIN,
-    content: 0,
-    departments: played.departments?.[0] ?? [],
+    content: withDepartments(0, played.departments?.[0]),
     isMinor: false,
     authors: hasEditors && played.isPage ? [PAGE_OWNER] : [],
     coWriters: hasEditors && played.isPage ? [undefined] : [],
@@ -157,7 +157,9 @@ export function createWorld(played: Played, core: Core) {
   function readingFor(world: Facts, { site, state }: Stored): FreshApprovalFacts['reading'] {
     if (world.on.includes('hide')) return undefined;
     if (hasEditors) return readWithEditors(world, site, state);
-    return lacksConditions(state) ? { ...site.read(world), definedSteps: site.definition.steps } : site.read(world);
+    const { steps } = site.definition;
+    if (played.departments) return { ...site.read(world), tables: findTables(state, steps) };
+    return lacksConditions(state) ? { ...site.read(world), definedSteps: steps } : site.read(world);
   }
 
   function freshFor(
@@ -248,7 +250,7 @@ export function createWorld(played: Played, core: Core) {
   function once(facts: Facts, what: string, work: () => Settled | undefined): Settled | undefined {
     const { at: now, content, isMinor, authors, coWriters, uploader = '', space, rules, isBenGone, on } = facts;
     const absences = rules.length === 0 ? '' : rules.map(({ from, until, to }) => `${from}-${until}${to}`);
-    const key = `${what} ${now - ORIGIN}${space[0]}${content}${facts.departments}${isMinor ? 'm' : ''}${isBenGone ? 'g' : ''}${on}${absences}${authors}${coWriters}${uploader}${facts.changelog.map((each) => each.by + each.kind + (each.at - ORIGIN))}`;
+    const key = `${what} ${now - ORIGIN}${space[0]}${content}${isMinor ? 'm' : ''}${isBenGone ? 'g' : ''}${on}${absences}${authors}${coWriters}${uploader}${facts.changelog.map((each) => each.by + each.kind + (each.at - ORIGIN))}`;
     const known = results.get(key);
     if (known !== undefined) return known || undefined;
     if (results.size >= MAX_RESULTS) results.clear();
@@ -521,7 +523,7 @@ export function createWorld(played: Played, core: Core) {
       case 'edit':
         return edit(play, action);
       case 'set-department':
-        return change(play, { departments: action.departments });
+        return change(play, { content: withDepartments(play.content, action.departments) });
       case 'move':
         return change(play, { space: otherSpace(play.space) });
       case 'secure':
@@ -565,7 +567,7 @@ export function createWorld(played: Played, core: Core) {
 
   function toStored(site: Site, state: Approval, sequence: number, requests: readonly Request[]): Stored {
     serial += 1;
-    return { site, state, sequence, requests, shown: showApproval(core, state, site.isBeside), serial, key: undefined };
+    return { site, state, sequence, requests, shown: showApproval(core, state, site), serial, key: undefined };
   }
 
   function show(play: Play, minutes: number): Shown {
@@ -582,7 +584,6 @@ export function createWorld(played: Played, core: Core) {
     const play: Play = {
       at: before.at + 1,
       content,
-      departments: before.departments,
       isMinor,
       authors,
       coWriters,
